@@ -2,17 +2,13 @@
 """Builds the engine of app.html: the whole command as WebAssembly, and the worker that runs it."""
 import base64
 import gzip
-import re
 import sys
 
 import libraries
-from toolchain import TOP, Toolchain, run, system_sources
+from bundler import bundle
+from toolchain import Toolchain, run, system_sources
 
 FOLDER = "page/app/engine"
-# In this order: a later script uses the earlier ones.
-WORKER = ["errors.js", "heap.js", "page_link.js", "write_gate.js", "memory_volume.js",
-          "disk_file.js", "handle_volume.js", "listed_volume.js", "mounts.js",
-          "standard_streams.js", "file_calls.js", "threads.js", "worker.js"]
 LIBRARIES = [libraries.sodium, libraries.utf8proc, libraries.zstd, libraries.jansson,
              libraries.xxhash, libraries.isal, libraries.libxml2, libraries.zlib, libraries.libmd]
 FLAGS = ["-Os", "-mbulk-memory", "-include", f"{FOLDER}/include/page_libc.h"]
@@ -29,7 +25,7 @@ LINK_FLAGS = ["-lstandalonewasm-memgrow", "-lc", "-ldlmalloc", "-lcompiler_rt", 
 TESTS = ["tests/page/engine_cases.c", "tests/page/simd_loops.c"]
 # Calls of these library functions go to the engine's __wrap_NAME().
 WRAPPED = ["crypto_stream_chacha20_ietf_xor_ic"]
-# All that the module may import; worker.js has each of them.
+# All that the module may import; worker.ts has each of them.
 IMPORTS = {"page.call", "page.crash", "page.now", "page.random", "page.spawn", "page.wake",
            "page.zone_offset"}
 LIST_IMPORTS = """const bytes = require("fs").readFileSync(process.argv[1]);
@@ -84,10 +80,8 @@ class Engine:
 
 
 def elements(module: bytes) -> str:
-    """The engine as HTML: two elements that the browser does not run, and runner.js reads."""
-    worker = "".join((TOP / FOLDER / name).read_text("utf-8") for name in WORKER)
-    if re.search(r"</script|<!--", worker, re.I):
-        sys.exit("make.py: the worker's text would end its element")
+    """The engine as HTML: two elements that the browser does not run, and runner.ts reads."""
+    worker = bundle("app/engine/worker.ts")
     packed = base64.b64encode(gzip.compress(module, 6, mtime=0)).decode()
     return (f'<script type="text/plain" id="engine-worker">{worker}</script>\n'
             f'<script type="application/gzip" id="engine-module">{packed}</script>')

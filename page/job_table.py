@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Copies the window's table of jobs (src/programs/web/job_table.c) into the app, so that a screen
-runs the same command in both. page/app/host.js reads it."""
+runs the same command in both. page/app/job_table.ts reads it."""
 import json
 import pathlib
 import re

@@ -27,6 +27,7 @@ sys.dont_write_bytecode = True
 import engine  # noqa: E402
 import job_table  # noqa: E402
 import libraries  # noqa: E402
+from bundler import bundle, modules_of  # noqa: E402
 from toolchain import TOP, Toolchain, run  # noqa: E402
 
 
@@ -34,28 +35,20 @@ class Page(NamedTuple):
     """One file: its C and its HTML are those of its folder."""
     folder: str
     first: str  # a function of its C that always tells something: start.js
-    scripts: list[str]  # one that pages share brings the C of its name along
-    styles: list[str]
+    script: str  # its entry module; a module of common/ brings the C of its name along
+    style: str
     says: list[str]  # the C, besides its own, whose sentences people read there
 
 
 APP, TRUSTEE = "app.html", "safelight.html"
-APP_FILES = (TOP / "page/app/scripts.txt").read_text("utf-8")
 PAGES = {
-    "voice.html": Page("voice", "page_verify_letter", ["voice/voice.js", "voice/film.js"], [],
+    "voice.html": Page("voice", "page_verify_letter", "voice/voice.ts", "voice/voice.css",
                        ["src/common/base/*.c", "src/common/text/*.c", "src/trust/signing/*.c"]),
-    "safelight.html": Page("trustee", "page_suggest_passphrase",
-                           ["common/hand_on.js", "trustee/screens.js", "trustee/journeys.js",
-                            "trustee/sign.js", "trustee/clip.js"],
-                           ["common/forms.css", "trustee/trustee.css"], []),
-    "tell.html": Page("tell", "page_encrypt_begin",
-                      ["common/seal.js", "common/hand_on.js", "tell/tell.js"],
-                      ["common/forms.css", "tell/tell.css"], []),
-    "letter.html": Page("letter", "page_read_letter",
-                        ["common/seal.js", "common/hand_on.js", "letter/letter.js"],
-                        ["common/forms.css", "letter/letter.css"], []),
-    "app.html": Page("app", "", re.findall(r"^\S+\.js$", APP_FILES, re.M),
-                     re.findall(r"^\S+\.css$", APP_FILES, re.M), []),
+    TRUSTEE: Page("trustee", "page_suggest_passphrase", "trustee/main.ts", "trustee/trustee.css",
+                  []),
+    "tell.html": Page("tell", "page_encrypt_begin", "tell/tell.ts", "tell/tell.css", []),
+    "letter.html": Page("letter", "page_read_letter", "letter/letter.ts", "letter/letter.css", []),
+    APP: Page("app", "", "app/main.ts", "style/safelight.css", []),
 }
 COMMON = ["common/crypto.c", "common/page.c"]  # in every page
 # What any page may need; the linker takes what it does need.
@@ -113,7 +106,8 @@ class SmallPages:
 
     def files(self, page: Page) -> list[str]:
         """A page's own C."""
-        shared = [name.replace(".js", ".c") for name in page.scripts if name.startswith("common/")]
+        shared = [name.replace(".ts", ".c") for name in modules_of(page.script)
+                  if name.startswith("common/")]
         return [*(f"page/{name}" for name in COMMON + shared if (TOP / "page" / name).exists()),
                 *(str(file.relative_to(TOP))
                   for file in sorted(TOP.glob(f"page/{page.folder}/*.c")))]
@@ -146,8 +140,8 @@ def translations(po: pathlib.Path, work: pathlib.Path) -> gettext.GNUTranslation
 def catalogue(page: Page, folder: pathlib.Path, work: pathlib.Path) -> dict[str, dict[str, str]]:
     """What po/ has of a page's sentences, by language."""
     said = set()
-    files = [f"page/{page.folder}/*", "page/common/*.[cjh]*", *page.says,
-             *(f"page/{name}" for name in page.scripts)]
+    files = [f"page/{page.folder}/*", "page/common/*.c", *page.says,
+             *(f"page/{name}" for name in modules_of(page.script))]
     for name in {file for pattern in files for file in TOP.glob(pattern) if file.is_file()}:
         text = re.sub(r'"\s*\n\s*"', "", name.read_text("utf-8"))
         found = re.findall(r'_\("((?:\\.|[^"\\])*)"\)', text)
@@ -176,8 +170,7 @@ def put_together(page: Page, words: dict[str, dict[str, str]], more: dict[str, s
                  allowed: str) -> str:
     """The file. `more` has the pieces of its engine, and `allowed` the policy that they need."""
     text = read(f"{page.folder}/{page.folder}.html")
-    script = "".join(map(read, page.scripts))
-    style = "".join(map(read, page.styles))
+    script, style = bundle(page.script), bundle(page.style)
     hashes = " ".join(policy_hash(one) for one in (more.get("compiled"), script) if one)
     pieces = {
         "policy": "default-src 'none'; base-uri 'none'; form-action 'none'; "
@@ -194,9 +187,7 @@ def put_together(page: Page, words: dict[str, dict[str, str]], more: dict[str, s
 def small_page(page: Page, words: dict[str, dict[str, str]], compiler: SmallPages) -> str:
     """It also runs where a browser has no WebAssembly."""
     wasm, compiled = compiler.link(page)
-    whole = page._replace(scripts=["common/common.js", *page.scripts],
-                          styles=["common/common.css", *page.styles])
-    return put_together(whole, words,
+    return put_together(page, words,
                         {"compiled": compiled, "wasm": base64.b64encode(wasm).decode()},
                         "media-src blob:")
 
@@ -228,10 +219,12 @@ def main() -> None:
     tools.compile()
     if compiler:
         notices = libraries.notices(sources, libraries.NOTICES)
+        loader = tools.generate("loader.js", bundle("common/wasm.ts", "--global-name=loader"))
         for name in small:
             words = catalogue(PAGES[name], given.po.resolve(), tools.work)
             (out / name).write_text(small_page(PAGES[name], words, compiler) + notices, "utf-8")
-            run("node", TOP / "page/start.js", out / name, PAGES[name].first)
+            run("node", TOP / "page/start.js", out / name, PAGES[name].first, loader,
+                cwd=tools.work)
             print(out / name)
     if app:
         words = catalogue(PAGES[APP], given.po.resolve(), tools.work)

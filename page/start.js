@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Starts a page's C code once in each form (WebAssembly and JavaScript), as common.js does in a
+// Starts a page's C code once in each form (WebAssembly and JavaScript), as wasm.ts does in a
 // browser, because a compiler can silently produce a form that never starts. make.py runs this on
 // each page that it builds.
 //
-// usage: node start.js PAGE.html CALL
+// usage: node start.js PAGE.html CALL LOADER.js
 //
-// CALL is a function of the C code that always returns a result.
+// CALL is a function of the C code that always returns a result. LOADER.js is the bundle of
+// common/wasm.ts.
 "use strict";
 
 /* eslint-env node */
 
-const fs = require("fs"), path = require("path"), vm = require("vm");
+const fs = require("fs"), vm = require("vm");
 
-const COMMON = fs.readFileSync(path.join(__dirname, "common/common.js"), "utf-8");
+const LOADER = fs.readFileSync(process.argv[4], "utf-8");
 
 /**
  * What stands in a part of the page.
@@ -27,6 +28,7 @@ function partOf(page, id) {
 
 /** Runs in the page's place: what the C tells, after all that it wants from outside was there. */
 const TRIED = `(async (call, wasm) => {
+    const { ask, outside, start } = loader, part = document.getElementById;
     if (wasm) {
         const form = new WebAssembly.Module(Uint8Array.from(atob(part("wasm").textContent),
             (c) => c.charCodeAt(0)));
@@ -54,7 +56,7 @@ async function tryForm(page, call, wasm) {
     // A browser takes the other form where one does not start, and nobody would know.
     vm.runInContext(wasm ? "" : "delete globalThis.WebAssembly", place);
     vm.runInContext(wasm ? "" : compiled, place);
-    vm.runInContext(COMMON, place);
+    vm.runInContext(LOADER, place);
     if (!(await vm.runInContext(TRIED, place)(call, wasm) > 0))
         throw new Error(call + "() told nothing");
 }

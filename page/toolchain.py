@@ -22,7 +22,7 @@ RESULTS_KEPT = 60
 
 def run(*command: str | pathlib.Path, cwd: pathlib.Path = TOP) -> str:
     """Runs a program, and returns its output. If it fails, the build ends."""
-    done = subprocess.run([*map(str, command)], cwd=cwd, capture_output=True, text=True,
+    done = subprocess.run([*map(str, command)], cwd=cwd, capture_output=True, encoding="utf-8",
                           check=False)
     if done.returncode != 0:
         sys.exit(f"{done.stdout}{done.stderr}make.py: {command[0]} ended with {done.returncode}")

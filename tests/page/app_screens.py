@@ -23,13 +23,16 @@ class AppUser(Screens, App):
     def __enter__(self) -> AppUser:
         return self
 
-    def at(self, screen: str) -> None:
-        """Waits for a screen."""
-        self.has(f"#at-{screen}")
-
-    def gone(self, what: str) -> None:
-        """Waits until there is no such element."""
-        until(lambda: self.count(what) == 0, lambda: (what, self.text(), self.complaints))
+    def open_film(self, stick: pathlib.Path, keepers: Any = (), passphrase: str = "") -> None:
+        """From Start, with the key or kit in `stick`."""
+        self.click("open-film")
+        self.drop_folders(stick)
+        if passphrase:
+            self.answer("passphrase", passphrase=passphrase)
+        if self.screen() == "choose-keepers":
+            self.drop_folders(*keepers)
+            self.click("continue" if keepers else "no-disks")
+        self.has("#places [aria-current]")
 
     def _chooses(self, act: Callable[[], None]) -> None:
         self.has(".drop")
@@ -46,6 +49,7 @@ class AppUser(Screens, App):
     def pick_folder(self, folder: pathlib.Path) -> None:
         """With the button. Only the browser's own dialog is replaced."""
         self.answer_picker(folder)
+        self.clicks -= 1  # That drop only got the handle.
         self._chooses(lambda: self.click("choose-folder"))
 
     def list_folder(self, folder: pathlib.Path) -> None:

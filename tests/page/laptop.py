@@ -21,7 +21,7 @@ from typing import Any, Callable
 from short_form import Cases, chosen_cases
 
 SAFELIGHT = os.environ["SAFELIGHT"]
-PATIENCE = 180  # seconds, on a machine that has other things to do
+PATIENCE = int(os.environ.get("SL_PATIENCE", 180))  # seconds, on a busy machine
 NTFS = ("mkfs.ntfs", "--quick", "--force")
 
 
@@ -32,9 +32,10 @@ class Skip(Exception):
 def until(what: Callable[[], Any], told: Callable[[], Any] = str) -> Any:
     """Wait until it is so."""
     end = time.monotonic() + PATIENCE
+    pause = 0.03
     while not (found := what()):
         assert time.monotonic() < end, f"it did not come: {told()}"
-        time.sleep(0.05)
+        time.sleep(pause := min(pause * 1.1, 0.3))
     return found
 
 

@@ -13,20 +13,11 @@ import pathlib
 import shutil
 from typing import Any
 
+import screen_rules
 from browser import Browser
 from laptop import Laptop, Skip, until
-from short_form import SHORT_FORM
+from screen_rules import AXED, IN_VIEW, LOOKED
 
-AXE = pathlib.Path(os.environ["SL_SOURCE"], "build-page", "axe.min.js")  # tools/axe.sh
-LOOKED: dict[str, list[str]] = {}  # by screen: what is wrong with it
-AXED: dict[str, list[str]] = {}  # ... and what axe-core has found
-AXE_VIEWS = (("fa", 390), ("en", 1300))  # both directions and both widths; each run is slow
-LANGUAGES = ("fa",) if SHORT_FORM else ("fa", "ar", "fr", "en")
-WIDTHS = (390,) if SHORT_FORM else (390, 1300)
-# Sentences of ours that have stayed English: names, and what the command said, are marked.
-ENGLISH = r"""[...document.querySelectorAll("body *:not(script, option)")]
-    .filter((one) => !one.closest("bdi, [lang=en]")).flatMap((one) => [...one.childNodes])
-    .map((node) => node.nodeValue || "").filter((text) => /[A-Za-z]{2} [a-z]{2,} /.test(text))"""
 WATCH = """window.seen = new Set(); setInterval(() => {
     for (const one of document.querySelectorAll("h1, .order")) seen.add(one.textContent);
     if (document.querySelector(".safe")) seen.add("green");
@@ -37,13 +28,20 @@ FILLED = r"""[...document.querySelectorAll("main *")].filter((one) => one.offset
     .map((one) => getComputedStyle(one).backgroundColor.match(/[\d.]+/g).map(Number))
     .map(([r, g, b]) => g > r + 50 && g > b + 30 ? "green"
         : r > 200 && g > 170 && b < 60 && "amber").filter(Boolean)"""
-IN_VIEW = """((one) => { const box = one.getBoundingClientRect();
-    return [box.top + 2, box.bottom - 2].every((y) =>
-        one.contains(document.elementFromPoint(box.x + box.width / 2, y))); })"""
 
 
 class Screens(Browser):
-    """Uses the screens of page/web/, in the window or in the app."""
+    """Uses the screens of page/ui/, in the window or in the app."""
+
+    clicks = 0  # Choosing or dropping a file or folder counts as one.
+
+    def drop(self, files: list[pathlib.Path]) -> None:
+        self.clicks += 1
+        super().drop(files)
+
+    def choose(self, field: str, files: list[pathlib.Path]) -> None:
+        self.clicks += 1
+        super().choose(field, files)
 
     def size(self, width: int, height: int = 900) -> None:
         """A window of a laptop, however narrow."""
@@ -86,6 +84,7 @@ class Screens(Browser):
         """With the mouse; a bare word is what a button does."""
         what = what if what[0] in "#.[" else f'[data-does="{what}"]'
         self.has(what)
+        self.clicks += 1
         x, y = self.run(f"""(() => {{ const one = document.querySelector({json.dumps(what)});
             one.scrollIntoView({{ block: "center" }}); const box = one.getBoundingClientRect();
             return [box.x + box.width / 2, box.y + box.height / 2]; }})()""")
@@ -112,36 +111,35 @@ class Screens(Browser):
         return list(self.run("new Promise((done) => setTimeout(() => done([...seen]), 110))"))
 
     def speak(self, language: str) -> None:
-        """Choose a language."""
-        self.run(f"part('languages').value = '{language}'; part('languages').onchange()")
+        """Chooses a language, on Start or in the side bar."""
+        self.run(f"""((list) => list ? (list.value = "{language}", list.onchange())
+            : document.querySelector("[data-does=language-{language}]").onclick())(
+            document.getElementById("languages"))""")
 
     def look(self, screen: str) -> None:
-        """At this screen, narrow and wide, in every language. It ends wide and in English."""
-        if AXE.exists() and self.run("typeof axe") == "undefined":
-            self.run(AXE.read_text("utf-8"))
-        wrong = LOOKED.setdefault(screen, [])
-        for language in LANGUAGES:
-            self.speak(language)
-            if language in ("fa", "ar"):
-                wrong += [f"{language}: {text}" for text in self.run(ENGLISH)]
-                assert self.run("document.dir") == "rtl"
-            for width in WIDTHS:
-                self.size(width)
-                if self.run("((page) => page.scrollWidth > page.clientWidth)"
-                            "(document.documentElement)"):
-                    wrong.append(f"{language}: wider than {width}")
-                if AXE.exists() and (language, width) in AXE_VIEWS:
-                    AXED.setdefault(screen, []).extend(self.run(
-                        "axe.run({ resultTypes: ['violations'], preload: false }).then((got) => "
-                        f"got.violations.map((one) => '{language} {width} ' + one.id + ' ' + "
-                        "one.nodes[0].html))"))
-                if "SL_PICTURES" in os.environ:
-                    self.picture(pathlib.Path(os.environ["SL_PICTURES"],
-                                              f"{screen}-{language}-{width}.png"))
-        if SHORT_FORM:
-            self.speak("en")
-            self.size(1300)
-        wrong += [one for one in self.complaints if "Failed to load resource" not in one]
+        """Checks this screen against the design's rules. It ends wide and in English."""
+        screen_rules.check(self, screen)
+        self.speak("en")
+        self.size(1300)
+
+    def at(self, screen: str) -> None:
+        """Waits for a screen."""
+        self.has(f"#at-{screen}")
+
+    def gone(self, what: str) -> None:
+        """Waits until there is no such element."""
+        until(lambda: self.count(what) == 0, lambda: (what, self.text(), self.complaints))
+
+    def screen(self) -> str:
+        """The name of the screen, once it is not "One moment"."""
+        self.has(".view:not(#at-moment)")
+        return str(self.run("""new Promise(function look(done) {
+            const { name } = part("screen").dataset;
+            name === "moment" ? setTimeout(look, 20, done) : done(name); })"""))
+
+    def place(self, name: str) -> None:
+        """Goes to a place in the side bar."""
+        self.click("place-" + name)
 
 
 class Window(Screens):
@@ -173,6 +171,16 @@ class Window(Screens):
         self.size(1300)
         self.has("main h1")
 
+    def open_film(self, passphrase: str = "", key: int = 0) -> None:
+        """From Start or the lock screen. With a card plugged in, the window begins further on."""
+        if (screen := self.screen()) in ("start", "locked"):
+            self.click("open-film" if screen == "start" else "on")
+        if self.screen() == "which-key":
+            self.click(f"key-{key}")
+        if passphrase:
+            self.answer("passphrase", passphrase=passphrase)
+        self.has("#places [aria-current]")
+
     def why_it_ended(self) -> str:
         """This browser is the server's child, so only the server's status is known."""
         return f"chromium has ended; the status of its server is {self.verb.poll()}"
@@ -192,7 +200,7 @@ def every_screen_fits_and_speaks_every_language(_: Laptop) -> None:
 
 
 def axe_finds_nothing_on_any_screen(_: Laptop) -> None:
-    """In Persian at 390 pixels, and in the long form also in English at 1300."""
+    """Of those that were looked at before."""
     if not AXED:
         raise Skip("no axe-core is here (tools/axe.sh), or no screen was shown")
     assert not any(AXED.values()), {name: what for name, what in AXED.items() if what}

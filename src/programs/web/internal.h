@@ -131,7 +131,7 @@ bool web_decode_base64_field(const struct sl_json *fields, const char *key,
 
 /* ---- session.c ---- */
 
-web_route web_reply_with_session_state, web_handle_close_window;
+web_route web_reply_with_session_state, web_handle_close_window, web_handle_lock;
 /* Creates a window for this start token. Returns NULL if the token is invalid or already used. */
 struct web_window *web_window_create_for_token(struct web_server *server, struct sl_view token);
 struct web_window *web_window_find_and_touch(struct web_server *server, struct sl_view key);

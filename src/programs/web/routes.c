@@ -27,6 +27,7 @@ static const struct route {
     { "/stop", web_handle_stop_run, false },
     { "/forget", web_handle_forget_run, false },
     { "/leave", web_handle_close_window, false },
+    { "/lock", web_handle_lock, false },
     { "/keys", web_handle_list_kits_and_homes, true },
     { "/ticket", web_handle_issue_file_access_ticket, true },
     { "/passphrase", web_rate_or_suggest_passphrase, true },

@@ -30,6 +30,21 @@ static void reset_idle_timer(struct web_server *server)
     server->activity_s = web_now_s(server);
 }
 
+static void end_session(struct web_server *server)
+{
+    server->has_activity = false;
+    server->session++;
+    sl_wipe(server->tickets, sizeof server->tickets);
+    for (struct web_window *window = server->windows; window < server->windows + WEB_WINDOWS_MAX;
+         window++)
+        web_warnings_clear(&window->warnings);
+    for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
+        if (run->id != 0 && run->ended && run->superseded)
+            web_run_clear(server, run);
+        else if (run->id != 0)
+            web_run_detach_window(run);
+}
+
 static void end_session_if_idle(struct web_server *server)
 {
     unsigned idle_limit_s =
@@ -45,17 +60,14 @@ static void end_session_if_idle(struct web_server *server)
                                       idle_limit_s * SECOND_NS &&
                                   web_now_s(server) - server->activity_s <= idle_limit_s))
         return;
-    server->has_activity = false;
-    server->session++;
-    sl_wipe(server->tickets, sizeof server->tickets);
-    for (struct web_window *window = server->windows; window < server->windows + WEB_WINDOWS_MAX;
-         window++)
-        web_warnings_clear(&window->warnings);
-    for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
-        if (run->id != 0 && run->ended && run->superseded)
-            web_run_clear(server, run);
-        else if (run->id != 0)
-            web_run_detach_window(run);
+    end_session(server);
+}
+
+/* "Lock now" locks all windows. Shared runs continue. */
+unsigned web_handle_lock(const struct web_request *request)
+{
+    end_session(request->server);
+    return 200;
 }
 
 /* ---- opening and closing windows ---- */
@@ -165,6 +177,15 @@ static void write_run_json(struct sl_json_writer *writer, const struct web_run *
     sl_json_end(writer);
 }
 
+/* Also counts the runs that a lock hides, so that the lock screen can say that work continues. */
+static bool is_shared_run_active(const struct web_server *server)
+{
+    for (const struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
+        if (run->id != 0 && !run->ended && (run->job->flags & WEB_SHARED) != 0)
+            return true;
+    return false;
+}
+
 /* Checks the idle timeout before it records activity, so that the click that wakes a laptop cannot
  * extend an expired session. */
 unsigned web_reply_with_session_state(const struct web_request *request)
@@ -176,6 +197,7 @@ unsigned web_reply_with_session_state(const struct web_request *request)
     if (sl_json_get_bool(request->fields, "touched", &user_active, NULL) == SL_OK && user_active)
         reset_idle_timer(server);
     sl_json_put_u64(request->writer, "session", server->session);
+    sl_json_put_bool(request->writer, "working", is_shared_run_active(server));
     sl_json_put_bool(request->writer, "guided", server->os->cannot_bypass_cache);
     sl_json_put_bool(request->writer, "no_mount", !web_system_get_features().mount);
     sl_json_put_bool(request->writer, "no_remote_keepers",

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// An open file behind a handle. A browser writes into a second file ("NAME.crswap"), which replaces
+// the first when its stream is closed. Closing is slow, and a stream cannot be read. So small
+// changes are collected in memory, large ones go to a stream, and sync() finishes either.
+
+import { ERRNO, errnoOf, fail, isNamed } from "./errors";
+import { Bytes, CHUNK_BYTES, readBlob } from "./memory_volume";
+import { writeGate } from "./write_gate";
+
+const STREAM_FROM_BYTES = 256 << 10; // one write of this size is not worth collecting
+const SLOW_CLOSE_BYTES = 64 << 20; // the browser reads a whole file again to hash it
+const FAT_BYTES_MAX = 2 ** 32 - 1;
+
+/** @implements {OpenFile} */
+export class DiskFile {
+    constructor(handle: any, isNew: boolean, onClosed: () => void) {
+        this.handle = handle;
+        this.onClosed = onClosed;
+        this.users = 0;
+        this.isEmpty = isNew; // known without asking the browser
+        /** the state on the disk, as last seen */
+        this.snapshot = null as File | null;
+        /** all of the content, with changes that are not on the disk */
+        this.collected = null as Bytes | null;
+        this.stream = null as any;
+        this.streamSize = 0;
+        this.unlinked = false;
+        /** Once a change is lost, nothing may succeed that would hide the loss. */
+        this.lost = 0;
+        this.queue = Promise.resolve() as Promise<unknown>;
+    }
+
+    /** Several threads may use one file; their calls run one after the other. */
+    inTurn<T>(work: () => Promise<T>, changes: boolean = false): Promise<T> {
+        const done = this.queue.then(() => this.lost ? fail(this.lost) : work());
+        const result = done.catch((error) => {
+            // An open file that is not found any more is on a disk that was pulled.
+            const errno = isNamed(error, "NotFoundError") ? ERRNO.ENODEV : errnoOf(error);
+            this.lost = changes ? errno : this.lost;
+            return fail(errno);
+        });
+        this.queue = result.catch(() => {});
+        return result;
+    }
+
+    async look(): Promise<File> {
+        const file = this.unlinked ? fail(ERRNO.EIO) : await this.handle.getFile();
+        this.snapshot = file;
+        return file;
+    }
+
+    stat() {
+        return this.inTurn(async () => {
+            if (this.collected || this.stream)
+                return { folder: false, size: this.collected?.size ?? this.streamSize,
+                    modified: Date.now() };
+            const file = await this.look();
+            return { folder: false, size: file.size, modified: file.lastModified };
+        });
+    }
+
+    async read(at: number, count: number) {
+        // Both are queued at once, so that no other thread's write comes between them.
+        const finished = this.inTurn(async () => this.stream && this.finishChanges(), true);
+        const read = this.inTurn(async () => {
+            if (this.collected)
+                return this.collected.view(at, count).slice();
+            const known = this.snapshot;
+            if (known && at < known.size)
+                try {
+                    return await readBlob(known, at, count);
+                } catch (error) {
+                    if (!isNamed(error, "NotReadableError")) // a changed file gives that too
+                        throw error;
+                }
+            const file = await this.look();
+            return at < file.size ? readBlob(file, at, count) : new Uint8Array(0);
+        });
+        return (await Promise.all([finished, read]))[1];
+    }
+
+    async openStream(keepExistingData: boolean) {
+        this.stream = await writeGate.pass(() => this.handle.createWritable({ keepExistingData }));
+        this.snapshot = null;
+    }
+
+    async streamCollected(collected: Bytes) {
+        await this.openStream(false);
+        for (let at = 0; at < collected.size; at += CHUNK_BYTES)
+            await this.stream.write(collected.view(at, CHUNK_BYTES));
+        this.streamSize = collected.size;
+        collected.resize(0);
+        this.collected = null;
+    }
+
+    /** @param keep how much of the content is still needed */
+    async beginChange(keep: number = Infinity) {
+        if (this.collected || this.stream)
+            return;
+        const file = this.isEmpty || keep === 0 ? null : await this.look();
+        this.isEmpty = false;
+        if (file && file.size > CHUNK_BYTES) {
+            this.streamSize = file.size;
+            await this.openStream(true);
+            return;
+        }
+        const content = file ? await readBlob(file, 0, file.size) : new Uint8Array(0);
+        this.collected = new Bytes();
+        this.collected.write(0, content);
+    }
+
+    write(at: number, view: () => Uint8Array) {
+        return this.inTurn(async () => {
+            const count = view().length;
+            await this.beginChange();
+            if (this.collected && !this.unlinked &&
+                (count >= STREAM_FROM_BYTES || at + count > CHUNK_BYTES))
+                await this.streamCollected(this.collected);
+            if (this.collected)
+                return this.collected.write(at, view());
+            if (at > this.streamSize)
+                await this.stream.truncate(at);
+            // Chromium keeps its own copy of each write until it collects garbage, and only new
+            // arrays make it do so. Without this copy, the tab grows with all that is written.
+            const change = { type: "write", position: at, data: view().slice() };
+            await writeGate.pass(() => this.stream.write(change)).catch((error) => {
+                // A browser does not name a disk's file system, nor this error.
+                const passesFat = this.streamSize <= FAT_BYTES_MAX && at + count > FAT_BYTES_MAX;
+                if (passesFat && error instanceof DOMException && !isNamed(error, "NotFoundError"))
+                    fail(ERRNO.EFBIG);
+                throw error;
+            });
+            this.streamSize = Math.max(this.streamSize, at + count);
+        }, true);
+    }
+
+    truncate(size: number) {
+        return this.inTurn(async () => {
+            await this.beginChange(size);
+            if (this.collected && !this.unlinked && size > CHUNK_BYTES)
+                await this.streamCollected(this.collected);
+            if (this.collected)
+                return this.collected.resize(size);
+            await this.stream.truncate(size);
+            this.streamSize = size;
+        }, true);
+    }
+
+    async finishChanges() {
+        if (this.collected && !this.unlinked)
+            await this.streamCollected(this.collected);
+        if (!this.stream)
+            return;
+        await writeGate.pass(() => this.streamSize < SLOW_CLOSE_BYTES ? this.stream.close()
+            : writeGate.during("checking", this.stream.close()));
+        this.stream = null;
+    }
+
+    sync() {
+        return this.inTurn(() => this.finishChanges(), true);
+    }
+
+    async move(folder: any, name: string) {
+        await this.sync();
+        await this.inTurn(() => writeGate.pass(() => this.handle.move(folder, name)));
+        this.snapshot = null;
+    }
+
+    /** Deletes the browser's second file. A stream that has failed has done so itself. */
+    async dropStream() {
+        await this.stream?.abort().catch(() => {});
+        this.stream = null;
+    }
+
+    /**
+     * Before its name is removed. A file stays usable without a name, as a scratch file must; but
+     * here only in memory, so a large one does not.
+     */
+    async unlink() {
+        await this.inTurn(async () => {
+            if (this.stream || (!this.collected && !this.isEmpty &&
+                                (await this.look()).size > CHUNK_BYTES))
+                fail(ERRNO.EIO);
+            await this.beginChange();
+        }, true).catch(errnoOf); // the next use of the file reports it
+        this.unlinked = true;
+        await this.dropStream();
+    }
+
+    async close() {
+        try {
+            if (!this.unlinked)
+                await this.sync();
+        } finally {
+            if (--this.users === 0) {
+                this.onClosed();
+                this.collected?.resize(0);
+                await this.dropStream();
+            }
+        }
+    }
+}

@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A folder on a disk, through its handle (File System Access API). A handle is only a path, and
+// every call asks the browser, so a disk that goes or comes back is noticed at once.
+// volume.d.ts describes the methods.
+
+import { DiskFile } from "./disk_file";
+import { ERRNO, fail, isNamed } from "./errors";
+import { type OpenMode } from "./volume";
+import { writeGate } from "./write_gate";
+
+const FOLDER_HANDLES_MAX = 2000;
+
+/**
+ * The browser refuses many names with a TypeError, among them ordinary Persian ones. Such a file
+ * may well exist, so the answer is never ENOENT.
+ */
+function unlessRefused(lookup: Promise<any>) {
+    return lookup.catch((error) => {
+        if (isNamed(error, "TypeError"))
+            fail(ERRNO.EINVAL);
+        throw error;
+    });
+}
+
+/** @implements {Volume} */
+export class HandleVolume {
+    constructor(top: any) {
+        this.top = top;
+        this.inMemory = false;
+        this.mayWrite = false;
+        this.folders = new Map() as Map<string, any>;
+        this.openFiles = new Map() as Map<string, DiskFile>;
+        /** closed files that lack what was written, with the errno */
+        this.incomplete = new Map() as Map<string, number>;
+    }
+
+    async isReadOnly() {
+        if (!this.mayWrite) // the user may allow it later
+            this.mayWrite = await this.top.queryPermission({ mode: "readwrite" }) === "granted";
+        return !this.mayWrite;
+    }
+
+    /** The handle does not show that the folder is there now; using it does. */
+    async folder(names: string[]): Promise<any> {
+        const key = names.join("/");
+        let handle = names.length === 0 ? this.top : this.folders.get(key);
+        if (!handle) {
+            const parent = await this.folder(names.slice(0, -1));
+            handle = await unlessRefused(parent.getDirectoryHandle(names[names.length - 1]));
+            if (this.folders.size >= FOLDER_HANDLES_MAX)
+                this.folders.clear();
+            this.folders.set(key, handle);
+        }
+        return handle;
+    }
+
+    /** @returns a file's handle, "folder" or "missing" */
+    async find(names: string[]): Promise<any> {
+        if (names.length === 0)
+            return this.top.keys().next().then(() => "folder");
+        const parent = await this.folder(names.slice(0, -1));
+        try {
+            return await unlessRefused(parent.getFileHandle(names[names.length - 1]));
+        } catch (error) {
+            if (isNamed(error, "TypeMismatchError"))
+                return "folder";
+            if (isNamed(error, "NotFoundError"))
+                return "missing";
+            throw error;
+        }
+    }
+
+    async stat(names: string[]) {
+        const found = await this.find(names);
+        if (found === "missing")
+            fail(ERRNO.ENOENT);
+        if (found === "folder")
+            return { folder: true, size: 0, modified: 0 };
+        const open = this.openFiles.get(names.join("/"));
+        if (open && !open.lost)
+            return open.stat();
+        const file = await found.getFile();
+        return { folder: false, size: file.size, modified: file.lastModified };
+    }
+
+    async* list(names: string[]) {
+        // Chromium gives "" for a name that is not UTF-8.
+        for await (const [name, handle] of await this.folder(names))
+            yield { name: name || "\ufffd", folder: handle.kind === "directory" };
+    }
+
+    async open(names: string[], how: OpenMode) {
+        let found = await this.find(names);
+        const isNew = found === "missing", key = names.join("/");
+        if (!isNew && how.exclusive)
+            fail(ERRNO.EEXIST);
+        if (found === "folder")
+            return null;
+        if (isNew) {
+            const parent = how.create ? await this.folder(names.slice(0, -1)) : fail(ERRNO.ENOENT);
+            found = await writeGate.pass(() =>
+                parent.getFileHandle(names[names.length - 1], { create: true }));
+            this.incomplete.delete(key);
+        }
+        let file = this.openFiles.get(key);
+        if (!file || file.lost)
+            this.openFiles.set(key, file = this.newFile(found, isNew));
+        file.users++;
+        return file;
+    }
+
+    newFile(handle: any, isNew: boolean) {
+        const file = new DiskFile(handle, isNew, () => {
+            for (const [key, open] of this.openFiles)
+                if (open === file) {
+                    this.openFiles.delete(key);
+                    if (file.lost)
+                        this.incomplete.set(key, file.lost);
+                }
+        });
+        return file;
+    }
+
+    async makeFolder(names: string[]) {
+        if (await this.find(names) !== "missing")
+            fail(ERRNO.EEXIST);
+        const parent = await this.folder(names.slice(0, -1));
+        await writeGate.pass(() =>
+            parent.getDirectoryHandle(names[names.length - 1], { create: true }));
+    }
+
+    /** @param key of a name that is about to be removed or replaced */
+    async forget(key: string) {
+        const file = this.openFiles.get(key);
+        this.openFiles.delete(key);
+        this.incomplete.delete(key);
+        this.folders.delete(key);
+        await file?.unlink();
+    }
+
+    async rename(from: string[], to: string[], replace: boolean) {
+        const fromKey = from.join("/"), toKey = to.join("/");
+        const lost = this.incomplete.get(fromKey);
+        if (lost) // it would get its final name without its content
+            fail(lost);
+        const open = this.openFiles.get(fromKey);
+        const found = open ? open.handle : await this.find(from);
+        if (typeof found === "string") // no browser moves a folder
+            fail(found === "folder" ? ERRNO.ENOTSUP : ERRNO.ENOENT);
+        await open?.sync();
+        const replaced = await this.find(to);
+        if (replaced !== "missing" && (!replace || replaced === "folder"))
+            fail(replace ? ERRNO.EISDIR : ERRNO.EEXIST);
+        await this.forget(toKey);
+        const parent = await this.folder(to.slice(0, -1)), name = to[to.length - 1];
+        if (!open)
+            return writeGate.pass(() => found.move(parent, name));
+        await open.move(parent, name);
+        this.openFiles.delete(fromKey);
+        this.openFiles.set(toKey, open);
+    }
+
+    async remove(names: string[], folder: boolean) {
+        const found = await this.find(names);
+        if (found === "missing")
+            fail(ERRNO.ENOENT);
+        if ((found === "folder") !== folder)
+            fail(folder ? ERRNO.ENOTDIR : ERRNO.EISDIR);
+        const parent = await this.folder(names.slice(0, -1));
+        await this.forget(names.join("/"));
+        // Removing is reported to nobody, so a command that was stopped while online can tidy up.
+        await parent.removeEntry(names[names.length - 1]);
+    }
+}

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A folder that was chosen with <input webkitdirectory>. It can only be read, but it hides no name,
+// and every browser has it. The list stays in the page (runner.js), because it may hold 250,000
+// files. volume.d.ts describes the methods.
+
+import { ERRNO, fail } from "./errors";
+import { readBlob } from "./memory_volume";
+import { askPage } from "./page_link";
+
+/** @implements {OpenFile} */
+class ListedFile {
+    constructor(file: File) {
+        this.file = file;
+    }
+
+    /** A file on a disk that was pulled also has the size 0. Only reading it shows which it is. */
+    async stat() {
+        if (this.file.size === 0) {
+            const reader = this.file.stream().getReader();
+            const { value } = await reader.read().catch(() => fail(ERRNO.ENOENT));
+            await reader.cancel();
+            if (value && value.length > 0)
+                fail(ERRNO.EIO);
+        }
+        return { folder: false, size: this.file.size, modified: this.file.lastModified };
+    }
+
+    async read(at: number, count: number) {
+        const wanted = Math.min(count, (await this.stat()).size - at);
+        if (wanted <= 0)
+            return new Uint8Array(0);
+        const bytes = await readBlob(this.file, at, wanted);
+        return bytes.length === wanted ? bytes : fail(ERRNO.EIO);
+    }
+
+    async write() { fail(ERRNO.EROFS); }
+    async truncate() { fail(ERRNO.EROFS); }
+    async sync() {}
+    async close() {}
+}
+
+/** @implements {Volume} */
+export class ListedVolume {
+    constructor(name: string) {
+        this.name = name;
+        this.inMemory = false;
+    }
+
+    async isReadOnly() {
+        return true;
+    }
+
+    /** @returns null for a folder */
+    async open(names: string[]): Promise<ListedFile | null> {
+        return this.opened(await askPage("find", { folder: this.name, names }));
+    }
+
+    /** @param found the page's answer to "find" */
+    opened(found: any) {
+        if (found === "closed")
+            fail(ERRNO.EPERM);
+        if (found === "missing" || found === "unreadable")
+            fail(found === "missing" ? ERRNO.ENOENT : ERRNO.EIO);
+        return found === "folder" ? null : new ListedFile(found);
+    }
+
+    async stat(names: string[]) {
+        const found = await askPage("find", { folder: this.name, names });
+        const closed = found === "closed", file = closed ? null : this.opened(found);
+        return file?.stat() ?? { folder: true, size: 0, modified: 0, closed };
+    }
+
+    async* list(names: string[]) {
+        const entries: [string, boolean][] | string = await askPage("list", { folder: this.name, names });
+        if (typeof entries === "string")
+            fail(entries === "missing" ? ERRNO.ENOENT : ERRNO.EIO);
+        for (const [name, folder] of entries)
+            yield { name, folder };
+    }
+
+    async makeFolder() { fail(ERRNO.EROFS); }
+    async rename() { fail(ERRNO.EROFS); }
+    async remove() { fail(ERRNO.EROFS); }
+}

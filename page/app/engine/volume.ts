@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What file_calls.js asks of the three kinds of volume: memory, a folder's handle, and a list of
+// files. `names` is a path below the volume's top. A method fails by throwing (errors.js).
+
+interface FileFacts {
+    folder: boolean;
+    /** a folder that the user has no permission to open */
+    closed?: boolean;
+    size: number;
+    /** milliseconds since 1970 */
+    modified: number;
+}
+
+export interface OpenFile {
+    stat(): Promise<FileFacts>;
+    /** A new array, which may be shorter than `count`. It is empty only at the end of the file. */
+    read(at: number, count: number): Promise<Uint8Array>;
+    /** `view` gives the bytes anew each time: a view of the C's memory ends when that grows. */
+    write(at: number, view: () => Uint8Array): Promise<void>;
+    truncate(size: number): Promise<void>;
+    sync(): Promise<void>;
+    close(): Promise<void>;
+}
+
+export interface OpenMode { create: boolean, exclusive: boolean, write: boolean }
+
+export interface Volume {
+    inMemory: boolean;
+    isReadOnly(): Promise<boolean>;
+    stat(names: string[]): Promise<FileFacts>;
+    list(names: string[]): AsyncGenerator<{ name: string, folder: boolean }, void>;
+    /** Returns null for a folder. */
+    open(names: string[], how: OpenMode): Promise<OpenFile | null>;
+    // These three are called only if the volume is not read-only.
+    makeFolder(names: string[]): Promise<void>;
+    rename(from: string[], to: string[], replace: boolean): Promise<void>;
+    remove(names: string[], folder: boolean): Promise<void>;
+}
+
+/** A folder or file that the user chose, as runner.js sends it. */
+export interface Chosen {
+    /** its path below /media */
+    name: string;
+    /** changes with each new choice */
+    id: number;
+    device: number;
+    inMemory: boolean;
+    /** runner.js has its list of files */
+    listed: boolean;
+    handle?: any;
+    file?: Blob;
+}

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The worker: runs one command, and is then ended by runner.js, together with every key that it
+// held. The scripts know files and threads, and nothing of Safelight's formats.
+
+import { errnoOf } from "./errors";
+import { fileCalls } from "./file_calls";
+import { heap } from "./heap";
+import { MemoryFile } from "./memory_volume";
+import { mounts } from "./mounts";
+import { takeAnswer, tellPage } from "./page_link";
+import { standardInput } from "./standard_streams";
+import { Threads } from "./threads";
+import { type Chosen } from "./volume";
+import { writeGate } from "./write_gate";
+
+const INTERRUPT_STACK_BYTES = 256 << 10;
+const RANDOM_BYTES_MAX = 65536; // of one call of getRandomValues()
+
+/** In the order of enum page_call in host.h. */
+const CALLS: ((...values: number[]) => Promise<number | void>)[] = [
+    fileCalls.open, fileCalls.close, fileCalls.read, fileCalls.write, fileCalls.sync,
+    fileCalls.stat, fileCalls.truncate, fileCalls.mkdir, fileCalls.rename, fileCalls.unlink,
+    fileCalls.list, fileCalls.lock, fileCalls.space, fileCalls.ready,
+    (address, _b, _c, _d, ms) => threads.sleep(address, ms),
+];
+
+const threads = new Threads((call, ...values) =>
+    CALLS[call](...values).then((answer) => answer || 0, (error) => -errnoOf(error)));
+
+let interrupt = () => {};
+
+function crash(error: unknown) {
+    tellPage("end", { crash: error instanceof Error ? `${error}\n${error.stack}` : error });
+}
+
+function importsOf(module: WebAssembly.Module) {
+    return {
+        page: {
+            call: threads.callImport(module),
+            spawn: (thread: number, stack: number) =>
+                queueMicrotask(() =>
+                    threads.run(stack, threads.module.page_thread, thread).catch(crash)),
+            wake: (address: number) => threads.wake(address),
+            now: (wall: number) => wall ? Date.now() : performance.now(),
+            zone_offset: (seconds: number) =>
+                -60 * new Date(seconds * 1000).getTimezoneOffset(),
+            random(address: number, count: number) {
+                for (let done = 0; done < count; done += RANDOM_BYTES_MAX)
+                    crypto.getRandomValues(
+                        heap.bytes(address + done, Math.min(RANDOM_BYTES_MAX, count - done)));
+            },
+            crash(why: number) {
+                throw new Error(heap.string(why));
+            },
+        },
+    };
+}
+
+function placeFiles(files: Record<string, Blob | string | Uint8Array>) {
+    for (const folder of [["media"], ["tmp"], ["var", "tmp"], ["home"], ["run"]])
+        mounts.memory.place(folder);
+    for (const [path, content] of Object.entries(files)) {
+        const names = path.split("/").filter(Boolean);
+        if (path.endsWith("/"))
+            mounts.memory.place(names);
+        else if (content instanceof Blob)
+            mounts.memory.place(names, new MemoryFile(content));
+        else
+            mounts.placeText(names, content);
+    }
+}
+
+/** @param given the paths of the input files */
+async function finish(exit: number, given: string[]) {
+    const files = await mounts.filesInMemory();
+    const kept = [...files].filter(([, file]) => file.changed)
+        .map(([path, file]) => ([path, file.bytes.take()] as [string, Uint8Array]));
+    tellPage("end", {
+        exit, kept: Object.fromEntries(kept),
+        removed: given.filter((path) => !path.endsWith("/") && !files.has(path)),
+    }, kept.map(([, bytes]) => bytes.buffer));
+}
+
+async function runCommand({ module, args, folders, files }: {module: WebAssembly.Module, args: string[], folders: Chosen[], files: Record<string, Blob | string | Uint8Array>}) {
+    const exported = 
+        (await WebAssembly.instantiate(module, importsOf(module))).exports as any;
+    heap.memory = exported.memory;
+    threads.module = exported;
+    exported.__wasm_call_ctors();
+    placeFiles(files);
+    await mounts.set(folders);
+
+    if (args.some((argument) => argument.includes("\0"))) // the rest would be an argument too
+        throw new Error("an argument contains a null character");
+    const text = ["safelight", ...args].join("\0");
+    const capacity = 3 * text.length + 1;
+    const address = threads.allocate(capacity), mainStack = exported.stackSave();
+    const interruptStack = threads.allocate(INTERRUPT_STACK_BYTES) + INTERRUPT_STACK_BYTES & ~15;
+    heap.putString(address, text, capacity);
+    interrupt = () => threads.run(interruptStack, exported.page_interrupt).catch(crash);
+    threads.run(mainStack, exported.page_main, address, args.length + 1)
+        .then((exit) => finish(exit, Object.keys(files))).catch(crash);
+}
+
+const MESSAGES: Record<string, (message: any) => unknown> = {
+    start: runCommand,
+    folders: ({ folders }) => mounts.set(folders),
+    input: ({ text, ends }) => standardInput.add(text, ends),
+    confirm: () => writeGate.confirm(),
+    answer: takeAnswer,
+    stop() {
+        interrupt();
+        writeGate.stop();
+        standardInput.interrupt();
+    },
+};
+
+/** Each message waits for the one before it: a line of input may announce a new folder. */
+let handled = Promise.resolve(null as unknown);
+
+onmessage = ({ data }) => {
+    handled = handled.then(() => MESSAGES[data.type](data)).catch(crash);
+};

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Screens on which the user chooses folders: with the browser's dialog, or by dropping them.
+
+import { part } from "../common/basics";
+import { type Content, make } from "../common/dom";
+import { _ } from "../common/language";
+import { back, button } from "../ui/core/controls";
+import { big, heading, soft, wrong } from "../ui/core/parts";
+import { type Back, BACK, draw, question, stage, type View, within } from "../ui/core/screen";
+import { session } from "../ui/core/session";
+import { APART, named, say } from "../ui/core/text";
+import { world } from "../ui/core/world";
+import { takeDroppedFiles } from "../ui/people/drop";
+import {
+    addFolder, canWriteFolders, dropFolder, type Folder, folders, type FolderSource,
+} from "./folders";
+import { allowWriting, askOffline } from "./offline";
+
+interface Choosing {
+    /** the page will write there */
+    write?: boolean;
+    /** a card, which is read from a list of its files (PAGE-2) */
+    list?: boolean;
+    /** also read from a list: a handle hides some Persian names */
+    hiddenNames?: boolean;
+    /** a sentence, if it is the wrong folder */
+    refuse?: (disk: Folder) => Content;
+}
+
+type Dropped = FileSystemDirectoryHandle | FileSystemFileHandle | null | undefined;
+
+/** What takes dropped folders, and on which screen. */
+let dropTarget = { screen: "", take: (() => {}) as (handles: Dropped[]) => unknown };
+
+export async function takeDrop(event: DragEvent) {
+    event.preventDefault(); // else the browser leaves this page, and opens what was dropped
+    const items = [...event.dataTransfer?.items || []].filter((item) => item.kind === "file");
+    if (dropTarget.screen === stage.name && items.length > 0)
+        dropTarget.take(await Promise.all(items.map((item) =>
+            item.getAsFileSystemHandle?.().catch(() => undefined))));
+    else if (!items.some((item) => item.webkitGetAsEntry()?.isDirectory))
+        await takeDroppedFiles(event);
+}
+
+/** The part of a screen that takes folders. */
+export function folderChooser(how: Choosing, took: (disk: Folder) => unknown) {
+    const byList = how.list || how.hiddenNames || !canWriteFolders;
+    let busy = 0, problem = (() => "") as View;
+    const complain = (words: View) => {
+        problem = words;
+        draw();
+    };
+    const unreadable = () =>
+        complain(() => _("That folder cannot be read. Is its disk plugged in?"));
+    const take = async (source: FolderSource) => {
+        const before = [...folders()];
+        busy++;
+        draw();
+        const disk = await within(addFolder({ ...source, card: how.list }).catch(() => undefined));
+        busy--;
+        if (disk === undefined)
+            return unreadable();
+        if (!how.refuse?.(disk))
+            return took(disk), draw();
+        complain(() => how.refuse?.(disk));
+        // Its keepers may have replaced earlier choices, so they stay.
+        return !before.includes(disk) && disk.keepers === 0 && dropFolder(disk);
+    };
+    const dropped = async (handles: Dropped[]) => {
+        problem = () => "";
+        for (const handle of handles)
+            if (byList || !handle)
+                complain(() => _("Dropping does not work here. Click “Choose a folder”."));
+            else if (handle.kind !== "directory")
+                complain(() =>
+                    say(_("%s is a file. Choose the folder that it is in."), handle.name));
+            else
+                await take({ handle });
+    };
+    const pick = () => byList ? part("folder-list").click() : window
+        .showDirectoryPicker({ mode: how.write ? "readwrite" : "read" }).then(
+            (handle) => dropped([handle]),
+            (why: Error) => why.name !== "AbortError" && unreadable());
+    const listed = (event: { target: HTMLInputElement }) => {
+        const files = [...event.target.files ?? []];
+        event.target.value = ""; // a browser would keep the paths with its session
+        complain(() => files.length === 0 && _("That folder is empty. Choose another one."));
+        return files.length > 0 && take({ files });
+    };
+    return (words = _("Choose a folder"), kind = "main") => {
+        dropTarget = { screen: stage.name, take: dropped };
+        return [wrong(problem()), make("div drop", { "aria-busy": String(busy > 0) },
+            button("choose-folder", words, pick, kind),
+            byList && make("input", { id: "folder-list", type: "file", webkitdirectory: "",
+                hidden: "", autocomplete: "off", onchange: listed }),
+            soft(busy > 0 ? _("Looking into the folder.")
+                : byList ? _("The browser may ask whether to “upload” the files. Nothing is sent.")
+                    : _("Or drag the folder or disk onto this page.")))];
+    };
+}
+
+/**
+ * @param name of the screen
+ * @param view its heading and text
+ * @returns the disk; -1: back
+ */
+export async function askFolder(name: string, view: View, how: Choosing = {}): Promise<Folder | Back> {
+    if (how.write && await askOffline() === -1)
+        return -1;
+    let chooser: View;
+    const disk = await question<Folder | Back>(name, (done) => [view(),
+        (chooser = chooser || folderChooser(how, done))(), back(done)]);
+    return disk !== -1 && how.write && await allowWriting(disk) === -1 ? -1 : disk;
+}
+
+function folderRow(disk: Folder) {
+    const keys = world.keys.filter((key) => key.disk === disk);
+    return make("li", { "data-keepers": disk.keepers }, make("span", {},
+        make("b", {}, named(disk.name)),
+        disk.keepers > 0 && [APART, say(_("Keepers: %s"), disk.keepers)],
+        keys.length > 0 && [APART, say(_("Keys: %s"), keys.length)]),
+    button("remove-" + disk.name, _("Remove from list"), () => dropFolder(disk), "link"));
+}
+
+/**
+ * Collects the folders of the keepers. A key in one of them is kept for later.
+ * @param always also if there are keepers already
+ * @returns -1: back
+ */
+export async function askKeepers(always?: boolean): Promise<true | Back> {
+    const any = () => folders().some((disk) => disk.keepers > 0);
+    const useful = (disk: Folder) =>
+        disk.keepers + disk.homes.length + disk.kits.length > 0;
+    const chooser = folderChooser({ refuse: (disk) => !useful(disk) && [
+        say(_("No keeper was found in %s."), disk.name), " ",
+        _("A keeper is a folder whose name has 32 letters and digits. Choose it, or its disk.")],
+    }, () => {});
+    return (any() && !always) || question<true | Back>("choose-keepers", (done) => [
+        heading(_("Choose the disks that store the film")),
+        big(_("The film is stored in encrypted pieces on several disks, called keepers.")),
+        big(_("Plug in all that you have. Then choose each disk here, one after another.")),
+        folders().some(useful) && make("ul folders", {},
+            folders().filter(useful).map(folderRow)),
+        any() ? chooser(_("Choose another disk"), "") : chooser(),
+        any() && button("continue", _("I have chosen all my disks"), () => done(true), "main"),
+        !any() && session.key ? button("no-disks", _("I have no disk here"), () => done(BACK), "link")
+            : back(done)]);
+}

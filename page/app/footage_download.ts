@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Saves a clip as a download, for browsers that cannot write into a folder (Firefox, Safari). A
+// download comes from memory, so a large clip is saved in pieces. The user then chooses the pieces,
+// `safelight split --verify` checks them, and the browser joins them without loading them.
+
+import { save } from "../common/hand_on";
+import { _ } from "../common/language";
+import { back, button, field } from "../ui/core/controls";
+import { host } from "../ui/core/host";
+import { begin, ending } from "../ui/core/jobs";
+import { details, trouble } from "../ui/core/messages";
+import { big, heading, soft, wrong } from "../ui/core/parts";
+import { bytesOf } from "../ui/core/paths";
+import { question, show, within } from "../ui/core/screen";
+import { amount, named, say } from "../ui/core/text";
+import { type Told } from "../ui/core/told";
+import { keeperReport, notEncrypted } from "../ui/footage/save";
+import { fetchClip, fetchProgress } from "./footage";
+import { stayAwake } from "./guard";
+import { addJobs } from "./job_table";
+import { askOffline } from "./offline";
+
+addJobs({
+    "clip-piece": { is: ["READS"], words: ["split", "--size={size}", "--piece={piece}",
+        "--out={file}", "--", "{what}"] },
+    "verify-pieces": { is: ["READS"], words: ["split", "--verify={upload}", "--", "{what}"] },
+});
+
+/** The most that one download takes from memory. */
+function pieceBytes() {
+    return 500e6;
+}
+
+/**
+ * Shows the progress of a job that is not shared.
+ * @param work sets `state.begun`
+ * @returns exit 130: the user stopped it
+ */
+async function withProgress(clip: Told, work: (state: Told) => Promise<Told>): Promise<Told> {
+    const state: Told = {};
+    const release = stayAwake();
+    show("downloading", () => [heading(named(clip.name)), fetchProgress(state.begun),
+        button("stop", _("Stop for now"), () => host.post("/stop", state.begun))]);
+    return within(work(state).finally(release));
+}
+
+function runOnClip(clip: Told, job: string, paths: Told, key: Told) {
+    return withProgress(clip, async (state) => {
+        state.begun = await begin(job, { what: clip.path, ...paths }, key);
+        return { ...await ending(state.begun), blob: await host.outputOf(state.begun) };
+    });
+}
+
+/**
+ * @param answer with `blob`, if it succeeded
+ * @returns whether the browser has got it
+ */
+async function handToBrowser(answer: Told, name: string): Promise<boolean> {
+    if (answer.exit !== 0) {
+        if (answer.exit !== 130)
+            await trouble(() => _("It was not saved"), answer);
+        return false;
+    }
+    if (await askOffline() === -1) // the computer may have gone online meanwhile
+        return false;
+    save(new Blob([answer.blob], { type: "application/octet-stream" }), name);
+    return true;
+}
+
+/** @returns the answer of the check, once the whole clip is downloaded */
+async function downloadPieces(clip: Told, key: Told): Promise<Told | undefined> {
+    const count = Math.ceil(clip.bytes / pieceBytes());
+    const nameOfPiece = (n: number) => clip.name + "." + String(n).padStart(3, "0");
+    const saved: Set<number> = new Set();
+    const numbers = Array.from({ length: count }, (none, i) => i + 1);
+    let refused: Told | undefined;
+    for (;;) {
+        const next = numbers.find((n) => !saved.has(n));
+        const chosen = await question("pieces", (done) => [
+            heading(say(_("Save %1$s in %2$s pieces"), clip.name, count)),
+            big(_("This browser cannot save so large a clip at once. Chrome and Edge can.")),
+            soft(say(_("This needs %s of free space."), amount(2 * clip.bytes))),
+            heading(_("First, save each piece")), numbers.map((n) => button("piece-" + n,
+                say(saved.has(n) ? _("Piece %s: saved") : _("Piece %s"), n), () => done(n),
+                n === next ? "main" : "")),
+            heading(_("Then join the pieces")),
+            refused && [
+                wrong(_("Those files are not this clip. Choose each piece exactly once.")),
+                details([refused.error])],
+            field("pieces", _("Choose all the pieces in your Downloads folder"), { type: "file",
+                multiple: "",
+                onchange: (event: any) => done([...event.target.files]) }),
+            back(done)]);
+        if (chosen === -1)
+            return undefined;
+        if (typeof chosen === "number") {
+            const piece = await runOnClip(clip, "clip-piece",
+                { size: bytesOf(String(pieceBytes())), piece: bytesOf(String(chosen)) }, key);
+            if (await handToBrowser(piece, nameOfPiece(chosen)))
+                saved.add(chosen);
+            continue;
+        }
+        const numberOf = (file: File) => Number(/\.(\d+)[^.]*$/.exec(file.name)?.[1]);
+        const blob = new Blob(chosen.sort((a: File, b: File) =>
+            numberOf(a) - numberOf(b)));
+        const answer = await runOnClip(clip, "verify-pieces", { upload: blob }, key);
+        refused = answer.exit === 4 ? answer : undefined;
+        if (!refused && await handToBrowser({ ...answer, blob }, clip.name))
+            return answer;
+    }
+}
+
+export async function downloadClip(clip: Told, key: Told) {
+    const inPieces = clip.bytes > pieceBytes();
+    if (await question("download", (done) => [heading(say(_("Save %s"), clip.name)),
+        big(_("The clip goes into your Downloads folder. The browser lists its name there.")),
+        notEncrypted(),
+        button("continue", _("Continue"), () => done(true), "main"), back(done)]) === -1 ||
+        await askOffline() === -1)
+        return;
+    const answer = inPieces ? await downloadPieces(clip, key)
+        : await withProgress(clip, (state) => fetchClip(clip, key, state));
+    if (answer && (inPieces || await handToBrowser(answer, clip.name)))
+        await question("downloaded", (done) => [
+            heading(say(_("The browser is saving %s"), clip.name)),
+            big(_("The clip is verified. Keep this page open until the download has finished.")),
+            inPieces && big(_("You can then delete the pieces.")), keeperReport(answer),
+            soft(_("Remove the clip from the browser's list of downloads afterwards.")),
+            button("read", _("OK"), done, "main")]);
+}

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The jobs that the app can run: the window's, which the build copies into the page, and its own.
+
+import { part } from "../common/basics";
+
+/**
+ * A row of src/programs/web/job_table.c, or one that only the app has. There are two more flags.
+ * GUIDED: standard input stays open. READS: it changes no key folder or keeper.
+ */
+export type Job = {is: string[], words?: string[]};
+
+export const jobTable = new Map<string, Job>();
+
+/** Adds jobs, or flags to known ones. */
+export function addJobs(jobs: Record<string, Job>) {
+    for (const [name, job] of Object.entries(jobs)) {
+        const known = jobTable.get(name);
+        jobTable.set(name, { ...known, ...job, is: [...known?.is || [], ...job.is] });
+    }
+}
+
+addJobs(JSON.parse(part("jobs").textContent || ""));
+addJobs({
+    "unlock": { is: ["READS"] },
+    "suggest-passphrase": { is: ["KEYLESS"], words: ["passphrase", "suggest"] },
+    "test-passphrase": { is: ["KEYLESS"], words: ["passphrase", "test"] },
+});

@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Stands in for the window's server (src/programs/web/), so that the screens of page/web/ also run
+// in the app. post() answers the same routes, and runner.js runs each job's command.
+
+import { textOf } from "../common/basics";
+import { answerOf } from "../ui/core/jobs";
+import { poll } from "../ui/core/poll";
+import { type Told } from "../ui/core/told";
+import { world } from "../ui/core/world";
+import { forgetMemoryHomes, homeFor, keepMemoryHome, memoryHomeFiles, memoryOwners } from "./homes";
+import { type Job, jobTable } from "./job_table";
+import { startCommand } from "./runner";
+
+const RUN_FILE = "/run/file"; // {file} and {text}; with a number behind it, an {upload}
+const OWN_HOME = "/home/safelight"; // {home}
+
+const jobs = {
+    session: 1, begun: 0,
+    runs: new Map() as Map<number, Told>,
+    warnings: [] as string[], // of runs that are not shared, until they are heard
+    changed: false,
+};
+
+/** Redraws soon. Many changes at once cost one redraw. */
+function noteChange() {
+    if (jobs.changed)
+        return;
+    jobs.changed = true;
+    setTimeout(() => {
+        jobs.changed = false;
+        poll();
+    }, 50);
+}
+
+// ---- from a job to a command ----
+
+function fieldText(base64: string) {
+    return textOf(Uint8Array.from(atob(base64), (c) => c.charCodeAt(0)));
+}
+
+/** As append_contact_args() does: one ALIAS=FILE for each uploaded contact file. */
+function contactWords(fields: Told) {
+    return Object.keys(fields).filter((name) => /^alias\d+$/.test(name))
+        .map((name) => "{" + name + "}={upload" + name.slice("alias".length) + "}");
+}
+
+/**
+ * As append_repeated_arg() does: an argument with {each} is repeated for each0, each1 and so on.
+ */
+function repeatedArgument(argument: string, fields: Told) {
+    return !argument.includes("{each}") ? [argument] : Object.keys(fields)
+        .filter((name) => /^each\d+$/.test(name))
+        .map((name) => argument.replace("{each}", "{" + name + "}"));
+}
+
+/** As web_job_build_command() does. {name?} omits its argument if that field is absent or empty. */
+function argumentsOf(job: Job, fields: Told) {
+    const own: Record<string, string> = { text: RUN_FILE, file: RUN_FILE, home: OWN_HOME };
+    const fill = (word: string) => word.replace(/\{(\w+)\??\}/g, (all, name) =>
+        /^upload\d*$/.test(name) ? RUN_FILE + "." + Number(name.slice(6))
+            : own[name] ?? fieldText(fields[name]));
+    const [verb, ...words] = (job.words || []).filter((word) =>
+        [...word.matchAll(/\{(\w+)\?\}/g)].every(([, name]) => fields[name]));
+    const key = fields.kit ? ["--home={own_home}", "--kit={kit}"].map(fill)
+        : ["home", "production"].filter((name) => fields[name])
+            .map((name) => "--" + name + "=" + fieldText(fields[name]));
+    if (job.is.includes("PIPED")) // no pipe is needed: the upload is only in the worker's memory
+        words.forEach((word, i) => { words[i] = word.replace(/(^|[:@])-$/, "$1{upload}"); });
+    const none = words.includes("--no-passphrase");
+    return [verb, "--json", "--progress=json", ...none ? [] : ["--passphrase-fd=0"],
+        ...job.is.includes("KEYLESS") ? [] : key,
+        ...words.flatMap((word) => word === "{contacts}" ? contactWords(fields)
+            : repeatedArgument(word, fields)).map(fill)];
+}
+
+/** @param line of standard error */
+function noteLine(one: Told, line: string) {
+    const told = answerOf(line);
+    if (told.task !== undefined)
+        one.progress = line;
+    else if (told.say === "warning" && one.shared)
+        one.warnings.push(line);
+    else if (told.say === "warning" && one.session === jobs.session)
+        jobs.warnings.push(line);
+    else if (told.say === undefined && Object.keys(told).length > 1)
+        one.steps.push(JSON.parse(line));
+    noteChange();
+}
+
+/** @param end what runner.js says */
+function noteEnd(one: Told, end: Told) {
+    keepMemoryHome(one.key, end.kept, end.removed);
+    Object.assign(one, {
+        ended: true, ended_s: Math.floor(Date.now() / 1000), kept: end.kept, command: undefined,
+        answer: end.crash ? JSON.stringify({ exit: -1, crash: end.crash }) : end.stdout,
+    });
+    // Results from before a lock are shown again to whoever knows the same key's passphrase,
+    // or types the same recovery phrase.
+    if (one.is.includes("UNLOCKS") && end.exit === 0 && one.session === jobs.session)
+        for (const other of jobs.runs.values())
+            if (other.shared && other.owner === one.owner)
+                other.session = jobs.session;
+    noteChange();
+}
+
+function startRun(asked: Told, input: string) {
+    if (asked.session !== jobs.session)
+        return 410;
+    const job = jobTable.get(asked.errand);
+    if (job?.words === undefined)
+        return 400;
+    const key = atob(asked.kit || asked.home || "");
+    const { upload: uploads = [], ...fields } = asked;
+    const home = asked.home && homeFor(key, job.is.includes("READS"));
+    if (home)
+        fields.home = btoa(home.path);
+    if (asked.kit && !asked.own_home) // the page may not yet write to the kit's disk
+        fields.own_home = btoa(job.is.includes("READS") ? OWN_HOME
+            : key.slice(0, key.lastIndexOf("/")) + "/safelight-state");
+    const files: Told = memoryHomeFiles(key);
+    uploads.forEach((file: Blob, i: number) =>
+        Object.assign(files, { [RUN_FILE + "." + i]: file }));
+    if (asked.text !== undefined && job.words.some((word) => word.includes("{text}")))
+        files[RUN_FILE] = asked.text;
+    const one: Told = {
+        run: ++jobs.begun, errand: asked.errand, is: job.is, shared: job.is.includes("SHARED"), key,
+        owner: memoryOwners.get(key) ?? key,
+        session: jobs.session, name: fieldText(asked.roll || asked.what || ""),
+        disk64: asked.disk || asked.place || "", ended: false, stopped: false, state: "running",
+        progress: "", warnings: [], warnings_omitted: 0, steps: [],
+    };
+    one.command = startCommand({
+        args: argumentsOf(job, fields), input, files, interactive: job.is.includes("GUIDED"),
+        onLine: (line, stream) => stream === "stderr" && noteLine(one, line),
+        onState: (state) => Object.assign(one, { state }) && noteChange(),
+    });
+    one.done = one.command.done.then((end: Told) => {
+        home?.release();
+        return noteEnd(one, end);
+    });
+    jobs.runs.set(one.run, one);
+    noteChange();
+    return { run: one.run };
+}
+
+// ---- the routes ----
+
+/** A run of this session, with its progress, and the files that it has left in memory (`kept`). */
+export function hostRun(begun: Told) {
+    const one = jobs.runs.get(begun.run);
+    return one?.session === jobs.session ? one : undefined;
+}
+
+async function runAnswer(fields: Told) {
+    const one = hostRun(fields);
+    if (one === undefined)
+        return 404;
+    await one.done;
+    if (!one.shared && !one.is.includes("PAGE") && !one.kept?.[RUN_FILE])
+        jobs.runs.delete(one.run);
+    return one.session === jobs.session ? one.answer : 404;
+}
+
+function hostState() {
+    const runs = [...jobs.runs.values()].filter((one) => one.shared && hostRun(one));
+    return {
+        session: jobs.session, plugs: world.plugs, volume_changes: 0, windows: 1,
+        warnings: jobs.warnings.splice(0), warnings_omitted: 0, working: isWorking("SHARED"),
+        runs: runs.map((one) => ({ ...one, command: undefined, done: undefined, kept: undefined,
+            answer: undefined })),
+    };
+}
+
+async function passphraseAdvice(fields: Told, input: string) {
+    const errand = input === "" ? "suggest-passphrase" : "test-passphrase";
+    const begun = startRun({ errand, session: jobs.session }, input + "\n");
+    const text = typeof begun === "number" ? begun : await runAnswer(begun);
+    const answer = answerOf(String(text));
+    return { drawn: answer.passphrase, weak: answer.weak };
+}
+
+/** A route about one run. */
+function onRun(act: (one: Told, input: string) => any): (fields: Told, input: string) => number {
+    return (fields, input) => {
+        const one = hostRun(fields);
+        return one === undefined || act(one, input) === false ? 404 : 200;
+    };
+}
+
+/** Each gives a status, the text of its reply, or an object. */
+const ROUTES: Record<string, (fields: Told, input: string) => any> = {
+    "/run": startRun, "/answer": runAnswer, "/state": hostState, "/passphrase": passphraseAdvice,
+    "/lock": endSession,
+    "/write": onRun((one, input) => one.command?.write(input)),
+    "/forget": onRun((one) => one.ended && jobs.runs.delete(one.run)),
+    "/stop": onRun((one) => {
+        if (!one.stopped) // a second Ctrl-C would end it before it has said what is kept
+            one.command?.stop();
+        one.stopped = true;
+    }),
+};
+
+/** @param input for the command */
+export async function post(route: string, fields: Told, input: string = ""): Promise<{status: number, text: string}> {
+    const reply = await ROUTES[route](fields, input);
+    return typeof reply === "number" ? { status: reply, text: "" }
+        : { status: 200, text: typeof reply === "string" ? reply : JSON.stringify(reply) };
+}
+
+// ---- what transport.js has besides ----
+
+export async function upload(files: Blob[]): Promise<any> {
+    return files;
+}
+
+/** The file that an ended job has written as {file}. It is given once. */
+export async function outputOf(begun: Told): Promise<Blob | undefined> {
+    const file = hostRun(begun)?.kept?.[RUN_FILE];
+    await post("/forget", begun);
+    return file && new Blob([file]);
+}
+
+// ---- for the shell ----
+
+/** @param flags any of which a running job has */
+export function isWorking(...flags: string[]) {
+    return [...jobs.runs.values()].some((one) => !one.ended &&
+        flags.some((flag) => one.is.includes(flag)));
+}
+
+export function isPausedOnline() {
+    return [...jobs.runs.values()].some((one) => !one.ended && one.state === "online");
+}
+
+/** Shared runs go on, unseen. The others are stopped, and their workers take their keys along. */
+function endSession() {
+    for (const one of jobs.runs.values())
+        if (!one.shared) {
+            one.command?.stop();
+            jobs.runs.delete(one.run);
+        }
+    forgetMemoryHomes();
+    jobs.session++;
+    jobs.warnings = [];
+    return 200;
+}

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Asks for a key: a key folder or kit on a disk, or the recovery phrase, with an invitation if no
+// keeper has a recovery record. A key from a recovery phrase stays in memory.
+
+import { _ } from "../common/language";
+import { type AnswerOf } from "../ui/core/answers";
+import { actions, back, button, field, form, submit, typed } from "../ui/core/controls";
+import { run, UPLOAD_BYTES } from "../ui/core/jobs";
+import { type Key, type KeyFile, keyOf, type KeyRequest } from "../ui/core/keys";
+import { details } from "../ui/core/messages";
+import { big, heading, sixNumbers, soft, wrong } from "../ui/core/parts";
+import { pathOf } from "../ui/core/paths";
+import { type Back, BACK, draw, moment, question, type View } from "../ui/core/screen";
+import { say } from "../ui/core/text";
+import { keyChoices, unlock } from "../ui/core/unlock";
+import { world } from "../ui/core/world";
+import { phraseProblem } from "../ui/people/recovery_phrase";
+import { askKeepers, folderChooser } from "./folder_screens";
+import { canWriteFolders, type Folder, folders } from "./folders";
+import { memoryOwners, newMemoryHome } from "./homes";
+import { addJobs } from "./job_table";
+
+type Recovered = AnswerOf<"recover-in-memory">;
+
+const NO_RECORD: Recovered = { exit: 3, recipient: "" };
+
+addJobs({
+    "recover-in-memory": { is: [], words: ["person", "restore", "--keeper={keeper}",
+        "--out=/tmp/me.card", "--words-fd=0", "--no-passphrase"] },
+    "identity-in-memory": { is: [], words: ["person", "restore", "--out=/tmp/me.card",
+        "--words-fd=0", "--no-passphrase"] },
+    "accept-in-memory": { is: [], words: ["person", "accept", "--yes", "--", "{upload}"] },
+});
+
+/** @param film with its `production` */
+function addMemoryKey(home: string, film: { production?: string }) {
+    const key = { ...keyOf({ home, production64: btoa(pathOf(film, "production")) }),
+        memory: true };
+    world.keys.push(key);
+    return key;
+}
+
+/**
+ * The invitation is accepted in memory only, and is dropped unless its code was compared.
+ * @param home has the person's keys
+ * @param noRecord the user had hoped to do without an invitation
+ * @returns the keys; none: back
+ */
+async function askInvitation(home: string, noRecord: boolean): Promise<KeyFile[]> {
+    let answer: AnswerOf<"accept-in-memory"> | undefined;
+    while (answer === undefined || answer.production === undefined) {
+        const refused = answer;
+        const file: File | Back = await question<File | Back>("invitation-file", (done) => [
+            heading(_("Choose your invitation")),
+            noRecord && big(_("These keepers have no recovery record for that recovery phrase.")),
+            big(_("An invitation is a file that a member of the production made for you.")),
+            refused && [wrong(_("That file is not an invitation for this recovery phrase.")),
+                details([refused.error?.split("\n")[0]])],
+            field("invitation", _("Choose the invitation"), { type: "file",
+                onchange: ({ target }: { target: HTMLInputElement }) =>
+                    target.files?.[0] && done(target.files[0]) }),
+            soft(_("If you have none, ask a member of the production to invite you again.")),
+            back(done)]);
+        if (file === -1)
+            return [];
+        moment();
+        answer = await run("accept-in-memory", { upload: file.slice(0, UPLOAD_BYTES) },
+            { paths: { home } });
+    }
+    const accepted = answer;
+    const same = await question<boolean>("invitation-code", (done) => [
+        heading(_("Call the person who invited you")),
+        big(_("Ask them to read out the verification code of the invitation. Does it match?")),
+        sixNumbers(accepted), button("yes", _("Yes, it matches"), () => done(true), "main"),
+        button("no", _("No: cancel"), () => done(false))]);
+    return same ? [addMemoryKey(home, accepted)] : [];
+}
+
+/**
+ * The first keeper that has a recovery record is enough.
+ * @returns exit 3: none has one
+ */
+async function recoverInMemory(phrase: string, home: string): Promise<Recovered> {
+    let answer = NO_RECORD;
+    for (const disk of folders().filter((one) => one.keepers > 0)) {
+        answer = await run("recover-in-memory", { keeper: disk.path },
+            { paths: { home } }, [phrase]);
+        if (answer.exit === 0 || answer.exit === 2)
+            break;
+    }
+    return answer;
+}
+
+/**
+ * @param invited the user has an invitation
+ * @returns the keys; none: back
+ */
+async function askPhrase(invited: boolean): Promise<KeyFile[]> {
+    let refused: Recovered | undefined;
+    let busy = false;
+    const home = newMemoryHome();
+    const check = async (done: (answer: Recovered) => void) => {
+        const phrase = typed("phrase");
+        busy = true;
+        draw();
+        const record = invited ? NO_RECORD : await recoverInMemory(phrase, home);
+        const answer = record.exit !== 3 ? record : await run("identity-in-memory",
+            {}, { paths: { home } }, [phrase]);
+        busy = false;
+        refused = answer.exit === 0 ? undefined : answer;
+        if (refused)
+            return draw();
+        memoryOwners.set(home, answer.recipient);
+        return done(answer);
+    };
+    const found = await question<Recovered | Back>("phrase", (done) => [form("phrase-form", () => busy || check(done),
+        heading(_("Type your recovery phrase")),
+        invited &&
+            big(_("An invitation opens only with your key. Your recovery phrase is that key.")),
+        big(_("Type the 24 words, or their numbers, from your paper. Put spaces between them.")),
+        refused && phraseProblem(refused),
+        field("phrase", _("Recovery phrase"), { rows: 5, required: true, autocapitalize: "none" }),
+        soft(_("The key stays in memory. Nothing is stored on this computer.")),
+        busy ? big(_("One moment.")) : submit(_("Continue")), back(done))]);
+    return found === -1 ? [] : found.films?.map((film: { production?: string }) =>
+        addMemoryKey(home, film)) || askInvitation(home, !invited);
+}
+
+function noKeyIn(among: () => KeyFile[], disk: Folder) {
+    if (among().some((key) => key.disk === disk))
+        return "";
+    if (disk.kits.length > 0)
+        return say(_("%s has only a kit. A kit backs up cards, but cannot read the film."),
+            disk.name);
+    if (disk.homes.some((home) => home.productions?.length === 0))
+        return say(_("The key in %s has not joined a production yet."), disk.name);
+    return say(_("No key was found in %s. Choose the USB stick, or the key's folder."), disk.name);
+}
+
+/** @returns the keys that were added */
+async function askKeyFolder(wanted: KeyRequest, hiddenNames = false): Promise<KeyFile[] | Back> {
+    const { among, view, more, fromPhrase } = wanted;
+    const how = { refuse: (disk: Folder) => noKeyIn(among, disk), hiddenNames };
+    for (;;) {
+        let chooser: View;
+        const answer = await question<Folder | Back | string>("key", (done) => [
+            view ? view() : [heading(_("Choose the USB stick with your key or kit")),
+                big(_("Plug in the stick, and choose it."))],
+            (chooser ??= folderChooser(how, done))(),
+            fromPhrase && actions(
+                button("phrase", _("I have a recovery phrase"), () => done("phrase")),
+                button("invited", _("I have an invitation"), () => done("invited"))),
+            fromPhrase && canWriteFolders && !hiddenNames && button("hidden-names",
+                _("My key is on the stick, but this page does not find it"), () => done("list"),
+                "link"),
+            more?.(), back(done)]);
+        if (typeof answer !== "string")
+            return answer === BACK ? BACK : among().filter((key) => key.disk === answer);
+        if (answer === "list")
+            return askKeyFolder(wanted, true);
+        const keys = await askKeepers() === BACK ? [] : await askPhrase(answer === "invited");
+        if (keys.length > 0)
+            return keys;
+    }
+}
+
+/** The only key needs no question. */
+export async function askKey(wanted: KeyRequest): Promise<Key | Back> {
+    for (let asks = wanted.always; ; asks = true) {
+        const keys = wanted.among();
+        const key = keys.length === 0 ? "other" : keys.length === 1 && !asks ? keys[0]
+            : await question<KeyFile | Back | "other">("which-key", (done) => [
+                keyChoices(keys, done),
+                actions(button("other-key", _("Use another key"), () => done("other")), back(done)),
+                wanted.more?.()]);
+        if (key === BACK)
+            return BACK;
+        const added = key === "other" ? await askKeyFolder(wanted) : [key];
+        if (added === BACK && keys.length === 0)
+            return BACK;
+        const open = added !== BACK && added.length === 1 && await unlock(added[0]);
+        if (open)
+            return open;
+    }
+}

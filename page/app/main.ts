@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Entry point of the app: Safelight in one HTML file. It makes no decisions: it runs the command in
+// a worker, and shows the results.
+
+import { part } from "../common/basics";
+import { _ } from "../common/language";
+import { type Host } from "../ui/core/host";
+import { details } from "../ui/core/messages";
+import { big, heading } from "../ui/core/parts";
+import { poll } from "../ui/core/poll";
+import { draw, show, stage } from "../ui/core/screen";
+import { world } from "../ui/core/world";
+import { goHome } from "../ui/shell/places";
+import { onActivity, startShell } from "../ui/shell/shell";
+import { backupHost } from "./backup_steps";
+import { askKeepers, takeDrop } from "./folder_screens";
+import { canWriteFolders, keeperPresent } from "./folders";
+import { footageHost } from "./footage";
+import { browserProblem, guard, guardWork, waitForOtherTab, warnOfClosing } from "./guard";
+import { isWorking, outputOf, post, upload } from "./jobs";
+import { keepersHost } from "./keepers";
+import { askKey } from "./key_screens";
+import { allowWriting, onlineBanner } from "./offline";
+import { parcelsHost } from "./parcels";
+import { peopleHost } from "./people";
+import { teamHost } from "./people_team";
+import {
+    confirmSafeBrowsingOff, engine, mayWrite, removeFolder, setFolder, startCommand, unpacked,
+} from "./runner";
+import { setupHost } from "./setup";
+
+const TICK_MS = 1000;
+
+const appHost: Host = {
+    post, upload, outputOf,
+    lookAround: async () => draw(), // folders.ts keeps the disks and keys up to date.
+    isKnown: () => true,
+    canWrite: canWriteFolders,
+    banner: onlineBanner,
+    chooseKey: askKey,
+    chooseKeepers: askKeepers,
+    allowWriting: () => allowWriting(),
+    backup: backupHost,
+    footage: footageHost,
+    keepers: keepersHost,
+    parcels: parcelsHost,
+    people: peopleHost,
+    team: teamHost,
+    setup: setupHost,
+};
+
+function unsupported(feature: string) {
+    show("unsupported", () => [heading(_("This browser cannot run Safelight")),
+        big(_("Open this page in a recent Chrome or Edge, on a computer.")),
+        big(_("If this is one, a security setting may have turned WebAssembly off.")),
+        details([feature])]);
+}
+
+function listen() {
+    onActivity(() => guardWork(true));
+    for (const event of ["online", "offline"])
+        window.addEventListener(event, draw);
+    window.addEventListener("beforeunload", warnOfClosing);
+    setInterval(() => {
+        guardWork(false);
+        if (isWorking("SHARED"))
+            poll();
+    }, TICK_MS);
+}
+
+async function main() {
+    part("bare").remove();
+    stage.titled = false;
+    Object.assign(world, { choosesDisks: true, ended: true });
+    startShell(appHost);
+    window.addEventListener("drop", takeDrop);
+    const problem = browserProblem() || await waitForOtherTab().catch(() => "locks");
+    if (problem)
+        return unsupported(problem);
+    world.ended = false;
+    listen();
+    await poll();
+    return goHome();
+}
+
+// For the tests and benchmarks, which drive the page through the browser's debugging protocol.
+Object.assign(globalThis, {
+    host: appHost, part, poll, world,
+    confirmSafeBrowsingOff, engine, mayWrite, removeFolder, setFolder, startCommand, unpacked,
+    guard, guardWork, keeperPresent, warnOfClosing,
+});
+
+main();

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the user must do before the page writes: go offline, because Chrome reports the files that a
+// page writes, and give the browser's permission. runner.js enforces the first; this explains it.
+
+import { make } from "../common/dom";
+import { _ } from "../common/language";
+import { back, button } from "../ui/core/controls";
+import { big, heading, soft, wrong } from "../ui/core/parts";
+import { type Back, draw, question } from "../ui/core/screen";
+import { say } from "../ui/core/text";
+import { type Folder, folders, mountFolder } from "./folders";
+import { isPausedOnline } from "./jobs";
+import { confirmSafeBrowsingOff, mayWrite } from "./runner";
+
+function offlineAdvice() {
+    const confirmOff = () => {
+        confirmSafeBrowsingOff();
+        draw();
+    };
+    return [big(_("Turn off Wi-Fi, and unplug the network cable. The page then continues.")),
+        make("p", {}, _("A browser can report the name and fingerprint of each file it saves."),
+            " ", _("Chrome sends them to Google. Without a network, nothing is sent.")),
+        make("details", {}, make("summary", {}, _("I cannot go offline, or the page still waits")),
+            make("p", {}, _("A VPN can make a computer seem connected. Turn the VPN off.")),
+            make("p", {}, _("Or turn the reports off in the browser's privacy settings:")),
+            make("ul", {},
+                make("li", {}, say(_("In Chrome, set %1$s to %2$s."), "Safe Browsing",
+                    "No protection")),
+                make("li", {}, say(_("In %1$s, turn off %2$s."), "Edge",
+                    "Microsoft Defender SmartScreen")),
+                make("li", {}, say(_("In %1$s, turn off %2$s."), "Firefox",
+                    "Block dangerous and deceptive content"))),
+            soft(_("This page cannot check that setting. It relies on your answer.")),
+            button("reports-off", _("I have turned the reports off"), confirmOff))];
+}
+
+/** Above every screen, while a command waits. */
+export function onlineBanner() {
+    return isPausedOnline() && make("section box alert", { id: "online", role: "alert" },
+        heading(_("Paused: this computer is online")), big(_("Nothing is lost.")), offlineAdvice());
+}
+
+/** @returns -1: back */
+export async function askOffline(): Promise<true | Back> {
+    return mayWrite() || question("offline", (done) => [mayWrite() && done(true),
+        heading(_("First, disconnect from the internet")), offlineAdvice(), back(done)]);
+}
+
+/** @returns -1: back */
+async function askPermission(disk: Folder): Promise<true | Back> {
+    const mode = { mode: "readwrite" };
+    if (await disk.handle.queryPermission(mode) === "granted")
+        return true;
+    let refused = false;
+    return question("permission", (done) => [
+        heading(say(_("Allow this page to write to %s"), disk.name)),
+        big(_("The browser will ask whether this page may save changes there. Allow it.")),
+        wrong(refused && _("The browser did not allow it. Try again, or choose the folder again.")),
+        button("allow", _("Continue"), async () => {
+            refused = await disk.handle.requestPermission(mode).catch(String) !== "granted";
+            return refused ? draw() : done(true);
+        }, "main"), back(done)]);
+}
+
+/**
+ * Shows nothing if the page may write already.
+ * @param disks none: all that have keepers or keys
+ * @returns -1: back
+ */
+export async function allowWriting(...disks: Folder[]): Promise<true | Back> {
+    if (await askOffline() === -1)
+        return -1;
+    const all = disks.length > 0 ? disks
+        : folders().filter((disk) => disk.keepers + disk.homes.length + disk.kits.length > 0);
+    for (const disk of all.filter((one) => one.handle && !one.files && !one.writable)) {
+        if (await askPermission(disk) === -1)
+            return -1;
+        disk.writable = true;
+        mountFolder(disk);
+    }
+    return true;
+}

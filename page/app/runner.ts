@@ -1,0 +1,293 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Runs the command, safelight, inside the page: each run is a new worker (page/app/engine/). The
+// folders that the user has chosen appear to every run as /media/NAME.
+
+/** A folder or file that the user chose. */
+export interface FolderChoice {
+    /** of a folder or a file. */
+    handle?: any;
+    /** from <input webkitdirectory> */
+    files?: Iterable<File>;
+    /** a single file */
+    file?: File;
+    /** only this folder of the list, as a path below its top */
+    below?: string;
+    /** more folders for the list, as paths below its top */
+    folders?: string[];
+    /** more files for the list, which cannot be read */
+    unreadable?: string[];
+    /** folders of the list that the user has no permission to open */
+    closed?: string[];
+    /** each command changes only its own copy */
+    inMemory?: boolean;
+}
+
+interface CommandResult {
+    /** -1 if it was killed or has crashed */
+    exit: number;
+    stdout: string;
+    /** its end, if it is very long */
+    stderr: string;
+    /** the files that it wrote in memory, by path */
+    kept: Record<string, Uint8Array>;
+    /** the given `files` that it deleted or renamed */
+    removed: string[];
+    /** what went wrong, for a bug report */
+    crash?: string;
+}
+
+type ListedFolder = Map<string, File | "unreadable" | "closed" | Map<string, any>>;
+
+const STDERR_KEPT = 1 << 20;
+
+export const engine = {
+    folders: new Map() as Map<string, {id: number, choice: FolderChoice, list: ListedFolder | null}>,
+    choices: 0,
+    /** by the first name below /media */
+    devices: new Map() as Map<string, number>,
+    /** sends to each running command */
+    commands: new Set() as Set<(message: object) => void>,
+    /** locked paths, of all commands */
+    locks: new Set() as Set<string>,
+    safeBrowsingOff: false,
+    loaded: null as Promise<{module: WebAssembly.Module, script: any}> | null,
+};
+
+/** Returns the feature that this browser lacks, or "". */
+export function engineProblem() {
+    // A module with one function that returns a vector.
+    const simd = [0, 97, 115, 109, 1, 0, 0, 0, 1, 5, 1, 96, 0, 1, 123, 3, 2, 1, 0, 10, 8, 1, 6, 0,
+        65, 0, 253, 15, 11];
+    if (typeof WebAssembly !== "object")
+        return "webassembly";
+    if (!WebAssembly.validate(new Uint8Array(simd)))
+        return "simd";
+    if (typeof Worker !== "function")
+        return "worker";
+    return "DecompressionStream" in window ? "" : "decompression";
+}
+
+function textIn(id: string) {
+    return document.getElementById(id)?.textContent || "";
+}
+
+/** @param id of an element that holds a gzip file in Base64 */
+export function unpacked(id: string) {
+    const packed = Uint8Array.from(atob(textIn(id)), (sign) => sign.charCodeAt(0));
+    const { DecompressionStream: Unpacker } = window as any;
+    return new Response((new Blob([packed]).stream() as any)
+        .pipeThrough(new Unpacker("gzip"))).arrayBuffer();
+}
+
+async function loadEngine() {
+    const { trustedTypes } = window as any;
+    const bytes = await unpacked("engine-module");
+    const url = URL.createObjectURL(
+        new Blob([textIn("engine-worker")], { type: "text/javascript" }));
+    const policy = trustedTypes?.createPolicy("engine", { createScriptURL: () => url });
+    return { module: await WebAssembly.compile(bytes), script: policy?.createScriptURL("") ?? url };
+}
+
+// ---- writing only while offline (engine/write_gate.js enforces it) ----
+
+export function mayWrite() {
+    return !navigator.onLine || engine.safeBrowsingOff;
+}
+
+export function confirmSafeBrowsingOff() {
+    engine.safeBrowsingOff = true;
+    engine.commands.forEach((send) => send({ type: "confirm" }));
+}
+
+// ---- folders ----
+
+function listOf({ below = "", folders = [], unreadable = [], closed = [] }: FolderChoice, files: Iterable<File>) {
+    const top: ListedFolder = new Map(), prefix = below === "" ? "" : below + "/";
+    const add = (path: string, file: any) => {
+        if (!path.startsWith(prefix))
+            return;
+        const names = path.slice(prefix.length).split("/"), last = file ? names.pop() : "";
+        let folder = top;
+        for (const step of names) {
+            if (!(folder.get(step) instanceof Map))
+                folder.set(step, new Map());
+            folder = (folder.get(step) as ListedFolder);
+        }
+        // Two names that are not UTF-8 may look alike here, or be empty. None may be hidden.
+        const name = last || "\ufffd";
+        if (file)
+            folder.set(name, folder.has(name) || !last ? "unreadable" : file);
+    };
+    for (const file of files)
+        add(file.webkitRelativePath.slice(file.webkitRelativePath.indexOf("/") + 1), file);
+    folders.forEach((path) => add(path, null));
+    unreadable.forEach((path) => add(path, "unreadable"));
+    closed.forEach((path) => add(path, "closed"));
+    return top;
+}
+
+function findListed({ folder, names }: {folder: string, names: string[]}): File | ListedFolder | "missing" | "unreadable" | "closed" {
+    return names.reduce((at: any, name) => at instanceof Map && at.get(name) ||
+        "missing", engine.folders.get(folder)?.list || "missing");
+}
+
+/** The folders as the worker gets them (Chosen in engine/volume.d.ts). */
+function chosenFolders() {
+    return [...engine.folders].map(([name, { id, choice, list }]) => ({
+        name, id, device: engine.devices.get(name.split("/")[0]), inMemory: !!choice.inMemory,
+        listed: list !== null, handle: list ? undefined : choice.handle, file: choice.file,
+    }));
+}
+
+function announceFolders() {
+    engine.commands.forEach((send) => send({ type: "folders", folders: chosenFolders() }));
+}
+
+/**
+ * Mounts a folder at /media/NAME, also for commands that are running.
+ * @param name may have slashes; names with the same first part count as one disk
+ */
+export function setFolder(name: string, choice: FolderChoice) {
+    const disk = name.split("/")[0];
+    if (!engine.devices.has(disk))
+        engine.devices.set(disk, engine.devices.size + 3);
+    engine.folders.set(name,
+        { id: ++engine.choices, choice, list: choice.files ? listOf(choice, choice.files) : null });
+    announceFolders();
+}
+
+export function removeFolder(name: string) {
+    engine.folders.delete(name);
+    announceFolders();
+}
+
+// ---- commands ----
+
+/** Collects one output stream, and reports its lines. */
+class CommandOutput {
+    constructor(onLine: (line: string) => void, limit: number) {
+        this.onLine = onLine;
+        this.limit = limit;
+        this.decoder = new TextDecoder();
+        this.text = "";
+        this.unfinished = "";
+    }
+
+    add(bytes: Uint8Array) {
+        const more = this.decoder.decode(bytes, { stream: true }), lines = more.split("\n");
+        this.text += more;
+        if (this.text.length > 2 * this.limit)
+            this.text = this.text.slice(this.text.indexOf("\n", this.text.length - this.limit) + 1);
+        lines[0] = this.unfinished + lines[0];
+        this.unfinished = lines.pop() || "";
+        lines.forEach((line) => this.onLine(line));
+    }
+}
+
+/** The locks of one command. Those on disks hold against the page's other commands too. */
+class CommandLocks {
+    constructor() {
+        /** whether each is on a disk */
+        this.held = new Map() as Map<string, boolean>;
+    }
+
+    take({ path, shared }: {path: string, shared: boolean}) {
+        if (this.held.has(path) || (shared && engine.locks.has(path)))
+            return false;
+        this.held.set(path, shared);
+        if (shared)
+            engine.locks.add(path);
+        return true;
+    }
+
+    release(path: string) {
+        if (this.held.get(path))
+            engine.locks.delete(path);
+        this.held.delete(path);
+    }
+}
+
+/**
+ * Starts `safelight ARGS`.
+ * @param run.input its standard input
+ * @param run.interactive standard input stays open, for write()
+ * @param run.files in memory, by absolute path
+ *     outside /media; a path that ends with "/" is a folder
+ * @param run.onState "online": it waits
+ *     until it may write; "checking": the browser reads a large file again
+ */
+export function startCommand({ args, input = "", interactive = false, files = {}, onLine, onState }: object) {
+    const output = {
+        stdout: new CommandOutput((line) => onLine?.(line, "stdout"), Infinity),
+        stderr: new CommandOutput((line) => onLine?.(line, "stderr"), STDERR_KEPT),
+    };
+    const locks = new CommandLocks();
+    let resolve: (result: CommandResult) => void = () => {};
+    const done: Promise<CommandResult> = new Promise((given) => { resolve = given; });
+    let stopped = false;
+
+    function end({ exit = -1, kept = {}, removed = [], crash }: Partial<CommandResult>) {
+        engine.commands.delete(send);
+        started.then((worker) => worker.terminate(), () => {});
+        [...locks.held.keys()].forEach((path) => locks.release(path));
+        resolve({ exit, kept, removed, crash, stdout: output.stdout.text,
+            stderr: output.stderr.text });
+    }
+
+    function send(message: object) {
+        started.then((worker) => worker.postMessage(message), () => {});
+    }
+
+    const handlers: Record<string, (message: any) => unknown> = {
+        output: ({ stream, bytes }) => output[(stream as "stdout")].add(bytes),
+        state: ({ state }) => onState?.(state),
+        lock: (request) => locks.take(request),
+        unlock: ({ path }) => locks.release(path),
+        find(question) {
+            const found = findListed(question);
+            return found instanceof Map ? "folder" : found;
+        },
+        list(question) {
+            const found = findListed(question);
+            if (found instanceof Map)
+                return [...found].map(([name, inner]) => [name, inner instanceof Map]);
+            return found === "missing" ? found : "unreadable";
+        },
+        end,
+    };
+
+    engine.loaded = engine.loaded || loadEngine();
+    const folders = chosenFolders();
+    const started = engine.loaded.then(({ module, script }) => {
+        const worker = new Worker(script);
+        worker.onerror = (event) => end({ crash: `the worker failed: ${event.message}` });
+        worker.onmessage = ({ data }) => {
+            if (!engine.commands.has(send))
+                return;
+            const answer = handlers[data.type](data);
+            if (data.question)
+                worker.postMessage({ type: "answer", question: data.question, answer });
+        };
+        worker.postMessage({ type: "input", text: input, ends: !interactive });
+        if (engine.safeBrowsingOff)
+            worker.postMessage({ type: "confirm" });
+        worker.postMessage({ type: "start", module, args, files, folders });
+        return worker;
+    });
+    started.catch((error) => end({ crash: `the engine did not start: ${error}` }));
+    engine.commands.add(send);
+
+    return {
+        done,
+        write: (text: string) => send({ type: "input", text, ends: false }),
+        endInput: () => send({ type: "input", text: "", ends: true }),
+        /** As one Ctrl-C: the command ends soon, and reports what it has done. */
+        stop() {
+            if (!stopped)
+                send({ type: "stop" });
+            stopped = true;
+        },
+        kill: () => end({}),
+    };
+}

@@ -1,0 +1,24 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Joins a TypeScript module or a style sheet with all that it imports. The result is not minified,
+so that whoever receives a page can read it."""
+import functools
+import re
+import sys
+
+from toolchain import TOP, run
+
+
+@functools.cache
+def bundle(entry: str, *options: str) -> str:
+    """`entry` is a path below page/. The text is safe inside <script> or <style>."""
+    if entry.endswith(".ts"):
+        options = ("--format=iife", "--target=es2020", *options)
+    text = run("esbuild", entry, "--bundle", "--charset=utf8", *options, cwd=TOP / "page")
+    if re.search(r"</script|</style|<!--", text, re.I):
+        sys.exit(f"{entry}: its text would end its element")
+    return text
+
+
+def modules_of(entry: str) -> list[str]:
+    """The files in a script's bundle. esbuild names each in a comment."""
+    return sorted(set(re.findall(r"^ *// (\S+\.ts)$", bundle(entry), re.M)))

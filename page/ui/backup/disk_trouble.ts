@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Explains what is wrong with a connected disk, and what to do about it, in the user's language.
+// `safelight cards` finds the cause; an unknown cause is shown as the command reported it.
+
+import { make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { details } from "../core/messages";
+import { warning } from "../core/parts";
+import { amount, APART, listed, named, say } from "../core/text";
+import { type Told } from "../core/told";
+import { world } from "../core/world";
+
+function useKernelExfat() {
+    return _("Keep the disk as exFAT, remove the package exfat-fuse, and plug the disk in again.");
+}
+
+/** Short, for the picture of a disk. */
+export function warningLabel(disk: Told) {
+    return disk.warning_kind && (disk.warning_kind === "read-only" ? _("read-only")
+        : _("not recommended for footage"));
+}
+
+/** One paragraph for each of these disks that should not hold a keeper. */
+export function diskWarnings(disks: Told[]) {
+    const useExfat = _("Use a disk formatted as exFAT. Formatting erases a disk.");
+    const known: Record<string, string[]> = {
+        "ntfs": [_("NTFS can stay broken after the disk is unplugged during a write."), useExfat],
+        "exfat-fuse": [
+            _("The disk is mounted by exfat-fuse, which may be unable to store footage."),
+            useKernelExfat()],
+        "fuse": [_("The disk is probably NTFS, or mounted by exfat-fuse. Neither is reliable."),
+            _("Use a disk formatted as exFAT, and remove the package exfat-fuse.")],
+        "read-only": [_("The disk is read-only."), remedyFor("Read-only file system")],
+    };
+    return disks.filter((disk) => disk.warning_kind).map((disk) => make("div warning", {},
+        make("b", {}, named(disk.name)), APART,
+        known[disk.warning_kind]?.join(" ") || details([disk.warning])));
+}
+
+export function unmountedDisks() {
+    const open = _("Open the disk in the file manager.");
+    const known: Record<string, string[]> = {
+        ntfs: [_("It is NTFS, and unplugging or Windows may have left the disk marked as in use."),
+            open,
+            _("If the disk does not open, repair it on Windows with chkdsk.")],
+        encrypted: [_("The disk is encrypted and locked."), open],
+        other: [_("The disk was ejected or never opened, or this laptop cannot read it."), open],
+    };
+    return world.unmounted.map((disk) => warning([
+        make("b", {}, say(_("%s (%s) is plugged in, but not mounted."), disk.label || disk.device,
+            amount(disk.bytes))), " ", known[disk.reason_kind]?.join(" ") || named(disk.reason)]));
+}
+
+/**
+ * A keeper may be on a disk that is not mounted, and that disk is not out of reach.
+ * @param present one of them is known to be on a disk that is plugged in
+ */
+export function awayWords(keepers: string[], present?: boolean) {
+    return say(present || world.unmounted.length > 0 ? _("Cannot be opened: %s.")
+        : _("Not connected or unreachable: %s."), listed(keepers));
+}
+
+/**
+ * What to do about a disk that stores nothing.
+ * @param message the command's, which is in English
+ */
+export function remedyFor(message: string) {
+    if (/it has no hard links/.test(message))
+        return _("The disk's file system cannot store footage. If it is exFAT:") + " " +
+            useKernelExfat();
+    if (/No space left|quota exceeded/.test(message))
+        return _("The disk is full. Free some space, or ask the production team for another disk.");
+    if (/Read-only file system/.test(message))
+        return _("Check the disk's write-protect switch, repair the disk, or use another one.");
+    return _("Read the message below, and tell the production team.");
+}

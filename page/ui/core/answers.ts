@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The type of each job's answer, by the job's name in src/programs/web/job_table.c.
+
+import { type BackupAnswers } from "../backup/answers";
+import { type FootageAnswers } from "../footage/answers";
+import { type KeepersAnswers } from "../keepers/answers";
+import { type ParcelsAnswers } from "../parcels/answers";
+import { type PeopleAnswers } from "../people/answers";
+import { type SetupAnswers } from "../setup/answers";
+import { type Locker } from "./keys";
+import { type Status } from "./status";
+import { type Told } from "./told";
+import { type Disk, type UnmountedDisk } from "./world";
+
+/** What every answer has. A failed job may have nothing else, so test `exit` first. */
+export interface Answer {
+    /** -1: the job was not started, or ended without an answer. */
+    exit: number;
+    code?: string;
+    error?: string;
+    error_kind?: string;
+    /** The HTTP status with which the host refused the job. */
+    status?: number;
+    crash?: string;
+}
+
+/** A line of `--progress=json`. */
+export interface Progress extends Told {
+    task?: string;
+    left_s?: number;
+}
+
+interface JobAnswers extends BackupAnswers, FootageAnswers, KeepersAnswers, ParcelsAnswers,
+    PeopleAnswers, SetupAnswers {
+    "cards": { plugged?: Omit<Disk, "path" | "name">[], unmounted?: UnmountedDisk[] };
+    "status": Status;
+    "unlock": { lockers: Locker[] };
+    "recover-in-memory": { recipient: string, films?: { production?: string }[] };
+    "identity-in-memory": JobAnswers["recover-in-memory"];
+    "accept-in-memory": { production?: string, words: string, words_numbers: string };
+}
+
+export type JobName = keyof JobAnswers;
+export type AnswerOf<J extends JobName> = Answer & JobAnswers[J];

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// All that the screens need from their host. page/window/ implements it with the window's server,
+// and page/app/ with the engine in the page.
+
+import { type BackupHost } from "../backup/host";
+import { type FootageHost } from "../footage/host";
+import { type KeepersHost } from "../keepers/host";
+import { type ParcelsHost } from "../parcels/host";
+import { type PeopleHost, type TeamHost } from "../people/host";
+import { type SetupHost } from "../setup/host";
+import { type Key, type KeyRequest } from "./keys";
+import { type Back, type View } from "./screen";
+
+export interface Host {
+    /** Calls a route of src/programs/web/routes.c. `input` goes to the command. */
+    post(route: string, fields: object, input?: string): Promise<{ status: number, text: string }>;
+    /** Passes files to the next job, and returns the value for its field `upload`. */
+    upload(files: Blob[]): Promise<unknown>;
+    /** The file that an ended job has written as {file}. */
+    outputOf(begun: { run?: number }): Promise<Blob | undefined>;
+    /** Updates the disks and keys in `world`. */
+    lookAround(): Promise<void>;
+    /** Whether `world` has the disks and keys that are plugged in now. */
+    isKnown(): boolean;
+    /** False in browsers that cannot write into a folder. */
+    canWrite: boolean;
+    /** Appears above every screen. */
+    banner: View;
+    /** Lets the user find and unlock a key. */
+    chooseKey(wanted: KeyRequest): Promise<Key | Back>;
+    /** The app asks for the keepers' disks, if it has none or `always`. The window sees them. */
+    chooseKeepers(always?: boolean): Promise<true | Back>;
+    /** The app waits until it is offline, and may write to the keepers and keys. */
+    allowWriting(): Promise<true | Back>;
+
+    backup: BackupHost;
+
+    footage: FootageHost;
+
+    keepers: KeepersHost;
+
+    parcels: ParcelsHost;
+
+    people: PeopleHost;
+
+    team: TeamHost;
+
+    setup: SetupHost;
+}
+
+export let host: Host;
+
+export function setHost(implementation: Host) {
+    host = implementation;
+}

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the host reports about this computer: its disks, the key files on them, and running jobs.
+// Whatever needs a passphrase belongs to the session (session.ts).
+
+import { type Step } from "../backup/answers";
+import { type KeyFile } from "./keys";
+
+/** A disk or card. The optional members are those of `cards`, which the app cannot run. */
+export interface Disk {
+    path: string;
+    name: string;
+    card: boolean;
+    keepers: number;
+    card_type?: string;
+    maker?: string;
+    clips?: number;
+    /** In the app, the files themselves. */
+    files?: number | File[];
+    bytes?: number;
+    roll?: string;
+    free_bytes?: number;
+    all_bytes?: number;
+    /** The physical device. */
+    disk?: string;
+    half_cleared?: boolean;
+    trouble?: string;
+    warning_kind?: string;
+    warning?: string;
+}
+
+export interface UnmountedDisk {
+    device: string;
+    label?: string;
+    file_system: string;
+    bytes: number;
+    reason_kind: string;
+    reason: string;
+}
+
+/** A long job, which every window sees, and which continues behind the lock. */
+export interface Run {
+    run: number;
+    /** The job's name. */
+    errand: string;
+    /** Read `name` and `disk` with pathOf(). */
+    name?: string;
+    disk?: string;
+    ended: boolean;
+    ended_s: number;
+    stopped: boolean;
+    pulled?: boolean;
+    superseded?: boolean;
+    /** The newest line of progress, for progressOf(). */
+    progress: string;
+    /** The window's server keeps only the newest step, as JSON. */
+    step?: string;
+    steps: Step[];
+    /** In the app: "online" while the job waits for the network to be turned off. */
+    state?: string;
+    warnings: string[];
+    warnings_omitted: number;
+}
+
+export const world = {
+    /** The host's number for the session. It changes with each lock. */
+    session: 0,
+    /** These two change whenever a disk comes or goes. */
+    plugs: -1, volumeChanges: -1,
+    windows: 1,
+    /** The user's own folder. */
+    person: "",
+    /** The user was active since the host was last asked. */
+    touched: false,
+    /** The page cannot run jobs: its server has gone, or the browser is unfit. */
+    ended: false,
+    /** A long job is running, perhaps behind the lock. */
+    working: false,
+    runs: [] as Run[],
+    disks: [] as Disk[],
+    unmounted: [] as UnmountedDisk[],
+    /** The user names each disk, as in the app. */
+    choosesDisks: false,
+    /** Only `offload --unplug` can make a card safe. */
+    guided: false,
+    noMount: false, noRemoteKeepers: false,
+    /** On Windows, each letter with its label: "E: CANON". */
+    drives: [] as string[],
+    keys: [] as KeyFile[],
+    /** This laptop's own key folder, which may not exist. */
+    home: "",
+    /** The key folders that have a checklist. */
+    setups: [] as string[],
+    /** How many keepers should be needed to restore, by the number of disks. */
+    proposedNeed: [] as number[],
+};

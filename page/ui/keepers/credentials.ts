@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Enters a server's new credentials into one key folder, with `keeper move --access`.
+
+import { make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { field, submit } from "../core/controls";
+import { run } from "../core/jobs";
+import { big, heading } from "../core/parts";
+import { pathOf } from "../core/paths";
+import { moment, within } from "../core/screen";
+import { named } from "../core/text";
+import { type Told } from "../core/told";
+import { tell } from "../people/parts";
+import { credentialLines, type NewKeeper, piped } from "./remote_keeper";
+import { askKeeperFields, loginFields, serverProblem } from "./remote_keeper_screens";
+
+/**
+ * The lines of `keep renew`, which a mail program may have wrapped and quoted. Any other text is
+ * left for the command to refuse.
+ */
+function renewedTokens(pasted: string) {
+    return pasted.replace(/[\s>\p{Cf}]/gu, "")
+        .match(/(?:write|read|audit|entry)[.a-z]*=[0-9a-f]{64}/g)?.join("\n") || pasted;
+}
+
+function credentialsForm(name: string, login: NewKeeper) {
+    return [heading([_("Enter new credentials"), ": ", named(name)]), serverProblem(login.failed),
+        login.server.kind === "keep"
+            ? field("tokens", _("Ask the server's owner to renew them, and paste what they send."),
+                { dir: "ltr", required: "" })
+            : [big(_("Change them at the provider first, so that the old ones stop working.")),
+                login.server.kind === "webdav" &&
+                    field("user", _("User name"), { dir: "ltr", required: "" }),
+                loginFields(login, ""), make("details", {},
+                    make("summary", {}, _("Safer: a second login that can only write")),
+                    loginFields(login, "write-"))],
+        submit(_("Continue"))];
+}
+
+/** @param keeper as `status` lists it */
+export async function changeCredentials(keeper: Told, key: Told) {
+    const server = { kind: keeper.kind.startsWith("dav") ? "webdav" : keeper.kind };
+    const login: NewKeeper = { fields: {}, keyFiles: {}, server, kind: "", pin: "", credentials: "",
+        address: "" };
+    const view = () => credentialsForm(keeper.name, login);
+    while (await askKeeperFields("credentials", login, view) !== -1) {
+        moment();
+        Object.assign(login.fields, { account: login.fields.user });
+        const lines = server.kind === "keep" ? renewedTokens(login.fields.tokens)
+            : await within(credentialLines(login));
+        const answer = await run("new-credentials",
+            { keeper: pathOf(keeper, "name"), upload: piped(lines) }, key);
+        if (answer.exit === 0)
+            return tell("credentials-changed", () => [heading(_("The credentials are saved")),
+                big(_("Every other key folder needs them too, and every crew needs a new kit."))]);
+        Object.assign(login, { failed: answer });
+    }
+    return undefined;
+}

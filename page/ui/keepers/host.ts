@@ -1,0 +1,7 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the keepers screens need from the window or the app.
+
+import { type Told } from "../core/told";
+
+export type KeepersHost = Told;

@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The answers of the jobs that the parcels screens run (docs/reference/json.md).
+
+export interface ParcelsAnswers {
+}

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Becoming a member or trustee: makes a key folder on a USB stick and its contact file, and accepts
+// an invitation, or the key file of safelight.html.
+
+import { make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { back, button, field, form, submit, typed } from "../core/controls";
+import { host } from "../core/host";
+import { run } from "../core/jobs";
+import { keyOf } from "../core/keys";
+import { needsPassphrase } from "../core/messages";
+import { big, heading, sixNumbers, soft, warning, wrong } from "../core/parts";
+import { bytesOf, pathOf } from "../core/paths";
+import { moment, question } from "../core/screen";
+import { session } from "../core/session";
+import { alias, say } from "../core/text";
+import { type Told } from "../core/told";
+import { newPassphrase } from "../setup/passphrase";
+import { answerRequestFiles } from "./answer_file";
+import {
+    askFiles, codeOf, compareCode, dropAwayWarnings, explainFailure, ownKeyCode, productionsOf,
+    runForFile, sendFile, tell,
+} from "./parts";
+import { offerFirstRequest } from "./request";
+
+/**
+ * @param again for a key that has a contact file already
+ * @returns -1: back
+ */
+export function askOwnName(again: boolean): Promise<string | number> {
+    return question("own-name", (done) => [form("own-name", () => done(typed("name").trim()),
+        heading(_("What should others call you?")),
+        again && big(_("Type the same name as the first time, or the file's code will change.")),
+        field("name", _("A first name is enough. The other trustees will see it."),
+            { required: true, maxlength: 20, pattern: ".*\\S.*" }),
+        submit(_("Continue")), back(done))]);
+}
+
+/**
+ * Repeats a job until the passphrase is right.
+ * @returns its answer, with `passphrase`; nothing: back
+ */
+async function withPassphrase(attempt: (passphrase: string) => Promise<Told>): Promise<Told | undefined> {
+    for (let again = false; ; again = true) {
+        const passphrase = await question("own-passphrase", (done) => [form("unlock",
+            () => done(typed("passphrase")), heading(_("Type the passphrase of your key")),
+            wrong(again && _("That passphrase is wrong. Is Caps Lock on?")),
+            field("passphrase", _("Passphrase"), { type: "password", required: true }),
+            submit(_("Continue")), back(done))]);
+        if (passphrase === -1)
+            return undefined;
+        moment();
+        const answer = await attempt(passphrase);
+        if (answer.exit === 0 || !needsPassphrase(answer))
+            return { ...answer, passphrase };
+    }
+}
+
+// ---- the contact file ----
+
+export async function sendContact(called: string, made: Told) {
+    if (made.exit !== 0)
+        return explainFailure(() => _("The contact file was not made"), made);
+    await host.people.lookAgain();
+    return sendFile("contact", made.blob, alias(called) + ".card", () => [
+        heading(_("Send your contact file")),
+        big(_("Send it to the person who will invite you. It is not secret."))],
+    () => [big(_("When your invitation comes, drop it on this page.")),
+        soft(_("Keep the USB stick and your passphrase safe. You need both for the invitation.")),
+        make("details", { id: "contact-code" },
+            make("summary", {}, _("If they ask for the code of this file")), sixNumbers(made)),
+        ownKeyCode(made)]);
+}
+
+export async function makeKeys() {
+    const stick = await host.people.chooseStick(true);
+    const called = stick === -1 ? -1 : await askOwnName(false);
+    if (typeof called === "number")
+        return;
+    const passphrase = await newPassphrase("new-passphrase", () => [
+        heading(_("Choose a passphrase.")),
+        big(_("It protects your key. If you forget it, nobody can reset it. Write this down:"))]);
+    if (passphrase !== -1)
+        await sendContact(called, await runForFile("contact", { stick, called: bytesOf(called) },
+            { passphrase }));
+}
+
+export async function contactAgain() {
+    const stick = await host.people.chooseStick(false);
+    const called = stick === -1 ? -1 : await askOwnName(true);
+    const made = typeof called !== "number" && await withPassphrase((passphrase) =>
+        runForFile("contact", { stick, called: bytesOf(called) }, { passphrase }));
+    if (made)
+        await sendContact(String(called), made);
+}
+
+// ---- the invitation ----
+
+function askInvitationFile() {
+    return askFiles("invitation", () => [heading(_("Choose your invitation")),
+        big(_("An invitation is a file that a member of the production made for you."))]);
+}
+
+/**
+ * Only the invitation says whether it is for a trustee or for a member.
+ * @returns with `as`
+ */
+async function checkInvitation(stick: string, upload: any, passphrase: string): Promise<Told> {
+    const answer = await run("try-join-trustee", { stick, upload }, { passphrase });
+    return answer.error_kind !== "other-role" ? { ...answer, as: "trustee" }
+        : { ...await run("try-join-member", { stick, upload }, { passphrase }), as: "member" };
+}
+
+/** Folded, because the invitation's code covers the inviter's key. */
+export function inviterCode(invitation: Told) {
+    return make("details", { id: "inviter" },
+        make("summary", {}, _("Code of the person who invites")),
+        codeOf(invitation, "maker_words"));
+}
+
+/** @returns the journal file, if one is used; nothing: back */
+async function askJournalSource(): Promise<Blob[] | undefined> {
+    const how = await question("journal-source", (done) => [
+        heading(_("Can you reach the keepers?")),
+        big(_("The film is stored in encrypted pieces on several disks, called keepers.")),
+        big(_("They also hold the journal: the list of members, requests and votes.")),
+        button("keepers", _("Yes, I have a keeper"), () => done("keepers"), "main"),
+        button("mail", _("No, I work by mail"), () => done("mail"), "main"), back(done)]);
+    if (how === "keepers")
+        return await host.people.chooseKeepers() === -1 ? undefined : [];
+    if (how === -1)
+        return undefined;
+    const files = await askFiles("journal-file", () => [heading(_("Choose the journal file")),
+        big(_("Ask the person who invited you for a journal file of their own."))]);
+    return files.length > 0 ? files : undefined;
+}
+
+/**
+ * @param upload the invitation, perhaps with requests behind it
+ * @returns whether the reply was saved
+ */
+async function replyAsTrustee(upload: Blob, key: Told): Promise<boolean> {
+    const made = await runForFile("acceptance-file", { stick: key.paths.home, upload },
+        { passphrase: key.passphrase });
+    return made.blob ? answerRequestFiles([upload], [key], made.blob)
+        : explainFailure(() => _("The file was not made"), made).then(() => false);
+}
+
+/**
+ * @param isKeyFile which its owner must keep, and has replied to in safelight.html
+ * @returns the unlocked key
+ */
+async function acceptInvitation(stick: string, invitation: Blob, checked: Told, isKeyFile?: boolean): Promise<Told | undefined> {
+    const refused = () => _("The invitation was not accepted");
+    if (checked.exit !== 0)
+        return explainFailure(refused, checked).then(() => undefined);
+    const journal = await compareCode("invitation-codes", () => [
+        heading(_("Call the person who invited you")),
+        big(_("Use a number that you already have. They must read you this code:")),
+        sixNumbers(checked), inviterCode(checked),
+    ]) && (checked.needs_journal ? await askJournalSource() : []);
+    if (!journal)
+        return undefined;
+    moment();
+    const { passphrase } = checked;
+    const joined = await run("join-" + checked.as + (journal.length > 0 ? "-by-mail" : ""),
+        { stick, upload: [invitation, ...journal] as any }, { passphrase });
+    if (joined.production === undefined) // with it, exit 6 only means that something is to be sent
+        return explainFailure(refused, joined).then(() => undefined);
+    await host.people.lookAgain();
+    await dropAwayWarnings(joined.exit === 6);
+    const production64 = btoa(pathOf(joined, "production"));
+    const key: Told = { ...keyOf({ home64: btoa(stick), production64 }), passphrase };
+    session.unlocked.set(key.id, key);
+    if (checked.has_share && !isKeyFile && !await replyAsTrustee(invitation, key))
+        return key; // the invitation is still needed
+    if (checked.as === "member")
+        await offerFirstRequest(key);
+    await question("joined", (done) => [heading(_("You have joined the production")),
+        productionsOf(key).length > 1 && big(say(
+            _("Your stick has several productions. When you are asked, this one is called %s."),
+            key.name)),
+        joined.error_kind === "mail-incomplete" && warning([
+            _("The journal file is incomplete, and was not opened."), " ",
+            _("Ask another person for a new journal file, made with all keepers connected.")]),
+        !isKeyFile && warning(_("Now delete the invitation, and the message that brought it.")),
+        button("continue", _("Continue"), done, "main")]);
+    return key;
+}
+
+export async function joinWithInvitation(dropped?: Blob) {
+    const stick = await host.people.chooseStick(false);
+    const [file] = stick === -1 ? [] : dropped ? [dropped] : await askInvitationFile();
+    const checked = file && await withPassphrase((typedNow) =>
+        checkInvitation(stick, file, typedNow));
+    return checked && acceptInvitation(stick, file, checked);
+}
+
+/** The key file holds the key, and usually the invitation behind it. */
+export async function joinWithKeyFile(dropped?: Blob, itsInvitation?: Blob) {
+    const stick = await host.people.chooseStick(true);
+    const [file] = stick === -1 ? [] : dropped ? [dropped] : await askFiles("key-file", () => [
+        heading(_("Choose your key file")),
+        big(_("Your key is copied to the USB stick. The key file itself does not change."))]);
+    const checked = file && await withPassphrase((typedNow) =>
+        checkInvitation(stick, file, typedNow));
+    if (checked?.exit === 3) // the command found no key, in the file or on the stick
+        return tell("no-key-file", () => [heading(_("That is not a key file")),
+            big(_("Choose the file that you saved when you made your key."))]).then(() => {});
+    if (checked?.error_kind !== "not-for-me")
+        return checked && acceptInvitation(stick, file, checked, true);
+    const [invitation] = itsInvitation ? [itsInvitation] : await askInvitationFile();
+    const both = invitation && new Blob([file, "\n", invitation]), { passphrase } = checked;
+    return both && acceptInvitation(stick, both,
+        { ...await checkInvitation(stick, both, passphrase), passphrase });
+}

@@ -1,0 +1,155 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Makes a kit for one crew member. A kit's name can be used only once, so every question comes
+// before the kit is made, and the kit is saved without a further click.
+
+import { make } from "../../common/dom";
+import { save } from "../../common/hand_on";
+import { _ } from "../../common/language";
+import { back, button, field, form, submit, typed } from "../core/controls";
+import { host } from "../core/host";
+import { begin, ending, run } from "../core/jobs";
+import { familyOf, writable } from "../core/keys";
+import { big, heading, warning, wrong } from "../core/parts";
+import { bytesOf } from "../core/paths";
+import { draw, moment, question, within } from "../core/screen";
+import { alias, named, noAlias, say } from "../core/text";
+import { type Told } from "../core/told";
+import { newPassphrase } from "../setup/passphrase";
+import { explainFailure, tell } from "./parts";
+
+/** A large button with a line of explanation. */
+export function teamChoice(does: string, title: any, about: any, then: () => any) {
+    return button(does, [make("b", {}, title), make("span", {}, about)], then, "item");
+}
+
+/** The fields for {each}. */
+export function eachField(names: string[]) {
+    return Object.fromEntries(names.map((name, i) => ["each" + i, bytesOf(name)]));
+}
+
+/**
+ * `notes` holds testimony. No other locker stands in for a replaced `camera` (LOCKER-11).
+ * @param lockers of `locker list`
+ * @returns the names that the crew types
+ */
+function footageLockers(lockers: Told[]): string[] {
+    const names = writable(lockers).filter((one) => !one.replaced_by).map(familyOf);
+    if (lockers.some((one) => familyOf(one) === "camera") && !names.includes("camera"))
+        return [];
+    return [...new Set(names)].filter((name) => name !== "notes");
+}
+
+/** @returns empty: back */
+async function askKitName(key: Told): Promise<string> {
+    const { kits = [] } = await run("kits", {}, key);
+    let problem = () => "";
+    return question("kit-name", (done) => [form("kit-name", () => {
+        const name = alias(typed("name"));
+        if (name !== "" && !kits.some((one: Told) => one.alias === name))
+            return done(name);
+        problem = name === "" ? noAlias : () => _("That name is taken. Add a number to it.");
+        return draw();
+    }, heading(_("Who gets the kit?")), wrong(problem()),
+    field("name", _("A nickname is enough. It becomes the name of the file."), { required: true }),
+    submit(_("Continue")), back(() => done("")))]);
+}
+
+/** A revoked kit keeps its name, so the person's next one is NAME-2. */
+async function unusedKitName(person: string, key: Told) {
+    const { kits = [] } = await run("kits", {}, key);
+    const revoked = new Set(kits.map((one: Told) => one.revoked && one.alias));
+    let name = person;
+    for (let n = 2; revoked.has(name); n++)
+        name = person + "-" + n;
+    return name;
+}
+
+/** @returns `job`, and `disk` for a stick; nothing: back */
+async function askKitPlace(name: string): Promise<Told | undefined> {
+    for (;;) {
+        const job = await question("kit-place", (done) => [
+            heading(say(_("How does %s get the kit?"), name)),
+            big(_("A kit backs up cards, but cannot read the film.")),
+            teamChoice("stick", _("On a USB stick"), _("You hand it over."),
+                () => done("kit-on-stick")),
+            teamChoice("file", _("As a file"), _("You send it by mail or messenger."),
+                () => done("kit-as-file")),
+            host.team.keepsKits && teamChoice("laptop", _("On this laptop"),
+                _("The cards are backed up here."), () => done("kit-here")), back(done)]);
+        if (job === -1)
+            return undefined;
+        const disk = job === "kit-on-stick" ? await host.team.chooseKitStick() : undefined;
+        if (disk !== -1)
+            return { job, disk };
+    }
+}
+
+/**
+ * Also saves the file if the user has left for another screen meanwhile.
+ * @param file its name
+ * @returns the answer of `kit`, with `saveAgain`
+ */
+async function downloadKit(file: string, ...job: Parameters<typeof begin>): Promise<Told> {
+    const begun = await begin(...job);
+    const answer = await ending(begun);
+    const blob = answer.exit === 0 && await host.outputOf(begun);
+    if (!blob)
+        return { ...answer, exit: answer.exit || -1 };
+    const saveAgain = () => save(new Blob([blob], { type: "application/octet-stream" }), file);
+    saveAgain();
+    return { ...answer, saveAgain };
+}
+
+function kitMadeView(name: string, disk: Told | undefined, made: Told) {
+    return [heading(say(_("The kit for %s is ready"), name)),
+        made.saveAgain ? [big(_("The file is in your Downloads folder:"), " ",
+            named(name + ".kit")),
+        big(_("Send it, then delete it here. They double-click it, or copy it to a USB stick."))]
+            : big(disk ? say(_("It is on the USB stick %s."), disk.name)
+                : say(_("From now on, back up cards with %s."), name + ".kit")),
+        warning(_("Give the passphrase by telephone or in person. Never send it with the kit.")),
+        made.saveAgain && button("save", _("Save the file again"), made.saveAgain)];
+}
+
+/**
+ * @param key the administrator's, unlocked
+ * @param given the kit's name; without it, the user is asked
+ * @returns the kit was made
+ */
+export async function makeCrewKit(key: Told, given?: string): Promise<boolean> {
+    const failed = () => _("The kit was not made");
+    moment();
+    const list = await run("unlock", {}, key), lockers = footageLockers(list.lockers || []);
+    if (lockers.length === 0) {
+        await (list.exit !== 0 ? explainFailure(failed, list) : tell("kit-no-locker", () => [
+            heading(failed()),
+            big(_("Make it with the key that created the newest locker, and connect all keepers."))
+        ]));
+        return false;
+    }
+    const name = await (given ? unusedKitName(given, key) : askKitName(key));
+    // After a failed write, the command continues with the same name in any other place.
+    for (;;) {
+        const place = name && await askKitPlace(name);
+        if (!place)
+            return false;
+        const passphrase = await newPassphrase("kit-passphrase", () => [
+            heading(_("Write down the passphrase of the kit")),
+            big(say(_("%s types it to back up cards. It is not shown again."), name))],
+        key.passphrase);
+        if (typeof passphrase === "number" || await host.people.mayWrite() === -1)
+            continue;
+        moment();
+        const job: Parameters<typeof begin> = [place.job, { name: bytesOf(name), ...eachField(lockers),
+            ...place.disk && { disk: place.disk.path } }, key, [passphrase]];
+        const made = await (place.job === "kit-as-file"
+            ? within(downloadKit(name + ".kit", ...job)) : run(...job));
+        if (made.exit === 0) {
+            await host.team.noteKit(place);
+            await tell("kit-made", () => kitMadeView(name, place.disk, made));
+            return true;
+        }
+        await explainFailure(failed, made);
+    }
+}

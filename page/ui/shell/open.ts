@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Opens a key for the session.
+
+import { _ } from "../../common/language";
+import { actions, button } from "../core/controls";
+import { host } from "../core/host";
+import { type Key, type KeyRequest, readers, writers } from "../core/keys";
+import { big, heading } from "../core/parts";
+import { poll } from "../core/poll";
+import { type Back, BACK, within } from "../core/screen";
+import { session } from "../core/session";
+import { showLostOrTaken } from "../people/lost";
+import { goHome, goOutside, navigation } from "./places";
+
+/** Makes this the key that the places use. */
+export function useKey(key: Key) {
+    if (key.id !== session.key?.id) {
+        session.status = undefined;
+        navigation().counts.clear();
+    }
+    session.unlocked.set(key.id, key);
+    session.key = key;
+}
+
+function usableKeys() {
+    return [...new Set([...writers(), ...readers()])];
+}
+
+/** For somebody who has no key on a stick. */
+function otherWaysToOpen() {
+    return actions(
+        button("no-key", _("My key is lost"), () => goOutside(showLostOrTaken), "link"),
+    );
+}
+
+/** Asks for a key, and in the app for the disks. The user may have no disk at hand. */
+export async function openKey(wanted: Partial<KeyRequest> = {}): Promise<Key | Back> {
+    const key = await host.chooseKey({ among: usableKeys, fromPhrase: true, more: otherWaysToOpen,
+        ...wanted });
+    if (key === BACK)
+        return BACK;
+    useKey(key);
+    await within(poll()); // The key's runs from before a lock are visible again.
+    await host.chooseKeepers();
+    return key;
+}
+
+/** "Open my film". */
+export async function openFilm(wanted?: Partial<KeyRequest>) {
+    await openKey(wanted);
+    goHome();
+}
+
+/** Returns the open key. If that is a kit, a member's key is opened in its place. */
+export async function requireMemberKey(): Promise<Key | Back> {
+    return session.key && !session.key.kit ? session.key : openKey({ among: readers, view: () => [
+        heading(_("This needs a member's key")),
+        big(_("A kit backs up cards, but cannot read the film.")),
+        big(_("Plug in the USB stick with your key."))] });
+}

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The frame around every screen of the window and the app. The side bar names no film and no
+// person, because a stranger may read it.
+
+import { part } from "../../common/basics";
+import { make, patchChildren } from "../../common/dom";
+import { icon } from "../../common/icons";
+import { _, digits, language, languages, translate } from "../../common/language";
+import { button, typed } from "../core/controls";
+import { host, type Host, setHost } from "../core/host";
+import { draw, stage } from "../core/screen";
+import { session } from "../core/session";
+import { notices } from "../core/warnings";
+import { world } from "../core/world";
+import { showLostOrTaken } from "../people/lost";
+import { lockNow } from "./lock";
+import { openFilm } from "./open";
+import { goHome, goOutside, goTo, navigation, openPlaces } from "./places";
+import { hero } from "./start";
+
+export function brand() {
+    return make("div brand", {}, make("span lamp", {}), "Safelight");
+}
+
+export function languageName(code: string) {
+    return new Intl.DisplayNames([code], { type: "language" }).of(code) ?? code;
+}
+
+export function chooseLanguage(code: string) {
+    translate(code);
+    draw();
+}
+
+/** The theme follows the system until this is pressed. Nothing is stored. */
+export function themeSwitch() {
+    const root = document.documentElement;
+    const onclick = () => {
+        root.dataset.theme = getComputedStyle(root).colorScheme === "dark" ? "light" : "dark";
+    };
+    return make("button tool", { type: "button", "data-does": "theme", onclick,
+        "aria-label": _("Light or dark") }, icon("moon"));
+}
+
+function placeButtons() {
+    const { place: current, counts } = navigation();
+    if (session.key === undefined)
+        return button("start", [icon("home"), _("Start")], goHome, "tool");
+    return openPlaces().map((place) => {
+        const count = counts.get(place.name) ?? 0;
+        return make("button tool", { type: "button", "data-does": "place-" + place.name,
+            "aria-current": place.name === current && "page", onclick: () => goTo(place.name) },
+        icon(place.icon), place.title, count > 0 && make("span count", {}, digits(count)));
+    });
+}
+
+function sideBar() {
+    const usable = !world.ended;
+    return [brand(), make("nav", { id: "places" }, usable && placeButtons()), make("div tools", {},
+        session.key && button("switch-key", [icon("key"), _("Use another key")],
+            () => goOutside(() => openFilm({ always: true })), "tool"),
+        usable && button("lost-or-taken", [icon("alert"), _("Lost or taken?")],
+            () => goOutside(showLostOrTaken), "tool"),
+        make("div settings", {}, icon("globe"), make("select", { id: "languages",
+            "aria-label": _("Language"), onchange: () => chooseLanguage(typed("languages")) },
+        languages.map((code) => make("option",
+            { value: code, lang: code, selected: code === language }, languageName(code)))),
+        themeSwitch()),
+        usable && stage.name !== "locked" &&
+            button("lock", [icon("lock"), _("Lock now")], lockNow))];
+}
+
+function drawFrame() {
+    const atStart = stage.name === "start";
+    document.body.className = atStart ? "shell at-start" : "shell";
+    patchChildren(part("side"), make("aside", {}, atStart ? hero() : sideBar()));
+    return !world.ended && [host.banner(), host.backup.banner()];
+}
+
+export function startShell(implementation: Host) {
+    setHost(implementation);
+    translate();
+    stage.frame = drawFrame;
+    stage.below = notices;
+    window.addEventListener("dragover", (event) => event.preventDefault());
+}
+
+/** Voice control presses no key or button, so clicks and input count too. */
+export function onActivity(note: () => void) {
+    for (const event of ["pointerdown", "keydown", "click", "input", "drop", "wheel"])
+        document.addEventListener(event, note, { capture: true, passive: true });
+}

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Entry point of the `safelight web` window. The window makes no decisions: it has its server run
+// `safelight`, and shows the results.
+
+import { part } from "../common/basics";
+import { _ } from "../common/language";
+import { type Host } from "../ui/core/host";
+import { writers } from "../ui/core/keys";
+import { heading } from "../ui/core/parts";
+import { poll } from "../ui/core/poll";
+import { BACK, go, pause, question } from "../ui/core/screen";
+import { world } from "../ui/core/world";
+import { takeDroppedFiles } from "../ui/people/drop";
+import { openKey } from "../ui/shell/open";
+import { goHome, goTo } from "../ui/shell/places";
+import { onActivity, startShell } from "../ui/shell/shell";
+import { backupHost } from "./backup_guided";
+import { footageHost } from "./footage";
+import { keepersHost } from "./keepers";
+import { chooseConnectedKey } from "./keys";
+import { parcelsHost } from "./parcels";
+import { peopleHost } from "./people";
+import { teamHost } from "./people_team";
+import { setupHost } from "./setup";
+import { connect, isKnown, lookAround, outputOf, post, upload } from "./transport";
+
+const POLL_MS = 400;
+
+const windowHost: Host = {
+    post, upload, outputOf, lookAround, isKnown,
+    canWrite: true,
+    banner: () => [],
+    chooseKey: chooseConnectedKey,
+    chooseKeepers: async () => true,
+    allowWriting: async () => true,
+    backup: backupHost,
+    footage: footageHost,
+    keepers: keepersHost,
+    parcels: parcelsHost,
+    people: peopleHost,
+    team: teamHost,
+    setup: setupHost,
+};
+
+/** Somebody who has double-clicked a kit, or has a card to back up, need not pass Start. */
+async function firstScreen() {
+    await question("moment", (done) => [isKnown() && done(), heading(_("One moment."))]);
+    const hasCard = world.disks.some((disk) => disk.card) ||
+        world.runs.some((one) => one.errand === "offload" || one.errand === "guided-offload");
+    if (writers().some((key) => key.clicked || hasCard) &&
+        await openKey({ among: writers }) !== BACK)
+        goTo("backup");
+    else
+        goHome();
+}
+
+async function main() {
+    startShell(windowHost);
+    onActivity(() => Object.assign(world, { touched: true }));
+    window.addEventListener("drop", takeDroppedFiles);
+    await connect();
+    await poll();
+    go(firstScreen);
+    for (;;) {
+        await pause(POLL_MS);
+        await poll();
+    }
+}
+
+// For the tests, which drive the page through the browser's debugging protocol.
+Object.assign(globalThis, { host: windowHost, part, poll, world });
+
+main();
