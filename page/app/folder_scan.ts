@@ -47,10 +47,10 @@ export function handleTree(handle: FileSystemDirectoryHandle | FileSystemFileHan
  * @param files all that are below it
  * @param depth its place in their paths
  */
-export function listedTree(files: File[], depth: number = 0): Tree {
+export function listedTree(files: File[], depth = 0): Tree {
     const names = files[0].webkitRelativePath.split("/");
     const children = async () => {
-        const groups: Map<string, File[]> = new Map();
+        const groups = new Map<string, File[]>();
         for (const file of files) {
             const name = file.webkitRelativePath.split("/")[depth + 1];
             if (!groups.get(name)?.push(file))

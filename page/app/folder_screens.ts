@@ -105,7 +105,8 @@ export function folderChooser(how: Choosing, took: (disk: Folder) => unknown) {
  * @param view its heading and text
  * @returns the disk; -1: back
  */
-export async function askFolder(name: string, view: View, how: Choosing = {}): Promise<Folder | Back> {
+export async function askFolder(name: string, view: View, how: Choosing = {}):
+    Promise<Folder | Back> {
     if (how.write && await askOffline() === -1)
         return -1;
     let chooser: View;

@@ -14,10 +14,15 @@ import { engineProblem } from "./runner";
 
 const IDLE_MS = 600 * 1000; // SL_WEB_ALONE_S
 
+interface ScreenLock { release(): Promise<void> }
+
+const wakeLocks: { request(kind: string): Promise<ScreenLock> } | undefined =
+    Reflect.get(navigator, "wakeLock");
+
 export const guard = {
     touched: Date.now(), // the wall clock, which does not stop while a laptop sleeps
     holders: 0, // callers of stayAwake()
-    wakeLock: undefined as Promise<any> | undefined,
+    wakeLock: undefined as Promise<ScreenLock | undefined> | undefined,
 };
 
 /** @returns ends it */
@@ -38,7 +43,7 @@ function isBusy() {
 function keepWakeLock() {
     const wanted = isBusy() && !document.hidden;
     if (wanted && guard.wakeLock === undefined)
-        guard.wakeLock = (navigator as any).wakeLock?.request("screen")
+        guard.wakeLock = wakeLocks?.request("screen")
             .catch(() => undefined);
     if (!wanted) {
         guard.wakeLock?.then((lock) => lock?.release());
@@ -82,7 +87,7 @@ export function browserProblem(): string {
  * @returns when this is the only tab
  */
 export function waitForOtherTab(): Promise<void> {
-    const locks = (navigator as any).locks;
+    const locks = navigator.locks;
     return new Promise((alone, failed) => {
         const hold = () => new Promise(() => alone());
         const wait = () => {
@@ -95,6 +100,6 @@ export function waitForOtherTab(): Promise<void> {
             alone();
         else
             locks.request("safelight", { ifAvailable: true },
-                (lock: any) => lock ? hold() : wait()).catch(failed);
+                (lock) => lock ? hold() : wait()).catch(failed);
     });
 }

@@ -4,15 +4,21 @@
 // one that was made from a recovery phrase and is on no disk.
 
 import { bytesOf } from "../ui/core/paths";
-import { type Told } from "../ui/core/told";
+import { sessionState } from "../ui/core/session";
 import { world } from "../ui/core/world";
+import { type InputFiles } from "./engine/messages";
 import { folders } from "./folders";
 import { mayWrite, removeFolder, setFolder } from "./runner";
 
-/** The files of each home in memory, by its path. */
-const memoryHomes: Map<string, Told> = new Map();
-/** The public key of each one's owner, by its path. */
-export const memoryOwners: Map<string, string> = new Map();
+const inMemory = sessionState(() => ({
+    /** The files of each home, by its path. */
+    homes: new Map<string, Record<string, Uint8Array>>(),
+    /** The public key of each home's owner, by its path. */
+    owners: new Map<string, string>(),
+}), ({ homes }) => {
+    homes.forEach((files) => Object.values(files).forEach((bytes) => bytes.fill(0)));
+    world.keys = world.keys.filter((key) => !key.memory);
+});
 let homesMade = 0;
 
 /**
@@ -20,30 +26,31 @@ let homesMade = 0;
  * notes gets a copy, unless the disk may be written.
  */
 export function homeFor(path: string, reads: boolean): {path: string, release: () => void} {
-    const isIt = (home: Told) => home.path === path;
+    const isIt = (one: { path: string }) => one.path === path;
     const disk = folders().find((one) => one.homes.some(isIt));
-    if (!reads || disk === undefined || (disk.writable && mayWrite()))
+    const home = disk?.homes.find(isIt);
+    if (!reads || !disk || !home || (disk.writable && mayWrite()))
         return { path, release: () => {} };
     const name = ".key-" + ++homesMade;
-    setFolder(name, { ...disk.homes.find(isIt).tree.source(), inMemory: true });
+    setFolder(name, { ...home.tree.source(), inMemory: true });
     return { path: bytesOf("/media/" + name), release: () => removeFolder(name) };
 }
 
 /** Its files never become Blobs, which a browser may write to its profile. */
 export function newMemoryHome() {
     const home = "/tmp/key-" + ++homesMade;
-    memoryHomes.set(home, {});
+    inMemory().homes.set(home, {});
     return home;
 }
 
 /** @returns nothing for a home on a disk */
-export function memoryHomeFiles(home: string): Told {
-    return { ...memoryHomes.get(home) };
+export function memoryHomeFiles(home: string): InputFiles {
+    return { ...inMemory().homes.get(home) };
 }
 
 /** @param kept what a command has written in memory */
 export function keepMemoryHome(home: string, kept: Record<string, Uint8Array>, removed: string[]) {
-    const files = memoryHomes.get(home);
+    const files = inMemory().homes.get(home);
     if (files === undefined)
         return;
     removed.forEach((path) => delete files[path]);
@@ -52,9 +59,6 @@ export function keepMemoryHome(home: string, kept: Record<string, Uint8Array>, r
             files[path] = bytes;
 }
 
-export function forgetMemoryHomes() {
-    memoryHomes.forEach((files) => Object.values(files).forEach((bytes) => bytes.fill(0)));
-    memoryHomes.clear();
-    memoryOwners.clear();
-    world.keys = world.keys.filter((key) => !key.memory);
+export function memoryOwners() {
+    return inMemory().owners;
 }

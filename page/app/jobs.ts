@@ -1,23 +1,45 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Stands in for the window's server (src/programs/web/), so that the screens of page/web/ also run
-// in the app. post() answers the same routes, and runner.js runs each job's command.
+// Stands in for the window's server (src/programs/web/), so that the screens of page/ui/ also run
+// in the app. post() answers the same routes, and runner.ts runs each job's command.
 
 import { textOf } from "../common/basics";
 import { answerOf } from "../ui/core/jobs";
 import { poll } from "../ui/core/poll";
-import { type Told } from "../ui/core/told";
-import { world } from "../ui/core/world";
-import { forgetMemoryHomes, homeFor, keepMemoryHome, memoryHomeFiles, memoryOwners } from "./homes";
+import { type Run, world } from "../ui/core/world";
+import { homeFor, keepMemoryHome, memoryHomeFiles, memoryOwners } from "./homes";
 import { type Job, jobTable } from "./job_table";
-import { startCommand } from "./runner";
+import { type CommandResult, startCommand } from "./runner";
 
 const RUN_FILE = "/run/file"; // {file} and {text}; with a number behind it, an {upload}
 const OWN_HOME = "/home/safelight"; // {home}
 
+/** A job's values: `text` is text, and the others are Base64. */
+type Fields = Record<string, string>;
+
+/** What the screens send to a route. */
+type RouteRequest = Fields & { run?: number, session?: number, upload?: Blob[] };
+
+export interface AppRun extends Run {
+    /** The job's flags. */
+    is: string[];
+    shared: boolean;
+    /** The path of its kit or key folder. */
+    key: string;
+    /** Whoever unlocks this key sees the run again after a lock. */
+    owner: string;
+    session: number;
+    disk64: string;
+    command?: ReturnType<typeof startCommand>;
+    done?: Promise<void>;
+    /** The files that it has left in memory. */
+    kept?: Record<string, Uint8Array>;
+    answer?: string;
+}
+
 const jobs = {
     session: 1, begun: 0,
-    runs: new Map() as Map<number, Told>,
+    runs: new Map<number, AppRun>(),
     warnings: [] as string[], // of runs that are not shared, until they are heard
     changed: false,
 };
@@ -40,7 +62,7 @@ function fieldText(base64: string) {
 }
 
 /** As append_contact_args() does: one ALIAS=FILE for each uploaded contact file. */
-function contactWords(fields: Told) {
+function contactWords(fields: Fields) {
     return Object.keys(fields).filter((name) => /^alias\d+$/.test(name))
         .map((name) => "{" + name + "}={upload" + name.slice("alias".length) + "}");
 }
@@ -48,14 +70,14 @@ function contactWords(fields: Told) {
 /**
  * As append_repeated_arg() does: an argument with {each} is repeated for each0, each1 and so on.
  */
-function repeatedArgument(argument: string, fields: Told) {
+function repeatedArgument(argument: string, fields: Fields) {
     return !argument.includes("{each}") ? [argument] : Object.keys(fields)
         .filter((name) => /^each\d+$/.test(name))
         .map((name) => argument.replace("{each}", "{" + name + "}"));
 }
 
 /** As web_job_build_command() does. {name?} omits its argument if that field is absent or empty. */
-function argumentsOf(job: Job, fields: Told) {
+function argumentsOf(job: Job, fields: Fields) {
     const own: Record<string, string> = { text: RUN_FILE, file: RUN_FILE, home: OWN_HOME };
     const fill = (word: string) => word.replace(/\{(\w+)\??\}/g, (all, name) =>
         /^upload\d*$/.test(name) ? RUN_FILE + "." + Number(name.slice(6))
@@ -75,8 +97,8 @@ function argumentsOf(job: Job, fields: Told) {
 }
 
 /** @param line of standard error */
-function noteLine(one: Told, line: string) {
-    const told = answerOf(line);
+function noteLine(one: AppRun, line: string) {
+    const told = answerOf<{ task?: string, say?: string }>(line);
     if (told.task !== undefined)
         one.progress = line;
     else if (told.say === "warning" && one.shared)
@@ -88,8 +110,7 @@ function noteLine(one: Told, line: string) {
     noteChange();
 }
 
-/** @param end what runner.js says */
-function noteEnd(one: Told, end: Told) {
+function noteEnd(one: AppRun, end: CommandResult) {
     keepMemoryHome(one.key, end.kept, end.removed);
     Object.assign(one, {
         ended: true, ended_s: Math.floor(Date.now() / 1000), kept: end.kept, command: undefined,
@@ -104,7 +125,7 @@ function noteEnd(one: Told, end: Told) {
     noteChange();
 }
 
-function startRun(asked: Told, input: string) {
+function startRun(asked: RouteRequest, input: string) {
     if (asked.session !== jobs.session)
         return 410;
     const job = jobTable.get(asked.errand);
@@ -112,30 +133,30 @@ function startRun(asked: Told, input: string) {
         return 400;
     const key = atob(asked.kit || asked.home || "");
     const { upload: uploads = [], ...fields } = asked;
-    const home = asked.home && homeFor(key, job.is.includes("READS"));
+    const home = asked.home ? homeFor(key, job.is.includes("READS")) : undefined;
     if (home)
         fields.home = btoa(home.path);
     if (asked.kit && !asked.own_home) // the page may not yet write to the kit's disk
         fields.own_home = btoa(job.is.includes("READS") ? OWN_HOME
             : key.slice(0, key.lastIndexOf("/")) + "/safelight-state");
-    const files: Told = memoryHomeFiles(key);
+    const files = memoryHomeFiles(key);
     uploads.forEach((file: Blob, i: number) =>
         Object.assign(files, { [RUN_FILE + "." + i]: file }));
     if (asked.text !== undefined && job.words.some((word) => word.includes("{text}")))
         files[RUN_FILE] = asked.text;
-    const one: Told = {
+    const one: AppRun = {
         run: ++jobs.begun, errand: asked.errand, is: job.is, shared: job.is.includes("SHARED"), key,
-        owner: memoryOwners.get(key) ?? key,
+        owner: memoryOwners().get(key) ?? key,
         session: jobs.session, name: fieldText(asked.roll || asked.what || ""),
         disk64: asked.disk || asked.place || "", ended: false, stopped: false, state: "running",
-        progress: "", warnings: [], warnings_omitted: 0, steps: [],
+        ended_s: 0, progress: "", warnings: [], warnings_omitted: 0, steps: [],
     };
     one.command = startCommand({
         args: argumentsOf(job, fields), input, files, interactive: job.is.includes("GUIDED"),
         onLine: (line, stream) => stream === "stderr" && noteLine(one, line),
         onState: (state) => Object.assign(one, { state }) && noteChange(),
     });
-    one.done = one.command.done.then((end: Told) => {
+    one.done = one.command.done.then((end: CommandResult) => {
         home?.release();
         return noteEnd(one, end);
     });
@@ -147,12 +168,12 @@ function startRun(asked: Told, input: string) {
 // ---- the routes ----
 
 /** A run of this session, with its progress, and the files that it has left in memory (`kept`). */
-export function hostRun(begun: Told) {
-    const one = jobs.runs.get(begun.run);
+export function hostRun(begun: { run?: number }) {
+    const one = jobs.runs.get(begun.run ?? 0);
     return one?.session === jobs.session ? one : undefined;
 }
 
-async function runAnswer(fields: Told) {
+async function runAnswer(fields: { run?: number }) {
     const one = hostRun(fields);
     if (one === undefined)
         return 404;
@@ -172,24 +193,25 @@ function hostState() {
     };
 }
 
-async function passphraseAdvice(fields: Told, input: string) {
+async function passphraseAdvice(_fields: RouteRequest, input: string) {
     const errand = input === "" ? "suggest-passphrase" : "test-passphrase";
-    const begun = startRun({ errand, session: jobs.session }, input + "\n");
+    const begun = startRun(Object.assign({ errand } as Fields, { session: jobs.session }),
+        input + "\n");
     const text = typeof begun === "number" ? begun : await runAnswer(begun);
-    const answer = answerOf(String(text));
+    const answer = answerOf<{ passphrase?: string, weak?: boolean }>(String(text));
     return { drawn: answer.passphrase, weak: answer.weak };
 }
 
 /** A route about one run. */
-function onRun(act: (one: Told, input: string) => any): (fields: Told, input: string) => number {
-    return (fields, input) => {
+function onRun(act: (one: AppRun, input: string) => unknown) {
+    return (fields: RouteRequest, input: string) => {
         const one = hostRun(fields);
         return one === undefined || act(one, input) === false ? 404 : 200;
     };
 }
 
 /** Each gives a status, the text of its reply, or an object. */
-const ROUTES: Record<string, (fields: Told, input: string) => any> = {
+const ROUTES: Record<string, (fields: RouteRequest, input: string) => unknown> = {
     "/run": startRun, "/answer": runAnswer, "/state": hostState, "/passphrase": passphraseAdvice,
     "/lock": endSession,
     "/write": onRun((one, input) => one.command?.write(input)),
@@ -202,20 +224,20 @@ const ROUTES: Record<string, (fields: Told, input: string) => any> = {
 };
 
 /** @param input for the command */
-export async function post(route: string, fields: Told, input: string = ""): Promise<{status: number, text: string}> {
-    const reply = await ROUTES[route](fields, input);
+export async function post(route: string, fields: object, input = "") {
+    const reply = await ROUTES[route](fields as RouteRequest, input);
     return typeof reply === "number" ? { status: reply, text: "" }
         : { status: 200, text: typeof reply === "string" ? reply : JSON.stringify(reply) };
 }
 
-// ---- what transport.js has besides ----
+// ---- what transport.ts has besides ----
 
-export async function upload(files: Blob[]): Promise<any> {
+export async function upload(files: Blob[]) {
     return files;
 }
 
 /** The file that an ended job has written as {file}. It is given once. */
-export async function outputOf(begun: Told): Promise<Blob | undefined> {
+export async function outputOf(begun: { run?: number }): Promise<Blob | undefined> {
     const file = hostRun(begun)?.kept?.[RUN_FILE];
     await post("/forget", begun);
     return file && new Blob([file]);
@@ -240,7 +262,6 @@ function endSession() {
             one.command?.stop();
             jobs.runs.delete(one.run);
         }
-    forgetMemoryHomes();
     jobs.session++;
     jobs.warnings = [];
     return 200;

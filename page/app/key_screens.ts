@@ -111,10 +111,11 @@ async function askPhrase(invited: boolean): Promise<KeyFile[]> {
         refused = answer.exit === 0 ? undefined : answer;
         if (refused)
             return draw();
-        memoryOwners.set(home, answer.recipient);
+        memoryOwners().set(home, answer.recipient);
         return done(answer);
     };
-    const found = await question<Recovered | Back>("phrase", (done) => [form("phrase-form", () => busy || check(done),
+    const found = await question<Recovered | Back>("phrase", (done) => [form("phrase-form",
+        () => busy || check(done),
         heading(_("Type your recovery phrase")),
         invited &&
             big(_("An invitation opens only with your key. Your recovery phrase is that key.")),

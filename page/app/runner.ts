@@ -3,10 +3,12 @@
 // Runs the command, safelight, inside the page: each run is a new worker (page/app/engine/). The
 // folders that the user has chosen appear to every run as /media/NAME.
 
+import { type Ending, type Handlers, type InputFiles, type ToPage } from "./engine/messages";
+
 /** A folder or file that the user chose. */
 export interface FolderChoice {
     /** of a folder or a file. */
-    handle?: any;
+    handle?: FileOrFolderHandle;
     /** from <input webkitdirectory> */
     files?: Iterable<File>;
     /** a single file */
@@ -23,35 +25,40 @@ export interface FolderChoice {
     inMemory?: boolean;
 }
 
-interface CommandResult {
-    /** -1 if it was killed or has crashed */
-    exit: number;
+export interface CommandResult extends Ending {
     stdout: string;
-    /** its end, if it is very long */
+    /** Only its end, if it is very long. */
     stderr: string;
-    /** the files that it wrote in memory, by path */
-    kept: Record<string, Uint8Array>;
-    /** the given `files` that it deleted or renamed */
-    removed: string[];
-    /** what went wrong, for a bug report */
-    crash?: string;
 }
 
-type ListedFolder = Map<string, File | "unreadable" | "closed" | Map<string, any>>;
+interface CommandRequest {
+    args: string[];
+    /** Its standard input. */
+    input?: string;
+    /** Standard input stays open, for write(). */
+    interactive?: boolean;
+    files?: InputFiles;
+    onLine?: (line: string, stream: string) => unknown;
+    /** "online": it waits until it may write. "checking": the browser reads a large file again. */
+    onState?: (state: string) => unknown;
+}
+
+type Listed = File | "unreadable" | "closed" | ListedFolder;
+type ListedFolder = Map<string, Listed>;
 
 const STDERR_KEPT = 1 << 20;
 
 export const engine = {
-    folders: new Map() as Map<string, {id: number, choice: FolderChoice, list: ListedFolder | null}>,
+    folders: new Map<string, {id: number, choice: FolderChoice, list: ListedFolder | null}>(),
     choices: 0,
     /** by the first name below /media */
-    devices: new Map() as Map<string, number>,
+    devices: new Map<string, number>(),
     /** sends to each running command */
-    commands: new Set() as Set<(message: object) => void>,
+    commands: new Set<(message: object) => void>(),
     /** locked paths, of all commands */
-    locks: new Set() as Set<string>,
+    locks: new Set<string>(),
     safeBrowsingOff: false,
-    loaded: null as Promise<{module: WebAssembly.Module, script: any}> | null,
+    loaded: null as Promise<{module: WebAssembly.Module, script: string}> | null,
 };
 
 /** Returns the feature that this browser lacks, or "". */
@@ -75,21 +82,20 @@ function textIn(id: string) {
 /** @param id of an element that holds a gzip file in Base64 */
 export function unpacked(id: string) {
     const packed = Uint8Array.from(atob(textIn(id)), (sign) => sign.charCodeAt(0));
-    const { DecompressionStream: Unpacker } = window as any;
-    return new Response((new Blob([packed]).stream() as any)
-        .pipeThrough(new Unpacker("gzip"))).arrayBuffer();
+    return new Response(new Response(packed).body
+        ?.pipeThrough(new window.DecompressionStream("gzip"))).arrayBuffer();
 }
 
 async function loadEngine() {
-    const { trustedTypes } = window as any;
+    const { trustedTypes } = window;
     const bytes = await unpacked("engine-module");
     const url = URL.createObjectURL(
         new Blob([textIn("engine-worker")], { type: "text/javascript" }));
-    const policy = trustedTypes?.createPolicy("engine", { createScriptURL: () => url });
+    const policy = trustedTypes?.createPolicy("engine", { createScriptURL: (_: string) => url });
     return { module: await WebAssembly.compile(bytes), script: policy?.createScriptURL("") ?? url };
 }
 
-// ---- writing only while offline (engine/write_gate.js enforces it) ----
+// ---- writing only while offline (engine/write_gate.ts enforces it) ----
 
 export function mayWrite() {
     return !navigator.onLine || engine.safeBrowsingOff;
@@ -102,9 +108,10 @@ export function confirmSafeBrowsingOff() {
 
 // ---- folders ----
 
-function listOf({ below = "", folders = [], unreadable = [], closed = [] }: FolderChoice, files: Iterable<File>) {
+function listOf({ below = "", folders = [], unreadable = [], closed = [] }: FolderChoice,
+    files: Iterable<File>) {
     const top: ListedFolder = new Map(), prefix = below === "" ? "" : below + "/";
-    const add = (path: string, file: any) => {
+    const add = (path: string, file: Listed | null) => {
         if (!path.startsWith(prefix))
             return;
         const names = path.slice(prefix.length).split("/"), last = file ? names.pop() : "";
@@ -127,12 +134,13 @@ function listOf({ below = "", folders = [], unreadable = [], closed = [] }: Fold
     return top;
 }
 
-function findListed({ folder, names }: {folder: string, names: string[]}): File | ListedFolder | "missing" | "unreadable" | "closed" {
-    return names.reduce((at: any, name) => at instanceof Map && at.get(name) ||
-        "missing", engine.folders.get(folder)?.list || "missing");
+function findListed({ folder, names }: ToPage["find"]) {
+    return names.reduce<Listed | "missing">(
+        (at, name) => at instanceof Map && at.get(name) || "missing",
+        engine.folders.get(folder)?.list || "missing");
 }
 
-/** The folders as the worker gets them (Chosen in engine/volume.d.ts). */
+/** The folders as the worker gets them (Chosen in engine/volume.ts). */
 function chosenFolders() {
     return [...engine.folders].map(([name, { id, choice, list }]) => ({
         name, id, device: engine.devices.get(name.split("/")[0]), inMemory: !!choice.inMemory,
@@ -166,13 +174,11 @@ export function removeFolder(name: string) {
 
 /** Collects one output stream, and reports its lines. */
 class CommandOutput {
-    constructor(onLine: (line: string) => void, limit: number) {
-        this.onLine = onLine;
-        this.limit = limit;
-        this.decoder = new TextDecoder();
-        this.text = "";
-        this.unfinished = "";
-    }
+    decoder = new TextDecoder();
+    text = "";
+    unfinished = "";
+
+    constructor(public onLine: (line: string) => void, public limit: number) {}
 
     add(bytes: Uint8Array) {
         const more = this.decoder.decode(bytes, { stream: true }), lines = more.split("\n");
@@ -187,10 +193,8 @@ class CommandOutput {
 
 /** The locks of one command. Those on disks hold against the page's other commands too. */
 class CommandLocks {
-    constructor() {
-        /** whether each is on a disk */
-        this.held = new Map() as Map<string, boolean>;
-    }
+    /** whether each is on a disk */
+    held = new Map<string, boolean>();
 
     take({ path, shared }: {path: string, shared: boolean}) {
         if (this.held.has(path) || (shared && engine.locks.has(path)))
@@ -208,16 +212,9 @@ class CommandLocks {
     }
 }
 
-/**
- * Starts `safelight ARGS`.
- * @param run.input its standard input
- * @param run.interactive standard input stays open, for write()
- * @param run.files in memory, by absolute path
- *     outside /media; a path that ends with "/" is a folder
- * @param run.onState "online": it waits
- *     until it may write; "checking": the browser reads a large file again
- */
-export function startCommand({ args, input = "", interactive = false, files = {}, onLine, onState }: object) {
+/** Starts `safelight ARGS`. */
+export function startCommand(request: CommandRequest) {
+    const { args, input = "", interactive = false, files = {}, onLine, onState } = request;
     const output = {
         stdout: new CommandOutput((line) => onLine?.(line, "stdout"), Infinity),
         stderr: new CommandOutput((line) => onLine?.(line, "stderr"), STDERR_KEPT),
@@ -239,10 +236,10 @@ export function startCommand({ args, input = "", interactive = false, files = {}
         started.then((worker) => worker.postMessage(message), () => {});
     }
 
-    const handlers: Record<string, (message: any) => unknown> = {
-        output: ({ stream, bytes }) => output[(stream as "stdout")].add(bytes),
+    const handlers: Handlers<ToPage> = {
+        output: ({ stream, bytes }) => output[stream].add(bytes),
         state: ({ state }) => onState?.(state),
-        lock: (request) => locks.take(request),
+        lock: (wanted) => locks.take(wanted),
         unlock: ({ path }) => locks.release(path),
         find(question) {
             const found = findListed(question);
@@ -265,7 +262,7 @@ export function startCommand({ args, input = "", interactive = false, files = {}
         worker.onmessage = ({ data }) => {
             if (!engine.commands.has(send))
                 return;
-            const answer = handlers[data.type](data);
+            const answer = handlers[data.type as keyof ToPage](data);
             if (data.question)
                 worker.postMessage({ type: "answer", question: data.question, answer });
         };

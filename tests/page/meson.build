@@ -8,7 +8,7 @@ if 'cli' in module_dep
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
   # app.html, through its screens, and its engine alone. Mounts and networks take root.
-  foreach part, suite : {'film': 'long', 'firefox': 'long', 'disks': 'root',
+  foreach part, suite : {'shell': 'long', 'film': 'long', 'firefox': 'long', 'disks': 'root',
                          'engine': 'long', 'network': 'root', 'people': 'long', 'parcels': 'long',
                          'team': 'long', 'answers': 'long', 'join': 'long', 'setup': 'long'}
     test('app ' + part, find_program('test_app_' + part + '.py'), suite: [suite, 'browser'],

@@ -14,25 +14,25 @@ const FAT_BYTES_MAX = 2 ** 32 - 1;
 
 /** @implements {OpenFile} */
 export class DiskFile {
-    constructor(handle: any, isNew: boolean, onClosed: () => void) {
-        this.handle = handle;
-        this.onClosed = onClosed;
-        this.users = 0;
+    users = 0;
+    isEmpty: boolean;
+    /** the state on the disk, as last seen */
+    snapshot: File | null = null;
+    /** all of the content, with changes that are not on the disk */
+    collected: Bytes | null = null;
+    stream: FileSystemWritableFileStream | null = null;
+    streamSize = 0;
+    unlinked = false;
+    /** Once a change is lost, nothing may succeed that would hide the loss. */
+    lost = 0;
+    queue: Promise<unknown> = Promise.resolve();
+
+    constructor(public handle: FileSystemFileHandle, isNew: boolean, public onClosed: () => void) {
         this.isEmpty = isNew; // known without asking the browser
-        /** the state on the disk, as last seen */
-        this.snapshot = null as File | null;
-        /** all of the content, with changes that are not on the disk */
-        this.collected = null as Bytes | null;
-        this.stream = null as any;
-        this.streamSize = 0;
-        this.unlinked = false;
-        /** Once a change is lost, nothing may succeed that would hide the loss. */
-        this.lost = 0;
-        this.queue = Promise.resolve() as Promise<unknown>;
     }
 
     /** Several threads may use one file; their calls run one after the other. */
-    inTurn<T>(work: () => Promise<T>, changes: boolean = false): Promise<T> {
+    inTurn<T>(work: () => Promise<T>, changes = false): Promise<T> {
         const done = this.queue.then(() => this.lost ? fail(this.lost) : work());
         const result = done.catch((error) => {
             // An open file that is not found any more is on a disk that was pulled.
@@ -80,6 +80,11 @@ export class DiskFile {
         return (await Promise.all([finished, read]))[1];
     }
 
+    /** The stream, where one must be open. */
+    get writer() {
+        return this.stream ?? fail(ERRNO.EIO);
+    }
+
     async openStream(keepExistingData: boolean) {
         this.stream = await writeGate.pass(() => this.handle.createWritable({ keepExistingData }));
         this.snapshot = null;
@@ -88,7 +93,7 @@ export class DiskFile {
     async streamCollected(collected: Bytes) {
         await this.openStream(false);
         for (let at = 0; at < collected.size; at += CHUNK_BYTES)
-            await this.stream.write(collected.view(at, CHUNK_BYTES));
+            await this.writer.write(collected.view(at, CHUNK_BYTES));
         this.streamSize = collected.size;
         collected.resize(0);
         this.collected = null;
@@ -120,11 +125,11 @@ export class DiskFile {
             if (this.collected)
                 return this.collected.write(at, view());
             if (at > this.streamSize)
-                await this.stream.truncate(at);
+                await this.writer.truncate(at);
             // Chromium keeps its own copy of each write until it collects garbage, and only new
             // arrays make it do so. Without this copy, the tab grows with all that is written.
-            const change = { type: "write", position: at, data: view().slice() };
-            await writeGate.pass(() => this.stream.write(change)).catch((error) => {
+            const change = { type: "write", position: at, data: view().slice() } as const;
+            await writeGate.pass(() => this.writer.write(change)).catch((error) => {
                 // A browser does not name a disk's file system, nor this error.
                 const passesFat = this.streamSize <= FAT_BYTES_MAX && at + count > FAT_BYTES_MAX;
                 if (passesFat && error instanceof DOMException && !isNamed(error, "NotFoundError"))
@@ -142,7 +147,7 @@ export class DiskFile {
                 await this.streamCollected(this.collected);
             if (this.collected)
                 return this.collected.resize(size);
-            await this.stream.truncate(size);
+            await this.writer.truncate(size);
             this.streamSize = size;
         }, true);
     }
@@ -152,8 +157,8 @@ export class DiskFile {
             await this.streamCollected(this.collected);
         if (!this.stream)
             return;
-        await writeGate.pass(() => this.streamSize < SLOW_CLOSE_BYTES ? this.stream.close()
-            : writeGate.during("checking", this.stream.close()));
+        await writeGate.pass(() => this.streamSize < SLOW_CLOSE_BYTES ? this.writer.close()
+            : writeGate.during("checking", this.writer.close()));
         this.stream = null;
     }
 
@@ -161,7 +166,7 @@ export class DiskFile {
         return this.inTurn(() => this.finishChanges(), true);
     }
 
-    async move(folder: any, name: string) {
+    async move(folder: FileSystemDirectoryHandle, name: string) {
         await this.sync();
         await this.inTurn(() => writeGate.pass(() => this.handle.move(folder, name)));
         this.snapshot = null;

@@ -21,9 +21,8 @@ const BROWSER_ERRORS: Record<string, number> = {
 };
 
 class SystemError extends Error {
-    constructor(errno: number) {
+    constructor(public errno: number) {
         super("errno " + errno);
-        this.errno = errno;
     }
 }
 

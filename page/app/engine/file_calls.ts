@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The calls on files that os_page.c makes: descriptors, paths and locks. The volumes (mounts.js) do
+// The calls on files that os_page.c makes: descriptors, paths and locks. The volumes (mounts.ts) do
 // the rest. A descriptor of a folder is only its path, so it follows a disk that comes back.
 
 import { ERRNO, errnoOf, fail } from "./errors";
@@ -37,7 +37,7 @@ interface Descriptor {
     lock: string | null;
 }
 
-const descriptors: Map<number, Descriptor> = new Map();
+const descriptors = new Map<number, Descriptor>();
 let unnamedFiles = 0;
 
 function descriptorOf(fd: number) {
@@ -59,7 +59,7 @@ function textOfPath(path: string[]) {
  * @param address of a path in the C's memory
  * @param beneath the path must not leave `dir`
  */
-function resolvePath(dir: number, address: number, beneath: boolean = false) {
+function resolvePath(dir: number, address: number, beneath = false) {
     const text = heap.string(address) || fail(ERRNO.ENOENT);
     const start = text[0] === "/" || dir === WORKING_FOLDER ? [] : descriptorOf(dir).path;
     const path = [...start];
@@ -146,7 +146,8 @@ async function openUnnamed(path: string[]) {
  * @param use gets at most `count` bytes
  * @returns their number
  */
-async function readOn(from: Descriptor, file: OpenFile, at: number, count: number, use: (bytes: Uint8Array) => void): Promise<number> {
+async function readOn(from: Descriptor, file: OpenFile, at: number, count: number,
+    use: (bytes: Uint8Array) => void): Promise<number> {
     const follows = at === from.next;
     let bytes = from.ahead, aheadSince = from.aheadSince;
     if (!bytes || !follows || performance.now() - aheadSince > READ_AHEAD_MS) {
@@ -161,7 +162,7 @@ async function readOn(from: Descriptor, file: OpenFile, at: number, count: numbe
     return used;
 }
 
-// ---- locks: runner.js keeps them, for all commands of the page ----
+// ---- locks: runner.ts keeps them, for all commands of the page ----
 
 function unlock(holder: Descriptor) {
     if (holder.lock !== null)

@@ -15,7 +15,7 @@ const FOLDER_HANDLES_MAX = 2000;
  * The browser refuses many names with a TypeError, among them ordinary Persian ones. Such a file
  * may well exist, so the answer is never ENOENT.
  */
-function unlessRefused(lookup: Promise<any>) {
+function unlessRefused<T>(lookup: Promise<T>) {
     return lookup.catch((error) => {
         if (isNamed(error, "TypeError"))
             fail(ERRNO.EINVAL);
@@ -25,15 +25,14 @@ function unlessRefused(lookup: Promise<any>) {
 
 /** @implements {Volume} */
 export class HandleVolume {
-    constructor(top: any) {
-        this.top = top;
-        this.inMemory = false;
-        this.mayWrite = false;
-        this.folders = new Map() as Map<string, any>;
-        this.openFiles = new Map() as Map<string, DiskFile>;
-        /** closed files that lack what was written, with the errno */
-        this.incomplete = new Map() as Map<string, number>;
-    }
+    inMemory = false;
+    mayWrite = false;
+    folders = new Map<string, FileSystemDirectoryHandle>();
+    openFiles = new Map<string, DiskFile>();
+    /** closed files that lack what was written, with the errno */
+    incomplete = new Map<string, number>();
+
+    constructor(public top: FileSystemDirectoryHandle) {}
 
     async isReadOnly() {
         if (!this.mayWrite) // the user may allow it later
@@ -42,7 +41,7 @@ export class HandleVolume {
     }
 
     /** The handle does not show that the folder is there now; using it does. */
-    async folder(names: string[]): Promise<any> {
+    async folder(names: string[]): Promise<FileSystemDirectoryHandle> {
         const key = names.join("/");
         let handle = names.length === 0 ? this.top : this.folders.get(key);
         if (!handle) {
@@ -56,7 +55,7 @@ export class HandleVolume {
     }
 
     /** @returns a file's handle, "folder" or "missing" */
-    async find(names: string[]): Promise<any> {
+    async find(names: string[]): Promise<FileSystemFileHandle | "folder" | "missing"> {
         if (names.length === 0)
             return this.top.keys().next().then(() => "folder");
         const parent = await this.folder(names.slice(0, -1));
@@ -97,7 +96,7 @@ export class HandleVolume {
             fail(ERRNO.EEXIST);
         if (found === "folder")
             return null;
-        if (isNew) {
+        if (found === "missing") {
             const parent = how.create ? await this.folder(names.slice(0, -1)) : fail(ERRNO.ENOENT);
             found = await writeGate.pass(() =>
                 parent.getFileHandle(names[names.length - 1], { create: true }));
@@ -110,7 +109,7 @@ export class HandleVolume {
         return file;
     }
 
-    newFile(handle: any, isNew: boolean) {
+    newFile(handle: FileSystemFileHandle, isNew: boolean) {
         const file = new DiskFile(handle, isNew, () => {
             for (const [key, open] of this.openFiles)
                 if (open === file) {

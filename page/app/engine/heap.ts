@@ -6,7 +6,7 @@
 import { ERRNO, fail } from "./errors";
 
 export const heap = {
-    memory: new WebAssembly.Memory({ initial: 0 }), // worker.js sets the module's own
+    memory: new WebAssembly.Memory({ initial: 0 }), // worker.ts sets the module's own
     decoder: new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }),
 
     bytes(address: number, length?: number) {

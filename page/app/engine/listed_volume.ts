@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A folder that was chosen with <input webkitdirectory>. It can only be read, but it hides no name,
-// and every browser has it. The list stays in the page (runner.js), because it may hold 250,000
+// and every browser has it. The list stays in the page (runner.ts), because it may hold 250,000
 // files. volume.d.ts describes the methods.
 
 import { ERRNO, fail } from "./errors";
 import { readBlob } from "./memory_volume";
+import { type PageAnswers } from "./messages";
 import { askPage } from "./page_link";
 
 /** @implements {OpenFile} */
 class ListedFile {
-    constructor(file: File) {
-        this.file = file;
-    }
+    constructor(public file: File) {}
 
     /** A file on a disk that was pulled also has the size 0. Only reading it shows which it is. */
     async stat() {
@@ -42,10 +41,9 @@ class ListedFile {
 
 /** @implements {Volume} */
 export class ListedVolume {
-    constructor(name: string) {
-        this.name = name;
-        this.inMemory = false;
-    }
+    inMemory = false;
+
+    constructor(public name: string) {}
 
     async isReadOnly() {
         return true;
@@ -57,7 +55,7 @@ export class ListedVolume {
     }
 
     /** @param found the page's answer to "find" */
-    opened(found: any) {
+    opened(found: PageAnswers["find"]) {
         if (found === "closed")
             fail(ERRNO.EPERM);
         if (found === "missing" || found === "unreadable")
@@ -72,7 +70,8 @@ export class ListedVolume {
     }
 
     async* list(names: string[]) {
-        const entries: [string, boolean][] | string = await askPage("list", { folder: this.name, names });
+        const entries: [string, boolean][] | string = await askPage("list", { folder: this.name,
+            names });
         if (typeof entries === "string")
             fail(entries === "missing" ? ERRNO.ENOENT : ERRNO.EIO);
         for (const [name, folder] of entries)

@@ -11,7 +11,7 @@ export const memoryUse = { bytes: 0, limit: 5 << 28 }; // a clip of 1 GiB, and s
 
 /** Frees a buffer now, where the browser can. The garbage collector lets many pile up. */
 function release(bytes: Uint8Array) {
-    (bytes.buffer as any).transfer?.(0);
+    (bytes.buffer as ArrayBuffer).transfer?.(0);
 }
 
 export async function readBlob(blob: Blob, at: number, count: number) {
@@ -20,10 +20,8 @@ export async function readBlob(blob: Blob, at: number, count: number) {
 
 /** The content of a file, in chunks, so that a large one is never copied as it grows. */
 export class Bytes {
-    constructor() {
-        this.chunks = [] as Uint8Array[];
-        this.size = 0;
-    }
+    chunks: Uint8Array[] = [];
+    size = 0;
 
     resize(size: number) {
         if (size > this.size && memoryUse.bytes + size - this.size > memoryUse.limit)
@@ -77,14 +75,15 @@ export class Bytes {
 
 /** @implements {OpenFile} */
 export class MemoryFile {
+    bytes = new Bytes();
+    modified: number;
+    changed = false;
+    users = 0;
+    named = true;
+
     /** @param source is read in place until the file is changed */
-    constructor(source: Blob | null = null) {
-        this.source = source;
-        this.bytes = new Bytes();
+    constructor(public source: Blob | null = null) {
         this.modified = source instanceof File ? source.lastModified : Date.now();
-        this.changed = false;
-        this.users = 0;
-        this.named = true;
     }
 
     async stat() {
@@ -136,15 +135,14 @@ export class MemoryFile {
     }
 }
 
-type MemoryFolder = Map<string, MemoryFile | Map<string, any>>;
+type MemoryFolder = Map<string, MemoryFile | MemoryFolder>;
 
 /** @implements {Volume} */
 export class MemoryVolume {
-    constructor(readOnly: boolean = false) {
-        this.top = new Map() as MemoryFolder;
-        this.inMemory = true;
-        this.readOnly = readOnly;
-    }
+    top: MemoryFolder = new Map();
+    inMemory = true;
+
+    constructor(public readOnly = false) {}
 
     async isReadOnly() {
         return this.readOnly;

@@ -3,12 +3,13 @@
 // The tree of files that the command sees. Each chosen folder is mounted below /media, and appears
 // in /proc/self/mountinfo, where the command looks for keepers. All other paths are in memory.
 
+import { ERRNO, fail } from "./errors";
 import { HandleVolume } from "./handle_volume";
 import { ListedVolume } from "./listed_volume";
 import { MemoryFile, MemoryVolume } from "./memory_volume";
 import { type Chosen, type Volume } from "./volume";
 
-const MEMORY_DEVICE = 1, MEDIA_DEVICE = 2; // runner.js numbers the chosen folders from 3
+const MEMORY_DEVICE = 1, MEDIA_DEVICE = 2; // runner.ts numbers the chosen folders from 3
 
 async function copyToMemory(from: HandleVolume | ListedVolume, to: MemoryVolume, names: string[]) {
     for await (const { name, folder } of from.list(names)) {
@@ -19,13 +20,16 @@ async function copyToMemory(from: HandleVolume | ListedVolume, to: MemoryVolume,
             continue;
         }
         const found = from instanceof HandleVolume ? await from.find(path) : await from.open(path);
+        if (found === null || found === "folder")
+            fail(ERRNO.EISDIR);
         if (found !== "missing") // another command may have removed it meanwhile
-            to.place(path, new MemoryFile(found.file || await found.getFile()));
+            to.place(path, new MemoryFile("file" in found ? found.file : await found.getFile()));
     }
 }
 
 async function volumeOf(chosen: Chosen): Promise<Volume> {
-    const volume = chosen.listed ? new ListedVolume(chosen.name) : new HandleVolume(chosen.handle);
+    const volume = chosen.handle?.kind === "directory" ? new HandleVolume(chosen.handle)
+        : new ListedVolume(chosen.name);
     if (!chosen.inMemory)
         return volume;
     const copy = new MemoryVolume();
@@ -38,17 +42,18 @@ export const mounts = {
     /** The folders that lead to the chosen ones, and single chosen files. */
     media: new MemoryVolume(true),
     /** by path below /media */
-    folders: new Map() as Map<string, {chosen: Chosen, volume?: Promise<Volume>}>,
+    folders: new Map<string, {chosen: Chosen, volume?: Promise<Volume>}>(),
     /** by the first name below /media */
-    devices: new Map() as Map<string, number>,
+    devices: new Map<string, number>(),
 
     async set(all: Chosen[]) {
         const media = new MemoryVolume(true), folders = new Map(), devices = new Map();
         for (const chosen of all) {
             const names = chosen.name.split("/"), old = this.folders.get(chosen.name);
             devices.set(names[0], chosen.device);
-            if (chosen.file || chosen.handle?.kind === "file") {
-                const file = chosen.file || await chosen.handle.getFile().catch(() => null);
+            const handle = chosen.handle?.kind === "file" ? chosen.handle : undefined;
+            if (chosen.file || handle) {
+                const file = chosen.file || await handle?.getFile().catch(() => null);
                 if (file) // otherwise its disk is gone
                     media.place(names, new MemoryFile(file));
             } else {

@@ -1,33 +1,35 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The worker's messages to runner.js.
+// The worker's messages to runner.ts.
 
-const openQuestions: Map<number, (answer: any) => void> = new Map();
+import { type PageAnswers, type ToPage, type ToWorker } from "./messages";
+
+const openQuestions = new Map<number, (answer: unknown) => void>();
 let questionCount = 0;
 
-export function tellPage(type: string, fields: object = {}, transfer: Transferable[] = []) {
+export function tellPage<T extends keyof ToPage>(type: T, fields: ToPage[T],
+    transfer: Transferable[] = []) {
     postMessage({ type, ...fields }, transfer);
 }
 
-export function askPage(type: string, fields: object): Promise<any> {
+export function askPage<T extends keyof PageAnswers>(type: T, fields: ToPage[T]) {
     const question = ++questionCount;
     tellPage(type, { question, ...fields });
-    return new Promise((resolve) => openQuestions.set(question, resolve));
+    return new Promise<PageAnswers[T]>((resolve) =>
+        openQuestions.set(question, (answer) => resolve(answer as PageAnswers[T])));
 }
 
-export function takeAnswer({ question, answer }: {question: number, answer: any}) {
+export function takeAnswer({ question, answer }: ToWorker["answer"]) {
     openQuestions.get(question)?.(answer);
     openQuestions.delete(question);
 }
 
 /** Something that happens again and again, and that can be waited for. */
 export class Signal {
-    constructor() {
-        this.waiting = new Set() as Set<() => void>;
-    }
+    waiting = new Set<() => void>();
 
     /** @param ms negative: no limit */
-    wait(ms: number = -1): Promise<void> {
+    wait(ms = -1): Promise<void> {
         return new Promise((resolve) => {
             const end = () => {
                 clearTimeout(timer);

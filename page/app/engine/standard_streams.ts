@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Descriptors 0, 1 and 2, which behave like pipes to runner.js.
+// Descriptors 0, 1 and 2, which behave like pipes to runner.ts.
 
 import { ERRNO, fail } from "./errors";
 import { Signal, tellPage } from "./page_link";

@@ -10,23 +10,25 @@ import { Signal } from "./page_link";
 const SAVED_STACK_BYTES = 256 << 10;
 const RUNNING = 0, RESUMING = 2; // asyncify_get_state()
 
+export type EngineExports =
+    Record<string, (...values: number[]) => number> & { memory: WebAssembly.Memory };
+
 export class Threads {
+    /** the module's exports */
+    module!: EngineExports;
+    /** by the address that they sleep on */
+    sleepers = new Map<number, Signal>();
+    /** buffers of threads that have ended */
+    spareBuffers: number[] = [];
+    current = { buffer: 0, stack: 0, answer: 0, waitsFor: Promise.resolve(0) };
+
     /** @param call answers page_call() */
-    constructor(call: (...values: number[]) => Promise<number>) {
-        this.call = call;
-        /** the module's exports */
-        this.module = null as any;
-        /** by the address that they sleep on */
-        this.sleepers = new Map() as Map<number, Signal>;
-        /** buffers of threads that have ended */
-        this.spareBuffers = [] as number[];
-        this.current = { buffer: 0, stack: 0, answer: 0, waitsFor: Promise.resolve(0) };
-    }
+    constructor(public call: (...values: number[]) => Promise<number>) {}
 
     /** The import through which a thread waits. */
     callImport(module: WebAssembly.Module) {
         if (!WebAssembly.Module.exports(module).some(({ name }) => name === "asyncify_get_state"))
-            return new ((WebAssembly as any).Suspending)(this.call);
+            return new WebAssembly.Suspending(this.call);
         return (...values: number[]) => {
             const thread = this.current;
             if (this.module.asyncify_get_state() === RESUMING) {
@@ -46,11 +48,12 @@ export class Threads {
      * Runs an exported function as a thread, until it returns.
      * @param stack the top of its stack
      */
-    async run(stack: number, entry: (...values: number[]) => number, ...values: number[]): Promise<number> {
+    async run(stack: number, entry: (...values: number[]) => number, ...values: number[]):
+        Promise<number> {
         const module = this.module;
         module.stackRestore(stack);
         if (!module.asyncify_get_state)
-            return (WebAssembly as any).promising(entry)(...values);
+            return WebAssembly.promising(entry)(...values);
         const buffer = this.spareBuffers.pop() || this.allocate(SAVED_STACK_BYTES);
         const thread = { buffer, stack, answer: 0, waitsFor: Promise.resolve(0) };
         for (;;) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What file_calls.js asks of the three kinds of volume: memory, a folder's handle, and a list of
-// files. `names` is a path below the volume's top. A method fails by throwing (errors.js).
+// What file_calls.ts asks of the three kinds of volume: memory, a folder's handle, and a list of
+// files. `names` is a path below the volume's top. A method fails by throwing (errors.ts).
 
 interface FileFacts {
     folder: boolean;
@@ -38,7 +38,7 @@ export interface Volume {
     remove(names: string[], folder: boolean): Promise<void>;
 }
 
-/** A folder or file that the user chose, as runner.js sends it. */
+/** A folder or file that the user chose, as runner.ts sends it. */
 export interface Chosen {
     /** its path below /media */
     name: string;
@@ -46,8 +46,8 @@ export interface Chosen {
     id: number;
     device: number;
     inMemory: boolean;
-    /** runner.js has its list of files */
+    /** runner.ts has its list of files */
     listed: boolean;
-    handle?: any;
+    handle?: FileOrFolderHandle;
     file?: Blob;
 }

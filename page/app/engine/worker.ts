@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The worker: runs one command, and is then ended by runner.js, together with every key that it
+// The worker: runs one command, and is then ended by runner.ts, together with every key that it
 // held. The scripts know files and threads, and nothing of Safelight's formats.
 
 import { errnoOf } from "./errors";
 import { fileCalls } from "./file_calls";
 import { heap } from "./heap";
 import { MemoryFile } from "./memory_volume";
+import { type Handlers, type InputFiles, type ToWorker } from "./messages";
 import { mounts } from "./mounts";
 import { takeAnswer, tellPage } from "./page_link";
 import { standardInput } from "./standard_streams";
-import { Threads } from "./threads";
-import { type Chosen } from "./volume";
+import { type EngineExports, Threads } from "./threads";
 import { writeGate } from "./write_gate";
 
 const INTERRUPT_STACK_BYTES = 256 << 10;
@@ -31,7 +31,7 @@ const threads = new Threads((call, ...values) =>
 let interrupt = () => {};
 
 function crash(error: unknown) {
-    tellPage("end", { crash: error instanceof Error ? `${error}\n${error.stack}` : error });
+    tellPage("end", { crash: error instanceof Error ? `${error}\n${error.stack}` : `${error}` });
 }
 
 function importsOf(module: WebAssembly.Module) {
@@ -57,7 +57,7 @@ function importsOf(module: WebAssembly.Module) {
     };
 }
 
-function placeFiles(files: Record<string, Blob | string | Uint8Array>) {
+function placeFiles(files: InputFiles) {
     for (const folder of [["media"], ["tmp"], ["var", "tmp"], ["home"], ["run"]])
         mounts.memory.place(folder);
     for (const [path, content] of Object.entries(files)) {
@@ -82,9 +82,9 @@ async function finish(exit: number, given: string[]) {
     }, kept.map(([, bytes]) => bytes.buffer));
 }
 
-async function runCommand({ module, args, folders, files }: {module: WebAssembly.Module, args: string[], folders: Chosen[], files: Record<string, Blob | string | Uint8Array>}) {
-    const exported = 
-        (await WebAssembly.instantiate(module, importsOf(module))).exports as any;
+async function runCommand({ module, args, folders, files }: ToWorker["start"]) {
+    const instance = await WebAssembly.instantiate(module, importsOf(module));
+    const exported = instance.exports as EngineExports;
     heap.memory = exported.memory;
     threads.module = exported;
     exported.__wasm_call_ctors();
@@ -103,7 +103,7 @@ async function runCommand({ module, args, folders, files }: {module: WebAssembly
         .then((exit) => finish(exit, Object.keys(files))).catch(crash);
 }
 
-const MESSAGES: Record<string, (message: any) => unknown> = {
+const MESSAGES: Handlers<ToWorker> = {
     start: runCommand,
     folders: ({ folders }) => mounts.set(folders),
     input: ({ text, ends }) => standardInput.add(text, ends),
@@ -120,5 +120,5 @@ const MESSAGES: Record<string, (message: any) => unknown> = {
 let handled = Promise.resolve(null as unknown);
 
 onmessage = ({ data }) => {
-    handled = handled.then(() => MESSAGES[data.type](data)).catch(crash);
+    handled = handled.then(() => MESSAGES[data.type as keyof ToWorker](data)).catch(crash);
 };

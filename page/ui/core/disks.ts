@@ -5,6 +5,7 @@
 import { type Attributes, type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { warningLabel } from "../backup/disk_trouble";
+import { host } from "./host";
 import { readers } from "./keys";
 import { progressBar, small, tile } from "./parts";
 import { sessionState } from "./session";
@@ -74,5 +75,5 @@ export function runsSafelight(disk: Disk) {
 }
 
 export function holdsKey(disk: Disk) {
-    return [...readers(), ...setupHost.folders()].some((key) => key.disk?.path === disk.path);
+    return [...readers(), ...host.setup.folders()].some((key) => key.disk?.path === disk.path);
 }

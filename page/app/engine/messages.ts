@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The messages between the page (runner.ts) and a worker.
+
+import { type Chosen } from "./volume";
+
+/** By absolute path outside /media. A path that ends with "/" is a folder. */
+export type InputFiles = Record<string, Blob | string | Uint8Array>;
+
+export interface Ending {
+    /** -1 if the command was killed or has crashed. */
+    exit: number;
+    /** The files that it wrote in memory, by path. */
+    kept: Record<string, Uint8Array>;
+    /** The input files that it deleted or renamed. */
+    removed: string[];
+    /** What went wrong, for a bug report. */
+    crash?: string;
+}
+
+export interface ToWorker {
+    start: { module: WebAssembly.Module, args: string[], folders: Chosen[], files: InputFiles };
+    folders: { folders: Chosen[] };
+    input: { text: string, ends: boolean };
+    confirm: unknown;
+    answer: { question: number, answer: unknown };
+    stop: unknown;
+}
+
+export interface ToPage {
+    output: { stream: "stdout" | "stderr", bytes: Uint8Array };
+    state: { state: string };
+    lock: { path: string, shared: boolean };
+    unlock: { path: string };
+    find: { folder: string, names: string[] };
+    list: { folder: string, names: string[] };
+    end: Partial<Ending>;
+}
+
+/** The page's answers to the messages that are questions. */
+export interface PageAnswers {
+    lock: boolean;
+    find: File | "folder" | "missing" | "unreadable" | "closed";
+    list: [name: string, folder: boolean][] | "missing" | "unreadable";
+}
+
+export type Handlers<Messages> = { [Type in keyof Messages]: (message: Messages[Type]) => unknown };

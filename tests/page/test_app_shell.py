@@ -1,0 +1,61 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Start, "Open my film", the side bar and the lock, in the app. Prints TAP."""
+import pathlib
+import sys
+import tempfile
+
+import app
+from app_production import KEEPERS, World
+from app_screens import AppUser, run_cases
+from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
+
+FILM, PASSPHRASE = "SaltRoad", "orbit velvet maple candle harbor river"
+
+
+def a_kit_opens_two_places_and_the_lock_forgets_it(world):
+    stick = world.top / "stick"
+    stick.mkdir()
+    (world.top / "words").write_text(PASSPHRASE)
+    world.native("kit", "camera", "--out", stick / "set.kit", "--new-passphrase-file=words")
+    with AppUser() as page:
+        page.at("start")
+        page.look("start")
+        page.click("open-film")
+        page.drop_folders(world.top / "out")
+        page.reads("No key was found in out", ".wrong")
+        page.look("key")
+        page.drop_folders(stick)
+        page.answer("passphrase", passphrase="wrong")
+        page.reads("That passphrase is wrong", ".wrong")
+        page.look("passphrase")
+        page.click("show-passphrase")
+        assert page.attribute("#passphrase", "type") == "text"
+        page.answer("passphrase", passphrase=PASSPHRASE)
+        page.at("choose-keepers")
+        page.drop_folders(*(world.top / name for name in KEEPERS))
+        page.look("choose-keepers")
+        page.click("continue")
+        assert page.text("#places").split("\n") == ["Back up", "Keepers"]
+        page.place("keepers")
+        page.screen()
+        assert FILM not in page.text("body")
+        page.click("lock")
+        page.at("locked")
+        page.look("locked")
+        page.click("on")
+        assert page.attribute("#passphrase", "type") == "password"
+
+
+def main():
+    if why := app.missing():
+        print(f"1..0 # SKIP {why}")
+        return 0
+    with tempfile.TemporaryDirectory(dir="/var/tmp") as top:
+        return run_cases("app_shell", [
+            a_kit_opens_two_places_and_the_lock_forgets_it,
+            every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,
+        ], World(pathlib.Path(top), FILM))
+
+
+sys.exit(main())
