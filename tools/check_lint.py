@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs flake8 on Python, shellcheck on shell, and eslint and tsc on the pages' JavaScript. Outside
+"""Runs flake8 on Python, shellcheck on shell, and eslint and tsc on the pages' TypeScript. Outside
 tests/, mypy also requires types. The files in tools/older.txt are exempt.
 
 usage: check_lint.py [SOURCE-FOLDER]
@@ -21,8 +21,8 @@ PYTHON_TYPE_TOOLS = [
      "--follow-imports=skip", "--namespace-packages", "--explicit-package-bases"],
 ]
 SHELL_TOOLS = [["shellcheck", "--format=gcc"]]
-SCRIPT_TOOLS = [["eslint", "--format=unix"]]
-PAGE_TOOLS = [["tsc", "--project"]]  # each page has names of its own
+SCRIPT_TOOLS = [["eslint", "--format=unix", "--ext=.js,.ts"]]
+PAGE_TOOLS = [["tsc", "--project"]]  # the app's worker has other globals than a page
 # Where Debian has the modules of its eslint: a node that came from elsewhere does not know.
 ENVIRONMENT = {"NODE_PATH": "/usr/share/nodejs", **os.environ}
 
@@ -58,7 +58,7 @@ def main() -> None:
     typed = [name for name in python if not name.startswith("tests/")]
     bad = [*findings(top, PYTHON_TOOLS, python), *findings(top, PYTHON_TYPE_TOOLS, typed),
            *findings(top, SHELL_TOOLS, shell), *findings(top, SCRIPT_TOOLS, scripts)]
-    for page in sorted(top.glob("page/*/**/tsconfig.json")):
+    for page in sorted(top.glob("page/**/tsconfig.json")):
         bad += findings(top, PAGE_TOOLS, [str(page.relative_to(top))])
     c_text.verdict(bad, f"{len(python)} files of Python and {len(shell)} of shell, nothing found")
 

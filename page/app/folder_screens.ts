@@ -145,6 +145,7 @@ export async function askKeepers(always?: boolean): Promise<true | Back> {
             folders().filter(useful).map(folderRow)),
         any() ? chooser(_("Choose another disk"), "") : chooser(),
         any() && button("continue", _("I have chosen all my disks"), () => done(true), "main"),
-        !any() && session.key ? button("no-disks", _("I have no disk here"), () => done(BACK), "link")
+        !any() && session.key
+            ? button("no-disks", _("I have no disk here"), () => done(BACK), "link")
             : back(done)]);
 }

@@ -78,7 +78,7 @@ async function main() {
     const problem = browserProblem() || await waitForOtherTab().catch(() => "locks");
     if (problem)
         return unsupported(problem);
-    world.ended = false;
+    Object.assign(world, { ended: false });
     listen();
     await poll();
     return goHome();

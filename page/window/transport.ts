@@ -48,7 +48,8 @@ function showEnded(why: "used" | "ended") {
  * Once the server was missed nothing is sent any more: somebody else may have its port by then.
  * @param input for the command
  */
-export async function post(route: string, fields: object, input: string | Blob = ""): Promise<{status: number, text: string}> {
+export async function post(route: string, fields: object, input: string | Blob = ""):
+    Promise<{status: number, text: string}> {
     const line = JSON.stringify(fields) + "\n";
     try {
         if (world.ended)

@@ -14,7 +14,7 @@ text = pathlib.Path(pot).read_text("utf-8")
 checked = subprocess.run(["msgfmt", "--check-format", "--check-domain", "-o", "/dev/null", pot],
                          capture_output=True, text=True)
 used = {str(p.relative_to(source))
-        for folder, kind in (("src", "*.c"), ("page", "*.c"), ("page", "*.js"), ("page", "*.html"))
+        for folder, kind in (("src", "*.c"), ("page", "*.c"), ("page", "*.ts"), ("page", "*.html"))
         for p in pathlib.Path(source, folder).rglob(kind)
         if re.search(r'\b_\("', p.read_text("utf-8"))}
 named = set(re.findall(r"((?:src|page)/\S+\.\w+):\d+", text))

@@ -65,7 +65,8 @@ export function proposedKeeperName(disk: Disk) {
 }
 
 export function roomy(...but: (Disk | undefined)[]) {
-    return blankDisks().filter((disk) => (disk.free_bytes ?? 0) >= KEEPER_BYTES && !runsSafelight(disk) &&
+    return blankDisks()
+        .filter((disk) => (disk.free_bytes ?? 0) >= KEEPER_BYTES && !runsSafelight(disk) &&
         but.every((other) => other?.path !== disk.path));
 }
 

@@ -22,7 +22,7 @@ export async function unlock(key: KeyFile): Promise<Key | undefined> {
             const open = { ...key, passphrase, lockers: answer.lockers };
             session.unlocked.set(key.id, open);
             if (session.key?.id === key.id)
-                session.key = open;
+                Object.assign(session, { key: open });
             return open;
         }
         if (!needsPassphrase(answer)) {
