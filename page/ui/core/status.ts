@@ -1,14 +1,147 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The state of the film, as `status` reports it.
+// The state of the film, as `status` reports it. docs/reference/json.md describes each field.
+// Times are in seconds since 1970, and 0 means never.
 
 import { type Answer } from "./answers";
 import { run } from "./jobs";
 import { type Key } from "./keys";
 import { session } from "./session";
-import { type Told } from "./told";
 
-export type Status = Answer & Told;
+export type HealthLevel = "good" | "unknown" | "weak" | "damaged" | "disputed";
+export type HealthStep = "none" | "repair" | "send" | "reconnect" | "add-keeper" | "salvage" |
+    "restore" | "mark-lost" | "fill" | "fix-keeper" | "give-up" | "decide";
+export type Obstacle = "none" | "credentials" | "storage" | "names" | "copies";
+export type ParcelState = "only-here" | "packed" | "arrived";
+
+export interface Health {
+    level: HealthLevel;
+    next: HealthStep;
+    /** In English, and with commands. */
+    says: string;
+    keepers: number;
+    may_be_lost: number;
+    verified_since: number;
+    unverified_percent: number;
+    rolls: number;
+    given_up: number;
+    /** The worst roll, or "". */
+    roll: string;
+    number: string;
+    restorable: boolean;
+    /** The keeper that `next` is about, or "". */
+    keeper: string;
+    keeper_reached: number;
+    obstacle: Obstacle;
+    undecided: number;
+    entry: string;
+    unreachable: { name: string }[];
+}
+
+export interface Keeper {
+    name: string;
+    away: boolean;
+    lost: boolean;
+    kind: string;
+    /** Its path or address. Read it with pathOf(). */
+    place?: string;
+    device: string;
+    operator: string;
+    country: string;
+    disk: string;
+    /** It is a server. */
+    far: boolean;
+    shards: number;
+    slips: number;
+    lied_shards: number;
+    lied_slips: number;
+    lacks_shards: number;
+    lacks_slips: number;
+    first_trouble: string;
+    waiting: number;
+    answered: number;
+    behind: number;
+    proved: number;
+}
+
+interface RollFacts {
+    locker: string;
+    roll: string;
+    number: string;
+    author: string;
+    whole: boolean;
+    readable: boolean;
+    packs: number;
+    claimed: number;
+    parcels: ParcelState;
+    misread?: boolean;
+}
+
+export interface StatusRoll extends RollFacts {
+    keepers_full: number;
+    may_be_lost: number;
+    bytes: number;
+    at_most: number;
+    /** This is not a verdict. */
+    safe_by_lists: boolean;
+    kept: boolean;
+    said_disks: number;
+    small_copies: boolean;
+    /** `held` and `damaged` have a number for each of the status's keepers. */
+    health: { level: HealthLevel, given_up: boolean, packs: number, held: number[],
+        damaged: number[] };
+}
+
+export interface RevokedRoll extends RollFacts {
+    entry: string;
+    rejected: boolean;
+}
+
+export interface Raid {
+    what: "machine" | "device" | "operator" | "country";
+    name: string;
+    keepers: string[];
+    taken: number;
+    left: number;
+    suffice: boolean;
+    move_disks: number;
+    update_keepers: number;
+    add_keepers: number;
+    add_on_set: number;
+}
+
+export interface Status extends Answer {
+    production: string;
+    can_read: boolean;
+    only_key: "yes" | "perhaps" | "no";
+    need: number;
+    left: number;
+    lockers: number;
+    entries: number;
+    waiting_objects: number;
+    unfinished: number;
+    /** A kit and a write-only key folder have none. */
+    health?: Health;
+    keepers: Keeper[];
+    raids: Raid[];
+
+    rolls: StatusRoll[];
+    revoked_rolls: RevokedRoll[];
+    parcel_rolls: { number: string, parcels: ParcelState, proxy: boolean, finished: boolean }[];
+
+    exposed_lockers: { locker: string, alias: string, certain: boolean }[];
+    exposed_kits: { alias: string }[];
+    old_kits: { alias: string, locker: string, replacement: string }[];
+    exposed_rolls: { number: string, author: string, locker: string, certain: boolean }[];
+
+    quorum: number;
+    accepted: number;
+    test_opened: boolean;
+    heirs: boolean;
+    requests: number;
+    torn: { alias: string }[];
+    trustees: { alias: string, accepted: boolean, lied: boolean }[];
+}
 
 /** Runs `status`, and keeps a successful answer for the open key in the session. */
 export async function loadStatus(key: Key): Promise<Status> {
