@@ -10,7 +10,6 @@ import { type FoundKey, keyOf } from "../ui/core/keys";
 import { big, heading, warning } from "../ui/core/parts";
 import { nameOf, pathOf } from "../ui/core/paths";
 import { draw, never } from "../ui/core/screen";
-import { addWarning } from "../ui/core/warnings";
 import { world } from "../ui/core/world";
 import { endSessionWith } from "../ui/shell/lock";
 
@@ -106,8 +105,8 @@ function noteAround(cards: AnswerOf<"cards">, found: KeysReply) {
     world.disks = (cards.plugged || []).map((disk) =>
         ({ ...disk, path: pathOf(disk, "folder"), name: nameOf(pathOf(disk, "folder")) }));
     world.unmounted = cards.unmounted || [];
-    if (cards.error && cards.code !== "missing") // "missing": nothing is plugged in
-        addWarning(cards.error);
+    const nothingIsPluggedIn = cards.code === "missing";
+    world.cardsFailure = cards.error && !nothingIsPluggedIn ? cards : undefined;
     world.person = pathOf(found, "person");
     world.keys = (found.keys || []).map(keyOf);
     world.home = pathOf(found, "home");

@@ -9,6 +9,7 @@ import { type ParcelsAnswers } from "../parcels/answers";
 import { type PeopleAnswers } from "../people/answers";
 import { type SetupAnswers } from "../setup/answers";
 import { type Locker } from "./keys";
+import { type Message } from "./messages";
 import { type Status } from "./status";
 import { type Told } from "./told";
 import { type Disk, type UnmountedDisk } from "./world";
@@ -20,6 +21,9 @@ export interface Answer {
     code?: string;
     error?: string;
     error_kind?: string;
+    error_message?: Message;
+    warning_messages?: Message[];
+    warnings_omitted?: number;
     /** The HTTP status with which the host refused the job. */
     status?: number;
     crash?: string;

@@ -12,7 +12,26 @@ import { plain } from "./text";
 
 export interface Message {
     kind?: string;
+    values?: Record<string, string | number | undefined>;
     text: string;
+    cause?: Message;
+}
+
+export function hasKind(message: Message | undefined, ...kinds: string[]): boolean {
+    return message !== undefined &&
+        (kinds.includes(message.kind ?? "") || hasKind(message.cause, ...kinds));
+}
+
+export function failedWith(answer: Answer, ...kinds: string[]) {
+    return kinds.includes(answer.error_kind ?? "") || hasKind(answer.error_message, ...kinds);
+}
+
+export function messageList(messages: (Message | undefined)[] = []): Content {
+    return details(messages.map((message) => message?.text));
+}
+
+export function problemText(answer: Answer): Content {
+    return problemOf(answer);
 }
 
 export function messageText(message: Message): Content {

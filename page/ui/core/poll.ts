@@ -8,7 +8,6 @@ import { host } from "./host";
 import { answerOf } from "./jobs";
 import { draw, pause } from "./screen";
 import { session } from "./session";
-import { noteRunWarnings, noteWarnings } from "./warnings";
 import { type Run, world } from "./world";
 
 /** The reply to /state. */
@@ -50,8 +49,6 @@ export async function poll() {
     const touched = world.touched || isClipPlaying(), request = ++lastRequest;
     world.touched = false;
     const state = answerOf<HostState>((await host.post("/state", { touched })).text);
-    if (state.session >= world.session) // A late reply counts too: warnings are sent only once.
-        noteWarnings(state);
     if (state.session === undefined || request < lastReply)
         return;
     lastReply = request;
@@ -67,7 +64,6 @@ export async function poll() {
         one.steps ??= one.step ? [answerOf<Step>(one.step)] : [];
     if (locked)
         showLocked();
-    noteRunWarnings();
     if (plugged)
         host.lookAround();
     await fetchResults();

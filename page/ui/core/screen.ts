@@ -24,8 +24,6 @@ interface Stage {
     above: View;
     /** The shell draws the side bar here, and returns what is above all screens. */
     frame: View;
-    /** The shell's notices, below the screen. */
-    below: View;
     /** Takes the files that are dropped during this journey. */
     onDrop?: (files: Blob[]) => unknown;
     onLeave: (() => void)[];
@@ -38,7 +36,7 @@ interface Stage {
 }
 
 export const stage: Stage = {
-    journey: 0, name: "", view: () => [], above: () => [], frame: () => [], below: () => [],
+    journey: 0, name: "", view: () => [], above: () => [], frame: () => [],
     onLeave: [], toReveal: "", titled: true, headings: 0, unmasked: new Set(),
 };
 
@@ -53,7 +51,7 @@ export function draw() {
     stage.headings = 0;
     patchChildren(screen, make("main", {},
         make("div", { id: "above" }, stage.frame(), stage.above()),
-        make("div view", { id: "at-" + stage.name }, stage.view()), stage.below()));
+        make("div view", { id: "at-" + stage.name }, stage.view())));
     screen.dataset.name = stage.name;
     const title = screen.querySelector("h1");
     if (stage.titled)

@@ -1,92 +1,49 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Shows the warnings of `safelight`. poll() collects them from every run, and draw() shows them at
-// the bottom of every screen until the user has read them, so no screen has to fetch its own.
+// The warnings of one job. Each screen shows them on the thing that they are about.
 
-import { make } from "../../common/dom";
+import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { button } from "./controls";
+import { type Answer } from "./answers";
 import { answerOf } from "./jobs";
-import { details } from "./messages";
-import { nameOf, pathOf } from "./paths";
-import { draw } from "./screen";
-import { APART, clockTime, listed, named, say } from "./text";
-import { type Told } from "./told";
-import { world } from "./world";
+import { hasKind, type Message, messageList } from "./messages";
+import { soft } from "./parts";
+import { session } from "./session";
+import { say } from "./text";
+import { type Run } from "./world";
 
-/**
- * `run` is 0 unless the run is shared. `omitted` counts warnings that the server could not keep.
- */
-type Warning = {text: string, omitted: number, run: number, name: string, time: number};
+type Warned = Pick<Answer, "warning_messages" | "warnings_omitted">;
+type Source = Warned | Run | undefined;
 
-let unread = [] as Warning[]; // newest first
-/** By shared run: how many of its warnings were noted, and omitted. */
-const noted: Map<number, Told> = new Map();
-
-/** @param one the shared run that it comes from */
-export function addWarning(text: string, one: Told = { run: 0 }, omitted: number = 0) {
-    const name = nameOf(pathOf(one, "name"));
-    unread = [{ text, omitted, run: one.run, name, time: Date.now() },
-        ...unread.filter((old) => old.text !== text || old.run !== one.run)];
+/** Prefers the answer of a run: it has every kind, and the host keeps only the first lines. */
+function collect(from: Source = {}): Warned {
+    if (!("errand" in from))
+        return from;
+    const answer = session.answers.get(from.run);
+    return answer?.warning_messages ? answer : { warnings_omitted: from.warnings_omitted,
+        warning_messages: from.warnings.map((line) => answerOf<Message>(line)) };
 }
 
-/** @param from the server's state, or a shared run in it */
-export function warningsOf(from: Told): string[] {
-    return from.warnings.map((line: string) => answerOf(line).text);
+/** @param from an answer, or a shared run, which need not have ended */
+export function warningsOf(from: Source): Message[] {
+    return collect(from).warning_messages ?? [];
 }
 
-/** Those of this window's own runs. The server sends each of them once. */
-export function noteWarnings(state: Told) {
-    warningsOf(state).forEach((text) => addWarning(text));
-    if (state.warnings_omitted > 0)
-        addWarning("", undefined, state.warnings_omitted);
+export function warnedOf(from: Source, ...kinds: string[]) {
+    return warningsOf(from).some((message) => hasKind(message, ...kinds));
 }
 
-/** Those of shared runs. A run that was repeated or closed takes its warnings with it. */
-export function noteRunWarnings() {
-    unread = unread.filter((old) => old.run === 0 || world.runs.some((one) => one.run === old.run));
-    for (const one of world.runs) {
-        const before = noted.get(one.run) || { count: 0, omitted: 0 };
-        warningsOf(one).slice(before.count).forEach((text) => addWarning(text, one));
-        if (one.warnings_omitted > before.omitted)
-            addWarning("", one, one.warnings_omitted);
-        noted.set(one.run, { count: one.warnings.length, omitted: one.warnings_omitted });
-    }
+export function warningsAbout(from: Source, keeper: string) {
+    return warningsOf(from).filter((message) => message.values?.keeper === keeper);
 }
 
-/** @param pattern of warnings that a screen explains better */
-export function dropWarnings(pattern: RegExp) {
-    unread = unread.filter((old) => !pattern.test(old.text));
+/** @param explained the kinds that the screen shows in its own way */
+export function warningNotes(from: Source, ...explained: string[]): Content {
+    const messages = warningsOf(from).filter((message) => !hasKind(message, ...explained));
+    const omitted = collect(from).warnings_omitted ?? 0;
+    return messages.length > 0 && make("div warning-notes", {}, messageList(messages),
+        omitted > 0 && soft(say(_("Warnings not shown: %s."), omitted)));
 }
 
-export function forgetWarnings() {
-    unread = [];
-    noted.clear();
-}
-
-/** @param same from different runs */
-function warningRow(same: Warning[]) {
-    const { text, omitted, time } = same[0];
-    const names = [...new Set(same.map((one) => one.name).filter(Boolean))];
-    return make("li", {}, make("span soft", {}, named(clockTime(time)),
-        names.length > 0 && [APART, named(listed(names))]),
-    omitted > 0 ? make("p", {},
-        say(_("Warnings not shown: %s. Run the command in a terminal to see all."), omitted))
-        : make("div", {}, text.startsWith("the spool is in memory") && make("b", {},
-            _("Before you switch off, click “Send waiting data” under Cards.")),
-        details([text])));
-}
-
-export function notices() {
-    const byText: Map<string, Warning[]> = new Map();
-    for (const one of unread)
-        byText.set(one.text, [...byText.get(one.text) || [], one]);
-    const read = () => {
-        unread = [];
-        draw();
-    };
-    return byText.size > 0 && make("section", { id: "warnings", "aria-labelledby": "warned" },
-        make("div", {}, make("b", { id: "warned" }, say(_("Warnings: %s"), byText.size)),
-            button("warnings-read", _("I have read the warnings"), read)),
-        make("ul", { tabindex: 0, "aria-live": "polite" }, [...byText.values()].map(warningRow)));
-}
+export function dropWarnings(_pattern: RegExp) {}
+export function addWarning(_text: string) {}

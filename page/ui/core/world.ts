@@ -4,7 +4,9 @@
 // Whatever needs a passphrase belongs to the session (session.ts).
 
 import { type Step } from "../backup/answers";
+import { type Answer } from "./answers";
 import { type KeyFile } from "./keys";
+import { type Message } from "./messages";
 
 /** A disk or card. The optional members are those of `cards`, which the app cannot run. */
 export interface Disk {
@@ -25,8 +27,10 @@ export interface Disk {
     disk?: string;
     half_cleared?: boolean;
     trouble?: string;
+    trouble_message?: Message;
     warning_kind?: string;
     warning?: string;
+    warning_message?: Message;
 }
 
 export interface UnmountedDisk {
@@ -36,6 +40,7 @@ export interface UnmountedDisk {
     bytes: number;
     reason_kind: string;
     reason: string;
+    reason_message?: Message;
 }
 
 /** A long job, which every window sees, and which continues behind the lock. */
@@ -79,6 +84,8 @@ export const world = {
     runs: [] as Run[],
     disks: [] as Disk[],
     unmounted: [] as UnmountedDisk[],
+    /** Why the disks could not be listed. */
+    cardsFailure: undefined as Answer | undefined,
     /** The user names each disk, as in the app. */
     choosesDisks: false,
     /** Only `offload --unplug` can make a card safe. */

@@ -10,7 +10,6 @@ import { big, heading, tile, warning } from "../core/parts";
 import { poll } from "../core/poll";
 import { go, show, stage, type View } from "../core/screen";
 import { discardSession, session } from "../core/session";
-import { forgetWarnings } from "../core/warnings";
 import { world } from "../core/world";
 import { openFilm } from "./open";
 import { goHome, goOutside } from "./places";
@@ -25,7 +24,6 @@ export async function lockNow() {
 export function endSessionWith(name: string, view: View) {
     go(() => { // The journey that is left cleans up first, while its state exists.
         discardSession();
-        forgetWarnings();
         show(name, view);
     });
 }

@@ -11,7 +11,6 @@ import { button, typed } from "../core/controls";
 import { host, type Host, setHost } from "../core/host";
 import { draw, stage } from "../core/screen";
 import { session } from "../core/session";
-import { notices } from "../core/warnings";
 import { world } from "../core/world";
 import { showLostOrTaken } from "../people/lost";
 import { lockNow } from "./lock";
@@ -81,7 +80,6 @@ export function startShell(implementation: Host) {
     setHost(implementation);
     translate();
     stage.frame = drawFrame;
-    stage.below = notices;
     window.addEventListener("dragover", (event) => event.preventDefault());
 }
 
