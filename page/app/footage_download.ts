@@ -6,17 +6,18 @@
 
 import { save } from "../common/hand_on";
 import { _ } from "../common/language";
-import { back, button, field } from "../ui/core/controls";
+import { back, button } from "../ui/core/controls";
 import { host } from "../ui/core/host";
-import { begin, ending } from "../ui/core/jobs";
+import { begin, ending, type JobFields } from "../ui/core/jobs";
+import { type Key } from "../ui/core/keys";
 import { details, trouble } from "../ui/core/messages";
 import { big, heading, soft, wrong } from "../ui/core/parts";
-import { bytesOf } from "../ui/core/paths";
-import { question, show, within } from "../ui/core/screen";
+import { type Back, BACK, question, show, within } from "../ui/core/screen";
 import { amount, named, say } from "../ui/core/text";
-import { type Told } from "../ui/core/told";
-import { keeperReport, notEncrypted } from "../ui/footage/save";
-import { fetchClip, fetchProgress } from "./footage";
+import { type StoredFile } from "../ui/footage/reader";
+import { fileButton, notEncrypted } from "../ui/footage/save";
+import { keeperReport } from "../ui/footage/save_results";
+import { type ClipFetch, clipLimits, fetchClip, type FetchedClip, fetchProgress } from "./footage";
 import { stayAwake } from "./guard";
 import { addJobs } from "./job_table";
 import { askOffline } from "./offline";
@@ -27,27 +28,23 @@ addJobs({
     "verify-pieces": { is: ["READS"], words: ["split", "--verify={upload}", "--", "{what}"] },
 });
 
-/** The most that one download takes from memory. */
-function pieceBytes() {
-    return 500e6;
-}
-
 /**
  * Shows the progress of a job that is not shared.
  * @param work sets `state.begun`
  * @returns exit 130: the user stopped it
  */
-async function withProgress(clip: Told, work: (state: Told) => Promise<Told>): Promise<Told> {
-    const state: Told = {};
+async function withProgress(clip: StoredFile, work: (state: ClipFetch) => Promise<FetchedClip>) {
+    const state: ClipFetch = {};
     const release = stayAwake();
     show("downloading", () => [heading(named(clip.name)), fetchProgress(state.begun),
-        button("stop", _("Stop for now"), () => host.post("/stop", state.begun))]);
+        button("stop", _("Stop for now"), () => host.post("/stop", { run: state.begun?.run }))]);
     return within(work(state).finally(release));
 }
 
-function runOnClip(clip: Told, job: string, paths: Told, key: Told) {
+function runOnClip(clip: StoredFile, job: "clip-piece" | "verify-pieces", fields: JobFields,
+    key: Key) {
     return withProgress(clip, async (state) => {
-        state.begun = await begin(job, { what: clip.path, ...paths }, key);
+        state.begun = await begin(job, { what: clip.path, ...fields }, key);
         return { ...await ending(state.begun), blob: await host.outputOf(state.begun) };
     });
 }
@@ -56,28 +53,28 @@ function runOnClip(clip: Told, job: string, paths: Told, key: Told) {
  * @param answer with `blob`, if it succeeded
  * @returns whether the browser has got it
  */
-async function handToBrowser(answer: Told, name: string): Promise<boolean> {
-    if (answer.exit !== 0) {
+async function handToBrowser(answer: FetchedClip, name: string): Promise<boolean> {
+    if (answer.exit !== 0 || !answer.blob) {
         if (answer.exit !== 130)
             await trouble(() => _("It was not saved"), answer);
         return false;
     }
-    if (await askOffline() === -1) // the computer may have gone online meanwhile
+    if (await askOffline() === BACK) // the computer may have gone online meanwhile
         return false;
     save(new Blob([answer.blob], { type: "application/octet-stream" }), name);
     return true;
 }
 
 /** @returns the answer of the check, once the whole clip is downloaded */
-async function downloadPieces(clip: Told, key: Told): Promise<Told | undefined> {
-    const count = Math.ceil(clip.bytes / pieceBytes());
+async function downloadPieces(clip: StoredFile, key: Key): Promise<FetchedClip | undefined> {
+    const count = Math.ceil(clip.bytes / clipLimits.pieceBytes);
     const nameOfPiece = (n: number) => clip.name + "." + String(n).padStart(3, "0");
     const saved: Set<number> = new Set();
     const numbers = Array.from({ length: count }, (none, i) => i + 1);
-    let refused: Told | undefined;
+    let refused: FetchedClip | undefined;
     for (;;) {
         const next = numbers.find((n) => !saved.has(n));
-        const chosen = await question("pieces", (done) => [
+        const chosen = await question<number | File[] | Back>("pieces", (done) => [
             heading(say(_("Save %1$s in %2$s pieces"), clip.name, count)),
             big(_("This browser cannot save so large a clip at once. Chrome and Edge can.")),
             soft(say(_("This needs %s of free space."), amount(2 * clip.bytes))),
@@ -88,22 +85,19 @@ async function downloadPieces(clip: Told, key: Told): Promise<Told | undefined> 
             refused && [
                 wrong(_("Those files are not this clip. Choose each piece exactly once.")),
                 details([refused.error])],
-            field("pieces", _("Choose all the pieces in your Downloads folder"), { type: "file",
-                multiple: "",
-                onchange: (event: any) => done([...event.target.files]) }),
+            fileButton("pieces", _("Choose all the pieces in your Downloads folder"), done, true),
             back(done)]);
-        if (chosen === -1)
+        if (chosen === BACK)
             return undefined;
         if (typeof chosen === "number") {
             const piece = await runOnClip(clip, "clip-piece",
-                { size: bytesOf(String(pieceBytes())), piece: bytesOf(String(chosen)) }, key);
+                { size: clipLimits.pieceBytes, piece: chosen }, key);
             if (await handToBrowser(piece, nameOfPiece(chosen)))
                 saved.add(chosen);
             continue;
         }
         const numberOf = (file: File) => Number(/\.(\d+)[^.]*$/.exec(file.name)?.[1]);
-        const blob = new Blob(chosen.sort((a: File, b: File) =>
-            numberOf(a) - numberOf(b)));
+        const blob = new Blob(chosen.sort((a, b) => numberOf(a) - numberOf(b)));
         const answer = await runOnClip(clip, "verify-pieces", { upload: blob }, key);
         refused = answer.exit === 4 ? answer : undefined;
         if (!refused && await handToBrowser({ ...answer, blob }, clip.name))
@@ -111,13 +105,14 @@ async function downloadPieces(clip: Told, key: Told): Promise<Told | undefined> 
     }
 }
 
-export async function downloadClip(clip: Told, key: Told) {
-    const inPieces = clip.bytes > pieceBytes();
-    if (await question("download", (done) => [heading(say(_("Save %s"), clip.name)),
+export async function downloadClip(clip: StoredFile, key: Key) {
+    const inPieces = clip.bytes > clipLimits.pieceBytes;
+    if (await question<true | Back>("download", (done) => [
+        heading(say(_("Save %s"), clip.name)),
         big(_("The clip goes into your Downloads folder. The browser lists its name there.")),
         notEncrypted(),
-        button("continue", _("Continue"), () => done(true), "main"), back(done)]) === -1 ||
-        await askOffline() === -1)
+        button("continue", _("Continue"), () => done(true), "main"), back(done)]) === BACK ||
+        await askOffline() === BACK)
         return;
     const answer = inPieces ? await downloadPieces(clip, key)
         : await withProgress(clip, (state) => fetchClip(clip, key, state));

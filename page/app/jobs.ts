@@ -35,6 +35,8 @@ export interface AppRun extends Run {
     /** The files that it has left in memory. */
     kept?: Record<string, Uint8Array>;
     answer?: string;
+    /** With STREAM: called when it has printed a reply, or has ended. */
+    onReply?: () => void;
 }
 
 const jobs = {
@@ -116,6 +118,7 @@ function noteEnd(one: AppRun, end: CommandResult) {
         ended: true, ended_s: Math.floor(Date.now() / 1000), kept: end.kept, command: undefined,
         answer: end.crash ? JSON.stringify({ exit: -1, crash: end.crash }) : end.stdout,
     });
+    one.onReply?.();
     // Results from before a lock are shown again to whoever knows the same key's passphrase,
     // or types the same recovery phrase.
     if (one.is.includes("UNLOCKS") && end.exit === 0 && one.session === jobs.session)
@@ -152,8 +155,9 @@ function startRun(asked: RouteRequest, input: string) {
         ended_s: 0, progress: "", warnings: [], warnings_omitted: 0, steps: [],
     };
     one.command = startCommand({
-        args: argumentsOf(job, fields), input, files, interactive: job.is.includes("GUIDED"),
-        onLine: (line, stream) => stream === "stderr" && noteLine(one, line),
+        args: argumentsOf(job, fields), input, files,
+        interactive: job.is.includes("GUIDED") || job.is.includes("STREAM"),
+        onLine: (line, stream) => stream === "stderr" ? noteLine(one, line) : one.onReply?.(),
         onState: (state) => Object.assign(one, { state }) && noteChange(),
     });
     one.done = one.command.done.then((end: CommandResult) => {
@@ -181,6 +185,16 @@ async function runAnswer(fields: { run?: number }) {
     if (!one.shared && !one.is.includes("PAGE") && !one.kept?.[RUN_FILE])
         jobs.runs.delete(one.run);
     return one.session === jobs.session ? one.answer : 404;
+}
+
+/** Sends a request to a run with STREAM, and waits for the reply. */
+async function exchange(fields: { run?: number }, input: string) {
+    const one = hostRun(fields);
+    if (!one?.command)
+        return 410;
+    one.command.write(input);
+    await new Promise<void>((onReply) => Object.assign(one, { onReply }));
+    return one.ended ? one.answer + "\n" : one.command.takeOutput();
 }
 
 function hostState() {
@@ -213,7 +227,7 @@ function onRun(act: (one: AppRun, input: string) => unknown) {
 /** Each gives a status, the text of its reply, or an object. */
 const ROUTES: Record<string, (fields: RouteRequest, input: string) => unknown> = {
     "/run": startRun, "/answer": runAnswer, "/state": hostState, "/passphrase": passphraseAdvice,
-    "/lock": endSession,
+    "/lock": endSession, "/exchange": exchange,
     "/write": onRun((one, input) => one.command?.write(input)),
     "/forget": onRun((one) => one.ended && jobs.runs.delete(one.run)),
     "/stop": onRun((one) => {

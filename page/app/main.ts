@@ -15,9 +15,11 @@ import { goHome } from "../ui/shell/places";
 import { onActivity, startShell } from "../ui/shell/shell";
 import { backupHost } from "./backup_steps";
 import { askKeepers, takeDrop } from "./folder_screens";
-import { canWriteFolders, keeperPresent } from "./folders";
-import { footageHost } from "./footage";
-import { browserProblem, guard, guardWork, waitForOtherTab, warnOfClosing } from "./guard";
+import { addFolder, canWriteFolders, keeperPresent } from "./folders";
+import { clipLimits, footageHost } from "./footage";
+import {
+    browserProblem, guard, guardWork, stayAwake, waitForOtherTab, warnOfClosing,
+} from "./guard";
 import { isWorking, outputOf, post, upload } from "./jobs";
 import { keepersHost } from "./keepers";
 import { askKey } from "./key_screens";
@@ -88,6 +90,7 @@ async function main() {
 Object.assign(globalThis, {
     host: appHost, part, poll, world,
     confirmSafeBrowsingOff, engine, mayWrite, removeFolder, setFolder, startCommand, unpacked,
+    addFolder, clipLimits, stayAwake,
     guard, guardWork, keeperPresent, warnOfClosing,
 });
 

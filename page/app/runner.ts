@@ -189,6 +189,12 @@ class CommandOutput {
         this.unfinished = lines.pop() || "";
         lines.forEach((line) => this.onLine(line));
     }
+
+    take() {
+        const { text } = this;
+        this.text = "";
+        return text;
+    }
 }
 
 /** The locks of one command. Those on disks hold against the page's other commands too. */
@@ -278,6 +284,8 @@ export function startCommand(request: CommandRequest) {
     return {
         done,
         write: (text: string) => send({ type: "input", text, ends: false }),
+        /** Returns what it has printed since the last call. Its result then lacks that. */
+        takeOutput: () => output.stdout.take(),
         endInput: () => send({ type: "input", text: "", ends: true }),
         /** As one Ctrl-C: the command ends soon, and reports what it has done. */
         stop() {

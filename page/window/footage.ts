@@ -1,94 +1,88 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The film screens (film.js, give.js) in the window: a clip plays from `safelight mount`, and is
-// saved to a disk that is plugged in. app/film.js is the app's counterpart.
+// Footage in the window: a clip plays from `safelight mount`, and is saved to a disk that is
+// plugged in.
 
-import { make } from "../common/dom";
 import { _ } from "../common/language";
 import { unmountedDisks } from "../ui/backup/disk_trouble";
-import { back, button } from "../ui/core/controls";
-import { blankDisks, diskPicture, shelfOf } from "../ui/core/disks";
+import { type Answer } from "../ui/core/answers";
+import { back } from "../ui/core/controls";
+import { blankDisks, diskOf, diskPicture, shelfOf } from "../ui/core/disks";
 import { host } from "../ui/core/host";
-import { begin, ending } from "../ui/core/jobs";
-import { readers } from "../ui/core/keys";
+import { answerOf, begin, type Begun, ending } from "../ui/core/jobs";
 import { big, heading } from "../ui/core/parts";
-import { systemPath } from "../ui/core/paths";
-import { pause, question, within } from "../ui/core/screen";
+import { bytesOf, nameOf, systemPath } from "../ui/core/paths";
+import { type Back, pause, question, within } from "../ui/core/screen";
+import { sessionState } from "../ui/core/session";
 import { amount, say } from "../ui/core/text";
-import { type Told } from "../ui/core/told";
-import { world } from "../ui/core/world";
-import { aside } from "../ui/footage/footage";
-import { type FootageHost } from "../ui/footage/host";
-import { notEncrypted } from "../ui/footage/save";
-import { sealClip } from "./footage_encrypt";
+import { type Disk, world } from "../ui/core/world";
+import { type ClipSource, type FootageHost } from "../ui/footage/host";
+import { type StoredFile } from "../ui/footage/reader";
+import { notEncrypted, type SaveRequest } from "../ui/footage/save";
+import { encryptClip } from "./footage_encrypt";
 
-/** It ends when the user leaves the film screen. */
-let filmMount = {} as Told;
+/** The mount ends when the user leaves the library. */
+const mountState = sessionState((): { begun?: Begun, ended?: Promise<Answer> } => ({}));
 
 /** Neither on a card, nor beside the film's own shards. */
 export function plainDisks() {
     return blankDisks().filter((disk) => disk.keepers === 0);
 }
 
-function noReader() {
-    return [heading(_("Plug in the USB stick with the film's key")),
-        big(_("Without the key, this laptop cannot show the film to you or to anyone else.")),
-        unmountedDisks()];
+async function ticketFor(file: StoredFile): Promise<ClipSource> {
+    const mount = mountState(), { begun } = mount;
+    if (begun === undefined)
+        return { obstacle: "no-mount" };
+    for (; ; await pause(100)) {
+        const { status, text } = await within(host.post("/ticket",
+            { run: begun.run, path: btoa(file.path) }));
+        if (status === 200)
+            return { address: "/ticket/" + answerOf<{ ticket: string }>(text).ticket };
+        if (status !== 202)
+            return { obstacle: "failed",
+                answer: status === 410 ? await (mount.ended ??= ending(begun)) : { exit: 6 } };
+    }
 }
 
-function cannotPlay() {
-    return make("div box", { id: "unplayed" },
-        heading(_("On Windows, this window cannot play clips.")),
-        big(_("Save the clip to a disk, and play it from there.")));
+function askDisk(request: SaveRequest) {
+    return question<Disk | Back>("save", (done) => [
+        heading(plainDisks().length > 0 ? say(_("Choose a disk for %s"), request.title())
+            : _("Plug in a disk to save the footage on")),
+        big(say(_("This needs %s of free space."), amount(request.bytes))), notEncrypted(),
+        shelfOf(plainDisks().map((one) => (one.free_bytes ?? Infinity) < request.bytes
+            ? diskPicture(one, _("too small for footage"))
+            : diskPicture(one, "", { onclick: () => done(one) }))),
+        unmountedDisks(), back(done)]);
 }
 
 export const footageHost: FootageHost = {
-    chooseKey: () => host.chooseKey({ among: readers, view: noReader }),
     async open(key) {
-        filmMount = world.noMount ? {} : await within(begin("mount", {}, key));
+        if (!world.noMount)
+            mountState().begun = await within(begin("mount", {}, key));
     },
     close() {
-        const mount = filmMount;
-        if (mount.run)
-            host.post("/stop", { run: mount.run }).then(() => ending(mount));
-        filmMount = {};
+        const mount = mountState(), { begun } = mount;
+        if (begun?.run)
+            host.post("/stop", { run: begun.run }).then(() => ending(begun));
+        mount.begun = mount.ended = undefined;
     },
-    async fetch(file) {
-        if (world.noMount)
-            return { question: cannotPlay };
-        for (const mount = filmMount; ; await pause(100)) {
-            const { status, text } = await within(host.post("/ticket",
-                { run: mount.run, path: btoa(file.path) }));
-            if (status === 200)
-                return { address: "/ticket/" + JSON.parse(text).ticket };
-            if (status === 410)
-                return { failed: mount.answer = mount.answer || await within(ending(mount)) };
-            if (status !== 202)
-                return { failed: { exit: 6 } };
-        }
-    },
+    isPrivate: true, // The server starts the browser so.
+    fetch: ticketFor,
     fetching: () => big(_("One moment.")),
     async isReachable(address) {
         const comes = (Range: string) => fetch(address, { headers: { Range } })
             .then((reply) => reply.arrayBuffer().then(() => reply.ok)).catch(() => false);
         return await comes("bytes=0-65535") && await comes("bytes=-65536");
     },
-    isSaved: () => false,
-    noteSaved: () => {},
+    destination: askDisk,
     afterSave: () => [],
-    destination: (order) => question("save", (done) => [heading(plainDisks().length > 0
-        ? say(_("Choose a disk for %s"), order.title())
-        : _("Plug in a disk to save the footage on")),
-    big(say(_("This needs %s of free space."), amount(order.bytes))),
-    notEncrypted(),
-    shelfOf(plainDisks().map((one) => one.free_bytes < order.bytes
-        ? diskPicture(one, _("too small for footage"))
-        : diskPicture(one, "", { onclick: () => done(one) }))),
-    unmountedDisks(), back(done)]),
-    shownPath: systemPath,
-    moreKeepers: () => false,
-    shelfActions: () => false,
+    shownPath(path) {
+        const bytes = bytesOf(path), disk = diskOf(bytes);
+        const top = disk?.path ?? world.person;
+        return world.drives.length > 0 || !bytes.startsWith(top) ? systemPath(path)
+            : [disk?.name ?? _("In my home folder"),
+                ...bytes.slice(top.length).split("/").filter(Boolean).map(nameOf)].join(" / ");
+    },
     mayAsk: async () => true,
-    clipActions: (clip, key) => button("seal", _("Encrypt this clip for someone"),
-        () => aside(sealClip(clip, key))),
+    encryptClip,
 };

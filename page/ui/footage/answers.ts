@@ -2,5 +2,76 @@
 //
 // The answers of the jobs that the footage screens run (docs/reference/json.md).
 
+import { type Answer } from "../core/answers";
+
+/** A locker or roll in the answer of `ls`. Read `path` with pathOf(). */
+export interface ListedRoll {
+    type: string;
+    readable: boolean;
+    whole: boolean;
+    revoked: boolean;
+    misread?: boolean;
+    good_roll?: string;
+    number: string;
+    author?: string;
+    claimed: number;
+    files: number;
+    bytes: number;
+}
+
+/** An item of a folder, from `split --batch`. Read `name` with pathOf(). */
+export interface FolderEntry {
+    id: number;
+    type: "folder" | "file";
+    bytes: number;
+    mtime_s: number;
+}
+
+export interface AskedKeeper {
+    name: string;
+    away: boolean;
+    lost?: boolean;
+    lied_shards: number;
+    lied_slips: number;
+    lacks_shards: number;
+    lacks_slips: number;
+}
+
+export interface CutMedia {
+    name?: string;
+    path?: string;
+    reel?: string;
+    kind: string;
+    result: string;
+    reason_kind: string;
+}
+
+/** The answer of `restore`, `hand-over` or `split`. */
+export interface Restored extends Answer {
+    dest?: string;
+    out?: string;
+    files?: number;
+    bytes?: number;
+    kept_files?: number;
+    failed_files?: number;
+    keepers?: AskedKeeper[];
+    cuts?: { format: string }[];
+    media?: CutMedia[];
+}
+
 export interface FootageAnswers {
+    "rolls": { entries?: ListedRoll[] };
+    /** One of these comes for each request. */
+    "browse": { entries?: FolderEntry[], next?: number, data?: string };
+    "mount": Answer;
+    "restore": Restored;
+    "try-proxies": Restored;
+    "restore-proxies": Restored;
+    "try-cut": Restored;
+    "restore-cut": Restored;
+    "try-seal": { name: string, words: string, words_numbers: string, page_opens: boolean };
+    "seal": Restored;
+    "fetch-clip": Restored;
+    "clip-piece": Restored;
+    "verify-pieces": Restored;
 }

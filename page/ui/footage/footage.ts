@@ -1,310 +1,199 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The film screen, in the window and in the app: lists lockers and rolls, plays a clip, and asks
-// the trustees to unlock a locker. What differs between the two is in `footage`.
+// The place Footage: a library of all rolls, with a search, a player, and saving for the editor.
 
 import { make } from "../../common/dom";
-import { _, date } from "../../common/language";
-import { button } from "../core/controls";
+import { icon } from "../../common/icons";
+import { _ } from "../../common/language";
+import { actions, button, typed } from "../core/controls";
 import { host } from "../core/host";
-import { run, runListing } from "../core/jobs";
-import { details, problemOf } from "../core/messages";
-import { big, heading, soft, warning } from "../core/parts";
+import { run } from "../core/jobs";
+import { type Key } from "../core/keys";
+import { problemOf } from "../core/messages";
+import { heading, pageHead, small, soft, tile } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
-import { draw, go, onLeave, question, show, stage, within } from "../core/screen";
-import { amount, APART, named, say } from "../core/text";
-import { type Told } from "../core/told";
-import { unlock } from "../core/unlock";
-import { isRefused, pendingView, reasonForm, saveRequest } from "../people/request";
-import {
-    givingAbove, keeperReport, saveClip, saveCut, saveProxies, saveRoll, tooFewKeepers,
-} from "./save";
-import { searchForm, searchView } from "./search";
+import { draw, go, moment, onLeave, question, show, within } from "../core/screen";
+import { facts, named, say } from "../core/text";
+import { goTo } from "../shell/places";
+import { followScrolling, type GridLayout, gridView } from "./grid";
+import { askToUnlock } from "./locked_locker";
+import { drawSoon, pictureState, previewsOf } from "./pictures";
+import { chosenPanel, playClip, type Playing, retryButtons } from "./player";
+import { failureOf, folderOf, type StoredFile } from "./reader";
+import { contentOf, type Roll, rollsOf } from "./rolls";
+import { saveForEditing } from "./save";
+import { moreKeepersButton, savesView, tooFewKeepers } from "./save_results";
+import { findSections, type Section } from "./search";
 
-const SOUND = /\.(wav|bwf|mp3|m4a|aac|flac|ogg|opus)$/i;
-const PICTURES = /\.(mp4|mov|mxf|mts|m2ts?|m4v|mkv|webm|avi|r3d|braw|crm|nev|insv|lr[vf])$/i;
-const SMALL = /\x2f(proxy|sub)\x2f[^\x2f]*$|\.lr[vf]$|_proxy\.\w+$/i;
-
-/**
- * What this journey has: `key` and `rolls`; and `locker`, `found`, or `roll` with `files` and
- * `playing`.
- */
-export let watching: Told = {};
-
-function leaveFilm() {
-    host.footage.close();
-    watching = {};
+/** Only the journey holds this, so it ends when the place is left or locked. */
+export interface Library {
+    key: Key;
+    rolls: Roll[];
+    /** The paths of the lockers that this key cannot read. */
+    locked: string[];
+    /** The path of the only locker or roll that is shown, or "". */
+    scope: string;
+    query: string;
+    /** What the scope and query select. It is cleared when they or the rolls change. */
+    sections?: Section[];
+    layout?: GridLayout;
+    roll?: Roll;
+    playing?: Playing;
+    clipsPlayed: number;
+    /** Shows other screens, and then the library at the same position. */
+    aside(screens: () => Promise<unknown>): Promise<void>;
+    /** Reads everything again, with the keepers that are connected now. */
+    reload(): void;
 }
 
-/** @param answer of `ls` */
-export function entriesOf(answer: Told, type: string): Told[] {
-    return (answer.entries || [])
-        .filter((one: Told) => one.type === type && !one.made)
-        .map((one: Told) =>
-            ({ ...one, path: pathOf(one, "path"), name: nameOf(pathOf(one, "path")) }));
-}
-
-/** The rolls of small copies that belong to a roll. */
-function smallRolls(roll: Told): Told[] {
-    return watching.rolls.filter((one: Told) => one.readable &&
-        one.path.replace(/~\d+$/, "") === roll.path + "-proxies");
-}
-
-function isCopyOf(clip: Told, file: Told) {
-    const [whole, small] = [clip, file].map((one) => one.name.replace(/\.\w+$/, "").toUpperCase());
-    return file !== clip && SMALL.test(file.path) && PICTURES.test(file.path) &&
-        (small.replace(/(S0\d|_PROXY)$/, "") === whole ||
-            (/^GL/.test(small) && small.slice(2) === whole.slice(2)));
-}
-
-// ---- a clip ----
-
-let clipsPlayed = 0;
-
-/**
- * @param file what is played for it
- * @param tooLarge that is why the clip itself is not played
- */
-export async function play(clip: Told, file: Told = clip, tooLarge: boolean = false) {
-    const playing: Told = { clip, small: file !== clip, tooLarge, number: ++clipsPlayed };
-    watching.playing = playing;
-    window.scrollTo(0, 0);
-    draw();
-    Object.assign(playing, await within(host.footage.fetch(file, watching.key)));
-    playProxy(playing);
-}
-
-/** Plays the proxy clip if the original cannot be played. */
-function playProxy(playing: Told) {
-    const small = watching.playing === playing && playing.unplayed && !playing.small &&
-        watching.files.find((one: Told) => isCopyOf(playing.clip, one));
-    if (small)
-        play(playing.clip, small, playing.tooLarge);
+function narrowTo(library: Library, scope: string, query: string) {
+    Object.assign(library, { scope, query, sections: undefined });
+    const field = document.querySelector<HTMLInputElement>("#search");
+    if (field && field.value !== query)
+        field.value = query;
     draw();
 }
 
-/**
- * A browser says the same of a clip that it cannot play and of one that it cannot get.
- * @param code of its error
- */
-async function noPicture(playing: Told, code?: number) {
-    const lost = code === MediaError.MEDIA_ERR_NETWORK ||
-        (code && !await host.footage.isReachable(playing.address));
-    Object.assign(playing, lost ? { failed: { exit: 6 } } : { unplayed: true });
-    playProxy(playing);
+function lockerButtons({ key, locked, aside }: Library, kind: string) {
+    return locked.map((path) => button("locker-" + nameOf(path),
+        [icon("lock"), make("span", {}, say(_("%s: ask to unlock"), nameOf(path)))],
+        () => aside(() => askToUnlock(path, key)), kind));
 }
 
-function player(playing: Told) {
-    const failed = playing.failed;
-    const fromDisk = playing.tooLarge && host.footage.isSaved(playing.clip) &&
-        button("play-saved", _("Play the saved clip"), () => play(playing.clip), "main");
-    if (failed && /(?<!re)fuse/i.test(failed.error || ""))
-        return make("div box", {},
-            heading(_("This laptop cannot play clips, because FUSE is not available.")),
-            big(_("Save the roll to a disk, and play it from there.")), details([failed.error]));
-    if (failed)
-        return make("div box", { id: "unfetched" }, heading(_("The clip cannot be fetched.")),
-            tooFewKeepers(failed) || problemOf(failed), keeperReport(failed),
-            host.footage.moreKeepers(() => aside(Promise.resolve()).then(() => play(playing.clip))),
-            button("again", _("Try again"), () => go(showFootage, watching.key)));
-    if (playing.unplayed && playing.tooLarge)
-        return make("div box", { id: "too-large" },
-            heading(_("This clip is too large for memory.")),
-            fromDisk || big(_("Save the clip to a disk, and play it from there.")));
-    if (playing.unplayed)
-        return make("div box", { id: "unplayed" }, heading(_("The browser cannot play this clip.")),
-            big(_("Save the clip to a disk, and open it in your editing program.")));
-    if (playing.question)
-        return playing.question(() => play(playing.clip));
-    if (!playing.address)
-        return host.footage.fetching();
-    // Each redraw makes an element that is thrown away. With a `src`, that one would load as well.
-    const id = "clip-" + playing.number;
-    queueMicrotask(() => {
-        const video = document.getElementById(id);
-        if (video && !video.hasAttribute("src"))
-            video.setAttribute("src", playing.address);
-    });
-    return [make("video", {
-        id, controls: true,
-        autoplay: true, controlslist: "nodownload", disableremoteplayback: true,
-        onerror: (event: any) => noPicture(playing, event.target.error.code),
-        onloadedmetadata: (event: any) => event.target.videoWidth === 0 &&
-            !SOUND.test(playing.clip.path) && noPicture(playing),
-    }), playing.small && make("p warning", { id: "proxy" }, playing.tooLarge
-        ? _("The original is too large for memory. This is its proxy clip.")
-        : _("The browser cannot play the original. This is its proxy clip.")), fromDisk,
-    keeperReport(playing.answer || {})];
+function filterBar(library: Library) {
+    const lockers = [...new Set(library.rolls.map((roll) => folderOf(roll.path)))].sort();
+    const scopes = new Set(["", ...lockers.length > 1 ? lockers : [], library.scope]);
+    const state = pictureState();
+    const toggle = () => {
+        state.hidden = !state.hidden;
+        if (state.hidden)
+            library.playing = undefined;
+        draw();
+    };
+    return make("div library-filters", {}, [...scopes].map((scope) => make("button pill", {
+        type: "button", "data-does": "only-" + nameOf(scope),
+        "aria-pressed": String(scope === library.scope && library.query === ""),
+        onclick: () => narrowTo(library, scope, ""),
+    }, scope ? named(nameOf(scope)) : _("All rolls"))), lockerButtons(library, "pill"),
+    (host.footage.isPrivate || library.playing?.source?.address !== undefined) &&
+        button("hide-pictures", state.hidden ? _("Show pictures") : _("Hide pictures"), toggle,
+            "link"));
 }
 
-// ---- a roll ----
-
-export async function openRoll(roll: Told) {
-    Object.assign(watching, { roll, locker: undefined, found: undefined, files: undefined,
-        playing: undefined });
-    draw();
-    if (!roll.readable)
-        return;
-    const lists = await Promise.all([roll, ...smallRolls(roll)].map((one) =>
-        runListing(() => watching.roll === roll, "files", { what: one.path }, watching.key)));
-    if (watching.roll === roll)
-        Object.assign(watching,
-            { list: lists[0], files: lists.flatMap((list) => entriesOf(list, "file")) });
-    draw();
+function isListed(roll: Roll) {
+    return !roll.readable || roll.content !== undefined;
 }
 
-function misreadView(roll: Told) {
-    const number = roll.name.includes("~") ? "" : "~1";
-    const copy = { ...roll, path: roll.path + number, name: roll.name + number };
-    return make("div box", { id: "misread" },
-        heading(_("This copy differs from its card.")),
-        big(roll.good_roll ? say(_("Use the roll %s."), roll.good_roll)
-            : _("Ask the crew to back up the card again, with another card reader.")),
-        button("save-misread", _("Save this copy anyway"),
-            () => aside(saveRoll(copy, watching.key))));
+function searchResult({ rolls, locked }: Library, sections: Section[]) {
+    const count = sections.reduce((sum, one) => sum + (one.clips.length || 1), 0);
+    return !rolls.every(isListed) ? soft(_("One moment.")) : make("div", { role: "status" },
+        make("p", { id: "found", "data-count": count }, count > 0 ? say(_("Found: %s."), count)
+            : _("Nothing has that name. Try a shorter part of it, such as 0043.")),
+        locked.length > 0 && small(_("Locked lockers were not searched.")),
+        rolls.some((roll) => roll.failure || !roll.readable) &&
+            small(_("Rolls that cannot be read were not searched.")));
 }
 
-function rollView(roll: Told) {
-    const playing = watching.playing;
-    const title = [heading([named(roll.name), playing && [APART, named(playing.clip.name)]]),
-        soft(say(_("Number %s, from %s"), roll.number, roll.author), APART,
-            date(new Date(roll.claimed * 1000)))];
-    if (roll.revoked)
-        return [title, make("div box", {},
-            heading(_("This roll was written with a revoked kit.")),
-            big(_("Ask the crew whether this roll is theirs. They must not format its card.")),
-            soft(_("To see how to trust this roll anyway, run in a terminal: safelight status")))];
-    if (roll.misread)
-        return [title, misreadView(roll)];
-    if (watching.files === undefined)
-        return [title, big(_("One moment."))];
-    const film = watching.files.filter((file: Told) =>
-        file.path.startsWith(roll.path + "/") &&
-        (PICTURES.test(file.path) || SOUND.test(file.path)));
-    const whole = film.filter((file: Told) => !SMALL.test(file.path));
-    return [title, watching.list.exit !== 0 && make("div box", {}, problemOf(watching.list)),
-        !roll.whole && warning(_("Not all of this roll has arrived yet.")),
-        make("div", { id: "player" }, playing ? player(playing) : film.length > 0 &&
-            big(_("Click on a clip to play it."))),
-        playing && button("save-clip", _("Save this clip"),
-            () => aside(saveClip(playing.clip, watching.key))),
-        button("save", _("Save this roll to a disk"), () => aside(saveRoll(roll, watching.key))),
-        playing && host.footage.clipActions(playing.clip, watching.key),
-        make("div clips", { id: "clips" }, (whole.length > 0 ? whole : film).map(
-            (clip: Told) => make("button", {
-                type: "button", "data-does": "clip", onclick: () => play(clip),
-                "aria-pressed": String(playing?.clip === clip),
-            }, named(clip.name), make("span", {}, amount(clip.bytes))))),
-        soft(_("What you watch stays in memory. Close this window and it is gone."))];
+function libraryHead(library: Library) {
+    const { rolls, key } = library, label = _("Search clips, rolls or dates");
+    const clips = rolls.reduce((sum, roll) => sum + (roll.content?.clips.length ?? 0), 0);
+    return pageHead(_("Footage"), facts(say(_("Rolls: %s"), rolls.length),
+        rolls.every(isListed) ? say(_("Clips: %s"), clips) : _("One moment.")),
+    make("input", { id: "search", type: "search", placeholder: label, "aria-label": label,
+        value: library.query, maxlength: 200, autocomplete: "off", spellcheck: "false",
+        oninput: () => narrowTo(library, "", typed("search")) }),
+    rolls.some((roll) => roll.readable) && button("save-for-editing",
+        [icon("save"), _("Save for editing")], () => library.aside(() => saveForEditing(key))));
 }
 
-/** @param questions after which the film is shown again */
-export async function aside(questions: Promise<any>) {
-    await within(questions);
-    show("film", filmView);
+function emptyLibrary(library: Library) {
+    const isLocked = library.locked.length > 0;
+    return [pageHead(_("Footage")), savesView(library.aside),
+        make("div card stack", { id: "no-rolls" },
+        tile(isLocked ? "lock" : "film", "act"), make("h2 title", {},
+            isLocked ? _("No footage is unlocked for you yet") : _("No roll has arrived yet")),
+        actions(isLocked ? lockerButtons(library, library.locked.length === 1 ? "main" : "")
+            : button("back-up", _("Back up"), () => goTo("backup"), "main"),
+        retryButtons(library)))];
 }
 
-// ---- a locker that is shut ----
-
-/** @param reason else answers are collected */
-async function openLocker(locker: Told, reason?: string) {
-    Object.assign(watching, { locker, roll: undefined, found: undefined, playing: undefined,
-        asking: undefined });
-    draw();
-    if (!locker.quorum)
-        return;
-    const may = await within(host.footage.mayAsk(watching.key));
-    if (may === -1)
-        Object.assign(watching, { asking: { declined: true } });
-    show("film", filmView);
-    if (may === -1)
-        return;
-    const name = { locker: pathOf(locker, "locker") };
-    const asking = await (reason ? run("ask", { ...name, text: reason }, watching.key)
-        : run("collect", name, watching.key));
-    if (asking.open)
-        go(showFootage, watching.key);
-    else if (watching.locker === locker)
-        Object.assign(watching, { asking });
-    draw();
+function libraryView(library: Library) {
+    const { key, rolls, scope, query } = library;
+    if (rolls.length === 0)
+        return emptyLibrary(library);
+    const sections = library.sections ??= findSections(rolls, scope, query);
+    const { failure } = previewsOf(key);
+    return [libraryHead(library), make("div library", { "data-listed": rolls.every(isListed) },
+        make("div col library-side", {}, savesView(library.aside), chosenPanel(library)),
+        make("div library-rolls", {}, filterBar(library),
+            query.trim() !== "" && searchResult(library, sections),
+            failure && make("div box", { id: "no-pictures" },
+                make("b", {}, _("Some clips cannot be read now.")), problemOf(failure),
+                retryButtons(library)),
+            gridView(library, sections), !failure && moreKeepersButton(library.reload, "link")))];
 }
 
-function lockerView(locker: Told) {
-    const asking = watching.asking;
-    const title = heading(say(_("The locker %s is locked"), locker.locker));
-    if (!locker.quorum)
-        return [title, big(_("Ask the production's administrator to grant it to you."))];
-    if (asking === undefined)
-        return [title, big(_("One moment."))];
-    if (asking.declined)
-        return [title, button("ask", _("Ask the trustees"), () => openLocker(locker), "main")];
-    if (!asking.request || isRefused(asking))
-        return [title, asking.request ? warning(_("Too many trustees have refused."))
-            : !/reason/.test(asking.error || "") && make("div box", {}, problemOf(asking)),
-        reasonForm((reason) => openLocker(locker, reason))];
-    return [title,
-    pendingView(asking, watching.key, () => aside(saveRequest(asking, watching.key))),
-    watching.key.memory && warning(
-        _("Your key is only in memory. If this page is closed or locked, you must ask again.")),
-    button("again", _("Check for answers"), () => openLocker(locker), "main")];
+/** Lists one roll after another, the chosen one first. Pictures load in between. */
+async function listRolls(library: Library, resumed?: string) {
+    const { reader, rolls } = previewsOf(library.key);
+    const next = () => [library.roll, ...library.rolls].find((one) => one && !isListed(one));
+    for (let roll = next(); roll !== undefined; roll = next()) {
+        const files: StoredFile[] = [];
+        for (const path of [roll.path, ...roll.proxyRolls])
+            try {
+                await within(reader.filesBelow(path, files));
+            } catch (error) {
+                roll.failure = failureOf(error);
+            }
+        roll.content = contentOf(roll.path, files);
+        rolls.set(roll.path, roll.content);
+        library.sections = undefined;
+        const clip = roll.content.clips.find((one) => one.path === resumed);
+        if (clip && !library.playing)
+            playClip(library, clip);
+        drawSoon();
+    }
 }
 
-// ---- all of it ----
-
-function lockerShelf(locker: Told) {
-    const all = watching.rolls.filter((roll: Told) =>
-        roll.path.startsWith(pathOf(locker, "locker") + "/"));
-    const small = all.flatMap(smallRolls);
-    return [heading(named(locker.locker)), locker.state === "shut"
-        ? make("button", {
-            type: "button", "data-does": "locker-" + locker.locker,
-            onclick: () => openLocker(locker), "aria-pressed": String(watching.locker === locker),
-        }, _("Locked: request access"))
-        : all.filter((roll: Told) => !small.includes(roll)).map(
-            (roll: Told) => make("button", {
-                type: "button", "data-does": "roll-" + roll.name, onclick: () => openRoll(roll),
-                "aria-pressed": String(watching.roll === roll),
-            }, named(roll.name),
-            make("span", {}, roll.revoked ? _("revoked")
-                : roll.misread ? _("misread") : amount(roll.bytes))))];
-}
-
-/** Saves that take files from many rolls. */
-function editingShelf() {
-    const { key } = watching;
-    return [heading(_("For editing")),
-        button("save-proxies", _("Save all proxy clips"), () => aside(saveProxies(key))),
-        button("save-cut", _("Save the originals of a cut"), () => aside(saveCut(key)))];
-}
-
-function filmView() {
-    const { roll, locker, found, key } = watching;
-    const readable = watching.rolls.some((one: Told) => one.readable);
-    return [make("div film", {}, make("div", { id: "chosen" }, roll ? rollView(roll)
-        : locker ? lockerView(locker) : found ? searchView(found)
-            : heading(_("No roll has arrived yet"))),
-    make("div shelf", { id: "shelf" }, readable && searchForm(), key.lockers.map(lockerShelf),
-        readable && editingShelf(), make("div foot", {}, host.footage.shelfActions(key))))];
-}
-
-/** @param again the key that it was shown with a moment ago */
-export async function showFootage(again?: Told) {
-    stage.above = givingAbove;
-    onLeave(leaveFilm);
-    const key = (again && await unlock(again)) || await host.footage.chooseKey();
-    const list = await run("rolls", {}, key);
-    if (list.exit !== 0) {
+async function listLockersAndRolls(key: Key) {
+    for (;;) {
+        moment();
+        const list = await run("rolls", {}, key);
+        if (list.exit === 0)
+            return list.entries ?? [];
         await question("trouble", (done) => [heading(_("The rolls cannot be listed")),
             make("div box", {}, tooFewKeepers(list) || problemOf(list)),
-            button("again", _("Try again"), done, "main"), host.footage.shelfActions(key)]);
-        return go(showFootage);
+            actions(button("again", _("Try again"), done, "main"), moreKeepersButton(done)),
+            savesView((screens) => screens().then(() => done()))]);
     }
-    const rolls = entriesOf(list, "roll");
+}
+
+/**
+ * @param scope the path of the only roll or locker to show at first
+ * @param resumed the path of a clip to play
+ */
+export async function showFootage(key: Key, scope = "", resumed?: string) {
+    const entries = await listLockersAndRolls(key);
+    const locked = entries.filter((one) => one.type === "locker" && !one.readable)
+        .map((one) => pathOf(one, "path"));
+    const rolls = rollsOf(entries).filter((roll) => !locked.includes(folderOf(roll.path)));
+    const [first] = findSections(rolls, scope, "");
+    const view = () => libraryView(library);
+    const library: Library = {
+        key, rolls, locked, scope: first ? scope : "", query: "", roll: first?.roll ?? rolls[0],
+        clipsPlayed: 0,
+        reload: () => go(showFootage, key, library.scope, library.playing?.clip.path),
+        async aside(screens) {
+            const position = scrollY;
+            await within(screens());
+            show("footage", view);
+            scrollTo(0, position);
+            document.querySelector("[data-save]")?.scrollIntoView({ block: "nearest" });
+        },
+    };
+    onLeave(host.footage.close);
     await host.footage.open(key);
-    watching = { key, rolls };
-    show("film", filmView);
-    const small = rolls.flatMap(smallRolls);
-    const first = rolls.find((roll) => roll.readable && !small.includes(roll));
-    const shut = key.lockers.find((one: Told) => one.state === "shut");
-    return first ? openRoll(first) : shut && openLocker(shut);
+    followScrolling();
+    show("footage", view);
+    await listRolls(library, resumed);
 }

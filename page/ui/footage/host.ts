@@ -2,38 +2,36 @@
 //
 // What the footage screens need from the window or the app.
 
-import { type Told } from "../core/told";
-import { type Order } from "./save";
+import { type Key } from "../core/keys";
+import { type Back, type View } from "../core/screen";
+import { type Disk } from "../core/world";
+import { type Restored } from "./answers";
+import { type StoredFile } from "./reader";
+import { type SaveRequest } from "./save";
 
-/** What window_film.js and app/film.js each provide. */
+/** Where a clip can be played from, or why it cannot. */
+export interface ClipSource {
+    address?: string;
+    obstacle?: "failed" | "format" | "too-large" | "no-mount" | "not-private";
+    answer?: Restored;
+}
+
 export interface FootageHost {
-    /** an unlocked one */
-    chooseKey: () => Promise<Told>;
-    /** before the first clip is played */
-    open: (key: Told) => Promise<void>;
-    close: () => void;
-    /**
-     * gives `address`, `failed`,
-     *     `unplayed` (perhaps with `tooLarge`), or a `question` to show first
-     */
-    fetch: (file: Told, key: Told) => Promise<Told>;
-    /** is shown meanwhile */
-    fetching: () => any;
-    isReachable: (address: string) => Promise<boolean>;
-    /** a disk; -1: none */
-    destination: (order: Order, key: Told) => Promise<any>;
-    noteSaved: (order: Order, disk: Told) => void;
-    /** what the user must still do */
-    afterSave: () => any;
-    /** it can be played from a disk */
-    isSaved: (file: Told) => boolean;
-    shownPath: (path: string) => string;
-    /** a button, if the user must name the disks */
-    moreKeepers: (then: () => any) => any;
-    /** buttons that change the keepers or the key */
-    shelfActions: (key: Told) => any;
-    /** before the trustees are asked; -1: no */
-    mayAsk: (key: Told) => Promise<any>;
-    /** more buttons */
-    clipActions: (clip: Told, key: Told) => any;
+    /** Called when the library is entered, and when it is left. */
+    open(key: Key): Promise<void>;
+    close(): void;
+    /** The browser's window is private. The app knows that only from the user. */
+    isPrivate: boolean;
+    fetch(file: StoredFile, key: Key): Promise<ClipSource>;
+    /** Appears during fetch(). */
+    fetching: View;
+    isReachable(address: string): Promise<boolean>;
+    /** Asks for a disk. A browser that can only download does that instead, and returns BACK. */
+    destination(request: SaveRequest, key: Key): Promise<Disk | Back>;
+    /** What the user must still do after a save. */
+    afterSave: View;
+    shownPath(path: string): string;
+    /** Called before the trustees are asked. */
+    mayAsk(key: Key): Promise<true | Back>;
+    encryptClip?: (clip: StoredFile, key: Key) => Promise<unknown>;
 }

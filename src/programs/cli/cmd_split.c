@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/split_batch.h"
 
 const char *sl_cmd_split_help(void)
 {
@@ -24,7 +25,8 @@ const char *sl_cmd_split_help(void)
              "      --piece N      which piece to restore, counted from 1\n"
              "      --out FILE     where to write it; the file must not exist\n"
              "      --verify FILE  restore nothing; check that these files, in this order,\n"
-             "                     are the clip (may be repeated)\n");
+             "                     are the clip (may be repeated)\n"
+             "      --batch        for programs: answer requests on standard input\n");
 }
 
 sl_rc sl_cmd_split(struct sl_cli *c, struct sl_err *err)
@@ -32,15 +34,22 @@ sl_rc sl_cmd_split(struct sl_cli *c, struct sl_err *err)
     struct sl_split job = { 0 };
     struct sl_split_done result = { 0 };
     unsigned size = 0, piece = 0;
+    bool batch = false;
     const struct sl_cli_option options[] = {
         { "size", .number = &size, .max = UINT_MAX },
         { "piece", .number = &piece, .max = UINT_MAX },
         { "out", .text = &job.out },
         { "verify", .list = &job.files, .count = &job.file_count },
+        { "batch", .flag = &batch },
         { 0 },
     };
 
     SL_TRY(sl_cli_parse_options(c, options, err));
+    if (batch &&
+        (optind < c->argc || size > 0 || piece > 0 || job.out != NULL || job.file_count > 0))
+        return sl_fail(err, SL_E_USAGE, _("--batch takes no other arguments"));
+    if (batch)
+        return sl_cli_split_batch(c, err);
     SL_TRY(sl_cli_get_args(c, 1, 1, "WHAT", &job.what, err));
     const bool is_verify = job.file_count > 0;
     if (is_verify && (size > 0 || piece > 0 || job.out != NULL))

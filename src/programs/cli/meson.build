@@ -100,6 +100,7 @@ sources = files(
   'request_text.c',
   'send_parcels.c',
   'signals.c',
+  'split_batch.c',
   'status_old_keys.c',
   'status_parcels.c',
   'status_raids.c',

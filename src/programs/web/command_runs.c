@@ -18,6 +18,7 @@
  * copies it. */
 #define RESULT_INITIAL_BYTES 16384u
 #define STDERR_LINE_MAX      65536u
+#define REQUEST_MAX          128u
 #define PROGRESS_PREFIX      "{\"task\""
 
 void web_run_temp_file_name(const struct web_run *run, char ret[WEB_NAME_TEXT])
@@ -54,8 +55,8 @@ void web_run_interrupt(struct web_run *run)
 {
     if (!run->ended && !run->stop_requested) {
         (void)run->child.os->interrupt(run->child.os->self, run->child.process.id);
-        /* `offload --unplug` may be waiting for a reply on standard input. */
-        if ((run->job->flags & WEB_GUIDED) != 0)
+        /* The command may be waiting for a line on standard input. */
+        if ((run->job->flags & (WEB_GUIDED | WEB_STREAM)) != 0)
             sl_child_close_stdin(&run->child);
     }
     run->stop_requested = true;
@@ -64,7 +65,7 @@ void web_run_interrupt(struct web_run *run)
 void web_run_detach_window(struct web_run *run)
 {
     run->window = NULL;
-    if ((run->job->flags & WEB_MOUNT) != 0)
+    if ((run->job->flags & (WEB_MOUNT | WEB_STREAM)) != 0)
         web_run_interrupt(run);
 }
 
@@ -275,6 +276,30 @@ unsigned web_handle_run_result(const struct web_request *request)
     run->result_fetched = true;
     if ((run->job->flags & (WEB_SHARED | WEB_PAGE)) == 0)
         web_run_clear(request->server, run);
+    return 200;
+}
+
+/* Only one short request may be unanswered, so writing to the pipe never blocks. */
+unsigned web_handle_exchange(const struct web_request *request)
+{
+    struct web_run *run = web_run_find_requested(request);
+    const struct sl_view input = request->input;
+
+    if (run == NULL || (run->job->flags & WEB_STREAM) == 0 || run->stop_requested)
+        return 404;
+    if (input.len > REQUEST_MAX || (input.len > 0 && run->awaits_reply))
+        return 400;
+    if (input.len > 0 && !run->ended) {
+        run->awaits_reply = true;
+        (void)sl_os_write_all(request->server->os, run->child.process.stdin_fd, input.at,
+                              input.len);
+    }
+    web_run_poll_output_and_exit(request->server, run);
+    if (run->result.len == 0)
+        return run->ended ? 410 : 202;
+    run->awaits_reply = run->result.at[run->result.len - 1] != '\n';
+    request->reply->body = run->result;
+    run->result = sl_buf_upto(RESULT_MAX);
     return 200;
 }
 

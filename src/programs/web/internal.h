@@ -35,6 +35,7 @@ struct web_job {
         WEB_PAGE = 32,
         WEB_PIPED = 64,   /* its upload follows the passphrase on standard input */
         WEB_GUIDED = 128, /* asks questions, so its standard input stays open */
+        WEB_STREAM = 256, /* answers requests until its session or window ends */
     } flags;
     const char *args[8];
 };
@@ -77,6 +78,7 @@ struct web_run {
     size_t piped_sent;
     struct sl_buf step; /* with WEB_GUIDED: the newest question, as a line of JSON */
     unsigned steps_asked, steps_answered;
+    bool awaits_reply; /* with WEB_STREAM: the last request has no complete reply yet */
 };
 
 struct web_ticket {
@@ -186,6 +188,8 @@ void web_upload_remove(const struct web_server *server, struct web_run *run);
 /* ---- steps.c ---- */
 
 web_route web_handle_step_reply;
+/* Sends a request, if there is one, to a run with WEB_STREAM, and replies with its new output. */
+web_route web_handle_exchange;
 /* Stores a line of standard error if it is a question of a guided offload. */
 void web_step_store_if_question(struct web_run *run, struct sl_view line);
 /* Writes the newest question, if any, as members of the open JSON object. */

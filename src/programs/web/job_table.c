@@ -80,6 +80,7 @@ static const struct web_job JOBS[] = {
     { "rolls", 0, { "ls" } },
     { "files", 0, { "ls", "-r", "--", "{what}" } },
     { "search", 0, { "ls", "--", "{pattern}" } },
+    { "browse", WEB_STREAM, { "split", "--batch" } },
     { "mount", WEB_MOUNT, { "mount", "{folder}" } },
     { "restore", WEB_SHARED, { "restore", "--", "{what}", "{disk}/{name}" } },
     { "try-proxies", 0, { "restore", "--dry-run", "--proxies", "--", "{file}" } },

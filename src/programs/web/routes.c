@@ -32,6 +32,7 @@ static const struct route {
     { "/ticket", web_handle_issue_file_access_ticket, true },
     { "/passphrase", web_rate_or_suggest_passphrase, true },
     { "/reply", web_handle_step_reply, false },
+    { "/exchange", web_handle_exchange, false },
 };
 
 struct http_exchange {

@@ -86,7 +86,7 @@ void web_upload_feed_stdin(const struct web_server *server, struct web_run *run)
         run->piped_sent += chunk;
     }
     sl_buf_clear(&run->piped_upload);
-    if ((run->job->flags & WEB_GUIDED) == 0)
+    if ((run->job->flags & (WEB_GUIDED | WEB_STREAM)) == 0)
         sl_child_close_stdin(&run->child);
 }
 

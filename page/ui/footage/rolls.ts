@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Sorts the files of a roll into clips, their proxy clips and the rest, by their names.
+
+import { type Answer } from "../core/answers";
+import { nameOf, pathOf } from "../core/paths";
+import { type ListedRoll } from "./answers";
+import { folderOf, type StoredFile } from "./reader";
+
+const SOUND = /\.(wav|bwf|mp3|m4a|aac|flac|ogg|opus)$/i;
+const VIDEO = /\.(mp4|mov|mxf|mts|m2ts?|m4v|mkv|webm|avi|r3d|braw|crm|nev|insv|lr[vf])$/i;
+const STILL = /\.(jpe?g|png|webp|hei[cf]|hif|tiff?|dng|cr[23]|nef|arw|raf|rw2|orf|ar[ix]|dpx)$/i;
+const FRAME = /\d{5}\.(dng|ar[ix]|dpx)$/i;
+const PROXY = /\/(proxy|sub)\/[^/]*$|\.lr[vf]$|_proxy\.\w+$/i;
+const THUMBNAIL = /\/thmbnl\/[^/]*\.jpg$|\.thm$/i;
+const REPORT = /^[^/]+\/[^/]+\/safelight-report~*\/[^/]+$/;
+const CHECKSUMS = /\/ascmhl\/[^/]+$/;
+
+export interface Clip extends StoredFile {
+    kind: "video" | "sound" | "still" | "other";
+    /** The path of its roll. */
+    roll: string;
+    proxy?: StoredFile;
+    /** The camera's own small picture. */
+    thumbnail?: StoredFile;
+    /** The clip is a folder with one file for each frame. */
+    isSequence?: boolean;
+}
+
+export interface RollContent {
+    clips: Clip[];
+    /** Only a search shows these. */
+    others: Clip[];
+    /** The HTML report that the offload stored. */
+    report?: StoredFile;
+}
+
+export interface Roll extends ListedRoll {
+    path: string;
+    name: string;
+    /** The paths of the rolls with its proxy clips. */
+    proxyRolls: string[];
+    content?: RollContent;
+    /** Why some or all of its files could not be listed. */
+    failure?: Answer;
+}
+
+/** The newest first. A roll of proxy clips appears by itself only without a usable original. */
+export function rollsOf(entries: ListedRoll[]): Roll[] {
+    const rolls = new Map(entries.filter((one) => one.type === "roll").map((one) => {
+        const path = pathOf(one, "path");
+        const roll: Roll = { ...one, path, name: nameOf(path), proxyRolls: [] };
+        return [path, roll];
+    }));
+    for (const roll of rolls.values()) {
+        const original = rolls.get(/^(.*)-proxies(~\d+)?$/.exec(roll.path)?.[1] ?? "");
+        if (original?.readable && roll.readable) {
+            original.proxyRolls.push(roll.path);
+            rolls.delete(roll.path);
+        }
+    }
+    return [...rolls.values()].reverse().sort((a, b) => b.claimed - a.claimed);
+}
+
+export function stemOf(file: StoredFile) {
+    return file.name.replace(/(.)\.\w+$/, "$1");
+}
+
+/** What the names of a clip, its proxy clip and its thumbnail have in common. */
+function sharedName(file: StoredFile, suffix = /$/) {
+    return stemOf(file).toUpperCase().replace(suffix, "").replace(/^G[HLX](\d{6})$/, "GL$1");
+}
+
+/** Returns a function that finds a clip's companion. Of namesakes, only a neighbour will do. */
+function companions(files: StoredFile[], suffix: RegExp) {
+    const byName = new Map<string, StoredFile[]>();
+    for (const file of files) {
+        const name = sharedName(file, suffix);
+        byName.set(name, [...byName.get(name) ?? [], file]);
+    }
+    const inRoll = (file: StoredFile) => "/" + file.path.split("/").slice(2).join("/");
+    return (clip: StoredFile) => {
+        const found = byName.get(sharedName(clip)) ?? [];
+        return found.length === 1 ? found[0]
+            : found.find((one) => inRoll(one).startsWith(folderOf(inRoll(clip)) + "/"));
+    };
+}
+
+function kindOf({ path, name }: StoredFile): Clip["kind"] {
+    if (THUMBNAIL.test(path) || name.startsWith("._"))
+        return "other";
+    return VIDEO.test(name) ? "video" : SOUND.test(name) ? "sound"
+        : STILL.test(name) ? "still" : "other";
+}
+
+/** A camera names the frames of a sequence after their folder. */
+function joinSequences(files: StoredFile[], roll: string): Clip[] {
+    const clips = new Map<string, Clip>();
+    for (const file of files) {
+        const path = folderOf(file.path);
+        if (FRAME.test(file.name) && file.name.startsWith(nameOf(path)))
+            clips.set(path, { ...file, path, name: nameOf(path), roll, kind: "video",
+                isSequence: true, bytes: file.bytes + (clips.get(path)?.bytes ?? 0) });
+        else
+            clips.set(file.path, { ...file, roll, kind: kindOf(file) });
+    }
+    return [...clips.values()];
+}
+
+export function contentOf(roll: string, files: StoredFile[]): RollContent {
+    const all = joinSequences(
+        files.filter(({ path }) => !REPORT.test(path) && !CHECKSUMS.test(path)), roll);
+    const videos = all.filter((one) => one.kind === "video");
+    const proxyOf = companions(videos.filter((one) => PROXY.test(one.path)), /(S0\d|_PROXY)$/);
+    const thumbnailOf = companions(all.filter((one) => THUMBNAIL.test(one.path)), /T01$/);
+    for (const clip of videos.filter((one) => !PROXY.test(one.path)))
+        Object.assign(clip, { proxy: proxyOf(clip), thumbnail: thumbnailOf(clip) });
+    const proxies = new Set(videos.map((one) => one.proxy));
+    const isClip = (one: Clip) => one.kind !== "other" && !proxies.has(one);
+    return {
+        clips: all.filter(isClip), others: all.filter((one) => !isClip(one)),
+        report: files.filter(({ path }) => REPORT.test(path) && path.endsWith(".html") &&
+            path.startsWith(roll + "/")).pop(),
+    };
+}

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The progress and the result of each save, until the user has read it.
+
+import { type Content, make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { type Answer } from "../core/answers";
+import { actions, button } from "../core/controls";
+import { host } from "../core/host";
+import { answerOf, progressOf, resultOf } from "../core/jobs";
+import { details, type Message, messageText, problemOf } from "../core/messages";
+import { big, folded, progressRow, small, soft, tile, warning } from "../core/parts";
+import { nameOf, pathOf } from "../core/paths";
+import { poll } from "../core/poll";
+import { stopButton, timeLeft } from "../core/progress";
+import { moment, within } from "../core/screen";
+import { amount, listed, named, say } from "../core/text";
+import { type Run, world } from "../core/world";
+import { type AskedKeeper, type CutMedia, type Restored } from "./answers";
+import { type Library } from "./footage";
+import { startedSaves, startSave } from "./save";
+
+const SAVING_JOBS = ["restore", "restore-proxies", "restore-cut", "seal"];
+
+/** The newest first. */
+export function shownSaves() {
+    return world.runs.filter((one) => SAVING_JOBS.includes(one.errand)).reverse();
+}
+
+/** Only the app needs it: the window notices a disk by itself. */
+export function moreKeepersButton(then: () => unknown, kind = "") {
+    return world.choosesDisks && button("more-keepers", _("Choose more keepers' disks"),
+        () => host.chooseKeepers(true).then(() => then()), kind);
+}
+
+/** Whether nothing went wrong, except that the cut uses clips that are not stored. */
+export function lacksOnlyClips(answer: Answer) {
+    return answer.error_kind === "clips-missing" || answer.error_kind === "not-uploaded";
+}
+
+/** Lists the media of a cut that is missing or ambiguous. */
+export function cutReport(answer: Restored) {
+    const group = (one: CutMedia) => {
+        if (one.result !== "missing")
+            return one.result;
+        if (one.reason_kind === "not-uploaded")
+            return "waiting";
+        return one.kind === "video" ? "video" : "other";
+    };
+    const label = (one: CutMedia) => make("li", {}, named((one.path || one.name || "") +
+        (one.reel && one.reel !== one.name ? ` (${one.reel})` : "")));
+    const list = (name: string, title: string) => {
+        const media = (answer.media ?? []).filter((one) => group(one) === name);
+        return media.length > 0 && make("div", { "data-media": name },
+            (name === "other" ? soft : warning)(say(title, media.length)),
+            make("ul long-list", { tabindex: 0 }, media.map(label)));
+    };
+    return [list("video", _("Missing video clips: %s. Send this list to the production team.")),
+        list("waiting", _("Originals that are not uploaded yet: %s. Try again later.")),
+        list("ambiguous",
+            _("Clips that may be from another card: %s. Check them when you relink.")),
+        answer.cuts?.some((cut) => cut.format === "text") && warning(
+            _("With this kind of file, clips can be missed. Export the cut as XML or EDL.")),
+        list("other", _("Missing sound and stills: %s. These may be your own files."))];
+}
+
+/** What the command says of the keepers that it has asked. */
+export function keeperReport(answer?: Restored) {
+    const names = (which: (keeper: AskedKeeper) => boolean) =>
+        listed((answer?.keepers ?? []).filter(which).map((one) => one.name));
+    const lied = names((one) => one.lied_shards + one.lied_slips > 0);
+    const lack = names((one) => !one.away && one.lacks_shards + one.lacks_slips > 0);
+    const away = names((one) => one.away && !one.lost);
+    return [lied && make("div", { id: "lied" }, warning(
+        say(_("These keepers returned altered data, which was not used: %s."), lied), " ",
+        _("Tell the production team."))),
+    lack && make("div", { id: "lack" }, warning(say(_("These keepers lack data: %s."), lack), " ",
+        _("If their disks are still plugged in, tell the production team."))),
+    away && make("small", { id: "away" }, say(_("Not connected or unreachable: %s."), away))];
+}
+
+/** Advice, if data could not be rebuilt while some keepers were not connected. */
+export function tooFewKeepers(answer: Restored) {
+    const away = answer.keepers?.some((one) => one.away && !one.lost);
+    return (answer.exit === 6 || (answer.exit === 4 && away)) && [
+        make("p", { "data-cause": "keepers" }, _("Too few keepers are reachable."), " ",
+            _("Plug in more of their disks.")), details([answer.error])];
+}
+
+function saveWarnings(one: Run): Message[] {
+    return one.warnings.map((line) => answerOf<Message>(line));
+}
+
+function hasKind(one: Run, answer: Answer, kind: string) {
+    return answer.error_kind === kind || saveWarnings(one).some((said) => said.kind === kind);
+}
+
+function whyNotSaved(one: Run, answer: Restored) {
+    const cause = (kind: string, text: string) =>
+        [make("p", { "data-cause": kind }, text), details([answer.error])];
+    if (one.stopped)
+        return big(_("You have stopped it."));
+    if (hasKind(one, answer, "disk-full"))
+        return cause("full", _("The disk is full. Free some space, or save to another disk."));
+    if (hasKind(one, answer, "disk-gone"))
+        return cause("unplugged", _("A disk was unplugged. Plug it in again."));
+    return tooFewKeepers(answer) || (hasKind(one, answer, "cannot-store")
+        ? cause("names", _("This disk cannot store some of the files. Save to another disk."))
+        : problemOf(answer));
+}
+
+function notSaved(one: Run, answer: Restored, aside: Library["aside"]) {
+    const save = startedSaves().get(one.run), { failed_files: missing = 0 } = answer;
+    const resume = () => save && aside(async () => {
+        moment();
+        await within(host.post("/forget", { run: one.run }));
+        await startSave(save);
+    });
+    return [whyNotSaved(one, answer), keeperReport(answer), !one.stopped && cutReport(answer),
+        missing > 0 && !one.stopped && warning(
+            say(_("Files that are missing: %s. The warnings below name them."), missing)),
+        one.errand !== "seal" &&
+            small(_("Files that were saved are verified, and are not fetched again."), " ", !save &&
+                _("To continue an interrupted save, choose the same folder as before.")),
+        save && actions(!one.stopped && tooFewKeepers(answer) && moreKeepersButton(resume),
+            button("resume", _("Continue saving"), resume))];
+}
+
+function wasSaved(one: Run, answer: Restored) {
+    const { kept_files: kept = 0 } = answer;
+    return [host.footage.afterSave(), cutReport(answer), keeperReport(answer),
+        hasKind(one, answer, "no-proxy") && make("div", { id: "no-proxy" },
+            warning(_("Some footage has no proxy clips. The warnings below name it."))),
+        hasKind(one, answer, "renamed") && make("div", { id: "renamed" },
+            warning(_("Some files got another name on this disk. The warnings below list them."))),
+        big(lacksOnlyClips(answer) ? _("The other clips are verified, and saved here:")
+            : _("Every byte matches the original card. It is saved here:")),
+        make("p paper", { dir: "ltr" },
+            named(host.footage.shownPath(answer.dest ?? answer.out ?? ""))),
+        kept > 0 && small(say(_("Files that were already there: %s."), kept))];
+}
+
+/** @returns the titles while it runs, after a failure, and after success */
+function saveTitles(one: Run): Content[] {
+    const name = nameOf(pathOf(one, "name"));
+    if (one.errand === "restore-proxies")
+        return [_("The proxy clips are being saved"), _("Not all proxy clips were saved"),
+            _("The proxy clips are saved")];
+    if (one.errand === "restore-cut")
+        return [_("The originals of the cut are being saved"),
+            _("Not all originals of the cut were saved"), _("The originals of the cut are saved")];
+    return [say(_("%s is being saved"), name),
+        say(one.errand === "seal" ? _("%s was not saved") : _("%s is not completely saved"), name),
+        say(one.errand === "seal" ? _("%s is encrypted") : _("%s is saved"), name)];
+}
+
+function saveProgress(one: Run) {
+    const at = progressOf(one), { done_bytes: done = 0, all_bytes: all = 0 } = at;
+    return [progressRow(say(_("%s of %s"), amount(done), amount(all)), done, all,
+        one.state === "checking" ? _("The browser is checking a file.") : timeLeft(at)),
+    actions(stopButton(one))];
+}
+
+function warningList(one: Run) {
+    const count = one.warnings.length + one.warnings_omitted;
+    return count > 0 && folded(say(_("Warnings: %s"), count),
+        make("ul long-list", { tabindex: 0 },
+            saveWarnings(one).map((said) => make("li", {}, messageText(said)))));
+}
+
+export function savesView(aside: Library["aside"]) {
+    return shownSaves().map((one) => {
+        const answer = resultOf<"restore">(one), [running, failed, saved] = saveTitles(one);
+        const dismiss = () => host.post("/forget", { run: one.run }).then(poll);
+        const panel = (state: string, sign: Content, title: Content, content: Content) =>
+            make("section card stack", { id: "run-" + one.run, "data-save": state },
+                make("div row", {}, sign, make("h2 grow", { "aria-live": "polite" }, title),
+                    answer && button("read", _("OK"), dismiss)), content, warningList(one));
+        if (answer === undefined)
+            return panel("running", tile("save", "act"), running, saveProgress(one));
+        if (answer.exit === 0)
+            return panel("saved", tile("check", "act"), saved, wasSaved(one, answer));
+        return panel("failed", tile("alert", "warn"), failed,
+            lacksOnlyClips(answer) ? wasSaved(one, answer) : notSaved(one, answer, aside));
+    });
+}
