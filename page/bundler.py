@@ -12,7 +12,7 @@ from toolchain import TOP, run
 def bundle(entry: str, *options: str) -> str:
     """`entry` is a path below page/. The text is safe inside <script> or <style>."""
     if entry.endswith(".ts"):
-        options = ("--format=iife", "--target=es2020", *options)
+        options = ("--format=iife", "--target=es2020", "--loader:.mp4=binary", *options)
     text = run("esbuild", entry, "--bundle", "--charset=utf8", *options, cwd=TOP / "page")
     if re.search(r"</script|</style|<!--", text, re.I):
         sys.exit(f"{entry}: its text would end its element")

@@ -24,6 +24,9 @@ struct sl_web {
     /* If this is set, no window is opened, and it is called with a single-use address instead. */
     sl_rc (*print)(void *who, const char *address, struct sl_err *err);
     void *who;
+    /* The window shows a throwaway production on simulated disks. With `print`, it is served until
+     * sl_stop(). */
+    bool practice;
 };
 struct sl_web_done {
     unsigned port;

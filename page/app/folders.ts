@@ -8,6 +8,7 @@ import { bytesOf } from "../ui/core/paths";
 import { draw } from "../ui/core/screen";
 import { type Disk, world } from "../ui/core/world";
 import { type Findings, type Found, handleTree, listedTree, scanTree } from "./folder_scan";
+import { isPractice } from "./practice/mode";
 import { type FolderChoice, removeFolder, setFolder } from "./runner";
 
 /** A chosen folder has a handle, or the list of its files. */
@@ -29,7 +30,7 @@ export interface Folder extends Omit<Disk, "files">, FolderSource {
     writable?: boolean;
 }
 
-export const canWriteFolders = "showDirectoryPicker" in window;
+export const canWriteFolders = isPractice || "showDirectoryPicker" in window;
 
 /** In the app, every disk is a chosen folder. */
 export function folders() {

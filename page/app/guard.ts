@@ -10,6 +10,7 @@ import { show } from "../ui/core/screen";
 import { lockNow } from "../ui/shell/lock";
 import { canWriteFolders } from "./folders";
 import { isWorking } from "./jobs";
+import { isPractice } from "./practice/mode";
 import { engineProblem } from "./runner";
 
 const IDLE_MS = 600 * 1000; // SL_WEB_ALONE_S
@@ -68,7 +69,7 @@ export function guardWork(touched: boolean) {
 }
 
 export function warnOfClosing(event: BeforeUnloadEvent) {
-    if (!isBusy())
+    if (!isBusy() || isPractice)
         return;
     event.preventDefault();
     event.returnValue = "busy"; // older browsers ask only if it is set
@@ -78,7 +79,7 @@ export function warnOfClosing(event: BeforeUnloadEvent) {
 export function browserProblem(): string {
     return engineProblem() ||
         (!("webkitdirectory" in document.createElement("input")) ? "webkitdirectory" : "") ||
-        (canWriteFolders && !("locks" in navigator) ? "locks" : "");
+        (canWriteFolders && !isPractice && !("locks" in navigator) ? "locks" : "");
 }
 
 /**
@@ -96,7 +97,7 @@ export function waitForOtherTab(): Promise<void> {
                 soft(_("Two tabs could damage each other's work on the same disk."))]);
             return locks.request("safelight", hold);
         };
-        if (!canWriteFolders)
+        if (!canWriteFolders || isPractice)
             alone();
         else
             locks.request("safelight", { ifAvailable: true },

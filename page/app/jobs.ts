@@ -9,6 +9,7 @@ import { poll } from "../ui/core/poll";
 import { type Run, world } from "../ui/core/world";
 import { homeFor, keepMemoryHome, memoryHomeFiles, memoryOwners } from "./homes";
 import { type Job, jobTable } from "./job_table";
+import { isPractice } from "./practice/mode";
 import { type CommandResult, startCommand } from "./runner";
 
 const RUN_FILE = "/run/file"; // {file} and {text}; with a number behind it, an {upload}
@@ -202,6 +203,7 @@ function hostState() {
     return {
         session: jobs.session, plugs: world.plugs, volume_changes: 0, windows: 1,
         warnings: jobs.warnings.splice(0), warnings_omitted: 0, working: isWorking("SHARED"),
+        practice: !isPractice && !isWorking("SHARED"), // It reloads the page.
         runs: runs.map((one) => ({ ...one, command: undefined, done: undefined, kept: undefined,
             answer: undefined })),
     };

@@ -4,7 +4,7 @@
 // a worker, and shows the results.
 
 import { part } from "../common/basics";
-import { _ } from "../common/language";
+import { _, translate } from "../common/language";
 import { type Host } from "../ui/core/host";
 import { details } from "../ui/core/messages";
 import { big, heading } from "../ui/core/parts";
@@ -27,6 +27,8 @@ import { allowWriting, onlineBanner } from "./offline";
 import { parcelsHost } from "./parcels";
 import { peopleHost } from "./people";
 import { teamHost } from "./people_team";
+import { enterPractice, isPractice, languageInAddress } from "./practice/mode";
+import { practiceBar, startPractice } from "./practice/practice";
 import {
     confirmSafeBrowsingOff, engine, mayWrite, removeFolder, setFolder, startCommand, unpacked,
 } from "./runner";
@@ -39,7 +41,8 @@ const appHost: Host = {
     lookAround: async () => draw(), // folders.ts keeps the disks and keys up to date.
     isKnown: () => true,
     canWrite: canWriteFolders,
-    banner: onlineBanner,
+    banner: isPractice ? practiceBar : onlineBanner,
+    openPractice: enterPractice,
     chooseKey: askKey,
     chooseKeepers: askKeepers,
     allowWriting: () => allowWriting(),
@@ -76,6 +79,7 @@ async function main() {
     stage.titled = false;
     Object.assign(world, { choosesDisks: true, ended: true });
     startShell(appHost);
+    translate(languageInAddress());
     window.addEventListener("drop", takeDrop);
     const problem = browserProblem() || await waitForOtherTab().catch(() => "locks");
     if (problem)
@@ -83,7 +87,7 @@ async function main() {
     Object.assign(world, { ended: false });
     listen();
     await poll();
-    return goHome();
+    return isPractice ? startPractice() : goHome();
 }
 
 // For the tests and benchmarks, which drive the page through the browser's debugging protocol.

@@ -4,6 +4,10 @@
 // folders that the user has chosen appear to every run as /media/NAME.
 
 import { type Ending, type Handlers, type InputFiles, type ToPage } from "./engine/messages";
+import { type Chosen } from "./engine/volume";
+import { answerSimulatedCall } from "./practice/disks";
+import { simulatedSource } from "./practice/handles";
+import { isPractice } from "./practice/mode";
 
 /** A folder or file that the user chose. */
 export interface FolderChoice {
@@ -49,7 +53,7 @@ type ListedFolder = Map<string, Listed>;
 const STDERR_KEPT = 1 << 20;
 
 export const engine = {
-    folders: new Map<string, {id: number, choice: FolderChoice, list: ListedFolder | null}>(),
+    folders: new Map<string, { chosen: Chosen, list: ListedFolder | null }>(),
     choices: 0,
     /** by the first name below /media */
     devices: new Map<string, number>(),
@@ -98,7 +102,7 @@ async function loadEngine() {
 // ---- writing only while offline (engine/write_gate.ts enforces it) ----
 
 export function mayWrite() {
-    return !navigator.onLine || engine.safeBrowsingOff;
+    return isPractice || !navigator.onLine || engine.safeBrowsingOff;
 }
 
 export function confirmSafeBrowsingOff() {
@@ -142,10 +146,7 @@ function findListed({ folder, names }: ToPage["find"]) {
 
 /** The folders as the worker gets them (Chosen in engine/volume.ts). */
 function chosenFolders() {
-    return [...engine.folders].map(([name, { id, choice, list }]) => ({
-        name, id, device: engine.devices.get(name.split("/")[0]), inMemory: !!choice.inMemory,
-        listed: list !== null, handle: list ? undefined : choice.handle, file: choice.file,
-    }));
+    return [...engine.folders.values()].map((folder) => folder.chosen);
 }
 
 function announceFolders() {
@@ -158,10 +159,13 @@ function announceFolders() {
  */
 export function setFolder(name: string, choice: FolderChoice) {
     const disk = name.split("/")[0];
-    if (!engine.devices.has(disk))
-        engine.devices.set(disk, engine.devices.size + 3);
-    engine.folders.set(name,
-        { id: ++engine.choices, choice, list: choice.files ? listOf(choice, choice.files) : null });
+    const device = engine.devices.get(disk) ?? engine.devices.size + 3;
+    const list = choice.files ? listOf(choice, choice.files) : null;
+    const source = isPractice ? simulatedSource(choice)
+        : { handle: list ? undefined : choice.handle, file: choice.file };
+    engine.devices.set(disk, device);
+    engine.folders.set(name, { list, chosen: { name, id: ++engine.choices, device,
+        inMemory: !!choice.inMemory, listed: list !== null, ...source } });
     announceFolders();
 }
 
@@ -257,6 +261,7 @@ export function startCommand(request: CommandRequest) {
                 return [...found].map(([name, inner]) => [name, inner instanceof Map]);
             return found === "missing" ? found : "unreadable";
         },
+        simulated: answerSimulatedCall,
         end,
     };
 
@@ -265,10 +270,10 @@ export function startCommand(request: CommandRequest) {
     const started = engine.loaded.then(({ module, script }) => {
         const worker = new Worker(script);
         worker.onerror = (event) => end({ crash: `the worker failed: ${event.message}` });
-        worker.onmessage = ({ data }) => {
+        worker.onmessage = async ({ data }) => {
             if (!engine.commands.has(send))
                 return;
-            const answer = handlers[data.type as keyof ToPage](data);
+            const answer = await handlers[data.type as keyof ToPage](data);
             if (data.question)
                 worker.postMessage({ type: "answer", question: data.question, answer });
         };

@@ -11,7 +11,9 @@ export function save(what: string | Blob, name: string) {
     link.href = URL.createObjectURL(
         typeof what === "string" ? new Blob([what], { type: "application/octet-stream" }) : what);
     link.download = name;
+    document.body.append(link); // so that practice sees the click, and can refuse it
     link.click();
+    link.remove();
     setTimeout(() => URL.revokeObjectURL(link.href), 60000);
 }
 

@@ -4,7 +4,7 @@
 // `safelight`, and shows the results.
 
 import { part } from "../common/basics";
-import { _ } from "../common/language";
+import { _, language } from "../common/language";
 import { type Host } from "../ui/core/host";
 import { writers } from "../ui/core/keys";
 import { heading } from "../ui/core/parts";
@@ -31,6 +31,7 @@ const windowHost: Host = {
     post, upload, outputOf, lookAround, isKnown,
     canWrite: true,
     banner: () => [],
+    openPractice: () => window.open("/practice/#practice-" + language, "_blank", "noopener"),
     chooseKey: chooseConnectedKey,
     chooseKeepers: async () => true,
     allowWriting: async () => true,

@@ -2,7 +2,7 @@
 //
 // A folder on a disk, through its handle (File System Access API). A handle is only a path, and
 // every call asks the browser, so a disk that goes or comes back is noticed at once.
-// volume.d.ts describes the methods.
+// volume.ts describes the methods.
 
 import { DiskFile } from "./disk_file";
 import { ERRNO, fail, isNamed } from "./errors";

@@ -2,7 +2,7 @@
 //
 // A folder that was chosen with <input webkitdirectory>. It can only be read, but it hides no name,
 // and every browser has it. The list stays in the page (runner.ts), because it may hold 250,000
-// files. volume.d.ts describes the methods.
+// files. volume.ts describes the methods.
 
 import { ERRNO, fail } from "./errors";
 import { readBlob } from "./memory_volume";

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Files in the worker's memory: everything outside /media, and the copy of a folder that is only
-// read. They end with the command. volume.d.ts describes the methods.
+// read. They end with the command. volume.ts describes the methods.
 
 import { ERRNO, fail } from "./errors";
 import { type OpenMode } from "./volume";

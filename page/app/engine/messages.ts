@@ -2,7 +2,7 @@
 //
 // The messages between the page (runner.ts) and a worker.
 
-import { type Chosen } from "./volume";
+import { type Chosen, type SimulatedCalls } from "./volume";
 
 /** By absolute path outside /media. A path that ends with "/" is a folder. */
 export type InputFiles = Record<string, Blob | string | Uint8Array>;
@@ -34,12 +34,14 @@ export interface ToPage {
     unlock: { path: string };
     find: { folder: string, names: string[] };
     list: { folder: string, names: string[] };
+    simulated: { call: keyof SimulatedCalls, values: unknown[] };
     end: Partial<Ending>;
 }
 
 /** The page's answers to the messages that are questions. */
 export interface PageAnswers {
     lock: boolean;
+    simulated: { errno?: number, result?: unknown };
     find: File | "folder" | "missing" | "unreadable" | "closed";
     list: [name: string, folder: boolean][] | "missing" | "unreadable";
 }

@@ -7,6 +7,7 @@ import { ERRNO, fail } from "./errors";
 import { HandleVolume } from "./handle_volume";
 import { ListedVolume } from "./listed_volume";
 import { MemoryFile, MemoryVolume } from "./memory_volume";
+import { simulatedVolume } from "./simulated_volume";
 import { type Chosen, type Volume } from "./volume";
 
 const MEMORY_DEVICE = 1, MEDIA_DEVICE = 2; // runner.ts numbers the chosen folders from 3
@@ -28,6 +29,8 @@ async function copyToMemory(from: HandleVolume | ListedVolume, to: MemoryVolume,
 }
 
 async function volumeOf(chosen: Chosen): Promise<Volume> {
+    if (chosen.simulated)
+        return simulatedVolume(chosen.simulated);
     const volume = chosen.handle?.kind === "directory" ? new HandleVolume(chosen.handle)
         : new ListedVolume(chosen.name);
     if (!chosen.inMemory)

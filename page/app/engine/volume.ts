@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What file_calls.ts asks of the three kinds of volume: memory, a folder's handle, and a list of
-// files. `names` is a path below the volume's top. A method fails by throwing (errors.ts).
+// What file_calls.ts asks of each kind of volume: memory, a folder's handle, a list of files, and a
+// simulated disk. `names` is a path below the volume's top.
+// A method fails by throwing (errors.ts).
 
 interface FileFacts {
     folder: boolean;
@@ -50,4 +51,22 @@ export interface Chosen {
     listed: boolean;
     handle?: FileOrFolderHandle;
     file?: Blob;
+    /** in practice, its path among the simulated disks */
+    simulated?: string[];
+}
+
+/** What a simulated volume asks the page. `names` begins with the disk; open() gives `file`. */
+export interface SimulatedCalls {
+    stat(names: string[]): Promise<FileFacts>;
+    list(names: string[]): Promise<{ name: string, folder: boolean }[]>;
+    open(names: string[], how: OpenMode): Promise<number | null>;
+    makeFolder(names: string[]): Promise<void>;
+    rename(from: string[], to: string[], replace: boolean): Promise<void>;
+    remove(names: string[], folder: boolean): Promise<void>;
+    statFile(file: number): Promise<FileFacts>;
+    read(file: number, at: number, count: number): Promise<Uint8Array>;
+    write(file: number, at: number, bytes: Uint8Array): Promise<void>;
+    truncate(file: number, size: number): Promise<void>;
+    sync(file: number): Promise<void>;
+    close(file: number): Promise<void>;
 }

@@ -27,6 +27,8 @@ export interface Host {
     canWrite: boolean;
     /** Appears above every screen. */
     banner: View;
+    /** Opens a throwaway production on simulated disks. */
+    openPractice(): void;
     /** Lets the user find and unlock a key. */
     chooseKey(wanted: KeyRequest): Promise<Key | Back>;
     /** The app asks for the keepers' disks, if it has none or `always`. The window sees them. */

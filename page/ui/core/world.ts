@@ -90,6 +90,8 @@ export const world = {
     choosesDisks: false,
     /** Only `offload --unplug` can make a card safe. */
     guided: false,
+    /** The host can open practice now. */
+    hasPractice: false,
     noMount: false, noRemoteKeepers: false,
     /** On Windows, each letter with its label: "E: CANON". */
     drives: [] as string[],

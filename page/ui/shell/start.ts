@@ -61,6 +61,8 @@ export function startView() {
         choice("help", "mail", _("Somebody asked me to help"),
             _("Join a film, or open a file that you were sent."), writing(helpSomebody)),
         actions(
+            world.hasPractice && button("practice", _("No disks yet? Try it with sample footage"),
+                host.openPractice, "link"),
             button("lost-or-taken", _("Lost or taken?"), () => goOutside(showLostOrTaken), "link")),
         make("div start-notes", {}, world.choosesDisks &&
             small(_("Use a private window, so that the browser's history does not show this page.")),

@@ -18,6 +18,7 @@ const char *sl_cmd_web_help(void)
     return _("open the window, to back up a card with one click\n"
              "\n"
              "usage: safelight web [KIT | CARD] [--print] [--port N] [--alone SECONDS]\n"
+             "       safelight web --practice [--print] [--port N]\n"
              "\n"
              "The desktop icon runs this command. In the window you can offload cards, create\n"
              "a production, play the footage, and see what one raid would take. For each task,\n"
@@ -27,6 +28,7 @@ const char *sl_cmd_web_help(void)
              "memory. Closing it does not stop an offload: run safelight web again to see the\n"
              "progress. Other machines and other user accounts cannot connect to it.\n"
              "\n"
+             "      --practice       try it with sample footage, on simulated disks\n"
              "      --print          open no window; print a single-use address for your own\n"
              "                       browser, which may store footage on the disk\n"
              "      --port N         listen on port N (default: any free port)\n"
@@ -41,15 +43,18 @@ static const char *getenv_nonempty(const char *name)
     return value != NULL && value[0] != '\0' ? value : NULL;
 }
 
+static sl_rc print_url(void *ctx, const char *address, struct sl_err *err)
+{
+    sl_cli_print(ctx, "%s\n", address);
+    return sl_cli_flush(ctx, err);
+}
+
 static sl_rc print_one_time_window_url(void *ctx, const char *address, struct sl_err *err)
 {
-    struct sl_cli_out *o = ctx;
-
-    sl_cli_warn(o, "%s",
+    sl_cli_warn(ctx, "%s",
                 _("the address below opens the window only once; your browser keeps it in its "
                   "history, and may store played footage on the disk"));
-    sl_cli_print(o, "%s\n", address);
-    return sl_cli_flush(o, err);
+    return print_url(ctx, address, err);
 }
 
 /* A user who started the program from its icon has no terminal, so the error appears as a desktop
@@ -78,6 +83,7 @@ sl_rc sl_cmd_web(struct sl_cli *c, struct sl_err *err)
     struct sl_web_done result = { 0 };
     bool print_only = false;
     const struct sl_cli_option options[] = {
+        { "practice", .flag = &job.practice },
         { "print", .flag = &print_only },
         { "port", .number = &job.port, .max = PORT_MAX },
         { "alone", .number = &job.alone_s, .max = IDLE_MAX_S },
@@ -87,8 +93,11 @@ sl_rc sl_cmd_web(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_parse_options(c, options, err));
     SL_TRY(sl_cli_get_args(c, 0, 1, "[KIT | CARD]", &job.given, err));
     SL_TRY(sl_cli_check_option_allowed(print_only, !c->out.json, "--print", "--json", err));
+    SL_TRY(sl_cli_check_option_allowed(job.practice, job.given == NULL, "--practice", "KIT | CARD",
+                                       err));
     job.at = c->at;
-    job.print = print_only ? print_one_time_window_url : NULL;
+    if (print_only)
+        job.print = job.practice ? print_url : print_one_time_window_url;
     sl_rc rc = sl_cli_serve_web(c, &job, &result, err);
     if (rc != SL_OK && job.display && !print_only && !c->out.stderr_is_tty && !c->out.json)
         notify_desktop_of_error(c->out.os, err);

@@ -127,6 +127,9 @@ typedef unsigned web_route(const struct web_request *request);
 /* ---- routes.c ---- */
 
 struct sl_httpd_handler web_make_http_handler(struct web_server *server);
+#define WEB_PRACTICE_PATH "/practice/"
+/* Returns false if the program was built without the app. */
+bool web_has_practice(void);
 /* Decodes a base64 field, which may hold any bytes except NUL. */
 bool web_decode_base64_field(const struct sl_json *fields, const char *key,
                              char ret[SL_PATH_MAX + 1]);

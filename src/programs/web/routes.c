@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Authenticates and routes HTTP requests. Every request must come from this account, to this exact
- * address, and not from another site. All requests except those for the page itself and for a
+ * address, and not from another site. All requests except those for the two pages and for a
  * ticket's file must also carry a window's key. Cookies are not used, because every port on the
  * host would receive them.
  */
@@ -10,10 +10,14 @@
 #include <string.h>
 
 #include "crypto/secret.h"
+#include "publish/app_page.h"
 #include "web/internal.h"
 
-#define TICKET_PREFIX "/ticket/"
-#define REPLY_MAX     (8u << 20)
+#define TICKET_PREFIX   "/ticket/"
+#define REPLY_MAX       (8u << 20)
+/* Practice is the app, which adds its own policy. In a sandbox it has no origin, so it can neither
+ * call this server nor open a real folder. */
+#define PRACTICE_POLICY "sandbox allow-scripts allow-forms; frame-ancestors 'none'"
 
 static const struct route {
     const char *target;
@@ -76,17 +80,42 @@ static unsigned set_reply_text(struct sl_httpd_reply *reply, const char *text)
     return sl_buf_put(&reply->body, sl_view_of(text), NULL) == SL_OK ? 200 : 503;
 }
 
+static bool cut_prefix(struct sl_view *text, const char *prefix)
+{
+    const size_t len = strlen(prefix);
+
+    if (text->len < len || memcmp(text->at, prefix, len) != 0)
+        return false;
+    *text = (struct sl_view){ text->at + len, text->len - len };
+    return true;
+}
+
+bool web_has_practice(void)
+{
+    return sl_app_page_text[0] != '\0';
+}
+
+/* The page needs no token. Using one up tells the process that made it that its browser works. */
+static unsigned serve_practice(const struct web_server *server, struct sl_view token,
+                               struct http_exchange *exchange, struct sl_httpd_reply *reply)
+{
+    (void)web_runtime_consume_token(server->runtime, token, &exchange->settings);
+    reply->content_type = "text/html; charset=utf-8";
+    reply->policy = PRACTICE_POLICY;
+    return set_reply_text(reply, sl_app_page_text);
+}
+
 static unsigned serve_page_or_ticket_file(struct web_server *server,
                                           const struct sl_httpd_request *http,
                                           struct http_exchange *exchange,
                                           struct sl_httpd_reply *reply)
 {
-    const size_t len = strlen(TICKET_PREFIX);
+    struct sl_view rest = http->target;
 
-    if (http->target.len > len && memcmp(http->target.at, TICKET_PREFIX, len) == 0)
-        return web_open_file_for_ticket(
-            server, (struct sl_view){ http->target.at + len, http->target.len - len }, http->range,
-            &exchange->clip, reply);
+    if (cut_prefix(&rest, TICKET_PREFIX) && rest.len > 0)
+        return web_open_file_for_ticket(server, rest, http->range, &exchange->clip, reply);
+    if (cut_prefix(&rest, WEB_PRACTICE_PATH) && web_has_practice())
+        return serve_practice(server, rest, exchange, reply);
     if (!sl_view_is(http->target, "/"))
         return 404;
     reply->content_type = "text/html; charset=utf-8";

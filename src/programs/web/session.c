@@ -199,6 +199,7 @@ unsigned web_reply_with_session_state(const struct web_request *request)
     sl_json_put_u64(request->writer, "session", server->session);
     sl_json_put_bool(request->writer, "working", is_shared_run_active(server));
     sl_json_put_bool(request->writer, "guided", server->os->cannot_bypass_cache);
+    sl_json_put_bool(request->writer, "practice", web_has_practice());
     sl_json_put_bool(request->writer, "no_mount", !web_system_get_features().mount);
     sl_json_put_bool(request->writer, "no_remote_keepers",
                      !web_system_get_features().remote_keepers);

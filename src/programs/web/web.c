@@ -26,7 +26,8 @@ struct web_process {
     struct web_settings settings;
     struct sl_fd server_lock;
     struct sl_httpd *httpd; /* NULL if another process is the server */
-    char token[WEB_TOKEN_TEXT], address[SL_HTTPD_LISTEN_TEXT + WEB_TOKEN_TEXT];
+    char token[WEB_TOKEN_TEXT],
+        address[SL_HTTPD_LISTEN_TEXT + sizeof WEB_PRACTICE_PATH + WEB_TOKEN_TEXT];
 };
 
 /* ---- building the window's settings from the command line ---- */
@@ -138,8 +139,9 @@ static sl_rc ensure_server_and_open_window(struct web_process *process, struct s
                _("safelight web is already running on port %u: --port and --alone are ignored"),
                port);
     web_token_generate(process->token);
-    (void)snprintf(process->address, sizeof process->address, "http://127.0.0.1:%u/#%s",
-                   (unsigned)process->server.port, process->token);
+    (void)snprintf(process->address, sizeof process->address, "http://127.0.0.1:%u%s%s",
+                   (unsigned)process->server.port, options->practice ? WEB_PRACTICE_PATH : "/#",
+                   process->token);
     if (options->print != NULL) {
         SL_TRY(web_runtime_store_token(&process->runtime, process->token, &process->settings, err));
         return options->print(options->who, process->address, err);
@@ -163,13 +165,21 @@ static bool close_browser_and_test_if_connected(struct web_process *process)
     return connected;
 }
 
+/* The practice page does not call the server, so it does not count as a window. */
+static bool is_practising(const struct web_process *process)
+{
+    const struct sl_web *options = process->server.options;
+
+    return options->practice && (options->print != NULL || process->browser.folder[0] != '\0');
+}
+
 /* Returns whether the server can exit. If so, *start_stop_lock stays held, so that no new window
  * joins a server that is exiting. */
 static bool poll_and_lock_if_server_can_exit(struct web_process *process,
                                              struct sl_fd *start_stop_lock)
 {
     sl_httpd_enforce_deadlines(process->httpd);
-    if (web_poll_and_check_still_needed(&process->server) ||
+    if (web_poll_and_check_still_needed(&process->server) || is_practising(process) ||
         web_runtime_has_unused_token(&process->runtime))
         return false;
     if (web_runtime_acquire_start_stop_lock(&process->runtime, start_stop_lock, NULL) == SL_OK &&
@@ -237,6 +247,10 @@ static sl_rc set_up_and_open_window(struct web_process *process, struct sl_err *
 {
     const struct web_server *server = &process->server;
 
+    if (server->options->practice && !web_has_practice())
+        return sl_fail(err, SL_E_MISSING,
+                       _("this program was built without the app, which practice needs\n"
+                         "  build both, and start it: ./rehearse --window"));
     SL_TRY(build_window_settings(server->sl, server->options, &process->settings, err));
     if (server->options->print == NULL)
         SL_TRY(web_browser_find(server->os, server->options, &process->browser, err));

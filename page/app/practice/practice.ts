@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Practice: back up a sample card, lose a disk, get the film back. A bar above every screen marks
+// it as practice, says what to try next, and stands in for the user's hands.
+
+import { make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { button } from "../../ui/core/controls";
+import { resultOf } from "../../ui/core/jobs";
+import { problemOf } from "../../ui/core/messages";
+import { heading } from "../../ui/core/parts";
+import { draw, moment, show } from "../../ui/core/screen";
+import { say } from "../../ui/core/text";
+import { world } from "../../ui/core/world";
+import { goTo } from "../../ui/shell/places";
+import { dropFolder, folders } from "../folders";
+import { replaceFileDialogs } from "./dialogs";
+import { setDiskState, type SimulatedDisk, simulatedDisks } from "./disks";
+import { leavePractice } from "./mode";
+import { makePracticeProduction } from "./production";
+
+type Lesson = "prepare" | "backup" | "lose" | "restore" | "done";
+
+const LOST_DISK = "DISK-2";
+
+/** This outlasts a lock, as the disks do. */
+const progress = { lesson: "prepare" as Lesson, lastRunBeforeLoss: 0 };
+
+function hasSucceeded(job: string) {
+    return world.runs.some((one) => one.errand === job && one.run > progress.lastRunBeforeLoss &&
+        resultOf(one)?.exit === 0);
+}
+
+function currentLesson() {
+    if (progress.lesson === "backup" && hasSucceeded("offload"))
+        progress.lesson = "lose";
+    if (progress.lesson === "restore" && hasSucceeded("restore"))
+        progress.lesson = "done";
+    return progress.lesson;
+}
+
+function move(disks: SimulatedDisk[], state: SimulatedDisk["state"]) {
+    disks.forEach((disk) => setDiskState(disk, state));
+    draw();
+}
+
+function loseDisk() {
+    progress.lesson = "restore";
+    progress.lastRunBeforeLoss = Math.max(0, ...world.runs.map((one) => one.run));
+    move(simulatedDisks.filter((disk) => disk.name === LOST_DISK), "lost");
+    folders().filter((disk) => disk.name === LOST_DISK).forEach(dropFolder);
+    goTo("keepers");
+}
+
+/** Does what a running backup asks the user to do with the card and the disks. */
+function handsButton() {
+    const steps = world.runs.find((one) => one.errand === "offload" && !one.ended)?.steps ?? [];
+    const pulling = steps[steps.length - 1]?.step.startsWith("pull-");
+    const inUse = simulatedDisks.filter((disk) => disk.state === "connected" &&
+        folders().some((one) => one.name === disk.name && (one.card || one.keepers > 0)));
+    const unplugged = simulatedDisks.filter((disk) => disk.state === "unplugged");
+    if (pulling)
+        return inUse.length > 0 && button("practice-unplug", _("Unplug the card and the disks"),
+            () => move(inUse, "unplugged"));
+    return unplugged.length > 0 && button("practice-plug", _("Plug them back in"),
+        () => move(unplugged, "connected"));
+}
+
+function instruction(lesson: Lesson) {
+    return {
+        prepare: "",
+        backup: _("First, back up the sample card. Leave real cards and disks alone."),
+        lose: _("The sample is backed up. Now see what a lost disk costs."),
+        restore: say(_("%s is lost. Open Footage, and save the film for the editor."), LOST_DISK),
+        done: _("You lost a disk, and got the film back. Try anything else here."),
+    }[lesson];
+}
+
+export function practiceBar() {
+    const lesson = currentLesson(), hands = handsButton();
+    return make("div", { id: "practice", "data-lesson": lesson }, make("b", {}, _("Practice")),
+        make("span grow", { role: "status" },
+            hands ? _("In practice, this button is your hands:") : instruction(lesson)),
+        hands || (lesson === "lose" && button("practice-lose", _("Lose a disk"), loseDisk)),
+        button("practice-leave", _("Leave practice"), leavePractice, "link"));
+}
+
+export async function startPractice() {
+    replaceFileDialogs();
+    moment(() => _("Preparing the practice disks"));
+    const failure = await makePracticeProduction();
+    if (failure)
+        return show("practice-failed",
+            () => [heading(_("Practice cannot start")), problemOf(failure)]);
+    progress.lesson = "backup";
+    return goTo("home");
+}
