@@ -51,6 +51,25 @@ FAULTS = r"""(() => {
         faults.push("no button to lock");
     return faults;
 })()""".replace("IN_VIEW", IN_VIEW)
+# A real lock would end the journey, so the request for it is caught. The window's server counts the
+# minutes itself, unless the page reports activity.
+STAYS_UNLOCKED = """(async () => {
+    const playing = [...document.querySelectorAll("video, audio")].some((one) => !one.paused);
+    if (world.ended || playing ||
+        world.runs.some((one) => !one.ended && /offload/.test(one.errand)))
+        return false;
+    await poll();
+    const { post } = host, requests = [];
+    host.post = (route, fields) => new Promise(() => requests.push({ route, ...fields }));
+    if (window.guard) {
+        guard.touched -= 601000;
+        guardWork(false);
+    } else {
+        poll();
+    }
+    host.post = post;
+    return !requests.some((one) => window.guard ? one.route === "/lock" : one.touched === false);
+})()"""
 RUN_AXE = """axe.run({ resultTypes: ["violations"], preload: false })
     .then((got) => got.violations.map((one) => one.id + " " + one.nodes[0].html))"""
 
@@ -59,7 +78,7 @@ def check(page, screen):
     """Adds to LOOKED and AXED."""
     if AXE.exists() and page.run("typeof axe") == "undefined":
         page.run(AXE.read_text("utf-8"))
-    faults = []
+    faults = ["it does not lock after ten minutes"] if page.run(STAYS_UNLOCKED) else []
     for language, size, theme, with_axe in VIEWS:
         view = f"{language}-{size[0]}"
         page.speak(language)

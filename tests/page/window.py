@@ -36,10 +36,12 @@ class Screens(Browser):
     clicks = 0  # Choosing or dropping a file or folder counts as one.
 
     def drop(self, files: list[pathlib.Path]) -> None:
+        self.visit()
         self.clicks += 1
         super().drop(files)
 
     def choose(self, field: str, files: list[pathlib.Path]) -> None:
+        self.visit()
         self.clicks += 1
         super().choose(field, files)
 
@@ -65,10 +67,12 @@ class Screens(Browser):
     def has(self, what: str, count: int = 1) -> None:
         """Wait until there are so many."""
         until(lambda: self.count(what) >= count, lambda: (what, self.text(), self.complaints))
+        self.visit()
 
     def reads(self, words: str, where: str = "main") -> None:
         """Wait until that stands there."""
         until(lambda: words in self.text(where), lambda: (words, self.text(), self.complaints))
+        self.visit()
 
     def shows(self, words: str, what: str) -> None:
         """Wait until such an element has these words, is within the window and is not covered."""
@@ -121,6 +125,20 @@ class Screens(Browser):
         screen_rules.check(self, screen)
         self.speak("en")
         self.size(1300)
+
+    def visit(self) -> None:
+        """For test_every_screen.py: checks this screen, unless SL_VISITED has its findings."""
+        if "SL_VISITED" not in os.environ:
+            return
+        name, language, *size = self.run("""[document.getElementById("screen")?.dataset.name,
+            document.documentElement.lang, innerWidth, innerHeight]""")
+        findings = pathlib.Path(os.environ["SL_VISITED"], name or "moment")
+        if findings.name == "moment" or findings.exists():
+            return
+        screen_rules.check(self, name)
+        findings.write_text("\n".join(LOOKED[name] + AXED.get(name, [])), "utf-8")
+        self.speak(language)
+        self.size(*size)
 
     def at(self, screen: str) -> None:
         """Waits for a screen."""
