@@ -30,7 +30,8 @@ addJobs({
         "--out=/tmp/me.card", "--words-fd=0", "--no-passphrase"] },
     "identity-in-memory": { is: [], words: ["person", "restore", "--out=/tmp/me.card",
         "--words-fd=0", "--no-passphrase"] },
-    "accept-in-memory": { is: [], words: ["person", "accept", "--yes", "--", "{upload}"] },
+    "accept-in-memory": { is: [], words: ["person", "accept", "--yes", "--mail={parcels?}", "--",
+        "{upload}"] },
 });
 
 /** @param film with its `production` */
@@ -47,7 +48,8 @@ function addMemoryKey(home: string, film: { production?: string }) {
  * @param noRecord the user had hoped to do without an invitation
  * @returns the keys; none: back
  */
-async function askInvitation(home: string, noRecord: boolean): Promise<KeyFile[]> {
+async function askInvitation(home: string, noRecord: boolean, parcels?: string):
+    Promise<KeyFile[]> {
     let answer: AnswerOf<"accept-in-memory"> | undefined;
     while (answer === undefined || answer.production === undefined) {
         const refused = answer;
@@ -65,7 +67,7 @@ async function askInvitation(home: string, noRecord: boolean): Promise<KeyFile[]
         if (file === -1)
             return [];
         moment();
-        answer = await run("accept-in-memory", { upload: file.slice(0, UPLOAD_BYTES) },
+        answer = await run("accept-in-memory", { upload: file.slice(0, UPLOAD_BYTES), parcels },
             { paths: { home } });
     }
     const accepted = answer;
@@ -81,9 +83,9 @@ async function askInvitation(home: string, noRecord: boolean): Promise<KeyFile[]
  * The first keeper that has a recovery record is enough.
  * @returns exit 3: none has one
  */
-async function recoverInMemory(phrase: string, home: string): Promise<Recovered> {
+async function recoverInMemory(phrase: string, home: string, parcels?: string): Promise<Recovered> {
     let answer = NO_RECORD;
-    for (const disk of folders().filter((one) => one.keepers > 0)) {
+    for (const disk of folders().filter((one) => one.keepers > 0 || one.path === parcels)) {
         answer = await run("recover-in-memory", { keeper: disk.path },
             { paths: { home } }, [phrase]);
         if (answer.exit === 0 || answer.exit === 2)
@@ -96,7 +98,7 @@ async function recoverInMemory(phrase: string, home: string): Promise<Recovered>
  * @param invited the user has an invitation
  * @returns the keys; none: back
  */
-async function askPhrase(invited: boolean): Promise<KeyFile[]> {
+async function askPhrase(invited: boolean, parcels?: string): Promise<KeyFile[]> {
     let refused: Recovered | undefined;
     let busy = false;
     const home = newMemoryHome();
@@ -104,7 +106,7 @@ async function askPhrase(invited: boolean): Promise<KeyFile[]> {
         const phrase = typed("phrase");
         busy = true;
         draw();
-        const record = invited ? NO_RECORD : await recoverInMemory(phrase, home);
+        const record = invited ? NO_RECORD : await recoverInMemory(phrase, home, parcels);
         const answer = record.exit !== 3 ? record : await run("identity-in-memory",
             {}, { paths: { home } }, [phrase]);
         busy = false;
@@ -125,7 +127,7 @@ async function askPhrase(invited: boolean): Promise<KeyFile[]> {
         soft(_("The key stays in memory. Nothing is stored on this computer.")),
         busy ? big(_("One moment.")) : submit(_("Continue")), back(done))]);
     return found === -1 ? [] : found.films?.map((film: { production?: string }) =>
-        addMemoryKey(home, film)) || askInvitation(home, !invited);
+        addMemoryKey(home, film)) || askInvitation(home, !invited, parcels);
 }
 
 function noKeyIn(among: () => KeyFile[], disk: Folder) {
@@ -160,7 +162,8 @@ async function askKeyFolder(wanted: KeyRequest, hiddenNames = false): Promise<Ke
             return answer === BACK ? BACK : among().filter((key) => key.disk === answer);
         if (answer === "list")
             return askKeyFolder(wanted, true);
-        const keys = await askKeepers() === BACK ? [] : await askPhrase(answer === "invited");
+        const keys = !wanted.parcels && await askKeepers() === BACK ? []
+            : await askPhrase(answer === "invited", wanted.parcels);
         if (keys.length > 0)
             return keys;
     }

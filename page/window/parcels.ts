@@ -1,7 +1,58 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The window's part of the parcels screens.
+// The window's part of the parcels screens: a connected disk, or the user's own folder.
 
+import { _ } from "../common/language";
+import { unmountedDisks } from "../ui/backup/disk_trouble";
+import { back, choice, field, form, submit, typed } from "../ui/core/controls";
+import {
+    blankDisks, diskNote, diskPicture, holdsKey, runsSafelight, shelfOf,
+} from "../ui/core/disks";
+import { soft, wrong } from "../ui/core/parts";
+import { bytesOf } from "../ui/core/paths";
+import { type Back, draw, question, type View } from "../ui/core/screen";
+import { type Disk, world } from "../ui/core/world";
 import { type ParcelsHost } from "../ui/parcels/host";
 
-export const parcelsHost: ParcelsHost = {};
+/** @param refusal why a disk cannot be chosen, if it cannot */
+function choosePlace(screen: string, view: View, offersComputer: boolean,
+    refusal: (disk: Disk) => string | false) {
+    return question<string | Back>(screen, (done) => [view(),
+        offersComputer && world.person !== "" && choice("here", "laptop", _("On this computer"),
+            _("In your personal folder."), () => done(world.person)),
+        shelfOf(blankDisks().map((disk) => refusal(disk) ? diskPicture(disk, refusal(disk))
+            : diskPicture(disk, diskNote(disk), { onclick: () => done(disk.path) }))),
+        soft(_("A disk appears here when you plug it in.")), unmountedDisks(), back(done)]);
+}
+
+function outboxRefusal(disk: Disk) {
+    return (holdsKey(disk) || runsSafelight(disk) ||
+        world.keys.some((key) => key.disk?.path === disk.path)) && _("already holds a key");
+}
+
+/** The name can be changed, because a desktop may translate "Downloads". */
+async function chooseSource(view: View): Promise<string | Back> {
+    let refused = false;
+    const check = (done: (path: string) => void) => {
+        const names = typed("source").trim().split(/[\\/]/);
+        refused = names.some((name, i) => name === ".." || name.includes(":") || (!name && !i));
+        return refused ? draw() : done(world.person + "/" + bytesOf(names.join("/")));
+    };
+    return question<string | Back>("parcels-source", (done) => [view(),
+        shelfOf(world.disks.filter((disk) => !disk.trouble)
+            .map((disk) => diskPicture(disk, "", { onclick: () => done(disk.path) }))),
+        world.person !== "" && form("source-form", () => check(done),
+            field("source", _("On this computer: the name of a folder in your personal folder"),
+                { value: "Downloads", required: true }),
+            wrong(refused && _("Type only the folder's name.")), submit(_("Use this folder"))),
+        unmountedDisks(), back(done)]);
+}
+
+export const parcelsHost: ParcelsHost = {
+    chooseOutbox: (view, courier) => choosePlace("parcels-outbox", view, !courier, outboxRefusal),
+    chooseSource,
+    chooseStore: (view, source) => choosePlace("parcels-store", view, true,
+        (disk) => disk.path === source && _("holds the parcels")),
+    storeFolder: "received", // as in src/programs/web/job_table.c
+    noteReceived: async () => {}, // The key folder remembers the place.
+};

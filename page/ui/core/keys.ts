@@ -58,6 +58,8 @@ export interface KeyRequest {
     more?: View;
     /** A key that the app makes in memory from a recovery phrase will do too. */
     fromPhrase?: boolean;
+    /** A folder of parcels, which takes the place of the keepers for such a key. */
+    parcels?: string;
     /** Asks even if there is only one key. */
     always?: boolean;
 }

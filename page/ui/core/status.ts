@@ -113,6 +113,8 @@ export interface Raid {
 export interface Status extends Answer {
     production: string;
     can_read: boolean;
+    administrator: boolean;
+    received_copy: boolean;
     only_key: "yes" | "perhaps" | "no";
     need: number;
     left: number;

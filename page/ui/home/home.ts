@@ -1,12 +1,88 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The place "Home".
+// The place "Home": one next step, the three risks, the latest rolls and the keepers.
 
+import { make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { button } from "../core/controls";
+import { host } from "../core/host";
 import { type Key } from "../core/keys";
-import { pageHead } from "../core/parts";
+import { listPanel, pageHead, pill, row, soft, tile } from "../core/parts";
+import { pathOf } from "../core/paths";
 import { show } from "../core/screen";
-import { named } from "../core/text";
+import { type Status, type StatusRoll } from "../core/status";
+import { amount, daysAgo, facts, named, say } from "../core/text";
+import { warningNotes } from "../core/warnings";
+import { showFootage } from "../footage/footage";
+import { rollPicture } from "../footage/pictures";
+import { readOut } from "../parcels/parts";
+import { goHome, goTo } from "../shell/places";
+import { nextStep, nextStepBox } from "./next_step";
+import { riskCards } from "./risks";
+import { statusPending, watchStatus } from "./watch_status";
+
+const LATEST_ROLLS = 4;
+
+/** The pill is never green and never says "safe": a status is not a verdict. */
+function rollPill(roll: StatusRoll, status: Status) {
+    const { level, given_up: givenUp } = roll.health;
+    if (roll.misread || givenUp)
+        return pill(givenUp ? _("given up") : _("The card was misread"), "x", "bad");
+    if (!roll.whole)
+        return pill(_("Backup not finished"), "clock", "warn");
+    if (status.received_copy && roll.keepers_full < status.need)
+        return pill(_("May be in parcels"), "parcel");
+    if (level === "damaged" || level === "disputed")
+        return pill(level === "damaged" ? _("damaged") : _("disputed"), "x", "bad");
+    const text = say(_("At %s of %s keepers"), roll.keepers_full,
+        status.keepers.filter((one) => !one.lost).length);
+    return level === "good" ? pill(text, "check") : pill(text, "alert", "warn");
+}
+
+function latestRollRow(key: Key, roll: StatusRoll, status: Status) {
+    const path = roll.readable ? pathOf(roll, "locker") + "/" + pathOf(roll, "roll") : undefined;
+    return row(make("div roll-picture", {}, path ? rollPicture(key, path) : tile("lock")),
+        button("roll-" + roll.number, path ? named(roll.roll) : readOut(roll.number),
+            () => goTo("footage", () => showFootage(key, path)), "link roll-name"),
+        facts(daysAgo(roll.claimed), roll.bytes > 0 && amount(roll.bytes)), rollPill(roll, status));
+}
+
+/** A roll of proxy clips repeats its card. */
+function cardRolls(status: Status) {
+    const proxies = new Set(status.parcel_rolls.map((roll) => roll.proxy && roll.number));
+    return status.rolls.filter((roll) => !proxies.has(roll.number));
+}
+
+function filmFacts(status: Status) {
+    const rolls = cardRolls(status);
+    return rolls.length > 0 && facts(say(_("Rolls: %s"), rolls.length),
+        rolls.every((roll) => roll.bytes > 0) &&
+            amount(rolls.reduce((sum, roll) => sum + roll.bytes, 0)));
+}
+
+function filmState(key: Key, status: Status) {
+    const latest = cardRolls(status).reverse().sort((a, b) => b.claimed - a.claimed)
+        .slice(0, LATEST_ROLLS);
+    return [riskCards(status), make("div two", {},
+        listPanel(_("Latest rolls"),
+            button("all-footage", _("All footage"), () => goTo("footage"), "link"),
+            latest.length === 0 &&
+                soft(status.can_read ? _("No roll was found.") : _("This key cannot check that")),
+            latest.map((roll) => latestRollRow(key, roll, status))),
+        listPanel(say(_("Keepers: any %s can restore the film"), status.need),
+            button("all-keepers", _("See the keepers"), () => goTo("keepers"), "link"),
+            keeperRows(status))),
+    warningNotes(status, "keeper-unreachable", "keeper-missing")];
+}
+
+function homeView(key: Key, status?: Status) {
+    const step = nextStep(key, status), known = status?.exit === 0 && status;
+    const cardFirst = host.canWrite && (!step || hasWaitingCard());
+    return [pageHead(named(key.name), known && filmFacts(known)),
+        cardFirst && waitingCard(key, true), step && nextStepBox(step, !cardFirst),
+        known ? filmState(key, known) : statusPending(status, goHome)];
+}
 
 export function showHome(key: Key) {
-    show("home", () => pageHead(named(key.name)));
+    show("home", watchStatus(key, (status) => { try { return homeView(key, status); } catch { return pageHead(named(key.name)); } })); // TEMPORARY
 }

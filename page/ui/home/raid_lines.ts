@@ -1,13 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Shows what each possible raid would take, in the window and in the app.
+// Puts each possible raid and its advice into sentences. The program computes all numbers
+// (src/common/base/raid_plan.h).
 
-import { make } from "../../common/dom";
-import { _ } from "../../common/language";
-import { listed, say } from "../core/text";
-import { type Told } from "../core/told";
+import { type Content, make } from "../../common/dom";
+import { _, digits } from "../../common/language";
+import { small, tile } from "../core/parts";
+import { type Raid } from "../core/status";
+import { facts, listed, say } from "../core/text";
 
-function raidName(raid: Told) {
+/** The part that `status` and `setup` have in common. */
+interface RaidFacts {
+    raids: Raid[];
+    keepers: { name: string, lost?: boolean, away?: boolean, far?: boolean }[];
+    need: number;
+}
+
+export function raidName(raid: Raid) {
     if (raid.what === "machine")
         return _("This laptop, and what is plugged into it");
     if (raid.what === "country")
@@ -21,33 +30,50 @@ export function oneKeeperWarning(need: number) {
         _("One keeper and a key that can read the film are enough to see it. Store them apart."));
 }
 
-/** The command computes the numbers (src/common/base/raid_plan.h). */
-function raidAdvice(raid: Told) {
-    return [[raid.move_disks, _("Disks to keep in another place, each with every roll: %s.")],
-        [raid.update_keepers, _("Other keepers to connect and bring up to date: %s.")],
-        [raid.add_keepers, _("Keepers to add out of this raid's reach: %s.")],
-        [raid.add_on_set, _("Too few keepers then remain for a backup. Disks to add on set: %s.")],
-    ].map(([count, sentence]) => count > 0 && make("p", {}, say(sentence, count)));
-}
-
-function raidLine(raid: Told, status: Told) {
-    const all = status.keepers.filter((one: Told) => !one.lost).length;
-    return make(raid.suffice ? "div raid" : "div tape", {},
-        make("p", {}, make("b", {}, raidName(raid)), ": ",
-            raid.suffice ? _("the film would survive.") : _("the film would be lost.")),
-        make("p", {}, raid.keepers.length > 0 &&
-            [say(_("Keepers taken: %s."), listed(raid.keepers)), " "],
-            say(_("Keepers left: %s of %s. Needed: %s."), raid.left, all, status.need)),
-        raidAdvice(raid));
-}
-
 /**
- * One box for each raid; those that would lose the film come first.
- * @param status from `status` or `setup`: its `raids`, `keepers` and `need`
+ * The keepers that are not connected, if the film could survive the raid through them. The program
+ * never counts them: it knows neither where an unplugged disk is, nor what it holds.
  */
-export function raidLines(status: Told) {
-    const raids = [...status.raids].sort((a, b) => a.suffice - b.suffice).filter((raid, i, all) =>
-        raid.what === "machine" || // the others once, though a disk may be all of its country
+export function uncountedSurvivors(raid: Raid, { keepers, need }: RaidFacts): string[] {
+    const away = keepers.filter((one) => one.away && !one.lost &&
+        (!raid.keepers.includes(one.name) || (raid.what === "machine" && !one.far)));
+    return !raid.suffice && raid.left + away.length >= need ? away.map((one) => one.name) : [];
+}
+
+/** Only all of these steps together remove the danger. */
+function raidAdvice(raid: Raid) {
+    const step = (count: number, sentence: string, more?: Content) =>
+        count > 0 && make("li", {}, say(sentence, count), " ", more);
+    return make("ul", {},
+        step(raid.move_disks, _("Disks to keep in another place, each with every roll: %s."),
+            raid.move_disks > 1 && _("Use a different place for each.")),
+        step(raid.update_keepers, _("Other keepers to connect and bring up to date: %s.")),
+        step(raid.add_keepers, _("Keepers to add out of this raid's reach: %s.")),
+        step(raid.add_on_set, _("Too few keepers then remain for a backup. Disks to add on set: %s.")));
+}
+
+function dangerBox(raid: Raid, status: RaidFacts) {
+    const all = status.keepers.filter((one) => !one.lost).length;
+    const away = uncountedSurvivors(raid, status), depends = away.length > 0;
+    return make("div box row raid", {}, tile("alert", depends ? "warn" : "bad"),
+        make("div grow", {}, make("b", {}, raidName(raid), ": ", depends
+            ? _("the film depends on keepers that are not connected.")
+            : _("the film would be lost.")),
+        small(say(_("Keepers taken: %s."), listed(raid.keepers.filter((n) => !away.includes(n)))
+            || digits(0)), " ",
+        say(_("Keepers left: %s of %s. Needed: %s."), raid.left, all, status.need)),
+        raidAdvice(raid),
+        depends && small(say(_("These count if they are in another place and up to date, which Safelight cannot check: %s."), listed(away)))));
+}
+
+/** One box for each raid that could lose the film, and one for all the others. */
+export function raidLines(status: RaidFacts): Content {
+    // A disk may be all that a country has. Such a raid is shown once.
+    const raids = status.raids.filter((raid, i, all) =>
         all.findIndex((one) => String(one.keepers) === String(raid.keepers)) === i);
-    return raids.map((raid) => raidLine(raid, status));
+    const survived = raids.filter((raid) => raid.suffice);
+    return [raids.map((raid) => !raid.suffice && dangerBox(raid, status)),
+        survived.length > 0 && make("div box row raid survived", {}, tile("shield"),
+            make("div grow", {}, make("b", {}, _("If one of these is taken, the film would survive.")),
+                small(facts(...survived.map(raidName)))))];
 }

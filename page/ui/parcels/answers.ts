@@ -2,5 +2,43 @@
 //
 // The answers of the jobs that the parcels screens run (docs/reference/json.md).
 
+import { type Status } from "../core/status";
+
+/** A run that failed before it had a plan has none of these. */
+interface Packed {
+    series: string;
+    parcels: number;
+    numbers: number[];
+    bytes: number;
+    upload_seconds: number;
+    left_bytes: number;
+    full: boolean;
+    needs_earlier: boolean;
+}
+
+export interface ReceivedRoll {
+    number: string;
+    state: "absent" | "partial" | "unfinished" | "untrusted" | "misread" | "arrived";
+    packs: number;
+    arrived_packs: number;
+}
+
+interface Received {
+    /** Absent if the run failed before it had examined the parcels. */
+    rolls?: ReceivedRoll[];
+    series: { series: string, again: string }[];
+    parcels: number;
+    stored_bytes: number;
+    waiting: number;
+    archives: number;
+}
+
 export interface ParcelsAnswers {
+    "parcel-status": Status;
+    "try-parcels": Packed;
+    "try-courier": Packed;
+    "pack-parcels": Packed;
+    "pack-courier": Packed;
+    "parcels-arrived": object;
+    "receive": Received;
 }

@@ -1,7 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the parcels screens need from the window or the app.
+// What the parcels screens need from the window or the app. Each chooser shows `view` above its
+// choices, and returns a path for the jobs.
 
-import { type Told } from "../core/told";
+import { type Back, type View } from "../core/screen";
 
-export type ParcelsHost = Told;
+export interface ParcelsHost {
+    /** Where the folder of new parcels is made. It is never on a disk that is known to hold a key. */
+    chooseOutbox(view: View, courier: boolean): Promise<string | Back>;
+    /** The folder or disk with the parcels that have come. */
+    chooseSource(view: View): Promise<string | Back>;
+    /** Where the verified content of the parcels in `source` is stored. */
+    chooseStore(view: View, source: string): Promise<string | Back>;
+    /** The folder that `receive` makes in the store, or "" if it uses the store itself. */
+    storeFolder: string;
+    /** Called when `receive` has ended. */
+    noteReceived(store: string): Promise<unknown>;
+}

@@ -10,6 +10,7 @@ import { big, heading } from "../core/parts";
 import { poll } from "../core/poll";
 import { type Back, BACK, within } from "../core/screen";
 import { session } from "../core/session";
+import { openFromParcels } from "../parcels/receive";
 import { showLostOrTaken } from "../people/lost";
 import { goHome, goOutside, navigation } from "./places";
 
@@ -30,6 +31,7 @@ function usableKeys() {
 /** For somebody who has no key on a stick. */
 function otherWaysToOpen() {
     return actions(
+        button("have-parcels", _("I have parcels"), () => goOutside(openFromParcels), "link"),
         button("no-key", _("My key is lost"), () => goOutside(showLostOrTaken), "link"),
     );
 }

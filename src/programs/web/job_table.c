@@ -141,6 +141,22 @@ static const struct web_job JOBS[] = {
     { "setup-server",
       WEB_KEYLESS | WEB_PIPED,
       { "setup", "keeper", "--home={setup}", "--access=literal:-", "--", "{keeper}={server}" } },
+    /* Jobs for parcels. The app may run "status" without the kit's packing lists. */
+    { "parcel-status", 0, { "status" } },
+    { "try-parcels",
+      0,
+      { "send", "--dry-run", "--parcels={place}/parcels", "--again={again?}", "--", "{each}" } },
+    { "pack-parcels",
+      WEB_SHARED,
+      { "send", "--parcels={place}/parcels", "--again={again?}", "--", "{each}" } },
+    { "try-courier",
+      0,
+      { "send", "--dry-run", "--parcels={place}/parcels", "--courier", "--", "{each}" } },
+    { "pack-courier",
+      WEB_SHARED,
+      { "send", "--parcels={place}/parcels", "--courier", "--", "{each}" } },
+    { "parcels-arrived", 0, { "send", "--arrived", "--", "{id}" } },
+    { "receive", WEB_SHARED, { "receive", "--", "{source}", "{place}/received" } },
     /* Jobs that write HTML pages for other people. */
     { "trustee-page", WEB_KEYLESS | WEB_PAGE, { "trustee", "page", "--out={file}" } },
     { "app-page", WEB_KEYLESS | WEB_PAGE, { "app", "--out={file}" } },
@@ -331,6 +347,16 @@ static bool is_server_url(const char *location)
     return scheme > 0 && strncmp(location + scheme, "://", 3) == 0;
 }
 
+/* Parcels are read from a connected disk, or from a folder in the user's own folder. */
+static bool is_allowed_parcel_source(const struct web_server *server, const char *path)
+{
+    const char *own = server->options->person;
+
+    return web_is_connected_disk(server, path) ||
+           (own != NULL && strncmp(path, own, strlen(own)) == 0 && path[strlen(own)] == '/' &&
+            web_path_has_no_dotdot(path));
+}
+
 static bool validate_and_expand_placeholder(const struct args_builder *builder, const char *key)
 {
     const struct web_server *server = builder->request->server;
@@ -348,6 +374,8 @@ static bool validate_and_expand_placeholder(const struct args_builder *builder, 
         return append_contact_args(builder);
     if (!web_decode_base64_field(builder->request->fields, key, value))
         return false;
+    if (strcmp(key, "source") == 0)
+        return is_allowed_parcel_source(server, value) && append_text(builder, value);
     if (strcmp(key, "server") == 0)
         return is_server_url(value) && append_text(builder, value);
     if (strcmp(key, "setup") == 0 && strcmp(value, builder->request->settings->home) == 0)

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Chooses the one next step that Home offers. Without one, the next step is to back up a card.
+
+import { type Content, make } from "../../common/dom";
+import { type Icon } from "../../common/icons";
+import { _ } from "../../common/language";
+import { button } from "../core/controls";
+import { host } from "../core/host";
+import { type Key } from "../core/keys";
+import { failedWith } from "../core/messages";
+import { soft, tile } from "../core/parts";
+import { type HealthLevel, type Status } from "../core/status";
+import { world } from "../core/world";
+import { PACKING_JOBS, parcelRun } from "../parcels/parts";
+import { receiveParcels } from "../parcels/receive";
+import { sendAbroad } from "../parcels/send";
+import { showLostOrTaken } from "../people/lost";
+import { goHome, goOutside, goTo } from "../shell/places";
+import { lacksTrustees, protectKey } from "./risks";
+
+interface NextStep {
+    name: string;
+    sign: Icon;
+    title: Content;
+    text?: Content;
+    label: string;
+    act: () => unknown;
+    other?: Content;
+}
+
+function receiveButton() {
+    return button("receive-parcels", _("Receive parcels"), () => goTo("keepers", receiveParcels));
+}
+
+function parcelStep(): NextStep | undefined {
+    const one = parcelRun("receive", ...PACKING_JOBS), receives = one?.errand === "receive";
+    return one && { name: "parcels", sign: "parcel",
+        title: receives ? _("Receive parcels") : _("Send abroad"),
+        text: one.ended ? _("The result is ready.") : _("Leave all disks plugged in"),
+        label: _("Continue"), act: () => goTo("keepers", receives ? receiveParcels : sendAbroad) };
+}
+
+function setupStep(key: Key): NextStep | false {
+    return hasUnfinishedSetup(key) && { name: "setup", sign: "people",
+        title: _("The setup is not finished"), label: _("Continue"), act: () => goTo("people") };
+}
+
+function reachStep(status: Status): NextStep | false {
+    if (status.exit === 0 ? status.keepers.filter((one) => !one.away && !one.lost).length >=
+        status.need : !failedWith(status, "no-keeper", "no-keeper-reachable"))
+        return false;
+    if (status.received_copy)
+        return { name: "received", sign: "parcel", title: _("You have a copy from parcels"),
+            text: _("One damaged file in it loses footage. Copy it to a second disk."),
+            label: _("Open the footage"), act: () => goTo("footage"), other: receiveButton() };
+    return { name: "connect", sign: "disk", title: _("Too few keepers are connected"),
+        text: _("Plug in the film's disks. If you were sent parcels, receive them."),
+        other: receiveButton(), ...world.choosesDisks
+            ? { label: _("Choose the disks"),
+                act: () => goTo("home", () => host.chooseKeepers(true).then(goHome)) }
+            : { label: _("See the keepers"), act: () => goTo("keepers") } };
+}
+
+function keyStep(status: Status): NextStep | false {
+    if (status.only_key !== "no")
+        return { name: "key", sign: "key", title: _("The key has no copy yet"),
+            text: _("If the only key is lost, the film is lost."), label: _("Back up the key"),
+            act: protectKey };
+    return status.can_read && status.exposed_lockers.length + status.old_kits.length > 0 &&
+        { name: "exposed", sign: "key", title: _("A revoked key may read new footage"),
+            label: _("See what to do"),
+            act: () => status.exposed_lockers.length > 0 ? goOutside(showLostOrTaken)
+                : goTo("people") };
+}
+
+function healthStep({ health }: Status, ...levels: HealthLevel[]): NextStep | false {
+    return health !== undefined && levels.includes(health.level) && { name: "health", sign: "disk",
+        title: healthTitle(health), text: healthAdvice(health), label: _("See the keepers"),
+        act: () => goTo("keepers") };
+}
+
+function peopleStep(status: Status): NextStep | false {
+    return (status.requests > 0 || lacksTrustees(status)) && { name: "people", sign: "people",
+        title: status.requests > 0 ? _("A request is waiting for an answer")
+            : _("Too few trustees are known to be ready"),
+        label: _("Continue"), act: () => goTo("people") };
+}
+
+/** The most urgent step comes first. */
+export function nextStep(key: Key, status?: Status): NextStep | false {
+    if (status?.exit !== 0)
+        return parcelStep() || (status && reachStep(status)) || setupStep(key);
+    return (world.working && parcelStep()) || reachStep(status) ||
+        healthStep(status, "damaged", "disputed") || setupStep(key) || keyStep(status) ||
+        healthStep(status, "weak") || parcelStep() || peopleStep(status) ||
+        (status.rolls.length > 0 && healthStep(status, "unknown"));
+}
+
+export function nextStepBox(step: NextStep, isMain: boolean) {
+    return make("section card row wrap" + (isMain ? " first" : ""),
+        { id: "next-step", "data-step": step.name }, tile(step.sign, "act"),
+        make("div grow", {}, make(isMain ? "h2 title" : "h2", {}, step.title), soft(step.text)),
+        step.other, button("next-step", step.label, step.act, isMain ? "main large" : ""));
+}

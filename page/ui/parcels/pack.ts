@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// One run of packing parcels: its destination, its size, and what to do with the files.
+
+import { type Content, make } from "../../common/dom";
+import { _, locale } from "../../common/language";
+import { type AnswerOf } from "../core/answers";
+import { actions, back, button } from "../core/controls";
+import { host } from "../core/host";
+import { type JobFields, resultOf, run } from "../core/jobs";
+import { type Key } from "../core/keys";
+import { details, failedWith, problemText } from "../core/messages";
+import { big, heading, pageHead, warning, wrong } from "../core/parts";
+import { type Back, BACK, moment, question } from "../core/screen";
+import { amount, facts, say } from "../core/text";
+import { warningNotes, warningsOf } from "../core/warnings";
+import { type Run, world } from "../core/world";
+import { acknowledgeRun, folderWords, followRun, numberedSteps, startParcelRun } from "./parts";
+
+type PackAnswer = AnswerOf<"pack-parcels">;
+
+const PARCEL_FOLDER = "parcels"; // as in src/programs/web/job_table.c
+
+function uploadTime(seconds: number) {
+    const [unit, size] = seconds > 5400 ? ["hour", 3600] : ["minute", 60];
+    return new Intl.NumberFormat(locale(), { style: "unit", unit, unitDisplay: "long" })
+        .format(Math.ceil(seconds / size));
+}
+
+function packedFacts(answer: PackAnswer) {
+    return facts(say(_("Parcels: %s"), answer.parcels), amount(answer.bytes),
+        answer.left_bytes > 0 && say(_("Left for later: %s"), amount(answer.left_bytes)));
+}
+
+function packingProblem(answer: PackAnswer): Content {
+    if (answer.full || failedWith(answer, "disk-full"))
+        return warning(_("The disk has no space for all parcels. Pack the rest onto another disk."));
+    if (failedWith(answer, "left-out")) // A warning names each omission.
+        return warning(_("Some footage is left out of these parcels."));
+    return answer.exit !== 0 && [wrong(problemText(answer)), details([answer.error])];
+}
+
+function askToPack(plan: PackAnswer, courier: boolean) {
+    const canPack = plan.parcels > 0, failed = plan.exit !== 0;
+    return question<"pack" | "retry" | "elsewhere" | Back>("parcels-plan", (done) => [
+        heading(canPack ? _("Ready to pack") : failed ? _("Nothing can be packed yet")
+            : _("There is nothing new to pack")),
+        canPack && [make("p paper", {}, packedFacts(plan)), !courier &&
+            big(say(_("Uploading takes about %s at 2 Mbit/s."), uploadTime(plan.upload_seconds)))],
+        packingProblem(plan), warningNotes(plan),
+        actions(canPack && button("pack", _("Pack the parcels"), () => done("pack"), "main"),
+            (failed || warningsOf(plan).length > 0) && [
+                button("retry", _("I have plugged in more disks"), () => done("retry")),
+                button("elsewhere", _("Choose another place"), () => done("elsewhere"))],
+            back(done))]);
+}
+
+/** Starts the run, unless the user goes back. @param order the rolls, or the numbers to repeat */
+export async function packParcels(key: Key, courier: boolean, order: JobFields): Promise<void> {
+    const place = await host.parcels.chooseOutbox(() => courier
+        ? [heading(_("Choose the courier's disk")),
+            warning(_("A courier must never carry a key or a recovery phrase together with parcels."))]
+        : heading(_("Where shall the parcels wait for the upload?")), courier);
+    while (place !== BACK && await host.allowWriting() !== BACK) {
+        moment();
+        const fields = { ...order, place };
+        const plan = await run(courier ? "try-courier" : "try-parcels", fields, key);
+        const next = await askToPack(plan, courier);
+        if (next === "pack")
+            return startParcelRun(courier ? "pack-courier" : "pack-parcels", fields, key);
+        if (next === "elsewhere")
+            return packParcels(key, courier, order);
+        if (next === BACK)
+            break;
+        await host.chooseKeepers(true);
+    }
+    return undefined;
+}
+
+function deliverySteps(one: Run) {
+    const folder = folderWords(one, PARCEL_FOLDER);
+    const call: [Content, Content] = [_("Call the receiver"),
+        _("Then record here which rolls have arrived, and make lost parcels again.")];
+    return one.errand === "pack-courier" ? [
+        warning(_("A courier must never carry a key or a recovery phrase together with parcels.")),
+        numberedSteps([_("Eject the disk, and give it to the courier"), folder], call),
+    ] : [
+        warning(_("Do not sign in to a cloud drive here. Anyone who takes this computer could delete the parcels.")),
+        numberedSteps([world.choosesDisks ? _("Close this page, and go online") : _("Go online"),
+            _("Open the receiver's upload link in a private window. The provider sees your network address.")],
+        [_("Upload the parcels, lowest number first, and then delete them here"), folder], call)];
+}
+
+export async function followPacking(started: Run) {
+    const one = await followRun(started, () => _("Packing the parcels"));
+    const answer = one && resultOf<"pack-parcels">(one);
+    if (!one || !answer)
+        return;
+    const hasParcels = answer.parcels > 0;
+    await question("parcels-packed", (done) => [
+        pageHead(hasParcels ? _("The parcels are packed, but not abroad yet")
+            : _("The work was not finished"),
+        hasParcels && facts(packedFacts(answer), say(_("Series %s"), answer.series)),
+        button("done", _("Continue"), done, "main")),
+        one.stopped && answer.exit !== 0 ? warning(_("You have stopped it."))
+            : packingProblem(answer),
+        hasParcels && deliverySteps(one),
+        (answer.left_bytes > 0 || answer.exit !== 0) &&
+            big(_("This is not everything. Pack again to continue.")),
+        hasParcels && answer.needs_earlier && big(_("The receiver needs the earlier parcels too.")),
+        warningNotes(answer)]);
+    await acknowledgeRun(one);
+}

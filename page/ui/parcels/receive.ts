@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// "Receive parcels": verifies them, and shows what to read out to the sender.
+
+import { make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { type AnswerOf } from "../core/answers";
+import { button } from "../core/controls";
+import { host } from "../core/host";
+import { resultOf } from "../core/jobs";
+import { type Key, readers } from "../core/keys";
+import { details, problemOf, problemText } from "../core/messages";
+import { big, heading, listPanel, pageHead, pill, row, tile, warning, wrong } from "../core/parts";
+import { pathOf } from "../core/paths";
+import { poll } from "../core/poll";
+import { BACK, question, show, within } from "../core/screen";
+import { session } from "../core/session";
+import { amount, facts, percent, say } from "../core/text";
+import { warningNotes } from "../core/warnings";
+import { type Run } from "../core/world";
+import { showLostOrTaken } from "../people/lost";
+import { useKey } from "../shell/open";
+import { goHome, goOutside, goTo, useChrome } from "../shell/places";
+import { type ReceivedRoll } from "./answers";
+import {
+    acknowledgeRun, folderWords, followRun, numberedSteps, parcelRun, readOut, startParcelRun,
+} from "./parts";
+
+type ReceiveAnswer = AnswerOf<"receive">;
+
+function chooseParcels() {
+    return host.parcels.chooseSource(() => [heading(_("Where are the parcels?")),
+        big(_("Download them into a folder of their own, and extract any zip file. Or plug in the courier's disk."))]);
+}
+
+function arrivalPill(roll: ReceivedRoll) {
+    return roll.state === "arrived" ? pill(_("Arrived"), "check") : pill({
+        absent: _("Has not come"),
+        partial: facts(_("Incomplete"),
+            roll.arrived_packs < roll.packs && percent(roll.arrived_packs / roll.packs)),
+        unfinished: _("Backup not finished"),
+        untrusted: _("Written with a revoked or unknown key"),
+        misread: _("The card was misread"),
+    }[roll.state], "alert", "warn");
+}
+
+function reportPanel(rolls: ReceivedRoll[], series: ReceiveAnswer["series"]) {
+    const rank = (roll: ReceivedRoll) => Number(roll.state === "arrived");
+    return listPanel(_("Read this to the sender"), "",
+        series.map((one) => one.again !== "" && row(tile("parcel", "warn"),
+            [_("Send these parcels again:"), " ", readOut(one.again)],
+            say(_("Series %s"), one.series))),
+        [...rolls].sort((a, b) => rank(a) - rank(b)).map((roll) =>
+            row(tile("film"), readOut(roll.number), "", arrivalPill(roll))));
+}
+
+function receivedView(one: Run, answer: ReceiveAnswer, done: (next: "more" | "footage") => void) {
+    const { rolls } = answer, isComplete = answer.exit === 0;
+    const more = (text: string, kind: string) => button("more", text, () => done("more"), kind);
+    if (rolls === undefined || answer.code === "missing")
+        return [heading(_("The parcels were not received")),
+            wrong(one.stopped ? _("You have stopped it.") : rolls === undefined
+                ? problemText(answer) : _("That folder has no parcels of this film.")),
+            answer.archives > 0 && big(_("The folder has a zip file. Extract it, and try again.")),
+            warningNotes(answer), details([answer.error]), more(_("Try again"), "main")];
+    const hasFootage = rolls.some((roll) => roll.arrived_packs > 0);
+    const isAll = rolls.length > 0 && rolls.every((roll) => roll.state === "arrived");
+    const footageFirst = isComplete && hasFootage;
+    return [
+        pageHead(isComplete && isAll ? _("Every known roll has arrived")
+            : _("Not everything has arrived"),
+        facts(say(_("Parcels: %s"), answer.parcels),
+            say(_("Newly stored: %s"), amount(answer.stored_bytes))),
+        more(_("Receive more parcels"), footageFirst ? "" : "main"),
+        hasFootage && button("footage", _("Open the footage"), () => done("footage"),
+            footageFirst ? "main" : "")),
+        answer.waiting > 0 &&
+            warning(_("Do not delete any parcel yet. Some cannot be verified until others come.")),
+        !isComplete && answer.series.every(({ again }) => again === "") && problemOf(answer),
+        make("div two parcel-report", {}, reportPanel(rolls, answer.series), numberedSteps(
+            [_("Call the sender"), _("Report the rolls that have arrived, and any missing parcels.")],
+            [_("Copy the stored film to a second disk"), folderWords(one, host.parcels.storeFolder)],
+            [_("Save each roll once"), _("Only that shows that your key can decrypt it.")])),
+        warningNotes(answer)];
+}
+
+async function followReceiving(started: Run) {
+    const one = await followRun(started, () => _("Verifying the parcels"));
+    const answer = one && resultOf<"receive">(one);
+    if (!one || !answer)
+        return goHome();
+    session.status = undefined;
+    await within(host.parcels.noteReceived(pathOf(one, "disk")));
+    const next = await question<"more" | "footage">("parcels-received",
+        (done) => receivedView(one, answer, done));
+    await acknowledgeRun(one);
+    return next === "more" ? goTo("keepers", receiveParcels) : goTo("footage");
+}
+
+async function receiveFrom(source: string, key: Key) {
+    const place = await host.parcels.chooseStore(() => [
+        heading(_("Where shall the film be stored?")),
+        big(_("It stays encrypted, and needs as much space as the parcels. Choose the same place every time.")),
+        warning(_("Do not choose a shared or cloud folder. Others could delete the film there."))],
+    source);
+    if (place !== BACK && await host.allowWriting() !== BACK)
+        await startParcelRun("receive", { source, place }, key);
+    goTo("keepers", receiveParcels);
+}
+
+export async function receiveParcels(key: Key): Promise<unknown> {
+    if (key.kit)
+        return openFromParcels();
+    const running = parcelRun("receive");
+    if (running)
+        return followReceiving(running);
+    if (!host.canWrite)
+        return show("use-chrome", useChrome);
+    const source = await chooseParcels();
+    return source === BACK ? goHome() : receiveFrom(source, key);
+}
+
+/** The parcels come before the key, because a recovery phrase needs the record that is in them. */
+export async function openFromParcels(): Promise<unknown> {
+    if (!host.canWrite)
+        return show("use-chrome", useChrome);
+    const source = await chooseParcels();
+    const key = source === BACK ? BACK : await host.chooseKey({
+        among: readers, fromPhrase: true, parcels: source,
+        view: () => [heading(_("This needs a member's key")),
+            big(_("Plug in the USB stick with your key."))],
+        more: () => button("no-key", _("My key is lost"), () => goOutside(showLostOrTaken), "link"),
+    });
+    if (source === BACK || key === BACK)
+        return goHome();
+    useKey(key);
+    await within(poll()); // A run from before a lock is visible again.
+    return goTo("keepers", parcelRun("receive") ? receiveParcels : () => receiveFrom(source, key));
+}

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// "Send abroad": shows which rolls are only here, packed or arrived, and offers the routes.
+
+import { make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { actions, back, button, choice, field, form, submit, typed } from "../core/controls";
+import { host } from "../core/host";
+import { run } from "../core/jobs";
+import { type Key } from "../core/keys";
+import { trouble } from "../core/messages";
+import {
+    big, heading, listPanel, pageHead, pill, small, soft, warning, wrong,
+} from "../core/parts";
+import { type Back, BACK, draw, go, moment, question, show } from "../core/screen";
+import { sessionState } from "../core/session";
+import { type ParcelState, type Status, type StatusRoll } from "../core/status";
+import { daysAgo, facts, named, say } from "../core/text";
+import { requireMemberKey } from "../shell/open";
+import { goTo, useChrome } from "../shell/places";
+import { followPacking, packParcels } from "./pack";
+import { PACKING_JOBS, parcelRun, readOut } from "./parts";
+
+type ParcelRoll = Status["parcel_rolls"][number];
+
+const sending = sessionState(() => ({
+    /** The numbers of the ticked rolls. They stay ticked, because a roll may take several runs. */
+    chosen: new Set<string>(),
+    /** The keys whose user has answered whether a key is abroad. */
+    asked: new Set<string>(),
+}));
+
+/** Parcels are of no use if every key that reads them is taken together with the disks. */
+async function askKeyAbroad(key: Key, status: Status): Promise<boolean> {
+    if (sending().asked.has(key.id) || status.parcel_rolls.some((r) => r.parcels !== "only-here"))
+        return true;
+    const hasKey = await question<boolean | Back>("key-abroad", (done) => [
+        heading(_("Can somebody abroad open the film?")),
+        big(_("Parcels are encrypted. An invited editor, enough trustees or a copy of the film's key must be abroad too.")),
+        actions(button("yes", _("Yes, a key is abroad"), () => done(true), "main"),
+            button("no", _("No, or I do not know"), () => done(false)), back(done))]);
+    const goesOn = hasKey === false ? await question<true | Back>("no-key-abroad", (done) => [
+        heading(_("A key must be abroad too")),
+        warning(_("If every key and recovery phrase is taken, nobody can open the parcels.")),
+        big(_("Have somebody abroad invited to the film. Never send a key together with parcels.")),
+        actions(button("invite", _("Invite somebody"), () => goTo("people"), "main"),
+            button("anyway", _("Pack now, and arrange the key later"), () => done(true)),
+            back(done))]) : hasKey;
+    if (goesOn === true)
+        sending().asked.add(key.id);
+    return goesOn === true;
+}
+
+/** A marked roll is left off the next courier's disk, so a false report could lose it. */
+async function markArrived(key: Key, number: string) {
+    if (await question<true | Back>("mark-arrived", (done) => [
+        heading(_("Did the receiver report this roll as arrived?")),
+        make("p paper", {}, readOut(number)),
+        warning(_("Be sure who is speaking. Safelight cannot check this, and skips the roll from now on.")),
+        actions(button("yes", _("It has arrived"), () => done(true), "main"), back(done)),
+    ]) === BACK)
+        return;
+    moment();
+    const answer = await run("parcels-arrived", { id: number }, key);
+    if (answer.exit === 0)
+        sending().chosen.delete(number);
+    else
+        await trouble(() => _("The work was not finished"), answer);
+}
+
+/** Persian and Arabic keyboards have their own digits and comma. */
+function asciiNumbers(text: string) {
+    return text.replace(/[٠-٩۰-۹]/g, (digit) => String(digit.charCodeAt(0) % 16))
+        .replace(/\s*[-–]\s*/g, "-").split(/[\s,،٬]+/).filter(Boolean).join(",");
+}
+
+async function packAgain(key: Key) {
+    for (let refused = false; ; refused = true) {
+        const again = await question<string | Back>("parcels-again", (done) => form("again",
+            () => done(asciiNumbers(typed("numbers"))), heading(_("Make lost parcels again")),
+            field("numbers", _("The numbers that the receiver asks for"),
+                { required: true, dir: "ltr", maxlength: 1000 }),
+            wrong(refused && [_("Type only numbers, like this:"), " ", readOut("3,4,6-9")]),
+            actions(submit(_("Continue")), back(done))));
+        if (again === BACK)
+            return;
+        if (again.split(",").every((range) => /^\d+(-\d+)?$/.test(range))) {
+            await packParcels(key, false, { again });
+            return;
+        }
+    }
+}
+
+function parcelPill(state: ParcelState) {
+    return state === "arrived" ? pill(_("Arrived, as you were told"), "check")
+        : state === "packed" ? pill(_("Packed"), "parcel", "act")
+            : pill(_("Only here"), "pin", "warn");
+}
+
+/** @param known absent with a kit, which knows a roll only by its number */
+function parcelRollRow(roll: ParcelRoll, known: StatusRoll | undefined, arrived: () => void) {
+    const { chosen } = sending(), { number } = roll;
+    const onchange = () => {
+        if (!chosen.delete(number))
+            chosen.add(number);
+        draw();
+    };
+    return make("div row", { id: "roll-" + number, "data-parcels": roll.parcels },
+        make("label check grow", {},
+            make("input", { type: "checkbox", checked: chosen.has(number), onchange }),
+            make("span", {}, make("b", {}, readOut(number)), small(facts(
+                known?.readable && named(known.roll), known && daysAgo(known.claimed),
+                roll.proxy && _("proxy clips"), !roll.finished && _("Backup not finished"))))),
+        roll.parcels === "packed" && button("arrived", _("It has arrived"), arrived, "link"),
+        parcelPill(roll.parcels));
+}
+
+function sendView(key: Key, status: Status) {
+    const rolls = status.parcel_rolls;
+    const known = new Map(status.rolls.map((roll) => [roll.number, roll]));
+    const chosen = rolls.filter((roll) => sending().chosen.has(roll.number));
+    const fields = Object.fromEntries(chosen.map((roll, i) => ["each" + i, roll.number]));
+    const then = (step: Promise<unknown>) => step.then(() => go(sendAbroad, key));
+    const pack = (courier: boolean) => () => then(askKeyAbroad(key, status)
+        .then((yes) => yes ? packParcels(key, courier, fields) : undefined));
+    return [
+        pageHead(_("Send abroad"), _("Parcels are numbered, encrypted files. You upload them, or somebody carries them."),
+            button("again", _("Make lost parcels again"), () => then(packAgain(key)))),
+        key.memory && warning(_("This key is only in memory. After a lock, it forgets which parcels it has made.")),
+        make("div two", {},
+            choice("upload", "globe", _("Pack for uploading"),
+                _("A part at a time. Proxy clips go first."), pack(false), true),
+            choice("courier", "disk", _("Pack a disk for a courier"),
+                _("Everything that has not arrived yet."), pack(true))),
+        listPanel(_("Rolls"), rolls.length > 0 && small(chosen.length > 0
+            ? say(_("Only the ticked rolls are packed: %s"), chosen.length)
+            : _("To send only some rolls, tick them.")),
+        rolls.length === 0 && soft(_("No roll was found.")),
+        rolls.map((roll) => parcelRollRow(roll, known.get(roll.number),
+            () => then(markArrived(key, roll.number))))),
+        key.kit && actions(small(_("A kit sends only the rolls that it has backed up here.")),
+            button("member-key", _("Use a member's key"),
+                () => requireMemberKey().then(() => goTo("keepers", sendAbroad)), "link")),
+        small(_("Parcels never make a card safe to format. Keep the disks."))];
+}
+
+export async function sendAbroad(key: Key): Promise<unknown> {
+    const packing = parcelRun(...PACKING_JOBS);
+    if (packing)
+        return followPacking(packing).then(() => go(sendAbroad, key));
+    if (!host.canWrite)
+        return show("use-chrome", useChrome);
+    await host.chooseKeepers(); // An arrival can be recorded without any disk.
+    if (await host.allowWriting() === BACK)
+        return goTo("keepers");
+    moment();
+    const status = await run("parcel-status", {}, key);
+    if (status.exit === 0)
+        return show("send-abroad", () => sendView(key, status));
+    await trouble(() => _("Send abroad"), status);
+    return go(sendAbroad, key);
+}
