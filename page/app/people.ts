@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The screens for members and trustees (web/people.js) in the app: how it gets the stick with the
-// key folder, and the keepers. web/window_people.js is the window's counterpart.
+// How the people screens get a USB stick and the keepers in the app.
 
 import { _ } from "../common/language";
+import { type Answer } from "../ui/core/answers";
 import { big, heading } from "../ui/core/parts";
-import { moment, within } from "../ui/core/screen";
+import { type Back, BACK, moment, within } from "../ui/core/screen";
+import { sessionState } from "../ui/core/session";
 import { say } from "../ui/core/text";
-import { type Told } from "../ui/core/told";
-import { world } from "../ui/core/world";
+import { type PeopleHost } from "../ui/people/host";
 import { askFolder, askKeepers } from "./folder_screens";
-import { dropFolder, rescan } from "./folders";
+import { dropFolder, type Folder, rescan } from "./folders";
 import { addJobs } from "./job_table";
-import { askKey } from "./key_screens";
 import { allowWriting } from "./offline";
 
 addJobs({
@@ -21,7 +20,7 @@ addJobs({
         words: ["approve", "--dry-run", "--now", "--vouch", "--watched={disk}", "--", "{id}"] },
 });
 
-export function unfitStick(disk: Told, fresh: boolean) {
+export function unfitStick(disk: Folder, fresh: boolean) {
     if (disk.keepers > 0)
         return say(_("%s is a keeper. Keep your key apart from the film."), disk.name);
     if (fresh)
@@ -34,33 +33,28 @@ export function unfitStick(disk: Told, fresh: boolean) {
 }
 
 /** The stick that was chosen last. */
-let ownStick = undefined as Told | undefined;
+const lastChoice = sessionState((): { stick?: Folder } => ({}));
 
 /**
  * @param fresh for a new key
- * @returns the key folder's path; -1: back
+ * @returns the key folder's path
  */
-export async function chooseOwnStick(fresh: boolean): Promise<any> {
+export async function chooseOwnStick(fresh: boolean): Promise<string | Back> {
     const disk = await askFolder("stick", () => fresh
         ? [heading(_("Choose a USB stick for your new key")),
             big(_("The key stays on the stick. Nothing is stored on this computer."))]
         : [heading(_("Choose the USB stick with your key"))],
     { write: true, refuse: (one) => unfitStick(one, fresh) });
-    if (disk === -1)
-        return -1;
-    ownStick = disk;
+    if (disk === BACK)
+        return BACK;
+    lastChoice().stick = disk;
     return fresh ? disk.path + "/safelight" : disk.homes[0].path;
 }
 
-/** A key in memory would lose the answers that wait in it. */
-export function keysOnSticks() {
-    return world.keys.filter((key) => !key.kit && !key.memory);
-}
-
-async function chooseWatched(compare: (folder: string) => Promise<Told>) {
+async function chooseWatched(compare: (folder: string) => Promise<Answer>) {
     const disk = await askFolder("watched", () => [
         heading(_("Choose the folder with the film that you watched"))], { hiddenNames: true });
-    if (disk === -1)
+    if (disk === BACK)
         return undefined;
     moment();
     const answer = await compare(disk.path);
@@ -68,14 +62,12 @@ async function chooseWatched(compare: (folder: string) => Promise<Told>) {
     return answer;
 }
 
-export const peopleHost = {
+export const peopleHost: PeopleHost = {
     chooseStick: chooseOwnStick,
-    /** -1: back */
-    chooseKey: ((fits = () => true) => askKey(() => keysOnSticks().filter(fits),
-        () => [heading(_("Choose the USB stick with your key"))], true)) as (fits?: (key: Told) => boolean) => Promise<any>,
-    /** -1: back */
-    chooseKeepers: (async (always) => await askKeepers(always) === -1 ? -1 : allowWriting()) as (always?: boolean) => Promise<any>,
-    mayWrite: () => allowWriting(),
-    lookAgain: async () => ownStick && within(rescan(ownStick)),
-    chooseWatched: chooseWatched as typeof chooseWatched | undefined,
+    chooseKeepers: async (always) => await askKeepers(always) === BACK ? BACK : allowWriting(),
+    async lookAgain() {
+        const { stick } = lastChoice();
+        return stick && within(rescan(stick));
+    },
+    chooseWatched,
 };

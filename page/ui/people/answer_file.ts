@@ -3,58 +3,61 @@
 // A trustee answers the requests that came in files, and saves one file to send back.
 
 import { _ } from "../../common/language";
-import { button, form, submit } from "../core/controls";
-import { run } from "../core/jobs";
-import { big, heading, sixNumbers, warning } from "../core/parts";
-import { moment, question } from "../core/screen";
+import { button } from "../core/controls";
+import { type JobFields, run } from "../core/jobs";
+import { type Key } from "../core/keys";
+import { big, heading, row, tile, warning } from "../core/parts";
+import { type Back, BACK, moment, question } from "../core/screen";
 import { say } from "../core/text";
-import { type Told } from "../core/told";
-import { groundsOf, refusal, requestView } from "./answer";
 import {
-    codeCheck, dropAwayWarnings, explainFailure, ownFileName, productionsOf, runForFile, sendFile,
-    tell,
+    approvalForm, codesDiffer, groundsOf, refusal, type RequestDecision, requestScreen,
+} from "./answer";
+import { type LockerRequest, type Preview } from "./answers";
+import {
+    explainFailure, journalNotes, ownFileName, productionsOf, runForFile, sendFile, tell,
+    type WithFile,
 } from "./parts";
 
 /** @returns the dry run, with the `key` of the request's production */
-async function tryRequest(fields: Told, keys: Told[]): Promise<Told> {
+async function tryRequest(fields: JobFields, keys: Key[]): Promise<Preview & { key: Key }> {
     const failures = [];
     moment();
     for (const key of keys) {
         const tried = await run("try-approve-file", fields, key);
-        await dropAwayWarnings(true);
         if (tried.exit === 0)
             return { ...tried, key };
-        failures.push(tried);
+        failures.push({ ...tried, key });
     }
     return failures.find((one) => one.error_kind !== "not-for-me") || failures[0];
 }
 
-/** @returns the job; empty: no answer now */
-function askAboutRequest({ would_approve: line, key }: Told): Promise<string> {
-    return question("request-file", (done) => [requestView(line),
-        productionsOf(key)[0].id !== key.id && warning(say(
+async function askAboutRequest(request: LockerRequest, tried: Preview, key: Key) {
+    const line = { ...request, answered: request.said_yes }; // A refusal can be saved again.
+    const call = () => row(tile("phone"),
+        _("Speak to the sender, on a number that you already have. They must read you:"),
+        !line.who && _("Ask who made this request, and whether their key is still safe."));
+    const decision = await question<RequestDecision | Back>("request-file", (done) =>
+        requestScreen(request, [productionsOf(key)[0].id !== key.id && warning(say(
             _("This request is for %s, not for the production that you joined last."), key.name)),
-        !line.revoked && form("approve", () => done("approve-file"),
-            big(_("Speak to the sender, on a number that you already have. They must read you:")),
-            sixNumbers(line),
-            !line.who && big(_("Ask who made this request, and whether their key is still safe.")),
-            codeCheck("called"),
-            warning(_("A yes cannot be revoked. Say yes only if you would decide so alone.")),
-            submit(_("Yes, approve"))),
-        refusal({ answered: line.said_yes }, () => done("refuse-file")),
-        button("later", _("Not now"), () => done(""), "link")]);
+        journalNotes(tried)], [line.revoked ? refusal(line, done)
+            : approvalForm(line, call(), done),
+            button("later", _("Not now"), () => done(BACK), "link")]));
+    return decision === "differ" ? codesDiffer(line) : decision;
 }
 
 /** @returns the answer, if one was given */
-async function answerOneRequest(fields: Told, keys: Told[]): Promise<Blob[]> {
-    let result = await tryRequest(fields, keys);
+async function answerOneRequest(fields: JobFields, keys: Key[]): Promise<Blob[]> {
+    const tried = await tryRequest(fields, keys), { key } = tried;
+    let result: WithFile<Preview> = tried;
     while (result.would_approve) {
-        const shown = result, job = await askAboutRequest(shown);
-        if (!job)
+        const shown = groundsOf(result);
+        const decision: "approve" | "refuse" | Back =
+            await askAboutRequest(result.would_approve, result, key);
+        if (decision === BACK)
             return [];
-        result = await tryRequest(fields, [shown.key]); // a key may be revoked during the call
-        if (groundsOf(result) === groundsOf(shown))
-            result = await runForFile(job, fields, shown.key);
+        result = await tryRequest(fields, [key]); // A key may be revoked during the call.
+        if (groundsOf(result) === shown)
+            result = await runForFile(`${decision}-file`, fields, key);
     }
     if (!result.blob)
         await explainFailure(() => _("No answer was given"), result);
@@ -66,15 +69,15 @@ async function answerOneRequest(fields: Told, keys: Told[]): Promise<Blob[]> {
  * @param acceptance of an invitation; it goes back in the same file
  * @returns whether a file was saved
  */
-export async function answerRequestFiles(files: Blob[], keys: Told[], acceptance?: Blob): Promise<boolean> {
+export async function answerRequestFiles(files: Blob[], keys: Key[], acceptance?: Blob) {
     const texts = acceptance ? [acceptance] : [];
     for (const upload of files) {
         moment();
         const content = await run("identify", { upload });
         if (content.exit !== 0)
             await explainFailure(() => _("No answer was given"), content);
-        const requests = (content.found || []).filter((one: Told) =>
-            one.kind === "request").map((one: Told) => one.name);
+        const requests = (content.found || []).filter((one) =>
+            one.kind === "request").map((one) => one.name);
         for (const id of new Set(requests))
             texts.push(...await answerOneRequest({ upload, id }, keys));
     }

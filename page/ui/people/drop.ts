@@ -4,39 +4,28 @@
 // set it, else to the screen's file field, else to the screen that their content belongs to.
 
 import { part } from "../../common/basics";
-import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { button } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
+import { type Key } from "../core/keys";
 import { big, heading } from "../core/parts";
-import { go, moment, never, pause, show, stage } from "../core/screen";
+import { BACK, go, moment, pause, show, stage } from "../core/screen";
+import { session } from "../core/session";
 import { named } from "../core/text";
-import { type Told } from "../core/told";
-import { hasSetup, theSetup } from "../setup/setup";
+import { hasSetup } from "../setup/setup";
+import { goOutside } from "../shell/places";
 import { answerRequestFiles } from "./answer_file";
+import { chooseOwnKey, helpSomebody } from "./help";
 import { joinWithInvitation, joinWithKeyFile } from "./join";
 import { carryReplies, openJournalFile } from "./mail";
-import { copyFiles, productionsOf, tell } from "./parts";
-import { helpSomebody } from "./people";
+import { copyFiles, fileZone, leaveFor, productionsOf, tell } from "./parts";
 import { refuseAnswers, takeAnswers } from "./request";
-import { showPeople } from "./team";
+import { connectedTeam } from "./team";
+import { takeTeamFile } from "./team_changes";
 
-/**
- * A box that invites a drop, with a button for people who do not drag.
- * @param then gets the files that are chosen with the button
- */
-export function dropZone(then: (files: Blob[]) => any) {
-    const chosen = async (event: any) => {
-        const files = [...event.target.files];
-        event.target.value = ""; // the same file may be chosen again
-        return files.length > 0 && then(await copyFiles(files));
-    };
-    return make("div drop-zone", { id: "drop-zone" },
-        make("p", {}, _("Drop a file that you received here. A saved mail works too.")),
-        button("choose-files", _("Choose the files"), () => part("dropped").click()),
-        make("input", { id: "dropped", type: "file", multiple: "", hidden: "", autocomplete: "off",
-            onchange: chosen }));
+/** The one place for any received file. */
+export function dropZone(then: (files: Blob[]) => unknown) {
+    return fileZone("dropped", then);
 }
 
 /** Returns to the current screen afterwards. */
@@ -55,7 +44,7 @@ async function identifyFiles(files: Blob[]): Promise<Received[]> {
     const received = [];
     for (const file of files) {
         const answer = await run("identify", { upload: file });
-        const kinds = (answer.found || []).map((one: Told) => one.kind);
+        const kinds = (answer.found || []).map((one) => one.kind);
         if (answer.exit !== 0)
             await refuseFile(file, () =>
                 _("That is the wrong file, or it was damaged. Ask for it again."));
@@ -74,30 +63,29 @@ function filesWith(received: Received[], ...kinds: string[]) {
 }
 
 /** Only the key tells a journal file from a reply file. */
-async function takeMailFile(upload: Blob, key: Told) {
+async function takeMailFile(upload: Blob, key: Key) {
     moment();
     const isReply = (await run("try-mail-open", { upload }, key)).error_kind === "mail-is-reply";
     if (!isReply)
-        await openJournalFile({ key }, [upload]);
-    else if (await host.people.chooseKeepers() !== -1)
-        await carryReplies({ key }, [upload]);
+        await openJournalFile(key, [upload]);
+    else if (await host.people.chooseKeepers() !== BACK)
+        await carryReplies(key, [upload]);
 }
 
 /**
  * @param known the key, if the screen had one
- * @returns the key whose desk comes next
+ * @returns the key with which People is shown next
  */
-async function takeWithKey(received: Received[], known?: Told): Promise<Told | undefined> {
+async function takeWithKey(received: Received[], known?: Key): Promise<Key | undefined> {
     // Requests and answers find their own production in a key folder.
     const findsProduction = filesWith(received, "request", "answer").length === received.length;
-    const key = known || await host.people.chooseKey((one) => !findsProduction ||
-        !/^film(-\d+)?$/.test(one.name) || productionsOf(one)[0].id === one.id);
-    if (!key.paths || await host.people.mayWrite() === -1)
+    const key = known || await chooseOwnKey((one) => !findsProduction ||
+        !/^film(-\d+)?$/.test(one.name) ||
+        productionsOf({ ...one, passphrase: "", lockers: [] })[0].id === one.id);
+    if (!key || await host.allowWriting() === BACK)
         return undefined;
-    if (!known && hasSetup()) { // the app has only now seen the stick
-        go(theSetup, received.map((one) => one.file));
-        return never();
-    }
+    if (!known && hasUnfinishedSetup(key)) // The app has only now seen the stick.
+        return leaveFor(() => continueSetup(received.map((one) => one.file)));
     moment();
     const { role } = await run("mail-state", {}, key), mail = filesWith(received, "encrypted");
     for (const file of mail)
@@ -108,14 +96,17 @@ async function takeWithKey(received: Received[], known?: Told): Promise<Told | u
         await answerRequestFiles(own, productionsOf(key));
     else if (own.length > 0 && !await takeAnswers(own, key))
         await (role === "maker" ? rest.push(...own) : refuseAnswers(key));
-    if (rest.length === 0)
-        return key;
-    go(() => showPeople(key, rest));
-    return never();
+    for (const file of rest) {
+        const team = await connectedTeam(key);
+        if (!team)
+            break;
+        await takeTeamFile(file, team);
+    }
+    return key;
 }
 
 /** @param key of the screen that they were dropped on */
-export async function routeFiles(dropped: Blob[], key?: Told) {
+export async function routeFiles(dropped: Blob[], key?: Key) {
     const received = await identifyFiles(dropped), files = received.map((one) => one.file);
     const [keyFile] = filesWith(received, "key-file");
     const [invitation] = filesWith(received, "invitation");
@@ -125,12 +116,15 @@ export async function routeFiles(dropped: Blob[], key?: Told) {
             : joinWithInvitation(invitation));
         return joined && rest.length > 0 ? takeWithKey(rest, joined) : joined;
     };
+    const open = key ?? (session.key?.kit ? undefined : session.key);
+    if (files.length === 0)
+        return;
     if (keyFile || invitation)
-        go(helpSomebody, join);
-    else if (files.length > 0 && !key && hasSetup())
-        go(theSetup, files);
-    else if (files.length > 0)
-        go(helpSomebody, () => takeWithKey(received, key));
+        goOutside(() => helpSomebody(join));
+    else if (!key && (open ? hasUnfinishedSetup(open) : hasSetup()))
+        go(continueSetup, files);
+    else
+        go(helpSomebody, async () => await takeWithKey(received, open) ?? open);
 }
 
 export async function takeDroppedFiles(event: DragEvent) {
@@ -142,7 +136,8 @@ export async function takeDroppedFiles(event: DragEvent) {
         return undefined;
     while (stage.name === "moment") // a running step is not interrupted
         await pause(100);
-    const input: HTMLInputElement | null = part("screen").querySelector("input[type=file]:not([webkitdirectory])");
+    const input =
+        part("screen").querySelector<HTMLInputElement>("input[type=file]:not([webkitdirectory])");
     if (stage.onDrop || !input)
         return (stage.onDrop || routeFiles)(await copyFiles(dropped));
     if (dropped.length > 1 && !input.multiple)

@@ -5,30 +5,29 @@
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
+import { type Answer, type AnswerOf } from "../core/answers";
 import { back, button, field, form, submit, typed } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
-import { keyOf } from "../core/keys";
+import { type Key } from "../core/keys";
 import { needsPassphrase } from "../core/messages";
 import { big, heading, sixNumbers, soft, warning, wrong } from "../core/parts";
-import { bytesOf, pathOf } from "../core/paths";
-import { moment, question } from "../core/screen";
-import { session } from "../core/session";
+import { bytesOf } from "../core/paths";
+import { type Back, BACK, moment, question } from "../core/screen";
 import { alias, say } from "../core/text";
-import { type Told } from "../core/told";
 import { newPassphrase } from "../setup/passphrase";
 import { answerRequestFiles } from "./answer_file";
+import { type Invitation } from "./answers";
 import {
-    askFiles, codeOf, compareCode, dropAwayWarnings, explainFailure, ownKeyCode, productionsOf,
-    runForFile, sendFile, tell,
+    askFiles, codeOf, compareCode, explainFailure, journalNotes, keyOnStick, ownKeyCode,
+    productionsOf, runForFile, sendFile, tell, type WithFile,
 } from "./parts";
 import { offerFirstRequest } from "./request";
 
 /**
  * @param again for a key that has a contact file already
- * @returns -1: back
  */
-export function askOwnName(again: boolean): Promise<string | number> {
+export function askOwnName(again: boolean): Promise<string | Back> {
     return question("own-name", (done) => [form("own-name", () => done(typed("name").trim()),
         heading(_("What should others call you?")),
         again && big(_("Type the same name as the first time, or the file's code will change.")),
@@ -41,14 +40,15 @@ export function askOwnName(again: boolean): Promise<string | number> {
  * Repeats a job until the passphrase is right.
  * @returns its answer, with `passphrase`; nothing: back
  */
-async function withPassphrase(attempt: (passphrase: string) => Promise<Told>): Promise<Told | undefined> {
+async function withPassphrase<T extends Answer>(attempt: (passphrase: string) => Promise<T>) {
     for (let again = false; ; again = true) {
-        const passphrase = await question("own-passphrase", (done) => [form("unlock",
-            () => done(typed("passphrase")), heading(_("Type the passphrase of your key")),
+        const passphrase = await question<string | Back>("own-passphrase", (done) => [form(
+            "unlock", () => done(typed("passphrase")),
+            heading(_("Type the passphrase of your key")),
             wrong(again && _("That passphrase is wrong. Is Caps Lock on?")),
             field("passphrase", _("Passphrase"), { type: "password", required: true }),
             submit(_("Continue")), back(done))]);
-        if (passphrase === -1)
+        if (passphrase === BACK)
             return undefined;
         moment();
         const answer = await attempt(passphrase);
@@ -59,8 +59,8 @@ async function withPassphrase(attempt: (passphrase: string) => Promise<Told>): P
 
 // ---- the contact file ----
 
-export async function sendContact(called: string, made: Told) {
-    if (made.exit !== 0)
+export async function sendContact(called: string, made: WithFile<AnswerOf<"contact">>) {
+    if (!made.blob)
         return explainFailure(() => _("The contact file was not made"), made);
     await host.people.lookAgain();
     return sendFile("contact", made.blob, alias(called) + ".card", () => [
@@ -75,21 +75,21 @@ export async function sendContact(called: string, made: Told) {
 
 export async function makeKeys() {
     const stick = await host.people.chooseStick(true);
-    const called = stick === -1 ? -1 : await askOwnName(false);
-    if (typeof called === "number")
+    const called = stick === BACK ? BACK : await askOwnName(false);
+    if (called === BACK)
         return;
     const passphrase = await newPassphrase("new-passphrase", () => [
         heading(_("Choose a passphrase.")),
         big(_("It protects your key. If you forget it, nobody can reset it. Write this down:"))]);
-    if (passphrase !== -1)
+    if (passphrase !== BACK)
         await sendContact(called, await runForFile("contact", { stick, called: bytesOf(called) },
             { passphrase }));
 }
 
 export async function contactAgain() {
     const stick = await host.people.chooseStick(false);
-    const called = stick === -1 ? -1 : await askOwnName(true);
-    const made = typeof called !== "number" && await withPassphrase((passphrase) =>
+    const called = stick === BACK ? BACK : await askOwnName(true);
+    const made = called !== BACK && await withPassphrase((passphrase) =>
         runForFile("contact", { stick, called: bytesOf(called) }, { passphrase }));
     if (made)
         await sendContact(String(called), made);
@@ -102,18 +102,18 @@ function askInvitationFile() {
         big(_("An invitation is a file that a member of the production made for you."))]);
 }
 
-/**
- * Only the invitation says whether it is for a trustee or for a member.
- * @returns with `as`
- */
-async function checkInvitation(stick: string, upload: any, passphrase: string): Promise<Told> {
+type CheckedInvitation = Answer & Invitation & { as: "member" | "trustee" };
+
+/** Only the invitation says whether it is for a trustee or for a member. */
+async function checkInvitation(stick: string, upload: Blob, passphrase: string):
+    Promise<CheckedInvitation> {
     const answer = await run("try-join-trustee", { stick, upload }, { passphrase });
     return answer.error_kind !== "other-role" ? { ...answer, as: "trustee" }
         : { ...await run("try-join-member", { stick, upload }, { passphrase }), as: "member" };
 }
 
 /** Folded, because the invitation's code covers the inviter's key. */
-export function inviterCode(invitation: Told) {
+export function inviterCode(invitation: Invitation) {
     return make("details", { id: "inviter" },
         make("summary", {}, _("Code of the person who invites")),
         codeOf(invitation, "maker_words"));
@@ -121,15 +121,15 @@ export function inviterCode(invitation: Told) {
 
 /** @returns the journal file, if one is used; nothing: back */
 async function askJournalSource(): Promise<Blob[] | undefined> {
-    const how = await question("journal-source", (done) => [
+    const how = await question<string | Back>("journal-source", (done) => [
         heading(_("Can you reach the keepers?")),
         big(_("The film is stored in encrypted pieces on several disks, called keepers.")),
         big(_("They also hold the journal: the list of members, requests and votes.")),
         button("keepers", _("Yes, I have a keeper"), () => done("keepers"), "main"),
-        button("mail", _("No, I work by mail"), () => done("mail"), "main"), back(done)]);
+        button("mail", _("No, I work by mail"), () => done("mail")), back(done)]);
     if (how === "keepers")
-        return await host.people.chooseKeepers() === -1 ? undefined : [];
-    if (how === -1)
+        return await host.people.chooseKeepers() === BACK ? undefined : [];
+    if (how === BACK)
         return undefined;
     const files = await askFiles("journal-file", () => [heading(_("Choose the journal file")),
         big(_("Ask the person who invited you for a journal file of their own."))]);
@@ -140,7 +140,7 @@ async function askJournalSource(): Promise<Blob[] | undefined> {
  * @param upload the invitation, perhaps with requests behind it
  * @returns whether the reply was saved
  */
-async function replyAsTrustee(upload: Blob, key: Told): Promise<boolean> {
+async function replyAsTrustee(upload: Blob, key: Key): Promise<boolean> {
     const made = await runForFile("acceptance-file", { stick: key.paths.home, upload },
         { passphrase: key.passphrase });
     return made.blob ? answerRequestFiles([upload], [key], made.blob)
@@ -151,28 +151,25 @@ async function replyAsTrustee(upload: Blob, key: Told): Promise<boolean> {
  * @param isKeyFile which its owner must keep, and has replied to in safelight.html
  * @returns the unlocked key
  */
-async function acceptInvitation(stick: string, invitation: Blob, checked: Told, isKeyFile?: boolean): Promise<Told | undefined> {
+async function acceptInvitation(stick: string, invitation: Blob,
+    checked: CheckedInvitation & { passphrase: string }, isKeyFile = false) {
     const refused = () => _("The invitation was not accepted");
     if (checked.exit !== 0)
-        return explainFailure(refused, checked).then(() => undefined);
+        return explainFailure(refused, checked);
     const journal = await compareCode("invitation-codes", () => [
         heading(_("Call the person who invited you")),
         big(_("Use a number that you already have. They must read you this code:")),
-        sixNumbers(checked), inviterCode(checked),
+        sixNumbers(checked), inviterCode(checked), journalNotes(checked),
     ]) && (checked.needs_journal ? await askJournalSource() : []);
     if (!journal)
         return undefined;
     moment();
     const { passphrase } = checked;
-    const joined = await run("join-" + checked.as + (journal.length > 0 ? "-by-mail" : ""),
-        { stick, upload: [invitation, ...journal] as any }, { passphrase });
+    const joined = await run(`join-${checked.as}${journal.length > 0 ? "-by-mail" : ""}`,
+        { stick, upload: [invitation, ...journal] }, { passphrase });
     if (joined.production === undefined) // with it, exit 6 only means that something is to be sent
-        return explainFailure(refused, joined).then(() => undefined);
-    await host.people.lookAgain();
-    await dropAwayWarnings(joined.exit === 6);
-    const production64 = btoa(pathOf(joined, "production"));
-    const key: Told = { ...keyOf({ home64: btoa(stick), production64 }), passphrase };
-    session.unlocked.set(key.id, key);
+        return explainFailure(refused, joined);
+    const key = await keyOnStick(stick, passphrase, joined);
     if (checked.has_share && !isKeyFile && !await replyAsTrustee(invitation, key))
         return key; // the invitation is still needed
     if (checked.as === "member")
@@ -185,13 +182,15 @@ async function acceptInvitation(stick: string, invitation: Blob, checked: Told, 
             _("The journal file is incomplete, and was not opened."), " ",
             _("Ask another person for a new journal file, made with all keepers connected.")]),
         !isKeyFile && warning(_("Now delete the invitation, and the message that brought it.")),
-        button("continue", _("Continue"), done, "main")]);
+        button("continue", _("Continue"), done, "main"), journalNotes(joined)]);
     return key;
 }
 
 export async function joinWithInvitation(dropped?: Blob) {
     const stick = await host.people.chooseStick(false);
-    const [file] = stick === -1 ? [] : dropped ? [dropped] : await askInvitationFile();
+    if (stick === BACK)
+        return undefined;
+    const [file] = dropped ? [dropped] : await askInvitationFile();
     const checked = file && await withPassphrase((typedNow) =>
         checkInvitation(stick, file, typedNow));
     return checked && acceptInvitation(stick, file, checked);
@@ -200,14 +199,16 @@ export async function joinWithInvitation(dropped?: Blob) {
 /** The key file holds the key, and usually the invitation behind it. */
 export async function joinWithKeyFile(dropped?: Blob, itsInvitation?: Blob) {
     const stick = await host.people.chooseStick(true);
-    const [file] = stick === -1 ? [] : dropped ? [dropped] : await askFiles("key-file", () => [
+    if (stick === BACK)
+        return undefined;
+    const [file] = dropped ? [dropped] : await askFiles("key-file", () => [
         heading(_("Choose your key file")),
         big(_("Your key is copied to the USB stick. The key file itself does not change."))]);
     const checked = file && await withPassphrase((typedNow) =>
         checkInvitation(stick, file, typedNow));
     if (checked?.exit === 3) // the command found no key, in the file or on the stick
         return tell("no-key-file", () => [heading(_("That is not a key file")),
-            big(_("Choose the file that you saved when you made your key."))]).then(() => {});
+            big(_("Choose the file that you saved when you made your key."))]);
     if (checked?.error_kind !== "not-for-me")
         return checked && acceptInvitation(stick, file, checked, true);
     const [invitation] = itsInvitation ? [itsInvitation] : await askInvitationFile();

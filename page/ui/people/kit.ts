@@ -3,25 +3,22 @@
 // Makes a kit for one crew member. A kit's name can be used only once, so every question comes
 // before the kit is made, and the kit is saved without a further click.
 
-import { make } from "../../common/dom";
 import { save } from "../../common/hand_on";
 import { _ } from "../../common/language";
-import { back, button, field, form, submit, typed } from "../core/controls";
+import { type Answer } from "../core/answers";
+import { back, button, choice, field, form, submit, typed } from "../core/controls";
 import { host } from "../core/host";
 import { begin, ending, run } from "../core/jobs";
-import { familyOf, writable } from "../core/keys";
+import { familyOf, type Key, type Locker, writable } from "../core/keys";
 import { big, heading, warning, wrong } from "../core/parts";
 import { bytesOf } from "../core/paths";
-import { draw, moment, question, within } from "../core/screen";
+import { type Back, BACK, draw, moment, question, within } from "../core/screen";
 import { alias, named, noAlias, say } from "../core/text";
-import { type Told } from "../core/told";
+import { warningNotes } from "../core/warnings";
+import { type Disk } from "../core/world";
 import { newPassphrase } from "../setup/passphrase";
+import { type KitJob } from "./answers";
 import { explainFailure, tell } from "./parts";
-
-/** A large button with a line of explanation. */
-export function teamChoice(does: string, title: any, about: any, then: () => any) {
-    return button(does, [make("b", {}, title), make("span", {}, about)], then, "item");
-}
 
 /** The fields for {each}. */
 export function eachField(names: string[]) {
@@ -33,7 +30,7 @@ export function eachField(names: string[]) {
  * @param lockers of `locker list`
  * @returns the names that the crew types
  */
-function footageLockers(lockers: Told[]): string[] {
+function footageLockers(lockers: Locker[]): string[] {
     const names = writable(lockers).filter((one) => !one.replaced_by).map(familyOf);
     if (lockers.some((one) => familyOf(one) === "camera") && !names.includes("camera"))
         return [];
@@ -41,12 +38,12 @@ function footageLockers(lockers: Told[]): string[] {
 }
 
 /** @returns empty: back */
-async function askKitName(key: Told): Promise<string> {
+async function askKitName(key: Key): Promise<string> {
     const { kits = [] } = await run("kits", {}, key);
     let problem = () => "";
     return question("kit-name", (done) => [form("kit-name", () => {
         const name = alias(typed("name"));
-        if (name !== "" && !kits.some((one: Told) => one.alias === name))
+        if (name !== "" && !kits.some((one) => one.alias === name))
             return done(name);
         problem = name === "" ? noAlias : () => _("That name is taken. Add a number to it.");
         return draw();
@@ -56,41 +53,39 @@ async function askKitName(key: Told): Promise<string> {
 }
 
 /** A revoked kit keeps its name, so the person's next one is NAME-2. */
-async function unusedKitName(person: string, key: Told) {
+async function unusedKitName(person: string, key: Key) {
     const { kits = [] } = await run("kits", {}, key);
-    const revoked = new Set(kits.map((one: Told) => one.revoked && one.alias));
+    const revoked = new Set(kits.map((one) => one.revoked && one.alias));
     let name = person;
     for (let n = 2; revoked.has(name); n++)
         name = person + "-" + n;
     return name;
 }
 
-/** @returns `job`, and `disk` for a stick; nothing: back */
-async function askKitPlace(name: string): Promise<Told | undefined> {
+async function askKitPlace(name: string): Promise<{ job: KitJob, disk?: Disk } | undefined> {
     for (;;) {
-        const job = await question("kit-place", (done) => [
+        const job = await question<KitJob | Back>("kit-place", (done) => [
             heading(say(_("How does %s get the kit?"), name)),
             big(_("A kit backs up cards, but cannot read the film.")),
-            teamChoice("stick", _("On a USB stick"), _("You hand it over."),
+            choice("stick", "stick", _("On a USB stick"), _("You hand it over."),
                 () => done("kit-on-stick")),
-            teamChoice("file", _("As a file"), _("You send it by mail or messenger."),
+            choice("file", "mail", _("As a file"), _("You send it by mail or messenger."),
                 () => done("kit-as-file")),
-            host.team.keepsKits && teamChoice("laptop", _("On this laptop"),
+            host.team.newKitHere && choice("laptop", "laptop", _("On this laptop"),
                 _("The cards are backed up here."), () => done("kit-here")), back(done)]);
-        if (job === -1)
+        if (job === BACK)
             return undefined;
         const disk = job === "kit-on-stick" ? await host.team.chooseKitStick() : undefined;
-        if (disk !== -1)
+        if (disk !== BACK)
             return { job, disk };
     }
 }
 
-/**
- * Also saves the file if the user has left for another screen meanwhile.
- * @param file its name
- * @returns the answer of `kit`, with `saveAgain`
- */
-async function downloadKit(file: string, ...job: Parameters<typeof begin>): Promise<Told> {
+type MadeKit = Answer & { saveAgain?: () => void };
+
+/** Also saves the file if the user has left for another screen meanwhile. */
+async function downloadKit(file: string, ...job: Parameters<typeof begin<KitJob>>):
+    Promise<MadeKit> {
     const begun = await begin(...job);
     const answer = await ending(begun);
     const blob = answer.exit === 0 && await host.outputOf(begun);
@@ -101,7 +96,7 @@ async function downloadKit(file: string, ...job: Parameters<typeof begin>): Prom
     return { ...answer, saveAgain };
 }
 
-function kitMadeView(name: string, disk: Told | undefined, made: Told) {
+function kitMadeView(name: string, disk: Disk | undefined, made: MadeKit) {
     return [heading(say(_("The kit for %s is ready"), name)),
         made.saveAgain ? [big(_("The file is in your Downloads folder:"), " ",
             named(name + ".kit")),
@@ -109,6 +104,7 @@ function kitMadeView(name: string, disk: Told | undefined, made: Told) {
             : big(disk ? say(_("It is on the USB stick %s."), disk.name)
                 : say(_("From now on, back up cards with %s."), name + ".kit")),
         warning(_("Give the passphrase by telephone or in person. Never send it with the kit.")),
+        warningNotes(made),
         made.saveAgain && button("save", _("Save the file again"), made.saveAgain)];
 }
 
@@ -117,7 +113,7 @@ function kitMadeView(name: string, disk: Told | undefined, made: Told) {
  * @param given the kit's name; without it, the user is asked
  * @returns the kit was made
  */
-export async function makeCrewKit(key: Told, given?: string): Promise<boolean> {
+export async function makeCrewKit(key: Key, given?: string): Promise<boolean> {
     const failed = () => _("The kit was not made");
     moment();
     const list = await run("unlock", {}, key), lockers = footageLockers(list.lockers || []);
@@ -138,15 +134,16 @@ export async function makeCrewKit(key: Told, given?: string): Promise<boolean> {
             heading(_("Write down the passphrase of the kit")),
             big(say(_("%s types it to back up cards. It is not shown again."), name))],
         key.passphrase);
-        if (typeof passphrase === "number" || await host.people.mayWrite() === -1)
+        if (passphrase === BACK || await host.allowWriting() === BACK)
             continue;
         moment();
-        const job: Parameters<typeof begin> = [place.job, { name: bytesOf(name), ...eachField(lockers),
-            ...place.disk && { disk: place.disk.path } }, key, [passphrase]];
+        const job: Parameters<typeof begin<KitJob>> = [place.job,
+            { name: bytesOf(name), ...eachField(lockers), disk: place.disk?.path },
+            key, [passphrase]];
         const made = await (place.job === "kit-as-file"
             ? within(downloadKit(name + ".kit", ...job)) : run(...job));
         if (made.exit === 0) {
-            await host.team.noteKit(place);
+            await host.team.noteKit(place.disk);
             await tell("kit-made", () => kitMadeView(name, place.disk, made));
             return true;
         }

@@ -7,27 +7,31 @@ import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { back, button } from "../core/controls";
 import { run } from "../core/jobs";
+import { type Key } from "../core/keys";
 import { big, heading, sixNumbers, soft, warning } from "../core/parts";
-import { moment, question } from "../core/screen";
+import { type Back, BACK, moment, question } from "../core/screen";
 import { amount, say } from "../core/text";
-import { type Told } from "../core/told";
-import { dropWarnings } from "../core/warnings";
-import { askFiles, compareCode, dateOf, explainFailure, runForFile, sendFile, tell } from "./parts";
+import { warningNotes } from "../core/warnings";
+import { type JournalFile, type MailState } from "./answers";
+import {
+    askFiles, compareCode, dateOf, explainFailure, journalNotes, runForFile, sendFile, tell,
+} from "./parts";
+import { type Team } from "./team_state";
 
 /** @param about a file, or the state of the key folder */
-function newestEntry(about: Told) {
+function newestEntry(about: { newest: number }) {
     return say(_("The newest entry in the journal file is from %s."), dateOf(about.newest));
 }
 
 /** On every screen on which somebody decides from a file. */
-export function mailAge(state: Told) {
-    return state.source === "mail" && make("p warning", { id: "mail-age" }, newestEntry(state), " ",
-        _("A key may have been revoked since. Before a yes, ask a second person too."));
+export function mailAge(state: MailState) {
+    return state.source === "mail" && make("div", { id: "mail-age" }, warning(newestEntry(state),
+        " ", _("A key may have been revoked since. Before a yes, ask a second person too.")));
 }
 
-export async function makeJournalFile(desk: Told) {
-    const made = await runForFile("mail-make", {}, desk.key);
-    if (made.exit !== 0)
+export async function makeJournalFile({ key }: Team) {
+    const made = await runForFile("mail-make", {}, key);
+    if (!made.blob)
         return explainFailure(() => _("The file was not made"), made);
     return sendFile("journal-made", made.blob, ".age", () => [heading(_("Send this journal file")),
         big(_("It is encrypted, and shows no names. One file serves all trustees and members.")),
@@ -37,8 +41,9 @@ export async function makeJournalFile(desk: Told) {
     () => [big(_("Then call each of them, and read them this code:")), sixNumbers(made)]);
 }
 
-function acceptIncomplete(tried: Told) {
-    return question("journal-incomplete", (done) => [heading(_("This file is incomplete")),
+function acceptIncomplete(tried: JournalFile) {
+    return question<boolean>("journal-incomplete", (done) => [
+        heading(_("This file is incomplete")),
         big(say(_("Missing entries: %s. They may revoke a key, or pass a motion."), tried.missing)),
         big(_("Ask another person for a new journal file, made with all keepers connected.")),
         button("no", _("No: cancel"), () => done(false), "main"),
@@ -46,49 +51,51 @@ function acceptIncomplete(tried: Told) {
             () => done(true), "link")]);
 }
 
-export async function openJournalFile(desk: Told, dropped?: Blob[]) {
+export async function openJournalFile(key: Key, dropped?: Blob[]) {
     const refused = () => _("The file was not opened");
     const [file] = dropped || await askFiles("journal-file", () => [
         heading(_("Choose the journal file")),
         big(_("Anybody in the production who has the keepers can make one and mail it to you."))]);
     if (!file)
         return;
-    const fields = { upload: file as any };
-    const tried = await run("try-mail-open", fields, desk.key);
+    const fields = { upload: file };
+    const tried = await run("try-mail-open", fields, key);
     const incomplete = tried.error_kind === "mail-incomplete";
     if (tried.exit !== 0 && !incomplete)
         return explainFailure(refused, tried);
     if ((incomplete && !await acceptIncomplete(tried)) || !await compareCode("journal-code", () => [
         heading(say(_("Call %s"), tried.sender)), big(newestEntry(tried)),
         tried.added === 0 && warning(_("This file contains nothing new.")),
-        big(_("Ask whether that day is right. They must read you this code:")), sixNumbers(tried)]))
+        big(_("Ask whether that day is right. They must read you this code:")), sixNumbers(tried),
+        journalNotes(tried)]))
         return;
-    const opened = await run(incomplete ? "mail-open-incomplete" : "mail-open", fields, desk.key);
+    const opened = await run(incomplete ? "mail-open-incomplete" : "mail-open", fields, key);
     if (opened.exit !== 0)
         await explainFailure(refused, opened);
 }
 
-export async function makeReplyFile(desk: Told) {
-    const made = await runForFile("mail-reply", {}, desk.key);
-    if (made.exit !== 0)
+export async function makeReplyFile({ key }: Team) {
+    const made = await runForFile("mail-reply", {}, key);
+    if (!made.blob)
         return explainFailure(() => _("The file was not made"), made);
     return sendFile("reply-made", made.blob, ".age", () => [heading(_("Send this reply file")),
         big(_("Mail it to anybody in the production who has the keepers.")),
         big(_("It contains all your answers so far. Sending it twice does no harm."))]);
 }
 
-export async function carryReplies(desk: Told, dropped?: Blob[]) {
+export async function carryReplies(key: Key, dropped?: Blob[]) {
     const files = dropped || await askFiles("reply-files", () => [
         heading(_("Carry in a reply file")),
         big(_("It comes from a trustee or member who has no keeper. It goes into the journal."))],
     true);
     for (const file of files) {
         moment();
-        const got = await run("mail-carry", { upload: file as any }, desk.key);
+        const got = await run("mail-carry", { upload: file }, key);
         await (got.exit !== 0 ? explainFailure(() => _("The reply was not carried in"), got)
             : tell(got.added > 0 ? "carried" : "carried-before", () => [heading(say(got.added > 0
                 ? _("The reply from %s is now in the journal")
-                : _("The reply from %s was already in the journal"), got.sender))]));
+                : _("The reply from %s was already in the journal"), got.sender)),
+            warningNotes(got)]));
     }
 }
 
@@ -96,12 +103,11 @@ export async function carryReplies(desk: Told, dropped?: Blob[]) {
  * The way on when the key folder's copy is damaged.
  * @returns whether it is deleted
  */
-export async function forgetJournalFile(key: Told): Promise<boolean> {
-    dropWarnings(/^the copy of the journal in this key folder is damaged/); // from unlocking
-    if (await question("journal-damaged", (done) => [
+export async function forgetJournalFile(key: Key): Promise<boolean> {
+    if (await question<void | Back>("journal-damaged", (done) => [
         heading(_("The journal file on your USB stick is damaged")),
         big(_("Your key and your answers are safe. Delete it, and open a journal file again.")),
-        button("forget", _("Delete it"), done, "main"), back(done)]) === -1)
+        button("forget", _("Delete it"), done, "main"), back(done)]) === BACK)
         return false;
     moment();
     const deleted = await run("mail-forget", {}, key);

@@ -7,23 +7,27 @@ import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { back, button, form, submit } from "../core/controls";
 import { run } from "../core/jobs";
-import { details, problemOf } from "../core/messages";
-import { big, heading, sixNumbers, soft, warning } from "../core/parts";
-import { moment, question } from "../core/screen";
+import { type Key } from "../core/keys";
+import { details, messageList } from "../core/messages";
+import { big, heading, pageHead, sixNumbers, small, soft, warning } from "../core/parts";
+import { type Back, moment, question } from "../core/screen";
 import { listed, say } from "../core/text";
-import { type Told } from "../core/told";
-import { giveAnswer, isRecorded, tryAnswer } from "./answer";
+import { callRow, giveAnswer, isRecorded, tryAnswer } from "./answer";
+import { type Candidate, type Motion, type Preview } from "./answers";
 import { mailAge } from "./mail";
-import { codeCheck, dateOf, explainFailure, tell } from "./parts";
+import {
+    codeCheck, dateOf, decisionColumns, explainFailure, failureBox, journalNotes, tell,
+} from "./parts";
 import { invitePerson } from "./propose";
+import { hasKeeper, type Team } from "./team_state";
 
-export function motionTitle(line: Told) {
+export function motionTitle(line: Motion) {
     return line.what === "maker" ? say(_("Make %s the administrator"), line.alias)
         : say(_("Replace the trustees with %s"),
-            listed(line.newcomers.map((one: Told) => one.alias)));
+            listed(line.newcomers.map((one) => one.alias)));
 }
 
-export function motionProgress(line: Told) {
+export function motionProgress(line: Motion) {
     const who = listed(String(line.waits_for).split(" "));
     if (line.why_not)
         return _("This motion cannot go on.");
@@ -37,21 +41,20 @@ export function motionProgress(line: Told) {
         ? say(_("These old trustees must confirm the handover: %s."), who) : _("Complete.");
 }
 
-/**
- * Who gets what, with their codes.
- * @param asks each code must be ticked
- */
-export function motionPeople(line: Told, asks: boolean) {
-    const person = (one: Told, i: number) => make("div box", {},
-        big(say(_("Call %s, on a number that you already have. They must read you:"), one.alias)),
-        sixNumbers(one), one.accepted && make("p", {}, _("This person has accepted.")),
+/** @param asks each person's code must be ticked */
+export function motionPeople(line: Motion, asks: boolean) {
+    const person = (one: Candidate, i: number) => make("div stack candidate", {},
+        callRow(one.alias), sixNumbers(one), one.accepted && big(_("This person has accepted.")),
         asks && codeCheck("called-" + i));
+    return line.what !== "maker" ? line.newcomers.map(person) : [person(line, 0),
+        small(say(_("They find it under “%1$s”, after they click “%2$s”."),
+            _("The code of your own key"), _("Save my contact file again")))];
+}
+
+export function motionEffects(line: Motion) {
     if (line.what === "maker")
         return [warning(say(_("%s will replace every current administrator."), line.alias)),
-            make("p", {}, _("An administrator adds people and keepers, but unlocks no locker.")),
-            person(line, 0),
-            soft(say(_("They find it under “%1$s”, after they click “%2$s”."),
-                _("The code of your own key"), _("Save my contact file again")))];
+            big(_("An administrator adds people and keepers, but unlocks no locker."))];
     const count = line.newcomers.length;
     return [warning(say(_("Any %1$s of these %2$s people can then unlock every locker, for ever."),
         line.quorum, count)),
@@ -59,28 +62,25 @@ export function motionPeople(line: Told, asks: boolean) {
         warning(say(_("That is fewer than today: %s are needed now."), line.quorum_before)),
     count < 2 * line.quorum - 1 && warning(say(
         _("If %s of them lose their shares, no locker can ever be unlocked again."),
-        count - line.quorum + 1)), line.newcomers.map(person)];
+        count - line.quorum + 1))];
 }
 
-function motionHead(line: Told) {
-    return [heading(motionTitle(line)), make("p big", { id: "progress", "data-next": line.next },
-        motionProgress(line)), details([line.why_not]),
-    line.who && line.claimed !== 0 && soft(say(_("Proposed by %1$s on %2$s, by their own clock."),
-        line.who, dateOf(line.claimed))),
-    line.revoked && !line.holds &&
-        warning(_("The key that proposed this motion has been revoked.")),
-    line.said_yes && make("p", {}, _("You voted for this motion."))];
+function motionState(line: Motion) {
+    return [make("h2", { id: "progress", "data-next": line.next }, motionProgress(line)),
+        line.why_not_message ? messageList([line.why_not_message]) : details([line.why_not]),
+        line.revoked && !line.holds &&
+            warning(_("The key that proposed this motion has been revoked.")),
+        line.said_yes && big(_("You voted for this motion."))];
 }
 
-function voteForm(line: Told, done: (answer: string) => void) {
-    return form("vote", () => done("approve"), motionPeople(line, true),
-        warning(_("A yes cannot be revoked. Say yes only if you would decide so alone.")),
+function voteButton(line: Motion) {
+    return [warning(_("A yes cannot be revoked. Say yes only if you would decide so alone.")),
         !line.holds && soft(_("To say no, do nothing. All members can see who voted yes.")),
         submit(!line.holds ? _("Yes, vote for it") : line.next === "deal"
-            ? _("Yes, hand my share on") : _("Yes, confirm the handover")));
+            ? _("Yes, hand my share on") : _("Yes, confirm the handover"))];
 }
 
-async function takeShare(key: Told) {
+async function takeShare(key: Key) {
     moment();
     const taken = await run("take-share", {}, key);
     if (!isRecorded(taken, "number"))
@@ -89,23 +89,34 @@ async function takeShare(key: Told) {
 }
 
 /** @param known as it was listed */
-export async function openMotion(known: Told, desk: Told) {
-    const { key, state } = desk;
+export async function openMotion(known: Motion, team: Team) {
+    const { key, state } = team;
     const takes = known.mine && known.next === "accept";
     const votes = state.role === "trustee" && !known.why_not && !takes &&
         (known.holds ? known.mine : !known.said_yes);
-    const tried = votes ? await tryAnswer("try-approve", known.order, key) : { exit: 0 };
+    const tried: Preview =
+        votes ? await tryAnswer("try-approve", known.order, key) : { exit: 0 };
     const line = tried.would_vote || known;
-    const invites = state.source === "keepers" && ["deal", "accept"].includes(line.next) && !takes;
-    const step = await question("motion", (done) => [motionHead(line), mailAge(state),
-        takes && button("take-share", _("Take over my share"), () => done("take"), "main"),
-        tried.exit !== 0 && make("div box", {}, problemOf(tried)),
-        tried.would_vote ? voteForm(line, done) : !takes && motionPeople(line, false),
-        invites && button("invite", _("Invite a new trustee"), () => done("invite")), back(done)]);
+    const invites = hasKeeper(team) && ["deal", "accept"].includes(line.next ?? "") && !takes;
+    const asks = tried.would_vote !== undefined;
+    const step = await question<string | Back>("motion", (done) => {
+        const head = pageHead(motionTitle(line), line.who && line.claimed !== 0 &&
+            say(_("Proposed by %1$s on %2$s, by their own clock."), line.who,
+                dateOf(line.claimed)));
+        const decision = [motionState(line), tried.exit !== 0 && failureBox(tried),
+            takes ? button("take-share", _("Take over my share"), () => done("take"), "main")
+                : motionEffects(line), asks && voteButton(line),
+            invites && button("invite", _("Invite a new trustee"), () => done("invite")),
+            back(done)];
+        const notes = [mailAge(state), journalNotes(tried)];
+        const body = takes ? make("section card stack", {}, notes, decision)
+            : decisionColumns([notes, motionPeople(line, asks)], decision);
+        return [head, asks ? form("vote", () => done("approve"), body) : body];
+    });
     if (step === "approve")
-        await giveAnswer("approve", { id: line.order }, key, tried);
+        await giveAnswer("approve", line.order, key, tried);
     else if (step === "take")
         await takeShare(key);
     else if (step === "invite")
-        await invitePerson(desk);
+        await invitePerson(team);
 }

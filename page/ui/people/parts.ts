@@ -3,19 +3,25 @@
 // What the screens for members and trustees have in common: choosing a file, comparing a code,
 // saving a file to send, and explaining a failure.
 
-import { make } from "../../common/dom";
+import { part } from "../../common/basics";
+import { type Content, make } from "../../common/dom";
 import { save } from "../../common/hand_on";
+import { icon } from "../../common/icons";
 import { _, date, day } from "../../common/language";
-import { back, button, field, form, submit } from "../core/controls";
+import { type Answer, type AnswerOf, type JobName } from "../core/answers";
+import { actions, back, button, form, submit } from "../core/controls";
 import { host } from "../core/host";
-import { begin, ending, run, UPLOAD_BYTES } from "../core/jobs";
+import { begin, ending, type JobFields, type JobKey, run, UPLOAD_BYTES } from "../core/jobs";
+import { type Key, keyOf } from "../core/keys";
 import { problemOf } from "../core/messages";
 import { big, heading, sixNumbers, warning } from "../core/parts";
-import { poll } from "../core/poll";
-import { moment, question, type View, within } from "../core/screen";
-import { type Told } from "../core/told";
-import { dropWarnings } from "../core/warnings";
+import { pathOf } from "../core/paths";
+import { type Back, BACK, moment, never, question, type View, within } from "../core/screen";
+import { session } from "../core/session";
+import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
+import { goOutside } from "../shell/places";
+import { type Code } from "./answers";
 
 /** @param seconds since 1970 */
 export function dateOf(seconds: number) {
@@ -29,20 +35,27 @@ export function dayOf(seconds: number) {
     return year >= 0 && year <= 9999 ? day(when.toISOString().slice(0, 10)) : "?";
 }
 
-/**
- * @param name of the screen
- * @param view its heading and text
- * @returns none: back
- */
-export async function askFiles(name: string, view: View, multiple: boolean = false): Promise<Blob[]> {
-    const files = await question(name, (done) => [view(),
-        field("file", multiple ? _("Choose the files") : _("Choose the file"), {
-            type: "file", multiple: multiple && "",
-            onchange: (event: any) =>
-                event.target.files.length > 0 && done([...event.target.files]),
-        }), back(done)]);
+/** Returns no files if the user goes back. */
+export async function askFiles(name: string, view: View, multiple = false): Promise<Blob[]> {
+    const files = await question<Blob[] | Back>(name, (done) => [view(),
+        fileZone("file", done, multiple, "main"), back(done)]);
     moment();
-    return files === -1 ? [] : copyFiles(files);
+    return files === BACK ? [] : files;
+}
+
+/** A box that invites a drop, with a button for people who do not drag. */
+export function fileZone(id: string, then: (files: Blob[]) => unknown, multiple = true, kind = "") {
+    const onchange = async ({ target }: { target: HTMLInputElement }) => {
+        const files = [...target.files ?? []];
+        target.value = ""; // The same file may be chosen again.
+        return files.length > 0 && then(await copyFiles(files));
+    };
+    return make("div drop-zone", { id: "drop-zone" }, icon("mail"),
+        make("p grow", {}, _("Drop a file that you received here. A saved mail works too.")),
+        button("choose-files", multiple ? _("Choose the files") : _("Choose the file"),
+            () => part(id).click(), kind),
+        make("input", { id, type: "file", multiple: multiple && "", hidden: "", autocomplete: "off",
+            onchange }));
 }
 
 /** Copies into memory: the file whose code is compared must be the file that is used. */
@@ -52,34 +65,45 @@ export function copyFiles(files: File[]): Promise<Blob[]> {
 }
 
 /** One of the verification codes in a command's answer. */
-export function codeOf(answer: Told, key: string) {
-    return sixNumbers({ words: answer[key], words_numbers: answer[key + "_numbers"] });
+export function codeOf<T extends object>(answer: T, name: keyof T & string) {
+    return sixNumbers({ words: String(answer[name]),
+        words_numbers: String(Reflect.get(answer, name + "_numbers")) });
 }
 
 /** Folded, so that nobody reads it out in place of another code. */
-export function ownKeyCode(answer: Told) {
+export function ownKeyCode(answer: Code<"key_words">) {
     return make("details", { id: "own-key" }, make("summary", {}, _("The code of your own key")),
         make("p", {}, _("The trustees ask for this code before they make you the administrator.")),
         codeOf(answer, "key_words"));
 }
 
 /** The form around it cannot be sent until it is ticked. */
-export function codeCheck(id: string, words: any = _("I called. All six numbers are the same.")) {
+export function codeCheck(id: string,
+    words: Content = _("I called. All six numbers are the same.")) {
     return make("label check", {}, make("input", { id, type: "checkbox", required: "" }),
         make("span", {}, words));
 }
 
-/**
- * @param name of the screen
- * @param view whom to call, and the codes
- */
+/** @param view whom to call, and the codes */
 export async function compareCode(name: string, view: View): Promise<boolean> {
-    const same = await question(name, (done) => [form("compare", () => done(true), view(),
+    const same = await question<boolean>(name, (done) => form("compare", () => done(true), view(),
         warning(_("If any number differs, stop. Somebody may have replaced the file.")),
-        codeCheck("called"), submit(_("Continue")),
-        button("no", _("No: cancel"), () => done(false)))]);
+        codeCheck("called"),
+        actions(submit(_("Continue")), button("no", _("No: cancel"), () => done(false)))));
     moment();
     return same;
+}
+
+/** Two panels side by side. The decision stays in view, however long its subject is. */
+export function decisionColumns(subject: Content, decision: Content) {
+    return make("div two decision", {}, make("section card stack", {}, subject),
+        make("section card first stack", {}, decision));
+}
+
+/** Begins another journey. A caller that awaits this never continues. */
+export function leaveFor(journey: () => unknown) {
+    goOutside(journey);
+    return never();
 }
 
 /** @param name of the screen */
@@ -87,16 +111,13 @@ export function tell(name: string, view: View) {
     return question(name, (done) => [view(), button("continue", _("Continue"), done, "main")]);
 }
 
-/** The desk says whether a keeper is connected, and whether a reply is due. */
-export async function dropAwayWarnings(replyDue: boolean) {
-    await within(poll());
-    dropWarnings(/^none of the \d+ keepers is reachable/);
-    if (replyDue)
-        dropWarnings(/its data is waiting in the spool/);
+/** A job's warnings. People itself says whether a keeper is connected, and a reply is due. */
+export function journalNotes(answer: Answer) {
+    return warningNotes(answer, "no-keeper-reachable", "keeper-spooled", "answer-for-other");
 }
 
 /** @param kind the reason code */
-export function mailProblem(kind: string = "") {
+export function mailProblem(kind = "") {
     const all: Record<string, () => string> = {
         "not-for-me": () => _("That file belongs to another production or person."),
         "mail-damaged": () => _("That is the wrong file, or it was damaged. Ask for it again."),
@@ -112,25 +133,30 @@ export function mailProblem(kind: string = "") {
     return all[kind]?.();
 }
 
-/** @param words the heading */
-export function explainFailure(words: () => any, answer: Told) {
-    const known = () => mailProblem(answer.error_kind);
-    return question("people-failed", (done) => [heading(words()),
-        make("div box", { "data-kind": answer.error_kind },
-            known() ? big(known()) : problemOf(answer)),
-        button("continue", _("Back"), done, "main")]);
+export const NOT_FOR_ME: Answer = { exit: -1, error_kind: "not-for-me" };
+
+export function failureBox(answer: Answer) {
+    const known = mailProblem(answer.error_kind);
+    return make("div box", { "data-kind": answer.error_kind },
+        known ? big(known) : problemOf(answer));
 }
 
-/**
- * Runs a job that writes {file}.
- * @returns its answer, with `blob` if it succeeded
- */
-export async function runForFile(...what: Parameters<typeof begin>): Promise<Told> {
+export function explainFailure(title: View, answer: Answer) {
+    return question<undefined>("people-failed", (done) => [heading(title()), failureBox(answer),
+        button("continue", _("Back"), () => done(undefined), "main"), journalNotes(answer)]);
+}
+
+/** An answer, with the file that the job has written if it succeeded. */
+export type WithFile<T> = T & { blob?: Blob };
+
+/** Runs a job that writes {file}. */
+export async function runForFile<J extends JobName>(job: J, values: JobFields, key?: JobKey,
+    lines?: string[]): Promise<WithFile<AnswerOf<J>>> {
     moment();
-    const begun = await within(begin(...what));
-    const answer = await within(ending(begun));
-    const blob = answer.exit === 0 && await within(host.outputOf(begun));
-    return blob ? { ...answer, blob } : { ...answer, exit: answer.exit || -1 };
+    const begun = await within(begin(job, values, key, lines));
+    const answer: AnswerOf<J> = await within<AnswerOf<J>>(ending(begun));
+    const blob = answer.exit === 0 ? await within(host.outputOf(begun)) : undefined;
+    return Object.assign(answer, { blob, exit: blob ? 0 : answer.exit || -1 });
 }
 
 /**
@@ -140,11 +166,12 @@ export async function runForFile(...what: Parameters<typeof begin>): Promise<Tol
  * @param then is below it
  * @returns whether it was saved
  */
-export async function sendFile(name: string, blob: Blob, fileName: string, what: View, then: View = () => []): Promise<boolean> {
+export async function sendFile(name: string, blob: Blob, fileName: string, what: View,
+    then: View = () => []): Promise<boolean> {
     const file = !fileName.startsWith(".") ? fileName
         : new Date().toISOString().replace(/\D/g, "").slice(0, 14) + fileName;
     for (let saved = false; ;) {
-        const again = await question(name, (done) => [what(),
+        const again = await question<boolean>(name, (done) => [what(),
             button("save", _("Save the file"), () => done(true), saved ? "" : "main"),
             saved && big(_("The file is in your Downloads folder:"), " ",
                 make("bdi", { lang: "en" }, file)),
@@ -152,7 +179,7 @@ export async function sendFile(name: string, blob: Blob, fileName: string, what:
                 : back(() => done(false))]);
         if (!again)
             return saved;
-        if (await host.people.mayWrite() === -1)
+        if (await host.allowWriting() === BACK)
             continue;
         save(new Blob([blob], { type: "application/octet-stream" }), file);
         saved = true;
@@ -160,13 +187,12 @@ export async function sendFile(name: string, blob: Blob, fileName: string, what:
 }
 
 /** A member's name is only in the journal: without one, the file is named after its kind alone. */
-export async function ownFileName(key: Told, kind: string) {
+export async function ownFileName(key: Key, kind: string) {
     const state = await run("mail-state", {}, key);
     const me = state.role === "trustee"
         ? state.trustees[(await run("verify-share", {}, key)).number - 1]
         : state.source === "keepers" && (await run("people", {}, key)).people
-            ?.find((one: Told) => one.words === state.key_words);
-    await dropAwayWarnings(true);
+            ?.find((one) => one.words === state.key_words);
     return (me ? me.alias + "-" : "") + kind + ".txt";
 }
 
@@ -174,10 +200,19 @@ export async function ownFileName(key: Told, kind: string) {
  * The productions in a key's folder, last joined first: `accept` names them film, film-2 and so on.
  * @returns with that key's passphrase
  */
-export function productionsOf(key: Told): Told[] {
+export function productionsOf(key: Key): Key[] {
     const others = world.keys.filter((one) =>
         one.paths.home === key.paths.home && one.id !== key.id);
-    return ([key, ...others] as Told[])
+    return [key, ...others]
         .sort((a, b) => b.name.localeCompare(a.name, "en", { numeric: true }))
-        .map((one) => ({ ...one, passphrase: key.passphrase }));
+        .map((one) => ({ lockers: [], ...one, passphrase: key.passphrase }));
+}
+
+/** The key of a production that a job has just written to a stick. */
+export async function keyOnStick(stick: string, passphrase: string, film: object): Promise<Key> {
+    await host.people.lookAgain();
+    const found = keyOf({ home64: btoa(stick), production64: btoa(pathOf(film, "production")) });
+    const key = { ...found, passphrase, lockers: [] };
+    session.unlocked.set(key.id, key);
+    return key;
 }

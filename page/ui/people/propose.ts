@@ -6,26 +6,37 @@
 import { part } from "../../common/basics";
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { back, button, field, form, submit, typed } from "../core/controls";
-import { run } from "../core/jobs";
+import { type Answer } from "../core/answers";
+import { actions, back, button, field, form, submit, typed } from "../core/controls";
+import { type JobFields, run } from "../core/jobs";
+import { type Key } from "../core/keys";
 import { details } from "../core/messages";
-import { big, heading, sixNumbers, warning, wrong } from "../core/parts";
+import { big, heading, pageHead, sixNumbers, warning, wrong } from "../core/parts";
 import { bytesOf } from "../core/paths";
-import { draw, moment, question, type View } from "../core/screen";
+import { type Back, BACK, draw, moment, question, type View } from "../core/screen";
 import { alias, named, noAlias, say } from "../core/text";
-import { type Told } from "../core/told";
+import { warningNotes } from "../core/warnings";
 import { isRecorded } from "./answer";
+import { type ContactFile, type EarlierChange, type Holder, type ProposeJob } from "./answers";
 import { inviterCode } from "./join";
 import { eachField } from "./kit";
-import { motionPeople, motionTitle } from "./motions";
+import { motionEffects, motionPeople, motionTitle } from "./motions";
 import {
-    askFiles, codeCheck, compareCode, dateOf, explainFailure, runForFile, sendFile, tell,
+    askFiles, codeCheck, compareCode, dateOf, decisionColumns, explainFailure, journalNotes,
+    runForFile, sendFile, tell,
 } from "./parts";
 import { afterSeizure } from "./seizure";
 import { askGrants, lockersToGrant } from "./team_changes";
+import { type Team } from "./team_state";
 
 const TRUSTEES_MAX = 16;
 const MOTION_QUORUM_MIN = 2; // `motion trustees` refuses less
+
+/** A contact file, and the name that its owner gets in this production. */
+interface Contact extends ContactFile {
+    file: Blob;
+    alias: string;
+}
 
 /**
  * A number, in the digits of any of the page's languages.
@@ -40,11 +51,11 @@ function typedNumber(id: string) {
 /**
  * @param known people who keep their names, which nobody else can have
  * @param given a contact file that was dropped
- * @returns `file`, `alias` and its code; nothing: back
  */
-async function askContact(view: View, known: Told[] = [], given: Blob = undefined): Promise<Told | undefined> {
+async function askContact(view: View, known: Holder[] = [], given?: Blob):
+    Promise<Contact | undefined> {
     const [file] = given ? [given] : await askFiles("contact-file", view);
-    const card = file && await run("show-contact", { upload: file as any });
+    const card = file && await run("show-contact", { upload: file });
     if (!card)
         return undefined;
     if (card.exit !== 0) {
@@ -54,7 +65,7 @@ async function askContact(view: View, known: Told[] = [], given: Blob = undefine
     }
     const same = known.find((one) => one.words === card.key_words);
     let problem = () => "";
-    const name = await question("contact-name", (done) => [form("contact-name", () => {
+    const name = await question<string | Back>("contact-name", (done) => [form("naming", () => {
         const chosen = alias(typed("alias"));
         if (chosen !== "" && (chosen === same?.alias || !known.some((one) => one.alias === chosen)))
             return done(chosen);
@@ -65,23 +76,24 @@ async function askContact(view: View, known: Told[] = [], given: Blob = undefine
         { required: true, value: same?.alias || alias(card.name) }),
     submit(_("Continue")), back(done))]);
     moment();
-    return name === -1 ? undefined : { ...card, file, alias: name };
+    return name === BACK ? undefined : { ...card, file, alias: name };
 }
 
 /** The fields for {contacts}. */
-export function contactFields(people: Told[]): Told {
+export function contactFields(people: Contact[]): JobFields {
     return { upload: people.map((one) => one.file),
         ...Object.fromEntries(people.map((one, i) => ["alias" + i, bytesOf(one.alias)])) };
 }
 
-async function propose(job: string, fields: Told, key: Told) {
+async function propose(job: ProposeJob, fields: JobFields, key: Key) {
     const refused = () => _("The motion was not proposed");
     moment();
-    const line = await run("try-" + job, fields, key);
+    const line = await run(`try-${job}`, fields, key);
     if (!isRecorded(line, "order"))
         return explainFailure(refused, line);
-    if (await question("proposal", (done) => [form("propose", done, heading(motionTitle(line)),
-        motionPeople(line, true), submit(_("Propose this motion")), back(done))]) === -1)
+    if (await question<void | Back>("proposal", (done) => [pageHead(motionTitle(line)),
+        form("propose", done, decisionColumns([journalNotes(line), motionPeople(line, true)],
+            [motionEffects(line), submit(_("Propose this motion")), back(done)]))]) === BACK)
         return undefined;
     moment();
     const made = await run(job, fields, key);
@@ -90,41 +102,43 @@ async function propose(job: string, fields: Told, key: Told) {
             big(_("Call the trustees, and ask them to vote."))]);
 }
 
-export async function proposeAdministrator(desk: Told) {
+export async function proposeAdministrator(team: Team) {
     const person = await askContact(() => [heading(_("Who should be the new administrator?")),
         big(_("Choose that person's contact file. The trustees then vote."))]);
     if (person)
-        await propose("propose-administrator", contactFields([person]), desk.key);
+        await propose("propose-administrator", contactFields([person]), team.key);
 }
 
 /** @returns none: back */
-async function askNewTrustees(): Promise<Told[]> {
-    const people: Told[] = [];
+async function askNewTrustees(): Promise<Contact[]> {
+    const people: Contact[] = [];
     for (let more = true; more && people.length < TRUSTEES_MAX;) {
         const person = await askContact(() => [
             heading(say(_("Choose the contact file of new trustee %s"), people.length + 1)),
             big(_("All trustees are replaced. Those who stay make a new key, on another stick."))]);
         people.push(...person ? [person] : []);
-        const answer = people.length === 0 ? -1 : await question("new-trustees", (done) => [
+        if (people.length === 0)
+            break;
+        const answer = await question<boolean | Back>("new-trustees", (done) => [
             form("new-trustees", () => done(false), heading(_("The new trustees")),
                 make("ol big", {}, people.map((one) => make("li", {}, named(one.alias)))),
                 button("add", _("Add another"), () => done(true), people.length < 3 ? "main" : ""),
                 people.length < MOTION_QUORUM_MIN ? big(_("At least two new trustees are needed."))
                     : make(people.length < 3 ? "button" : "button main", { type: "submit" },
                         _("That is all of them")), back(done))]);
-        if (answer === -1)
+        if (answer === BACK)
             return [];
         more = answer;
     }
     return people;
 }
 
-export async function proposeTrustees(desk: Told) {
-    const people = await askNewTrustees(), { trustees, quorum } = desk.state;
-    const ticked = () => trustees.filter((one: Told, i: number) =>
+export async function proposeTrustees(team: Team) {
+    const people = await askNewTrustees(), { trustees, quorum } = team.state;
+    const ticked = () => trustees.filter((one, i) =>
         (part("dealer-" + i) as HTMLInputElement).checked);
-    let problem = () => ("" as any);
-    const check = (done: (answer: Told) => void) => {
+    let problem: View = () => "";
+    const check = (done: (answer: JobFields) => void) => {
         const need = typedNumber("need");
         const outside = need < MOTION_QUORUM_MIN || need > people.length;
         problem = outside
@@ -132,101 +146,105 @@ export async function proposeTrustees(desk: Told) {
             : () => say(_("Tick exactly %s names."), quorum);
         return outside || ticked().length !== quorum ? draw()
             : done({ need: String(need), dealers: bytesOf(ticked()
-                .map((one: Told) => one.alias).join(",")) });
+                .map((one) => one.alias).join(",")) });
     };
-    const how = people.length === 0 ? -1 : await question("new-quorum", (done) => [
+    if (people.length === 0)
+        return;
+    const how = await question<JobFields | Back>("new-quorum", (done) => [
         form("new-quorum", () => check(done), heading(_("The new trustees")), wrong(problem()),
             field("need", _("How many of them must agree to unlock a locker?"), {
                 required: true, inputmode: "numeric", value: Math.floor(people.length / 2) + 1 }),
             make("fieldset", {}, make("legend", {}, say(
                 _("Which %s of today's trustees are free, and will hand their shares on?"),
                 quorum)),
-            trustees.map((one: Told, i: number) => make("label check",
+            trustees.map((one, i) => make("label check",
                 {}, make("input", { id: "dealer-" + i, type: "checkbox" }), named(one.alias)))),
             submit(_("Continue")), back(done))]);
-    if (how !== -1)
-        await propose("propose-trustees", { ...contactFields(people), ...how }, desk.key);
+    if (how !== BACK)
+        await propose("propose-trustees", { ...contactFields(people), ...how }, team.key);
 }
 
-/** @param person as askContact() returns one */
-export function compareContactCode(person: Told) {
+export function compareContactCode(person: Contact) {
     return compareCode("contact-code", () => [heading(say(_("Call %s"), person.alias)),
         big(_("Ask them to read out the verification code of their contact file. Does it match?")),
         sixNumbers(person)]);
 }
 
 /** @param file a contact file that was dropped */
-export async function invitePerson(desk: Told, file?: Blob) {
+export async function invitePerson(team: Team, file?: Blob) {
     // A trustee who stays on has a new key under the old name.
-    const known = desk.people?.filter((one: Told) => one.role !== "trustee");
+    const known = team.people.filter((one) => one.role !== "trustee");
     const person = await askContact(() => [heading(_("Whom do you want to invite?")),
         big(_("Choose that person's contact file."))], known, file);
     if (!person || !await compareContactCode(person))
         return;
-    const lockers = desk.state.role === "maker" && desk.state.quorum === 0
-        ? await askGrants(person.alias, lockersToGrant(desk.lockers)) : [];
-    if (lockers === -1)
+    const lockers = team.state.role === "maker" && team.state.quorum === 0
+        ? await askGrants(person.alias, lockersToGrant(team.key.lockers)) : [];
+    if (lockers === BACK)
         return;
     const made = await runForFile("invite", { ...contactFields([person]), ...eachField(lockers) },
-        desk.key);
-    if (made.exit !== 0)
+        team.key);
+    if (!made.blob)
         await explainFailure(() => _("The invitation was not made"), made);
     else
         await sendFile("invited", made.blob, ".invite", () => [
             heading(say(_("Send this invitation to %s"), made.alias)),
             big(_("If they have no keeper, send them a journal file too."))],
         () => [big(_("Then call them, and read them this code:")), sixNumbers(made),
-            inviterCode(made)]);
+            inviterCode(made), warningNotes(made)]);
 }
 
 // ---- the new administrator ----
 
-function earlierChange(one: Told) {
+function earlierChange(one: EarlierChange) {
     return make("li", {}, make("b", {}, named(dateOf(one.claimed))), " ",
         one.unseen && _("Nobody else had seen this yet."), details([one.said.trim()]));
 }
 
-/** @returns -1: back */
-function askUndo(runs: Told[]): Promise<number> {
+function askUndo(runs: EarlierChange[], tried: Answer) {
     let bad = false;
-    return question("take-office", (done) => [form("take-office", () => {
-        const undo = runs.length === 0 ? 0 : typedNumber("undo");
-        bad = undo < 0 || undo > runs.length;
-        return bad ? draw() : done(undo);
-    }, heading(_("Take office as administrator")), runs.length > 0 && [
-        big(_("These changes were made with the old key. A thief may have made the first ones.")),
-        make("ol steps", {}, runs.map(earlierChange)),
-        wrong(bad && say(_("Type a number from %1$s to %2$s."), 0, runs.length)),
-        field("undo", _("How many do you cancel, from the top? Type 0 for none."),
-            { required: true, inputmode: "numeric" })],
-    warning(_("The previous administrator's key will be revoked, for ever.")),
-    codeCheck("connected", _("I have connected every keeper that I can.")),
-    submit(_("Take office")), back(done))]);
+    return question<number | Back>("take-office", (done) => {
+        const title = _("Take office as administrator");
+        const decision = form("take-office", () => {
+            const undo = runs.length === 0 ? 0 : typedNumber("undo");
+            bad = undo < 0 || undo > runs.length;
+            return bad ? draw() : done(undo);
+        }, wrong(bad && say(_("Type a number from %1$s to %2$s."), 0, runs.length)),
+        runs.length > 0 && field("undo",
+            _("How many do you cancel, from the top? Type 0 for none."),
+            { required: true, inputmode: "numeric" }),
+        warning(_("The previous administrator's key will be revoked, for ever.")),
+        codeCheck("connected", _("I have connected every keeper that I can.")),
+        actions(submit(_("Take office")), back(done)), warningNotes(tried));
+        return runs.length === 0 ? [heading(title), decision] : [pageHead(title), decisionColumns([
+            big(_("These changes were made with the old key. A thief may have made the first ones.")),
+            make("ol task-steps", {}, runs.map(earlierChange))], decision)];
+    });
 }
 
-export async function takeOffice(desk: Told) {
+export async function takeOffice(team: Team) {
     const refused = () => _("Nothing was changed");
     let shown = "", undo = 0;
     // The number counts from the top, so it is asked again if the list has changed meanwhile.
     for (;;) {
         moment();
-        const tried = await run("try-settle", {}, desk.key);
+        const tried = await run("try-settle", {}, team.key);
         if (tried.exit !== 0)
             return explainFailure(refused, tried);
         if (JSON.stringify(tried.runs) === shown)
             break;
         shown = JSON.stringify(tried.runs);
-        undo = await askUndo(tried.runs);
-        if (undo === -1)
+        undo = await askUndo(tried.runs, tried);
+        if (undo === BACK)
             return undefined;
     }
-    const done = await run("settle", { undo: String(undo) }, desk.key);
+    const done = await run("settle", { undo: String(undo) }, team.key);
     if (done.exit !== 0)
         return explainFailure(() => _("You have not taken office yet"), done);
-    const taken = await question("in-office", (answer) => [done.ended === 0 ? heading(refused())
-        : [heading(_("You are now the only administrator")),
+    const taken = await question<boolean>("in-office", (answer) => [
+        done.ended === 0 ? heading(refused()) : [heading(_("You are now the only administrator")),
             big(_("If the old key was taken, new footage needs new keys.")),
             button("seized", _("A laptop or key was taken"), () => answer(true))],
-    button("continue", _("Continue"), () => answer(false), "main")]);
-    return taken && afterSeizure(desk.key);
+        button("continue", _("Continue"), () => answer(false), "main"), warningNotes(done)]);
+    return taken && afterSeizure(team.key);
 }

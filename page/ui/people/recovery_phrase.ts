@@ -3,22 +3,27 @@
 // The recovery phrase: writing it down, and restoring a lost key to a USB stick with it.
 
 import { make } from "../../common/dom";
-import { _ } from "../../common/language";
-import { back, button, field, form, submit, typed } from "../core/controls";
+import { _, digits } from "../../common/language";
+import { type Answer, type AnswerOf } from "../core/answers";
+import { actions, back, button, field, form, submit, typed } from "../core/controls";
 import { diskPicture, shelfOf } from "../core/disks";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
-import { keyOf } from "../core/keys";
-import { details } from "../core/messages";
+import { type Key } from "../core/keys";
+import { details, failedWith } from "../core/messages";
 import { big, heading, soft, warning, wrong } from "../core/parts";
-import { bytesOf, pathOf } from "../core/paths";
-import { draw, moment, question } from "../core/screen";
-import { session } from "../core/session";
-import { type Told } from "../core/told";
+import { bytesOf } from "../core/paths";
+import { type Back, BACK, draw, moment, never, question } from "../core/screen";
+import { say } from "../core/text";
 import { world } from "../core/world";
 import { newPassphrase } from "../setup/passphrase";
+import { useKey } from "../shell/open";
+import { goTo } from "../shell/places";
+import { type RestoredFilm } from "./answers";
 import { askOwnName, sendContact } from "./join";
-import { explainFailure, runForFile, tell } from "./parts";
+import { explainFailure, keyOnStick, runForFile, tell } from "./parts";
+import { readLockers } from "./request";
+import { type Team } from "./team_state";
 
 /**
  * One line for --words-fd. Ctrl-D ends it, so that a passphrase on the next line is never taken for
@@ -29,12 +34,12 @@ function phraseLine(text: string) {
 }
 
 /** @param answer of a command that refused the phrase */
-export function phraseProblem(answer: Told) {
+export function phraseProblem(answer: Answer) {
     const orders: Record<string, string> = {
         "phrase-columns": _("The order seems wrong. Did you mix up rows and columns?"),
         "phrase-reversed": _("The order seems wrong. Did you mix up right and left?"),
     };
-    const order = orders[answer.error_kind];
+    const order = orders[answer.error_kind ?? ""];
     return make("div", { "data-kind": answer.error_kind }, order
         ? [wrong(order),
             soft(_("If you are sure of the order, compare each word with your paper."))]
@@ -47,41 +52,49 @@ function phraseField() {
         { rows: 6, required: true, dir: "ltr", autocapitalize: "none", maxlength: 1500 });
 }
 
-function isPhraseRefused(answer: Told) {
-    return /^phrase-/.test(answer.error_kind || "");
+function isPhraseRefused(answer: Answer) {
+    return answer.error_kind?.startsWith("phrase-");
 }
 
 // ---- writing it down ----
 
-/** @param refused the answer to the last attempt to type them */
-function showPhrase(words: Told[], refused?: Told) {
-    return question("words", (done) => [
+/** @param refused the answer to the last attempt to type the phrase */
+function showPhrase({ words }: AnswerOf<"words">, shown: { numbers: boolean }, refused?: Answer) {
+    const toggle = () => {
+        shown.numbers = !shown.numbers;
+        draw();
+    };
+    return question<void | Back>("words", (done) => [
         heading(_("Write this recovery phrase (24 words) on paper")),
-        refused && (/^phrase-(columns|reversed)$/.test(refused.error_kind) ? phraseProblem(refused)
+        refused && (failedWith(refused, "phrase-columns", "phrase-reversed")
+            ? phraseProblem(refused)
             : wrong(_("Your paper has a mistake. Compare it word by word."))),
         big(_("This phrase and one disk restore the key. Write it by hand. Do not photograph it.")),
         make("ol paper words", { lang: "en", dir: "ltr" },
-            words.map((one) => make("li", {}, one.word))),
-        soft(_("Write the numbers 1 to 24 too. They keep the words in order.")),
-        button("on", _("I have written it down"), done, "main"), back(done)]);
+            words.map((one) => make("li", {}, shown.numbers ? digits(one.number) : one.word))),
+        soft(shown.numbers ? _("Write the large numbers one below the other, in this order.")
+            : _("Write the numbers 1 to 24 too. They keep the words in order.")),
+        actions(button("on", _("I have written it down"), done, "main"),
+            button("numbers", shown.numbers ? _("Show words") : _("Show numbers instead of words"),
+                toggle), back(done))]);
 }
 
 /**
  * Stores a recovery record at the keepers, shows the phrase, and has it typed from the paper.
  * @returns the paper is right
  */
-export async function writePhrase(key: Told): Promise<boolean> {
+export async function writePhrase(key: Key): Promise<boolean> {
     moment();
     const record = await run("way-back", {}, key);
-    const shown = record.exit === 0 ? await run("words", {}, key) : record;
-    let answer = shown;
-    while (answer.exit === 0 || isPhraseRefused(answer)) {
-        if (await showPhrase(shown.words, answer.exit === 0 ? undefined : answer) === -1)
+    const phrase = record.exit === 0 && await run("words", {}, key), shown = { numbers: false };
+    let answer: Answer & { right?: boolean } = phrase || record;
+    while (phrase && (answer.exit === 0 || isPhraseRefused(answer))) {
+        if (await showPhrase(phrase, shown, answer.exit === 0 ? undefined : answer) === BACK)
             return false;
-        const paper = await question("test-words", (done) => [form("test-words",
+        const paper = await question<string | Back>("test-words", (done) => [form("test-words",
             () => done(typed("paper")), heading(_("Now type the recovery phrase from your paper")),
             phraseField(), submit(_("Continue")), back(done))]);
-        if (paper === -1)
+        if (paper === BACK)
             continue;
         moment();
         answer = await run("test-words", {}, key, [phraseLine(paper)]);
@@ -93,8 +106,8 @@ export async function writePhrase(key: Told): Promise<boolean> {
 }
 
 /** Asks first, because a recovery record cannot be removed. */
-export async function writeOwnPhrase({ key }: Told) {
-    const agreed = await question("phrase-risk", (done) => [
+export async function writeOwnPhrase({ key }: Team) {
+    const agreed = await question<true | Back>("phrase-risk", (done) => [
         heading(_("Write down my recovery phrase")),
         big(_("If you lose your key, 24 words and one keeper's disk restore it.")),
         warning(_("Anybody who gets both can act as you. You cannot undo this.")),
@@ -110,10 +123,10 @@ function connectedKeepers() {
     return world.disks.filter((disk) => disk.keepers > 0);
 }
 
-/** @returns whether a keeper's disk is connected; -1: back */
-async function askRecoveryDisk(): Promise<boolean | number> {
+/** @returns whether a keeper's disk is connected */
+async function askRecoveryDisk(): Promise<boolean | Back> {
     for (let missing = false; ; missing = true) {
-        const has = await question("recovery-disk", (done) => [
+        const has = await question<boolean | Back>("recovery-disk", (done) => [
             heading(_("Do you have a keeper's disk?")),
             big(_("The film is stored in encrypted pieces on several disks, called keepers.")),
             big(_("Plug in one of them. Without one, you need an invitation afterwards.")),
@@ -121,19 +134,21 @@ async function askRecoveryDisk(): Promise<boolean | number> {
             shelfOf(connectedKeepers().map((disk) => diskPicture(disk, ""))),
             button("keepers", _("Yes, I have a keeper"), () => done(true), "main"),
             button("no-keeper", _("Continue without a keeper"), () => done(false)), back(done)]);
-        if (has !== true || (await host.people.chooseKeepers() !== -1 && connectedKeepers().length))
+        if (has !== true ||
+            (await host.people.chooseKeepers() !== BACK && connectedKeepers().length))
             return has;
     }
 }
 
 /**
  * The text stays in its field while the phrase is refused.
- * @returns the attempt's answer, with `line`; -1: back
+ * @returns the attempt's answer, with `line`
  */
-function withPhrase(attempt: (line: string) => Promise<Told>): Promise<any> {
-    let refused: Told | undefined;
+function withPhrase<T extends Answer>(attempt: (line: string) => Promise<T>):
+    Promise<(T & { line: string }) | Back> {
+    let refused: Answer | undefined;
     let busy = false;
-    const check = async (done: (answer: Told) => void) => {
+    const check = async (done: (answer: T & { line: string }) => void) => {
         const line = phraseLine(typed("paper"));
         [busy, refused] = [true, undefined];
         draw();
@@ -153,7 +168,8 @@ function withPhrase(attempt: (line: string) => Promise<Told>): Promise<any> {
  * @param lines the phrase and the new passphrase
  * @returns exit 3: no disk has a recovery record
  */
-async function restoreFromKeepers(stick: string, lines: string[]): Promise<Told> {
+async function restoreFromKeepers(stick: string, lines: string[]):
+    Promise<AnswerOf<"restore-key">> {
     const answers = [];
     for (const disk of connectedKeepers())
         answers.push(await run("restore-key", { stick, disk: disk.path }, {}, lines));
@@ -161,8 +177,8 @@ async function restoreFromKeepers(stick: string, lines: string[]): Promise<Told>
         { exit: 3 };
 }
 
-/** @returns whether to try the keepers again; -1: back */
-function askWithoutRecord(): Promise<boolean | number> {
+/** @returns whether to try the keepers again */
+function askWithoutRecord(): Promise<boolean | Back> {
     return question("no-record", (done) => [heading(_("Your key was not restored")),
         big(_("These keepers have no recovery record for that recovery phrase.")),
         big(_("Check your paper. If it is correct, continue: you then need an invitation.")),
@@ -173,14 +189,14 @@ function askWithoutRecord(): Promise<boolean | number> {
 /** @param line the phrase, if it was typed already */
 async function restoreContact(stick: string, passphrase: string, line?: string) {
     const called = await askOwnName(true);
-    if (typeof called === "number")
+    if (called === BACK)
         return;
     const paths = { stick, called: bytesOf(called) };
     const attempt = (phrase: string) =>
         run("restore-contact", paths, {}, [phrase, passphrase]);
     moment();
     const answer = await (line ? attempt(line) : withPhrase(attempt));
-    if (answer === -1)
+    if (answer === BACK)
         return;
     if (answer.exit !== 0) {
         await explainFailure(() => _("Your key was not restored"), answer);
@@ -192,38 +208,38 @@ async function restoreContact(stick: string, passphrase: string, line?: string) 
     await sendContact(called, await runForFile("contact", paths, { passphrase }));
 }
 
-/** @param film one of the `films` of `person restore` */
-async function useRestoredKey(stick: string, passphrase: string, film: Told) {
-    await host.people.lookAgain();
-    const production64 = btoa(pathOf(film, "production"));
-    const key: Told = { ...keyOf({ home64: btoa(stick), production64 }), passphrase };
-    session.unlocked.set(key.id, key);
+async function useRestoredKey(stick: string, passphrase: string, film: RestoredFilm) {
+    const key = await keyOnStick(stick, passphrase, film);
+    await readLockers(key);
     await tell("key-restored", () => [heading(_("Your key is on the USB stick")),
         film.revoked ? warning(_("This key is revoked. Make a new key, and ask for an invitation."))
-            : big(_("If somebody took your old key, it still works for them. Warn the others.")),
+            : big(_("If somebody took your old key, it still works for them. Warn the others."),
+                " ", say(_("Then choose “%1$s” under “%2$s”."), _("A laptop or key was taken"),
+                    _("Lost or taken?"))),
         film.trustee && !film.share && warning(
             _("Your share is missing. If you are still a trustee, accept your old invitation."))]);
-    return key;
+    useKey(key);
+    goTo(film.trustee || film.revoked ? "people" : "home");
+    return never();
 }
 
-/** @returns the unlocked key, if it has a production again */
-export async function comeBack(): Promise<Told | undefined> {
+/** Puts the key on a new USB stick, and opens it. Returns only if no production was found. */
+export async function restoreKey(): Promise<undefined> {
     let withKeeper = await askRecoveryDisk(), line;
-    const stick = withKeeper === -1 ? -1 : await host.people.chooseStick(true);
-    const passphrase = stick === -1 ? -1 : await newPassphrase("new-passphrase", () => [
+    const stick = withKeeper === BACK ? BACK : await host.people.chooseStick(true);
+    const passphrase = stick === BACK ? BACK : await newPassphrase("new-passphrase", () => [
         heading(_("Choose a passphrase.")),
         big(_("It protects the key on this USB stick. You type the recovery phrase afterwards."))]);
-    if (typeof passphrase === "number")
+    if (stick === BACK || passphrase === BACK)
         return undefined;
     while (withKeeper === true) {
         const answer = await withPhrase((text) => restoreFromKeepers(stick, [text, passphrase]));
-        if (answer === -1)
+        if (answer === BACK)
             return undefined;
-        if (answer.exit === 0)
+        if (answer.exit === 0 && answer.films)
             return useRestoredKey(stick, passphrase, answer.films[0]);
         if (answer.exit !== 3)
-            return explainFailure(() => _("Your key was not restored"), answer)
-                .then(() => undefined);
+            return explainFailure(() => _("Your key was not restored"), answer);
         ({ line } = answer);
         withKeeper = await askWithoutRecord();
     }

@@ -3,32 +3,33 @@
 // A member asks the trustees for a locker, through the journal or as a file, and unlocks it with
 // the answers that come back.
 
-import { make } from "../../common/dom";
+import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { back, button, field, form, submit, typed } from "../core/controls";
+import { actions, back, button, field, form, submit, typed } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
-import { big, heading, sixNumbers, warning, wrong } from "../core/parts";
+import { type Key, type Locker } from "../core/keys";
+import { big, heading, pill, sixNumbers, warning, wrong } from "../core/parts";
 import { pathOf } from "../core/paths";
-import { go, moment, never, question, type View } from "../core/screen";
-import { session } from "../core/session";
+import { type Back, BACK, moment, never, question, type View } from "../core/screen";
 import { named, say } from "../core/text";
-import { type Told } from "../core/told";
-import { dropWarnings } from "../core/warnings";
-import { showFootage } from "../footage/footage";
+import { useKey } from "../shell/open";
+import { goTo } from "../shell/places";
+import { type Asking } from "./answers";
 import { dropZone, routeFiles } from "./drop";
 import {
-    dropAwayWarnings, explainFailure, ownFileName, productionsOf, runForFile, sendFile, tell,
+    explainFailure, journalNotes, NOT_FOR_ME, ownFileName, productionsOf, runForFile, sendFile,
+    tell, type WithFile,
 } from "./parts";
 
-export async function readLockers(key: Told): Promise<Told[]> {
+/** Also updates the key, because the other places use its lockers. */
+export async function readLockers(key: Key): Promise<Locker[]> {
     moment();
-    const { lockers = [] } = await run("unlock", {}, key);
-    await dropAwayWarnings(false);
-    return lockers;
+    const { lockers = key.lockers } = await run("unlock", {}, key);
+    return Object.assign(key, { lockers }).lockers;
 }
 
-export function needsTrustees(locker: Told) {
+export function needsTrustees(locker: Locker) {
     return locker.state === "shut" && locker.quorum;
 }
 
@@ -36,21 +37,18 @@ export function needsTrustees(locker: Told) {
  * @param reason empty: only collects the answers
  * @returns the answer of `unlock`; with `blob` if no journal could be read
  */
-async function askTrustees(locker: Told, key: Told, reason: string): Promise<Told> {
+async function askTrustees(locker: Locker, key: Key, reason: string): Promise<WithFile<Asking>> {
     const fields = { locker: pathOf(locker, "locker") };
     moment();
     const asking = await run(reason ? "ask" : "collect", { ...fields, text: reason }, key);
     if (asking.trustees || asking.error_kind === "no-reason")
         return asking;
-    const byFile = await (reason
+    return reason
         ? runForFile("ask-by-file", { ...fields, upload: new Blob([reason]) }, key)
-        : runForFile("request-file", fields, key));
-    await dropAwayWarnings(false);
-    return byFile;
+        : runForFile("request-file", fields, key);
 }
 
-/** @param asking the answer of `unlock` */
-export async function saveRequest(asking: Told, key: Told) {
+export async function saveRequest(asking: WithFile<Asking>, key: Key) {
     const made = asking.blob ? asking
         : await runForFile("request-file", { locker: pathOf(asking, "locker") }, key);
     if (made.open)
@@ -71,14 +69,15 @@ export function reasonForm(done: (reason: string) => void, value?: string) {
 }
 
 /** Right after joining, so that the trustees can answer when they accept their invitations. */
-export async function offerFirstRequest(key: Told) {
+export async function offerFirstRequest(key: Key) {
     const locker = (await readLockers(key)).filter(needsTrustees)
         .find((one) => one.locker === "camera");
     if (!locker)
         return;
     let asking = await askTrustees(locker, key, "");
     if (asking.error_kind === "no-reason") {
-        const reason = await question("first-request", (done) => [heading(_("Ask for the footage")),
+        const reason = await question<string>("first-request", (done) => [
+            heading(_("Ask for the footage")),
             big(_("The footage stays locked until the trustees approve your request.")),
             reasonForm(done, _("To edit the film")),
             button("later", _("Not now"), () => done(""), "link")]);
@@ -90,31 +89,31 @@ export async function offerFirstRequest(key: Told) {
         : explainFailure(() => say(_("The locker %s is locked"), locker.locker), asking));
 }
 
-/** @param asking the answer of `unlock` */
-export function isRefused(asking: Told) {
-    return asking.trustees?.length - asking.no - asking.lied < asking.quorum;
+export function isRefused(asking: Asking) {
+    return asking.trustees !== undefined &&
+        asking.trustees.length - asking.no - asking.lied < asking.quorum;
 }
 
-/** @param asking the answer of `unlock` */
-function answersView(asking: Told) {
-    const said: Record<string, string> = { yes: _("has approved"), no: _("has refused"), lied: _("invalid answer") };
+function answersView(asking: Asking) {
+    const said: Record<string, Content> = { yes: pill(_("has approved"), "check", "act"),
+        no: pill(_("has refused"), "x", "bad"), lied: pill(_("invalid answer"), "alert", "bad") };
     const missing = asking.quorum - asking.yes;
     return [big(isRefused(asking) ? _("Too many trustees have refused.")
         : missing === 1 ? _("One more approval will unlock the locker.")
             : say(_("%s more approvals will unlock the locker."), missing)),
-    asking.trustees.map((one: Told) => make("div raid", {},
-        make("b", {}, named(one.alias)), ": ", said[one.said] || _("no answer yet")))];
+    actions(asking.trustees?.map((one) => make("div trustee-answer", {},
+        make("b", {}, named(one.alias)), ": ",
+        said[one.said] ?? pill(_("no answer yet"), "clock"))))];
 }
 
-/** @param asking the answer of `unlock` */
-export function pendingView(asking: Told, key: Told, onSave: () => any) {
+export function pendingView(asking: Asking, key: Key, onSave: () => unknown) {
     return [answersView(asking),
         big(_("Call the trustees. They will ask for this verification code:")), sixNumbers(asking),
         button("save-request", _("Save the request as a file"), onSave),
-        dropZone((files) => routeFiles(files, key))];
+        dropZone((files) => routeFiles(files, key)), journalNotes(asking)];
 }
 
-export async function askForLocker(locker: Told, key: Told) {
+export async function askForLocker(locker: Locker, key: Key) {
     const title = () => say(_("The locker %s is locked"), locker.locker);
     for (let reason = ""; ;) {
         const asking = await askTrustees(locker, key, reason);
@@ -125,14 +124,14 @@ export async function askForLocker(locker: Told, key: Told) {
         if (asking.asked && asking.blob) // it reaches nobody unless it is saved
             return saveRequest(asking, key);
         if (asking.asked || (asking.request && !isRefused(asking)))
-            return await question("asked", (done) => [heading(title()),
+            return await question<boolean>("asked", (done) => [heading(title()),
                 pendingView(asking, key, () => done(true)),
                 button("continue", _("Continue"), () => done(false), "main"),
             ]) && saveRequest(asking, key);
-        const typedNow = await question("ask", (done) => [heading(title()),
+        const typedNow = await question<string | Back>("ask", (done) => [heading(title()),
             isRefused(asking) && warning(_("Too many trustees have refused.")),
             reasonForm(done), back(done)]);
-        if (typedNow === -1)
+        if (typedNow === BACK)
             return undefined;
         reason = typedNow;
     }
@@ -140,27 +139,25 @@ export async function askForLocker(locker: Told, key: Told) {
 
 // ---- answers that came as files ----
 
-async function showUnlocked(lockers: string[], key: Told, above: View = () => []) {
-    if (await question("unlocked", (done) => [above(),
+async function showUnlocked(lockers: string[], key: Key, above: View = () => []) {
+    if (await question<void | Back>("unlocked", (done) => [above(),
         lockers.map((name) => heading(say(_("The locker %s is unlocked"), name))),
-        button("film", _("Go to the film"), done, "main"), back(done)]) === -1 ||
-        await host.people.chooseKeepers() === -1)
+        button("film", _("Go to the film"), done, "main"), back(done)]) === BACK ||
+        await host.people.chooseKeepers() === BACK)
         return undefined;
-    session.unlocked.set(key.id, key);
-    go(showFootage, key);
+    await readLockers(key);
+    useKey(key);
+    goTo("footage");
     return never();
 }
 
-/** @returns the last answer of `unlock`; `foreign` if any answer did not count */
-async function addAnswers(files: Blob[], locker: Told, key: Told): Promise<Told> {
-    let asking = {} as Told;
-    for (const upload of files) {
-        const got = await run("take-answers", { locker: pathOf(locker, "locker"), upload }, key);
-        asking = { ...asking, ...got, foreign: asking.foreign || !got.request };
-    }
-    await dropAwayWarnings(false);
-    dropWarnings(/answer is encrypted for somebody else/); // the screen says so
-    return asking;
+/** @returns the state after the last file; `foreign` if any answer did not count */
+async function addAnswers(files: Blob[], locker: Locker, key: Key) {
+    const all: Asking[] = [];
+    for (const upload of files)
+        all.push(await run("take-answers", { locker: pathOf(locker, "locker"), upload }, key));
+    return { ...all.reduce((earlier, later) => ({ ...earlier, ...later })),
+        foreign: all.some((one) => !one.request) };
 }
 
 /**
@@ -168,8 +165,8 @@ async function addAnswers(files: Blob[], locker: Told, key: Told): Promise<Told>
  * @param anyKey of the key folder
  * @returns the key of the production that has answers
  */
-export async function takeAnswers(files: Blob[], anyKey: Told): Promise<Told | undefined> {
-    const all = [] as Told[];
+export async function takeAnswers(files: Blob[], anyKey: Key): Promise<Key | undefined> {
+    const all: (Asking & { foreign: boolean, key: Key })[] = [];
     for (const key of productionsOf(anyKey))
         for (const locker of (await readLockers(key)).filter(needsTrustees))
             all.push({ ...await addAnswers(files, locker, key), key });
@@ -190,10 +187,10 @@ export async function takeAnswers(files: Blob[], anyKey: Told): Promise<Told | u
 }
 
 /** The answers are somebody else's, or have unlocked their locker before. */
-export async function refuseAnswers(key: Told) {
-    const open = (await readLockers(key)).filter((one: Told) => one.state !== "shut")
-        .map((one: Told) => one.locker);
+export async function refuseAnswers(key: Key) {
+    const open = (await readLockers(key)).filter((one) => one.state !== "shut")
+        .map((one) => one.locker);
     return open.length > 0
         ? showUnlocked(open, key, () => [heading(_("This file unlocks nothing new"))])
-        : explainFailure(() => _("This file cannot be used here"), { error_kind: "not-for-me" });
+        : explainFailure(() => _("This file cannot be used here"), NOT_FOR_ME);
 }

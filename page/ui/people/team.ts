@@ -1,186 +1,140 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The team's screen: what is waiting, and all people, kits and keepers with their state. It offers
-// only the changes that the key's role may make; team_changes.js carries them out.
+// The place People: what waits for the owner of the key, and then everybody's state. It offers only
+// the changes that the key's role may make.
 
 import { make } from "../../common/dom";
+import { icon, type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
-import { button } from "../core/controls";
+import { button, choice } from "../core/controls";
 import { host } from "../core/host";
-import { run } from "../core/jobs";
-import { heading, soft, warning } from "../core/parts";
-import { go, question } from "../core/screen";
-import { APART, listed, named, say } from "../core/text";
-import { type Told } from "../core/told";
-import { unlock } from "../core/unlock";
-import { makeCrewKit, teamChoice } from "./kit";
-import { carryReplies, forgetJournalFile, makeJournalFile } from "./mail";
-import { dayOf, explainFailure, ownKeyCode } from "./parts";
-import { deskItems, readDesk, sourceBoxes, type Task } from "./people";
+import { type Key } from "../core/keys";
+import { folded, heading, pageHead, row, tile, warning } from "../core/parts";
+import { BACK, never, question } from "../core/screen";
+import { facts, named } from "../core/text";
+import { world } from "../core/world";
+import { useKey } from "../shell/open";
+import { goOutside, goTo, navigation } from "../shell/places";
+import { decideRequest, requestPanel, requestWarnings, tryAnswer } from "./answer";
+import { type Preview } from "./answers";
+import { dropZone, routeFiles } from "./drop";
+import { helpSomebody } from "./help";
+import { makeKeys } from "./join";
+import { carryReplies, makeJournalFile } from "./mail";
+import { journalNotes, leaveFor, ownKeyCode } from "./parts";
 import { invitePerson } from "./propose";
-import { comeBack, writeOwnPhrase } from "./recovery_phrase";
-import { afterSeizure, oldKitNames, oldKitsWarning } from "./seizure";
+import { writeOwnPhrase } from "./recovery_phrase";
+import { roster } from "./roster";
+import { oldKitsWarning } from "./seizure";
+import { replaceAdministrator, replaceTrustee } from "./team_changes";
 import {
-    chooseTeamFiles, grantLockers, lockersToGrant, replaceAdministrator, replaceTrustee,
-    revokeHolder, takeTeamFile,
-} from "./team_changes";
+    hasKeeper, isAdministrator, loadTeam, type StartTask, type Team, type TeamTask,
+} from "./team_state";
+import { isRequestDue, mailPanels, type WaitingItem, waitingItems } from "./waiting";
 
-/** a button */
-type Offer = (does: string, label: any, task: Task, kind?: string) => any;
+function worksAlone({ state, people }: Team) {
+    return state.quorum === 0 && people.length === 1;
+}
 
-/** @returns a desk (people.js), with the lists if a keeper is connected */
-async function readTeam(key: Told): Promise<Told> {
-    const desk = await readDesk(key);
-    if (desk.failed)
-        return desk;
-    if (desk.state.source !== "keepers") // perhaps because their credentials have changed
-        return { ...desk, status: await run("keeper-list", {}, key) };
-    const answers = [];
-    for (const job of ["people", "kits", "status"]) {
-        const answer = await run(job, {}, key);
-        if (answer.exit !== 0)
-            return { ...desk, failed: answer };
-        answers.push(answer);
+function peopleHead(team: Team, start: StartTask) {
+    const { role } = team.state;
+    return pageHead(_("People"), facts(named(team.key.name),
+        role === "trustee" ? _("You are a trustee")
+            : role === "maker" ? _("You are the administrator") : _("You are a member")),
+    isAdministrator(team) &&
+        button("invite", [icon("plus"), _("Invite somebody")], () => start(invitePerson)));
+}
+
+function otherTasks(team: Team, start: StartTask) {
+    const { key, state } = team, { showPages } = host.team;
+    const link = (does: string, sign: Icon, text: string, task: TeamTask) =>
+        button(does, [icon(sign), text], () => start(task), "link");
+    return make("section card other-tasks", {}, heading(_("Other tasks")),
+        hasKeeper(team) && [
+            link("write-phrase", "paper", _("Write down my recovery phrase"), writeOwnPhrase),
+            !worksAlone(team) && [
+                link("make-journal", "mail", _("Make a journal file"), makeJournalFile),
+                link("carry", "save", _("Carry in a reply file"), () => carryReplies(key))],
+            !isAdministrator(team) && !team.me?.revoked && link("invite-again", "plus",
+                _("Invite a returning or elected person"), invitePerson)],
+        team.journal && state.quorum > 0 && !team.me?.revoked && [
+            link("propose-administrator", "person", _("Replace the administrator"),
+                replaceAdministrator),
+            link("propose-trustees", "people", _("Replace a trustee"), replaceTrustee)],
+        showPages && link("pages-for-others", "globe", _("Pages for others"), () => showPages()),
+        link("help", "film", _("Join another film"), () => leaveFor(helpSomebody)),
+        state.quorum > 0 && ownKeyCode(state));
+}
+
+function waitingColumn(team: Team, start: StartTask, first?: Preview) {
+    const items = waitingItems(team), due = items.filter((one) => one.due);
+    const opened = first?.would_approve;
+    const entry = (one: WaitingItem) => one.does !== "request-" + opened?.request &&
+        choice(one.does, one.sign, one.title, one.about, () => start(one.task),
+            one === due[0] && !opened && team.state.waiting === 0);
+    return [team.me?.revoked && warning(_("Your key is revoked. Ask for a new invitation."), " ",
+        button("new-key", _("Make a new key"), () => goOutside(() => helpSomebody(makeKeys)))),
+    oldKitsWarning(team.oldKits), mailPanels(team, start),
+    due.length > 0 ? make("section col", { id: "due" },
+        opened && requestPanel(opened, (decision) =>
+            start(() => decideRequest(decision, opened, team.key, first))), due.map(entry))
+        : team.journal && team.state.waiting === 0 && make("section card", {}, worksAlone(team)
+            ? row(tile("person"), _("You work alone"),
+                _("Invite an editor to share footage. Make a kit for somebody who backs up cards."))
+            : row(tile("check"), _("Nothing is waiting for you"))),
+    !worksAlone(team) && dropZone((files) => routeFiles(files, team.key)),
+    journalNotes(team.journal ?? team.state),
+    items.length > due.length &&
+        folded(_("Earlier requests and motions"), items.filter((one) => !one.due).map(entry))];
+}
+
+/** The first request is answered in place, unless it needs room for warnings. */
+async function previewFirstRequest(team: Team) {
+    const first = hasKeeper(team) && team.state.waiting === 0 && team.requests.find(isRequestDue);
+    const tried = first ? await tryAnswer("try-approve", first.request, team.key) : undefined;
+    const request = tried?.exit === 0 && tried.would_approve;
+    return request && isRequestDue(request) && !requestWarnings(request).some(Boolean) &&
+        !journalNotes(tried) ? tried : undefined;
+}
+
+async function askTask(team: Team) {
+    const { plugs } = world, first = await previewFirstRequest(team);
+    // A locked locker waits for nobody, so it is not counted.
+    navigation().counts.set("people",
+        waitingItems(team).filter((one) => one.due && one.sign !== "lock").length);
+    return question<TeamTask>("people", (start) => [
+        !hasKeeper(team) && world.plugs !== plugs && start(() => {}), peopleHead(team, start),
+        make("div people-columns", {},
+            make("div col", {}, waitingColumn(team, start, first), otherTasks(team, start)),
+            make("div col", {}, roster(team, start)))]);
+}
+
+/** People, even if the key has an unfinished checklist. */
+export async function showTeam(key: Key) {
+    for (;;) {
+        const team = await loadTeam(key);
+        await (await askTask(team))(team);
     }
-    const [{ people }, { kits }, status] = answers;
-    const me = people.find((one: Told) => one.words === desk.state.key_words);
-    host.team.noteOldKits(status);
-    return { ...desk, people, kits, status, me,
-        manages: desk.state.role === "maker" && !me?.revoked };
 }
 
-function teamRow(id: string, name: any, facts: any[], buttons: any) {
-    return make("div team-row", { id }, make("div", {}, make("b", {}, name),
-        make("p", {}, facts.filter(Boolean).map((fact, i) => [i > 0 && APART, fact]))),
-    make("div", {}, buttons));
+export function showPeople(key: Key) {
+    return hasUnfinishedSetup(key) ? showChecklist(key) : showTeam(key);
 }
 
-/** @param text a state that somebody should do something about */
-function needsAttention(text: string) {
-    return make("strong", {}, text);
+/** Opens this key for all places, and leaves the current journey for People. */
+export function enterPeople(key: Key) {
+    useKey(key);
+    goTo("people");
+    return never();
 }
 
-/**
- * @param one a person or kit
- * @param all of its kind
- */
-function distinctName(one: Told, all: Told[]) {
-    return [named(one.alias), all.some((other) => other !== one && other.alias === one.alias) &&
-        [APART, named(one.key.slice(0, 8)), APART, dayOf(one.named)]];
-}
-
-function personFacts(one: Told, team: Told) {
-    const lockers = (granted: boolean) => listed(one.lockers
-        .filter((locker: Told) => locker.granted === granted)
-        .map((locker: Told) => locker.locker));
-    const invited = one.role === "trustee" ? !one.accepted : one.role === "member" && !one.wrote;
-    return [one.role === "maker" ? _("administrator")
-        : one.role === "trustee" ? _("trustee") : _("member"),
-    one === team.me && _("your key"),
-    one.revoked ? needsAttention(_("revoked")) : invited && needsAttention(_("no answer yet")),
-    lockers(true) && say(_("can read %s"), lockers(true)),
-    lockers(false) && say(_("has asked for %s"), lockers(false))];
-}
-
-function teamPeople(team: Told, offer: Offer) {
-    const { people, manages, state } = team;
-    return make("section", {}, heading(_("People")),
-        state.quorum > 0 &&
-            soft(say(_("Approvals needed: %1$s of %2$s."), state.quorum, state.trustees.length)),
-        people.map((one: Told) => teamRow("row-" + one.key, distinctName(one, people),
-            personFacts(one, team), manages && one.role === "member" && !one.revoked && [
-                state.quorum === 0 && lockersToGrant(team.lockers, one).length > 0 && offer(
-                    "grant-" + one.key, _("Grant a locker"), () => grantLockers(one, team.key)),
-                offer("revoke-" + one.key, _("Revoke"), () => revokeHolder(one, team.key))])),
-        manages && [offer("invite", _("Invite somebody"), (desk) => invitePerson(desk)),
-            offer("received", _("Open a file that you received"), chooseTeamFiles)]);
-}
-
-function kitFacts(kit: Told, status: Told) {
-    const missed = kit.keepers.filter((one: Told) => !one.known || one.moved)
-        .map((one: Told) => one.name);
-    return [say(_("Rolls backed up: %s"), kit.rolls), kit.revoked ? needsAttention(_("revoked"))
-        : (missed.length > 0 || oldKitNames(status).includes(kit.alias)) &&
-            needsAttention(_("must be replaced")),
-    !kit.revoked && missed.length > 0 && say(_("cannot write to %s"), listed(missed))];
-}
-
-function teamKits({ kits, status, manages, key }: Told, offer: Offer) {
-    return make("section", {}, heading(_("Kits")),
-        soft(_("A kit backs up cards, but cannot read the film.")), oldKitsWarning(status),
-        kits.map((one: Told) => teamRow("row-" + one.key, distinctName(one, kits),
-            kitFacts(one, status), manages && !one.revoked &&
-                offer("revoke-" + one.key, _("Revoke"), () => revokeHolder(one, key)))),
-        manages && offer("make-kit", _("Make a kit"), () => makeCrewKit(key)));
-}
-
-function teamKeepers({ status, manages, key }: Told, offer: Offer) {
-    const { servers } = host.team;
-    return make("section", {}, heading(_("Keepers")),
-        status.keepers.map((one: Told, i: number) =>
-            teamRow("keeper-" + i, named(one.name), [
-                one.kind === "folder" ? _("disk") : _("server"), one.country && named(one.country),
-                one.lost ? _("lost for ever")
-                    : one.away ? needsAttention(_("not connected")) : _("connected")],
-            servers && one.kind !== "folder" && !one.lost && offer("credentials-" + one.name,
-                _("Enter new credentials"), () => servers.changeCredentials(one, key)))),
-        manages && [offer("add-disk", _("Add a disk"), () => host.team.addDisk(status, key)),
-            servers && offer("add-server", _("Add a server"), () => servers.add({ key }))]);
-}
-
-function teamLosses({ state, manages, ready, people, me, key }: Told, offer: Offer) {
-    return make("section", {}, heading(_("When something is lost or taken")),
-        manages && offer("seized", _("A laptop or key was taken"), () => afterSeizure(key)),
-        ready && state.quorum > 0 && !me?.revoked && [
-            offer("propose-administrator", _("Replace the administrator"), replaceAdministrator),
-            offer("propose-trustees", _("Replace a trustee"), replaceTrustee)],
-        people && !manages && !me?.revoked && offer("invite-again",
-            _("Invite a returning or elected person"), (desk) => invitePerson(desk)),
-        people && offer("write-phrase", _("Write down my recovery phrase"), writeOwnPhrase),
-        comeBackButton(), state.quorum > 0 && ownKeyCode(state));
-}
-
-/** Also offered while no key is plugged in. */
-export function comeBackButton() {
-    return button("come-back", _("I have a recovery phrase"),
-        () => go(async () => go(showPeople, await comeBack())));
-}
-
-function teamView(team: Told, done: (task: Task) => void) {
-    const offer: Offer = (does, label, task, kind) => button(does, label, () => done(task), kind);
-    const due = deskItems(team).filter((one) => one.due);
-    return [heading(say(_("The team of %s"), team.key.name)),
-        team.me?.revoked && warning(_("Your key is revoked. Ask for a new invitation.")),
-        sourceBoxes(team.state, offer),
-        due.length > 0 && make("section", { id: "due" }, heading(_("What is waiting")),
-            due.map((one) => teamChoice(one.does, one.title, one.about, () => done(one.task)))),
-        team.people && [teamPeople(team, offer), teamKits(team, offer)],
-        team.status.keepers && teamKeepers(team, offer), teamLosses(team, offer),
-        make("section", {}, offer("again", _("Check again"), () => {}),
-            team.people && team.state.quorum > 0 && [
-                offer("make-journal", _("Make a journal file"), makeJournalFile),
-                offer("carry", _("Carry in a reply file"), carryReplies)])];
-}
-
-/**
- * @param given a key; without it, the user chooses one
- * @param dropped files that were dropped on the window
- */
-export async function showPeople(given?: Told, dropped: Blob[] = []) {
-    const key = (given && await unlock(given)) || await host.team.chooseKey();
-    const waiting = [...dropped]; // until a keeper is connected
-    while (key?.paths && await host.people.mayWrite() !== -1) {
-        const team = await readTeam(key);
-        if (team.failed?.error_kind === "mail-bad-copy" && await forgetJournalFile(key))
-            continue;
-        if (team.failed) {
-            await explainFailure(() => _("The journal cannot be read"), team.failed);
-            break;
-        }
-        const file = team.people && waiting.shift();
-        const task = file ? () => takeTeamFile(file, team)
-            : await question("team", (done) => teamView(team, done));
-        await task(team);
+/** Reads the team, and asks for a keeper until it `suffices`. Returns nothing after "Back". */
+export async function connectedTeam(key: Key, suffices = hasKeeper) {
+    for (;;) {
+        const team = await loadTeam(key);
+        if (suffices(team))
+            return team;
+        if (await host.people.chooseKeepers(true) === BACK)
+            return undefined;
     }
-    host.team.leave();
 }

@@ -1,34 +1,37 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The changes that begin on the team's screen (team.js): revoking a key, granting lockers, taking
-// received files, and explaining a vote before it is proposed.
+// Changes that begin in People: revoking a key, granting lockers, taking received files, and
+// explaining a vote before it is proposed.
 
 import { part } from "../../common/basics";
-import { make } from "../../common/dom";
+import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { back, button, form, submit } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
-import { big, heading, warning } from "../core/parts";
+import { type Key, type Locker } from "../core/keys";
+import { big, folded, heading, warning } from "../core/parts";
 import { bytesOf } from "../core/paths";
-import { moment, question } from "../core/screen";
+import { type Back, BACK, moment, question } from "../core/screen";
 import { listed, named, say } from "../core/text";
-import { type Told } from "../core/told";
-import { teamChoice } from "./kit";
-import { askFiles, explainFailure, tell } from "./parts";
+import { warningNotes, warningsOf } from "../core/warnings";
+import { addRemoteKeeper } from "../keepers/remote_keeper";
+import { startNewFilm } from "../setup/start";
+import { type Holder, type ListedPerson } from "./answers";
+import { askFiles, explainFailure, leaveFor, NOT_FOR_ME, tell } from "./parts";
 import {
     compareContactCode, contactFields, invitePerson, proposeAdministrator, proposeTrustees,
 } from "./propose";
-import { afterSeizure } from "./seizure";
+import { isAdministrator, type Team } from "./team_state";
 
 /**
  * The command gets the key, because two holders can have one name.
  * @param holder a member or a kit
  * @returns it was revoked
  */
-export async function confirmAndRevoke(holder: Told, key: Told): Promise<boolean> {
+export async function confirmAndRevoke(holder: Holder, key: Key): Promise<boolean> {
     const kit = holder.role === "kit";
-    if (!await question("confirm-revoke", (done) => [
+    if (!await question<boolean>("confirm-revoke", (done) => [
         heading(say(_("Revoke the key of %s?"), holder.alias)),
         kit ? [big(_(
             "Revoke an old kit only when its crew has the new one, and has sent everything.")),
@@ -42,19 +45,10 @@ export async function confirmAndRevoke(holder: Told, key: Told): Promise<boolean
     const answer = await run(kit ? "revoke-kit" : "revoke-person", { holder: holder.key }, key);
     if (answer.exit !== 0)
         await explainFailure(() => _("The work was not finished"), answer);
+    else if (warningsOf(answer).length > 0)
+        await tell("revoked", () => [heading(say(_("The key of %s is revoked"), holder.alias)),
+            warningNotes(answer)]);
     return answer.exit === 0;
-}
-
-/** Asks why first: revoking alone does not keep future cards from a thief. */
-export async function revokeHolder(holder: Told, key: Told) {
-    const why = await question("revoke-why", (done) => [
-        heading(say(_("What happened to the key of %s?"), holder.alias)),
-        teamChoice("taken", _("It was taken or lost, or I am not sure"),
-            _("Revoke it, and protect future cards."), () => done("taken")),
-        teamChoice("unused", _("It is safe, but no longer needed"), _("Only revoke it."),
-            () => done("unused")), back(done)]);
-    if (why !== -1)
-        await (why === "taken" ? afterSeizure(key, holder) : confirmAndRevoke(holder, key));
 }
 
 // ---- grants, in a production without trustees ----
@@ -63,13 +57,13 @@ export async function revokeHolder(holder: Told, key: Told) {
  * @param lockers of `locker list`
  * @param person whose lockers are left out
  */
-export function lockersToGrant(lockers: Told[], person?: Told): string[] {
+export function lockersToGrant(lockers: Locker[], person?: ListedPerson): string[] {
     return lockers.filter((one) => one.state !== "shut").map((one) => one.locker).filter((name) =>
-        !person?.lockers.some((has: Told) => has.granted && has.locker === name));
+        !person?.lockers.some((has) => has.granted && has.locker === name));
 }
 
 /** @param name of the person */
-export function askGrants(name: string, lockers: string[]): Promise<string[] | -1> {
+export function askGrants(name: string, lockers: string[]): Promise<string[] | Back> {
     const ticked = () => lockers.filter((locker, i) =>
         (part("locker-" + i) as HTMLInputElement).checked);
     return question("grants", (done) => [form("grants", () => done(ticked()),
@@ -82,7 +76,7 @@ export function askGrants(name: string, lockers: string[]): Promise<string[] | -
         submit(_("Continue")), back(done))]);
 }
 
-export async function grantLockers(person: Told, key: Told) {
+export async function grantLockers(person: ListedPerson, key: Key) {
     const failed = () => _("The work was not finished");
     const [file] = await askFiles("contact-file", () => [
         heading(say(_("Grant a locker to %s"), person.alias)),
@@ -91,13 +85,13 @@ export async function grantLockers(person: Told, key: Told) {
         return undefined;
     const card = await run("show-contact", { upload: file });
     if (card.key_words !== person.words)
-        return explainFailure(failed, card.exit !== 0 ? card : { error_kind: "not-for-me" });
+        return explainFailure(failed, card.exit !== 0 ? card : NOT_FOR_ME);
     const contact = { ...card, file, alias: person.alias }, list = await run("unlock", {}, key);
     if (list.exit !== 0)
         return explainFailure(failed, list);
     const lockers = await compareContactCode(contact)
-        ? await askGrants(person.alias, lockersToGrant(list.lockers, person)) : -1;
-    if (lockers === -1 || lockers.length === 0)
+        ? await askGrants(person.alias, lockersToGrant(list.lockers, person)) : BACK;
+    if (lockers === BACK || lockers.length === 0)
         return undefined;
     moment();
     for (const locker of lockers) {
@@ -112,38 +106,31 @@ export async function grantLockers(person: Told, key: Told) {
 
 // ---- received files ----
 
-async function takeAcceptance(file: Blob, key: Told) {
+async function takeAcceptance(file: Blob, key: Key) {
     const answer = await run("take-acceptance", { upload: file }, key);
     if (answer.exit !== 0)
         return explainFailure(() => _("This file cannot be used here"), answer);
     return tell("acceptance-taken", () => [
-        heading(answer.acks.every((one: Told) => one.known)
+        heading(answer.acks.every((one) => one.known)
             ? _("You had this file already") : _("The file is recorded in the journal")),
-        answer.acks.map((one: Told) =>
+        answer.acks.map((one) =>
             one.accepted && big(named(one.trustee), ": ", _("This person has accepted.")))]);
 }
 
-export async function takeTeamFile(file: Blob, team: Told) {
+export async function takeTeamFile(file: Blob, team: Team) {
     const { key } = team;
     moment();
     if ((await run("show-contact", { upload: file })).exit === 0)
         return invitePerson(team, file);
     const { found = [] } = await run("identify", { upload: file });
     const has = (kind: string) =>
-        found.some((one: Told) => one.kind === kind);
-    if (has("keeper-invitation") && team.manages && host.team.servers)
-        return host.team.servers.add({ key, invitation: file });
+        found.some((one) => one.kind === kind);
+    if (has("keeper-invitation") && isAdministrator(team) && host.team.reachesServers())
+        return addRemoteKeeper({ key, invitation: file });
     if (has("request"))
         return tell("request-for-trustees", () => [heading(_("Send this file to the trustees")),
             big(_("It asks for a locker. Only the trustees can approve that."))]);
     return takeAcceptance(file, key);
-}
-
-export async function chooseTeamFiles(team: Told) {
-    const files = await askFiles("team-files", () => [heading(_("Open a file that you received")),
-        big(_("For example a contact file, or a trustee's acceptance."))], true);
-    for (const file of files)
-        await takeTeamFile(file, team);
 }
 
 // ---- votes ----
@@ -152,34 +139,47 @@ export async function chooseTeamFiles(team: Told) {
  * @param name of the screen
  * @returns the user goes on
  */
-async function explainVote(name: string, title: () => string, steps: () => string[]): Promise<boolean> {
-    const list = (items: any[]) =>
-        make("ol steps", {}, items.map((item) => make("li", {}, item)));
-    return await question(name, (done) => [heading(title()), list(steps()),
-        make("div box", {}, heading(say(_("For each trustee who has only %s"), "safelight.html")),
+async function explainVote(name: string, title: () => string, steps: () => string[]) {
+    const list = (items: Content[]) =>
+        make("ol task-steps", {}, items.map((item) => make("li", {}, item)));
+    return await question<void | Back>(name, (done) => [heading(title()), list(steps()),
+        folded(say(_("For each trustee who has only %s"), "safelight.html"),
             list([say(_("That page cannot vote. Send them %s and a journal file."), "app.html"),
                 say(_("They open it in Chrome or Edge, and click “%1$s”, then “%2$s”."),
-                    _("Be a member or a trustee"),
+                    _("Somebody asked me to help"),
                     _("I have a key file from %s").replace("%s", "safelight.html")),
                 _("They send you a reply file. Each of their steps needs a new journal file.")])),
-        button("continue", _("Continue"), done, "main"), back(done)]) !== -1;
+        button("continue", _("Continue"), done, "main"), back(done)]) !== BACK;
 }
 
-export async function replaceAdministrator(team: Told) {
-    if (await explainVote("replace-administrator", () => _("Replace the administrator"), () => [
+async function explainNoVote(aboutAdministrator: boolean) {
+    if (await question<void | Back>("no-trustees", (done) => [
+        heading(_("This film has no trustees")), aboutAdministrator && [
+            big(_("Nobody can replace the administrator's key. A copy or its recovery phrase still works.")),
+            warning(_("Whoever took that key and its passphrase can read all cards, even future ones. Start a new film for those.")),
+            button("new-film", _("Start a new film"), done, "main")], back(done)]) !== BACK)
+        await leaveFor(startNewFilm);
+}
+
+export async function replaceAdministrator(team: Team) {
+    if (team.state.quorum === 0)
+        return explainNoVote(true);
+    return await explainVote("replace-administrator", () => _("Replace the administrator"), () => [
         _("You choose the new administrator's contact file."),
         _("More than half of today's trustees vote yes, each after a call."),
         _("You invite the new administrator, unless they are a member already."),
-        _("The new administrator takes office. That revokes the old key.")]))
-        await proposeAdministrator(team);
+        _("The new administrator takes office. That revokes the old key.")]) &&
+        proposeAdministrator(team);
 }
 
-export async function replaceTrustee(team: Told) {
-    if (await explainVote("replace-trustee", () => _("Replace a trustee"), () => [
+export async function replaceTrustee(team: Team) {
+    if (team.state.quorum === 0)
+        return explainNoVote(false);
+    return await explainVote("replace-trustee", () => _("Replace a trustee"), () => [
         _("All trustees are replaced. Those who stay make a new key, on another stick."),
         _("You choose the contact files of all the new trustees."),
         _("More than half of today's trustees vote yes, each after a call."),
         _("They hand their shares on. You invite the new trustees, who accept."),
-        _("The old trustees confirm. Once the new keys work, they destroy their old ones.")]))
-        await proposeTrustees(team);
+        _("The old trustees confirm. Once the new keys work, they destroy their old ones.")]) &&
+        proposeTrustees(team);
 }

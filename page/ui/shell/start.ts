@@ -12,7 +12,7 @@ import { pageHead, small } from "../core/parts";
 import { show } from "../core/screen";
 import { world } from "../core/world";
 import { showLostOrTaken } from "../people/lost";
-import { helpSomebody } from "../people/people";
+import { helpSomebody } from "../people/help";
 import { startNewFilm } from "../setup/start";
 import { openFilm } from "./open";
 import { goOutside, useChrome } from "./places";

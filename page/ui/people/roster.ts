@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The lists of trustees, members and kits with their states, and the administrator's screen for
+// one of them.
+
+import { type Content, make } from "../../common/dom";
+import { icon } from "../../common/icons";
+import { _ } from "../../common/language";
+import { back, button, choice } from "../core/controls";
+import { heading, listPanel, pill, row, small, soft, tile, type Tone } from "../core/parts";
+import { type Back, BACK, question } from "../core/screen";
+import { facts, listed, named, plain, say } from "../core/text";
+import { type Holder, type ListedKit, type ListedPerson } from "./answers";
+import { makeCrewKit } from "./kit";
+import { dayOf, failureBox } from "./parts";
+import { afterSeizure, oldKitNames } from "./seizure";
+import { confirmAndRevoke, grantLockers, lockersToGrant } from "./team_changes";
+import { isAdministrator, type StartTask, type Team, type TeamTask } from "./team_state";
+
+export function initialOf(name: string, tone: Tone = "") {
+    return tile({ text: [...plain(name)][0]?.toUpperCase() ?? "?" }, tone);
+}
+
+/** Two holders can have one name. */
+export function distinctName(one: Holder, all: Holder[]) {
+    const shared = all.some((other) => other !== one && other.alias === one.alias);
+    return facts(named(one.alias), ...shared ? [named(one.key.slice(0, 8)), dayOf(one.named)] : []);
+}
+
+export function holderRole({ role }: { role: string }) {
+    const names: Record<string, string> =
+        { maker: _("administrator"), trustee: _("trustee"), kit: _("kit") };
+    return names[role] ?? _("member");
+}
+
+function personFacts(one: ListedPerson, team: Team) {
+    const lockers = (granted: boolean) => listed(one.lockers
+        .filter((locker) => locker.granted === granted).map((locker) => locker.locker));
+    return facts(holderRole(one), one === team.me && _("your key"),
+        lockers(true) && say(_("can read %s"), lockers(true)),
+        lockers(false) && say(_("has asked for %s"), lockers(false)));
+}
+
+function personState(one: ListedPerson, team: Team) {
+    if (one.revoked)
+        return pill(_("revoked"), "x", "bad");
+    if (one.role === "trustee" ? !one.accepted
+        : one.role === "member" && !one.wrote && one !== team.me)
+        return pill(_("no answer yet"), "clock", "warn");
+    return one.role === "trustee" && pill(_("Ready"), "check");
+}
+
+function missedKeepers(kit: ListedKit) {
+    return listed(kit.keepers.filter((one) => !one.known || one.moved).map((one) => one.name));
+}
+
+function kitFacts(kit: ListedKit) {
+    return facts(say(_("Rolls backed up: %s"), kit.rolls),
+        !kit.revoked && missedKeepers(kit) && say(_("cannot write to %s"), missedKeepers(kit)));
+}
+
+function kitState(kit: ListedKit, team: Team) {
+    return kit.revoked ? pill(_("revoked"), "x", "bad")
+        : (missedKeepers(kit) || oldKitNames(team.oldKits).includes(kit.alias)) &&
+            pill(_("must be replaced"), "alert", "warn");
+}
+
+/** Revoking has two choices, because revoking alone does not keep future cards from a thief. */
+async function manageHolder(one: ListedPerson | ListedKit, team: Team) {
+    const { key, state } = team, person = team.people.find((other) => other === one);
+    const task = await question<TeamTask | Back>("holder", (done) => [
+        heading(distinctName(one, [...team.people, ...team.kits])),
+        soft(person ? personFacts(person, team) : "rolls" in one && kitFacts(one)),
+        person && state.quorum === 0 && lockersToGrant(key.lockers, person).length > 0 &&
+            choice("grant", "film", _("Grant a locker"), _("Choose that person's contact file."),
+                () => done(() => grantLockers(person, key))),
+        !person && button("make-kit", _("Make a kit"), () => done(() => makeCrewKit(key))),
+        heading(_("Revoke the key")),
+        choice("taken", "alert", _("It was taken or lost, or I am not sure"),
+            _("Revoke it, and protect future cards."), () => done(() => afterSeizure(key, one))),
+        choice("unused", "x", _("It is safe, but no longer needed"), _("Only revoke it."),
+            () => done(() => confirmAndRevoke(one, key))), back(done)]);
+    return task !== BACK && task(team);
+}
+
+function holderRow(one: ListedPerson | ListedKit, team: Team, start: StartTask, about: Content,
+    state: Content) {
+    const isKit = one.role === "kit", id = "row-" + one.key;
+    const content = [isKit ? tile("card") : initialOf(one.alias), make("span grow", {},
+        make("b", {}, distinctName(one, isKit ? team.kits : team.people)), small(about)), state];
+    return isAdministrator(team) && !one.revoked && (isKit || one.role === "member")
+        ? make("button row holder", { id, type: "button",
+            onclick: () => start(() => manageHolder(one, team)) }, content, icon("next"))
+        : make("div row", { id }, content);
+}
+
+export function roster(team: Team, start: StartTask) {
+    const { key, state, people, kits } = team;
+    const rows = (trustees: boolean) => people.filter((one) =>
+        (one.role === "trustee") === trustees)
+        .map((one) => holderRow(one, team, start, personFacts(one, team), personState(one, team)));
+    return [team.failedList && failureBox(team.failedList),
+        state.quorum > 0 && listPanel(
+            say(_("Trustees: any %1$s of %2$s unlock"), state.quorum, state.trustees.length),
+            false, people.length > 0 ? rows(true)
+                : state.trustees.map((one) => row(initialOf(one.alias), named(one.alias)))),
+        people.length > 0 && listPanel(_("Members"), false, rows(false)),
+        (kits.length > 0 || isAdministrator(team)) && listPanel(
+            [_("Kits"), small(_("A kit backs up cards, but cannot read the film."))],
+            isAdministrator(team) &&
+                button("make-kit", _("Make a kit"), () => start(() => makeCrewKit(key)), "link"),
+            kits.map((one) => holderRow(one, team, start, kitFacts(one), kitState(one, team))))];
+}

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Reads what People shows: the key's role, what waits for its owner, and everybody's state.
+
+import { _ } from "../../common/language";
+import { type Answer, type AnswerOf } from "../core/answers";
+import { actions, button } from "../core/controls";
+import { host } from "../core/host";
+import { run } from "../core/jobs";
+import { type Key } from "../core/keys";
+import { failedWith } from "../core/messages";
+import { big, heading } from "../core/parts";
+import { BACK, moment, question } from "../core/screen";
+import { loadStatus } from "../core/status";
+import {
+    type ListedKit, type ListedPerson, type LockerRequest, type Motion, type OldKits,
+    type TextToSign,
+} from "./answers";
+import { forgetJournalFile } from "./mail";
+import { failureBox, tell } from "./parts";
+import { restoreKey } from "./recovery_phrase";
+import { readLockers } from "./request";
+
+export interface Team {
+    key: Key;
+    state: AnswerOf<"mail-state">;
+    /** The answer that listed the requests. It is absent if there is no journal to read. */
+    journal?: Answer;
+    requests: LockerRequest[];
+    texts: TextToSign[];
+    motions: Motion[];
+    /** People and kits are listed only while a keeper is connected. */
+    people: ListedPerson[];
+    kits: ListedKit[];
+    me?: ListedPerson;
+    oldKits: OldKits;
+    failedList?: Answer;
+}
+
+/** What a button of People does. The team is read again afterwards. */
+export type TeamTask = (team: Team) => unknown;
+export type StartTask = (task: TeamTask) => void;
+
+export function hasKeeper(team: Team) {
+    return team.state.source === "keepers";
+}
+
+export function isAdministrator(team: Team) {
+    return team.state.role === "maker" && team.people.length > 0 && !team.me?.revoked;
+}
+
+/** Two administrators are in force until the new one revokes the old key. */
+export function mayTakeOffice({ state, motions, people }: Team) {
+    return state.role === "maker" && motions.some((one) => one.what === "maker" && one.holds) &&
+        people.filter((one) => one.role === "maker" && !one.revoked).length > 1;
+}
+
+async function withHolders(team: Team): Promise<Team> {
+    const { key, state } = team;
+    const persons = await run("people", {}, key), crews = await run("kits", {}, key);
+    const { people = [] } = persons, { kits = [] } = crews;
+    // `status` is slow, and a kit can be old only if a locker was replaced.
+    const status = kits.length > 0 && key.lockers.some((one) => one.replaced_by)
+        ? await loadStatus(key) : undefined;
+    host.team.noteOldKits(status ?? {});
+    return { ...team, people, kits, oldKits: status ?? {},
+        me: people.find((one) => one.words === state.key_words),
+        failedList: [persons, crews, status].find((one) => one && one.exit !== 0) };
+}
+
+/** @returns the team, or the answer that failed */
+async function readTeam(key: Key): Promise<Team | Answer> {
+    moment();
+    const state = await run("mail-state", {}, key);
+    if (state.exit !== 0)
+        return state;
+    const team: Team =
+        { key, state, requests: [], texts: [], motions: [], people: [], kits: [], oldKits: {} };
+    if (state.role !== "trustee")
+        await readLockers(key);
+    if (!hasKeeper(team) && state.source !== "mail")
+        return team;
+    const journal: AnswerOf<"requests"> = state.quorum === 0 ? { ...state, requests: [] }
+        : await run(state.role === "trustee" ? "requests" : "motions", {}, key);
+    if (journal.exit !== 0)
+        return journal;
+    const { requests = [], texts = [], orders: motions = [] } = journal;
+    Object.assign(team, { journal, requests, texts, motions });
+    return hasKeeper(team) ? withHolders(team) : team;
+}
+
+/** A key in memory would lose the answers and new lockers that wait in it. */
+async function askForStick() {
+    await question("key-in-memory", (done) => [heading(_("First put your key on a USB stick")),
+        big(_("Your key is only in memory, so your answers and changes could be lost.")),
+        big(_("You need your recovery phrase and a USB stick.")),
+        button("come-back", _("Continue"), done, "main")]);
+    await restoreKey();
+}
+
+function unreadableView(answer: Answer, done: (connect: boolean) => void) {
+    return [heading(_("The journal cannot be read")), failureBox(answer),
+        actions(button("again", _("Try again"), () => done(false), "main"),
+            button("keepers", _("Connect a keeper"), () => done(true)))];
+}
+
+/** Reads the team, and offers a remedy for each failure until that succeeds. */
+export async function loadTeam(key: Key): Promise<Team> {
+    while (key.memory)
+        await askForStick();
+    if (await host.allowWriting() === BACK) {
+        await tell("people-needs-writing", () => [heading(_("People")),
+            big(_("This screen writes to your key and the keepers. Allow that first."))]);
+        return loadTeam(key);
+    }
+    const read = await readTeam(key);
+    if (!("exit" in read))
+        return read;
+    const repaired = failedWith(read, "mail-bad-copy") && await forgetJournalFile(key);
+    if (!repaired &&
+        await question<boolean>("people-unreadable", (done) => unreadableView(read, done)))
+        await host.people.chooseKeepers(true);
+    return loadTeam(key);
+}

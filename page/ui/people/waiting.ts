@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What waits for the owner of a key: requests, texts, motions, locked lockers, and mail to send.
+
+import { type Content, make } from "../../common/dom";
+import { type Icon } from "../../common/icons";
+import { _ } from "../../common/language";
+import { actions, button } from "../core/controls";
+import { host } from "../core/host";
+import { row, tile } from "../core/parts";
+import { named, say } from "../core/text";
+import { answerRequest, requestTitle } from "./answer";
+import { type LockerRequest, type Matter } from "./answers";
+import { mailAge, makeReplyFile, openJournalFile } from "./mail";
+import { motionProgress, motionTitle, openMotion } from "./motions";
+import { takeOffice } from "./propose";
+import { askForLocker, needsTrustees } from "./request";
+import { answerText, textTitle, waitingRule } from "./sign_text";
+import { hasKeeper, mayTakeOffice, type StartTask, type Team, type TeamTask } from "./team_state";
+
+export interface WaitingItem {
+    does: string;
+    sign: Icon;
+    title: Content;
+    about: Content;
+    due: boolean;
+    task: TeamTask;
+}
+
+function outcomeOf(one: Matter) {
+    return (one.said_yes && _("You have said yes.")) || (one.said_no && _("You have said no.")) ||
+        (one.expired && _("This request has expired.")) || (one.revoked && _("revoked"));
+}
+
+export function isRequestDue(one: LockerRequest) {
+    return !one.answered && !one.expired && !one.revoked;
+}
+
+export function waitingItems(team: Team): WaitingItem[] {
+    const { key, state, requests, texts, motions } = team;
+    const office: WaitingItem = { does: "take-office", sign: "key", due: true, task: takeOffice,
+        title: _("Take office as administrator"), about: "" };
+    return [
+        ...mayTakeOffice(team) ? [office] : [],
+        ...motions.map((one): WaitingItem => ({
+            does: "motion-" + one.order, sign: "people", title: motionTitle(one),
+            about: motionProgress(one), task: () => openMotion(one, team),
+            due: !one.why_not && (!one.holds || (one.next || "done") !== "done") })),
+        ...requests.map((one): WaitingItem => ({
+            does: "request-" + one.request, sign: "phone", title: requestTitle(one),
+            about: outcomeOf(one) || named(one.reason), due: isRequestDue(one),
+            task: () => answerRequest(one, team) })),
+        ...texts.map((one): WaitingItem => ({
+            does: "text-" + one.text, sign: "paper", title: textTitle(one),
+            about: outcomeOf(one) || (one.wait_days > 0 && waitingRule(one)), due: !one.answered,
+            task: () => answerText(one, team) })),
+        ...key.lockers.filter((one) => state.role !== "trustee" && needsTrustees(one))
+            .map((one): WaitingItem => ({
+                does: "locker-" + one.locker, sign: "lock", due: true,
+                title: say(_("The locker %s is locked"), one.locker),
+                about: _("Ask the trustees, or collect their answers."),
+                task: () => askForLocker(one, key) })),
+    ];
+}
+
+/** What must be sent back, and where the journal comes from if no keeper is connected. */
+export function mailPanels(team: Team, start: StartTask) {
+    const { state } = team, byMail = state.source === "mail", replyDue = state.waiting > 0;
+    const reply = (kind = "") =>
+        button("reply", _("Make the reply file"), () => start(makeReplyFile), kind);
+    return [replyDue && make("section card first stack", { id: "reply-due" },
+        row(tile("mail", "act"), _("Send your reply"),
+            _("No journal file shows yet that your answers have arrived.")), reply("main")),
+    !hasKeeper(team) && make("section card stack", { id: "source", "data-source": state.source },
+        byMail ? mailAge(state) : row(tile("disk", "warn"), _("No keeper is connected"),
+            state.source === "outdated" ? _("Your journal file is out of date. Ask for a new one.")
+                : _("Connect a keeper, or ask somebody in the production for a journal file.")),
+        actions(button("keepers", _("Connect a keeper"),
+            () => start(() => host.people.chooseKeepers(true))),
+        button("open-journal", _("Open a journal file"),
+            () => start(() => openJournalFile(team.key))),
+        // A file can show answers that its sender never stored, or that a keeper lost later.
+        byMail && !replyDue && reply()))];
+}
