@@ -57,7 +57,7 @@ async function markArrived(key: Key, number: string) {
         heading(_("Did the receiver report this roll as arrived?")),
         make("p paper", {}, readOut(number)),
         warning(_("Be sure who is speaking. Safelight cannot check this, and skips the roll from now on.")),
-        actions(button("yes", _("It has arrived"), () => done(true), "main"), back(done)),
+        actions(button("yes", _("Mark as arrived"), () => done(true), "main"), back(done)),
     ]) === BACK)
         return;
     moment();
@@ -111,7 +111,7 @@ function parcelRollRow(roll: ParcelRoll, known: StatusRoll | undefined, arrived:
             make("span", {}, make("b", {}, readOut(number)), small(facts(
                 known?.readable && named(known.roll), known && daysAgo(known.claimed),
                 roll.proxy && _("proxy clips"), !roll.finished && _("Backup not finished"))))),
-        roll.parcels === "packed" && button("arrived", _("It has arrived"), arrived, "link"),
+        roll.parcels === "packed" && button("arrived", _("Mark as arrived"), arrived, "link"),
         parcelPill(roll.parcels));
 }
 

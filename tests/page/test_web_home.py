@@ -1,0 +1,193 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Home, its advice about raids, and parcels, in the window. Prints TAP."""
+import re
+import shutil
+import sys
+
+from app_production import files_in
+from laptop import Laptop, run_cases
+from window import (Window, axe_finds_nothing_on_any_screen,
+                    every_screen_fits_and_speaks_every_language)
+
+DISKS = ("Silver", "Black", "Small")
+
+
+def three_disks(laptop: Laptop, need: int, who: str = "") -> None:
+    keepers = [f"--keeper={name}={laptop.plug(name)},device={name}" for name in DISKS]
+    laptop.say(who, "init", "SaltRoad", *keepers, f"--need={need}", "--locker=camera",
+               "--no-passphrase")
+
+
+def shoot(laptop: Laptop, roll: str, *more: str) -> None:
+    laptop.card(roll, roll)
+    laptop.say("", "offload", roll, "--to=camera", f"--roll={roll}", *more)
+
+
+def has_risks(window: Window, **levels: str) -> None:
+    for name, level in levels.items():
+        window.has(f"#risk-{name}[data-level={level}]")
+
+
+def follow_the_advice(laptop: Laptop, need: int) -> None:
+    """The disks that Home says to keep elsewhere must bring the film back by themselves."""
+    three_disks(laptop, need)
+    shoot(laptop, "A001")
+    laptop.say("", "home", "abroad", "--out=spare", "--new-no-passphrase")
+    window = Window(laptop)
+    window.open_film()
+    has_risks(window, disk="survives", raid="lost", key="survives")
+    assert not window.filled() and "safe to format" not in window.text()
+    window.look("home")
+    advice = window.text("#risk-raid button")
+    count = int(re.findall(r"\d+", advice.replace("one", "1"))[0])
+    assert count == 1 or f"{count} other places" in advice, advice
+    for name in DISKS[:count]:
+        has_risks(window, raid="lost")
+        laptop.pull(name)
+        window.reads(f"At {2 - DISKS.index(name)} of 3 keepers")
+    has_risks(window, raid="unknown")  # An unplugged disk may still be on the table.
+    window.look("home-disks-away")
+    window.click("risk-raid")
+    window.reads("which Safelight cannot check: " + ", ".join(DISKS[:count]))
+    window.look("raid-disks-away")
+    for name in DISKS[count:]:
+        laptop.pull(name)
+    for name in DISKS[:count]:
+        laptop.plug(name)
+    laptop.say("spare", "restore", "camera/A001", "out")
+    assert files_in(laptop.top / "out") == files_in(laptop.top / "A001")
+
+
+def the_advice_saves_a_film_that_needs_two_disks(laptop: Laptop) -> None:
+    follow_the_advice(laptop, 2)
+
+
+def the_advice_saves_a_film_that_needs_one_disk(laptop: Laptop) -> None:
+    follow_the_advice(laptop, 1)
+
+
+def the_next_step_is_the_most_urgent(laptop: Laptop) -> None:
+    three_disks(laptop, 2)
+    shoot(laptop, "A001")
+    window = Window(laptop)
+    window.open_film()
+    window.has("[data-step=key].first")
+    has_risks(window, key="lost")
+    window.look("home-only-key")
+    laptop.card("CARD", "A002")
+    laptop.plug("CARD")
+    window.has("[data-step=key]:not(.first)")
+    window.look("home-card")
+    laptop.pull("CARD")
+    for name in DISKS[:2]:
+        for shard in (laptop.top / name).glob("*/f/*/*"):
+            shard.unlink()
+    window.place("home")
+    window.has("[data-step=health].first")
+    has_risks(window, disk="lost", raid="lost")
+    window.look("home-damaged")
+    for name in DISKS:
+        laptop.pull(name)
+    window.has("[data-step=connect]")
+    assert "would survive" not in window.text()
+
+
+def each_dangerous_raid_is_named(laptop: Laptop) -> None:
+    laptop.found("")
+    shutil.rmtree(laptop.top / "Oslo")
+    window = Window(laptop)
+    window.open_film()
+    window.click("risk-raid")
+    window.reads("Not connected or unreachable: Oslo.")
+    window.reads("Everything in France: the film depends on keepers that are not connected.")
+    window.reads("The disk Berlin", ".survived")
+    laptop.say("", "keeper", "lost", "Oslo")
+    window.place("home")
+    window.reads("See what to do", "#risk-raid")  # Moving disks is not enough.
+    window.click("risk-raid")
+    window.reads("Everything in France: the film would be lost.")
+    window.look("raid")
+
+
+def pack_for_a_courier(laptop: Laptop, window: Window) -> None:
+    """Only the ticked roll, and never onto a disk with a key."""
+    window.click("[data-parcels] input")
+    window.click("courier")
+    window.click("no")
+    window.look("no-key-abroad")
+    window.click("anyway")
+    laptop.plug("KEY", "maker")
+    laptop.plug("COURIER")
+    window.has("button[data-does=disk-COURIER]")
+    window.has("div[data-does=disk-KEY]")
+    window.look("courier-disk")
+    window.click("disk-COURIER")
+    window.click("pack")
+    window.reads("Folder: parcels, in COURIER")
+    window.click("done")
+    window.at("send-abroad")
+    assert window.count("[data-parcels=packed]") == window.count("[data-parcels=only-here]") == 1
+    window.click("arrived")
+    window.click("yes")
+    window.has("[data-parcels=arrived]")
+
+
+def a_kit_sends_parcels_and_a_member_receives_them(laptop: Laptop) -> None:
+    three_disks(laptop, 2, "maker")
+    kit = f"--kit={laptop.kit()}"
+    for roll in ("A001", "A002"):
+        shoot(laptop, roll, kit)
+    window = Window(laptop)
+    window.open_film()
+    window.place("keepers")
+    window.click("send-abroad")
+    pack_for_a_courier(laptop, window)
+    assert not re.search("SaltRoad|A00", window.text("body"))
+    for name in DISKS[:2]:
+        laptop.pull(name)
+    window.click("upload")
+    window.click("here")
+    window.reads("Some footage is left out")
+    window.look("parcels-too-few-disks")
+    laptop.plug(DISKS[0])
+    window.click("retry")
+    window.click("pack")
+    window.reads("Folder: parcels, in your personal folder")
+    window.click("done")
+    window.click("member-key")
+    window.reads("A002")
+    for name in DISKS[::2]:
+        laptop.pull(name)
+    window.place("home")
+    window.click("receive-parcels")
+    window.answer("parcels-source", source="../maker")
+    window.has(".wrong")
+    window.look("parcels-source-window")
+    window.answer("parcels-source", source="nowhere")
+    window.click("here")
+    window.reads("The parcels were not received")
+    window.look("parcels-not-received")
+    window.click("more")
+    window.click("disk-COURIER")
+    window.click("here")
+    window.reads("Has not come")
+    window.click("more")
+    window.answer("parcels-source", source="parcels")
+    window.click("here")
+    window.reads("Every known roll has arrived")
+    window.click("footage")
+    window.has("[data-does=clip]", 2)
+    window.place("home")
+    window.has("[data-step=received]")
+    assert "would survive" not in window.text()
+    window.look("home-received")
+
+
+if __name__ == "__main__":
+    CHECKS = [every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]
+    sys.exit(run_cases("web_home", [
+        the_advice_saves_a_film_that_needs_two_disks, the_advice_saves_a_film_that_needs_one_disk,
+        the_next_step_is_the_most_urgent, each_dangerous_raid_is_named,
+        a_kit_sends_parcels_and_a_member_receives_them, *CHECKS,
+    ], short=[the_advice_saves_a_film_that_needs_two_disks, *CHECKS]))
