@@ -10,14 +10,15 @@ if 'cli' in module_dep
   # app.html, through its screens, and its engine alone. Mounts and networks take root.
   foreach part, suite : {'shell': 'long', 'film': 'long', 'firefox': 'long', 'disks': 'root',
                          'engine': 'long', 'network': 'root', 'people': 'long', 'parcels': 'long',
-                         'team': 'long', 'answers': 'long', 'join': 'long', 'setup': 'long'}
+                         'team': 'long', 'answers': 'long', 'join': 'long', 'setup': 'long',
+                         'abroad': 'long'}
     test('app ' + part, find_program('test_app_' + part + '.py'), suite: [suite, 'browser'],
       protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
   # The window of `safelight web`. Its cards and disks are mounted, which takes root.
   foreach part : ['server', 'team', 'disks', 'offload', 'setup',
-                  'film', 'health', 'people']
+                  'film', 'health', 'people', 'home']
     test('window ' + part, find_program('test_web_' + part + '.py'), suite: ['root', 'browser'],
       protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})

@@ -87,13 +87,12 @@ function peopleStep(status: Status): NextStep | false {
         label: _("Continue"), act: () => goTo("people") };
 }
 
-/** The most urgent step comes first. */
+/** Work that has begun comes first, and then the most urgent step. */
 export function nextStep(key: Key, status?: Status): NextStep | false {
     if (status?.exit !== 0)
         return parcelStep() || (status && reachStep(status)) || setupStep(key);
-    return (world.working && parcelStep()) || reachStep(status) ||
-        healthStep(status, "damaged", "disputed") || setupStep(key) || keyStep(status) ||
-        healthStep(status, "weak") || parcelStep() || peopleStep(status) ||
+    return parcelStep() || reachStep(status) || healthStep(status, "damaged", "disputed") ||
+        setupStep(key) || keyStep(status) || healthStep(status, "weak") || peopleStep(status) ||
         (status.rolls.length > 0 && healthStep(status, "unknown"));
 }
 

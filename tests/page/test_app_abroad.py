@@ -1,0 +1,198 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Parcels through the app's screens: a kit backs up a card and packs it, and an editor abroad gets
+the film without any keeper's disk. test_app_parcels.py tests the engine alone. Prints TAP."""
+import functools
+import os
+import pathlib
+import shutil
+import sys
+import tempfile
+
+sys.dont_write_bytecode = True
+import app  # noqa: E402
+import window  # noqa: E402
+from app_film import result, save_to  # noqa: E402
+from app_production import KEEPERS, World, files_in  # noqa: E402
+from app_screens import AppUser, run_cases  # noqa: E402
+from backup_screens import back_up  # noqa: E402
+
+FILM, ROLL = "riverbed", "Harbour01"
+CARD = {b"PRIVATE/M4ROOT/CLIP/C0001.MP4": os.urandom(300_000)}
+EDITOR_CLICKS = 10
+
+
+def make_production(top):
+    world = World(top, FILM)
+    world.native("person", "new", "--home=editor", "--name=Ed", "--out=ed.card", "--no-passphrase")
+    world.native("invite", "ed.card", "--grant=camera", "--out=ed.invite")
+    world.native("person", "accept", "--home=editor", "--yes", "ed.invite")
+    world.native("person", "words", "--way-back")
+    world.native("kit", "camera", "--out", folder(world, "stick") / "set.kit",
+                 "--new-no-passphrase")
+    return world
+
+
+def folder(world, name):
+    (world.top / name).mkdir(exist_ok=True)
+    return world.top / name
+
+
+def give(page, screen, path):
+    page.at(screen)
+    page.drop_folders(path)
+
+
+def open_kit(page, world):
+    page.again()
+    page.open_film(world.top / "stick", [world.top / name for name in KEEPERS])
+
+
+@functools.cache
+def packed(page, world):
+    """Backs up a card with the kit, packs it, and returns the folder of the parcels."""
+    open_kit(page, world)
+    back_up(page, world.card("card", CARD), ROLL, [world.top / name for name in KEEPERS])
+    page.set_online(True)
+    page.click("send-abroad")
+    page.at("offline")
+    page.set_online(False)
+    page.has("[data-parcels=only-here]")
+    page.click("upload")
+    page.click("yes")
+    give(page, "parcels-outbox", world.top / "stick")
+    page.reads("holds a key or kit", ".wrong")
+    page.drop_folders(folder(world, "upload"))
+    page.reads("at 2 Mbit/s")
+    assert not files_in(world.top / "upload")
+    page.click("pack")
+    page.reads("Close this page, and go online")
+    page.look("parcels-packed")
+    page.click("done")
+    page.has("[data-parcels=packed]")
+    assert FILM not in page.text("body") and ROLL not in page.text(".view")
+    page.look("send-abroad")
+    return world.top / "upload/parcels"
+
+
+def begin_with_parcels(page, parcels):
+    page.again()
+    page.clicks = 0
+    page.click("open-film")
+    page.click("have-parcels")
+    give(page, "parcels-source", parcels)
+
+
+def save_the_roll(page, out):
+    page.click("footage")
+    page.click(f"save-roll-{ROLL}")
+    save_to(page, out)
+    assert result(page) == "saved" and files_in(out / ROLL) == CARD, page.text()
+
+
+def an_editor_abroad_gets_the_film(page, world):
+    begin_with_parcels(page, packed(page, world))
+    give(page, "key", world.top / "editor")
+    give(page, "parcels-store", folder(world, "received"))
+    page.reads("Every known roll has arrived")
+    assert not page.filled() and "format" not in page.text()
+    save_the_roll(page, folder(world, "edit"))
+    print("# clicks of the editor abroad:", page.clicks)
+    assert page.clicks <= EDITOR_CLICKS
+
+
+def a_recovery_phrase_is_enough(page, world):
+    """The administrator has a recovery record, and the editor an invitation."""
+    for home in ("home", "editor"):
+        begin_with_parcels(page, packed(page, world))
+        words = world.native("person", "words", f"--home={home}")["words"]
+        page.click("phrase")
+        page.answer("phrase", phrase=" ".join(one["word"] for one in words))
+        if home == "editor":
+            page.at("invitation-file")
+            page.choose("#invitation", [world.top / "ed.invite"])
+            page.click("yes")
+        give(page, "parcels-store", folder(world, f"received-{home}"))
+        save_the_roll(page, folder(world, f"edit-{home}"))
+
+
+def a_damaged_parcel_is_made_again(page, world):
+    downloads = shutil.copytree(packed(page, world), folder(world, "second") / "parcels")
+    parcels = sorted(downloads.iterdir())
+    whole = parcels[-1].read_bytes()
+    parcels[-1].write_bytes(whole[:-100_000])
+    begin_with_parcels(page, downloads)
+    give(page, "key", world.top / "editor")
+    give(page, "parcels-store", folder(world, "second/parcels/inside"))
+    page.reads("outside the folder of the parcels", ".wrong")
+    page.look("parcels-store")
+    page.drop_folders(folder(world, "partly"))
+    page.has("#at-parcels-progress, #at-parcels-received")
+    page.click("lock")
+    page.click("on")
+    if page.screen() == "choose-keepers":
+        page.click("[data-does=no-disks], [data-does=continue]")
+    page.has("#risk-disk")
+    page.click("[data-step=parcels] [data-does=next-step]")
+    page.reads(f"Send these parcels again: {len(parcels)}")
+    page.look("parcels-received")
+    open_kit(page, world)
+    page.place("keepers")
+    page.click("send-abroad")
+    page.at("send-abroad")
+    page.click("again")
+    page.answer("parcels-again", numbers="the last")
+    page.has(".wrong")
+    page.look("parcels-again")
+    page.answer("parcels-again", numbers="۰۱۲۳۴۵۶۷۸۹"[len(parcels)] + "، ")
+    give(page, "parcels-outbox", downloads.parent)
+    page.at("parcels-plan")
+    page.look("parcels-plan")
+    page.click("pack")
+    page.click("done")
+    assert parcels[-1].read_bytes() == whole
+    page.click("arrived")
+    page.look("mark-arrived")
+    page.click("yes")
+    page.has("[data-parcels=arrived]")
+
+
+def home_works_online_and_without_disks(page, world):
+    packed(page, world)
+    page.again()
+    page.set_online(True)
+    page.open_film(world.top / "editor")
+    page.click("[data-step=connect] [data-does=next-step]")
+    page.drop_folders(*(world.top / name for name in KEEPERS))
+    page.click("continue")
+    page.reads("At 3 of 3 keepers")
+    page.reads("Keep 2 up-to-date disks in 2 other places")
+    page.reads("The administrator can invite you again")
+    page.look("home-app")
+    page.set_online(False)
+
+
+def nothing_is_named_or_requested(page, world):
+    stored = files_in(packed(page, world)) | files_in(world.top / "stick/safelight-state")
+    assert any(b"packing/" in path for path in stored)
+    for secret in (FILM.encode(), ROLL.encode(), b"C0001.MP4"):
+        assert not [path for path, content in stored.items() if secret in path + content], secret
+    assert all(url.startswith(("file:", "blob:", "data:")) for url in page.requests), page.requests
+
+
+def main():
+    if why := app.missing():
+        print(f"1..0 # SKIP {why}")
+        return 0
+    checks = [nothing_is_named_or_requested, window.every_screen_fits_and_speaks_every_language,
+              window.axe_finds_nothing_on_any_screen]
+    with tempfile.TemporaryDirectory(dir="/var/tmp") as top, AppUser() as page:
+        return run_cases("app_abroad", [
+            an_editor_abroad_gets_the_film, a_recovery_phrase_is_enough,
+            a_damaged_parcel_is_made_again, home_works_online_and_without_disks, *checks,
+        ], page, make_production(pathlib.Path(top)),
+            short=[an_editor_abroad_gets_the_film, *checks])
+
+
+if __name__ == "__main__":
+    sys.exit(main())
