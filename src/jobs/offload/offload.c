@@ -283,6 +283,9 @@ static sl_rc check_card_unchanged(struct offload *o, struct sl_err *err)
 /* The upload queues hold the disks open, so they are closed while the user unplugs. */
 static sl_rc unplug_and_read_back(struct offload *o, struct sl_err *err)
 {
+    /* A disk may have filled up with the last packs. The user must know before unplugging. */
+    sl_offload_report_progress(o);
+    SL_TRY(sl_unplug_fail_if_keeper_gone(o, err));
     sl_uploader_free(SL_TAKE(o->uploader));
     SL_TRY(sl_unplug_guide_and_read_back(o, err));
     SL_TRY(sl_offload_check_keepers_and_space(o, true, err));

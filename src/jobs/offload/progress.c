@@ -123,6 +123,9 @@ static void fill_progress(const struct offload *o, struct sl_progress *p,
             min_u64(shard_bytes_to_card_bytes(o, queue->pending_bytes), o->checked_bytes);
         keepers[i] = sl_upload_status_to_progress(
             queue, o->slots[i].info->alias, min_u64(o->checked_bytes - backlog, total), total);
+        /* PAGE-6: after the steps of a guided offload, only its read-back counts. */
+        if (o->unplug != NULL && o->unplug->finished)
+            keepers[i].unproved = o->unplug->slots[i].read_back != SL_COPY_VERIFIED;
         p->refusing |= queue->refuses ? 1u << i : 0;
     }
     p->held_bytes = bytes_verified_at_enough(keepers, o->slot_count, o->args->vault->need + 1u);
