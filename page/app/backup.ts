@@ -1,174 +1,192 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Backs up a card: asks for the kit, the disks, the card and the roll, runs `offload --unplug`, and
-// shows its verdict. offload_steps.js shows the steps in between. The command decides everything.
+// Backups in the app, where the user chooses each card, and every offload is a guided one.
 
 import { make } from "../common/dom";
 import { _ } from "../common/language";
-import { colourOf, offloads, remarks, safeLine, timeOf } from "../ui/backup/card";
-import { notSafeView, safeView } from "../ui/backup/guided";
-import { back, button, field, form, submit, typed } from "../ui/core/controls";
-import { begin, run } from "../ui/core/jobs";
-import { offloadLockers, writers } from "../ui/core/keys";
-import { details } from "../ui/core/messages";
-import { big, heading, soft, warning, wrong } from "../ui/core/parts";
-import { bytesOf } from "../ui/core/paths";
+import { type StepReply } from "../ui/backup/answers";
+import { showCard } from "../ui/backup/backup";
+import {
+    backupSteps, beginOffload, cardPicture, emptyReader, type RollChoice, rollFields, typedRoll,
+} from "../ui/backup/card_parts";
+import { guidedRun, isFolder, offloads, stepOf } from "../ui/backup/cards";
+import { type BackupHost } from "../ui/backup/host";
+import { replyToStep } from "../ui/backup/replies";
+import { back, button, form, submit } from "../ui/core/controls";
+import { begin, ending } from "../ui/core/jobs";
+import { type Key } from "../ui/core/keys";
+import { pageHead, soft, wrong } from "../ui/core/parts";
 import { poll } from "../ui/core/poll";
-import { go, moment, question, within } from "../ui/core/screen";
-import { session } from "../ui/core/session";
-import { alias, APART, named, noAlias, plain, say } from "../ui/core/text";
-import { type Told } from "../ui/core/told";
-import { dropWarnings } from "../ui/core/warnings";
-import { goHome, navigation } from "../ui/shell/places";
-import { askCard, forgetCard } from "./backup_card";
-import { followSteps } from "./backup_steps";
-import { askKeepers } from "./folder_screens";
+import {
+    type Back, BACK, draw, moment, onLeave, question, stage, type View, within,
+} from "../ui/core/screen";
+import { sessionState } from "../ui/core/session";
+import { loadStatus } from "../ui/core/status";
+import { named, noAlias, say } from "../ui/core/text";
+import { type Run } from "../ui/core/world";
+import { goTo } from "../ui/shell/places";
+import { cardListing, chooseCardAgain, forgetCard, mountCard } from "./backup_card";
+import { folderChooser } from "./folder_screens";
+import { type Folder, folders } from "./folders";
 import { addJobs } from "./job_table";
-import { askKey } from "./key_screens";
+import { hostRun } from "./jobs";
 import { allowWriting } from "./offline";
-import { setFolder } from "./runner";
+import { removeFolder, setFolder } from "./runner";
 
-addJobs({
-    offload: { is: ["GUIDED"],
-        words: ["offload", "--unplug", "--to={locker}", "--roll={roll}", "{disk}"] },
-});
+addJobs({ "status": { is: ["READS"] } });
 
-/** The runs whose result the user has left. */
-const closedRuns: Set<number> = new Set();
-
-function openRun() {
-    return offloads().find((one) => !closedRuns.has(one.run));
-}
-
-// ---- the verdict ----
-
-/** @returns whether to try the same card again */
-function showVerdict(one: Told): Promise<boolean> {
-    const answer = session.answers.get(one.run) || {}, red = colourOf(one) === "red";
-    const last = one.steps.at(-1), ejected = last?.step === "eject" && last.reply === "yes";
-    return question(red ? "not-safe" : "safe", (done) => [
-        red ? notSafeView(one, answer) : safeView(one, answer),
-        !ejected &&
-            warning(_("The disks are still plugged in. Eject each one before you pull it out.")),
-        red && button("again", _("Try again"), () => done(true), "main"),
-        button("next-card", _("Back up another card"), () => done(false), red ? "" : "main"),
-        red && details(answer.reasons?.length > 0 ? answer.reasons : [answer.error, answer.crash]),
-        remarks(answer)]);
-}
-
-/** The last result for each roll of this session. */
-function earlierRolls() {
-    const last = new Map(offloads().filter((one) => closedRuns.has(one.run) &&
-        one.steps.some((step: Told) => step.step === "begin"))
-        .map((one) => [one.name, one]));
-    return [...last.values()].reverse().map((one) => soft(colourOf(one) === "red"
-        ? say(_("%s: red tape stays on"), one.name) : [named(timeOf(one)), APART, safeLine(one)]));
-}
-
-// ---- before the command ----
-
-/** @returns the roll and the locker; -1: back */
-function askRoll(key: Told, proposed: string): Promise<any> {
-    const lockers = offloadLockers(key);
-    let refused = false;
-    return question("roll", (done) => [form("roll-form", () => {
-        const roll = alias(typed("roll"));
-        refused = roll === "";
-        return refused ? poll()
-            : done({ roll, locker: lockers.length > 1 ? typed("locker") : lockers[0] });
-    }, heading(_("What is written on the card's tape?")), wrong(refused && noAlias()),
-    lockers.length > 1 && make("label", {}, _("Locker"), make("select", { id: "locker" },
-        lockers.map((name) => make("option", { value: name }, plain(name))))),
-    make("div roll", {}, field("roll", _("Roll"), { value: proposed, dir: "ltr" }),
-        submit(_("Continue"))),
-    soft(_("If you started this card before, type the same name. The backup then continues."))),
-    back(done)]);
-}
+const choosing = sessionState(() => ({
+    /** The name and locker of the last card, until the user goes on to another. */
+    proposed: {} as Partial<RollChoice>,
+    card: folderChooser({ list: true }, (card) => goTo("backup", (key) => startCard(card, key))),
+    returnedCard: folderChooser({ list: true }, takeReturnedCard),
+    disk: folderChooser({ write: true, refuse: (disk) => disk.keepers === 0 &&
+        say(_("No keeper was found in %s."), disk.name) }, takeDisk),
+}));
 
 /**
  * An offload saves its progress beside the kit. Of some disks the commands see only the keepers and
- * keys (folders.js), so that folder has to be added.
+ * keys (folders.ts), so that folder has to be added.
  */
-async function mountKitState({ kit, disk }: Told) {
-    if (!kit || disk.mounts.includes(disk.name))
+async function mountKitState(key: Key) {
+    const disk = folders().find((one) => one.path === key.disk?.path);
+    if (!key.kit || !disk || disk.mounts.includes(disk.name))
         return;
-    const handle = await disk.handle.getDirectoryHandle("safelight-state", { create: true })
-        .catch(() => undefined); // the command then reports that it cannot save its state
+    const handle = await disk.handle?.getDirectoryHandle("safelight-state", { create: true })
+        .catch(() => undefined); // The command then reports that it cannot save its state.
     if (handle)
         setFolder(disk.name + "/safelight-state", { handle });
 }
 
-function aboutKits() {
-    return _("A kit is a file from the production team. It backs up cards, but cannot read them.");
+let statesCopied = 0;
+
+/** Only the state beside a kit knows of unfinished cards. A copy of it needs no write access. */
+async function readStatus(key: Key) {
+    const disk = folders().find((one) => one.path === key.disk?.path);
+    const kit = disk?.found.kits[disk.kits.indexOf(key.paths.kit ?? "")];
+    let handle = kit && disk?.handle;
+    const above = kit && disk?.mounts.includes(disk.name) ? kit.path.slice(0, -1) : [];
+    for (const name of [...above, "safelight-state"])
+        handle = handle && await within(handle.getDirectoryHandle(name).catch(() => undefined));
+    if (handle === undefined)
+        return loadStatus(key);
+    const copy = ".state-" + ++statesCopied;
+    setFolder(copy, { handle, inMemory: true });
+    return within(begin("status", { own_home: "/media/" + copy }, key).then(ending)
+        .finally(() => removeFolder(copy)));
 }
 
-/** @returns the kit, once the page may write; -1: back */
-async function prepareOffload(): Promise<any> {
-    const key = await askKey(writers, () => [heading(_("Choose the USB stick with the kit")),
-        big(aboutKits()),
-        big(_("Leave this stick plugged in until the end."))]);
-    if (key === -1 || openRun())
-        return key;
-    const first = offloads().length === 0; // the kit's disk may have had one keeper already
-    if (await askKeepers(first) === -1 || await allowWriting() === -1)
-        return -1;
-    await within(mountKitState(key));
-    return key;
+/** Asks for the card's name, and for its handle (PAGE-2). */
+function askRoll(card: Folder, key: Key) {
+    let problem: View = () => "", busy = false;
+    const pick = async (done: (to: RollChoice) => void) => {
+        const to = typedRoll("roll", key);
+        busy = to.roll !== "";
+        problem = () => to.roll === "" && noAlias();
+        draw();
+        const result = busy && await within(chooseCardAgain(card));
+        busy = false;
+        if (result === "other")
+            problem = () =>
+                _("That is another folder, or it cannot be read. Choose the same card.");
+        return result === "same" ? done(to) : draw();
+    };
+    return question<RollChoice | Back>("roll", (done) => [
+        pageHead(_("Back up"), named(card.name)), backupSteps(0),
+        make("section card waiting first", {}, form("roll-form", () => busy || pick(done),
+            make("div row wrap", {}, cardPicture(), make("div grow", {},
+                make("h2 title", {}, _("What is written on the card's tape?")), soft(
+                    _("If you started this card before, type the same name. The backup then continues."))),
+            rollFields("roll", key, choosing().proposed)), wrong(problem()),
+            make("div drop", { "aria-busy": String(busy) },
+                submit(_("Choose the same card once more")),
+                soft(busy ? _("Looking into the folder.")
+                    : _("The browser shows a card in two ways, and each way can miss something."))))),
+        back(done)]);
 }
 
-/**
- * @param proposed the roll's name
- * @param unfinished offloads that were started with this kit
- * @returns false: back
- */
-async function startCard(key: Told, proposed: string, unfinished: number): Promise<boolean> {
-    const notes = () => [unfinished > 0 && warning([
-        say(_("Cards started here and not yet safe, because their backup is unfinished: %s."),
-            unfinished), " ", _("Choose such a card again to continue it.")]), earlierRolls()];
-    for (;;) {
-        const card = await askCard(notes);
-        if (card === -1)
-            return false;
-        const to = await askRoll(key, proposed);
-        if (to === -1)
-            continue;
+async function startCard(card: Folder, key: Key) {
+    onLeave(forgetCard);
+    const to = await askRoll(card, key);
+    if (to !== BACK && await allowWriting() !== BACK) {
+        choosing().proposed = to;
         moment();
-        const paths = { disk: card.path, roll: bytesOf(to.roll), locker: bytesOf(to.locker) };
-        await within(begin("offload", paths, key).then(poll));
-        return true;
+        await within(mountKitState(key));
+        offloads().forEach(supersede);
+        hostRun(await within(beginOffload("guided-offload", card.path, to, key)))?.done
+            ?.then(forgetCard);
+        await within(poll());
     }
+    goTo("backup");
 }
 
-/** @returns the offloads that earlier sessions started with this kit */
-async function countUnfinished(key: Told): Promise<number> {
-    if (offloads().length > 0) // earlierRolls() names those of this session
-        return 0;
-    const status = await run("status", {}, key);
-    await within(poll());
-    dropWarnings(/^keeper '.*' is unreachable/); // the offload asks for such a keeper
-    return status.unfinished;
+function takeReturnedCard(card: Folder) {
+    const one = guidedRun();
+    mountCard(card);
+    return one && stepOf(one)?.step === "return-card" && replyToStep(one, card);
 }
 
-export async function offloadCards() {
-    for (let proposed = ""; ;) {
-        const key = openRun() ? undefined : await prepareOffload();
-        await within(poll()); // unlocking the kit shows its runs again
-        if (key === -1)
-            return goHome();
-        if (!openRun() && !await startCard(key, proposed, await countUnfinished(key)))
-            return goHome();
-        const one = await followSteps(openRun()?.run);
-        forgetCard();
-        const started = !session.answers.get(one.run)?.reason_kinds?.includes("not-started");
-        proposed = !started || await showVerdict(one) ? one.name : "";
-        closedRuns.add(one.run);
-    }
+async function takeDisk(disk: Folder) {
+    const allowed = await within(allowWriting(disk)) !== BACK, one = guidedRun();
+    if (allowed && one && stepOf(one)?.step === "connect")
+        await within(replyToStep(one, "yes"));
+    if (stage.name !== "backup")
+        goTo("backup");
 }
 
-/** On other screens, the user must not forget a card that is waiting for an answer. */
-export function openCardBanner() {
-    const one = openRun();
-    return [one && navigation().place !== "backup" && make("p warning", { id: "open-card" },
-        button("open-card", say(_("Go back to card %s"), one.name), () => go(offloadCards)))];
+/** A reply names its step, so that a late click cannot answer the next one. */
+async function reply(one: Run, given: StepReply) {
+    const live = hostRun(one);
+    if (!live?.command || live.step_answered || live.step_number !== one.step_number)
+        return false;
+    live.step_answered = true;
+    live.command.write((typeof given === "string" ? given : "at /media/" + given.name) + "\n");
+    return true;
 }
 
+/** The page cannot see a card leave, so a verdict is current until the user leaves it. */
+function supersede(one: Run) {
+    for (const copy of [one, hostRun(one)])
+        if (copy?.ended)
+            copy.superseded = true;
+}
+
+function close(one: Run) {
+    choosing().proposed = {};
+    supersede(one);
+}
+
+function retry(one: Run) {
+    choosing().proposed.roll = one.name;
+    supersede(one);
+    showCard();
+}
+
+function newCards(_key: Key, alone: boolean) {
+    const { card, proposed: { roll } } = choosing();
+    return alone && emptyReader(
+        roll ? say(_("Choose the card %s again"), roll) : _("Put a card into the reader"),
+        soft(_("Choose the card itself, not a folder on it.")), card(_("Choose the card")));
+}
+
+function firstCard(_key: Key, isMain: boolean) {
+    const start = () => {
+        offloads().forEach(close);
+        goTo("backup");
+    };
+    return make(isMain ? "section card waiting first" : "section card waiting", {},
+        make("div row wrap", {}, cardPicture(), make("div grow", {},
+            make("h2 title", {}, _("Back up a card")), soft(_("Put a card into the reader"))),
+        button("choose-card", _("Choose a card"), start, isMain ? "main large" : "large")));
+}
+
+export const backupHost: BackupHost = {
+    firstCard, newCards, close, retry, reply, readStatus,
+    waitingCards: () => [],
+    listing: cardListing,
+    diskChooser: (kind) => choosing().disk(_("Choose the disk"), kind),
+    returnedCardChooser: (one) =>
+        choosing().returnedCard(isFolder(one) ? undefined : _("Choose the card")),
+    copyPace: [30e6, 15e6],
+    readPace: [120e6, 40e6],
+};

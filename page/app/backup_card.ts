@@ -5,19 +5,16 @@
 // user also gives a handle, which may only add empty folders, and files that count as unreadable.
 
 import { make } from "../common/dom";
+import { icon } from "../common/icons";
 import { _ } from "../common/language";
-import { cardCounts } from "../ui/backup/guided";
-import { back, button } from "../ui/core/controls";
-import { big, heading, soft, wrong } from "../ui/core/parts";
-import { draw, question } from "../ui/core/screen";
+import { small, wrong } from "../ui/core/parts";
+import { within } from "../ui/core/screen";
 import { amount, named, say } from "../ui/core/text";
-import { type Told } from "../ui/core/told";
-import { folderChooser } from "./folder_screens";
-import { dropFolder, folders } from "./folders";
+import { dropFolder, type Folder, folders } from "./folders";
 import { isWorking } from "./jobs";
 import { setFolder } from "./runner";
 
-type Unlisted = {folders: string[], unreadable: string[], closed: string[]};
+export type Unlisted = {folders: string[], unreadable: string[], closed: string[]};
 
 const NAMES_SHOWN = 500;
 const CLIP_ENDING = /\.(mp4|mov|mxf|mts|m2ts|braw|r3d|crm|ari|arx|nev|insv|avi|mkv|wav|mp3|m4a)$/i;
@@ -31,18 +28,14 @@ function nothingUnlisted(): Unlisted {
     return { folders: [], unreadable: [], closed: [] };
 }
 
-const chosenCard = {
-    files: [] as File[],
-    unlisted: nothingUnlisted(),
-};
+function chosenCards() {
+    return folders().filter((disk) => disk.card);
+}
 
-/** Drops the names of the card's files, except those that a running offload still needs. */
+/** Drops the names of the card's files, unless a running offload still needs them. */
 export function forgetCard() {
-    chosenCard.files = [];
-    if (isWorking("GUIDED"))
-        return;
-    chosenCard.unlisted = nothingUnlisted();
-    folders().filter((disk) => disk.card).forEach(dropFolder);
+    if (!isWorking("CARD"))
+        chosenCards().forEach(dropFolder);
 }
 
 function pathOnCard(file: File) {
@@ -53,7 +46,8 @@ function pathOnCard(file: File) {
  * The list silently omits a folder that cannot be read. Only the handle reports the error.
  * @returns nothing: the handle is another folder's
  */
-async function findUnlisted(handle: any, files: File[]): Promise<Unlisted | undefined> {
+async function findUnlisted(handle: FileSystemDirectoryHandle, files: File[]):
+    Promise<Unlisted | undefined> {
     const listed = new Set(files.map(pathOnCard)), found = nothingUnlisted();
     const expected = new Set([...listed].filter((path) => NEVER_HIDDEN.test(path)));
     const madeUpName = () => "\ufffd" + (found.unreadable.length + 1);
@@ -66,8 +60,9 @@ async function findUnlisted(handle: any, files: File[]): Promise<Unlisted | unde
         else
             found.unreadable.push(path + "/" + madeUpName());
     };
-    const walk = async (folder: any, above: string) => {
-        for await (const [name, inner] of folder) {
+    const walk = async (folder: FileSystemDirectoryHandle, above: string) => {
+        for await (const inner of folder.values()) {
+            const { name } = inner;
             // Chromium gives an empty name to a file or folder whose name is not UTF-8.
             const path = above + (name || madeUpName());
             if (name !== "" && inner.kind === "directory") {
@@ -86,66 +81,39 @@ async function findUnlisted(handle: any, files: File[]): Promise<Unlisted | unde
     return expected.size > 0 || (known === 0 && strange > 0) ? undefined : found;
 }
 
-/** @returns what the list lacks; -1: back */
-function askUnlisted(files: File[]): Promise<any> {
-    let refused = false;
-    const pick = async (done: (answer: Unlisted) => void) => {
-        try {
-            const found = await findUnlisted(
-                await (window as any).showDirectoryPicker({ mode: "read" }), files);
-            refused = found === undefined;
-            return found ? done(found) : draw();
-        } catch (why) {
-            refused = (why as Error).name !== "AbortError";
-            return draw();
-        }
-    };
-    return question("card-twice", (done) => [heading(_("Choose the same card once more")),
-        big(_("The browser shows a card in two ways, and each way can miss something.")),
-        wrong(refused && _("That is another folder, or it cannot be read. Choose the same card.")),
-        button("choose-folder", _("Choose the card"), () => pick(done), "main"), back(done)]);
-}
-
-/** Takes a new list of the card that is being backed up (PAGE-7). */
-export function takeCardAgain(disk: Told) {
-    folders().filter((other) => other.card && other !== disk).forEach(dropFolder);
-    setFolder(disk.name, { files: disk.files, ...chosenCard.unlisted });
-}
-
-/**
- * @param notes are shown on the first screen
- * @returns the disk; -1: back
- */
-export async function askCard(notes: () => any): Promise<any> {
-    for (;;) {
-        let chooser: (words: string) => any;
-        const disk = await question("card", (done) => [heading(_("Put a card into the reader")),
-            big(_("Choose the card itself, not a folder on it.")),
-            (chooser = chooser || folderChooser({ list: true }, done))(_("Choose the card")),
-            notes(), back(done)]);
-        if (disk === -1)
-            return -1;
-        const unlisted = await askUnlisted(disk.files);
-        if (unlisted === -1)
-            continue;
-        Object.assign(chosenCard, { files: disk.files, unlisted });
-        takeCardAgain(disk);
-        return disk;
+/** Shows the browser's dialog, and adds to the card what its list lacks. */
+export async function chooseCardAgain(card: Folder): Promise<"same" | "other" | "cancelled"> {
+    try {
+        const handle = await window.showDirectoryPicker({ mode: "read" });
+        card.unlisted = await within(findUnlisted(handle, card.files ?? []));
+    } catch (why) {
+        return why instanceof DOMException && why.name === "AbortError" ? "cancelled" : "other";
     }
+    if (card.unlisted === undefined)
+        return "other";
+    mountCard(card);
+    return "same";
 }
 
-/** Counts and names, to be compared with what the camera shows. */
-export function cardListing(step: Told) {
-    const clips = chosenCard.files.filter((file) => CLIP_ENDING.test(file.name));
-    const shown = (clips.length > 0 ? clips : chosenCard.files).map((file) =>
-        ({ path: pathOnCard(file), size: file.size })).sort((a, b) => a.path < b.path ? -1 : 1);
-    const missing = chosenCard.unlisted.unreadable;
-    return [cardCounts(step),
-    missing.length > 0 && make("div wrong", { id: "card-missing" },
-        make("p", {}, _("The browser cannot read these files, so the card will not be safe:")),
-        missing.slice(0, NAMES_SHOWN).map((path) => make("p", {}, named(path)))),
+/** A card that returns has a new list (PAGE-7), and keeps what its handle showed before. */
+export function mountCard(card: Folder) {
+    card.unlisted ??= chosenCards().find((other) => other.unlisted)?.unlisted;
+    chosenCards().filter((other) => other !== card).forEach(dropFolder);
+    setFolder(card.name, { files: card.files, ...card.unlisted });
+}
+
+/** The names of the clips, after those of the files that cannot be read. */
+export function cardListing() {
+    const [card] = chosenCards(), files = card?.files ?? [];
+    const clips = files.filter((file) => CLIP_ENDING.test(file.name));
+    const shown = (clips.length > 0 ? clips : files).map((file) =>
+        ({ path: pathOnCard(file), file })).sort((a, b) => a.path < b.path ? -1 : 1);
+    const missing = card?.unlisted?.unreadable ?? [];
+    return [wrong(missing.length > 0 &&
+        _("The browser cannot read these files, so the card will not be safe:")),
     make("ul card-names", { id: "card-names", tabindex: 0, "aria-label": _("Names on the card") },
-        shown.slice(0, NAMES_SHOWN).map(({ path, size }) =>
-            make("li", {}, named(path), make("span soft", {}, named(amount(size)))))),
-    shown.length > NAMES_SHOWN && soft(say(_("Names not shown: %s"), shown.length - NAMES_SHOWN))];
+        missing.slice(0, NAMES_SHOWN).map((path) => make("li bad", {}, named(path), icon("x"))),
+        shown.slice(0, NAMES_SHOWN).map(({ path, file }) =>
+            make("li", {}, named(path), make("span soft", {}, named(amount(file.size)))))),
+    shown.length > NAMES_SHOWN && small(say(_("Names not shown: %s"), shown.length - NAMES_SHOWN))];
 }

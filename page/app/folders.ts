@@ -7,6 +7,7 @@ import { keyOf } from "../ui/core/keys";
 import { bytesOf } from "../ui/core/paths";
 import { draw } from "../ui/core/screen";
 import { type Disk, world } from "../ui/core/world";
+import { type Unlisted } from "./backup_card";
 import { type Findings, type Found, handleTree, listedTree, scanTree } from "./folder_scan";
 import { isPractice } from "./practice/mode";
 import { type FolderChoice, removeFolder, setFolder } from "./runner";
@@ -28,6 +29,8 @@ export interface Folder extends Omit<Disk, "files">, FolderSource {
     mounts: string[];
     /** The browser has allowed writing to it. */
     writable?: boolean;
+    /** Of a card: what only its handle shows. */
+    unlisted?: Unlisted;
 }
 
 export const canWriteFolders = isPractice || "showDirectoryPicker" in window;

@@ -109,7 +109,8 @@ function noteLine(one: AppRun, line: string) {
     else if (told.say === "warning" && one.session === jobs.session)
         jobs.warnings.push(line);
     else if (told.say === undefined && Object.keys(told).length > 1)
-        one.steps.push(JSON.parse(line));
+        Object.assign(one, { steps: [JSON.parse(line)], step_answered: false,
+            step_number: (one.step_number ?? 0) + 1 });
     noteChange();
 }
 
@@ -274,7 +275,7 @@ export function isPausedOnline() {
 /** Shared runs go on, unseen. The others are stopped, and their workers take their keys along. */
 function endSession() {
     for (const one of jobs.runs.values())
-        if (!one.shared) {
+        if (!one.shared || one.superseded) {
             one.command?.stop();
             jobs.runs.delete(one.run);
         }

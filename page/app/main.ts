@@ -13,7 +13,7 @@ import { draw, show, stage } from "../ui/core/screen";
 import { world } from "../ui/core/world";
 import { goHome } from "../ui/shell/places";
 import { onActivity, startShell } from "../ui/shell/shell";
-import { backupHost } from "./backup_steps";
+import { backupHost } from "./backup";
 import { askKeepers, takeDrop } from "./folder_screens";
 import { addFolder, canWriteFolders, keeperPresent } from "./folders";
 import { clipLimits, footageHost } from "./footage";

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What the user must do before the page writes: go offline, because Chrome reports the files that a
-// page writes, and give the browser's permission. runner.js enforces the first; this explains it.
+// page writes, and give the browser's permission. runner.ts enforces the first; this explains it.
 
 import { make } from "../common/dom";
 import { _ } from "../common/language";
 import { back, button } from "../ui/core/controls";
 import { big, heading, soft, wrong } from "../ui/core/parts";
-import { type Back, draw, question } from "../ui/core/screen";
+import { type Back, BACK, draw, question } from "../ui/core/screen";
 import { say } from "../ui/core/text";
 import { type Folder, folders, mountFolder } from "./folders";
 import { isPausedOnline } from "./jobs";
@@ -41,16 +41,14 @@ export function onlineBanner() {
         heading(_("Paused: this computer is online")), big(_("Nothing is lost.")), offlineAdvice());
 }
 
-/** @returns -1: back */
 export async function askOffline(): Promise<true | Back> {
     return mayWrite() || question("offline", (done) => [mayWrite() && done(true),
         heading(_("First, disconnect from the internet")), offlineAdvice(), back(done)]);
 }
 
-/** @returns -1: back */
 async function askPermission(disk: Folder): Promise<true | Back> {
     const mode = { mode: "readwrite" };
-    if (await disk.handle.queryPermission(mode) === "granted")
+    if (await disk.handle?.queryPermission(mode) === "granted")
         return true;
     let refused = false;
     return question("permission", (done) => [
@@ -58,7 +56,7 @@ async function askPermission(disk: Folder): Promise<true | Back> {
         big(_("The browser will ask whether this page may save changes there. Allow it.")),
         wrong(refused && _("The browser did not allow it. Try again, or choose the folder again.")),
         button("allow", _("Continue"), async () => {
-            refused = await disk.handle.requestPermission(mode).catch(String) !== "granted";
+            refused = await disk.handle?.requestPermission(mode).catch(String) !== "granted";
             return refused ? draw() : done(true);
         }, "main"), back(done)]);
 }
@@ -66,16 +64,15 @@ async function askPermission(disk: Folder): Promise<true | Back> {
 /**
  * Shows nothing if the page may write already.
  * @param disks none: all that have keepers or keys
- * @returns -1: back
  */
 export async function allowWriting(...disks: Folder[]): Promise<true | Back> {
-    if (await askOffline() === -1)
-        return -1;
+    if (await askOffline() === BACK)
+        return BACK;
     const all = disks.length > 0 ? disks
         : folders().filter((disk) => disk.keepers + disk.homes.length + disk.kits.length > 0);
     for (const disk of all.filter((one) => one.handle && !one.files && !one.writable)) {
-        if (await askPermission(disk) === -1)
-            return -1;
+        if (await askPermission(disk) === BACK)
+            return BACK;
         disk.writable = true;
         mountFolder(disk);
     }

@@ -15,7 +15,7 @@ import { takeDroppedFiles } from "../ui/people/drop";
 import { openKey } from "../ui/shell/open";
 import { goHome, goTo } from "../ui/shell/places";
 import { onActivity, startShell } from "../ui/shell/shell";
-import { backupHost } from "./backup_guided";
+import { backupHost } from "./backup";
 import { footageHost } from "./footage";
 import { keepersHost } from "./keepers";
 import { chooseConnectedKey } from "./keys";

@@ -2,10 +2,49 @@
 //
 // The answers of the jobs that the backup screens run (docs/reference/json.md).
 
-import { type Told } from "../core/told";
+import { type Answer } from "../core/answers";
+import { type Message } from "../core/messages";
+import { type Disk } from "../core/world";
+
+/** An offload that ends with an error has at most `reason_kinds`. */
+export interface Verdict extends Answer {
+    verb?: string;
+    safe?: boolean;
+    dry_run?: boolean;
+    reason_kinds?: string[];
+    reason_messages?: Message[];
+    remark_messages?: Message[];
+    number: string;
+    need: number;
+    keepers: number;
+    proved: number;
+    move_disks: number;
+    said_disks: number;
+    pulled_card?: boolean;
+    pulled_disks?: number;
+    clips: number;
+    files: number;
+    bytes: number;
+}
 
 export interface BackupAnswers {
+    "offload": Verdict;
+    "guided-offload": Verdict;
 }
 
 /** A step of `offload --unplug`. */
-export type Step = Told;
+export interface Step {
+    step: "connect" | "source" | "one-drive" | "begin" | "pull-card" | "pull-disk" |
+        "return-disk" | "return-card" | "eject";
+    again: boolean;
+    card: boolean;
+    keepers: string[];
+    need: number;
+    files: number;
+    clips: number;
+    bytes: number;
+    bytes_each: number;
+}
+
+/** A disk is the card that has returned. */
+export type StepReply = "yes" | "no" | "folder" | "stop" | Disk;

@@ -1,10 +1,145 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The place "Back up".
+// The place "Back up": one screen from the card to its verdict. The card that was clicked last has
+// the top of the screen, and the others are listed below it.
 
+import { type Content, make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { actions, button } from "../core/controls";
 import { host } from "../core/host";
-import { type Key } from "../core/keys";
+import { type Key, keyWords, offloadLockers, writers } from "../core/keys";
+import { big, heading, pageHead, row, small, tile } from "../core/parts";
+import { draw, go, show, stage } from "../core/screen";
+import { session, sessionState } from "../core/session";
+import { type Run, world } from "../core/world";
+import { restoreKey } from "../people/recovery_phrase";
+import { openKey } from "../shell/open";
+import { goOutside, goTo } from "../shell/places";
+import { backupSteps, redCardsStripe } from "./card_parts";
+import {
+    colourOf, guidedRun, isCurrent, isGuided, offloads, redCards, safeLine, stepOf, verdictOf,
+} from "./cards";
+import { copyingView } from "./copying";
+import { keeperShelf, otherCards, refreshStatus, unfinishedNote, waitingData } from "./overview";
+import { guidedView } from "./questions";
+import { verdictView } from "./verdict";
 
-export function showBackup(_key: Key) {
-    return host.backup.show();
+const viewing = sessionState(() => ({
+    /** The last run that was begun, in any window. */
+    newest: 0,
+    /** The run at the top. With 0, the screen asks for a card. */
+    chosen: 0,
+    /** What the top showed when it was last scrolled into view. */
+    revealed: "",
+}));
+
+export function showCard(one?: Run) {
+    shownCard();
+    viewing().chosen = one?.run ?? 0;
+    draw();
+}
+
+export function leaveCard(one: Run) {
+    host.backup.close(one);
+    showCard();
+}
+
+function shownCard() {
+    const state = viewing(), newest = offloads().pop()?.run ?? 0;
+    if (newest > state.newest)
+        state.newest = state.chosen = newest;
+    return guidedRun() ?? offloads().find((one) => one.run === state.chosen && isCurrent(one));
+}
+
+/** The screen keeps its name, so draw() does not know when it has something new to read. */
+function keepInView(one?: Run) {
+    const step = one && stepOf(one), listens = step?.step !== "return-disk" && !one?.step_answered;
+    const now = [one?.run, one && verdictOf(one)?.exit, step?.step, listens].join();
+    if (now !== viewing().revealed)
+        queueMicrotask(() => {
+            window.scrollTo(0, 0);
+            if (document.activeElement === document.body)
+                (document.querySelector<HTMLElement>("main .order") ?? document.querySelector("h1"))
+                    ?.focus({ preventScroll: true });
+        });
+    viewing().revealed = now;
+}
+
+/** An offload saves its progress beside the key, so the key must be on a writable disk. */
+function canBackUp(key: Key) {
+    const isReplaced = key.kit && session.oldKits.has(key.name) &&
+        !writers().some((other) => other.id === key.id);
+    return offloadLockers(key).length > 0 && !key.memory && !isReplaced &&
+        !Array.isArray(key.disk?.files);
+}
+
+function kitButtons(key: Key, kind: string) {
+    const openKit = async () => {
+        await openKey({ among: () => writers().filter((other) => other.id !== key.id),
+            fromPhrase: false, view: () => heading(_("Choose the USB stick with the kit")) });
+        goTo("backup");
+    };
+    return [button("open-kit", _("Open a kit"), () => go(openKit), kind),
+        !key.kit && !key.memory && offloadLockers(key).length > 0 &&
+            button("make-kit", _("Make a kit"), () => go(finishSetup, key))];
+}
+
+function kitNeeded(key: Key) {
+    return make("section card stack", { id: "at-kit-needed" },
+        make("h2 title", {}, _("This key cannot back up cards")),
+        big(_("Use a kit, or put your key onto a USB stick first.")),
+        actions(kitButtons(key, "main"), key.memory &&
+            button("key-to-stick", _("Put my key onto a USB stick"), () => goOutside(restoreKey))));
+}
+
+function keyNote(key: Key) {
+    return [!key.kit && !key.own && make("section card list", {}, row(tile("key"),
+        _("Your key can read the film, and must stay plugged in for a backup"),
+        _("A kit backs up cards, but cannot read the film."), kitButtons(key, "")))];
+}
+
+function backupView(key: Key) {
+    const one = shownCard(), answer = one && verdictOf(one), usable = canBackUp(key);
+    refreshStatus(key);
+    keepInView(one);
+    if (one && isGuided(one) && !answer)
+        return guidedView(one);
+    return [make("div stack", { id: "top" },
+        one ? answer ? verdictView(one, answer, key) : copyingView(one)
+            : [pageHead(_("Back up")), redCardsStripe(), unfinishedNote(), backupSteps(0)]),
+    make("div stack", { id: "cards" },
+        usable ? host.backup.newCards(key, !one) : !one && kitNeeded(key)),
+    make("div stack", { id: "rest" }, one ? unfinishedNote() : keeperShelf(),
+        otherCards(key, one), waitingData(key), !one && usable && keyNote(key),
+        world.windows > 1 && small(_("Another window is open. Both show the same cards.")),
+        small(_("Encrypted for:"), " ", keyWords(key)))];
+}
+
+export function showBackup(key: Key) {
+    show("backup", () => backupView(session.key ?? key));
+}
+
+export function hasWaitingCard() {
+    return host.backup.waitingCards().length > 0;
+}
+
+/** The box at the top of Home. */
+export function waitingCard(key: Key, isMain: boolean): Content {
+    return host.canWrite && !guidedRun() && canBackUp(key) && host.backup.firstCard(key, isMain);
+}
+
+/**
+ * Names the cards that are not safe, above every other screen but Start. A window that was opened
+ * again also shows the other verdicts, before it has the passphrase.
+ */
+export function backupBanner(): Content {
+    const [red] = redCards().filter(isCurrent);
+    const open = () => {
+        showCard(red);
+        goTo("backup");
+    };
+    return !["backup", "start", "moment"].includes(stage.name) && [
+        red && redCardsStripe(undefined, session.key && button("open-card", _("Show"), open)),
+        !session.key && offloads().filter((one) => isCurrent(one) && colourOf(one) !== "red")
+            .map((one) => make("p box", {}, safeLine(one)))];
 }

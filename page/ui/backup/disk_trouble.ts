@@ -5,24 +5,24 @@
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { details } from "../core/messages";
+import { details, hasKind, type Message } from "../core/messages";
 import { warning } from "../core/parts";
 import { amount, APART, listed, named, say } from "../core/text";
-import { type Told } from "../core/told";
-import { world } from "../core/world";
+import { type Disk, world } from "../core/world";
+import { isFull } from "./keeper_rows";
 
 function useKernelExfat() {
     return _("Keep the disk as exFAT, remove the package exfat-fuse, and plug the disk in again.");
 }
 
 /** Short, for the picture of a disk. */
-export function warningLabel(disk: Told) {
+export function warningLabel(disk: Disk) {
     return disk.warning_kind && (disk.warning_kind === "read-only" ? _("read-only")
         : _("not recommended for footage"));
 }
 
 /** One paragraph for each of these disks that should not hold a keeper. */
-export function diskWarnings(disks: Told[]) {
+export function diskWarnings(disks: Disk[]) {
     const useExfat = _("Use a disk formatted as exFAT. Formatting erases a disk.");
     const known: Record<string, string[]> = {
         "ntfs": [_("NTFS can stay broken after the disk is unplugged during a write."), useExfat],
@@ -31,11 +31,11 @@ export function diskWarnings(disks: Told[]) {
             useKernelExfat()],
         "fuse": [_("The disk is probably NTFS, or mounted by exfat-fuse. Neither is reliable."),
             _("Use a disk formatted as exFAT, and remove the package exfat-fuse.")],
-        "read-only": [_("The disk is read-only."), remedyFor("Read-only file system")],
+        "read-only": [_("The disk is read-only."), remedyFor({ kind: "read-only", text: "" })],
     };
     return disks.filter((disk) => disk.warning_kind).map((disk) => make("div warning", {},
         make("b", {}, named(disk.name)), APART,
-        known[disk.warning_kind]?.join(" ") || details([disk.warning])));
+        known[disk.warning_kind ?? ""]?.join(" ") || details([disk.warning])));
 }
 
 export function unmountedDisks() {
@@ -61,17 +61,14 @@ export function awayWords(keepers: string[], present?: boolean) {
         : _("Not connected or unreachable: %s."), listed(keepers));
 }
 
-/**
- * What to do about a disk that stores nothing.
- * @param message the command's, which is in English
- */
-export function remedyFor(message: string) {
-    if (/it has no hard links/.test(message))
+/** What to do about a disk that stores nothing. */
+export function remedyFor(message: Message | undefined) {
+    if (hasKind(message, "no-hard-links"))
         return _("The disk's file system cannot store footage. If it is exFAT:") + " " +
             useKernelExfat();
-    if (/No space left|quota exceeded/.test(message))
-        return _("The disk is full. Free some space, or ask the production team for another disk.");
-    if (/Read-only file system/.test(message))
+    if (isFull(message))
+        return _("Free some space on this disk. Do not delete Safelight's folder.");
+    if (hasKind(message, "read-only"))
         return _("Check the disk's write-protect switch, repair the disk, or use another one.");
-    return _("Read the message below, and tell the production team.");
+    return _("Check the disk's cable, or use another disk.");
 }

@@ -2,17 +2,35 @@
 //
 // What the backup screens need from the window or the app.
 
+import { type Content } from "../../common/dom";
+import { type Key } from "../core/keys";
 import { type View } from "../core/screen";
-import { type Told } from "../core/told";
+import { type Status } from "../core/status";
+import { type Disk, type Run } from "../core/world";
+import { type StepReply } from "./answers";
 
 export interface BackupHost {
-    show(): unknown;
-    /** Names a card that is not safe yet, above every screen. */
-    banner: View;
-    /** bytes of the card a second, on a fast and a slow laptop */
+    /** The connected cards that have no backup yet. The app sees none. */
+    waitingCards(): Disk[];
+    /** One box that begins a backup, for Home. */
+    firstCard(key: Key, isMain: boolean): Content;
+    /** Lets the user choose and name a card. `alone`: no other card is above it. */
+    newCards(key: Key, alone: boolean): Content;
+    /** The status, with the cards that were started with this key. */
+    readStatus(key: Key): Promise<Status>;
+    /** The user leaves this verdict for the next card. */
+    close(one: Run): unknown;
+    /** Continues a card that is not safe, or asks for it again. */
+    retry(one: Run, key: Key): unknown;
+    /** Answers the step that `one` has. @returns false if it was answered already */
+    reply(one: Run, given: StepReply): Promise<boolean>;
+    /** The names of the clips, for comparison with the camera. */
+    listing: View;
+    /** Lets the user point to a disk that the command does not find. */
+    diskChooser(kind: string): Content;
+    returnedCardChooser(one: Run): Content;
+    /** Bytes of the card a second, on a fast and on a slow laptop. */
     copyPace: number[];
-    /** likewise, of all that is read back */
+    /** The same for all that is read back. */
     readPace: number[];
-    /** what is on the card */
-    listing: (step: Told) => any;
 }

@@ -11,7 +11,6 @@ import { type SetupAnswers } from "../setup/answers";
 import { type Locker } from "./keys";
 import { type Message } from "./messages";
 import { type Status } from "./status";
-import { type Told } from "./told";
 import { type Disk, type UnmountedDisk } from "./world";
 
 /** What every answer has. A failed job may have nothing else, so test `exit` first. */
@@ -29,10 +28,29 @@ export interface Answer {
     crash?: string;
 }
 
-/** A line of `--progress=json`. */
-export interface Progress extends Told {
+export interface KeeperProgress {
+    name: string;
+    done_bytes: number;
+    all_bytes: number;
+    waiting_bytes: number;
+    away: boolean;
+    refuses?: boolean;
+    unproved: boolean;
+}
+
+/** A line of `--progress=json`. A job that has printed none has no fields. */
+export interface Progress {
     task?: string;
+    name?: string;
+    done_bytes?: number;
+    all_bytes?: number;
+    done_files?: number;
+    all_files?: number;
+    bytes_s?: number;
     left_s?: number;
+    read_bytes?: number;
+    checked_bytes?: number;
+    keepers?: KeeperProgress[];
 }
 
 interface JobAnswers extends BackupAnswers, FootageAnswers, KeepersAnswers, ParcelsAnswers,

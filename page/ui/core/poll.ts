@@ -3,6 +3,7 @@
 // Keeps `world` up to date with the state of the host.
 
 import { type Step } from "../backup/answers";
+import { followBackups } from "../backup/replies";
 import { showLocked } from "../shell/lock";
 import { host } from "./host";
 import { answerOf } from "./jobs";
@@ -67,6 +68,7 @@ export async function poll() {
         showLocked();
     if (plugged)
         host.lookAround();
+    followBackups();
     await fetchResults();
     draw();
 }

@@ -5,32 +5,34 @@
 
 import { make } from "../../common/dom";
 import { _, locale } from "../../common/language";
+import { type Progress } from "./answers";
 import { button } from "./controls";
 import { host } from "./host";
 import { big } from "./parts";
 import { poll } from "./poll";
+import { sessionState } from "./session";
 import { say } from "./text";
-import { type Told } from "./told";
+import { type Run } from "./world";
 
 const SLOW_MS = 10000; // for so long nothing has moved
 
-/** Since when something stands where it stands. */
-const standing: Map<string, [number, number]> = new Map();
+/** The last value of each counter, and when it got that value. */
+const counters = sessionState(() => new Map<string, [number, number]>());
 
 export function isSlow(what: string, at: number) {
-    const [was, since] = standing.get(what) || [-1, 0];
+    const [was, since] = counters().get(what) || [-1, 0];
     if (was !== at)
-        standing.set(what, [at, performance.now()]);
+        counters().set(what, [at, performance.now()]);
     return was === at && performance.now() - since > SLOW_MS;
 }
 
-export function timeLeft(at: Told) {
+export function timeLeft({ left_s: left = 0 }: Progress) {
     const minutes = new Intl.NumberFormat(locale(),
         { style: "unit", unit: "minute", unitDisplay: "long" });
-    return at.left_s > 0 && [" ", say(_("About %s."), minutes.format(Math.ceil(at.left_s / 60)))];
+    return left > 0 && [" ", say(_("About %s."), minutes.format(Math.ceil(left / 60)))];
 }
 
-export function stopButton(one: Told, clicked?: () => any) {
+export function stopButton(one: Partial<Pick<Run, "run" | "stopped">>, clicked?: () => unknown) {
     const stop = () => {
         clicked?.();
         return host.post("/stop", { run: one.run }).then(poll);

@@ -61,6 +61,8 @@ export interface Run {
     /** The window's server keeps only the newest step, as JSON. */
     step?: string;
     steps: Step[];
+    step_number?: number;
+    step_answered?: boolean;
     /** In the app: "online" while the job waits for the network to be turned off. */
     state?: string;
     warnings: string[];

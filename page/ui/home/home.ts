@@ -4,6 +4,7 @@
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
+import { hasWaitingCard, waitingCard } from "../backup/backup";
 import { button } from "../core/controls";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";

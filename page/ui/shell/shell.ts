@@ -7,6 +7,7 @@ import { part } from "../../common/basics";
 import { make, patchChildren } from "../../common/dom";
 import { icon } from "../../common/icons";
 import { _, digits, language, languages, translate } from "../../common/language";
+import { backupBanner } from "../backup/backup";
 import { button, typed } from "../core/controls";
 import { host, type Host, setHost } from "../core/host";
 import { draw, stage } from "../core/screen";
@@ -73,7 +74,7 @@ function drawFrame() {
     const atStart = stage.name === "start";
     document.body.className = atStart ? "shell at-start" : "shell";
     patchChildren(part("side"), make("aside", {}, atStart ? hero() : sideBar()));
-    return !world.ended && [host.banner(), host.backup.banner()];
+    return !world.ended && [host.banner(), backupBanner()];
 }
 
 export function startShell(implementation: Host) {

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Why a card is not safe, and what to do about it.
+
+import { type Content } from "../../common/dom";
+import { _ } from "../../common/language";
+import { failedWith, hasKind, messageText, problemText } from "../core/messages";
+import { session } from "../core/session";
+import { APART, listed, named, say } from "../core/text";
+import { type Run, world } from "../core/world";
+import { type Verdict } from "./answers";
+import { hasReason, isGuided } from "./cards";
+import { awayWords, remedyFor } from "./disk_trouble";
+import { isFull, keepersOfRun, refusalOf } from "./keeper_rows";
+
+/** The cause, and then the things to do. */
+type Advice = Content[];
+
+/** A keeper is called out of reach only if nothing suggests that its disk is plugged in. */
+function keeperAdvice(one: Run): Advice | false {
+    const all = keepersOfRun(one);
+    const refusing = all.filter((to) => refusalOf(one, to)), names = refusing.map((to) => to.name);
+    const away = all.filter((to) => to.away && !refusing.includes(to)).map((to) => to.name);
+    const plug = _("If the keeper is a disk, plug it in and try again.");
+    if (refusing.length === 0)
+        return away.length > 0 && [awayWords(away), plug,
+            _("Otherwise take the card out, keep it with you, and continue with the next one.")];
+    return [say(refusing.every((to) => isFull(refusalOf(one, to))) ? _("The disk is full: %s.")
+        : _("Cannot store footage: %s."), listed(names)),
+    ...refusing.map((to) => [named(to.name), APART, remedyFor(refusalOf(one, to))]),
+    away.length > 0 && [awayWords(away), " ", plug]];
+}
+
+/** The first row that has one of the verdict's reason codes applies. */
+function adviceByReason(one: Run, answer: Verdict): [string[], Advice | false][] {
+    const onStick = world.choosesDisks || session.key?.disk !== undefined && !session.key.kit;
+    const makeSpace = _("Plug it in, or free some space on it. Then click “Try again”.");
+    return [
+        [["card-differs", "card-read"], [_("The card cannot be read."),
+            _("Try another reader, then another cable."),
+            _("Do not let the camera repair the card.")]],
+        [["card-changed"], [_("The card was changed or removed during the backup."),
+            _("Put the card in again.")]],
+        [["file-in-use"], [_("Another program is using a file on the card."),
+            _("Close that program. Then click “Try again”.")]],
+        [["disk-full"], !onStick && !world.guided && [_("This laptop's disk is full."),
+            _("Free some space on the disk, then try again.")]],
+        [["disk-full", "home-away"],
+            [_("The disk with your key or kit is unplugged or full."), makeSpace]],
+        [["revoked"], [_("The production team has revoked this laptop's key."),
+            _("Ask them for a new kit. Until then, do not format any card.")]],
+        [["key-memory"],
+            [_("The only key is in memory, and is lost when this laptop is switched off."),
+                _("Leave the laptop on, and copy the key to a USB stick.")]],
+        [["left-out"], [_("Some files of the card were not copied. They are named below.")]],
+        [["lists"], [_("The card does not match its own checksum manifest (MHL).")]],
+        [["beside", "partition"], [_("This may be only a part of the card.")]],
+        [["keeper-lies", "keeper-lacks"], [_("A disk has lost or changed data."),
+            _("Click “Try again” to copy the card again. Always eject a disk before you pull it.")]],
+        [["keepers-away", "waits"], keeperAdvice(one)],
+        [["keepers-away", "waits", "unresponsive"], [_("A disk is unplugged or full."), makeSpace]],
+        [["card-not-pulled", "card-not-read", "not-pulled", "not-back", "not-read-back"],
+            [_("The card was copied, but the copy is not proved."),
+                _("Click “Try again”, and do every step. What was copied is not copied twice.")]],
+        [["cannot-prove", "unproved"], [_("This laptop cannot verify the keepers' copies."),
+            say(_("Read this number to the production team, and wait for their confirmation: %s"),
+                answer.number ?? "")]],
+        [["memory"],
+            [_("The second read may have come from the laptop's memory, not from the card.")]],
+        [["keeper-memory"], [_("A disk has the footage, but its copy cannot be verified.")]],
+        [["too-few"], keeperAdvice(one) || [_("There are too few different disks."),
+            isGuided(one) &&
+                _("Each keeper needs a disk of its own. Unplug only one disk at a time.")]],
+    ];
+}
+
+export function adviceFor(one: Run, answer: Verdict): Advice {
+    const resume = _("You can resume later from where it stopped.");
+    const [reason] = answer.reason_messages ?? [];
+    if (one.stopped)
+        return [_("You have stopped it."), resume];
+    if (one.pulled && answer.safe === undefined && !isGuided(one))
+        return [_("The card was pulled out too early."), _("Put the card in again.")];
+    const revoked = answer.reason_messages?.some((message) => hasKind(message, "key-revoked")) ||
+        failedWith(answer, "key-revoked");
+    for (const [kinds, advice] of adviceByReason(one, answer))
+        if (advice && (hasReason(one, ...kinds) || (revoked && kinds.includes("revoked"))))
+            return advice;
+    return (answer.error_message?.values?.keeper !== undefined && keeperAdvice(one)) ||
+        [reason ? messageText(reason) : problemText(answer), answer.exit === -1 && resume];
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The parts that several stages of a backup show.
+
+import { type Content, make } from "../../common/dom";
+import { icon } from "../../common/icons";
+import { _ } from "../../common/language";
+import { field, typed } from "../core/controls";
+import { diskOf } from "../core/disks";
+import { begin } from "../core/jobs";
+import { type Key, offloadLockers } from "../core/keys";
+import { heading, pageHead, stepBar } from "../core/parts";
+import { bytesOf, nameOf, pathOf } from "../core/paths";
+import { alias, amount, facts, listed, named, plain, say } from "../core/text";
+import { type Disk, type Run } from "../core/world";
+import { redCards, rollOf, stepOf, verdictOf } from "./cards";
+
+export function cardPicture(label = "") {
+    return make("span card-picture", { "aria-hidden": "true" },
+        make("span", {}, [...label].length <= 5 && named(label)));
+}
+
+export function cardFacts(card: Partial<Pick<Disk, "name" | "maker" | "clips" | "bytes">>) {
+    const { name, maker, clips = 0, bytes = 0 } = card;
+    return facts(name && named(name), maker && named(maker),
+        clips > 0 && say(_("Clips: %s"), clips), bytes > 0 && amount(bytes));
+}
+
+export function runFacts(one: Run) {
+    const path = pathOf(one, "disk"), disk = one.pulled ? undefined : diskOf(path);
+    const counted = [verdictOf(one), stepOf(one), disk].find((from) => from?.bytes);
+    return cardFacts({ name: nameOf(path), maker: disk?.maker, clips: counted?.clips,
+        bytes: counted?.bytes });
+}
+
+export function backupSteps(current: number) {
+    return stepBar([_("Card"), _("Encrypt and copy"), _("Verify"), _("Verdict")], current);
+}
+
+/** Stripes always mean "do not format". */
+export function stripe(id: string, title: Content, text?: Content, tool?: Content) {
+    return make("div row stripe", { id }, icon("alert"),
+        make("p grow", {}, make("b", {}, title), " ", text), tool);
+}
+
+/** Names the red cards, so that nobody takes another card's verdict for theirs. */
+export function redCardsStripe(except?: Run, tool?: Content) {
+    const names = redCards().filter((one) => one.run !== except?.run).map(rollOf);
+    return names.length > 0 &&
+        stripe("red-cards", say(_("Do not format %s"), listed(names)), "", tool);
+}
+
+/** The top of the screen while a card has no verdict. */
+export function runningHead(one: Run, step: number, tool: Content, text?: Content) {
+    return [pageHead(say(_("Backing up %s"), rollOf(one)), runFacts(one), tool),
+        step > 0 && stripe("not-yet", _("Do not format this card yet."), text), backupSteps(step)];
+}
+
+export interface RollChoice {
+    roll: string;
+    locker: string;
+}
+
+export function rollFields(id: string, key: Key, proposed: Partial<RollChoice>) {
+    const lockers = offloadLockers(key);
+    return [lockers.length > 1 && make("label field", {}, _("Locker"),
+        make("select", { id: id + "-locker" }, lockers.map((name) =>
+            make("option", { value: name, selected: name === proposed.locker }, plain(name))))),
+    make("div roll-name", {},
+        field(id, _("Name on the tape"), { value: proposed.roll, dir: "ltr" }))];
+}
+
+/** `roll` is empty if the typed text cannot be a name. */
+export function typedRoll(id: string, key: Key): RollChoice {
+    const lockers = offloadLockers(key);
+    return { roll: alias(typed(id)),
+        locker: lockers.length > 1 ? typed(id + "-locker") : lockers[0] };
+}
+
+export function beginOffload(job: "offload" | "guided-offload", disk: string, to: RollChoice,
+    key: Key) {
+    return begin(job, { disk, roll: bytesOf(to.roll), locker: bytesOf(to.locker) }, key);
+}
+
+/** A box that asks for a card. */
+export function emptyReader(title: Content, ...content: Content[]) {
+    return make("section card stack reader", { id: "at-card" }, cardPicture(),
+        heading(title, true), content);
+}

@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The cards of this session, and their colours. colourOf() is the only place where a card becomes
+// amber or green, and safeLine() always includes the condition.
+
+import { _ } from "../../common/language";
+import { type KeeperProgress } from "../core/answers";
+import { resultOf } from "../core/jobs";
+import { sessionState } from "../core/session";
+import { clockTime, say } from "../core/text";
+import { type Run, world } from "../core/world";
+import { type Step, type StepReply, type Verdict } from "./answers";
+
+export function verdictOf(one: Run): Verdict | undefined {
+    return resultOf<"offload">(one);
+}
+
+export function hasReason(one: Run, ...kinds: string[]) {
+    return kinds.some((kind) => verdictOf(one)?.reason_kinds?.includes(kind));
+}
+
+/**
+ * Only the answer of this very run counts, and never a bar. A verdict that rests on what somebody
+ * declared is amber, also after it was confirmed: the laptop has still not checked it.
+ */
+export function colourOf(one: Run) {
+    const answer = verdictOf(one);
+    if (answer === undefined || answer.verb !== "offload" || answer.exit !== 0 ||
+        answer.safe !== true || answer.dry_run !== false || answer.reason_kinds?.length !== 0)
+        return "red";
+    return answer.said_disks === 0 && !answer.pulled_card ? "green" : "amber";
+}
+
+export function isGuided(one: Run) {
+    return one.errand === "guided-offload";
+}
+
+export function offloads() {
+    return world.runs.filter((one) =>
+        (one.errand === "offload" || isGuided(one)) && !hasReason(one, "not-started"));
+}
+
+/** Only one runs at a time, because the user unplugs the keepers' disks. */
+export function guidedRun() {
+    return offloads().find((one) => isGuided(one) && verdictOf(one) === undefined);
+}
+
+/** A verdict is no longer current once its card may have been in a camera again. */
+export function isCurrent(one: Run) {
+    return !one.superseded || !one.ended;
+}
+
+/** A card that was taken out still counts, until a later run has its name. */
+export function redCards() {
+    return offloads().filter((one, i, all) => colourOf(one) === "red" &&
+        (isCurrent(one) || !all.slice(i + 1).some((later) => later.name === one.name)));
+}
+
+export function rollOf(one: Run) {
+    return one.name ?? "";
+}
+
+export function timeOf(one: Run) {
+    return clockTime(one.ended_s * 1000);
+}
+
+/** Whether the user of a guided offload said that the source is not a card. */
+export function isFolder(one: Run) {
+    return one.steps.some((step) => !step.card);
+}
+
+/** The verdict of a card that is not red, as one line with its condition. */
+export function safeLine(one: Run, name = rollOf(one)) {
+    const answer = verdictOf(one);
+    if (answer?.pulled_card)
+        return isFolder(one) ? say(_("%s: kept, if everything was really unplugged"), name) : say(
+            _("%s: safe to format, if you pulled %s disks and the card, and the card is one drive"),
+            name, answer.pulled_disks ?? 0);
+    return colourOf(one) === "green" ? say(_("%s: safe to format"), name)
+        : say(_("%s: safe to format, if %s disks are what you said"), name,
+            answer?.said_disks ?? 0);
+}
+
+/** What the screens remember about a run, because its host reports only the newest lines. */
+class RunNotes {
+    keepers: KeeperProgress[] = [];
+    /** The keepers that the user chose to do without. */
+    leftOut: string[] = [];
+    unplugging = new Map<string, "next" | "back" | "dropped">();
+    /** How the user answers the questions before the copy. */
+    questions?: "yes-to-both" | "one-by-one";
+    /** The newest step, and the line of progress when it was first seen. */
+    stepNumber = 0;
+    progressAtStep = "";
+    /** `world.plugs` when the command was last told to look for a disk. */
+    plugs = world.plugs;
+    /** A reply that was clicked while the command was looking for these keepers. */
+    queued?: { reply: StepReply, keepers: string };
+    /** The production team has vouched for the disks of an amber verdict. */
+    confirmed = false;
+}
+
+const runNotes = sessionState(() => new Map<number, RunNotes>());
+
+export function notesOf(one: Run) {
+    const notes = runNotes().get(one.run) ?? new RunNotes();
+    runNotes().set(one.run, notes);
+    return notes;
+}
+
+/** The newest step of a guided offload. */
+export function stepOf(one: Run): Step | undefined {
+    return one.steps[one.steps.length - 1];
+}

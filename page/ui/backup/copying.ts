@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The progress of a backup, from the card to each keeper.
+
+import { make, makeSvg } from "../../common/dom";
+import { _ } from "../../common/language";
+import { button } from "../core/controls";
+import { host } from "../core/host";
+import { progressOf } from "../core/jobs";
+import { pill, small, soft, tile, warning } from "../core/parts";
+import { poll } from "../core/poll";
+import { isSlow, timeLeft } from "../core/progress";
+import { amount, named, percent, say } from "../core/text";
+import { warningNotes } from "../core/warnings";
+import { type Run } from "../core/world";
+import { cardPicture, redCardsStripe, runningHead } from "./card_parts";
+import { isGuided, notesOf, rollOf, stepOf } from "./cards";
+import { keeperBars } from "./keeper_rows";
+
+function wires(count: number) {
+    const wire = (_unused: unknown, i: number) => {
+        const y = 100 * (i + 0.5) / count;
+        return makeSvg("path", { d: `M0 50C55 50 45 ${y} 97 ${y}` });
+    };
+    return make("div wires", {}, makeSvg("svg",
+        { viewBox: "0 0 100 100", preserveAspectRatio: "none", "aria-hidden": "true" },
+        Array.from({ length: count }, wire)));
+}
+
+/** The share of the current task that is done. */
+export function shareDone(one: Run) {
+    const { read_bytes: read, done_bytes: done = 0, all_bytes: all = 0, task } = progressOf(one);
+    return all > 0 ? (task === "offload" ? read ?? done : done) / all : 0;
+}
+
+function hasStalled(one: Run) {
+    const at = progressOf(one);
+    return isSlow(String(one.run), (at.keepers ?? []).reduce((sum, to) => sum + to.done_bytes,
+        (at.read_bytes ?? 0) + (at.done_bytes ?? 0) + (at.checked_bytes ?? 0)));
+}
+
+function readBackRows(one: Run) {
+    const { keepers, unplugging } = notesOf(one);
+    return keepers.map(({ name }) => make("div row keeper-bar", {}, tile("disk"),
+        make("b grow", {}, named(name)), unplugging.get(name) === "dropped"
+            ? pill(_("Does not count"), "x", "bad") : pill(_("Verifying"), "clock", "act")));
+}
+
+export function pauseButton(one: Run) {
+    return one.stopped ? soft(_("Stopping in a few seconds."))
+        : button("stop", _("Stop for now"), () => host.post("/stop", { run: one.run }).then(poll));
+}
+
+export function copyingView(one: Run) {
+    const at = progressOf(one), share = shareDone(one), all = at.all_bytes ?? 0;
+    const readsBack = isGuided(one) && stepOf(one)?.step !== "begin";
+    const verifies = readsBack ||
+        (!isGuided(one) && (at.task === "send" || (at.task === "offload" && share === 1)));
+    const stalled = hasStalled(one), rows = readsBack ? readBackRows(one) : keeperBars(one);
+    return [runningHead(one, verifies ? 2 : 1, pauseButton(one), readsBack
+        ? _("Safelight reads everything back. You can walk away.")
+        : _("Leave everything plugged in.")),
+    redCardsStripe(one),
+    stalled && warning(_("A keeper or the card is not responding. It may be in sleep mode."), " ",
+        _("Leave everything plugged in. Safelight keeps trying.")),
+    at.task === "reread" &&
+        soft(_("This card was started before. First it is compared with what was copied.")),
+    make("section card copy-flow", { id: readsBack ? "at-reading-back" : "at-copying" },
+        make("div source", {}, cardPicture(rollOf(one)), make("p huge", {}, percent(share)),
+            make("b", {}, !stalled && timeLeft(at) && [_("Time left:"), timeLeft(at)]),
+            all > 0 && small(say(_("%s of %s"), amount(share * all), amount(all)))),
+        rows.length > 0 && [wires(rows.length), make("div col", {}, rows)]),
+    warningNotes(one)];
+}

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What "Back up" shows around the card: the other cards, the keepers, and data that still waits.
+
+import { make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { actions, button } from "../core/controls";
+import { host } from "../core/host";
+import { begin, progressOf } from "../core/jobs";
+import { type Key } from "../core/keys";
+import { problemOf } from "../core/messages";
+import { big, listPanel, pill, progressBar, row, tile } from "../core/parts";
+import { poll } from "../core/poll";
+import { stopButton, timeLeft } from "../core/progress";
+import { draw, stage } from "../core/screen";
+import { session, sessionState } from "../core/session";
+import { type Status } from "../core/status";
+import { facts, named, percent, say } from "../core/text";
+import { warningNotes } from "../core/warnings";
+import { type Run, world } from "../core/world";
+import { adviceFor } from "./advice";
+import { type Verdict } from "./answers";
+import { showCard } from "./backup";
+import {
+    colourOf, isCurrent, isFolder, notesOf, offloads, rollOf, safeLine, timeOf, verdictOf,
+} from "./cards";
+import { shareDone } from "./copying";
+import { keeperBars } from "./keeper_rows";
+
+const checked = sessionState(() => ({ situation: "", status: undefined as Status | undefined }));
+
+function situationOf(key: Key) {
+    return [key.id, stage.journey, world.runs.map((one) => [one.run, one.ended]),
+        world.disks.filter((disk) => disk.keepers > 0).map((disk) => disk.path)].join();
+}
+
+/** Asks again after each run, and when a keeper's disk comes or goes. */
+export async function refreshStatus(key: Key) {
+    const state = checked(), situation = situationOf(key);
+    if (state.situation === situation || !host.isKnown() || world.runs.some((one) => !one.ended))
+        return;
+    state.situation = situation;
+    const status = await host.backup.readStatus(key);
+    if (situation === situationOf(key)) // Otherwise it may have seen a card half done.
+        state.status = status;
+    draw();
+}
+
+export function unfinishedCards() {
+    return checked().status?.unfinished ?? 0;
+}
+
+/** Names a missing disk before the user begins. */
+export function keeperShelf() {
+    const { status } = checked();
+    return status && (status.exit !== 0 ? make("div card stack", {}, problemOf(status))
+        : [make("div disks", { id: "backup-keepers" }, status.keepers.filter((to) => !to.lost)
+            .map((to) => make("div disk", {}, tile(to.far ? "globe" : "disk"),
+                make("b grow", {}, named(to.name)), to.away
+                    ? pill(_("Not connected"), "alert", "warn") : pill(_("Connected"), "check")))),
+        warningNotes(status, "keeper-unreachable", "keeper-missing", "no-keeper-reachable")]);
+}
+
+export function unfinishedNote() {
+    return unfinishedCards() > 0 && world.runs.every((one) => one.ended) &&
+        make("p box warn", { id: "unfinished" },
+            say(_("Cards started here and not yet safe, because their backup is unfinished: %s."),
+                unfinishedCards()), " ", world.choosesDisks
+                ? _("Choose such a card again to continue it.")
+                : _("Plug each card in again when its keepers are working."));
+}
+
+export function waitingData(key: Key) {
+    const send = world.runs.filter((one) => one.errand === "send").pop();
+    const sent = send && session.answers.get(send.run);
+    if (send && !send.ended)
+        return make("section card stack", {},
+            big(_("The waiting data is being sent. This does not make any card safe to format.")),
+            keeperBars(send), actions(stopButton(send)));
+    return !world.choosesDisks && world.runs.every((one) => one.ended) &&
+        (checked().status?.waiting_objects ?? 0) > 0 && make("section card stack", {},
+        row(tile("clock"), _("Some data has not reached its keeper yet"), "",
+            button("send", _("Send waiting data"), () => begin("send", {}, key).then(poll))),
+        sent && sent.exit !== 0 && problemOf(sent), warningNotes(sent));
+}
+
+function conditionOf(one: Run, answer: Verdict) {
+    if (answer.pulled_card)
+        return _("This page relies on your answers. If one was not true, keep the card.");
+    return notesOf(one).confirmed
+        ? _("The production team says the disks are different. The laptop cannot check.")
+        : say(_("Only if the production team confirms that these are %s different disks."),
+            answer.said_disks);
+}
+
+function currentRow(one: Run) {
+    const answer = verdictOf(one), colour = colourOf(one);
+    const open = button("show-" + rollOf(one), _("Show"), () => showCard(one));
+    if (answer === undefined)
+        return row(tile("card", "act"), say(_("Backing up %s"), rollOf(one)),
+            [facts(percent(shareDone(one)), timeLeft(progressOf(one))),
+                progressBar(shareDone(one), 1)], open);
+    return colour === "red"
+        ? row(tile("x", "bad"), say(_("Do not format %s"), rollOf(one)), adviceFor(one, answer)[0],
+            open)
+        : row(colour === "green" ? tile("check") : tile("alert", "warn"), safeLine(one),
+            facts(named(answer.number), named(timeOf(one)),
+                colour === "amber" && conditionOf(one, answer)), open);
+}
+
+/** A kit shows no name of an earlier card (P1). Its number is on the card report. */
+function earlierRow(one: Run, key: Key) {
+    const answer = verdictOf(one);
+    if (answer === undefined)
+        return false;
+    const name = key.kit ? answer.number : `${rollOf(one)} (${answer.number})`;
+    return isFolder(one) ? row(tile("clock"), safeLine(one, name), named(timeOf(one)))
+        : row(tile("clock"), say(_("Earlier: %s was safe at %s."), name, timeOf(one)),
+            [_("Anything shot since then is not backed up."), " ",
+                colourOf(one) === "amber" && conditionOf(one, answer)]);
+}
+
+export function otherCards(key: Key, shown?: Run) {
+    const others = offloads().filter((one) => one.run !== shown?.run).reverse();
+    const rows = [...others.filter(isCurrent).map(currentRow), ...others
+        .filter((one) => !isCurrent(one) && colourOf(one) !== "red")
+        .map((one) => earlierRow(one, key))];
+    return rows.length > 0 &&
+        make("div", { id: "other-cards" }, listPanel(_("Other cards"), "", rows));
+}

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The questions of `offload --unplug` before it copies (PAGE-8), for the app and for Windows.
+
+import { type Content, make } from "../../common/dom";
+import { _, locale } from "../../common/language";
+import { actions, button } from "../core/controls";
+import { host } from "../core/host";
+import { big, heading, small, soft, wrong } from "../core/parts";
+import { draw } from "../core/screen";
+import { amount, facts, listed, say } from "../core/text";
+import { warningNotes } from "../core/warnings";
+import { type Run, world } from "../core/world";
+import { type Step, type StepReply } from "./answers";
+import { runningHead } from "./card_parts";
+import { notesOf, stepOf } from "./cards";
+import { copyingView, pauseButton } from "./copying";
+import { replyToStep } from "./replies";
+import { unpluggingView } from "./unplugging";
+
+const UNPLUG_S = 60; // for each disk
+
+function duration(seconds: number) {
+    const hours = seconds > 90 * 60;
+    return new Intl.NumberFormat(locale(),
+        { style: "unit", unit: hours ? "hour" : "minute", unitDisplay: "long" })
+        .format(hours ? Math.ceil(seconds / 1800) / 2 : Math.max(1, Math.ceil(seconds / 60)));
+}
+
+/** @param seconds at least, and at most */
+function timeRange(seconds: number[]) {
+    const [least, most] = seconds.map(duration);
+    return least === most ? say(_("About %s."), most) : say(_("From %s to %s."), least, most);
+}
+
+function estimate(step: Step) {
+    const disks = step.keepers.length ||
+        Math.max(step.need + 1, world.disks.filter((disk) => disk.keepers > 0).length);
+    const unplug = UNPLUG_S * (disks + 1), { copyPace, readPace } = host.backup;
+    const phase = (what: string, seconds: number[]) =>
+        make("div", {}, make("b", {}, timeRange(seconds)), small(what));
+    return make("section card stack", { id: "estimate" }, make("div three", {},
+        phase(_("Safelight copies the card. You can walk away."),
+            copyPace.map((pace) => step.bytes / pace)),
+        phase(_("You unplug the card and each disk once."), [unplug, unplug]),
+        phase(_("Safelight reads everything back. You can walk away."),
+            readPace.map((pace) => (step.bytes + disks * step.bytes_each) / pace))),
+    small(say(_("Each disk needs %s of free space."), amount(step.bytes_each)), " ",
+        _("Connect the laptop to power. Leave its lid and this page open.")));
+}
+
+export function replyButton(one: Run, does: string, text: Content, reply: StepReply, kind = "") {
+    return button(does, text, () => replyToStep(one, reply), kind);
+}
+
+function questionPanel(title: Content, ...content: Content[]) {
+    return make("section card card-question", {}, make("h2 title", {}, title), content);
+}
+
+function wholeCardQuestion(step: Step) {
+    return questionPanel(_("Is this the whole card?"),
+        wrong(step.again && _("Choose the card itself, not a folder on it.")),
+        make("p", {}, _("Compare this with what the camera shows.")),
+        make("b", { id: "card-counts" }, facts(step.clips > 0 && say(_("Clips: %s"), step.clips),
+            say(_("Files: %s"), step.files), amount(step.bytes))), host.backup.listing());
+}
+
+function oneDriveQuestion() {
+    return questionPanel(_("Did the card appear as one drive?"),
+        make("p", {}, _("Some recorders divide a card into two drives. Formatting erases both.")),
+        make("p", {}, _("If the computer offered to format a second drive, answer no.")));
+}
+
+function bothQuestions(one: Run, step: Step) {
+    const yes = () => {
+        notesOf(one).questions = "yes-to-both";
+        return replyToStep(one, "yes");
+    };
+    const no = () => {
+        notesOf(one).questions = "one-by-one";
+        draw();
+    };
+    return [make("div two", {}, wholeCardQuestion(step), oneDriveQuestion()),
+        actions(button("yes", _("Yes to both: back up this card"), yes, "main large"),
+            button("not-both", _("No, or I am not sure"), no, "large"), folderReply(one)),
+        estimate(step)];
+}
+
+function folderReply(one: Run) {
+    return replyButton(one, "folder", _("It is a phone or a USB stick, not a camera card"),
+        "folder", "link");
+}
+
+function missingDisks(one: Run, step: Step) {
+    return [questionPanel(_("Plug in the missing disks"),
+        wrong(say(_("Not connected or unreachable: %s."), listed(step.keepers))),
+        step.again && make("p", {}, world.choosesDisks
+            ? _("These keepers are still missing. Choose their disks.")
+            : _("The disk is not found. Check its cable, and try again.")),
+        host.backup.diskChooser("main")),
+    actions(replyButton(one, "yes", _("They are plugged in"), "yes"),
+        replyButton(one, "no", _("Continue without them"), "no")),
+    soft(say(_("A safe card needs %s disks."), step.need + 1), " ",
+        _("This page cannot reach a keeper on a server. A Linux computer can fill it later."))];
+}
+
+function currentQuestion(one: Run, step: Step) {
+    const yes = (text: string) => replyButton(one, "yes", text, "yes", "main large");
+    if (step.step === "connect")
+        return missingDisks(one, step);
+    if (step.step === "begin")
+        return [heading(_("This is how long it takes")), estimate(step),
+            actions(yes(_("Back up this card")))];
+    if (step.step === "one-drive")
+        return [oneDriveQuestion(), actions(yes(_("Yes, exactly one drive")),
+            replyButton(one, "no", _("No, or I am not sure"), "no", "large")),
+        soft(_("If you answer no, the card is copied, but it will not be safe to format."))];
+    if (notesOf(one).questions !== "one-by-one")
+        return bothQuestions(one, step);
+    return [wholeCardQuestion(step), actions(!step.again && yes(_("Yes, I chose the card itself")),
+        replyButton(one, "choose-again", _("No: choose again"), "stop",
+            step.again ? "main large" : "large")),
+    actions(replyButton(one, "no", _("It is only a part of the card. Copy it anyway"), "no",
+        "link"), folderReply(one))];
+}
+
+/** The question, the instruction or the progress of a guided offload. */
+export function guidedView(one: Run) {
+    const step = stepOf(one);
+    const hasMovedOn = one.step_answered && one.progress !== notesOf(one).progressAtStep;
+    if (step && !["connect", "source", "one-drive", "begin"].includes(step.step))
+        return hasMovedOn || step.step === "eject" ? copyingView(one) : unpluggingView(one, step);
+    if (step?.step === "begin" && one.step_answered)
+        return copyingView(one);
+    if (step === undefined || one.step_answered || one.stopped)
+        return [runningHead(one, 0, pauseButton(one)), make("section card stack",
+            { id: "at-looking" }, big(_("Safelight is looking at the card and the disks.")),
+            make("progress", { "aria-hidden": "true" }))];
+    return [runningHead(one, 0, replyButton(one, "back", _("Back"), "stop")),
+        make("div stack", { id: "at-step-" + step.step }, currentQuestion(one, step)),
+        warningNotes(one, "keeper-unreachable", "keeper-missing")];
+}

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Relays replies to `offload --unplug`, and gives those that claim nothing. The command itself
+// watches the disks go and return (PAGE-1). "It is in my hand" always comes from the user.
+
+import { host } from "../core/host";
+import { progressOf } from "../core/jobs";
+import { poll } from "../core/poll";
+import { type Run, world } from "../core/world";
+import { type Step, type StepReply } from "./answers";
+import { hasReason, isGuided, notesOf, offloads, stepOf } from "./cards";
+
+export async function replyToStep(one: Run, given: StepReply) {
+    const step = stepOf(one), notes = notesOf(one);
+    if (step === undefined)
+        return;
+    const sent = !one.step_answered && await host.backup.reply(one, given);
+    if (!sent && step.step === "return-disk" && given !== "yes")
+        notes.queued = { reply: given, keepers: step.keepers.join() };
+    if (sent && given === "no" && step.step === "connect")
+        notes.leftOut.push(...step.keepers);
+    if (sent && given === "no" && step.step === "return-disk")
+        step.keepers.forEach((name) => notes.unplugging.set(name, "dropped"));
+    await poll();
+}
+
+function noteNewStep(one: Run, step: Step) {
+    const notes = notesOf(one), { unplugging } = notes;
+    Object.assign(notes, { stepNumber: one.step_number, progressAtStep: one.progress });
+    if (step.step !== "return-disk" || notes.queued?.keepers !== step.keepers.join())
+        notes.queued = undefined;
+    if (step.step === "source" && step.again)
+        notes.questions = "one-by-one";
+    if (step.step === "begin")
+        notes.keepers = step.keepers.map((name) => (
+            { name, done_bytes: 0, all_bytes: 0, waiting_bytes: 0, away: false, unproved: true }));
+    if (step.step === "pull-card")
+        notes.keepers.filter(({ name }) => unplugging.get(name) !== "dropped")
+            .forEach(({ name }) => unplugging.set(name, "next"));
+    // The command no longer asks for a keeper that went with the card, or failed its write test.
+    if (step.step === "pull-disk" || step.step === "return-card")
+        unplugging.forEach((state, name) => state === "next" && unplugging.set(name, "dropped"));
+    if (step.step === "pull-disk" || step.step === "return-disk")
+        for (const name of step.keepers)
+            unplugging.set(name, step.step === "pull-disk" ? "next" : "back");
+}
+
+function routineReply(one: Run, step: Step): StepReply | false {
+    const { questions, queued, plugs } = notesOf(one);
+    switch (step.step) {
+    case "connect":
+        return !world.choosesDisks && plugs !== world.plugs && "yes";
+    case "one-drive":
+    case "begin":
+        return questions === "yes-to-both" && "yes";
+    case "return-disk": // The command looks for some seconds, and then asks again.
+        return queued?.reply ??
+            ((world.choosesDisks || !step.again || plugs !== world.plugs) && "yes");
+    case "eject": // The verdict does not depend on it, and its screen asks for it (PAGE-10).
+        return "no";
+    default:
+        return false;
+    }
+}
+
+/** Called after each poll, so that a backup also continues while another place is shown. */
+export function followBackups() {
+    for (const one of world.runs.filter((run) => isGuided(run) && hasReason(run, "not-started")))
+        host.post("/forget", { run: one.run });
+    for (const one of offloads().filter((run) => !run.ended)) {
+        const step = stepOf(one), notes = notesOf(one);
+        notes.keepers = progressOf(one).keepers ?? notes.keepers;
+        if (step && notes.stepNumber !== one.step_number)
+            noteNewStep(one, step);
+        const reply = step && !one.step_answered && !one.stopped && routineReply(one, step);
+        if (reply) {
+            notes.plugs = world.plugs;
+            replyToStep(one, reply);
+            one.step_answered = true;
+        }
+    }
+}

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The steps in which the user unplugs the card and each disk (PAGE-4 to PAGE-7).
+
+import { type Content, make } from "../../common/dom";
+import { icon, type Icon } from "../../common/icons";
+import { _ } from "../../common/language";
+import { actions } from "../core/controls";
+import { host } from "../core/host";
+import { progressOf } from "../core/jobs";
+import { folded, heading, pill, soft, wrong } from "../core/parts";
+import { listed, named, say } from "../core/text";
+import { warningNotes } from "../core/warnings";
+import { type Run, world } from "../core/world";
+import { type Step } from "./answers";
+import { runningHead } from "./card_parts";
+import { notesOf, rollOf } from "./cards";
+import { replyButton } from "./questions";
+
+interface Instruction {
+    title: Content;
+    text: Content;
+    /** Appears if the command did not see the step happen. */
+    problem?: string;
+}
+
+function instructionFor(step: Step): Instruction {
+    switch (step.step) {
+    case "pull-card":
+        return { title: step.card ? _("Eject the card, and pull it out")
+            : _("Eject the phone or stick, and pull it out"),
+        text: _("Copying is finished. Now Safelight proves that the copies are really on the disks."),
+        problem: _("The files can still be read. Did you pull out something else?") };
+    case "pull-disk":
+        return { title: say(_("Eject the disk %s, and pull out its cable"), step.keepers[0]),
+            text: _("One disk at a time, in any order. Leave the USB stick with your key or kit plugged in."),
+            problem: _("None of these keepers has disappeared. Try another disk.") };
+    case "return-disk":
+        return { title: say(_("Plug the disk %s in again"), listed(step.keepers)),
+            text: _("Safelight continues by itself when the disk is back.") };
+    default:
+        return { title: step.card ? _("Put the same card in again, and choose it")
+            : _("Plug the phone or stick in again, and choose the same folder"),
+        text: _("Safelight reads everything back. You can walk away."),
+        problem: _("That is another card or folder, or its files have changed.") };
+    }
+}
+
+export function howToEject() {
+    return folded(_("How to eject"),
+        make("p", {}, _("Windows: right-click on the drive in File Explorer, and choose “Eject”.")),
+        world.choosesDisks &&
+            make("p", {}, _("Mac: click on the eject symbol beside the drive's name in Finder.")));
+}
+
+function device(sign: Icon, name: Content, isAsked: boolean, state: Content) {
+    return make(isAsked ? "div card device first" : "div card device", {}, icon(sign),
+        make("b", {}, name), state);
+}
+
+function devices(one: Run, step: Step) {
+    const { keepers, unplugging } = notesOf(one);
+    const pulls = step.step === "pull-card" || step.step === "pull-disk";
+    const action = !pulls ? pill(_("Plug it in"), "clock", "act")
+        : one.step_answered ? pill(_("Keep it out"), "clock", "act")
+            : replyButton(one, "yes", _("It is in my hand"), "yes", "main");
+    const asked = pulls ? step.keepers.slice(0, 1) : step.keepers;
+    const stateOf = (name: string) => ({
+        next: pill(_("Not yet"), "clock"), back: pill(_("Out and back"), "check"),
+        dropped: pill(_("Does not count"), "x", "bad"), unknown: "",
+    })[unplugging.get(name) ?? "unknown"];
+    const names = new Set([...keepers.map((to) => to.name), ...step.keepers]);
+    const isCardOut = step.step === "pull-disk" || progressOf(one).task !== "read-back";
+    return make("div devices", {},
+        device("card", say(_("Card %s"), rollOf(one)), asked.length === 0,
+            asked.length === 0 ? action : isCardOut && pill(_("Keep it out"), "check")),
+        [...names].map((name) => device("disk", named(name), asked.includes(name),
+            !asked.includes(name) ? stateOf(name) : pulls ? action : action.cloneNode(true))));
+}
+
+function tooFewLeft(one: Run, step: Step) {
+    const { keepers, unplugging } = notesOf(one);
+    const left = keepers.filter(({ name }) => unplugging.get(name) !== "dropped").length;
+    return left < keepers.length && left <= step.need &&
+        _("Too few disks count, so this attempt cannot make the card safe. Stop, and try again.");
+}
+
+function diskNotFound(one: Run) {
+    return world.choosesDisks
+        ? [soft(_("Is it plugged in, and nothing happens? It may have a new name: choose it again.")),
+            host.backup.diskChooser("")]
+        : actions(soft(_("The disk is not found. Check its cable, and try again.")),
+            replyButton(one, "yes", _("Try again"), "yes"));
+}
+
+export function unpluggingView(one: Run, step: Step) {
+    const { title, text, problem } = instructionFor(step);
+    const waits = step.step === "return-disk";
+    const listens = !one.stopped && (waits ? !notesOf(one).queued : !one.step_answered);
+    return [runningHead(one, 2, listens
+        ? replyButton(one, "give-up", _("Stop for now"), "stop") : soft(_("One moment."))),
+    make("div stack", { id: listens ? "at-step-" + step.step : "at-looking" },
+        make("div instruction", {}, heading(title, true), soft(text)),
+        wrong((listens && step.again && problem) || tooFewLeft(one, step)),
+        listens && step.step === "return-card" && host.backup.returnedCardChooser(one),
+        devices(one, step), listens && waits && step.again && diskNotFound(one),
+        make("div actions step-help", {}, howToEject(), listens && step.keepers.length > 0 &&
+            replyButton(one, "no", _("Skip these keepers: they will not count"), "no", "link"))),
+    warningNotes(one)];
+}

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The verdict of one card, and what to do next.
+
+import { type Content, make } from "../../common/dom";
+import { icon, type Icon } from "../../common/icons";
+import { _, digits } from "../../common/language";
+import { actions, button } from "../core/controls";
+import { host } from "../core/host";
+import { type Key } from "../core/keys";
+import { hasKind, messageList, problemOf } from "../core/messages";
+import { listPanel, pageHead, row, tile } from "../core/parts";
+import { draw, go, within } from "../core/screen";
+import { APART, named, say } from "../core/text";
+import { warningNotes } from "../core/warnings";
+import { type Run } from "../core/world";
+import { sendAbroad } from "../parcels/send";
+import { goTo } from "../shell/places";
+import { adviceFor } from "./advice";
+import { type Verdict } from "./answers";
+import { leaveCard } from "./backup";
+import { redCardsStripe, runFacts } from "./card_parts";
+import {
+    colourOf, hasReason, isCurrent, isFolder, isGuided, notesOf, offloads, redCards, rollOf,
+    safeLine, timeOf,
+} from "./cards";
+import { unmountedDisks } from "./disk_trouble";
+import { keeperResults, keepersOfRun, refusalOf } from "./keeper_rows";
+import { unfinishedCards } from "./overview";
+
+/** The screen says these in its own way. */
+const EXPLAINED_REMARKS = ["not-ejected", "unplugging-claimed"];
+
+function verdictBox(look: string, sign: Icon, title: Content, ...text: Content[]) {
+    return make("section row verdict " + look, { role: "status" }, icon(sign),
+        make("div grow", {}, make("h2 huge", {}, title), make("p", {}, text)));
+}
+
+/** Each task is a title and, perhaps, more text. */
+function tasks(...all: (Content[] | false)[]) {
+    return make("div", { id: "tasks" }, listPanel(_("What to do now"), "",
+        all.flatMap((task) => task ? [task] : []).map(([title, ...more], i) =>
+            row(tile({ text: digits(i + 1) }, "act"), title, more))));
+}
+
+function ejectTask(one: Run) {
+    return isGuided(one) && [_("Eject each disk before you pull it out")];
+}
+
+function moveTask({ move_disks: count }: Verdict) {
+    return count > 0 && [count === 1
+        ? say(_("Take %s of the verified disks to another place today."), count)
+        : say(_("Take %s of the verified disks away today, each to a different place"), count),
+    _("One raid here would take this footage.")];
+}
+
+/** The production team settles an amber verdict: are the disks what was declared? */
+function confirmationTask(one: Run, answer: Verdict) {
+    const notes = notesOf(one);
+    const toggle = () => {
+        notes.confirmed = !notes.confirmed;
+        draw();
+    };
+    return notes.confirmed
+        ? [_("The production team confirms it"),
+            button("unconfirm", _("Withdraw the confirmation"), toggle, "link")]
+        : [say(_("Ask the production team: are these keepers on %s different disks?"),
+            answer.said_disks),
+        _("If not, keep the card. The production team must add a keeper on another disk."),
+        actions(button("confirm", _("The production team confirms it"), toggle))];
+}
+
+function safeTasks(one: Run, answer: Verdict) {
+    const declared = colourOf(one) === "amber" && !answer.pulled_card, { confirmed } = notesOf(one);
+    return tasks(declared && confirmationTask(one, answer),
+        [_("Write this on the card report:"), make("span", { id: "report-line" }, safeLine(one),
+            APART, named(answer.number), APART, named(timeOf(one)),
+            declared && confirmed && [APART, _("confirmed by the production team")])],
+        !isFolder(one) && (!declared || confirmed) &&
+            [say(_("Does the tape on the card say %s?"), rollOf(one)),
+                _("Then take the tape off, and format the card in the camera."), " ",
+                _("A formatted card can still be read if it is taken.")],
+        ejectTask(one), moveTask(answer));
+}
+
+/** Green is only an outline while another card is not green, lest it be read for that card. */
+function safeBox(one: Run, answer: Verdict) {
+    const allGreen = redCards().length === 0 && unfinishedCards() === 0 &&
+        offloads().filter(isCurrent).every((other) => colourOf(other) === "green");
+    if (colourOf(one) === "green")
+        return verdictBox(allGreen ? "safe green" : "safe outline", "check",
+            say(_("%s is safe to format"), rollOf(one)),
+            say(_("The whole card is encrypted, and verified at %s keepers."), answer.proved));
+    if (isFolder(one))
+        return verdictBox("safe amber", "alert", safeLine(one),
+            _("Do not delete the originals because of this."));
+    return verdictBox("safe amber", "alert", say(_("%s is safe to format, if…"), rollOf(one)),
+        answer.pulled_card ? say(
+            _("…you really unplugged the card and %s disks, and the card is one drive. If not, keep the card."),
+            answer.pulled_disks ?? 0)
+            : [say(_("…its keepers really are on %s different disks."), answer.said_disks), " ",
+                notesOf(one).confirmed
+                    ? _("The production team says the disks are different. The laptop cannot check.")
+                    : _("Leave the tape on until the production team confirms that the disks differ.")]);
+}
+
+function cures(one: Run, key: Key) {
+    const copyFirst = async () => {
+        if (await copyKey(key) && !one.pulled)
+            await within(Promise.resolve(host.backup.retry(one, key)));
+        goTo("backup");
+    };
+    const copies = hasReason(one, "key-memory") && !key.kit;
+    return [copies && button("copy-key", _("Copy the key"), () => go(copyFirst), "main"),
+        !one.pulled && button("again", _("Try again"), () => host.backup.retry(one, key),
+            copies ? "" : "main")];
+}
+
+function messagePanel(id: string, title: string, content: Content) {
+    return make("section card stack", { id }, make("h2", {}, title), content);
+}
+
+/** Advice covers one reason at most, so all of the command's reasons are shown too. */
+function redView(one: Run, answer: Verdict) {
+    const [cause, ...steps] = adviceFor(one, answer), keepers = keepersOfRun(one);
+    const needsDisk = keepers.some((to) => refusalOf(one, to)) ||
+        hasReason(one, "keeper-lies", "keeper-lacks") || answer.reason_kinds?.[0] === "too-few";
+    return [verdictBox("stripe", "x", say(_("Do not format %s"), rollOf(one)), cause),
+        keepers.some((to) => to.away) && unmountedDisks(),
+        make("div two verdict-panels", {}, make("div col", {},
+            tasks([_("Keep the card with you"), _("Leave its tape on.")],
+                Boolean(one.pulled) && isGuided(one) && [_("Put the card in again.")],
+                ...steps.filter(Boolean).map((step) => [step]), ejectTask(one)),
+            needsDisk && actions(
+                button("other-disk", _("Add or replace a disk"), () => goTo("keepers")))),
+        make("div col", {}, keeperResults(one, answer),
+            messagePanel("reasons", _("Why it is not safe"), answer.reason_messages?.length
+                ? messageList(answer.reason_messages) : problemOf(answer))))];
+}
+
+export function verdictView(one: Run, answer: Verdict, key: Key) {
+    const red = colourOf(one) === "red";
+    const remarks = (answer.remark_messages ?? [])
+        .filter((message) => !hasKind(message, ...EXPLAINED_REMARKS));
+    return [pageHead(say(_("Card %s"), rollOf(one)), runFacts(one),
+        !red && button("send-abroad", _("Send abroad"), () => goTo("keepers", sendAbroad)),
+        button("next-card", _("Back up another card"), () => leaveCard(one), red ? "" : "main"),
+        red && cures(one, key)),
+    redCardsStripe(one),
+    make("div stack", { id: red ? "at-not-safe" : "at-safe" }, red ? redView(one, answer)
+        : [safeBox(one, answer), make("div two verdict-panels", {}, safeTasks(one, answer),
+            make("div col", {}, warningNotes(one), keeperResults(one, answer), remarks.length > 0 &&
+                messagePanel("remarks", _("Remarks"), messageList(remarks))))],
+    red && [warningNotes(one),
+        remarks.length > 0 && messagePanel("remarks", _("Remarks"), messageList(remarks))])];
+}
