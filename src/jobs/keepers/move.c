@@ -3,8 +3,9 @@
  * `safelight keeper move`: changes a keeper's address. The steps are ordered so that an
  * interruption loses nothing and the same command resumes: check that it answers there, write a
  * MOVED entry to the journal, and save it in the administrator's home. The command also changes a
- * keeper's credentials, which each home must do for itself.
+ * keeper's credentials, which each home must do for itself. `keeper country` changes only a label.
  */
+#include <safelight/country.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -21,13 +22,13 @@
 
 /* ---- Parsing the keeper's new address and credentials ---- */
 
-static void remove_host_key_label(char *labels)
+static void remove_label(char *labels, const char *name)
 {
-    char key[SL_KEEPER_LABELS_MAX + 1], label[SL_KEEPER_LABELS_MAX + 16];
+    char value[SL_KEEPER_LABELS_MAX + 1], label[SL_KEEPER_LABELS_MAX + 16];
 
-    sl_keeper_get_label(labels, "host-key", key, sizeof key);
-    (void)snprintf(label, sizeof label, "host-key=%s", key);
-    char *start = key[0] != '\0' ? strstr(labels, label) : NULL;
+    sl_keeper_get_label(labels, name, value, sizeof value);
+    (void)snprintf(label, sizeof label, "%s=%s", name, value);
+    char *start = value[0] != '\0' ? strstr(labels, label) : NULL;
     if (start == NULL)
         return;
     const char *end = start + strlen(label);
@@ -48,7 +49,7 @@ static sl_rc pin_host_key(struct sl *sl, const struct sl_home_at *at, struct sl_
     struct sl_err cause = { 0 };
 
     if (!labels_given)
-        remove_host_key_label(k->labels);
+        remove_label(k->labels, "host-key");
     sl_rc rc = sl_credentials_pin_host_key(sl, at, v, keeper_index, &cause);
     sl_keeper_get_label(original.labels, "host-key", old_key, sizeof old_key);
     sl_keeper_get_label(k->labels, "host-key", new_key, sizeof new_key);
@@ -279,4 +280,33 @@ sl_rc sl_keeper_move_one(struct sl *sl, const struct sl_keeper_move *job, struct
     SL_TRY(sl_keepers_find_by_name(sl, &prod, job->alias, &keeper_index, err));
     return job->place != NULL ? change_and_publish_address(sl, job, &prod, keeper_index, err)
                               : change_credentials(sl, job, &prod, keeper_index, err);
+}
+
+/* ---- Running `keeper country` ---- */
+
+static sl_rc set_country_label(struct sl_keeper_info *k, const char *country, struct sl_err *err)
+{
+    remove_label(k->labels, "country");
+    if (country[0] == '\0')
+        return SL_OK;
+    const size_t used = strlen(k->labels), capacity = sizeof k->labels - used;
+    int len = snprintf(k->labels + used, capacity, "%scountry=%s", used > 0 ? "," : "", country);
+    if (len < 0 || (size_t)len >= capacity)
+        return sl_fail(err, SL_E_USAGE, _("a keeper can have at most %u bytes of labels"),
+                       SL_KEEPER_LABELS_MAX);
+    return SL_OK;
+}
+
+sl_rc sl_keeper_set_country(struct sl *sl, const struct sl_home_at *at, const char *alias,
+                            const char *country, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(production) prod = { 0 };
+    size_t keeper_index = 0;
+
+    if (strpbrk(country, ",=\n\r") != NULL) /* These could add another label, such as device=. */
+        return sl_fail(err, SL_E_USAGE, _("a country cannot contain ',', '=' or a line break"));
+    SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
+    SL_TRY(sl_keepers_find_by_name(sl, &prod, alias, &keeper_index, err));
+    SL_TRY(set_country_label(&prod.vault->keepers[keeper_index], country, err));
+    return sl_moved_keeper_save_address(&prod, keeper_index, err);
 }

@@ -3,6 +3,7 @@
  * safelight keeper: adds, moves, refills, lists and tests the keepers of an existing production,
  * marks one as lost, or chooses between cloned disks.
  */
+#include <safelight/country.h>
 #include <safelight/fill.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,6 +20,7 @@ const char *sl_cmd_keeper_help(void)
              "       safelight keeper move NAME --access FILE\n"
              "       safelight keeper fill NAME [--quick] [--dry-run]\n"
              "       safelight keeper lost NAME\n"
+             "       safelight keeper country NAME [COUNTRY]\n"
              "       safelight keeper list\n"
              "       safelight keeper test [NAME]\n"
              "       safelight keeper try ADDRESS [--access FILE]\n"
@@ -45,6 +47,9 @@ const char *sl_cmd_keeper_help(void)
              "queued for it, it is not counted, and new kits leave it out. Nothing is deleted.\n"
              "If it is found again, it is read like any other keeper, and fill puts it back\n"
              "into use.\n"
+             "\n"
+             "country records where a keeper is now, in this key folder only. The keeper need\n"
+             "not be connected. Without COUNTRY, the label is removed.\n"
              "\n"
              "list shows each keeper and what it holds. test measures its response time and\n"
              "its write and read speeds, and shows what this machine's credentials allow\n"
@@ -261,9 +266,19 @@ static sl_rc show_keeper_test(void *ctx, const struct sl_keeper_tested *t, struc
 
 /* ---- running the subcommands of `keeper` ---- */
 
-enum { SUB_ADD, SUB_FILL, SUB_LIST, SUB_TEST, SUB_CHOOSE, SUB_MOVE, SUB_LOST, SUB_TRY };
-static const char *const SUBCOMMANDS[] = { "add",  "fill", "list", "test", "choose",
-                                           "move", "lost", "try",  NULL };
+enum {
+    SUB_ADD,
+    SUB_FILL,
+    SUB_LIST,
+    SUB_TEST,
+    SUB_CHOOSE,
+    SUB_MOVE,
+    SUB_LOST,
+    SUB_TRY,
+    SUB_COUNTRY
+};
+static const char *const SUBCOMMANDS[] = { "add",  "fill", "list", "test",    "choose",
+                                           "move", "lost", "try",  "country", NULL };
 
 struct keeper_args {
     unsigned subcommand;
@@ -446,6 +461,19 @@ static sl_rc mark_keeper_lost(struct sl_cli *c, struct sl_err *err)
     return SL_OK;
 }
 
+static sl_rc record_keeper_country(struct sl_cli *c, struct sl_err *err)
+{
+    const char *operands[2] = { NULL, NULL };
+
+    SL_TRY(sl_cli_get_args(c, 1, 2, "NAME", operands, err));
+    SL_TRY(sl_keeper_set_country(c->sl, &c->at, operands[0], operands[1] != NULL ? operands[1] : "",
+                                 err));
+    struct sl_json_writer *writer =
+        sl_cli_json_begin_subcommand(&c->out, "keeper", SUBCOMMANDS[SUB_COUNTRY]);
+    sl_cli_json_name(writer, "name", "name64", operands[0]);
+    return SL_OK;
+}
+
 static sl_rc try_keeper_address(struct sl_cli *c, struct sl_keeper_trial *job, struct sl_err *err)
 {
     struct sl_keeper_tried t;
@@ -517,6 +545,8 @@ sl_rc sl_cmd_keeper(struct sl_cli *c, struct sl_err *err)
     trial.access = args.access;
     if (args.subcommand == SUB_TRY)
         return try_keeper_address(c, &trial, err);
+    if (args.subcommand == SUB_COUNTRY)
+        return record_keeper_country(c, err);
     if (args.subcommand == SUB_LOST)
         return mark_keeper_lost(c, err);
     if (args.subcommand == SUB_CHOOSE || args.subcommand == SUB_MOVE)

@@ -104,6 +104,8 @@ static const struct web_job JOBS[] = {
     { "add-keeper", WEB_SHARED, { "keeper", "add", "--", "{keeper}={disk}" } },
     { "fill-keeper", WEB_SHARED, { "keeper", "fill", "--quick", "--", "{keeper}" } },
     { "give-up-roll", 0, { "repair", "--lost={id}" } },
+    { "give-up-entries", 0, { "repair", "--lost-entries" } },
+    { "keeper-country", 0, { "keeper", "country", "--", "{keeper}", "{country?}" } },
     { "trust-roll", 0, { "kit", "believe", "--", "{id}" } },
     { "reject-roll", 0, { "kit", "believe", "--reject", "--", "{id}" } },
     { "lose-keeper", 0, { "keeper", "lost", "--", "{keeper}" } },
