@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Asks for the disks and the key folder that web/update_disk.js needs.
+// The app's part of the keepers screens.
 
-import { host } from "../ui/core/host";
-import { type KeepersHost } from "../ui/keepers/host";
-import { updateDisk } from "../ui/keepers/update_disk";
-import { goHome } from "../ui/shell/places";
-import { askKeepers } from "./folder_screens";
-import { allowWriting } from "./offline";
-
-async function updateDiskInApp() {
-    const key = await askKeepers(true) === -1 ? -1 : await host.people.chooseKey();
-    if (key !== -1 && await allowWriting() !== -1)
-        await updateDisk(key);
-    goHome();
+function unfitForKeeper(disk: Folder) {
+    return disk.found.keepers.length + disk.homes.length + disk.kits.length > 0 &&
+        say(_("%s is in use already. Choose another disk, or a new folder."), disk.name);
 }
 
-export const keepersHost: KeepersHost = {};
+export const keepersHost: KeepersHost = {
+    chooseNewDisk: (view) => askFolder("new-disk", view, { write: true, refuse: unfitForKeeper }),
+    testDisk: async () => ({ exit: 0 }), // A page cannot run `cards`; `keeper add` tests a write.
+    async rescanAfter(job, disk) {
+        await hostRun(job)?.done;
+        const folder = folders().find((one) => one === disk);
+        if (folder)
+            await rescan(folder).catch(() => dropFolder(folder));
+    },
+};

@@ -2,5 +2,57 @@
 //
 // The answers of the jobs that the keepers screens run (docs/reference/json.md).
 
+export interface Repaired {
+    /** Absent unless the repair ran to its end. */
+    health?: Health;
+    read_bytes: number;
+    unbuilt_packs: number;
+    lost_entries: number;
+    waiting_packs: number;
+    waiting_entries: number;
+    keepers: {
+        name: string, away: boolean, lost: boolean, cached: boolean, obstacle: Obstacle,
+        rebuilt_shards: number, copied_entries: number, trouble_message?: Message,
+    }[];
+}
+
+export interface Filled {
+    /** How many files were correct, but may have been read from a cache. */
+    weak?: number;
+    /** The kits that do not know a new keeper. */
+    kits?: { kit: string }[];
+}
+
+/** The answer of `keeper try`, also if it fails. */
+export interface TriedServer extends Answer {
+    kind: string;
+    place: string;
+    host: string;
+    account: string;
+    missing?: string[];
+    written: boolean;
+    fingerprint: string;
+}
+
+export type ListedKeeper = Pick<Keeper, "name" | "kind" | "away" | "lost" | "country">;
+
 export interface KeepersAnswers {
+    "repair": Repaired;
+    "send": { objects: number, bytes: number, waiting: number };
+    "try-add-keeper": Filled;
+    "add-keeper": Filled;
+    "add-server": Filled;
+    "fill-keeper": Filled;
+    "lose-keeper": Answer;
+    "keeper-country": Answer;
+    "keeper-list": { keepers?: ListedKeeper[] };
+    "give-up-roll": Answer;
+    "give-up-entries": Answer;
+    "trust-roll": Answer;
+    "reject-roll": Answer;
+    "new-credentials": Answer;
+    "read-address": TriedServer;
+    "test-server": TriedServer;
+    "test-server-with-key": TriedServer;
+    "setup-server": Checklist;
 }

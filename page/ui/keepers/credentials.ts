@@ -24,27 +24,22 @@ function renewedTokens(pasted: string) {
         .match(/(?:write|read|audit|entry)[.a-z]*=[0-9a-f]{64}/g)?.join("\n") || pasted;
 }
 
-function credentialsForm(name: string, login: NewKeeper) {
+function credentialsForm(name: string, login: ServerLogin) {
     return [heading([_("Enter new credentials"), ": ", named(name)]), serverProblem(login.failed),
         login.server.kind === "keep"
             ? field("tokens", _("Ask the server's owner to renew them, and paste what they send."),
                 { dir: "ltr", required: "" })
             : [big(_("Change them at the provider first, so that the old ones stop working.")),
-                login.server.kind === "webdav" &&
-                    field("user", _("User name"), { dir: "ltr", required: "" }),
-                loginFields(login, ""), make("details", {},
-                    make("summary", {}, _("Safer: a second login that can only write")),
-                    loginFields(login, "write-"))],
-        submit(_("Continue"))];
+                loginColumns(login, login.server.kind === "webdav" &&
+                    field("user", _("User name"), { dir: "ltr", required: "" }))]];
 }
 
-/** @param keeper as `status` lists it */
-export async function changeCredentials(keeper: Told, key: Told) {
-    const server = { kind: keeper.kind.startsWith("dav") ? "webdav" : keeper.kind };
-    const login: NewKeeper = { fields: {}, keyFiles: {}, server, kind: "", pin: "", credentials: "",
-        address: "" };
+export async function changeCredentials(keeper: Pick<Keeper, "name" | "kind">, key: Key) {
+    const server = { kind: keeper.kind.startsWith("dav") ? "webdav" : keeper.kind, host: "",
+        account: "" };
+    const login: ServerLogin = { fields: {}, keyFiles: {}, server };
     const view = () => credentialsForm(keeper.name, login);
-    while (await askKeeperFields("credentials", login, view) !== -1) {
+    while (await askKeeperFields("credentials", login, view, () => _("Continue")) !== BACK) {
         moment();
         Object.assign(login.fields, { account: login.fields.user });
         const lines = server.kind === "keep" ? renewedTokens(login.fields.tokens)
@@ -53,7 +48,8 @@ export async function changeCredentials(keeper: Told, key: Told) {
             { keeper: pathOf(keeper, "name"), upload: piped(lines) }, key);
         if (answer.exit === 0)
             return tell("credentials-changed", () => [heading(_("The credentials are saved")),
-                big(_("Every other key folder needs them too, and every crew needs a new kit."))]);
+                big(_("Every other key folder needs them too, and every crew needs a new kit.")),
+                warningNotes(answer)]);
         Object.assign(login, { failed: answer });
     }
     return undefined;

@@ -2,6 +2,11 @@
 //
 // What the keepers screens need from the window or the app.
 
-import { type Told } from "../core/told";
-
-export type KeepersHost = Told;
+export interface KeepersHost {
+    /** Whoever takes the new disk must get neither a second shard nor a key. */
+    chooseNewDisk(view: View, freeBytes: number): Promise<Disk | Back>;
+    /** Whether the disk can store footage, as far as the host can find out. */
+    testDisk(disk: Disk): Promise<Answer>;
+    /** Looks at the disk again once the job has put a keeper on it, also behind the lock. */
+    rescanAfter(job: Begun, disk: Disk): void;
+}

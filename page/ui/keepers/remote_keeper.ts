@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Adds a keeper on a server to a setup checklist or to a production. `keeper try` reads the address
-// and tests the server; remote_keeper_screens.js has the screens. The address and the credentials
+// and tests the server; remote_keeper_screens.ts has the screens. The address and the credentials
 // reach each command on its standard input.
 
 import { _ } from "../../common/language";
@@ -20,29 +20,51 @@ import {
 // A NewKeeper belongs to one journey, whose steps never run at the same time.
 /* eslint-disable require-atomic-updates */
 
-/** What is known about the new keeper so far. It is only in this journey's memory. */
-export interface NewKeeper {
-    /** as typed, by their id */
+/** A login as the user enters it. It is only in this journey's memory. */
+export interface ServerLogin {
+    /** The text fields and the chosen key files, by their ids. */
     fields: Record<string, string>;
-    /** by their field's id */
     keyFiles: Record<string, File | undefined>;
-    /** as pasted, or a file or saved mail with an invitation */
+    server: Pick<TriedServer, "kind" | "host" | "account" | "missing">;
+    /** The failure that the next screen explains. */
+    failed?: ServerFailure;
+}
+
+export type ServerFailure = Answer & { kind?: string };
+
+interface NewKeeper extends ServerLogin {
+    /** As pasted, or a file or saved mail with an invitation. */
     address: string | Blob;
-    /** the newest successful answer of `keeper try` */
-    server: Told;
-    /** as chosen, if the address does not show it */
+    /** As chosen, if the address does not show it. */
     kind: string;
-    /** the label with the fingerprint that the user has compared */
+    /** The label with the fingerprint that the user has compared. */
     pin: string;
     credentials: string | Blob;
-    /** the answer that the next screen explains */
-    failed?: Told;
+}
+
+/** A keeper of a status or of a checklist. Only the checklist's has `labels`. */
+export interface KnownKeeper {
+    name: string;
+    place?: string;
+    labels?: string;
+    country?: string;
+    operator?: string;
+}
+
+interface KeeperTarget {
+    /** The key folder whose checklist gets the keeper. Without it, the production of `key` does. */
+    setup?: string;
+    key: JobKey;
+    /** The checklist has this keeper already, without its address or credentials. */
+    row?: KnownKeeper;
+    list?: { keepers: KnownKeeper[] };
+    invitation?: Blob;
 }
 
 const KEY_FILE_BYTES = 8192; // FILE_READ_MAX in credentials_parse.c
 
 export function piped(text: string | Blob) {
-    return new Blob([text]) as any;
+    return new Blob([text]);
 }
 
 function readServerAddress(keeper: NewKeeper) {
@@ -53,9 +75,7 @@ function readServerAddress(keeper: NewKeeper) {
 }
 
 /** With a second login for writing, the first one only reads, so that no kit receives it. */
-export async function credentialLines({ address, fields, keyFiles, server }: NewKeeper) {
-    if (server.kind === "keep")
-        return address;
+export async function credentialLines({ fields, keyFiles, server }: ServerLogin) {
     const values = { ...fields };
     for (const [id, file] of Object.entries(keyFiles))
         if (file) {
@@ -76,11 +96,12 @@ export async function credentialLines({ address, fields, keyFiles, server }: New
 }
 
 /** @param key of a production, whose network proxy is then used */
-async function testServer(keeper: NewKeeper, key?: Told): Promise<Told> {
+async function testServer(keeper: NewKeeper, key?: JobKey): Promise<TriedServer> {
     const address = await readServerAddress(keeper);
     if (address.exit !== 0)
         return address;
-    keeper.credentials = await within(credentialLines(keeper));
+    keeper.credentials = keeper.server.kind === "keep" ? keeper.address
+        : await within(credentialLines(keeper));
     for (;;) {
         moment(() => _("Testing the server. This can take a minute."));
         const answer = await run(key ? "test-server-with-key" : "test-server",
@@ -92,20 +113,21 @@ async function testServer(keeper: NewKeeper, key?: Told): Promise<Told> {
     }
 }
 
-/** @returns the answer of a successful test; nothing: another address */
-async function logInToServer(keeper: NewKeeper, key?: Told): Promise<Told | undefined> {
-    keeper.server = await readServerAddress(keeper);
-    if (keeper.server.missing?.includes("kind")) {
-        keeper.kind = await askServerKind(keeper.server);
+/** Returns the answer of a successful test, or nothing if another address is needed. */
+async function logInToServer(keeper: NewKeeper, key?: JobKey) {
+    let server = await readServerAddress(keeper);
+    if (server.missing?.includes("kind")) {
+        keeper.kind = await askServerKind(server);
         if (keeper.kind === "")
             return undefined;
-        keeper.server = await readServerAddress(keeper);
+        server = await readServerAddress(keeper);
     }
-    if (keeper.server.exit !== 0) {
-        keeper.failed = keeper.server;
+    if (server.exit !== 0) {
+        keeper.failed = server;
         return undefined;
     }
-    while (await askServerLogin(keeper) !== -1) {
+    keeper.server = server;
+    while (await askServerLogin(keeper) !== BACK) {
         const answer = await testServer(keeper, key);
         keeper.failed = answer.exit === 0 ? undefined : answer;
         if (answer.exit === 0)
@@ -115,47 +137,45 @@ async function logInToServer(keeper: NewKeeper, key?: Told): Promise<Told | unde
     return undefined;
 }
 
-/**
- * The run continues if the window is closed; the health screen then shows it.
- * @returns the production's status and the `kits` to replace, or what failed
- */
-async function fillRemoteKeeper(job: Told, key: Told): Promise<Told> {
+/** After a lock or a closed window, Keepers shows the run. */
+async function fillRemoteKeeper(job: JobFields, key: JobKey): Promise<AnswerOf<"add-server">> {
     const begun = await within(begin("add-server", job, key));
     if (!begun.run)
         return begun;
     await within(poll());
     const answer = await showKeeperFilling(begun.run);
     moment();
-    await within(host.post("/forget", begun));
-    return answer.exit !== 0 ? answer
-        : { ...await run("status", {}, key), exit: 0, kits: answer.kits };
+    await within(host.post("/forget", { run: begun.run }).then(poll));
+    return answer;
 }
 
-/**
- * @param others the keepers that exist already
- * @returns the new checklist or status; nothing: back
- */
-async function saveRemoteKeeper(keeper: NewKeeper, tested: Told, { setup, key, row }: {setup?: string, key: Told, row?: Told}, others: Told[]): Promise<Told | undefined> {
-    while (await askServerName(keeper, tested, others, row !== undefined) !== -1) {
+/** Returns whether the keeper was added, and with `setup` the new checklist. */
+async function saveRemoteKeeper(keeper: NewKeeper, tested: TriedServer,
+    { setup, key, row }: KeeperTarget, others: KnownKeeper[]) {
+    while (await askServerName(keeper, tested, others, row !== undefined) !== BACK) {
         const { fields } = keeper;
-        const space = setup ? "-" : " "; // as the checklist spells its disks' countries
-        const labels = ["country", "operator"].filter((name) => fields[name])
-            .map((name) => "," + name + "=" + fields[name].replace(/[\s,]+/g, space)).join("");
+        const labels = (["country", "operator"] as const).map((name) => {
+            const value = labelSpelling(fields[name], labelsInUse(name, others));
+            // A checklist spells its disks' countries with hyphens.
+            return value && "," + name + "=" + (setup ? value.replace(/ /g, "-") : value);
+        }).join("");
         const job = { keeper: bytesOf(fields.keeper), server: bytesOf(tested.place + labels),
             upload: piped(keeper.credentials) };
         moment();
-        const answer = await (setup ? run("setup-server", { ...job, setup }, key)
-            : fillRemoteKeeper(job, key));
-        if (answer.exit === 0)
-            return answer;
-        keeper.failed = answer;
+        const checklist = setup ? await run("setup-server", { ...job, setup }, key) : undefined;
+        const filled = checklist ? undefined : await fillRemoteKeeper(job, key);
+        keeper.failed = checklist ?? filled;
+        if (keeper.failed?.exit === 0) {
+            await showKeeperAdded(fields.keeper, checklist ?? await run("status", {}, key), filled);
+            return { added: true, checklist };
+        }
     }
     keeper.failed = undefined;
-    return undefined;
+    return { added: false };
 }
 
 /** What a checklist knows of a keeper whose address or credentials it lacks. */
-function fieldsOfKeeperRow(row?: Told): Record<string, string> {
+function fieldsOfKeeperRow(row?: KnownKeeper): Record<string, string> {
     const labels: string[] = (row?.labels || "").split(",").filter(Boolean);
     const names = labels.filter((label) => /^(country|operator)=/.test(label));
     const rest = labels.filter((label) => !names.includes(label));
@@ -164,34 +184,29 @@ function fieldsOfKeeperRow(row?: Told): Record<string, string> {
         address: row?.place && !row.place.startsWith("keep:") ? [row.place, ...rest].join() : "" };
 }
 
-/**
- * @param into with
- *     `setup`, the checklist in that key folder; otherwise the production of `key`
- * @returns the new checklist or status; nothing: no keeper was added
- */
-export async function addRemoteKeeper(into: {setup?: string, key: Told, row?: Told, list?: Told, invitation?: Blob}): Promise<Told | undefined> {
+/** Returns the new checklist, if a keeper was added to one. */
+export async function addRemoteKeeper(into: KeeperTarget) {
     moment();
-    const before = into.list || await run("status", {}, into.key);
-    if (!before.keepers)
-        return trouble(() => _("No keeper was changed"), before).then(() => undefined);
-    const others = before.keepers.filter((one: Told) => one.name !== into.row?.name);
+    const before = into.list ? { ...into.list, exit: 0 } : await run("status", {}, into.key);
+    if (before.exit !== 0)
+        return explainFailure(() => _("No keeper was changed"), before).then(() => undefined);
+    const all: KnownKeeper[] = before.keepers;
+    const others = all.filter((one) => one.name !== into.row?.name);
     const known = fieldsOfKeeperRow(into.row);
-    let failed, dropped = into.invitation;
+    let failed: ServerFailure | undefined, dropped = into.invitation;
     for (;;) {
         const given = dropped || await askServerAddress(known.address, failed);
-        if (given === -1)
+        if (given === BACK)
             return undefined;
         dropped = undefined;
         known.address = typeof given === "string" ? given : "";
-        /** a login is never carried over to another address */
-        const keeper: NewKeeper = { fields: { ...known }, keyFiles: {}, server: {}, kind: "", pin: "",
-            credentials: "", address: given };
+        // A login is never carried over to another address.
+        const keeper: NewKeeper = { fields: { ...known }, keyFiles: {}, kind: "", pin: "",
+            server: { kind: "", host: "", account: "" }, credentials: "", address: given };
         const tested = await logInToServer(keeper, into.setup ? undefined : into.key);
-        const after = tested && await saveRemoteKeeper(keeper, tested, into, others);
-        if (after) {
-            await showKeeperAdded(keeper.fields.keeper, after);
-            return after;
-        }
+        const saved = tested && await saveRemoteKeeper(keeper, tested, into, others);
+        if (saved?.added)
+            return saved.checklist;
         failed = keeper.failed;
     }
 }

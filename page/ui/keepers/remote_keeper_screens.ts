@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The screens of remote_keeper.js: address, login, fingerprint, name, and the result.
+// The screens of remote_keeper.ts: address, login, fingerprint, name, and the result.
 
 import { part } from "../../common/basics";
 import { make } from "../../common/dom";
@@ -17,16 +17,18 @@ import { type Told } from "../core/told";
 import { world } from "../core/world";
 import { raidLines } from "../home/raid_lines";
 import { codeCheck, tell } from "../people/parts";
-import { type NewKeeper } from "./remote_keeper";
+import { type ServerLogin } from "./remote_keeper";
 
-const WRITE_FORM = "write-form"; // owns the second login's fields: browsers expect one in each form
+/** Owns the second login's fields, because browsers expect one login in each form. */
+const WRITE_FORM = "write-form";
 
-function serverProblemText(answer: Told) {
+function serverProblemText(answer: ServerFailure) {
     const invitation = _("This invitation does not work. Ask your friend for a new one.");
     const unconfirmed = _("The server's identity is not confirmed. No password was sent.");
     const readOnly = _("This account cannot store files there. It may be read-only, or full.");
     const all: Record<string, string> = {
         "bad-address": _("This is not a server's address. Copy it again, without any password."),
+        "cloud-link": _("A cloud drive cannot be a keeper. Use “Send abroad” to make files for it."),
         "unreachable": _("The server does not answer. Check the address and your connection."),
         "wrong-login": answer.kind === "keep" ? invitation
             : _("The user name, password or key is wrong."),
@@ -40,22 +42,21 @@ function serverProblemText(answer: Told) {
         "invitation-used": invitation,
         "not-in-browser": _("A page cannot reach servers. Use the installed program."),
     };
-    return all[answer.error_kind];
+    return all[answer.error_kind ?? ""];
 }
 
-export function serverProblem(answer?: Told) {
-    const text = answer && serverProblemText(answer);
+export function serverProblem(answer?: ServerFailure) {
     return answer && make("div", { id: "server-problem", "data-kind": answer.error_kind },
-        wrong(text || _("The work was not finished")), !text ? problemOf(answer)
-            : make("details", {}, make("summary", {}, _("Details, in English")),
-                details([answer.error])));
+        wrong(serverProblemText(answer) || problemText(answer)), details([answer.error]));
 }
 
-/** @returns an address, or an invitation's file */
-export async function askServerAddress(address: string, failed?: Told): Promise<string | Blob | -1> {
-    const { onDrop } = stage as Told;
-    Object.assign(stage, { onDrop: undefined }); // a dropped file goes to the file field
-    const given = await question("server-address", (done) => [
+type FileEvent = { target: HTMLInputElement };
+
+/** Returns an address, or an invitation's file. */
+export async function askServerAddress(address: string, failed?: ServerFailure) {
+    const { onDrop } = stage;
+    stage.onDrop = undefined; // A dropped file goes to the file field.
+    const given = await question<string | Blob | Back>("server-address", (done) => [
         form("server-address", () => done(typed("address")),
             heading(_("Add a keeper on the internet")),
             big(_("Paste the address as your provider shows it, or a friend's invitation.")),
@@ -63,14 +64,14 @@ export async function askServerAddress(address: string, failed?: Told): Promise<
             field("address", _("Server address"), { value: address, dir: "ltr", required: "" }),
             soft(_("Nextcloud, WebDAV, SFTP and S3 all work.")), submit(_("Continue"))),
         field("file", _("Or choose the invitation's file"), { type: "file",
-            onchange: ({ target }: any) => target.files[0] && done(target.files[0]),
+            onchange: ({ target }: FileEvent) => target.files?.[0] && done(target.files[0]),
         }), back(done)]);
     Object.assign(stage, { onDrop });
     return given;
 }
 
-/** @returns "": back */
-export function askServerKind(server: Told): Promise<string> {
+/** Returns "" if the user goes back. */
+export function askServerKind(server: TriedServer): Promise<string> {
     return question("server-kind", (done) => [
         heading(say(_("Which kind of server is %s?"), server.host)),
         big(_("Look for one of these words on your provider's page.")),
@@ -80,25 +81,21 @@ export function askServerKind(server: Told): Promise<string> {
         back(() => done(""))]);
 }
 
-/**
- * Shows a form whose text fields start with, and are saved to, `keeper.fields`.
- * @param name of the screen
- * @returns -1: back
- */
-export function askKeeperFields(name: string, keeper: NewKeeper, view: View): Promise<any> {
+/** Shows a form whose text fields start with, and are saved to, `keeper.fields`. */
+export function askKeeperFields(name: string, keeper: ServerLogin, view: View, action: View) {
     const inputs = () => [...part(name).querySelectorAll("input")]
         .filter((input) => input.type !== "file");
-    const answer = question(name, (done) => [form(name, () => {
+    const answer = question<true | Back>(name, (done) => [form(name, () => {
         inputs().forEach((input) => { keeper.fields[input.id] = input.value.trim(); });
-        done();
-    }, view(), back(done)),
+        done(true);
+    }, view(), actions(submit(action()), back(done))),
     form(WRITE_FORM, () => (part(name) as HTMLFormElement).requestSubmit())]);
     inputs().forEach((input) => { input.value = keeper.fields[input.id] || ""; });
     return answer;
 }
 
 /** @param secret the attributes of its passphrase's field */
-function keyFileField(keeper: NewKeeper, id: string, secret: Told) {
+function keyFileField(keeper: ServerLogin, id: string, secret: Attributes) {
     const file = keeper.keyFiles[id];
     const choose = (chosen: File | undefined) => {
         keeper.keyFiles[id] = chosen;
@@ -109,10 +106,10 @@ function keyFileField(keeper: NewKeeper, id: string, secret: Told) {
             button("without-" + id, _("Do not use this file"), () => choose(undefined), "link")),
         field(id + "-words", _("The key file's passphrase, if it has one"), secret)]
         : field(id, _("Or a private key file"), { type: "file",
-            onchange: (event: any) => choose(event.target.files[0]) }));
+            onchange: ({ target }: FileEvent) => choose(target.files?.[0]) }));
 }
 
-export function loginFields(keeper: NewKeeper, prefix: "" | "write-") {
+function loginFields(keeper: ServerLogin, prefix: "" | "write-") {
     const { kind } = keeper.server;
     const has = { dir: "ltr", required: prefix === "" && kind !== "sftp" && "",
         form: prefix !== "" && WRITE_FORM };
@@ -125,29 +122,33 @@ export function loginFields(keeper: NewKeeper, prefix: "" | "write-") {
         kind === "sftp" && keyFileField(keeper, prefix + "key", secret)];
 }
 
-export async function askServerLogin(keeper: NewKeeper) {
+/** @param first the fields before the password */
+export function loginColumns(keeper: ServerLogin, ...first: Content[]) {
+    return make("div two", { id: "logins" }, make("div stack", {}, first, loginFields(keeper, "")),
+        make("details", { id: "write-login" },
+            make("summary", {}, _("Safer: a second login that can only write")),
+            small(_("Laptops on set get only this login. Without it, they get the main one.")),
+            loginFields(keeper, "write-")));
+}
+
+export async function askServerLogin(keeper: ServerLogin) {
     const { kind, host, account, missing } = keeper.server, needed = { dir: "ltr", required: "" };
-    const { onDrop } = stage as Told;
-    Object.assign(stage, { onDrop: undefined }); // a dropped file is the private key
+    const { onDrop } = stage;
+    stage.onDrop = undefined; // A dropped file is the private key.
     keeper.fields.account = keeper.fields.account ?? account;
     const answer = await askKeeperFields("server-login", keeper, () => [
         heading(say(_("Test the server %s"), host)), serverProblem(keeper.failed),
-        kind === "keep" ? big(_("The invitation needs no password.")) : [
-            kind !== "s3" && field("account", _("User name"), needed),
-            missing.includes("bucket") && field("folder", _("Name of the bucket"), needed),
-            loginFields(keeper, ""),
-            make("details", { id: "write-login" },
-                make("summary", {}, _("Safer: a second login that can only write")),
-                soft(_("Laptops on set get only this login. Without it, they get the one above.")),
-                loginFields(keeper, "write-"))],
         warning(_("The server sees this laptop's internet address. It cannot see the footage.")),
-        submit(_("Test the server"))]);
+        kind === "keep" ? big(_("The invitation needs no password.")) : loginColumns(keeper,
+            kind !== "s3" && field("account", _("User name"), needed),
+            missing?.includes("bucket") && field("folder", _("Name of the bucket"), needed))],
+    () => _("Test the server"));
     Object.assign(stage, { onDrop });
     return answer;
 }
 
 /** @returns whether the user has found it to be the same */
-export function askServerFingerprint(server: Told): Promise<boolean> {
+export function askServerFingerprint(server: TriedServer): Promise<boolean> {
     const shown = server.kind === "sftp" ? server.fingerprint
         : server.fingerprint.toUpperCase().match(/../g).join(":") + " SHA-256";
     const [fingerprint, type] = shown.split(" ");
@@ -158,66 +159,62 @@ export function askServerFingerprint(server: Told): Promise<boolean> {
             big(make("code", { id: "fingerprint" }, fingerprint)), soft(type)),
         warning(_("If it differs, stop: somebody may be listening. No password was sent yet.")),
         codeCheck("compared", _("I compared it. Every character is the same.")),
-        submit(_("Continue")), button("no", _("No: cancel"), () => done(false)))]);
+        actions(submit(_("Continue")), button("no", _("No: cancel"), () => done(false))))]);
+}
+
+export function labelsInUse(label: "country" | "operator", keepers: KnownKeeper[]) {
+    return [...new Set(keepers.map((one) => one[label] ??
+        ("," + one.labels).split("," + label + "=")[1]?.split(",")[0]).filter(Boolean))];
 }
 
 /** Offers the spellings in use, because a raid takes the keepers whose labels are equal. */
-function keeperLabelField(label: string, text: string, others: Told[]) {
-    const used = others.map((one) => one[label] ??
-        ("," + one.labels).split("," + label + "=")[1]?.split(",")[0]).filter(Boolean);
+function keeperLabelField(label: "country" | "operator", text: string, others: KnownKeeper[]) {
     return [field(label, text, { list: label + "-used", maxlength: 30 }),
         make("datalist", { id: label + "-used" },
-            [...new Set(used)].map((value) => make("option", { value })))];
+            labelsInUse(label, others).map((value) => make("option", { value })))];
 }
 
-/**
- * @param named it has a name in the checklist already
- * @returns -1: back
- */
-export async function askServerName(keeper: NewKeeper, tested: Told, others: Told[], named: boolean): Promise<any> {
-    let problem: (() => string) | undefined;
-    keeper.fields.keeper = keeper.fields.keeper || alias(tested.host);
-    for (;;) {
+/** @param hasName it has a name in the checklist already */
+export async function askServerName(keeper: ServerLogin, tested: TriedServer,
+    others: KnownKeeper[], hasName: boolean) {
+    const problem = () => keeperNameProblem(keeper.fields.keeper, others);
+    keeper.fields.keeper ||= alias(tested.host);
+    for (let again = false; ; again = true) {
         const answer = await askKeeperFields("server-name", keeper, () => [
             keeper.failed ? [heading(_("Add a keeper on the internet")),
                 serverProblem(keeper.failed)] : [heading(_("The server works")),
                 big(tested.written ? _("A test file was stored and read back.")
-                    : _("The server accepts the invitation."))],
-            make("div", { id: "name-problem" }, wrong(problem?.())),
-            !named && field("keeper", _("Name of the new keeper")),
-            keeperLabelField("country", _("In which country is the server?"), others),
-            keeperLabelField("operator", _("Which company or person runs it?"), others),
-            soft(_("One raid can take all keepers in one country, or at one company.")),
-            submit(_("Add this keeper"))]);
-        const name = alias(keeper.fields.keeper);
-        Object.assign(keeper.fields, { keeper: name });
-        if (answer === -1 || (name !== "" && !others.some((one) => one.name === name)))
+                    : _("The server accepts the invitation.")), warningNotes(tested)],
+            !hasName && field("keeper", _("Name of the new keeper")),
+            make("div", { id: "name-problem" }, wrong(again && problem())),
+            make("div two", { id: "labels" },
+                keeperLabelField("country", _("In which country is the server?"), others),
+                keeperLabelField("operator", _("Which company or person runs it?"), others)),
+            soft(_("One raid can take all keepers in one country, or at one company."))],
+        () => _("Add this keeper"));
+        Object.assign(keeper.fields, { keeper: alias(keeper.fields.keeper) });
+        if (answer === BACK || !problem())
             return answer;
-        problem = name === "" ? noAlias : () => _("Another keeper already has this name.");
     }
 }
 
-/**
- * @param id of the run
- * @returns its answer
- */
-export function showKeeperFilling(id: number): Promise<Told> {
-    return question("server-filling", (done) => {
-        const one = world.runs.find((run) => run.run === id), at = progressOf(one || {});
-        if (!one || session.answers.has(id))
-            done(session.answers.get(id) || { exit: -1 });
-        return [heading(_("Leave all disks plugged in")),
-            progressRow(_("Filling the new keeper"), at.done_bytes || 0, at.all_bytes || 0, timeLeft(at)),
-            one && stopButton(one)];
+/** Shows a run until it has an answer. */
+export function showKeeperFilling(id: number) {
+    return question<AnswerOf<"add-server">>("server-filling", (done) => {
+        const one = world.runs.find((other) => other.run === id);
+        const answer = one ? resultOf<"add-server">(one) : { exit: -1 };
+        return [answer && done(answer), heading(_("Leave all disks plugged in")),
+            one && [keeperJobProgress(one), actions(stopButton(one))]];
     });
 }
 
 /** @param after the checklist or status */
-export function showKeeperAdded(name: string, after: Told) {
-    return tell("server-added", () => [heading(say(_("The keeper %s was added"), name)),
-        after.kits?.length > 0 && warning(
-            say(_("These kits cannot write to the new keeper, and must be replaced: %s."),
-                listed(after.kits.map((one: Told) => one.kit)))),
-        heading(_("What would one raid take?")),
-        after.raids ? raidLines(after) : problemOf(after)]);
+export function showKeeperAdded(name: string, after: Answer & RaidFacts,
+    filled?: AnswerOf<"add-server">) {
+    return question("server-added", (done) => [heading(say(_("The keeper %s was added"), name)),
+        outdatedKitsWarning(filled?.kits),
+        actions(button("continue", _("Continue"), done, "main"), Boolean(filled?.kits?.length) &&
+            taskButton("new-kit", _("Make a new kit"), makeCrewKit)),
+        warningNotes(filled ?? after), heading(_("What would one raid take?")),
+        after.exit === 0 ? raidLines(after) : problemOf(after)]);
 }

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Puts the health that `status` reports into sentences: its level, the reason and the next step.
+
+export function healthTitle(health: Health) {
+    return health.entry ? _("A roll needs a decision") : {
+        good: _("The film is in good health"),
+        unknown: _("The film needs to be verified"),
+        weak: health.next === "reconnect" ? _("Too few keepers are connected")
+            : _("The film has too few copies"),
+        damaged: _("Part of the film is damaged"),
+        disputed: _("The keepers disagree"),
+    }[health.level];
+}
+
+export function healthReason(health: Health): Content {
+    if (health.level === "good")
+        return say(_("Any %s of %s keepers may be lost. Everything was verified since %s."),
+            health.may_be_lost, health.keepers,
+            calendars(new Date(health.verified_since * 1000), {})[0]);
+    if (health.entry)
+        return say(_("The roll %s was written with a revoked or unknown key, and is not repaired."),
+            health.roll);
+    if (health.level === "unknown")
+        return say(_("%s percent was not verified with this key in the last 12 months."),
+            health.unverified_percent);
+    if (health.roll === "")
+        return health.next !== "reconnect" &&
+            _("This concerns the journal, which lists the rolls, people and keys.");
+    if (health.level === "disputed")
+        return say(_("Somebody has altered a copy of the roll %s."), health.roll);
+    if (health.level === "damaged")
+        return say(_("Part of the roll %s cannot be rebuilt."), health.roll);
+    return say(!health.restorable ? _("The connected keepers have too little of the roll %s.")
+        : _("One more loss could destroy the roll %s."), health.roll);
+}
+
+export function obstacleAdvice(obstacle: Obstacle, keeper: string) {
+    if (obstacle === "copies")
+        return say(_("Two copies of the keeper %s are connected. Unplug one."), keeper);
+    return say(obstacle === "credentials"
+        ? _("This key may not write to the keeper %s. Ask the administrator to repair it.")
+        : _("The keeper %s cannot store anything. Free some space on it, or replace it."), keeper);
+}
+
+export function healthAdvice(health: Health): Content {
+    const { keeper } = health;
+    return {
+        "none": health.level === "disputed" &&
+            _("Keep every keeper as it is. Do not change or delete its files."),
+        "repair": health.unreachable.length > 0 ? _("Connect the keepers that you have, and verify them.")
+            : _("Safelight reads every copy, and rebuilds what is damaged or missing."),
+        "send": _("On the laptop that backed up this roll, send the waiting data."),
+        "reconnect": say(_("Connect the keeper %s. If it is gone for ever, replace it."), keeper),
+        "add-keeper": _("Add a keeper on another disk."),
+        "salvage": health.roll === ""
+            ? _("If you have an older copy of a keeper, connect it and repair again.")
+            : _("Try to save this roll to a disk, and back up what you get again."),
+        "restore": _("Save this roll to a disk. That shows which keeper has the altered copy."),
+        "mark-lost": say(_("The keeper %s has the altered copy. Replace it."), keeper),
+        "fill": say(_("Bring the keeper %s up to date."), keeper),
+        "fix-keeper": obstacleAdvice(health.obstacle, keeper),
+        "give-up": _("This backup was never finished. Back up the card again."),
+        "decide": _("Ask the crew whether this roll is theirs. The administrator then decides."),
+    }[health.next];
+}

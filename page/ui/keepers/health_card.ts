@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The film's health, with the buttons that carry out its next step.
+
+type Decision = "trust-roll" | "reject-roll" | "give-up-roll" | "give-up-entries";
+
+const LEVEL_SIGNS: Record<HealthLevel, [Icon, Tone]> = {
+    good: ["shield", ""], unknown: ["clock", "act"], weak: ["alert", "warn"],
+    damaged: ["alert", "bad"], disputed: ["alert", "bad"],
+};
+
+function decisionLabel(job: Decision) {
+    return {
+        "trust-roll": _("Trust this roll"), "reject-roll": _("Reject this roll"),
+        "give-up-roll": _("Give up this roll"), "give-up-entries": _("Give up the lost entries"),
+    }[job];
+}
+
+/** No decision deletes anything, but each hides a warning, so the user confirms it. */
+async function decide(key: Key, job: Decision, health: Health) {
+    const view = () => [heading(decisionLabel(job)), big(healthReason(health)),
+        warning(job === "trust-roll" ? _("This cannot be undone. Nothing has been changed yet.")
+            : job === "give-up-entries"
+                ? _("Nothing is deleted, but the film's health will no longer count these entries.")
+                : _("Nothing is deleted, but the film's health will no longer count this roll."))];
+    if (await confirmKeeperChange("settle-roll", view, () => decisionLabel(job)))
+        await runKeeperChange(job, { id: health.entry || health.number }, key);
+}
+
+/** @param kind of the button for the next step */
+function nextStepButtons(status: Status, health: Health, kind: string): Content {
+    const keeper = status.keepers.find((one) => one.name === health.keeper);
+    const decision = (job: Decision) =>
+        taskButton(job, decisionLabel(job), (key) => decide(key, job, health));
+    const verify = button("next-step", _("Verify and repair"),
+        () => goTo("keepers", verifyFilm), kind);
+    const replace = (look = "") => taskButton("replace-named",
+        say(_("Replace %s"), health.keeper), (key) => replaceKeeper(key, status, keeper), look);
+    const save = button("next-step", _("Go to the footage"),
+        () => goTo("footage", (key) => showFootage(key, pathOf(health, "roll"))), kind);
+    const giveUp = health.number !== "" && decision("give-up-roll");
+    return {
+        "none": false,
+        "repair": verify,
+        "send": giveUp,
+        "reconnect": [connectButton(kind), replace()],
+        "add-keeper": button("next-step", _("Add a keeper"),
+            () => goTo("keepers", addKeeper), kind),
+        "salvage": health.roll === "" ? [verify, decision("give-up-entries")] : [save, giveUp],
+        "restore": save,
+        "mark-lost": replace(kind),
+        "fill": keeper && taskButton("next-step", say(_("Update %s"), keeper.name),
+            (key) => fillKeeper(key, keeper), kind),
+        "fix-keeper": health.obstacle === "copies" ? connectButton(kind)
+            : health.obstacle === "credentials" ? otherKeyButton(kind) : [verify, replace()],
+        "give-up": [button("next-step", _("Back up"), () => goTo("backup"), kind), giveUp],
+        "decide": !status.administrator ? otherKeyButton(kind)
+            : [health.restorable && decision("trust-roll"), decision("reject-roll")],
+    }[health.next];
+}
+
+/** The health does not count the copy from parcels, but keepers can be filled from it. */
+function parcelsOnlyCard(status: Status, health: Health, isFirst: boolean) {
+    const connected = activeKeepers(status).filter((one) => !one.away).length >= status.need;
+    const kind = isFirst ? "main" : "";
+    return stateCard({ id: "health", "data-level": health.level }, {
+        sign: LEVEL_SIGNS[health.level], title: healthTitle(health), marked: isFirst,
+        text: [soft(healthReason(health)),
+            big(_("The copy from parcels is not counted here. Keep it: keepers can be filled from it."))],
+        buttons: connected
+            ? button("next-step", _("Update a disk"), () => goTo("keepers", updateDisk), kind)
+            : status.administrator &&
+                button("next-step", _("Add a keeper"), () => goTo("keepers", addKeeper), kind),
+    });
+}
+
+/** @param isFirst no job's result is above it */
+export function healthCard(status: Status, health: Health, isFirst: boolean) {
+    if (status.received_copy && !health.restorable && health.next !== "decide" &&
+        ["weak", "damaged"].includes(health.level))
+        return parcelsOnlyCard(status, health, isFirst);
+    const advice = healthAdvice(health);
+    return stateCard({ id: "health", "data-level": health.level }, {
+        sign: LEVEL_SIGNS[health.level], title: healthTitle(health),
+        marked: isFirst && health.level !== "good",
+        text: [soft(healthReason(health),
+            health.rolls > 1 && [" ", say(_("Rolls affected: %s."), health.rolls)]),
+        advice && big(advice),
+        health.given_up > 0 &&
+            soft(say(_("Rolls that were given up, and are not counted: %s."), health.given_up))],
+        buttons: nextStepButtons(status, health, isFirst ? "main" : ""),
+    });
+}

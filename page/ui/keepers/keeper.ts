@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The screen of one keeper: its state, and what can be done with it.
+
+async function markLost(key: Key, keeper: Keeper) {
+    const view = () => [heading(say(_("Is %s gone for ever?"), keeper.name)),
+        big(_("A disk that is only unplugged does not need to be replaced.")),
+        warning(say(_("The keeper %s will no longer be counted."), keeper.name)),
+        big(_("Nothing is deleted. Kits still wait for this keeper, so make new ones afterwards."))];
+    if (await confirmKeeperChange("lose-keeper", view, () => _("Stop counting it")))
+        await runKeeperChange("lose-keeper", { keeper: pathOf(keeper, "name") }, key);
+}
+
+function keeperActions(status: Status, keeper: Keeper): Content {
+    const fill = !keeper.away && taskButton("update",
+        keeper.lost ? _("Use it again") : _("Update"), (key) => fillKeeper(key, keeper));
+    return keeper.lost ? fill : [fill,
+        taskButton("replace", say(_("Replace %s"), keeper.name),
+            (key) => replaceKeeper(key, status, keeper)),
+        taskButton("lose", _("Stop counting it"), (key) => markLost(key, keeper))];
+}
+
+export function credentialsButton(keeper: ListedKeeper) {
+    return isServer(keeper) && canReachServers() && !keeper.lost && !session.key?.kit &&
+        taskButton("credentials-" + keeper.name, _("Enter new credentials"),
+            (key) => changeCredentials(keeper, key));
+}
+
+export function showKeeper(status: Status, keeper: Keeper) {
+    const warnings = warningsAbout(status, keeper.name);
+    show("keeper", () => [
+        make("div row wrap", {}, tile(keeperIcon(keeper)),
+            make("div grow", {}, heading(named(keeper.name)), small(keeperFacts(keeper))),
+            keeperBadge(status, keeper)),
+        keeper.proved > 0 && big(say(_("Last verified: %s"), daysAgo(keeper.proved))),
+        warnings.length > 0 ? messageList(warnings) : details([keeper.first_trouble]),
+        actions(keeper.away && connectButton("main"),
+            status.health && keeperActions(status, keeper), credentialsButton(keeper)),
+        back(() => goTo("keepers"))]);
+}

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the keepers screens have in common. A task is a few screens that end at Keepers.
+
+interface StateCard {
+    sign: [Icon, Tone];
+    title: Content;
+    text: Content;
+    buttons?: Content;
+    /** It has the screen's next step. */
+    marked?: boolean;
+}
+
+export function stateCard(attributes: Attributes, card: StateCard) {
+    return make("section card state-card" + (card.marked ? " first" : ""), attributes,
+        tile(...card.sign), make("div grow", {}, make("h2 title", {}, card.title), card.text),
+        actions(card.buttons));
+}
+
+export function startTask(task: (key: Key) => unknown) {
+    goTo("keepers", async (key) => {
+        await task(key);
+        goTo("keepers");
+    });
+}
+
+export function taskButton(does: string, text: Content, task: (key: Key) => unknown, kind = "") {
+    return button(does, text, () => startTask(task), kind);
+}
+
+/** If there is no status, Keepers shows why. */
+export async function taskWithStatus(key: Key, task: (status: Status) => unknown) {
+    const status = session.status ?? await loadStatus(key);
+    if (status.exit === 0)
+        await task(status);
+    goTo("keepers");
+}
+
+/** The window notices a disk by itself, but not a server that answers again. */
+export function connectButton(kind = "") {
+    return taskButton("connect",
+        world.choosesDisks ? _("Choose more keepers' disks") : _("Try again"),
+        () => host.chooseKeepers(true), kind);
+}
+
+export function otherKeyButton(kind = "") {
+    return taskButton("other-member", _("Use another key"),
+        () => openKey({ among: readers, always: true }), kind);
+}
+
+export function canReachServers() {
+    return !world.choosesDisks && !world.noRemoteKeepers;
+}
+
+export async function mayChangeKeepers() {
+    if (host.canWrite)
+        return await host.allowWriting() !== BACK;
+    await question<Back>("use-chrome", (done) => [useChrome(), back(done)]);
+    return false;
+}
+
+export function confirmKeeperChange(screen: string, view: View, label: View) {
+    return question<boolean>(screen, (done) => [view(),
+        actions(button("yes", label(), () => done(true), "main"),
+            button("no", _("No: cancel"), () => done(false)))]);
+}
+
+/** Runs a short job that writes, and shows its error or its warnings. */
+export async function runKeeperChange(job: JobName, fields: JobFields, key: Key) {
+    if (!await mayChangeKeepers())
+        return false;
+    moment();
+    const answer = await run(job, fields, key);
+    const notes = () => warningNotes(answer, "keeper-unreachable");
+    if (answer.exit !== 0)
+        await explainFailure(() => _("The work was not finished"), answer);
+    else if (notes())
+        await tell("keeper-changed", () => [heading(_("The change is saved")), notes()]);
+    return answer.exit === 0;
+}

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Starts the long jobs of Keepers, and shows their progress and results. They continue behind the
+// lock, and are found again in `world.runs`.
+
+const LONG_JOBS = ["repair", "add-keeper", "add-server", "fill-keeper", "send"];
+
+/** The id of the key that each run was first seen with. Another key may be of another film. */
+const runOwners = sessionState(() => new Map<number, string>());
+
+/** Oldest first. A member's runs can name rolls, so a kit never sees them (P1). */
+export function keeperRuns(key: Key) {
+    const owners = runOwners();
+    const runs = world.runs.filter((one) =>
+        key.kit ? one.errand === "send" : LONG_JOBS.includes(one.errand));
+    runs.filter((one) => !owners.has(one.run)).forEach((one) => owners.set(one.run, key.id));
+    return runs.filter((one) => owners.get(one.run) === key.id);
+}
+
+export function isKeeperJobRunning(key: Key) {
+    return keeperRuns(key).some((one) => !one.ended);
+}
+
+function outdatedKits(one: Run) {
+    return resultOf<"add-keeper">(one)?.kits ?? [];
+}
+
+export function outdatedKitsWarning(kits: Filled["kits"] = []) {
+    return kits.length > 0 &&
+        warning(say(_("These kits cannot write to the new keeper, and must be replaced: %s."),
+            listed(kits.map((one) => one.kit))));
+}
+
+function dismissRun(one: Run) {
+    return within(host.post("/forget", { run: one.run }).then(poll));
+}
+
+/** Only one runs at a time. It replaces the earlier results that ask nothing of the user. */
+export async function startKeeperJob(job: JobName, fields: JobFields, key: Key) {
+    if (isKeeperJobRunning(key) || !await mayChangeKeepers())
+        return undefined;
+    moment();
+    for (const one of keeperRuns(key).filter((old) => outdatedKits(old).length === 0))
+        await dismissRun(one);
+    const begun = await within(begin(job, fields, key));
+    await (begun.run ? within(poll())
+        : explainFailure(() => _("The work was not finished"), begun));
+    return begun;
+}
+
+export async function verifyFilm(key: Key) {
+    if (await host.chooseKeepers() !== BACK)
+        await startKeeperJob("repair", {}, key);
+    goTo("keepers");
+}
+
+export async function sendWaiting(key: Key) {
+    if (await host.chooseKeepers() !== BACK)
+        await startKeeperJob("send", {}, key);
+    goTo("keepers");
+}
+
+export function keeperJobProgress(one: Run): Content {
+    if (one.errand === "send")
+        return [big(_("The waiting data is being sent. This does not make any card safe to format.")),
+            keeperBars(one)];
+    const at = progressOf(one), { done_bytes: done = 0, all_bytes: all = 0 } = at;
+    const task = one.errand === "repair" ? at.task === "rebuild" ? _("Rebuilding") : _("Verifying")
+        : one.errand === "fill-keeper" ? _("Updating the keeper") : _("Filling the new keeper");
+    return progressRow(task, done, all, facts(all > 0 && percent(done / all), timeLeft(at)));
+}
+
+interface JobOutcome {
+    title: string;
+    text: Content;
+    complete: boolean;
+}
+
+function repairOutcome(answer: Repaired): JobOutcome {
+    const keepers = answer.keepers.filter((one) => !one.lost);
+    const names = (some: typeof keepers) => listed(some.map((one) => one.name));
+    const rebuilt = keepers.filter((one) => one.rebuilt_shards + one.copied_entries > 0);
+    const blocked = keepers.filter((one) => one.obstacle !== "none");
+    const away = keepers.filter((one) => one.away);
+    const left = answer.unbuilt_packs + answer.lost_entries + answer.waiting_packs +
+        answer.waiting_entries;
+    const complete = answer.health?.level === "good" && blocked.length + left === 0;
+    return { title: _("The verification has ended"), complete, text: [
+        big(rebuilt.length > 0 ? say(_("Data was rebuilt at: %s."), names(rebuilt))
+            : complete ? _("Nothing needed a repair.") : _("Nothing was rebuilt."),
+        left > 0 && [" ", _("Some data cannot be rebuilt from the connected keepers.")]),
+        away.length > 0 && big(say(_("Not connected, and so not verified: %s."), names(away))),
+        blocked.map((one) => warning(obstacleAdvice(one.obstacle, one.name))),
+        keepers.some((one) => one.cached) && soft(
+            _("A computer may read recent files from its memory. To be sure, eject the disks and plug them in again before you verify.")),
+        rebuilt.length > 0 &&
+            soft(_("Eject the disk before you unplug it. Otherwise files may be incomplete."))] };
+}
+
+function outcomeOf(one: Run, answer: Answer & Filled): JobOutcome {
+    const repaired = resultOf<"repair">(one);
+    if (one.errand === "repair" && repaired?.health)
+        return repairOutcome(repaired);
+    const isUpdate = one.errand === "fill-keeper", unverified = (answer.weak ?? 0) > 0;
+    // A browser cannot read past the cache, so even a complete copy ends with exit code 7.
+    if (answer.exit !== 0 && !(answer.exit === 7 && unverified && world.choosesDisks))
+        return { complete: false,
+            title: isUpdate ? _("The disk is not up to date") : _("The work was not finished"),
+            text: [one.stopped ? big(_("You have stopped it.")) : problemOf(answer),
+                one.errand !== "send" && soft(_("A repair continues where this work stopped."))] };
+    if (one.errand === "send")
+        return { complete: true, title: _("The waiting data was sent"),
+            text: soft(_("This screen does not say whether a card is safe to format.")) };
+    return { complete: true,
+        title: isUpdate ? _("The disk is up to date with the connected keepers")
+            : _("The new keeper is filled"),
+        text: [one.errand !== "add-server" &&
+            big(_("Eject the disk before you unplug it. Otherwise files may be incomplete.")),
+        unverified && warning(
+            _("The new copy is not verified yet. Keep the other disks. Plug this one in again, and verify it."))] };
+}
+
+async function replaceKit(key: Key) {
+    if (await mayChangeKeepers())
+        await makeCrewKit(key);
+}
+
+export function runCard(one: Run) {
+    const answer = resultOf<"add-keeper">(one), kits = outdatedKits(one);
+    if (answer === undefined)
+        return stateCard({ id: "keeper-job", "data-state": "running" }, {
+            sign: ["clock", "act"], title: _("Leave all disks plugged in"), marked: true,
+            text: [keeperJobProgress(one), actions(stopButton(one)), warningNotes(one)] });
+    const { title, text, complete } = outcomeOf(one, answer);
+    return stateCard({ id: "keeper-job", "data-state": complete ? "complete" : "incomplete" }, {
+        sign: complete ? ["check", "act"] : ["alert", "warn"], title, marked: true,
+        text: [text, outdatedKitsWarning(kits), warningNotes(one, "keeper-unreachable")],
+        buttons: [kits.length > 0 && taskButton("new-kit", _("Make a new kit"), replaceKit, "main"),
+            button("read", _("OK"), () => dismissRun(one), kits.length > 0 ? "" : "main")],
+    });
+}
