@@ -2,6 +2,16 @@
 //
 // The app's part of the keepers screens.
 
+import { _ } from "../common/language";
+import { say } from "../ui/core/text";
+import { type KeepersHost } from "../ui/keepers/host";
+import { askFolder } from "./folder_screens";
+import { dropFolder, type Folder, folders, rescan } from "./folders";
+import { addJobs } from "./job_table";
+import { hostRun } from "./jobs";
+
+addJobs({ "status": { is: ["READS"] }, "keeper-list": { is: ["READS"] } });
+
 function unfitForKeeper(disk: Folder) {
     return disk.found.keepers.length + disk.homes.length + disk.kits.length > 0 &&
         say(_("%s is in use already. Choose another disk, or a new folder."), disk.name);

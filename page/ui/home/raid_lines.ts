@@ -10,7 +10,7 @@ import { type Raid } from "../core/status";
 import { facts, listed, say } from "../core/text";
 
 /** The part that `status` and `setup` have in common. */
-interface RaidFacts {
+export interface RaidFacts {
     raids: Raid[];
     keepers: { name: string, lost?: boolean, away?: boolean, far?: boolean }[];
     need: number;

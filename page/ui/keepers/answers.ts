@@ -2,6 +2,10 @@
 //
 // The answers of the jobs that the keepers screens run (docs/reference/json.md).
 
+import { type Answer } from "../core/answers";
+import { type Message } from "../core/messages";
+import { type Health, type Keeper, type Obstacle } from "../core/status";
+
 export interface Repaired {
     /** Absent unless the repair ran to its end. */
     health?: Health;

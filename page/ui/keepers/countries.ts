@@ -2,6 +2,18 @@
 //
 // Records the country of each keeper in the open key folder. A keeper need not be connected.
 
+import { make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { actions, back, field, form, submit, typed } from "../core/controls";
+import { type Key } from "../core/keys";
+import { big, heading, warning } from "../core/parts";
+import { bytesOf, pathOf } from "../core/paths";
+import { type Back, BACK, question } from "../core/screen";
+import { type Keeper } from "../core/status";
+import { named } from "../core/text";
+import { runKeeperChange, taskWithStatus } from "./parts";
+import { activeKeepers } from "./rows";
+
 /** A raid takes the keepers whose labels are equal, so a spelling that is in use is kept. */
 export function labelSpelling(text: string, used: string[]) {
     const simple = (label: string) => label.replace(/[\s,=-]+/g, " ").trim();

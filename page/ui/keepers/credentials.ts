@@ -2,18 +2,19 @@
 //
 // Enters a server's new credentials into one key folder, with `keeper move --access`.
 
-import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { field, submit } from "../core/controls";
+import { field } from "../core/controls";
 import { run } from "../core/jobs";
+import { type Key } from "../core/keys";
 import { big, heading } from "../core/parts";
 import { pathOf } from "../core/paths";
-import { moment, within } from "../core/screen";
+import { BACK, moment, within } from "../core/screen";
+import { type Keeper } from "../core/status";
 import { named } from "../core/text";
-import { type Told } from "../core/told";
+import { warningNotes } from "../core/warnings";
 import { tell } from "../people/parts";
-import { credentialLines, type NewKeeper, piped } from "./remote_keeper";
-import { askKeeperFields, loginFields, serverProblem } from "./remote_keeper_screens";
+import { credentialLines, piped, type ServerLogin } from "./remote_keeper";
+import { askKeeperFields, loginColumns, serverProblem } from "./remote_keeper_screens";
 
 /**
  * The lines of `keep renew`, which a mail program may have wrapped and quoted. Any other text is

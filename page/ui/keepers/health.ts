@@ -2,6 +2,11 @@
 //
 // Puts the health that `status` reports into sentences: its level, the reason and the next step.
 
+import { type Content } from "../../common/dom";
+import { _, calendars } from "../../common/language";
+import { type Health, type Obstacle } from "../core/status";
+import { say } from "../core/text";
+
 export function healthTitle(health: Health) {
     return health.entry ? _("A roll needs a decision") : {
         good: _("The film is in good health"),

@@ -2,6 +2,26 @@
 //
 // The film's health, with the buttons that carry out its next step.
 
+import { type Content } from "../../common/dom";
+import { type Icon } from "../../common/icons";
+import { _ } from "../../common/language";
+import { button } from "../core/controls";
+import { type Key } from "../core/keys";
+import { big, heading, soft, type Tone, warning } from "../core/parts";
+import { pathOf } from "../core/paths";
+import { type Health, type HealthLevel, type Status } from "../core/status";
+import { say } from "../core/text";
+import { showFootage } from "../footage/footage";
+import { goTo } from "../shell/places";
+import { healthAdvice, healthReason, healthTitle } from "./health";
+import {
+    confirmKeeperChange, connectButton, otherKeyButton, runKeeperChange, stateCard, taskButton,
+} from "./parts";
+import { addKeeper, replaceKeeper } from "./replace_disk";
+import { activeKeepers } from "./rows";
+import { verifyFilm } from "./runs";
+import { fillKeeper, updateDisk } from "./update_disk";
+
 type Decision = "trust-roll" | "reject-roll" | "give-up-roll" | "give-up-entries";
 
 const LEVEL_SIGNS: Record<HealthLevel, [Icon, Tone]> = {

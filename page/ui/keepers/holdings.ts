@@ -2,6 +2,15 @@
 //
 // The table of how much of each roll each keeper holds. The rolls in the worst state come first.
 
+import { make } from "../../common/dom";
+import { _, digits } from "../../common/language";
+import { button } from "../core/controls";
+import { pill, small } from "../core/parts";
+import { draw } from "../core/screen";
+import { type HealthLevel, type Keeper, type Status, type StatusRoll } from "../core/status";
+import { facts, named, percent } from "../core/text";
+import { activeKeepers } from "./rows";
+
 const BEST_TO_WORST: HealthLevel[] = ["good", "unknown", "weak", "damaged", "disputed"];
 const FIRST_ROLLS = 50; // The table is drawn again several times a second.
 

@@ -2,6 +2,11 @@
 //
 // What the keepers screens need from the window or the app.
 
+import { type Answer } from "../core/answers";
+import { type Begun } from "../core/jobs";
+import { type Back, type View } from "../core/screen";
+import { type Disk } from "../core/world";
+
 export interface KeepersHost {
     /** Whoever takes the new disk must get neither a second shard nor a key. */
     chooseNewDisk(view: View, freeBytes: number): Promise<Disk | Back>;

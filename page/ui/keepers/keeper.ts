@@ -2,6 +2,28 @@
 //
 // The screen of one keeper: its state, and what can be done with it.
 
+import { type Content, make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { actions, back } from "../core/controls";
+import { type Key } from "../core/keys";
+import { details, messageList } from "../core/messages";
+import { big, heading, small, tile, warning } from "../core/parts";
+import { pathOf } from "../core/paths";
+import { show } from "../core/screen";
+import { session } from "../core/session";
+import { type Keeper, type Status } from "../core/status";
+import { daysAgo, named, say } from "../core/text";
+import { warningsAbout } from "../core/warnings";
+import { goTo } from "../shell/places";
+import { type ListedKeeper } from "./answers";
+import { changeCredentials } from "./credentials";
+import {
+    canReachServers, confirmKeeperChange, connectButton, runKeeperChange, taskButton,
+} from "./parts";
+import { replaceKeeper } from "./replace_disk";
+import { isServer, keeperBadge, keeperFacts, keeperIcon } from "./rows";
+import { fillKeeper } from "./update_disk";
+
 async function markLost(key: Key, keeper: Keeper) {
     const view = () => [heading(say(_("Is %s gone for ever?"), keeper.name)),
         big(_("A disk that is only unplugged does not need to be replaced.")),

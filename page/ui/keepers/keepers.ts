@@ -3,6 +3,40 @@
 // The place "Keepers": the film's health and its next step, each keeper's state, and the tasks that
 // keep the film whole. A kit sees only what is connected and what is waiting (P1).
 
+import { type Content, make } from "../../common/dom";
+import { icon, type Icon } from "../../common/icons";
+import { _ } from "../../common/language";
+import { awayWords, unmountedDisks } from "../backup/disk_trouble";
+import { type Answer } from "../core/answers";
+import { button } from "../core/controls";
+import { host } from "../core/host";
+import { type Key, readers } from "../core/keys";
+import { details, problemOf } from "../core/messages";
+import { big, listPanel, pageHead, row, small, soft, tile } from "../core/parts";
+import { go, show } from "../core/screen";
+import { session } from "../core/session";
+import { type Keeper, type Status } from "../core/status";
+import { named, plain, say } from "../core/text";
+import { warningNotes } from "../core/warnings";
+import { world } from "../core/world";
+import { showRaids } from "../home/raid";
+import { receiveParcels } from "../parcels/receive";
+import { sendAbroad } from "../parcels/send";
+import { oldKitsWarning } from "../people/seizure";
+import { openKey, requireMemberKey } from "../shell/open";
+import { goHome, goTo } from "../shell/places";
+import { type ListedKeeper } from "./answers";
+import { recordPlaces } from "./countries";
+import { healthCard } from "./health_card";
+import { holdingsTable } from "./holdings";
+import { credentialsButton, showKeeper } from "./keeper";
+import { type LiveStatus, watchStatus } from "./live_status";
+import { connectButton, mayChangeKeepers, startTask, stateCard, taskButton } from "./parts";
+import { addKeeper, replaceDisk } from "./replace_disk";
+import { activeKeepers, hasDamage, isServer, keeperIcon, keeperRow, lacksData } from "./rows";
+import { keeperRuns, runCard, sendWaiting, verifyFilm } from "./runs";
+import { canUpdate, fillKeeper, updateDisk } from "./update_disk";
+
 /** A keeper's row shows these warnings as its state. */
 const SHOWN_IN_ROWS = ["keeper-unreachable", "keeper-missing", "keeper-lied"];
 
@@ -111,9 +145,11 @@ function keepersHead(key: Key, status?: Status) {
         () => goTo("keepers", receiveParcels)));
 }
 
-export function showKeepers(key: Key) {
+export async function showKeepers(key: Key): Promise<void> {
+    if (key.kit && !await mayChangeKeepers()) // A kit's state is in a folder on its stick.
+        return goHome();
     const watch = watchStatus(key), table = { allRolls: false };
-    show("keepers", () => {
+    return show("keepers", () => {
         const live = watch(), runs = keeperRuns(key);
         const job = runs.find((one) => !one.ended) ?? runs.pop(), idle = !job || job.ended;
         const last = live.status ?? session.status, status = last?.exit === 0 ? last : undefined;

@@ -2,6 +2,15 @@
 //
 // Keeps a screen's status current, so that the user never has to ask for it again.
 
+import { host } from "../core/host";
+import { run } from "../core/jobs";
+import { type Key } from "../core/keys";
+import { draw } from "../core/screen";
+import { loadStatus, type Status } from "../core/status";
+import { world } from "../core/world";
+import { type ListedKeeper } from "./answers";
+import { isKeeperJobRunning } from "./runs";
+
 export interface LiveStatus {
     /** Absent until the first answer. It may be a failure. */
     status?: Status;
@@ -12,7 +21,8 @@ export interface LiveStatus {
 }
 
 async function readKeepers(key: Key) {
-    const status = await loadStatus(key);
+    // In the app, only this job sees a kit's spool and packing lists.
+    const status = key.kit ? await run("parcel-status", {}, key) : await loadStatus(key);
     if (status.health)
         host.team.noteOldKits(status);
     return status.exit === 0 ? { status }

@@ -2,6 +2,24 @@
 //
 // What the keepers screens have in common. A task is a few screens that end at Keepers.
 
+import { type Attributes, type Content, make } from "../../common/dom";
+import { type Icon } from "../../common/icons";
+import { _ } from "../../common/language";
+import { type JobName } from "../core/answers";
+import { actions, back, button } from "../core/controls";
+import { host } from "../core/host";
+import { type JobFields, run } from "../core/jobs";
+import { type Key, readers } from "../core/keys";
+import { heading, tile, type Tone } from "../core/parts";
+import { type Back, BACK, moment, question, type View } from "../core/screen";
+import { session } from "../core/session";
+import { loadStatus, type Status } from "../core/status";
+import { warningNotes } from "../core/warnings";
+import { world } from "../core/world";
+import { explainFailure, tell } from "../people/parts";
+import { openKey } from "../shell/open";
+import { goTo, useChrome } from "../shell/places";
+
 interface StateCard {
     sign: [Icon, Tone];
     title: Content;

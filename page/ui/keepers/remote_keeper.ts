@@ -5,16 +5,18 @@
 // reach each command on its standard input.
 
 import { _ } from "../../common/language";
+import { type Answer, type AnswerOf } from "../core/answers";
 import { host } from "../core/host";
-import { begin, run } from "../core/jobs";
-import { trouble } from "../core/messages";
+import { begin, type JobFields, type JobKey, run } from "../core/jobs";
 import { bytesOf } from "../core/paths";
 import { poll } from "../core/poll";
-import { moment, within } from "../core/screen";
-import { type Told } from "../core/told";
+import { BACK, moment, within } from "../core/screen";
+import { explainFailure } from "../people/parts";
+import { type TriedServer } from "./answers";
+import { labelSpelling } from "./countries";
 import {
     askServerAddress, askServerFingerprint, askServerKind, askServerLogin, askServerName,
-    showKeeperAdded, showKeeperFilling,
+    labelsInUse, showKeeperAdded, showKeeperFilling,
 } from "./remote_keeper_screens";
 
 // A NewKeeper belongs to one journey, whose steps never run at the same time.

@@ -3,21 +3,26 @@
 // The screens of remote_keeper.ts: address, login, fingerprint, name, and the result.
 
 import { part } from "../../common/basics";
-import { make } from "../../common/dom";
+import { type Attributes, type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { back, button, field, form, submit, typed } from "../core/controls";
-import { progressOf } from "../core/jobs";
-import { details, problemOf } from "../core/messages";
-import { big, heading, progressRow, soft, warning, wrong } from "../core/parts";
-import { stopButton, timeLeft } from "../core/progress";
-import { draw, question, stage, type View } from "../core/screen";
-import { session } from "../core/session";
-import { alias, listed, noAlias, say } from "../core/text";
-import { type Told } from "../core/told";
+import { type Answer, type AnswerOf } from "../core/answers";
+import { actions, back, button, field, form, submit, typed } from "../core/controls";
+import { resultOf } from "../core/jobs";
+import { details, problemOf, problemText } from "../core/messages";
+import { big, heading, small, soft, warning, wrong } from "../core/parts";
+import { stopButton } from "../core/progress";
+import { type Back, BACK, draw, question, stage, type View } from "../core/screen";
+import { alias, say } from "../core/text";
+import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
-import { raidLines } from "../home/raid_lines";
-import { codeCheck, tell } from "../people/parts";
-import { type ServerLogin } from "./remote_keeper";
+import { type RaidFacts, raidLines } from "../home/raid_lines";
+import { makeCrewKit } from "../people/kit";
+import { codeCheck } from "../people/parts";
+import { type TriedServer } from "./answers";
+import { taskButton } from "./parts";
+import { type KnownKeeper, type ServerFailure, type ServerLogin } from "./remote_keeper";
+import { keeperNameProblem } from "./replace_disk";
+import { keeperJobProgress, outdatedKitsWarning } from "./runs";
 
 /** Owns the second login's fields, because browsers expect one login in each form. */
 const WRITE_FORM = "write-form";
@@ -150,7 +155,7 @@ export async function askServerLogin(keeper: ServerLogin) {
 /** @returns whether the user has found it to be the same */
 export function askServerFingerprint(server: TriedServer): Promise<boolean> {
     const shown = server.kind === "sftp" ? server.fingerprint
-        : server.fingerprint.toUpperCase().match(/../g).join(":") + " SHA-256";
+        : server.fingerprint.toUpperCase().match(/../g)?.join(":") + " SHA-256";
     const [fingerprint, type] = shown.split(" ");
     return question("server-fingerprint", (done) => [form("compare", () => done(true),
         heading(say(_("Is this really %s?"), server.host)),

@@ -3,6 +3,26 @@
 // Replaces a dead keeper by a new disk, or only adds a keeper: `keeper lost`, then `keeper add`.
 // Nothing is changed before the disk has passed its test and `keeper add --dry-run` has succeeded.
 
+import { make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { diskWarnings } from "../backup/disk_trouble";
+import { actions, back, choice, field, form, submit, typed } from "../core/controls";
+import { proposedKeeperName } from "../core/disks";
+import { host } from "../core/host";
+import { run } from "../core/jobs";
+import { type Key } from "../core/keys";
+import { big, heading, soft, warning, wrong } from "../core/parts";
+import { bytesOf, pathOf } from "../core/paths";
+import { type Back, BACK, draw, moment, question } from "../core/screen";
+import { type Keeper, type Status } from "../core/status";
+import { alias, amount, named, noAlias, say } from "../core/text";
+import { type Disk, world } from "../core/world";
+import { codeCheck, explainFailure } from "../people/parts";
+import { canReachServers, mayChangeKeepers, otherKeyButton, taskWithStatus } from "./parts";
+import { addRemoteKeeper } from "./remote_keeper";
+import { activeKeepers, keeperFacts, keeperIcon } from "./rows";
+import { isKeeperJobRunning, startKeeperJob } from "./runs";
+
 const SHARD_BYTES = 4 * 2 ** 20, ENTRY_BYTES = 65536; // SL_SHARD_BYTES, SL_STORED_ENTRY_BYTES
 
 async function mayAddKeeper(key: Key, status: Status) {

@@ -2,6 +2,18 @@
 //
 // One row for each keeper: whether it is connected, where it is, and what it lacks.
 
+import { type Content, make } from "../../common/dom";
+import { type Icon } from "../../common/icons";
+import { _ } from "../../common/language";
+import { diskOf } from "../core/disks";
+import { pill, progressBar, small, tile } from "../core/parts";
+import { pathOf } from "../core/paths";
+import { type Keeper, type Status } from "../core/status";
+import { amount, facts, named, say } from "../core/text";
+import { world } from "../core/world";
+import { type ListedKeeper } from "./answers";
+import { canReachServers } from "./parts";
+
 export function activeKeepers(status: Status) {
     return status.keepers.filter((one) => !one.lost);
 }

@@ -3,6 +3,30 @@
 // Starts the long jobs of Keepers, and shows their progress and results. They continue behind the
 // lock, and are found again in `world.runs`.
 
+import { type Content } from "../../common/dom";
+import { _ } from "../../common/language";
+import { keeperBars } from "../backup/card";
+import { type Answer, type JobName } from "../core/answers";
+import { actions, button } from "../core/controls";
+import { host } from "../core/host";
+import { begin, type JobFields, progressOf, resultOf } from "../core/jobs";
+import { type Key } from "../core/keys";
+import { problemOf } from "../core/messages";
+import { big, progressRow, soft, warning } from "../core/parts";
+import { poll } from "../core/poll";
+import { stopButton, timeLeft } from "../core/progress";
+import { BACK, moment, within } from "../core/screen";
+import { sessionState } from "../core/session";
+import { facts, listed, percent, say } from "../core/text";
+import { warningNotes } from "../core/warnings";
+import { type Run, world } from "../core/world";
+import { makeCrewKit } from "../people/kit";
+import { explainFailure } from "../people/parts";
+import { goTo } from "../shell/places";
+import { type Filled, type Repaired } from "./answers";
+import { obstacleAdvice } from "./health";
+import { mayChangeKeepers, stateCard, taskButton } from "./parts";
+
 const LONG_JOBS = ["repair", "add-keeper", "add-server", "fill-keeper", "send"];
 
 /** The id of the key that each run was first seen with. Another key may be of another film. */

@@ -2,6 +2,25 @@
 //
 // Brings a disk that was away up to date with `keeper fill`. Any member's key will do.
 
+import { make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { unmountedDisks } from "../backup/disk_trouble";
+import { actions, back, button } from "../core/controls";
+import { host } from "../core/host";
+import { type Key } from "../core/keys";
+import { problemOf } from "../core/messages";
+import { big, heading, soft, warning } from "../core/parts";
+import { pathOf } from "../core/paths";
+import { go, show } from "../core/screen";
+import { type Keeper, type Status } from "../core/status";
+import { say } from "../core/text";
+import { world } from "../core/world";
+import { goTo } from "../shell/places";
+import { watchStatus } from "./live_status";
+import { taskButton } from "./parts";
+import { activeKeepers, keeperRow } from "./rows";
+import { isKeeperJobRunning, startKeeperJob } from "./runs";
+
 export function fillKeeper(key: Key, keeper: Keeper) {
     return startKeeperJob("fill-keeper", { keeper: pathOf(keeper, "name") }, key);
 }
@@ -26,7 +45,7 @@ function updateChoices(status: Status) {
 
 export function updateDisk(key: Key): void {
     if (isKeeperJobRunning(key))
-        return showKeepers(key);
+        return goTo("keepers");
     const watch = watchStatus(key);
     const chooseMore = () => go(() => host.chooseKeepers(true).then(() => updateDisk(key)));
     return show("update-disk", () => {

@@ -66,11 +66,18 @@ static void read_entry_addresses(struct sl_journal *j, const struct sl_journal_e
         add_recorded_address(r, e, &keeper_body.keeper);
 }
 
+static bool has_at_most_country(const char *labels)
+{
+    return labels[0] == '\0' ||
+           (strncmp(labels, "country=", strlen("country=")) == 0 && strchr(labels, ',') == NULL);
+}
+
 /* Returns whether the keeper is a folder at a path that no entry records. A folder that the user
- * chose has no labels, so a keeper with labels needs no search. */
+ * chose has at most a country, so a keeper with other labels needs no search. */
 static bool is_user_chosen_path(struct sl_journal *j, struct recorded_addresses *r)
 {
-    if (j == NULL || sl_keeper_is_server_url(r->keeper->url) || r->keeper->labels[0] != '\0')
+    if (j == NULL || sl_keeper_is_server_url(r->keeper->url) ||
+        !has_at_most_country(r->keeper->labels))
         return false;
     for (size_t i = 0; i < j->control.count && !r->has_path; i++)
         read_entry_addresses(j, &j->control.at[i], r);
