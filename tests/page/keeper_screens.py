@@ -13,11 +13,20 @@ import subprocess
 import urllib.parse
 from typing import Iterator
 
-from laptop import Skip
-from window import Screens
+from laptop import Laptop, Skip
+from window import Screens, Window
 
 SERVERS = pathlib.Path(__file__).resolve().parent.parent / "servers"
 PASSWORD = '@/a "long" pass=word'
+
+
+def keepers_window(laptop: Laptop, *options: str) -> Window:
+    """A new window at Keepers, with the laptop's only key."""
+    window = Window(laptop, *options)
+    window.open_film()
+    window.place("keepers")
+    window.has("#keeper-tasks")
+    return window
 
 
 @contextlib.contextmanager

@@ -1,15 +1,15 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The health screen of `safelight web`, in a real Chromium. Prints TAP.
+"""The place Keepers of `safelight web`, in a real Chromium. Prints TAP.
 
 usage: test_web_health.py [CASE...]     as root, with SAFELIGHT and SL_SOURCE
 """
 from __future__ import annotations
 
-import json
 import shutil
 import sys
 
+from keeper_screens import keepers_window
 from laptop import Laptop, run_cases, until
 from window import Window, axe_finds_nothing_on_any_screen
 from window import every_screen_fits_and_speaks_every_language
@@ -26,8 +26,7 @@ def with_a_roll(laptop: Laptop) -> None:
 
 def health(laptop: Laptop, level: str) -> Window:
     """A window that shows this level."""
-    window = Window(laptop)
-    window.click("theHealth")
+    window = keepers_window(laptop)
     window.has(f"#health[data-level={level}]")
     return window
 
@@ -64,10 +63,9 @@ def a_disk_is_updated(laptop: Laptop) -> None:
     with_a_roll(laptop)
     missing = next((laptop.top / "Oslo").glob("*/f/*/*"))
     missing.unlink()
-    window = Window(laptop)
-    for button in ("theHealth", "update-disk", "update-Oslo"):
-        window.click(button)
-    window.reads("The disk is up to date", "h1")
+    window = keepers_window(laptop)
+    window.click("update-Oslo")
+    window.reads("The disk is up to date", "#keeper-job")
     assert missing.exists()
     window.click("read")
     window.has("#health")
@@ -78,12 +76,12 @@ def a_repair_shows_progress_and_can_be_stopped(laptop: Laptop) -> None:
     """The run stands still at its passphrase."""
     with_a_roll(laptop)
     laptop.say("", "passphrase", "change", "--low-memory", "--new-passphrase-command", "echo x")
-    window = Window(laptop, *laptop.gate())
-    window.click("theHealth")
+    window = keepers_window(laptop, *laptop.gate())
     window.has("#health[data-level=unknown]")
     (laptop.top / "shut").touch()
     window.click("repair")
-    window.has("section.box progress")
+    window.has("#keeper-job progress")
+    window.look("health-running")
     assert window.count("[data-does=repair], [data-does=replace]") == 0
     window.click("stop")
     (laptop.top / "shut").unlink()
@@ -99,7 +97,9 @@ def a_dead_disk_is_replaced(laptop: Laptop) -> None:
     window = health(laptop, "unknown")
     assert cells(window) == ["all", "all", "away", "all", "all"]
     window.click("replace")
-    window.click("keeper-Oslo")
+    window.click("dead-Oslo")
+    window.at("new-disk")
+    window.look("new-disk")
     window.click("disk-NEW")
     window.answer("new-keeper", keeper="Paris")
     window.reads("Another keeper already has this name.")
@@ -133,49 +133,53 @@ def rolls_of_a_revoked_kit_are_decided(laptop: Laptop) -> None:
     assert [one["rejected"] for one in status["revoked_rolls"]] == [True]
 
 
-def a_seizure_is_confirmed_and_the_old_kit_is_not_offered(laptop: Laptop) -> None:
-    """The laptop has the administrator's key, and a kit that is older than the seizure."""
-    laptop.found("")
-    laptop.say("", "kit", "camera", "--out", laptop.home / "film.kit", "--new-no-passphrase")
-    laptop.say("ed", "person", "new", "--no-passphrase", "--name", "ed", "--out", "ed.card")
-    laptop.say("", "invite", "ed.card", "--grant", "camera")
-    editor = next(one for one in laptop.say("", "person", "list")["people"] if one["alias"] == "ed")
-    window = health(laptop, "unknown")
-    for answer in ("no", "yes"):
-        window.click("seized")
-        window.click(f"holder-{editor['key']}")
-        window.reads("Whoever has this key can read the locker camera for ever.")
-        assert not any(one["revoked"] for one in laptop.say("", "person", "list")["people"])
-        if answer == "no":
-            window.look("confirm-seizure")
-        window.click(answer)
-    window.reads("New kits write to the locker camera-2.")
-    window.reads("Revoke: film", "[data-step=revoke-kit] button")
-    window.reads("Give each witness a new page")
-    window.look("seizure-steps")
-    window.click("new-kit")
-    window.has("#at-laptop-passphrase")
-    drawn = window.text(".paper")
-    window.answer("laptop-passphrase", first=drawn, twice=drawn)
-    window.reads("From now on, back up cards with film-2.kit.")
-    laptop.card("CARD", "A002")
-    laptop.plug("CARD")
-    window.click("onSet")
-    window.click("[type=submit]")
-    until(lambda: laptop.say("", "status")["rolls"], window.text)
-    assert [one["locker"] for one in laptop.say("", "status")["rolls"]] == ["camera-2"]
-    offered = window.run("writers().map((key) => key.name)")
-    assert "film-2.kit" in offered and "film.kit" not in offered
-    home = json.dumps({"lockers": [  # of a home that did not create the replacement
-        {"locker": "camera", "replaced_by": "camera-2"}, {"locker": "notes"},
-        {"locker": "camera-2", "first": "camera", "writable": False}]})
-    assert window.run(f"kitLocker({home}) === undefined")
-    assert window.run(f"offloadLockers({home})") == ["camera", "notes"]
+def a_keeper_is_given_up_and_used_again(laptop: Laptop) -> None:
+    """By a member, who cannot add one. The window notices the disks by itself."""
+    laptop.found()
+    laptop.say("", "person", "new", "--no-passphrase", "--name", "ed", "--out", "ed.card")
+    laptop.say("maker", "invite", "ed.card")
+    laptop.say("", "person", "accept", "ed.invite", "--yes")
+    window = keepers_window(laptop)
+    window.click("add-keeper")
+    window.at("not-administrator")
+    window.click("back")
+    window.click("keeper-Oslo")
+    window.look("keeper")
+    for button in ("lose", "yes"):
+        window.click(button)
+    window.at("keeper-changed")  # It warns that Oslo still answers.
+    window.click("continue")
+    window.reads("No longer counted", "[data-keeper=Oslo]")
+    for button in ("keeper-Oslo", "update", "read"):
+        window.click(button)
+    window.reads("Connected: 5 of 5")
+    (laptop.top / "Oslo").rename(laptop.top / "carried")
+    laptop.plug("OTHER")
+    window.reads("Not connected", "[data-keeper=Oslo]")
+    laptop.plug("OSLO", "carried")
+    window.reads("Plugged in", "[data-keeper=Oslo]")
+
+
+def a_kit_sends_what_is_waiting(laptop: Laptop) -> None:
+    """It shows no roll's name and no country."""
+    laptop.found()
+    kit = laptop.kit()
+    laptop.card("CARD", "A001")
+    (laptop.top / "Oslo").rename(laptop.top / "carried")
+    laptop.say("", "offload", "CARD", "--kit", kit, "--to", "camera", "--roll", "A001")
+    window = keepers_window(laptop)
+    window.reads("Oslo", "#spool")
+    assert "A001" not in window.text() and "France" not in window.text()
+    window.look("keepers-kit-waiting")
+    (laptop.top / "carried").rename(laptop.top / "Oslo")
+    window.click("send")
+    window.reads("No data is waiting", "#spool")
+    assert list((laptop.top / "Oslo").glob("*/f/*/*"))
 
 
 if __name__ == "__main__":
     sys.exit(run_cases("window", [
         damage_is_shown_and_repaired, a_disk_is_updated, a_repair_shows_progress_and_can_be_stopped,
-        a_dead_disk_is_replaced, a_seizure_is_confirmed_and_the_old_kit_is_not_offered,
+        a_dead_disk_is_replaced, a_keeper_is_given_up_and_used_again, a_kit_sends_what_is_waiting,
         rolls_of_a_revoked_kit_are_decided,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

@@ -15,6 +15,12 @@ unplug 3
 that a_card__is_safe_on_two_disks offload A001 A001
 that health__names_the_missing_disk health_is good none
 that "  in_its_line" grep -q "\"says\":\"health: good[^\"]*keeper 'k3' is unreachable" status.json
+in_norway() { abroad --json keeper list | grep -q '"country":"Norway"'; }
+that country__is_recorded_for_a_missing_disk abroad keeper country k3 Norway
+that "  and_listed" in_norway
+exits 2 country__cannot_add_another_label abroad keeper country k3 Norway,device=other
+that country__is_removed abroad keeper country k3
+exits 1 "  and_no_longer_listed" in_norway
 plug 3 && unplug 2
 exits 7 repair__waits_without_a_spare_copy abroad repair
 that status__advises_a_fill_instead health_is weak fill

@@ -9,13 +9,14 @@ import { button } from "../core/controls";
 import { type Key } from "../core/keys";
 import { big, heading, soft, type Tone, warning } from "../core/parts";
 import { pathOf } from "../core/paths";
+import { question } from "../core/screen";
 import { type Health, type HealthLevel, type Status } from "../core/status";
 import { say } from "../core/text";
 import { showFootage } from "../footage/footage";
 import { goTo } from "../shell/places";
 import { healthAdvice, healthReason, healthTitle } from "./health";
 import {
-    confirmKeeperChange, connectButton, otherKeyButton, runKeeperChange, stateCard, taskButton,
+    confirmOrCancel, connectButton, otherKeyButton, runKeeperChange, stateCard, taskButton,
 } from "./parts";
 import { addKeeper, replaceKeeper } from "./replace_disk";
 import { activeKeepers } from "./rows";
@@ -43,7 +44,8 @@ async function decide(key: Key, job: Decision, health: Health) {
             : job === "give-up-entries"
                 ? _("Nothing is deleted, but the film's health will no longer count these entries.")
                 : _("Nothing is deleted, but the film's health will no longer count this roll."))];
-    if (await confirmKeeperChange("settle-roll", view, () => decisionLabel(job)))
+    if (await question<boolean>("settle-roll",
+        (done) => [view(), confirmOrCancel(decisionLabel(job), done)]))
         await runKeeperChange(job, { id: health.entry || health.number }, key);
 }
 
@@ -74,8 +76,8 @@ function nextStepButtons(status: Status, health: Health, kind: string): Content 
         "fix-keeper": health.obstacle === "copies" ? connectButton(kind)
             : health.obstacle === "credentials" ? otherKeyButton(kind) : [verify, replace()],
         "give-up": [button("next-step", _("Back up"), () => goTo("backup"), kind), giveUp],
-        "decide": !status.administrator ? otherKeyButton(kind)
-            : [health.restorable && decision("trust-roll"), decision("reject-roll")],
+        "decide": [!status.administrator && otherKeyButton(kind),
+            health.restorable && decision("trust-roll"), decision("reject-roll")],
     }[health.next];
 }
 

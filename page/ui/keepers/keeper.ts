@@ -9,7 +9,7 @@ import { type Key } from "../core/keys";
 import { details, messageList } from "../core/messages";
 import { big, heading, small, tile, warning } from "../core/parts";
 import { pathOf } from "../core/paths";
-import { show } from "../core/screen";
+import { question, show } from "../core/screen";
 import { session } from "../core/session";
 import { type Keeper, type Status } from "../core/status";
 import { daysAgo, named, say } from "../core/text";
@@ -18,7 +18,7 @@ import { goTo } from "../shell/places";
 import { type ListedKeeper } from "./answers";
 import { changeCredentials } from "./credentials";
 import {
-    canReachServers, confirmKeeperChange, connectButton, runKeeperChange, taskButton,
+    canReachServers, confirmOrCancel, connectButton, runKeeperChange, taskButton,
 } from "./parts";
 import { replaceKeeper } from "./replace_disk";
 import { isServer, keeperBadge, keeperFacts, keeperIcon } from "./rows";
@@ -29,7 +29,8 @@ async function markLost(key: Key, keeper: Keeper) {
         big(_("A disk that is only unplugged does not need to be replaced.")),
         warning(say(_("The keeper %s will no longer be counted."), keeper.name)),
         big(_("Nothing is deleted. Kits still wait for this keeper, so make new ones afterwards."))];
-    if (await confirmKeeperChange("lose-keeper", view, () => _("Stop counting it")))
+    if (await question<boolean>("lose-keeper",
+        (done) => [view(), confirmOrCancel(_("Stop counting it"), done)]))
         await runKeeperChange("lose-keeper", { keeper: pathOf(keeper, "name") }, key);
 }
 
@@ -42,10 +43,10 @@ function keeperActions(status: Status, keeper: Keeper): Content {
         taskButton("lose", _("Stop counting it"), (key) => markLost(key, keeper))];
 }
 
-export function credentialsButton(keeper: ListedKeeper) {
+export function credentialsButton(keeper: ListedKeeper, kind = "") {
     return isServer(keeper) && canReachServers() && !keeper.lost && !session.key?.kit &&
         taskButton("credentials-" + keeper.name, _("Enter new credentials"),
-            (key) => changeCredentials(keeper, key));
+            (key) => changeCredentials(keeper, key), kind);
 }
 
 export function showKeeper(status: Status, keeper: Keeper) {

@@ -43,8 +43,9 @@ const SHOWN_IN_ROWS = ["keeper-unreachable", "keeper-missing", "keeper-lied"];
 function cureButton(status: Status, keeper: Keeper) {
     const { name } = keeper;
     if (keeper.away && !keeper.lost)
-        return world.choosesDisks && !isServer(keeper) && taskButton("connect-" + name,
-            _("Choose its disk"), () => host.chooseKeepers(true), "link");
+        return isServer(keeper) ? credentialsButton(keeper, "link")
+            : world.choosesDisks && taskButton("connect-" + name, _("Choose its disk"),
+                () => host.chooseKeepers(true), "link");
     if (keeper.lost || !status.health)
         return false;
     if (hasDamage(status, keeper))

@@ -11,7 +11,7 @@ import { host } from "../core/host";
 import { type JobFields, run } from "../core/jobs";
 import { type Key, readers } from "../core/keys";
 import { heading, tile, type Tone } from "../core/parts";
-import { type Back, BACK, moment, question, type View } from "../core/screen";
+import { type Back, BACK, moment, question } from "../core/screen";
 import { session } from "../core/session";
 import { loadStatus, type Status } from "../core/status";
 import { warningNotes } from "../core/warnings";
@@ -77,10 +77,9 @@ export async function mayChangeKeepers() {
     return false;
 }
 
-export function confirmKeeperChange(screen: string, view: View, label: View) {
-    return question<boolean>(screen, (done) => [view(),
-        actions(button("yes", label(), () => done(true), "main"),
-            button("no", _("No: cancel"), () => done(false)))]);
+export function confirmOrCancel(label: string, done: (confirmed: boolean) => void) {
+    return actions(button("yes", label, () => done(true), "main"),
+        button("no", _("No: cancel"), () => done(false)));
 }
 
 /** Runs a short job that writes, and shows its error or its warnings. */

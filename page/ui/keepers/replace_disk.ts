@@ -6,7 +6,7 @@
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { diskWarnings } from "../backup/disk_trouble";
-import { actions, back, choice, field, form, submit, typed } from "../core/controls";
+import { actions, back, button, choice, field, form, submit, typed } from "../core/controls";
 import { proposedKeeperName } from "../core/disks";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
@@ -25,14 +25,16 @@ import { isKeeperJobRunning, startKeeperJob } from "./runs";
 
 const SHARD_BYTES = 4 * 2 ** 20, ENTRY_BYTES = 65536; // SL_SHARD_BYTES, SL_STORED_ENTRY_BYTES
 
+/** A newly appointed administrator's key takes that role only with its first such command. */
 async function mayAddKeeper(key: Key, status: Status) {
-    if (status.administrator)
-        return !isKeeperJobRunning(key) && mayChangeKeepers();
-    await question<Back>("not-administrator", (done) => [
+    if (!status.administrator && await question<true | Back>("not-administrator", (done) => [
         heading(_("Only the administrator can add a keeper")),
         big(_("Ask the administrator, or open the film with the administrator's key.")),
-        actions(otherKeyButton("main"), back(done))]);
-    return false;
+        actions(otherKeyButton("main"), status.quorum > 0 &&
+            button("appointed", _("The trustees have appointed me"), () => done(true)),
+        back(done))]) === BACK)
+        return false;
+    return !isKeeperJobRunning(key) && mayChangeKeepers();
 }
 
 export function keeperNameProblem(name: string, others: { name: string }[]) {
@@ -60,9 +62,7 @@ function confirmNewKeeper(status: Status, disk: Disk, dead?: Keeper) {
 }
 
 /** Without `dead`, the disk is only added. */
-export async function replaceKeeper(key: Key, status: Status, dead?: Keeper) {
-    if (!await mayAddKeeper(key, status))
-        return;
+async function fillNewDisk(key: Key, status: Status, dead?: Keeper) {
     const bytes = status.rolls.reduce((sum, roll) => sum + roll.packs * SHARD_BYTES,
         status.entries * ENTRY_BYTES);
     const disk = await host.keepers.chooseNewDisk(() => [
@@ -87,6 +87,11 @@ export async function replaceKeeper(key: Key, status: Status, dead?: Keeper) {
     const begun = await startKeeperJob("add-keeper", added, key);
     if (begun)
         host.keepers.rescanAfter(begun, disk);
+}
+
+export async function replaceKeeper(key: Key, status: Status, dead?: Keeper) {
+    if (await mayAddKeeper(key, status))
+        await fillNewDisk(key, status, dead);
 }
 
 export function replaceDisk(key: Key) {
@@ -116,7 +121,7 @@ export function addKeeper(key: Key) {
                     _("Nextcloud, WebDAV, SFTP and S3 all work."), () => done("server")),
                 back(done)]);
         if (kind === "disk")
-            await replaceKeeper(key, status);
+            await fillNewDisk(key, status);
         else if (kind === "server")
             await addRemoteKeeper({ key, list: status });
     });

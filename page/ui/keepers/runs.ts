@@ -5,7 +5,7 @@
 
 import { type Content } from "../../common/dom";
 import { _ } from "../../common/language";
-import { keeperBars } from "../backup/card";
+import { keeperBars } from "../backup/keeper_rows";
 import { type Answer, type JobName } from "../core/answers";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
