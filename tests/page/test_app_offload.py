@@ -17,7 +17,8 @@ import sys
 import app
 import window
 from app_screens import AppUser
-from laptop import SAFELIGHT, Laptop, Skip, run_cases, until
+from backup_screens import LAST_BACKUP, answer_step, back_up, name_card
+from laptop import SAFELIGHT, Laptop, Skip, run_cases
 
 KEEPERS = ("red", "green", "blue")
 CLIP = "PRIVATE/M4ROOT/CLIP/"
@@ -122,15 +123,9 @@ class Assistant(AppUser):
         super().__init__()
         self.desk = desk
         used = (desk.stick / "safelight-state").exists()
-        self.click("offloadCards")
-        self.see("key", "kit")
-        self.drop_folders(desk.stick)
-        if desk.passphrase:
-            self.answer("passphrase", passphrase=desk.passphrase)
-        self.at("keepers")
-        assert (desk.stick / "safelight-state").exists() == used  # unlocking needs no permission
-        self.drop_folders(*(desk.places[name] for name in keepers))
-        self.click("continue")
+        self.open_film(desk.stick, [desk.places[name] for name in keepers], desk.passphrase)
+        self.has("#backup-keepers")
+        assert (desk.stick / "safelight-state").exists() == used  # opening needs no permission
 
     def __enter__(self) -> Assistant:
         return self
@@ -143,38 +138,32 @@ class Assistant(AppUser):
 
     def hold(self, screen: str) -> None:
         """Makes the page stay on a screen that would pass quickly, until see_held()."""
-        self.run(f"""window.realHear ??= hear;
-            hear = async () => stage.name === {json.dumps(screen)} || realHear(); true""")
+        self.run(f"""window.realPost ??= host.post; host.post = (route, ...more) =>
+            route === "/state" && document.getElementById("at-{screen}")
+                ? new Promise(() => {{}}) : realPost(route, ...more); true""")
 
     def see_held(self, screen: str, following: str) -> None:
         """On a busy machine the page may hear of the following screen first."""
         self.has(f"#at-{screen}, #at-{following}")
         if self.count(f"#at-{screen}"):
             self.see(screen)
-        self.run("hear = realHear; hear()")
+        self.run("host.post = realPost; poll()")
 
     def step(self, name: str, does: str = "yes") -> None:
         """Answers the command's question."""
         self.see(f"step-{name}")
-        answered = "offloads().at(-1).steps.filter((step) => step.reply).length"
-        before = self.run(answered)
-        self.click(does)
-        until(lambda: self.run(answered) > before, self.text)
+        answer_step(self, name, does)
 
     def choose_card(self, name: str, roll: str) -> None:
         """Up to the command's first question."""
         self.see("card")
         self.list_folder(self.desk.places[name])
-        self.see("card-twice")
-        self.answer_picker(self.desk.places[name])
-        self.click("choose-folder")
         self.see("roll")
-        self.answer("roll", roll=roll)
+        name_card(self, self.desk.places[name], roll)
 
     def start_copying(self) -> None:
         """With the answers for a whole card."""
-        for name in ("source", "one-drive", "begin"):
-            self.step(name)
+        self.step("source")
 
     def pull(self, step: str, name: str) -> None:
         """Once the page asks for it."""
@@ -187,7 +176,6 @@ class Assistant(AppUser):
         self.pull("pull-disk", name)
         self.see("step-return-disk")
         self.desk.plug(name)
-        self.step("return-disk")
 
     def return_card(self, name: str, place: str = "") -> None:
         """And lists it anew."""
@@ -197,7 +185,7 @@ class Assistant(AppUser):
     def result(self, screen: str, name: str = "") -> dict:
         """The command's answer, once the page shows it."""
         self.see(screen, name)
-        return dict(self.run("world.answers.get(offloads().at(-1).run)"))
+        return dict(json.loads(self.run(f"host.post('/answer', {LAST_BACKUP})")["text"]))
 
 
 def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: Laptop) -> None:
@@ -209,12 +197,13 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
     write_mhl(card, f"{CLIP}A001C001.MP4", ODD_NAMES[0])
     wanted = content(card)
     with Assistant(desk, "red", "green") as page:
+        assert "blue\nNot connected" in page.text("#backup-keepers")
         page.choose_card("A001", "A001")
         page.see("step-connect")
         assert "blue" in page.text() and "green" not in page.text()
         page.drop_folders(desk.places["blue"])
         page.at("step-source")
-        assert ODD_NAMES[0] in page.text("#card-names") and page.count("#card-missing") == 0
+        assert ODD_NAMES[0] in page.text("#card-names") and page.count(".wrong") == 0
         page.hold("copying")
         page.start_copying()
         page.see_held("copying", "step-pull-card")
@@ -230,21 +219,20 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
         page.pull("pull-disk", "green")
         page.at("step-return-disk")
         desk.plug("green", "green 1")
-        page.step("return-disk")
-        page.has("#at-step-return-disk .wrong")
+        page.has("#at-step-return-disk .drop")
         page.look("offload-return-disk-again")
         page.drop_folders(desk.places["green"])
         page.hold("reading-back")
         page.return_card("A001", "A001 1")
-        page.see_held("reading-back", "step-eject")
-        page.see("step-eject")
+        page.see_held("reading-back", "safe")
+        told = page.result("safe")
+        page.reads("Eject each disk", "#tasks")
         for name in KEEPERS:
             desk.eject(name)
-        page.step("eject")
-        told = page.result("safe")
         assert told["safe"] and told["pulled_disks"] == 3 and told["mhl"]["agreed"] == 2, told
-        assert page.filled() == {"amber"} and CONDITION in page.text("h1").replace("\n", " ")
-        page.reads("Take 2 of the verified disks")
+        assert page.filled() == {"amber"} and CONDITION in page.text("#report-line")
+        assert "unplugged the card and 3 disks, and the card is one drive" in page.text(".verdict")
+        page.reads("Take 2 of the verified disks away today, each to a different place")
 
         for name in KEEPERS:
             desk.plug(name, "green 1" if name == "green" else "")
@@ -256,6 +244,8 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
         write_mhl(card, "altered.txt")
         (card / "altered.txt").write_bytes(bytes(900))
         page.click("next-card")
+        page.reads(told["number"], "#other-cards")
+        assert "A001" not in page.text()  # P1
         page.choose_card("A002", "A002")
         page.start_copying()
         told = page.result("not-safe", "refused")
@@ -266,7 +256,7 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
         page.click("next-card")
         page.choose_card("A003", "A003")
         page.see("step-source", "missing-names")
-        assert "DCIM/\ufffd" in page.text("#card-missing")
+        assert "DCIM/\ufffd" in page.text("#card-names .bad")
         page.start_copying()
         told = page.result("not-safe", "left-out")
         assert "left-out" in told["reason_kinds"] and "DCIM/" in page.text(), told
@@ -282,14 +272,19 @@ def a_killed_tab_proves_nothing_and_the_offload_resumes(laptop: Laptop) -> None:
         page.pull("pull-card", "B001")
         page.cycle_disk("red")
         page.at("step-pull-disk")
-        page.click("firstScreen")
+        page.place("keepers")
         page.click("open-card")
+        page.at("step-pull-disk")
+        page.click("lock")
+        page.at("locked")
+        assert "B001" not in page.text()
+        page.click("on")
         page.at("step-pull-disk")
         page.process.kill()
     assert desk.last_line("check", "B001").startswith("do not format")
     desk.plug("B001")
     with Assistant(desk, "green", "blue") as page:
-        page.has("#at-card .warning")
+        page.has("#unfinished")
         page.choose_card("B001", "B001")
         page.start_copying()
         page.step("pull-card", "give-up")
@@ -302,7 +297,6 @@ def a_killed_tab_proves_nothing_and_the_offload_resumes(laptop: Laptop) -> None:
         for name in KEEPERS:
             page.cycle_disk(name)
         page.return_card("B001")
-        page.step("eject", "no")
         told = page.result("safe")
         assert told["pulled_disks"] == 3 and told["resumed_bytes"] == 3_000_000, told
     assert desk.restored("B001") == wanted
@@ -321,9 +315,101 @@ def two_of_three_disks_are_enough_on_set(laptop: Laptop) -> None:
         page.cycle_disk("red")
         page.cycle_disk("blue")
         page.return_card("C001")
-        page.step("eject", "no")
         assert page.result("safe")["move_disks"] == 1
         page.reads("Take 1 of the verified disks")
+        assert page.text("#keeper-results").split("\n")[1:] == [
+            "red", "Verified", "blue", "Verified", "green", "Not connected"]
+
+
+def an_assistant_with_a_kit_needs_15_clicks(laptop: Laptop) -> None:
+    """The first card of a day. Then a disk is full, which is said before any unplugging."""
+    desk = Desk(laptop, passphrase="a long passphrase for the kit")
+    desk.card("E001", 5000)
+    with Assistant(desk, *KEEPERS) as page:
+        page.choose_card("E001", "E001")
+        page.start_copying()
+        page.pull("pull-card", "E001")
+        for name in KEEPERS:
+            page.cycle_disk(name)
+        page.return_card("E001")
+        assert page.result("safe")["safe"] and page.filled() == {"amber"}
+        print("# clicks:", page.clicks)
+        assert page.clicks <= 15
+
+        filler = desk.places["blue"] / "other work"
+        space = os.statvfs(filler.parent)
+        subprocess.run(["fallocate", "-l", str(space.f_bfree * space.f_frsize), filler],
+                       capture_output=True, check=False)
+        os.truncate(filler, filler.stat().st_size - (1 << 20))
+        desk.card("E002", 3_000_000)
+        page.click("next-card")
+        page.choose_card("E002", "E002")
+        page.start_copying()
+        assert page.result("not-safe", "full")["reason_kinds"] == ["keepers-away"]
+        assert "The disk is full: blue." in page.text(".verdict") and not page.filled()
+        assert "blue\nFull" in page.text("#keeper-results")
+        filler.unlink()
+        page.click("again")
+        page.choose_card("E002", "E002")
+        page.start_copying()
+        page.pull("pull-card", "E002")
+        page.at("step-pull-disk")
+        assert page.run(f"{LAST_BACKUP}.steps[0].keepers") == list(KEEPERS)
+
+
+def each_question_takes_a_no(laptop: Laptop) -> None:
+    """PAGE-8. Also a wrong folder, a wrong name, and a disk that never returns."""
+    desk = Desk(laptop, need=1)
+    card = desk.card("F001", 5000)
+    with Assistant(desk, *KEEPERS) as page:
+        page.list_folder(card / "PRIVATE")
+        name_card(page, card / "PRIVATE", "F/1")
+        page.reads("Type a short name", ".wrong")
+        name_card(page, desk.stick, "F001")
+        page.reads("That is another folder", ".wrong")
+        name_card(page, card / "PRIVATE", "F001")
+        page.start_copying()
+        page.reads("Choose the card itself", ".wrong")
+        page.look("offload-part-of-a-card")
+        assert page.count("[data-does=yes]") == 0
+        page.click("choose-again")
+        page.choose_card("F001", "F001")
+        page.click("not-both")
+        page.step("source")
+        page.step("one-drive", "no")
+        page.step("begin")
+        assert "partition" in page.result("not-safe", "two-drives")["reason_kinds"]
+        page.click("again")
+        page.choose_card("F001", "F001")
+        page.step("source", "folder")
+        page.step("begin")
+        page.pull("pull-card", "F001")
+        page.pull("pull-disk", "red")
+        page.step("return-disk", "no")
+        page.cycle_disk("green")
+        page.cycle_disk("blue")
+        page.return_card("F001")
+        assert page.result("safe", "kept")["pulled_disks"] == 2
+        assert "F001: kept" in page.text(".verdict") and "format the card" not in page.text()
+        assert page.text("#keeper-results").count("Verified") == 2
+
+
+def a_member_backs_up_without_a_kit(laptop: Laptop) -> None:
+    """The screen offers a kit, because this key can read the film."""
+    if app.missing():
+        raise Skip(app.missing())
+    *disks, card = (laptop.top / name for name in ("red", "blue", "CARD"))
+    for disk in disks:
+        disk.mkdir()
+    laptop.say("maker", "init", "film", *(f"--keeper={disk.name}={disk}" for disk in disks),
+               "--need=1", "--locker=camera", "--no-passphrase")
+    laptop.card("CARD", "G001")
+    with AppUser() as page:
+        page.open_film(laptop.top / "maker", disks)
+        page.place("backup")
+        page.has("[data-does=make-kit]")
+        page.look("offload-member")
+        back_up(page, card, "G001", disks)
 
 
 def the_native_command_asks_the_same_steps(laptop: Laptop) -> None:
@@ -354,11 +440,12 @@ def the_native_command_asks_the_same_steps(laptop: Laptop) -> None:
 
 
 sys.exit(run_cases("app_offload", [
-    the_native_command_asks_the_same_steps,
+    the_native_command_asks_the_same_steps, an_assistant_with_a_kit_needs_15_clicks,
     a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not,
     a_killed_tab_proves_nothing_and_the_offload_resumes, two_of_three_disks_are_enough_on_set,
+    each_question_takes_a_no, a_member_backs_up_without_a_kit,
     window.every_screen_fits_and_speaks_every_language, window.axe_finds_nothing_on_any_screen
 ], short=[
-    the_native_command_asks_the_same_steps,
+    the_native_command_asks_the_same_steps, an_assistant_with_a_kit_needs_15_clicks,
     a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not,
     window.every_screen_fits_and_speaks_every_language, window.axe_finds_nothing_on_any_screen]))

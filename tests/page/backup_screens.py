@@ -1,0 +1,56 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Backs up a card through the app's screens."""
+import contextlib
+
+from laptop import until
+
+LAST_BACKUP = "world.runs.filter((one) => one.errand === 'guided-offload').pop()"
+
+
+def name_card(page, card, roll):
+    """On the screen that asks for the name, and for the same card once more."""
+    page.at("roll")
+    page.answer_picker(card)
+    page.clicks -= 1  # That drop only got the handle.
+    page.answer("roll", roll=roll)
+
+
+def answer_step(page, name, does="yes"):
+    """Clicks once the command asks this, and waits until the reply is taken."""
+    page.at(f"step-{name}")
+    number = page.run(f"{LAST_BACKUP}.step_number")
+    page.click(does)
+    until(lambda: page.run(f"{LAST_BACKUP}?.step_number !== {number} || "
+                           f"{LAST_BACKUP}.step_answered"), page.text)
+
+
+@contextlib.contextmanager
+def unplugged(folder):
+    """To a browser, a renamed folder looks like an unplugged disk."""
+    away = folder.rename(folder.with_name(folder.name + "-away"))
+    yield
+    away.rename(folder)
+
+
+def prove(page, card, disks):
+    """From the end of the copy to the amber verdict, with plain folders as disks."""
+    page.at("step-pull-card")
+    with unplugged(card):
+        answer_step(page, "pull-card")
+        for disk in disks:
+            page.at("step-pull-disk")
+            with unplugged(disk):
+                answer_step(page, "pull-disk")
+                page.at("step-return-disk")
+        page.at("step-return-card")
+    page.list_folder(card)
+    page.has(".verdict.amber")
+
+
+def back_up(page, card, roll, disks):
+    """From the place "Back up" to the amber verdict."""
+    page.at("card")
+    page.list_folder(card)
+    name_card(page, card, roll)
+    answer_step(page, "source")
+    prove(page, card, disks)
