@@ -7,6 +7,7 @@ import { keyOf } from "../ui/core/keys";
 import { bytesOf } from "../ui/core/paths";
 import { draw } from "../ui/core/screen";
 import { type Disk, world } from "../ui/core/world";
+import { type DiskUse } from "../ui/setup/disks";
 import { type Unlisted } from "./backup_card";
 import { type Findings, type Found, handleTree, listedTree, scanTree } from "./folder_scan";
 import { isPractice } from "./practice/mode";
@@ -31,6 +32,9 @@ export interface Folder extends Omit<Disk, "files">, FolderSource {
     writable?: boolean;
     /** Of a card: what only its handle shows. */
     unlisted?: Unlisted;
+    /** What it will hold in a film that is not created yet, and as which keeper. */
+    chosenFor?: DiskUse;
+    keeperName?: string;
 }
 
 export const canWriteFolders = isPractice || "showDirectoryPicker" in window;

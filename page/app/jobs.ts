@@ -70,6 +70,12 @@ function contactWords(fields: Fields) {
         .map((name) => "{" + name + "}={upload" + name.slice("alias".length) + "}");
 }
 
+/** As append_keeper_args() does. The app declares no devices. */
+function keeperArguments(fields: Fields) {
+    return Object.keys(fields).filter((name) => /^keeper\d+$/.test(name))
+        .map((name) => "--keeper={" + name + "}={disk" + name.slice("keeper".length) + "}");
+}
+
 /**
  * As append_repeated_arg() does: an argument with {each} is repeated for each0, each1 and so on.
  */
@@ -96,7 +102,8 @@ function argumentsOf(job: Job, fields: Fields) {
     return [verb, "--json", "--progress=json", ...none ? [] : ["--passphrase-fd=0"],
         ...job.is.includes("KEYLESS") ? [] : key,
         ...words.flatMap((word) => word === "{contacts}" ? contactWords(fields)
-            : repeatedArgument(word, fields)).map(fill)];
+            : word === "{keepers}" ? keeperArguments(fields)
+                : repeatedArgument(word, fields)).map(fill)];
 }
 
 /** @param line of standard error */

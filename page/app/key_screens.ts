@@ -11,11 +11,13 @@ import { type Key, type KeyFile, keyOf, type KeyRequest } from "../ui/core/keys"
 import { details } from "../ui/core/messages";
 import { big, heading, sixNumbers, soft, wrong } from "../ui/core/parts";
 import { pathOf } from "../ui/core/paths";
-import { type Back, BACK, draw, moment, question, type View } from "../ui/core/screen";
+import { type Back, BACK, draw, moment, never, question, type View } from "../ui/core/screen";
 import { say } from "../ui/core/text";
 import { keyChoices, unlock } from "../ui/core/unlock";
 import { world } from "../ui/core/world";
 import { phraseProblem } from "../ui/people/recovery_phrase";
+import { continueSetup } from "../ui/setup/setup";
+import { goOutside } from "../ui/shell/places";
 import { askKeepers, folderChooser } from "./folder_screens";
 import { canWriteFolders, type Folder, folders } from "./folders";
 import { memoryOwners, newMemoryHome } from "./homes";
@@ -130,8 +132,14 @@ async function askPhrase(invited: boolean, parcels?: string): Promise<KeyFile[]>
         addMemoryKey(home, film)) || askInvitation(home, !invited, parcels);
 }
 
+/** Its owner has begun a film, but the production does not exist yet. */
+function hasOnlyChecklist(disk: Folder) {
+    return !disk.files && disk.homes.length > 0 &&
+        disk.homes.every((home) => home.checklist && home.productions?.length === 0);
+}
+
 function noKeyIn(among: () => KeyFile[], disk: Folder) {
-    if (among().some((key) => key.disk === disk))
+    if (among().some((key) => key.disk === disk) || hasOnlyChecklist(disk))
         return "";
     if (disk.kits.length > 0)
         return say(_("%s has only a kit. A kit backs up cards, but cannot read the film."),
@@ -158,6 +166,10 @@ async function askKeyFolder(wanted: KeyRequest, hiddenNames = false): Promise<Ke
                 _("My key is on the stick, but this page does not find it"), () => done("list"),
                 "link"),
             more?.(), back(done)]);
+        if (typeof answer === "object" && hasOnlyChecklist(answer)) {
+            goOutside(continueSetup);
+            return never();
+        }
         if (typeof answer !== "string")
             return answer === BACK ? BACK : among().filter((key) => key.disk === answer);
         if (answer === "list")

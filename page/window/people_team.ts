@@ -18,8 +18,9 @@ import { type Holder, type OldKits, type SeizedLocker } from "../ui/people/answe
 import { type TeamHost } from "../ui/people/host";
 import { explainFailure } from "../ui/people/parts";
 import { oldKitNames } from "../ui/people/seizure";
+import { laptopPassphrase } from "../ui/setup/passphrase";
 import { showPagesForOthers } from "./people_pages";
-import { laptopPassphrase, sticks } from "./setup_alone";
+import { sticks } from "./setup_disks";
 
 /** @param answer of `status` or `seized` */
 function noteOldKits(answer: OldKits) {

@@ -13,6 +13,7 @@ import { draw, go, show, stage } from "../core/screen";
 import { session, sessionState } from "../core/session";
 import { type Run, world } from "../core/world";
 import { restoreKey } from "../people/recovery_phrase";
+import { finishSetup } from "../setup/finish";
 import { openKey } from "../shell/open";
 import { goOutside, goTo } from "../shell/places";
 import { backupSteps, redCardsStripe } from "./card_parts";

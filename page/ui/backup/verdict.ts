@@ -15,6 +15,7 @@ import { APART, named, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Run } from "../core/world";
 import { sendAbroad } from "../parcels/send";
+import { copyKey } from "../setup/finish";
 import { goTo } from "../shell/places";
 import { adviceFor } from "./advice";
 import { type Verdict } from "./answers";

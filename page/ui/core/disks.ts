@@ -25,7 +25,7 @@ export function blankDisks() {
 }
 
 const KEEPER_BYTES = 1e9; // a disk with less has no room for one clip
-const STICK_BYTES = 130e9; // A smaller disk is drawn as a USB stick.
+export const STICK_BYTES = 130e9; // A smaller disk is drawn as a USB stick.
 
 /** The value of `world.plugs` when each disk was first seen. */
 const firstSeen = sessionState(() => new Map<string, number>());

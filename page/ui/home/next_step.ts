@@ -12,10 +12,13 @@ import { failedWith } from "../core/messages";
 import { soft, tile } from "../core/parts";
 import { type HealthLevel, type Status } from "../core/status";
 import { world } from "../core/world";
+import { healthAdvice, healthTitle } from "../keepers/health";
 import { PACKING_JOBS, parcelRun } from "../parcels/parts";
 import { receiveParcels } from "../parcels/receive";
 import { sendAbroad } from "../parcels/send";
 import { showLostOrTaken } from "../people/lost";
+import { finishSetup } from "../setup/finish";
+import { hasUnfinishedSetup } from "../setup/setup";
 import { goHome, goOutside, goTo } from "../shell/places";
 import { lacksTrustees, protectKey } from "./risks";
 
@@ -41,7 +44,12 @@ function parcelStep(): NextStep | undefined {
         label: _("Continue"), act: () => goTo("keepers", receives ? receiveParcels : sendAbroad) };
 }
 
-function setupStep(key: Key): NextStep | false {
+function setupStep(key: Key, status?: Status): NextStep | false {
+    if (status?.rolls.length === 0 && status.only_key !== "no" && !key.own &&
+        !hasUnfinishedSetup(key))
+        return { name: "setup", sign: "key", title: _("The setup is not finished"),
+            text: _("If the only key is lost, the film is lost."), label: _("Continue"),
+            act: () => goTo("home", finishSetup) };
     return hasUnfinishedSetup(key) && { name: "setup", sign: "people",
         title: _("The setup is not finished"), label: _("Continue"), act: () => goTo("people") };
 }
@@ -92,8 +100,8 @@ export function nextStep(key: Key, status?: Status): NextStep | false {
     if (status?.exit !== 0)
         return parcelStep() || (status && reachStep(status)) || setupStep(key);
     return parcelStep() || reachStep(status) || healthStep(status, "damaged", "disputed") ||
-        setupStep(key) || keyStep(status) || healthStep(status, "weak") || peopleStep(status) ||
-        (status.rolls.length > 0 && healthStep(status, "unknown"));
+        setupStep(key, status) || keyStep(status) || healthStep(status, "weak") ||
+        peopleStep(status) || (status.rolls.length > 0 && healthStep(status, "unknown"));
 }
 
 export function nextStepBox(step: NextStep, isMain: boolean) {

@@ -12,7 +12,7 @@ import { big, heading } from "../core/parts";
 import { BACK, go, moment, pause, show, stage } from "../core/screen";
 import { session } from "../core/session";
 import { named } from "../core/text";
-import { hasSetup } from "../setup/setup";
+import { continueSetup, hasSetup, hasUnfinishedSetup } from "../setup/setup";
 import { goOutside } from "../shell/places";
 import { answerRequestFiles } from "./answer_file";
 import { chooseOwnKey, helpSomebody } from "./help";

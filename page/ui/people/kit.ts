@@ -30,7 +30,7 @@ export function eachField(names: string[]) {
  * @param lockers of `locker list`
  * @returns the names that the crew types
  */
-function footageLockers(lockers: Locker[]): string[] {
+export function footageLockers(lockers: Locker[]): string[] {
     const names = writable(lockers).filter((one) => !one.replaced_by).map(familyOf);
     if (lockers.some((one) => familyOf(one) === "camera") && !names.includes("camera"))
         return [];

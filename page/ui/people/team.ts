@@ -13,6 +13,7 @@ import { folded, heading, pageHead, row, tile, warning } from "../core/parts";
 import { BACK, never, question } from "../core/screen";
 import { facts, named } from "../core/text";
 import { world } from "../core/world";
+import { hasUnfinishedSetup, showChecklist } from "../setup/setup";
 import { useKey } from "../shell/open";
 import { goOutside, goTo, navigation } from "../shell/places";
 import { decideRequest, requestPanel, requestWarnings, tryAnswer } from "./answer";

@@ -2,6 +2,47 @@
 //
 // What the setup screens need from the window or the app.
 
-import { type Told } from "../core/told";
+import { type Content } from "../../common/dom";
+import { type KeyFile } from "../core/keys";
+import { type Back, type View } from "../core/screen";
+import { type Disk } from "../core/world";
+import { type SetupKeeper } from "./answers";
+import { type DiskPlan, type DiskUse, type KeeperDisk } from "./disks";
+import { type Setup } from "./setup";
 
-export type SetupHost = Told;
+export interface KeyFolder {
+    path: string;
+    disk?: Disk;
+}
+
+export interface SetupHost {
+    /** The key folders that have a checklist. */
+    folders(): KeyFolder[];
+    /** Asks for the key folder of a setup that was interrupted. */
+    findUnfinished(): Promise<KeyFolder | KeyFile | Back>;
+    /** The part of a screen that offers the USB sticks without a key or a film. */
+    stickChooser(chosen: (disk: Disk) => void, isMain: boolean): View;
+    /** The part of the disks' screen that adds a disk. */
+    diskAdder(plan: DiskPlan): View;
+    /** What a disk is fit for, and why it may be a poor choice. */
+    assess(disk: Disk): { film: boolean, key: boolean, note: Content };
+    /** The use that is selected until the user chooses another. */
+    proposeUse(disk: Disk): DiskUse | undefined;
+    /** Gets the permission to write to these disks. */
+    allow(disks: Disk[]): Promise<boolean>;
+    /** Makes new keepers' disks ready, or explains why not. It may replace their `disk`. */
+    prepareKeepers(keepers: KeeperDisk[]): Promise<boolean>;
+    /** How many of these keepers should be needed to restore. Explains a failure. */
+    proposeNeed(keepers: KeeperDisk[]): Promise<number | undefined>;
+    /** Makes sure that the disks of the checklist's keepers can be reached. */
+    reconnectKeepers(setup: Setup): Promise<boolean>;
+    /** Finds the keys and keepers that a job has just written. */
+    refresh(): Promise<void>;
+    /** The user takes this stick away. */
+    release(disk: Disk): void;
+    /** The trustees' page, if the command cannot write pages itself. */
+    trusteePage?(): Promise<Blob>;
+    addServer?(setup: Setup, row?: SetupKeeper): Promise<unknown>;
+    /** False while the browser would report a download. */
+    maySave(): boolean;
+}

@@ -1,201 +1,194 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Opens the checklist of `safelight setup`, and runs the steps that concern the whole production.
-// The command keeps the list and decides what comes next. `host.setup` (window_setup.js in the
-// window) finds key folders, disks and servers.
+// Opens the checklist of `safelight setup`, and runs what the user chooses on it. The command keeps
+// the list, and decides what comes next.
 
-import { make } from "../../common/dom";
-import { _, digits } from "../../common/language";
-import { back, button, field, form, submit, typed } from "../core/controls";
+import { _ } from "../../common/language";
+import { type Answer, type AnswerOf } from "../core/answers";
+import { actions, back, button, choice, field, form, submit, typed } from "../core/controls";
 import { host } from "../core/host";
-import { run } from "../core/jobs";
-import { needsPassphrase } from "../core/messages";
-import { big, heading, soft, warning, wrong } from "../core/parts";
-import { bytesOf } from "../core/paths";
-import { go, moment, question, stage, type View } from "../core/screen";
-import { session } from "../core/session";
-import { listed, named, say } from "../core/text";
-import { type Told } from "../core/told";
+import { type JobFields, run } from "../core/jobs";
+import { type Key, type KeyFile, keyOf, readers } from "../core/keys";
+import { type Message, needsPassphrase } from "../core/messages";
+import { heading, soft, wrong } from "../core/parts";
+import { type Back, BACK, go, moment, question, stage, type View } from "../core/screen";
+import { session, sessionState } from "../core/session";
+import { named } from "../core/text";
+import { warningsOf } from "../core/warnings";
+import { world } from "../core/world";
 import { explainFailure } from "../people/parts";
-import { showPeople } from "../people/team";
-import { checklistView, setupRaids, setupRules } from "./checklist";
+import { showTeam } from "../people/team";
+import { useKey } from "../shell/open";
+import { goHome, goOutside, navigation } from "../shell/places";
+import { type Checklist, type ChecklistAnswers, type SetupRole } from "./answers";
+import { prepareChecklist } from "./checklist";
 import { takeSetupFiles } from "./files";
-import { storedBoxes, tickedStored } from "./start";
+import { finishSetup } from "./finish";
+import { type KeyFolder } from "./host";
+import { type SetupStep, type SetupTask } from "./rows";
+import { startNewFilm } from "./start";
 
-/** An unlocked checklist. `list` is the command's last answer; `results` are of the last drop. */
-export type Setup = {path: string, disk?: Told, passphrase: string, list: Told, results: View[]};
-
-/** By key folder. */
-const setupPassphrases: Map<string, string> = new Map();
-
-function forgetSetups() {
-    setupPassphrases.clear();
+/** An unlocked checklist. */
+export interface Setup extends KeyFolder {
+    passphrase: string;
+    /** The command's last successful answer. */
+    list: Checklist;
+    /** What the last step or the last dropped files have brought, with the warnings. */
+    results: View[];
+    warnings: Message[];
+    /** The step that the user has chosen in place of the proposed one. */
+    opened?: SetupStep;
 }
+
+/** By key folder. Until the production exists, there is no key to hold the passphrase. */
+const setupPassphrases = sessionState(() => new Map<string, string>());
 
 export function hasSetup() {
     return host.setup.folders().length > 0;
 }
 
+export function hasUnfinishedSetup(key: KeyFile) {
+    return host.setup.folders().some((folder) => folder.path === key.paths.home);
+}
+
+export function openedSetup({ path, disk }: KeyFolder, passphrase: string,
+    list: Answer & Checklist): Setup {
+    setupPassphrases().set(path, passphrase);
+    return { path, disk, passphrase, list, results: [], warnings: [...warningsOf(list)] };
+}
+
 /** The administrator's key, for the commands that work on the production. */
-export function setupKey({ path, disk, passphrase, list }: Setup): Told {
-    const production = bytesOf(list.production);
-    return { id: path + "/" + production, name: list.production, disk, passphrase, kit: false,
-        paths: { home: path, production },
-        lockers: list.lockers.map((locker: string) => ({ locker })) };
+export function setupKey({ path, passphrase, list }: Setup): Key {
+    const file = keyOf({ home64: btoa(path), production: list.production });
+    return { ...world.keys.find((key) => key.id === file.id) ?? file, passphrase,
+        lockers: list.lockers.map((locker) => ({ locker })) };
 }
 
-export function peopleWithRole(list: Told, role: string): Told[] {
-    return list.people.filter((one: Told) => one.role === role);
+export function peopleWithRole(list: Checklist, role: SetupRole) {
+    return list.people.filter((one) => one.role === role);
 }
 
-/** @param step a subcommand of `setup` */
-export async function runSetup(setup: Setup, step: string, fields: Told = {}) {
+export async function runSetup<J extends keyof ChecklistAnswers>(setup: Setup, job: J,
+    fields: JobFields = {}): Promise<AnswerOf<J>> {
     moment();
-    const answer = await run("setup-" + step, { setup: setup.path, ...fields },
-        { passphrase: setup.passphrase });
-    if (answer.exit === 0 && answer.people) {
+    const answer: AnswerOf<J> =
+        await run(job, { setup: setup.path, ...fields }, { passphrase: setup.passphrase });
+    if (answer.exit === 0 && answer.people)
         Object.assign(setup, { list: answer });
-        setupPassphrases.set(setup.path, setup.passphrase);
-    }
+    setup.warnings.push(...warningsOf(answer));
     return answer;
 }
 
-/**
- * Like runSetup(), but explains a failure.
- * @returns it succeeded
- */
-export async function changeSetup(...what: Parameters<typeof runSetup>): Promise<boolean> {
-    const answer = await runSetup(...what);
+/** Like runSetup(), but explains a failure. Returns whether the step succeeded. */
+export async function changeSetup(setup: Setup, job: keyof ChecklistAnswers, fields?: JobFields) {
+    const answer = await runSetup(setup, job, fields);
+    if (["setup-create", "setup-restart", "setup-close"].includes(job))
+        await host.setup.refresh();
     if (answer.exit !== 0)
         await explainFailure(() => _("This step did not work"), answer);
-    else if (["start", "create", "restart", "close"].includes(what[1]))
-        await host.people.lookAgain();
     return answer.exit === 0;
 }
 
-/** @param chosen 0: automatic */
-function numberChoice(id: string, label: any, least: number, most: number, chosen: number) {
-    return make("label", {}, label, make("select", { id },
-        Array.from({ length: Math.max(most, chosen) + 1 }, (unused, value) =>
-            (value === 0 || value >= least) && make("option", { value, selected: value === chosen },
-                value === 0 ? _("Let Safelight choose") : digits(value)))));
+export function reloadSetup(setup: Setup) {
+    return changeSetup(setup, "setup-show");
 }
 
-export async function changeRules(setup: Setup) {
-    const { list } = setup, shared = list.situation === "trustees";
-    const fields = await question("setup-rules", (done) => [form("rules", () => done({
-        need: typed("need"), quorum: shared ? typed("quorum") : "0",
-        lockers: bytesOf(tickedStored().join()),
-    }), heading(_("How the film is protected")),
-    numberChoice("need", _("How many keepers are needed to restore the film?"),
-        1, list.keepers.length, list.need_chosen ? list.need : 0),
-    soft(_("With a lower number, more keepers may be lost, but each needs more space.")),
-    shared && [numberChoice("quorum", _("How many trustees are needed to unlock the film?"),
-        2, peopleWithRole(list, "trustee").length, list.quorum_chosen ? list.quorum : 0),
-    soft(_("With a lower number, more trustees may be absent, but fewer must be forced."))],
-    heading(_("What will you store?")), storedBoxes(list.lockers), submit(_("Continue")),
-    back(done))]);
-    if (fields !== -1)
-        await changeSetup(setup, "set", fields);
+/** The side bar has the places only while the production exists. A restart removes it again. */
+async function updateOpenKey(setup: Setup) {
+    const key = setupKey(setup);
+    if (setup.list.stage === "collecting") {
+        session.unlocked.delete(key.id);
+        session.key = session.status = undefined;
+    } else if (session.key?.id !== key.id) {
+        moment();
+        const { lockers = key.lockers } = await run("unlock", {}, key);
+        useKey({ ...key, lockers });
+    }
+    navigation().place = "people";
 }
 
-export async function createProduction(setup: Setup) {
-    const { list } = setup, trustees = peopleWithRole(list, "trustee");
-    const names = (rows: Told[]) => listed(rows.map((one) => one.name));
-    if (await question("setup-create", (done) => [
-        heading(say(_("Create the production “%s”?"), list.production)),
-        trustees.length > 0 && big(say(_("Trustees: %s."), names(trustees))),
-        big(say(_("Keepers: %s."), names(list.keepers))), setupRules(list), setupRaids(list),
-        warning(_("Is anybody or any keeper missing? Go back and add them first.")),
-        soft(_("Leave all disks plugged in")),
-        button("yes", _("Yes, create it"), () => done(1), "main"), back(done)]) === 1)
-        await host.setup.create(setup);
-}
-
-export async function restartSetup(setup: Setup) {
-    if (await question("setup-restart", (done) => [heading(_("Start again with new keys?")),
-        big(_("The invitations that you sent become useless. Everybody gets a new one.")),
-        big(_("Your list of people and keepers stays. You will call everybody again.")),
-        setup.list.keepers.some((one: Told) => one.remote) && warning(
-            setup.list.stage === "compromised"
-                ? _("A stranger may have your servers' credentials. Change them at each provider.")
-                : _("Each friend who is a keeper must send a new keeper invitation.")),
-        button("yes", _("Start again with new keys"), () => done(1), "main"), back(done)]) === 1)
-        await changeSetup(setup, "restart");
-}
-
-export async function closeSetup(setup: Setup) {
-    const { list } = setup, key = setupKey(setup), complete = list.stage === "done";
-    const created = list.stage !== "collecting";
-    if (await question("setup-close", (done) => [
-        heading(complete ? _("The production is ready") : _("Close the unfinished checklist?")),
-        !complete && warning(_("The list is deleted. It will not remind you of missing steps.")),
-        created && big(_("From now on, one screen shows your people, kits and keepers.")),
-        created && setup.disk && big(_("Store the USB stick with your key away from this laptop.")),
-        button("yes", _("Close the checklist"), () => done(1), complete ? "main" : ""),
-        back(done)]) === -1 || !await changeSetup(setup, "close"))
-        return undefined;
-    setupPassphrases.delete(setup.path);
-    if (!created)
-        return host.setup.leave();
-    session.unlocked.set(key.id, key);
-    return go(showPeople, key);
-}
-
-/**
- * Shows the checklist, and runs what the person chooses on it, until they go elsewhere.
- * @param blobs files that were dropped before it was open
- */
-async function workOnSetup(setup: Setup, blobs: Blob[] = []) {
+/** @param waiting files that were dropped before the checklist was open */
+export async function workOnSetup(setup: Setup, waiting: Blob[] = []) {
     const journey = stage.journey;
     // A drop abandons the question that is open, but must not interrupt a running step.
-    const waiting = [...blobs];
     const onDrop = (dropped: Blob[]) => {
         waiting.push(...dropped);
-        if (stage.name === "moment")
-            return;
-        stage.journey++;
-        workOnSetup(setup, waiting);
+        if (stage.name !== "moment")
+            go(workOnSetup, setup, waiting);
     };
-    while (journey === stage.journey && await host.people.mayWrite() !== -1) {
+    while (journey === stage.journey) {
+        if (await host.allowWriting() === BACK)
+            return goHome();
         Object.assign(stage, { onDrop });
+        await takeSetupFiles(setup, waiting);
+        await updateOpenKey(setup);
+        const view = await prepareChecklist(setup, onDrop);
         if (waiting.length > 0)
-            await takeSetupFiles(setup, waiting);
-        const task = await question("checklist", (done) => checklistView(setup, done, onDrop));
-        setup.results.splice(0);
+            continue;
+        const task = await question<SetupTask>("checklist", view);
+        Object.assign(setup, { results: [], warnings: [], opened: undefined });
         await task(setup);
     }
+    return undefined;
 }
 
-async function unlockSetup({ path, disk }: Told): Promise<Setup | undefined> {
-    const known = [...session.unlocked.values()].find((key) => key.paths.home === path);
-    const setup = { path, disk, list: {}, results: [],
-        passphrase: setupPassphrases.get(path) || known?.passphrase || "" };
-    for (;;) {
-        const answer = await runSetup(setup, "show");
-        if (answer.exit === 0)
-            return setup;
-        if (!needsPassphrase(answer))
-            return explainFailure(() => _("This step did not work"), answer).then(() => undefined);
-        const again = setup.passphrase !== "";
-        setup.passphrase = await question("setup-passphrase", (done) => [form("unlock",
+async function unlockSetup(folder: KeyFolder): Promise<Setup | void> {
+    const known = [...session.unlocked.values()].find((key) => key.paths.home === folder.path);
+    let passphrase: string | Back = known?.passphrase ?? setupPassphrases().get(folder.path) ?? "";
+    while (passphrase !== BACK && await host.allowWriting() !== BACK) {
+        moment();
+        const list = await run("setup-show", { setup: folder.path }, { passphrase });
+        if (list.exit === 0)
+            return openedSetup(folder, passphrase, list);
+        if (!needsPassphrase(list))
+            return explainFailure(() => _("This step did not work"), list);
+        const wasWrong: boolean = passphrase !== "";
+        passphrase = await question<string | Back>("setup-passphrase", (done) => form("unlock",
             () => done(typed("passphrase")), heading(_("Continue setting up your production")),
-            wrong(again && _("That passphrase is wrong. Is Caps Lock on?")),
             field("passphrase", _("Type the passphrase of the film"),
-                { type: "password", required: true }), submit(_("Continue")), back(done))]);
-        if (typeof setup.passphrase !== "string")
-            return undefined;
+                { type: "password", required: true }),
+            wrong(wasWrong && _("That passphrase is wrong. Is Caps Lock on?")),
+            actions(submit(_("Continue")), back(done))));
     }
+    return undefined;
 }
 
-/** @param blobs files that were dropped on another screen */
-export async function theSetup(blobs?: any) {
-    if (!hasSetup())
-        return host.setup.leave();
+/** People, while the key folder has a checklist. That may be for another of its productions. */
+export async function showChecklist(key: Key): Promise<unknown> {
+    const setup = await unlockSetup({ path: key.paths.home ?? "", disk: key.disk });
+    return setup && setupKey(setup).id === key.id ? workOnSetup(setup) : showTeam(key);
+}
+
+async function chooseSetup(): Promise<KeyFolder | KeyFile | Back> {
     const all = host.setup.folders();
-    const folder = all.length === 1 ? all[0] : await question("which-setup", (done) => [
-        heading(_("Which production is this for?")), all.map((one, i) => button("setup-" + i,
-            one.disk ? named(one.disk.name) : _("On this laptop"), () => done(one), "main"))]);
-    const setup = await unlockSetup(folder);
-    return setup ? workOnSetup(setup, blobs) : host.setup.leave();
+    if (all.length < 2)
+        return all[0] ?? host.setup.findUnfinished();
+    return question<KeyFolder | Back>("which-setup", (done) => [
+        heading(_("Which production is this for?")), all.map((one, i) =>
+            choice("setup-" + i, one.disk ? "stick" : "laptop",
+                one.disk ? named(one.disk.name) : _("On this laptop"), "", () => done(one))),
+        back(done)]);
+}
+
+/** @param files were dropped on another screen */
+export async function continueSetup(files: Blob[] = []): Promise<void> {
+    const found = await chooseSetup();
+    if (found === BACK)
+        return goHome();
+    if ("paths" in found)
+        return finishSetup(found);
+    if (readers().some((key) => key.paths.home === found.path))
+        await host.chooseKeepers();
+    const setup = await unlockSetup(found);
+    return setup ? workOnSetup(setup, [...files]) : goHome();
+}
+
+export function continueSetupLink() {
+    return host.canWrite && button("continue-setup", _("Continue an unfinished setup"),
+        () => goOutside(continueSetup), "link");
+}
+
+export function nothingCreatedYet() {
+    return actions(soft(_("If the USB stick has no key yet, nothing was created.")),
+        button("new-film", _("Start a new film"), () => goOutside(startNewFilm), "link"));
 }

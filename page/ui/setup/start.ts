@@ -1,92 +1,97 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The first questions of a new production: the situation, its name, its key folder, and what it
-// stores. They end in the checklist (setup.js).
+// "Start a new film": asks who holds the key. One person goes on in alone.ts. Everybody else
+// answers a few more questions here, and gets a checklist (setup.ts).
 
 import { part } from "../../common/basics";
 import { make } from "../../common/dom";
+import { type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
-import { back, button, field, form, submit, typed } from "../core/controls";
+import { actions, back, button, choice, field, typed } from "../core/controls";
 import { host } from "../core/host";
-import { big, heading, soft, wrong } from "../core/parts";
+import { run } from "../core/jobs";
+import { readers } from "../core/keys";
+import { big, heading, listPanel, pageHead, row, small, soft, tile, wrong } from "../core/parts";
 import { bytesOf } from "../core/paths";
-import { draw, go, question } from "../core/screen";
-import { alias, noAlias } from "../core/text";
-import { type Told } from "../core/told";
-import { world } from "../core/world";
+import { type Back, BACK, draw, go, moment, question, type View } from "../core/screen";
+import { alias, named, noAlias } from "../core/text";
+import { unlock } from "../core/unlock";
+import { type Disk, world } from "../core/world";
+import { explainFailure } from "../people/parts";
+import { setUpAlone, showSetupStep } from "./alone";
+import { type Situation } from "./answers";
+import { type KeyFolder } from "./host";
 import { newPassphrase } from "./passphrase";
 import { addSetupPeople } from "./people";
-import { changeSetup, type Setup, theSetup } from "./setup";
+import { changeSetup, continueSetupLink, openedSetup, workOnSetup } from "./setup";
 
 const SETUP_LOCKERS = ["camera", "sound", "interviews", "notes"];
 
-function askSituation(): Promise<string> {
-    return question("situation", (done) => {
-        const offer = (...[name, title, raid, arrest]: string[]) => button(name,
-            [make("b", {}, title), make("span", {}, raid), make("span", {}, arrest)],
-            () => done(name), "item situation");
-        return [heading(_("Who will hold the key to the film?")),
-            offer("alone", _("Everything with me"),
-                _("A raid can take all your disks, and the key if it is in the same place."),
-                _("If you are arrested, you can be forced to unlock the film.")),
-            offer("abroad", _("I am on set, and one person abroad holds the key"),
-                _("A raid on set finds no key that unlocks the film."),
-                _("If you are arrested, you cannot unlock it: all depends on that one person.")),
-            offer("trustees", _("Several trustees share the key (safest)"),
-                _("A raid on you, or on one trustee, finds no key that unlocks the film."),
-                _("If one person is arrested, the film stays locked, and the others carry on."))];
+function askSituation() {
+    return question<Situation>("situation", (done) => {
+        const offer = (name: Situation, sign: Icon, ...[title, raid, arrest]: string[]) =>
+            choice(name, sign, title, [raid, make("br", {}), arrest], () => done(name));
+        return [pageHead(_("Who will hold the key to the film?")),
+            make("div setup-columns", {}, make("div col", {},
+                offer("alone", "person", _("Everything with me"),
+                    _("A raid can take all your disks, and the key if it is in the same place."),
+                    _("If you are arrested, you can be forced to unlock the film.")),
+                offer("abroad", "globe", _("I am on set, and one person abroad holds the key"),
+                    _("A raid on set finds no key that unlocks the film."),
+                    _("If you are arrested, you cannot unlock it: all depends on that one person.")),
+                offer("trustees", "people", _("Several trustees share the key (safest)"),
+                    _("A raid on you, or on one trustee, finds no key that unlocks the film."),
+                    _("If one person is arrested, the film stays locked, and the others carry on.")),
+                actions(continueSetupLink())), whatToBring())];
     });
 }
 
-/** @returns -1: back */
-function askOnlyDisks(): Promise<string | number> {
-    return question("only-disks", (done) => [heading(_("Do you need more than your own disks?")),
-        button("disks", [make("b", {}, _("No, only my disks")),
-            make("span", {}, _("You can back up the first card in a few minutes."))],
-        () => done("disks"), "item"),
-        button("checklist", [make("b", {}, host.setup.addServer
-            ? _("Yes, also servers or an editor") : _("Yes, also an editor")),
-            make("span", {}, _("A checklist leads you through the steps."))],
-        () => done("checklist"), "item"), back(done)]);
+function whatToBring() {
+    return listPanel(_("What to bring"), false,
+        row(tile("disk"), _("Three disks"), _("They store the film. Two are enough to begin.")),
+        row(tile("stick"), _("Two USB sticks"), _("Small ones are enough.")),
+        row(tile("paper"), _("Pen and paper"), _("For two passphrases and a recovery phrase.")),
+        world.choosesDisks &&
+            small(_("This page uses only disks. For servers, you need Safelight on Linux.")));
 }
 
-export function askProductionName(plan: Told) {
-    let problem = () => "";
-    return question("name", (done) => [form("production", () => {
-        plan.name = alias(typed("name"));
-        const taken = world.keys.some((key) => [plan.name, plan.name + ".kit"].includes(key.name));
-        if (plan.name !== "" && !taken)
-            return done(1);
-        problem = taken ? () => _("Another production has this name.") : noAlias;
-        return draw();
-    }, heading(_("Choose a name for the production")), wrong(problem()),
-    field("name",
-        _("Anyone who takes this laptop can read the name. Choose one that reveals nothing."),
-        { value: plan.name || "film" }), submit(_("Continue")), back(done))]);
+export function firstFreeName(base: string, isTaken: (name: string) => boolean) {
+    let name = base;
+    for (let n = 2; isTaken(name); n++)
+        name = base + "-" + n;
+    return name;
 }
 
-async function askNewKeyFolder(plan: Told) {
-    const folder = await host.setup.chooseKeyFolder();
-    if (folder === -1)
-        return -1;
-    const passphrase = folder.passphrase ?? await newPassphrase("film-passphrase", () => [
-        heading(_("Write down the passphrase of the film")),
-        big(_("It protects your key folder and the checklist. Keep the paper elsewhere."))]);
-    plan.folder = { ...folder, passphrase };
-    return passphrase === -1 ? 0 : 1;
+function isFilmNameTaken(name: string) {
+    return world.keys.some((key) => [name, name + ".kit"].includes(key.name));
 }
 
-export function lockerTitle(locker: string) {
-    const titles = [_("Picture"), _("Sound, recorded separately"), _("Interviews"), _("Testimony")];
-    return titles[SETUP_LOCKERS.indexOf(locker)] || locker;
+export function freeFilmName() {
+    return firstFreeName("film", isFilmNameTaken);
 }
 
+export function filmNameProblem(name: string): View | undefined {
+    return name === "" ? noAlias
+        : isFilmNameTaken(name) ? () => _("Another production has this name.") : undefined;
+}
+
+export function filmNameField(value: string) {
+    return field("name", [_("Choose a name for the production"),
+        small(_("Anyone who takes this laptop can read the name. Choose one that reveals nothing."))
+    ], { value });
+}
+
+/** Each locker appears under the name that all other screens use, with an explanation. */
 export function storedBoxes(chosen: string[]) {
-    return make("fieldset", { id: "lockers" }, [...new Set([...SETUP_LOCKERS, ...chosen])]
-        .map((locker) => make("label check", {}, make("input", {
+    const about = [_("Camera cards"), _("Sound, recorded separately"), _("Interviews"),
+        _("Testimony")];
+    return make("fieldset", { id: "lockers" }, make("legend", {}, _("What will you store?"),
+        small(_("Each gets its own locker. Somebody who may see one does not see the others."))),
+    make("div actions", {}, [...new Set([...SETUP_LOCKERS, ...chosen])].map((locker) =>
+        make("label check", {}, make("input", {
             type: "checkbox", value: locker, checked: chosen.includes(locker) && "",
             disabled: locker === "camera" && chosen.includes(locker) && "",
-        }), make("span", {}, lockerTitle(locker)))));
+        }), make("span", {}, named(locker), small(about[SETUP_LOCKERS.indexOf(locker)]))))));
 }
 
 export function tickedStored() {
@@ -94,45 +99,67 @@ export function tickedStored() {
         .map((box) => box.value);
 }
 
-function askStored(plan: Told) {
-    return question("stored", (done) => [form("stored", () => {
-        plan.lockers = tickedStored();
-        done(1);
-    }, heading(_("What will you store?")),
-    soft(_("Each gets its own locker. Somebody who may see one does not see the others.")),
-    storedBoxes(plan.lockers), submit(_("Continue")), back(done))]);
+function askKeyFolderAndName(film: { name: string, lockers: string[] }) {
+    let chooser: View, problem: View | undefined;
+    return question<KeyFolder | Back>("key-folder", (done) => {
+        const choose = (disk?: Disk) => {
+            Object.assign(film, { name: alias(typed("name")), lockers: tickedStored() });
+            problem = filmNameProblem(film.name);
+            return problem ? draw()
+                : done({ path: disk ? disk.path + "/safelight" : world.home, disk });
+        };
+        return [pageHead(_("Start a new film")), make("div two setup-review", {},
+            make("div card stack", {}, filmNameField(film.name), wrong(problem?.()),
+                storedBoxes(film.lockers)),
+            make("div card first stack", {}, heading(_("Where will you keep your key folder?")),
+                soft(_("It holds your own key and the checklist. A USB stick is easier to hide.")),
+                (chooser ??= host.setup.stickChooser(choose, true))(),
+                !world.choosesDisks && !world.setups.includes(world.home) &&
+                    button("laptop", _("On this laptop"), () => choose()))), back(done)];
+    });
 }
 
-/** @returns undefined: the person went back */
-async function startSetup(situation: string): Promise<Setup | undefined> {
-    const steps = [askProductionName, askNewKeyFolder, askStored];
-    const plan: Told = { lockers: ["camera"] };
-    for (let at = 0; at >= 0;) {
-        at += await steps[at](plan);
-        if (at < steps.length)
-            continue;
-        const setup = { ...plan.folder, list: {}, results: [] };
-        if (await changeSetup(setup, "start", { name: bytesOf(plan.name), situation })) {
-            if (String(plan.lockers) !== String(setup.list.lockers))
-                await changeSetup(setup, "set",
-                    { need: "0", quorum: "0", lockers: plan.lockers.join() });
-            return setup;
-        }
-        at = 0;
-    }
-    return undefined;
+/** A key folder that has another production keeps its passphrase. */
+async function passphraseFor(folder: KeyFolder): Promise<string | Back> {
+    const existing = readers().find((key) => key.paths.home === folder.path);
+    if (existing)
+        return (await unlock(existing))?.passphrase ?? BACK;
+    return newPassphrase("film-passphrase", () => [
+        heading(_("Write down the passphrase of the film")),
+        big(_("It protects your key folder and the checklist. Keep the paper elsewhere."))]);
 }
 
-export async function startNewFilm() {
+export async function startChecklist(situation: Situation) {
+    const film = { name: freeFilmName(), lockers: ["camera"] };
     for (;;) {
-        const situation = await askSituation();
-        const route = situation === "alone" && host.setup.withDisksOnly && await askOnlyDisks();
-        if (route === "disks")
-            return host.setup.withDisksOnly?.();
-        const setup = route !== -1 && await startSetup(situation);
-        if (setup) {
-            await addSetupPeople(setup);
-            return go(theSetup);
+        const folder = await askKeyFolderAndName(film);
+        if (folder === BACK)
+            return go(startNewFilm);
+        const allowed = !folder.disk || await host.setup.allow([folder.disk]);
+        const passphrase = allowed ? await passphraseFor(folder) : BACK;
+        if (passphrase === BACK)
+            continue;
+        moment();
+        const list = await run("setup-start",
+            { setup: folder.path, name: bytesOf(film.name), situation }, { passphrase });
+        if (list.exit !== 0) {
+            await explainFailure(() => _("This step did not work"), list);
+            continue;
         }
+        await host.setup.refresh();
+        const setup = openedSetup(folder, passphrase, list);
+        if (String(film.lockers) !== String(list.lockers))
+            await changeSetup(setup, "setup-set",
+                { need: 0, quorum: 0, lockers: film.lockers.join() });
+        await addSetupPeople(setup);
+        return workOnSetup(setup);
     }
+}
+
+export async function startNewFilm(): Promise<void> {
+    showSetupStep(0);
+    const situation = await askSituation();
+    if (!await host.setup.allow([]))
+        return go(startNewFilm);
+    return situation === "alone" ? setUpAlone() : go(startChecklist, situation);
 }

@@ -11,8 +11,9 @@ import { host } from "../core/host";
 import { pageHead, small } from "../core/parts";
 import { show } from "../core/screen";
 import { world } from "../core/world";
-import { showLostOrTaken } from "../people/lost";
 import { helpSomebody } from "../people/help";
+import { showLostOrTaken } from "../people/lost";
+import { continueSetup, hasSetup } from "../setup/setup";
 import { startNewFilm } from "../setup/start";
 import { openFilm } from "./open";
 import { goOutside, useChrome } from "./places";
@@ -53,11 +54,14 @@ export function startView() {
             "aria-pressed": String(code === language), onclick: () => chooseLanguage(code),
         }, languageName(code))), themeSwitch()),
         pageHead(_("Welcome")),
+        hasSetup() && choice("continue-setup", "clock", _("Continue an unfinished setup"), "",
+            writing(continueSetup), true),
         choice("new-film", "plus", _("Start a new film"),
             _("Four steps. Bring three disks, two USB sticks and a pen."), writing(startNewFilm),
-            !hasKey),
+            !hasKey && !hasSetup()),
         choice("open-film", "key", _("Open my film"),
-            _("With your USB stick or your recovery phrase."), () => goOutside(openFilm), hasKey),
+            _("With your USB stick or your recovery phrase."), () => goOutside(openFilm),
+            hasKey && !hasSetup()),
         choice("help", "mail", _("Somebody asked me to help"),
             _("Join a film, or open a file that you were sent."), writing(helpSomebody)),
         actions(

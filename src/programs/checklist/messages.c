@@ -32,23 +32,23 @@ static const char *const TEXTS[][SL_CHECKLIST_LANGUAGES] = {
     [SL_MESSAGE_ASK_EDITOR] = {
         [SL_CHECKLIST_EN] =
             "To give you access, I need your contact file. Have a USB stick ready. Open "
-            "the attached page in Chrome or Edge. Under “Be a member or a "
-            "trustee”, click “First time: make my contact file”, and send me that file. We "
+            "the attached page in Chrome or Edge. Under “Somebody asked me to "
+            "help”, click “First time: make my contact file”, and send me that file. We "
             "will need one short call later.",
         [SL_CHECKLIST_FA] =
             "برای دادن دسترسی، فایل تماس شما را لازم دارم. یک فلش آماده کنید. "
-            "صفحهٔ پیوست را در Chrome یا Edge باز کنید. در «عضو یا امانت‌دار باشید»، «بار "
+            "صفحهٔ پیوست را در Chrome یا Edge باز کنید. در «کسی از من کمک خواسته»، «بار "
             "اول: ساختن فایل تماس من» را بزنید و آن فایل را برایم بفرستید. بعداً یک تماس "
             "کوتاه لازم داریم.",
         [SL_CHECKLIST_AR] =
             "لأمنحك الوصول أحتاج إلى ملف جهة الاتصال الخاص بك. جهّز ذاكرة USB. افتح "
-            "الصفحة المرفقة في Chrome أو Edge. في «كن عضوًا أو أمينًا» اضغط "
+            "الصفحة المرفقة في Chrome أو Edge. في «طلب مني أحدهم المساعدة» اضغط "
             "«أول مرة: إنشاء ملف جهة الاتصال الخاص بي» وأرسل إليّ ذلك الملف. سنحتاج لاحقًا "
             "إلى مكالمة قصيرة واحدة.",
         [SL_CHECKLIST_FR] =
             "Pour vous donner accès, il me faut votre fichier de contact. Préparez une clé "
-            "USB. Ouvrez la page jointe dans Chrome ou Edge. Sous « Être membre "
-            "ou personne de confiance », cliquez sur « La première fois : créer mon fichier "
+            "USB. Ouvrez la page jointe dans Chrome ou Edge. Sous « On m'a demandé "
+            "de l'aide », cliquez sur « La première fois : créer mon fichier "
             "de contact » et envoyez-moi ce fichier. Il faudra un bref appel plus tard.",
     },
     [SL_MESSAGE_ASK_KEEPER] = {

@@ -5,6 +5,7 @@
 #include <safelight/plugged.h>
 
 #include "base/message.h"
+#include "base/raid_plan.h"
 #include "cli/cmd.h"
 #include "cli/init_key_copy.h"
 #include "cli/recovery_phrase.h"
@@ -145,6 +146,8 @@ static void write_init_json(struct sl_json_writer *writer, const struct sl_init 
 {
     sl_cli_json_name(writer, "production", "production64", job->at.production);
     sl_json_put_u64(writer, "need", job->need);
+    sl_json_put_u64(writer, "proposed_need",
+                    sl_raid_propose_keepers_needed((unsigned)job->keeper_count));
     sl_json_put_u64(writer, "keepers", job->keeper_count);
     sl_json_put_u64(writer, "lockers", job->locker_count);
     sl_json_put_bool(writer, "dry_run", job->dry_run);

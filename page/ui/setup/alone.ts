@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Setup for one person, up to the creation of the production. Nothing is written before the last
+// confirmation, so a lock or a reload until then leaves nothing behind. finish.ts has the rest.
+
+import { make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { diskWarnings } from "../backup/disk_trouble";
+import { actions, back, button, form, submit, typed } from "../core/controls";
+import { diskPicture, holdsKey, shelfOf } from "../core/disks";
+import { host } from "../core/host";
+import { run } from "../core/jobs";
+import { keyOf } from "../core/keys";
+import { trouble } from "../core/messages";
+import { big, pageHead, small, stepBar, warning, wrong } from "../core/parts";
+import { bytesOf } from "../core/paths";
+import { type Back, BACK, draw, go, moment, question, stage, type View } from "../core/screen";
+import { session } from "../core/session";
+import { alias, amount, named, say } from "../core/text";
+import { type Disk, world } from "../core/world";
+import { oneKeeperWarning } from "../home/raid_lines";
+import {
+    askDisks, type DiskPlan, disksFor, type KeeperDisk, keeperFields, partitionWarning,
+} from "./disks";
+import { finishSetup } from "./finish";
+import { filmPassphrase, laptopPassphrase } from "./passphrase";
+import { continueSetupLink } from "./setup";
+import {
+    filmNameField, filmNameProblem, freeFilmName, startChecklist, startNewFilm,
+} from "./start";
+
+interface FilmPlan {
+    keepers: KeeperDisk[];
+    stick: Disk;
+    spare?: Disk;
+    kitStick?: Disk;
+    name: string;
+    need: number;
+    proposedNeed: number;
+}
+
+interface Passphrases {
+    film: string;
+    kit: string;
+}
+
+/** Shows the step bar above the following screens. After the last step, all are ticked. */
+export function showSetupStep(current: number) {
+    stage.above = () => make("div", { id: "setup-steps" },
+        stepBar([_("Key holder"), _("Disks"), _("Passphrases"), _("Recovery phrase")], current));
+}
+
+function otherSetups() {
+    return actions(button("checklist", host.setup.addServer ? _("I also need servers or an editor")
+        : _("I also need an editor"), () => go(startChecklist, "alone"), "link"),
+    world.disks.some(holdsKey) && continueSetupLink());
+}
+
+async function planDisks(disks: DiskPlan): Promise<FilmPlan | Back> {
+    for (;;) {
+        showSetupStep(1);
+        const keepers = await askDisks(disks, otherSetups);
+        if (keepers === BACK)
+            return BACK;
+        const [stick] = disksFor(disks, "key"), [spare] = disksFor(disks, "copy");
+        const [kitStick] = disksFor(disks, "kit");
+        const need = await host.setup.allow([stick, spare, kitStick].filter(Boolean)) &&
+            await host.setup.prepareKeepers(keepers) && await host.setup.proposeNeed(keepers);
+        if (need)
+            return { keepers, stick, spare, kitStick, name: freeFilmName(), need,
+                proposedNeed: need };
+    }
+}
+
+async function askPassphrases(): Promise<Passphrases | undefined> {
+    for (;;) {
+        const film = await filmPassphrase();
+        if (film === BACK)
+            return undefined;
+        const kit = await laptopPassphrase(film);
+        if (kit !== BACK)
+            return { film, kit };
+    }
+}
+
+function lossChoice(plan: FilmPlan) {
+    const all = plan.keepers.length;
+    const free = Math.min(...plan.keepers.map(({ disk }) => disk.free_bytes ?? 0));
+    const onchange = () => {
+        plan.need = Number(typed("need"));
+        draw();
+    };
+    const option = (need: number) => make("option", { value: need, selected: need === plan.need },
+        make("span", {}, free > 0
+            ? say(_("%s of %s: space for %s of footage"), all - need, all, amount(need * free))
+            : say(_("%s of %s"), all - need, all)).textContent);
+    return [all === 2 ? big(say(_("Of the %s disks with the film, %s may be lost."), all, 1))
+        : make("label field", {}, _("How many of the disks can you afford to lose?"),
+            make("select", { id: "need", onchange },
+                Array.from({ length: all - 1 }, (unused, i) => option(i + 1)))),
+    small(say(_("Each stores about %s percent of the film's size."), Math.ceil(100 / plan.need))),
+    plan.need > plan.proposedNeed || all === 2
+        ? warning(_("A raid during a backup would take the film."))
+        : big(say(_("With %1$s, keep %2$s of the disks up to date in another place."),
+            all - plan.need, plan.need)),
+    oneKeeperWarning(plan.need)];
+}
+
+function confirmPlan(plan: FilmPlan) {
+    const disks = plan.keepers.map(({ disk }) => disk), keys = [plan.stick, plan.spare];
+    let problem: View | undefined;
+    return question<true | Back>("last-yes", (done) => form("create", () => {
+        plan.name = alias(typed("name"));
+        problem = filmNameProblem(plan.name);
+        return problem ? draw() : done(true);
+    }, pageHead(_("Create the film with these disks?"), _("Nothing has been written yet.")),
+    make("div two setup-review", {},
+        make("div col", {}, partitionWarning(keys, [...disks, ...keys]), diskWarnings(disks),
+            shelfOf(plan.keepers.map(({ disk, name }) =>
+                diskPicture(disk, [name !== disk.name && [named(name), ": "],
+                    _("stores the film")])),
+            keys.map((disk) => disk && diskPicture(disk, _("holds the key; store it elsewhere"))),
+            plan.kitStick && diskPicture(plan.kitStick, _("holds the kit; it stays with you")))),
+        make("div card stack", {}, lossChoice(plan), filmNameField(plan.name), wrong(problem?.()),
+            actions(submit(_("Yes, create it")), back(done))))));
+}
+
+/** @returns false if the user goes back to the disks */
+async function createFilm(plan: FilmPlan, passphrases: Passphrases) {
+    while (await confirmPlan(plan) !== BACK) {
+        moment(() => _("Leave all disks plugged in"));
+        const created = await run("init", { disk: plan.stick.path, name: bytesOf(plan.name),
+            need: plan.need, ...keeperFields(plan.keepers) }, { passphrase: passphrases.film });
+        if (created.exit !== 0) {
+            await trouble(() => _("The production was not created"), created);
+            continue;
+        }
+        await host.setup.refresh();
+        const key = keyOf({ home64: btoa(plan.stick.path + "/safelight"), production: plan.name });
+        session.unlocked.set(key.id, { ...key, passphrase: passphrases.film, lockers: [] });
+        await finishSetup(key, { created, spare: plan.spare, kitStick: plan.kitStick,
+            kitPassphrase: passphrases.kit });
+        return true;
+    }
+    return false;
+}
+
+export async function setUpAlone() {
+    // The app stores nothing on the computer, so its kit needs a stick.
+    const disks: DiskPlan = { uses: ["film", "key", world.choosesDisks ? "kit" : "copy"],
+        entries: new Map() };
+    let passphrases: Passphrases | undefined; // They are on paper, so they outlast "Back".
+    for (;;) {
+        const plan = await planDisks(disks);
+        if (plan === BACK)
+            return go(startNewFilm);
+        showSetupStep(2);
+        passphrases ??= await askPassphrases();
+        if (passphrases && await createFilm(plan, passphrases))
+            return undefined;
+    }
+}

@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The one screen on which the user says what each disk is for, and names the keepers.
+
+import { make } from "../../common/dom";
+import { icon, type Icon } from "../../common/icons";
+import { _ } from "../../common/language";
+import { diskWarnings } from "../backup/disk_trouble";
+import { actions, back, field, form, submit } from "../core/controls";
+import { diskOf, diskPicture, proposedKeeperName } from "../core/disks";
+import { host } from "../core/host";
+import { type JobFields } from "../core/jobs";
+import { pageHead, row, small, tile, warning, wrong } from "../core/parts";
+import { bytesOf, pathOf } from "../core/paths";
+import { type Back, BACK, draw, question, type View } from "../core/screen";
+import { alias, noAlias, plain } from "../core/text";
+import { type Disk, world } from "../core/world";
+import { codeCheck } from "../people/parts";
+import { countryLabel, setupNameProblem } from "./people";
+import { changeSetup, type Setup } from "./setup";
+
+export type DiskUse = "film" | "key" | "copy" | "kit";
+
+export interface KeeperDisk {
+    disk: Disk;
+    name: string;
+    country: string;
+    /** It looks like a partition of another keeper's disk, and the user says that it is not. */
+    declared: boolean;
+}
+
+interface DiskEntry {
+    use?: DiskUse | "none";
+    name?: string;
+    country?: string;
+}
+
+export interface DiskPlan {
+    uses: DiskUse[];
+    /** What the user has chosen and typed, by the disk's path. */
+    entries: Map<string, DiskEntry>;
+    /** The checklist to which the keepers are added, if any. */
+    setup?: Setup;
+}
+
+export function entryOf(plan: DiskPlan, disk: Disk) {
+    const entry = plan.entries.get(disk.path) ?? {};
+    plan.entries.set(disk.path, entry);
+    return entry;
+}
+
+export function looksLike(disk: Disk, others: (Disk | undefined)[]) {
+    return !world.choosesDisks &&
+        others.some((one) => one && one.path !== disk.path && one.disk === disk.disk);
+}
+
+export function partitionWarning(sticks: (Disk | undefined)[], others: (Disk | undefined)[]) {
+    return sticks.some((stick) => stick && looksLike(stick, others)) &&
+        warning(_("A key may be on a partition of another disk here. Make sure that it is not."));
+}
+
+function listedDisks({ setup }: DiskPlan) {
+    return (setup?.list.keepers ?? []).map((keeper) => diskOf(pathOf(keeper, "place")));
+}
+
+export function possibleUses(plan: DiskPlan, disk: Disk) {
+    const fit = host.setup.assess(disk);
+    return listedDisks(plan).includes(disk) ? []
+        : plan.uses.filter((use) => use === "film" ? fit.film : fit.key);
+}
+
+export function useOf(plan: DiskPlan, disk: Disk) {
+    const wanted = entryOf(plan, disk).use ?? host.setup.proposeUse(disk);
+    return possibleUses(plan, disk).find((use) => use === wanted);
+}
+
+export function disksFor(plan: DiskPlan, use: DiskUse) {
+    return world.disks.filter((disk) => useOf(plan, disk) === use);
+}
+
+/** The first use that has too few disks. */
+export function missingUse(plan: DiskPlan) {
+    const least: [DiskUse, number][] = [["key", 1], ["kit", 1], ["film", plan.setup ? 1 : 2]];
+    return least.find(([use, count]) =>
+        plan.uses.includes(use) && disksFor(plan, use).length < count)?.[0];
+}
+
+/** No name is proposed for a disk that looks like another: typing one declares it separate. */
+function plannedKeepers(plan: DiskPlan): KeeperDisk[] {
+    const disks = disksFor(plan, "film");
+    return disks.map((disk) => {
+        const declared = looksLike(disk, [...disks, ...listedDisks(plan)]);
+        const { name = declared ? "" : proposedKeeperName(disk), country = "" } =
+            entryOf(plan, disk);
+        return { disk, name: alias(name), country, declared };
+    });
+}
+
+function useButton(plan: DiskPlan, disk: Disk, use: DiskUse) {
+    const pressed = useOf(plan, disk) === use;
+    const titles = { film: _("Footage"), key: _("Key"), copy: _("Spare key"), kit: _("Kit") };
+    const onclick = () => {
+        for (const other of use === "film" ? [] : disksFor(plan, use))
+            entryOf(plan, other).use = "none";
+        entryOf(plan, disk).use = pressed ? "none" : use;
+        draw();
+    };
+    return make("button", { type: "button", "data-does": use + "-" + disk.name, onclick,
+        "aria-pressed": String(pressed) }, pressed && icon("check"), titles[use]);
+}
+
+function plannedDiskRow(plan: DiskPlan, disk: Disk, keeper?: KeeperDisk) {
+    const use = useOf(plan, disk), entry = entryOf(plan, disk);
+    const input = (what: "name" | "country", label: string) =>
+        field(what + "-" + encodeURIComponent(disk.name), small(label), { value: keeper?.[what],
+            oninput: ({ target }: { target: HTMLInputElement }) => {
+                entry[what] = target.value;
+            } });
+    const note = listedDisks(plan).includes(disk) ? _("stores the film")
+        : host.setup.assess(disk).note || (!use && _("not selected"));
+    return make("div planned-disk", { role: "group", "aria-label": plain(disk.name),
+        "data-does": "row-" + disk.name, "data-use": use }, diskPicture(disk, note),
+    keeper && [input("name", _("Name on its label")), plan.setup && input("country", _("Country"))],
+    make("div uses", {}, possibleUses(plan, disk).map((one) => useButton(plan, disk, one))));
+}
+
+/** Explains each use, and shows which have their disks. */
+function useLegend(plan: DiskPlan) {
+    const line = (use: DiskUse, sign: Icon, title: string, about: string) =>
+        plan.uses.includes(use) && row(disksFor(plan, use).length >= (use === "film" ? 2 : 1)
+            ? tile("check", "act") : tile(sign), title, about);
+    return [
+        line("key", "key", _("Key"), _("One USB stick. It unlocks the film, so you will hide it.")),
+        line("kit", "stick", _("Kit"), _("Another USB stick. It only backs up cards, and stays with you.")),
+        line("film", "disk", _("Footage"), _("Three disks, or at least two. They store the encrypted film."))];
+}
+
+function planProblem(plan: DiskPlan): View | undefined {
+    const names = plannedKeepers(plan).map((keeper) => keeper.name);
+    if (plan.uses.some((use) => use !== "film" && disksFor(plan, use).length > 1))
+        return () => _("Choose only one USB stick for each purpose.");
+    if (plan.setup)
+        return setupNameProblem(names, plan.setup.list);
+    return names.includes("") ? noAlias : new Set(names).size < names.length
+        ? () => _("Give each disk a different name.") : undefined;
+}
+
+/** @param more other ways to continue */
+export function askDisks(plan: DiskPlan, more?: View) {
+    const adder = host.setup.diskAdder(plan);
+    let problem: View | undefined;
+    return question<KeeperDisk[] | Back>(plan.setup ? "setup-disks" : "disks", (done) => {
+        const keepers = plannedKeepers(plan), ready = !missingUse(plan);
+        const disks = keepers.map((keeper) => keeper.disk);
+        const check = () => {
+            problem = planProblem(plan);
+            return problem || !ready ? draw() : done(plannedKeepers(plan));
+        };
+        return form("disks", check, pageHead(_("Choose your disks"),
+            _("Files that are already on them will not be changed.")),
+        make("div setup-columns", {}, make("div col", {}, adder(), diskWarnings(disks),
+            world.disks.length > 0 && make("div card list", { id: "planned" }, world.disks.map(
+                (disk) => plannedDiskRow(plan, disk, keepers.find((one) => one.disk === disk)))),
+            diskWarnings(world.disks.filter((disk) => !disks.includes(disk)))),
+        make("div card stack", {}, problem ? wrong(problem()) : !plan.setup && useLegend(plan),
+            keepers.some((keeper) => keeper.declared) && warning(
+                _("This laptop cannot tell some of the disks apart."), " ",
+                _("Select only one partition of each disk: they would be lost together.")),
+            partitionWarning([plan.setup?.disk], disks),
+            ready && world.choosesDisks && codeCheck("separate",
+                _("Each of these is a separate disk or USB stick. This page cannot check that.")),
+            actions(ready && submit(_("Continue")), back(done)), more?.())));
+    });
+}
+
+/** The fields for a job's {keepers}. */
+export function keeperFields(keepers: KeeperDisk[]): JobFields {
+    return Object.fromEntries(keepers.flatMap(({ disk, name, declared }, i) => [
+        ["keeper" + i, bytesOf(name)], ["disk" + i, disk.path],
+        ["device" + i, declared ? bytesOf(name) : undefined]]));
+}
+
+export async function addSetupDisks(setup: Setup) {
+    const plan: DiskPlan = { uses: ["film"], entries: new Map(), setup };
+    let keepers;
+    do {
+        keepers = await askDisks(plan);
+        if (keepers === BACK)
+            return;
+    } while (!await host.setup.prepareKeepers(keepers));
+    for (const { disk, name, country, declared } of keepers) {
+        const labels = [countryLabel(country), declared && "device=" + name].filter(Boolean);
+        await changeSetup(setup, "setup-disk",
+            { keeper: bytesOf(name), disk: disk.path, labels: bytesOf(labels.join()) });
+    }
+}

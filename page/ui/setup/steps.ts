@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The checklist's steps that concern the whole production: its rules, its creation, the copy of
+// the key folder, a restart, and the end.
+
+import { make } from "../../common/dom";
+import { _, digits } from "../../common/language";
+import { actions, back, button, form, submit, typed } from "../core/controls";
+import { diskPicture, shelfOf } from "../core/disks";
+import { host } from "../core/host";
+import { type JobFields, run } from "../core/jobs";
+import { big, heading, pageHead, small, warning } from "../core/parts";
+import { bytesOf } from "../core/paths";
+import { type Back, BACK, go, moment, question, type View } from "../core/screen";
+import { listed, say } from "../core/text";
+import { type Disk } from "../core/world";
+import { oneKeeperWarning, raidLines } from "../home/raid_lines";
+import { tell } from "../people/parts";
+import { goHome, goTo } from "../shell/places";
+import { type Checklist } from "./answers";
+import { finishSetup, writeKeyCopy } from "./finish";
+import { type StepCard, thenReload } from "./rows";
+import { changeSetup, peopleWithRole, type Setup, setupKey } from "./setup";
+import { storedBoxes, tickedStored } from "./start";
+
+/** @param chosen 0 leaves the number to the command */
+function numberChoice(id: string, label: string, least: number, most: number, chosen: number) {
+    return make("label field", {}, label, make("select", { id },
+        Array.from({ length: Math.max(most, chosen) + 1 }, (unused, value) =>
+            (value === 0 || value >= least) && make("option", { value, selected: value === chosen },
+                value === 0 ? _("Let Safelight choose") : digits(value)))));
+}
+
+export async function changeRules(setup: Setup) {
+    const { list } = setup, shared = list.situation === "trustees";
+    const fields = await question<JobFields | Back>("setup-rules", (done) => form("rules",
+        () => done({ need: typed("need"), quorum: shared ? typed("quorum") : 0,
+            lockers: bytesOf(tickedStored().join()) }),
+        heading(_("How the film is protected")),
+        numberChoice("need", _("How many keepers are needed to restore the film?"),
+            1, list.keepers.length, list.need_chosen ? list.need : 0),
+        small(_("With a lower number, more keepers may be lost, but each needs more space.")),
+        shared && [numberChoice("quorum", _("How many trustees are needed to unlock the film?"),
+            2, peopleWithRole(list, "trustee").length, list.quorum_chosen ? list.quorum : 0),
+        small(_("With a lower number, more trustees may be absent, but fewer must be forced."))],
+        storedBoxes(list.lockers), actions(submit(_("Continue")), back(done))));
+    if (fields !== BACK)
+        await changeSetup(setup, "setup-set", fields);
+}
+
+export function setupRules(list: Checklist) {
+    const trustees = peopleWithRole(list, "trustee");
+    return make("ul", { id: "setup-rules" },
+        list.keepers.length > 0 && make("li", {}, say(
+            _("Keepers needed to restore the film: any %1$s of %2$s."), list.need,
+            list.keepers.length), " ",
+        say(_("Each stores about %s percent of the film's size."), Math.ceil(100 / list.need)),
+        oneKeeperWarning(list.need)),
+        trustees.length > 0 && make("li", {}, list.situation === "abroad"
+            ? say(_("Only %s can unlock the film."), trustees[0].name)
+            : say(_("Trustees needed to unlock the film: any %1$s of %2$s."), list.quorum,
+                trustees.length)),
+        make("li", {}, say(_("Separate lockers: %s."), listed(list.lockers))));
+}
+
+/** Unfolded only if some raid would cost the film. */
+export function setupRaids({ raids = [], keepers, need }: Checklist) {
+    const fatal = raids.some((raid) => !raid.suffice);
+    return keepers.length > 0 && raids.length > 0 &&
+        make("details", { id: "setup-raids", open: fatal && "" }, make("summary", {},
+            fatal ? _("What would one raid take?")
+                : _("The film would survive each of these raids.")),
+        raidLines({ raids, keepers, need }));
+}
+
+export async function createProduction(setup: Setup) {
+    const { list } = setup, trustees = peopleWithRole(list, "trustee");
+    const names = (rows: { name: string }[]) => listed(rows.map((one) => one.name));
+    const agreed = await question<true | Back>("setup-create", (done) => [
+        pageHead(say(_("Create the production “%s”?"), list.production),
+            _("Leave all disks plugged in")),
+        make("div setup-columns", {}, make("div card first stack", {},
+            trustees.length > 0 && big(say(_("Trustees: %s."), names(trustees))),
+            big(say(_("Keepers: %s."), names(list.keepers))), setupRules(list),
+            warning(_("Is anybody or any keeper missing? Go back and add them first.")),
+            actions(button("yes", _("Yes, create it"), () => done(true), "main"), back(done))),
+        setupRaids(list))]);
+    if (agreed !== BACK && await host.setup.reconnectKeepers(setup))
+        await changeSetup(setup, "setup-create");
+}
+
+export function copyAbroadCard(): StepCard {
+    let chooser: View;
+    const copyTo = (disk: Disk) => thenReload(async (setup) => {
+        if (await writeKeyCopy(setupKey(setup), disk))
+            await tell("setup-copied", () => [
+                heading(_("Unplug this copy, and have it taken abroad")),
+                shelfOf(diskPicture(disk, _("holds the key; store it elsewhere"))),
+                warning(_("Eject the stick first, or the copy may be incomplete.")),
+                big(_("It has the passphrase of the film. Never let the two travel together."))]);
+    });
+    return (done) => [
+        big(_("If your key folder is lost or taken, somebody abroad carries on with this copy.")),
+        big(_("Which disk will hold the second copy of the key?")),
+        (chooser ??= host.setup.stickChooser((disk) => done(copyTo(disk)), true))()];
+}
+
+export async function restartSetup(setup: Setup) {
+    if (await question<true | Back>("setup-restart", (done) => [
+        heading(_("Start again with new keys?")),
+        big(_("The invitations that you sent become useless. Everybody gets a new one.")),
+        big(_("Your list of people and keepers stays. You will call everybody again.")),
+        setup.list.keepers.some((one) => one.remote) && warning(setup.list.stage === "compromised"
+            ? _("A stranger may have your servers' credentials. Change them at each provider.")
+            : _("Each friend who is a keeper must send a new keeper invitation.")),
+        actions(button("yes", _("Start again with new keys"), () => done(true), "main"),
+            back(done))]) !== BACK)
+        await changeSetup(setup, "setup-restart");
+}
+
+export function closingAdvice(setup: Setup) {
+    return setup.list.stage !== "collecting" && [
+        big(_("From now on, one screen shows your people, kits and keepers.")),
+        setup.disk && warning(_("Store the USB stick with your key away from this laptop."))];
+}
+
+export async function closeSetup(setup: Setup) {
+    const { list } = setup, key = setupKey(setup);
+    const agreed = list.stage === "done" || await question<true | Back>("setup-close", (done) => [
+        heading(_("Close the unfinished checklist?")),
+        warning(_("The list is deleted. It will not remind you of missing steps.")),
+        closingAdvice(setup),
+        actions(button("yes", _("Close the checklist"), () => done(true)), back(done))]);
+    if (agreed === BACK || !await changeSetup(setup, "setup-close"))
+        return undefined;
+    if (list.stage === "collecting")
+        return goHome();
+    // A complete setup never ends without a kit, even if nobody was named to back up cards.
+    moment();
+    const { kits = [] } = await run("kits", {}, key);
+    return list.stage === "done" && kits.every((kit) => kit.revoked) ? go(finishSetup, key)
+        : goTo("people");
+}

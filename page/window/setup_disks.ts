@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The disks of a new film in the window, which sees them by itself and can test them.
+
+import { make } from "../common/dom";
+import { icon } from "../common/icons";
+import { _ } from "../common/language";
+import { remedyFor, unmountedDisks } from "../ui/backup/disk_trouble";
+import { button } from "../ui/core/controls";
+import {
+    blankDisks, diskPicture, holdsKey, roomy, runsSafelight, shelfOf, STICK_BYTES,
+} from "../ui/core/disks";
+import { run } from "../ui/core/jobs";
+import { details, problemOf } from "../ui/core/messages";
+import { big, heading } from "../ui/core/parts";
+import { moment, question, type View } from "../ui/core/screen";
+import { say } from "../ui/core/text";
+import { type Disk, world } from "../ui/core/world";
+import {
+    type DiskPlan, type DiskUse, type KeeperDisk, missingUse, partitionWarning, possibleUses,
+} from "../ui/setup/disks";
+
+const HOME_BYTES = 8e6;
+
+/** Whoever takes one disk must not get both film and key. */
+export function sticks() {
+    return blankDisks().filter((disk) => disk.keepers === 0 &&
+        (disk.free_bytes ?? 0) >= HOME_BYTES && !holdsKey(disk) && !runsSafelight(disk));
+}
+
+export function connectedSticks(chosen: (disk: Disk) => void): View {
+    return () => [partitionWarning(sticks(), world.disks), sticks().length === 0
+        ? make("p drop", {}, icon("stick"), _("Plug in a USB stick."))
+        : shelfOf(sticks().map((disk) => diskPicture(disk, "", { onclick: () => chosen(disk) }))),
+    unmountedDisks()];
+}
+
+export function plugInAdvice(plan: DiskPlan): View {
+    return () => {
+        const usable = world.disks.filter((disk) => possibleUses(plan, disk).length > 0);
+        const advice = !plan.setup && usable.length === 2
+            ? _("Plug in one more disk. A small USB stick is enough for the key.")
+            : missingUse(plan) === "key" && usable.length > 2
+                ? _("Click “Key” beside the USB stick that will hold the key.")
+                : _("Plug in your disks, and select what each one will hold.");
+        return [make("p drop", {}, icon("disk"), advice), unmountedDisks()];
+    };
+}
+
+/** Beside two large disks, the small ones are taken for the key and its copy. */
+export function proposeUse(disk: Disk): DiskUse | undefined {
+    const isSmall = (one: Disk) => (one.all_bytes ?? 0) < STICK_BYTES;
+    const uses: DiskUse[] = ["key", "copy"];
+    if (isSmall(disk) && roomy().filter((one) => !isSmall(one)).length >= 2)
+        return uses[sticks().filter(isSmall).indexOf(disk)];
+    return disk.keepers === 0 ? "film" : undefined;
+}
+
+/** `init` only warns of a disk that stores nothing, when the production exists already. */
+export async function testDisks(keepers: KeeperDisk[]) {
+    moment(() => _("Leave all disks plugged in"));
+    for (const { disk } of keepers) {
+        const answer = await run("test-disk", { disk: disk.path });
+        if (answer.exit === 0)
+            continue;
+        await question("bad-disk", (done) => [
+            heading(say(_("Cannot store footage: %s."), disk.name)),
+            make("div box", {}, answer.error_message
+                ? [big(remedyFor(answer.error_message)), details([answer.error])]
+                : problemOf(answer)),
+            button("again", _("Choose the disks again"), done, "main")]);
+        return false;
+    }
+    return true;
+}
