@@ -16,6 +16,7 @@ import { amount, daysAgo, facts, named, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { showFootage } from "../footage/footage";
 import { rollPicture } from "../footage/pictures";
+import { keeperRows } from "../keepers/rows";
 import { readOut } from "../parcels/parts";
 import { goHome, goTo } from "../shell/places";
 import { nextStep, nextStepBox } from "./next_step";
@@ -85,5 +86,5 @@ function homeView(key: Key, status?: Status) {
 }
 
 export function showHome(key: Key) {
-    show("home", watchStatus(key, (status) => { try { return homeView(key, status); } catch { return pageHead(named(key.name)); } })); // TEMPORARY
+    show("home", watchStatus(key, (status) => homeView(key, status)));
 }

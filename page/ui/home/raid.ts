@@ -11,6 +11,7 @@ import { big, pageHead, soft, warning } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { go, show } from "../core/screen";
 import { type Raid, type Status } from "../core/status";
+import { addKeeper } from "../keepers/replace_disk";
 import { updateDisk } from "../keepers/update_disk";
 import { sendAbroad } from "../parcels/send";
 import { goTo } from "../shell/places";
