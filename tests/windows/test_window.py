@@ -167,10 +167,10 @@ def other_screens(w, window, passphrase):
     window.reads("A001 is saved")
     check((edit / "A001" / CLIP).read_bytes() == (w.folder / "K" / CLIP).read_bytes()
           and "M:\\A001" in window.text(), "the roll is restored byte for byte", window.text())
-    for screen, does in (("theTeam", "add-disk"), ("theHealth", "repair")):
-        window.click(screen)
-        window.has(f"[data-does={does}]")
-        check(window.count("[data-does=add-server]") == 0, f"{screen} offers no remote keeper")
+    window.place("keepers")
+    window.click("add-keeper")
+    check(window.screen() == "new-disk", "no remote keeper is offered", window.text())
+    window.click("back")
     window.click("repair")
     window.reads("The film is in good health")
 
