@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Steps through the screens for members and trustees (page/web/people*.js), in the app or in the
+"""Steps through the screens for members and trustees (page/ui/people/), in the app or in the
 window."""
 from __future__ import annotations
 
@@ -38,8 +38,8 @@ class Steps:
         self.user.answer(screen, **fields)
 
     def desk(self, button: str = "", name: str = "") -> None:
-        """Waits for the desk, and clicks."""
-        self.at("desk", name)
+        """Waits for People, and clicks."""
+        self.at("people", name)
         if button:
             self.user.click(button)
 
@@ -48,11 +48,16 @@ class Steps:
         self.at(screen)
         self.user.choose("#file", list(files))
 
+    def refresh(self) -> None:
+        """Reads People again."""
+        self.desk("place-people")
+        self.desk()
+
     def codes(self) -> list[str]:
         """The verification codes on the screen, in words, without those that are folded away."""
-        return list(self.user.run("""[...document.querySelectorAll("div.paper:not(.signed)")]
+        return list(self.user.run("""[...document.querySelectorAll(".code")]
             .filter((one) => !one.closest("details:not([open])")).map(
-            (one) => [...one.querySelectorAll("bdi")].map((b) => b.textContent).join(" "))"""))
+            (one) => [...one.querySelectorAll("small")].map((b) => b.textContent).join(" "))"""))
 
     def confirm(self, screen: str, *codes: str, name: str = "") -> None:
         """The screen shows these codes, and takes no yes until every box is ticked."""
@@ -68,7 +73,7 @@ class Steps:
     def fails(self, kind: str) -> None:
         """A failure with this reason code is explained."""
         self.at("people-failed")
-        assert self.user.count(f"[data-kind={kind}] .big") == 1, self.user.text()
+        assert self.user.count(f"[data-kind={kind}] > .big") == 1, self.user.text()
         self.user.click("continue")
 
     def save(self, screen: str, to: pathlib.Path) -> list[str]:
@@ -117,7 +122,7 @@ class Steps:
         return code
 
     def first_request(self, to: pathlib.Path) -> str:
-        """A member, from the call to the desk; returns the request's code."""
+        """A member, from the call to People; returns the request's code."""
         self.click("first-request", "[type=submit]")
         code, = self.save("request-made", to)
         self.click("joined")
@@ -131,6 +136,6 @@ class Steps:
         self.save("answers-made", to)
 
     def drop_answers(self, *files: pathlib.Path) -> None:
-        """From the desk towards the film. The app asks for the keepers next."""
+        """From People towards the film. The app asks for the keepers next."""
         self.user.drop(list(files))
         self.click("unlocked", "film")

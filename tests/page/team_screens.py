@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Steps through the screens that make a kit (page/web/team_kit.js), in the app or in the window."""
+"""Steps through the screens that make a kit (page/ui/people/kit.ts), in the app or the window."""
 from __future__ import annotations
 
 import pathlib

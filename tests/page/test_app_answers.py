@@ -26,7 +26,7 @@ class NamedSteps(Steps):
 
     def at(self, screen: str, name: str = "") -> None:
         self.user.has(f"#at-{screen}")
-        if name and screen != "desk":
+        if name and screen != "people":
             super().at(screen, name)
 
 
@@ -75,7 +75,7 @@ def a_trustee_compares_and_signs_a_release(film: Film) -> None:
 
 
 def a_trustee_signs_a_withdrawal(film: Film) -> None:
-    """Bo is still at his desk."""
+    """Bo is still in People."""
     text = film.run("ed", "release", "withdraw", "night", "--reason=a mistake", code=6)["sha256"]
     film.steps.click("answer-sent")
     film.steps.desk("text-" + text)
@@ -136,7 +136,7 @@ def a_new_trustee_who_joined_early_takes_over_her_share(film: Film) -> None:
     for who in ("ana", "bo"):
         film.run(who, "approve", order, "--yes")
     film.run("dee", "order")  # she has now seen more than the old file has
-    film.begin("desk", "dee")
+    film.begin("waiting", "dee")
     steps.desk("open-journal")
     steps.give("journal-file", film.top / "old")
     steps.click("journal-incomplete", "anyway", "journal-incomplete")
@@ -144,7 +144,7 @@ def a_new_trustee_who_joined_early_takes_over_her_share(film: Film) -> None:
     film.user.has("[data-source=mail]")
     copy, = film.stick("dee").rglob("mail.age")
     copy.write_bytes(copy.read_bytes()[:-1])
-    steps.desk("again")
+    steps.refresh()
     steps.click("journal-damaged", "forget", "journal-damaged")
     film.open_journal(film.top / "new", film.run("ed", "mail", "make", "--out=new"))
     steps.desk("motion-" + order)

@@ -61,6 +61,11 @@ def a_trustee_accepts_and_answers_two_requests_in_one_file(film: Film) -> None:
     steps.click("joined")
     steps.desk()
     film.user.drop([top / "request"])
+    steps.click("request-file", "refuse")
+    steps.click("answers-made", "back")
+    steps.click("answers-unsaved")
+    steps.desk()
+    film.user.drop([top / "request"])
     steps.approve_requests(top / "again", code)
 
 

@@ -71,40 +71,40 @@ class Film:
     def begin(self, button: str, who: str) -> None:
         """The page is opened anew, and knows only this person's stick."""
         self.user.again()
-        self.user.click("thePeople")
-        self.steps.click("people", button)
-        self.steps.at("key" if button == "desk" else "stick")
+        self.user.click("help")
+        self.steps.click("help", button)
+        self.steps.at("key" if button == "waiting" else "stick")
         self.user.drop_folders(self.stick(who))
 
     def with_keepers(self, who: str) -> None:
-        """Up to the desk."""
-        self.begin("desk", who)
-        self.steps.desk("keepers", "desk-no-keeper")
+        """Up to People."""
+        self.begin("waiting", who)
+        self.steps.desk("keepers", "people-no-keeper")
         self.user.drop_folders(self.top / "keepers")
         self.user.click("continue")
         self.user.has("[data-does=carry]")
 
     def by_mail(self, who: str) -> None:
-        """Opens a journal file that the native program made, up to the desk."""
-        self.begin("desk", who)
+        """Opens a journal file that the native program made, up to People."""
+        self.begin("waiting", who)
         self.user.answer("passphrase", passphrase=PASSPHRASE)
         self.open_journal(file := self.new_file(), self.run("ed", "mail", "make", "--out", file))
 
     def open_journal(self, file: pathlib.Path, made: dict[str, Any]) -> None:
-        """From the desk."""
+        """From People."""
         self.steps.desk("open-journal")
         self.steps.give("journal-file", file)
         self.steps.confirm("journal-code", made["words"])
         self.user.has("[data-source=mail]")
 
     def reply(self) -> pathlib.Path:
-        """From the desk."""
-        self.steps.desk("reply", "desk-reply")
+        """From People."""
+        self.steps.desk("reply", "people-reply")
         self.steps.save("reply-made", file := self.new_file())
         return file
 
     def vote(self, step: str, then: str) -> None:
-        """From the desk, on the current motion, comparing the codes that the program shows."""
+        """From People, on the current motion, comparing the codes that the program shows."""
         people = self.motion.get("newcomers", [self.motion])
         self.steps.desk("motion-" + self.motion["order"])
         self.user.has("#vote")
@@ -151,7 +151,8 @@ def a_member_proposes_and_a_trustee_with_the_disks_votes(film: Film) -> None:
     """Ed proposes himself."""
     steps = film.steps
     film.with_keepers("ed")
-    steps.desk("propose-administrator", "desk-member")
+    steps.desk("propose-administrator", "people-member")
+    steps.click("replace-administrator")
     steps.give("contact-file", film.top / "ana.ack")
     steps.click("people-failed")
     steps.contact(film.top / "ed.card", "ed")
@@ -159,19 +160,19 @@ def a_member_proposes_and_a_trustee_with_the_disks_votes(film: Film) -> None:
     steps.click("proposed")
     film.motion, = film.run("maker", "order")["orders"]
     film.with_keepers("bo")
-    steps.desk("", "desk-trustee")
+    steps.desk("", "people-trustee")
     film.vote("", "answer-sent")
     assert film.counted()["yes"] == 1 and not film.counted()["holds"]
 
 
 def a_trustee_signs_a_text_and_refuses_a_request(film: Film) -> None:
-    """Bo is still at his desk."""
+    """Bo is still in People."""
     steps, user = film.steps, film.user
     letter = "Onward.\n\n<i>ما ادامه می‌دهیم.</i>\n"  # one word: a sentence would seem untranslated
     (film.top / "letter.txt").write_text(letter)
     text = film.run("ed", "say", "letter.txt")["sha256"]
     asked = film.run("ed", "open", "sound", "--again", "--reason=curiosity")
-    steps.desk("again")
+    steps.refresh()
     user.click("text-" + text)
     steps.at("text")
     assert user.run("[...part('content').children].map((p) => p.textContent)") == \
@@ -182,8 +183,11 @@ def a_trustee_signs_a_text_and_refuses_a_request(film: Film) -> None:
     film.run("cy", "approve", text, "--yes")
     film.run("ed", "say", "letter.txt")
     film.run("ed", "release", "check", "letter.txt", "--voice=voice/VOICE.txt")
-    steps.desk("request-" + asked["request"])
-    steps.click("request", "refuse")
+    steps.desk("", "people-request")
+    assert steps.codes() == [asked["words"]]
+    user.click("differ")
+    steps.click("codes-differ", "back")
+    steps.desk("refuse")
     steps.click("answer-sent")
     assert film.run("ed", "open", "sound", code=6)["no"] == 1
     steps.desk("make-journal")
@@ -222,7 +226,7 @@ def the_new_administrator_takes_office_and_proposes_trustees(film: Film) -> None
     film.begin("new-key", "mina")
     codes = steps.new_key("مینا", film.top / "mina.card")
     assert codes == [film.run("ed", "person", "show", "mina.card")["words"]]
-    steps.click("people", "new-key")
+    steps.click("help", "new-key")
     user.drop_folders(film.stick("mina"))
     user.has("#at-stick .wrong")  # it has a key already
     codes += [film.newcomer("trustee", who) for who in ("ana2", "bo2")]
@@ -234,8 +238,10 @@ def the_new_administrator_takes_office_and_proposes_trustees(film: Film) -> None
     steps.click("in-office")
     assert [one["revoked"] for one in film.run("ed", "person", "list")["people"]
             if one["role"] == "maker"].count(True) == 1
-    steps.desk("propose-trustees")
+    steps.desk()
     assert user.count("[data-does=take-office]") == 0
+    user.click("propose-trustees")
+    steps.click("replace-trustee")
     for who in ("mina", "ana2", "bo2"):
         steps.contact(film.top / f"{who}.card", who.rstrip("2"))
         steps.click("new-trustees", "[type=submit]" if who == "bo2" else "add")

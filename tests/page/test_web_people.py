@@ -19,7 +19,7 @@ class StickSteps(Steps):
     """Looks only at the screens that differ from the app's."""
 
     def at(self, screen: str, name: str = "") -> None:
-        if screen in ("stick", "desk"):
+        if screen in ("stick", "people"):
             super().at(screen)
         self.user.has(f"#at-{screen}")
 
@@ -34,32 +34,38 @@ def a_member_joins_proposes_and_carries_a_vote_in(laptop: Laptop) -> None:
     laptop.plug("STICK")
     window = Window(laptop)
     steps = StickSteps(window, top / "downloads")
-    window.click("thePeople")
-    steps.click("people", "contact-again")
+    window.click("help")
+    steps.click("help", "contact-again")
     window.click("disk-STICK")
     window.has("#at-stick .wrong")  # it has no key, and none is made
     assert not (top / "STICK/safelight").exists()
     window.click("back")
-    steps.click("people", "new-key")
+    steps.click("help", "key-file")
+    window.click("disk-STICK")
+    steps.give("key-file", top / "ana.card")
+    steps.answer("own-passphrase", passphrase="anything")
+    steps.click("no-key-file")
+    steps.click("help", "new-key")
     window.has("[data-does=disk-STICK]")
     steps.click("stick", "disk-STICK")
     code, = steps.new_key("Mina", top / "mina.card")
     invited = laptop.say("maker", "invite", "mina.card")
     assert invited["card_words"] == code and (top / "STICK/safelight/identity.age").exists()
-    steps.click("people", "join")
+    steps.click("help", "join")
     steps.click("stick", "disk-STICK")
     steps.invitation(top / "mina.invite", invited)
     code = steps.first_request(top / "request")
     assert steps.saved_name.lower() == "mina-request.txt"
     assert [one["words"] for one in laptop.say("ana", "requests")["requests"]] == [code]
     steps.desk("propose-administrator")
+    steps.click("replace-administrator")
     steps.contact(top / "mina.card", "mina")
     steps.at("proposal")
     steps.confirm("proposal", *steps.codes())
     steps.click("proposed")
     steps.desk("make-journal")
     code, = steps.save("journal-made", top / "journal")
-    window.has("[data-does=carry]")  # the desk has read the keepers, which now go away
+    window.has("[data-does=carry]")  # People has read the keepers, which now go away
 
     cities = [top / city for city in ("Paris", "Berlin", "Oslo", "Lisbon", "Lyon")]
     for city in cities:
@@ -100,19 +106,20 @@ def a_lost_key_is_restored_from_its_phrase(laptop: Laptop) -> None:
     steps = Steps(window, laptop.top / "downloads")
 
     def begin(source: str, stick: str) -> None:
-        window.click("come-back")
+        for button in ("lost-or-taken", "lost-key", "come-back"):
+            window.click(button)
         window.has("#at-recovery-disk .disk")
         steps.click("recovery-disk", source)
         window.click(f"disk-{stick}")
         window.answer("new-passphrase", first=passphrase, twice=passphrase)
 
-    window.click("thePeople")
     begin("keepers", "NEW")
     window.answer("own-phrase", paper=" ".join(words[:18]))
     window.has("[data-kind=phrase-form]")  # the six words of the passphrase do not complete it
     assert not (laptop.top / "NEW/safelight").exists()
     window.answer("own-phrase", paper=columns)
     steps.click("key-restored")
+    window.place("people")
     window.click("write-phrase")
     steps.click("phrase-risk")
     window.click("#at-words [data-does=on]")
@@ -121,7 +128,8 @@ def a_lost_key_is_restored_from_its_phrase(laptop: Laptop) -> None:
     steps.click("words", "on")
     window.answer("test-words", paper=numbered)
     window.click("#at-phrase-right [data-does=continue]")
-    window.click("#at-desk [data-does=back]")
+    steps.desk("", "people-alone")
+    assert window.count("#drop-zone") == 0
 
     begin("no-keeper", "SPARE")
     window.answer("own-name", name="Mina")

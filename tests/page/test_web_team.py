@@ -1,17 +1,16 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The team's screen in `safelight web`, in a real Chromium. Prints TAP.
+"""People and "Lost or taken?" in `safelight web`, in a real Chromium. Prints TAP.
 
 usage: test_web_team.py [CASE...]     as root, with SAFELIGHT and SL_SOURCE
 """
 from __future__ import annotations
 
-import subprocess
+import json
 import sys
 from typing import Any
 
-from keeper_screens import SERVERS, add_invitation, server
-from laptop import SAFELIGHT, Laptop, run_cases, until
+from laptop import Laptop, run_cases, until
 from people_screens import Steps
 from team_screens import KIT_PASSPHRASE, make_kit, make_kit_file
 from window import Window, axe_finds_nothing_on_any_screen
@@ -28,9 +27,10 @@ class TeamSteps(Steps):
 
 
 def open_team(laptop: Laptop) -> tuple[Window, Steps]:
-    """A new window, on the team's screen."""
+    """A new window, in People."""
     window = Window(laptop)
-    window.click("theTeam")
+    window.open_film()
+    window.place("people")
     return window, TeamSteps(window, laptop.top / "downloads")
 
 
@@ -53,7 +53,7 @@ def two_people_of_one_name_are_invited_and_one_is_seized(laptop: Laptop) -> None
     codes = {who: newcomer(laptop, "person", who, "Ali")["words"] for who in ("one", "two")}
     window, steps = open_team(laptop)
     for who, code in codes.items():
-        steps.at("team")
+        steps.desk()
         window.drop([top / f"{who}.card"])
         steps.answer("contact-name", alias="Ali")
         if who == "two":
@@ -65,8 +65,8 @@ def two_people_of_one_name_are_invited_and_one_is_seized(laptop: Laptop) -> None
         steps.save("invited", top / f"{who}.invite")
         laptop.say(who, "person", "accept", f"{who}.invite")
     first, second = (holders(laptop)[name]["key"] for name in ("Ali", "Ali-2"))
-    steps.click("team", f"revoke-{first}")
-    steps.click("revoke-why", "taken")
+    steps.desk(f"#row-{first}")
+    steps.click("holder", "taken")
     steps.click("confirm-seizure", "yes")
     steps.click("seizure-steps", f"grant-{second}")
     steps.give("contact-file", top / "one.card")  # the wrong Ali
@@ -78,13 +78,14 @@ def two_people_of_one_name_are_invited_and_one_is_seized(laptop: Laptop) -> None
     window.click("[type=submit]")
     steps.click("granted")
     steps.click("seizure-steps", "read")
-    window.reads("revoked — can read camera", f"#row-{first}")
+    window.reads("revoked", f"#row-{first}")
+    window.reads("can read camera", f"#row-{first}")
     for who, state in (("one", "shut"), ("two", "granted")):
         assert [one["state"] for one in laptop.say(who, "locker", "list")["lockers"]] == [
             "granted", state]
     assert not holders(laptop)["Ali-2"]["revoked"]
-    window.click(f"revoke-{second}")
-    steps.click("revoke-why", "unused")
+    steps.desk(f"#row-{second}")
+    steps.click("holder", "unused")
     steps.click("confirm-revoke", "yes")
     window.reads("revoked", f"#row-{second}")
 
@@ -94,30 +95,30 @@ def kits_are_made_used_and_revoked(laptop: Laptop) -> None:
     laptop.found("", "--locker=sound", "--locker=notes")
     laptop.plug("STICK")
     window, steps = open_team(laptop)
-    steps.click("team", "make-kit")
+    steps.desk("make-kit")
     steps.answer("kit-name", name="سارا")
     steps.click("kit-place", "file")
     steps.click("kit-passphrase", "back")
     assert "سارا" not in holders(laptop)
     kit = make_kit_file(steps, "سارا")
-    steps.click("team", "make-kit")
+    steps.desk("make-kit")
     steps.answer("kit-name", name="سارا")
     window.reads("That name is taken.")
     steps.answer("kit-name", name="omid")
     make_kit(steps, "stick", "STICK")
     assert (laptop.top / "STICK/omid.kit").exists()
     omid = holders(laptop)["omid"]["key"]
-    steps.click("team", f"revoke-{omid}")
-    steps.click("revoke-why", "unused")
+    steps.desk(f"#row-{omid}")
+    steps.click("holder", "unused")
     steps.click("confirm-revoke", "yes")
     window.reads("revoked", f"#row-{omid}")
-    assert window.count(f"#row-{omid} button") == 0
+    assert window.count(f"button#row-{omid}") == 0
     assert [name for name, one in holders(laptop).items() if one["revoked"]] == ["omid"]
-    window.look("team")
+    window.look("people-kits")
     assistant = Window(laptop, kit)
     assistant.answer("passphrase", passphrase=KIT_PASSPHRASE)
-    assistant.has("#at-set")
-    assert assistant.run("offloadLockers(writing.key)") == ["camera", "sound"]
+    assistant.has("#places [aria-current]")
+    assert assistant.run("offloadLockers(sessionKey())") == ["camera", "sound"]
 
 
 def production_on_sticks(laptop: Laptop) -> str:
@@ -140,44 +141,50 @@ def trustees_approve_and_replace(laptop: Laptop) -> None:
     """Each person plugs their own stick into the same laptop."""
     top, maker, ana, ed = laptop.top, "MAKER/safelight", "ANA/safelight", "ED/safelight"
     code = production_on_sticks(laptop)
-    window, steps = open_team(laptop)
-    steps.click("team-no-key", "come-back")
-    window.click("back")
-    steps.at("team-no-key")
     laptop.plug("MAKER")
+    window, steps = open_team(laptop)
 
     def change_stick(old: str, new: str) -> None:
-        steps.at("team")
+        steps.desk()
         laptop.pull(old)
         laptop.plug(new)
-        until(lambda: window.run("readers().map((key) => key.disk?.name)") == [new], window.text)
-        window.click("theTeam")
+        until(lambda: window.run("world.keys.map((key) => key.disk?.name)") == [new], window.text)
+        window.click("switch-key")
+        window.click("key-0")
+        window.has("#places [aria-current]")
+        window.place("people")
 
-    steps.click("team", "received")
-    steps.give("team-files", top / "accepted.txt")
+    steps.desk()
+    window.choose("#dropped", [top / "accepted.txt"])
     steps.click("acceptance-taken")
-    steps.click("team", "propose-administrator")
+    steps.desk("propose-administrator")
     assert holders(laptop, maker)["ana"]["accepted"]
     steps.click("replace-administrator")
     steps.contact(top / "ed.card", "ed")
     steps.confirm("proposal", code)
     steps.click("proposed")
     request = laptop.say(ed, "open", "camera", "--reason=the cut")
+    laptop.say(ed, "open", "camera", "--out=request.txt", exits=6)
+    steps.desk()
+    window.drop([top / "request.txt"])
+    steps.click("request-for-trustees")
     motion, = laptop.say(ana, "order")["orders"]
 
     change_stick("MAKER", "ANA")
-    steps.at("team")
-    assert window.count("[data-does^=revoke], [data-does=make-kit], [data-does=invite]") == 0
-    window.click(f"request-{request['request']}")
-    steps.confirm("request", request["words"])
+    steps.desk()
+    assert window.count(".holder, [data-does=make-kit], [data-does=invite]") == 0
+    steps.confirm("people", request["words"])
     steps.click("answer-sent")
     assert laptop.say(ed, "open", "camera")["open"]
-    steps.click("team", f"motion-{motion['order']}")
+    steps.desk(f"motion-{motion['order']}")
     steps.confirm("motion", code)
     steps.click("answer-sent")
+    steps.desk("lost-or-taken")
+    steps.click("lost", "seized")
+    steps.click("ask-administrator")
 
     change_stick("ANA", "ED")
-    steps.click("team", "take-office")
+    steps.desk("take-office")
     steps.at("take-office")
     window.write("#undo", "0")
     steps.confirm("take-office")
@@ -193,7 +200,7 @@ def propose_two_trustees(laptop: Laptop, window: Window, steps: Steps) -> None:
     """One is too few. test_app_people.py takes such a motion to its end."""
     top = laptop.top
     new_codes = [newcomer(laptop, "trustee", who)["words"] for who in ("bo", "cy")]
-    steps.click("team", "propose-trustees")
+    steps.desk("propose-trustees")
     steps.click("replace-trustee")
     steps.contact(top / "bo.card", "bo")
     window.reads("At least two new trustees are needed.")
@@ -207,34 +214,93 @@ def propose_two_trustees(laptop: Laptop, window: Window, steps: Steps) -> None:
     window.reads("Replace the trustees with bo, cy", "#due")
 
 
-def a_server_is_added_and_gets_new_credentials(laptop: Laptop) -> None:
-    """They can be entered when no keeper answers any more."""
+def a_seizure_is_confirmed_and_the_old_kit_is_not_offered(laptop: Laptop) -> None:
+    """The laptop has the administrator's key, and a kit that is older than the seizure."""
     laptop.found("")
-    with server("keep", laptop.top / "friend") as friend:
-        window, steps = open_team(laptop)
-        steps.click("team", "add-server")
-        add_invitation(window, friend / "keeper.access", "friend", "Norway")
-        window.reads("Norway — connected", "#keeper-5")
-        subprocess.run([SERVERS / "keep.sh", "stop", friend], check=True)
-        tokens = subprocess.check_output(
-            [SAFELIGHT, "--quiet", "keep", "renew", "--root", friend / "root", "first"], text=True)
-        subprocess.run([SERVERS / "keep.sh", "start", friend], check=True)
-        for city in ("Paris", "Berlin", "Oslo", "Lisbon", "Lyon"):
-            (laptop.top / city).rename(laptop.top / f"{city}.away")
-        window.click("again")
-        window.reads("not connected", "#keeper-5")
-        window.click("credentials-friend")
-        steps.answer("credentials", tokens="hello")
-        window.has("#server-problem")
-        steps.answer("credentials", tokens=" > ".join(["Here:", *tokens.split()]))
-        steps.click("credentials-changed")
-        window.reads("Norway — connected", "#keeper-5")
+    laptop.say("", "kit", "camera", "--out", laptop.home / "film.kit", "--new-no-passphrase")
+    laptop.say("ed", "person", "new", "--no-passphrase", "--name", "ed", "--out", "ed.card")
+    laptop.say("", "invite", "ed.card", "--grant", "camera")
+    editor = next(one for one in laptop.say("", "person", "list")["people"] if one["alias"] == "ed")
+    window = Window(laptop)
+    for answer in ("no", "yes"):
+        window.click("lost-or-taken")
+        window.click("seized")
+        window.click(f"holder-{editor['key']}")
+        window.reads("Whoever has this key can read the locker camera for ever.")
+        assert not any(one["revoked"] for one in laptop.say("", "person", "list")["people"])
+        if answer == "no":
+            window.look("confirm-seizure")
+        window.click(answer)
+    window.reads("New kits write to the locker camera-2.")
+    window.reads("Revoke: film", "[data-step=revoke-kit] button")
+    window.reads("Give each witness a new page")
+    window.look("seizure-steps")
+    window.click("new-kit")
+    window.has("#at-laptop-passphrase")
+    drawn = window.text(".paper")
+    window.answer("laptop-passphrase", first=drawn, twice=drawn)
+    window.reads("From now on, back up cards with film-2.kit.")
+    laptop.card("CARD", "A002")
+    laptop.plug("CARD")
+    window.place("backup")
+    window.click(".waiting [type=submit]")
+    until(lambda: laptop.say("", "status")["rolls"], window.text)
+    assert [one["locker"] for one in laptop.say("", "status")["rolls"]] == ["camera-2"]
+    offered = window.run("writers().map((key) => key.name)")
+    assert "film-2.kit" in offered and "film.kit" not in offered
+    home = json.dumps({"lockers": [  # of a home that did not create the replacement
+        {"locker": "camera", "replaced_by": "camera-2"}, {"locker": "notes"},
+        {"locker": "camera-2", "first": "camera", "writable": False}]})
+    assert window.run(f"kitLocker({home}) === undefined")
+    assert window.run(f"offloadLockers({home})") == ["camera", "notes"]
+
+
+def every_loss_has_a_way_on(laptop: Laptop) -> None:
+    """Also without a key, without keepers, and when the key is pulled during a task."""
+    for disk in ("KEY", "RED", "BLUE"):
+        laptop.plug(disk)
+    maker = "KEY/safelight"
+    laptop.say(maker, "init", "film", "--need=1", "--locker=notes", "--no-passphrase",
+               *(f"--keeper={disk}={laptop.top / disk},device={disk}" for disk in ("RED", "BLUE")))
+    laptop.say(maker, "kit", "notes", "--out=sam.kit", "--new-no-passphrase")
+    kit = holders(laptop, maker)["sam"]["key"]
+    for disk in ("RED", "BLUE"):
+        laptop.pull(disk)
+        (laptop.top / disk).rename(laptop.top / f"{disk}.away")
+    window = Window(laptop)
+    steps = Steps(window, laptop.top / "downloads")
+    window.click("lost-or-taken")
+    steps.click("lost", "lost-disk")
+    steps.click("lost-disk", "back")
+    steps.click("lost", "lost-key")
+    steps.click("lost-key", "neither")
+    steps.click("no-key-left", "lost-or-taken")
+    steps.click("lost", "make-kit")
+    steps.at("plug-keeper")
+    (laptop.top / "RED.away").rename(laptop.top / "RED")
+    laptop.plug("RED")
+    steps.click("kit-no-locker")  # Cards never go into the locker for testimony.
+    steps.desk("lost-or-taken")
+    steps.click("lost", "seized")
+    steps.at("whose-key")
+    laptop.pull("KEY")
+    until(lambda: window.run("world.keys.length") == 0, window.text)
+    window.click(f"holder-{kit}")
+    steps.click("seizure-failed", "read")
+    steps.at("people-unreadable")
+    laptop.plug("KEY")
+    steps.desk(f"#row-{kit}")
+    steps.click("holder", "unused")
+    steps.click("confirm-revoke", "yes")
+    steps.at("revoked")
+    window.reads("BLUE")
 
 
 if __name__ == "__main__":
     sys.exit(run_cases("team", [
         two_people_of_one_name_are_invited_and_one_is_seized, kits_are_made_used_and_revoked,
-        trustees_approve_and_replace, a_server_is_added_and_gets_new_credentials,
+        trustees_approve_and_replace, a_seizure_is_confirmed_and_the_old_kit_is_not_offered,
+        every_loss_has_a_way_on,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen
     ], short=[
         two_people_of_one_name_are_invited_and_one_is_seized, trustees_approve_and_replace,

@@ -12,6 +12,7 @@ import { failedWith } from "../core/messages";
 import { big, heading } from "../core/parts";
 import { BACK, moment, question } from "../core/screen";
 import { loadStatus } from "../core/status";
+import { world } from "../core/world";
 import {
     type ListedKit, type ListedPerson, type LockerRequest, type Motion, type OldKits,
     type TextToSign,
@@ -117,8 +118,9 @@ export async function loadTeam(key: Key): Promise<Team> {
     if (!("exit" in read))
         return read;
     const repaired = failedWith(read, "mail-bad-copy") && await forgetJournalFile(key);
-    if (!repaired &&
-        await question<boolean>("people-unreadable", (done) => unreadableView(read, done)))
+    const { plugs } = world;
+    if (!repaired && await question<boolean>("people-unreadable", (done) =>
+        [world.plugs !== plugs && done(false), unreadableView(read, done)]))
         await host.people.chooseKeepers(true);
     return loadTeam(key);
 }
