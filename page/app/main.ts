@@ -11,6 +11,7 @@ import { big, heading } from "../ui/core/parts";
 import { poll } from "../ui/core/poll";
 import { draw, show, stage } from "../ui/core/screen";
 import { world } from "../ui/core/world";
+import { answerText } from "../ui/people/sign_text";
 import { goHome } from "../ui/shell/places";
 import { onActivity, startShell } from "../ui/shell/shell";
 import { backupHost } from "./backup";
@@ -92,6 +93,7 @@ async function main() {
 
 // For the tests and benchmarks, which drive the page through the browser's debugging protocol.
 Object.assign(globalThis, {
+    answerText,
     host: appHost, part, poll, world,
     confirmSafeBrowsingOff, engine, mayWrite, removeFolder, setFolder, startCommand, unpacked,
     addFolder, clipLimits, stayAwake,

@@ -6,10 +6,11 @@
 import { part } from "../common/basics";
 import { _, language } from "../common/language";
 import { type Host } from "../ui/core/host";
-import { writers } from "../ui/core/keys";
+import { kitLocker, offloadLockers, writers } from "../ui/core/keys";
 import { heading } from "../ui/core/parts";
 import { poll } from "../ui/core/poll";
 import { BACK, go, pause, question } from "../ui/core/screen";
+import { session } from "../ui/core/session";
 import { world } from "../ui/core/world";
 import { takeDroppedFiles } from "../ui/people/drop";
 import { openKey } from "../ui/shell/open";
@@ -70,6 +71,9 @@ async function main() {
 }
 
 // For the tests, which drive the page through the browser's debugging protocol.
-Object.assign(globalThis, { host: windowHost, part, poll, world });
+Object.assign(globalThis, {
+    host: windowHost, part, poll, world,
+    kitLocker, offloadLockers, writers, sessionKey: () => session.key,
+});
 
 main();
