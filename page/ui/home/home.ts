@@ -5,8 +5,7 @@
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { hasWaitingCard, waitingCard } from "../backup/backup";
-import { button } from "../core/controls";
-import { host } from "../core/host";
+import { button, choice } from "../core/controls";
 import { type Key } from "../core/keys";
 import { listPanel, pageHead, pill, row, soft, tile } from "../core/parts";
 import { pathOf } from "../core/paths";
@@ -19,7 +18,7 @@ import { rollPicture } from "../footage/pictures";
 import { keeperRows } from "../keepers/rows";
 import { readOut } from "../parcels/parts";
 import { goHome, goTo } from "../shell/places";
-import { nextStep, nextStepBox } from "./next_step";
+import { nextStepBox, routineStep, urgentStep } from "./next_step";
 import { riskCards } from "./risks";
 import { statusPending, watchStatus } from "./watch_status";
 
@@ -57,9 +56,8 @@ function cardRolls(status: Status) {
 
 function filmFacts(status: Status) {
     const rolls = cardRolls(status);
-    return rolls.length > 0 && facts(say(_("Rolls: %s"), rolls.length),
-        rolls.every((roll) => roll.bytes > 0) &&
-            amount(rolls.reduce((sum, roll) => sum + roll.bytes, 0)));
+    return rolls.length > 0 && facts(rolls.every((roll) => roll.bytes > 0) &&
+        amount(rolls.reduce((sum, roll) => sum + roll.bytes, 0)), say(_("Rolls: %s"), rolls.length));
 }
 
 function filmState(key: Key, status: Status) {
@@ -78,11 +76,15 @@ function filmState(key: Key, status: Status) {
 }
 
 function homeView(key: Key, status?: Status) {
-    const step = nextStep(key, status), known = status?.exit === 0 && status;
-    const cardFirst = host.canWrite && (!step || hasWaitingCard());
+    const urgent = urgentStep(key, status), known = status?.exit === 0 && status;
+    const card = (!urgent || hasWaitingCard()) && waitingCard(key, true);
+    const step = urgent || (!card && known && routineStep(known));
     return [pageHead(named(key.name), known && filmFacts(known)),
-        cardFirst && waitingCard(key, true), step && nextStepBox(step, !cardFirst),
-        known ? filmState(key, known) : statusPending(status, goHome)];
+        card, step && nextStepBox(step, !card),
+        known ? filmState(key, known) : [statusPending(status, goHome),
+            // A trustee may have no keeper at all.
+            status && choice("received-file", "mail", _("Open a file that you were sent"), "",
+                () => goTo("people"))]];
 }
 
 export function showHome(key: Key) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Chooses the one next step that Home offers. Without one, the next step is to back up a card.
+// Chooses the one next step that Home offers.
 
 import { type Content, make } from "../../common/dom";
 import { type Icon } from "../../common/icons";
@@ -8,11 +8,11 @@ import { _ } from "../../common/language";
 import { button } from "../core/controls";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
-import { failedWith } from "../core/messages";
 import { soft, tile } from "../core/parts";
 import { type HealthLevel, type Status } from "../core/status";
 import { world } from "../core/world";
 import { healthAdvice, healthTitle } from "../keepers/health";
+import { verifyFilm } from "../keepers/runs";
 import { PACKING_JOBS, parcelRun } from "../parcels/parts";
 import { receiveParcels } from "../parcels/receive";
 import { sendAbroad } from "../parcels/send";
@@ -20,7 +20,9 @@ import { showLostOrTaken } from "../people/lost";
 import { finishSetup } from "../setup/finish";
 import { hasUnfinishedSetup } from "../setup/setup";
 import { goHome, goOutside, goTo } from "../shell/places";
-import { lacksTrustees, protectKey } from "./risks";
+import { lacksTrustees, protectKey, raidRisk } from "./risks";
+
+const EXIT_RETRY = 6; // `status` ends with it if no keeper answers.
 
 interface NextStep {
     name: string;
@@ -56,14 +58,14 @@ function setupStep(key: Key, status?: Status): NextStep | false {
 
 function reachStep(status: Status): NextStep | false {
     if (status.exit === 0 ? status.keepers.filter((one) => !one.away && !one.lost).length >=
-        status.need : !failedWith(status, "no-keeper", "no-keeper-reachable"))
+        status.need : status.exit !== EXIT_RETRY)
         return false;
     if (status.received_copy)
         return { name: "received", sign: "parcel", title: _("You have a copy from parcels"),
             text: _("One damaged file in it loses footage. Copy it to a second disk."),
             label: _("Open the footage"), act: () => goTo("footage"), other: receiveButton() };
     return { name: "connect", sign: "disk", title: _("Too few keepers are connected"),
-        text: _("Plug in the film's disks. If you were sent parcels, receive them."),
+        text: _("Plug in the disks when you need the film. If you were sent parcels, receive them."),
         other: receiveButton(), ...world.choosesDisks
             ? { label: _("Choose the disks"),
                 act: () => goTo("home", () => host.chooseKeepers(true).then(goHome)) }
@@ -84,8 +86,10 @@ function keyStep(status: Status): NextStep | false {
 
 function healthStep({ health }: Status, ...levels: HealthLevel[]): NextStep | false {
     return health !== undefined && levels.includes(health.level) && { name: "health", sign: "disk",
-        title: healthTitle(health), text: healthAdvice(health), label: _("See the keepers"),
-        act: () => goTo("keepers") };
+        title: healthTitle(health), text: healthAdvice(health),
+        ...health.next === "repair" && !world.working
+            ? { label: _("Verify and repair"), act: () => goTo("keepers", verifyFilm) }
+            : { label: _("See the keepers"), act: () => goTo("keepers") } };
 }
 
 function peopleStep(status: Status): NextStep | false {
@@ -96,12 +100,26 @@ function peopleStep(status: Status): NextStep | false {
 }
 
 /** Work that has begun comes first, and then the most urgent step. */
-export function nextStep(key: Key, status?: Status): NextStep | false {
+export function urgentStep(key: Key, status?: Status): NextStep | false {
     if (status?.exit !== 0)
-        return parcelStep() || (status && reachStep(status)) || setupStep(key);
+        return parcelStep() || setupStep(key) || (status !== undefined && reachStep(status));
     return parcelStep() || reachStep(status) || healthStep(status, "damaged", "disputed") ||
         setupStep(key, status) || keyStep(status) || healthStep(status, "weak") ||
-        peopleStep(status) || (status.rolls.length > 0 && healthStep(status, "unknown"));
+        peopleStep(status);
+}
+
+/** For a Home that has neither an urgent step nor a card to offer. */
+export function routineStep(status: Status): NextStep {
+    const hasRolls = status.rolls.length > 0, raid = raidRisk(status);
+    if (hasRolls && raid.level === "lost")
+        return { name: "raid", sign: "pin", title: _("One raid could lose the film"),
+            label: _("See what to do"), act: raid.act };
+    if (hasRolls)
+        return healthStep(status, "unknown") || { name: "footage", sign: "film",
+            title: _("Nothing urgent is waiting"), label: _("Open the footage"),
+            act: () => goTo("footage") };
+    return { name: "card", sign: "card", title: _("Back up a card"),
+        text: _("Put a card into the reader"), label: _("Continue"), act: () => goTo("backup") };
 }
 
 export function nextStepBox(step: NextStep, isMain: boolean) {

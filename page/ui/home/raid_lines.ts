@@ -69,8 +69,8 @@ function dangerBox(raid: Raid, status: RaidFacts) {
 /** One box for each raid that could lose the film, and one for all the others. */
 export function raidLines(status: RaidFacts): Content {
     // A disk may be all that a country has. Such a raid is shown once.
-    const raids = status.raids.filter((raid, i, all) =>
-        all.findIndex((one) => String(one.keepers) === String(raid.keepers)) === i);
+    const raids = status.raids.filter((raid, i, all) => raid.what === "machine" || all.findIndex(
+        (one) => one.what !== "machine" && String(one.keepers) === String(raid.keepers)) === i);
     const survived = raids.filter((raid) => raid.suffice);
     return [raids.map((raid) => !raid.suffice && dangerBox(raid, status)),
         survived.length > 0 && make("div box row raid survived", {}, tile("shield"),

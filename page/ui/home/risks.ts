@@ -66,7 +66,8 @@ function raidDangers(status: Status) {
     return status.raids.filter((raid) => !raid.suffice).sort((a, b) => rank(a) - rank(b));
 }
 
-function raidRisk(status: Status, dangers: Raid[]): Risk {
+export function raidRisk(status: Status): Risk {
+    const dangers = raidDangers(status);
     const link = { advice: _("See each case"), act: () => goTo("home", showRaids) };
     const isUncertain = dangers.length > 0 ? uncountedSurvivors(dangers[0], status).length > 0
         : hasUnrestorableRoll(status) && hasAbsentKeeper(status);
@@ -119,11 +120,11 @@ function riskCard(name: string, sign: Icon, event: Content, risk: Risk) {
 }
 
 export function riskCards(status: Status) {
-    const dangers = raidDangers(status), [worst] = dangers;
+    const [worst] = raidDangers(status);
     return make("div three", {},
         riskCard("disk", "shield", _("If one disk fails"), diskRisk(status)),
         riskCard("raid", "shield", !worst || worst.what === "machine"
             ? _("If everything here is taken") : [_("If this is taken:"), " ", raidName(worst)],
-        raidRisk(status, dangers)),
+        raidRisk(status)),
         riskCard("key", "key", _("If you lose your key"), keyRisk(status)));
 }

@@ -14,6 +14,7 @@ import { draw, type View } from "../core/screen";
 import { session } from "../core/session";
 import { type Status } from "../core/status";
 import { world } from "../core/world";
+import { navigation } from "../shell/places";
 
 /** Changes whenever a disk comes or goes, or a long job ends. */
 function statusCauses() {
@@ -30,6 +31,8 @@ export function watchStatus(key: Key, view: (status?: Status) => Content): View 
         isLoading = false;
         if (status.exit === 0) {
             session.status = status;
+            if (status.requests > (navigation().counts.get("people") ?? 0))
+                navigation().counts.set("people", status.requests);
             if (status.can_read)
                 host.team.noteOldKits(status);
         }

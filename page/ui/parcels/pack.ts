@@ -28,7 +28,7 @@ function uploadTime(seconds: number) {
 }
 
 function packedFacts(answer: PackAnswer) {
-    return facts(say(_("Parcels: %s"), answer.parcels), amount(answer.bytes),
+    return facts(amount(answer.bytes), say(_("Parcels: %s"), answer.parcels),
         answer.left_bytes > 0 && say(_("Left for later: %s"), amount(answer.left_bytes)));
 }
 
