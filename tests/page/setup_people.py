@@ -69,8 +69,8 @@ class Editor(User):
 
     def make_contact(self) -> pathlib.Path:
         """Returns the contact file."""
-        self.click("no-kit", "thePeople")
-        self.click("people", "new-key")
+        self.click("start", "help")
+        self.click("help", "new-key")
         self.click("stick", "disk-OWN")
         self.answer("own-name", name="Ed")
         self.answer("new-passphrase", first=PASSPHRASE, twice=PASSPHRASE)
@@ -101,5 +101,5 @@ def back_up_card(laptop: Laptop, kit: pathlib.Path, effort: Effort) -> None:
     shutil.copy(kit, laptop.top / "disks/KIT")
     assistant = User(laptop, effort, "assistant")
     assistant.answer("passphrase", passphrase=KIT_PASSPHRASE)
-    assistant.answer("set")
-    assistant.user.reads("A001: safe to format", "h1")
+    assistant.user.click(".waiting [type=submit]")
+    assistant.user.reads("A001 is safe to format", ".verdict")

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Steps through the checklist (page/web/setup*.js) in the window, and counts the effort."""
+"""Steps through the setup of a film (page/ui/setup/), and counts the effort."""
 from __future__ import annotations
 
 import base64
@@ -15,8 +15,62 @@ from people_screens import Steps
 from window import LOOKED, Window
 
 FILM_PASSPHRASE = "quartz meadow violin harbour pepper"
-MANUAL = {"situation": "situation", "setup-people": "people", "checklist": "checklist",
-          "setup-send": "send", "setup-create": "create", "setup-call-trustee": "call"}
+MANUAL = {"situation": "situation", "setup-people": "people", "setup-create": "create",
+          "checklist-replies": "checklist", "checklist-send": "send", "checklist-call": "call"}
+
+
+def choose_passphrase(page: Any, screen: str) -> str:
+    """Takes the suggested one."""
+    page.at(screen)
+    drawn: str = page.text(".paper")
+    page.answer(screen, first=drawn, twice=drawn)
+    return drawn
+
+
+def choose_passphrases(page: Any) -> list[str]:
+    """The film's and the kit's."""
+    return [choose_passphrase(page, f"{which}-passphrase") for which in ("film", "laptop")]
+
+
+def name_disks(page: Any, names: dict[str, str]) -> None:
+    """Types each keeper's name beside its disk, and continues."""
+    for disk, name in names.items():
+        field = f'[data-does="row-{disk}"] input'
+        page.has(field)
+        page.run(f"document.querySelector('{field}').select()")
+        page.write(field, name)
+    if page.count("#separate:not(:checked)"):
+        page.click("#separate")
+    page.click("[type=submit]")
+
+
+def use_disk(page: Any, use: str, disk: str) -> None:
+    """The window may have proposed this use already."""
+    page.has(button := f'[data-does="{use}-{disk}"]')
+    if page.count(button + "[aria-pressed=false]"):
+        page.click(button)
+
+
+def write_phrase(page: Any) -> None:
+    """Copies the 24 words, and types them."""
+    page.at("words")
+    paper = page.text(".paper")
+    page.click("on")
+    page.answer("test-words", paper=paper)
+
+
+def set_up_alone(window: Any, key: str, names: dict[str, str], spare: str) -> list[str]:
+    """From Start to "Back up your first card". Returns the film's and the kit's passphrase."""
+    window.click("new-film")
+    window.click("alone")
+    use_disk(window, "key", key)
+    use_disk(window, "copy", spare)
+    name_disks(window, names)
+    passphrases = choose_passphrases(window)
+    window.answer("last-yes")
+    window.click("skip")
+    window.at("founded")
+    return passphrases
 
 
 class Effort:
@@ -59,17 +113,18 @@ class CountedWindow(Window):
 
 
 def manual_pictures(window: Window, name: str) -> None:
-    """Writes the pictures of docs/pictures into $SL_PICTURES/manual, with 32 colours."""
+    """Writes the pictures of docs/pictures into $SL_PICTURES/manual, with 64 colours."""
     folder = pathlib.Path(os.environ["SL_PICTURES"], "manual")
     folder.mkdir(exist_ok=True)
-    window.size(1100, 2000)
+    window.size(1366, 2000)
     for language in ("fa", "ar", "fr", "en"):
         window.speak(language)
-        box = window.run("part('at-' + stage.name).getBoundingClientRect().toJSON()")
+        box = window.run("document.querySelector('.view').getBoundingClientRect().toJSON()")
         shot = window.call("Page.captureScreenshot", clip={
-            "x": 0, "y": box["y"] - 16, "width": 1100, "height": box["height"] + 32, "scale": 0.6})
+            "x": box["x"] - 16, "y": box["y"] - 12, "width": box["width"] + 32,
+            "height": min(box["height"] + 28, 640), "scale": 0.75})
         subprocess.run(["ffmpeg", "-v", "error", "-y", "-i", "-", "-vf",
-                        "split[a][b];[a]palettegen=32[p];[b][p]paletteuse=dither=none",
+                        "split[a][b];[a]palettegen=64[p];[b][p]paletteuse=dither=none",
                         folder / f"setup-{name}-{language}.png"],
                        input=base64.b64decode(shot["data"]), check=True)
     window.size(1300)
@@ -88,7 +143,7 @@ class User(Steps):
         name = name or screen
         if name in MANUAL and name not in LOOKED and "SL_PICTURES" in os.environ:
             manual_pictures(self.user, MANUAL[name])
-        if name.startswith(("setup-", "checklist", "situation", "key-folder", "stored", "only-")):
+        if name.startswith(("setup-", "checklist", "situation", "key-folder")):
             super().at(screen, name)
 
     def download(self) -> pathlib.Path:
@@ -106,17 +161,17 @@ class Director(User):
 
     def start(self, situation: str, key_folder: str, *lockers: str) -> None:
         """From the first screen to the form for people."""
-        self.click("no-kit", "found")
+        self.click("start", "new-film")
         self.click("situation", situation)
         if situation == "alone":
-            self.click("only-disks", "checklist")
-        self.answer("name", name="night")
-        self.click("key-folder", key_folder)
-        self.answer("film-passphrase", first=FILM_PASSPHRASE, twice=FILM_PASSPHRASE)
-        self.at("stored")
+            self.click("disks", "checklist")
+        self.at("key-folder")
+        self.user.run("part('name').select()")
+        self.user.write("#name", "night")
         for locker in lockers:
             self.user.click(f"[value={locker}]")
-        self.answer("stored")
+        self.user.click(key_folder)
+        self.answer("film-passphrase", first=FILM_PASSPHRASE, twice=FILM_PASSPHRASE)
         self.user.has("#at-setup-people")
 
     def name_people(self, **names: str) -> None:
@@ -136,42 +191,43 @@ class Director(User):
 
     def rows(self) -> dict[str, str]:
         """The next step of each row."""
-        self.at("checklist")
+        self.user.at("checklist")
         return dict(self.user.run("[...document.querySelectorAll('[data-row]')]"
                                   ".map((row) => [row.dataset.row, row.dataset.next])"))
 
-    def do_next(self, row: str) -> None:
-        """Clicks the large button, which must stand for this row."""
-        self.at("checklist")
+    def is_next(self, row: str, variant: str = "") -> None:
+        """The large box must stand for this row."""
+        self.at("checklist", variant)
         assert self.user.count(f"[data-row={row}][aria-current]") == 1, (row, self.user.text())
-        assert self.user.text("[data-does=next]") == self.user.text(f"[data-does={row}]")
+        assert self.user.text("#next-step h2") == self.user.text(f"[data-does={row}]")
+
+    def do_next(self, row: str) -> None:
+        """Clicks the main button, which must stand for this row."""
+        self.is_next(row)
         self.user.click("next")
 
     def send(self, row: str) -> Any:
         """Sends what is due. Returns the file, if the message has one."""
-        self.do_next(row)
-        self.click("setup-send", "copy")
+        self.is_next(row, "checklist-send")
+        self.user.click(".main")
         self.user.reads("Copied.")
         language, direction, text = self.user.run(
             "['lang', 'dir', 'value'].map((name) => part('message')[name])")
         assert text and (direction == "rtl") == (language in ("fa", "ar")) == ("ا" in text)
-        file = None
-        if self.user.count("[data-does=save]"):
-            self.user.click("save")
-            file = self.download()
+        file = self.download() if self.user.count("[data-does=save]") else None
         self.user.click("sent")
         return file
 
     def drop(self, *files: pathlib.Path) -> None:
         """Drops files on the checklist, and waits until it has reacted."""
-        self.at("checklist")
+        self.user.at("checklist")
         self.user.run("window.before = part('at-checklist'); 0")
         self.user.drop(list(files))
         until(lambda: not self.user.run("before.isConnected"), self.user.text)
 
     def results(self) -> list[str]:
         """What the last drop brought: kinds of files, "again", or reason codes."""
-        self.at("checklist")
+        self.user.at("checklist")
         return list(self.user.run("[...part('setup-results').children].map("
                                   "({ dataset }) => dataset.again ? 'again' : dataset.kind)"))
 
@@ -183,11 +239,9 @@ class Director(User):
     def add_disks(self) -> None:
         """RED and BLUE, which must be the only ones on offer."""
         self.click("checklist", "add-disks")
-        self.user.click("disk-RED")
-        self.user.click("disk-BLUE")
-        assert self.user.count("button.disk") == 2
-        self.click("setup-disks", "on")
-        self.answer("setup-disk-names", keeper_0="red", keeper_1="blue")
+        self.at("setup-disks")
+        assert self.user.count(".uses button") == 2
+        name_disks(self.user, {"RED": "red", "BLUE": "blue"})
 
     def create(self) -> None:
         """Creates the production."""
@@ -197,7 +251,10 @@ class Director(User):
 
     def call(self, name: str, variant: str = "") -> list[str]:
         """Begins a call. Returns the codes on the director's screen."""
-        self.do_next(f"person-{name}")
-        self.at("setup-call", variant)
+        self.is_next(f"person-{name}", variant)
         self.effort.calls.append(name)
         return self.codes()
+
+    def end_call(self) -> None:
+        """The codes were the same. The form takes no yes without the tick."""
+        self.confirm("checklist", *self.codes())

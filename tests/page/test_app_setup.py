@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A director who has only app.html sets up a production with one key holder abroad, closing the
-page twice on the way. The native program reads the copy of her key folder. Prints TAP.
+"""Sets up productions with only app.html: alone, and with one key holder abroad. Prints TAP.
 
 usage: test_app_setup.py     with SAFELIGHT and SL_SOURCE
 """
@@ -11,16 +10,113 @@ import tempfile
 
 import app
 from app_screens import AppUser, run_cases
+from backup_screens import back_up, unplugged
 from laptop import until
 from people_screens import PASSPHRASE
+from setup_screens import choose_passphrase, choose_passphrases, name_disks, write_phrase
 from team_screens import KIT_PASSPHRASE, make_kit_file
 from test_app_people import Film
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
 
+DISKS = ("Silver", "Black", "Small")
+
+
+def begin_alone(film, owner):
+    """Returns new folders: the key's stick, the kit's stick and three disks."""
+    film.user.again()
+    film.user.clicks = 0
+    film.user.click("new-film")
+    film.steps.click("situation", "alone")
+    return [film.stick(f"{owner}/{name}") for name in ("KEY", "KIT", *DISKS)]
+
+
+def walk_away(user):
+    user.run("guard.touched -= 3600e3")
+    user.at("locked")
+    user.click("on")
+
+
+def alone_from_nothing_to_the_first_verdict(film):
+    """The key's stick is away during the backup, and the kit's passphrase does not open it."""
+    steps, user = film.steps, film.user
+    key, kit, *disks = begin_alone(film, "mina")
+    steps.at("disks", "disks-empty")
+    for folder in (key, kit, *disks):
+        user.pick_folder(folder)
+    steps.confirm("disks")
+    passphrases = choose_passphrases(user)
+    steps.at("last-yes")
+    assert user.run("part('need').value") == "1"
+    assert not list(key.parent.glob("*/*"))
+    user.answer("last-yes")
+    steps.click("copy", "paper")
+    write_phrase(user)
+    steps.at("founded")
+    assert user.text("#places").split("\n") == ["Back up", "Keepers"]
+    with unplugged(key):
+        user.click("on")
+        back_up(user, film.top / "card", "A001", disks)
+    print(f"# clicks: {user.clicks}")
+    assert user.clicks <= 30
+    assert (kit / "film.kit").exists() and not list(kit.glob("**/identity.*"))
+    user.give(key)
+    out = user.give(film.stick("mina/out"))
+    right, wrong = (user.command("--json", "--home=/media/KEY/safelight", "--passphrase-fd=0",
+                                 "restore", "camera/A001", f"{out}/{i}", input=passphrase + "\n")
+                    for i, passphrase in enumerate(passphrases))
+    assert right.exit == 0 and "wrong passphrase" in wrong.json["error"], (right, wrong)
+    assert next(key.parent.glob("out/0/**/C1.MXF")).read_bytes() == film.clip.read_bytes()
+
+
+def alone_with_pulled_disks_a_lock_and_a_reload(film):
+    steps, user = film.steps, film.user
+    key, kit, *disks = begin_alone(film, "tired")
+    user.drop_folders(key, key)
+    user.reads("KEY is in use already", ".wrong")
+    user.drop_folders(kit, *disks)
+    walk_away(user)
+    user.click("new-film")
+    user.click("alone")
+    with unplugged(disks[2]):
+        name_disks(user, {"Silver": "<b>نقره", "Black": "black"})
+        user.reads("Cannot store footage: Small.", "h1")
+    steps.click("bad-disk")
+    user.drop_folders(disks[2])
+    name_disks(user, {})
+    passphrase, _ = choose_passphrases(user)
+    with unplugged(key):
+        user.answer("last-yes")
+        steps.click("trouble", "again")
+    user.answer("last-yes")
+    user.at("copy")
+    user.drop_folders(kit)
+    steps.click("kit-stick-refused")
+    user.click("paper")
+    user.at("words")
+    walk_away(user)
+    user.answer("passphrase", passphrase=passphrase)
+    user.click("[data-step=setup] button")
+    user.at("copy")
+
+    user.again()
+    user.open_film(key, disks, passphrase)
+    user.click("[data-step=setup] button")
+    user.at("copy")
+    user.drop_folders(spare := film.stick("tired/SPARE"))
+    choose_passphrase(user, "laptop-passphrase")
+    steps.at("own-kit-stick")
+    for wrong in (key, spare, disks[1]):
+        user.drop_folders(wrong)
+        user.reads(wrong.name, ".wrong")
+    user.drop_folders(kit)
+    user.click("#at-founded .main")
+    user.at("card")
+    assert (kit / "film.kit").exists() and list(spare.glob("safelight/productions/*"))
+
 
 def send(film, row, name):
-    film.steps.click("checklist", row)
-    film.steps.click("setup-send", "save")
+    film.user.has(f"#next-step[data-step={row}]")
+    film.steps.click("checklist", "save")
     file = film.steps.downloads / name
     until(lambda: file.exists() and file.stat().st_size, film.user.text)
     film.user.click("sent")
@@ -36,11 +132,13 @@ def take(film, name):
 
 def come_back(film, *disks):
     film.user.again()
-    film.user.click("setUpInApp")
-    film.steps.click("setup-way", "continue")
+    film.user.click("open-film")
+    if disks:
+        film.user.click("continue-setup")
+        film.steps.at("find-setup")
     film.user.drop_folders(film.stick("director"))
     if disks:
-        film.user.at("keepers")
+        film.user.at("choose-keepers")
         film.user.drop_folders(*disks)
         film.user.click("continue")
     film.steps.answer("setup-passphrase", passphrase=PASSPHRASE)
@@ -49,28 +147,27 @@ def come_back(film, *disks):
 def the_checklist_leads_to_a_kit_that_works(film):
     steps, user = film.steps, film.user
     disks = {name: film.top / "keepers" / name / "USB" for name in ("red", "blue")}
-    user.click("setUpInApp")
-    steps.click("setup-way", "new")
+    user.again()
+    user.click("new-film")
     steps.click("situation", "abroad")
-    user.answer("name", name="night")
+    steps.at("key-folder")
     user.drop_folders(film.stick("director"))
     user.answer("film-passphrase", first=PASSPHRASE, twice=PASSPHRASE)
-    user.answer("stored")
     user.answer("setup-people", trustee_0="ana", crew_0="sara")
     for name, disk in disks.items():
         disk.mkdir(parents=True)
         steps.click("checklist", "add-disks")
-        steps.at("setup-disk")
+        steps.at("setup-disks")
         user.drop_folders(film.stick("director"))
         user.has(".wrong")
         user.drop_folders(disk)
-        steps.answer("setup-disk-name", keeper=name)
+        name_disks(user, {"USB": name})
     page = send(film, "person-ana", "safelight.html")
     assert page.read_bytes() == app.PAGE.with_name("safelight.html").read_bytes()
 
-    user.run("guard.touched -= IDLE_MS + 1")
-    user.at("alone")
-    assert user.run("setupPassphrases.size") == 0
+    walk_away(user)
+    user.click("continue-setup")
+    user.at("setup-passphrase")
 
     come_back(film)
     film.newcomer("trustee", "ana")
@@ -86,13 +183,11 @@ def the_checklist_leads_to_a_kit_that_works(film):
     come_back(film, *reversed(disks.values()))
     take(film, "reply.txt")
     assert user.attribute("[data-row=person-sara]", "data-next") == "wait-kit"
-    steps.click("checklist", "person-ana")
-    steps.at("setup-call")
-    assert steps.codes() == [seen["words"]]
-    user.click("same")
+    steps.confirm("checklist", seen["words"])
     steps.click("checklist", "person-sara")
     kit = make_kit_file(steps, "sara")
     steps.click("checklist", "copy")
+    user.has("[data-step=copy]")
     user.drop_folders(film.stick("abroad"))
     steps.click("setup-copied")
     user.has("[data-row=copy][data-next=done]")
@@ -104,15 +199,21 @@ def the_checklist_leads_to_a_kit_that_works(film):
     copied = film.run("abroad", "--passphrase-file=passphrase", "keeper", "list")
     assert [one["name"] for one in copied["keepers"]] == ["red", "blue"]
 
+    user.has("[data-does=phrase]")
+    walk_away(user)  # Whoever finds the laptop must not get the recovery phrase.
+    assert user.screen() == "passphrase" and "ana" not in user.text("body")
+
 
 def main():
     if why := app.missing():
         print(f"1..0 # SKIP {why}")
         return 0
     with tempfile.TemporaryDirectory(dir="/var/tmp") as top, AppUser() as user:
-        return run_cases("setup", [the_checklist_leads_to_a_kit_that_works,
-                                   every_screen_fits_and_speaks_every_language,
-                                   axe_finds_nothing_on_any_screen], Film(pathlib.Path(top), user))
+        rules = [every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]
+        return run_cases("setup", [
+            alone_from_nothing_to_the_first_verdict, alone_with_pulled_disks_a_lock_and_a_reload,
+            the_checklist_leads_to_a_kit_that_works, *rules,
+        ], Film(pathlib.Path(top), user), short=[alone_from_nothing_to_the_first_verdict, *rules])
 
 
 sys.exit(main())

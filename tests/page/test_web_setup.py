@@ -16,7 +16,7 @@ from browser import Browser
 from keeper_screens import PASSWORD, compare_fingerprint, name_and_add, server
 from laptop import Laptop, Skip, run_cases
 from setup_people import KIT_PASSPHRASE, Editor, OtherLaptop, Trustee, back_up_card
-from setup_screens import FILM_PASSPHRASE, Director, Effort
+from setup_screens import FILM_PASSPHRASE, Director, Effort, choose_passphrase, write_phrase
 from short_form import SHORT_FORM
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
 
@@ -66,14 +66,14 @@ def invite(director: Director, editor: Editor, trustees: list[Trustee]) -> None:
     assert director.rows()["person-Ana"] == "wait-editor"
     invitation = director.send("person-Ed")
     request = editor.join(invitation, director.call("Ed"))
-    director.user.click("same")
+    director.end_call()
     assert director.take(request) == ["request"]
     invitations = [director.send(f"person-{one.called}") for one in trustees]
     replies = []
     for trustee, invitation in zip(trustees, invitations):
-        codes = director.call(trustee.called, "setup-call-trustee")
+        codes = director.call(trustee.called, "checklist-call")
         replies.append(trustee.accept_and_approve(invitation, codes))
-        director.user.click("same")
+        director.end_call()
     too_few = [*replies[:QUORUM - 2], saved_mail(replies[QUORUM - 2])]
     assert set(director.take(*too_few)) == {"acceptance", "answer"}
     assert set(director.take(replies[0])) == {"again"}
@@ -92,23 +92,19 @@ def finish(director: Director, laptop: Laptop) -> pathlib.Path:
     director.send("person-Sam")
     director.effort.calls.append("Sam")  # for the kit's passphrase
     laptop.plug("ABROAD")
-    director.do_next("copy")
+    director.is_next("copy", "checklist-copy")
     director.user.has("[data-does=disk-ABROAD]")
     assert director.user.count("button.disk") == 1
-    director.click("setup-copy", "disk-ABROAD")
+    director.click("checklist", "disk-ABROAD")
     director.click("setup-copied")
     assert list(laptop.top.glob("ABROAD/safelight/productions/*"))
     laptop.pull("ABROAD")
     director.do_next("phrase")
-    director.at("words")
-    paper = director.user.text(".paper")
-    director.user.click("on")
-    director.answer("test-words", paper=paper)
+    write_phrase(director.user)
     assert set(director.rows().values()) == {"done"}, director.rows()
-    director.click("checklist", "next")
-    director.click("setup-close", "yes")
-    director.at("team")
-    assert director.user.count("[data-does=theSetup]") == 0
+    director.click("checklist", "next", "checklist-done")
+    director.at("people")
+    assert director.user.run("world.setups") == []
     return kit
 
 
@@ -144,6 +140,9 @@ def trustees_and_an_editor_get_from_nothing_to_a_card(laptop: Laptop) -> None:
         rows = director.rows()
         director.kill()
         director = Director(laptop, effort)
+        director.user.at("start")
+        director.user.look("start-unfinished")
+        director.user.click("continue-setup")
         director.answer("setup-passphrase", passphrase=FILM_PASSPHRASE)
         assert director.rows() == rows
         director.create()
@@ -162,6 +161,35 @@ def trustees_and_an_editor_get_from_nothing_to_a_card(laptop: Laptop) -> None:
           f"{len(effort.deliveries)} deliveries (all trustees get the same page)")
     print(f"# calls: {len(effort.calls)}")
     assert sorted(effort.calls) == sorted((*TRUSTEES, "Ed", "Sam")) and files <= 25
+
+
+def three_trustees_take_forty_clicks(laptop: Laptop) -> None:
+    """From Start to the closed checklist, with an assistant's kit. The trustees use the command."""
+    names, effort = TRUSTEES[:3], Effort()
+    for disk in ("KEY", "RED", "BLUE"):
+        laptop.plug(disk)
+    director = Director(laptop, effort)
+    director.start("trustees", "disk-KEY")
+    director.name_people(**{f"trustee_{i}": name for i, name in enumerate(names)}, crew_0="Sam")
+    for name in names:
+        director.send(f"person-{name}")
+        laptop.say(name, "trustee", "new", "--name", name, f"--out={name}.card", "--no-passphrase")
+    director.add_disks()
+    assert director.take(*(laptop.top / f"{name}.card" for name in names)) == ["contact"] * 3
+    director.create()
+    assert director.user.text("#places [aria-current]") == "People"
+    invitations = [director.send(f"person-{name}") for name in names]
+    heard = [laptop.say(name, "trustee", "accept", invitation, "--dry-run")["words"]
+             for name, invitation in zip(names, invitations)]
+    for name, code in zip(names, heard):
+        assert director.call(name) == [code]
+        director.end_call()
+    for name, invitation in zip(names, invitations):
+        laptop.say(name, "trustee", "accept", invitation, "--yes", f"--out={name}.txt")
+    director.take(*(laptop.top / f"{name}.txt" for name in names))
+    finish(director, laptop)
+    print(f"# clicks: {effort.clicks['director']}")
+    assert effort.clicks["director"] <= 40
 
 
 def differing_codes_restart_a_setup_with_one_person_abroad(laptop: Laptop) -> None:
@@ -186,9 +214,10 @@ def differing_codes_restart_a_setup_with_one_person_abroad(laptop: Laptop) -> No
     director.create()
     director.send("person-Ana")
     director.at("checklist")
-    director.user.run("leftAlone()")  # test_web_offload.py waits for the real lock
-    director.click("alone", "on")
-    director.answer("setup-passphrase", passphrase=FILM_PASSPHRASE)
+    director.user.click("lock")
+    director.at("locked")
+    director.user.open_film(FILM_PASSPHRASE)
+    director.user.click("[data-step=setup] button")
     director.click("checklist", "more-person-Ana")
     director.at("setup-person", "setup-person-silent")
     assert director.user.count("[data-does=restart]") == 1
@@ -206,33 +235,38 @@ def differing_codes_restart_a_setup_with_one_person_abroad(laptop: Laptop) -> No
     assert director.take(top / "ana.card") == ["contact"]
     director.create()
     accepted = laptop.say("ana", "trustee", "accept", director.send("person-Ana"))
-    director.click("checklist", "again")
+    director.click("checklist", "place-people")
     assert director.rows()["person-Sam"] == "wait-kit"  # an acceptance is no call
     assert director.call("Ana") == [accepted["words"]] != first
-    director.user.click("same")
+    director.end_call()
     assert director.rows()["person-Sam"] == "make-kit"
 
 
 def a_director_alone_needs_no_call(laptop: Laptop) -> None:
-    """Her checklist has no trustees, and allows a kit at once."""
+    """Her checklist has no trustees, and offers a kit at once, although she names nobody."""
     laptop.plug("RED")
     laptop.plug("BLUE")
     director = Director(laptop, Effort())
     director.start("alone", "laptop")
     assert director.user.count("#trustee-0") == 0
-    director.name_people(crew_0="Mina")
+    director.name_people()
     director.add_disks()
     director.create()
-    assert director.rows()["person-Mina"] == "make-kit"
+    director.click("checklist", "own-kit")
+    director.user.click("paper")
+    write_phrase(director.user)
+    choose_passphrase(director.user, "laptop-passphrase")
+    director.at("founded")
+    assert (laptop.home / "night.kit").exists()
 
 
 if __name__ == "__main__":
     sys.exit(run_cases("setup", [
-        trustees_and_an_editor_get_from_nothing_to_a_card,
+        trustees_and_an_editor_get_from_nothing_to_a_card, three_trustees_take_forty_clicks,
         differing_codes_restart_a_setup_with_one_person_abroad,
         a_director_alone_needs_no_call,
         every_screen_fits_and_speaks_every_language,
         axe_finds_nothing_on_any_screen
     ], short=[
-        trustees_and_an_editor_get_from_nothing_to_a_card,
+        trustees_and_an_editor_get_from_nothing_to_a_card, three_trustees_take_forty_clicks,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

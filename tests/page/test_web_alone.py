@@ -1,0 +1,170 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""One person sets up a film in the window's four steps, in a real Chromium. Prints TAP.
+
+usage: test_web_alone.py [CASE...]     as root, with SAFELIGHT and SL_SOURCE
+"""
+from __future__ import annotations
+
+import os
+import sys
+
+from laptop import NTFS, PATIENCE, Laptop, Skip, run_cases
+from setup_screens import choose_passphrase, choose_passphrases, name_disks, set_up_alone, use_disk
+from window import Window, axe_finds_nothing_on_any_screen
+from window import every_screen_fits_and_speaks_every_language
+
+
+def begin(laptop: Laptop, *disks: str) -> Window:
+    """Up to the disks' screen."""
+    for disk in disks:
+        laptop.plug(disk)
+    window = Window(laptop)
+    window.click("new-film")
+    window.click("alone")
+    return window
+
+
+def the_first_card(laptop: Laptop, window: Window, passphrase: str, *homes: str) -> None:
+    """It is safe without these sticks, and each gives it back. The laptop has only a kit."""
+    for home in homes:
+        laptop.pull(home)
+    clip = laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    window.click("on")
+    window.click(".waiting [type=submit]")
+    window.reads("A001 is safe to format", ".verdict")
+    (laptop.top / "words").write_text(passphrase)
+    for home in homes:
+        laptop.say(f"{home}/safelight", "restore", "camera/A001", f"back-{home}",
+                   "--passphrase-file=words")
+        back = next(laptop.top.glob(f"back-{home}/**/{clip.name}"))
+        assert back.read_bytes() == clip.read_bytes()
+    assert (laptop.home / "film.kit").exists() and not list(laptop.home.glob("productions/*"))
+
+
+def three_empty_disks_become_a_production(laptop: Laptop) -> None:
+    """With no stick at hand the second key is on paper."""
+    window = begin(laptop, "RED", "BLUE")
+    window.reads("Plug in one more disk.")
+    laptop.plug("OLD")
+    window.reads("just plugged in")
+    use_disk(window, "key", "OLD")
+    assert window.run("part('name-RED').value") == ""  # These disks look like partitions of one.
+    window.look("window-disks")
+    name_disks(window, {"RED": "red", "BLUE": "red"})
+    window.shows("Give each disk a different name.", ".wrong")
+    name_disks(window, {"RED": "red one", "BLUE": "blue"})
+    window.answer("film-passphrase", first="password123", twice="password123")
+    window.reads("too easy to guess")
+    window.look("film-passphrase")
+    film = choose_passphrase(window, "film-passphrase")
+    window.answer("laptop-passphrase", first=film, twice=film)
+    window.reads("Choose another one.")
+    window.look("laptop-passphrase")
+    choose_passphrase(window, "laptop-passphrase")
+    window.at("last-yes")
+    window.look("window-last-yes")
+    assert not [one for name in ("RED", "BLUE", "OLD") for one in os.listdir(laptop.top / name)]
+    window.answer("last-yes")
+    window.at("copy")
+    assert "Plug in a USB stick" in window.text() and window.count(".disk, [data-does=skip]") == 0
+    window.click("paper")
+    window.at("words")
+    words = window.text(".paper").split()
+    window.click("on")
+    window.answer("test-words", paper="\n".join(words[::-1]))
+    window.has("#at-words .wrong")
+    window.look("words")
+    window.click("on")
+    window.at("test-words")
+    window.look("test-words")
+    window.answer("test-words", paper="\n".join(words))
+    window.at("founded")
+    the_first_card(laptop, window, film, "OLD")
+
+
+def setup_refuses_a_disk_that_stores_nothing(laptop: Laptop) -> None:
+    """It warns of NTFS and goes on with it, and shows what `init` warns of."""
+    laptop.attach("FUSED", "mkfs.exfat")
+    fused = laptop.plug_through("mount.exfat-fuse", "FUSED")
+    if laptop.start("cards", "--test", fused).wait() == 0:
+        raise Skip("this version of exfat-fuse stores footage")
+    laptop.attach("WIN", *NTFS)
+    window = begin(laptop, "OLD", "RED")
+    window.reads("is plugged in, but not mounted. It is NTFS")
+    window.reads("FUSED — The disk is mounted by exfat-fuse")
+    use_disk(window, "key", "OLD")
+    use_disk(window, "film", "FUSED")
+    name_disks(window, {"FUSED": "fused", "RED": "red"})
+    window.reads("Cannot store footage: FUSED.", "h1")
+    assert "remove the package exfat-fuse" in window.text(".box .big")
+    assert not any(os.listdir(f"/media/mina/{name}") for name in ("FUSED", "OLD", "RED"))
+    laptop.pull("FUSED")
+    laptop.plug_through("ntfs-3g", "WIN")
+    window.click("again")
+    window.reads("WIN — NTFS can stay broken")
+    use_disk(window, "film", "WIN")
+    name_disks(window, {"WIN": "win"})
+    choose_passphrases(window)
+    window.reads("Use a disk formatted as exFAT", "#at-last-yes")
+    window.answer("last-yes")
+    window.reads("NTFS", "#at-copy .warning-notes")
+
+
+def the_setup_goes_on_after_a_break(laptop: Laptop) -> None:
+    """Three keepers; the stick for the copy comes when the window was closed."""
+    window = begin(laptop, "RED", "BLUE", "GREY", "OLD")
+    for use, disk in (("key", "RED"), ("key", "OLD"), ("film", "RED")):
+        use_disk(window, use, disk)
+    name_disks(window, {"RED": "red", "BLUE": "blue", "GREY": "grey"})
+    film, _ = choose_passphrases(window)
+    window.at("last-yes")
+    assert window.run("part('need').value") == "1"
+    window.run("part('need').value = 2; part('need').onchange()")
+    window.shows("A raid during a backup would take the film.", ".warning")
+    window.answer("last-yes")
+    window.at("copy")
+    window.close()
+    window.verb.wait(PATIENCE)
+    window = Window(laptop)
+    window.open_film(film)
+    window.click("[data-step=setup] button")
+    window.at("copy")
+    laptop.plug("STICK")
+    window.has("[data-does=disk-STICK]")
+    window.look("window-copy")
+    window.click("disk-STICK")
+    choose_passphrase(window, "laptop-passphrase")
+    window.at("founded")
+    the_first_card(laptop, window, film, "OLD", "STICK")
+    assert len(os.listdir(laptop.top / "GREY")) == 1
+    assert laptop.say("OLD/safelight", "status", "--passphrase-file=words")["need"] == 2
+
+
+def a_second_kit_gets_a_name_of_its_own(laptop: Laptop) -> None:
+    """The key is on two sticks. Then the kit is missing, as on another laptop."""
+    for disk in ("RED", "BLUE", "KEY", "SPARE"):
+        laptop.plug(disk)
+    window = Window(laptop)
+    film, _ = set_up_alone(window, "KEY", {"RED": "red", "BLUE": "blue"}, "SPARE")
+    assert list(laptop.top.glob("SPARE/safelight/productions/*"))
+    (laptop.home / "film.kit").unlink()
+    laptop.pull("SPARE")
+    window.click("switch-key")
+    window.click("continue-setup")
+    window.at("find-setup")
+    window.look("window-find-setup")
+    window.click("key-0")
+    window.answer("passphrase", passphrase=film)  # The setup has forgotten it.
+    choose_passphrase(window, "laptop-passphrase")
+    window.at("founded")
+    assert (laptop.home / "film-2.kit").exists()
+
+
+if __name__ == "__main__":
+    RULES = [every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]
+    sys.exit(run_cases("alone", [
+        three_empty_disks_become_a_production, setup_refuses_a_disk_that_stores_nothing,
+        the_setup_goes_on_after_a_break, a_second_kit_gets_a_name_of_its_own, *RULES,
+    ], short=[three_empty_disks_become_a_production, *RULES]))
