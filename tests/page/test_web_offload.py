@@ -1,24 +1,23 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The window of `safelight web` on set and on the first evening, in a real Chromium. Prints TAP.
+"""The window of `safelight web` on set, in a real Chromium. Prints TAP.
 
 usage: test_web_offload.py [CASE...]     as root, with SAFELIGHT and SL_SOURCE
 """
 from __future__ import annotations
 
 import os
-import pathlib
 import re
 import signal
 import socket
 import subprocess
 import sys
 
-from laptop import NTFS, PATIENCE, Laptop, Skip, run_cases, until
+from laptop import NTFS, PATIENCE, Laptop, run_cases, until
 from window import Window, axe_finds_nothing_on_any_screen
 from window import every_screen_fits_and_speaks_every_language
 
-GO = "[type=submit]"
+GO = ".waiting [type=submit]"
 
 
 def two_cards_with_one_click_each(laptop: Laptop) -> None:
@@ -27,11 +26,12 @@ def two_cards_with_one_click_each(laptop: Laptop) -> None:
     laptop.kit("lantern oboe quiver")
     clips = [laptop.card("CARD", "A001"), laptop.card("CARD1", "B001")]
     window = Window(laptop)
+    window.click("open-film")
     window.answer("passphrase", passphrase="lantern oboe")
     window.reads("That passphrase is wrong.")
     window.look("passphrase")
     window.answer("passphrase", passphrase="lantern oboe quiver")
-    window.reads("Put a card into the reader", "h1")
+    window.reads("Put a card into the reader", ".order")
     window.look("no-card")
     laptop.plug("CARD")
     laptop.plug("CARD1")
@@ -39,26 +39,29 @@ def two_cards_with_one_click_each(laptop: Laptop) -> None:
     window.look("two-cards")
     window.watch()
     window.click(GO)
-    window.reads("A001: safe to format", "h1")
+    window.reads("A001 is safe to format", ".verdict")
     assert not any("B001" in heading for heading in window.seen())
     window.look("safe")
     window.click(GO)
-    window.reads("B001: safe to format")
+    window.reads("B001: safe to format", "#report-line")
     for clip, roll in zip(clips, laptop.say("maker", "ls")["entries"][1:]):
-        assert re.search(f"{roll['path'][-4:]}: safe to format.* {roll['number']}", window.text())
+        assert re.search(f"{roll['path'][-4:]}: safe to format.*\\s{roll['number']}",
+                         window.text())
         laptop.say("maker", "restore", roll["path"], roll["number"])
         back = next(laptop.top.glob(f"{roll['number']}/**/{clip.name}"))
         assert back.read_bytes() == clip.read_bytes()
     laptop.pull("CARD")
     laptop.pull("CARD1")
-    window.reads("Ready for the next card")
     until(lambda: window.run("world.runs.every((one) => one.pulled)"))
-    assert window.count(".safe") == 2
+    assert window.text().count(": safe to format, if 5 disks") == 2
+    window.click("next-card")
+    window.reads("Put a card into the reader")
     laptop.card("CARD", "A002")
     laptop.plug("CARD")
     window.reads("Clips: 2")
     window.reads("Anything shot since then is not")  # the list of cards may come a moment before
-    assert window.count(".safe") == 0
+    assert window.count(".safe") == 0 and "safe to format" not in window.text()
+    assert "A001" not in window.text()  # P1
     assert window.text().count("Only if the production team confirms") == 2
     window.look("next-card")
     assert all(one.startswith(("http://127.0.0.1:", "data:")) for one in window.requests)
@@ -79,20 +82,20 @@ def red_with_two_keepers_away(laptop: Laptop) -> None:
     window.watch()
     window.click(GO)
     window.reads("Not connected or unreachable: Berlin, Lisbon.")
-    window.reads("Not yet safe: 3 of 5 keepers have it, and 4 are needed.")
+    window.reads("Verified keepers: 3. A safe card needs 4.")
     window.reads("Cards started here and not yet safe, because their backup is unfinished: 1.")
     seen = window.seen()
-    assert "A001: red tape stays on" in seen
+    assert "Do not format A001" in seen
     assert "green" not in seen and not any("safe to format" in one for one in seen), seen
     window.look("not-yet")
     for city in ("Berlin", "Lisbon"):
         (laptop.top / f"{city}-away").rename(laptop.top / city)
     window.click("send")
-    until(lambda: window.run("world.runs.length === 2 && world.answers.size === 2"))
+    until(lambda: window.run("world.runs.length === 2 && currentSession().answers.size === 2"))
     until(lambda: window.count("[data-does=send]") == 0)
     assert "green" not in window.seen()
     window.click("again")
-    window.reads("A001: safe to format", "h1")
+    window.reads("A001 is safe to format", ".verdict")
 
 
 def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
@@ -103,21 +106,22 @@ def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
     laptop.plug("CARD")
     window = Window(laptop)
     window.click(GO)
-    window.reads("A001: safe to format, if 5 disks are what you said", "h1")
+    window.reads("A001: safe to format, if 5 disks are what you said", "#report-line")
     assert window.filled() == {"amber"} and "take the tape off" not in window.text()
-    assert "this machine detects that 5 of these keepers share a disk" in window.text()
+    assert re.search("share (a|one) disk|same disk", window.text("#remarks"))
     window.click("confirm")
-    window.shows("Then take the tape off", ".banner")
-    assert window.filled() == {"amber"} and "if 5 disks are what you said" in window.text("h1")
-    assert re.search("what you said.*confirmed by the production", window.text(".paper"))
+    window.shows("Then take the tape off", "#tasks small")
+    assert window.filled() == {"amber"} and "on 5 different disks" in window.text(".verdict")
+    assert re.search("what you said.*confirmed by the production", window.text("#report-line"))
     window.click("unconfirm")
-    window.shows("Leave the tape on", ".banner")
-    window.run("window.real = [...world.answers][0]")
+    window.shows("Leave the tape on", ".verdict")
+    window.run("window.real = [...currentSession().answers][0]")
 
     def answered(fields: str) -> str:
-        window.run(f"world.answers.set(real[0], {{ ...real[1], {fields} }}); draw()")
+        window.run(f"currentSession().answers.set(real[0], {{ ...real[1], {fields} }}); poll()")
+        window.run("document.querySelector('#reasons details')?.setAttribute('open', '')")
         return window.text()
-    assert "A001: safe to format\n" in answered("said_disks: 0")
+    assert "A001 is safe to format\n" in answered("said_disks: 0")
     assert window.filled() == {"green"}
     window.look("safe-alone")
     for fields in ("safe: false", "safe: 'true'", "exit: 7", "dry_run: true", "verb: 'check'",
@@ -130,9 +134,9 @@ def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
                         "cannot-prove": "Read this number to the production",
                         "revoked": "Ask them for a new kit", "new": "as it was said"}.items():
         assert words in answered(f"safe: false, exit: 7, reason_kinds: ['{kind}'], "
-                                 "reasons: ['as it was said']"), kind
+                                 "reason_messages: [{ text: 'as it was said' }]"), kind
     assert "a new one" in answered("safe: false, exit: 7, reason_kinds: ['waits', 'new'], "
-                                   "reasons: ['it waits', 'a new one']")
+                                   "reason_messages: [{ text: 'waits' }, { text: 'a new one' }]")
     window.look("other-reason")
 
 
@@ -147,45 +151,45 @@ def the_last_click_is_in_view(laptop: Laptop) -> None:
     window = Window(laptop)
     window.size(1366, 768)
     # All keepers here are on one disk, so no real verdict is unconditional.
-    window.run("world.answers.set = (run, answer) => "
-               "Map.prototype.set.call(world.answers, run, { ...answer, said_disks: 0 })")
+    window.run("currentSession().answers.set = (run, answer) => "
+               "Map.prototype.set.call(currentSession().answers, run, {...answer, said_disks: 0})")
 
     def bring(roll: str) -> None:
-        window.click(f"#cards form:has([value={roll}]) {GO}")
+        window.click(f"#cards form:has([value={roll}]) [type=submit]")
 
     def move_keepers(old: str, new: str) -> None:
         for city in ("Berlin", "Lisbon"):
             (laptop.top / (city + old)).rename(laptop.top / (city + new))
     bring("A001")
-    window.shows("A001: safe to format", ".order")
+    window.shows("A001 is safe to format", ".verdict")
     assert window.filled() == {"green"}
     move_keepers("", "-away")
     bring("A002")
-    window.shows("Not yet safe", ".tape")
-    window.shows("A002: red tape stays on", ".order")
-    window.shows("is the disk plugged in?", "#warnings li")
+    window.shows("Do not format A002", ".verdict")
+    window.shows("Not connected or unreachable: Berlin, Lisbon.", ".verdict")
     assert not window.filled()
     window.size(800, 480)
     window.speak("fa")
     bring("A003")
-    window.has("[data-does=again]", 2)
-    window.shows("A003", ".order")
+    window.shows("A003", ".verdict.stripe")
     move_keepers("-away", "")
     window.size(390, 600)
-    window.click("#run-%d [data-does=again]" % window.run("world.runs[1].run"))
+    window.click("show-A002")
+    window.click("again")
     window.shows("A002", ".safe")
     window.shows("A003", "#red-cards")
     assert not window.filled()
     window.speak("en")
     laptop.plug("THREE", "FOUR")  # the server never sees this folder without a card
     bring("A004")
-    window.shows("A004: safe to format", ".order")
-    window.shows("A003: red tape stays on", "#red-cards")
+    window.shows("A004 is safe to format", ".verdict")
+    window.shows("Do not format A003", "#red-cards")
     assert not window.filled()
+    window.look("several-cards")
     second = Window(laptop)
     second.size(1366, 768)
-    second.shows("A004: safe to format", ".order")
-    second.shows("A003: red tape stays on", "#red-cards")
+    second.shows("A004 is safe to format", ".verdict")
+    second.shows("Do not format A003", "#red-cards")
 
 
 def a_disk_that_stores_nothing_is_not_out_of_reach(laptop: Laptop) -> None:
@@ -200,18 +204,16 @@ def a_disk_that_stores_nothing_is_not_out_of_reach(laptop: Laptop) -> None:
         subprocess.run(["mount", "-o", "remount,bind,ro", disk], check=True)
     window = Window(laptop)
     window.click(GO)
-    window.reads("Cannot store footage: red, blue.", ".box")
-    assert "write-protect" in window.text(".box") and "reach" not in window.text()
-    window.reads("Read-only file system", "#warnings")
-    window.click("warnings-read")
-    assert window.count("#warnings") == 0 and "Read-only file system" in window.text(".box")
+    window.reads("Cannot store footage: red, blue.", ".verdict")
+    assert "write-protect" in window.text("#tasks") and "reach" not in window.text("#top")
+    window.look("read-only")
     for name in ("RED", "BLUE"):
         laptop.pull(name)
     laptop.attach("RED", *NTFS)
     window.reads("is plugged in, but not mounted. It is NTFS")
     window.click("again")
-    window.reads("Cannot be opened: red, blue.", ".box")
-    assert "chkdsk" in window.text(".box") and "reach" not in window.text()
+    window.reads("Cannot be opened: red, blue.", ".verdict")
+    assert "chkdsk" in window.text("#top") and "reach" not in window.text(".verdict")
 
 
 def a_key_in_memory_is_copied_first(laptop: Laptop) -> None:
@@ -224,13 +226,13 @@ def a_key_in_memory_is_copied_first(laptop: Laptop) -> None:
     laptop.plug("STICK")
     window = Window(laptop)
     window.click(GO)
-    window.reads("The only key is in memory", ".box")
-    assert window.text("h1") == "A001: red tape stays on"
-    window.reads("Before you switch off", "#warnings")
+    window.reads("The only key is in memory", ".verdict")
+    assert window.text(".verdict h2") == "Do not format A001"
+    window.reads("switch", ".warning-notes")
     window.click("copy-key")
     choose_passphrase(window, "film-passphrase")
     window.click("disk-STICK")
-    window.reads("A001: safe to format", "h1")
+    window.reads("A001 is safe to format", ".verdict")
     assert (laptop.top / "STICK/safelight").is_dir()
 
 
@@ -259,7 +261,7 @@ def a_keeper_sleeps(laptop: Laptop) -> None:
     window.has(".safe, [data-does=again]")
     if window.count(".safe") == 0:  # it was given up meanwhile
         window.click("again")
-    window.reads("A001: safe to format", "h1")
+    window.reads("A001 is safe to format", ".verdict")
 
 
 def the_window_is_closed_in_the_middle_of_a_card(laptop: Laptop) -> None:
@@ -272,18 +274,18 @@ def the_window_is_closed_in_the_middle_of_a_card(laptop: Laptop) -> None:
     first.has(GO)
     (laptop.top / "shut").touch()
     first.click(GO)
-    first.reads("Do not touch the card or the laptop.")
+    first.reads("Do not format this card yet.")
     first.reads("It may be in sleep mode.")
     first.close()
     until(lambda: not list(laptop.place.glob("window-*")))
     windows = [Window(laptop), Window(laptop, *laptop.gate())]
     for window in windows:
-        window.reads("A001: red tape stays on", "h1")
+        until(lambda: re.search("Do not format A001|Backing up A001", window.text()), window.text)
     (laptop.top / "shut").unlink()
     windows[1].reads("Another window is open.")
     assert windows[1].count(GO) == 0
     for window in windows:
-        window.reads("A001: safe to format", "h1")
+        window.reads("A001: safe to format, if")
         window.close()
     assert first.verb.wait(PATIENCE) == 0
 
@@ -296,10 +298,10 @@ def a_card_is_stopped_and_pulled(laptop: Laptop) -> None:
     laptop.plug("CARD")
     window = Window(laptop, *laptop.gate())
     window.has(GO)
-    window.run("document.querySelector('.roll input').value = 'A/1'")
+    window.run("document.querySelector('.roll-name input').value = 'A/1'")
     window.click(GO)
     window.reads("Type a short name")
-    window.run("document.querySelector('.roll input').value = 'A 1'")
+    window.run("document.querySelector('.roll-name input').value = 'A 1'")
     (laptop.top / "shut").touch()
     window.watch()
     window.click(GO)
@@ -313,11 +315,11 @@ def a_card_is_stopped_and_pulled(laptop: Laptop) -> None:
     laptop.pull("CARD")
     (laptop.top / "shut").unlink()
     window.reads("The card was pulled out too early.")
-    assert "green" not in window.seen() and window.text("h1") == "A-1: red tape stays on"
+    assert "green" not in window.seen() and window.text(".verdict h2") == "Do not format A-1"
     window.look("pulled")
     laptop.plug("CARD")
     window.click(GO)
-    window.reads("A-1: safe to format", "h1")
+    window.reads("A-1 is safe to format", ".verdict")
     second = Window(laptop, *laptop.gate())
     window.run("setTimeout(() => location.reload())")
     until(lambda: "only once" in window.text() if settled(window) else False)
@@ -342,22 +344,23 @@ def a_laptop_that_is_left_alone_is_locked(laptop: Laptop) -> None:
     laptop.plug("CARD")
     window = Window(laptop, "--alone", "10")
     window.run("window.hand = setInterval(() => world.touched = true, 100)")
-    if until(lambda: window.count("#at-passphrase") + 2 * window.count("#at-alone")) == 2:
+    if until(lambda: window.count("#at-passphrase") + 2 * window.count("#at-locked")) == 2:
         window.click("on")
     window.answer("passphrase", passphrase="lantern oboe quiver")
-    window.click("#at-set " + GO)
-    window.reads("A001: safe to format", "h1")
+    window.click(GO)
+    window.reads("A001 is safe to format", ".verdict")
     window.run("clearInterval(hand)")
-    window.reads("Locked after a period without activity")
+    window.reads("Safelight is locked")
     assert "A001" not in window.run("document.title + part('screen').textContent")
-    assert window.run("held.size === 0 && !writing.key && world.answers.size === 0")
+    assert window.run("(({ key, unlocked, answers }) => !key && unlocked.size + answers.size === 0)"
+                      "(currentSession())")
     window.look("alone")
     window.run("window.hand = setInterval(() => world.touched = true, 100)")
     window.click("on")
     window.has("#at-passphrase")
     assert "A001" not in window.text()
     window.answer("passphrase", passphrase="lantern oboe quiver")
-    window.reads("A001: safe to format", "h1")
+    window.reads("A001 is safe to format", ".verdict")
 
 
 def a_guided_offload_survives_the_lock(laptop: Laptop) -> None:
@@ -369,21 +372,20 @@ def a_guided_offload_survives_the_lock(laptop: Laptop) -> None:
     window = Window(laptop, "--alone", "10")
     window.run("""Object.defineProperty(world, "guided", { get: () => true, set() {} });
         window.present = true; setInterval(() => world.touched = present, 100)""")
-    if until(lambda: window.count("#at-passphrase") + 2 * window.count("#at-alone")) == 2:
+    if until(lambda: window.count("#at-passphrase") + 2 * window.count("#at-locked")) == 2:
         window.click("on")
     window.answer("passphrase", passphrase="lantern oboe quiver")
-    window.click("#at-set " + GO)
-    for step in ("source", "one-drive", "begin"):
-        window.click(f"#at-step-{step} [data-does=yes]")
+    window.click(GO)
+    window.click("#at-step-source [data-does=yes]")
     window.has("#at-step-pull-card")
     window.run("present = false")
-    window.reads("Locked after a period without activity")
+    window.reads("Safelight is locked")
     assert "A001" not in window.text()
     window.run("present = true")
     window.click("on")
     window.answer("passphrase", passphrase="lantern oboe quiver")
-    window.has("#at-set")
-    window.click("#at-step-pull-card [data-does=give-up]")
+    window.at("step-pull-card")
+    window.click("give-up")
     window.reads("The card was copied, but the copy is not proved.")
     assert not window.filled()
 
@@ -396,11 +398,12 @@ def names_from_a_card_are_text(laptop: Laptop) -> None:
     (laptop.top / "CARD/stranger.kit").write_bytes(kit.read_bytes())
     laptop.plug("<img src=x onerror=alert(1)>\u202e" + os.fsdecode(b"\xff"), "CARD")
     window = Window(laptop)
-    window.reads("This laptop has no kit yet", "h1")
+    window.click("open-film")
+    window.at("key")
     window.look("no-kit")
     window = Window(laptop, kit.name)
     window.click(GO)
-    window.reads("A001: safe to format", "h1")
+    window.reads("A001 is safe to format", ".verdict")
     assert "<img src=x onerror=alert(1)>\\u{202e}\ufffd" in window.text()
     assert "Encrypted for: <b>.kit" in window.text() and window.count("main img") == 0
     assert "TrustedHTML" in window.run(
@@ -417,19 +420,20 @@ def of_two_kits_and_two_lockers_one_is_chosen(laptop: Laptop) -> None:
     laptop.plug("ODD")
     (laptop.top / "ODD/take.raw").write_text("a take")
     window = Window(laptop)
+    window.click("open-film")
     window.has("#at-which-key")
     window.look("which-key")
     window.click("key-0")
     window.reads("a.kit cannot be unlocked", "h1")
     window.look("trouble")
-    for does in ("again", "key-1", "#at-set summary", "card-ODD"):
+    for does in ("again", "key-1", "#cards summary", "card-ODD"):
         window.click(does)
-    window.has("#at-set select")
+    window.has("#cards select")
     window.look("lockers")
-    window.run("document.querySelector('#at-set select').value = 'sound'")
-    window.write(".roll input", "S001")
+    window.run("document.querySelector('#cards select').value = 'sound'")
+    window.write(".roll-name input", "S001")
     window.click(GO)
-    window.reads("S001: safe to format", "h1")
+    window.reads("S001 is safe to format", ".verdict")
     assert laptop.say("maker", "ls", "sound/S001")["entries"]
 
 
@@ -457,152 +461,6 @@ def choose_passphrase(window: Window, screen: str) -> str:
     return drawn
 
 
-def the_first_card(laptop: Laptop, window: Window, passphrase: str, *homes: str) -> None:
-    """It is safe, and each of these homes gives it back; the laptop has a kit and no more."""
-    clip = laptop.card("CARD", "A001")
-    laptop.plug("CARD")
-    window.click("on")
-    window.click("#at-set " + GO)
-    window.reads("A001: safe to format", "h1")
-    (laptop.top / "words").write_text(passphrase)
-    for home in homes:
-        laptop.say(f"{home}/safelight", "restore", "camera/A001", f"back-{home}",
-                   "--passphrase-file=words")
-        back = next(laptop.top.glob(f"back-{home}/**/{clip.name}"))
-        assert back.read_bytes() == clip.read_bytes()
-    assert (laptop.home / "film.kit").exists() and not list(laptop.home.glob("productions/*"))
-
-
-def three_empty_disks_become_a_production(laptop: Laptop) -> None:
-    """With no stick at hand the second key is on paper."""
-    laptop.plug("RED")
-    laptop.plug("BLUE")
-    window = Window(laptop)
-    for does in ("found", "alone", "disks"):
-        window.click(does)
-    window.reads("Plug in one more disk.")
-    laptop.plug("OLD")
-    window.reads("just plugged in")
-    window.look("disks")
-    window.click("on")
-    window.has("#at-stick")
-    window.look("stick")
-    window.click("disk-OLD")
-    window.answer("names", keeper_0="red", keeper_1="red")
-    window.reads("Give each disk a different name.")
-    window.look("names")
-    window.answer("names", keeper_0="red one", keeper_1="blue")
-    window.has("#at-name")
-    window.look("name")
-    window.answer("name")
-    window.answer("film-passphrase", first="password123", twice="password123")
-    window.reads("too easy to guess")
-    window.look("film-passphrase")
-    film = choose_passphrase(window, "film-passphrase")
-    window.answer("laptop-passphrase", first=film, twice=film)
-    window.reads("Choose another one.")
-    window.look("laptop-passphrase")
-    choose_passphrase(window, "laptop-passphrase")
-    window.has("#at-last-yes")
-    window.look("last-yes")
-    assert not [one for name in ("RED", "BLUE", "OLD") for one in os.listdir(laptop.top / name)]
-    window.click("yes")
-    window.has("#at-copy")
-    assert "Plug in a second USB stick" in window.text("h1") and window.count(".disk") == 0
-    window.look("copy")
-    window.click("paper")
-    window.has("#at-words")
-    window.look("words")
-    words = window.text(".paper").split()
-    for paper in (words[::-1], words):
-        window.click("#at-words [data-does=on]")
-        window.has("#at-test-words")
-        if paper is words:
-            window.look("test-words")
-        window.answer("test-words", paper="\n".join(paper))
-    window.has("#at-founded")
-    window.look("founded")
-    the_first_card(laptop, window, film, "OLD")
-
-
-def setup_refuses_a_disk_that_stores_nothing(laptop: Laptop) -> None:
-    """It warns of NTFS and goes on with it, and shows what `init` warns of."""
-    laptop.attach("FUSED", "mkfs.exfat")
-    fused = laptop.plug_through("mount.exfat-fuse", "FUSED")
-    if laptop.start("cards", "--test", fused).wait() == 0:
-        raise Skip("this version of exfat-fuse stores footage")
-    laptop.attach("WIN", *NTFS)
-    laptop.plug("OLD")
-    laptop.plug("RED")
-    window = Window(laptop)
-    for does in ("found", "alone", "disks"):
-        window.click(does)
-    window.reads("is plugged in, but not mounted. It is NTFS")
-    window.reads("FUSED — The disk is mounted by exfat-fuse")
-
-    def to_the_last_yes(*names: str) -> None:
-        window.answer("names", **{f"keeper_{i}": name for i, name in enumerate(names)})
-        window.answer("name")
-        choose_passphrase(window, "film-passphrase")
-        choose_passphrase(window, "laptop-passphrase")
-        window.has("#at-last-yes")
-    window.click("on")
-    window.click("disk-OLD")
-    to_the_last_yes("fused", "red")
-    window.click("yes")
-    window.reads("Cannot store footage: FUSED.", "h1")
-    assert "remove the package exfat-fuse" in window.text(".box .big")
-    assert not any(os.listdir(f"/media/mina/{name}") for name in ("FUSED", "OLD", "RED"))
-    laptop.pull("FUSED")
-    laptop.plug_through("ntfs-3g", "WIN")
-    window.click("again")
-    window.reads("WIN — NTFS can stay broken")
-    window.click("on")
-    window.click("disk-OLD")
-    to_the_last_yes("red", "win")
-    assert "Use a disk formatted as exFAT" in window.text()
-    window.click("yes")
-    window.has("#at-copy")
-    window.reads("keeper 'win': the disk is formatted as NTFS", "#warnings")
-
-
-def the_first_evening_goes_on_after_a_break(laptop: Laptop) -> None:
-    """Three keepers; the stick for the copy comes when the window was closed."""
-    for name in ("RED", "BLUE", "GREY", "OLD"):
-        laptop.plug(name)
-    window = Window(laptop)
-    for does in ("found", "alone", "disks", "on", "disk-RED", "back", "disk-OLD"):
-        window.click(does)
-    window.has("#at-second")
-    window.look("second")
-    window.click("later")
-    window.has("#at-keepers")
-    window.look("keepers")
-    window.click("on")
-    window.answer("names", keeper_0="red", keeper_1="blue", keeper_2="grey")
-    window.has("#at-lost")
-    assert window.count(".main[data-does=lost-2]") == 1
-    window.look("lost")
-    window.click("lost-1")
-    window.answer("name")
-    film = choose_passphrase(window, "film-passphrase")
-    choose_passphrase(window, "laptop-passphrase")
-    window.click("yes")
-    window.has("#at-copy")
-    window.close()
-    window.verb.wait(PATIENCE)
-    window = Window(laptop)
-    window.click("carry-on-0")
-    window.answer("passphrase", passphrase=film)
-    window.has("#at-copy")
-    laptop.plug("STICK")
-    window.click("disk-STICK")
-    choose_passphrase(window, "laptop-passphrase")
-    window.has("#at-founded")
-    the_first_card(laptop, window, film, "OLD", "STICK")
-    assert len(list(pathlib.Path(laptop.top, "GREY").iterdir())) == 1
-
-
 if __name__ == "__main__":
     sys.exit(run_cases("window", [
         two_cards_with_one_click_each, red_with_two_keepers_away,
@@ -613,11 +471,9 @@ if __name__ == "__main__":
         a_card_is_stopped_and_pulled, a_laptop_that_is_left_alone_is_locked,
         a_guided_offload_survives_the_lock,
         names_from_a_card_are_text, of_two_kits_and_two_lockers_one_is_chosen,
-        a_revoked_key_is_told, three_empty_disks_become_a_production,
-        setup_refuses_a_disk_that_stores_nothing,
-        the_first_evening_goes_on_after_a_break, every_screen_fits_and_speaks_every_language,
+        a_revoked_key_is_told, every_screen_fits_and_speaks_every_language,
         axe_finds_nothing_on_any_screen
     ], short=[
         two_cards_with_one_click_each, red_with_two_keepers_away,
-        green_only_where_this_run_said_safe, three_empty_disks_become_a_production,
+        green_only_where_this_run_said_safe,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

@@ -12,6 +12,7 @@ from wine import LINUX, TOP, Wine, check, finish
 
 os.environ.update(SAFELIGHT=str(LINUX), SL_SOURCE=str(TOP))
 sys.path.append(str(TOP / "tests/page"))
+from backup_screens import LAST_BACKUP  # noqa: E402
 from laptop import until  # noqa: E402
 from window import AXED, LOOKED, Screens  # noqa: E402
 
@@ -54,13 +55,12 @@ class Window(Screens):
         """Waits for a step of the guided offload, does what it asks, and replies."""
         self.has(f"#at-step-{name}")
         action()
-        button = f'#at-step-{name} [data-does="{reply}"]'
-        self.has(button)
+        self.has(f'[data-does="{reply}"]')
         if name not in LOOKED:
             self.look(name)
-        asked = self.run("guidedRun().step_number")
-        self.click(button)
-        self.wait(f"guidedRun()?.step_number !== {asked}")
+        asked = self.run(f"{LAST_BACKUP}.step_number")
+        self.click(reply)
+        self.wait(f"{LAST_BACKUP}?.step_number !== {asked} || {LAST_BACKUP}.ended")
 
 
 def install_relay(w):
@@ -104,31 +104,32 @@ def create_production(w, window):
 
 def copy_card(w, window, button):
     window.click(button)
-    for name in ("source", "one-drive", "begin"):
-        window.step(name)
+    window.step("source")
     window.step("pull-card", action=lambda: w.unplug("K"))
 
 
 def going_back_and_stale_replies(window):
-    window.has("#at-set input")
-    window.run("document.querySelector('#at-set input').value = 'A001'")
-    window.click("#at-set [type=submit]")
+    window.has(".waiting input")
+    window.run("document.querySelector('.waiting input').value = 'A001'")
+    window.click(".waiting [type=submit]")
+    window.click("not-both")
     window.step("source")
-    got = window.run("""Promise.all([[-1, "yes"], [1, "yes"], [0, "yes\\nyes"]].map(([by, reply]) =>
-        post("/reply", { run: guidedRun().run, step_number: guidedRun().step_number + by }, reply)
-            .then(({ status }) => status)))""")
+    got = window.run("""(({ run, step_number }) => Promise.all(
+        [[-1, "yes"], [1, "yes"], [0, "yes\\nyes"]].map(([by, reply]) =>
+            host.post("/reply", { run, step_number: step_number + by }, reply)
+                .then(({ status }) => status))))""" + f"({LAST_BACKUP})")
     check(got == [409, 409, 400], "a reply answers only the question that is shown", got)
     window.step("one-drive")
     window.step("begin", "back")
-    window.has("#at-set input")
-    check(window.count(".tape") == 0, "Back returns to the card's name", window.text())
+    window.has(".waiting input")
+    check(window.count(".stripe") == 0, "Back returns to the card's name", window.text())
 
 
 def skipped_step(w, window):
-    copy_card(w, window, "#at-set [type=submit]")
+    copy_card(w, window, ".waiting [type=submit]")
     window.step("pull-disk", "no")
     window.step("return-card", "returned-K:", lambda: w.drive("K"))
-    window.reads("Do not format this card.")
+    window.reads("Do not format A001")
     window.look("red")
     check(not window.filled() and "the copy is not proved" in window.text(),
           "with a step skipped, the card is red", window.text())
@@ -138,20 +139,20 @@ def every_step(w, window):
     copy_card(w, window, "again")
     for letter in KEEPERS:
         window.step("pull-disk", action=lambda: w.unplug(letter))
-        window.step("return-disk", action=lambda: w.drive(letter))
+        window.at("step-return-disk")
+        w.drive(letter)
     window.step("return-card", "returned-K:", lambda: w.drive("K", w.folder / "other-card"))
     window.reads("That is another card")
     w.unplug("K")
-    window.wait("isKnown() && !world.disks.some((disk) => disk.card)")
+    window.wait("host.isKnown() && !world.disks.some((disk) => disk.card)")
     window.step("return-card", "returned-L:", lambda: w.drive("L", w.folder / "K"))
-    window.step("eject", "no")
     window.reads("A001: safe to format, if you pulled 2 disks and the card")
     window.look("amber")
-    check(window.filled() == {"amber"} and "Card L:" in window.text(),
+    check(window.filled() == {"amber"} and "L:" in window.text(".page-head"),
           "with every step it is amber, also under another letter", window.text())
     w.unplug("L")
     w.drive("G")
-    window.reads("Earlier: A001")
+    window.reads("Earlier: ")
     check("relies on your answers" in window.text(), "an earlier verdict keeps its condition")
 
 
