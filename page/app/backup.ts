@@ -28,21 +28,34 @@ import { goTo } from "../ui/shell/places";
 import { cardListing, chooseCardAgain, forgetCard, mountCard } from "./backup_card";
 import { folderChooser } from "./folder_screens";
 import { type Folder, folders } from "./folders";
-import { addJobs } from "./job_table";
 import { hostRun } from "./jobs";
 import { allowWriting } from "./offline";
 import { removeFolder, setFolder } from "./runner";
 
-addJobs({ "status": { is: ["READS"] } });
+function newChoosers() {
+    return {
+        journey: stage.journey,
+        card: folderChooser({ list: true }, (card) =>
+            goTo("backup", (key) => startCard(card, key))),
+        returnedCard: folderChooser({ list: true }, takeReturnedCard),
+        disk: folderChooser({ write: true, refuse: (disk) => disk.keepers === 0 &&
+            say(_("No keeper was found in %s."), disk.name) }, takeDisk),
+    };
+}
 
 const choosing = sessionState(() => ({
     /** The name and locker of the last card, until the user goes on to another. */
     proposed: {} as Partial<RollChoice>,
-    card: folderChooser({ list: true }, (card) => goTo("backup", (key) => startCard(card, key))),
-    returnedCard: folderChooser({ list: true }, takeReturnedCard),
-    disk: folderChooser({ write: true, refuse: (disk) => disk.keepers === 0 &&
-        say(_("No keeper was found in %s."), disk.name) }, takeDisk),
+    choosers: newChoosers(),
 }));
+
+/** A chooser keeps its last complaint, so each visit of the screen gets new ones. */
+function choosers() {
+    const state = choosing();
+    if (state.choosers.journey !== stage.journey)
+        state.choosers = newChoosers();
+    return state.choosers;
+}
 
 /**
  * An offload saves its progress beside the kit. Of some disks the commands see only the keepers and
@@ -163,7 +176,7 @@ function retry(one: Run) {
 }
 
 function newCards(_key: Key, alone: boolean) {
-    const { card, proposed: { roll } } = choosing();
+    const { card } = choosers(), { roll } = choosing().proposed;
     return alone && emptyReader(
         roll ? say(_("Choose the card %s again"), roll) : _("Put a card into the reader"),
         soft(_("Choose the card itself, not a folder on it.")), card(_("Choose the card")));
@@ -184,9 +197,9 @@ export const backupHost: BackupHost = {
     firstCard, newCards, close, retry, reply, readStatus,
     waitingCards: () => [],
     listing: cardListing,
-    diskChooser: (kind) => choosing().disk(_("Choose the disk"), kind),
+    diskChooser: (kind) => choosers().disk(_("Choose the disk"), kind),
     returnedCardChooser: (one) =>
-        choosing().returnedCard(isFolder(one) ? undefined : _("Choose the card")),
+        choosers().returnedCard(isFolder(one) ? undefined : _("Choose the card")),
     copyPace: [30e6, 15e6],
     readPace: [120e6, 40e6],
 };

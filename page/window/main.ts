@@ -72,7 +72,7 @@ async function main() {
 
 // For the tests, which drive the page through the browser's debugging protocol.
 Object.assign(globalThis, {
-    host: windowHost, part, poll, world,
+    host: windowHost, currentSession: () => session, part, poll, world,
     kitLocker, offloadLockers, writers, sessionKey: () => session.key,
 });
 

@@ -230,8 +230,8 @@ def a_key_in_memory_is_copied_first(laptop: Laptop) -> None:
     assert window.text(".verdict h2") == "Do not format A001"
     window.reads("switch", ".warning-notes")
     window.click("copy-key")
-    choose_passphrase(window, "film-passphrase")
     window.click("disk-STICK")
+    choose_passphrase(window, "film-passphrase")
     window.reads("A001 is safe to format", ".verdict")
     assert (laptop.top / "STICK/safelight").is_dir()
 

@@ -12,12 +12,13 @@ import { problemOf } from "../core/messages";
 import { big, listPanel, pill, progressBar, row, tile } from "../core/parts";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft } from "../core/progress";
-import { draw, stage } from "../core/screen";
+import { draw, go, stage } from "../core/screen";
 import { session, sessionState } from "../core/session";
 import { type Status } from "../core/status";
 import { facts, named, percent, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Run, world } from "../core/world";
+import { goTo } from "../shell/places";
 import { adviceFor } from "./advice";
 import { type Verdict } from "./answers";
 import { showCard } from "./backup";
@@ -50,14 +51,21 @@ export function unfinishedCards() {
     return checked().status?.unfinished ?? 0;
 }
 
+async function chooseDisks() {
+    await host.chooseKeepers(true);
+    goTo("backup");
+}
+
 /** Names a missing disk before the user begins. */
 export function keeperShelf() {
     const { status } = checked();
     return status && (status.exit !== 0 ? make("div card stack", {}, problemOf(status))
         : [make("div disks", { id: "backup-keepers" }, status.keepers.filter((to) => !to.lost)
             .map((to) => make("div disk", {}, tile(to.far ? "globe" : "disk"),
-                make("b grow", {}, named(to.name)), to.away
-                    ? pill(_("Not connected"), "alert", "warn") : pill(_("Connected"), "check")))),
+                make("div grow", {}, make("b", {}, named(to.name)), !to.away
+                    ? pill(_("Connected"), "check") : pill(_("Not connected"), "alert", "warn"))))),
+        world.choosesDisks && status.keepers.some((to) => to.away && !to.lost && !to.far) &&
+            actions(button("more-disks", _("Choose another disk"), () => go(chooseDisks), "link")),
         warningNotes(status, "keeper-unreachable", "keeper-missing", "no-keeper-reachable")]);
 }
 

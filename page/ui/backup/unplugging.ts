@@ -19,7 +19,7 @@ import { replyButton } from "./questions";
 
 interface Instruction {
     title: Content;
-    text: Content;
+    text?: Content;
     /** Appears if the command did not see the step happen. */
     problem?: string;
 }
@@ -32,21 +32,20 @@ function instructionFor(step: Step): Instruction {
         text: _("Copying is finished. Now Safelight proves that the copies are really on the disks."),
         problem: _("The files can still be read. Did you pull out something else?") };
     case "pull-disk":
-        return { title: say(_("Eject the disk %s, and pull out its cable"), step.keepers[0]),
+        return { title: say(_("Eject the disk “%s”, and pull out its cable"), step.keepers[0]),
             text: _("One disk at a time, in any order. Leave the USB stick with your key or kit plugged in."),
             problem: _("None of these keepers has disappeared. Try another disk.") };
     case "return-disk":
-        return { title: say(_("Plug the disk %s in again"), listed(step.keepers)),
+        return { title: say(_("Plug the disk “%s” in again"), listed(step.keepers)),
             text: _("Safelight continues by itself when the disk is back.") };
     default:
         return { title: step.card ? _("Put the same card in again, and choose it")
             : _("Plug the phone or stick in again, and choose the same folder"),
-        text: _("Safelight reads everything back. You can walk away."),
         problem: _("That is another card or folder, or its files have changed.") };
     }
 }
 
-export function howToEject() {
+function howToEject() {
     return folded(_("How to eject"),
         make("p", {}, _("Windows: right-click on the drive in File Explorer, and choose “Eject”.")),
         world.choosesDisks &&

@@ -121,6 +121,12 @@ function messagePanel(id: string, title: string, content: Content) {
     return make("section card stack", { id }, make("h2", {}, title), content);
 }
 
+function remarksPanel(answer: Verdict) {
+    const remarks = (answer.remark_messages ?? [])
+        .filter((message) => !hasKind(message, ...EXPLAINED_REMARKS));
+    return remarks.length > 0 && messagePanel("remarks", _("Remarks"), messageList(remarks));
+}
+
 /** Advice covers one reason at most, so all of the command's reasons are shown too. */
 function redView(one: Run, answer: Verdict) {
     const [cause, ...steps] = adviceFor(one, answer), keepers = keepersOfRun(one);
@@ -133,16 +139,14 @@ function redView(one: Run, answer: Verdict) {
                 Boolean(one.pulled) && isGuided(one) && [_("Put the card in again.")],
                 ...steps.filter(Boolean).map((step) => [step]), ejectTask(one)),
             needsDisk && actions(
-                button("other-disk", _("Add or replace a disk"), () => goTo("keepers")))),
-        make("div col", {}, keeperResults(one, answer),
+                button("other-disk", _("Add or replace a disk"), () => goTo("keepers"))),
             messagePanel("reasons", _("Why it is not safe"), answer.reason_messages?.length
-                ? messageList(answer.reason_messages) : problemOf(answer))))];
+                ? messageList(answer.reason_messages) : problemOf(answer))),
+        make("div col", {}, keeperResults(one, answer), warningNotes(one), remarksPanel(answer)))];
 }
 
 export function verdictView(one: Run, answer: Verdict, key: Key) {
     const red = colourOf(one) === "red";
-    const remarks = (answer.remark_messages ?? [])
-        .filter((message) => !hasKind(message, ...EXPLAINED_REMARKS));
     return [pageHead(say(_("Card %s"), rollOf(one)), runFacts(one),
         !red && button("send-abroad", _("Send abroad"), () => goTo("keepers", sendAbroad)),
         button("next-card", _("Back up another card"), () => leaveCard(one), red ? "" : "main"),
@@ -150,8 +154,6 @@ export function verdictView(one: Run, answer: Verdict, key: Key) {
     redCardsStripe(one),
     make("div stack", { id: red ? "at-not-safe" : "at-safe" }, red ? redView(one, answer)
         : [safeBox(one, answer), make("div two verdict-panels", {}, safeTasks(one, answer),
-            make("div col", {}, warningNotes(one), keeperResults(one, answer), remarks.length > 0 &&
-                messagePanel("remarks", _("Remarks"), messageList(remarks))))],
-    red && [warningNotes(one),
-        remarks.length > 0 && messagePanel("remarks", _("Remarks"), messageList(remarks))])];
+            make("div col", {}, warningNotes(one), remarksPanel(answer),
+                keeperResults(one, answer)))])];
 }
