@@ -4,6 +4,7 @@
 // a worker, and shows the results.
 
 import { part } from "../common/basics";
+import { save } from "../common/hand_on";
 import { _, translate } from "../common/language";
 import { type Host } from "../ui/core/host";
 import { details } from "../ui/core/messages";
@@ -97,7 +98,7 @@ Object.assign(globalThis, {
     host: appHost, part, poll, world,
     confirmSafeBrowsingOff, engine, mayWrite, removeFolder, setFolder, startCommand, unpacked,
     addFolder, clipLimits, stayAwake,
-    guard, guardWork, keeperPresent, warnOfClosing,
+    guard, guardWork, keeperPresent, save, warnOfClosing,
 });
 
 main();

@@ -29,7 +29,7 @@ function append(element: Element, content: Content) {
 
 function fill<T extends Element>(element: T, classes: string[], attributes: Attributes,
     content: Content): T {
-    element.classList.add(...classes.filter(Boolean));
+    classes.filter(Boolean).forEach((name) => element.classList.add(name));
     for (const [name, value] of Object.entries(attributes))
         if (EVENTS.includes(name))
             Reflect.set(element, name, value);

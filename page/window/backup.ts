@@ -161,6 +161,3 @@ export const backupHost: BackupHost = {
     copyPace: [120e6, 30e6],
     readPace: [200e6, 60e6],
 };
-
-// Only until the old setup is replaced.
-export const onSet = () => goTo("backup"), writing = {};

@@ -108,7 +108,7 @@ def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
     window.click(GO)
     window.reads("A001: safe to format, if 5 disks are what you said", "#report-line")
     assert window.filled() == {"amber"} and "take the tape off" not in window.text()
-    assert re.search("share (a|one) disk|same disk", window.text("#remarks"))
+    assert "Some keepers seem to be on one disk" in window.text("#remarks")
     window.click("confirm")
     window.shows("Then take the tape off", "#tasks small")
     assert window.filled() == {"amber"} and "on 5 different disks" in window.text(".verdict")
@@ -228,7 +228,7 @@ def a_key_in_memory_is_copied_first(laptop: Laptop) -> None:
     window.click(GO)
     window.reads("The only key is in memory", ".verdict")
     assert window.text(".verdict h2") == "Do not format A001"
-    window.reads("switch", ".warning-notes")
+    window.reads("Send the waiting data first", ".warning-notes")
     window.click("copy-key")
     window.click("disk-STICK")
     choose_passphrase(window, "film-passphrase")

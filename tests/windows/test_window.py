@@ -18,6 +18,9 @@ from window import AXED, LOOKED, Screens  # noqa: E402
 
 CLIP = "DCIM/100CANON/MVI_0001.MP4"
 KEEPERS = "EF"
+# The header of the page's next request.
+AUTHORIZATION = """new Promise((done) => { const real = fetch; fetch = (route, request) => {
+    fetch = real; done(request.headers.Authorization); return real(route, request); }; })"""
 
 
 class Window(Screens):
@@ -42,7 +45,7 @@ class Window(Screens):
         """Sends a request with this window's own key."""
         connection = http.client.HTTPConnection(address)
         connection.request("POST" if body else "GET", target, body,
-                           {"Host": self.host, "Authorization": "Bearer " + self.run("world.key")})
+                           {"Host": self.host, "Authorization": self.run(AUTHORIZATION)})
         return connection.getresponse().status
 
     def choose_passphrase(self, screen):
@@ -158,8 +161,11 @@ def every_step(w, window):
 
 def other_screens(w, window, passphrase):
     edit = w.drive("M")
-    window.click("theFilm")
-    window.answer("passphrase", passphrase=passphrase)
+    window.click("switch-key")
+    window.click("#at-which-key .choice:has(.icon-key)")
+    if window.screen() == "passphrase":
+        window.answer("passphrase", passphrase=passphrase)
+    window.place("footage")
     window.click("clip")
     window.reads("this window cannot play clips")
     window.look("no-mount")
@@ -189,8 +195,12 @@ def checklist(window):
 
 
 def kill_and_restart(w, window, passphrases):
-    size = window.run("""begin("trustee-page", {}).then(async (job) =>
-        await ending(job) && (await outputOf(job)).size)""")
+    size = window.run("""(async () => {
+        const job = JSON.parse(
+            (await host.post("/run", { errand: "trustee-page", session: world.session })).text);
+        while ((await host.post("/answer", job)).status === 202)
+            await new Promise((done) => setTimeout(done, 100));
+        return (await host.outputOf(job)).size; })()""")
     window.program.kill()
     window.program.wait()
     window.report.unlink()

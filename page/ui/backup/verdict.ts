@@ -30,7 +30,7 @@ import { keeperResults, keepersOfRun, refusalOf } from "./keeper_rows";
 import { unfinishedCards } from "./overview";
 
 /** The screen says these in its own way. */
-const EXPLAINED_REMARKS = ["not-ejected", "unplugging-claimed"];
+const EXPLAINED_REMARKS = ["eject-disks", "unplugging-claimed"];
 
 function verdictBox(look: string, sign: Icon, title: Content, ...text: Content[]) {
     return make("section row verdict " + look, { role: "status" }, icon(sign),
