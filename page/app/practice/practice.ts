@@ -5,7 +5,9 @@
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
+import { guidedRun, stepOf } from "../../ui/backup/cards";
 import { button } from "../../ui/core/controls";
+import { host } from "../../ui/core/host";
 import { resultOf } from "../../ui/core/jobs";
 import { problemOf } from "../../ui/core/messages";
 import { heading } from "../../ui/core/parts";
@@ -32,7 +34,7 @@ function hasSucceeded(job: string) {
 }
 
 function currentLesson() {
-    if (progress.lesson === "backup" && hasSucceeded("offload"))
+    if (progress.lesson === "backup" && hasSucceeded("guided-offload"))
         progress.lesson = "lose";
     if (progress.lesson === "restore" && hasSucceeded("restore"))
         progress.lesson = "done";
@@ -52,18 +54,19 @@ function loseDisk() {
     goTo("keepers");
 }
 
-/** Does what a running backup asks the user to do with the card and the disks. */
+/** Does what a running backup asks the user to do with the card or a disk. */
 function handsButton() {
-    const steps = world.runs.find((one) => one.errand === "offload" && !one.ended)?.steps ?? [];
-    const pulling = steps[steps.length - 1]?.step.startsWith("pull-");
-    const inUse = simulatedDisks.filter((disk) => disk.state === "connected" &&
-        folders().some((one) => one.name === disk.name && (one.card || one.keepers > 0)));
-    const unplugged = simulatedDisks.filter((disk) => disk.state === "unplugged");
-    if (pulling)
-        return inUse.length > 0 && button("practice-unplug", _("Unplug the card and the disks"),
-            () => move(inUse, "unplugged"));
-    return unplugged.length > 0 && button("practice-plug", _("Plug them back in"),
-        () => move(unplugged, "connected"));
+    const backup = guidedRun(), step = backup && stepOf(backup);
+    const pulling = step?.step.startsWith("pull-");
+    const isMeant = (disk: SimulatedDisk) => !step || (step.step.endsWith("-card")
+        ? folders().some((one) => one.card && one.name === disk.name)
+        : step.keepers.includes(disk.name));
+    const disks = simulatedDisks.filter((disk) =>
+        disk.state === (pulling ? "connected" : "unplugged") && isMeant(disk));
+    const names = disks.map((disk) => disk.name).join(", ");
+    return disks.length > 0 && (pulling
+        ? button("practice-unplug", say(_("Unplug %s"), names), () => move(disks, "unplugged"))
+        : button("practice-plug", say(_("Plug in %s"), names), () => move(disks, "connected")));
 }
 
 function instruction(lesson: Lesson) {
@@ -71,7 +74,7 @@ function instruction(lesson: Lesson) {
         prepare: "",
         backup: _("First, back up the sample card. Leave real cards and disks alone."),
         lose: _("The sample is backed up. Now see what a lost disk costs."),
-        restore: say(_("%s is lost. Open Footage, and save the film for the editor."), LOST_DISK),
+        restore: say(_("%s is lost. Open Footage, and save the roll."), LOST_DISK),
         done: _("You lost a disk, and got the film back. Try anything else here."),
     }[lesson];
 }
@@ -87,6 +90,7 @@ export function practiceBar() {
 
 export async function startPractice() {
     replaceFileDialogs();
+    host.footage.isPrivate = true; // The sample clips are no secret.
     moment(() => _("Preparing the practice disks"));
     const failure = await makePracticeProduction();
     if (failure)
