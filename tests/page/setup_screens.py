@@ -113,8 +113,8 @@ class CountedWindow(Window):
 
 
 def manual_pictures(window: Window, name: str) -> None:
-    """Writes the pictures of docs/pictures into $SL_PICTURES/manual, with 64 colours."""
-    folder = pathlib.Path(os.environ["SL_PICTURES"], "manual")
+    """Writes the pictures of docs/pictures into $SL_MANUAL, with 64 colours."""
+    folder = pathlib.Path(os.environ["SL_MANUAL"])
     folder.mkdir(exist_ok=True)
     window.size(1366, 2000)
     for language in ("fa", "ar", "fr", "en"):
@@ -141,7 +141,7 @@ class User(Steps):
     def at(self, screen: str, name: str = "") -> None:
         self.user.has(f"#at-{screen}")
         name = name or screen
-        if name in MANUAL and name not in LOOKED and "SL_PICTURES" in os.environ:
+        if name in MANUAL and name not in LOOKED and "SL_MANUAL" in os.environ:
             manual_pictures(self.user, MANUAL[name])
         if name.startswith(("setup-", "checklist", "situation", "key-folder")):
             super().at(screen, name)
