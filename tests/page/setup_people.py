@@ -44,10 +44,10 @@ class Trustee(TrusteePage):
         super().__init__(browser, page.parent / "downloads", name)
         self.page, self.effort = page, effort
 
-    def go(self, journey: str) -> None:
+    def restart(self) -> None:
         self.browser.open(self.page)
-        self.browser.wait("!document.getElementById('page').hidden")
-        super().go(journey)
+        self.browser.wait("document.getElementById('page')?.hidden === false")
+        self.shown("start")
 
     def press(self, button: str) -> None:
         self.effort.clicks["trustees"] += 1

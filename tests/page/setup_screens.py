@@ -175,10 +175,11 @@ class Director(User):
         self.user.has("#at-setup-people")
 
     def name_people(self, **names: str) -> None:
-        """By line of the form: trustee_0="Ana"."""
+        """By line of the form: trustee_0="Ana". The disks follow."""
         for line, name in names.items():
             self.user.write("#" + line.replace("_", "-"), name)
         self.answer("setup-people")
+        self.add_disks()
 
     def kill(self) -> None:
         """Ends the window's server without warning, and then its browser."""
@@ -199,7 +200,7 @@ class Director(User):
         """The large box must stand for this row."""
         self.at("checklist", variant)
         assert self.user.count(f"[data-row={row}][aria-current]") == 1, (row, self.user.text())
-        assert self.user.text("#next-step h2") == self.user.text(f"[data-does={row}]")
+        assert self.user.text("#setup-next h2") == self.user.text(f"[data-does={row}]")
 
     def do_next(self, row: str) -> None:
         """Clicks the main button, which must stand for this row."""
@@ -238,7 +239,6 @@ class Director(User):
 
     def add_disks(self) -> None:
         """RED and BLUE, which must be the only ones on offer."""
-        self.click("checklist", "add-disks")
         self.at("setup-disks")
         assert self.user.count(".uses button") == 2
         name_disks(self.user, {"RED": "red", "BLUE": "blue"})

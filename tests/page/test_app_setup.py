@@ -40,10 +40,10 @@ def alone_from_nothing_to_the_first_verdict(film):
     """The key's stick is away during the backup, and the kit's passphrase does not open it."""
     steps, user = film.steps, film.user
     key, kit, *disks = begin_alone(film, "mina")
-    steps.at("disks", "disks-empty")
+    steps.at("disks")
     for folder in (key, kit, *disks):
         user.pick_folder(folder)
-    steps.confirm("disks")
+    steps.confirm("disks", name="disks-chosen")
     passphrases = choose_passphrases(user)
     steps.at("last-yes")
     assert user.run("part('need').value") == "1"
@@ -115,7 +115,7 @@ def alone_with_pulled_disks_a_lock_and_a_reload(film):
 
 
 def send(film, row, name):
-    film.user.has(f"#next-step[data-step={row}]")
+    film.user.has(f"#setup-next[data-step={row}]")
     film.steps.click("checklist", "save")
     file = film.steps.downloads / name
     until(lambda: file.exists() and file.stat().st_size, film.user.text)
@@ -154,6 +154,7 @@ def the_checklist_leads_to_a_kit_that_works(film):
     user.drop_folders(film.stick("director"))
     user.answer("film-passphrase", first=PASSPHRASE, twice=PASSPHRASE)
     user.answer("setup-people", trustee_0="ana", crew_0="sara")
+    steps.click("setup-disks", "back")
     for name, disk in disks.items():
         disk.mkdir(parents=True)
         steps.click("checklist", "add-disks")

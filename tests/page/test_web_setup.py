@@ -36,8 +36,7 @@ def saved_mail(file: pathlib.Path) -> pathlib.Path:
 
 
 def add_keepers(director: Director, top: pathlib.Path, stack: contextlib.ExitStack) -> None:
-    """Two disks, an SFTP server, and two friends' keep:// servers."""
-    director.add_disks()
+    """An SFTP server, and two friends' keep:// servers."""
     folder = stack.enter_context(server("sshd", top / "archive"))
     director.click("checklist", "add-server")
     # Without the label, it would count as one keeper with the other servers on this machine.
@@ -174,7 +173,6 @@ def three_trustees_take_forty_clicks(laptop: Laptop) -> None:
     for name in names:
         director.send(f"person-{name}")
         laptop.say(name, "trustee", "new", "--name", name, f"--out={name}.card", "--no-passphrase")
-    director.add_disks()
     assert director.take(*(laptop.top / f"{name}.card" for name in names)) == ["contact"] * 3
     director.create()
     assert director.user.text("#places [aria-current]") == "People"
@@ -210,7 +208,6 @@ def differing_codes_restart_a_setup_with_one_person_abroad(laptop: Laptop) -> No
     director.click("checklist", "more-person-Ed", "checklist-refused")
     director.click("setup-person", "remove")
     director.click("setup-remove", "yes")
-    director.add_disks()
     director.create()
     director.send("person-Ana")
     director.at("checklist")
@@ -250,7 +247,6 @@ def a_director_alone_needs_no_call(laptop: Laptop) -> None:
     director.start("alone", "laptop")
     assert director.user.count("#trustee-0") == 0
     director.name_people()
-    director.add_disks()
     director.create()
     director.click("checklist", "own-kit")
     director.user.click("paper")

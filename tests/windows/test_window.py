@@ -14,6 +14,7 @@ os.environ.update(SAFELIGHT=str(LINUX), SL_SOURCE=str(TOP))
 sys.path.append(str(TOP / "tests/page"))
 from backup_screens import LAST_BACKUP  # noqa: E402
 from laptop import until  # noqa: E402
+from setup_screens import choose_passphrases, name_disks, use_disk  # noqa: E402
 from window import AXED, LOOKED, Screens  # noqa: E402
 
 CLIP = "DCIM/100CANON/MVI_0001.MP4"
@@ -86,16 +87,18 @@ def guard(window):
 
 
 def create_production(w, window):
-    for does in ("found", "alone", "disks", "on", "disk-G:", "disk-H:"):
-        window.click(does)
-    window.has("#at-names")
-    window.look("names")
+    window.click("new-film")
+    window.click("alone")
+    use_disk(window, "key", "G:")
+    use_disk(window, "copy", "H:")
+    window.look("disks")
     check("E: RED" in window.text() and "/media" not in window.text(),
           "a disk is shown by its letter and label", window.text())
-    window.answer("names", keeper_0="red", keeper_1="blue")
-    window.answer("name", name="film")
-    passphrases = [window.choose_passphrase(f"{which}-passphrase") for which in ("film", "laptop")]
-    window.click("yes")
+    disks = window.run("world.disks.map((disk) => disk.name).filter((name) => /^[EF]:/.test(name))")
+    name_disks(window, dict(zip(sorted(disks), ("red", "blue"))))
+    passphrases = choose_passphrases(window)
+    window.answer("last-yes", name="film")
+    window.click("skip")
     window.has("#at-founded")
     check(all((w.folder / letter / "safelight").is_dir() for letter in "GH"),
           "the production is created, with its key on two sticks")

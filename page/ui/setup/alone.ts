@@ -101,8 +101,8 @@ function lossChoice(plan: FilmPlan) {
     small(say(_("Each stores about %s percent of the film's size."), Math.ceil(100 / plan.need))),
     plan.need > plan.proposedNeed || all === 2
         ? warning(_("A raid during a backup would take the film."))
-        : big(say(_("With %1$s, keep %2$s of the disks up to date in another place."),
-            all - plan.need, plan.need)),
+        : big(say(_("To survive a raid, keep %s of the disks up to date in another place."),
+            plan.need)),
     oneKeeperWarning(plan.need)];
 }
 

@@ -8,6 +8,7 @@ import { _ } from "../../common/language";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { listPanel, pageHead, pill, row, small, soft, tile, warning } from "../core/parts";
+import { moment } from "../core/screen";
 import { listed, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { dropZone } from "../people/drop";
@@ -33,17 +34,18 @@ function checklistRow({ id, sign, title, about, next, state, more }: SetupRow, i
     return make("div", { "data-row": id, "data-next": next, "aria-current": isOpen && "step" },
         row(tile(sign, isOpen ? "act" : ""), [title, about && make("span about", {}, " ", about)],
             typeof state === "string" ? state
-                : button(id, state.title(), () => done(openStep(state)), "link"),
+                : button(id, make("span", {}, state.title()), () => done(openStep(state)),
+                    "link"),
             next === "done" && pill(_("Done"), "check"),
             more && button("more-" + id, more[0], () => done(more[1]), "link")));
 }
 
 function nextStepBox(step: SetupStep | undefined, card: StepCard | undefined, done: Choose) {
     if (!step)
-        return make("section card", { id: "next-step" }, row(tile("clock"),
+        return make("section card", { id: "setup-next" }, row(tile("clock"),
             make("span title", {}, _("Nothing to do now")),
             _("You can close this window. The list is saved.")));
-    return make("section card first stack", { id: "next-step", "data-step": step.id },
+    return make("section card first stack", { id: "setup-next", "data-step": step.id },
         make("div row", {}, tile(step.icon, "act"), make("div grow", {}, small(_("Do this next:")),
             make("h2 title", {}, step.title()))), step.about?.(),
         card ? card(done) : button("next", _("Continue"), () => done(openStep(step)), "main"));
@@ -68,7 +70,8 @@ function checklistPanels(list: Checklist, open: string | undefined, done: Choose
 
 function protectionPanel(list: Checklist, done: Choose) {
     return listPanel(_("How the film is protected"),
-        list.stage === "collecting" && button("change", _("Change"), () => done(changeRules), "link"),
+        list.stage === "collecting" &&
+            button("change", _("Change"), () => done(changeRules), "link"),
         setupRules(list), setupRaids(list), list.previous && soft(say(
             _("The earlier production is kept as “%s”, because it may hold footage."),
             list.previous)));
@@ -91,6 +94,7 @@ function keepersAway(list: Checklist, done: Choose) {
 
 /** Fetches what the next step needs, such as a message, and returns the screen. */
 export async function prepareChecklist(setup: Setup, onDrop: (files: Blob[]) => void) {
+    moment(); // Nothing of the last step may remain, least of all the tick of another call.
     const step = setup.opened ?? nextSetupStep(setup);
     const card = await step?.card?.(setup);
     const { list, results, warnings } = setup;

@@ -6,11 +6,11 @@ import { make } from "../../common/dom";
 import { icon, type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
 import { diskWarnings } from "../backup/disk_trouble";
-import { actions, back, field, form, submit } from "../core/controls";
+import { actions, back, button, field, form, submit } from "../core/controls";
 import { diskOf, diskPicture, proposedKeeperName } from "../core/disks";
 import { host } from "../core/host";
 import { type JobFields } from "../core/jobs";
-import { pageHead, row, small, tile, warning, wrong } from "../core/parts";
+import { big, pageHead, row, small, tile, warning, wrong } from "../core/parts";
 import { bytesOf, pathOf } from "../core/paths";
 import { type Back, BACK, draw, question, type View } from "../core/screen";
 import { alias, noAlias, plain } from "../core/text";
@@ -132,7 +132,7 @@ function useLegend(plan: DiskPlan) {
     return [
         line("key", "key", _("Key"), _("One USB stick. It unlocks the film, so you will hide it.")),
         line("kit", "stick", _("Kit"), _("Another USB stick. It only backs up cards, and stays with you.")),
-        line("film", "disk", _("Footage"), _("Three disks, or at least two. They store the encrypted film."))];
+        line("film", "disk", _("Footage"), _("Three disks, or at least two. These “keepers” store the encrypted film."))];
 }
 
 function planProblem(plan: DiskPlan): View | undefined {
@@ -162,14 +162,17 @@ export function askDisks(plan: DiskPlan, more?: View) {
             world.disks.length > 0 && make("div card list", { id: "planned" }, world.disks.map(
                 (disk) => plannedDiskRow(plan, disk, keepers.find((one) => one.disk === disk)))),
             diskWarnings(world.disks.filter((disk) => !disks.includes(disk)))),
-        make("div card stack", {}, problem ? wrong(problem()) : !plan.setup && useLegend(plan),
+        make("div card stack", {}, problem ? wrong(problem()) : !plan.setup ? useLegend(plan)
+            : big(_("The film is stored in encrypted pieces on several disks, called keepers.")),
             keepers.some((keeper) => keeper.declared) && warning(
                 _("This laptop cannot tell some of the disks apart."), " ",
                 _("Select only one partition of each disk: they would be lost together.")),
             partitionWarning([plan.setup?.disk], disks),
             ready && world.choosesDisks && codeCheck("separate",
                 _("Each of these is a separate disk or USB stick. This page cannot check that.")),
-            actions(ready && submit(_("Continue")), back(done)), more?.())));
+            actions(ready && submit(_("Continue")), plan.setup
+                ? button("back", _("Add disks later"), () => done(BACK), "link") : back(done)))),
+        more?.());
     });
 }
 

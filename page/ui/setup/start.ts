@@ -20,6 +20,7 @@ import { type Disk, world } from "../core/world";
 import { explainFailure } from "../people/parts";
 import { setUpAlone, showSetupStep } from "./alone";
 import { type Situation } from "./answers";
+import { addSetupDisks } from "./disks";
 import { type KeyFolder } from "./host";
 import { newPassphrase } from "./passphrase";
 import { addSetupPeople } from "./people";
@@ -87,7 +88,7 @@ export function storedBoxes(chosen: string[]) {
         _("Testimony")];
     return make("fieldset", { id: "lockers" }, make("legend", {}, _("What will you store?"),
         small(_("Each gets its own locker. Somebody who may see one does not see the others."))),
-    make("div actions", {}, [...new Set([...SETUP_LOCKERS, ...chosen])].map((locker) =>
+    make("div two", {}, [...new Set([...SETUP_LOCKERS, ...chosen])].map((locker) =>
         make("label check", {}, make("input", {
             type: "checkbox", value: locker, checked: chosen.includes(locker) && "",
             disabled: locker === "camera" && chosen.includes(locker) && "",
@@ -152,6 +153,7 @@ export async function startChecklist(situation: Situation) {
             await changeSetup(setup, "setup-set",
                 { need: 0, quorum: 0, lockers: film.lockers.join() });
         await addSetupPeople(setup);
+        await addSetupDisks(setup);
         return workOnSetup(setup);
     }
 }
