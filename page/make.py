@@ -41,13 +41,13 @@ class Page(NamedTuple):
 
 
 APP, TRUSTEE = "app.html", "safelight.html"
+SMALL_STYLE = "style/small_pages.css"
 PAGES = {
-    "voice.html": Page("voice", "page_verify_letter", "voice/voice.ts", "voice/voice.css",
+    "voice.html": Page("voice", "page_verify_letter", "voice/voice.ts", SMALL_STYLE,
                        ["src/common/base/*.c", "src/common/text/*.c", "src/trust/signing/*.c"]),
-    TRUSTEE: Page("trustee", "page_suggest_passphrase", "trustee/main.ts", "trustee/trustee.css",
-                  []),
-    "tell.html": Page("tell", "page_encrypt_begin", "tell/tell.ts", "tell/tell.css", []),
-    "letter.html": Page("letter", "page_read_letter", "letter/letter.ts", "letter/letter.css", []),
+    TRUSTEE: Page("trustee", "page_suggest_passphrase", "trustee/main.ts", SMALL_STYLE, []),
+    "tell.html": Page("tell", "page_encrypt_begin", "tell/tell.ts", SMALL_STYLE, []),
+    "letter.html": Page("letter", "page_read_letter", "letter/letter.ts", SMALL_STYLE, []),
     APP: Page("app", "", "app/main.ts", "style/safelight.css", []),
 }
 COMMON = ["common/crypto.c", "common/page.c"]  # in every page

@@ -5,7 +5,8 @@
 
 import { part } from "./basics";
 
-const catalogue: Record<string, Record<string, string>> = JSON.parse(part("catalogue").textContent || "{}");
+const catalogue: Record<string, Record<string, string>> =
+    JSON.parse(part("catalogue").textContent || "{}");
 export const languages = ["en", ...Object.keys(catalogue)];
 export let language = navigator.languages.map((name) => name.split("-")[0])
     .find((name) => languages.includes(name)) || "en";

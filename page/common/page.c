@@ -36,7 +36,7 @@ char *getenv(const char *name)
     return NULL;
 }
 
-/* ---- called by common.js ---- */
+/* ---- called by wasm.ts ---- */
 
 /* Discards the inputs and results of the previous call. */
 PAGE_CALL(page_reset_call)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * The interface between a page's script and its C code: inputs are passed in numbered slots, and
- * results come back as named values (common.js, ask()).
+ * results come back as named values (wasm.ts, ask()).
  */
 #pragma once
 

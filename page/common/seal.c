@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Encrypts a stream as an age file that only the holder of the recipient's private key can decrypt.
- * seal.js calls page_encrypt_begin() once, page_encrypt_chunk() for each piece, and then
+ * seal.ts calls page_encrypt_begin() once, page_encrypt_chunk() for each piece, and then
  * page_encrypt_end().
  */
 #include "common/page.h"

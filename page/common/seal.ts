@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Encrypts data in a page to an age recipient. seal.c does the encryption, and hand_on.js sends the
+// Encrypts data in a page to an age recipient. seal.c does the encryption, and hand_on.ts sends the
 // result.
 
 import { breathe } from "./long_work";
-import { askBytes } from "./wasm";
+import { askBytes, type PageCall } from "./wasm";
 
-function sealing(call: string, ...given: Uint8Array[]) {
+function sealing(call: PageCall, ...given: Uint8Array[]) {
     const told = new Map(askBytes(call, new Map(given.map((bytes, place) => [place, bytes]))));
     if (told.has("wrong"))
         throw new Error("nothing was sealed");

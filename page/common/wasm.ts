@@ -6,20 +6,23 @@
 import { part, textOf } from "./basics";
 import { _ } from "./language";
 
-/** What the C has for the script: common/page.c. */
-type Rooms = { memory: {buffer: ArrayBuffer}, page_reset_call: () => void, page_alloc_input: (a: number, b: number) => number, page_output: () => number, page_output_size: () => number, [call: string]: any };
+/** A function of the C code that reads its input slots and reports named results. */
+export type PageCall = `page_${string}`;
+
+/** The exports of the C code (common/page.c). */
+type Exports = Record<PageCall, (...numbers: number[]) => number> & { memory: WebAssembly.Memory };
 
 /** The build puts this function into a script of its own. */
-declare function compiled(imports: object): Rooms;
+declare function compiled(imports: object): Exports;
 
-let rooms: Rooms;
+let program: Exports;
 
 /** Where the C finds each translated sentence. */
 const translated: Map<string, number> = new Map();
 
 /** The C asks for a sentence: its place in memory, or that of its translation. */
 function word(at: number) {
-    const memory = new Uint8Array(rooms.memory.buffer);
+    const memory = new Uint8Array(program.memory.buffer);
     const sentence = textOf(memory.slice(at, memory.indexOf(0, at)));
     if (_(sentence) === sentence)
         return at;
@@ -29,8 +32,8 @@ function word(at: number) {
     if (known !== undefined)
         return known;
     const bytes = new TextEncoder().encode(marked + "\0");
-    const place = rooms.page_alloc_translation(bytes.length);
-    new Uint8Array(rooms.memory.buffer).set(bytes, place);
+    const place = program.page_alloc_translation(bytes.length);
+    new Uint8Array(program.memory.buffer).set(bytes, place);
     translated.set(marked, place);
     return place;
 }
@@ -39,7 +42,7 @@ function word(at: number) {
 function random(at: number, count: number) {
     const most = 65536; // a browser gives no more at once
     for (let done = 0; done < count; done += most)
-        crypto.getRandomValues(new Uint8Array(rooms.memory.buffer, at + done,
+        crypto.getRandomValues(new Uint8Array(program.memory.buffer, at + done,
             Math.min(most, count - done)));
 }
 
@@ -63,36 +66,40 @@ export async function start() {
     const wasm = Uint8Array.from(atob(part("wasm").textContent || ""), (c) => c.charCodeAt(0));
     try {
         const made = await WebAssembly.instantiate(wasm, outside);
-        rooms = (made.instance.exports as any);
+        program = made.instance.exports as Exports;
     } catch (refused) { // switched off, or too old for it
         // Some compilers look for all of it in one heap, others by where it comes from.
-        rooms = compiled({
+        program = compiled({
             ...outside.env, ...outside.page, ...outside.wasi_snapshot_preview1, ...outside,
         });
     }
 }
 
-/** Let the C judge files, each under its number; what it finds comes as names and values. */
-export function askBytes(call: string, files: Map<number, Uint8Array>): [string, Uint8Array][] {
-    rooms.page_reset_call();
+/** Calls the C with inputs by slot, and returns its results as names and values. */
+export function askBytes(call: PageCall, files: Map<number, Uint8Array>): [string, Uint8Array][] {
+    program.page_reset_call();
     files.forEach((bytes, place) => {
-        const at = rooms.page_alloc_input(place, bytes.length);
-        new Uint8Array(rooms.memory.buffer).set(bytes, at);
+        const at = program.page_alloc_input(place, bytes.length);
+        new Uint8Array(program.memory.buffer).set(bytes, at);
     });
-    rooms[call]();
-    const told = rooms.memory.buffer.slice(rooms.page_output(),
-        rooms.page_output() + rooms.page_output_size());
-    const words: Uint8Array[] = [];
-    for (let at = 0; at < told.byteLength;) {
-        const count = new DataView(told).getUint32(at, true);
-        words.push(new Uint8Array(told, at + 4, count));
+    program[call]();
+    const output = program.memory.buffer.slice(program.page_output(),
+        program.page_output() + program.page_output_size());
+    const values: Uint8Array[] = [];
+    for (let at = 0; at < output.byteLength;) {
+        const count = new DataView(output).getUint32(at, true);
+        values.push(new Uint8Array(output, at + 4, count));
         at += 4 + count;
     }
-    rooms.page_reset_call();
-    return words.flatMap((name, i) => i % 2 === 0 ? [[textOf(name), words[i + 1]]] : []);
+    program.page_reset_call();
+    return values.flatMap((name, i) => i % 2 === 0 ? [[textOf(name), values[i + 1]]] : []);
 }
 
-/** The same where all that it finds is text. */
-export function ask(call: string, files: Map<number, Uint8Array>): [string, string][] {
+/** Like askBytes(), for results that are all text. */
+export function ask(call: PageCall, files: Map<number, Uint8Array>): [string, string][] {
     return askBytes(call, files).map(([name, value]) => [name, textOf(value)]);
+}
+
+export function memoryBytes() {
+    return program.memory.buffer.byteLength;
 }

@@ -6,8 +6,10 @@
 
 import { part, textOf } from "../common/basics";
 import { copy, handOn, save } from "../common/hand_on";
-import { _, digits, offerLanguages, translate } from "../common/language";
+import { whenIdle } from "../common/idle";
+import { _, digits, languages, offerLanguages, translate } from "../common/language";
 import { seal } from "../common/seal";
+import { eraseField, field, showSection } from "../common/sections";
 import { ask, askBytes, start } from "../common/wasm";
 
 /** What the C found in the letter. */
@@ -18,30 +20,17 @@ let wrong = "";
 // ---- the letter ----
 
 /** Voice, letter and signatures, a line for each: `safelight letter make` wrote them. */
-function judge() {
+function readLetter() {
     try {
         const files = (part("given").textContent || "").trim().split(/\r?\n/).slice(0, 18)
             .map((line) => Uint8Array.from(atob(line), (c) => c.charCodeAt(0)));
         return new Map(ask("page_read_letter", new Map(files.entries())));
-    } catch (broken) { // no base 64
+    } catch { // no base 64
         return new Map([["wrong", "altered"]]);
     }
 }
 
 // ---- screens ----
-
-function field(id: string) {
-    return part(id) as HTMLInputElement;
-}
-
-function show(id: string) {
-    for (const section of document.querySelectorAll("section"))
-        section.hidden = section.id !== id;
-    const heading = part(id).querySelector("h1") as HTMLElement;
-    heading.tabIndex = -1;
-    heading.focus({ preventScroll: true });
-    window.scrollTo(0, 0);
-}
 
 /** What the script says, in the language of the moment. */
 function say() {
@@ -62,24 +51,18 @@ function say() {
     part("wrong").textContent = complaints[wrong] || "";
 }
 
-/** Nobody brings it back: not the way back to this page, and no key that undoes what was typed. */
 function forgetTyped() {
-    for (const id of ["name", "reach"]) {
-        const typed = field(id), fresh = typed.cloneNode() as HTMLInputElement;
-        fresh.value = "";
-        typed.value = "";
-        typed.replaceWith(fresh);
-    }
+    ["name", "reach"].forEach(eraseField);
 }
 
-/** The sealed text shows that somebody has signed here. */
+/** The encrypted text shows that somebody has signed here. */
 function forgetAll() {
     forgetTyped();
     field("letters").value = "";
     part("send").onclick = part("save").onclick = null;
     wrong = "";
     say();
-    show("read");
+    showSection("read");
 }
 
 // ---- signing ----
@@ -102,22 +85,22 @@ function handOver(letters: string) {
         save(letters, name);
         part("saved").hidden = false;
     };
-    show("locked");
+    showSection("locked");
 }
 
 async function* once(plain: Uint8Array) {
     yield plain;
 }
 
-async function lock() {
+async function encryptInput() {
     // The browser composes accents: the tables that the C has for it would treble the page.
     const typed = ["name", "reach"].map((id) =>
         new TextEncoder().encode(field(id).value.normalize("NFC").replace(/\s+/g, " ")));
-    const told = new Map(askBytes("page_encode_signer", new Map(typed.entries())));
-    const said = (what: string) => textOf(told.get(what) || new Uint8Array());
-    const plain = told.get("plain");
+    const result = new Map(askBytes("page_encode_signer", new Map(typed.entries())));
+    const said = (what: string) => textOf(result.get(what) || new Uint8Array());
+    const plain = result.get("plain");
     wrong = said("wrong");
-    if (told.has("field"))
+    if (result.has("field"))
         field(said("field")).focus();
     field("lock").disabled = true; // a second tap would seal it twice
     try {
@@ -125,7 +108,7 @@ async function lock() {
             handOver(await (await seal(letter.get("recipient") || "", once(plain), true)).text());
             forgetTyped();
         }
-    } catch (broken) {
+    } catch {
         wrong = "failed";
     }
     for (const bytes of [...typed, plain])
@@ -137,7 +120,7 @@ async function lock() {
 // ---- the page ----
 
 function listen() {
-    part("lock").onclick = lock;
+    part("lock").onclick = encryptInput;
     part("copy").onclick = () => {
         if (copy("letters"))
             part("copy").textContent = _("Copied");
@@ -147,7 +130,7 @@ function listen() {
         if (pressed !== null && !part("locked").hidden)
             forgetAll();
         else if (pressed !== null)
-            show((pressed as HTMLElement).dataset.go || "");
+            showSection((pressed as HTMLElement).dataset.go || "");
     });
     // Enter signs nothing: it goes on to what comes next.
     part("sign").onkeydown = (event) => {
@@ -158,21 +141,22 @@ function listen() {
         part(id === "name" ? "reach" : "lock").focus();
     };
     window.addEventListener("pagehide", forgetAll);
+    whenIdle(forgetTyped);
 }
 
 async function begin() {
     await start();
-    crypto.getRandomValues(new Uint8Array(1)); // a browser without stays at the first sentence
-    // A phone may speak English and its owner Persian: it knows both then.
+    crypto.getRandomValues(new Uint8Array(1)); // Without it, the page keeps its first sentence.
+    // Many readers of Persian have a phone in English, with Persian as its second language.
     translate(navigator.languages.some((name) => /^fa\b/.test(name)) ? "fa" : undefined);
-    letter = judge();
+    letter = readLetter();
     part("bare").hidden = true;
     part("page").hidden = false;
     if (letter.has("wrong")) {
         for (const id of ["read", "sign", "locked"])
             part(id).remove();
         offerLanguages(() => {}, "fa");
-        return show("altered");
+        return showSection("altered");
     }
     offerLanguages(say, "fa");
     // Its last line is for programs: the page says it in words.
@@ -180,7 +164,10 @@ async function begin() {
         (letter.get("letter") || "").split("\n").slice(0, -2).join("\n").trimEnd();
     say();
     listen();
-    show("read");
+    showSection("read");
 }
+
+// The tests use these through the browser's debugging protocol.
+Object.assign(globalThis, { languages, part, showSection });
 
 begin();

@@ -6,22 +6,24 @@
 
 import { part } from "../common/basics";
 import { copy, handOn, save } from "../common/hand_on";
-import { _, offerLanguages, translate } from "../common/language";
+import { _, languages, offerLanguages, translate } from "../common/language";
 import { piecesOf } from "../common/long_work";
 import { isRecipient, seal } from "../common/seal";
-import { start } from "../common/wasm";
+import { eraseField, field, showSection } from "../common/sections";
+import { memoryBytes, start } from "../common/wasm";
 
-const BYTES_MOST = 2 ** 30; // a browser has to hold all of it, sealed
-const FILES_MOST = 200; // whoever takes them in has room for some more
-const MESSAGE_MOST = 4096; // letters: messengers cut a longer message in two
+const BYTES_MAX = 2 ** 30; // a browser has to hold all of it, encrypted
+const FILES_MAX = 200; // whoever takes them in has room for some more
+const MESSAGE_MAX = 4096; // letters: messengers cut a longer message in two
 const BLOCK = 512; // of a tar
 const NAME = "notes.age";
 // Chrome shares only listed types, and 50 MiB at most. ASCII armor is text, and a third larger.
 const SHARED_NAME = "notes.txt";
-const SHARED_MOST = 50 * 2 ** 20;
-const ARMORED_MOST = SHARED_MOST * 3 / 4;
-/** What phones call their files, where a name has no ending. */
-const ENDINGS: Record<string, string> = { jpeg: "jpg", mpeg: "mp3", plain: "txt", quicktime: "mov", "x-m4a": "m4a" };
+const SHARED_MAX = 50 * 2 ** 20;
+const ARMORED_MAX = SHARED_MAX * 3 / 4;
+/** By media type, for a file whose name has no extension. */
+const EXTENSIONS: Record<string, string> =
+    { jpeg: "jpg", mpeg: "mp3", plain: "txt", quicktime: "mov", "x-m4a": "m4a" };
 
 let files: File[] = [];
 /** The name of the one that is being read; "": none is. */
@@ -33,10 +35,10 @@ function encoded(text: string) {
     return new TextEncoder().encode(text);
 }
 
-// ---- what is sealed: a tar, which every system opens ----
+// ---- what is encrypted: a tar, which every system opens ----
 
-/** What stands before a file. No owner, no time, and no name that somebody gave it. */
-function headOf(name: string, bytes: number) {
+/** It has no owner and no time, and never the file's original name. */
+function tarHeader(name: string, bytes: number) {
     const head = new Uint8Array(BLOCK);
     const octal = (number: number, count: number) =>
         number.toString(8).padStart(count, "0") + "\0";
@@ -51,35 +53,36 @@ function headOf(name: string, bytes: number) {
     return head;
 }
 
-function fillUp(bytes: number) {
+function tarPadding(bytes: number) {
     return new Uint8Array((BLOCK - bytes % BLOCK) % BLOCK);
 }
 
-function endingOf(file: File) {
+function extensionOf(file: File) {
     const [, named] = /\.([a-z0-9]{1,5})$/i.exec(file.name) || [];
     const [, kind] = /^\w+\/([\w-]+)/.exec(file.type) || [];
-    return named ? named.toLowerCase() : ENDINGS[kind] || (/^\w{1,5}$/.test(kind) ? kind : "bin");
+    return named ? named.toLowerCase()
+        : EXTENSIONS[kind] || (/^\w{1,5}$/.test(kind) ? kind : "bin");
 }
 
-/** @param progress told the part that was read, from 0 to 1 */
-async function* tarOf(text: Uint8Array, more: File[], progress: (a: number) => void) {
+/** @param progress receives the part that was read, from 0 to 1 */
+async function* tarOf(text: Uint8Array, more: File[], progress: (fraction: number) => void) {
     const all = more.reduce((sum, file) => sum + file.size, 1);
     let done = 0;
     reading = "";
-    yield headOf("text.txt", text.length);
+    yield tarHeader("text.txt", text.length);
     yield text;
-    yield fillUp(text.length);
+    yield tarPadding(text.length);
     for (const [i, file] of more.entries()) {
         reading = file.name;
         if (file.size === 0) // so is one that went away
             throw new Error("nothing is in it");
-        yield headOf(`${i + 1}.${endingOf(file)}`, file.size);
+        yield tarHeader(`${i + 1}.${extensionOf(file)}`, file.size);
         for await (const piece of piecesOf(file)) {
             yield piece;
             done += piece.length;
             progress(done / all);
         }
-        yield fillUp(file.size);
+        yield tarPadding(file.size);
     }
     yield new Uint8Array(2 * BLOCK);
 }
@@ -90,19 +93,6 @@ function recipient() {
 }
 
 // ---- screens ----
-
-function field(id: string) {
-    return part(id) as HTMLTextAreaElement;
-}
-
-function show(id: string) {
-    for (const section of document.querySelectorAll("section"))
-        section.hidden = section.id !== id;
-    const heading = part(id).querySelector("h1") as HTMLElement;
-    heading.tabIndex = -1;
-    heading.focus({ preventScroll: true });
-    window.scrollTo(0, 0);
-}
 
 /** @param sentence in the language of the moment */
 function complain(sentence: () => string) {
@@ -129,12 +119,8 @@ function setFiles(all: File[]) {
     listFiles();
 }
 
-/** Nobody brings it back: not the way back to this page, and no key that undoes what was typed. */
 function forget() {
-    const told = field("told"), fresh = told.cloneNode() as HTMLTextAreaElement;
-    fresh.value = "";
-    told.value = "";
-    told.replaceWith(fresh);
+    eraseField("told");
     setFiles([]);
 }
 
@@ -142,11 +128,11 @@ function forget() {
  * A short text becomes a message, all else a file.
  * @param added whether there were files
  */
-async function handOver(sealed: Blob, added: boolean, armored: boolean) {
-    const letters = sealed.size <= MESSAGE_MOST ? await sealed.text() : "";
-    const file = new File([sealed], SHARED_NAME, { type: "text/plain" });
+async function handOver(encrypted: Blob, added: boolean, armored: boolean) {
+    const letters = encrypted.size <= MESSAGE_MAX ? await encrypted.text() : "";
+    const file = new File([encrypted], SHARED_NAME, { type: "text/plain" });
     handOn(part("send"), letters ? { text: letters } : { files: [file] },
-        !armored || sealed.size > SHARED_MOST);
+        !armored || encrypted.size > SHARED_MAX);
     field("letters").value = letters;
     part("pasted").hidden = letters === "";
     const first = !part("send").hidden ? "send" : letters ? "copy" : "save";
@@ -156,29 +142,29 @@ async function handOver(sealed: Blob, added: boolean, armored: boolean) {
     part("copy").textContent = _("Copy");
     part("saved").hidden = true;
     part("save").onclick = () => {
-        save(sealed, NAME);
+        save(encrypted, NAME);
         part("saved").hidden = false;
     };
-    show("locked");
+    showSection("locked");
 }
 
-async function lock() {
+async function encryptInput() {
     const text = encoded(field("told").value), added = files.length > 0;
-    const bytes = files.reduce((sum, one) => sum + one.size, 0), armored = bytes <= ARMORED_MOST;
+    const bytes = files.reduce((sum, one) => sum + one.size, 0), armored = bytes <= ARMORED_MAX;
     if (text.length === 0 && !added)
         return complain(() => _("There is nothing to send yet. Write something, or add a file."));
-    if (files.length > FILES_MOST || bytes > BYTES_MOST)
+    if (files.length > FILES_MAX || bytes > BYTES_MAX)
         return complain(() =>
             _("These files are too large, or too many. Remove some, and send them later."));
-    show("locking");
+    showSection("locking");
     try {
         const bar = part("bar") as HTMLProgressElement;
         const tar = tarOf(text, files, (read) => { bar.value = read; });
-        const sealed = await seal(recipient(), tar, armored);
-        await handOver(sealed, added, armored);
+        const encrypted = await seal(recipient(), tar, armored);
+        await handOver(encrypted, added, armored);
         forget();
-    } catch (broken) {
-        show("tell");
+    } catch {
+        showSection("tell");
         complain(() => reading === ""
             ? _("This page has failed. Close it, open it again, and try once more.")
             : _("This file cannot be read, or is too large. Remove it, and try again:") + " " +
@@ -194,7 +180,7 @@ function listen() {
         setFiles([...files, ...input.files || []]);
         input.value = ""; // the same file may be chosen again
     };
-    part("lock").onclick = lock;
+    part("lock").onclick = encryptInput;
     part("copy").onclick = () => {
         if (copy("letters"))
             part("copy").textContent = _("Copied");
@@ -202,7 +188,7 @@ function listen() {
     document.addEventListener("click", (event) => {
         const pressed = (event.target as Element).closest("[data-go]");
         if (pressed !== null)
-            show((pressed as HTMLElement).dataset.go || "");
+            showSection((pressed as HTMLElement).dataset.go || "");
     });
     document.addEventListener("dragover", (event) => event.preventDefault());
     document.addEventListener("drop", (event) => {
@@ -215,8 +201,8 @@ function listen() {
 
 async function begin() {
     await start();
-    crypto.getRandomValues(new Uint8Array(1)); // a browser without stays at the first sentence
-    // A phone may speak English and its owner Persian: it knows both then.
+    crypto.getRandomValues(new Uint8Array(1)); // Without it, the page keeps its first sentence.
+    // Many readers of Persian have a phone in English, with Persian as its second language.
     translate(navigator.languages.some((name) => /^fa\b/.test(name)) ? "fa" : undefined);
     offerLanguages(() => {
         listFiles();
@@ -230,7 +216,10 @@ async function begin() {
         return;
     }
     listen();
-    show("safe");
+    showSection("safe");
 }
+
+// The tests use these through the browser's debugging protocol.
+Object.assign(globalThis, { languages, memoryBytes, part, showSection });
 
 begin();

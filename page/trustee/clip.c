@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Decrypts a clip that was encrypted to the person's contact file, for safelight.html. Decryption
- * is streamed: the script (clip.js) reads the file and collects the plaintext, and shows none of it
+ * is streamed: the script (clip.ts) reads the file and collects the plaintext, and shows none of it
  * until page_decrypt_clip_end() has confirmed that it is intact.
  */
 #include <safelight/page.h>

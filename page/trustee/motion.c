@@ -70,7 +70,7 @@ static const char *read_and_check_motion(struct sl_view input, struct sl_motion_
     if (rc == SL_E_SYSTEM)
         return "memory";
     if (rc != SL_OK || !sl_motion_text_has_header(sl_buf_view(&text)))
-        return "not-order";
+        return "bad-order";
     if (sl_motion_text_read(sl_buf_view(&text), motion, NULL) != SL_OK)
         return "bad-order";
     if (!sl_constant_time_equal(motion->production, current_trustee.vault->production,

@@ -81,6 +81,8 @@ void trustee_report_name(void)
 PAGE_CALL(page_forget)
 {
     trustee_free_clip_reader();
+    trustee_clear_request();
+    trustee_clear_text();
     sl_age_identity_free(current_trustee.identity);
     sl_buf_clear(&current_trustee.encrypted_identity);
     sl_buf_clear(&current_trustee.invitation);
@@ -90,19 +92,24 @@ PAGE_CALL(page_forget)
                                         .invitation = sl_buf_upto(KEY_FILE_MAX) };
 }
 
-static sl_rc generate_identity_and_contact(struct sl_err *err)
+static sl_rc report_contact_file(struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) contact = sl_buf_upto(SL_CONTACT_BYTES_MAX),
                        text = sl_buf_upto(SL_ARMOR_TEXT_MAX);
     char code[SL_VERIFICATION_CODE_BYTES];
 
-    SL_TRY(sl_age_identity_new(&current_trustee.identity, err));
     SL_TRY(sl_contact_file_create(current_trustee.name, current_trustee.identity, &contact, err));
     SL_TRY(sl_armor_text_write(SL_ARMOR_TEXT_CONTACT, sl_buf_view(&contact), &text, err));
     sl_verification_code_compute("card", sl_buf_view(&contact), code);
     trustee_report_verification_code(code);
     page_pass_bytes_to_script("card", sl_buf_view(&text));
     return SL_OK;
+}
+
+/* Reports the contact file of the key that is open. */
+PAGE_CALL(page_make_contact)
+{
+    (void)trustee_ok_or_report_error(report_contact_file(NULL), "name");
 }
 
 /* Generates the keys of a new person, whose name is in input slot 0, and reports the contact
@@ -115,7 +122,8 @@ PAGE_CALL(page_create_identity)
     if (name.len > SL_PERSON_NAME_MAX || memchr(name.at, '\0', name.len) != NULL)
         return trustee_report_error("name");
     memcpy(current_trustee.name, name.at, name.len);
-    (void)trustee_ok_or_report_error(generate_identity_and_contact(NULL), "name");
+    if (trustee_ok_or_report_error(sl_age_identity_new(&current_trustee.identity, NULL), "failed"))
+        page_make_contact();
 }
 
 /* ---- suggesting a passphrase, and encrypting the private key with it ---- */
@@ -160,9 +168,7 @@ PAGE_CALL(page_lock)
 
 /* ---- decrypting and loading a person's key file ---- */
 
-/* Returns NULL if the age file is encrypted with a passphrase, as an identity must be. Otherwise
- * returns an error code. */
-static const char *check_is_passphrase_encrypted(struct sl_view file)
+const char *trustee_check_is_passphrase_encrypted(struct sl_view file)
 {
     size_t header_len = 0;
     bool needs_passphrase = false;
@@ -215,7 +221,7 @@ static const char *load_identity_or_invitation(struct sl_view encrypted)
     const char *error_code = NULL;
 
     if (current_trustee.identity == NULL) {
-        error_code = check_is_passphrase_encrypted(encrypted);
+        error_code = trustee_check_is_passphrase_encrypted(encrypted);
         return error_code == NULL ? decrypt_identity(encrypted) : error_code;
     }
     if (current_trustee.vault == NULL)

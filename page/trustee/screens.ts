@@ -1,284 +1,170 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Screen handling for safelight.html: one screen at a time, each with one question. A task
-// (journeys.js) is a function that awaits the user's answers. Returning to the start abandons it.
+// The kinds of screen in safelight.html, and their common parts. A task is a function that awaits
+// one screen after another.
 
-import { part } from "../common/basics";
+import { type Content, make } from "../common/dom";
 import { copy, save } from "../common/hand_on";
-import { _, digits, offerLanguages, translate } from "../common/language";
-import { ask, start } from "../common/wasm";
+import { icon, type Icon } from "../common/icons";
+import { _ } from "../common/language";
+import { actions, button, field } from "../ui/core/controls";
+import { folded, heading, row, sixNumbers, small, tile, wrong } from "../ui/core/parts";
+import { draw, moment, question, reveal } from "../ui/core/screen";
+import { named } from "../ui/core/text";
+import { type Code } from "./calls";
+import { asProblem, type Problem, problemText } from "./problems";
 
-/** By the name on its button. */
-export const journeys: Map<string, () => Promise<void>> = new Map();
+export let acceptsClicksSince = 0;
 
-export const FILE_MAX = 1 << 21;
-
-/** What fills the screen that is shown, in the language of the moment. */
-let fill = () => {};
-let shownAt = 0;
-export let run = 0; // the journey that is on its way
-let owner = ""; // whose key is open, as it appears in file names
-
-// ---- words ----
-
-/** A sentence of the table in the page. */
-export function said(code: string) {
-    return part("say-" + code).textContent || "";
+/** A second click on a slow button must not press the button that has taken its place. */
+export function ignoreEarlierClicks() {
+    acceptsClicksSince = performance.now();
 }
 
-/** Digits of any keyboard as ASCII's. */
-export function plainDigits(typed: string) {
-    return typed.replace(/[\u0660-\u0669\u06f0-\u06f9]/g, (digit) =>
+/** Shows a screen until it calls `done`. */
+export function step<T = void>(name: string, view: (done: (answer: T) => void) => Content) {
+    moment(); // No field or tick may carry over from an earlier screen of the same name.
+    const answer = question<T>(name, view);
+    if (!document.activeElement?.matches(".field > *"))
+        document.querySelector("h1")?.focus({ preventScroll: true });
+    ignoreEarlierClicks();
+    return answer;
+}
+
+export function problemLine(problem?: Problem) {
+    return problem &&
+        make("div", { id: "problem", "data-code": problem.code }, wrong(problemText(problem)));
+}
+
+/** Shows a screen until an action that it passes to `attempt` ends without a Problem. */
+export function stepUntilValid<T>(name: string,
+    view: (attempt: (action: () => T | Promise<T>) => void, problem: Content) => Content) {
+    let problem: Problem | undefined, running = false;
+    return step<T>(name, (done) => view((action) => {
+        if (running)
+            return;
+        running = true;
+        problem = undefined;
+        draw();
+        Promise.resolve().then(action).then(done, (error) => {
+            running = false;
+            problem = asProblem(error);
+            reveal("#problem");
+            draw();
+        });
+    }, problemLine(problem)));
+}
+
+export type Decision = "yes" | "no" | "differ" | "later";
+
+/** A screen whose "yes" works only after its box is ticked. */
+export function decide(name: string, view: (parts: {
+    tick: (label: string) => Content,
+    buttons: (yes: string, no: string) => Content,
+    done: (decision: Decision) => void,
+}) => Content) {
+    let ticked = false;
+    const onchange = (event: Event) => {
+        ticked = (event.target as HTMLInputElement).checked;
+        draw();
+    };
+    return step<Decision>(name, (done) => make("div decision", {}, view({
+        done,
+        tick: (label) => make("label check", {},
+            make("input", { type: "checkbox", autocomplete: "off", onchange }), label),
+        buttons: (yes, no) => actions(
+            make("button main", { "data-does": "yes", disabled: !ticked,
+                onclick: () => done("yes") }, yes),
+            button("no", no, () => done("no")),
+            button("differ", _("The codes differ"), () => done("differ"))),
+    })));
+}
+
+export function title(sign: Icon, text: Content, subtitle?: Content) {
+    return make("div row", {}, tile(sign, "act"),
+        make("div grow", {}, heading(text), small(subtitle)));
+}
+
+export function paragraph(...text: Content[]) {
+    return make("p", {}, text);
+}
+
+export function codeGrid(id: string, code: Code) {
+    return make("div", { id }, sixNumbers({ words: code.words, words_numbers: code.numbers }));
+}
+
+/** Pairs of a label and a value. A pair without a value is left out. */
+export function facts(...pairs: [string, Content][]) {
+    return make("dl", {}, pairs.map(([label, value]) =>
+        value && [make("dt", {}, label), make("dd", {}, value)]));
+}
+
+/** Files that are dropped on the page arrive here too. */
+export function fileButton(label: Content, take: (files: File[]) => unknown, kind = "main",
+    multiple = false) {
+    const onchange = (event: Event) => {
+        const input = event.target as HTMLInputElement, files = [...input.files ?? []];
+        input.value = ""; // The same file may be chosen again.
+        if (files.length > 0)
+            take(files);
+    };
+    return make("label button choose " + kind, {},
+        make("input", { type: "file", autocomplete: "off", multiple, onchange }), label);
+}
+
+export function fileBox(sign: Icon, name: string, description?: Content) {
+    return make("div box", {}, row(tile(sign), named(name), description));
+}
+
+export function pasteField(id: string, oninput?: () => void) {
+    return field(id, _("Paste all of it here"), { rows: 3, dir: "ltr", oninput });
+}
+
+/** A text that leaves the page as a file or through the clipboard. */
+export class Output {
+    saved = false;
+    copied = false;
+
+    constructor(readonly name: string, readonly text: string) {}
+
+    saveButton(label = _("Save as a file")) {
+        return button("save", [icon(this.saved ? "check" : "save"), label], () => {
+            save(this.text, this.name);
+            this.saved = true;
+            draw();
+        }, this.saved || this.copied ? "" : "main");
+    }
+
+    asText(advice = _("Copy this text, and send it.")) {
+        return folded(_("Copy it as text instead"),
+            make("p", { id: "output-advice" }, advice),
+            make("textarea", { id: "output", rows: 4, readonly: true, autocomplete: "off",
+                dir: "ltr", "aria-labelledby": "output-advice" }, this.text),
+            button("copy", this.copied ? _("Copied") : _("Copy"), () => {
+                copy("output");
+                this.copied = true;
+                draw();
+            }));
+    }
+
+    view() {
+        return [fileBox("mail", this.name,
+            this.saved && _("It is in your downloads folder. Attach it to a message.")),
+        actions(this.saveButton()), this.asText()];
+    }
+}
+
+export function downloadNotice() {
+    return small(_("Chrome can send the name and fingerprint of a saved file to Google. To prevent this, turn off the internet before you save."));
+}
+
+/** Converts the digits of a Persian or Arabic keyboard to ASCII. */
+export function asciiDigits(text: string) {
+    return text.replace(/[\u0660-\u0669\u06f0-\u06f9]/g, (digit) =>
         String(digit.charCodeAt(0) & 15));
 }
 
-/**
- * Put a sentence there, with what stands for its %s kept apart: a name may be written from another
- * side.
- */
-export function put(id: string, sentence: string, ...values: string[]) {
-    const place = part(id);
-    let next = 0;
-    place.textContent = "";
-    for (const piece of sentence.split(/(%(?:\d\$)?s)/)) {
-        const found = /^%(?:(\d)\$)?s$/.exec(piece);
-        if (found === null)
-            place.append(piece);
-        else
-            place.append(bdi(values[found[1] ? Number(found[1]) - 1 : next++]));
-    }
+/** A screen that only informs. */
+export function notice(name: string, view: () => Content) {
+    return step(name, (done) => [view(), actions(button("on", _("Continue"), done, "main"))]);
 }
-
-export function bdi(text: string) {
-    const element = document.createElement("bdi");
-    element.dir = "auto";
-    element.textContent = text;
-    return element;
-}
-
-// ---- screens ----
-
-function here() {
-    const section = document.querySelector("section:not([hidden])");
-    if (section === null)
-        throw new Error("no screen");
-    return section;
-}
-
-function allow(ticked: boolean) {
-    const yes = here().querySelector("[data-answer=yes]");
-    if (yes !== null && here().querySelector(".tick") !== null)
-        (yes as HTMLButtonElement).disabled = !ticked;
-}
-
-export function show(id: string, filled?: () => void) {
-    for (const section of document.querySelectorAll("section"))
-        section.hidden = section.id !== id;
-    part("again").hidden = id === "start";
-    for (const box of here().querySelectorAll("input[type=checkbox]"))
-        (box as HTMLInputElement).checked = false;
-    allow(false);
-    complain("");
-    fill = filled || (() => {});
-    fill();
-    const heading = here().querySelector("h1") as HTMLElement;
-    heading.tabIndex = -1;
-    heading.focus({ preventScroll: true });
-    window.scrollTo(0, 0);
-    shownAt = performance.now();
-}
-
-/**
- * Say what is wrong on this screen, and the way out.
- * @param where a number that stands in the sentence
- */
-export function complain(code: string, where?: string) {
-    const place = here().querySelector(".wrong") as HTMLElement | null;
-    if (place === null)
-        return;
-    place.dataset.code = code;
-    place.dataset.where = where || "";
-    place.textContent = code === "" ? "" : said(code).replace("%s", digits(where || 0));
-}
-
-// ---- waiting for people ----
-
-/** Let the C do something with texts and files; what it finds, by name. */
-export async function attempt(call: string, ...files: (string | Uint8Array)[]): Promise<Map<string, string>> {
-    const mine = run;
-    part("busy").hidden = false;
-    await new Promise((done) => setTimeout(done, 50)); // the word is to be seen before all stands
-    if (mine !== run)
-        return new Promise(() => {});
-    try {
-        return new Map(ask(call, new Map(files.map((what, place) =>
-            [place, typeof what === "string" ? new TextEncoder().encode(what) : what]))));
-    } catch (broken) {
-        return new Map([["wrong", "failed"]]);
-    } finally {
-        part("busy").hidden = true;
-        shownAt = performance.now(); // what was clicked meanwhile was meant for nothing
-    }
-}
-
-/** Wait until the form of this screen was sent and `tried` found nothing wrong. */
-export function unlessWrong(tried: () => Promise<Map<string, string>>): Promise<Map<string, string>> {
-    const form = here().querySelector("form") as HTMLFormElement;
-    return new Promise((done) => {
-        form.onsubmit = async (event) => {
-            event.preventDefault();
-            complain("");
-            const told = await tried();
-            if (told.has("wrong"))
-                complain(told.get("wrong") || "failed", told.get("place"));
-            else
-                done(told);
-        };
-    });
-}
-
-/** Wait for yes or no. */
-export function choose(): Promise<boolean> {
-    return new Promise((done) => {
-        for (const button of here().querySelectorAll("[data-answer]"))
-            (button as HTMLElement).onclick = () =>
-                done((button as HTMLElement).dataset.answer === "yes");
-    });
-}
-
-export function press(id: string): Promise<void> {
-    return new Promise((done) => { part(id).onclick = () => done(); });
-}
-
-// ---- files and texts ----
-
-/**
- * What this screen was given last: a file that was chosen, or what was typed or pasted since, which
- * took that file away.
- */
-export async function given(): Promise<Uint8Array> {
-    const file = here().querySelector("input[type=file]") as HTMLInputElement;
-    const picked = file.files && file.files[0];
-    const text = here().querySelector("textarea");
-    if (picked)
-        return new Uint8Array(await new Response(picked.slice(0, FILE_MAX)).arrayBuffer());
-    return new TextEncoder().encode(text === null ? "" : text.value);
-}
-
-function written(id: string) {
-    return (part(id) as HTMLTextAreaElement).value;
-}
-
-/** Keeps only letters and digits, of any script, so that every system accepts the file names. */
-export function nameFilesAfter(name: string) {
-    owner = (name.match(/[\p{L}\p{M}\p{N}]+/gu) || []).join("-");
-}
-
-/** The program recognises the prefix of a contact file's name (context/files.c). */
-export function fileName(kind: string) {
-    return ["safelight", kind, owner].filter(Boolean).join("-") + ".txt";
-}
-
-// ---- the page ----
-
-function beginning() {
-    run++;
-    owner = "";
-    ask("page_forget", new Map());
-    for (const field of document.querySelectorAll("input, textarea"))
-        (field as HTMLInputElement).value = "";
-    for (const open of document.querySelectorAll("details"))
-        open.open = false;
-    translate(); // "Copied" is "Copy" again
-    show("start");
-}
-
-function act(pressed: HTMLElement) {
-    const { go, copy: from, save: what, as } = pressed.dataset;
-    const journey = journeys.get(go || "");
-    if (journey) {
-        run++;
-        journey();
-    }
-    if (from && copy(from))
-        pressed.textContent = said("copied");
-    if (what)
-        save(written(what), fileName(as || ""));
-}
-
-/** What the language of the moment has to fill anew. */
-function sayAgain() {
-    fill();
-    for (const input of document.querySelectorAll("[type=file]"))
-        named(input as HTMLInputElement);
-    const place = here().querySelector(".wrong") as HTMLElement | null;
-    const { code, where } = place === null ? { code: "", where: "" } : place.dataset;
-    complain(code || "", where);
-}
-
-/** The name of a chosen file stands on its button; without one its own words do. */
-function named(input: HTMLInputElement) {
-    const label = input.parentElement && input.parentElement.querySelector("span");
-    const own = label && label.dataset.say;
-    if (label && own && input.files)
-        label.replaceChildren(input.files.length > 0 ? bdi(input.files[0].name) : _(own));
-}
-
-/** What is typed or pasted counts from now on, and no file from before. */
-function preferText(event: Event) {
-    const text = event.target as HTMLElement;
-    const file = here().querySelector("[type=file]") as HTMLInputElement | null;
-    if (file === null || text.tagName !== "TEXTAREA")
-        return;
-    file.value = "";
-    named(file);
-}
-
-function chosen(event: Event) {
-    const input = event.target as HTMLInputElement;
-    if (input.type === "checkbox")
-        allow(input.checked);
-    if (input.type !== "file" || !input.files)
-        return;
-    named(input);
-    if (input.files.length === 0)
-        return;
-    if (!here().querySelector("[type=password]") && input.form)
-        input.form.dispatchEvent(new Event("submit", { cancelable: true }));
-}
-
-async function begin() {
-    await start();
-    crypto.getRandomValues(new Uint8Array(1)); // a browser without stays at the first sentence
-    translate();
-    offerLanguages(sayAgain);
-    part("bare").hidden = true;
-    part("page").hidden = false;
-    // A second click on a button that took long must not press what has come in its place.
-    document.addEventListener("click", (event) => {
-        if (event.timeStamp < shownAt) {
-            event.preventDefault();
-            event.stopPropagation();
-        }
-    }, true);
-    document.addEventListener("click", (event) => {
-        const pressed = (event.target as Element).closest("button");
-        if (pressed !== null)
-            act(pressed);
-    });
-    document.addEventListener("change", chosen);
-    document.addEventListener("input", preferText);
-    document.addEventListener("dragover", (event) => event.preventDefault());
-    document.addEventListener("drop", (event) => {
-        event.preventDefault();
-        const input = here().querySelector("[type=file]") as HTMLInputElement | null;
-        if (input === null || event.dataTransfer === null)
-            return;
-        input.files = event.dataTransfer.files;
-        input.dispatchEvent(new Event("change", { bubbles: true }));
-    });
-    part("again").onclick = beginning;
-    beginning();
-}
-
-begin();

@@ -7,7 +7,6 @@
 #include "members/signers_state.h"
 #include "publish/joint_letter_trustee.h"
 #include "publish/letter_files.h"
-#include "quorum/armor.h"
 #include "signing/classify.h"
 #include "signing/signature_search.h"
 #include "text/text.h"
@@ -21,15 +20,14 @@ static struct {
     bool checked;         /* the text has passed every check */
 } signing;
 
-/* ---- reading the text to sign ---- */
-
-static bool contains_unlock_request(struct sl_view text)
+void trustee_clear_text(void)
 {
-    SL_AUTO_CLEAR(buf) request = sl_buf_upto(SL_ARMOR_TEXT_MAX);
-    sl_rc rc = sl_armor_text_find_and_decode(SL_ARMOR_TEXT_REQUEST, text, 0, &request, NULL);
-
-    return rc == SL_OK || rc == SL_E_BROKEN;
+    sl_buf_clear(&signing.text);
+    sl_buf_clear(&signing.letter);
+    sl_wipe(&signing, sizeof signing);
 }
+
+/* ---- reading the text to sign ---- */
 
 static sl_rc parse_and_report_release(struct sl_view text)
 {
@@ -60,20 +58,14 @@ static sl_rc report_text_kind(struct sl_view text, const struct sl_text_class *c
 }
 
 /* Returns the error code, which selects a message in the page, for a text that nobody may sign. */
-static const char *choose_refusal_code(struct sl_view text, enum sl_text_kind kind)
+static const char *choose_refusal_code(enum sl_text_kind kind)
 {
-    if (kind == SL_KIND_MOTION)
-        return "is-order";
-    if (contains_unlock_request(text))
-        return "holds-request";
     if (kind == SL_KIND_NAME_LIST)
         return "bad-list";
     return kind == SL_KIND_LOOKALIKE ? "lookalike" : "not-text";
 }
 
-/* Appends the text from input slot 0 in the form that is signed: in UTF-8, and without a mail
- * program's changes. */
-static sl_rc read_normalised_input_text(struct sl_buf *ret)
+sl_rc trustee_read_normalised_input(struct sl_buf *ret)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX);
     bool was_repaired = false;
@@ -94,11 +86,11 @@ PAGE_CALL(page_read_text_request)
     signing.checked = false;
     if (page_get_input(0).len == 0)
         return trustee_report_error("nothing");
-    if (!trustee_ok_or_report_error(read_normalised_input_text(&signing.text), "not-text"))
+    if (!trustee_ok_or_report_error(trustee_read_normalised_input(&signing.text), "not-text"))
         return;
     struct sl_view text = sl_buf_view(&signing.text);
     sl_rc rc = sl_letter_classify_for_signing(text, class, NULL);
-    if (!trustee_ok_or_report_error(rc, choose_refusal_code(text, class->kind)))
+    if (!trustee_ok_or_report_error(rc, choose_refusal_code(class->kind)))
         return;
     if (class->kind == SL_KIND_SIGNERS)
         return trustee_report_error("is-voice");
@@ -160,7 +152,7 @@ PAGE_CALL(page_list_letter)
 
     sl_buf_clear(&signing.letter);
     signing.letter = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
-    if (!trustee_ok_or_report_error(read_normalised_input_text(&signing.letter), "other-letter"))
+    if (!trustee_ok_or_report_error(trustee_read_normalised_input(&signing.letter), "other-letter"))
         return;
     struct sl_view letter = sl_buf_view(&signing.letter);
     sl_sha256_of(letter, hash);

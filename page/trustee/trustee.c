@@ -18,7 +18,6 @@
 #include "members/invitation_check.h"
 #include "quorum/armor.h"
 #include "quorum/locker_text.h"
-#include "quorum/motion.h"
 #include "text/text.h"
 
 /* ---- accepting an invitation ---- */
@@ -119,7 +118,7 @@ const char *trustee_decrypt_and_load_invitation(struct sl_view encrypted, char *
 PAGE_CALL(page_read_invitation)
 {
     char code[SL_VERIFICATION_CODE_BYTES];
-    const char *error_code = "not-invitation";
+    const char *error_code = "unknown";
     sl_rc rc = SL_OK;
 
     if (page_get_input(0).len == 0)
@@ -163,20 +162,9 @@ static struct {
     int locker_index;           /* index among the invitation's lockers, or -1 */
 } pending;
 
-/* For a message that holds no request, returns an error code that says what it holds instead. */
-static const char *classify_non_request(struct sl_view message)
+void trustee_clear_request(void)
 {
-    SL_AUTO_CLEAR(buf) other = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX);
-
-    if (sl_motion_text_has_header(message))
-        return "is-order";
-    if (sl_text_extract_nth_age_file(message, 0, &other, NULL) == SL_OK)
-        return "is-invitation";
-    if (sl_armor_text_find_and_decode(SL_ARMOR_TEXT_CONTACT, message, 0, &other, NULL) == SL_OK)
-        return "is-card";
-    if (sl_armor_text_find_and_decode(SL_ARMOR_TEXT_ANSWER, message, 0, &other, NULL) == SL_OK)
-        return "is-answer";
-    return "not-request";
+    sl_wipe(&pending, sizeof pending);
 }
 
 /* Makes all the checks that must pass before the trustee's share is applied to the encrypted locker
@@ -264,7 +252,7 @@ int64_t trustee_parse_input_number(unsigned slot)
 }
 
 /* Validates a request. The inputs are a file, the time in seconds, and the request's index in the
- * file. Reports "end" if the file has no request with that index. */
+ * file. The error is "not-request" if the file has no request with that index. */
 PAGE_CALL(page_read_request)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
@@ -274,11 +262,8 @@ PAGE_CALL(page_read_request)
     pending.request = (struct sl_request){ 0 };
     sl_rc rc = sl_armor_text_find_and_decode(SL_ARMOR_TEXT_REQUEST, page_get_input(0),
                                              (size_t)trustee_parse_input_number(2), &bytes, NULL);
-    if (rc == SL_E_MISSING || rc == SL_E_USAGE) {
-        page_pass_text_to_script("end", "");
-        return trustee_report_error(
-            page_get_input(0).len == 0 ? "nothing" : classify_non_request(page_get_input(0)));
-    }
+    if (rc == SL_E_MISSING || rc == SL_E_USAGE)
+        return trustee_report_error("not-request");
     if (!trustee_ok_or_report_error(rc, "cut"))
         return;
     const char *error_code = validate_unlock_request(sl_buf_view(&bytes), page_get_input(0));

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * State of the one trustee who is using safelight.html. Errors are reported as codes, and the page
- * has the sentence for each (trustee.html).
+ * has the sentence for each (problems.ts).
  */
 #pragma once
 
@@ -29,6 +29,13 @@ bool trustee_ok_or_report_error(sl_rc rc, const char *code);
 /* Parses the decimal number in this input slot. */
 int64_t trustee_parse_input_number(unsigned slot);
 
+/* Appends the text from input slot 0 in the form that is signed: in UTF-8, and without a mail
+ * program's changes. */
+sl_rc trustee_read_normalised_input(struct sl_buf *ret);
+
+/* Returns NULL if the age file is encrypted with a passphrase, as an identity must be. Otherwise
+ * returns an error code. */
+const char *trustee_check_is_passphrase_encrypted(struct sl_view file);
 /* Appends an encrypted file in armor. */
 sl_rc trustee_append_armored(struct sl_view encrypted, struct sl_buf *out, struct sl_err *err);
 /* Passes the key file to the script: the identity, then the invitation. */
@@ -45,3 +52,6 @@ const char *trustee_decrypt_and_load_invitation(struct sl_view encrypted, char *
 
 /* Discards the clip that is being decrypted, and its key. */
 void trustee_free_clip_reader(void);
+/* These erase the last request and the last text to sign, which contain names. */
+void trustee_clear_request(void);
+void trustee_clear_text(void);

@@ -6,16 +6,14 @@
 
 import { _, day } from "../common/language";
 import { breathe, piecesOf } from "../common/long_work";
-import { ask } from "../common/wasm";
+import { ask, type PageCall } from "../common/wasm";
+import { LETTER, LETTER_MAX, OBJECTION, SIGNATURE_MAX } from "./inputs";
 import {
-    add, addName, answer, bytesOf, given, type Given, known, LETTER, LETTER_MAX, SIGNATURE_MAX,
-    signed, tellLater, tellNotes,
+    add, addName, answer, bytesOf, given, type Given, known, signed, tellLater, tellNotes,
 } from "./voice";
 
-const OBJECTION = LETTER + 17; // SLOT_OBJECTION in voice/inputs.h
-
 /** The last question to the C. It still knows what it has read. */
-let asked: [string, Map<number, Uint8Array>] = ["", new Map()];
+let asked: [PageCall, Map<number, Uint8Array>] = ["page_film_begin_check", new Map()];
 
 /** What it finds, once more: in another language, say. */
 export function judgeFilmAgain() {
@@ -42,7 +40,8 @@ async function textsOf(folder: Map<string, File>) {
  * Files go through the hash of the C, one after the other, which is then told which one it was.
  * False once nobody waits for it.
  */
-async function readAll(files: [string, File | undefined][], goesOn: () => boolean, progress: (a: number) => void, then: (a: string, b: File | undefined) => void) {
+async function readAll(files: [string, File | undefined][], goesOn: () => boolean,
+    progress: (fraction: number) => void, then: (path: string, file: File | undefined) => void) {
     const all = files.reduce((sum, [, file]) => sum + (file ? file.size : 0), 1);
     let done = 0;
     for (const [path, file] of files) {
@@ -66,7 +65,8 @@ async function readAll(files: [string, File | undefined][], goesOn: () => boolea
  * @param names in the list
  * @returns the names that these have here
  */
-async function findElsewhere(folder: Map<string, File>, names: string[], goesOn: () => boolean, progress: (a: number) => void): Promise<Set<string> | undefined> {
+async function findElsewhere(folder: Map<string, File>, names: string[], goesOn: () => boolean,
+    progress: (fraction: number) => void): Promise<Set<string> | undefined> {
     const theirs: Set<string> = new Set();
     const strays = [...folder].filter(([path]) => !names.includes(path));
     const whole = names.every((name) => folder.has(name)) ||
@@ -91,9 +91,10 @@ function findWithdrawal(texts: Map<string, Given>) {
 /**
  * What the C finds; undefined once `goesOn` says that nobody waits for it.
  * @param folder by path; a file of another name gets the one in the list, too
- * @param progress told the part that was read, from 0 to 1
+ * @param progress receives the part that was read, from 0 to 1
  */
-export async function judgeFilm(folder: Map<string, File>, goesOn: () => boolean, progress: (a: number) => void) {
+export async function judgeFilm(folder: Map<string, File>, goesOn: () => boolean,
+    progress: (fraction: number) => void) {
     const paths = [...folder.keys()].sort(), texts = await textsOf(folder);
     if (!goesOn())
         return undefined;
@@ -137,7 +138,7 @@ function play(where: Element, folder: Map<string, File>) {
         .reduce((one, other) => other[1].size > one[1].size ? other : one, ["", new File([], "")]);
     if (film.size === 0)
         return;
-    const video = add(where, "video", "") as HTMLVideoElement;
+    const video = add(where, "video", "");
     video.controls = true;
     video.addEventListener("error", () => {
         video.remove();
@@ -147,15 +148,15 @@ function play(where: Element, folder: Map<string, File>) {
     const stem = name.replace(/[^.]*$/, "");
     for (const [path, file] of folder)
         if (path.startsWith(stem) && path.endsWith(".vtt")) {
-            const track = add(video, "track", "") as HTMLTrackElement;
+            const track = add(video, "track", "");
             track.kind = "subtitles";
             track.label = track.srclang = path.slice(stem.length, -".vtt".length);
             track.src = URL.createObjectURL(file);
         }
 }
 
-export function showFilm(told: [string, string][], folder: Map<string, File>) {
-    const all = new Map(told);
+export function showFilm(results: [string, string][], folder: Map<string, File>) {
+    const all = new Map(results);
     const verdict = answer(all.get("code") || "failed", all.get("sentence") || "",
         all.has("heirs"));
     const words: Record<string, string> = {
@@ -163,10 +164,10 @@ export function showFilm(told: [string, string][], folder: Map<string, File>) {
         "not-before": _("The film-makers ask you not to show the film before"),
         "contact": _("Contact:"),
     };
-    for (const [what, text] of told)
+    for (const [what, text] of results)
         if (what in words)
             addName(verdict, words[what], what === "not-before" ? day(text) : text);
-    tellNotes(verdict, told);
-    const theirs = told.filter(([what]) => what === "whole").map(([, path]) => path);
+    tellNotes(verdict, results);
+    const theirs = results.filter(([what]) => what === "whole").map(([, path]) => path);
     play(verdict, new Map([...folder].filter(([path]) => theirs.includes(path))));
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Reads the texts and signatures that voice.js passes in, and reports outcomes back to it.
+ * Reads the texts and signatures that voice.ts passes in, and reports outcomes back to it.
  */
 #include "voice/inputs.h"
 

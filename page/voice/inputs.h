@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The inputs that voice.js passes to the C code, and their slots: a signers file, texts with the
+ * The inputs that voice.ts passes to the C code, and their slots: a signers file, texts with the
  * signatures named after them, and signatures found in files of any name.
  */
 #pragma once

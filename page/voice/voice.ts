@@ -5,17 +5,16 @@
 // is inserted into the page as plain text.
 
 import { part } from "../common/basics";
+import { icon } from "../common/icons";
 import { _, digits, offerLanguages, spoken, translate } from "../common/language";
 import { ask, start } from "../common/wasm";
 import { judgeFilm, judgeFilmAgain, showFilm } from "./film";
+import { LETTER, LETTER_MAX, SIGNATURE_MAX, UNNAMED, VOICE } from "./inputs";
 
-// Of a larger file so much is enough to be told that it is too large.
-export const LETTER_MAX = 200000, SIGNATURE_MAX = 5000;
 const MAIL_MAX = 65536; // of a file that may have signatures in it
 const LATER_MAX = 9000; // no voice is larger, however it was saved
 const SIGNATURES = 16;
 const NAME_MAX = 200; // what is shown of one
-export const VOICE = 0, LETTER = 1, UNNAMED = LETTER + 34; // the SLOT_ constants in inputs.h
 
 /**
  * A file's beginning, and the signatures in it, whatever it is called: browsers, messengers and
@@ -96,7 +95,8 @@ function voice() {
 
 // ---- what is shown ----
 
-export function add(where: Element, kind: string, text: string, style?: string) {
+export function add<Tag extends keyof HTMLElementTagNameMap>(where: Element, kind: Tag,
+    text: string, style?: string) {
     const element = document.createElement(kind);
     element.textContent = text;
     element.className = style || "";
@@ -114,10 +114,11 @@ export function answer(code: string, why: string, later?: boolean) {
         broken: _("Damaged or incomplete."), unsafe: _("The film-makers ask to withdraw the film."),
     };
     const style = code === "ok" ? "yes" : code === "refused" ? "no" : "open";
-    const verdict = add(part("found"), "section", "", style);
+    const verdict = add(part("found"), "section", "", "stack " + style);
     verdict.dataset.code = code;
     add(verdict, "h2",
-        later ? _("First call somebody you know.") : answers[code] || _("Not checked."));
+        later ? _("First call somebody you know.") : answers[code] || _("Not checked."))
+        .prepend(icon(code === "ok" ? "check" : code === "refused" ? "x" : "alert"));
     add(verdict, "p", spoken(why), "why");
     return verdict;
 }
@@ -128,21 +129,21 @@ export function addName(where: Element, before: string, name: string) {
     add(line, "bdi", name.length > NAME_MAX ? name.slice(0, NAME_MAX - 1) + "…" : name);
 }
 
-export function tellNotes(where: Element, told: [string, string][]) {
-    for (const [what, text] of told)
+export function tellNotes(where: Element, results: [string, string][]) {
+    for (const [what, text] of results)
         if (what === "note")
             add(where, "p", spoken(text), "note");
 }
 
-function show(name: string, several: boolean, told: [string, string][]) {
-    const all = new Map(told), letter = all.get("letter");
+function show(name: string, several: boolean, results: [string, string][]) {
+    const all = new Map(results), letter = all.get("letter");
     const verdict = answer(all.get("code") || "failed", all.get("sentence") || "",
         all.has("heirs"));
     if (several)
         addName(verdict, _("File:"), name);
     if (all.get("code") === "missing")
         addName(verdict, _("Looked for:"), signatureOf(name, 1));
-    tellNotes(verdict, told);
+    tellNotes(verdict, results);
     if (letter === undefined)
         return;
     if (all.has("original"))
@@ -187,15 +188,15 @@ async function lookAtFilm(folder: Map<string, File>) {
     const run = ++runs, bar = part("bar") as HTMLProgressElement;
     clear(() => {});
     part("reading").hidden = false;
-    const told = await judgeFilm(folder, () => run === runs, (read) => { bar.value = read; });
-    if (told === undefined) // another was chosen meanwhile
+    const results = await judgeFilm(folder, () => run === runs, (read) => { bar.value = read; });
+    if (results === undefined) // another was chosen meanwhile
         return;
     const again = () => {
         clear(again);
         showFilm(judgeFilmAgain(), folder);
     };
     clear(again);
-    showFilm(told, folder);
+    showFilm(results, folder);
 }
 
 /**
@@ -214,7 +215,7 @@ function beginAnew(more: Map<string, Given>) {
 
 async function chooseFiles(files: File[]) {
     runs++;
-    const more = new Map();
+    const more = new Map<string, Given>();
     for (const file of files)
         more.set(file.name, await given(file));
     if (beginAnew(more))
@@ -225,7 +226,7 @@ async function chooseFiles(files: File[]) {
 
 /** A folder comes as its files, each with its path. A phone may give files alone. */
 async function chooseFolder(more: File[]) {
-    const pathOf = (file: any) => file.webkitRelativePath.replace(/^[^/]*\//, "");
+    const pathOf = (file: File) => file.webkitRelativePath.replace(/^[^/]*\//, "");
     const folder = new Map(more.map((file) => [pathOf(file), file]));
     if (folder.has(""))
         await choose(more);
@@ -258,7 +259,7 @@ function tellFolder() {
         _("This file is part of a film. Use the other button to choose the film's whole folder."));
 }
 
-async function take(files: File[], then: (a: File[]) => Promise<void>) {
+async function take(files: File[], then: (files: File[]) => Promise<void>) {
     const mine = ++taken;
     part("reading").hidden = true;
     try {
@@ -273,7 +274,7 @@ async function take(files: File[], then: (a: File[]) => Promise<void>) {
         part("found").scrollIntoView(); // on a phone it begins below the edge
 }
 
-function listen(id: string, then: (a: File[]) => Promise<void>) {
+function listen(id: string, then: (files: File[]) => Promise<void>) {
     const input = part(id) as HTMLInputElement;
     input.addEventListener("change", () => {
         const files = [...input.files || []];
@@ -318,5 +319,8 @@ async function begin() {
             take([...dropped ? dropped.files : []], choose);
     });
 }
+
+// The tests use these through the browser's debugging protocol.
+Object.assign(globalThis, { judgeFilm, part });
 
 begin();

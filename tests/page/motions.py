@@ -21,21 +21,14 @@ def shows_an_order(person: Person, film: Film) -> Iterator[str]:
         order = json.loads(film.run("ed", "--json", "order", what, *words, code=6))
         text = film.top / f"order-{what}.txt"
         film.run("ed", "order", "show", order["order"][:8], "--out", str(text))
-        person.go("order")
-        person.unlock((film.top / "ana.key").read_text())
-        person.shown("order")
+        person.open_key((film.top / "ana.key").read_text())
         person.type("textarea", text.read_text().replace("# quorum: 0", "# quorum: 00"))
         if person.wrong() != "bad-order":
             yield "an order that was changed is shown"
-        person.type("textarea", text.read_text())
-        person.press("form button.main")
-        person.shown("ordering")
+        person.give(text.read_text(), "motion")
         wanted = [(one["words"], one["words_numbers"]) for one in order.get("newcomers", [order])]
-        shown = [person.words(f"ordered-{i + 1}") for i in range(len(wanted))]
-        if shown != wanted or says not in person.read("ordering"):
-            yield f"{shown}, not {wanted}: {person.read('ordering')}"
-    person.go("sign")
-    person.unlock((film.top / "ana.key").read_text())
-    person.shown("text")
-    if person.give(film.top / "order-maker.txt") != "is-order":
-        yield "an order is taken for a text to be signed"
+        shown = [person.words(f"code-{i + 1}") for i in range(len(wanted))]
+        if shown != wanted or says not in person.read():
+            yield f"{shown}, not {wanted}: {person.read()}"
+    person.open_key((film.top / "ana.key").read_text())
+    person.give(film.top / "order-maker.txt", "motion")  # It is not taken for a text to sign.

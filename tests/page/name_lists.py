@@ -32,9 +32,7 @@ def signs_a_list(person: Person, film: Film) -> Iterator[str]:
 
     def begin(promised: int, end: str = "") -> None:
         names.write_text(f"# names: 3, promised: {promised}, letter: {digest}{end}\nA\nB\nC\n")
-        person.go("sign")
-        person.unlock(key)
-        person.shown("text")
+        person.open_key(key)
 
     def expect(file: pathlib.Path, code: str) -> Iterator[str]:
         said = person.give(file)
@@ -45,20 +43,17 @@ def signs_a_list(person: Person, film: Film) -> Iterator[str]:
     yield from expect(names, "lookalike")
     for promised in 2, 3:
         begin(promised)
-        person.give(names, "voice")
+        person.give(names, "signers")
         person.give(appeal.top / "VOICE.txt", "list-letter")
         yield from expect(appeal.top / "appeal.txt", "other-letter")
         if promised == 2:
             yield from expect(letter, "bad-list")
     person.give(letter, "list-signatures")
     yield from expect(appeal.top / "LETTER.2.sig", "letter-unsigned")
-    person.browser.choose("#signature-files", sorted(appeal.top.glob("LETTER.*.sig")))
+    person.choose(*sorted(appeal.top.glob("LETTER.*.sig")))
     person.shown("silence")
-    person.press("[data-answer=no]")
-    person.shown("read")
-    person.press("[type=checkbox]")
-    person.press("[data-answer=yes]")
-    person.shown("signed")
-    (appeal.top / "NAMES.1.sig").write_text(person.read("signature-text"))
+    person.press("no")
+    person.sign()
+    (appeal.top / "NAMES.1.sig").write_text(person.read("output"))
     appeal.run("bo", "approve", "--in", "NAMES.txt", "--out", "NAMES.2.sig", "--yes")
     appeal.run("ed", "release", "check", "NAMES.txt", "--voice", "VOICE.txt")

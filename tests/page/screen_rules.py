@@ -40,13 +40,13 @@ FAULTS = r"""(() => {
             .filter((one) => !one.closest("details") && !IN_VIEW(one)));
     note("a second filled button", shown(".main").slice(1));
     if (page.dir === "rtl")
-        note("English", texts("bdi, .paper, .code, details .said")
+        note("English", texts("bdi, .paper, .letter, .code, details .said")
             .filter((text) => /[A-Za-z]{2} [a-z]{2,} /.test(text)));
     note("a command or internal path", texts("details .said")
         .filter((text) => /safelight [a-z]|(^|\s)--[a-z]|(^|\s)\/(media|run|tmp)\//.test(text)));
     note("not for the keyboard", shown("body *").filter((one) =>
         one.onclick && !one.matches("button, a[href], input, summary") || one.tabIndex > 0));
-    if (!world.ended && !["start", "locked"].includes(part("screen").dataset.name) &&
+    if (!window.world?.ended && !["start", "locked"].includes(part("screen").dataset.name) &&
         !shown("[data-does=lock]").some(IN_VIEW))
         faults.push("no button to lock");
     return faults;

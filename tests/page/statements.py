@@ -42,9 +42,7 @@ def named(name: str, rest: bytes) -> str:
 
 def paste(person: Person, film: Film, *refused: str) -> Iterator[str]:
     """Come to the screen for requests, and be stopped at each of these."""
-    person.go("answer")
-    person.unlock((film.top / "ana.key").read_text())
-    person.shown("request")
+    person.open_key((film.top / "ana.key").read_text())
     for place, letter in enumerate(refused):
         person.type("textarea", letter)
         if (code := person.wrong()) != ("bad-request" if "LOCKER" in letter else "other-locker"):
@@ -54,15 +52,20 @@ def paste(person: Person, film: Film, *refused: str) -> Iterator[str]:
 def says_yes(person: Person, letter: str) -> tuple[str, str]:
     """What the page shows of a request, and the answer."""
     person.type("textarea", letter)
-    person.press("form button.main")
-    person.browser.wait("!part('ask').hidden")
-    person.seen.pop("ask", None)  # it looks different now
+    person.submit()
+    person.wait("document.querySelector('.decision')")
+    shown = person.read()
+    # These screens have more text than the usual request.
+    if person.browser.run("part('screen').dataset.name") == "statement":
+        person.look("statement-nameless" if "Not known" in shown else "statement")
+        person.press("on")
+        person.look("ask-statement")
+    else:
+        person.look("ask-later")
     person.shown("ask")
-    shown = person.read("ask")
-    person.press("[type=checkbox]")
-    person.press("[data-answer=yes]")
+    person.agree()
     person.shown("answered")
-    return shown, person.read("answer-text")
+    return shown, person.read("output")
 
 
 def opens_a_statement(person: Person, film: Film) -> Iterator[str]:
@@ -152,19 +155,14 @@ def answers_for_a_later_locker(person: Person, film: Film) -> Iterator[str]:
 
 def greets_a_lawyer_as_no_trustee(person: Person) -> Iterator[str]:
     """Nothing before the button for files, or on the way to a card, makes her one."""
-    person.browser.run("part('again').click()")
-    person.shown("start")
-    seen = person.read("start").split("Decrypt a clip or a folder")[0]
-    person.go("receive")
-    person.shown("name")
-    seen += person.read("name")
-    person.type("#called", "Claire")
-    person.press("form button.main")
-    person.lock()
-    person.keep()
-    person.shown("paper")
-    seen += person.read("paper")
-    person.press("[data-answer=no]")
-    person.shown("card")
+    person.restart()
+    seen = person.read()
+    person.begin_contact("receiver")
+    seen += person.read()
+    person.make_key()
+    seen += person.read()
+    person.press("no")
+    person.shown("contact")
+    person.look("contact-receiver")
     yield from re.findall("share of the key|trustee|invitation|administrator|maker",
-                          seen + person.read("card"))
+                          seen + person.read())

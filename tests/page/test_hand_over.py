@@ -24,6 +24,7 @@ from typing import Any, Callable, Iterator
 from browser import Browser
 from firefox import Firefox
 from test_trustee import PAGE, SAFELIGHT, Person, asks_nobody
+from trustee_person import SCREEN, WRONG
 
 PICTURE = ["-f", "lavfi", "-i", "testsrc2=size=640x360:rate=25", "-f", "lavfi", "-i",
            "sine=frequency=440", "-t", "4", "-pix_fmt", "yuv420p"]
@@ -35,7 +36,6 @@ CLIPS = {
     "T0001.WAV": ["-f", "lavfi", "-i", "sine=frequency=440", "-t", "4"],
 }
 VIDEO = "document.getElementById('video')"
-WRONG = "document.querySelector('#clip .wrong').dataset.code"
 LIMIT = 1 << 30
 
 
@@ -87,25 +87,21 @@ class Director:
 
     def begin(self) -> None:
         """Until a clip is asked for."""
-        self.person.go("clip")
-        self.person.unlock(self.key)
-        self.person.shown("clip")
+        self.person.open_key(self.key)
 
     def gives(self, file: pathlib.Path) -> str:
         """Choose a file: what is wrong with it, "" where it is shown."""
-        browser = self.person.browser
-        browser.run(f"({WRONG} = '', 0)")
-        browser.choose("#clip-file", [file])
+        self.person.choose(file)
         return self.hears()
 
     def hears(self) -> str:
         """What became of the file."""
-        self.person.browser.wait(f"{WRONG} !== '' || !document.getElementById('watch').hidden")
-        return str(self.person.browser.run(WRONG))
+        self.person.wait(f"{WRONG} || {SCREEN} === 'watch'")
+        return str(self.person.browser.run(WRONG) or "")
 
     def watches(self) -> str:
         """Play the clip. What is said of it: "" where picture and time go on."""
-        code = "document.querySelector('#watch .wrong').dataset.code"
+        code = "document.querySelector('#remark').dataset.code"
         self.person.shown("watch")
         self.person.browser.wait(f"{code} !== '' || {VIDEO}.readyState >= 2")
         self.person.browser.run(f"({VIDEO}.muted = true, {VIDEO}.play().catch(() => 0), 0)")
@@ -116,7 +112,7 @@ class Director:
         """Press the button: whether the clip then lies in the folder. Firefox begins with an empty
         file of that name."""
         file = folder / name
-        self.person.browser.run("document.getElementById('save-clip').click()")
+        self.person.browser.run("document.querySelector('[data-does=save]').click()")
         while not file.exists() or file.stat().st_size == 0 < len(clip) or any(
                 folder.glob("*.part")):
             time.sleep(0.05)
@@ -152,8 +148,8 @@ def plays_what_was_handed_over(reza: Director, names: list[str]) -> Iterator[str
             yield f"{name} has no picture"
         if not reza.saves(folder, name, clip):
             yield f"{name} was saved as something else"
-        browser.run("document.getElementById('again').click()")
-        if browser.run(f"{VIDEO}.hasAttribute('src')"):
+        browser.run(f"(window.player = {VIDEO}, part('again').click())")
+        if browser.run("player.isConnected || player.hasAttribute('src')"):
             yield f"{name} is still there"
 
 
@@ -170,11 +166,11 @@ def saves_a_folder(reza: Director) -> Iterator[str]:
         reza.run("film", "hand-over", "camera/B001-proxies", "--to", "reza.card", "--out", sealed)
         reza.begin()
         reza.gives(reza.top / sealed)
-        said = browser.run("document.querySelector('#watch .wrong').dataset.code")
+        said = browser.run("document.querySelector('#remark').dataset.code")
         if said != "folder" or not browser.run(f"{VIDEO}.hidden"):
             yield f"{sealed}: {said}"
         file = folder / saved
-        browser.run("document.getElementById('save-clip').click()")
+        browser.run("document.querySelector('[data-does=save]').click()")
         while subprocess.run(["tar", "-tf", file], capture_output=True, check=False).returncode:
             time.sleep(0.05)  # not there yet, or not to its end
         out.mkdir()
@@ -191,8 +187,8 @@ def opens_what_age_sealed(reza: Director) -> Iterator[str]:
     clip = (reza.top / "card/C0001.MP4").read_bytes()
     ways: dict[str, list[str]] = {"bytes": [], "text": ["--armor"]}
     for name, words in ways.items():
-        reza.begin()
-        wrong = reza.gives(reza.age(clip, f"{name}.mp4.age", *words)) or reza.watches()
+        reza.person.open(reza.age(clip, f"{name}.mp4.age", *words), reza.key)
+        wrong = reza.hears() or reza.watches()
         if wrong:
             yield f"{name}: {wrong}"
         if not reza.saves(folder, f"{name}.mp4", clip):
@@ -217,6 +213,11 @@ def says_what_cannot_be_shown(reza: Director) -> Iterator[str]:
             yield f"{name}: was saved as something else"
 
 
+def binary(armored: str) -> bytes:
+    """An age file without its armor, as a clip is."""
+    return base64.b64decode(armored.split("-----")[2])
+
+
 def shows_nothing_of_what_is_wrong(reza: Director) -> Iterator[str]:
     """Everything that people choose has a sentence of its own, and the right clip opens then."""
     good = reza.top / "C0002.webm.age"
@@ -229,9 +230,10 @@ def shows_nothing_of_what_is_wrong(reza: Director) -> Iterator[str]:
     os.truncate(large, before + LIMIT + 16 * LIMIT // 65536 + 17)
     os.truncate(limit, before + LIMIT + 16 * LIMIT // 65536)
     files: list[tuple[str, bytes | pathlib.Path]] = [
-        ("unreadable", b""), ("not-clip", b"Dear Reza"), ("not-clip", clip),
-        ("not-clip", sealed[:100]), ("clip-locked", reza.key.encode()),
-        ("no-clip", reza.top / "reza.invite"), ("clip-for-another", reza.top / "ed.age"),
+        ("unreadable", b""), ("unknown", clip),
+        ("not-clip", sealed[:100]), ("clip-locked", binary(reza.key)),
+        ("no-clip", binary((reza.top / "reza.invite").read_text())),
+        ("clip-for-another", reza.top / "ed.age"),
         ("clip-too-large", large), ("clip-changed", limit),
         ("clip-changed", sealed[:payload]), ("clip-changed", sealed[:payload + 2 * 65552]),
         ("clip-changed", sealed[:-1]), ("clip-changed", sealed + b"\0"),
@@ -248,10 +250,13 @@ def shows_nothing_of_what_is_wrong(reza: Director) -> Iterator[str]:
         said = reza.gives(file)
         if said != code:
             yield f"file {number}: {said}, not {code}"
-        if reza.person.browser.run(f"{VIDEO}.hasAttribute('src')"):
+        if reza.person.browser.run(f"{VIDEO} !== null"):
             yield f"file {number} is shown"
     if reza.gives(good) or reza.watches():
         yield "nothing opens after that"
+    reza.person.open(reza.top / "reza.invite", reza.key)
+    if (said := reza.hears()) != "not-trustee":
+        yield f"an invitation for the crew: {said}"
 
 
 def reads_a_file_that_goes_away(reza: Director) -> Iterator[str]:
@@ -261,9 +266,9 @@ def reads_a_file_that_goes_away(reza: Director) -> Iterator[str]:
     reza.begin()
     browser.run("document.addEventListener('change', (event) => event.stopImmediatePropagation(), "
                 "{ capture: true, once: true })")
-    browser.choose("#clip-file", [file])
+    browser.choose("[type=file]", [file])
     file.unlink()
-    browser.run("document.getElementById('clip-file').dispatchEvent("
+    browser.run("document.querySelector('[type=file]').dispatchEvent("
                 "new Event('change', { bubbles: true }))")
     if (said := reza.hears()) != "unreadable":
         yield said
@@ -283,7 +288,7 @@ def takes_a_file_that_is_dropped(reza: Director) -> Iterator[str]:
         yield wrong
     if not reza.saves(folder, "x.mp4", (reza.top / "card/C0001.MP4").read_bytes()):
         yield "it was saved as something else"
-    reza.person.press("#another-clip")
+    reza.person.press("on")
     if wrong := reza.gives(reza.top / "C0002.webm.age") or reza.watches():
         yield wrong
     reza.begin()
@@ -291,6 +296,38 @@ def takes_a_file_that_is_dropped(reza: Director) -> Iterator[str]:
     reza.begin()
     if wrong := reza.gives(reza.top / "C0002.webm.age") or reza.watches():
         yield wrong
+
+
+def locks_unless_it_works(reza: Director) -> Iterator[str]:
+    """The ten minutes do not run while a slow disk is read, or while a clip plays."""
+    person, run = reza.person, reza.person.browser.run
+
+    def passes(*times: int) -> str:
+        for minutes in times:
+            person.set_clock(minutes)
+            run("new Promise((done) => setTimeout(done, 1100))")  # The page's timer comes first.
+        return str(run(SCREEN))
+
+    reza.begin()
+    run(f"""(() => {{
+        const read = Blob.prototype.arrayBuffer;
+        const ready = new Promise((done) => {{ window.resume = done; }});
+        Blob.prototype.arrayBuffer = async function () {{
+            await ({SCREEN} === "opening" && ready);
+            return read.call(this);
+        }};
+    }})()""")
+    person.looks = True
+    person.give(reza.top / "C0002.webm.age", "opening")
+    screens = [passes(6, 12)]
+    run("resume()")
+    reza.watches()
+    run(f"({VIDEO}.loop = true, {VIDEO}.play())")
+    screens.append(passes(18, 24))
+    run(f"{VIDEO}.pause()")
+    screens.append(passes(30, 36))
+    if screens != ["opening", "watch", "locked"]:
+        yield str(screens)
 
 
 def asks_for_nothing_else(person: Person) -> Iterator[str]:
@@ -334,6 +371,7 @@ def main() -> int:
                             lambda: shows_nothing_of_what_is_wrong(reza),
                         "reads_a_file_that_goes_away": lambda: reads_a_file_that_goes_away(reza),
                         "takes_a_file_that_is_dropped": lambda: takes_a_file_that_is_dropped(reza),
+                        "locks_unless_it_works": lambda: locks_unless_it_works(reza),
                     }
                 steps["asks_nobody"] = lambda: asks_for_nothing_else(person)
                 for what, step in steps.items():

@@ -275,7 +275,7 @@ def fits_phone_and_screen(person: Person, _: Appeal) -> Iterator[str]:
         if not re.search("50|۵۰|٥٠", person.read("only", "textContent")):
             yield person.read("only", "textContent")
         for screen in ("read", "sign", "locked"):
-            browser.run(f"show('{screen}')")
+            browser.run(f"showSection('{screen}')")
             for width in (390, 1300):
                 browser.size(width)
                 if browser.run(f"document.documentElement.scrollWidth > {width}"):

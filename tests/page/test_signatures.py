@@ -584,11 +584,15 @@ class Test:
         if not shutil.which("node"):
             return
         whole, page = PAGE.read_text("utf-8"), self.folder / "starts.html"
+        loader = self.folder / "loader.js"
+        subprocess.run(["esbuild", PAGE.parents[1] / "page/common/wasm.ts", "--bundle",
+                        "--global-name=loader", f"--outfile={loader}", "--log-level=error"],
+                       check=True)
         for text, form in ((whole, ""), (whole.replace("function compiled(", "(", 1), "JavaScript"),
                            (whole.replace('id="wasm">AGFz', 'id="wasm">AAFz', 1), "WebAssembly")):
             page.write_text(text, "utf-8")
             done = subprocess.run(["node", PAGE.parents[1] / "page/start.js", page,
-                                   "page_verify_letter"],
+                                   "page_verify_letter", loader],
                                   capture_output=True, text=True, check=False)
             if (done.returncode == 0) != (form == "") or form not in done.stderr:
                 yield f"broken {form}: {done.returncode}, {done.stderr}"

@@ -184,7 +184,7 @@ def needs_no_memory_for_a_film(person: Person, keys: Keys) -> Iterator[str]:
     with film.open("wb") as file:
         file.truncate(64 << 20)
     person.lock("", [film])
-    room = person.browser.run("rooms.memory.buffer.byteLength")
+    room = person.browser.run("memoryBytes()")
     if room > 16 << 20:
         yield f"the C took {room >> 20} MiB"
     found, _ = keys.open(person.save())
@@ -447,7 +447,7 @@ def fits_phone_and_screen(person: Person, keys: Keys) -> Iterator[str]:
     browser.write("#told", SHORT)
     browser.choose("#add", [photo])
     for screen in ("safe", "leave-out", "tell", "locking", "locked"):
-        browser.run(f"show('{screen}')")
+        browser.run(f"showSection('{screen}')")
         for language in browser.run("languages"):
             browser.run(f"(part('languages').value = '{language}', "
                         "part('languages').dispatchEvent(new Event('change')))")

@@ -5,10 +5,7 @@ open a locker with the real program, beside one ordinary trustee. Stock age open
 people do wrong has a sentence. It asks nobody anything. Prints TAP.
 
 usage: test_trustee.py        SAFELIGHT is the program, SL_SOURCE the source folder. Without a page
-                              that page/build made, or without chromium, it is skipped. AXE may name
-                              an axe.min.js, which then judges each screen in each language: it is
-                              in the package axe-core, which Debian has not. PICTURES may name a
-                              folder for pictures of all of them.
+                              that page/build made, or without chromium, it is skipped.
 """
 from __future__ import annotations
 
@@ -31,13 +28,14 @@ from firefox import Firefox
 from later_lockers import pages_open_a_replacement
 from name_lists import signs_a_list
 from motions import shows_an_order
-from trustee_screens import (paper_gets_no_secret, speaks_each_language, warnings_come_first,
-                             what_was_given_last_counts)
+from trustee_inputs import (goes_on_after_an_interruption, locks_on_every_screen,
+                            what_was_given_last_counts)
+from trustee_person import PAGE, PASSPHRASE, Person
+from trustee_screens import paper_gets_no_secret
 from short_form import SHORT_FORM
 from statements import answers_for_a_later_locker, greets_a_lawyer_as_no_trustee, opens_a_statement
 
 SAFELIGHT = os.environ["SAFELIGHT"]
-PAGE = pathlib.Path(os.environ["SL_SOURCE"], "build-page", "safelight.html")
 END = "-----END AGE ENCRYPTED FILE-----\n"
 PERSON = """# SAFELIGHT OWN VOICE 1
 # What this key has signed is the word of one person. It releases no film and takes none back.
@@ -48,10 +46,8 @@ ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOpKbGPinFIKvvVQexMuxfmVR3auvr57kkIe6mkURtIs
 VECTOR = ["1020", "2016", "1791", "2040", "1984", "1534", "2032", "1920"] * 3
 VECTOR[-1] = "1816"
 VECTOR_KEY = "AGE-SECRET-KEY-10ALH7LML0ALH7LML0ALH7LML0ALH7LML0ALH7LML0ALH7LML0ALSMLMAVJ"
-PASSPHRASE = "olive tram ladder winter moth"
-WRONG = "document.querySelector('section:not([hidden]) .wrong').dataset.code"
 SHORT_STEPS = ("opens_a_locker", "numbers_are_those_of_the_program", "key_file_opens_with_age",
-               "says_what_is_wrong", "signs_a_text", "warnings_come_first", "asks_nobody")
+               "says_what_is_wrong", "signs_a_text", "locks_on_every_screen", "asks_nobody")
 
 
 class Film:
@@ -91,196 +87,29 @@ class Film:
         self.run("bo", "trustee", "accept", "bo.invite")
 
 
-class Person:
-    """Somebody before the page."""
-
-    def __init__(self, browser: Browser | Firefox, folder: pathlib.Path) -> None:
-        self.browser, self.folder = browser, folder
-        self.called, self.passphrase = "Ana", PASSPHRASE
-        self.name = ""
-        self.looks = False  # at every screen: slow
-        self.seen: dict[str, list[str]] = {}  # by screen: what is wrong with its looks
-        browser.open(PAGE)
-        browser.wait("!document.getElementById('page').hidden")
-
-    def shown(self, screen: str) -> None:
-        """Wait for a screen."""
-        self.browser.wait(f"!document.getElementById('{screen}').hidden && "
-                          "document.getElementById('busy').hidden")
-        self.name = screen
-        self.look(screen)
-
-    def speak(self, language: str) -> None:
-        """Choose a language as a person does."""
-        self.browser.run(f"(part('languages').value = '{language}', "
-                         "part('languages').dispatchEvent(new Event('change')))")
-
-    def look(self, screen: str) -> None:
-        """In no language is anything cut at the side of a phone or a screen; axe finds nothing."""
-        axe, pictures = os.environ.get("AXE"), os.environ.get("PICTURES")
-        if not self.looks or screen in self.seen:
-            return
-        bad = self.seen[screen] = []
-        if axe:
-            self.browser.run(pathlib.Path(axe).read_text("utf-8") + "; 0")
-        for language in ["fa"] if SHORT_FORM else self.browser.run("languages"):
-            self.speak(language)
-            for width in (390,) if SHORT_FORM else (390, 1300):
-                self.browser.size(width)
-                where = f"{language}-{screen}-{width}"
-                if self.browser.run("document.documentElement.scrollWidth > innerWidth"):
-                    bad.append(f"{where}: it is wider than that")
-                if pictures:
-                    self.browser.picture(pathlib.Path(pictures, f"{where}.png"))
-                found = axe and json.loads(self.browser.run(
-                    "axe.run().then((all) => JSON.stringify(all.violations.map((one) => "
-                    "one.id + one.nodes.map((node) => node.html + node.failureSummary))))"))
-                bad += [f"{where}: {one}" for one in found or ()]
-        self.speak("en")
-
-    def press(self, button: str) -> None:
-        """A button of this screen."""
-        self.browser.run(f"document.querySelector('#{self.name} {button}').click()")
-
-    def type(self, field: str, text: str) -> None:
-        """Write into a field."""
-        self.browser.run(f"document.querySelector('#{self.name} {field}').value = "
-                         f"{json.dumps(text)}")
-
-    def go(self, journey: str) -> None:
-        """From the beginning."""
-        self.browser.run("document.getElementById('again').click()")
-        self.shown("start")
-        self.press(f"[data-go={journey}]")
-
-    def read(self, what: str) -> str:
-        """What stands in an element."""
-        text = self.browser.run(f"(document.getElementById('{what}').value || "
-                                f"document.getElementById('{what}').innerText)")
-        return str(text)
-
-    def wrong(self) -> str:
-        """Send the form, and be told what is wrong."""
-        self.browser.run("document.querySelector('section:not([hidden]) .wrong').dataset.code = ''")
-        self.press("form button.main")
-        self.browser.wait(f"{WRONG} !== '' && document.getElementById('busy').hidden")
-        return str(self.browser.run(WRONG))
-
-    def words(self, where: str) -> tuple[str, str]:
-        """Six words, and the numbers that stand for them."""
-        found = [line.split() for line in self.read(where).splitlines() if line.strip()]
-        return " ".join(line[-1] for line in found), " ".join(line[-2] for line in found)
-
-    # ---- journeys ----
-
-    def lock(self) -> None:
-        """Choose a passphrase."""
-        self.shown("passphrase")
-        if len(self.read("drawn").split()) != 6:
-            raise RuntimeError("no six words are offered")
-        self.type("#new", self.passphrase)
-        self.type("#new-again", self.passphrase)
-        self.press("form button.main")
-
-    def keep(self) -> str:
-        """Save the key file."""
-        self.shown("key")
-        key = self.read("key-text")
-        self.press("#key-copied")
-        self.press("#key-kept")
-        return key
-
-    def card(self) -> tuple[str, str, list[str]]:
-        """Card, key file, and the key on paper."""
-        self.go("card")
-        self.shown("name")
-        self.type("#called", self.called)
-        self.press("form button.main")
-        self.lock()
-        key = self.keep()
-        self.shown("paper")
-        self.press("[data-answer=yes]")
-        self.shown("numbers")
-        numbers = self.read("all-numbers").split()
-        self.press("#written")
-        self.shown("asked-back")
-        if self.wrong() != "not-same":
-            raise RuntimeError("nothing was asked back")
-        for field in self.browser.run("[...document.querySelectorAll('#three-numbers input')]"
-                                      ".map((input) => input.id)"):
-            self.type(f"#{field}", numbers[int(field.split("-")[1])])
-        self.press("form button.main")
-        self.shown("card")
-        return self.read("card-text"), key, numbers
-
-    def unlock(self, key: str) -> None:
-        """Open a key file."""
-        self.shown("unlock")
-        self.type("#key-pasted", key)
-        self.type("#pass", self.passphrase)
-        self.press("form button.main")
-
-    def accept(self, key: str, invitation: str) -> tuple[str, str]:
-        """The text for the maker, and the new key file."""
-        self.go("accept")
-        self.unlock(key)
-        self.shown("invitation")
-        self.type("textarea", invitation)
-        self.press("form button.main")
-        self.shown("invited")
-        self.press("[type=checkbox]")
-        self.press("[data-answer=yes]")
-        key = self.keep()
-        self.shown("accepted")
-        return self.read("accepted-text"), key
-
-    def recover(self, numbers: list[str]) -> str:
-        """The key file that comes of the paper."""
-        self.go("recover")
-        self.shown("from-paper")
-        self.type("textarea", ", ".join(numbers[:-1]))
-        if self.wrong() != "few-numbers":
-            raise RuntimeError("23 numbers are enough")
-        self.type("textarea", " ".join([VECTOR[1], VECTOR[0], *VECTOR[2:]]))
-        if self.wrong() != "wrong-numbers":
-            raise RuntimeError("numbers may change places")
-        self.type("textarea", " ".join([VECTOR[0], "wimner", *VECTOR[2:]]))
-        if self.wrong() != "wrong-number" or "Number 2 " not in self.read("from-paper"):
-            raise RuntimeError("the second is no word, and it is not named")
-        self.type("textarea", " ".join(word for i in range(4) for word in VECTOR[i::4]))
-        if self.wrong() != "phrase-columns":
-            raise RuntimeError("the order is not named")
-        self.type("textarea", "\n".join(f"{i}. {one}" for i, one in enumerate(numbers, 1)))
-        self.press("form button.main")
-        self.lock()
-        key = self.keep()
-        self.shown("back")
-        return key
-
-    def give(self, file: pathlib.Path, then: str = "") -> str:
-        """Choose a file on this screen; what is wrong with it, unless it leads on."""
-        self.browser.choose(f"#{self.name} [type=file]", [file])
-        if then:
-            self.shown(then)
-            return ""
-        self.browser.wait(f"{WRONG} !== '' && document.getElementById('busy').hidden")
-        said = str(self.browser.run(WRONG))
-        self.browser.run("document.querySelector('section:not([hidden]) .wrong').dataset.code = ''")
-        return said
-
-    def answer(self, key: str, request: str, yes: bool) -> str:
-        """The text for who asks."""
-        self.go("answer")
-        self.unlock(key)
-        self.shown("request")
-        self.type("textarea", request)
-        self.press("form button.main")
-        self.shown("ask")
-        if yes:
-            self.press("[type=checkbox]")
-        self.press(f"[data-answer={'yes' if yes else 'no'}]")
-        self.shown("answered")
-        return self.read("answer-text")
+def recover(person: Person, numbers: list[str]) -> str:
+    """The key file that comes of the paper."""
+    person.restart()
+    person.press("recover")
+    person.shown("from-paper")
+    person.type("textarea", ", ".join(numbers[:-1]))
+    if person.wrong() != "few-numbers":
+        raise RuntimeError("23 numbers are enough")
+    person.type("textarea", " ".join([VECTOR[1], VECTOR[0], *VECTOR[2:]]))
+    if person.wrong() != "wrong-numbers":
+        raise RuntimeError("numbers may change places")
+    person.type("textarea", " ".join([VECTOR[0], "wimner", *VECTOR[2:]]))
+    if person.wrong() != "wrong-number" or "Number 2 " not in person.read():
+        raise RuntimeError("the second is no word, and it is not named")
+    person.type("textarea", " ".join(word for i in range(4) for word in VECTOR[i::4]))
+    if person.wrong() != "phrase-columns":
+        raise RuntimeError("the order is not named")
+    person.type("textarea", "\n".join(f"{i}. {one}" for i, one in enumerate(numbers, 1)))
+    person.submit()
+    person.choose_passphrase()
+    key = person.keep()
+    person.shown("restored")
+    return key
 
 
 def opens_a_locker(person: Person, film: Film) -> Iterator[str]:
@@ -288,6 +117,7 @@ def opens_a_locker(person: Person, film: Film) -> Iterator[str]:
     card, key, numbers = person.card()
     (film.top / "ana.card").write_text(card)
     (film.top / "ana.paper").write_text(" ".join(numbers))
+    (film.top / "first.key").write_text(key)
     film.found()
     text, key = person.accept(key, (film.top / "ana.invite").read_text())
     (film.top / "ana.ack").write_text(text)
@@ -314,16 +144,12 @@ def opens_a_locker(person: Person, film: Film) -> Iterator[str]:
 def numbers_are_those_of_the_program(person: Person, film: Film) -> Iterator[str]:
     """What two people read to each other: on the page, and in a terminal."""
     asked = json.loads(film.run("ed", "--json", "open", "sound", "--out", "again.txt", code=0))
-    person.go("answer")
-    person.unlock((film.top / "ana.key").read_text())
-    person.shown("request")
-    person.type("textarea", (film.top / "again.txt").read_text())
-    person.press("form button.main")
-    person.shown("ask")
-    words, numbers = person.words("ask-words")
+    person.open_key((film.top / "ana.key").read_text())
+    person.give((film.top / "again.txt").read_text(), "ask")
+    words, numbers = person.words()
     if (words, numbers) != (asked["words"], asked["words_numbers"]):
         yield f"{words}, {numbers}, and the program: {asked}"
-    if not person.browser.run("document.querySelector('#ask [data-answer=yes]').disabled"):
+    if not person.browser.run("document.querySelector('[data-does=yes]').disabled"):
         yield "yes is alive before the box is ticked"
 
 
@@ -373,14 +199,12 @@ def key_file_opens_with_the_program(film: Film) -> Iterator[str]:
 
 def paper_brings_the_key_back(person: Person, film: Film) -> Iterator[str]:
     """24 numbers are enough, and they are those of BIP-39 (PEOPLE-22)."""
-    mine = person.recover((film.top / "ana.paper").read_text().split())
-    person.go("accept")
-    person.unlock(mine)
-    person.shown("invitation")
-    person.type("textarea", (film.top / "ana.key").read_text())
-    person.press("form button.main")
+    mine = recover(person, (film.top / "ana.paper").read_text().split())
+    person.press("on")
+    person.give(film.top / "ana.key", "invited")
+    person.open(film.top / "ana.key", mine)
     person.shown("invited")
-    (film.top / "identity.age").write_text(person.recover(["Legal", "winn", *VECTOR[2:]]))
+    (film.top / "identity.age").write_text(recover(person, ["Legal", "winn", *VECTOR[2:]]))
     terminal = pathlib.Path(os.environ["SL_SOURCE"], "tests/story/terminal.py")
     subprocess.run([sys.executable, terminal, "answers", "80", PASSPHRASE, "--", "sh", "-c",
                     "age -d identity.age >paper.txt"], cwd=film.top, check=True,
@@ -399,21 +223,20 @@ def says_what_is_wrong(person: Person, film: Film) -> Iterator[str]:
         person.type(field, text)
         said = person.wrong()
         if said != code:
-            yield f"{person.name}: {said}, not {code}"
+            yield f"{field}: {said}, not {code}"
 
-    person.go("card")
-    person.shown("name")
+    person.begin_contact()
     yield from expect("name", "#called", "")
     yield from expect("name", "#called", "a\\b")
     person.type("#called", "آنا")
-    person.press("form button.main")
+    person.submit()
     person.shown("passphrase")
     yield from expect("weak", "#new", "")
     yield from expect("differ", "#new", "olive tram ladder winter")
     person.type("#new-again", "password12345")
     yield from expect("weak", "#new", "password12345")
-    person.go("answer")
-    person.shown("unlock")
+    person.restart()
+    person.give(film.top / "req.txt", "unlock")
     yield from expect("no-key", "#pass", PASSPHRASE)
     yield from expect("not-key", "#key-pasted", request)
     yield from expect("not-key", "#key-pasted", invitation)
@@ -423,37 +246,33 @@ def says_what_is_wrong(person: Person, film: Film) -> Iterator[str]:
     person.type("#key-pasted", key)
     yield from expect("passphrase", "#pass", "olive tram ladder summer moth")
     yield from expect("no-passphrase", "#pass", "")
-    yield from expect("not-accepted", "#key-pasted", key.split(END)[0] + END) \
-        if person.browser.run("document.getElementById('pass').value = "
-                              f"{json.dumps(PASSPHRASE)}") else []
-    person.type("#key-pasted", key)
-    person.press("form button.main")
-    person.shown("request")
+    person.type("#pass", PASSPHRASE)
+    yield from expect("not-accepted", "#key-pasted", key.split(END)[0] + END)
+    person.give(key, "ask")
+    person.click("#again")
     changed = re.sub(r"(?<=\n)[A-Za-z0-9]", lambda found: "B" if found[0] != "B" else "C", request)
     for code, text in {
-            "nothing": "", "not-request": "Dear Ana, may I?", "is-invitation": invitation,
+            "nothing": "", "pasted-text": "Dear Ana, may I?",
             "is-card": (film.top / "ana.card").read_text(),
             "is-answer": (film.top / "bo.txt").read_text(), "cut": request[:300],
             "other-film": other_film(film)}.items():
         yield from expect(code, "textarea", text)
     yield from expect("cut", "textarea", changed)
-    person.browser.run("(Date.today = Date.now, Date.now = () => Date.today() + 1e12, 0)")
+    person.set_clock(1e7)
+    person.open_key(key)
     yield from expect("expired", "textarea", request)
-    person.browser.run("(Date.now = Date.today, 0)")
-    person.go("accept")
-    person.unlock(key)
-    person.shown("invitation")
-    for code, text in {
-            "nothing": "", "not-invitation": request, "cut": invitation[:600],
-            "for-another": (film.top / "bo.invite").read_text()}.items():
-        yield from expect(code, "textarea", text)
+    person.set_clock(0)
+    yield from expect("for-another", "textarea", (film.top / "bo.invite").read_text())
+    person.press("other-key")
+    person.shown("unlock")
+    person.open_key(key)
+    yield from expect("cut", "textarea", invitation[:600])
     marked = "".join(f"\u200f> {line[:40]}\r\n> {line[40:]}\u202c\r\n"
                      for line in invitation.splitlines())
-    person.type("textarea", marked)
-    person.press("form button.main")
+    person.open(marked, key)
     person.shown("invited")
-    person.press("[data-answer=no]")
-    person.shown("nothing")
+    person.press("no")
+    person.shown("declined")
 
 
 def costly(key: str) -> str:
@@ -477,33 +296,20 @@ def asks_the_same_in_every_language(person: Person, film: Film) -> Iterator[str]
     languages = person.browser.run("[...document.getElementById('languages').options]"
                                    ".map((option) => option.value)")
     english = ""
+    person.open_key(film.top / "ana.key")
     for language in languages:
-        person.browser.run(f"""(() => {{
-            const choice = document.getElementById("languages");
-            choice.value = "{language}";
-            choice.dispatchEvent(new Event("change"));
-        }})()""")
-        for screen in ("card", "answer"):
-            person.go(screen)
-            person.shown("name" if screen == "card" else "unlock")
-        person.unlock((film.top / "ana.key").read_text())
-        person.shown("request")
-        person.type("textarea", (film.top / "req.txt").read_text())
-        person.press("form button.main")
-        person.shown("ask")
-        words, until = person.words("ask-words"), person.read("ask-until")
+        person.click("#again")
+        person.speak(language)
+        person.give(film.top / "req.txt", "ask")
+        words, until = person.words(), person.read("expires")
         numbers = " ".join(str(int(number)) for number in words[1].split())  # of any script
         english = english or numbers
         side = "rtl" if language in ("ar", "fa") else "ltr"
         if person.browser.run("document.dir") != side or numbers != english:
             yield f"{language}: {numbers}, and in English {english}"
-        if ("(" in until) != (side == "rtl") or person.read("ask-what") == "":
+        if ("(" in until) != (side == "rtl") or person.read() == "":
             yield f"{language}: {until}"
-    person.browser.run("""(() => {
-        const choice = document.getElementById("languages");
-        choice.value = "en";
-        choice.dispatchEvent(new Event("change"));
-    })()""")
+    person.speak("en")
 
 
 def signs_a_text(person: Person, film: Film) -> Iterator[str]:
@@ -520,52 +326,53 @@ def signs_a_text(person: Person, film: Film) -> Iterator[str]:
     (film.top / "joint.txt").write_text(  # LETTER-4, LETTER-9
         f"Sign.\n# printed with 50 names or more: {police.split()[-1]}\n")
     (film.top / "names.txt").write_text(f"# names: 1, promised: 50, letter: {'0' * 64}\nAna\n")
-    person.go("sign")
-    person.unlock((film.top / "ana.key").read_text())
-    person.shown("text")
-    for name, code in (("trap.txt", "holds-request"), ("hidden.txt", "not-text"),
+    person.open_key((film.top / "ana.key").read_text())
+    person.give(film.top / "trap.txt", "ask")  # A text with a request is never offered to sign.
+    person.click("#again")
+    for name, code in (("hidden.txt", "not-text"),
                        ("joint.txt", "other-key"), ("names.txt", "bad-list"),
                        ("voice/VOICE.txt", "is-voice")):
         said = person.give(film.top / name)
         if said != code:
             yield f"{name}: {said}, not {code}"
-    person.give(film.top / "RELEASE.txt", "voice")
+    person.give(film.top / "RELEASE.txt", "signers")
     person.give(voice, "silence")
-    person.press("[data-answer=no]")
+    person.press("no")
     person.shown("read")
-    told = person.browser.run("part('read').innerText")
+    told = person.read()
     title, listed = told.find("canary شب"), told.find(hashlib.sha256(b"x").hexdigest())
     if not 0 <= title < listed or title > told.find("# SAFELIGHT"):
         yield f"the film does not stand before its hashes: {told}"
-    person.go("sign")
-    person.unlock((film.top / "ana.key").read_text())
-    person.shown("text")
-    person.give(letter, "voice")
+    for button, screen in (("on", "sign"), ("no", "unsigned"), ("on", "start")):
+        person.press(button)
+        person.shown(screen)
+    person.give(letter, "signers")
     for name, code in (("letter.txt", "not-voice"), ("mine.txt", "other-voice")):
         said = person.give(film.top / name)
         if said != code:
             yield f"{name}: {said}, not {code}"
     person.give(voice, "silence")
-    person.press("[data-answer=yes]")
+    person.press("yes")
     person.shown("silent-for")
     person.type("#wait-days", "۳۰")
     person.type("#silent-days", "29")
     if person.wrong() != "too-early":
         yield "it was signed too early"
     person.type("#silent-days", "30")
-    person.press("form button.main")
+    person.submit()
     person.shown("read")
     if person.read("letter").strip() != letter.read_text().strip():
         yield person.read("letter")
+    person.press("on")
+    person.shown("sign")
     # What `say` tells who asks, and sha256sum anybody.
     if not hashlib.sha256(letter.read_bytes()).hexdigest().startswith(
-            person.read("read-digits").replace(" ", "")) or len(person.read("read-digits")) != 39:
-        yield f"to compare: {person.read('read-digits')}"
-    person.press("[type=checkbox]")
-    person.press("[data-answer=yes]")
+            person.read("fingerprint").replace(" ", "")) or len(person.read("fingerprint")) != 39:
+        yield f"to compare: {person.read('fingerprint')}"
+    person.agree()
     person.shown("signed")
     number = person.read("signed-as").split(".")[-2]
-    (film.top / "letter.sig").write_text(person.read("signature-text"))
+    (film.top / "letter.sig").write_text(person.read("output"))
     done = subprocess.run(["ssh-keygen", "-Y", "verify", "-f", voice, "-I", number, "-n",
                            "safelight", "-s", film.top / "letter.sig"],
                           input=letter.read_bytes(), capture_output=True, check=False)
@@ -573,24 +380,23 @@ def signs_a_text(person: Person, film: Film) -> Iterator[str]:
         yield f"number {number}: {done.stdout!r} {done.stderr!r}"
 
 
-def digits_of_any_keyboard_open_a_key(person: Person) -> Iterator[str]:
+def digits_of_any_keyboard_open_a_key(person: Person, film: Film) -> Iterator[str]:
     """A passphrase of numbers, locked on a Persian phone, opens on another computer."""
-    person.go("card")
-    person.shown("name")
+    person.begin_contact()
     person.type("#called", "Ana")
-    person.press("form button.main")
+    person.submit()
     person.shown("passphrase")
     person.speak("fa")
-    drawn = person.read("drawn")
+    drawn = person.read("suggested")
     if not re.fullmatch("[۰-۹]{1,4}( [۰-۹]{1,4}){5}", drawn):
         yield f"this was drawn: {drawn}"
     person.type("#new", drawn)
     person.type("#new-again", drawn)
     person.speak("en")
-    person.press("form button.main")
+    person.submit()
     key = person.keep()
-    person.go("answer")
-    person.shown("unlock")
+    person.restart()
+    person.give(film.top / "req.txt", "unlock")
     person.type("#key-pasted", key)
     person.type("#pass", " ".join(str(int(number)) for number in drawn.split()))
     said = person.wrong()
@@ -630,6 +436,7 @@ def main() -> int:
         print("1..0 # SKIP no page was built (page/build), or no chromium is here")
         return 0
     number, failed = 0, 0
+    os.environ["LC_ALL"] = "C.UTF-8"  # Chromium encodes file names as the locale says
     ways: dict[str, Callable[[], Any]] = {"chromium": Browser} if SHORT_FORM else {
         "chromium": Browser, "javascript": lambda: Browser("--js-flags=--noexpose-wasm"),
         "firefox": Firefox}
@@ -673,11 +480,12 @@ def main() -> int:
                         "signs_a_list": lambda: signs_a_list(person, film),
                         "what_was_given_last_counts":
                             lambda: what_was_given_last_counts(person, film),
-                        "warnings_come_first": lambda: warnings_come_first(person),
+                        "locks_on_every_screen": lambda: locks_on_every_screen(person, film),
                         "paper_gets_no_secret": lambda: paper_gets_no_secret(person),
-                        "speaks_each_language": lambda: speaks_each_language(person),
+                        "goes_on_after_an_interruption":
+                            lambda: goes_on_after_an_interruption(person, film),
                         "digits_of_any_keyboard_open_a_key":
-                            lambda: digits_of_any_keyboard_open_a_key(person),
+                            lambda: digits_of_any_keyboard_open_a_key(person, film),
                         "says_where_it_cannot_run": lambda: says_where_it_cannot_run(browser),
                     }
                 steps["asks_nobody"] = lambda: asks_nobody(person)

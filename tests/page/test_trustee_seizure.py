@@ -26,7 +26,7 @@ import page_rows  # noqa: E402
 import threat_table  # noqa: E402
 
 THREATS = pathlib.Path(os.environ["SL_SOURCE"], "docs/security/threat-model.md")
-WITH_TEXT = ["key", "card", "accepted", "answered", "signed"]  # screens
+WITH_TEXT = ["key", "contact", "accepted", "answered", "signed"]  # screens
 
 
 def called(kind: str) -> str:
@@ -99,21 +99,9 @@ class Trustee(Person):
     def keep(self) -> str:
         """The key file, as a file."""
         self.shown("key")
-        key = self.saves("#save-key")
-        self.press("#key-kept")
+        key = self.saves("save")
+        self.press("on")
         return key
-
-    def opens(self, key: pathlib.Path) -> None:
-        """The key file, from where it lies."""
-        self.shown("unlock")
-        self.browser.choose("#key-file", [key])
-        self.type("#pass", self.passphrase)
-        self.press("form button.main")
-
-    def agrees(self) -> None:
-        """Tick the box, say yes."""
-        self.press("[type=checkbox]")
-        self.press("[data-answer=yes]")
 
 
 def lives(person: Trustee, film: Named, things: pathlib.Path) -> dict[str, str]:
@@ -137,15 +125,8 @@ def lives(person: Trustee, film: Named, things: pathlib.Path) -> dict[str, str]:
     film.found()
     invitation = (film.top / "ana.invite").read_text()
 
-    person.go("accept")
-    person.unlock(first_key)
-    person.shown("invitation")
-    person.give(where(put("invitation/ana.invite", invitation)), "invited")
-    person.agrees()
-    key = person.keep()
+    accepted, key = person.accept(first_key, where(put("invitation/ana.invite", invitation)))
     key_file = put("key/ana.key", key)
-    person.shown("accepted")
-    accepted = person.read("accepted-text")
     (film.top / "ana.ack").write_text(accepted)
     film.run("maker", "acks", "ana.ack")
 
@@ -157,25 +138,23 @@ def lives(person: Trustee, film: Named, things: pathlib.Path) -> dict[str, str]:
     film.run("maker", "voice", "--out", "voice", "--without", film.third)
     letter = where(put("../../public/letter.txt", f"We show {called('T')}.\n"))
     film.run("maker", "say", str(letter))
-    person.go("sign")
-    person.opens(where(key_file))
-    person.shown("text")
-    person.give(letter, "voice")
+    person.open(letter, where(key_file))
+    person.shown("signers")
     person.give(film.top / "voice/VOICE.txt", "silence")
-    person.press("[data-answer=no]")
-    person.shown("read")
-    person.agrees()
-    person.shown("signed")
-    signature = person.saves("#save-signature")
+    person.press("no")
+    person.sign()
+    signature = person.saves("save")
 
-    person.go("recover")
+    person.restart()
+    person.press("recover")
     person.shown("from-paper")
     typed = " ".join(numbers)
     person.type("textarea", typed)
     person.lingers()
-    person.press("form button.main")
+    person.submit()
     person.shown("passphrase")
     person.type("#new", person.passphrase)
+    person.press("show-new")
     person.lingers()
     return {"the 24 numbers": typed, "the card": card, "an invitation": invitation,
             "the key file": key, "an acceptance": accepted, "a request": request,
@@ -192,9 +171,8 @@ def changes(person: Trustee, key: str, copy: pathlib.Path) -> set[str]:
     copy.write_text(re.sub("<meta http-equiv[^>]*>", "", PAGE.read_text("utf-8")) + line, "utf-8")
     browser.open(copy)
     browser.wait("!document.getElementById('page').hidden")
-    person.go("answer")
-    person.unlock(key)
-    person.shown("request")
+    person.open(key, key)
+    person.shown("start")
     if browser.run("window.taken") == [key, person.passphrase] and browser.run(out):
         gave.add("key and passphrase, and a way out")
     return gave

@@ -17,11 +17,32 @@ import tempfile
 from typing import Any
 
 from browser import Browser
+from screen_rules import PHONE
+from short_form import SHORT_FORM
 from test_trustee import PAGE, Film
 from trustee_page import TrusteePage
 
 NAME, ALIAS = "آنا: Maria/B?", "آنا-Maria-B"
 CONTACT = f"safelight-contact-{ALIAS}.txt"
+
+
+class OnAPhone(TrusteePage):
+    """Taps where a button is drawn, so the button must be in view without scrolling."""
+
+    def click(self, selector: str) -> None:
+        self.clicks += 1
+        box = self.browser.run(f"document.querySelector('{selector}')"
+                               ".getBoundingClientRect().toJSON()")
+        assert 0 <= box["top"] < box["bottom"] <= PHONE[1], (selector, box, self.read())
+        for event in ("mousePressed", "mouseReleased"):
+            self.browser.call("Input.dispatchMouseEvent", type=event, button="left", clickCount=1,
+                              x=box["x"] + box["width"] / 2, y=box["y"] + box["height"] / 2)
+
+    def count_clicks(self, task: str, limit: int) -> None:
+        """Since the last count. Choosing a file is one click."""
+        print(f"# {task}: {self.clicks} clicks")
+        assert self.clicks <= limit
+        self.clicks = 0
 
 
 def run(film: Film, who: str, *arguments: str, code: int = 0) -> Any:
@@ -63,18 +84,23 @@ def combine(film: Film, alias: str, *requests: str) -> pathlib.Path:
     return file
 
 
-def expired_request_does_not_block(ana: TrusteePage, film: Film, request: str) -> None:
+def expired_request_does_not_block(ana: OnAPhone, film: Film, request: str) -> None:
     """Nor does trying somebody else's invitation first."""
-    ana.begin("accept")
-    assert ana.give(combine(film, "Bo", request)) == "for-another"
-    ana.browser.run("(Date.today = Date.now, Date.now = () => Date.today() + 1e12, 0)")
+    ana.begin(combine(film, "Bo", request), "accept")
+    assert ana.problem() == "for-another"
+    ana.set_clock(1e7)
+    ana.clicks = 0
     reply = ana.accept_file(combine(film, ALIAS, request), ["skip"])
-    ana.browser.run("(Date.now = Date.today, 0)")
+    ana.set_clock(0)
     assert ana.skipped == ["expired"]
+    ana.count_clicks("accepting an invitation, and skipping a request", 9)
+    ana.answer_file(film.top / "ed-camera.txt", ["yes"])
+    ana.count_clicks("approving a request", 6)
+    ana.seen.pop("ask", None)  # During the call with the administrator, this screen is longer.
     film.run("maker", "acks", f"--in={reply}")
 
 
-def one_reply_serves_everybody(ana: TrusteePage, film: Film, foreign: str) -> None:
+def one_reply_serves_everybody(ana: OnAPhone, film: Film, foreign: str) -> None:
     """Ana's key file still holds the invitation of an abandoned production."""
     texts, codes = zip(ask(film, "ed", "camera"), ask(film, "maker", "camera"),
                        ask(film, "ed", "sound"))
@@ -83,8 +109,8 @@ def one_reply_serves_everybody(ana: TrusteePage, film: Film, foreign: str) -> No
     assert ana.skipped == ["foreign-request", "damaged-request"]
     assert ana.codes[1:] == list(codes)
     assert reply.name == f"safelight-accepted-{ALIAS}.txt"
-    assert re.fullmatch(rf"safelight-key-\d+-{ALIAS}\.txt", ana.key_file.name)
-    assert "still waits" in ana.read("accepted")
+    assert re.fullmatch(rf"safelight-film-key-\d+-{ALIAS}\.txt", ana.key_file.name)
+    assert "still waits" in ana.read()
     parts = re.findall("-----BEGIN.*?END SAFELIGHT ANSWER-----\n", reply.read_text(), re.S)
     (film.top / "reversed.txt").write_text("".join(reversed(parts)))
     for option in ("--in=reversed.txt", f"--in={reply}"):
@@ -119,10 +145,13 @@ def main() -> None:
     os.environ["LC_ALL"] = "C.UTF-8"  # Chromium encodes file names as the locale says
     with tempfile.TemporaryDirectory() as name, Browser() as browser:
         top = pathlib.Path(name)
-        ana = TrusteePage(browser, top / "downloads", NAME)
-        ana.looks = "PICTURES" in os.environ
+        browser.size(*PHONE)
+        ana = OnAPhone(browser, top / "downloads", NAME)
+        ana.looks = not SHORT_FORM
         contact = ana.make_contact()
-        assert "do not need to call" in ana.read("card") and "six numbers" not in ana.read("card")
+        ana.count_clicks("making a contact file", 8)
+        assert ana.key_file.name.startswith("safelight-first-key-")
+        assert "do not need to call" in ana.read() and "six numbers" not in ana.read()
         abandoned, film = Film(top / "abandoned"), Film(top / "film")
         create(abandoned, contact)
         create(film, contact)
@@ -134,6 +163,7 @@ def main() -> None:
         print("ok 2 - expired_request_does_not_block", flush=True)
         one_reply_serves_everybody(ana, film, request)
         assert not browser.complaints, browser.complaints
+        assert not any(ana.seen.values()), ana.seen
         print("ok 3 - one_reply_serves_everybody", flush=True)
         program_takes_the_combined_file(film)
         print("ok 4 - program_takes_the_combined_file")

@@ -12,7 +12,7 @@ import time
 from typing import Sequence
 
 from browser import Browser
-from test_trustee import WRONG, Person
+from trustee_person import SCREEN, WRONG, Person
 
 
 class TrusteePage(Person):
@@ -37,31 +37,29 @@ class TrusteePage(Person):
             time.sleep(0.05)
         return saved[0]
 
-    def save_key(self) -> None:
+    def keep(self) -> str:
         """Saves the key file, and uses it from now on."""
         self.shown("key")
-        self.key_file = self.download("#save-key")
-        self.press("#key-kept")
+        self.key_file = self.download("save")
+        self.press("on")
+        return self.key_file.read_text()
 
     def make_contact(self) -> pathlib.Path:
         """Makes a key, and returns the contact file."""
-        self.go("card")
-        self.shown("name")
-        self.type("#called", self.called)
-        self.press("form button.main")
-        self.lock()
-        self.save_key()
-        self.shown("paper")
-        self.press("[data-answer=no]")
-        self.shown("card")
-        return self.download("[data-save]")
+        self.begin_contact()
+        self.make_key()
+        self.press("no")
+        self.shown("contact")
+        return self.download("save")
 
-    def begin(self, journey: str) -> None:
-        """Starts "accept" or "answer", up to the screen that asks for the received file."""
+    def begin(self, file: pathlib.Path, task: str) -> None:
+        """Opens a received file, in order to "accept" or to "answer"."""
         self.codes, self.skipped = [], []
-        self.go(journey)
-        self.unlock(self.key_file.read_text())
-        self.shown("invitation" if journey == "accept" else "request")
+        self.open(file, self.key_file)
+        self.wait(f"{SCREEN} !== 'unlock'")
+        if self.browser.run(SCREEN) == "known-invitation":
+            self.shown("known-invitation")
+            self.press(task)
 
     def decide(self, decisions: Sequence[str]) -> None:
         """For each request: "yes", "no", "later", or "skip" if it cannot be answered."""
@@ -71,27 +69,25 @@ class TrusteePage(Person):
                 self.skipped.append(self.browser.run(WRONG))
             else:
                 self.shown("ask")
-                self.codes.append(self.words("ask-words")[0])
+                self.codes.append(self.words()[0])
             if decision == "yes":
-                self.press("[type=checkbox]")
-            self.press(f"[data-answer={decision}]" if decision in ("yes", "no") else f"#{decision}")
+                self.click("[type=checkbox]")
+            self.press("on" if decision == "skip" else decision)
 
     def accept_file(self, file: pathlib.Path, decisions: Sequence[str] = ()) -> pathlib.Path:
         """Accepts an invitation, decides the requests after it, and returns the reply file."""
-        self.begin("accept")
-        self.give(file, "invited")
-        self.codes.append(self.words("invited-words")[0])
-        self.press("[type=checkbox]")
-        self.press("[data-answer=yes]")
+        self.begin(file, "accept")
+        self.shown("invited")
+        self.codes.append(self.words()[0])
+        self.agree()
         self.decide(decisions)
-        self.save_key()
+        self.keep()
         self.shown("accepted")
-        return self.download("[data-save]")
+        return self.download("save")
 
     def answer_file(self, file: pathlib.Path, decisions: Sequence[str]) -> pathlib.Path:
         """Decides the requests in a file, and returns the file with the answers."""
-        self.begin("answer")
-        self.browser.choose("#request [type=file]", [file])
+        self.begin(file, "answer")
         self.decide(decisions)
         self.shown("answered")
-        return self.download("[data-save]")
+        return self.download("save")

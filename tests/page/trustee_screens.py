@@ -1,14 +1,33 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What every screen of safelight.html has to do, for test_trustee.py: the last thing that was given
-counts, warnings come before buttons, paper gets no secret, and each language is drawn rightly.
+"""The rules for every screen of safelight.html: those of the window and the app, and also that a
+decision fits a phone, warnings come before buttons, and a printer gets no secret.
 """
 from __future__ import annotations
 
+import os
+import pathlib
 from typing import TYPE_CHECKING, Iterator
 
-if TYPE_CHECKING:
-    from test_trustee import Film, Person
+from screen_rules import AXE, FAULTS, IN_VIEW, LAPTOP, PHONE, RUN_AXE
+from short_form import SHORT_FORM
 
+if TYPE_CHECKING:
+    from trustee_person import Person
+
+# Language, size, theme, and whether axe-core runs, which is slow.
+VIEWS = [("fa", PHONE, "dark", not SHORT_FORM)]
+if not SHORT_FORM:
+    VIEWS += [("fa", LAPTOP, "dark", False), ("en", LAPTOP, "light", True),
+              *((language, PHONE, "light", False) for language in ("ar", "fr", "en"))]
+# By screen: a button, and the sentences that must be above it.
+WARNINGS = {
+    "start": ("Open the file", "Get it from a person you know"),
+    "ask": ("Refuse", "cannot be revoked", "Not answering"),
+    "watch": ("Save it\n", "is not encrypted"), "sign": ("Yes, sign it", "cannot be revoked"),
+}
+BELOW_THE_EDGE = f"""[...document.querySelectorAll(
+    ".decision :is(h1, .code, .warning, .actions), .decision + .actions, #at-start .main")]
+    .filter((one) => !{IN_VIEW}(one)).map((one) => "not in view: " + one.textContent)"""
 # Of each heading: whether its letters join, so that its ink is narrower than that of the same ones
 # kept apart; whether it begins at the right; whether it ends at the left, as a full stop has to.
 DRAWN = """(() => {
@@ -25,7 +44,7 @@ DRAWN = """(() => {
         sign.setEnd(text, i + 1);
         return sign.getBoundingClientRect().left;
     };
-    return [...here().querySelectorAll("h1[data-say], h2[data-say]")].map((heading) => {
+    return [...document.querySelectorAll(":is(h1, h2):not(:has(bdi))")].map((heading) => {
         const text = heading.firstChild, { data, length } = text;
         pen.font = getComputedStyle(heading).font;
         pen.textAlign = "left";
@@ -35,54 +54,47 @@ DRAWN = """(() => {
 })()"""
 
 
-def what_was_given_last_counts(person: Person, film: Film) -> Iterator[str]:
-    """A text that is pasted after a wrong file was chosen, and a file after a wrong text."""
-    (film.top / "wrong.txt").write_text("Dear Ana")
-    person.go("accept")
-    person.unlock((film.top / "ana.key").read_text())
-    person.shown("invitation")
-    if person.give(film.top / "wrong.txt") != "not-invitation":
-        yield "a wrong file is an invitation"
-    label = "document.querySelector('#invitation label span').textContent"
-    person.type("textarea", (film.top / "ana.invite").read_text())
-    person.browser.run("document.querySelector('#invitation textarea')"
-                       ".dispatchEvent(new Event('input', { bubbles: true }))")
-    if person.browser.run(label) != "Or choose its file":
-        yield f"the button still says {person.browser.run(label)}"
-    person.press("form button.main")
-    person.shown("invited")
-    person.go("answer")
-    person.unlock((film.top / "ana.key").read_text())
-    person.shown("request")
-    person.type("textarea", "Dear Ana")
-    person.give(film.top / "req.txt", "ask")
+def faults_in_view(person: Person, language: str, with_axe: bool) -> Iterator[str]:
+    """In the current language and size."""
+    run = person.browser.run
+    yield from run(FAULTS)
+    if not run("document.getElementById('problem') !== null"):  # The page scrolls to a problem.
+        yield from run(BELOW_THE_EDGE)
+    if with_axe and AXE.exists():
+        if run("typeof axe") == "undefined":
+            run(AXE.read_text("utf-8") + "; 0")
+        yield from run(RUN_AXE)
+    if not SHORT_FORM and language != "en" and run("innerWidth") == PHONE[0]:
+        yield from (f"drawn as {drawn}: {heading}" for *drawn, heading in run(DRAWN)
+                    if drawn != [language != "fr"] * 3)
 
 
-def warnings_come_first(person: Person) -> Iterator[str]:
-    """What has to be known before a button is pressed stands above it."""
-    late = person.browser.run("""[["start", "Get it from a person you know", "[data-go]"],
-        ["ask", "cannot be revoked", "[data-answer]"], ["ask", "Not answering", "[data-answer]"],
-        ["watch", "is not encrypted", "#save-clip"],
-        ["read", "cannot be revoked", "[data-answer]"],
-    ].filter(([id, words, button]) => {
-        const all = [...part(id).querySelectorAll("p, li")];
-        const warning = all.find((one) => one.textContent.includes(words));
-        return !warning || !(warning.compareDocumentPosition(part(id).querySelector(button)) &
-            Node.DOCUMENT_POSITION_FOLLOWING);
-    }).map(String)""")
-    yield from late
+def faults_of(person: Person, screen: str) -> Iterator[str]:
+    """In each view. The page is in English afterwards."""
+    browser = person.browser
+    for language, size, theme, with_axe in VIEWS:
+        view = f"{screen}-{language}-{size[0]}"
+        person.speak(language)
+        browser.size(*size)
+        browser.call("Emulation.setEmulatedMedia",
+                     features=[{"name": "prefers-color-scheme", "value": theme}])
+        yield from (f"{view}: {fault}" for fault in faults_in_view(person, language, with_axe))
+        if "SL_PICTURES" in os.environ and (with_axe or SHORT_FORM):
+            browser.picture(pathlib.Path(os.environ["SL_PICTURES"], f"{view}.png"))
+    person.speak("en")
+    text = person.read()
+    if "-----BEGIN" in text or browser.run("document.getElementById('output')?.checkVisibility()"):
+        yield f"{screen} shows base64"
+    button, *warnings = WARNINGS.get(screen, ("",))
+    yield from (f"{screen}: not above its button: {one}" for one in warnings
+                if not 0 <= text.find(one) < text.find(button))
 
 
 def paper_gets_no_secret(person: Person) -> Iterator[str]:
     """Who prints the screen with the 24 numbers gets a form to write them into."""
-    person.go("card")
-    person.shown("name")
-    person.type("#called", "Ana")
-    person.press("form button.main")
-    person.lock()
-    person.keep()
-    person.shown("paper")
-    person.press("[data-answer=yes]")
+    person.begin_contact()
+    person.make_key()
+    person.press("yes")
     person.shown("numbers")
     person.browser.call("Emulation.setEmulatedMedia", media="print")
     said = person.browser.run("document.body.innerText").strip()
@@ -91,22 +103,8 @@ def paper_gets_no_secret(person: Person) -> Iterator[str]:
     person.browser.call("Emulation.setEmulatedMedia", media="")
     if said != "" or lines != 24:
         yield f"on paper: {lines} lines, and {said}"
-
-
-def speaks_each_language(person: Person) -> Iterator[str]:
-    """Letters join where they should, and lines begin at their side. Lists count in the digits of
-    the numbers in them."""
-    screens = person.browser.run("[...document.querySelectorAll('section')].map((one) => one.id)")
-    person.browser.run("part('statement').hidden = false")  # it has a heading, too
-    for screen in screens:
-        person.browser.run(f"show('{screen}')")
-        person.look(screen)  # where nobody has come by yet
     for language, digits in (("fa", "persian"), ("ar", "decimal"), ("fr", "decimal")):
         person.speak(language)
-        for screen in screens:
-            person.browser.run(f"show('{screen}')")
-            yield from (f"{screen} in {language}: {heading}" for *drawn, heading
-                        in person.browser.run(DRAWN) if drawn != [language != "fr"] * 3)
         counted = person.browser.run("getComputedStyle(part('all-numbers')).listStyleType")
         if counted != digits:
             yield f"lists count as {counted} in {language}"
