@@ -100,21 +100,21 @@ static const char *const TEXTS[][SL_CHECKLIST_LANGUAGES] = {
     },
     [SL_MESSAGE_INVITE_TRUSTEE] = {
         [SL_CHECKLIST_EN] =
-            "Your invitation is attached. Open the same page as before, and click “Accept an "
-            "invitation”. When it shows six numbers, call me on the number that you already "
+            "Your invitation is attached. Open the same page as before, and open the attached "
+            "file in it. When it shows six numbers, call me on the number that you already "
             "have. Afterwards, send me the reply file that the page makes, and delete this "
             "message.",
         [SL_CHECKLIST_FA] =
-            "دعوت‌نامهٔ شما پیوست است. همان صفحهٔ قبلی را باز کنید و «پذیرفتن یک دعوت‌نامه» "
-            "را بزنید. وقتی شش عدد نشان داد، با شماره‌ای که از قبل دارید به من زنگ بزنید. بعد "
+            "دعوت‌نامهٔ شما پیوست است. همان صفحهٔ قبلی را باز کنید و فایل پیوست را در آن "
+            "انتخاب کنید. وقتی شش عدد نشان داد، با شماره‌ای که از قبل دارید به من زنگ بزنید. بعد "
             "فایل جوابی را که صفحه می‌سازد برایم بفرستید و این پیام را پاک کنید.",
         [SL_CHECKLIST_AR] =
-            "دعوتك مرفقة. افتح الصفحة السابقة نفسها واضغط «قبول دعوة». حين تعرض ستة أعداد، "
+            "دعوتك مرفقة. افتح الصفحة السابقة نفسها وافتح فيها المرفق. حين تعرض ستة أعداد، "
             "اتصل بي على الرقم الذي عندك من قبل. بعد ذلك أرسل إليّ ملف الرد الذي تنشئه الصفحة "
             "واحذف هذه الرسالة.",
         [SL_CHECKLIST_FR] =
-            "Votre invitation est jointe. Ouvrez la même page qu'avant et cliquez sur « "
-            "Accepter une invitation ». Quand elle affiche six nombres, appelez-moi au numéro "
+            "Votre invitation est jointe. Ouvrez la même page qu'avant et choisissez-y "
+            "le fichier joint. Quand elle affiche six nombres, appelez-moi au numéro "
             "que vous avez déjà. Ensuite, envoyez-moi le fichier de réponse créé par la page "
             "et supprimez ce message.",
     },
@@ -165,19 +165,19 @@ static const char *const TEXTS[][SL_CHECKLIST_LANGUAGES] = {
     },
     [SL_MESSAGE_REQUEST] = {
         [SL_CHECKLIST_EN] =
-            "A request for access is attached. Open the same page as before, and choose to "
-            "answer a request. Before you say yes, compare its six numbers on a call with me "
+            "A request for access is attached. Open the same page as before, and open the "
+            "file in it. Before you say yes, compare its six numbers on a call with me "
             "or with the person who asks. Then send me the answer file.",
         [SL_CHECKLIST_FA] =
-            "یک درخواست دسترسی پیوست است. همان صفحهٔ قبلی را باز کنید و جواب دادن به درخواست "
-            "را انتخاب کنید. پیش از بله گفتن، شش عدد آن را در تماس با من یا با درخواست‌کننده "
+            "یک درخواست دسترسی پیوست است. همان صفحهٔ قبلی را باز کنید و فایل پیوست را در آن "
+            "انتخاب کنید. پیش از بله گفتن، شش عدد آن را در تماس با من یا با درخواست‌کننده "
             "مقایسه کنید. بعد فایل جواب را برایم بفرستید.",
         [SL_CHECKLIST_AR] =
-            "مرفق طلب للوصول. افتح الصفحة السابقة نفسها واختر الإجابة عن طلب. قبل أن توافق، "
+            "مرفق طلب للوصول. افتح الصفحة السابقة نفسها وافتح فيها المرفق. قبل أن توافق، "
             "قارن أعداده الستة في مكالمة معي أو مع صاحب الطلب. ثم أرسل إليّ ملف الجواب.",
         [SL_CHECKLIST_FR] =
-            "Une demande d'accès est jointe. Ouvrez la même page qu'avant et choisissez de "
-            "répondre à une demande. Avant de dire oui, comparez ses six nombres au téléphone "
+            "Une demande d'accès est jointe. Ouvrez la même page qu'avant et choisissez-y "
+            "le fichier joint. Avant de dire oui, comparez ses six nombres au téléphone "
             "avec moi ou avec la personne qui demande. Envoyez-moi ensuite le fichier de "
             "réponse.",
     },
