@@ -12,6 +12,7 @@ import { details, trouble } from "../ui/core/messages";
 import { big, heading, sixNumbers, warning, wrong } from "../ui/core/parts";
 import { type Back, BACK, moment, question } from "../ui/core/screen";
 import { say } from "../ui/core/text";
+import { warningNotes } from "../ui/core/warnings";
 import { world } from "../ui/core/world";
 import { type StoredFile } from "../ui/footage/reader";
 import { awaitStart, fileButton } from "../ui/footage/save";
@@ -29,7 +30,8 @@ async function contactText(file: File) {
 function askRecipient(refused?: Answer) {
     return question<string | Back>("whose-card", (done) => form("whose-card",
         () => done(typed("card")), heading(_("Who is the clip for?")),
-        big(_("You need the contact file that this person made in safelight.html and sent to you.")),
+        big(
+            _("You need the contact file that this person made in safelight.html and sent to you.")),
         refused && [wrong(_("That is not a valid contact file. Ask them to send it again.")),
             details([refused.error])],
         fileButton("card-file", _("Choose the contact file"),
@@ -56,7 +58,8 @@ export async function encryptClip(clip: StoredFile, key: Key) {
     if (await question<true | Back>("compare", (done) => [
         heading(say(_("Call %s"), recipient.name)),
         big(_("Ask them to read out the verification code of their contact file. Does it match?")),
-        sixNumbers(recipient), button("yes", _("Yes, it matches"), () => done(true), "main"),
+        sixNumbers(recipient), warningNotes(recipient),
+        button("yes", _("Yes, it matches"), () => done(true), "main"),
         button("no", _("No: cancel"), () => done(BACK))]) === BACK)
         return;
     const place = await question<string | Back>("seal",

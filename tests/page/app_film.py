@@ -14,6 +14,7 @@ from typing import Any
 
 from app_screens import AppUser
 from laptop import until
+from window import Screens
 
 VIDEO = "document.querySelector('video')"
 H264 = ["-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p"]
@@ -93,27 +94,35 @@ class Production:
         return self.top / "out" / name
 
 
-def choose_keepers(user: AppUser, *disks: pathlib.Path) -> None:
-    """From the first screen to the one that asks for the key."""
-    user.click("theFilm")
-    user.at("keepers")
-    user.drop_folders(*disks)
-    user.click("continue")
+def show_footage(user: Screens) -> None:
+    """From any place to the library, once it has listed every roll."""
+    user.place("footage")
+    user.has("[data-listed]")
 
 
-def unlock(user: AppUser, film: Production) -> None:
-    """From the screen that asks for the key to the first roll."""
-    user.at("key")
-    user.drop_folders(film.stick)
-    user.answer("passphrase", passphrase=film.passphrase)
-    user.has("[data-does=clip]")
+def open_footage(user: AppUser, film: Production, *disks: pathlib.Path) -> None:
+    """From Start, with these disks or with all."""
+    user.open_film(film.stick, disks or film.disks, film.passphrase)
+    show_footage(user)
 
 
-def click_clip(user: AppUser, name: str, kind: str = "clip") -> None:
-    """The button that has this name."""
-    find = (f"[...document.querySelectorAll('[data-does={kind}]')]"
-            f".findIndex((one) => one.firstChild.textContent === {json.dumps(name)}) + 1")
-    user.click(f"[data-does={kind}]:nth-child({until(lambda: user.run(find), user.text)})")
+def tile(name: str) -> str:
+    """The selector of a clip in the library."""
+    return f'.clip[title={json.dumps(name, ensure_ascii=False)}]'
+
+
+def search(user: Screens, text: str) -> int:
+    """Returns how many clips the library has found."""
+    user.run("part('search').select()")
+    user.write("#search", text)
+    user.has("#found")
+    return int(user.run("part('found').dataset.count"))
+
+
+def save_for_editing(user: Screens, what: str) -> None:
+    """`what` is "proxies" or "cut"."""
+    user.click("save-for-editing")
+    user.click("save-" + what)
 
 
 def plays(user: AppUser, width: int) -> None:
@@ -171,14 +180,17 @@ def begin_a_held_save(user: AppUser, film: Production, shards: set[pathlib.Path]
                       out: pathlib.Path) -> None:
     """Of the roll B002, until a part is written. Its later packs wait for release()."""
     user.again()
-    user.click("theFilm")
+    user.click("open-film")
+    user.drop_folders(film.stick)
+    user.answer("passphrase", passphrase=film.passphrase)
+    user.at("choose-keepers")
     for disk in film.disks:
         user.run(f"addFolder({{files: {user.listing_of(disk)}}}).then(() => true)")
     user.click("continue")
-    unlock(user, film)
+    show_footage(user)
     late = [shard.name for shard in shards - first_pack(film, frozenset(shards))]
     user.run(f"{HOLD}({json.dumps(late)})")
-    user.click("roll-B002")
-    user.click("save")
+    user.click("save-roll-B002")
     save_to(user, out)
-    until(lambda: user.run("world.runs.some((one) => progressOf(one).done_bytes > 4e6)"), user.text)
+    until(lambda: user.run("document.querySelector('[data-save] progress')?.value > 4e6"),
+          user.text)

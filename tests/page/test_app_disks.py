@@ -12,8 +12,7 @@ import subprocess
 import sys
 
 import app
-from app_film import (Production, begin_a_held_save, choose_keepers, files_in, result, save_to,
-                      unlock)
+from app_film import Production, begin_a_held_save, files_in, open_footage, result, save_to
 from app_screens import AppUser
 from laptop import Laptop, Skip, run_cases
 
@@ -36,8 +35,7 @@ def a_disk_is_full_or_pulled(laptop: Laptop) -> None:
     shards, card = film.offload("card", "B002"), files_in(laptop.top / "card")
     with AppUser() as user:
         laptop.mount("-t", "tmpfs", "-o", "size=5m", "none", str(small := film.folder("small")))
-        choose_keepers(user, *film.disks)
-        unlock(user, film)
+        open_footage(user, film)
         user.click("save")
         save_to(user, small)
         fails_and_resumes(user, "[data-cause=full]", "mount", "-o", "remount,size=30m", small)

@@ -16,13 +16,14 @@ import sys
 import tempfile
 
 import app
-from app_film import (Production, begin_a_held_save, choose_keepers, click_clip, dismiss,
-                      files_in, plays, result, save_to, token, unlock)
+from app_film import (H264, Production, begin_a_held_save, dismiss, files_in, open_footage, plays,
+                      result, save_for_editing, save_to, search, show_footage, tile, token)
 from app_screens import AppUser, run_cases
 from laptop import until
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
 
 PERSIAN, PERSIAN_ROLL = "می\u200cروم.MP4", "صحنه\u200cها"  # a handle cannot create these names
+IDLE = "guard.touched -= 600001;"
 NO_PICKER = "delete window.showDirectoryPicker; delete Window.prototype.showDirectoryPicker"
 
 
@@ -32,12 +33,13 @@ class Film(Production):
     def __init__(self, top: pathlib.Path) -> None:
         super().__init__(top)
         self.roll, self.clip, self.marker = token("A"), token("C") + "0043.MP4", token("M")
-        clip = self.shoot(f"one/CLIP/{self.clip}", 320)
+        clip = self.shoot(f"one/CLIP/{self.clip}", 320, *H264, "-timecode", "17:44:08:05")
         filler = self.marker.encode() * 450_000  # over 5 MB: Chromium pages out no smaller Blob
         box = (len(filler) + 8).to_bytes(4, "big") + b"free" + filler
         clip.write_bytes(clip.read_bytes() + box)
         self.shoot("one/CLIP/C0002.MOV", 320, "-c:v", "prores")
         self.put("one/CLIP/C0003.MXF", os.urandom(5000))
+        self.shoot("one/STILL/P0001.JPG", 320, "-frames:v", "1")
         self.shoot("small/CLIP/Proxy/C0002.MP4", 160)
         for n in range(9):
             self.put(f"two/CLIP/B{n}.MXF", os.urandom(2_000_000))
@@ -57,73 +59,82 @@ class Film(Production):
 
 def open_film(user: AppUser, film: Film, *disks: pathlib.Path) -> None:
     """In a page that was opened anew, unless it shows the film with these disks already."""
-    if user.run("window.testDisks") == str(disks) and user.count("#at-film"):
+    if user.run("window.testDisks") == str(disks) and user.count("#at-footage"):
         return
     user.again()
-    choose_keepers(user, *disks or film.disks)
-    unlock(user, film)
+    open_footage(user, film, *disks)
     user.run(f"window.testDisks = {json.dumps(str(disks))}")
+
+
+def ask_for_phrase(user: AppUser, *disks: pathlib.Path) -> None:
+    """From a new page to the field for the recovery phrase."""
+    user.again()
+    user.click("open-film")
+    user.click("phrase")
+    user.at("choose-keepers")
+    user.drop_folders(*disks)
+    user.click("continue")
+    user.at("phrase")
 
 
 def wrong_folders_and_passphrases_are_refused(user: AppUser, film: Film) -> None:
     """And then a keeper is found by its own folder, its parent, or its disk."""
-    user.look("first")
-    user.click("theFilm")
-    user.at("keepers")
-    user.look("keepers")
+    user.click("open-film")
+    user.drop_folders(film.top / "one")
+    user.has("#at-key .wrong")
+    user.drop_folders(film.stick)
+    user.answer("passphrase", passphrase="wrong")
+    user.has("#at-passphrase .wrong")
+    user.answer("passphrase", passphrase=film.passphrase)
+    user.at("choose-keepers")
+    user.look("no-keepers-chosen")
     for wrong in (film.top / "one", film.top / "passphrase"):
         user.drop_folders(wrong)
         assert user.count(".wrong") == 1 and user.count("[data-does=continue]") == 0
     user.pick_folder(film.keepers[0])
     user.drop_folders(film.disks[1], film.disks[2], film.disks[0], film.disks[0])
     assert user.run("world.disks.map((one) => [one.name, one.keepers])") == [
-        ["NO NAME", 1], ["BLUE", 1], ["NO NAME 2", 1]]
+        ["STICK", 0], ["NO NAME", 1], ["BLUE", 1], ["NO NAME 2", 1]]
     user.look("keepers-chosen")
     user.click("continue")
-    user.at("key")
-    user.drop_folders(film.top / "one")
-    user.has(".wrong")
-    user.look("key")
-    user.drop_folders(film.stick)
-    user.answer("passphrase", passphrase="wrong")
-    user.has("#at-passphrase .wrong")
-    user.look("passphrase")
-    user.answer("passphrase", passphrase=film.passphrase)
-    user.has("[data-does=clip]")
-    assert user.count("#warnings") == 0, user.text("#warnings")
+    show_footage(user)
+    assert user.count(".warning-notes") == 0, user.text()
     user.run("window.testDisks = '()'")
 
 
 def a_clip_is_found_and_played(user: AppUser, film: Film) -> None:
     """Also by Persian digits. A proxy clip plays for what is unplayable or too large."""
     open_film(user, film)
-    for text, count in (("[nothing", "0"), ("c000", "3"), ("۰۰۴۳", "1")):
-        user.run("part('search').value = ''")
-        user.write("#search", text)
-        user.click("search")
-        user.reads(text, "h1")
-        assert user.attribute("#found", "data-count") == count
-    user.look("search")
-    click_clip(user, film.clip, "result")
+    for text, count in (("[nothing", 0), ("c000", 3), ("b002", 9), ("۰۰۴۳", 1)):
+        assert search(user, text) == count, text
+    user.click(tile(film.clip))
     user.has("#private-window")
-    assert user.run("fetched.begun === undefined")  # nothing was decrypted yet
+    user.reads("17:44:08:05", ".clip-facts")
+    assert user.text(".clip-length") == "0:02" and user.count("main img, video") == 0
     user.look("private-window")
     plays(user, 320)
+    user.click("only-")
+    for name in (film.clip, "C0002.MOV", "P0001.JPG"):
+        user.has(tile(name) + " img")
     user.look("playing")
-    click_clip(user, "C0002.MOV")
+    user.click(tile("P0001.JPG"))
+    user.has("#player > img")
+    user.click("hide-pictures")
+    assert user.count("main img, video") == 0
+    user.click("hide-pictures")
+    user.click(tile("C0002.MOV"))
     plays(user, 160)
     user.has("#proxy")
-    click_clip(user, "C0003.MXF")
+    user.click(tile("C0003.MXF"))
     user.has("#unplayed")
 
 
 def a_large_clip_is_saved_and_plays_from_the_disk(user: AppUser, film: Film) -> None:
     """Never onto a keeper's disk."""
     open_film(user, film)
-    user.click(f"roll-{film.roll}")
-    limit = user.run("limits.playBytes")
-    user.run("limits.playBytes = 1e6")
-    click_clip(user, film.clip)
+    limit = user.run("clipLimits.playBytes")
+    user.run("clipLimits.playBytes = 1e6")
+    user.click(tile(film.clip))
     user.has("#too-large")
     user.click("save-clip")
     save_to(user, film.disks[0])
@@ -136,7 +147,7 @@ def a_large_clip_is_saved_and_plays_from_the_disk(user: AppUser, film: Film) -> 
     user.look("saved")
     user.click("play-saved")
     plays(user, 320)
-    user.run(f"limits.playBytes = {limit}")
+    user.run(f"clipLimits.playBytes = {limit}")
     dismiss(user)
 
 
@@ -144,6 +155,8 @@ def proxies_a_cut_and_a_roll_are_saved(user: AppUser, film: Film) -> None:
     """Into one folder, as an editor needs them."""
     open_film(user, film)
     one, out = files_in(film.top / "one"), film.folder("edit")
+    user.click("save-for-editing")
+    user.look("save-for-editing")
     user.click("save-proxies")
     save_to(user, out)
     assert result(user) == "saved", user.text()
@@ -156,7 +169,7 @@ def proxies_a_cut_and_a_roll_are_saved(user: AppUser, film: Film) -> None:
     sound.unlink()
     sound.parent.rmdir()
     dismiss(user)
-    user.click("save-cut")
+    save_for_editing(user, "cut")
     user.at("cut")
     user.choose("#cut", [film.put("letter.txt", b"Dear Ana")])
     user.has("#at-cut .wrong")
@@ -166,7 +179,7 @@ def proxies_a_cut_and_a_roll_are_saved(user: AppUser, film: Film) -> None:
     assert result(user) == "saved", user.text()
     assert files_in(out / film.roll) == {**wanted, "CLIP/C0002.MOV": one["CLIP/C0002.MOV"]}
     dismiss(user)
-    user.click("save-cut")
+    save_for_editing(user, "cut")
     user.at("cut")
     user.choose("#cut", [film.put("absent.txt", b"C0077.MP4\n")])
     user.has("#at-cut [data-media=video]")
@@ -176,8 +189,7 @@ def proxies_a_cut_and_a_roll_are_saved(user: AppUser, film: Film) -> None:
     user.has("[data-media=other]")
     user.look("cut-missing")
     dismiss(user)
-    user.click(f"roll-{film.roll}")
-    user.click("save")
+    user.click(f"save-roll-{film.roll}")
     save_to(user, out)
     assert result(user) == "saved", user.text()
     assert files_in(out / film.roll) == {**wanted, **one} and os.listdir(out) == [film.roll]
@@ -187,18 +199,17 @@ def proxies_a_cut_and_a_roll_are_saved(user: AppUser, film: Film) -> None:
 def a_name_that_cannot_be_written_is_changed_and_reported(user: AppUser, film: Film) -> None:
     """No file is passed over."""
     open_film(user, film)
-    user.click(f"roll-{PERSIAN_ROLL}")
-    user.click("save")
+    user.click(f"save-roll-{PERSIAN_ROLL}")
     save_to(user, out := film.folder("names"))
     assert result(user) == "saved", user.text()
     assert sorted(files_in(out).values()) == sorted(files_in(film.top / "odd").values())
-    assert user.count("#renamed") == 1 and "روم" in user.text("#warnings")
+    assert user.count("#renamed") == 1 and "روم" in user.text("[data-save] .warning-notes")
     assert user.count("#eject") == 1
-    limit = user.run("limits.playBytes")
-    user.run("limits.playBytes = 1")
-    click_clip(user, PERSIAN)
+    limit = user.run("clipLimits.playBytes")
+    user.run("clipLimits.playBytes = 1")
+    user.click(tile(PERSIAN))
     plays(user, 160)
-    user.run(f"limits.playBytes = {limit}")
+    user.run(f"clipLimits.playBytes = {limit}")
     dismiss(user)
 
 
@@ -207,11 +218,9 @@ def nothing_is_written_while_online(user: AppUser, film: Film) -> None:
     user.again()
     user.set_online(True)
     before = files_in(film.stick)
-    choose_keepers(user, *film.disks)
-    unlock(user, film)
+    open_footage(user, film)
     assert files_in(film.stick) == before
-    user.click(f"roll-{PERSIAN_ROLL}")
-    user.click("save")
+    user.click(f"save-roll-{PERSIAN_ROLL}")
     user.at("offline")
     user.click("[data-name] summary")
     user.look("offline")
@@ -231,8 +240,7 @@ def nothing_is_written_while_online(user: AppUser, film: Film) -> None:
 def too_few_keepers_and_one_that_lies(user: AppUser, film: Film) -> None:
     """Each is named, and the save goes on once there are enough."""
     open_film(user, film, film.disks[0])
-    user.click("roll-B002")
-    user.click("save")
+    user.click("save-roll-B002")
     save_to(user, out := film.folder("few"))
     assert result(user) == "failed" and user.count("[data-cause=keepers]") == 1, user.text()
     assert "k1, k2" in user.text("#away") and files_in(out) == {}
@@ -242,7 +250,7 @@ def too_few_keepers_and_one_that_lies(user: AppUser, film: Film) -> None:
     try:
         for shard, content in shards.items():
             shard.write_bytes(content[:5000] + bytes([content[5000] ^ 1]) + content[5001:])
-        user.click("more-keepers")
+        user.click("[data-save] [data-does=more-keepers]")
         user.drop_folders(*film.disks[1:])
         user.click("continue")
         user.has("[data-save=saved]")
@@ -281,8 +289,7 @@ def a_tab_that_is_closed_in_a_save_loses_nothing(user: AppUser, film: Film) -> N
     user.call("Page.handleJavaScriptDialog", accept=True)
     until(user.is_new)
     open_film(user, film)
-    user.click("roll-B002")
-    user.click("save")
+    user.click("save-roll-B002")
     save_to(user, out)
     assert result(user) == "saved", user.text()
     assert files_in(out / "B002") == files_in(film.top / "two")
@@ -291,44 +298,43 @@ def a_tab_that_is_closed_in_a_save_loses_nothing(user: AppUser, film: Film) -> N
 def the_page_locks_when_it_is_left_alone(user: AppUser, film: Film) -> None:
     """It shows no name, and asks for the passphrase again."""
     open_film(user, film)
-    assert user.run("(() => { const session = host.session, endDownload = stayAwake();"
-                    "guard.touched -= IDLE_MS + 1; guardWork(false); endDownload();"
-                    "return host.session === session; })()"), "a download delays the lock"
-    user.run("guard.touched -= IDLE_MS + 1")
-    user.at("alone")
+    assert user.run("(async () => { const { session } = world, endDownload = stayAwake();" + IDLE +
+                    "guardWork(false); endDownload(); await poll();"
+                    "return world.session === session; })()"), "a download delays the lock"
+    user.run(IDLE)
+    user.at("locked")
     assert "B002" not in user.text("body") and film.roll not in user.text("body")
-    user.look("alone")
-    user.click("theFilm")
+    user.click("on")
     user.answer("passphrase", passphrase=film.passphrase)
-    user.has("[data-does=clip]")
+    show_footage(user)
     user.click("lock")
-    user.at("alone")
-    assert user.run("held.size") == 0
+    user.click("on")
+    user.at("passphrase")
+    until(lambda: all(one["type"] != "worker"  # The library's reader has the key.
+                      for one in user.call("Target.getTargets")["targetInfos"]))
 
 
 def the_recovery_phrase_is_enough(user: AppUser, film: Film) -> None:
     """With no stick. A mistyped one stays in its field. After a lock, it shows how a save ended."""
-    user.again()
-    choose_keepers(user, film.keepers[2], film.disks[1])
-    user.click("phrase")
+    ask_for_phrase(user, film.keepers[2], film.disks[1])
     user.answer("phrase", phrase=film.phrase.rsplit(" ", 1)[0])
     user.has("#at-phrase .wrong")
-    assert user.run("typed('phrase')") == film.phrase.rsplit(" ", 1)[0]
+    assert user.run("part('phrase').value") == film.phrase.rsplit(" ", 1)[0]
     user.look("phrase")
     user.answer("phrase", phrase=film.phrase.replace(" ", "\n").upper())
-    user.click(f"roll-{film.roll}")
-    click_clip(user, film.clip)
+    show_footage(user)
+    user.click(tile(film.clip))
     plays(user, 320)
     user.click("save-clip")
     save_to(user, film.folder("phrase"))
     user.has("[data-save]")
     user.click("lock")
-    user.at("alone")
-    assert user.run("memoryHomes.size + world.keys.length") == user.count("[data-save]") == 0
-    user.click("theFilm")
+    user.at("locked")
+    assert user.run("world.keys.length") == user.count("[data-save]") == 0
+    user.click("on")
     user.click("phrase")
     user.answer("phrase", phrase=film.phrase)
-    user.has("[data-does=clip]")
+    show_footage(user)
     assert user.count("[data-save]") == 1 and result(user) == "saved"
 
 
@@ -337,9 +343,7 @@ def an_invitation_opens_with_the_phrase(user: AppUser, film: Film) -> None:
     editor = film.top / "editor"
     film.run("person", "new", "--name=Ed", "--out=ed.card", "--no-passphrase", home=editor)
     invited = film.run("invite", "ed.card", "--grant=camera", "--out=ed.invite")
-    user.again()
-    choose_keepers(user, *film.disks[:2])
-    user.click("phrase")
+    ask_for_phrase(user, *film.disks[:2])
     user.answer("phrase", phrase=film.phrase_of(editor))
     user.at("invitation-file")
     user.choose("#invitation", [film.top / "ed.card"])
@@ -347,12 +351,12 @@ def an_invitation_opens_with_the_phrase(user: AppUser, film: Film) -> None:
     user.look("invitation-file")
     user.choose("#invitation", [film.top / "ed.invite"])
     user.at("invitation-code")
-    assert re.findall("[a-z]+", user.text(".paper")) == invited["words"].split()
+    assert re.findall("[a-z]+", user.text(".code")) == invited["words"].split()
     assert user.run("world.keys.length") == 0
     user.look("invitation-code")
     user.click("yes")
-    user.click(f"roll-{film.roll}")
-    click_clip(user, film.clip)
+    show_footage(user)
+    user.click(tile(film.clip))
     plays(user, 320)
 
 
@@ -367,10 +371,10 @@ def a_second_tab_waits_for_the_first(user: AppUser, film: Film) -> None:
     user.open(app.PAGE)
     user.set_online(False)
     user.at("other-tab")
-    assert user.count("button") == 0
+    assert user.count("button:not([data-does=theme])") == 0
     user.look("other-tab")
     user.call("Target.closeTarget", targetId=first)
-    user.at("first")
+    user.at("start")
 
 
 def a_browser_that_lacks_a_feature_says_so(user: AppUser, film: Film) -> None:
@@ -379,20 +383,22 @@ def a_browser_that_lacks_a_feature_says_so(user: AppUser, film: Film) -> None:
     user.at("unsupported")
     user.look("unsupported")
     user.again(NO_PICKER)
-    user.click("theFilm")
-    for folder in (film.keepers[0], film.disks[2], film.stick):
+    user.click("open-film")
+    user.list_folder(film.stick)
+    user.answer("passphrase", passphrase=film.passphrase)
+    user.at("choose-keepers")
+    for folder in (film.keepers[0], film.disks[2]):
         user.list_folder(folder)
     user.click("continue")
-    user.answer("passphrase", passphrase=film.passphrase)
-    user.click("roll-B002")
-    user.click("save")
+    show_footage(user)
+    user.click("save-roll-B002")
     user.at("use-chrome")
     user.look("use-chrome")
     user.click("back")
     user.call("Browser.setDownloadBehavior", behavior="allow",
               downloadPath=str(out := film.folder("downloads")))
-    user.run("window.pieceBytes = () => 1200000; true")
-    click_clip(user, "B4.MXF")
+    user.run("clipLimits.pieceBytes = 1200000")
+    user.click(tile("B4.MXF"))
     user.click("save-clip")
     user.look("download")
     user.click("continue")
@@ -429,20 +435,19 @@ def nothing_readable_stays_in_the_profile(user: AppUser, film: Film) -> None:
     secrets = {"footage": film.marker, "clip": film.clip[:13], "roll": film.roll,
                "production": film.name, "passphrase": film.passphrase, "phrase": film.phrase[:24]}
     control = {"control": token("T")}
-    user.again()
-    choose_keepers(user, *film.disks)
-    user.click("phrase")
-    user.at("phrase")
+    ask_for_phrase(user, *film.disks)
     user.write("#phrase", film.phrase)
     user.run("document.body.append(Object.assign(document.createElement('textarea'), "
              f"{{value: '{control['control']}'}}))")
     until(lambda: traces(user.profile, control), lambda: "the browser has stored no field")
     found = traces(user.profile, secrets)
     user.click("back")
-    unlock(user, film)
-    user.click(f"roll-{film.roll}")
-    click_clip(user, film.clip)
+    user.drop_folders(film.stick)
+    user.answer("passphrase", passphrase=film.passphrase)
+    show_footage(user)
+    user.click(tile(film.clip))
     plays(user, 320)
+    secrets["picture"] = user.attribute(tile(film.clip) + " img", "src")[2000:2040]
     found |= traces(user.profile, secrets)
     user.close()
     assert not found | traces(user.profile, secrets)

@@ -52,7 +52,6 @@ class User(Firefox):
         self.choose("#test-files", files)
         paths = [str(path.relative_to(folder.parent)) for path in files]
         self.run(f"{AS_FOLDER}({json.dumps(paths)})")
-        self.has(f'[data-does="remove-{folder.name}"]')
 
 
 def a_clip_plays_and_is_downloaded_whole_and_in_pieces(film: Production) -> None:
@@ -63,16 +62,20 @@ def a_clip_plays_and_is_downloaded_whole_and_in_pieces(film: Production) -> None
     out = film.folder("downloads")
     with User(**{"browser.download.dir": str(out), "media.autoplay.default": 0}) as user:
         user.open(app.PAGE)
-        user.click("theFilm")
-        for folder in (film.keepers[0], film.disks[2], film.stick):
-            user.list_folder(folder)
-        user.click("continue")
+        user.click("open-film")
+        user.list_folder(film.stick)
         user.has("#passphrase")
         user.write("#passphrase", film.passphrase)
         user.click("[type=submit]")
+        user.has("#at-choose-keepers")
+        for folder in (film.keepers[0], film.disks[2]):
+            user.list_folder(folder)
+            user.has(f'[data-does="remove-{folder.name}"]')
+        user.click("continue")
+        user.click("place-footage")
         user.click("[data-does=clip]:nth-child(1)")
         until(lambda: user.run(f"{VIDEO}?.currentTime > 0 && {VIDEO}.videoWidth === 320"))
-        user.click("save")
+        user.click("save-roll-A001")
         user.has("#at-use-chrome")
         user.click("back")
         user.click("save-clip")
@@ -80,7 +83,7 @@ def a_clip_plays_and_is_downloaded_whole_and_in_pieces(film: Production) -> None
         if user.run("navigator.onLine"):
             user.click("reports-off")
         user.click("read")
-        user.run("void (window.pieceBytes = () => 1e6)")
+        user.run("clipLimits.pieceBytes = 1e6")
         user.click("[data-does=clip]:nth-child(2)")
         user.click("save-clip")
         user.click("continue")

@@ -16,12 +16,16 @@ import subprocess
 import sys
 from typing import Iterator
 
+from app_film import save_for_editing, search, show_footage, tile
 from laptop import PATIENCE, Laptop, Skip, run_cases, until
 from window import Window, axe_finds_nothing_on_any_screen
 from window import every_screen_fits_and_speaks_every_language
 
 VIDEO = "document.querySelector('video')"
 PLAIN = ["-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p", "-g", "25"]
+WINDOW_KEY = """new Promise((done) => { const real = fetch;
+    window.fetch = (route, how) => (done(how.headers.Authorization.slice(7)), real(route, how));
+})"""
 ODD = "<img src=x onerror=alert(1)>.MOV"
 
 
@@ -41,8 +45,8 @@ def the_film(laptop: Laptop, *words: str) -> Window:
     laptop.found("")
     laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A001")
     window = Window(laptop, *words)
-    window.click("theFilm")
-    window.has("[data-does=clip]")
+    window.open_film()
+    show_footage(window)
     return window
 
 
@@ -100,7 +104,10 @@ def a_clip_plays_and_seeks_and_stays_nowhere(laptop: Laptop) -> None:
     for city in ("Paris", "Oslo"):
         shutil.rmtree(laptop.top / city)
     window = Window(laptop)
-    window.click("theFilm")
+    window.open_film()
+    show_footage(window)
+    window.has(".clip img")
+    assert window.text(".clip-length") == "0:20"
     window.click("clip")
     plays(window, 0.2)
     for second in (16, 6):
@@ -110,12 +117,12 @@ def a_clip_plays_and_seeks_and_stays_nowhere(laptop: Laptop) -> None:
         window.run(f"{VIDEO}.play()")
         plays(window, second + 0.2)
     window.run(f"{VIDEO}.pause()")
-    window.look("film")
+    window.look("footage")
     with clip.open("rb") as deleted:  # that the search would find one
         clip.unlink()
         assert holding(canary, written_by(os.getpid())) == [
             pathlib.Path(f"/proc/{os.getpid()}/fd/{deleted.fileno()}")]
-    key = window.run("world.key")
+    key = window.run(WINDOW_KEY)
     for one in family(window.verb.pid):
         with contextlib.suppress(OSError):
             words = pathlib.Path(f"/proc/{one}/cmdline").read_text()
@@ -134,17 +141,19 @@ def a_clip_that_no_browser_plays(laptop: Laptop) -> None:
     shoot(laptop, "SUB/C0001S03.MP4", 2, *PLAIN)
     shoot(laptop, "CLIP/" + ODD, 1, "-c:v", "prores")
     window = the_film(laptop)
-    assert window.count("[data-does=clip]") == 2 and ODD in window.text()
+    assert window.count("[data-does=clip]") == 2 and ODD[:-4] in window.text()
     window.click("[data-does=clip]:nth-child(1)")
     window.reads("The browser cannot play this clip.")
-    assert window.count("main img") == 0
+    assert window.count("main img:not([src^=data])") == 0
     window.look("unplayed")
     window.click("[data-does=clip]:nth-child(2)")
-    window.reads("This is its proxy clip.")
+    window.reads("Playing the proxy clip")
     plays(window, 0.2)
-    window.click("theFilm")
+    [earlier] = laptop.place.glob("film-*")
+    show_footage(window)
     window.reads("Click on a clip")
-    until(lambda: list(laptop.place.glob(f"film-{window.run('filmMount.run')}/camera")))
+    until(lambda: any(os.path.exists(mount / "camera")
+                      for mount in set(laptop.place.glob("film-*")) - {earlier}))
     for city in ("Paris", "Oslo", "Berlin"):
         shutil.rmtree(laptop.top / city)
     window.click("clip")
@@ -160,7 +169,7 @@ def without_fuse_a_roll_is_saved_and_a_clip_sealed(laptop: Laptop) -> None:
     window.click("clip")
     window.reads("because FUSE is not available")
     window.look("no-fuse")
-    window.click("save")
+    window.click("save-roll-A001")
     window.reads("Plug in a disk to save the footage on")
     laptop.plug("EDIT")
     window.has("[data-does=disk-EDIT]")
@@ -168,7 +177,7 @@ def without_fuse_a_roll_is_saved_and_a_clip_sealed(laptop: Laptop) -> None:
     (laptop.top / "Paris").rename(laptop.top / "away")
     window.click("disk-EDIT")
     window.reads("A001 is saved")
-    window.shows("keeper 'Paris' is unreachable", "#warnings li")
+    window.shows("Paris", "#away")
     window.look("saved")
     assert next(laptop.top.glob("EDIT/A001/**/C0001.MP4")).read_bytes() == clip.read_bytes()
     window.click("read")
@@ -181,7 +190,7 @@ def without_fuse_a_roll_is_saved_and_a_clip_sealed(laptop: Laptop) -> None:
     window.look("whose-card")
     window.choose("#card-file", [laptop.top / "ana.card"])
     window.reads("Call Ana", "h1")
-    assert re.findall("[a-z]+", window.text(".paper")) == card["words"].split()
+    assert re.findall("[a-z]+", window.text(".code")) == card["words"].split()
     window.look("compare")
     window.click("yes")
     window.has("#at-seal")
@@ -200,23 +209,22 @@ def a_clip_is_found_and_a_cut_is_saved(laptop: Laptop) -> None:
     proxy.parent.mkdir(parents=True)
     proxy.write_bytes(b"small")
     window = the_film(laptop)
-    window.click("save-proxies")
+    save_for_editing(window, "proxies")
     window.has("#at-no-proxies")
     window.look("no-proxies")
     window.click("back")
     laptop.say("", "offload", "SMALL", "--to", "camera", "--roll", "A001-proxies")
     laptop.plug("EDIT")
-    window.click("theFilm")
-    window.has("[data-does=save-proxies]")
-    window.write("#search", "a003c")
-    window.click("search")
-    window.has("#found[data-count='1']")
+    show_footage(window)
+    assert search(window, "a003c") == 1
     window.look("search")
-    window.click("result")
+    window.click("clip")
     window.has("#unplayed")
     (laptop.top / "cut.xml").write_text("<x/>" * 40000 + f"<name>{clips[1].name}</name>")
     for button, added in (("save-clip", clips[2]), ("save-cut", clips[1]), ("save-proxies", proxy)):
         before = set(laptop.top.glob("EDIT/A001/**/*.MP4"))
+        if button != "save-clip":
+            window.click("save-for-editing")
         window.click(button)
         if button == "save-cut":
             window.has("#cut")
@@ -227,7 +235,7 @@ def a_clip_is_found_and_a_cut_is_saved(laptop: Laptop) -> None:
         assert new.read_bytes() == added.read_bytes()
         window.click("read")
         until(lambda: window.count("[data-save]") == 0)
-    window.click("save-cut")
+    save_for_editing(window, "cut")
     window.has("#cut")
     (laptop.top / "absent.txt").write_text("C0077.MP4\n")
     window.choose("#cut", [laptop.top / "absent.txt"])
@@ -259,14 +267,18 @@ def a_locker_is_asked_for(laptop: Laptop) -> None:
         if roll == "A001":
             laptop.say("", "kit", "revoke", "cam")
     window = Window(laptop)
-    window.click("theFilm")
+    window.open_film()
+    window.place("footage")
+    window.has("#no-rolls")
+    window.look("all-locked")
+    window.click("locker-camera")
     window.reads("Why do you need this locker?")
     window.look("shut")
-    window.answer("film", reason="برای تدوین")
+    window.answer("locker", reason="برای تدوین")
     window.reads("2 more approvals will unlock the locker.")
     [request] = laptop.say("ana", "requests")["requests"]
     assert request["reason"] == "برای تدوین"
-    assert re.findall("[a-z]+", window.text(".paper")) == request["words"].split()
+    assert re.findall("[a-z]+", window.text(".code")) == request["words"].split()
     laptop.say("ana", "approve", request["request"], "--yes")
     window.click("again")
     window.reads("One more approval will unlock the locker.")
@@ -274,7 +286,7 @@ def a_locker_is_asked_for(laptop: Laptop) -> None:
     window.look("asked")
     laptop.say("bo", "approve", request["request"], "--yes")
     window.click("again")
-    window.reads("A001C001_260120DB.MP4")
+    window.has(tile("A001C001_260120DB.MP4"))
     window.click("roll-A002")
     window.reads("This roll was written with a revoked kit.")
     window.look("revoked")
@@ -330,14 +342,15 @@ def the_page_for_testimony_is_for_notes(laptop: Laptop) -> None:
 
 
 def unlocking_needs_memory(laptop: Laptop) -> None:
-    """Too little is not called a wrong passphrase, and many clicks unlock two at a time."""
+    """Too little is not called a wrong passphrase, and clicks in the library unlock nothing."""
     laptop.use_real_scrypt()
     laptop.found("")
     laptop.card("CARD", "A001")
     laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A001")
     laptop.say("", "passphrase", "change", "--new-passphrase-command=echo x")
     window = Window(laptop)
-    window.click("theFilm")
+    window.click("open-film")
+    window.at("passphrase")
     usual = resource.getrlimit(resource.RLIMIT_DATA)
     resource.prlimit(window.verb.pid, resource.RLIMIT_DATA, (250 << 20, usual[1]))
     window.answer("passphrase", passphrase="x")
@@ -347,23 +360,43 @@ def unlocking_needs_memory(laptop: Laptop) -> None:
     window.click("again")
     window.click("key-0")
     window.answer("passphrase", passphrase="x")
-    window.has("[data-does=clip]")
-    begun = window.run("""(async () => {
-        const real = begin, roll = watching.roll;
-        let count = 0;
-        begin = (...what) => (count += what[0] === "files", real(...what));
-        await Array.from({ length: 10 }, () => openRoll({ ...roll })).pop();
-        return count;
-    })()""")
-    assert begun == 3, begun  # the first two, and then only the last
-    window.has("[data-does=clip]")
+    show_footage(window)
+    window.requests.clear()
+    for does in ("roll-A001", "clip") * 5:
+        window.click(does)
+    window.has("#unplayed")
+    assert not any(address.endswith("/run") for address in window.requests)
+
+
+def a_long_roll_loads_what_is_in_view(laptop: Laptop) -> None:
+    """Its folder needs two requests. A report supplies what the browser cannot decode."""
+    clip = shoot(laptop, "CLIP/C0000.MOV", 1, "-c:v", "prores", "-timecode", "01:02:03:04")
+    laptop.found("")
+    laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A001", "--report")
+    clip.unlink()
+    clip = shoot(laptop, "CLIP/D0000.MP4", 1, *PLAIN, "-frames:v", "1")
+    for number in range(1, 1001):
+        shutil.copy(clip, clip.with_name(f"D{number:04}.MP4"))
+    laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A002")
+    window = Window(laptop)
+    window.open_film()
+    show_footage(window)
+    window.has(".clip img", 20)
+    window.look("library")
+    window.run("scrollTo(0, 1e6)")
+    for name in ("D1000.MP4", "C0000.MOV"):
+        window.has(tile(name) + " img")
+    assert window.count(".clip") < 100
+    assert not any(address.startswith("blob:") for address in window.requests)
+    window.click(tile("C0000.MOV"))
+    window.shows("01:02:03:04", ".clip-facts dd")
 
 
 if __name__ == "__main__":
     sys.exit(run_cases("window", [
         a_clip_plays_and_seeks_and_stays_nowhere, a_clip_that_no_browser_plays,
         without_fuse_a_roll_is_saved_and_a_clip_sealed, a_clip_is_found_and_a_cut_is_saved,
-        a_locker_is_asked_for, unlocking_needs_memory,
+        a_locker_is_asked_for, unlocking_needs_memory, a_long_roll_loads_what_is_in_view,
         one_raid_and_the_pages_for_others, the_page_for_testimony_is_for_notes,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen
     ], short=[

@@ -24,7 +24,7 @@ from typing import Any
 from laptop import PATIENCE, SAFELIGHT, Laptop, Skip, run_cases, until
 
 ROUTES = ["/state", "/run", "/answer", "/stop", "/forget", "/keys", "/ticket", "/passphrase",
-          "/lock", "/leave"]
+          "/exchange", "/lock", "/leave"]
 STRANGER = """import http.client, os, sys
 port, token, place = sys.argv[1:]
 for method, target in (("GET", "/"), ("POST", "/enter"), ("POST", "/state")):

@@ -28,6 +28,28 @@ flip p3 7
 exits 4 "verify__refuses_one_changed_bit" verify p1 p2 p3
 exits 3 "verify__refuses_a_folder" abroad split camera/A001/CLIP --verify p1
 
+# Asks for the entry of each name in turn, because an ID is valid only in the run that gave it.
+batch() {
+    mkfifo requests replies
+    abroad split --batch <requests >replies &
+    python3 -c '
+import base64, json
+def ask(line):
+    print(line, flush=True)
+    return json.loads(input())
+at = 1
+for name in "camera", "A001", "CLIP", "C1.MXF":
+    [at] = [one["id"] for one in ask(f"list {at} 0")["entries"] if one["name"] == name]
+for bad in "list", "list 9999 0", f"list {at} 0", "read 1 0 1", f"read {at} 0 1048577", "x 1 0":
+    assert ask(bad)["exit"] != 0, bad
+clip = open("card/CLIP/C1.MXF", "rb").read()
+for start, count in (7, 1 << 20), (len(clip) - 2, 9), (len(clip) + 1, 1):
+    assert base64.b64decode(ask(f"read {at} {start} {count}")["data"]) == clip[start:start + count]
+print()' >requests <replies && wait $!
+}
+that "batch__lists_and_reads_also_after_bad_requests" batch
+exits 2 "batch__takes_no_clip" abroad split --batch "$what"
+
 # Found in the browser page: this was reported as a roll that is "not fully uploaded yet".
 away() {
     mkdir away && mv keepers/[2-9] away && ! abroad restore camera/A001 few 2>.said-few &&

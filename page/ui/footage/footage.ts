@@ -5,6 +5,7 @@
 import { make } from "../../common/dom";
 import { icon } from "../../common/icons";
 import { _ } from "../../common/language";
+import { type Answer } from "../core/answers";
 import { actions, button, typed } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
@@ -14,6 +15,7 @@ import { heading, pageHead, small, soft, tile } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
 import { draw, go, moment, onLeave, question, show, within } from "../core/screen";
 import { facts, named, say } from "../core/text";
+import { warningNotes } from "../core/warnings";
 import { goTo } from "../shell/places";
 import { followScrolling, type GridLayout, gridView } from "./grid";
 import { askToUnlock } from "./locked_locker";
@@ -28,6 +30,8 @@ import { findSections, type Section } from "./search";
 /** Only the journey holds this, so it ends when the place is left or locked. */
 export interface Library {
     key: Key;
+    /** The answer that listed the rolls, for its warnings. */
+    list: Answer;
     rolls: Roll[];
     /** The paths of the lockers that this key cannot read. */
     locked: string[];
@@ -114,7 +118,7 @@ function emptyLibrary(library: Library) {
             isLocked ? _("No footage is unlocked for you yet") : _("No roll has arrived yet")),
         actions(isLocked ? lockerButtons(library, library.locked.length === 1 ? "main" : "")
             : button("back-up", _("Back up"), () => goTo("backup"), "main"),
-        retryButtons(library)))];
+        retryButtons(library)), warningNotes(library.list))];
 }
 
 function libraryView(library: Library) {
@@ -125,7 +129,7 @@ function libraryView(library: Library) {
     const { failure } = previewsOf(key);
     return [libraryHead(library), make("div library", { "data-listed": rolls.every(isListed) },
         make("div col library-side", {}, savesView(library.aside), chosenPanel(library)),
-        make("div library-rolls", {}, filterBar(library),
+        make("div library-rolls", {}, filterBar(library), warningNotes(library.list),
             query.trim() !== "" && searchResult(library, sections),
             failure && make("div box", { id: "no-pictures" },
                 make("b", {}, _("Some clips cannot be read now.")), problemOf(failure),
@@ -160,7 +164,7 @@ async function listLockersAndRolls(key: Key) {
         moment();
         const list = await run("rolls", {}, key);
         if (list.exit === 0)
-            return list.entries ?? [];
+            return list;
         await question("trouble", (done) => [heading(_("The rolls cannot be listed")),
             make("div box", {}, tooFewKeepers(list) || problemOf(list)),
             actions(button("again", _("Try again"), done, "main"), moreKeepersButton(done)),
@@ -173,7 +177,7 @@ async function listLockersAndRolls(key: Key) {
  * @param resumed the path of a clip to play
  */
 export async function showFootage(key: Key, scope = "", resumed?: string) {
-    const entries = await listLockersAndRolls(key);
+    const list = await listLockersAndRolls(key), { entries = [] } = list;
     const locked = entries.filter((one) => one.type === "locker" && !one.readable)
         .map((one) => pathOf(one, "path"));
     const rolls = rollsOf(entries).filter((roll) => !locked.includes(folderOf(roll.path)));
@@ -181,7 +185,7 @@ export async function showFootage(key: Key, scope = "", resumed?: string) {
     const view = () => libraryView(library);
     const library: Library = {
         key, rolls, locked, scope: first ? scope : "", query: "", roll: first?.roll ?? rolls[0],
-        clipsPlayed: 0,
+        list, clipsPlayed: 0,
         reload: () => go(showFootage, key, library.scope, library.playing?.clip.path),
         async aside(screens) {
             const position = scrollY;

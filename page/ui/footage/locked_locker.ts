@@ -9,12 +9,13 @@ import { actions, back, button } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
-import { problemOf } from "../core/messages";
+import { failedWith, problemOf } from "../core/messages";
 import { big, heading, warning } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
 import { type Back, BACK, go, moment, never, question, within } from "../core/screen";
 import { say } from "../core/text";
 import { unlock } from "../core/unlock";
+import { warningNotes } from "../core/warnings";
 import { isRefused, pendingView, reasonForm, saveRequest } from "../people/request";
 import { showFootage } from "./footage";
 
@@ -23,7 +24,7 @@ type NextStep = { reason?: string, saveFile?: boolean } | Back;
 function requestView(asking: AnswerOf<"collect">, key: Key, done: (next: NextStep) => void) {
     if (!asking.request || isRefused(asking))
         return [asking.request ? warning(_("Too many trustees have refused."))
-            : asking.error_kind !== "no-reason" && make("div box", {}, problemOf(asking)),
+            : !failedWith(asking, "reason-needed") && make("div box", {}, problemOf(asking)),
         reasonForm((reason) => done({ reason })), back(done)];
     return [key.memory && warning(
         _("Your key is only in memory. If this page is closed or locked, you must ask again.")),
@@ -47,7 +48,7 @@ export async function askToUnlock(locker: string, key: Key) {
             return never();
         }
         next = await question<NextStep>("locker",
-            (done) => [title(), requestView(asking, key, done)]);
+            (done) => [title(), requestView(asking, key, done), warningNotes(asking)]);
         if (next !== BACK && next.saveFile)
             await saveRequest(asking, key);
     }

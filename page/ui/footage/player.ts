@@ -8,11 +8,12 @@ import { _, digits, locale } from "../../common/language";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
-import { details, problemOf } from "../core/messages";
+import { details, failedWith, problemOf } from "../core/messages";
 import { big, small, soft, tile, warning } from "../core/parts";
 import { nameOf } from "../core/paths";
 import { draw, within } from "../core/screen";
 import { amount, facts, named, plain, say } from "../core/text";
+import { warningNotes } from "../core/warnings";
 import { goTo } from "../shell/places";
 import { type Library } from "./footage";
 import { clipLength, formatTime } from "./grid";
@@ -21,7 +22,9 @@ import { clipPicture, mediaElement, previewsOf } from "./pictures";
 import { failureOf } from "./reader";
 import { type Clip, type Roll } from "./rolls";
 import { saveClip, savedWith, saveRoll } from "./save";
-import { keeperReport, moreKeepersButton, shownSaves, tooFewKeepers } from "./save_results";
+import {
+    KEEPER_AWAY, keeperReport, moreKeepersButton, shownSaves, tooFewKeepers,
+} from "./save_results";
 import { wholeStill } from "./thumbnails";
 
 export interface Playing {
@@ -131,7 +134,7 @@ function playerView(library: Library, playing: Playing) {
     if (obstacle === "format")
         return overPicture(notice("unplayed", _("The browser cannot play this clip."),
             big(_("Save the clip to a disk, and open it in your editing program."))));
-    if (answer.error_kind === "no-fuse")
+    if (failedWith(answer, "no-fuse"))
         return notice("no-fuse", _("This laptop cannot play clips, because FUSE is not available."),
             big(_("Save the clip to a disk, and play it from there.")), details([answer.error]));
     return notice("unfetched", _("The clip cannot be fetched."),
@@ -159,7 +162,7 @@ function clipPanel(library: Library, playing: Playing) {
     return [make("div", { id: "player" }, playerView(library, playing)), make("div chosen-text", {},
         make("div row wrap", {}, make("h2 title", {}, named(clip.name)), proxyReason &&
             source?.address && make("span pill", { id: "proxy" }, _("Playing the proxy clip"))),
-        keeperReport(source?.answer),
+        keeperReport(source?.answer), warningNotes(source?.answer, ...KEEPER_AWAY),
         actions(button("save-clip", [icon("save"), _("Save this clip")],
             () => aside(() => saveClip(clip, key)), isMain ? "main" : ""),
         encryptClip && button("seal", _("Encrypt for someone"),

@@ -7,20 +7,23 @@ import { _ } from "../../common/language";
 import { type Answer } from "../core/answers";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
-import { answerOf, progressOf, resultOf } from "../core/jobs";
-import { details, type Message, messageText, problemOf } from "../core/messages";
-import { big, folded, progressRow, small, soft, tile, warning } from "../core/parts";
+import { progressOf, resultOf } from "../core/jobs";
+import { details, failedWith, problemOf } from "../core/messages";
+import { big, progressRow, small, soft, tile, warning } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft } from "../core/progress";
 import { moment, within } from "../core/screen";
 import { amount, listed, named, say } from "../core/text";
+import { warnedOf, warningNotes } from "../core/warnings";
 import { type Run, world } from "../core/world";
 import { type AskedKeeper, type CutMedia, type Restored } from "./answers";
 import { type Library } from "./footage";
 import { startedSaves, startSave } from "./save";
 
 const SAVING_JOBS = ["restore", "restore-proxies", "restore-cut", "seal"];
+/** The warnings that keeperReport() replaces. */
+export const KEEPER_AWAY = ["keeper-unreachable", "keeper-missing"];
 
 /** The newest first. */
 export function shownSaves() {
@@ -87,24 +90,17 @@ export function tooFewKeepers(answer: Restored) {
             _("Plug in more of their disks.")), details([answer.error])];
 }
 
-function saveWarnings(one: Run): Message[] {
-    return one.warnings.map((line) => answerOf<Message>(line));
-}
-
-function hasKind(one: Run, answer: Answer, kind: string) {
-    return answer.error_kind === kind || saveWarnings(one).some((said) => said.kind === kind);
-}
-
 function whyNotSaved(one: Run, answer: Restored) {
     const cause = (kind: string, text: string) =>
         [make("p", { "data-cause": kind }, text), details([answer.error])];
+    const isFrom = (...kinds: string[]) => failedWith(answer, ...kinds) || warnedOf(one, ...kinds);
     if (one.stopped)
         return big(_("You have stopped it."));
-    if (hasKind(one, answer, "disk-full"))
+    if (isFrom("disk-full"))
         return cause("full", _("The disk is full. Free some space, or save to another disk."));
-    if (hasKind(one, answer, "disk-gone"))
+    if (isFrom("disk-gone") || (![4, 6].includes(answer.exit) && failedWith(answer, "not-found")))
         return cause("unplugged", _("A disk was unplugged. Plug it in again."));
-    return tooFewKeepers(answer) || (hasKind(one, answer, "cannot-store")
+    return tooFewKeepers(answer) || (isFrom("name-not-storable", "file-too-large")
         ? cause("names", _("This disk cannot store some of the files. Save to another disk."))
         : problemOf(answer));
 }
@@ -129,9 +125,9 @@ function notSaved(one: Run, answer: Restored, aside: Library["aside"]) {
 function wasSaved(one: Run, answer: Restored) {
     const { kept_files: kept = 0 } = answer;
     return [host.footage.afterSave(), cutReport(answer), keeperReport(answer),
-        hasKind(one, answer, "no-proxy") && make("div", { id: "no-proxy" },
+        warnedOf(one, "no-proxy") && make("div", { id: "no-proxy" },
             warning(_("Some footage has no proxy clips. The warnings below name it."))),
-        hasKind(one, answer, "renamed") && make("div", { id: "renamed" },
+        warnedOf(one, "restored-as") && make("div", { id: "renamed" },
             warning(_("Some files got another name on this disk. The warnings below list them."))),
         big(lacksOnlyClips(answer) ? _("The other clips are verified, and saved here:")
             : _("Every byte matches the original card. It is saved here:")),
@@ -161,13 +157,6 @@ function saveProgress(one: Run) {
     actions(stopButton(one))];
 }
 
-function warningList(one: Run) {
-    const count = one.warnings.length + one.warnings_omitted;
-    return count > 0 && folded(say(_("Warnings: %s"), count),
-        make("ul long-list", { tabindex: 0 },
-            saveWarnings(one).map((said) => make("li", {}, messageText(said)))));
-}
-
 export function savesView(aside: Library["aside"]) {
     return shownSaves().map((one) => {
         const answer = resultOf<"restore">(one), [running, failed, saved] = saveTitles(one);
@@ -175,7 +164,8 @@ export function savesView(aside: Library["aside"]) {
         const panel = (state: string, sign: Content, title: Content, content: Content) =>
             make("section card stack", { id: "run-" + one.run, "data-save": state },
                 make("div row", {}, sign, make("h2 grow", { "aria-live": "polite" }, title),
-                    answer && button("read", _("OK"), dismiss)), content, warningList(one));
+                    answer && button("read", _("OK"), dismiss)), content,
+                warningNotes(one, ...answer?.keepers ? KEEPER_AWAY : []));
         if (answer === undefined)
             return panel("running", tile("save", "act"), running, saveProgress(one));
         if (answer.exit === 0)
