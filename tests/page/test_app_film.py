@@ -33,7 +33,8 @@ class Film(Production):
     def __init__(self, top: pathlib.Path) -> None:
         super().__init__(top)
         self.roll, self.clip, self.marker = token("A"), token("C") + "0043.MP4", token("M")
-        clip = self.shoot(f"one/CLIP/{self.clip}", 320, *H264, "-timecode", "17:44:08:05")
+        clip = self.shoot(f"one/CLIP/{self.clip}", 320, *H264, "-r", "25",
+                          "-timecode", "17:44:08:05")
         filler = self.marker.encode() * 450_000  # over 5 MB: Chromium pages out no smaller Blob
         box = (len(filler) + 8).to_bytes(4, "big") + b"free" + filler
         clip.write_bytes(clip.read_bytes() + box)

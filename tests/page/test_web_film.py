@@ -372,7 +372,8 @@ def a_long_roll_loads_what_is_in_view(laptop: Laptop) -> None:
     """Its folder needs two requests. A report supplies what the browser cannot decode."""
     clip = shoot(laptop, "CLIP/C0000.MOV", 1, "-c:v", "prores", "-timecode", "01:02:03:04")
     laptop.found("")
-    laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A001", "--report")
+    laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A001", "--report-pictures",
+               "--report-all-clips")
     clip.unlink()
     clip = shoot(laptop, "CLIP/D0000.MP4", 1, *PLAIN, "-frames:v", "1")
     for number in range(1, 1001):

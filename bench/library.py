@@ -1,0 +1,113 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Frame times and the tab's memory while the app's library is scrolled. The key has a passphrase of
+the usual cost, and no picture is stored, so that the browser decodes an HD frame for each."""
+import argparse
+import os
+import pathlib
+import subprocess
+import sys
+import tempfile
+import time
+
+sys.dont_write_bytecode = True
+TOP = pathlib.Path(__file__).resolve().parents[1]
+os.environ.setdefault("SL_SOURCE", str(TOP))
+sys.path.append(str(TOP / "tests/page"))
+from app_screens import AppUser  # noqa: E402
+
+KEEPERS = ["a", "b", "c"]
+PASSPHRASE = "orbit velvet maple candle harbor river"
+ROLL_CLIPS = 250
+ALL_PICTURES = "document.querySelector('.clip') && !document.querySelector('.clip svg')"
+# Ten seconds at 1,800 pixels a second. Returns the milliseconds of each frame.
+SCROLL = """(async () => {
+    const times = [];
+    for (let last = await new Promise(requestAnimationFrame); times.length < 600;) {
+        scrollBy(0, 30);
+        const now = await new Promise(requestAnimationFrame);
+        times.push(now - last);
+        last = now;
+    }
+    return times;
+})()"""
+
+
+def store_film(top: pathlib.Path, rolls: int) -> None:
+    """Each clip is one frame, and the frames of a roll differ."""
+    def run(command: str) -> None:
+        subprocess.run([os.environ["SAFELIGHT"], "--home=stick/safelight", *command.split(),
+                        "--passphrase-file=passphrase"], cwd=top, check=True, capture_output=True)
+
+    for name in *KEEPERS, "stick", "card":
+        (top / name).mkdir()
+    (top / "passphrase").write_text(PASSPHRASE)
+    run("init film --need=2 --locker=camera " +
+        " ".join(f"--keeper={name}={top / name},device={name}" for name in KEEPERS))
+    subprocess.run(f"ffmpeg -v error -f lavfi -i testsrc2=s=1920x1080 -frames:v {ROLL_CLIPS} -g 1 "
+                   "-c:v libx264 -preset ultrafast -crf 40 -f segment -segment_time 0.01 "
+                   "-reset_timestamps 1 card/C%04d.MP4".split(), cwd=top, check=True)
+    for roll in range(rolls):
+        for clip in sorted((top / "card").iterdir()):
+            with clip.open("ab") as file:  # Otherwise the offload would reuse the earlier roll.
+                file.write(b"\0\0\0\x08free")
+            clip.rename(clip.with_name(f"A{roll:03}{clip.name[-9:]}"))
+        run(f"offload card --to=camera --roll=A{roll:03}")
+
+
+def tab_memory(page: AppUser) -> str:
+    """The present size, and the peak since the last call, as two cells."""
+    session, page.session = page.session, ""
+    processes = page.call("SystemInfo.getProcessInfo")["processInfo"]
+    page.session = session
+    _, tab = max((one["cpuTime"], one["id"]) for one in processes if one["type"] == "renderer")
+    status = pathlib.Path(f"/proc/{tab}/status").read_text("ascii").split()
+    pathlib.Path(f"/proc/{tab}/clear_refs").write_text("5", "ascii")
+    return " | ".join(f"{int(status[status.index(name) + 1]) * 1024 / 1e6:.0f} MB"
+                      for name in ("VmRSS:", "VmHWM:"))
+
+
+def measure(page: AppUser, top: pathlib.Path, stops: int) -> None:
+    """Prints the table."""
+    began = time.monotonic()
+
+    def row(name: str) -> None:
+        nonlocal began
+        print(f"| {name} | {time.monotonic() - began:.1f} s | {tab_memory(page)} |", flush=True)
+        began = time.monotonic()
+
+    page.call("Network.disable")  # The debugger would keep each picture.
+    page.size(1366, 768)
+    print("| step | clock | tab's memory | its peak |\n|---|---|---|---|")
+    page.open_film(top / "stick", [top / name for name in KEEPERS], PASSPHRASE)
+    page.screen()
+    row("open the film")
+    page.place("footage")
+    page.has("[data-listed]")
+    row(f"list all ({page.text('.page-head small')})")
+    page.click("private-window")
+    page.wait(ALL_PICTURES)
+    row("the first screen's pictures")
+    frames = sorted(page.run(SCROLL))
+    row(f"scroll: median frame {frames[300]:.0f} ms, 95th percentile {frames[570]:.0f} ms")
+    for stop in range(1, stops + 1):
+        page.run(f"scrollTo(0, part('clips').offsetHeight * {stop / stops});"
+                 "new Promise(requestAnimationFrame)")
+        page.wait(ALL_PICTURES)
+    row(f"all pictures at {stops} places")
+
+
+def main() -> None:
+    """Needs 500 MB on the disk."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--rolls", type=int, default=20, help=f"each has {ROLL_CLIPS} clips")
+    parser.add_argument("--stops", type=int, default=20, help="how often to wait for pictures")
+    parser.add_argument("--folder", default="/var/tmp", help="where to work; on a disk")
+    given = parser.parse_args()
+    with tempfile.TemporaryDirectory(dir=given.folder) as name:
+        store_film(pathlib.Path(name), given.rolls)
+        with AppUser() as page:
+            measure(page, pathlib.Path(name), given.stops)
+
+
+if __name__ == "__main__":
+    main()
