@@ -24,7 +24,7 @@ LINK_FLAGS = ["-lstandalonewasm-memgrow", "-lc", "-ldlmalloc", "-lcompiler_rt", 
               "--export=stackSave", "--export=stackRestore"]
 TESTS = ["tests/page/engine_cases.c", "tests/page/simd_loops.c"]
 # Calls of these library functions go to the engine's __wrap_NAME().
-WRAPPED = ["crypto_stream_chacha20_ietf_xor_ic"]
+WRAPPED = ["crypto_stream_chacha20_ietf_xor_ic", "crypto_pwhash_scryptsalsa208sha256_ll"]
 # All that the module may import; worker.ts has each of them.
 IMPORTS = {"page.call", "page.crash", "page.now", "page.random", "page.spawn", "page.wake",
            "page.zone_offset"}

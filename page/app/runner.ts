@@ -222,6 +222,24 @@ class CommandLocks {
     }
 }
 
+/** Computes a request of engine/scrypt.c. Returns nothing if the worker fails. */
+async function runScrypt({ request }: ToPage["scrypt"]) {
+    const { module, script } = await (engine.loaded ??= loadEngine());
+    const worker = new Worker(script);
+    return new Promise<Uint8Array | undefined>((resolve) => {
+        worker.onmessage = ({ data }) => resolve(data.request);
+        worker.onerror = () => resolve(undefined);
+        worker.postMessage({ type: "scrypt", module, request }, [request.buffer]);
+    }).finally(() => worker.terminate());
+}
+
+/** Bytes are moved, so that no key stays in the page. */
+async function sendAnswer(worker: Worker, question: number, pending: unknown) {
+    const answer = await pending;
+    worker.postMessage({ type: "answer", question, answer },
+        answer instanceof Uint8Array ? [answer.buffer] : []);
+}
+
 /** Starts `safelight ARGS`. */
 export function startCommand(request: CommandRequest) {
     const { args, input = "", interactive = false, files = {}, onLine, onState } = request;
@@ -262,7 +280,7 @@ export function startCommand(request: CommandRequest) {
             return found === "missing" ? found : "unreadable";
         },
         simulated: answerSimulatedCall,
-        end,
+        end, scrypt: runScrypt,
     };
 
     engine.loaded = engine.loaded || loadEngine();
@@ -275,7 +293,7 @@ export function startCommand(request: CommandRequest) {
                 return;
             const answer = await handlers[data.type as keyof ToPage](data);
             if (data.question)
-                worker.postMessage({ type: "answer", question: data.question, answer });
+                sendAnswer(worker, data.question, answer);
         };
         worker.postMessage({ type: "input", text: input, ends: !interactive });
         if (engine.safeBrowsingOff)

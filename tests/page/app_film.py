@@ -22,8 +22,8 @@ H264 = ["-c:v", "libx264", "-preset", "ultrafast", "-pix_fmt", "yuv420p"]
 HOLD = """((late) => {
     const post = Worker.prototype.postMessage;
     const released = new Promise((done) => { window.release = done; });
-    Worker.prototype.postMessage = function (message) {
-        const send = () => post.call(this, message);
+    Worker.prototype.postMessage = function (message, moved) {
+        const send = () => post.call(this, message, moved);
         return late.includes(message.answer?.name) ? released.then(send) : send();
     };
 })"""

@@ -28,6 +28,7 @@ enum page_call {
     CALL_SPACE,
     CALL_READY,
     CALL_SLEEP,
+    CALL_SCRYPT,
 };
 
 /* Suspends this thread until the script has answered. Returns the answer, or -1 with errno.

@@ -25,6 +25,8 @@ export interface ToWorker {
     confirm: unknown;
     answer: { question: number, answer: unknown };
     stop: unknown;
+    /** Instead of `start`: the worker only computes this struct scrypt_request (scrypt.c). */
+    scrypt: { module: WebAssembly.Module, request: Uint8Array };
 }
 
 export interface ToPage {
@@ -35,12 +37,14 @@ export interface ToPage {
     find: { folder: string, names: string[] };
     list: { folder: string, names: string[] };
     simulated: { call: keyof SimulatedCalls, values: unknown[] };
+    scrypt: { request: Uint8Array };
     end: Partial<Ending>;
 }
 
 /** The page's answers to the messages that are questions. */
 export interface PageAnswers {
     lock: boolean;
+    scrypt: Uint8Array | undefined;
     simulated: { errno?: number, result?: unknown };
     find: File | "folder" | "missing" | "unreadable" | "closed";
     list: [name: string, folder: boolean][] | "missing" | "unreadable";

@@ -9,7 +9,7 @@ import { heap } from "./heap";
 import { MemoryFile } from "./memory_volume";
 import { type Handlers, type InputFiles, type ToWorker } from "./messages";
 import { mounts } from "./mounts";
-import { takeAnswer, tellPage } from "./page_link";
+import { askPage, takeAnswer, tellPage } from "./page_link";
 import { standardInput } from "./standard_streams";
 import { type EngineExports, Threads } from "./threads";
 import { writeGate } from "./write_gate";
@@ -23,6 +23,11 @@ const CALLS: ((...values: number[]) => Promise<number | void>)[] = [
     fileCalls.stat, fileCalls.truncate, fileCalls.mkdir, fileCalls.rename, fileCalls.unlink,
     fileCalls.list, fileCalls.lock, fileCalls.space, fileCalls.ready,
     (address, _b, _c, _d, ms) => threads.sleep(address, ms),
+    async (address, size) => {
+        const computed = await askPage("scrypt", { request: heap.bytes(address, size).slice() });
+        heap.bytes(address, size).set(computed ?? []);
+        computed?.fill(0);
+    },
 ];
 
 const threads = new Threads((call, ...values) =>
@@ -82,12 +87,25 @@ async function finish(exit: number, given: string[]) {
     }, kept.map(([, bytes]) => bytes.buffer));
 }
 
-async function runCommand({ module, args, folders, files }: ToWorker["start"]) {
+async function instantiate(module: WebAssembly.Module) {
     const instance = await WebAssembly.instantiate(module, importsOf(module));
     const exported = instance.exports as EngineExports;
     heap.memory = exported.memory;
     threads.module = exported;
     exported.__wasm_call_ctors();
+    return exported;
+}
+
+async function runScrypt({ module, request }: ToWorker["scrypt"]) {
+    const exported = await instantiate(module), address = threads.allocate(request.length);
+    heap.bytes(address).set(request);
+    exported.page_scrypt(address);
+    request.set(heap.bytes(address, request.length));
+    tellPage("scrypt", { request }, [request.buffer]);
+}
+
+async function runCommand({ module, args, folders, files }: ToWorker["start"]) {
+    const exported = await instantiate(module);
     placeFiles(files);
     await mounts.set(folders);
 
@@ -105,6 +123,7 @@ async function runCommand({ module, args, folders, files }: ToWorker["start"]) {
 
 const MESSAGES: Handlers<ToWorker> = {
     start: runCommand,
+    scrypt: runScrypt,
     folders: ({ folders }) => mounts.set(folders),
     input: ({ text, ends }) => standardInput.add(text, ends),
     confirm: () => writeGate.confirm(),
