@@ -2,11 +2,13 @@
 """Frame times and the tab's memory while the app's library is scrolled. The key has a passphrase of
 the usual cost, and no picture is stored, so that the browser decodes an HD frame for each."""
 import argparse
+import contextlib
 import os
 import pathlib
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 
 sys.dont_write_bytecode = True
@@ -54,36 +56,43 @@ def store_film(top: pathlib.Path, rolls: int) -> None:
         run(f"offload card --to=camera --roll=A{roll:03}")
 
 
-def tab_memory(page: AppUser) -> str:
-    """The present size, and the peak since the last call, as two cells."""
+def sample_memory(page: AppUser, samples: list[float]) -> None:
+    """Adds the tab's resident size in MB every 50 ms, for as long as the tab exists."""
+    def sample() -> None:
+        with contextlib.suppress(OSError):
+            while True:
+                pages = pathlib.Path(f"/proc/{tab}/statm").read_text("ascii").split()[1]
+                samples.append(int(pages) * os.sysconf("SC_PAGE_SIZE") / 1e6)
+                time.sleep(0.05)
+
     session, page.session = page.session, ""
     processes = page.call("SystemInfo.getProcessInfo")["processInfo"]
     page.session = session
     _, tab = max((one["cpuTime"], one["id"]) for one in processes if one["type"] == "renderer")
-    status = pathlib.Path(f"/proc/{tab}/status").read_text("ascii").split()
-    pathlib.Path(f"/proc/{tab}/clear_refs").write_text("5", "ascii")
-    return " | ".join(f"{int(status[status.index(name) + 1]) * 1024 / 1e6:.0f} MB"
-                      for name in ("VmRSS:", "VmHWM:"))
+    threading.Thread(target=sample, daemon=True).start()
 
 
 def measure(page: AppUser, top: pathlib.Path, stops: int) -> None:
     """Prints the table."""
-    began = time.monotonic()
+    samples: list[float] = []
+    began = 0.0
 
     def row(name: str) -> None:
         nonlocal began
-        print(f"| {name} | {time.monotonic() - began:.1f} s | {tab_memory(page)} |", flush=True)
+        print(f"| {name} | {time.monotonic() - began:.1f} s | {samples[-1]:.0f} MB | "
+              f"{max(samples):.0f} MB |", flush=True)
+        del samples[:-1]
         began = time.monotonic()
 
-    page.call("Network.disable")  # The debugger would keep each picture.
     page.size(1366, 768)
     print("| step | clock | tab's memory | its peak |\n|---|---|---|---|")
     page.open_film(top / "stick", [top / name for name in KEEPERS], PASSPHRASE)
-    page.screen()
-    row("open the film")
+    page.has("#risk-disk")
+    sample_memory(page, samples)
+    began = time.monotonic()
     page.place("footage")
     page.has("[data-listed]")
-    row(f"list all ({page.text('.page-head small')})")
+    row(f"unlock and list all ({page.text('.page-head small')})")
     page.click("private-window")
     page.wait(ALL_PICTURES)
     row("the first screen's pictures")

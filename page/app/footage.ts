@@ -17,7 +17,6 @@ import { sessionState } from "../ui/core/session";
 import { amount, say } from "../ui/core/text";
 import { type Restored } from "../ui/footage/answers";
 import { type ClipSource, type FootageHost } from "../ui/footage/host";
-import { previewsOf } from "../ui/footage/pictures";
 import { type StoredFile } from "../ui/footage/reader";
 import { notEncrypted, savedWith, type SaveRequest } from "../ui/footage/save";
 import { useChrome } from "../ui/shell/places";
@@ -51,7 +50,7 @@ export interface FetchedClip extends Restored {
     blob?: Blob;
 }
 
-const playerState = sessionState((): { fetch?: ClipFetch } => ({}));
+const playerState = sessionState((): { fetch?: ClipFetch, queue?: Promise<void> } => ({}));
 
 function dropFetched() {
     const { begun, address } = playerState().fetch ?? {};
@@ -105,6 +104,15 @@ async function savedCopy(file: StoredFile) {
     return copy.size === file.bytes ? copy : undefined;
 }
 
+/** Each fetch needs much memory to unlock the key, so many clicks start one at a time. */
+function fetchInTurn(file: StoredFile, key: Key, state: ClipFetch) {
+    const player = playerState();
+    const fetched = Promise.resolve(player.queue)
+        .then(() => player.fetch === state ? fetchClip(file, key, state) : { exit: -1 });
+    player.queue = fetched.then(() => undefined);
+    return fetched;
+}
+
 async function fetchForPlayer(file: StoredFile, key: Key): Promise<ClipSource> {
     dropFetched();
     const state: ClipFetch = playerState().fetch = {};
@@ -116,10 +124,8 @@ async function fetchForPlayer(file: StoredFile, key: Key): Promise<ClipSource> {
         return { obstacle: "too-large" };
     if (!copy && !footageHost.isPrivate)
         return { obstacle: "not-private" };
-    // Each run keeps the memory that unlocked its key, so only one exists at a time.
-    const { blob, ...answer } = copy ? { exit: 0, blob: copy }
-        : await previewsOf(key).reader.suspend<FetchedClip>(async () =>
-            isWanted() ? fetchClip(file, key, state) : { exit: -1 });
+    const { blob, ...answer }: FetchedClip =
+        copy ? { exit: 0, blob: copy } : await fetchInTurn(file, key, state);
     if (!blob || !isWanted())
         return { obstacle: "failed", answer };
     state.address = URL.createObjectURL(blob);
@@ -127,7 +133,6 @@ async function fetchForPlayer(file: StoredFile, key: Key): Promise<ClipSource> {
 }
 
 async function askDestination(request: SaveRequest, key: Key) {
-    previewsOf(key).reader.suspend(async () => {});
     if (canWriteFolders)
         return askFolder("save", () => [heading(say(_("Choose a disk for %s"), request.title())),
             big(say(_("This needs %s of free space."), amount(request.bytes))), notEncrypted(),

@@ -111,17 +111,17 @@ def a_clip_is_found_and_played(user: AppUser, film: Film) -> None:
     user.click(tile(film.clip))
     user.has("#private-window")
     user.reads("17:44:08:05", ".clip-facts")
-    assert user.text(".clip-length") == "0:02" and user.count("main img, video") == 0
+    assert user.text(".clip-length") == "0:02" and user.count("main img, canvas, video") == 0
     user.look("private-window")
     plays(user, 320)
     user.click("only-")
     for name in (film.clip, "C0002.MOV", "P0001.JPG"):
-        user.has(tile(name) + " img")
+        user.has(tile(name) + " canvas")
     user.look("playing")
     user.click(tile("P0001.JPG"))
     user.has("#player > img")
     user.click("hide-pictures")
-    assert user.count("main img, video") == 0
+    assert user.count("main img, canvas, video") == 0
     user.click("hide-pictures")
     user.click(tile("C0002.MOV"))
     plays(user, 160)
@@ -448,7 +448,9 @@ def nothing_readable_stays_in_the_profile(user: AppUser, film: Film) -> None:
     show_footage(user)
     user.click(tile(film.clip))
     plays(user, 320)
-    secrets["picture"] = user.attribute(tile(film.clip) + " img", "src")[2000:2040]
+    found |= traces(user.profile, secrets)
+    user.click(tile("P0001.JPG"))
+    secrets["still"] = user.attribute("#player > img", "src")[2000:2040]
     found |= traces(user.profile, secrets)
     user.close()
     assert not found | traces(user.profile, secrets)

@@ -106,7 +106,7 @@ def a_clip_plays_and_seeks_and_stays_nowhere(laptop: Laptop) -> None:
     window = Window(laptop)
     window.open_film()
     show_footage(window)
-    window.has(".clip img")
+    window.has(".clip canvas")
     assert window.text(".clip-length") == "0:20"
     window.click("clip")
     plays(window, 0.2)
@@ -144,7 +144,7 @@ def a_clip_that_no_browser_plays(laptop: Laptop) -> None:
     assert window.count("[data-does=clip]") == 2 and ODD[:-4] in window.text()
     window.click("[data-does=clip]:nth-child(1)")
     window.reads("The browser cannot play this clip.")
-    assert window.count("main img:not([src^=data])") == 0
+    assert window.count("main img") == 0
     window.look("unplayed")
     window.click("[data-does=clip]:nth-child(2)")
     window.reads("Playing the proxy clip")
@@ -292,25 +292,21 @@ def a_locker_is_asked_for(laptop: Laptop) -> None:
     window.look("revoked")
 
 
-def one_raid_and_the_pages_for_others(laptop: Laptop) -> None:
+def an_empty_film_and_the_pages_for_others(laptop: Laptop) -> None:
     """With a kit, which shows no film until a stick with the key is plugged in."""
     laptop.found()
     laptop.kit()
     window = Window(laptop)
-    window.reads("Put a card")
-    window.click("theFilm")
-    window.reads("Plug in the USB stick with the film's key", "h1")
-    window.look("no-reader")
+    window.open_film()
+    assert window.count("[data-does=place-footage]") == 0
     laptop.plug("KEY", "maker")
-    window.reads("No roll has arrived yet", "h1")
-    shutil.rmtree(laptop.top / "Oslo")
-    window.click("oneRaid")
-    window.reads("Everything in France: the film would be lost.")
-    window.reads("The disk Berlin: the film would survive.")
-    window.reads("Not connected or unreachable: Oslo.")
-    window.shows("keeper 'Oslo' is unreachable", "#warnings li")
-    window.look("raid")
-    window.click("forOthers")
+    window.click("switch-key")
+    window.click("#at-which-key .choice:has(.icon-key)")
+    window.place("footage")
+    window.reads("No roll has arrived yet")
+    window.look("no-rolls")
+    window.place("people")
+    window.click("pages-for-others")
     window.reads("This key has no locker called notes")
     window.look("others-without-notes")
     assert "tell.html" not in window.text() and "camera" not in window.text()
@@ -320,9 +316,9 @@ def the_page_for_testimony_is_for_notes(laptop: Laptop) -> None:
     """The first locker is the footage's."""
     laptop.found("", "--locker", "notes")
     window = Window(laptop)
-    window.click("oneRaid")
-    window.has("#at-raid")
-    window.click("forOthers")
+    window.open_film()
+    window.place("people")
+    window.click("pages-for-others")
     window.has("#at-others")
     window.look("others")
     if not pathlib.Path(os.environ["SL_SOURCE"], "build-page", "tell.html").exists():
@@ -382,11 +378,11 @@ def a_long_roll_loads_what_is_in_view(laptop: Laptop) -> None:
     window = Window(laptop)
     window.open_film()
     show_footage(window)
-    window.has(".clip img", 20)
+    window.has(".clip canvas", 20)
     window.look("library")
     window.run("scrollTo(0, 1e6)")
     for name in ("D1000.MP4", "C0000.MOV"):
-        window.has(tile(name) + " img")
+        window.has(tile(name) + " canvas")
     assert window.count(".clip") < 100
     assert not any(address.startswith("blob:") for address in window.requests)
     window.click(tile("C0000.MOV"))
@@ -398,7 +394,7 @@ if __name__ == "__main__":
         a_clip_plays_and_seeks_and_stays_nowhere, a_clip_that_no_browser_plays,
         without_fuse_a_roll_is_saved_and_a_clip_sealed, a_clip_is_found_and_a_cut_is_saved,
         a_locker_is_asked_for, unlocking_needs_memory, a_long_roll_loads_what_is_in_view,
-        one_raid_and_the_pages_for_others, the_page_for_testimony_is_for_notes,
+        an_empty_film_and_the_pages_for_others, the_page_for_testimony_is_for_notes,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen
     ], short=[
         a_clip_plays_and_seeks_and_stays_nowhere, without_fuse_a_roll_is_saved_and_a_clip_sealed,

@@ -172,7 +172,7 @@ def other_screens(w, window, passphrase):
     window.click("clip")
     window.reads("this window cannot play clips")
     window.look("no-mount")
-    window.click("save")
+    window.click("save-roll-A001")
     window.click("disk-M:")
     window.reads("A001 is saved")
     check((edit / "A001" / CLIP).read_bytes() == (w.folder / "K" / CLIP).read_bytes()

@@ -7,7 +7,7 @@ import { followBackups } from "../backup/replies";
 import { showLocked } from "../shell/lock";
 import { host } from "./host";
 import { answerOf } from "./jobs";
-import { draw, pause } from "./screen";
+import { draw, pause, stage } from "./screen";
 import { session } from "./session";
 import { type Run, world } from "./world";
 
@@ -51,6 +51,8 @@ export async function poll() {
     const touched = world.touched || isClipPlaying(), request = ++lastRequest;
     world.touched = false;
     const state = answerOf<HostState>((await host.post("/state", { touched })).text);
+    if (state.session === world.session) // A late reply counts too: warnings are sent only once.
+        state.warnings.forEach((line) => stage.onWarning?.(line));
     if (state.session === undefined || request < lastReply)
         return;
     lastReply = request;

@@ -26,6 +26,8 @@ interface Stage {
     frame: View;
     /** Takes the files that are dropped during this journey. */
     onDrop?: (files: Blob[]) => unknown;
+    /** Takes each warning, as a line of JSON, from the jobs that are not shared. */
+    onWarning?: (line: string) => unknown;
     onLeave: (() => void)[];
     toReveal: string;
     /** The heading is also the title. The app sets none, because a browser records titles. */
@@ -90,7 +92,7 @@ export function moment(text: View = () => _("One moment.")) {
 export function go<A extends unknown[]>(journey: (...given: A) => unknown, ...given: A) {
     stage.journey++;
     stage.above = () => [];
-    stage.onDrop = undefined;
+    stage.onDrop = stage.onWarning = undefined;
     stage.onLeave.splice(0).forEach((cleanUp) => cleanUp());
     moment();
     journey(...given);

@@ -5,17 +5,17 @@
 import { make } from "../../common/dom";
 import { icon } from "../../common/icons";
 import { _ } from "../../common/language";
-import { type Answer } from "../core/answers";
 import { actions, button, typed } from "../core/controls";
 import { host } from "../core/host";
-import { run } from "../core/jobs";
+import { answerOf, run } from "../core/jobs";
 import { type Key } from "../core/keys";
-import { problemOf } from "../core/messages";
+import { hasKind, type Message, problemOf } from "../core/messages";
 import { heading, pageHead, small, soft, tile } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
-import { draw, go, moment, onLeave, question, show, within } from "../core/screen";
-import { facts, named, say } from "../core/text";
-import { warningNotes } from "../core/warnings";
+import { draw, go, moment, onLeave, question, show, stage, within } from "../core/screen";
+import { facts, listed, named, say } from "../core/text";
+import { warningNotes, warningsOf } from "../core/warnings";
+import { world } from "../core/world";
 import { goTo } from "../shell/places";
 import { followScrolling, type GridLayout, gridView } from "./grid";
 import { askToUnlock } from "./locked_locker";
@@ -24,14 +24,14 @@ import { chosenPanel, playClip, type Playing, retryButtons } from "./player";
 import { failureOf, folderOf, type StoredFile } from "./reader";
 import { contentOf, type Roll, rollsOf } from "./rolls";
 import { saveForEditing } from "./save";
-import { moreKeepersButton, savesView, tooFewKeepers } from "./save_results";
+import { KEEPER_AWAY, moreKeepersButton, savesView, tooFewKeepers } from "./save_results";
 import { findSections, type Section } from "./search";
 
 /** Only the journey holds this, so it ends when the place is left or locked. */
 export interface Library {
     key: Key;
-    /** The answer that listed the rolls, for its warnings. */
-    list: Answer;
+    /** Those of the listing, and those about keepers from later reads. */
+    warnings: Message[];
     rolls: Roll[];
     /** The paths of the lockers that this key cannot read. */
     locked: string[];
@@ -110,6 +110,23 @@ function libraryHead(library: Library) {
         [icon("save"), _("Save for editing")], () => library.aside(() => saveForEditing(key))));
 }
 
+/** The player and the pictures have jobs that give no answer while the library is open. */
+function noteKeeperWarning({ warnings }: Library, line: string) {
+    const message = answerOf<Message>(line), keeper = message.values?.keeper;
+    if (keeper !== undefined &&
+        !warnings.some((one) => one.kind === message.kind && one.values?.keeper === keeper))
+        warnings.push(message);
+}
+
+/** It is normal that some disks are stored elsewhere, so they get one quiet line. */
+function libraryWarnings({ warnings }: Library) {
+    const away = new Set(warnings.filter((one) => hasKind(one, ...KEEPER_AWAY))
+        .map((one) => String(one.values?.keeper)));
+    return [away.size > 0 && make("small", { id: "keepers-away" },
+        say(_("Not connected or unreachable: %s."), listed([...away]))),
+    warningNotes({ warning_messages: warnings }, ...KEEPER_AWAY)];
+}
+
 function emptyLibrary(library: Library) {
     const isLocked = library.locked.length > 0;
     return [pageHead(_("Footage")), savesView(library.aside),
@@ -118,7 +135,7 @@ function emptyLibrary(library: Library) {
             isLocked ? _("No footage is unlocked for you yet") : _("No roll has arrived yet")),
         actions(isLocked ? lockerButtons(library, library.locked.length === 1 ? "main" : "")
             : button("back-up", _("Back up"), () => goTo("backup"), "main"),
-        retryButtons(library)), warningNotes(library.list))];
+        retryButtons(library)), libraryWarnings(library))];
 }
 
 function libraryView(library: Library) {
@@ -129,7 +146,7 @@ function libraryView(library: Library) {
     const { failure } = previewsOf(key);
     return [libraryHead(library), make("div library", { "data-listed": rolls.every(isListed) },
         make("div col library-side", {}, savesView(library.aside), chosenPanel(library)),
-        make("div library-rolls", {}, filterBar(library), warningNotes(library.list),
+        make("div library-rolls", {}, filterBar(library), libraryWarnings(library),
             query.trim() !== "" && searchResult(library, sections),
             failure && make("div box", { id: "no-pictures" },
                 make("b", {}, _("Some clips cannot be read now.")), problemOf(failure),
@@ -185,16 +202,20 @@ export async function showFootage(key: Key, scope = "", resumed?: string) {
     const view = () => libraryView(library);
     const library: Library = {
         key, rolls, locked, scope: first ? scope : "", query: "", roll: first?.roll ?? rolls[0],
-        list, clipsPlayed: 0,
+        warnings: warningsOf(list), clipsPlayed: 0,
         reload: () => go(showFootage, key, library.scope, library.playing?.clip.path),
         async aside(screens) {
             const position = scrollY;
+            const { plugs } = world;
             await within(screens());
+            if (world.plugs !== plugs && previewsOf(key).failure) // A keeper may have come.
+                return library.reload();
             show("footage", view);
             scrollTo(0, position);
-            document.querySelector("[data-save]")?.scrollIntoView({ block: "nearest" });
+            return document.querySelector("[data-save]")?.scrollIntoView({ block: "nearest" });
         },
     };
+    stage.onWarning = (line) => noteKeeperWarning(library, line);
     onLeave(host.footage.close);
     await host.footage.open(key);
     followScrolling();

@@ -3,7 +3,7 @@
 // Loads the picture, length and timecode of each clip that is on the screen, one at a time and from
 // the cheapest source: the stored report, the camera's thumbnail, the proxy clip, or the clip.
 
-import { type Attributes, make } from "../../common/dom";
+import { make } from "../../common/dom";
 import { icon, type Icon } from "../../common/icons";
 import { type Answer } from "../core/answers";
 import { host } from "../core/host";
@@ -16,7 +16,7 @@ import { type Clip, contentOf, type RollContent } from "./rolls";
 import { StoredReport } from "./stored_report";
 import { frameThumbnail, stillThumbnail } from "./thumbnails";
 
-const PICTURES_KEPT = 400; // about 10 kB each
+const PICTURES_KEPT = 120; // 230 kB each
 
 /** What has been read in the current place. */
 interface Previews {
@@ -25,7 +25,8 @@ interface Previews {
     reports: Map<string, StoredReport>;
     /** These two are by the path of a clip or roll. The picture that was drawn last comes last. */
     facts: Map<string, ClipFacts>;
-    pictures: Map<string, string>;
+    pictures: Map<string, ImageBitmap | undefined>;
+    painted: Set<HTMLCanvasElement>;
     /** The drawn pictures that lack something, by the IDs of their elements. */
     wanted: Map<string, () => Promise<void>>;
     loading: boolean;
@@ -42,11 +43,12 @@ export function previewsOf(key: Key): Previews {
     if (state.previews === undefined)
         onLeave(() => {
             state.previews?.reader.close();
+            state.previews?.pictures.forEach((picture) => picture?.close());
             state.previews = undefined;
         });
     return state.previews ??= { reader: new FootageReader(key), rolls: new Map(),
         reports: new Map(), facts: new Map(), pictures: new Map(), wanted: new Map(),
-        loading: false };
+        painted: new Set(), loading: false };
 }
 
 export function showsPictures() {
@@ -86,9 +88,9 @@ async function examine(previews: Previews, clip: Clip, withPicture: boolean) {
     if (clip.kind === "other" || clip.isSequence)
         return {};
     if (clip.kind === "still")
-        return { picture: withPicture ? await still(clip) : "" };
+        return { picture: withPicture ? await still(clip) : undefined };
     const reported = report && await attempt(previews, report.find(clip));
-    let facts = reported?.facts, picture: string | undefined;
+    let facts = reported?.facts, picture: ImageBitmap | undefined;
     if (withPicture)
         picture = (reported && await attempt(previews, report.picture(reported))) ||
             await still(clip.thumbnail);
@@ -111,9 +113,12 @@ async function loadPreview(previews: Previews, path: string, clip?: Clip) {
     const found = clip && await examine(previews, clip, withPicture);
     facts.set(path, found?.facts ?? {});
     if (withPicture)
-        pictures.set(path, found?.picture ?? "");
+        pictures.set(path, found?.picture);
     const kept = Math.max(PICTURES_KEPT, 2 * document.querySelectorAll(".picture").length);
-    [...pictures.keys()].slice(0, -kept).forEach((oldest) => pictures.delete(oldest));
+    for (const [oldest, picture] of [...pictures].slice(0, -kept)) {
+        picture?.close();
+        pictures.delete(oldest);
+    }
 }
 
 /** Drops the pictures that were scrolled away, and returns the one nearest to the view. */
@@ -141,31 +146,33 @@ async function loadWanted(previews: Previews) {
     previews.loading = false;
 }
 
-/** Each redraw makes an element that is thrown away. With a `src`, that one would load as well. */
-export function mediaElement(tag: string, id: string, address: string, attributes: Attributes) {
-    queueMicrotask(() => {
-        const shown = document.getElementById(id);
-        if (shown && !shown.hasAttribute("src"))
-            shown.setAttribute("src", address);
-    });
-    return make(tag, { id, ...attributes });
+/** A canvas can be freed. Chromium keeps the pixels of hundreds of <img> that are gone. */
+function paint({ painted }: Previews, id: string, picture: ImageBitmap) {
+    const canvas = document.getElementById(id)?.querySelector("canvas");
+    if (!canvas || painted.has(canvas) || picture.width === 0)
+        return;
+    for (const old of painted)
+        if (!old.isConnected && painted.delete(old))
+            old.width = 0;
+    canvas.getContext("2d", { willReadFrequently: true })?.drawImage(picture, 0, 0);
+    painted.add(canvas);
 }
 
 function pictureBox(previews: Previews, use: string, path: string, sign: Icon,
     load?: () => Promise<void>) {
     const id = use + "-" + btoa(path), { facts, pictures } = previews;
-    const address = showsPictures() ? pictures.get(path) : "";
-    if (load && (address === undefined || !facts.has(path))) {
+    const picture = showsPictures() && pictures.get(path);
+    if (load && ((showsPictures() && !pictures.has(path)) || !facts.has(path))) {
         previews.wanted.set(id, load);
         if (!previews.loading)
             loadWanted(previews);
     }
-    if (address && pictures.delete(path))
-        pictures.set(path, address);
-    // Dragging a picture would write it to a disk.
-    return make("span picture", { id }, address
-        ? mediaElement("img", "image-" + id, address, { alt: "", draggable: "false" })
-        : icon(sign));
+    if (picture && pictures.delete(path)) {
+        pictures.set(path, picture);
+        queueMicrotask(() => paint(previews, id, picture));
+    }
+    return make("span picture", { id },
+        picture ? make("canvas", { width: picture.width, height: picture.height }) : icon(sign));
 }
 
 /** @param use distinguishes two pictures of one clip on a screen */

@@ -2,7 +2,7 @@
 //
 // The panel beside the library: the player with the chosen clip, or the chosen roll.
 
-import { type Content, make } from "../../common/dom";
+import { type Attributes, type Content, make } from "../../common/dom";
 import { icon } from "../../common/icons";
 import { _, digits, locale } from "../../common/language";
 import { actions, button } from "../core/controls";
@@ -18,7 +18,7 @@ import { goTo } from "../shell/places";
 import { type Library } from "./footage";
 import { clipLength, formatTime } from "./grid";
 import { type ClipSource } from "./host";
-import { clipPicture, mediaElement, previewsOf } from "./pictures";
+import { clipPicture, previewsOf } from "./pictures";
 import { failureOf } from "./reader";
 import { type Clip, type Roll } from "./rolls";
 import { saveClip, savedWith, saveRoll } from "./save";
@@ -72,6 +72,16 @@ function useSource(library: Library, playing: Playing, source: ClipSource) {
         (source.obstacle === "format" || source.obstacle === "too-large"))
         playClip(library, playing.clip, source.obstacle);
     draw();
+}
+
+/** Each redraw makes an element that is thrown away. With a `src`, that one would load as well. */
+function mediaElement(tag: string, id: string, address: string, attributes: Attributes) {
+    queueMicrotask(() => {
+        const shown = document.getElementById(id);
+        if (shown && !shown.hasAttribute("src"))
+            shown.setAttribute("src", address);
+    });
+    return make(tag, { id, ...attributes });
 }
 
 function mediaView(library: Library, playing: Playing, address: string) {

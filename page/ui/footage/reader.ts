@@ -42,6 +42,14 @@ export function folderOf(path: string) {
     return path.slice(0, Math.max(0, path.lastIndexOf("/")));
 }
 
+/** @param text has one character for each byte */
+export function byteArray(text: string) {
+    const bytes = new Uint8Array(text.length);
+    for (let i = 0; i < bytes.length; i++)
+        bytes[i] = text.charCodeAt(i);
+    return bytes;
+}
+
 export class FootageReader {
     private begun?: Promise<Begun>;
     private queue: Promise<unknown> = Promise.resolve();
@@ -56,11 +64,6 @@ export class FootageReader {
     close() {
         this.closed = true;
         this.endRun();
-    }
-
-    /** Frees the run's memory for `work`. The next request starts another run. */
-    suspend<T>(work: () => Promise<T>) {
-        return this.inTurn(() => this.endRun().then(work));
     }
 
     /** All files in a folder and below it. */
@@ -95,10 +98,7 @@ export class FootageReader {
             const end = Math.min(from + count, file.bytes);
             if (from < start || end > start + block.length)
                 [start, block] = [from, await this.read(file, from, Math.max(count, BLOCK_BYTES))];
-            const bytes = new Uint8Array(end - from);
-            for (let i = 0; i < bytes.length; i++)
-                bytes[i] = block.charCodeAt(from - start + i);
-            return bytes;
+            return byteArray(block.slice(from - start, end - start));
         };
     }
 
@@ -110,8 +110,6 @@ export class FootageReader {
 
     private async endRun() {
         const begun = await this.begun;
-        this.begun = this.lastFailure = undefined;
-        this.folders.clear();
         if (begun?.run) {
             await host.post("/stop", { run: begun.run });
             await ending(begun);

@@ -7,6 +7,7 @@
 import { type ClipFacts } from "./clip_headers";
 import { FootageReader, type StoredFile } from "./reader";
 import { type Clip } from "./rolls";
+import { shrinkStill } from "./thumbnails";
 
 const STEP_BYTES = 128 << 10;
 const ENTITIES: Record<string, string> = { amp: "&", lt: "<", gt: ">", quot: "\"" };
@@ -55,8 +56,7 @@ export class StoredReport {
     }
 
     async picture({ from, count }: ReportedClip) {
-        return count > 0
-            ? "data:image/jpeg;base64," + await this.reader.read(this.file, from, count) : "";
+        return shrinkStill(atob(await this.reader.read(this.file, from, count)));
     }
 
     private noteClip(line: string) {
