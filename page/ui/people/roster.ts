@@ -101,7 +101,8 @@ export function roster(team: Team, start: StartTask) {
         .map((one) => holderRow(one, team, start, personFacts(one, team), personState(one, team)));
     return [team.failedList && failureBox(team.failedList),
         state.quorum > 0 && listPanel(
-            say(_("Trustees: any %1$s of %2$s unlock"), state.quorum, state.trustees.length),
+            say(_("Trustees: any %1$s of %2$s unlock"), state.quorum,
+                state.trustees.length),
             false, people.length > 0 ? rows(true)
                 : state.trustees.map((one) => row(initialOf(one.alias), named(one.alias)))),
         people.length > 0 && listPanel(_("Members"), false, rows(false)),
