@@ -7,6 +7,7 @@ import pathlib
 from typing import Any, Callable
 
 from laptop import until
+from short_form import SHORT_FORM
 from window import LOOKED
 
 PASSPHRASE = "olive tram ladder winter moth"
@@ -24,7 +25,8 @@ class Steps:
     def at(self, screen: str, name: str = "") -> None:
         """Waits for a screen; `name` tells variants of it apart."""
         self.user.has(f"#at-{screen}")
-        if (name or screen) not in LOOKED:
+        # The short form looks only at variants, because test_every_screen.py has the rest.
+        if (name or not SHORT_FORM) and (name or screen) not in LOOKED:
             self.user.look(name or screen)
 
     def click(self, screen: str, button: str = "continue", name: str = "") -> None:

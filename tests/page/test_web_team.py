@@ -164,7 +164,7 @@ def trustees_approve_and_replace(laptop: Laptop) -> None:
     steps.confirm("proposal", code)
     steps.click("proposed")
     request = laptop.say(ed, "open", "camera", "--reason=the cut")
-    laptop.say(ed, "open", "camera", "--out=request.txt", exits=6)
+    laptop.say(ed, "open", "camera", "--out=request.txt")
     steps.desk()
     window.drop([top / "request.txt"])
     steps.click("request-for-trustees")

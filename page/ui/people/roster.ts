@@ -102,8 +102,8 @@ export function roster(team: Team, start: StartTask) {
     return [team.failedList && failureBox(team.failedList),
         state.quorum > 0 && listPanel(
             say(_("Trustees: any %1$s of %2$s unlock"), state.quorum,
-                state.trustees.length),
-            false, people.length > 0 ? rows(true)
+                state.trustees.length), false,
+            people.length > 0 ? rows(true)
                 : state.trustees.map((one) => row(initialOf(one.alias), named(one.alias)))),
         people.length > 0 && listPanel(_("Members"), false, rows(false)),
         (kits.length > 0 || isAdministrator(team)) && listPanel(

@@ -72,7 +72,7 @@ function waitingColumn(team: Team, start: StartTask, first?: Preview) {
     const opened = first?.would_approve;
     const entry = (one: WaitingItem) => one.does !== "request-" + opened?.request &&
         choice(one.does, one.sign, one.title, one.about, () => start(one.task),
-            one === due[0] && !opened && team.state.waiting === 0);
+            one === due.find((item) => !item.optional) && !opened && team.state.waiting === 0);
     return [team.me?.revoked && warning(_("Your key is revoked. Ask for a new invitation."), " ",
         button("new-key", _("Make a new key"), () => goOutside(() => helpSomebody(makeKeys)))),
     oldKitsWarning(team.oldKits), mailPanels(team, start),
@@ -100,9 +100,8 @@ async function previewFirstRequest(team: Team) {
 
 async function askTask(team: Team) {
     const { plugs } = world, first = await previewFirstRequest(team);
-    // A locked locker waits for nobody, so it is not counted.
     navigation().counts.set("people",
-        waitingItems(team).filter((one) => one.due && one.sign !== "lock").length);
+        waitingItems(team).filter((one) => one.due && !one.optional).length);
     return question<TeamTask>("people", (start) => [
         !hasKeeper(team) && world.plugs !== plugs && start(() => {}), peopleHead(team, start),
         make("div people-columns", {},

@@ -23,7 +23,10 @@ export interface WaitingItem {
     sign: Icon;
     title: Content;
     about: Content;
+    /** It is not finished. */
     due: boolean;
+    /** Nobody is waiting for the owner of this key to act on it. */
+    optional?: boolean;
     task: TeamTask;
 }
 
@@ -45,6 +48,7 @@ export function waitingItems(team: Team): WaitingItem[] {
         ...motions.map((one): WaitingItem => ({
             does: "motion-" + one.order, sign: "people", title: motionTitle(one),
             about: motionProgress(one), task: () => openMotion(one, team),
+            optional: one.holds ? !one.mine : state.role !== "trustee" || one.said_yes,
             due: !one.why_not && (!one.holds || (one.next || "done") !== "done") })),
         ...requests.map((one): WaitingItem => ({
             does: "request-" + one.request, sign: "phone", title: requestTitle(one),
@@ -53,10 +57,10 @@ export function waitingItems(team: Team): WaitingItem[] {
         ...texts.map((one): WaitingItem => ({
             does: "text-" + one.text, sign: "paper", title: textTitle(one),
             about: outcomeOf(one) || (one.wait_days > 0 && waitingRule(one)), due: !one.answered,
-            task: () => answerText(one, team) })),
+            optional: one.early, task: () => answerText(one, team) })),
         ...key.lockers.filter((one) => state.role !== "trustee" && needsTrustees(one))
             .map((one): WaitingItem => ({
-                does: "locker-" + one.locker, sign: "lock", due: true,
+                does: "locker-" + one.locker, sign: "lock", due: true, optional: true,
                 title: say(_("The locker %s is locked"), one.locker),
                 about: _("Ask the trustees, or collect their answers."),
                 task: () => askForLocker(one, key) })),
