@@ -14,7 +14,7 @@ import { heading } from "../../ui/core/parts";
 import { draw, moment, show } from "../../ui/core/screen";
 import { say } from "../../ui/core/text";
 import { world } from "../../ui/core/world";
-import { goTo } from "../../ui/shell/places";
+import { goTo, navigation } from "../../ui/shell/places";
 import { dropFolder, folders } from "../folders";
 import { replaceFileDialogs } from "./dialogs";
 import { setDiskState, type SimulatedDisk, simulatedDisks } from "./disks";
@@ -41,15 +41,15 @@ function currentLesson() {
     return progress.lesson;
 }
 
-function move(disks: SimulatedDisk[], state: SimulatedDisk["state"]) {
-    disks.forEach((disk) => setDiskState(disk, state));
+function move(disk: SimulatedDisk, state: SimulatedDisk["state"]) {
+    setDiskState(disk, state);
     draw();
 }
 
 function loseDisk() {
     progress.lesson = "restore";
     progress.lastRunBeforeLoss = Math.max(0, ...world.runs.map((one) => one.run));
-    move(simulatedDisks.filter((disk) => disk.name === LOST_DISK), "lost");
+    simulatedDisks.filter((disk) => disk.name === LOST_DISK).forEach((disk) => move(disk, "lost"));
     folders().filter((disk) => disk.name === LOST_DISK).forEach(dropFolder);
     goTo("keepers");
 }
@@ -61,12 +61,14 @@ function handsButton() {
     const isMeant = (disk: SimulatedDisk) => !step || (step.step.endsWith("-card")
         ? folders().some((one) => one.card && one.name === disk.name)
         : step.keepers.includes(disk.name));
-    const disks = simulatedDisks.filter((disk) =>
-        disk.state === (pulling ? "connected" : "unplugged") && isMeant(disk));
-    const names = disks.map((disk) => disk.name).join(", ");
-    return disks.length > 0 && (pulling
-        ? button("practice-unplug", say(_("Unplug %s"), names), () => move(disks, "unplugged"))
-        : button("practice-plug", say(_("Plug in %s"), names), () => move(disks, "connected")));
+    const meant = simulatedDisks.filter(isMeant);
+    const out = meant.find((one) => one.state === "unplugged");
+    const disk = pulling ? !out && meant.find((one) => one.state === "connected") : out;
+    if (!disk)
+        return false;
+    return pulling
+        ? button("practice-unplug", say(_("Unplug %s"), disk.name), () => move(disk, "unplugged"))
+        : button("practice-plug", say(_("Plug in %s"), disk.name), () => move(disk, "connected"));
 }
 
 function instruction(lesson: Lesson) {
@@ -85,6 +87,8 @@ export function practiceBar() {
         make("span grow", { role: "status" },
             hands ? _("In practice, this button is your hands:") : instruction(lesson)),
         hands || (lesson === "lose" && button("practice-lose", _("Lose a disk"), loseDisk)),
+        lesson === "restore" && navigation().place !== "footage" && // A kit has no such place.
+            button("practice-footage", _("Footage"), () => goTo("footage")),
         button("practice-leave", _("Leave practice"), leavePractice, "link"));
 }
 
