@@ -6,12 +6,14 @@
 import { part } from "../common/basics";
 import { _, language } from "../common/language";
 import { type Host } from "../ui/core/host";
+import { run } from "../ui/core/jobs";
 import { kitLocker, offloadLockers, writers } from "../ui/core/keys";
 import { heading } from "../ui/core/parts";
 import { poll } from "../ui/core/poll";
 import { BACK, go, pause, question } from "../ui/core/screen";
 import { session } from "../ui/core/session";
 import { world } from "../ui/core/world";
+import { addRemoteKeeper } from "../ui/keepers/remote_keeper";
 import { takeDroppedFiles } from "../ui/people/drop";
 import { openKey } from "../ui/shell/open";
 import { goHome, goTo } from "../ui/shell/places";
@@ -74,6 +76,7 @@ async function main() {
 Object.assign(globalThis, {
     host: windowHost, currentSession: () => session, part, poll, world,
     kitLocker, offloadLockers, writers, sessionKey: () => session.key,
+    addRemoteKeeper, go, run,
 });
 
 main();

@@ -28,12 +28,14 @@ def files_in(folder: pathlib.Path) -> dict[bytes, bytes]:
 class World:
     """Three keepers, of which two are needed; the locker is `camera` unless it is named."""
 
-    def __init__(self, top: pathlib.Path, production: str = "film", locker: str = "camera") -> None:
+    def __init__(self, top: pathlib.Path, production: str = "film", locker: str = "camera",
+                 declares_disks: bool = True) -> None:
         self.top, self.locker = top, locker
         for name in (*KEEPERS, "out"):
             (top / name).mkdir(parents=True)
         self.native("init", production, "--no-passphrase", "--need", "2", "--locker", locker,
-                    *(f"--keeper={name}={top / name},device={name}" for name in KEEPERS))
+                    *(f"--keeper={name}={top / name}" + (f",device={name}" if declares_disks else "")
+                      for name in KEEPERS))
 
     def native(self, *args: str | pathlib.Path, codes: Sequence[int] = (0,)) -> Any:
         """The JSON of the installed program."""

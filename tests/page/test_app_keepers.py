@@ -48,7 +48,7 @@ def offload_with_kit(world, *options):
 
 def an_old_backup_is_repaired_behind_the_lock(top):
     """The page shows the state while it is online, and writes only when it is offline."""
-    world = World(top / "rotten", FILM)
+    world = World(top / "rotten", FILM, declares_disks=False)
     world.offload("A001", CARD)
     shard = next(world.top.glob("a/*/f/*/*"))
     shard.write_bytes(bytes(shard.stat().st_size))
@@ -134,7 +134,8 @@ def a_member_updates_a_disk_that_was_away(top):
         page.look("update-disk")
         page.click("update-c")
         page.reads("The disk is up to date", "#keeper-job")
-        page.reads("up to date", "[data-keeper=c]")
+        page.has("#health")
+        assert "missing" not in page.text("[data-keeper=c]")
         assert "no spare keeper" in page.run("part('keeper-job').textContent")
         page.look("updated-disk")
     restores_without(world, "a")
@@ -166,6 +167,7 @@ def a_kit_sends_its_spool_and_shows_no_names(top):
         page.reads("The verification has ended")
         page.click("switch-key")
         page.click("key-0")
+        page.at("backup")
         page.place("keepers")
         page.has("[data-does=member-key]")
         text = page.run("part('screen').textContent")

@@ -5,6 +5,7 @@
 import { type Answer } from "../core/answers";
 import { type Message } from "../core/messages";
 import { type Health, type Keeper, type Obstacle } from "../core/status";
+import { type Checklist } from "../setup/answers";
 
 export interface Repaired {
     /** Absent unless the repair ran to its end. */

@@ -12,6 +12,7 @@ import { pathOf } from "../core/paths";
 import { question } from "../core/screen";
 import { type Health, type HealthLevel, type Status } from "../core/status";
 import { say } from "../core/text";
+import { world } from "../core/world";
 import { showFootage } from "../footage/footage";
 import { goTo } from "../shell/places";
 import { healthAdvice, healthReason, healthTitle } from "./health";
@@ -108,6 +109,11 @@ export function healthCard(status: Status, health: Health, isFirst: boolean) {
         text: [soft(healthReason(health),
             health.rolls > 1 && [" ", say(_("Rolls affected: %s."), health.rolls)]),
         advice && big(advice),
+        world.choosesDisks && health.level === "good" &&
+            soft(_("Each keeper needs a disk of its own. This page cannot check that.")),
+        world.choosesDisks && health.next === "add-keeper" &&
+            world.disks.some((disk) => disk.keepers > 1) &&
+            soft(_("Keepers in one chosen folder count as one disk.")),
         health.given_up > 0 &&
             soft(say(_("Rolls that were given up, and are not counted: %s."), health.given_up))],
         buttons: nextStepButtons(status, health, isFirst ? "main" : ""),

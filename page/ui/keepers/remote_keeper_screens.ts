@@ -5,7 +5,7 @@
 import { part } from "../../common/basics";
 import { type Attributes, type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { type Answer, type AnswerOf } from "../core/answers";
+import { type AnswerOf } from "../core/answers";
 import { actions, back, button, field, form, submit, typed } from "../core/controls";
 import { resultOf } from "../core/jobs";
 import { details, problemOf, problemText } from "../core/messages";
@@ -15,7 +15,7 @@ import { type Back, BACK, draw, question, stage, type View } from "../core/scree
 import { alias, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
-import { type RaidFacts, raidLines } from "../home/raid_lines";
+import { raidLines } from "../home/raid_lines";
 import { makeCrewKit } from "../people/kit";
 import { codeCheck } from "../people/parts";
 import { type TriedServer } from "./answers";
@@ -214,12 +214,12 @@ export function showKeeperFilling(id: number) {
 }
 
 /** @param after the checklist or status */
-export function showKeeperAdded(name: string, after: Answer & RaidFacts,
+export function showKeeperAdded(name: string, after: AnswerOf<"setup-server" | "status">,
     filled?: AnswerOf<"add-server">) {
     return question("server-added", (done) => [heading(say(_("The keeper %s was added"), name)),
         outdatedKitsWarning(filled?.kits),
         actions(button("continue", _("Continue"), done, "main"), Boolean(filled?.kits?.length) &&
             taskButton("new-kit", _("Make a new kit"), makeCrewKit)),
         warningNotes(filled ?? after), heading(_("What would one raid take?")),
-        after.exit === 0 ? raidLines(after) : problemOf(after)]);
+        after.exit === 0 ? raidLines({ ...after, raids: after.raids ?? [] }) : problemOf(after)]);
 }

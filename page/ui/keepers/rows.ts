@@ -76,9 +76,11 @@ export function keeperBadge(status: Status, keeper: Keeper): Content {
     if (lacksData(status, keeper))
         return pill(_("some data is missing"), "alert", "warn");
     const { all_bytes: all = 0, free_bytes: free = 0 } = diskOfKeeper(keeper) ?? {};
+    // A keeper that is away may hold newer rolls.
+    const allKnown = status.rolls.length > 0 && !activeKeepers(status).some((one) => one.away);
     return all > 0 ? make("div free-space", {}, small(say(_("%s free"), amount(free))),
         progressBar(all - free, all))
-        : status.rolls.length > 0 && pill(_("up to date"), "check");
+        : allKnown && pill(_("up to date"), "check");
 }
 
 export function keeperRow(status: Status, keeper: Keeper, ...buttons: Content[]) {

@@ -12,7 +12,7 @@ import { host } from "../core/host";
 import { begin, type JobFields, progressOf, resultOf } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { problemOf } from "../core/messages";
-import { big, progressRow, soft, warning } from "../core/parts";
+import { big, progressRow, small, soft, warning } from "../core/parts";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft } from "../core/progress";
 import { BACK, moment, within } from "../core/screen";
@@ -115,7 +115,7 @@ function repairOutcome(answer: Repaired): JobOutcome {
         left > 0 && [" ", _("Some data cannot be rebuilt from the connected keepers.")]),
         away.length > 0 && big(say(_("Not connected, and so not verified: %s."), names(away))),
         blocked.map((one) => warning(obstacleAdvice(one.obstacle, one.name))),
-        keepers.some((one) => one.cached) && soft(
+        keepers.some((one) => one.cached) && small(
             _("A computer may read recent files from its memory. To be sure, eject the disks and plug them in again before you verify.")),
         rebuilt.length > 0 &&
             soft(_("Eject the disk before you unplug it. Otherwise files may be incomplete."))] };

@@ -383,6 +383,21 @@ sl_rc sl_survey_keepers_with_data_in_spool(struct sl_spool *spool, const struct 
     return SL_OK;
 }
 
+/* A browser names no disk, so all keepers would count as one, and adding more would never help.
+ * There, each folder that the user chose counts as a disk, and the app says so. No verdict uses
+ * these locations. */
+static void assume_disk_in_browser(const struct sl_os *os, struct sl_keeper *keeper,
+                                   struct sl_keeper_location *location)
+{
+    struct sl_os_space space = { 0 };
+
+    if (keeper == NULL || location->disk[0] != '\0' || location->ancestor_count == 0)
+        return;
+    if (os->space(os->self, sl_keeper_folder_fd(keeper), &space) == 0 && space.in_browser)
+        (void)snprintf(location->disk, sizeof location->disk, "chosen-%llu",
+                       (unsigned long long)location->ancestors[0].device);
+}
+
 static void load_keeper_states_for_grading(struct sl_survey *s)
 {
     const struct sl_journal *j = s->journal;
@@ -397,6 +412,7 @@ static void load_keeper_states_for_grading(struct sl_survey *s)
                                         sl_findings_keepers_with_dropped_findings(j->findings),
                                     .now = now.tv_sec };
     for (size_t i = 0; i < j->keeper_count; i++) {
+        assume_disk_in_browser(j->os, j->keepers[i].handle, &s->locations[i]);
         s->keepers.domain_keepers[i] =
             (struct sl_domain_keeper){ &j->vault->keepers[i], &s->locations[i] };
         s->keepers.rounds[i] = sl_findings_get_round(j->findings, i);
