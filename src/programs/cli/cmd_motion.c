@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/message_json.h"
 #include "cli/question.h"
 
 const char *sl_cmd_motion_help(void)
@@ -190,6 +191,7 @@ void sl_cli_motion_json(struct sl_json_writer *writer, const struct sl_order_sho
     sl_json_put_bool(writer, "holds", motion->holds);
     sl_json_put_bool(writer, "revoked", motion->revoked);
     sl_cli_json_name(writer, "why_not", "why_not64", motion->why_not);
+    sl_cli_message_put(writer, "why_not_message", motion->why_not);
     if (motion->next == NULL)
         return;
     sl_json_put_string(writer, "next", motion->next);
@@ -315,6 +317,7 @@ static sl_rc show_previous_admin_changes(void *ctx, const struct sl_order_run *s
     sl_json_put_i64(s->writer, "claimed", session->claimed);
     sl_json_put_bool(s->writer, "unseen", session->unseen);
     sl_cli_json_name(s->writer, "said", "said64", session->text);
+    sl_cli_message_put_list(s->writer, "said_messages", sl_view_of(session->text), '\n');
     sl_json_end(s->writer);
     return sl_cli_flush_if_full(&s->c->out, err);
 }

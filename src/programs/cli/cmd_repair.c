@@ -9,6 +9,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 #include "cli/health_line.h"
+#include "cli/message_json.h"
 
 const char *sl_cmd_repair_help(void)
 {
@@ -203,6 +204,7 @@ static void write_keeper_json(struct sl_json_writer *writer, const struct sl_rep
     sl_json_put_u64(writer, "damaged_entries", k->damaged_entries);
     sl_json_put_u64(writer, "copied_entries", k->copied_entries);
     sl_cli_json_message(writer, "trouble", k->trouble);
+    sl_cli_message_put(writer, "trouble_message", k->trouble);
     sl_json_end(writer);
 }
 

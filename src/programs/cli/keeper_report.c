@@ -5,6 +5,7 @@
  */
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/message_json.h"
 
 bool sl_cli_keeper_has_problem(const struct sl_keeper_report *report)
 {
@@ -53,6 +54,7 @@ void sl_cli_keeper_report_json(struct sl_json_writer *writer, const struct sl_ke
     sl_json_put_u64(writer, "lacks_slips", report->lacks_slips);
     sl_json_put_u64(writer, "gave_shards", report->gave_shards);
     sl_cli_json_message(writer, "first_trouble", report->first_trouble);
+    sl_cli_message_put(writer, "first_trouble_message", report->first_trouble);
 }
 
 void sl_cli_keeper_report_array_json(struct sl_json_writer *writer,

@@ -3,6 +3,7 @@
  * Writes the result of an offload as JSON.
  */
 #include "cli/offload_json.h"
+#include "cli/message_json.h"
 
 static void write_offload_counts(struct sl_json_writer *writer, const struct sl_verdict *v)
 {
@@ -49,6 +50,7 @@ void sl_cli_offload_json_card_overwrite(struct sl_json_writer *writer,
         return;
     sl_json_put_string(writer, "clear_kind", cleared->kind);
     sl_cli_json_message(writer, "clear_error", cleared->text);
+    sl_cli_message_put(writer, "clear_error_message", cleared->text);
 }
 
 /* If the offload reached no verdict, writes only the error's reason code, if it has one. */
@@ -81,7 +83,9 @@ void sl_cli_offload_json_card(struct sl_json_writer *writer, const struct sl_que
     sl_cli_offload_json_result(writer, v, unplugged, outcome);
     sl_json_put_i64(writer, "exit", sl_cli_exit_code(outcome->rc));
     sl_json_put_string(writer, "code", sl_cli_rc_name(outcome->rc));
-    if (outcome->rc != SL_OK)
+    if (outcome->rc != SL_OK) {
         sl_cli_json_message(writer, "error", outcome->text);
+        sl_cli_message_put(writer, "error_message", outcome->text);
+    }
     sl_json_end(writer);
 }

@@ -17,6 +17,7 @@
 #include "base/user_paths.h"
 #include "base/utf8.h"
 #include "cli/format_text.h"
+#include "cli/message_json.h"
 #include "cli/wrap.h"
 
 /* The buffer is flushed long before it reaches this size. */
@@ -245,10 +246,15 @@ void sl_cli_json_finish(struct sl_cli_out *o, sl_rc rc, const struct sl_err *err
 {
     if (!o->json_started || !o->json)
         return;
+    if (o->progress == SL_CLI_PROGRESS_JSON && o->printed_warnings.len > 0)
+        sl_cli_message_put_list(&o->writer, "warning_messages", sl_buf_view(&o->printed_warnings),
+                                '\0');
     sl_json_put_i64(&o->writer, "exit", sl_cli_exit_code(rc));
     sl_json_put_string(&o->writer, "code", sl_cli_rc_name(rc));
-    if (rc != SL_OK && err->text[0] != '\0')
+    if (rc != SL_OK && err->text[0] != '\0') {
         sl_cli_json_message(&o->writer, "error", err->text);
+        sl_cli_message_put(&o->writer, "error_message", err->text);
+    }
     if (rc != SL_OK && err->kind[0] != '\0')
         sl_json_put_string(&o->writer, "error_kind", err->kind);
     sl_json_end(&o->writer);

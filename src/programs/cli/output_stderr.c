@@ -9,7 +9,9 @@
 
 #include "base/message.h"
 #include "base/user_paths.h"
+#include "base/utf8.h"
 #include "cli/format_text.h"
+#include "cli/message_json.h"
 #include "cli/output.h"
 #include "cli/progress_panel.h"
 #include "cli/signals.h"
@@ -54,7 +56,7 @@ static void print_json_message_to_stderr(struct sl_cli_out *o, const char *level
 
     sl_json_begin_object(&writer, NULL);
     sl_json_put_string(&writer, "say", level);
-    sl_cli_json_message(&writer, "text", text);
+    sl_cli_message_put_fields(&writer, sl_utf8_trim_partial_char(text));
     sl_json_end(&writer);
     if (sl_json_finish(&writer) == SL_OK)
         sl_cli_write_stderr(o, (const char *)line.at, line.len);

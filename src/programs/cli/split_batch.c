@@ -10,6 +10,7 @@
 
 #include "base/base64.h"
 #include "base/message.h"
+#include "cli/message_json.h"
 #include "cli/question.h"
 
 #define READ_MAX    (1u << 20)
@@ -95,8 +96,10 @@ static sl_rc reply_to_request(struct sl_cli *c, struct sl_look *reader, const ch
     sl_json_begin_object(&writer, NULL);
     sl_rc rc = run_request(reader, sl_view_of(request), &writer, &cause);
     sl_json_put_i64(&writer, "exit", sl_cli_exit_code(rc));
-    if (rc != SL_OK)
+    if (rc != SL_OK) {
         sl_cli_json_message(&writer, "error", cause.text);
+        sl_cli_message_put(&writer, "error_message", cause.text);
+    }
     sl_json_end(&writer);
     SL_TRY(sl_json_finish(&writer));
     sl_cli_write_stdout(&c->out, sl_buf_view(&line));

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "cli/message_json.h"
 #include "cli/testimony.h"
 
 static void print_witness_page_instructions(struct sl_cli *c, const char *out,
@@ -47,5 +48,6 @@ sl_rc sl_cli_testimony_write_page(struct sl_cli *c, struct sl_json_writer *write
     sl_json_put_string(writer, "digits", result.digits);
     sl_json_put_string(writer, "sha256", result.sha256);
     sl_json_put_string(writer, "doubt", result.doubt);
+    sl_cli_message_put(writer, "doubt_message", result.doubt);
     return SL_OK;
 }

@@ -10,6 +10,7 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/message_json.h"
 
 #define HEADER_BYTES 4096u
 
@@ -150,6 +151,7 @@ void sl_cli_text_to_sign_json(struct sl_json_writer *writer, const struct sl_tex
     if (request->text != NULL)
         sl_json_put_string(writer, "content", request->text);
     sl_cli_json_message(writer, "why_not", request->why_not);
+    sl_cli_message_put(writer, "why_not_message", request->why_not);
     sl_json_put_i64(writer, "claimed", request->claimed);
     sl_json_put_bool(writer, "answered", request->answered);
     sl_json_put_bool(writer, "said_yes", request->said_yes);

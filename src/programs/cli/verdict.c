@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "base/raid_plan.h"
+#include "cli/message_json.h"
 #include "cli/output.h"
 
 void sl_cli_set_verdict_line(struct sl_cli_out *o, const struct sl_verdict_line *cards)
@@ -117,6 +118,15 @@ static void write_string_array(struct sl_json_writer *writer, const char *key, c
     sl_json_end(writer);
 }
 
+static void write_message_array(struct sl_json_writer *writer, const char *key,
+                                const char texts[SL_REASON_MAX][SL_REASON_TEXT], unsigned count)
+{
+    sl_json_begin_array(writer, key);
+    for (unsigned i = 0; i < count; i++)
+        sl_cli_message_put(writer, NULL, texts[i]);
+    sl_json_end(writer);
+}
+
 void sl_cli_unplugged_json(struct sl_json_writer *writer, const struct sl_unplugged *unplugged)
 {
     if (unplugged->copied)
@@ -145,4 +155,6 @@ void sl_cli_verdict_json(struct sl_json_writer *writer, const struct sl_verdict 
     sl_json_put_u64(writer, "move_disks", count_disks_to_move_off_site(v));
     sl_json_put_u64(writer, "said_disks", v->said_disks);
     sl_cli_unplugged_json(writer, unplugged);
+    write_message_array(writer, "reason_messages", v->reasons, v->reason_count);
+    write_message_array(writer, "remark_messages", v->remarks, v->remark_count);
 }
