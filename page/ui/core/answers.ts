@@ -22,7 +22,6 @@ export interface Answer {
     error_kind?: string;
     error_message?: Message;
     warning_messages?: Message[];
-    warnings_omitted?: number;
     /** The HTTP status with which the host refused the job. */
     status?: number;
     crash?: string;

@@ -1,41 +1,80 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Shows the program's errors, warnings and remarks in the user's language.
+// Shows the program's errors, warnings and remarks in the user's language. The program's own text
+// is for a terminal, so each kind of message has a sentence for screens in ../messages/.
 
 import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
+import { BACKUP_SENTENCES } from "../messages/backup";
+import { FOOTAGE_SENTENCES } from "../messages/footage";
+import { KEEPERS_SENTENCES } from "../messages/keepers";
+import { PEOPLE_SENTENCES } from "../messages/people";
+import { SYSTEM_SENTENCES } from "../messages/system";
 import { type Answer } from "./answers";
 import { button } from "./controls";
 import { big, folded, heading } from "./parts";
 import { question, type View } from "./screen";
-import { plain } from "./text";
+import { plain, say } from "./text";
 
+/** See "Message objects" in docs/reference/json.md. */
 export interface Message {
     kind?: string;
     values?: Record<string, string | number | undefined>;
+    /** In English, and only for details(). */
     text: string;
     cause?: Message;
 }
 
+/** For each kind: its sentence, and the names of the values that fill it. */
+export type Sentences = Record<string, (() => [string, ...string[]]) | undefined>;
+
+const SENTENCES: Sentences = { ...BACKUP_SENTENCES, ...FOOTAGE_SENTENCES, ...KEEPERS_SENTENCES,
+    ...PEOPLE_SENTENCES, ...SYSTEM_SENTENCES };
+
+/** Further messages of one kind are folded, so that they cannot bury another kind. */
+const SHOWN_OF_A_KIND = 4;
+
+function withCauses(message: Message | undefined): Message[] {
+    return message ? [message, ...withCauses(message.cause)] : [];
+}
+
+/** Whether the message, or one of its causes, has one of these kinds. */
 export function hasKind(message: Message | undefined, ...kinds: string[]): boolean {
-    return message !== undefined &&
-        (kinds.includes(message.kind ?? "") || hasKind(message.cause, ...kinds));
+    return withCauses(message).some((one) => kinds.includes(one.kind ?? ""));
 }
 
 export function failedWith(answer: Answer, ...kinds: string[]) {
     return kinds.includes(answer.error_kind ?? "") || hasKind(answer.error_message, ...kinds);
 }
 
-export function messageList(messages: (Message | undefined)[] = []): Content {
-    return details(messages.map((message) => message?.text));
+export function needsPassphrase(answer: Answer) {
+    return failedWith(answer, "wrong-passphrase", "passphrase-needed", "passphrase-too-long");
 }
 
-export function problemText(answer: Answer): Content {
-    return problemOf(answer);
+/** A full path may be the host's own, and mean nothing to the user. */
+function shortValue(value: string | number = "?") {
+    return typeof value === "string" && value[0] === "/"
+        ? value.split("/").filter(Boolean).pop() ?? value : value;
 }
 
-export function messageText(message: Message): Content {
-    return details([message.text]);
+/** The sentences of a message and its causes, each with its values. */
+function sentencesOf(message: Message | undefined): Parameters<typeof say>[] {
+    const byKind = new Map<unknown, Parameters<typeof say>>();
+    for (const { kind = "", values = {} } of withCauses(message)) {
+        const [sentence, ...names] = SENTENCES[kind]?.() ?? [];
+        if (sentence && !byKind.has(kind))
+            byKind.set(kind, [sentence, ...names.map((name) => shortValue(values[name]))]);
+    }
+    return [...byKind.values()];
+}
+
+function translated(message: Message | undefined): Content {
+    const sentences = sentencesOf(message);
+    return sentences.length > 0 && sentences.map((one, i) => [i > 0 && " ", say(...one)]);
+}
+
+function unknownMessage() {
+    return _("Safelight found a problem. Details describes it in English.");
 }
 
 /** The program's own English text, closed until the user asks for it. */
@@ -45,22 +84,52 @@ export function details(sentences: (string | undefined)[]): Content {
             text.split("\n").map(plain).join("\n"))));
 }
 
-/** Whether the passphrase was missing or wrong. Other errors may mention it too. */
-export function needsPassphrase(answer: Answer) {
-    return /wrong passphrase|passphrase is (needed|empty|over)/.test(answer.error || "");
+/** One message, to be put inside a paragraph or row. */
+export function messageText(message: Message): Content {
+    return translated(message) || [unknownMessage(), details([message.text])];
 }
 
-export function problemOf(answer: Answer) {
-    if (answer.error_kind === "unlock-memory")
-        return [big(_("There is too little free memory. Close other programs, and try again.")),
-            details([answer.error])];
+function messagesOfOneKind(messages: Message[]): Content {
+    const distinct = new Map(messages.map((one) => [JSON.stringify(sentencesOf(one)), one]));
+    const lines = [...distinct.values()].map((one) =>
+        make("p message", { "data-kind": one.kind ?? "" }, translated(one) || unknownMessage()));
+    const more = lines.splice(SHOWN_OF_A_KIND);
+    return [lines,
+        more.length > 0 && folded(say(_("More of the same kind: %s"), more.length), more)];
+}
+
+/** A paragraph for each message, and the English of all of them under Details. */
+export function messageList(messages: (Message | undefined)[] = []): Content {
+    const all = messages.flatMap((one) => one ?? []);
+    const kinds = [...new Set(all.map((one) => one.kind))];
+    return all.length > 0 && [
+        kinds.map((kind) => messagesOfOneKind(all.filter((one) => one.kind === kind))),
+        details(all.map((one) => one.text))];
+}
+
+function exitSentence(exit: number) {
+    const sentences: Record<number, string | undefined> = {
+        1: _("This computer could not do it. Check the disks, and try again."),
+        2: _("Safelight cannot use what you typed or chose. Check it, and try again."),
+        3: _("Something that is needed was not found. Check that the right disks are plugged in."),
+        4: _("Some data is damaged or was altered. Delete nothing, and try another copy."),
+        5: _("This was refused. Check that you chose the right key and file."),
+        6: _("This cannot be finished yet. Check the disks and the network, and try again."),
+        7: _("The backup is not safe yet. Do not format the card."),
+        130: _("This was stopped before it finished."),
+    };
+    return sentences[exit] ?? _("The operation stopped unexpectedly. Nothing is lost.");
+}
+
+/** Why a job failed, without Details. */
+export function problemText(answer: Answer): Content {
     if (answer.status === 400)
-        return big(_("A disk was unplugged. Plug it in again."));
-    if (answer.exit === 6)
-        return [big(_("Too few keepers are reachable. Plug in their disks, or check the network.")),
-            details([answer.error])];
-    return answer.error ? details([answer.error])
-        : [big(_("The operation stopped unexpectedly. Nothing is lost.")), details([answer.crash])];
+        return _("A disk was unplugged. Plug it in again.");
+    return translated(answer.error_message) || exitSentence(answer.exit);
+}
+
+export function problemOf(answer: Answer): Content {
+    return [big(problemText(answer)), details([answer.error, answer.crash])];
 }
 
 /** Shows why a job failed, until the user wants to try again. */

@@ -3,6 +3,7 @@
 // The warnings of one job. Each screen shows them on the thing that they are about.
 
 import { type Content, make } from "../../common/dom";
+import { icon } from "../../common/icons";
 import { _ } from "../../common/language";
 import { type Answer } from "./answers";
 import { answerOf } from "./jobs";
@@ -12,21 +13,20 @@ import { session } from "./session";
 import { say } from "./text";
 import { type Run } from "./world";
 
-type Warned = Pick<Answer, "warning_messages" | "warnings_omitted">;
-type Source = Warned | Run | undefined;
+/** An answer, or a shared run, which need not have ended. */
+type Source = Pick<Answer, "warning_messages"> | Run | undefined;
 
-/** Prefers the answer of a run: it has every kind, and the host keeps only the first lines. */
-function collect(from: Source = {}): Warned {
-    if (!("errand" in from))
-        return from;
-    const answer = session.answers.get(from.run);
-    return answer?.warning_messages ? answer : { warnings_omitted: from.warnings_omitted,
-        warning_messages: from.warnings.map((line) => answerOf<Message>(line)) };
+/** Prefers the answer of a run, which has room for more warnings than the host keeps. */
+export function warningsOf(from: Source): Message[] {
+    if (from === undefined || !("errand" in from))
+        return from?.warning_messages ?? [];
+    return session.answers.get(from.run)?.warning_messages ??
+        from.warnings.map((line) => answerOf<Message>(line));
 }
 
-/** @param from an answer, or a shared run, which need not have ended */
-export function warningsOf(from: Source): Message[] {
-    return collect(from).warning_messages ?? [];
+function countOmitted(from: Source) {
+    return from !== undefined && "errand" in from
+        ? from.warnings.length + from.warnings_omitted - warningsOf(from).length : 0;
 }
 
 export function warnedOf(from: Source, ...kinds: string[]) {
@@ -40,9 +40,10 @@ export function warningsAbout(from: Source, keeper: string) {
 /** @param explained the kinds that the screen shows in its own way */
 export function warningNotes(from: Source, ...explained: string[]): Content {
     const messages = warningsOf(from).filter((message) => !hasKind(message, ...explained));
-    const omitted = collect(from).warnings_omitted ?? 0;
-    return messages.length > 0 && make("div warning-notes", {}, messageList(messages),
-        omitted > 0 && soft(say(_("Warnings not shown: %s."), omitted)));
+    const omitted = countOmitted(from);
+    return (messages.length > 0 || omitted > 0) && make("div warning-notes", {}, icon("alert"),
+        make("div grow", {}, messageList(messages),
+            omitted > 0 && soft(say(_("Warnings not shown: %s."), omitted))));
 }
 
 export function dropWarnings(_pattern: RegExp) {}
