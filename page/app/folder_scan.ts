@@ -19,6 +19,8 @@ export interface Found {
     tree: Tree;
     path: string[];
     id?: string;
+    /** It is a copy from parcels, which does not replace the keeper itself (RECEIVED-1). */
+    received?: boolean;
     handle?: FolderChoice["handle"];
     productions?: string[];
     checklist?: boolean;
@@ -88,7 +90,8 @@ export async function scanTree(top: Tree): Promise<Findings> {
         const has = (name: RegExp) => children.some((one) => name.test(one.name));
         if (/^[0-9a-f]{32}$/.test(tree.name) && has(/^[sf]$/)) {
             if (!found.keepers.some((one) => one.id === tree.name)) // else a copy, further down
-                found.keepers.push({ tree, path, id: tree.name, handle: tree.source().handle });
+                found.keepers.push({ tree, path, id: tree.name, handle: tree.source().handle,
+                    received: has(/^RECEIVED\.txt$/) });
             continue;
         }
         const isHome = has(/^(productions|identity\.(age|txt))$/);

@@ -113,7 +113,8 @@ export async function rescan(disk: Folder) {
         : disk.files ? listedTree(disk.files) : disk.handle && handleTree(disk.handle);
     const found = tree ? await scanTree(tree) : nothingFound();
     Object.assign(disk, { found, keeperFolders: found.keepers });
-    const isOther = (one: Found) => !found.keepers.some(({ id }) => id === one.id);
+    const isOther = (one: Found) =>
+        !found.keepers.some(({ id, received }) => id === one.id && received === one.received);
     for (const other of folders().filter((one) => one !== disk)) {
         const left = other.keeperFolders.filter(isOther);
         if (left.length === other.keeperFolders.length)

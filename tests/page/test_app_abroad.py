@@ -19,7 +19,7 @@ from backup_screens import back_up  # noqa: E402
 
 FILM, ROLL = "riverbed", "Harbour01"
 CARD = {b"PRIVATE/M4ROOT/CLIP/C0001.MP4": os.urandom(300_000)}
-EDITOR_CLICKS = 10
+EDITOR_CLICKS = 8
 
 
 def make_production(top):
@@ -170,6 +170,13 @@ def home_works_online_and_without_disks(page, world):
     page.reads("The administrator can invite you again")
     page.look("home-app")
     page.set_online(False)
+    page.place("keepers")
+    page.click("receive-parcels")
+    give(page, "parcels-source", packed(page, world))
+    give(page, "parcels-store", folder(world, "beside"))
+    page.reads("Every known roll has arrived")
+    page.place("home")
+    page.reads("At 3 of 3 keepers")  # The received copies have not replaced the disks.
 
 
 def nothing_is_named_or_requested(page, world):

@@ -6,7 +6,7 @@ import shutil
 import sys
 
 from app_production import files_in
-from laptop import Laptop, run_cases
+from laptop import Laptop, run_cases, until
 from window import (Window, axe_finds_nothing_on_any_screen,
                     every_screen_fits_and_speaks_every_language)
 
@@ -111,7 +111,7 @@ def each_dangerous_raid_is_named(laptop: Laptop) -> None:
 
 
 def pack_for_a_courier(laptop: Laptop, window: Window) -> None:
-    """Only the ticked roll, and never onto a disk with a key."""
+    """Only the ticked roll, never onto a disk with a key, and also behind the lock."""
     window.click("[data-parcels] input")
     window.click("courier")
     window.click("no")
@@ -122,8 +122,24 @@ def pack_for_a_courier(laptop: Laptop, window: Window) -> None:
     window.has("button[data-does=disk-COURIER]")
     window.has("div[data-does=disk-KEY]")
     window.look("courier-disk")
+    laptop.mount("-t", "tmpfs", "-o", "size=1m", "none", laptop.plug("FULL"))
+    window.click("disk-FULL")
+    window.reads("The disk has no space")
+    window.click("elsewhere")
     window.click("disk-COURIER")
+    window.at("parcels-plan")
+    (laptop.top / "shut").touch()
     window.click("pack")
+    window.at("parcels-progress")
+    window.look("parcels-progress")
+    window.click("lock")
+    window.reads("Your work is still running")
+    (laptop.top / "shut").unlink()
+    laptop.pull("KEY")
+    until(lambda: window.run("world.keys.length") == 1)
+    window.open_film()
+    window.place("keepers")
+    window.click("send-abroad")
     window.reads("Folder: parcels, in COURIER")
     window.click("done")
     window.at("send-abroad")
@@ -133,12 +149,19 @@ def pack_for_a_courier(laptop: Laptop, window: Window) -> None:
     window.has("[data-parcels=arrived]")
 
 
+def receive_status(laptop: Laptop, window: Window, source: object) -> int:
+    """How the server answers a request that did not pass the screen's own check."""
+    return int(window.run(f"""host.post("/run", {{ errand: "receive", session: world.session,
+        home: btoa("/media/mina/KEY"), production: btoa("SaltRoad"), place: btoa("{laptop.person}"),
+        source: btoa("{source}") }}).then((reply) => reply.status)"""))
+
+
 def a_kit_sends_parcels_and_a_member_receives_them(laptop: Laptop) -> None:
     three_disks(laptop, 2, "maker")
-    kit = f"--kit={laptop.kit()}"
+    kit = f"--kit={laptop.kit('x')}"
     for roll in ("A001", "A002"):
-        shoot(laptop, roll, kit)
-    window = Window(laptop)
+        shoot(laptop, roll, kit, *laptop.gate())
+    window = Window(laptop, *laptop.gate())
     window.open_film()
     window.place("keepers")
     window.click("send-abroad")
@@ -148,14 +171,20 @@ def a_kit_sends_parcels_and_a_member_receives_them(laptop: Laptop) -> None:
         laptop.pull(name)
     window.click("upload")
     window.click("here")
-    window.reads("Some footage is left out")
+    window.reads("Plug in the other disks")
     window.look("parcels-too-few-disks")
     laptop.plug(DISKS[0])
     window.click("retry")
     window.click("pack")
     window.reads("Folder: parcels, in your personal folder")
     window.click("done")
+    window.click("again")
+    window.answer("parcels-again", numbers="99")
+    window.click("here")
+    window.reads("made no parcel with that number")
+    window.click("back")
     window.click("member-key")
+    laptop.plug("KEY", "maker")
     window.reads("A002")
     for name in DISKS[::2]:
         laptop.pull(name)
@@ -164,6 +193,8 @@ def a_kit_sends_parcels_and_a_member_receives_them(laptop: Laptop) -> None:
     window.answer("parcels-source", source="../maker")
     window.has(".wrong")
     window.look("parcels-source-window")
+    assert [receive_status(laptop, window, source) for source in
+            (f"{laptop.person}/../maker", f"{laptop.person}2", laptop.top)] == [400] * 3
     window.answer("parcels-source", source="nowhere")
     window.click("here")
     window.reads("The parcels were not received")

@@ -11,7 +11,7 @@ import { type Key } from "../core/keys";
 import { soft, tile } from "../core/parts";
 import { type HealthLevel, type Status } from "../core/status";
 import { world } from "../core/world";
-import { healthAdvice, healthTitle } from "../keepers/health";
+import { healthAdvice, healthReason, healthTitle } from "../keepers/health";
 import { verifyFilm } from "../keepers/runs";
 import { PACKING_JOBS, parcelRun } from "../parcels/parts";
 import { receiveParcels } from "../parcels/receive";
@@ -86,7 +86,7 @@ function keyStep(status: Status): NextStep | false {
 
 function healthStep({ health }: Status, ...levels: HealthLevel[]): NextStep | false {
     return health !== undefined && levels.includes(health.level) && { name: "health", sign: "disk",
-        title: healthTitle(health), text: healthAdvice(health),
+        title: healthTitle(health), text: [healthReason(health), " ", healthAdvice(health)],
         ...health.next === "repair" && !world.working
             ? { label: _("Verify and repair"), act: () => goTo("keepers", verifyFilm) }
             : { label: _("See the keepers"), act: () => goTo("keepers") } };

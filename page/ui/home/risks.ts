@@ -52,9 +52,10 @@ function diskRisk(status: Status): Risk {
 }
 
 /** A step is named only if it alone removes every danger. Otherwise the link leads to all steps. */
-function shortRaidAdvice(dangers: Raid[]) {
+function shortRaidAdvice(dangers: Raid[], status: Status) {
     const [{ move_disks: move }] = dangers;
-    if (dangers.some((raid) => raid.update_keepers + raid.add_keepers > 0))
+    if (status.only_key !== "no" ||
+        dangers.some((raid) => raid.update_keepers + raid.add_keepers > 0))
         return _("See what to do");
     return move === 1 ? _("Keep one up-to-date disk in another place")
         : say(_("Keep %1$s up-to-date disks in %2$s other places"), move, move);
@@ -76,7 +77,8 @@ export function raidRisk(status: Status): Risk {
     if (dangers.length > 0) {
         const abroad = status.rolls.filter((roll) => roll.parcels === "arrived").length;
         const isAbroad = abroad > 0 && abroad === status.rolls.length;
-        return { ...link, advice: shortRaidAdvice(dangers), level: isAbroad ? "unknown" : "lost",
+        return { ...link, advice: shortRaidAdvice(dangers, status),
+            level: isAbroad ? "unknown" : "lost",
             outcome: abroad > 0 ? _("Only the rolls sent abroad would remain")
                 : _("The film would be lost") };
     }
@@ -114,7 +116,8 @@ function keyRisk(status: Status): Risk {
 
 function riskCard(name: string, sign: Icon, event: Content, risk: Risk) {
     return make("section card row risk", { id: "risk-" + name, "data-level": risk.level },
-        risk.level === "survives" ? tile(sign) : tile("alert", risk.level === "lost" ? "bad" : "warn"),
+        risk.level === "survives" ? tile(sign)
+            : tile("alert", risk.level === "lost" ? "bad" : "warn"),
         make("div grow", {}, small(event), make("h2", {}, risk.outcome),
             button("risk-" + name, risk.advice, risk.act, "link")));
 }

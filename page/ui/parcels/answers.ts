@@ -8,7 +8,6 @@ import { type Status } from "../core/status";
 interface Packed {
     series: string;
     parcels: number;
-    numbers: number[];
     bytes: number;
     upload_seconds: number;
     left_bytes: number;
@@ -30,7 +29,6 @@ interface Received {
     parcels: number;
     stored_bytes: number;
     waiting: number;
-    archives: number;
 }
 
 export interface ParcelsAnswers {

@@ -6,7 +6,7 @@
 import { type Back, type View } from "../core/screen";
 
 export interface ParcelsHost {
-    /** Where the folder of new parcels is made. It is never on a disk that is known to hold a key. */
+    /** Where the folder of new parcels is made. A disk that holds a key is refused. */
     chooseOutbox(view: View, courier: boolean): Promise<string | Back>;
     /** The folder or disk with the parcels that have come. */
     chooseSource(view: View): Promise<string | Back>;

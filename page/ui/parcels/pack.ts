@@ -36,7 +36,7 @@ function packingProblem(answer: PackAnswer): Content {
     if (answer.full || failedWith(answer, "disk-full"))
         return warning(_("The disk has no space for all parcels. Pack the rest onto another disk."));
     if (failedWith(answer, "left-out")) // A warning names each omission.
-        return warning(_("Some footage is left out of these parcels."));
+        return answer.parcels > 0 && warning(_("Some footage is left out of these parcels."));
     return answer.exit !== 0 && [wrong(problemText(answer)), details([answer.error])];
 }
 
@@ -47,15 +47,16 @@ function askToPack(plan: PackAnswer, courier: boolean) {
             : _("There is nothing new to pack")),
         canPack && [make("p paper", {}, packedFacts(plan)), !courier &&
             big(say(_("Uploading takes about %s at 2 Mbit/s."), uploadTime(plan.upload_seconds)))],
-        packingProblem(plan), warningNotes(plan),
+        packingProblem(plan), !canPack && warningNotes(plan),
         actions(canPack && button("pack", _("Pack the parcels"), () => done("pack"), "main"),
             (failed || warningsOf(plan).length > 0) && [
                 button("retry", _("I have plugged in more disks"), () => done("retry")),
                 button("elsewhere", _("Choose another place"), () => done("elsewhere"))],
-            back(done))]);
+            back(done)),
+        canPack && warningNotes(plan)]); // A long list must not push the button out of view.
 }
 
-/** Starts the run, unless the user goes back. @param order the rolls, or the numbers to repeat */
+/** Starts the run, unless the user goes back. `order` has rolls, or the numbers to repeat. */
 export async function packParcels(key: Key, courier: boolean, order: JobFields): Promise<void> {
     const place = await host.parcels.chooseOutbox(() => courier
         ? [heading(_("Choose the courier's disk")),

@@ -59,9 +59,7 @@ function receivedView(one: Run, answer: ReceiveAnswer, done: (next: "more" | "fo
     const more = (text: string, kind: string) => button("more", text, () => done("more"), kind);
     if (rolls === undefined || answer.code === "missing")
         return [heading(_("The parcels were not received")),
-            wrong(one.stopped ? _("You have stopped it.") : rolls === undefined
-                ? problemText(answer) : _("That folder has no parcels of this film.")),
-            answer.archives > 0 && big(_("The folder has a zip file. Extract it, and try again.")),
+            wrong(one.stopped ? _("You have stopped it.") : problemText(answer)),
             warningNotes(answer), details([answer.error]), more(_("Try again"), "main")];
     const hasFootage = rolls.some((roll) => roll.arrived_packs > 0);
     const isAll = rolls.length > 0 && rolls.every((roll) => roll.state === "arrived");
@@ -76,7 +74,7 @@ function receivedView(one: Run, answer: ReceiveAnswer, done: (next: "more" | "fo
             footageFirst ? "main" : "")),
         answer.waiting > 0 &&
             warning(_("Do not delete any parcel yet. Some cannot be verified until others come.")),
-        !isComplete && answer.series.every(({ again }) => again === "") && problemOf(answer),
+        !isComplete && problemOf(answer),
         make("div two parcel-report", {}, reportPanel(rolls, answer.series), numberedSteps(
             [_("Call the sender"), _("Report the rolls that have arrived, and any missing parcels.")],
             [_("Copy the stored film to a second disk"), folderWords(one, host.parcels.storeFolder)],

@@ -4,6 +4,7 @@
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
+import { awayWords } from "../backup/disk_trouble";
 import { actions, back, button, choice, field, form, submit, typed } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
@@ -120,6 +121,8 @@ function sendView(key: Key, status: Status) {
     const known = new Map(status.rolls.map((roll) => [roll.number, roll]));
     const chosen = rolls.filter((roll) => sending().chosen.has(roll.number));
     const fields = Object.fromEntries(chosen.map((roll, i) => ["each" + i, roll.number]));
+    const ticked = chosen.length > 0 && say(_("Only the ticked rolls are packed: %s"), chosen.length);
+    const away = status.keepers.filter((one) => one.away && !one.lost);
     const then = (step: Promise<unknown>) => step.then(() => go(sendAbroad, key));
     const pack = (courier: boolean) => () => then(askKeyAbroad(key, status)
         .then((yes) => yes ? packParcels(key, courier, fields) : undefined));
@@ -129,19 +132,18 @@ function sendView(key: Key, status: Status) {
         key.memory && warning(_("This key is only in memory. After a lock, it forgets which parcels it has made.")),
         make("div two", {},
             choice("upload", "globe", _("Pack for uploading"),
-                _("A part at a time. Proxy clips go first."), pack(false), true),
+                ticked || _("A part at a time. Proxy clips go first."), pack(false), true),
             choice("courier", "disk", _("Pack a disk for a courier"),
-                _("Everything that has not arrived yet."), pack(true))),
-        listPanel(_("Rolls"), rolls.length > 0 && small(chosen.length > 0
-            ? say(_("Only the ticked rolls are packed: %s"), chosen.length)
-            : _("To send only some rolls, tick them.")),
-        rolls.length === 0 && soft(_("No roll was found.")),
-        rolls.map((roll) => parcelRollRow(roll, known.get(roll.number),
-            () => then(markArrived(key, roll.number))))),
+                ticked || _("Everything that has not arrived yet."), pack(true))),
+        big(_("Parcels never make a card safe to format. Keep the disks.")),
+        away.length > 0 && soft(awayWords(away.map((one) => one.name))),
+        listPanel(_("Rolls"), rolls.length > 0 && small(_("To send only some rolls, tick them.")),
+            rolls.length === 0 && soft(_("No roll was found.")),
+            rolls.map((roll) => parcelRollRow(roll, known.get(roll.number),
+                () => then(markArrived(key, roll.number))))),
         key.kit && actions(small(_("A kit sends only the rolls that it has backed up here.")),
             button("member-key", _("Use a member's key"),
-                () => requireMemberKey().then(() => goTo("keepers", sendAbroad)), "link")),
-        small(_("Parcels never make a card safe to format. Keep the disks."))];
+                () => requireMemberKey().then(() => goTo("keepers", sendAbroad)), "link"))];
 }
 
 export async function sendAbroad(key: Key): Promise<unknown> {
@@ -158,5 +160,6 @@ export async function sendAbroad(key: Key): Promise<unknown> {
     if (status.exit === 0)
         return show("send-abroad", () => sendView(key, status));
     await trouble(() => _("Send abroad"), status);
+    await host.chooseKeepers(true);
     return go(sendAbroad, key);
 }
