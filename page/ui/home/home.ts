@@ -57,7 +57,8 @@ function cardRolls(status: Status) {
 function filmFacts(status: Status) {
     const rolls = cardRolls(status);
     return rolls.length > 0 && facts(rolls.every((roll) => roll.bytes > 0) &&
-        amount(rolls.reduce((sum, roll) => sum + roll.bytes, 0)), say(_("Rolls: %s"), rolls.length));
+        amount(rolls.reduce((sum, roll) => sum + roll.bytes, 0)),
+    say(_("Rolls: %s"), rolls.length));
 }
 
 function filmState(key: Key, status: Status) {

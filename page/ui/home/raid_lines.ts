@@ -74,6 +74,7 @@ export function raidLines(status: RaidFacts): Content {
     const survived = raids.filter((raid) => raid.suffice);
     return [raids.map((raid) => !raid.suffice && dangerBox(raid, status)),
         survived.length > 0 && make("div box row raid survived", {}, tile("shield"),
-            make("div grow", {}, make("b", {}, _("If one of these is taken, the film would survive.")),
+            make("div grow", {},
+                make("b", {}, _("If one of these is taken, the film would survive.")),
                 small(facts(...survived.map(raidName)))))];
 }

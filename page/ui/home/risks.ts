@@ -105,7 +105,8 @@ function keyRisk(status: Status): Risk {
         return { level: "lost", outcome: _("The film would be lost"),
             advice: _("Back up the key"), act: protectKey };
     if (lacksTrustees(status)) // Their acceptances may be at a keeper that is not connected.
-        return { ...trustees, level: "unknown", outcome: _("Too few trustees are known to be ready") };
+        return { ...trustees, level: "unknown",
+            outcome: _("Too few trustees are known to be ready") };
     if (status.can_read && status.quorum > 0)
         return { ...trustees, level: "survives",
             outcome: say(_("%s of %s trustees can unlock"), status.quorum, status.accepted) };

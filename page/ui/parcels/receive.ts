@@ -77,7 +77,8 @@ function receivedView(one: Run, answer: ReceiveAnswer, done: (next: "more" | "fo
         !isComplete && problemOf(answer),
         make("div two parcel-report", {}, reportPanel(rolls, answer.series), numberedSteps(
             [_("Call the sender"), _("Report the rolls that have arrived, and any missing parcels.")],
-            [_("Copy the stored film to a second disk"), folderWords(one, host.parcels.storeFolder)],
+            [_("Copy the stored film to a second disk"),
+                folderWords(one, host.parcels.storeFolder)],
             [_("Save each roll once"), _("Only that shows that your key can decrypt it.")])),
         warningNotes(answer)];
 }

@@ -121,7 +121,8 @@ function sendView(key: Key, status: Status) {
     const known = new Map(status.rolls.map((roll) => [roll.number, roll]));
     const chosen = rolls.filter((roll) => sending().chosen.has(roll.number));
     const fields = Object.fromEntries(chosen.map((roll, i) => ["each" + i, roll.number]));
-    const ticked = chosen.length > 0 && say(_("Only the ticked rolls are packed: %s"), chosen.length);
+    const ticked = chosen.length > 0 &&
+        say(_("Only the ticked rolls are packed: %s"), chosen.length);
     const away = status.keepers.filter((one) => one.away && !one.lost);
     const then = (step: Promise<unknown>) => step.then(() => go(sendAbroad, key));
     const pack = (courier: boolean) => () => then(askKeyAbroad(key, status)
