@@ -41,6 +41,7 @@ def two_cards_with_one_click_each(laptop: Laptop) -> None:
     window.click(GO)
     window.reads("A001 is safe to format", ".verdict")
     assert not any("B001" in heading for heading in window.seen())
+    window.shows("Other cards waiting: 1", ".page-head")
     window.look("safe")
     window.click(GO)
     window.reads("B001: safe to format", "#report-line")

@@ -7,13 +7,14 @@ import { icon } from "../../common/icons";
 import { _ } from "../../common/language";
 import { field, typed } from "../core/controls";
 import { diskOf } from "../core/disks";
+import { host } from "../core/host";
 import { begin } from "../core/jobs";
 import { type Key, offloadLockers } from "../core/keys";
-import { heading, pageHead, stepBar } from "../core/parts";
+import { heading, pageHead, pill, stepBar } from "../core/parts";
 import { bytesOf, nameOf, pathOf } from "../core/paths";
 import { alias, amount, facts, listed, named, plain, say } from "../core/text";
 import { type Disk, type Run } from "../core/world";
-import { redCards, rollOf, stepOf, verdictOf } from "./cards";
+import { guidedRun, redCards, rollOf, stepOf, verdictOf } from "./cards";
 
 export function cardPicture(label = "") {
     return make("span card-picture", { "aria-hidden": "true" },
@@ -50,9 +51,16 @@ export function redCardsStripe(except?: Run, tool?: Content) {
         stripe("red-cards", say(_("Do not format %s"), listed(names)), "", tool);
 }
 
+/** The form of a waiting card may be out of view, below the card that is shown. */
+export function waitingCount(one: Run) {
+    const count = host.backup.waitingCards().length;
+    return count > 0 && one !== guidedRun() &&
+        pill(say(_("Other cards waiting: %s"), count), "card", "warn");
+}
+
 /** The top of the screen while a card has no verdict. */
 export function runningHead(one: Run, step: number, tool: Content, text?: Content) {
-    return [pageHead(say(_("Backing up %s"), rollOf(one)), runFacts(one), tool),
+    return [pageHead(say(_("Backing up %s"), rollOf(one)), runFacts(one), waitingCount(one), tool),
         step > 0 && stripe("not-yet", _("Do not format this card yet."), text), backupSteps(step)];
 }
 

@@ -20,7 +20,7 @@ import { goTo } from "../shell/places";
 import { adviceFor } from "./advice";
 import { type Verdict } from "./answers";
 import { leaveCard } from "./backup";
-import { redCardsStripe, runFacts } from "./card_parts";
+import { redCardsStripe, runFacts, waitingCount } from "./card_parts";
 import {
     colourOf, hasReason, isCurrent, isFolder, isGuided, notesOf, offloads, redCards, rollOf,
     safeLine, timeOf,
@@ -147,7 +147,7 @@ function redView(one: Run, answer: Verdict) {
 
 export function verdictView(one: Run, answer: Verdict, key: Key) {
     const red = colourOf(one) === "red";
-    return [pageHead(say(_("Card %s"), rollOf(one)), runFacts(one),
+    return [pageHead(say(_("Card %s"), rollOf(one)), runFacts(one), waitingCount(one),
         !red && button("send-abroad", _("Send abroad"), () => goTo("keepers", sendAbroad)),
         button("next-card", _("Back up another card"), () => leaveCard(one), red ? "" : "main"),
         red && cures(one, key)),
