@@ -36,10 +36,12 @@ let dropTarget = { screen: "", take: (() => {}) as (handles: Dropped[]) => unkno
 export async function takeDrop(event: DragEvent) {
     event.preventDefault(); // else the browser leaves this page, and opens what was dropped
     const items = [...event.dataTransfer?.items || []].filter((item) => item.kind === "file");
-    if (dropTarget.screen === stage.name && items.length > 0)
+    const hasFolder = items.some((item) => item.webkitGetAsEntry()?.isDirectory);
+    // The checklist takes received files also while it asks for a USB stick.
+    if (dropTarget.screen === stage.name && items.length > 0 && (hasFolder || !stage.onDrop))
         dropTarget.take(await Promise.all(items.map((item) =>
             item.getAsFileSystemHandle?.().catch(() => undefined))));
-    else if (!items.some((item) => item.webkitGetAsEntry()?.isDirectory))
+    else if (!hasFolder)
         await takeDroppedFiles(event);
 }
 

@@ -66,7 +66,7 @@ function assessFolder(chosen: Disk) {
 function folderAdder(plan: DiskPlan): View {
     const wanted = () => missingUse(plan) ?? "film";
     const refuse = (disk: Folder) => (wanted() !== "film" && unfitForKey(disk)) ||
-        ((useOf(plan, disk) || !canStoreFilm(disk)) && inUse(disk));
+        (((disk.chosenFor && useOf(plan, disk)) || !canStoreFilm(disk)) && inUse(disk));
     const chooser = folderChooser({ write: true, refuse }, (disk) => {
         disk.chosenFor = wanted();
         plan.entries.set(disk.path, { use: disk.chosenFor });

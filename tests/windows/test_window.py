@@ -186,13 +186,12 @@ def other_screens(w, window, passphrase):
 
 
 def checklist(window):
-    for does in ("newProduction", "alone", "checklist"):
+    for does in ("switch-key", "new-film", "alone", "checklist"):
         window.click(does)
-    window.answer("name", name="second")
     window.click("disk-M:")
     window.choose_passphrase("film-passphrase")
-    window.answer("stored")
     window.answer("setup-people")
+    window.click("#at-setup-disks [data-does=back]")
     window.has("#at-checklist [data-does=add-disks]")
     check(window.count("[data-does=add-server]") == 0, "the checklist offers only disks")
 

@@ -188,7 +188,11 @@ export function continueSetupLink() {
         () => goOutside(continueSetup), "link");
 }
 
+export function newFilmLink() {
+    return host.canWrite &&
+        button("new-film", _("Start a new film"), () => goOutside(startNewFilm), "link");
+}
+
 export function nothingCreatedYet() {
-    return actions(soft(_("If the USB stick has no key yet, nothing was created.")),
-        button("new-film", _("Start a new film"), () => goOutside(startNewFilm), "link"));
+    return actions(soft(_("If the USB stick has no key yet, nothing was created.")), newFilmLink());
 }

@@ -12,7 +12,7 @@ import { type Back, BACK, within } from "../core/screen";
 import { session } from "../core/session";
 import { openFromParcels } from "../parcels/receive";
 import { showLostOrTaken } from "../people/lost";
-import { continueSetupLink } from "../setup/setup";
+import { continueSetupLink, newFilmLink } from "../setup/setup";
 import { goHome, goOutside, navigation } from "./places";
 
 /** Makes this the key that the places use. */
@@ -32,7 +32,7 @@ function usableKeys() {
 /** For somebody who has no key on a stick. */
 function otherWaysToOpen() {
     return actions(
-        continueSetupLink(),
+        continueSetupLink(), session.key && newFilmLink(),
         button("have-parcels", _("I have parcels"), () => goOutside(openFromParcels), "link"),
         button("no-key", _("My key is lost"), () => goOutside(showLostOrTaken), "link"),
     );
