@@ -56,6 +56,8 @@ def a_card_is_backed_up_a_disk_is_lost_and_the_film_comes_back(laptop):
     window.at("backup")
     window.click("practice-footage")
     window.has("[data-does=clip] canvas", 3)
+    assert window.run("""document.querySelector("[data-does=clip] canvas").getContext("2d")
+        .getImageData(319, 179, 1, 1).data[3]""") == 255, "the frame does not fill its tile"
     window.click("clip")
     window.reads("06:12:40:00")
     until(lambda: window.run("document.querySelector('video')?.videoWidth") == 640, window.text)
@@ -67,7 +69,7 @@ def a_card_is_backed_up_a_disk_is_lost_and_the_film_comes_back(laptop):
     window.click("practice-EDITOR")
     window.has("[data-lesson=done]")
     window.place("home")
-    window.at("home")
+    window.reads("A001", "#at-home")
     look(window, "home")
     assert window.run("origin") == "null" and not laptop.home.exists()
     window.run("window.close = () => {}")

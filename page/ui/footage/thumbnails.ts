@@ -46,7 +46,7 @@ async function shrink(source: CanvasImageSource, width: number, height: number, 
     context.translate(canvas.width / 2, canvas.height / 2);
     context.rotate(rotation);
     context.scale(scale, scale);
-    context.drawImage(source, -width / 2, -height / 2);
+    context.drawImage(source, -width / 2, -height / 2, width, height);
     const picture = await createImageBitmap(canvas);
     canvas.width = 0; // This frees its pixels at once.
     return picture;
