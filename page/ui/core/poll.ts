@@ -9,6 +9,7 @@ import { host } from "./host";
 import { answerOf } from "./jobs";
 import { draw, pause, stage } from "./screen";
 import { session } from "./session";
+import { collectNews } from "./warnings";
 import { type Run, world } from "./world";
 
 /** The reply to /state. */
@@ -51,8 +52,10 @@ export async function poll() {
     const touched = world.touched || isClipPlaying(), request = ++lastRequest;
     world.touched = false;
     const state = answerOf<HostState>((await host.post("/state", { touched })).text);
-    if (state.session === world.session) // A late reply counts too: warnings are sent only once.
+    if (state.session === world.session) { // A late reply counts too: warnings are sent only once.
         state.warnings.forEach((line) => stage.onWarning?.(line));
+        collectNews([state, ...state.runs].flatMap((one) => one.warnings));
+    }
     if (state.session === undefined || request < lastReply)
         return;
     lastReply = request;

@@ -6,15 +6,25 @@ import { type Content, make } from "../../common/dom";
 import { icon } from "../../common/icons";
 import { _ } from "../../common/language";
 import { type Answer } from "./answers";
+import { button } from "./controls";
 import { answerOf } from "./jobs";
 import { hasKind, type Message, messageList } from "./messages";
 import { soft } from "./parts";
-import { session } from "./session";
+import { draw } from "./screen";
+import { session, sessionState } from "./session";
 import { say } from "./text";
 import { type Run } from "./world";
 
 /** An answer, or a shared run, which need not have ended. */
 type Source = Pick<Answer, "warning_messages"> | Run | undefined;
+
+/**
+ * Only the first job that reads the journal reports these, and that job may have no screen. They
+ * can reveal a stolen key, so they stay above every screen until the user has read them.
+ */
+const REPORTED_ONCE = ["keeper-added", "keeper-moved", "old-share-erased", "old-share-remains"];
+
+const news = sessionState(() => ({ seen: new Set<string>(), unread: [] as Message[] }));
 
 /** Prefers the answer of a run, which has room for more warnings than the host keeps. */
 export function warningsOf(from: Source): Message[] {
@@ -37,14 +47,36 @@ export function warningsAbout(from: Source, keeper: string) {
     return warningsOf(from).filter((message) => message.values?.keeper === keeper);
 }
 
-/** @param explained the kinds that the screen shows in its own way */
-export function warningNotes(from: Source, ...explained: string[]): Content {
-    const messages = warningsOf(from).filter((message) => !hasKind(message, ...explained));
-    const omitted = countOmitted(from);
-    return (messages.length > 0 || omitted > 0) && make("div warning-notes", {}, icon("alert"),
-        make("div grow", {}, messageList(messages),
-            omitted > 0 && soft(say(_("Warnings not shown: %s."), omitted))));
+function warningBox(...content: Content[]) {
+    return make("div warning-notes", {}, icon("alert"), make("div grow", {}, content));
 }
 
-export function dropWarnings(_pattern: RegExp) {}
-export function addWarning(_text: string) {}
+/** @param explained the kinds that the screen shows in its own way */
+export function warningNotes(from: Source, ...explained: string[]): Content {
+    const messages = warningsOf(from)
+        .filter((message) => !hasKind(message, ...explained, ...REPORTED_ONCE));
+    const omitted = countOmitted(from);
+    return (messages.length > 0 || omitted > 0) && warningBox(messageList(messages),
+        omitted > 0 && soft(say(_("Warnings not shown: %s."), omitted)));
+}
+
+/** @param lines warnings from the host, which repeats those of shared runs in every reply */
+export function collectNews(lines: string[]) {
+    const { seen, unread } = news();
+    for (const line of lines) {
+        const message = seen.has(line) ? undefined : answerOf<Message>(line);
+        seen.add(line);
+        if (message && hasKind(message, ...REPORTED_ONCE))
+            unread.push(message);
+    }
+}
+
+export function newsBanner(): Content {
+    const { unread } = news();
+    const dismiss = () => {
+        unread.length = 0;
+        draw();
+    };
+    return unread.length > 0 && make("div", { id: "news", role: "alert" },
+        warningBox(messageList(unread)), button("news-read", _("OK"), dismiss));
+}

@@ -12,6 +12,7 @@ import { button, typed } from "../core/controls";
 import { host, type Host, setHost } from "../core/host";
 import { draw, stage } from "../core/screen";
 import { session } from "../core/session";
+import { newsBanner } from "../core/warnings";
 import { world } from "../core/world";
 import { showLostOrTaken } from "../people/lost";
 import { lockNow } from "./lock";
@@ -74,7 +75,7 @@ function drawFrame() {
     const atStart = stage.name === "start";
     document.body.className = atStart ? "shell at-start" : "shell";
     patchChildren(part("side"), make("aside", {}, atStart ? hero() : sideBar()));
-    return !world.ended && [host.banner(), backupBanner()];
+    return !world.ended && [host.banner(), backupBanner(), newsBanner()];
 }
 
 export function startShell(implementation: Host) {
