@@ -7,7 +7,7 @@ import { part } from "../common/basics";
 import { save } from "../common/hand_on";
 import { _, translate } from "../common/language";
 import { type Host } from "../ui/core/host";
-import { details } from "../ui/core/messages";
+import { details, messageList, problemOf } from "../ui/core/messages";
 import { big, heading } from "../ui/core/parts";
 import { poll } from "../ui/core/poll";
 import { draw, show, stage } from "../ui/core/screen";
@@ -94,7 +94,7 @@ async function main() {
 
 // For the tests and benchmarks, which drive the page through the browser's debugging protocol.
 Object.assign(globalThis, {
-    answerText,
+    answerText, messageList, problemOf,
     host: appHost, part, poll, world,
     confirmSafeBrowsingOff, engine, mayWrite, removeFolder, setFolder, startCommand, unpacked,
     addFolder, clipLimits, stayAwake,
