@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Passes every warning of the command on to the windows (page/web/warnings.js). A shared run keeps
- * its warnings, because a window that opens later shows that run too.
+ * Passes every warning of the command on to the windows (page/ui/core/warnings.ts). A shared run
+ * keeps its warnings, because a window that opens later shows that run too.
  */
 #include <string.h>
 
