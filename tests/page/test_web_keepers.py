@@ -48,7 +48,9 @@ def servers_are_added_to_a_production(laptop: Laptop) -> None:
         window.reads("Another keeper already has this name.")
         window.look("server-name")
         window.answer("server-name", keeper="box")
-        window.reads("Keepers taken: Paris, Lyon, box.", "#at-server-added")
+        window.reads("Everything in France", "#at-server-added")
+        assert [raid["keepers"] for raid in laptop.say("", "status")["raids"]
+                if raid["name"] == "France"] == [["Paris", "Lyon", "box"]]
         window.look("server-added")
         window.click("continue")
 
