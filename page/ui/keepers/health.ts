@@ -41,6 +41,8 @@ export function healthReason(health: Health): Content {
 }
 
 export function obstacleAdvice(obstacle: Obstacle, keeper: string) {
+    if (obstacle === "names")
+        return say(_("%s damages data again and again. Replace it."), keeper);
     if (obstacle === "copies")
         return say(_("Two copies of the keeper %s are connected. Unplug one."), keeper);
     return say(obstacle === "credentials"

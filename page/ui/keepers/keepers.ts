@@ -38,7 +38,7 @@ import { keeperRuns, runCard, sendWaiting, verifyFilm } from "./runs";
 import { canUpdate, fillKeeper, updateDisk } from "./update_disk";
 
 /** A keeper's row shows these warnings as its state. */
-const SHOWN_IN_ROWS = ["keeper-unreachable", "keeper-missing", "keeper-lied"];
+const SHOWN_IN_ROWS = ["keeper-unreachable", "keeper-missing", "keeper-damaged"];
 
 function cureButton(status: Status, keeper: Keeper) {
     const { name } = keeper;

@@ -51,7 +51,8 @@ function confirmNewKeeper(status: Status, disk: Disk, dead?: Keeper) {
         return problem() ? draw() : done(name);
     }, heading(say(_("Use the disk %s as a keeper?"), disk.name)),
     big(_("The disk is filled from the other keepers. Nothing is deleted.")),
-    dead && warning(say(_("The keeper %s will no longer be counted."), dead.name)),
+    dead && warning(say(_("The keeper %s will no longer be counted."), dead.name),
+        !dead.away && [" ", _("It is still connected. Check that you chose the right keeper.")]),
     status.left < status.need && !status.received_copy &&
         warning(_("Some data cannot be rebuilt from the connected keepers.")),
     diskWarnings([disk]),

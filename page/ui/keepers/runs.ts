@@ -98,6 +98,8 @@ interface JobOutcome {
     title: string;
     text: Content;
     complete: boolean;
+    /** The kinds of warnings that `text` covers. */
+    explained?: string[];
 }
 
 function repairOutcome(answer: Repaired): JobOutcome {
@@ -109,7 +111,9 @@ function repairOutcome(answer: Repaired): JobOutcome {
     const left = answer.unbuilt_packs + answer.lost_entries + answer.waiting_packs +
         answer.waiting_entries;
     const complete = answer.health?.level === "good" && blocked.length + left === 0;
-    return { title: _("The verification has ended"), complete, text: [
+    const explained = ["keeper-unreachable", "keeper-cached", "keeper-not-writable",
+        "keeper-worn-out"];
+    return { title: _("The verification has ended"), complete, explained, text: [
         big(rebuilt.length > 0 ? say(_("Data was rebuilt at: %s."), names(rebuilt))
             : complete ? _("Nothing needed a repair.") : _("Nothing was rebuilt."),
         left > 0 && [" ", _("Some data cannot be rebuilt from the connected keepers.")]),
@@ -135,7 +139,7 @@ function outcomeOf(one: Run, answer: Answer & Filled): JobOutcome {
     if (one.errand === "send")
         return { complete: true, title: _("The waiting data was sent"),
             text: soft(_("This screen does not say whether a card is safe to format.")) };
-    return { complete: true,
+    return { complete: true, explained: ["keeper-unreachable", "keeper-cached"],
         title: isUpdate ? _("The disk is up to date with the connected keepers")
             : _("The new keeper is filled"),
         text: [one.errand !== "add-server" &&
@@ -155,10 +159,10 @@ export function runCard(one: Run) {
         return stateCard({ id: "keeper-job", "data-state": "running" }, {
             sign: ["clock", "act"], title: _("Leave all disks plugged in"), marked: true,
             text: [keeperJobProgress(one), actions(stopButton(one)), warningNotes(one)] });
-    const { title, text, complete } = outcomeOf(one, answer);
+    const { title, text, complete, explained = [] } = outcomeOf(one, answer);
     return stateCard({ id: "keeper-job", "data-state": complete ? "complete" : "incomplete" }, {
         sign: complete ? ["check", "act"] : ["alert", "warn"], title, marked: true,
-        text: [text, outdatedKitsWarning(kits), warningNotes(one, "keeper-unreachable")],
+        text: [text, outdatedKitsWarning(kits), warningNotes(one, ...explained)],
         buttons: [kits.length > 0 && taskButton("new-kit", _("Make a new kit"), replaceKit, "main"),
             button("read", _("OK"), () => dismissRun(one), kits.length > 0 ? "" : "main")],
     });

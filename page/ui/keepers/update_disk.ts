@@ -38,7 +38,7 @@ function updateChoices(status: Status) {
         big(say(_("Plug in the disk that was away, and %s of the disks with the newest cards."),
             status.need)),
         !canUpdate(status) && warning(_("Too few keepers are connected")),
-        make("div box list", {},
+        make("div list", {},
             activeKeepers(status).map((keeper) => keeperRow(status, keeper, update(keeper)))),
         soft(_("The disk is filled from the other keepers. Nothing is deleted."))];
 }
