@@ -95,6 +95,7 @@ def the_next_step_is_the_most_urgent(laptop: Laptop) -> None:
 
 def each_dangerous_raid_is_named(laptop: Laptop) -> None:
     laptop.found("")
+    laptop.say("", "home", "abroad", "--out=spare", "--new-no-passphrase")
     shutil.rmtree(laptop.top / "Oslo")
     window = Window(laptop)
     window.open_film()
@@ -110,6 +111,25 @@ def each_dangerous_raid_is_named(laptop: Laptop) -> None:
     window.look("raid")
 
 
+def trustees_count_once_they_have_accepted(laptop: Laptop) -> None:
+    names = ("ana", "bo", "cy")
+    for who in names:
+        laptop.say(who, "trustee", "new", "--name", who, f"--out={who}.card", "--no-passphrase")
+    laptop.found("", *(f"--trustee={who}.card" for who in names), "--quorum=2")
+    window = Window(laptop)
+    window.open_film()
+    window.has("[data-step=people]")
+    has_risks(window, key="unknown")
+    for who in names:
+        laptop.say(who, "trustee", "accept", f"{who}.invite")
+    shoot(laptop, "A001")
+    window.place("home")
+    window.reads("2 of 3 trustees can unlock")
+    window.has("[data-step=raid]")
+    assert "A001" not in window.text()  # Its locker is locked.
+    window.look("home-trustees")
+
+
 def pack_for_a_courier(laptop: Laptop, window: Window) -> None:
     """Only the ticked roll, never onto a disk with a key, and also behind the lock."""
     window.click("[data-parcels] input")
@@ -122,7 +142,8 @@ def pack_for_a_courier(laptop: Laptop, window: Window) -> None:
     window.has("button[data-does=disk-COURIER]")
     window.has("div[data-does=disk-KEY]")
     window.look("courier-disk")
-    laptop.mount("-t", "tmpfs", "-o", "size=1m", "none", laptop.plug("FULL"))
+    (laptop.top / "FULL/parcels").mkdir(parents=True)
+    laptop.mount("-t", "tmpfs", "-o", "size=1m", "none", laptop.plug("FULL") + "/parcels")
     window.click("disk-FULL")
     window.reads("The disk has no space")
     window.click("elsewhere")
@@ -220,5 +241,6 @@ if __name__ == "__main__":
     sys.exit(run_cases("web_home", [
         the_advice_saves_a_film_that_needs_two_disks, the_advice_saves_a_film_that_needs_one_disk,
         the_next_step_is_the_most_urgent, each_dangerous_raid_is_named,
+        trustees_count_once_they_have_accepted,
         a_kit_sends_parcels_and_a_member_receives_them, *CHECKS,
     ], short=[the_advice_saves_a_film_that_needs_two_disks, *CHECKS]))

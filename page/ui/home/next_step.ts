@@ -80,8 +80,8 @@ function keyStep(status: Status): NextStep | false {
     return status.can_read && status.exposed_lockers.length + status.old_kits.length > 0 &&
         { name: "exposed", sign: "key", title: _("A revoked key may read new footage"),
             label: _("See what to do"),
-            act: () => status.exposed_lockers.length > 0 ? goOutside(showLostOrTaken)
-                : goTo("people") };
+            act: () => status.administrator && status.exposed_lockers.length > 0
+                ? goOutside(showLostOrTaken) : goTo("people") };
 }
 
 function healthStep({ health }: Status, ...levels: HealthLevel[]): NextStep | false {
@@ -103,6 +103,8 @@ function peopleStep(status: Status): NextStep | false {
 export function urgentStep(key: Key, status?: Status): NextStep | false {
     if (status?.exit !== 0)
         return parcelStep() || setupStep(key) || (status !== undefined && reachStep(status));
+    if (status.requests > 0 && !status.administrator) // A trustee needs only one keeper to answer.
+        return parcelStep() || peopleStep(status);
     return parcelStep() || reachStep(status) || healthStep(status, "damaged", "disputed") ||
         setupStep(key, status) || keyStep(status) || healthStep(status, "weak") ||
         peopleStep(status);

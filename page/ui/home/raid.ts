@@ -16,7 +16,7 @@ import { updateDisk } from "../keepers/update_disk";
 import { sendAbroad } from "../parcels/send";
 import { goTo } from "../shell/places";
 import { oneKeeperWarning, raidLines } from "./raid_lines";
-import { hasUnrestorableRoll } from "./risks";
+import { hasUnrestorableRoll, protectKey } from "./risks";
 import { statusPending, watchStatus } from "./watch_status";
 
 function raidView(status: Status) {
@@ -32,7 +32,8 @@ function raidView(status: Status) {
             button("send-abroad", _("Send abroad"), () => goTo("keepers", sendAbroad))),
         away.length > 0 && [warning(awayWords(away.map((one) => one.name), isPluggedIn), " ",
             _("These keepers are not counted below.")), unmountedDisks()],
-        status.only_key !== "no" && warning(_("If the only key is lost, the film is lost.")),
+        status.only_key !== "no" && warning(_("If the only key is lost, the film is lost."), " ",
+            button("protect-key", _("Back up the key"), protectKey, "link")),
         hasUnrestorableRoll(status) && away.length === 0 &&
             warning(_("Part of the film cannot be restored even now.")),
         raidLines(status), oneKeeperWarning(status.need),
