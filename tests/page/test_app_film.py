@@ -12,6 +12,7 @@ import os
 import pathlib
 import re
 import shutil
+import subprocess
 import sys
 import tempfile
 
@@ -128,6 +129,22 @@ def a_clip_is_found_and_played(user: AppUser, film: Film) -> None:
     user.has("#proxy")
     user.click(tile("C0003.MXF"))
     user.has("#unplayed")
+
+
+def headers_give_length_and_timecode(user: AppUser, film: Film) -> None:
+    """The library needs them for rolls that the app stored, whose reports have neither."""
+    user.run(subprocess.check_output(
+        ["esbuild", "--bundle", "--global-name=testHeaders", "page/ui/footage/clip_headers.ts"],
+        cwd=os.environ["SL_SOURCE"], text=True))
+    for name, timecode, options in (
+            ("a.MP4", "17:44:08:12", "-r 25 -timecode 17:44:08:12"),
+            ("b.MOV", "01:11:00;02", "-r 30000/1001 -timecode 01:11:00;02 -movflags faststart"),
+            ("c.WAV", "10:00:01", "-f lavfi -i sine=d=2:r=8000 -write_bext 1 "
+                                  "-metadata time_reference=288008000")):
+        content = film.shoot("headers/" + name, 32, *options.split()).read_bytes()
+        facts = user.run(f"""((all) => testHeaders.readClipHeaders(async (at, count) =>
+            all.slice(at, at + count), all.length))(new Uint8Array({list(content)}))""")["facts"]
+        assert (round(facts["seconds"]), facts["timecode"]) == (2, timecode), facts
 
 
 def a_large_clip_is_saved_and_plays_from_the_disk(user: AppUser, film: Film) -> None:
@@ -465,6 +482,7 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as top, AppUser() as user:
         return run_cases("app", [
             wrong_folders_and_passphrases_are_refused, a_clip_is_found_and_played,
+            headers_give_length_and_timecode,
             a_large_clip_is_saved_and_plays_from_the_disk, proxies_a_cut_and_a_roll_are_saved,
             a_name_that_cannot_be_written_is_changed_and_reported, nothing_is_written_while_online,
             too_few_keepers_and_one_that_lies, a_save_pauses_online_and_is_stopped_and_resumed,

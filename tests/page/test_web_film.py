@@ -141,10 +141,10 @@ def a_clip_that_no_browser_plays(laptop: Laptop) -> None:
     shoot(laptop, "SUB/C0001S03.MP4", 2, *PLAIN)
     shoot(laptop, "CLIP/" + ODD, 1, "-c:v", "prores")
     window = the_film(laptop)
-    assert window.count("[data-does=clip]") == 2 and ODD[:-4] in window.text()
+    assert window.count("[data-does=clip]") == 2
     window.click("[data-does=clip]:nth-child(1)")
     window.reads("The browser cannot play this clip.")
-    assert window.count("main img") == 0
+    assert window.count("main img") == 0 and ODD in window.text()
     window.look("unplayed")
     window.click("[data-does=clip]:nth-child(2)")
     window.reads("Playing the proxy clip")

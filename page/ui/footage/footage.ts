@@ -19,7 +19,7 @@ import { world } from "../core/world";
 import { goTo } from "../shell/places";
 import { followScrolling, type GridLayout, gridView } from "./grid";
 import { askToUnlock } from "./locked_locker";
-import { drawSoon, pictureState, previewsOf } from "./pictures";
+import { drawSoon, pictureState, previewsOf, showsPictures } from "./pictures";
 import { chosenPanel, playClip, type Playing, retryButtons } from "./player";
 import { failureOf, folderOf, type StoredFile } from "./reader";
 import { contentOf, type Roll, rollsOf } from "./rolls";
@@ -64,24 +64,29 @@ function lockerButtons({ key, locked, aside }: Library, kind: string) {
         () => aside(() => askToUnlock(path, key)), kind));
 }
 
-function filterBar(library: Library) {
-    const lockers = [...new Set(library.rolls.map((roll) => folderOf(roll.path)))].sort();
-    const scopes = new Set(["", ...lockers.length > 1 ? lockers : [], library.scope]);
-    const state = pictureState();
+/** Closing the clip also brings back the question about a private window. */
+function pictureSwitch(library: Library) {
+    const { playing } = library, { isPrivate } = host.footage;
+    const hides = showsPictures() || playing?.source?.address !== undefined;
     const toggle = () => {
-        state.hidden = !state.hidden;
-        if (state.hidden)
+        pictureState().hidden = hides;
+        if (hides || !isPrivate)
             library.playing = undefined;
         draw();
     };
+    return (isPrivate || playing) &&
+        button("hide-pictures", hides ? _("Hide pictures") : _("Show pictures"), toggle, "link");
+}
+
+function filterBar(library: Library) {
+    const lockers = [...new Set(library.rolls.map((roll) => folderOf(roll.path)))].sort();
+    const scopes = new Set(["", ...lockers.length > 1 ? lockers : [], library.scope]);
     return make("div library-filters", {}, [...scopes].map((scope) => make("button pill", {
         type: "button", "data-does": "only-" + nameOf(scope),
         "aria-pressed": String(scope === library.scope && library.query === ""),
         onclick: () => narrowTo(library, scope, ""),
     }, scope ? named(nameOf(scope)) : _("All rolls"))), lockerButtons(library, "pill"),
-    (host.footage.isPrivate || library.playing?.source?.address !== undefined) &&
-        button("hide-pictures", state.hidden ? _("Show pictures") : _("Hide pictures"), toggle,
-            "link"));
+    pictureSwitch(library));
 }
 
 function isListed(roll: Roll) {

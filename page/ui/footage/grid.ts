@@ -85,15 +85,24 @@ export function formatTime(format: Intl.DateTimeFormat, seconds: number) {
     return Math.abs(seconds) < 1e12 ? format.format(seconds * 1000) : "";
 }
 
+/** Cameras put a clip's number at either end of a long name, so both ends stay. */
+function caption(name: string, time: string) {
+    const letters = [...name];
+    if (letters.length > 14)
+        letters.splice(8, letters.length - 12, "…");
+    return make("span clip-caption", {}, named(letters.join("")),
+        letters.length < 10 && small(time));
+}
+
 function clipTile(library: Library, clip: Clip, clock: Intl.DateTimeFormat) {
     const length = clipLength(previewsOf(library.key).facts.get(clip.path)?.seconds);
-    const name = clip.kind === "video" && library.query === "" ? stemOf(clip) : clip.name;
+    const name = clip.kind === "video" || clip.kind === "sound" ? stemOf(clip) : clip.name;
     return make("button clip", {
         type: "button", "data-does": "clip", title: plain(clip.name),
         "aria-pressed": String(library.playing?.clip === clip),
         onclick: () => playClip(library, clip),
     }, clipPicture(library.key, clip, "tile"), length && make("span clip-length", {}, length),
-    make("span clip-caption", {}, named(name), small(formatTime(clock, clip.modified))));
+    caption(name, formatTime(clock, clip.modified)));
 }
 
 function rollFlag(roll: Roll) {
