@@ -32,10 +32,10 @@ static void pattern__is_never_hidden_by_another_kind(void)
     const struct sl_cli_message_pattern *const tables[] = {
         sl_cli_message_patterns_backup,  sl_cli_message_patterns_footage,
         sl_cli_message_patterns_keepers, sl_cli_message_patterns_people,
-        sl_cli_message_patterns_system,
+        sl_cli_message_patterns_system,  NULL,
     };
 
-    for (size_t i = 0; i < sizeof tables / sizeof *tables; i++)
+    for (size_t i = 0; tables[i] != NULL; i++)
         for (const struct sl_cli_message_pattern *row = tables[i]; row->kind != NULL; row++) {
             char text[300] = "", *end = text;
             for (const char *at = row->pattern; *at != '\0'; at++) {

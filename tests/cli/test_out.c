@@ -165,8 +165,11 @@ static void json__prints_one_object_and_no_sentence(void)
     sl_json_put_u64(pen, "need", 3);
     sl_cli_json_finish(&o, SL_E_REFUSED, &err);
     CHECK_EQ(sl_cli_flush(&o, NULL), SL_OK);
-    CHECK(strcmp(caught.text[1], "{\"verb\":\"status\",\"need\":3,\"exit\":5,\"code\":\"refused\","
-                                 "\"error\":\"wrong passphrase\\u000a  \\\"quoted\\\"\"}\n") == 0);
+    CHECK(strcmp(caught.text[1],
+                 "{\"verb\":\"status\",\"need\":3,\"exit\":5,\"code\":\"refused\","
+                 "\"error\":\"wrong passphrase\\u000a  \\\"quoted\\\"\","
+                 "\"error_message\":{\"text\":\"wrong passphrase\\u000a  \\\"quoted\\\"\","
+                 "\"kind\":\"wrong-passphrase\",\"values\":{}}}\n") == 0);
     sl_cli_out_clear(&o);
 }
 

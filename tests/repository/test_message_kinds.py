@@ -14,7 +14,8 @@ TOP = pathlib.Path(sys.argv[1])
 STRING = r'"((?:\\.|[^"\\])*)"'
 # No screen runs the code in these files, or shows their warnings.
 ONLY_IN_TERMINAL = re.compile(
-    r"/(testimony|publish|rehearse|reporting|keepd|web|files/mhl|keep_serve|cmd_scrub|cmd_web)")
+    r"/(testimony(?!_page)|publish(?!/trustee_texts)|rehearse|reporting|keepd|web|"
+    r"files/mhl|keep_serve|cmd_scrub|cmd_web)")
 # These get no kind: each is a part of another message, or is only seen in a terminal.
 WITHOUT_KIND = ("{}\\n", "repeat this offload, or", "--kit FILE", "if you deleted it",
                 "this testimony came from an old page")
@@ -52,7 +53,7 @@ KINDS = {kind for kind, _ in PATTERNS} | set(
     re.findall(rf"\{{ {STRING}, E[A-Z]+ \}}", C_FILES["src/programs/cli/message_kinds.c"]))
 SENTENCES = {kind: (sentence, re.findall(STRING, names))
              for path, text in SCRIPTS.items() if "/messages/" in path
-             for kind, sentence, names in re.findall(rf"{STRING}: .*?_\({STRING}\)(.*)", text)}
+             for kind, sentence, names in re.findall(rf"{STRING}: [^_]*_\({STRING}\)(.*)", text)}
 
 
 def expect_none(faults):

@@ -115,7 +115,7 @@ function exitSentence(exit: number) {
         4: _("Some data is damaged or was altered. Delete nothing, and try another copy."),
         5: _("This was refused. Check that you chose the right key and file."),
         6: _("This cannot be finished yet. Check the disks and the network, and try again."),
-        7: _("The backup is not safe yet. Do not format the card."),
+        7: _("This is not safe yet. Do not format or delete anything."),
         130: _("This was stopped before it finished."),
     };
     return sentences[exit] ?? _("The operation stopped unexpectedly. Nothing is lost.");

@@ -7,80 +7,135 @@ import { _ } from "../../common/language";
 import { type Sentences } from "../core/messages";
 
 export const BACKUP_SENTENCES: Sentences = {
-    "card-reads-differ": () => [_("The card gave different data when it was read again. Back it up again with another reader.")],
+    "card-reads-differ": () =>
+        [_("The card gave different data when it was read again. Back it up again with another reader.")],
     "computer-faulty": () => [_("This computer's memory or disk is faulty. Use another computer.")],
-    "card-half-cleared": () => [_("Overwriting this card did not finish, so footage can still be recovered from it. Formatting only hides that footage.")],
-    "card-changed": () => [_("The card was changed or replaced during the backup. Back it up again.")],
+    "card-half-cleared": () =>
+        [_("Overwriting this card did not finish, so footage can still be recovered from it. Formatting only hides that footage.")],
+    "card-changed": () =>
+        [_("The card was changed or replaced during the backup. Back it up again.")],
     "card-gone": () => [_("The card is no longer connected. Put it in, and back it up again.")],
     "card-empty": () => [_("This folder has no files. Check that you chose the card.")],
-    "card-too-large": () => [_("This card has too many files, or a file or name that is too large. Back up its folders one by one.")],
-    "card-cached": () => [_("This computer cannot prove that it read the card twice. Put the card itself into a reader, or use another computer.")],
-    "card-hidden-files": () => [_("The card may have hidden files that this computer did not read. Back it up on another computer.")],
-    "part-of-card": () => [_("Only this folder was read, and formatting may erase more. Back up the whole card.")],
-    "card-unlisted-data": () => [_("The card holds data that belongs to no file. Try another reader, or let the camera finish its last clip. Then back it up again.")],
-    "card-partition": () => [_("The card has another partition that is not safe yet. Formatting erases that too. Back up both together, on Linux.")],
-    "one-drive-unconfirmed": () => [_("You did not confirm that the card is one drive. Formatting may erase another partition. Back it up on Linux.")],
-    "card-file-unreadable": () => [_("%s cannot be read reliably from the card. Try another reader."), "file"],
-    "card-file-forbidden": () => [_("This computer does not allow you to read %s on the card. Use another account or computer."), "file"],
+    "card-too-large": () =>
+        [_("This card has too many files, or a file or name that is too large. Back up its folders one by one.")],
+    "card-cached": () =>
+        [_("This computer cannot prove that it read the card twice. Put the card itself into a reader, or use another computer.")],
+    "card-hidden-files": () =>
+        [_("The card may have hidden files that this computer did not read. Back it up on another computer.")],
+    "part-of-card": () =>
+        [_("Only this folder was read, and formatting may erase more. Back up the whole card.")],
+    "card-unlisted-data": () =>
+        [_("The card holds data that belongs to no file. Try another reader, or let the camera finish its last clip. Then back it up again.")],
+    "card-partition": () =>
+        [_("The card has another partition that is not safe yet. Formatting erases that too. Back up both together, on Linux.")],
+    "one-drive-unconfirmed": () =>
+        [_("You did not confirm that the card is one drive. Formatting may erase another partition. Back it up on Linux.")],
+    "card-file-unreadable": () =>
+        [_("%s cannot be read reliably from the card. Try another reader."), "file"],
+    "card-file-forbidden": () =>
+        [_("This computer does not allow you to read %s on the card. Use another account or computer."), "file"],
     "try-another-reader": () => [_("Another reader may be able to read the card.")],
     "file-left-out": () => [_("%s was not backed up."), "file"],
     "more": () => [_("More that are not listed here: %s."), "count"],
-    "card-has-other-roll": () => [_("This card also has a backup called %s, which is not safe yet. Check the name on the card's label."), "roll"],
-    "card-seen-before": () => [_("Files of this card were backed up before as %s. Check the name on the card's label."), "roll"],
-    "roll-name-used": () => [_("Another roll is also called %s. Check the name on the card's label."), "roll"],
-    "other-card-unsafe": () => [_("Another card was backed up as %s, and is not safe yet. Check the name on the card's label."), "roll"],
+    "card-has-other-roll": () =>
+        [_("This card also has a backup called %s, which is not safe yet. Check the name on the card's label."), "roll"],
+    "card-seen-before": () =>
+        [_("Files of this card were backed up before as %s. Check the name on the card's label."), "roll"],
+    "roll-name-used": () =>
+        [_("Another roll is also called %s. Check the name on the card's label."), "roll"],
+    "other-card-unsafe": () =>
+        [_("Another card was backed up as %s, and is not safe yet. Check the name on the card's label."), "roll"],
     "clock-wrong": () => [_("This computer's clock seems to be wrong. Set its date and time.")],
-    "system-files-skipped": () => [_("Some files that an operating system keeps on the card were not backed up.")],
-    "links-skipped": () => [_("Links on the card were skipped. The files that they point to are backed up.")],
+    "system-files-skipped": () =>
+        [_("Some files that an operating system keeps on the card were not backed up.")],
+    "links-skipped": () =>
+        [_("Links on the card were skipped. The files that they point to are backed up.")],
     "access-times": () => [_("Reading the card may change the last-read dates of its files.")],
     "earlier-files-reused": () => [_("Files that are in earlier rolls are not copied again.")],
-    "earlier-files-unverified": () => [_("Earlier rolls could not be checked for files of this card.")],
-    "mhl-mismatch": () => [_("%s does not match the card's checksum manifest. It may be missing or changed."), "file"],
+    "earlier-files-unverified": () =>
+        [_("Earlier rolls could not be checked for files of this card.")],
+    "mhl-mismatch": () =>
+        [_("%s does not match the card's checksum manifest. It may be missing or changed."), "file"],
     "mhl-unchecked": () => [_("The card was not compared with its checksum manifest.")],
     "mhl-agreed": () => [_("Files that match the card's checksum manifest: %s."), "count"],
     "mhl-moved": () => [_("Files that were moved on the card, and are unchanged: %s."), "count"],
     "mhl-deleted": () => [_("Some files of the card were declared as deleted on purpose.")],
-    "mhl-index-changed": () => [_("Index files that the camera has rewritten: %s. They are not clips."), "count"],
+    "mhl-index-changed": () =>
+        [_("Index files that the camera has rewritten: %s. They are not clips."), "count"],
     "mhl-uncompared": () => [_("Files for which the card has no checksum: %s."), "count"],
-    "mhl-incomplete": () => [_("Because of names on the card, the roll has no complete checksum manifest. The footage is not affected.")],
-    "clip-parts-missing": () => [_("Parts of these clips are missing: %s. Look on the previous and next cards."), "clips"],
-    "clip-numbers-missing": () => [_("These clips were deleted in the camera, or are on another card: %s."), "clips"],
-    "clips-not-all-examined": () => [_("Not every name on the card was checked for gaps and duplicates.")],
-    "clip-metadata-missing": () => [_("Some clips have no description file on the card. Editing programs may need those files.")],
-    "clips-empty": () => [_("Empty clip files: %s. Play the clips in the camera before you format the card."), "count"],
-    "names-need-linux": () => [_("Not every disk can store this card's file names. Later, save this roll to a Linux disk.")],
-    "proxies-incomplete": () => [_("Some proxy clips could not be made or stored separately. This does not affect the originals.")],
+    "mhl-incomplete": () =>
+        [_("Because of names on the card, the roll has no complete checksum manifest. The footage is not affected.")],
+    "clip-parts-missing": () =>
+        [_("Parts of these clips are missing: %s. Look on the previous and next cards."), "clips"],
+    "clip-numbers-missing": () =>
+        [_("These clips were deleted in the camera, or are on another card: %s."), "clips"],
+    "clips-not-all-examined": () =>
+        [_("Not every name on the card was checked for gaps and duplicates.")],
+    "clip-metadata-missing": () =>
+        [_("Some clips have no description file on the card. Editing programs may need those files.")],
+    "clips-empty": () =>
+        [_("Empty clip files: %s. Play the clips in the camera before you format the card."), "count"],
+    "names-need-linux": () =>
+        [_("Not every disk can store this card's file names. Later, save this roll to a Linux disk.")],
+    "proxies-incomplete": () =>
+        [_("Some proxy clips could not be made or stored separately. This does not affect the originals.")],
     "only-proxies": () => [_("This roll may hold only proxy clips, and not the originals.")],
-    "report-incomplete": () => [_("The roll's report is missing, or lacks pictures. The footage is not affected.")],
-    "backup-restarted": () => [_("The earlier backup could not be continued, so the card is copied from the beginning.")],
+    "report-incomplete": () =>
+        [_("The roll's report is missing, or lacks pictures. The footage is not affected.")],
+    "backup-restarted": () =>
+        [_("The earlier backup could not be continued, so the card is copied from the beginning.")],
     "backup-unfinished": () => [_("The backup did not finish. Back up the card again.")],
-    "other-backup-unfinished": () => [_("Another backup on this computer is unfinished, and may be of this card. Back up its card again.")],
-    "backup-unconfirmed": () => [_("Nothing confirms that the whole card was read correctly. Back up the card again.")],
+    "other-backup-unfinished": () =>
+        [_("Another backup on this computer is unfinished, and may be of this card. Back up its card again.")],
+    "backup-unconfirmed": () =>
+        [_("Nothing confirms that the whole card was read correctly. Back up the card again.")],
     "not-safe": () => [_("The backup is not safe yet. Do not format the card.")],
-    "card-not-pulled": () => [_("The card was not pulled out. Back it up again, and do every step.")],
-    "card-not-read": () => [_("The same card was not put in again. Back it up again, and do every step.")],
-    "nothing-read-back": () => [_("The disks were not verified, because that would not make this card safe.")],
+    "card-not-pulled": () =>
+        [_("The card was not pulled out. Back it up again, and do every step.")],
+    "card-not-read": () =>
+        [_("The same card was not put in again. Back it up again, and do every step.")],
+    "nothing-read-back": () =>
+        [_("The disks were not verified, because that would not make this card safe.")],
     "eject-disks": () => [_("Eject each disk before you unplug it, or it may be damaged.")],
-    "unplugging-needed": () => [_("On this system, a copy is proved only by a backup in which you unplug the card and the disks.")],
-    "unplugging-claimed": () => [_("Safelight cannot check that everything was really unplugged, or that the card is one drive.")],
+    "unplugging-needed": () =>
+        [_("On this system, a copy is proved only by a backup in which you unplug the card and the disks.")],
+    "unplugging-claimed": () =>
+        [_("Safelight cannot check that everything was really unplugged, or that the card is one drive.")],
     "verified-earlier": () => [_("This result relies on an earlier verification.")],
-    "none-verified": () => [_("No copy is verified. Different disks that are needed: %s."), "needed"],
-    "too-few-verified": () => [_("Different disks with a verified copy: %s. Needed: %s."), "count", "needed"],
-    "too-few-connected": () => [_("Connected keepers: %s. Needed: %s. Plug in more disks."), "count", "needed"],
-    "disks-declared": () => [_("Safelight relies on what was declared about the keepers' disks. It cannot check that.")],
-    "disk-seems-shared": () => [_("Some keepers seem to be on one disk. If it fails, all of them are lost.")],
-    "disk-shared": () => [_("Keepers on the same disk or server count as one. Add a keeper on another disk.")],
-    "disk-unidentified": () => [_("Keepers that do not count, because their disk cannot be identified: %s."), "count"],
-    "unplugged-together": () => [_("Some keepers are on one disk, or were unplugged together, so they count as one. Unplug one disk at a time.")],
-    "keepers-seem-on-card": () => [_("A keeper seems to be on the card's own disk. Make sure that formatting does not erase it.")],
+    "none-verified": () =>
+        [_("No copy is verified. Different disks that are needed: %s."), "needed"],
+    "too-few-verified": () =>
+        [_("Different disks with a verified copy: %s. Needed: %s."), "count", "needed"],
+    "too-few-connected": () =>
+        [_("Connected keepers: %s. Needed: %s. Plug in more disks."), "count", "needed"],
+    "disks-declared": () =>
+        [_("Safelight relies on what was declared about the keepers' disks. It cannot check that.")],
+    "disk-seems-shared": () =>
+        [_("Some keepers seem to be on one disk. If it fails, all of them are lost.")],
+    "disk-shared": () =>
+        [_("Keepers on the same disk or server count as one. Add a keeper on another disk.")],
+    "disk-unidentified": () =>
+        [_("Keepers that do not count, because their disk cannot be identified: %s."), "count"],
+    "unplugged-together": () =>
+        [_("Some keepers are on one disk, or were unplugged together, so they count as one. Unplug one disk at a time.")],
+    "keepers-seem-on-card": () =>
+        [_("A keeper seems to be on the card's own disk. Make sure that formatting does not erase it.")],
     "keeper-on-card": () => [_("%s does not count: it is on the same disk as the card."), "keeper"],
     "keeper-left-out": () => [_("%s was left out, as you asked."), "keeper"],
     "keeper-not-pulled": () => [_("%s does not count: its disk was not unplugged."), "keeper"],
     "keeper-not-back": () => [_("%s does not count: its disk was not plugged in again."), "keeper"],
-    "keeper-not-read-back": () => [_("%s does not count: its disk was not verified to the end."), "keeper"],
-    "keeper-unresponsive": () => [_("%s does not count: it is full, or shares a disk with the card or another keeper."), "keeper"],
-    "keeper-lost-data": () => [_("%s lost or changed data while it was unplugged. Back up again. If this happens twice, replace the disk."), "keeper"],
-    "keeper-holds-key": () => [_("Do not unplug %s: your key is on it. For this disk to count, move Safelight and the key to a separate USB stick."), "keeper"],
-    "keeper-too-small": () => [_("%s has too little free space for this card. Free some space, or replace the disk."), "keeper"],
-    "card-not-cleared": () => [_("The card is not overwritten. Its footage can still be recovered.")],
+    "keeper-not-read-back": () =>
+        [_("%s does not count: its disk was not verified to the end."), "keeper"],
+    "keeper-unresponsive": () =>
+        [_("%s does not count: it is full, or shares a disk with the card or another keeper."), "keeper"],
+    "keeper-lost-data": () =>
+        [_("%s lost or changed data while it was unplugged. Back up again. If this happens twice, replace the disk."), "keeper"],
+    "keeper-holds-key": () =>
+        [_("Do not unplug %s: your key is on it. For this disk to count, move Safelight and the key to a separate USB stick."), "keeper"],
+    "keeper-too-small": () =>
+        [_("%s has too little free space for this card. Free some space, or replace the disk."), "keeper"],
+    "card-not-cleared": () =>
+        [_("The card is not overwritten. Its footage can still be recovered.")],
+    "card-written-to": () =>
+        [_("Something wrote to the card during the backup. Check that no keeper or key is on it, and back it up again.")],
 };

@@ -10,58 +10,96 @@ export const FOOTAGE_SENTENCES: Sentences = {
     "file-failed": () => [_("%s was not saved."), "file"],
     "files-failed": () => [_("Files that were not saved: %s. All others were saved."), "count"],
     "file-unreadable": () => [_("A part of %s cannot be read."), "file"],
-    "name-not-storable": () => [_("This disk cannot store some files, such as %s. Save them to a Linux disk."), "file"],
+    "name-not-storable": () =>
+        [_("This disk cannot store some files, such as %s. Save them to a Linux disk."), "file"],
     "file-too-large": () => [_("A file is too large for this disk. Use a disk with exFAT.")],
-    "restored-as": () => [_("This disk cannot store the name %s. The file is saved as %s."), "file", "name"],
-    "files-renamed": () => [_("Files and folders that were saved under another name: %s."), "count"],
+    "restored-as": () =>
+        [_("This disk cannot store the name %s. The file is saved as %s."), "file", "name"],
+    "files-renamed": () =>
+        [_("Files and folders that were saved under another name: %s."), "count"],
     "no-proxy": () => [_("There is no proxy clip for %s."), "file"],
     "no-proxies": () => [_("This footage has no proxy clips. Save the originals instead.")],
     "roll-unreadable": () => [_("Roll %s cannot be read completely."), "roll"],
-    "roll-incomplete": () => [_("Roll %s is incomplete. Look for a later roll of its card, or back up the card again."), "roll"],
-    "not-uploaded": () => [_("Some footage has not reached the keepers. Ask the crew to send the waiting data.")],
-    "roll-salvaged": () => [_("Roll %s is damaged beyond repair, but could still be read. Save the whole roll now, and back up that folder."), "roll"],
-    "roll-same-name": () => [_("Roll %s has the same name, and may have more files of this card."), "roll"],
-    "roll-misread": () => [_("A roll differs from its card. Use a later roll of that card, or back it up with another reader.")],
-    "good-roll-used": () => [_("Roll %s differs from its card, so %s is used instead."), "roll", "name"],
-    "roll-given-up": () => [_("A roll was given up as lost. If you have its card, back it up again.")],
-    "roll-untrusted": () => [_("A roll was written with a revoked or unknown key. It is untrusted unless the administrator accepts it.")],
-    "untrusted-rolls-skipped": () => [_("Rolls that were skipped, because their key is revoked or unknown: %s. The administrator decides about them."), "count"],
+    "roll-incomplete": () =>
+        [_("Roll %s is incomplete. Look for a later roll of its card, or back up the card again."), "roll"],
+    "not-uploaded": () =>
+        [_("Some footage has not reached the keepers. Ask the crew to send the waiting data.")],
+    "roll-salvaged": () =>
+        [_("Roll %s is damaged beyond repair, but could still be read. Save the whole roll now, and back up that folder."), "roll"],
+    "roll-same-name": () =>
+        [_("Roll %s has the same name, and may have more files of this card."), "roll"],
+    "roll-misread": () =>
+        [_("A roll differs from its card. Use a later roll of that card, or back it up with another reader.")],
+    "good-roll-used": () =>
+        [_("Roll %s differs from its card, so %s is used instead."), "roll", "name"],
+    "roll-given-up": () =>
+        [_("A roll was given up as lost. If you have its card, back it up again.")],
+    "roll-untrusted": () =>
+        [_("A roll was written with a revoked or unknown key. It is untrusted unless the administrator accepts it.")],
+    "untrusted-rolls-skipped": () =>
+        [_("Rolls that were skipped, because their key is revoked or unknown: %s. The administrator decides about them."), "count"],
     "footage-not-found": () => [_("This footage was not found at the connected keepers.")],
     "no-rolls": () => [_("No card has been backed up yet.")],
-    "cut-unusable": () => [_("No clip of this film was found in the edit file. Export the timeline as XML or EDL.")],
-    "cut-scanned": () => [_("Clips may be missed in this kind of edit file. Export the timeline as XML or EDL.")],
-    "clips-missing": () => [_("Some clips of the edit were not found. Check whether they were renamed.")],
-    "too-much-to-encrypt": () => [_("This is too much for the recipient's page. Choose fewer or smaller clips.")],
-    "parcels-folder": () => [_("Parcels cannot go onto a card, into a keeper, or beside your key. Choose an empty folder somewhere else.")],
-    "parcels-on-keeper": () => [_("The parcels go onto the disk of %s, and may leave no space for the next card."), "keeper"],
-    "parcels-beside-clips": () => [_("This disk also holds clips that are not encrypted. If it is a card, or somebody will carry it, use another disk.")],
-    "parcels-new-series": () => [_("A new series of parcels begins. Rolls that were sent before may be packed again.")],
+    "cut-unusable": () =>
+        [_("No clip of this film was found in the edit file. Export the timeline as XML or EDL.")],
+    "cut-scanned": () =>
+        [_("Clips may be missed in this kind of edit file. Export the timeline as XML or EDL.")],
+    "clips-missing": () =>
+        [_("Some clips of the edit were not found. Check whether they were renamed.")],
+    "too-much-to-encrypt": () =>
+        [_("This is too much for the recipient's page. Choose fewer or smaller clips.")],
+    "parcels-folder": () =>
+        [_("Parcels cannot go onto a card, into a keeper, or beside your key. Choose an empty folder somewhere else.")],
+    "parcels-on-keeper": () =>
+        [_("The parcels go onto the disk of %s, and may leave no space for the next card."), "keeper"],
+    "parcels-beside-clips": () =>
+        [_("This disk also holds clips that are not encrypted. If it is a card, or somebody will carry it, use another disk.")],
+    "parcels-new-series": () =>
+        [_("A new series of parcels begins. Rolls that were sent before may be packed again.")],
     "parcels-record-damaged": () => [_("The list of earlier parcels cannot be read.")],
-    "parcels-verified-again": () => [_("Everything is verified again, and earlier parcels may be needed.")],
-    "parcels-downloading": () => [_("The connected disks lack some data, so it is downloaded from %s."), "keeper"],
-    "parcels-continue": () => [_("This disk continues the courier's earlier disks, which must arrive too.")],
-    "parcel-unknown": () => [_("This computer and key made no parcel with that number. Ask the receiver for the numbers again.")],
+    "parcels-verified-again": () =>
+        [_("Everything is verified again, and earlier parcels may be needed.")],
+    "parcels-downloading": () =>
+        [_("The connected disks lack some data, so it is downloaded from %s."), "keeper"],
+    "parcels-continue": () =>
+        [_("This disk continues the courier's earlier disks, which must arrive too.")],
+    "parcel-unknown": () =>
+        [_("This computer and key made no parcel with that number. Ask the receiver for the numbers again.")],
     "small-budget": () => [_("This amount is too small for the next parcel. Choose a larger one.")],
     "not-all-packed": () => [_("Not everything could be packed.")],
-    "roll-needs-disks": () => [_("The connected disks hold too little of roll %s. Plug in the other disks, and try again."), "roll"],
-    "keepers-not-packed": () => [_("Data that only these keepers hold is not in the parcels: %s. Connect them, and try again."), "keepers"],
-    "no-packing-list": () => [_("This kit cannot put all of the footage into parcels here. A member's key can.")],
+    "roll-needs-disks": () =>
+        [_("The connected disks hold too little of roll %s. Plug in the other disks, and try again."), "roll"],
+    "keepers-not-packed": () =>
+        [_("Data that only these keepers hold is not in the parcels: %s. Connect them, and try again."), "keepers"],
+    "no-packing-list": () =>
+        [_("This kit cannot put all of the footage into parcels here. A member's key can.")],
     "roll-not-packed": () => [_("Roll %s is not packed."), "roll"],
-    "roll-skipped": () => [_("Roll %s was not completely packed here, and will now be skipped. Make sure that it has really arrived."), "roll"],
-    "roll-sent-again": () => [_("Roll %s no longer counts as arrived, because you are sending it."), "roll"],
-    "inside-parcels": () => [_("This folder is inside the parcels' folder, where others may delete it. Choose another one.")],
-    "parcels-in-archive": () => [_("%s is an archive. If it contains parcels, extract it into the same folder, and try again."), "file"],
-    "series-skipped": () => [_("Series %s is skipped: it belongs to another film, or its first parcels have not come. Keep its parcels."), "name"],
+    "roll-skipped": () =>
+        [_("Roll %s was not completely packed here, and will now be skipped. Make sure that it has really arrived."), "roll"],
+    "roll-sent-again": () =>
+        [_("Roll %s no longer counts as arrived, because you are sending it."), "roll"],
+    "inside-parcels": () =>
+        [_("This folder is inside the parcels' folder, where others may delete it. Choose another one.")],
+    "parcels-in-archive": () =>
+        [_("%s is an archive. If it contains parcels, extract it into the same folder, and try again."), "file"],
+    "series-skipped": () =>
+        [_("Series %s is skipped: it belongs to another film, or its first parcels have not come. Keep its parcels."), "name"],
     "parcel-damaged": () => [_("Parcel %s is damaged, or not fully downloaded yet."), "file"],
-    "parcel-altered": () => [_("Parcel %s was altered, or a disk of the sender is failing. Tell the sender."), "file"],
-    "received-damaged": () => [_("Data that was received earlier is lost or damaged. Check that disk, and receive the parcels again.")],
+    "parcel-altered": () =>
+        [_("Parcel %s was altered, or a disk of the sender is failing. Tell the sender."), "file"],
+    "received-damaged": () =>
+        [_("Data that was received earlier is lost or damaged. Check that disk, and receive the parcels again.")],
     "parcels-missing": () => [_("Not all parcels are here yet. Wait for them, or ask the sender.")],
-    "parcels-unverified": () => [_("Some parcels cannot be verified yet. Keep them, and ask the sender to send again with all disks plugged in.")],
+    "parcels-unverified": () =>
+        [_("Some parcels cannot be verified yet. Keep them, and ask the sender to send again with all disks plugged in.")],
     "parcels-unreadable": () => [_("Some parcels could not be read.")],
     "no-parcels": () => [_("This folder has no parcels of this film. Choose another folder.")],
     "parcels-not-received": () => [_("The footage is still in the parcels. Receive them next.")],
-    "received-is-no-keeper": () => [_("The copy from parcels can be read, but does not count as a keeper.")],
-    "received-may-help": () => [_("The copy from parcels may have the missing data. Bring each keeper up to date before you give anything up.")],
+    "received-is-no-keeper": () =>
+        [_("The copy from parcels can be read, but does not count as a keeper.")],
+    "received-may-help": () =>
+        [_("The copy from parcels may have the missing data. Bring each keeper up to date before you give anything up.")],
     "received-gone": () => [_("The disk with the copy from parcels is not connected.")],
-    "received-too-many": () => [_("There are too many folders of received parcels, so the oldest is no longer read.")],
+    "received-too-many": () =>
+        [_("There are too many folders of received parcels, so the oldest is no longer read.")],
 };

@@ -10,50 +10,83 @@ export const KEEPERS_SENTENCES: Sentences = {
     "keeper-failed": () => [_("%s has a problem."), "keeper"],
     "keeper-unreachable": () => [_("%s cannot be reached."), "keeper"],
     "keeper-refuses": () => [_("%s cannot store data."), "keeper"],
-    "keeper-spooled": () => [_("Data for %s is waiting on this computer. Send it when that keeper works again."), "keeper"],
+    "keeper-spooled": () =>
+        [_("Data for %s is waiting on this computer. Send it when that keeper works again."), "keeper"],
     "keeper-missing": () => [_("%s lacks some data. Bring it up to date under Keepers."), "keeper"],
     "keeper-damaged": () => [_("%s has damaged data. Repair it under Keepers."), "keeper"],
     "keeper-worn-out": () => [_("%s damages data again and again. Replace it."), "keeper"],
     "keeper-not-repaired": () => [_("%s could not be repaired."), "keeper"],
-    "keeper-not-writable": () => [_("%s needs repair, but this key may not write there. Ask the administrator."), "keeper"],
-    "keeper-unverified": () => [_("The copy at %s is not fully verified. A member can verify it under Keepers."), "keeper"],
-    "keeper-cached": () => [_("The copy at %s is not proved: it may have been read from memory instead of the disk."), "keeper"],
+    "keeper-not-writable": () =>
+        [_("%s needs repair, but this key may not write there. Ask the administrator."), "keeper"],
+    "keeper-unverified": () =>
+        [_("The copy at %s is not fully verified. A member can verify it under Keepers."), "keeper"],
+    "keeper-cached": () =>
+        [_("The copy at %s is not proved: it may have been read from memory instead of the disk."), "keeper"],
     "copy-cached": () => [_("This computer cannot prove that the data has reached the disk.")],
-    "copy-differs": () => [_("The stored data differs from what was written. The disk may be failing.")],
+    "copy-differs": () =>
+        [_("The stored data differs from what was written. The disk may be failing.")],
     "keeper-stalled": () => [_("No data is reaching %s. Safelight is still trying."), "keeper"],
-    "keeper-login-failed": () => [_("The credentials for %s do not work. Get new ones from its operator or the administrator."), "keeper"],
-    "credentials-unchanged": () => [_("The new credentials for %s failed the test. Nothing was changed."), "keeper"],
-    "credentials-shared": () => [_("Everybody has the same account at %s. Whoever takes a computer on set may be able to delete the data there."), "keeper"],
-    "keeper-added": () => [_("The administrator added the keeper %s at %s. If you did not expect this, call the administrator first."), "keeper", "address"],
-    "keeper-moved": () => [_("The administrator changed %s to %s. If you did not expect this, call the administrator first."), "keeper", "address"],
-    "keepers-changed": () => [_("Keepers were added or moved. If you expected this, try again. If not, call the administrator.")],
-    "keeper-unused": () => [_("This key does not use the keeper %s. Tell the administrator."), "keeper"],
-    "keepers-unused": () => [_("An added keeper is untrusted or conflicts with another, and is not used. Call the administrator.")],
-    "keeper-address-differs": () => [_("Other computers may look for %s in another folder than this one does."), "keeper"],
-    "keeper-files-moved": () => [_("%s has moved or unexpected files. Do not delete them: they may hold footage."), "keeper"],
-    "keeper-not-downloaded": () => [_("Files of %s are not fully downloaded. Make the sync program download the whole folder."), "keeper"],
-    "keeper-duplicated": () => [_("Two folders are copies of the same keeper. Unplug one of them.")],
-    "keeper-still-answers": () => [_("%s is marked as lost, but it is connected. Check that you chose the right keeper."), "keeper"],
-    "lost-keeper-needed": () => [_("Some data is only at a keeper that is marked as lost. Leave it connected, and bring the other keepers up to date.")],
-    "keeper-away-at-revocation": () => [_("%s is not connected. Rolls by %s that only this keeper has will be untrusted."), "keeper", "name"],
-    "wrong-keeper-folder": () => [_("This folder does not have that keeper's data. Choose another disk.")],
+    "keeper-login-failed": () =>
+        [_("The credentials for %s do not work. Get new ones from its operator or the administrator."), "keeper"],
+    "credentials-unchanged": () =>
+        [_("The new credentials for %s failed the test. Nothing was changed."), "keeper"],
+    "credentials-shared": () =>
+        [_("Everybody has the same account at %s. Whoever takes a computer on set may be able to delete the data there."), "keeper"],
+    "keeper-added": () =>
+        [_("The administrator added the keeper %s at %s. If you did not expect this, call the administrator first."), "keeper", "address"],
+    "keeper-moved": () =>
+        [_("The administrator changed %s to %s. If you did not expect this, call the administrator first."), "keeper", "address"],
+    "keepers-changed": () =>
+        [_("Keepers were added or moved. If you expected this, try again. If not, call the administrator.")],
+    "keeper-unused": () =>
+        [_("This key does not use the keeper %s. Tell the administrator."), "keeper"],
+    "keepers-unused": () =>
+        [_("An added keeper is untrusted or conflicts with another, and is not used. Call the administrator.")],
+    "keeper-address-differs": () =>
+        [_("Other computers may look for %s in another folder than this one does."), "keeper"],
+    "keeper-files-moved": () =>
+        [_("%s has moved or unexpected files. Do not delete them: they may hold footage."), "keeper"],
+    "keeper-not-downloaded": () =>
+        [_("Files of %s are not fully downloaded. Make the sync program download the whole folder."), "keeper"],
+    "keeper-duplicated": () =>
+        [_("Two folders are copies of the same keeper. Unplug one of them.")],
+    "keeper-still-answers": () =>
+        [_("%s is marked as lost, but it is connected. Check that you chose the right keeper."), "keeper"],
+    "lost-keeper-needed": () =>
+        [_("Some data is only at a keeper that is marked as lost. Leave it connected, and bring the other keepers up to date.")],
+    "keeper-away-at-revocation": () =>
+        [_("%s is not connected. Rolls by %s that only this keeper has will be untrusted."), "keeper", "name"],
+    "wrong-keeper-folder": () =>
+        [_("This folder does not have that keeper's data. Choose another disk.")],
     "place-taken": () => [_("This place already holds a keeper or your key. Choose another disk.")],
     "too-few-keepers": () => [_("Too few keepers remain. Add a keeper first.")],
-    "no-keeper-reachable": () => [_("No keeper is reachable. Plug in their disks, or check the network.")],
-    "too-few-reachable": () => [_("Too few keepers are reachable. Plug in their disks, or check the network.")],
+    "no-keeper-reachable": () =>
+        [_("No keeper is reachable. Plug in their disks, or check the network.")],
+    "too-few-reachable": () =>
+        [_("Too few keepers are reachable. Plug in their disks, or check the network.")],
     "connect-keepers": () => [_("Connect these keepers, and try again: %s."), "keepers"],
-    "news-may-be-missing": () => [_("Some keepers did not answer, so recent rolls or the loss of a key may be unknown here.")],
+    "news-may-be-missing": () =>
+        [_("Some keepers did not answer, so recent rolls or the loss of a key may be unknown here.")],
     "unreachable": () => [_("The keeper is not connected.")],
     "no-connection": () => [_("The connection to the server failed. Check the network.")],
     "server-untrusted": () => [_("The server's identity cannot be confirmed. Ask its operator.")],
-    "data-waiting": () => [_("Some data is still waiting on this computer. Connect the keepers, and send the waiting data.")],
-    "spool-in-memory": () => [_("Data that waits for a keeper is lost when this computer is switched off. Send the waiting data first.")],
-    "cannot-rebuild": () => [_("The connected keepers have too little intact data. Connect the others, and keep the card if you have it.")],
-    "copy-forged": () => [_("The keepers disagree, so a copy may be forged. Delete nothing, and tell the production team.")],
+    "data-waiting": () =>
+        [_("Some data is still waiting on this computer. Connect the keepers, and send the waiting data.")],
+    "spool-in-memory": () =>
+        [_("Data that waits for a keeper is lost when this computer is switched off. Send the waiting data first.")],
+    "cannot-rebuild": () =>
+        [_("The connected keepers have too little intact data. Connect the others, and keep the card if you have it.")],
+    "copy-forged": () =>
+        [_("The keepers disagree, so a copy may be forged. Delete nothing, and tell the production team.")],
     "health-not-good": () => [_("Some stored data is still unverified, at risk or damaged.")],
-    "not-beyond-repair": () => [_("Nothing was given up, because a repair may still work. Connect all keepers, and repair.")],
-    "journal-incomplete": () => [_("The connected keepers lack part of the film's journal. Connect all keepers, and repair.")],
-    "journal-untrusted": () => [_("The film's journal has untrusted entries. Somebody may have misused a key. Tell the administrator.")],
-    "journal-too-large": () => [_("The film's journal is too large to check completely. Tell the administrator.")],
-    "keepers-linkable": () => [_("Each keeper holds a whole encrypted copy. Whoever compares two of them can tell that they belong together.")],
+    "not-beyond-repair": () =>
+        [_("Nothing was given up, because a repair may still work. Connect all keepers, and repair.")],
+    "journal-incomplete": () =>
+        [_("The connected keepers lack part of the film's journal. Connect all keepers, and repair.")],
+    "journal-untrusted": () =>
+        [_("The film's journal has untrusted entries. Somebody may have misused a key. Tell the administrator.")],
+    "journal-too-large": () =>
+        [_("The film's journal is too large to check completely. Tell the administrator.")],
+    "keepers-linkable": () =>
+        [_("Each keeper holds a whole encrypted copy. Whoever compares two of them can tell that they belong together.")],
 };

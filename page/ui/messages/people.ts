@@ -10,88 +10,147 @@ export const PEOPLE_SENTENCES: Sentences = {
     "wrong-passphrase": () => [_("This passphrase is wrong. Try again.")],
     "passphrase-needed": () => [_("Type the passphrase.")],
     "passphrase-too-long": () => [_("The text is too long. Shorten it.")],
-    "passphrase-weak": () => [_("A thief could guess this passphrase. Six random words are better.")],
-    "key-revoked": () => [_("This key is revoked, so nobody trusts what it writes. Ask the administrator for a new kit or invitation.")],
-    "key-in-memory": () => [_("The only key to this film is lost when this computer is switched off. Copy it to a USB stick before you format any card.")],
-    "key-gone": () => [_("The key's disk was unplugged or changed during the backup. Plug it in, and back up the card again.")],
-    "key-not-found": () => [_("The key was not found. Plug in its USB stick, or choose another key.")],
-    "key-damaged": () => [_("A file of this key is damaged. Use another copy of the key, or your recovery phrase.")],
+    "passphrase-weak": () =>
+        [_("A thief could guess this passphrase. Six random words are better.")],
+    "key-revoked": () =>
+        [_("This key is revoked, so nobody trusts what it writes. Ask the administrator for a new kit or invitation.")],
+    "key-in-memory": () =>
+        [_("The only key to this film is lost when this computer is switched off. Copy it to a USB stick before you format any card.")],
+    "key-gone": () =>
+        [_("The key's disk was unplugged or changed during the backup. Plug it in, and back up the card again.")],
+    "key-not-found": () =>
+        [_("The key was not found. Plug in its USB stick, or choose another key.")],
+    "key-damaged": () =>
+        [_("A file of this key is damaged. Use another copy of the key, or your recovery phrase.")],
     "key-not-updated": () => [_("Safelight could not save its latest records beside your key.")],
-    "key-records-damaged": () => [_("Earlier results that were saved beside your key cannot be read. Verify the keepers again.")],
-    "only-key": () => [_("Whoever has this key and its passphrase can read the whole film. Keep it away from the set.")],
+    "key-records-damaged": () =>
+        [_("Earlier results that were saved beside your key cannot be read. Verify the keepers again.")],
+    "only-key": () =>
+        [_("Whoever has this key and its passphrase can read the whole film. Keep it away from the set.")],
     "administrator-needed": () => [_("Only the administrator's key can do this.")],
     "member-needed": () => [_("This key cannot do this. Use a member's key.")],
     "trustee-needed": () => [_("Only a current trustee can do this.")],
     "no-trustees": () => [_("This film has no trustees.")],
-    "locker-locked": () => [_("This locker is locked for your key. Ask the trustees or the administrator for access.")],
-    "locker-exposed": () => [_("This footage goes to a locker whose key may be stolen. For the next cards, get a new kit from the administrator.")],
-    "revoked-key-reads": () => [_("The revoked key of %s can still read its lockers. If somebody else may have it, the administrator opens “Lost or taken?”."), "name"],
+    "locker-locked": () =>
+        [_("This locker is locked for your key. Ask the trustees or the administrator for access.")],
+    "locker-exposed": () =>
+        [_("This footage goes to a locker whose key may be stolen. For the next cards, get a new kit from the administrator.")],
+    "revoked-key-reads": () =>
+        [_("The revoked key of %s can still read its lockers. If somebody else may have it, the administrator opens “Lost or taken?”."), "name"],
     "locker-replaced": () => [_("Newer rolls of the locker %s are in %s."), "locker", "name"],
-    "locker-not-writable": () => [_("Only the key that created this locker can write to it. Use a kit that was made with that key.")],
-    "grant-failed": () => [_("Access to the locker %s did not take effect. The administrator can give it again."), "locker"],
+    "locker-not-writable": () =>
+        [_("Only the key that created this locker can write to it. Use a kit that was made with that key.")],
+    "grant-failed": () =>
+        [_("Access to the locker %s did not take effect. The administrator can give it again."), "locker"],
     "lockers-not-listed": () => [_("This person has more lockers than are listed.")],
-    "too-few-accepted": () => [_("Too few trustees have accepted, so the footage might never be readable. Wait until more have accepted.")],
-    "acceptance-unknown": () => [_("Safelight cannot check that the trustees can unlock this footage. Connect all keepers.")],
-    "film-compromised": () => [_("The keys of this film cannot be relied on. Start again with new keys before the next card.")],
-    "one-trustee-blocks": () => [_("With so few trustees, one stolen key can block the withdrawal of a released film. With three of five, it takes two keys.")],
-    "bad-quorum": () => [_("At least two trustees must be needed to unlock, and at least one must be spare.")],
-    "duplicate-name": () => [_("More than one key has the name %s. One may be a stranger's. Call the person before you decide anything."), "name"],
-    "wrong-file": () => [_("This is not the kind of file that is needed here. Choose another file.")],
-    "file-damaged": () => [_("The file is damaged or incomplete. Use another copy, or ask for it again as an attachment.")],
-    "file-for-other": () => [_("This file is for another person or another film. Check the file and the key that you chose.")],
-    "file-has-several": () => [_("The file contains more than one item. Ask for each one as a separate file.")],
-    "may-be-forged": () => [_("This may be forged. Do not go on. Call the sender, and warn the others.")],
-    "sender-revoked": () => [_("This comes from a revoked key, which a thief may have. Call its owner on a number that you know.")],
-    "sender-unconfirmed": () => [_("The sender's key cannot be confirmed here. Call them, and compare the verification code.")],
-    "voted-to-replace": () => [_("You voted to replace the administrator %s. That key may be stolen. Ask the other trustees first."), "name"],
-    "candidate-revoked": () => [_("The proposed key was revoked. Approve only if its owner confirms, in a call, that nobody else has it.")],
-    "contact-revoked": () => [_("This person's key is revoked. Ask for a contact file with a new key.")],
-    "key-has-role": () => [_("This key already has a role in the film. Another role needs a new key.")],
-    "second-key": () => [_("%s has sent another key before. Call them, and ask which one is right."), "name"],
-    "not-invited": () => [_("No valid invitation for this key was found. Connect all keepers, or get a new invitation.")],
-    "inviter-replaced": () => [_("The person who invited you is no longer the administrator, but your share is valid.")],
+    "too-few-accepted": () =>
+        [_("Too few trustees have accepted, so the footage might never be readable. Wait until more have accepted.")],
+    "acceptance-unknown": () =>
+        [_("Safelight cannot check that the trustees can unlock this footage. Connect all keepers.")],
+    "film-compromised": () =>
+        [_("The keys of this film cannot be relied on. Start again with new keys before the next card.")],
+    "one-trustee-blocks": () =>
+        [_("With so few trustees, one stolen key can block the withdrawal of a released film. With three of five, it takes two keys.")],
+    "bad-quorum": () =>
+        [_("At least two trustees must be needed to unlock, and at least one must be spare.")],
+    "duplicate-name": () =>
+        [_("More than one key has the name %s. One may be a stranger's. Call the person before you decide anything."), "name"],
+    "wrong-file": () =>
+        [_("This is not the kind of file that is needed here. Choose another file.")],
+    "file-damaged": () =>
+        [_("The file is damaged or incomplete. Use another copy, or ask for it again as an attachment.")],
+    "file-for-other": () =>
+        [_("This file is for another person or another film. Check the file and the key that you chose.")],
+    "file-has-several": () =>
+        [_("The file contains more than one item. Ask for each one as a separate file.")],
+    "may-be-forged": () =>
+        [_("This may be forged. Do not go on. Call the sender, and warn the others.")],
+    "sender-revoked": () =>
+        [_("This comes from a revoked key, which a thief may have. Call its owner on a number that you know.")],
+    "sender-unconfirmed": () =>
+        [_("The sender's key cannot be confirmed here. Call them, and compare the verification code.")],
+    "voted-to-replace": () =>
+        [_("You voted to replace the administrator %s. That key may be stolen. Ask the other trustees first."), "name"],
+    "candidate-revoked": () =>
+        [_("The proposed key was revoked. Approve only if its owner confirms, in a call, that nobody else has it.")],
+    "contact-revoked": () =>
+        [_("This person's key is revoked. Ask for a contact file with a new key.")],
+    "key-has-role": () =>
+        [_("This key already has a role in the film. Another role needs a new key.")],
+    "second-key": () =>
+        [_("%s has sent another key before. Call them, and ask which one is right."), "name"],
+    "not-invited": () =>
+        [_("No valid invitation for this key was found. Connect all keepers, or get a new invitation.")],
+    "inviter-replaced": () =>
+        [_("The person who invited you is no longer the administrator, but your share is valid.")],
     "vote-needed": () => [_("Only a vote of the trustees can replace this person. Tell them now.")],
     "already-revoked": () => [_("%s is already revoked."), "name"],
     "reason-needed": () => [_("Ask the trustees, and give your reason.")],
-    "waiting-for-trustees": () => [_("Some trustees have not answered yet. Call them, and try again later.")],
-    "answer-for-other": () => [_("This answer belongs to another request. Send your request to the trustee again.")],
+    "waiting-for-trustees": () =>
+        [_("Some trustees have not answered yet. Call them, and try again later.")],
+    "answer-for-other": () =>
+        [_("This answer belongs to another request. Send your request to the trustee again.")],
     "answer-repeated": () => [_("This trustee has already approved, and counts only once.")],
-    "answer-false": () => [_("Trustee %s sent false data, which does not count. Tell the other trustees."), "name"],
+    "answer-false": () =>
+        [_("Trustee %s sent false data, which does not count. Tell the other trustees."), "name"],
     "already-approved": () => [_("You have already approved, and an approval cannot be revoked.")],
     "request-outdated": () => [_("This request is out of date. A new one is needed.")],
     "request-unusable": () => [_("A request cannot be answered.")],
     "motion-outdated": () => [_("This motion is out of date. It must be proposed again.")],
-    "motion-omits-candidate": () => [_("You voted for %s as administrator, but this motion leaves them out. Go on only if the other trustees will not vote for that person."), "name"],
-    "motions-conflict": () => [_("Some trustees are handing over to other people than this motion names. Speak with all of them before you approve.")],
-    "old-share-erased": () => [_("The trustees were replaced, and your share was erased here. Delete every copy of your key and invitation: old shares can still unlock the film.")],
-    "old-share-remains": () => [_("Your old share can still be recovered from this key. Delete the key when no other film needs it.")],
-    "phrase-holds-share": () => [_("Your recovery phrase may rebuild your share. Guard it, and destroy it when you are no longer a trustee.")],
+    "motion-omits-candidate": () =>
+        [_("You voted for %s as administrator, but this motion leaves them out. Go on only if the other trustees will not vote for that person."), "name"],
+    "motions-conflict": () =>
+        [_("Some trustees are handing over to other people than this motion names. Speak with all of them before you approve.")],
+    "old-share-erased": () =>
+        [_("The trustees were replaced, and your share was erased here. Delete every copy of your key and invitation: old shares can still unlock the film.")],
+    "old-share-remains": () =>
+        [_("Your old share can still be recovered from this key. Delete the key when no other film needs it.")],
+    "phrase-holds-share": () =>
+        [_("Your recovery phrase may rebuild your share. Guard it, and destroy it when you are no longer a trustee.")],
     "phrase-word-wrong": () => [_("Check word %s of the recovery phrase."), "word"],
-    "phrase-wrong": () => [_("This is not the right recovery phrase. Check all 24 words and their order.")],
-    "no-recovery-record": () => [_("This disk has no recovery record for this phrase. Check the phrase, or choose another keeper.")],
-    "recovery-too-large": () => [_("The recovery phrase alone cannot restore the key of this film. Keep a copy of the key.")],
-    "journal-copy-damaged": () => [_("Your copy of the journal is damaged. Ask for a new journal file.")],
-    "journal-file-outdated": () => [_("The journal file is incomplete or out of date. Ask for a new one, made with all keepers connected.")],
-    "only-saved-here": () => [_("This is saved only here. The others learn of it when you send them a file.")],
+    "phrase-wrong": () =>
+        [_("This is not the right recovery phrase. Check all 24 words and their order.")],
+    "no-recovery-record": () =>
+        [_("This disk has no recovery record for this phrase. Check the phrase, or choose another keeper.")],
+    "recovery-too-large": () =>
+        [_("The recovery phrase alone cannot restore the key of this film. Keep a copy of the key.")],
+    "journal-copy-damaged": () =>
+        [_("Your copy of the journal is damaged. Ask for a new journal file.")],
+    "journal-file-outdated": () =>
+        [_("The journal file is incomplete or out of date. Ask for a new one, made with all keepers connected.")],
+    "only-saved-here": () =>
+        [_("This is saved only here. The others learn of it when you send them a file.")],
     "nothing-to-send": () => [_("There is nothing to send now.")],
     "mail-too-large": () => [_("The file may be too large for e-mail.")],
-    "signers-doubtful": () => [_("The signers file is missing or may be false. Call the administrator before you sign anything.")],
+    "signers-doubtful": () =>
+        [_("The signers file is missing or may be false. Call the administrator before you sign anything.")],
     "too-early-to-sign": () => [_("The conditions for your approval are not known to be met yet.")],
-    "objected-before": () => [_("You once objected to withdrawing this film, so your signature would not count.")],
-    "days-not-counted": () => [_("Some days without a check-in could not be counted, so you must wait longer before you sign.")],
-    "code-differs": () => [_("This is not the right verification code. Have it read to you again.")],
+    "objected-before": () =>
+        [_("You once objected to withdrawing this film, so your signature would not count.")],
+    "days-not-counted": () =>
+        [_("Some days without a check-in could not be counted, so you must wait longer before you sign.")],
+    "code-differs": () =>
+        [_("This is not the right verification code. Have it read to you again.")],
     "setup-not-ready": () => [_("The setup is not finished. Continue with its checklist.")],
-    "old-film-kept": () => [_("The earlier production is kept, and old kits still write to it. Give every crew a new kit.")],
+    "old-film-kept": () =>
+        [_("The earlier production is kept, and old kits still write to it. Give every crew a new kit.")],
     "kit-still-works": () => [_("The kit of %s still works until you revoke it."), "name"],
-    "trustee-not-accepted": () => [_("%s has not accepted, and the invitation cannot be sent again."), "name"],
-    "first-key-unconfirmed": () => [_("The first key of %s was never confirmed. If it was a stranger's, change the keepers' credentials."), "name"],
+    "trustee-not-accepted": () =>
+        [_("%s has not accepted, and the invitation cannot be sent again."), "name"],
+    "first-key-unconfirmed": () =>
+        [_("The first key of %s was never confirmed. If it was a stranger's, change the keepers' credentials."), "name"],
     "change-revokes": () => [_("Revokes the key of %s."), "name"],
     "change-trusts-roll": () => [_("Trusts a roll by the revoked key %s."), "name"],
     "change-adds-kit": () => [_("Adds the kit %s."), "name"],
     "change-adds-member": () => [_("Adds the member %s."), "name"],
     "change-adds-keeper": () => [_("Adds the keeper %s."), "keeper"],
     "change-moves-keeper": () => [_("Changes the address of the keeper %s."), "keeper"],
-    "change-accepts-withdrawal": () => [_("Accepts a withdrawal of consent by a revoked or unknown key.")],
-    "change-rejects": () => [_("Rejects rolls or withdrawals of consent by a revoked or unknown key.")],
+    "change-accepts-withdrawal": () =>
+        [_("Accepts a withdrawal of consent by a revoked or unknown key.")],
+    "change-rejects": () =>
+        [_("Rejects rolls or withdrawals of consent by a revoked or unknown key.")],
     "change-adds-locker": () => [_("Creates a locker.")],
+    "locker-may-stay-locked": () => [_("It may never be possible to unlock this locker.")],
+    "testimony-shares-locker": () =>
+        [_("Everybody who can unlock %s, even an editor, can read the testimony."), "locker"],
 };

@@ -10,30 +10,49 @@ export const SYSTEM_SENTENCES: Sentences = {
     "disk-full": () => [_("The disk is full. Free some space, or use another disk.")],
     "disk-gone": () => [_("The disk is not connected. Plug it in.")],
     "not-found": () => [_("A file or folder was not found. Check that its disk is plugged in.")],
-    "read-only": () => [_("The disk is write-protected. Check its lock switch, or use another disk.")],
-    "no-permission": () => [_("This computer does not allow access to the folder. Allow it, or choose another folder.")],
+    "read-only": () =>
+        [_("The disk is write-protected. Check its lock switch, or use another disk.")],
+    "no-permission": () =>
+        [_("This computer does not allow access to the folder. Allow it, or choose another folder.")],
     "io-error": () => [_("The disk reported an error. Check its cable, and plug it in again.")],
-    "no-hard-links": () => [_("This computer cannot store files safely on this disk. Use another disk or computer.")],
-    "disk-ntfs": () => [_("This disk uses NTFS, which can break if it is unplugged during a write. A disk with exFAT is safer.")],
-    "disk-driver": () => [_("This computer's driver for the disk is unreliable. Use another disk or computer.")],
-    "disk-not-open": () => [_("The disk is plugged in, but not open. Open it in the file manager.")],
-    "folder-in-memory": () => [_("This folder is in memory, and is lost when the computer is switched off. Use a disk.")],
-    "folder-in-cloud": () => [_("A cloud service syncs this folder, so others may read or delete it. Use a USB disk.")],
-    "folder-not-empty": () => [_("This folder is already in use. Choose an empty folder, or another disk.")],
-    "file-exists": () => [_("%s already exists, and is not overwritten. Move it away, or choose another place."), "file"],
+    "no-hard-links": () =>
+        [_("This computer cannot store files safely on this disk. Use another disk or computer.")],
+    "disk-ntfs": () =>
+        [_("This disk uses NTFS, which can break if it is unplugged during a write. A disk with exFAT is safer.")],
+    "disk-driver": () =>
+        [_("This computer's driver for the disk is unreliable. Use another disk or computer.")],
+    "disk-not-open": () =>
+        [_("The disk is plugged in, but not open. Open it in the file manager.")],
+    "folder-in-memory": () =>
+        [_("This folder is in memory, and is lost when the computer is switched off. Use a disk.")],
+    "folder-in-cloud": () =>
+        [_("A cloud service syncs this folder, so others may read or delete it. Use a USB disk.")],
+    "folder-not-empty": () =>
+        [_("This folder is already in use. Choose an empty folder, or another disk.")],
+    "file-exists": () =>
+        [_("%s already exists, and is not overwritten. Move it away, or choose another place."), "file"],
     "file-in-use": () => [_("Another program is using the files. Close it, and try again.")],
     "busy": () => [_("Safelight is already working on this. Try again when it has finished.")],
-    "out-of-memory": () => [_("There is too little free memory. Close other programs, and try again.")],
-    "swap-unencrypted": () => [_("This computer may leave keys or footage from its memory on its disk. Turn on disk encryption.")],
-    "no-helper": () => [_("A part of Safelight is missing or does not start. Install Safelight again.")],
-    "no-sandbox": () => [_("This system lacks a protection that Safelight uses. A newer Linux has it.")],
+    "out-of-memory": () =>
+        [_("There is too little free memory. Close other programs, and try again.")],
+    "swap-unencrypted": () =>
+        [_("This computer may leave keys or footage from its memory on its disk. Turn on disk encryption.")],
+    "no-helper": () =>
+        [_("A part of Safelight is missing or does not start. Install Safelight again.")],
+    "no-sandbox": () =>
+        [_("This system lacks a protection that Safelight uses. A newer Linux has it.")],
     "newer-version": () => [_("This needs a newer version of Safelight.")],
-    "no-fuse": () => [_("This computer cannot play clips directly. Save the roll to a disk, and play it from there.")],
-    "bad-name": () => [_("Type a short name of letters and digits, without symbols such as / = , ~")],
+    "no-fuse": () =>
+        [_("This computer cannot play clips directly. Save the roll to a disk, and play it from there.")],
+    "bad-name": () =>
+        [_("Type a short name of letters and digits, without symbols such as / = , ~")],
     "text-too-long": () => [_("The text is too long. Shorten it.")],
-    "name-taken": () => [_("The name %s, or a very similar one, is already in use. Choose another name."), "name"],
+    "name-taken": () =>
+        [_("The name %s, or a very similar one, is already in use. Choose another name."), "name"],
     "limit-reached": () => [_("The limit is reached, so no more can be added.")],
     "disk-test-failed": () => [_("The disk did not pass the test. Try another disk or reader.")],
-    "disk-test-unknown": () => [_("The test could not be completed. Plug in the disk, and test it again.")],
+    "disk-test-unknown": () =>
+        [_("The test could not be completed. Plug in the disk, and test it again.")],
     "test-folder-left": () => [_("You can delete the test folder %s from the disk."), "file"],
+    "empty": () => [_("The file or text is empty.")],
 };

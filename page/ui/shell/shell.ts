@@ -75,7 +75,7 @@ function drawFrame() {
     const atStart = stage.name === "start";
     document.body.className = atStart ? "shell at-start" : "shell";
     patchChildren(part("side"), make("aside", {}, atStart ? hero() : sideBar()));
-    return !world.ended && [host.banner(), backupBanner(), newsBanner()];
+    return !world.ended && [host.banner(), backupBanner(), !atStart && newsBanner()];
 }
 
 export function startShell(implementation: Host) {

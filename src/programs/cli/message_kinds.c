@@ -77,11 +77,11 @@ static struct sl_cli_message find_in_tables(struct sl_view text)
     static const struct sl_cli_message_pattern *const tables[] = {
         sl_cli_message_patterns_backup,  sl_cli_message_patterns_footage,
         sl_cli_message_patterns_keepers, sl_cli_message_patterns_people,
-        sl_cli_message_patterns_system,
+        sl_cli_message_patterns_system,  NULL,
     };
     struct match best = { .first_value_len = SIZE_MAX }, match;
 
-    for (size_t i = 0; i < sizeof tables / sizeof *tables; i++)
+    for (size_t i = 0; tables[i] != NULL; i++)
         for (const struct sl_cli_message_pattern *row = tables[i]; row->kind != NULL; row++)
             if (match_pattern(row, text, &match) && is_better_match(&match, &best))
                 best = match;

@@ -18,7 +18,6 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_backup[] = {
       "footage can still be recovered from this card, because overwriting it" },
     { "card-half-cleared", "the card has no clips left" },
     { "card-half-cleared", "footage can still be recovered from the card of roll '{}'" },
-    { "card-changed", "the card changed during the offload" },
     { "card-changed", "'{}' changed while the card was being read" },
     { "card-changed", "this is another card, or the card was changed after it was copied" },
     { "card-changed", "this is not the card that was read" },
@@ -54,7 +53,7 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_backup[] = {
     { "card-file-unreadable", "'{file}' could be read only once" },
     { "card-file-unreadable", "'{file}' is stored, but {} of it could not be read" },
     { "card-file-forbidden", "cannot read '{file}' on the card: permission denied" },
-    { "card-file-forbidden", "cannot read '{file}'{} on the card" },
+    { "card-file-forbidden", "cannot read '{file}'{} on the card: permission denied" },
     { "try-another-reader", "another card reader may be able to read the card" },
     { "file-left-out", "'{file}' was left out" },
     { "more", "{#count} more items were left out of the offload" },
@@ -209,5 +208,6 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_backup[] = {
     { "card-not-cleared", "the card is safe to format only if what you declared" },
     { "card-not-cleared", "the keepers were asked again" },
     { "card-not-cleared", "overwriting the card was not confirmed" },
+    { "card-written-to", "the card changed during the offload" },
     { NULL, NULL },
 };

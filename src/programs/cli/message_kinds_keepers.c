@@ -186,6 +186,7 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_keepers[] = {
     { "copy-forged", "not copied: {}, because the keepers disagree about the content" },
     { "copy-forged", "a keeper's shard is wrong" },
     { "copy-forged", "the keepers disagree about roll {}, so its parcels may hold a forged shard" },
+    { "health-not-good", "health: " },
     { "health-not-good", "the production's health is not good" },
     { "not-beyond-repair", "roll '{}' was not given up as lost" },
     { "not-beyond-repair", "no journal entries were given up" },

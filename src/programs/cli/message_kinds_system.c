@@ -102,5 +102,6 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_system[] = {
     { "disk-test-unknown", "the USB stick was not seen to be pulled out" },
     { "disk-test-unknown", "the USB stick was not found again" },
     { "test-folder-left", "the test folder '{file}' may still be on '{}'" },
+    { "empty", "'{}' is empty" },
     { NULL, NULL },
 };
