@@ -452,8 +452,7 @@ def main() -> int:
                 person.shown("start")
                 film = Film(top / "film")
                 steps: dict[str, Callable[[], Iterator[str]]] = {
-                    "opens_a_locker": lambda: opens_a_locker(person, film),
-                }
+                    "opens_a_locker": lambda: opens_a_locker(person, film)}
                 if way == "chromium":
                     steps |= {
                         "numbers_are_those_of_the_program":
