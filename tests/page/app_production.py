@@ -34,7 +34,8 @@ class World:
         for name in (*KEEPERS, "out"):
             (top / name).mkdir(parents=True)
         self.native("init", production, "--no-passphrase", "--need", "2", "--locker", locker,
-                    *(f"--keeper={name}={top / name}" + (f",device={name}" if declares_disks else "")
+                    *(f"--keeper={name}={top / name}" +
+                      (f",device={name}" if declares_disks else "")
                       for name in KEEPERS))
 
     def native(self, *args: str | pathlib.Path, codes: Sequence[int] = (0,)) -> Any:

@@ -17,6 +17,10 @@ from laptop import SAFELIGHT, Laptop, run_cases
 from window import Window, axe_finds_nothing_on_any_screen
 from window import every_screen_fits_and_speaks_every_language
 
+# The page sees every job as still running.
+HOLD_ANSWERS = """window.realPost = host.post; void (host.post = async (route, ...more) =>
+    route === "/answer" ? { status: 202, text: "" } : realPost(route, ...more))"""
+
 
 def servers_are_added_to_a_production(laptop: Laptop) -> None:
     """SFTP with a wrong password and then two keys, and an invitation in a saved mail."""
@@ -47,7 +51,11 @@ def servers_are_added_to_a_production(laptop: Laptop) -> None:
         window.answer("server-name", keeper="Oslo", country="France")
         window.reads("Another keeper already has this name.")
         window.look("server-name")
+        window.run(HOLD_ANSWERS)
         window.answer("server-name", keeper="box")
+        window.at("server-filling")
+        window.look("server-filling")
+        window.run("void (host.post = realPost)")
         window.reads("Everything in France", "#at-server-added")
         assert [raid["keepers"] for raid in laptop.say("", "status")["raids"]
                 if raid["name"] == "France"] == [["Paris", "Lyon", "box"]]

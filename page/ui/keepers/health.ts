@@ -55,7 +55,8 @@ export function healthAdvice(health: Health): Content {
     return {
         "none": health.level === "disputed" &&
             _("Keep every keeper as it is. Do not change or delete its files."),
-        "repair": health.unreachable.length > 0 ? _("Connect the keepers that you have, and verify them.")
+        "repair": health.unreachable.length > 0
+            ? _("Connect the keepers that you have, and verify them.")
             : _("Safelight reads every copy, and rebuilds what is damaged or missing."),
         "send": _("On the laptop that backed up this roll, send the waiting data."),
         "reconnect": say(_("Connect the keeper %s. If it is gone for ever, replace it."), keeper),
