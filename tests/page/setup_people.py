@@ -91,7 +91,7 @@ class Editor(User):
         """Unlocks the film, and saves its roll on EDIT."""
         self.drop_answers(answers)
         self.user.has("[data-does=clip]")
-        self.user.click("save")
+        self.user.click("save-roll-A001")
         self.user.click("disk-EDIT")
         self.user.has("[data-save=saved]")
 

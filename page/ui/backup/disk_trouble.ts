@@ -33,7 +33,7 @@ export function diskWarnings(disks: Disk[]) {
             _("Use a disk formatted as exFAT, and remove the package exfat-fuse.")],
         "read-only": [_("The disk is read-only."), remedyFor({ kind: "read-only", text: "" })],
     };
-    return disks.filter((disk) => disk.warning_kind).map((disk) => make("div warning", {},
+    return disks.filter((disk) => disk.warning_kind).map((disk) => warning(
         make("b", {}, named(disk.name)), APART,
         known[disk.warning_kind ?? ""]?.join(" ") || details([disk.warning])));
 }

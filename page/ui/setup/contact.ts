@@ -52,7 +52,7 @@ async function messageCard(setup: Setup, to: Addressee): Promise<StepCard> {
     const sent = () => changeSetup(setup, "setup-sent", { who: bytesOf(to.name) });
     return (done) => [
         soft(_("Safelight sends nothing itself. Use your messenger or your mail.")),
-        make("textarea message", { id: "message", readonly: "", rows: 6, lang: to.language,
+        make("textarea", { id: "message", readonly: "", rows: 6, lang: to.language,
             dir: ["fa", "ar"].includes(to.language) ? "rtl" : "ltr", "aria-label": _("Message") },
         made.message),
         to.send === "app" && !blob && big(say(_("Attach the file of this page: %s."), file)),
