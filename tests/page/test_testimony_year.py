@@ -116,8 +116,8 @@ def in_june_two_trustees_open_hers_alone(year: Year) -> Iterator[str]:
     """She was on television."""
     year.it_is(6)
     year.add("ed", year.write("denial.txt", DENIAL), year.film("television.mp4", "smptebars"))
-    hers = re.findall(r"by 'mina'.*?open\s+(text-\w+)", year.says("ed", "record", "list").stderr,
-                      re.S)
+    hers = re.findall(r"by 'mina'.*?unlock\s+(text-\w+)",
+                      year.says("ed", "record", "list").stderr, re.S)
     year.opens(hers[0], "bo", "cy")
     texts = year.texts("ed")
     for text in (FREELY["mina"], DENIAL):
