@@ -10,7 +10,7 @@ import { actions, back, button } from "../ui/core/controls";
 import { host } from "../ui/core/host";
 import { answerOf, begin, ending } from "../ui/core/jobs";
 import { type Key, readers, writers } from "../ui/core/keys";
-import { details, problemOf } from "../ui/core/messages";
+import { messageList, problemOf } from "../ui/core/messages";
 import { big, heading, pageHead, small, tile, warning } from "../ui/core/parts";
 import { type Back, BACK, moment, question, within } from "../ui/core/screen";
 import { session } from "../ui/core/session";
@@ -46,9 +46,9 @@ function hasNotesLocker(key: Key) {
 
 function testimonyLinks(page?: WrittenPage) {
     return page ? [pageLinks(page, "tell.html"),
-        page.locker && small(_("Encrypted for:"), " ", named(page.locker)), page.doubt && [
+        page.locker && small(_("Encrypted for:"), " ", named(page.locker)), page.doubt_message && [
             warning(_("Give this page to nobody until the trustees have accepted.")),
-            details([page.doubt])]]
+            messageList([page.doubt_message])]]
         : big(_("This key has no locker called notes. Testimony needs a locker of its own."), " ",
             _("Otherwise all who can unlock the footage, even the editor, could read testimony."),
             " ", _("Ask a friend abroad to set up a locker for testimony and send you its page."));

@@ -181,7 +181,7 @@ export interface Seizure extends Answer, OldKits {
 export interface EarlierChange {
     claimed: number;
     unseen: boolean;
-    said: string;
+    said_messages: Message[];
 }
 
 export interface RestoredFilm {
@@ -207,7 +207,7 @@ export interface PeopleAnswers extends
     Record<"try-seized" | "seized", Seizure>,
     Record<"try-settle" | "settle", { runs: EarlierChange[], ended: number }>,
     Record<"take-share" | "verify-share", { number: number }>,
-    Record<PageJob, { digits: string, locker?: string, doubt?: string }>,
+    Record<PageJob, { digits: string, locker?: string, doubt_message?: Message }>,
     Record<KitJob | "revoke-person" | "revoke-kit" | "grant" | "acceptance-file" | "way-back" |
         "mail-reply" | "mail-forget", Answer> {
     "people": { people?: ListedPerson[] };

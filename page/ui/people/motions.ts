@@ -8,7 +8,7 @@ import { _ } from "../../common/language";
 import { back, button, form, submit } from "../core/controls";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
-import { details, messageList } from "../core/messages";
+import { messageList } from "../core/messages";
 import { big, heading, pageHead, sixNumbers, small, soft, warning } from "../core/parts";
 import { type Back, moment, question } from "../core/screen";
 import { listed, say } from "../core/text";
@@ -67,7 +67,7 @@ export function motionEffects(line: Motion) {
 
 function motionState(line: Motion) {
     return [make("h2", { id: "progress", "data-next": line.next }, motionProgress(line)),
-        line.why_not_message ? messageList([line.why_not_message]) : details([line.why_not]),
+        messageList([line.why_not_message]),
         line.revoked && !line.holds &&
             warning(_("The key that proposed this motion has been revoked.")),
         line.said_yes && big(_("You voted for this motion."))];

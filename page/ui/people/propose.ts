@@ -10,7 +10,7 @@ import { type Answer } from "../core/answers";
 import { actions, back, button, field, form, submit, typed } from "../core/controls";
 import { type JobFields, run } from "../core/jobs";
 import { type Key } from "../core/keys";
-import { details } from "../core/messages";
+import { messageList } from "../core/messages";
 import { big, heading, pageHead, sixNumbers, warning, wrong } from "../core/parts";
 import { bytesOf } from "../core/paths";
 import { type Back, BACK, draw, moment, question, type View } from "../core/screen";
@@ -198,7 +198,7 @@ export async function invitePerson(team: Team, file?: Blob) {
 
 function earlierChange(one: EarlierChange) {
     return make("li", {}, make("b", {}, named(dateOf(one.claimed))), " ",
-        one.unseen && _("Nobody else had seen this yet."), details([one.said.trim()]));
+        one.unseen && _("Nobody else had seen this yet."), messageList(one.said_messages));
 }
 
 function askUndo(runs: EarlierChange[], tried: Answer) {

@@ -9,7 +9,7 @@ import { actions, back, button, form, submit } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
-import { details } from "../core/messages";
+import { messageList } from "../core/messages";
 import { big, heading, pageHead, small, soft, warning } from "../core/parts";
 import { type Back, BACK, question } from "../core/screen";
 import { plain, say } from "../core/text";
@@ -117,7 +117,8 @@ export async function answerText(known: TextToSign, { key, state }: Team) {
                 // Without `would_sign`, the id is also a motion's, and a yes would be a vote.
                 tried.would_sign ? !line.said_yes && signingForm(line, anyway, done)
                     : tried.exit !== 0 ? [failureBox(tried), refusal(line, done)]
-                        : [big(_("This text cannot be signed.")), details([line.why_not])],
+                        : [big(_("This text cannot be signed.")),
+                            messageList([line.why_not_message])],
                 back(done)])]);
         if (job !== "watched")
             return job === BACK ? undefined : giveAnswer(job, id, key, tried);
