@@ -60,8 +60,10 @@ bool sl_requester_is_member(const struct sl_journal *j, const struct sl_vault *v
 {
     alias[0] = '\0';
     if (j == NULL) {
+        if (!sl_constant_time_equal(r->requester, v->admin, sizeof r->requester))
+            return false;
         (void)snprintf(alias, SL_ALIAS_MAX + 1, "%s", _("maker"));
-        return sl_constant_time_equal(r->requester, v->admin, sizeof r->requester);
+        return true;
     }
     enum sl_role role = sl_journal_role_of(j, r->requester, alias);
     return (role == SL_ROLE_ADMIN || role == SL_ROLE_MEMBER) &&
