@@ -144,7 +144,7 @@ def a_new_trustee_who_joined_early_takes_over_her_share(film: Film) -> None:
     film.user.has("[data-source=mail]")
     copy, = film.stick("dee").rglob("mail.age")
     copy.write_bytes(copy.read_bytes()[:-1])
-    steps.refresh()
+    steps.desk("place-people")
     steps.click("journal-damaged", "forget", "journal-damaged")
     film.open_journal(film.top / "new", film.run("ed", "mail", "make", "--out=new"))
     steps.desk("motion-" + order)
