@@ -264,5 +264,5 @@ if __name__ == "__main__":
         every_screen_fits_and_speaks_every_language,
         axe_finds_nothing_on_any_screen
     ], short=[
-        trustees_and_an_editor_get_from_nothing_to_a_card, three_trustees_take_forty_clicks,
+        three_trustees_take_forty_clicks,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

@@ -88,12 +88,13 @@ async function backUpKey(key: Key, { spare, kitStick, created }: Prepared): Prom
         if (way === "paper") {
             if (await writePhrase(key))
                 return copies;
-        } else if (way.path === kitStick?.path) {
+            continue;
+        }
+        if (way.path === kitStick?.path)
             await tell("kit-stick-refused", () => [heading(_("The key has no copy yet")),
                 big(_("That USB stick is for the kit, which stays with you. Choose another one."))]);
-        } else if (await writeKeyCopy(key, way)) {
+        else if (await writeKeyCopy(key, way))
             return [way];
-        }
     }
 }
 
