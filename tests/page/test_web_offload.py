@@ -207,6 +207,7 @@ def a_disk_that_stores_nothing_is_not_out_of_reach(laptop: Laptop) -> None:
     window.click(GO)
     window.reads("Cannot store footage: red, blue.", ".verdict")
     assert "write-protect" in window.text("#tasks") and "reach" not in window.text("#top")
+    assert "Read-only file system" in window.run("part('top').textContent")
     window.look("read-only")
     for name in ("RED", "BLUE"):
         laptop.pull(name)

@@ -13,8 +13,9 @@ import { type Key, offloadLockers } from "../core/keys";
 import { heading, pageHead, pill, stepBar } from "../core/parts";
 import { bytesOf, nameOf, pathOf } from "../core/paths";
 import { alias, amount, facts, listed, named, plain, say } from "../core/text";
+import { warningNotes } from "../core/warnings";
 import { type Disk, type Run } from "../core/world";
-import { guidedRun, redCards, rollOf, stepOf, verdictOf } from "./cards";
+import { guidedRun, isGuided, redCards, rollOf, stepOf, verdictOf } from "./cards";
 
 export function cardPicture(label = "") {
     return make("span card-picture", { "aria-hidden": "true" },
@@ -94,4 +95,9 @@ export function beginOffload(job: "offload" | "guided-offload", disk: string, to
 export function emptyReader(title: Content, ...content: Content[]) {
     return make("section card stack reader", { id: "at-card" }, cardPicture(),
         heading(title, true), content);
+}
+
+/** Every read before the unplugging may come from a cache, which is why the steps exist. */
+export function runWarnings(one: Run) {
+    return isGuided(one) ? warningNotes(one, "keeper-cached") : warningNotes(one);
 }

@@ -11,9 +11,8 @@ import { pill, small, soft, tile, warning } from "../core/parts";
 import { poll } from "../core/poll";
 import { isSlow, timeLeft } from "../core/progress";
 import { amount, named, percent, say } from "../core/text";
-import { warningNotes } from "../core/warnings";
 import { type Run } from "../core/world";
-import { cardPicture, redCardsStripe, runningHead } from "./card_parts";
+import { cardPicture, redCardsStripe, runningHead, runWarnings } from "./card_parts";
 import { isGuided, notesOf, rollOf, stepOf } from "./cards";
 import { keeperBars } from "./keeper_rows";
 
@@ -70,5 +69,5 @@ export function copyingView(one: Run) {
             make("b", {}, !stalled && timeLeft(at) && [_("Time left:"), timeLeft(at)]),
             all > 0 && small(say(_("%s of %s"), amount(share * all), amount(all)))),
         rows.length > 0 && [wires(rows.length), make("div col", {}, rows)]),
-    warningNotes(one)];
+    runWarnings(one)];
 }

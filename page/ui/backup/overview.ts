@@ -66,7 +66,7 @@ export function keeperShelf() {
                     ? pill(_("Connected"), "check") : pill(_("Not connected"), "alert", "warn"))))),
         world.choosesDisks && status.keepers.some((to) => to.away && !to.lost && !to.far) &&
             actions(button("more-disks", _("Choose another disk"), () => go(chooseDisks), "link")),
-        warningNotes(status, "keeper-unreachable", "keeper-missing", "no-keeper-reachable")]);
+        warningNotes(status, "keeper-unreachable", "no-keeper-reachable")]);
 }
 
 export function unfinishedNote() {

@@ -9,10 +9,9 @@ import { host } from "../core/host";
 import { big, heading, small, soft, wrong } from "../core/parts";
 import { draw } from "../core/screen";
 import { amount, facts, listed, say } from "../core/text";
-import { warningNotes } from "../core/warnings";
 import { type Run, world } from "../core/world";
 import { type Step, type StepReply } from "./answers";
-import { runningHead } from "./card_parts";
+import { runningHead, runWarnings } from "./card_parts";
 import { notesOf, stepOf } from "./cards";
 import { copyingView, pauseButton } from "./copying";
 import { replyToStep } from "./replies";
@@ -138,5 +137,5 @@ export function guidedView(one: Run) {
             make("progress", { "aria-hidden": "true" }))];
     return [runningHead(one, 0, replyButton(one, "back", _("Back"), "stop")),
         make("div stack", { id: "at-step-" + step.step }, currentQuestion(one, step)),
-        warningNotes(one, "keeper-unreachable", "keeper-missing")];
+        runWarnings(one)];
 }

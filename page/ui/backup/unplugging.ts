@@ -10,10 +10,9 @@ import { host } from "../core/host";
 import { progressOf } from "../core/jobs";
 import { folded, heading, pill, soft, wrong } from "../core/parts";
 import { listed, named, say } from "../core/text";
-import { warningNotes } from "../core/warnings";
 import { type Run, world } from "../core/world";
 import { type Step } from "./answers";
-import { runningHead } from "./card_parts";
+import { runningHead, runWarnings } from "./card_parts";
 import { notesOf, rollOf } from "./cards";
 import { replyButton } from "./questions";
 
@@ -105,5 +104,5 @@ export function unpluggingView(one: Run, step: Step) {
         devices(one, step), listens && waits && step.again && diskNotFound(one),
         make("div actions step-help", {}, howToEject(), listens && step.keepers.length > 0 &&
             replyButton(one, "no", _("Skip these keepers: they will not count"), "no", "link"))),
-    warningNotes(one)];
+    runWarnings(one)];
 }

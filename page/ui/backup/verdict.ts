@@ -12,7 +12,6 @@ import { hasKind, messageList, problemOf } from "../core/messages";
 import { listPanel, pageHead, row, tile } from "../core/parts";
 import { draw, go, within } from "../core/screen";
 import { APART, named, say } from "../core/text";
-import { warningNotes } from "../core/warnings";
 import { type Run } from "../core/world";
 import { sendAbroad } from "../parcels/send";
 import { copyKey } from "../setup/finish";
@@ -20,7 +19,7 @@ import { goTo } from "../shell/places";
 import { adviceFor } from "./advice";
 import { type Verdict } from "./answers";
 import { leaveCard } from "./backup";
-import { redCardsStripe, runFacts, waitingCount } from "./card_parts";
+import { redCardsStripe, runFacts, runWarnings, waitingCount } from "./card_parts";
 import {
     colourOf, hasReason, isCurrent, isFolder, isGuided, notesOf, offloads, redCards, rollOf,
     safeLine, timeOf,
@@ -142,7 +141,7 @@ function redView(one: Run, answer: Verdict) {
                 button("other-disk", _("Add or replace a disk"), () => goTo("keepers"))),
             messagePanel("reasons", _("Why it is not safe"), answer.reason_messages?.length
                 ? messageList(answer.reason_messages) : problemOf(answer))),
-        make("div col", {}, keeperResults(one, answer), warningNotes(one), remarksPanel(answer)))];
+        make("div col", {}, keeperResults(one, answer), runWarnings(one), remarksPanel(answer)))];
 }
 
 export function verdictView(one: Run, answer: Verdict, key: Key) {
@@ -154,6 +153,6 @@ export function verdictView(one: Run, answer: Verdict, key: Key) {
     redCardsStripe(one),
     make("div stack", { id: red ? "at-not-safe" : "at-safe" }, red ? redView(one, answer)
         : [safeBox(one, answer), make("div two verdict-panels", {}, safeTasks(one, answer),
-            make("div col", {}, warningNotes(one), remarksPanel(answer),
+            make("div col", {}, runWarnings(one), remarksPanel(answer),
                 keeperResults(one, answer)))])];
 }
