@@ -1,0 +1,66 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Takes the pictures of the window for the README and the manual, with the sample clips.
+
+usage, as root: SAFELIGHT=$PWD/build/safelight SL_SOURCE=$PWD tests/page/manual_pictures.py
+"""
+import base64
+import os
+import pathlib
+import shutil
+import sys
+
+from laptop import run_cases, until
+from window import Window
+
+TOP = pathlib.Path(os.environ["SL_SOURCE"])
+CLIPS = sorted((TOP / "page/app/practice/clips").glob("*.mp4"))
+
+
+def shoot(laptop, number):
+    roll = f"A00{number}"
+    folder = laptop.card(roll, roll).parent
+    for i in range(4):
+        shutil.copy(CLIPS[(number + i) % len(CLIPS)], folder / f"{roll}C00{i + 1}_260120DB.MP4")
+    return roll
+
+
+def take(window, name, theme="light"):
+    window.run(f"document.documentElement.dataset.theme = '{theme}'")
+    (TOP / f"docs/pictures/{name}.png").write_bytes(
+        base64.b64decode(window.call("Page.captureScreenshot")["data"]))
+
+
+def pictures_are_taken(laptop):
+    keepers = [f"--keeper={name}={laptop.plug(name)},device={name}"
+               for name in ("Silver", "Black", "Blue")]
+    laptop.say("", "init", "SaltRoad", *keepers, "--need=1", "--locker=camera", "--no-passphrase")
+    laptop.say("", "home", "abroad", "--out=spare", "--new-no-passphrase")
+    for roll in (shoot(laptop, number) for number in (1, 2, 3)):
+        laptop.say("", "offload", roll, "--to=camera", f"--roll={roll}")
+    if fonts := os.environ.get("FONTCONFIG_FILE"):
+        laptop.env["FONTCONFIG_FILE"] = fonts
+    window = Window(laptop)
+    window.size(1366, 720)
+    window.call("Emulation.setScrollbarsHidden", hidden=True)
+    window.at("start")
+    take(window, "start")
+    laptop.plug("SONY", shoot(laptop, 4))
+    window.open_film()
+    window.has(".waiting [type=submit]")
+    window.has("canvas", 3)
+    take(window, "home")
+    window.click(".waiting [type=submit]")
+    window.has(".verdict")
+    take(window, "verdict")
+    window.place("keepers")
+    window.has("#keeper-tasks")
+    take(window, "keepers")
+    window.place("footage")
+    window.has("[data-does=clip] canvas", 12)
+    window.click("clip")
+    until(lambda: window.run("document.querySelector('video')?.currentTime > 2"))
+    take(window, "footage", "dark")
+
+
+sys.exit(run_cases("manual", [pictures_are_taken]))
