@@ -17,7 +17,7 @@ const IDLE_MS = 600 * 1000; // SL_WEB_ALONE_S
 
 interface ScreenLock { release(): Promise<void> }
 
-const wakeLocks: { request(kind: string): Promise<ScreenLock> } | undefined =
+const wakeLocks: { request(kind: "screen"): Promise<ScreenLock> } | undefined =
     Reflect.get(navigator, "wakeLock");
 
 export const guard = {
