@@ -28,7 +28,7 @@ import { goTo } from "../ui/shell/places";
 import { cardListing, chooseCardAgain, forgetCard, mountCard } from "./backup_card";
 import { folderChooser } from "./folder_screens";
 import { type Folder, folders } from "./folders";
-import { hostRun } from "./jobs";
+import { hostRun, post } from "./jobs";
 import { allowWriting } from "./offline";
 import { removeFolder, setFolder } from "./runner";
 
@@ -97,8 +97,9 @@ function askRoll(card: Folder, key: Key) {
         busy = to.roll !== "";
         problem = () => to.roll === "" && noAlias();
         draw();
-        const result = busy && await within(chooseCardAgain(card));
-        busy = false;
+        const result = busy && await within(chooseCardAgain(card)).finally(() => {
+            busy = false;
+        });
         if (result === "other")
             problem = () =>
                 _("That is another folder, or it cannot be read. Choose the same card.");
@@ -153,8 +154,8 @@ async function reply(one: Run, given: StepReply) {
     if (!live?.command || live.step_answered || live.step_number !== one.step_number)
         return false;
     live.step_answered = true;
-    live.command.write((typeof given === "string" ? given : "at /media/" + given.name) + "\n");
-    return true;
+    const line = typeof given === "string" ? given : "at /media/" + given.name;
+    return (await post("/write", { run: one.run }, line + "\n")).status === 200;
 }
 
 /** The page cannot see a card leave, so a verdict is current until the user leaves it. */

@@ -85,7 +85,7 @@ async function findUnlisted(handle: FileSystemDirectoryHandle, files: File[]):
 export async function chooseCardAgain(card: Folder): Promise<"same" | "other" | "cancelled"> {
     try {
         const handle = await window.showDirectoryPicker({ mode: "read" });
-        card.unlisted = await within(findUnlisted(handle, card.files ?? []));
+        Object.assign(card, { unlisted: await within(findUnlisted(handle, card.files ?? [])) });
     } catch (why) {
         return why instanceof DOMException && why.name === "AbortError" ? "cancelled" : "other";
     }

@@ -124,6 +124,11 @@ class Assistant(AppUser):
         self.desk = desk
         used = (desk.stick / "safelight-state").exists()
         self.open_film(desk.stick, [desk.places[name] for name in keepers], desk.passphrase)
+        if desk.stick in desk.places.values():  # The page has one keeper, and names the others.
+            self.click("more-disks")
+            self.at("choose-keepers")
+            self.drop_folders(*(desk.places[name] for name in keepers))
+            self.click("continue")
         self.has("#backup-keepers")
         assert (desk.stick / "safelight-state").exists() == used  # opening needs no permission
 
@@ -239,27 +244,31 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
         assert desk.restored("A001") == wanted
         assert desk.last_line("check", "A001").startswith(
             f"safe to format: camera/A001, {CONDITION}")
+        refuse_two_bad_cards(page, desk, told["number"])
 
-        card = desk.card("A002", 5000, "altered.txt")
-        write_mhl(card, "altered.txt")
-        (card / "altered.txt").write_bytes(bytes(900))
-        page.click("next-card")
-        page.reads(told["number"], "#other-cards")
-        assert "A001" not in page.text()  # P1
-        page.choose_card("A002", "A002")
-        page.start_copying()
-        told = page.result("not-safe", "refused")
-        assert told["exit"] == 7 and "lists" in told["reason_kinds"] and not page.filled(), told
-        assert desk.last_line("check", "A002").startswith("do not format")
 
-        desk.card("A003", 5000, os.fsdecode(b"DCIM/not UTF-8 \xe9.mp4"))
-        page.click("next-card")
-        page.choose_card("A003", "A003")
-        page.see("step-source", "missing-names")
-        assert "DCIM/\ufffd" in page.text("#card-names .bad")
-        page.start_copying()
-        told = page.result("not-safe", "left-out")
-        assert "left-out" in told["reason_kinds"] and "DCIM/" in page.text(), told
+def refuse_two_bad_cards(page: Assistant, desk: Desk, earlier_number: str) -> None:
+    """One differs from its checksum manifest, and one has a name that the browser cannot read."""
+    card = desk.card("A002", 5000, "altered.txt")
+    write_mhl(card, "altered.txt")
+    (card / "altered.txt").write_bytes(bytes(900))
+    page.click("next-card")
+    page.reads(earlier_number, "#other-cards")
+    assert "A001" not in page.text()  # P1
+    page.choose_card("A002", "A002")
+    page.start_copying()
+    told = page.result("not-safe", "refused")
+    assert told["exit"] == 7 and "lists" in told["reason_kinds"] and not page.filled(), told
+    assert desk.last_line("check", "A002").startswith("do not format")
+
+    desk.card("A003", 5000, os.fsdecode(b"DCIM/not UTF-8 \xe9.mp4"))
+    page.click("next-card")
+    page.choose_card("A003", "A003")
+    page.see("step-source", "missing-names")
+    assert "DCIM/\ufffd" in page.text("#card-names .bad")
+    page.start_copying()
+    told = page.result("not-safe", "left-out")
+    assert "left-out" in told["reason_kinds"] and "DCIM/" in page.text(), told
 
 
 def a_killed_tab_proves_nothing_and_the_offload_resumes(laptop: Laptop) -> None:

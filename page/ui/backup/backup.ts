@@ -141,7 +141,7 @@ export function backupBanner(): Content {
         showCard(red);
         goTo("backup");
     };
-    return !["backup", "start", "moment"].includes(stage.name) && [
+    return !["backup", "start"].includes(stage.name) && [
         red && redCardsStripe(undefined, session.key && button("open-card", _("Show"), open)),
         !session.key && offloads().filter((one) => isCurrent(one) && colourOf(one) !== "red")
             .map((one) => make("p box", {}, safeLine(one)))];
