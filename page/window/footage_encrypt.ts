@@ -58,7 +58,7 @@ export async function encryptClip(clip: StoredFile, key: Key) {
     if (await question<true | Back>("compare", (done) => [
         heading(say(_("Call %s"), recipient.name)),
         big(_("Ask them to read out the verification code of their contact file. Does it match?")),
-        sixNumbers(recipient), warningNotes(recipient),
+        sixNumbers(recipient), warningNotes(recipient, "keeper-unreachable"),
         button("yes", _("Yes, it matches"), () => done(true), "main"),
         button("no", _("No: cancel"), () => done(BACK))]) === BACK)
         return;

@@ -282,7 +282,7 @@ def a_locker_is_asked_for(laptop: Laptop) -> None:
     laptop.say("ana", "approve", request["request"], "--yes")
     window.click("again")
     window.reads("One more approval will unlock the locker.")
-    assert "ana: has approved" in window.text() and "bo: no answer yet" in window.text()
+    assert re.search(r"ana:\s+has approved\s+bo:\s+no answer yet", window.text()), window.text()
     window.look("asked")
     laptop.say("bo", "approve", request["request"], "--yes")
     window.click("again")
@@ -374,12 +374,18 @@ def a_long_roll_loads_what_is_in_view(laptop: Laptop) -> None:
     clip = shoot(laptop, "CLIP/D0000.MP4", 1, *PLAIN, "-frames:v", "1")
     for number in range(1, 1001):
         shutil.copy(clip, clip.with_name(f"D{number:04}.MP4"))
+    for name, size in (("A_4K.MP4", "3840x2160"), ("A_HD.MP4", "1920x1080")):
+        clip = shoot(laptop, "CLIP/" + name, 1, *PLAIN, "-frames:v", "1", "-s", size)
+    subprocess.run(["ffmpeg", "-v", "error", "-i", clip, "-c", "copy", "-metadata:s:v", "rotate=90",
+                    clip.with_name("A_UPRIGHT_PHONE_0001.MP4")], check=True)
     laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A002")
     window = Window(laptop)
     window.open_film()
     show_footage(window)
     window.has(".clip canvas", 20)
     window.look("library")
+    assert window.run("""[...document.querySelectorAll(".clip canvas")].every((one) =>
+        one.getContext("2d").getImageData(one.width - 3, one.height - 3, 1, 1).data[3] === 255)""")
     window.run("scrollTo(0, 1e6)")
     for name in ("D1000.MP4", "C0000.MOV"):
         window.has(tile(name) + " canvas")

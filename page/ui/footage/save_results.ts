@@ -8,14 +8,14 @@ import { type Answer } from "../core/answers";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { progressOf, resultOf } from "../core/jobs";
-import { details, failedWith, problemOf } from "../core/messages";
+import { details, failedWith, hasKind, problemOf } from "../core/messages";
 import { big, progressRow, small, soft, tile, warning } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft } from "../core/progress";
 import { moment, within } from "../core/screen";
 import { amount, listed, named, say } from "../core/text";
-import { warnedOf, warningNotes } from "../core/warnings";
+import { warnedOf, warningNotes, warningsOf } from "../core/warnings";
 import { type Run, world } from "../core/world";
 import { type AskedKeeper, type CutMedia, type Restored } from "./answers";
 import { type Library } from "./footage";
@@ -23,7 +23,7 @@ import { startedSaves, startSave } from "./save";
 
 const SAVING_JOBS = ["restore", "restore-proxies", "restore-cut", "seal"];
 /** The warnings that keeperReport() replaces. */
-export const KEEPER_AWAY = ["keeper-unreachable", "keeper-missing"];
+export const KEEPER_AWAY = ["keeper-unreachable"];
 
 /** The newest first. */
 export function shownSaves() {
@@ -93,7 +93,9 @@ export function tooFewKeepers(answer: Restored) {
 function whyNotSaved(one: Run, answer: Restored) {
     const cause = (kind: string, text: string) =>
         [make("p", { "data-cause": kind }, text), details([answer.error])];
-    const isFrom = (...kinds: string[]) => failedWith(answer, ...kinds) || warnedOf(one, ...kinds);
+    // A keeper's disk that is gone says nothing about the disk that is written.
+    const isFrom = (...kinds: string[]) => [answer.error_message, ...warningsOf(one)]
+        .some((said) => said?.values?.keeper === undefined && hasKind(said, ...kinds));
     if (one.stopped)
         return big(_("You have stopped it."));
     if (isFrom("disk-full"))
