@@ -38,7 +38,8 @@ def store_film(top: pathlib.Path, rolls: int) -> None:
     """Each clip is one frame, and the frames of a roll differ."""
     def run(command: str) -> None:
         subprocess.run([os.environ["SAFELIGHT"], "--home=stick/safelight", *command.split(),
-                        "--passphrase-file=passphrase"], cwd=top, check=True, capture_output=True)
+                        "--passphrase-file=passphrase"], cwd=top, check=True, capture_output=True,
+                       env={**os.environ, "PATH": str(top)})  # FFmpeg would store pictures.
 
     for name in *KEEPERS, "stick", "card":
         (top / name).mkdir()

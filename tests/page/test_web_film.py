@@ -14,6 +14,7 @@ import resource
 import shutil
 import subprocess
 import sys
+import unittest.mock
 from typing import Iterator
 
 from app_film import save_for_editing, search, show_footage, tile
@@ -334,7 +335,7 @@ def the_page_for_testimony_is_for_notes(laptop: Laptop) -> None:
     tab = until(lambda: [one for one in window.call("Target.getTargets")["targetInfos"]
                          if one["url"] == links[0]])[0]["targetId"]
     window.session = window.call("Target.attachToTarget", targetId=tab, flatten=True)["sessionId"]
-    window.has("#start:not([hidden])")
+    window.reads("Open the file that you received")
 
 
 def unlocking_needs_memory(laptop: Laptop) -> None:
@@ -368,8 +369,7 @@ def a_long_roll_loads_what_is_in_view(laptop: Laptop) -> None:
     """Its folder needs two requests. A report supplies what the browser cannot decode."""
     clip = shoot(laptop, "CLIP/C0000.MOV", 1, "-c:v", "prores", "-timecode", "01:02:03:04")
     laptop.found("")
-    laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A001", "--report-pictures",
-               "--report-all-clips")
+    laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A001", "--report-all-clips")
     clip.unlink()
     clip = shoot(laptop, "CLIP/D0000.MP4", 1, *PLAIN, "-frames:v", "1")
     for number in range(1, 1001):
@@ -378,7 +378,8 @@ def a_long_roll_loads_what_is_in_view(laptop: Laptop) -> None:
         clip = shoot(laptop, "CLIP/" + name, 1, *PLAIN, "-frames:v", "1", "-s", size)
     subprocess.run(["ffmpeg", "-v", "error", "-i", clip, "-c", "copy", "-metadata:s:v", "rotate=90",
                     clip.with_name("A_UPRIGHT_PHONE_0001.MP4")], check=True)
-    laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A002")
+    with unittest.mock.patch.dict(laptop.env, PATH=str(laptop.top / "bin")):  # without FFmpeg
+        laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A002")
     window = Window(laptop)
     window.open_film()
     show_footage(window)
