@@ -55,7 +55,7 @@ def a_disk_is_full_or_pulled(laptop: Laptop) -> None:
         for name in "ab":
             (laptop.top / name).rename(laptop.top / "away" / name)
         user.run("release()")
-        fails_and_resumes(user, "#lack", "mv", laptop.top / "away/a", laptop.top)
+        fails_and_resumes(user, "#away", "mv", laptop.top / "away/a", laptop.top)
         assert files_in(out / "B002") == card
 
 

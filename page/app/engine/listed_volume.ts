@@ -4,20 +4,20 @@
 // and every browser has it. The list stays in the page (runner.ts), because it may hold 250,000
 // files. volume.ts describes the methods.
 
-import { ERRNO, fail } from "./errors";
+import { ERRNO, errnoOf, fail } from "./errors";
 import { readBlob } from "./memory_volume";
 import { type PageAnswers } from "./messages";
 import { askPage } from "./page_link";
 
 /** @implements {OpenFile} */
 class ListedFile {
-    constructor(public file: File) {}
+    constructor(public file: File, private readonly volume: ListedVolume) {}
 
     /** A file on a disk that was pulled also has the size 0. Only reading it shows which it is. */
     async stat() {
         if (this.file.size === 0) {
             const reader = this.file.stream().getReader();
-            const { value } = await reader.read().catch(() => fail(ERRNO.ENOENT));
+            const { value } = await reader.read().catch(() => this.failAsMissing());
             await reader.cancel();
             if (value && value.length > 0)
                 fail(ERRNO.EIO);
@@ -29,8 +29,18 @@ class ListedFile {
         const wanted = Math.min(count, (await this.stat()).size - at);
         if (wanted <= 0)
             return new Uint8Array(0);
-        const bytes = await readBlob(this.file, at, wanted);
+        const bytes = await readBlob(this.file, at, wanted).catch((error) =>
+            errnoOf(error) === ERRNO.ENOENT ? this.failAsMissing() : fail(errnoOf(error)));
+        this.volume.firstRead ??= this.file;
         return bytes.length === wanted ? bytes : fail(ERRNO.EIO);
+    }
+
+    /** The list outlasts its disk. If another file has gone too, the disk was pulled. */
+    private async failAsMissing(): Promise<never> {
+        const other = this.volume.firstRead;
+        if (other && other.name !== this.file.name)
+            await readBlob(other, 0, 1).catch(() => fail(ERRNO.ENODEV));
+        return fail(ERRNO.ENOENT);
     }
 
     async write() { fail(ERRNO.EROFS); }
@@ -42,6 +52,7 @@ class ListedFile {
 /** @implements {Volume} */
 export class ListedVolume {
     inMemory = false;
+    firstRead?: File;
 
     constructor(public name: string) {}
 
@@ -60,7 +71,7 @@ export class ListedVolume {
             fail(ERRNO.EPERM);
         if (found === "missing" || found === "unreadable")
             fail(found === "missing" ? ERRNO.ENOENT : ERRNO.EIO);
-        return found === "folder" ? null : new ListedFile(found);
+        return found === "folder" ? null : new ListedFile(found, this);
     }
 
     async stat(names: string[]) {
