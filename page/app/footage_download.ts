@@ -44,8 +44,8 @@ async function withProgress(clip: StoredFile, work: (state: ClipFetch) => Promis
 function runOnClip(clip: StoredFile, job: "clip-piece" | "verify-pieces", fields: JobFields,
     key: Key) {
     return withProgress(clip, async (state) => {
-        state.begun = await begin(job, { what: clip.path, ...fields }, key);
-        return { ...await ending(state.begun), blob: await host.outputOf(state.begun) };
+        const begun = state.begun = await begin(job, { what: clip.path, ...fields }, key);
+        return { ...await ending(begun), blob: await host.outputOf(begun) };
     });
 }
 

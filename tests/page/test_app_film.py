@@ -17,8 +17,8 @@ import sys
 import tempfile
 
 import app
-from app_film import (H264, Production, begin_a_held_save, dismiss, files_in, open_footage, plays,
-                      result, save_for_editing, save_to, search, show_footage, tile, token)
+from app_film import (H264, HOLD, Production, begin_a_held_save, dismiss, files_in, open_footage,
+                      plays, result, save_for_editing, save_to, search, show_footage, tile, token)
 from app_screens import AppUser, run_cases
 from laptop import until
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
@@ -422,7 +422,10 @@ def a_browser_that_lacks_a_feature_says_so(user: AppUser, film: Film) -> None:
     user.click("continue")
     pieces = [out / "B4.MXF.001", out / "B4.MXF.002"]
     for number, piece in enumerate(pieces, 1):
+        user.run(f"{HOLD}({json.dumps([shard.name for shard in film.long_shards])})")
         user.click(f"piece-{number}")
+        user.at("downloading")
+        user.run("release()")
         until(piece.exists, user.text)
     user.at("pieces")
     user.choose("#pieces", pieces[:1])

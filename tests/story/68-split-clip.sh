@@ -40,8 +40,9 @@ def ask(line):
 at = 1
 for name in "camera", "A001", "CLIP", "C1.MXF":
     [at] = [one["id"] for one in ask(f"list {at} 0")["entries"] if one["name"] == name]
-for bad in "list", "list 9999 0", f"list {at} 0", "read 1 0 1", f"read {at} 0 1048577", "x 1 0":
+for bad in "list", "list 9999 0", "read 1 0 1", f"read {at} 0 1048577", "x 1 0":
     assert ask(bad)["exit"] != 0, bad
+assert ask(f"list {at} 0")["entries"] == []
 clip = open("card/CLIP/C1.MXF", "rb").read()
 for start, count in (7, 1 << 20), (len(clip) - 2, 9), (len(clip) + 1, 1):
     assert base64.b64decode(ask(f"read {at} {start} {count}")["data"]) == clip[start:start + count]
