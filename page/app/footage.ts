@@ -128,7 +128,7 @@ async function fetchForPlayer(file: StoredFile, key: Key): Promise<ClipSource> {
         copy ? { exit: 0, blob: copy } : await fetchInTurn(file, key, state);
     if (!blob || !isWanted())
         return { obstacle: "failed", answer };
-    state.address = URL.createObjectURL(blob);
+    Object.assign(state, { address: URL.createObjectURL(blob) });
     return { address: state.address, answer };
 }
 

@@ -113,10 +113,10 @@ async function readTrack(read: ReadBytes, track: Box, headers: ClipHeaders) {
         return;
     const from = chunks.type === "co64" ? Number(offsets.getBigUint64(8)) : offsets.getUint32(8);
     const { facts } = headers;
-    if (entry.type === "tmcd" && format.getUint8(40) > 0) {
+    if (entry.type === "tmcd" && format.getUint8(40) > 0)
         facts.timecode = timecodeOf((await viewOf(read, from, 4)).getUint32(0),
             format.getUint8(40), (format.getUint32(28) & 1) === 1);
-    } else if (entry.type === "rtmd") { // Sony's metadata
+    else if (entry.type === "rtmd") { // Sony's metadata
         const [hours, minutes, seconds, drops, frames] = await read(from + 13, 5);
         facts.timecode ??=
             twoDigits(hours, minutes, seconds) + (drops ? ";" : ":") + twoDigits(frames);
@@ -124,8 +124,9 @@ async function readTrack(read: ReadBytes, track: Box, headers: ClipHeaders) {
         Object.assign(facts, { width: format.getUint16(40), height: format.getUint16(42) });
         const codec = await codecOf(read, entry), sizes = await head(tables, "stsz");
         const matrix = placement.getUint8(0) === 1 ? 52 : 40;
-        headers.frame = codec && { ...codec, from, count: sizes.getUint32(4) || sizes.getUint32(12),
+        const frame = codec && { ...codec, from, count: sizes.getUint32(4) || sizes.getUint32(12),
             rotation: Math.atan2(placement.getInt32(matrix + 4), placement.getInt32(matrix)) };
+        Object.assign(headers, { frame });
     }
 }
 

@@ -93,12 +93,13 @@ export class FootageReader {
 
     /** For a parser, whose many small reads are close to each other. */
     buffered(file: StoredFile): ReadBytes {
-        let start = 0, block = "";
+        const block = { start: 0, bytes: "" };
         return async (from, count) => {
             const end = Math.min(from + count, file.bytes);
-            if (from < start || end > start + block.length)
-                [start, block] = [from, await this.read(file, from, Math.max(count, BLOCK_BYTES))];
-            return byteArray(block.slice(from - start, end - start));
+            if (from < block.start || end > block.start + block.bytes.length)
+                Object.assign(block, { start: from,
+                    bytes: await this.read(file, from, Math.max(count, BLOCK_BYTES)) });
+            return byteArray(block.bytes.slice(from - block.start, end - block.start));
         };
     }
 
