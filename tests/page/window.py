@@ -19,7 +19,8 @@ from laptop import Laptop, Skip, until
 from screen_rules import AXED, IN_VIEW, LOOKED
 
 WATCH = """window.seen = new Set(); setInterval(() => {
-    for (const one of document.querySelectorAll("h1, .order, .verdict h2")) seen.add(one.textContent);
+    for (const one of document.querySelectorAll("h1, .order, .verdict h2"))
+        seen.add(one.textContent);
     if (document.querySelector(".safe")) seen.add("green");
 }, 100)"""
 

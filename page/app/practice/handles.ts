@@ -101,7 +101,8 @@ export function simulatedSource({ handle, file, files = [], below = "" }: Folder
     if (disk !== undefined)
         return { simulated: [disk, ...below.split("/").filter(Boolean)] };
     if (handle instanceof SimulatedHandle)
-        return handle.kind === "file" ? { file: fileAt(handle.names) } : { simulated: handle.names };
+        return handle.kind === "file" ? { file: fileAt(handle.names) }
+            : { simulated: handle.names };
     if (file && pathsOfFiles.has(file))
         return { file };
     throw new Error("practice cannot use a real folder or file");

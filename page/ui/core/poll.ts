@@ -65,8 +65,8 @@ export async function poll() {
         pause(AUTOMOUNT_MS).then(host.lookAround);
     Object.assign(world, { session: state.session, plugs: state.plugs, windows: state.windows,
         volumeChanges: state.volume_changes, guided: state.guided, noMount: state.no_mount,
-        noRemoteKeepers: state.no_remote_keepers, working: state.working, hasPractice: state.practice,
-        runs: state.runs.sort((a, b) => a.run - b.run) });
+        noRemoteKeepers: state.no_remote_keepers, working: state.working,
+        hasPractice: state.practice, runs: state.runs.sort((a, b) => a.run - b.run) });
     for (const one of world.runs)
         one.steps ??= one.step ? [answerOf<Step>(one.step)] : [];
     if (locked)
