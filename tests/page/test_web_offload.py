@@ -325,6 +325,7 @@ def a_card_is_stopped_and_pulled(laptop: Laptop) -> None:
     second = Window(laptop, *laptop.gate())
     window.run("setTimeout(() => location.reload())")
     until(lambda: "only once" in window.text() if settled(window) else False)
+    window.at("used")
     window.verb.terminate()
     second.reads("Safelight has stopped running.")
     second.look("ended")
