@@ -193,6 +193,9 @@ def trustees_approve_and_replace(laptop: Laptop) -> None:
     steps.click("confirm-seizure", "yes")  # with trustees, every locker is replaced
     window.reads("New kits write to the locker camera-2.")
     steps.click("seizure-steps", "read")
+    steps.desk("locker-camera-2")
+    steps.answer("ask", reason="the new cards")
+    steps.click("asked")
     propose_two_trustees(laptop, window, steps)
 
 
