@@ -16,10 +16,10 @@ that a_card__is_safe_on_two_disks offload A001 A001
 that health__names_the_missing_disk health_is good none
 that "  in_its_line" grep -q "\"says\":\"health: good[^\"]*keeper 'k3' is unreachable" status.json
 in_norway() { abroad --json keeper list | grep -q '"country":"Norway"'; }
-that country__is_recorded_for_a_missing_disk abroad keeper country k3 Norway
+that country__is_recorded_for_a_missing_disk abroad keeper move k3 --country Norway
 that "  and_listed" in_norway
-exits 2 country__cannot_add_another_label abroad keeper country k3 Norway,device=other
-that country__is_removed abroad keeper country k3
+exits 2 country__cannot_add_another_label abroad keeper move k3 --country Norway,device=other
+that country__is_removed abroad keeper move k3 --country=-
 exits 1 "  and_no_longer_listed" in_norway
 plug 3 && unplug 2
 exits 7 repair__waits_without_a_spare_copy abroad repair
@@ -30,6 +30,17 @@ that a_member__offloads_with_a_disk_away abroad offload A002 --to camera --roll 
 plug 2 && unplug 3
 that repair__sends_the_spool_first leaves 0 abroad repair
 that "  and_says_so" heard "were sent"
+
+mv keepers/1 keepers/moved
+that a_keeper__moves abroad keeper move k1 "$PWD/keepers/moved"
+that "  and_gets_a_country" abroad keeper move k1 --country Norway
+reports_a_move() { abroad status 2>&1 | grep -q "the administrator says"; }
+exits 1 country__is_not_reported_as_the_administrators_change reports_a_move
+mv keepers/2 keepers/private
+that a_private_path__is_chosen abroad keeper choose k2 "$PWD/keepers/private"
+that "  and_gets_a_country" abroad keeper move k2 --country Norway
+that "  and_a_kit_is_made" leaves 0 abroad kit camera --out country.kit --new-no-passphrase
+that country__does_not_pass_on_the_private_path heard "'k2' is passed on with its recorded address"
 
 that the_story__has_any_1_of_2 start 2 1
 unplug 2

@@ -42,7 +42,7 @@ export function recordPlaces(key: Key) {
             return;
         for (const [i, keeper] of keepers.entries())
             if (countries[i] !== keeper.country && !await runKeeperChange("keeper-country",
-                { keeper: pathOf(keeper, "name"), country: bytesOf(countries[i]) }, key))
+                { keeper: pathOf(keeper, "name"), country: bytesOf(countries[i] || "-") }, key))
                 return;
     });
 }

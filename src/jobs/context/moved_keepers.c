@@ -144,6 +144,31 @@ sl_rc sl_moved_keeper_reject_shared_folder(struct sl *sl, const struct sl_vault 
 
 /* ---- Adopting a moved keeper's new address ---- */
 
+void sl_moved_keeper_remove_label(char *labels, const char *name)
+{
+    char value[SL_KEEPER_LABELS_MAX + 1], label[SL_KEEPER_LABELS_MAX + 16];
+
+    sl_keeper_get_label(labels, name, value, sizeof value);
+    (void)snprintf(label, sizeof label, "%s=%s", name, value);
+    char *start = value[0] != '\0' ? strstr(labels, label) : NULL;
+    if (start == NULL)
+        return;
+    const char *end = start + strlen(label);
+    if (start > labels)
+        start--;
+    else if (*end == ',')
+        end++;
+    memmove(start, end, strlen(end) + 1);
+}
+
+/* Each home may record its own country for a keeper, so another country is not a move. */
+static bool has_same_address(struct sl_keeper_info a, struct sl_keeper_info b)
+{
+    sl_moved_keeper_remove_label(a.labels, "country");
+    sl_moved_keeper_remove_label(b.labels, "country");
+    return strcmp(a.url, b.url) == 0 && strcmp(a.labels, b.labels) == 0;
+}
+
 static void set_keeper_address(struct sl_keeper_info *k, const struct sl_keeper_info *to)
 {
     memcpy(k->url, to->url, sizeof k->url);
@@ -257,8 +282,7 @@ void sl_moved_keepers_adopt_or_report(struct sl *sl, struct sl_production *prod,
         struct sl_keeper_info to;
         char name[MOVE_RECORD_NAME_SIZE];
         const struct sl_journal_entry *move = sl_moved_keeper_latest_entry(j, &k->id, &to);
-        if ((prod->moves_tried >> i & 1) != 0 || move == NULL ||
-            (strcmp(to.url, k->url) == 0 && strcmp(to.labels, k->labels) == 0))
+        if ((prod->moves_tried >> i & 1) != 0 || move == NULL || has_same_address(to, *k))
             continue;
         const bool is_server = sl_moved_keeper_is_server_or_unc_path(to.url);
         if (is_server && !include_servers)

@@ -40,6 +40,9 @@ sl_rc sl_moved_keeper_reject_shared_folder(struct sl *sl, const struct sl_vault 
 sl_rc sl_moved_keeper_save_address(struct sl_production *prod, size_t keeper_index,
                                    struct sl_err *err);
 
+/* Removes the label `name` from a keeper's labels, if they have it. */
+void sl_moved_keeper_remove_label(char *labels, const char *name);
+
 /* Tries the new address of each moved keeper that is unreachable at its old one, or reports the
  * move. A server is tried only if an earlier command reported it, and is ignored without
  * `include_servers`. If the keeper answers there, the address is adopted and saved in the home, and

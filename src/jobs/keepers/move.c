@@ -3,7 +3,7 @@
  * `safelight keeper move`: changes a keeper's address. The steps are ordered so that an
  * interruption loses nothing and the same command resumes: check that it answers there, write a
  * MOVED entry to the journal, and save it in the administrator's home. The command also changes a
- * keeper's credentials, which each home must do for itself. `keeper country` changes only a label.
+ * keeper's credentials, which each home must do for itself. --country changes only a label.
  */
 #include <safelight/country.h>
 #include <stdio.h>
@@ -22,23 +22,6 @@
 
 /* ---- Parsing the keeper's new address and credentials ---- */
 
-static void remove_label(char *labels, const char *name)
-{
-    char value[SL_KEEPER_LABELS_MAX + 1], label[SL_KEEPER_LABELS_MAX + 16];
-
-    sl_keeper_get_label(labels, name, value, sizeof value);
-    (void)snprintf(label, sizeof label, "%s=%s", name, value);
-    char *start = value[0] != '\0' ? strstr(labels, label) : NULL;
-    if (start == NULL)
-        return;
-    const char *end = start + strlen(label);
-    if (start > labels)
-        start--;
-    else if (*end == ',')
-        end++;
-    memmove(start, end, strlen(end) + 1);
-}
-
 /* A renamed SFTP server keeps its pinned host key. A different server has its own key, which comes
  * from the user's known SSH hosts or from a label. */
 static sl_rc pin_host_key(struct sl *sl, const struct sl_home_at *at, struct sl_vault *v,
@@ -49,7 +32,7 @@ static sl_rc pin_host_key(struct sl *sl, const struct sl_home_at *at, struct sl_
     struct sl_err cause = { 0 };
 
     if (!labels_given)
-        remove_label(k->labels, "host-key");
+        sl_moved_keeper_remove_label(k->labels, "host-key");
     sl_rc rc = sl_credentials_pin_host_key(sl, at, v, keeper_index, &cause);
     sl_keeper_get_label(original.labels, "host-key", old_key, sizeof old_key);
     sl_keeper_get_label(k->labels, "host-key", new_key, sizeof new_key);
@@ -282,11 +265,11 @@ sl_rc sl_keeper_move_one(struct sl *sl, const struct sl_keeper_move *job, struct
                               : change_credentials(sl, job, &prod, keeper_index, err);
 }
 
-/* ---- Running `keeper country` ---- */
+/* ---- Running `keeper move --country` ---- */
 
 static sl_rc set_country_label(struct sl_keeper_info *k, const char *country, struct sl_err *err)
 {
-    remove_label(k->labels, "country");
+    sl_moved_keeper_remove_label(k->labels, "country");
     if (country[0] == '\0')
         return SL_OK;
     const size_t used = strlen(k->labels), capacity = sizeof k->labels - used;

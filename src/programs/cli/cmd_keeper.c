@@ -7,6 +7,7 @@
 #include <safelight/fill.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/message.h"
 #include "cli/cmd.h"
@@ -19,9 +20,9 @@ const char *sl_cmd_keeper_help(void)
              "usage: safelight keeper add NAME=PLACE[,LABEL=...] [--access FILE] [--dry-run]\n"
              "       safelight keeper move NAME PLACE[,LABEL=...] [--access FILE]\n"
              "       safelight keeper move NAME --access FILE\n"
+             "       safelight keeper move NAME --country TEXT\n"
              "       safelight keeper fill NAME [--quick] [--dry-run]\n"
              "       safelight keeper lost NAME\n"
-             "       safelight keeper country NAME [COUNTRY]\n"
              "       safelight keeper list\n"
              "       safelight keeper test [NAME]\n"
              "       safelight keeper try ADDRESS [--access FILE]\n"
@@ -49,9 +50,6 @@ const char *sl_cmd_keeper_help(void)
              "If it is found again, it is read like any other keeper, and fill puts it back\n"
              "into use.\n"
              "\n"
-             "country records where a keeper is now, in this key folder only. The keeper need\n"
-             "not be connected. Without COUNTRY, the label is removed.\n"
-             "\n"
              "list shows each keeper and what it holds. test measures its response time and\n"
              "its write and read speeds, and shows what this machine's credentials allow\n"
              "there. It writes 4 MiB and a few bytes of test data, and removes them if it can;\n"
@@ -71,6 +69,8 @@ const char *sl_cmd_keeper_help(void)
              "even if this key folder has never heard of it.\n"
              "\n"
              "      --access FILE  the keeper's credentials, as lines of name=value\n"
+             "      --country TEXT move: only record the keeper's country, in this key folder;\n"
+             "                     the keeper need not be connected (- removes the country)\n"
              "      --kind KIND    try: sftp, webdav or s3, if the address does not show it\n"
              "      --account NAME try: the account at the server\n"
              "      --folder PATH  try: a folder or bucket to add to the address\n"
@@ -271,23 +271,13 @@ static sl_rc show_keeper_test(void *ctx, const struct sl_keeper_tested *t, struc
 
 /* ---- running the subcommands of `keeper` ---- */
 
-enum {
-    SUB_ADD,
-    SUB_FILL,
-    SUB_LIST,
-    SUB_TEST,
-    SUB_CHOOSE,
-    SUB_MOVE,
-    SUB_LOST,
-    SUB_TRY,
-    SUB_COUNTRY
-};
-static const char *const SUBCOMMANDS[] = { "add",  "fill", "list", "test",    "choose",
-                                           "move", "lost", "try",  "country", NULL };
+enum { SUB_ADD, SUB_FILL, SUB_LIST, SUB_TEST, SUB_CHOOSE, SUB_MOVE, SUB_LOST, SUB_TRY };
+static const char *const SUBCOMMANDS[] = { "add",  "fill", "list", "test", "choose",
+                                           "move", "lost", "try",  NULL };
 
 struct keeper_args {
     unsigned subcommand;
-    const char *operand, *access;
+    const char *operand, *access, *country;
     bool dry_run, quick;
 };
 
@@ -466,16 +456,23 @@ static sl_rc mark_keeper_lost(struct sl_cli *c, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc record_keeper_country(struct sl_cli *c, struct sl_err *err)
+static sl_rc record_keeper_country(struct sl_cli *c, const struct keeper_args *args,
+                                   struct sl_err *err)
 {
-    const char *operands[2] = { NULL, NULL };
+    const char *name = NULL, *country = strcmp(args->country, "-") == 0 ? "" : args->country;
 
-    SL_TRY(sl_cli_get_args(c, 1, 2, "NAME", operands, err));
-    SL_TRY(sl_keeper_set_country(c->sl, &c->at, operands[0], operands[1] != NULL ? operands[1] : "",
-                                 err));
+    SL_TRY(sl_cli_check_option_allowed(true, args->subcommand == SUB_MOVE, "--country",
+                                       SUBCOMMANDS[args->subcommand], err));
+    SL_TRY(sl_cli_check_option_allowed(args->access != NULL, false, "--access", "move --country",
+                                       err));
+    SL_TRY(sl_cli_get_args(c, 1, 1, "NAME", &name, err));
+    SL_TRY(sl_keeper_set_country(c->sl, &c->at, name, country, err));
     struct sl_json_writer *writer =
-        sl_cli_json_begin_subcommand(&c->out, "keeper", SUBCOMMANDS[SUB_COUNTRY]);
-    sl_cli_json_name(writer, "name", "name64", operands[0]);
+        sl_cli_json_begin_subcommand(&c->out, "keeper", SUBCOMMANDS[SUB_MOVE]);
+    sl_json_begin_array(writer, "kits");
+    sl_json_end(writer);
+    sl_json_begin_array(writer, "due");
+    sl_json_end(writer);
     return SL_OK;
 }
 
@@ -523,10 +520,15 @@ sl_rc sl_cmd_keeper(struct sl_cli *c, struct sl_err *err)
     struct keeper_args args = { 0 };
     struct sl_keeper_trial trial = { 0 };
     const struct sl_cli_option options[] = {
-        { "access", .text = &args.access },    { "dry-run", .flag = &args.dry_run, .letter = 'n' },
-        { "quick", .flag = &args.quick },      { "kind", .text = &trial.kind },
-        { "account", .text = &trial.account }, { "folder", .text = &trial.folder },
-        { "proxy", .text = &trial.proxy },     { 0 },
+        { "access", .text = &args.access },
+        { "dry-run", .flag = &args.dry_run, .letter = 'n' },
+        { "quick", .flag = &args.quick },
+        { "kind", .text = &trial.kind },
+        { "account", .text = &trial.account },
+        { "folder", .text = &trial.folder },
+        { "proxy", .text = &trial.proxy },
+        { "country", .text = &args.country },
+        { 0 },
     };
 
     SL_TRY(sl_cli_parse_options(c, options, err));
@@ -547,11 +549,11 @@ sl_rc sl_cmd_keeper(struct sl_cli *c, struct sl_err *err)
                                        SUBCOMMANDS[args.subcommand], err));
     SL_TRY(sl_cli_check_option_allowed(trial.proxy != NULL, args.subcommand == SUB_TRY, "--proxy",
                                        SUBCOMMANDS[args.subcommand], err));
+    if (args.country != NULL)
+        return record_keeper_country(c, &args, err);
     trial.access = args.access;
     if (args.subcommand == SUB_TRY)
         return try_keeper_address(c, &trial, err);
-    if (args.subcommand == SUB_COUNTRY)
-        return record_keeper_country(c, err);
     if (args.subcommand == SUB_LOST)
         return mark_keeper_lost(c, err);
     if (args.subcommand == SUB_CHOOSE || args.subcommand == SUB_MOVE)

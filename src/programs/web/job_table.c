@@ -105,7 +105,7 @@ static const struct web_job JOBS[] = {
     { "fill-keeper", WEB_SHARED, { "keeper", "fill", "--quick", "--", "{keeper}" } },
     { "give-up-roll", 0, { "repair", "--lost={id}" } },
     { "give-up-entries", 0, { "repair", "--lost-entries" } },
-    { "keeper-country", 0, { "keeper", "country", "--", "{keeper}", "{country?}" } },
+    { "keeper-country", 0, { "keeper", "move", "--country={country}", "--", "{keeper}" } },
     { "trust-roll", 0, { "kit", "believe", "--", "{id}" } },
     { "reject-roll", 0, { "kit", "believe", "--reject", "--", "{id}" } },
     { "lose-keeper", 0, { "keeper", "lost", "--", "{keeper}" } },
