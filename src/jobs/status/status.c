@@ -461,6 +461,12 @@ static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at,
     sl_copies_warn_if_key_in_ram(sl, prod.home, prod.vault);
     SL_TRY(status->can_read ? collect_full_status(sl, &prod, list_all, status, &rolls, err)
                             : collect_write_only_status(sl, &prod, status, err));
+    /* A replaced administrator was warned while the journal was loaded. */
+    if (rolls.journal != NULL && !status->maker &&
+        sl_production_is_own_key_revoked(prod.vault, rolls.journal))
+        sl_log(sl, SL_SAY_WARNING,
+               _("the administrator revoked the key of this key folder, so nothing that it "
+                 "writes is trusted"));
     SL_TRY(count_spooled_and_unfinished(&prod, status, err));
     if (status->waiting_objects > 0)
         sl_spool_warn_if_in_memory(prod.home, prod.vault, &prod.reporter);
