@@ -332,7 +332,8 @@ export const fileCalls: Record<string, (...values: number[]) => Promise<number |
 
     async space(fd, result) {
         const { volume } = await mounts.locate(descriptorOf(fd).path);
-        const inMemory = volume.inMemory && volume !== mounts.media;
+        // The copy of a key folder is in memory too, but its original is still on a disk.
+        const inMemory = volume === mounts.memory;
         heap.putNumbers(result, [Number(inMemory), Number(await volume.isReadOnly()),
             memoryUse.limit - memoryUse.bytes, inMemory ? memoryUse.limit : 0]);
     },
