@@ -77,6 +77,8 @@ def an_old_backup_is_repaired_behind_the_lock(top):
         page.has("#health[data-level=good]")
         assert not page.filled()
         page.look("keepers-repaired")
+        page.place("home")
+        page.reads("if each keeper has its own disk", "#risk-disk")
     restores_without(world, "b")
 
 
@@ -88,7 +90,8 @@ def a_dead_disk_is_replaced(top):
     shutil.rmtree(world.top / "c")
     with AppUser() as page:
         open_keepers(page, world, disks="ab")
-        page.reads("Connect the keeper c.", "#health")
+        page.reads("Only a dead or lost disk needs replacing.", "#health")
+        assert "switched off" not in page.text("main")  # Only a copy of the key is in memory.
         page.look("keepers-one-away")
         page.click("replace")
         page.click("dead-c")

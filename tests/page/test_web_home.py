@@ -46,11 +46,15 @@ def follow_the_advice(laptop: Laptop, need: int) -> None:
         has_risks(window, raid="lost")
         laptop.pull(name)
         window.reads(f"At {2 - DISKS.index(name)} of 3 keepers")
-    has_risks(window, raid="unknown")  # An unplugged disk may still be on the table.
+        assert not re.search("Connect the keeper|Too few", window.text())
+    has_risks(window, raid="elsewhere")  # An unplugged disk may still be on the table.
     window.look("home-disks-away")
     window.click("risk-raid")
     window.reads("which Safelight cannot check: " + ", ".join(DISKS[:count]))
     window.look("raid-disks-away")
+    window.place("keepers")
+    window.has("#health")
+    assert not re.search("Connect the keeper |Replace", window.text("#health"))
     for name in DISKS[count:]:
         laptop.pull(name)
     for name in DISKS[:count]:
@@ -128,6 +132,17 @@ def trustees_count_once_they_have_accepted(laptop: Laptop) -> None:
     window.has("[data-step=raid]")
     assert "A001" not in window.text()  # Its locker is locked.
     window.look("home-trustees")
+
+
+def a_revoked_member_is_told(laptop: Laptop) -> None:
+    three_disks(laptop, 2, "maker")
+    laptop.say("", "person", "new", "--name=ed", "--out=ed.card", "--no-passphrase")
+    laptop.say("maker", "person", "invite", "ed.card", "--out=ed.invite")
+    laptop.say("", "person", "accept", "ed.invite")
+    laptop.say("maker", "person", "revoke", "ed")
+    window = Window(laptop)
+    window.open_film()
+    window.reads("This key is revoked", "[data-step=revoked].first")
 
 
 def pack_for_a_courier(laptop: Laptop, window: Window) -> None:
@@ -241,6 +256,6 @@ if __name__ == "__main__":
     sys.exit(run_cases("web_home", [
         the_advice_saves_a_film_that_needs_two_disks, the_advice_saves_a_film_that_needs_one_disk,
         the_next_step_is_the_most_urgent, each_dangerous_raid_is_named,
-        trustees_count_once_they_have_accepted,
+        trustees_count_once_they_have_accepted, a_revoked_member_is_told,
         a_kit_sends_parcels_and_a_member_receives_them, *CHECKS,
     ], short=[the_advice_saves_a_film_that_needs_two_disks, *CHECKS]))

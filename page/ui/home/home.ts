@@ -73,7 +73,7 @@ function filmState(key: Key, status: Status) {
         listPanel(say(_("Keepers: any %s can restore the film"), status.need),
             button("all-keepers", _("See the keepers"), () => goTo("keepers"), "link"),
             keeperRows(status))),
-    warningNotes(status, "keeper-unreachable", "keeper-missing", "only-key")];
+    warningNotes(status, "keeper-unreachable", "keeper-missing", "only-key", "key-revoked")];
 }
 
 function homeView(key: Key, status?: Status) {

@@ -8,10 +8,14 @@ import { _ } from "../../common/language";
 import { button } from "../core/controls";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
+import { hasKind, messageText } from "../core/messages";
 import { soft, tile } from "../core/parts";
 import { type HealthLevel, type Status } from "../core/status";
+import { warningsOf } from "../core/warnings";
 import { world } from "../core/world";
-import { healthAdvice, healthReason, healthTitle } from "../keepers/health";
+import {
+    absentDisksText, healthAdvice, healthReason, healthTitle, lacksOnlyAbsentDisks,
+} from "../keepers/health";
 import { verifyFilm } from "../keepers/runs";
 import { PACKING_JOBS, parcelRun } from "../parcels/parts";
 import { receiveParcels } from "../parcels/receive";
@@ -64,12 +68,21 @@ function reachStep(status: Status): NextStep | false {
         return { name: "received", sign: "parcel", title: _("You have a copy from parcels"),
             text: _("One damaged file in it loses footage. Copy it to a second disk."),
             label: _("Open the footage"), act: () => goTo("footage"), other: receiveButton() };
+    if (status.exit === 0 && lacksOnlyAbsentDisks(status) &&
+        status.keepers.some((one) => !one.away && !one.far))
+        return false;
     return { name: "connect", sign: "disk", title: _("Too few keepers are connected"),
         text: _("Plug in the disks when you need the film. If you were sent parcels, receive them."),
         other: receiveButton(), ...world.choosesDisks
             ? { label: _("Choose the disks"),
                 act: () => goTo("home", () => host.chooseKeepers(true).then(goHome)) }
             : { label: _("See the keepers"), act: () => goTo("keepers") } };
+}
+
+function revokedStep(status: Status): NextStep | undefined {
+    const revoked = warningsOf(status).find((message) => hasKind(message, "key-revoked"));
+    return revoked && { name: "revoked", sign: "key", title: messageText(revoked),
+        label: _("See what to do"), act: () => goOutside(showLostOrTaken) };
 }
 
 function keyStep(status: Status): NextStep | false {
@@ -104,10 +117,10 @@ export function urgentStep(key: Key, status?: Status): NextStep | false {
     if (status?.exit !== 0)
         return parcelStep() || setupStep(key) || (status !== undefined && reachStep(status));
     if (status.requests > 0 && !status.administrator) // A trustee needs only one keeper to answer.
-        return parcelStep() || peopleStep(status);
-    return parcelStep() || reachStep(status) || healthStep(status, "damaged", "disputed") ||
-        setupStep(key, status) || keyStep(status) || healthStep(status, "weak") ||
-        peopleStep(status);
+        return parcelStep() || revokedStep(status) || peopleStep(status);
+    return parcelStep() || revokedStep(status) || reachStep(status) ||
+        healthStep(status, "damaged", "disputed") || setupStep(key, status) || keyStep(status) ||
+        (!lacksOnlyAbsentDisks(status) && healthStep(status, "weak")) || peopleStep(status);
 }
 
 /** For a Home that has neither an urgent step nor a card to offer. */
@@ -116,6 +129,9 @@ export function routineStep(status: Status): NextStep {
     if (hasRolls && raid.level === "lost")
         return { name: "raid", sign: "pin", title: _("One raid could lose the film"),
             label: _("See what to do"), act: raid.act };
+    if (lacksOnlyAbsentDisks(status))
+        return { name: "absent", sign: "pin", ...absentDisksText(), label: _("See the keepers"),
+            act: () => goTo("keepers") };
     if (hasRolls)
         return healthStep(status, "unknown") || { name: "footage", sign: "film",
             title: _("Nothing urgent is waiting"), label: _("Open the footage"),

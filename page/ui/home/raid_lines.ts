@@ -62,8 +62,8 @@ function dangerBox(raid: Raid, status: RaidFacts) {
         small(say(_("Keepers taken: %s."), listed(raid.keepers.filter((n) => !away.includes(n)))
             || digits(0)), " ",
         say(_("Keepers left: %s of %s. Needed: %s."), raid.left, all, status.need)),
-        raidAdvice(raid),
-        depends && small(say(_("These count if they are in another place and up to date, which Safelight cannot check: %s."), listed(away)))));
+        depends && make("p", {}, say(_("These count if they are in another place and up to date, which Safelight cannot check: %s."), listed(away))),
+        depends && small(_("Only if they are not:")), raidAdvice(raid)));
 }
 
 /** One box for each raid that could lose the film, and one for all the others. */

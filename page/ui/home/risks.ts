@@ -10,6 +10,8 @@ import { button } from "../core/controls";
 import { small, tile } from "../core/parts";
 import { type Raid, type Status } from "../core/status";
 import { daysAgo, say } from "../core/text";
+import { world } from "../core/world";
+import { mayBeKeptElsewhere } from "../keepers/health";
 import { verifyFilm } from "../keepers/runs";
 import { showLostOrTaken } from "../people/lost";
 import { copyKey } from "../setup/finish";
@@ -18,7 +20,8 @@ import { showRaids } from "./raid";
 import { raidName, uncountedSurvivors } from "./raid_lines";
 
 interface Risk {
-    level: "survives" | "unknown" | "lost";
+    /** "elsewhere": the film survives on a condition that only the user can check. */
+    level: "survives" | "elsewhere" | "unknown" | "lost";
     outcome: Content;
     advice: Content;
     act: () => unknown;
@@ -43,7 +46,9 @@ function diskRisk(status: Status): Risk {
         ? say(_("Verified %s"), daysAgo(health.verified_since)) : _("Verify and repair") };
     if (health.may_be_lost > 0)
         return { ...verify, ...health.level === "good" && { act: link.act }, level: "survives",
-            outcome: _("The film would survive") };
+            outcome: world.choosesDisks // A browser cannot tell whether two folders share a disk.
+                ? _("The film survives if each keeper has its own disk")
+                : _("The film would survive") };
     if (hasAbsentKeeper(status))
         return { ...link, level: "unknown", outcome: _("It depends on the absent keepers") };
     if (health.level === "unknown")
@@ -72,6 +77,10 @@ export function raidRisk(status: Status): Risk {
     const link = { advice: _("See each case"), act: () => goTo("home", showRaids) };
     const isUncertain = dangers.length > 0 ? uncountedSurvivors(dangers[0], status).length > 0
         : hasUnrestorableRoll(status) && hasAbsentKeeper(status);
+    if (isUncertain && mayBeKeptElsewhere(status) && status.only_key === "no" &&
+        (!hasUnrestorableRoll(status) || status.health?.next === "reconnect"))
+        return { ...link, level: "elsewhere",
+            outcome: _("The film survives if the absent disks are elsewhere and up to date") };
     if (isUncertain)
         return { ...link, level: "unknown", outcome: _("It depends on the absent keepers") };
     if (dangers.length > 0) {
@@ -117,7 +126,7 @@ function keyRisk(status: Status): Risk {
 
 function riskCard(name: string, sign: Icon, event: Content, risk: Risk) {
     return make("section card row risk", { id: "risk-" + name, "data-level": risk.level },
-        risk.level === "survives" ? tile(sign)
+        risk.level === "survives" ? tile(sign) : risk.level === "elsewhere" ? tile("pin")
             : tile("alert", risk.level === "lost" ? "bad" : "warn"),
         make("div grow", {}, small(event), make("h2", {}, risk.outcome),
             button("risk-" + name, risk.advice, risk.act, "link")));

@@ -4,8 +4,26 @@
 
 import { type Content } from "../../common/dom";
 import { _, calendars } from "../../common/language";
-import { type Health, type Obstacle } from "../core/status";
+import { type Health, type Obstacle, type Status } from "../core/status";
 import { say } from "../core/text";
+
+/**
+ * Whether the only absent keepers are disks for which no data waits. Home advises keeping disks in
+ * another place, so no screen may then ask to bring them back.
+ */
+export function mayBeKeptElsewhere({ keepers }: Status) {
+    const away = keepers.filter((one) => one.away && !one.lost);
+    return away.length > 0 && away.every((one) => one.kind === "folder" && one.waiting === 0);
+}
+
+export function lacksOnlyAbsentDisks(status: Status) {
+    return status.health?.next === "reconnect" && mayBeKeptElsewhere(status);
+}
+
+export function absentDisksText() {
+    return { title: _("Absent disks are not counted"),
+        text: _("A disk that you keep in another place can stay there: update and verify it there. Only a dead or lost disk needs replacing.") };
+}
 
 export function healthTitle(health: Health) {
     return health.entry ? _("A roll needs a decision") : {

@@ -15,7 +15,9 @@ import { say } from "../core/text";
 import { world } from "../core/world";
 import { showFootage } from "../footage/footage";
 import { goTo } from "../shell/places";
-import { healthAdvice, healthReason, healthTitle } from "./health";
+import {
+    absentDisksText, healthAdvice, healthReason, healthTitle, lacksOnlyAbsentDisks,
+} from "./health";
 import {
     confirmOrCancel, connectButton, otherKeyButton, runKeeperChange, stateCard, taskButton,
 } from "./parts";
@@ -102,6 +104,12 @@ export function healthCard(status: Status, health: Health, isFirst: boolean) {
     if (status.received_copy && !health.restorable && health.next !== "decide" &&
         ["weak", "damaged"].includes(health.level))
         return parcelsOnlyCard(status, health, isFirst);
+    if (lacksOnlyAbsentDisks(status)) {
+        const { title, text } = absentDisksText();
+        return stateCard({ id: "health", "data-level": health.level }, {
+            sign: ["disk", "warn"], title, text: [soft(healthReason(health)), big(text)],
+            buttons: connectButton() });
+    }
     const advice = healthAdvice(health);
     return stateCard({ id: "health", "data-level": health.level }, {
         sign: LEVEL_SIGNS[health.level], title: healthTitle(health),
