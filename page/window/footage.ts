@@ -49,9 +49,10 @@ function askDisk(request: SaveRequest) {
         heading(plainDisks().length > 0 ? say(_("Choose a disk for %s"), request.title())
             : _("Plug in a disk to save the footage on")),
         big(say(_("This needs %s of free space."), amount(request.bytes))), notEncrypted(),
-        shelfOf(plainDisks().map((one) => (one.free_bytes ?? Infinity) < request.bytes
-            ? diskPicture(one, _("too small for footage"))
-            : diskPicture(one, "", { onclick: () => done(one) }))),
+        // A disk with little space may already hold most of an interrupted save.
+        shelfOf(plainDisks().map((one) => diskPicture(one,
+            (one.free_bytes ?? Infinity) < request.bytes ? _("too small for footage") : "",
+            { onclick: () => done(one) }))),
         unmountedDisks(), back(done)]);
 }
 

@@ -252,6 +252,54 @@ def a_clip_is_found_and_a_cut_is_saved(laptop: Laptop) -> None:
     assert list(laptop.place.glob("file-*")) == []
 
 
+def a_proxy_clip_is_not_taken_for_another_clip(laptop: Laptop) -> None:
+    """Neither for its original's namesake, nor for a clip that a save of the roll would bring.
+    The damaged clips before them do not hold up their pictures."""
+    good = shoot(laptop, "DAY1/Proxy/C0001.MP4", 1, *PLAIN).read_bytes()
+    for name, content in {
+            "CARD/A/empty.MP4": b"", "CARD/A/half.MP4": good[:len(good) // 2],
+            "CARD/A/holed.MP4": good[:2000] + bytes(3000) + good[5000:],
+            "CARD/A/still.JPG": b"\xff\xd8\xff" * 99, "SMALL/Proxy/C0009.MP4": good,
+            "CARD/PRIVATE/M4ROOT/DAY1/C0001.MXF": b"one",
+            "CARD/PRIVATE/M4ROOT/DAY2/C0001.MOV": b"two"}.items():
+        (laptop.top / name).parent.mkdir(parents=True, exist_ok=True)
+        (laptop.top / name).write_bytes(content)
+    window = the_film(laptop)
+    laptop.say("", "offload", "SMALL", "--to", "camera", "--roll", "A001-proxies")
+    show_footage(window)
+    window.has(".clip[title='C0001.MXF'] canvas")
+    assert window.count("[data-does=save-roll-A001-proxies]") == 1
+    assert search(window, "C0009") == 1 and search(window, "C0001.MOV") == 1
+    window.click("clip")
+    window.has("#unplayed")
+
+
+def a_misread_copy_is_not_said_to_match_its_card(laptop: Laptop) -> None:
+    """One bit differs between an unverified offload and the next one."""
+    clip = laptop.card("CARD", "A001")
+    laptop.found("")
+    for city in ("Paris", "Oslo"):
+        (laptop.top / city).rename(laptop.top / f"{city}-away")
+    laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A001", exits=7)
+    for city in ("Paris", "Oslo"):
+        (laptop.top / f"{city}-away").rename(laptop.top / city)
+    content, times = bytearray(clip.read_bytes()), clip.stat()
+    content[5000] ^= 1
+    clip.write_bytes(content)
+    os.utime(clip, ns=(times.st_atime_ns, times.st_mtime_ns))
+    laptop.say("", "offload", "CARD", "--to", "camera", "--roll", "A001")
+    laptop.plug("EDIT")
+    window = Window(laptop)
+    window.open_film()
+    show_footage(window)
+    window.click("[data-does^=why-]")
+    window.click("save-misread")
+    window.click("disk-EDIT")
+    window.has("[data-save=saved]")
+    assert "Every byte" not in window.text()
+    window.reads("This copy differs from its card.", "[data-save]")
+
+
 def a_locker_is_asked_for(laptop: Laptop) -> None:
     """Two trustees say yes, and its rolls are there; that of a revoked kit is marked."""
     trustees = []
@@ -400,6 +448,7 @@ if __name__ == "__main__":
     sys.exit(run_cases("window", [
         a_clip_plays_and_seeks_and_stays_nowhere, a_clip_that_no_browser_plays,
         without_fuse_a_roll_is_saved_and_a_clip_sealed, a_clip_is_found_and_a_cut_is_saved,
+        a_proxy_clip_is_not_taken_for_another_clip, a_misread_copy_is_not_said_to_match_its_card,
         a_locker_is_asked_for, unlocking_needs_memory, a_long_roll_loads_what_is_in_view,
         an_empty_film_and_the_pages_for_others, the_page_for_testimony_is_for_notes,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen

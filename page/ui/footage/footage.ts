@@ -22,7 +22,7 @@ import { askToUnlock } from "./locked_locker";
 import { drawSoon, pictureState, previewsOf, showsPictures } from "./pictures";
 import { chosenPanel, playClip, type Playing, retryButtons } from "./player";
 import { failureOf, folderOf, type StoredFile } from "./reader";
-import { contentOf, type Roll, rollsOf } from "./rolls";
+import { contentOf, type Roll, type RollContent, rollsOf } from "./rolls";
 import { saveForEditing } from "./save";
 import { KEEPER_AWAY, moreKeepersButton, savesView, tooFewKeepers } from "./save_results";
 import { findSections, type Section } from "./search";
@@ -159,19 +159,31 @@ function libraryView(library: Library) {
             gridView(library, sections), !failure && moreKeepersButton(library.reload, "link")))];
 }
 
+/**
+ * Saving a roll does not save its proxy rolls. So one that has a clip without an original becomes a
+ * roll of the library, and that clip appears there.
+ */
+function separateProxyRolls({ rolls }: Library, roll: Roll, content: RollContent): RollContent {
+    const isIn = (one: Roll) => (file: StoredFile) => file.path.startsWith(one.path + "/");
+    const separate = roll.proxyRolls.filter((one) => content.clips.some(isIn(one)));
+    const stays = (file: StoredFile) => !separate.some((one) => isIn(one)(file));
+    rolls.splice(rolls.indexOf(roll) + 1, 0, ...separate);
+    return { ...content, clips: content.clips.filter(stays), others: content.others.filter(stays) };
+}
+
 /** Lists one roll after another, the chosen one first. Pictures load in between. */
 async function listRolls(library: Library, resumed?: string) {
     const { reader, rolls } = previewsOf(library.key);
     const next = () => [library.roll, ...library.rolls].find((one) => one && !isListed(one));
     for (let roll = next(); roll !== undefined; roll = next()) {
         const files: StoredFile[] = [];
-        for (const path of [roll.path, ...roll.proxyRolls])
+        for (const { path } of [roll, ...roll.proxyRolls])
             try {
                 await within(reader.filesBelow(path, files));
             } catch (error) {
                 roll.failure = failureOf(error);
             }
-        roll.content = contentOf(roll.path, files);
+        roll.content = separateProxyRolls(library, roll, contentOf(roll.path, files));
         rolls.set(roll.path, roll.content);
         library.sections = undefined;
         const clip = roll.content.clips.find((one) => one.path === resumed);

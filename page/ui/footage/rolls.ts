@@ -38,14 +38,14 @@ export interface RollContent {
 export interface Roll extends ListedRoll {
     path: string;
     name: string;
-    /** The paths of the rolls with its proxy clips. */
-    proxyRolls: string[];
+    /** The rolls with its proxy clips. */
+    proxyRolls: Roll[];
     content?: RollContent;
     /** Why some or all of its files could not be listed. */
     failure?: Answer;
 }
 
-/** The newest first. A roll of proxy clips appears by itself only without a usable original. */
+/** The newest first. A roll of proxy clips appears by itself unless its original is certain. */
 export function rollsOf(entries: ListedRoll[]): Roll[] {
     const rolls = new Map(entries.filter((one) => one.type === "roll").map((one) => {
         const path = pathOf(one, "path");
@@ -54,8 +54,8 @@ export function rollsOf(entries: ListedRoll[]): Roll[] {
     }));
     for (const roll of rolls.values()) {
         const original = rolls.get(/^(.*)-proxies(~\d+)?$/.exec(roll.path)?.[1] ?? "");
-        if (original?.readable && roll.readable) {
-            original.proxyRolls.push(roll.path);
+        if (original?.readable && roll.readable && !rolls.get(original.path + "~2")?.readable) {
+            original.proxyRolls.push(roll);
             rolls.delete(roll.path);
         }
     }
@@ -72,7 +72,10 @@ function sharedName(file: StoredFile, suffix = /$/) {
 }
 
 /** Returns a function that finds a clip's companion. Of namesakes, only a neighbour will do. */
-function companions(files: StoredFile[], suffix: RegExp) {
+function companions(files: StoredFile[], suffix: RegExp, clips: StoredFile[]) {
+    const counts = new Map<string, number>();
+    for (const name of clips.map((clip) => sharedName(clip)))
+        counts.set(name, (counts.get(name) ?? 0) + 1);
     const byName = new Map<string, StoredFile[]>();
     for (const file of files) {
         const name = sharedName(file, suffix);
@@ -81,7 +84,7 @@ function companions(files: StoredFile[], suffix: RegExp) {
     const inRoll = (file: StoredFile) => "/" + file.path.split("/").slice(2).join("/");
     return (clip: StoredFile) => {
         const found = byName.get(sharedName(clip)) ?? [];
-        return found.length === 1 ? found[0]
+        return found.length === 1 && counts.get(sharedName(clip)) === 1 ? found[0]
             : found.find((one) => inRoll(one).startsWith(folderOf(inRoll(clip)) + "/"));
     };
 }
@@ -111,9 +114,12 @@ export function contentOf(roll: string, files: StoredFile[]): RollContent {
     const all = joinSequences(
         files.filter(({ path }) => !REPORT.test(path) && !CHECKSUMS.test(path)), roll);
     const videos = all.filter((one) => one.kind === "video");
-    const proxyOf = companions(videos.filter((one) => PROXY.test(one.path)), /(S0\d|_PROXY)$/);
-    const thumbnailOf = companions(all.filter((one) => THUMBNAIL.test(one.path)), /T01$/);
-    for (const clip of videos.filter((one) => !PROXY.test(one.path)))
+    const originals = videos.filter((one) => !PROXY.test(one.path));
+    const proxyOf =
+        companions(videos.filter((one) => PROXY.test(one.path)), /(S0\d|_PROXY)$/, originals);
+    const thumbnailOf =
+        companions(all.filter((one) => THUMBNAIL.test(one.path)), /T01$/, originals);
+    for (const clip of originals)
         Object.assign(clip, { proxy: proxyOf(clip), thumbnail: thumbnailOf(clip) });
     const proxies = new Set(videos.map((one) => one.proxy));
     const isClip = (one: Clip) => one.kind !== "other" && !proxies.has(one);

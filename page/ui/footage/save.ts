@@ -54,6 +54,12 @@ export function notEncrypted() {
         _("The saved footage is not encrypted: anyone who takes that disk can watch it."));
 }
 
+/** A save from all rolls skips the lockers that the key cannot read. */
+export function lockedLockers(key?: Key) {
+    return key?.lockers.some((one) => one.state === "shut") &&
+        warning(_("Locked lockers were not searched."));
+}
+
 /** Waits until the job appears among the runs, or explains why it was refused. */
 export async function awaitStart(starting: Promise<Begun>) {
     moment();
@@ -92,6 +98,7 @@ async function saveProxies(key: Key) {
     const answer = await run("try-proxies", {}, key);
     if (answer.exit === 3)
         return question<Back>("no-proxies", (done) => [heading(_("This film has no proxy clips")),
+            lockedLockers(key),
             big(_("To save originals, click “Save the roll” beside a roll.")), back(done)]);
     if (!answer.bytes)
         return trouble(() => _("It was not saved"), answer);
@@ -116,7 +123,7 @@ async function saveCut(key: Key) {
         const file = await question<File | Back>("cut", (done) => [
             heading(_("Choose the file of your cut")),
             big(_("In your editing program, export the cut as XML or EDL. Then choose it here.")),
-            problem && whyNoCut(problem),
+            problem && [whyNoCut(problem), lockedLockers(key)],
             fileButton("cut", _("The XML or EDL file"), ([chosen]) => done(chosen)), back(done)]);
         if (file === BACK)
             return undefined;
@@ -145,7 +152,7 @@ export function fileButton(id: string, text: string, take: (files: File[]) => un
 /** The saves that take files from many rolls. */
 export async function saveForEditing(key: Key) {
     const chosen = await question<typeof saveProxies | Back>("save-for-editing", (done) => [
-        heading(_("Save for editing")),
+        heading(_("Save for editing")), lockedLockers(key),
         choice("save-proxies", "film", _("Save all proxy clips"),
             _("Small copies of all rolls, to start editing."), () => done(saveProxies)),
         choice("save-cut", "paper", _("Save the originals of a cut"),

@@ -14,20 +14,24 @@ import { nameOf, pathOf } from "../core/paths";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft } from "../core/progress";
 import { moment, within } from "../core/screen";
+import { session } from "../core/session";
 import { amount, listed, named, say } from "../core/text";
 import { warnedOf, warningNotes, warningsOf } from "../core/warnings";
 import { type Run, world } from "../core/world";
 import { type AskedKeeper, type CutMedia, type Restored } from "./answers";
 import { type Library } from "./footage";
-import { startedSaves, startSave } from "./save";
+import { lockedLockers, startedSaves, startSave } from "./save";
 
 const SAVING_JOBS = ["restore", "restore-proxies", "restore-cut", "seal"];
 /** The warnings that keeperReport() replaces. */
 export const KEEPER_AWAY = ["keeper-unreachable"];
 
-/** The newest first. */
+/** The newest first. "A001 is saved" waits for its own key: another film has an A001 too. */
 export function shownSaves() {
-    return world.runs.filter((one) => SAVING_JOBS.includes(one.errand)).reverse();
+    const succeededWithOtherKey = (one: Run) => resultOf(one)?.exit === 0 &&
+        (startedSaves().get(one.run)?.key ?? session.key)?.id !== session.key?.id;
+    return world.runs.filter((one) => SAVING_JOBS.includes(one.errand) &&
+        !succeededWithOtherKey(one)).reverse();
 }
 
 /** Only the app needs it: the window notices a disk by itself. */
@@ -131,8 +135,11 @@ function wasSaved(one: Run, answer: Restored) {
             warning(_("Some footage has no proxy clips. The warnings below name it."))),
         warnedOf(one, "restored-as") && make("div", { id: "renamed" },
             warning(_("Some files got another name on this disk. The warnings below list them."))),
-        big(lacksOnlyClips(answer) ? _("The other clips are verified, and saved here:")
-            : _("Every byte matches the original card. It is saved here:")),
+        ["restore-proxies", "restore-cut"].includes(one.errand) &&
+            lockedLockers(startedSaves().get(one.run)?.key ?? session.key),
+        warnedOf(one, "roll-misread") ? warning(_("This copy differs from its card."))
+            : big(lacksOnlyClips(answer) ? _("The other clips are verified, and saved here:")
+                : _("Every byte matches the original card. It is saved here:")),
         make("p paper", { dir: "ltr" },
             named(host.footage.shownPath(answer.dest ?? answer.out ?? ""))),
         kept > 0 && small(say(_("Files that were already there: %s."), kept))];
