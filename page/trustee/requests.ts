@@ -78,7 +78,11 @@ function statementView(request: RequestDetails) {
 function decideRequest(request: RequestDetails, position: () => Content, onCall: boolean) {
     const expires = Number(request.expires) * 1000;
     return decide("ask", ({ tick, buttons, done }) => [
-        title("key", headline(request), position()), reason(request),
+        title("key", headline(request), position()),
+        // A letter with a request hidden in it looks just like a mail that contains a request.
+        !onCall &&
+            small(make("b", {}, _("Were you asked to sign a text? Stop, and warn the others."))),
+        reason(request),
         make("small", { id: "expires" }, _("Expires"), ": ",
             expires === 0 ? _("Never") : date(new Date(expires))),
         request.later !== undefined && small(_("This locker was added after the production was set up. This page cannot check who created it.")),

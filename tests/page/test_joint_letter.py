@@ -262,6 +262,25 @@ def is_gone_once_it_is_left(person: Person, appeal: Appeal) -> Iterator[str]:
         yield "it is there again"
 
 
+def erases_an_unused_name(person: Person, _: Appeal) -> Iterator[str]:
+    """After ten minutes. The page still works, and keeps an encrypted text that is not sent yet."""
+    def sleep(minutes: int) -> None:
+        person.browser.run(f"((now) => {{ Date.now = () => now() + {minutes} * 60000; "
+                           "document.dispatchEvent(new Event('visibilitychange')); })(Date.now)")
+
+    person.go()
+    person.browser.write("#name", "Ana")
+    person.browser.write("#reach", "Bo")
+    for minutes, expected in ((8, "AnaBo"), (2, "")):
+        sleep(minutes)
+        if (found := person.read("name", "value") + person.read("reach", "value")) != expected:
+            yield f"after {minutes} more minutes: {found!r}"
+    encrypted = person.lock("Ana", "Bo")
+    sleep(10)
+    if person.read("letters", "value") != encrypted:
+        yield "the encrypted text is lost"
+
+
 def fits_phone_and_screen(person: Person, _: Appeal) -> Iterator[str]:
     """In four languages, each with the number in it; nothing is cut at the side."""
     browser, pictures = person.browser, os.environ.get("PICTURES")
@@ -400,8 +419,9 @@ WAYS: dict[str, tuple[Callable[[], Any], list[Step]]] = {
                    [gathers_the_first_names, asks_nobody]),
     "chromium": (Browser, [
         *EVERYWHERE, says_what_is_wrong_with_a_name, has_one_size_and_hands_it_on,
-        fits_phone_and_screen, would_not_be_opened_with_49, tells_the_collector_no_name,
-        is_opened_with_61, prints_nobody_with_49_left, is_checked_by_a_newsroom, asks_nobody]),
+        erases_an_unused_name, fits_phone_and_screen, would_not_be_opened_with_49,
+        tells_the_collector_no_name, is_opened_with_61, prints_nobody_with_49_left,
+        is_checked_by_a_newsroom, asks_nobody]),
 }
 
 

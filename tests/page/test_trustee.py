@@ -328,6 +328,8 @@ def signs_a_text(person: Person, film: Film) -> Iterator[str]:
     (film.top / "names.txt").write_text(f"# names: 1, promised: 50, letter: {'0' * 64}\nAna\n")
     person.open_key((film.top / "ana.key").read_text())
     person.give(film.top / "trap.txt", "ask")  # A text with a request is never offered to sign.
+    if "Were you asked to sign a text? Stop" not in person.read():
+        yield "no warning of a request that is hidden in a text"
     person.click("#again")
     for name, code in (("hidden.txt", "not-text"),
                        ("joint.txt", "other-key"), ("names.txt", "bad-list"),
