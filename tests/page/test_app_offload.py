@@ -357,6 +357,7 @@ def an_assistant_with_a_kit_needs_15_clicks(laptop: Laptop) -> None:
         assert page.result("not-safe", "full")["reason_kinds"] == ["keepers-away"]
         assert "The disk is full: blue." in page.text(".verdict") and not page.filled()
         assert "blue\nFull" in page.text("#keeper-results")
+        assert page.text().count("is full") == 1
         filler.unlink()
         page.click("again")
         page.choose_card("E002", "E002")

@@ -63,7 +63,7 @@ def two_cards_with_one_click_each(laptop: Laptop) -> None:
     window.reads("Anything shot since then is not")  # the list of cards may come a moment before
     assert window.count(".safe") == 0 and "safe to format" not in window.text()
     assert "A001" not in window.text()  # P1
-    assert window.text().count("Only if the production team confirms") == 2
+    assert window.text().count("Only if it is confirmed") == 2
     window.look("next-card")
     assert all(one.startswith(("http://127.0.0.1:", "data:")) for one in window.requests)
     window.close()
@@ -110,10 +110,11 @@ def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
     window.reads("A001: safe to format, if 5 disks are what you said", "#report-line")
     assert window.filled() == {"amber"} and "take the tape off" not in window.text()
     assert "Some keepers seem to be on one disk" in window.text("#remarks")
+    assert "production team" not in window.text()
     window.click("confirm")
     window.shows("Then take the tape off", "#tasks small")
     assert window.filled() == {"amber"} and "on 5 different disks" in window.text(".verdict")
-    assert re.search("what you said.*confirmed by the production", window.text("#report-line"))
+    assert re.search("what you said.*disks confirmed", window.text("#report-line"))
     window.click("unconfirm")
     window.shows("Leave the tape on", ".verdict")
     window.run("window.real = [...currentSession().answers][0]")
@@ -132,8 +133,8 @@ def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
                         "disk-full": "is full",
                         "card-changed": "The card was changed or removed",
                         "memory": "from the laptop's memory",
-                        "cannot-prove": "Read this number to the production",
-                        "revoked": "Ask them for a new kit", "new": "as it was said"}.items():
+                        "cannot-prove": "verified on another computer",
+                        "revoked": "You need a new kit", "new": "as it was said"}.items():
         assert words in answered(f"safe: false, exit: 7, reason_kinds: ['{kind}'], "
                                  "reason_messages: [{ text: 'as it was said' }]"), kind
     assert "a new one" in answered("safe: false, exit: 7, reason_kinds: ['waits', 'new'], "
@@ -408,7 +409,7 @@ def names_from_a_card_are_text(laptop: Laptop) -> None:
     window.click(GO)
     window.reads("A001 is safe to format", ".verdict")
     assert "<img src=x onerror=alert(1)>\\u{202e}\ufffd" in window.text()
-    assert "Encrypted for: <b>.kit" in window.text() and window.count("main img") == 0
+    assert ".kit" not in window.text() and window.count("main img") == 0  # P1
     assert "TrustedHTML" in window.run(
         "try { document.body.innerHTML = '<i>'; } catch (refused) { String(refused); }")
 
@@ -452,7 +453,7 @@ def a_revoked_key_is_told(laptop: Laptop) -> None:
     window = Window(laptop)
     window.watch()
     window.click(GO)
-    window.reads("The production team has revoked this laptop's key.")
+    window.reads("This laptop's key was revoked.")
     assert "green" not in window.seen()
 
 

@@ -113,9 +113,8 @@ function backupView(key: Key) {
     make("div stack", { id: "rest" }, one ? unfinishedNote() : keeperShelf(),
         otherCards(key, one), waitingData(key), !one && usable && keyNote(key),
         world.windows > 1 && small(_("Another window is open. Both show the same cards.")),
-        // A kit's file is often named after the film, so it appears only if there is a choice.
-        (!key.kit || key.clicked || writers().length > 1) &&
-            small(_("Encrypted for:"), " ", keyWords(key)))];
+        // A kit's file is often named after the film (P1).
+        !key.kit && small(_("Encrypted for:"), " ", keyWords(key)))];
 }
 
 export function showBackup(key: Key) {

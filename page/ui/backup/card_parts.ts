@@ -98,6 +98,6 @@ export function emptyReader(title: Content, ...content: Content[]) {
 }
 
 /** Every read before the unplugging may come from a cache, which is why the steps exist. */
-export function runWarnings(one: Run) {
-    return isGuided(one) ? warningNotes(one, "keeper-cached") : warningNotes(one);
+export function runWarnings(one: Run, ...explained: string[]) {
+    return warningNotes(one, ...explained, ...isGuided(one) ? ["keeper-cached"] : []);
 }

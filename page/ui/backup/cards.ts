@@ -96,7 +96,7 @@ class RunNotes {
     plugs = world.plugs;
     /** A reply that was clicked while the command was looking for these keepers. */
     queued?: { reply: StepReply, keepers: string };
-    /** The production team has vouched for the disks of an amber verdict. */
+    /** Somebody has vouched for the disks of an amber verdict. */
     confirmed = false;
 }
 

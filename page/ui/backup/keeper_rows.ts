@@ -17,7 +17,7 @@ import { type Verdict } from "./answers";
 import { colourOf, notesOf, verdictOf } from "./cards";
 import { remedyFor } from "./disk_trouble";
 
-const FULL = ["disk-full", "keeper-too-small"];
+export const FULL = ["disk-full", "keeper-too-small"];
 
 /** Includes the keepers that were left out, and one that stopped the run before any progress. */
 export function keepersOfRun(one: Run): KeeperProgress[] {

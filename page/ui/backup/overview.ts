@@ -28,7 +28,8 @@ import {
 import { shareDone } from "./copying";
 import { keeperBars } from "./keeper_rows";
 
-const checked = sessionState(() => ({ situation: "", status: undefined as Status | undefined }));
+const checked = sessionState(() =>
+    ({ key: undefined as Key | undefined, situation: "", status: undefined as Status | undefined }));
 
 function situationOf(key: Key) {
     return [key.id, stage.journey, world.runs.map((one) => [one.run, one.ended]),
@@ -38,6 +39,8 @@ function situationOf(key: Key) {
 /** Asks again after each run, and when a keeper's disk comes or goes. */
 export async function refreshStatus(key: Key) {
     const state = checked(), situation = situationOf(key);
+    if (state.key?.id !== key.id)
+        Object.assign(state, { key, situation: "", status: undefined });
     if (state.situation === situation || !host.isKnown() || world.runs.some((one) => !one.ended))
         return;
     state.situation = situation;
@@ -96,8 +99,8 @@ function conditionOf(one: Run, answer: Verdict) {
     if (answer.pulled_card)
         return _("This page relies on your answers. If one was not true, keep the card.");
     return notesOf(one).confirmed
-        ? _("The production team says the disks are different. The laptop cannot check.")
-        : say(_("Only if the production team confirms that these are %s different disks."),
+        ? _("You confirmed that the disks are different. The laptop cannot check.")
+        : say(_("Only if it is confirmed that these are %s different disks."),
             answer.said_disks);
 }
 

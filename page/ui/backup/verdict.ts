@@ -8,10 +8,11 @@ import { _, digits } from "../../common/language";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
-import { hasKind, messageList, problemOf } from "../core/messages";
+import { details, hasKind, type Message, messageList, problemOf } from "../core/messages";
 import { listPanel, pageHead, row, tile } from "../core/parts";
 import { draw, go, within } from "../core/screen";
 import { APART, named, say } from "../core/text";
+import { warningsOf } from "../core/warnings";
 import { type Run } from "../core/world";
 import { sendAbroad } from "../parcels/send";
 import { copyKey } from "../setup/finish";
@@ -25,7 +26,7 @@ import {
     safeLine, timeOf,
 } from "./cards";
 import { unmountedDisks } from "./disk_trouble";
-import { keeperResults, keepersOfRun, refusalOf } from "./keeper_rows";
+import { FULL, isFull, keeperResults, keepersOfRun, refusalOf } from "./keeper_rows";
 import { unfinishedCards } from "./overview";
 
 /** The screen says these in its own way. */
@@ -54,7 +55,7 @@ function moveTask({ move_disks: count }: Verdict) {
     _("One raid here would take this footage.")];
 }
 
-/** The production team settles an amber verdict: are the disks what was declared? */
+/** A kit does not know whether its user works alone, so the question names no team. */
 function confirmationTask(one: Run, answer: Verdict) {
     const notes = notesOf(one);
     const toggle = () => {
@@ -62,12 +63,12 @@ function confirmationTask(one: Run, answer: Verdict) {
         draw();
     };
     return notes.confirmed
-        ? [_("The production team confirms it"),
+        ? [_("Confirmed: the disks are different"),
             button("unconfirm", _("Withdraw the confirmation"), toggle, "link")]
-        : [say(_("Ask the production team: are these keepers on %s different disks?"),
+        : [say(_("Are these keepers on %s different disks? Only the person who set them up can confirm it."),
             answer.said_disks),
-        _("If not, keep the card. The production team must add a keeper on another disk."),
-        actions(button("confirm", _("The production team confirms it"), toggle))];
+        _("If not, keep the card. The film needs a keeper on another disk."),
+        actions(button("confirm", _("Confirmed: the disks are different"), toggle))];
 }
 
 function safeTasks(one: Run, answer: Verdict) {
@@ -75,7 +76,7 @@ function safeTasks(one: Run, answer: Verdict) {
     return tasks(declared && confirmationTask(one, answer),
         [_("Write this on the card report:"), make("span", { id: "report-line" }, safeLine(one),
             APART, named(answer.number), APART, named(timeOf(one)),
-            declared && confirmed && [APART, _("confirmed by the production team")])],
+            declared && confirmed && [APART, _("disks confirmed")])],
         !isFolder(one) && (!declared || confirmed) &&
             [say(_("Does the tape on the card say %s?"), rollOf(one)),
                 _("Then take the tape off, and format the card in the camera."), " ",
@@ -100,8 +101,8 @@ function safeBox(one: Run, answer: Verdict) {
             answer.pulled_disks ?? 0)
             : [say(_("…its keepers really are on %s different disks."), answer.said_disks), " ",
                 notesOf(one).confirmed
-                    ? _("The production team says the disks are different. The laptop cannot check.")
-                    : _("Leave the tape on until the production team confirms that the disks differ.")]);
+                    ? _("You confirmed that the disks are different. The laptop cannot check.")
+                    : _("Leave the tape on until this is confirmed.")]);
 }
 
 function cures(one: Run, key: Key) {
@@ -126,6 +127,24 @@ function remarksPanel(answer: Verdict) {
     return remarks.length > 0 && messagePanel("remarks", _("Remarks"), messageList(remarks));
 }
 
+/** Whether the message only repeats that a keeper's row says "Full". */
+function repeatsFull(one: Run, message?: Message) {
+    return isFull(message) && keepersOfRun(one).some((to) =>
+        to.name === message?.values?.keeper && isFull(refusalOf(one, to)));
+}
+
+function reasonsPanel(one: Run, answer: Verdict) {
+    const reasons = answer.reason_messages ?? [];
+    return reasons.length === 0 && repeatsFull(one, answer.error_message) ? details([answer.error])
+        : messagePanel("reasons", _("Why it is not safe"),
+            reasons.length > 0 ? messageList(reasons) : problemOf(answer));
+}
+
+function otherWarnings(one: Run) {
+    const repeated = warningsOf(one).filter(isFull).every((message) => repeatsFull(one, message));
+    return runWarnings(one, ...repeated ? FULL : []);
+}
+
 /** Advice covers one reason at most, so all of the command's reasons are shown too. */
 function redView(one: Run, answer: Verdict) {
     const [cause, ...steps] = adviceFor(one, answer), keepers = keepersOfRun(one);
@@ -139,9 +158,9 @@ function redView(one: Run, answer: Verdict) {
                 ...steps.filter(Boolean).map((step) => [step]), ejectTask(one)),
             needsDisk && actions(
                 button("other-disk", _("Add or replace a disk"), () => goTo("keepers"))),
-            messagePanel("reasons", _("Why it is not safe"), answer.reason_messages?.length
-                ? messageList(answer.reason_messages) : problemOf(answer))),
-        make("div col", {}, keeperResults(one, answer), runWarnings(one), remarksPanel(answer)))];
+            reasonsPanel(one, answer)),
+        make("div col", {}, keeperResults(one, answer), otherWarnings(one),
+            remarksPanel(answer)))];
 }
 
 export function verdictView(one: Run, answer: Verdict, key: Key) {

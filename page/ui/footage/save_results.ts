@@ -62,7 +62,7 @@ export function cutReport(answer: Restored) {
             (name === "other" ? soft : warning)(say(title, media.length)),
             make("ul long-list", { tabindex: 0 }, media.map(label)));
     };
-    return [list("video", _("Missing video clips: %s. Send this list to the production team.")),
+    return [list("video", _("Missing video clips: %s. If the film is not yours, send this list to its owner.")),
         list("waiting", _("Originals that are not uploaded yet: %s. Try again later.")),
         list("ambiguous",
             _("Clips that may be from another card: %s. Check them when you relink.")),
@@ -80,9 +80,9 @@ export function keeperReport(answer?: Restored) {
     const away = names((one) => one.away && !one.lost);
     return [lied && make("div", { id: "lied" }, warning(
         say(_("These keepers returned altered data, which was not used: %s."), lied), " ",
-        _("Tell the production team."))),
+        _("If the film is not yours, tell its owner."))),
     lack && make("div", { id: "lack" }, warning(say(_("These keepers lack data: %s."), lack), " ",
-        _("If their disks are still plugged in, tell the production team."))),
+        _("If their disks are still plugged in, the film's owner must verify them."))),
     away && make("small", { id: "away" }, say(_("Not connected or unreachable: %s."), away))];
 }
 

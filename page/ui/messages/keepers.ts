@@ -77,7 +77,7 @@ export const KEEPERS_SENTENCES: Sentences = {
     "cannot-rebuild": () =>
         [_("The connected keepers have too little intact data. Connect the others, and keep the card if you have it.")],
     "copy-forged": () =>
-        [_("The keepers disagree, so a copy may be forged. Delete nothing, and tell the production team.")],
+        [_("The keepers disagree, so a copy may be forged. Delete nothing. If the film is not yours, tell its owner.")],
     "health-not-good": () => [_("Some stored data is still unverified, at risk or damaged.")],
     "not-beyond-repair": () =>
         [_("Nothing was given up, because a repair may still work. Connect all keepers, and repair.")],
