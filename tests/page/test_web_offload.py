@@ -140,6 +140,14 @@ def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
     assert "a new one" in answered("safe: false, exit: 7, reason_kinds: ['waits', 'new'], "
                                    "reason_messages: [{ text: 'waits' }, { text: 'a new one' }]")
     window.look("other-reason")
+    window.run("""const [ended] = world.runs, at = JSON.parse(ended.progress), all_bytes = 64e9;
+        const keepers = at.keepers.map((to, i) => ({ ...to, all_bytes, done_bytes: i * 7e9 }));
+        const runs = [{ ...ended, run: 99, ended: false, progress: JSON.stringify(
+            { ...at, task: "offload", all_bytes, read_bytes: 32e9, left_s: 540, keepers }) }];
+        Object.defineProperty(world, "runs", { get: () => runs, set() {} }); poll()""")
+    window.reads("9 minutes", ".copy-flow")
+    assert "50%" in window.text(".copy-flow") and not window.filled()
+    window.look("half-copied")
 
 
 def the_last_click_is_in_view(laptop: Laptop) -> None:

@@ -29,7 +29,8 @@ import { shareDone } from "./copying";
 import { keeperBars } from "./keeper_rows";
 
 const checked = sessionState(() =>
-    ({ key: undefined as Key | undefined, situation: "", status: undefined as Status | undefined }));
+    ({ key: undefined as Key | undefined, situation: "",
+        status: undefined as Status | undefined }));
 
 function situationOf(key: Key) {
     return [key.id, stage.journey, world.runs.map((one) => [one.run, one.ended]),
@@ -45,7 +46,8 @@ export async function refreshStatus(key: Key) {
         return;
     state.situation = situation;
     const status = await host.backup.readStatus(key);
-    if (situation === situationOf(key)) // Otherwise it may have seen a card half done.
+    // A late answer may have seen a card half done, or belong to the previous key.
+    if (situation === situationOf(state.key ?? key))
         state.status = status;
     draw();
 }
