@@ -8,6 +8,7 @@ import { _ } from "../common/language";
 import { back, button } from "../ui/core/controls";
 import { big, heading, soft, wrong } from "../ui/core/parts";
 import { type Back, BACK, draw, question, stage, type View, within } from "../ui/core/screen";
+import { sessionState } from "../ui/core/session";
 import { session } from "../ui/core/session";
 import { APART, named, say } from "../ui/core/text";
 import { world } from "../ui/core/world";
@@ -31,15 +32,16 @@ interface Choosing {
 type Dropped = FileSystemDirectoryHandle | FileSystemFileHandle | null | undefined;
 
 /** What takes dropped folders, and on which screen. */
-let dropTarget = { screen: "", take: (() => {}) as (handles: Dropped[]) => unknown };
+const dropTarget = sessionState(() =>
+    ({ screen: "", take: (() => {}) as (handles: Dropped[]) => unknown }));
 
 export async function takeDrop(event: DragEvent) {
     event.preventDefault(); // else the browser leaves this page, and opens what was dropped
     const items = [...event.dataTransfer?.items || []].filter((item) => item.kind === "file");
     const hasFolder = items.some((item) => item.webkitGetAsEntry()?.isDirectory);
     // The checklist takes received files also while it asks for a USB stick.
-    if (dropTarget.screen === stage.name && items.length > 0 && (hasFolder || !stage.onDrop))
-        dropTarget.take(await Promise.all(items.map((item) =>
+    if (dropTarget().screen === stage.name && items.length > 0 && (hasFolder || !stage.onDrop))
+        dropTarget().take(await Promise.all(items.map((item) =>
             item.getAsFileSystemHandle?.().catch(() => undefined))));
     else if (!hasFolder)
         await takeDroppedFiles(event);
@@ -91,7 +93,7 @@ export function folderChooser(how: Choosing, took: (disk: Folder) => unknown) {
         return files.length > 0 && take({ files });
     };
     return (words = _("Choose a folder"), kind = "main") => {
-        dropTarget = { screen: stage.name, take: dropped };
+        Object.assign(dropTarget(), { screen: stage.name, take: dropped });
         return [wrong(problem()), make("div drop", { "aria-busy": String(busy > 0) },
             button("choose-folder", words, pick, kind),
             byList && make("input", { id: "folder-list", type: "file", webkitdirectory: "",
