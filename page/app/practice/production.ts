@@ -6,7 +6,7 @@
 import { type Answer } from "../../ui/core/answers";
 import { answerOf } from "../../ui/core/jobs";
 import { MemoryFile } from "../engine/memory_volume";
-import { addFolder } from "../folders";
+import { addFolder, dropFolder } from "../folders";
 import { startCommand } from "../runner";
 import { addSimulatedDisk, simulatedFiles } from "./disks";
 import { simulatedHandle } from "./handles";
@@ -20,12 +20,15 @@ const COMMANDS = [
     ["init", ...KEEPERS.map((name) => `--keeper=${name}=/media/${name}`), "--need=2",
         "--locker=camera", "--no-passphrase", "practice"],
     ["kit", "--out=/media/KIT/practice.kit", "--new-no-passphrase", "camera"],
+    // Without a copy of the key, Home would offer to finish the setup instead of the first card.
+    ["home", "abroad", "--out=/media/KEY-COPY/safelight", "--new-no-passphrase"],
 ];
 
 function makeSimulatedDisks() {
     addSimulatedDisk("SAMPLE", "card");
     KEEPERS.forEach((name) => addSimulatedDisk(name, "keeper"));
     addSimulatedDisk("KEY", "key");
+    addSimulatedDisk("KEY-COPY", "key");
     addSimulatedDisk("KIT", "kit");
     addSimulatedDisk("EDITOR", "spare");
     addSimulatedDisk("DISK-4", "spare");
@@ -45,12 +48,15 @@ async function chooseOwnDisks() {
 export async function makePracticeProduction(): Promise<Answer | undefined> {
     makeSimulatedDisks();
     await chooseOwnDisks();
+    const spareStick = await addFolder({ handle: simulatedHandle("KEY-COPY") });
+    spareStick.writable = true;
     for (const command of COMMANDS) {
         const args = ["--json", "--home=/media/KEY/safelight", ...command];
         const { exit, stdout, crash } = await startCommand({ args }).done;
         if (exit !== 0)
             return { ...answerOf(stdout), crash };
     }
+    dropFolder(spareStick);
     await chooseOwnDisks(); // They now have keepers and keys.
     return undefined;
 }
