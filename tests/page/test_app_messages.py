@@ -71,11 +71,23 @@ def news_of_an_added_keeper_stays_until_it_is_read(world, page):
     page.speak("en")
     page.open_film(world.top / "stick", [world.top / name for name in KEEPERS])
     page.reads("added the keeper attic", "#news")
+    assert str(world.top / "attic") in page.text("#news .message")
     page.place("keepers")
     page.screen()
     page.look("news")
     page.click("news-read")
     assert page.count("#news") == 0
+
+
+def a_job_without_a_result_screen_shows_its_warning(world, page):
+    page.again()
+    page.speak("en")
+    page.open_film(world.top / "home", [world.top / name for name in KEEPERS])
+    page.has("#risk-disk")
+    page.give(world.top / "home")
+    page.run(f"""host.post("/run", {{errand: "lose-keeper", session: world.session,
+        home: btoa(world.keys[0].paths.home), keeper: btoa("{KEEPERS[0]}")}})""")
+    page.has("#news [data-kind=keeper-still-answers]")
 
 
 def main():
@@ -88,6 +100,7 @@ def main():
             a_red_verdict_is_translated_and_names_stay_text,
             any_other_error_gets_the_sentence_of_its_exit_code,
             news_of_an_added_keeper_stays_until_it_is_read,
+            a_job_without_a_result_screen_shows_its_warning,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,
         ], World(pathlib.Path(top)), page)
 

@@ -51,9 +51,9 @@ export function needsPassphrase(answer: Answer) {
     return failedWith(answer, "wrong-passphrase", "passphrase-needed", "passphrase-too-long");
 }
 
-/** A full path may be the host's own, and mean nothing to the user. */
-function shortValue(value: string | number = "?") {
-    return typeof value === "string" && value[0] === "/"
+/** A full path may mean nothing to the user, but a keeper's address is there to be checked. */
+function shortValue(name: string, value: string | number = "?") {
+    return name !== "address" && typeof value === "string" && value[0] === "/"
         ? value.split("/").filter(Boolean).pop() ?? value : value;
 }
 
@@ -63,7 +63,7 @@ function sentencesOf(message: Message | undefined): Parameters<typeof say>[] {
     for (const { kind = "", values = {} } of withCauses(message)) {
         const [sentence, ...names] = SENTENCES[kind]?.() ?? [];
         if (sentence && !byKind.has(kind))
-            byKind.set(kind, [sentence, ...names.map((name) => shortValue(values[name]))]);
+            byKind.set(kind, [sentence, ...names.map((name) => shortValue(name, values[name]))]);
     }
     return [...byKind.values()];
 }

@@ -24,6 +24,11 @@ type Source = Pick<Answer, "warning_messages"> | Run | undefined;
  */
 const REPORTED_ONCE = ["keeper-added", "keeper-moved", "old-share-erased", "old-share-remains"];
 
+/** The jobs that report these have no result screen. */
+const WITHOUT_SCREEN = ["keeper-still-answers", "roll-skipped"];
+
+const NEWS_KINDS = [...REPORTED_ONCE, ...WITHOUT_SCREEN];
+
 const news = sessionState(() => ({ seen: new Set<string>(), unread: [] as Message[] }));
 
 /** Prefers the answer of a run, which has room for more warnings than the host keeps. */
@@ -54,7 +59,7 @@ function warningBox(...content: Content[]) {
 /** @param explained the kinds that the screen shows in its own way */
 export function warningNotes(from: Source, ...explained: string[]): Content {
     const messages = warningsOf(from)
-        .filter((message) => !hasKind(message, ...explained, ...REPORTED_ONCE));
+        .filter((message) => !hasKind(message, ...explained, ...NEWS_KINDS));
     const omitted = countOmitted(from);
     return (messages.length > 0 || omitted > 0) && warningBox(messageList(messages),
         omitted > 0 && soft(say(_("Warnings not shown: %s."), omitted)));
@@ -66,7 +71,7 @@ export function collectNews(lines: string[]) {
     for (const line of lines) {
         const message = seen.has(line) ? undefined : answerOf<Message>(line);
         seen.add(line);
-        if (message && hasKind(message, ...REPORTED_ONCE))
+        if (message && hasKind(message, ...NEWS_KINDS))
             unread.push(message);
     }
 }

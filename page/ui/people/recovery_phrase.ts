@@ -15,6 +15,7 @@ import { big, heading, soft, warning, wrong } from "../core/parts";
 import { bytesOf } from "../core/paths";
 import { type Back, BACK, draw, moment, never, question } from "../core/screen";
 import { say } from "../core/text";
+import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
 import { newPassphrase } from "../setup/passphrase";
 import { useKey } from "../shell/open";
@@ -59,7 +60,8 @@ function isPhraseRefused(answer: Answer) {
 // ---- writing it down ----
 
 /** @param refused the answer to the last attempt to type the phrase */
-function showPhrase({ words }: AnswerOf<"words">, shown: { numbers: boolean }, refused?: Answer) {
+function showPhrase(phrase: AnswerOf<"words">, shown: { numbers: boolean }, refused?: Answer) {
+    const { words } = phrase;
     const toggle = () => {
         shown.numbers = !shown.numbers;
         draw();
@@ -76,7 +78,8 @@ function showPhrase({ words }: AnswerOf<"words">, shown: { numbers: boolean }, r
             : _("Write the numbers 1 to 24 too. They keep the words in order.")),
         actions(button("on", _("I have written it down"), done, "main"),
             button("numbers", shown.numbers ? _("Show words") : _("Show numbers instead of words"),
-                toggle), back(done))]);
+                toggle), back(done)),
+        warningNotes(phrase)]);
 }
 
 /**
