@@ -47,6 +47,23 @@ def a_kit_opens_two_places_and_the_lock_forgets_it(world):
         assert page.attribute("#passphrase", "type") == "password"
 
 
+def opening_a_kit_forgets_the_passphrase_of_a_member(world):
+    stick = world.top / "crew"
+    stick.mkdir()
+    (world.top / "words").write_text(PASSPHRASE)
+    world.native("kit", "camera", "--out", stick / "crew.kit", "--new-no-passphrase")
+    world.native("home", "abroad", "--out=copy", "--new-passphrase-file=words")
+    with AppUser() as page:
+        page.open_film(world.top / "copy", [world.top / name for name in KEEPERS], PASSPHRASE)
+        page.click("switch-key")
+        page.click("other-key")
+        page.drop_folders(stick)
+        page.at("backup")
+        page.click("switch-key")
+        page.click("key-1")
+        assert page.screen() == "passphrase"
+
+
 def main():
     if why := app.missing():
         print(f"1..0 # SKIP {why}")
@@ -54,6 +71,7 @@ def main():
     with tempfile.TemporaryDirectory(dir="/var/tmp") as top:
         return run_cases("app_shell", [
             a_kit_opens_two_places_and_the_lock_forgets_it,
+            opening_a_kit_forgets_the_passphrase_of_a_member,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,
         ], World(pathlib.Path(top), FILM))
 

@@ -21,6 +21,10 @@ export function useKey(key: Key) {
         session.status = undefined;
         navigation().counts.clear();
     }
+    // Whoever is handed a laptop with a kit must not reach the footage with one click.
+    for (const other of session.unlocked.values())
+        if (key.kit && !other.kit)
+            session.unlocked.delete(other.id);
     session.unlocked.set(key.id, key);
     session.key = key;
 }
