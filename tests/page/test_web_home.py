@@ -137,8 +137,8 @@ def trustees_count_once_they_have_accepted(laptop: Laptop) -> None:
 def a_revoked_member_is_told(laptop: Laptop) -> None:
     three_disks(laptop, 2, "maker")
     laptop.say("", "person", "new", "--name=ed", "--out=ed.card", "--no-passphrase")
-    laptop.say("maker", "person", "invite", "ed.card", "--out=ed.invite")
-    laptop.say("", "person", "accept", "ed.invite")
+    laptop.say("maker", "invite", "ed.card", "--out=ed.invite")
+    laptop.say("", "person", "accept", "--yes", "ed.invite")
     laptop.say("maker", "person", "revoke", "ed")
     window = Window(laptop)
     window.open_film()
