@@ -218,9 +218,11 @@ def a_kit_sends_parcels_and_a_member_receives_them(laptop: Laptop) -> None:
     window.answer("parcels-again", numbers="99")
     window.click("here")
     window.reads("made no parcel with that number")
-    window.click("back")
+    window.place("keepers")  # That result stays unread, and belongs to the kit alone.
     window.click("member-key")
     laptop.plug("KEY", "maker")
+    window.has("[data-does=receive-parcels]")
+    window.click("send-abroad")
     window.reads("A002")
     for name in DISKS[::2]:
         laptop.pull(name)

@@ -6,7 +6,7 @@ import { type Answer, type AnswerOf, type JobName, type Progress } from "./answe
 import { host } from "./host";
 import { type Key } from "./keys";
 import { never, pause, within } from "./screen";
-import { session } from "./session";
+import { session, sessionState } from "./session";
 import { type Run, world } from "./world";
 
 export const UPLOAD_BYTES = 64 << 20; // WEB_UPLOAD_MAX
@@ -88,4 +88,18 @@ export function resultOf<J extends JobName>(one: Run) {
 
 export function progressOf(one: Pick<Run, "progress">): Progress {
     return answerOf<Progress>(one.progress || "");
+}
+
+const runOwners = sessionState(() => new Map<number, string>());
+
+/**
+ * The shared runs of these jobs that belong to a key, oldest first. The host shows a run only once
+ * its key is unlocked, so a run belongs to the key that sees it first.
+ */
+export function runsOf(key: Key | undefined, jobs: string[]) {
+    const owners = runOwners(), runs = world.runs.filter((one) => jobs.includes(one.errand));
+    for (const one of runs)
+        if (key && !owners.has(one.run))
+            owners.set(one.run, key.id);
+    return runs.filter((one) => owners.get(one.run) === key?.id);
 }

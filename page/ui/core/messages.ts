@@ -118,7 +118,7 @@ function exitSentence(exit: number) {
         7: _("This is not safe yet. Do not format or delete anything."),
         130: _("This was stopped before it finished."),
     };
-    return sentences[exit] ?? _("The operation stopped unexpectedly. Nothing is lost.");
+    return sentences[exit] ?? _("The operation stopped unexpectedly. Try again.");
 }
 
 /** Why a job failed, without Details. */

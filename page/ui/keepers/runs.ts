@@ -9,14 +9,13 @@ import { keeperBars } from "../backup/keeper_rows";
 import { type Answer, type JobName } from "../core/answers";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
-import { begin, type JobFields, progressOf, resultOf } from "../core/jobs";
+import { begin, type JobFields, progressOf, resultOf, runsOf } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { problemOf } from "../core/messages";
 import { big, progressRow, small, soft, warning } from "../core/parts";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft } from "../core/progress";
 import { BACK, moment, within } from "../core/screen";
-import { sessionState } from "../core/session";
 import { facts, listed, percent, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Run, world } from "../core/world";
@@ -29,16 +28,9 @@ import { mayChangeKeepers, stateCard, taskButton } from "./parts";
 
 const LONG_JOBS = ["repair", "add-keeper", "add-server", "fill-keeper", "send"];
 
-/** The id of the key that each run was first seen with. Another key may be of another film. */
-const runOwners = sessionState(() => new Map<number, string>());
-
 /** Oldest first. A member's runs can name rolls, so a kit never sees them (P1). */
 export function keeperRuns(key: Key) {
-    const owners = runOwners();
-    const runs = world.runs.filter((one) =>
-        key.kit ? one.errand === "send" : LONG_JOBS.includes(one.errand));
-    runs.filter((one) => !owners.has(one.run)).forEach((one) => owners.set(one.run, key.id));
-    return runs.filter((one) => owners.get(one.run) === key.id);
+    return runsOf(key, key.kit ? ["send"] : LONG_JOBS);
 }
 
 export function isKeeperJobRunning(key: Key) {

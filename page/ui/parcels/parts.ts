@@ -6,13 +6,14 @@ import { type Content, make } from "../../common/dom";
 import { _, digits } from "../../common/language";
 import { actions } from "../core/controls";
 import { host } from "../core/host";
-import { begin, progressOf, resultOf } from "../core/jobs";
+import { begin, progressOf, resultOf, runsOf } from "../core/jobs";
 import { trouble } from "../core/messages";
 import { big, heading, listPanel, progressRow, row, tile } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft } from "../core/progress";
 import { moment, question, type View, within } from "../core/screen";
+import { session } from "../core/session";
 import { percent, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Run, world } from "../core/world";
@@ -21,7 +22,7 @@ export const PACKING_JOBS = ["pack-parcels", "pack-courier"];
 
 /** A run stays until its result is acknowledged, so that it is found again after a lock. */
 export function parcelRun(...jobs: string[]) {
-    return world.runs.find((one) => jobs.includes(one.errand));
+    return runsOf(session.key, jobs).shift();
 }
 
 /** Shows a run's progress. Returns nothing if another window has acknowledged its result. */
