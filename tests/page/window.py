@@ -90,6 +90,8 @@ class Screens(Browser):
         what = what if what[0] in "#.[" else f'[data-does="{what}"]'
         self.has(what)
         self.clicks += 1
+        # The library would move its clips with the next frame, from under the pointer.
+        self.run("dispatchEvent(new Event('resize'))")
         x, y = self.run(f"""(() => {{ const one = document.querySelector({json.dumps(what)});
             one.scrollIntoView({{ block: "center" }}); const box = one.getBoundingClientRect();
             return [box.x + box.width / 2, box.y + box.height / 2]; }})()""")
