@@ -18,7 +18,8 @@ from laptop import Laptop, Skip, run_cases
 from setup_people import KIT_PASSPHRASE, Editor, OtherLaptop, Trustee, back_up_card
 from setup_screens import FILM_PASSPHRASE, Director, Effort, choose_passphrase, write_phrase
 from short_form import SHORT_FORM
-from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
+from window import (Window, axe_finds_nothing_on_any_screen,
+                    every_screen_fits_and_speaks_every_language)
 
 TRUSTEES = ("Ana", "Bahar", "Camille", *(() if SHORT_FORM else ("Dalia", "Emil")))
 QUORUM = 2 if SHORT_FORM else 3
@@ -256,11 +257,28 @@ def a_director_alone_needs_no_call(laptop: Laptop) -> None:
     assert (laptop.home / "night.kit").exists()
 
 
+def of_two_checklists_only_the_chosen_one_is_closed(laptop: Laptop) -> None:
+    for stick in ("ONE", "TWO"):
+        laptop.plug(stick)
+        laptop.say(f"{stick}/safelight", "setup", "start", stick.lower(), "--situation=trustees",
+                   *laptop.gate())
+    window = Window(laptop)
+    window.click("continue-setup")
+    window.reads("TWO", "[data-does=setup-1]")
+    window.click("setup-1")
+    window.answer("setup-passphrase", passphrase="x")
+    window.click("close")
+    window.at("setup-close")
+    window.click("yes")
+    window.at("start")
+    assert [path.parents[2].name for path in laptop.top.glob("*/*/setup/list.age")] == ["ONE"]
+
+
 if __name__ == "__main__":
     sys.exit(run_cases("setup", [
         trustees_and_an_editor_get_from_nothing_to_a_card, three_trustees_take_forty_clicks,
         differing_codes_restart_a_setup_with_one_person_abroad,
-        a_director_alone_needs_no_call,
+        a_director_alone_needs_no_call, of_two_checklists_only_the_chosen_one_is_closed,
         every_screen_fits_and_speaks_every_language,
         axe_finds_nothing_on_any_screen
     ], short=[

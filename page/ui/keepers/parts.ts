@@ -88,7 +88,8 @@ export async function runKeeperChange(job: JobName, fields: JobFields, key: Key)
         return false;
     moment();
     const answer = await run(job, fields, key);
-    const notes = () => warningNotes(answer, "keeper-unreachable");
+    // These two describe the state before the change. Keepers shows what remains of them.
+    const notes = () => warningNotes(answer, "keeper-unreachable", "journal-untrusted");
     if (answer.exit !== 0)
         await explainFailure(() => _("The work was not finished"), answer);
     else if (notes())

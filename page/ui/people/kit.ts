@@ -118,10 +118,7 @@ export async function makeCrewKit(key: Key, given?: string): Promise<boolean> {
     moment();
     const list = await run("unlock", {}, key), lockers = footageLockers(list.lockers || []);
     if (lockers.length === 0) {
-        await (list.exit !== 0 ? explainFailure(failed, list) : tell("kit-no-locker", () => [
-            heading(failed()),
-            big(_("Make it with the key that created the newest locker, and connect all keepers."))
-        ]));
+        await (list.exit !== 0 ? explainFailure(failed, list) : tellNoLockerForKit());
         return false;
     }
     const name = await (given ? unusedKitName(given, key) : askKitName(key));
@@ -149,4 +146,9 @@ export async function makeCrewKit(key: Key, given?: string): Promise<boolean> {
         }
         await explainFailure(failed, made);
     }
+}
+
+export function tellNoLockerForKit() {
+    return tell("kit-no-locker", () => [heading(_("The kit was not made")),
+        big(_("Make it with the key that created the newest locker, and connect all keepers."))]);
 }

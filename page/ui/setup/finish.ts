@@ -20,7 +20,7 @@ import { loadStatus } from "../core/status";
 import { unlock } from "../core/unlock";
 import { warningNotes } from "../core/warnings";
 import { type Disk, world } from "../core/world";
-import { eachField, footageLockers } from "../people/kit";
+import { eachField, footageLockers, tellNoLockerForKit } from "../people/kit";
 import { tell } from "../people/parts";
 import { writePhrase } from "../people/recovery_phrase";
 import { useKey } from "../shell/open";
@@ -119,8 +119,7 @@ function askKitStick() {
 async function makeOwnKit(key: Key, prepared: Prepared) {
     const lockers = footageLockers(key.lockers);
     if (lockers.length === 0)
-        return tell("replaced", () => [heading(_("The kit was not made")),
-            big(_("The locker was replaced. Ask the administrator for a new kit."))]);
+        return tellNoLockerForKit();
     moment();
     const name = bytesOf(await freeKitName(key));
     const passphrase = prepared.kitPassphrase ?? await laptopPassphrase(key.passphrase);
