@@ -157,7 +157,7 @@ export function askDisks(plan: DiskPlan, more?: View) {
             return problem || !ready ? draw() : done(plannedKeepers(plan));
         };
         return form("disks", check, pageHead(_("Choose your disks"),
-            _("Files that are already on them will not be changed.")),
+            _("Files that are already on them will not be changed."), !plan.setup && back(done)),
         make("div setup-columns", {}, make("div col", {}, adder(), diskWarnings(disks),
             world.disks.length > 0 && make("div card list", { id: "planned" }, world.disks.map(
                 (disk) => plannedDiskRow(plan, disk, keepers.find((one) => one.disk === disk)))),
@@ -170,8 +170,8 @@ export function askDisks(plan: DiskPlan, more?: View) {
             partitionWarning([plan.setup?.disk], disks),
             ready && world.choosesDisks && codeCheck("separate",
                 _("Each of these is a separate disk or USB stick. This page cannot check that.")),
-            actions(ready && submit(_("Continue")), plan.setup
-                ? button("back", _("Add disks later"), () => done(BACK), "link") : back(done)))),
+            (ready || plan.setup) && actions(ready && submit(_("Continue")),
+                plan.setup && button("back", _("Add disks later"), () => done(BACK), "link")))),
         more?.());
     });
 }
