@@ -75,7 +75,7 @@ export function folderChooser(how: Choosing, took: (disk: Folder) => unknown) {
         problem = () => "";
         for (const handle of handles)
             if (byList || !handle)
-                complain(() => _("Dropping does not work here. Click “Choose a folder”."));
+                complain(() => _("Dropping does not work here. Click the button below."));
             else if (handle.kind !== "directory")
                 complain(() =>
                     say(_("%s is a file. Choose the folder that it is in."), handle.name));
@@ -124,7 +124,8 @@ function folderRow(disk: Folder) {
     return make("li", { "data-keepers": disk.keepers }, make("span", {},
         make("b", {}, named(disk.name)),
         disk.keepers > 0 && [APART, say(_("Keepers: %s"), disk.keepers)],
-        keys.length > 0 && [APART, say(_("Keys: %s"), keys.length)]),
+        keys.some((key) => !key.kit) && [APART, _("Key")],
+        keys.some((key) => key.kit) && [APART, _("Kit")]),
     button("remove-" + disk.name, _("Remove from list"), () => dropFolder(disk), "link"));
 }
 

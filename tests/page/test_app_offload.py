@@ -328,6 +328,31 @@ def two_of_three_disks_are_enough_on_set(laptop: Laptop) -> None:
         page.reads("Take 1 of the verified disks")
         assert page.text("#keeper-results").split("\n")[1:] == [
             "red", "Verified", "blue", "Verified", "green", "Not connected"]
+        page.place("keepers")
+        page.reads("may lack that card", "#spool")
+
+
+def disks_that_are_pulled_together_count_as_one(laptop: Laptop) -> None:
+    """The page says so at once, and shows no count of keepers that looks sufficient."""
+    desk = Desk(laptop, need=1)
+    card = desk.card("G001", 5000)
+    with Assistant(desk, *KEEPERS) as page:
+        page.reads("A kit cannot show footage")
+        page.drop_folders(card)
+        page.reads("Click the button below", ".wrong")
+        page.choose_card("G001", "G001")
+        page.start_copying()
+        page.pull("pull-card", "G001")
+        page.at("step-pull-disk")
+        for name in KEEPERS:
+            desk.eject(name)
+        page.step("pull-disk")
+        page.reads("they count as one")
+        for name in KEEPERS:
+            desk.plug(name)
+        page.return_card("G001")
+        assert page.result("not-safe")["proved"] == 3
+        assert "A safe card needs" not in page.text("#keeper-results")
 
 
 def an_assistant_with_a_kit_needs_15_clicks(laptop: Laptop) -> None:
@@ -453,6 +478,7 @@ sys.exit(run_cases("app_offload", [
     the_native_command_asks_the_same_steps, an_assistant_with_a_kit_needs_15_clicks,
     a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not,
     a_killed_tab_proves_nothing_and_the_offload_resumes, two_of_three_disks_are_enough_on_set,
+    disks_that_are_pulled_together_count_as_one,
     each_question_takes_a_no, a_member_backs_up_without_a_kit,
     window.every_screen_fits_and_speaks_every_language, window.axe_finds_nothing_on_any_screen
 ], short=[

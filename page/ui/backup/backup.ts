@@ -94,7 +94,9 @@ function kitNeeded(key: Key) {
 }
 
 function keyNote(key: Key) {
-    return [!key.kit && !key.own && make("section card list", {}, row(tile("key"),
+    if (key.kit)
+        return small(_("A kit cannot show footage. To watch it, click “Use another key”."));
+    return [!key.own && make("section card list", {}, row(tile("key"),
         _("Your key can read the film, and must stay plugged in for a backup"),
         _("A kit backs up cards, but cannot read the film."), kitButtons(key, "")))];
 }

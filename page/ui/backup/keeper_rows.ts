@@ -84,7 +84,10 @@ export function verifiedKeepers(one: Run, answer: Verdict) {
 
 export function keeperResults(one: Run, answer: Verdict) {
     const verified = verifiedKeepers(one, answer), all = keepersOfRun(one);
-    const title = answer.safe === undefined ? _("Keepers") : colourOf(one) === "red"
+    const isRed = colourOf(one) === "red";
+    // If the card failed for another reason, a sufficient count would contradict the verdict.
+    const hidesCount = answer.safe === undefined || (isRed && answer.proved > answer.need);
+    const title = hidesCount ? _("Keepers") : isRed
         ? say(_("Verified keepers: %s. A safe card needs %s."), answer.proved, answer.need + 1)
         : say(_("Any %s of the %s verified keepers restore the card"), answer.need, answer.proved);
     const isUncertain = answer.proved > verified.length;

@@ -36,7 +36,9 @@ function instructionFor(step: Step): Instruction {
             problem: _("None of these keepers has disappeared. Try another disk.") };
     case "return-disk":
         return { title: say(_("Plug the disk “%s” in again"), listed(step.keepers)),
-            text: _("Safelight continues by itself when the disk is back.") };
+            text: step.keepers.length > 1
+                ? _("Some keepers are on one disk, or were unplugged together, so they count as one. Unplug one disk at a time.")
+                : _("Safelight continues by itself when the disk is back.") };
     default:
         return { title: step.card ? _("Put the same card in again, and choose it")
             : _("Plug the phone or stick in again, and choose the same folder"),

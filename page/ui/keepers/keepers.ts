@@ -109,6 +109,7 @@ function spoolCard(status: Status, isFirst: boolean) {
             unfinished > 0 && big(
                 say(_("Cards started here and not yet safe, because their backup is unfinished: %s."),
                     unfinished), " ", _("Plug each card in again when its keepers are working.")),
+            !due && big(_("A disk that was away during a backup may lack that card.")),
             onlyHere > 0 && soft(say(_("Rolls not yet packed to be sent abroad: %s."), onlyHere))],
         buttons: waits
             ? button("send", _("Send waiting data"), () => goTo("keepers", sendWaiting), kind)
