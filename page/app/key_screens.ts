@@ -188,7 +188,8 @@ export async function askKey(wanted: KeyRequest): Promise<Key | Back> {
         const key = keys.length === 0 ? "other" : keys.length === 1 && !asks ? keys[0]
             : await question<KeyFile | Back | "other">("which-key", (done) => [
                 keyChoices(keys, done),
-                actions(button("other-key", _("Use another key"), () => done("other")), back(done)),
+                actions(button("other-key", _("It is not in this list"), () => done("other")),
+                    back(done)),
                 wanted.more?.()]);
         if (key === BACK)
             return BACK;

@@ -70,7 +70,7 @@ function filmState(key: Key, status: Status) {
             latest.length === 0 &&
                 soft(status.can_read ? _("No roll was found.") : _("This key cannot check that")),
             latest.map((roll) => latestRollRow(key, roll, status))),
-        listPanel(say(_("Keepers: any %s can restore the film"), status.need),
+        listPanel(say(_("Keepers: a restore needs %s"), status.need),
             button("all-keepers", _("See the keepers"), () => goTo("keepers"), "link"),
             keeperRows(status))),
     warningNotes(status, "keeper-unreachable", "keeper-missing", "only-key", "key-revoked")];

@@ -141,7 +141,8 @@ function stateCards({ status, keepers = [], stale }: LiveStatus, isFirst: boolea
 
 function keepersHead(key: Key, status?: Status) {
     return pageHead(_("Keepers"), status &&
-        say(_("Any %s of %s keepers restore the film"), status.need, activeKeepers(status).length),
+        say(_("Any %1$s of %2$s keepers restore the film, if they are up to date"), status.need,
+            activeKeepers(status).length),
     button("send-abroad", [icon("parcel"), _("Send abroad")], () => goTo("keepers", sendAbroad)),
     !key.kit && button("receive-parcels", [icon("save"), _("Receive parcels")],
         () => goTo("keepers", receiveParcels)));
