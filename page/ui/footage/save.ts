@@ -154,7 +154,7 @@ export async function saveForEditing(key: Key) {
     const chosen = await question<typeof saveProxies | Back>("save-for-editing", (done) => [
         heading(_("Save for editing")), lockedLockers(key),
         choice("save-proxies", "film", _("Save all proxy clips"),
-            _("Small copies of all rolls, to start editing."), () => done(saveProxies)),
+            _("From every roll, to start editing."), () => done(saveProxies)),
         choice("save-cut", "paper", _("Save the originals of a cut"),
             _("Only the original clips that the cut uses are saved."), () => done(saveCut)),
         soft(_("To save originals, click “Save the roll” beside a roll.")), back(done)]);
