@@ -258,6 +258,8 @@ def a_director_alone_needs_no_call(laptop: Laptop) -> None:
 
 
 def of_two_checklists_only_the_chosen_one_is_closed(laptop: Laptop) -> None:
+    laptop.found()
+    laptop.kit()
     for stick in ("ONE", "TWO"):
         laptop.plug(stick)
         laptop.say(f"{stick}/safelight", "setup", "start", stick.lower(), "--situation=trustees",
@@ -267,10 +269,17 @@ def of_two_checklists_only_the_chosen_one_is_closed(laptop: Laptop) -> None:
     window.reads("TWO", "[data-does=setup-1]")
     window.click("setup-1")
     window.answer("setup-passphrase", passphrase="x")
+    window.at("checklist")
+    window.click("start")
+    window.open_film()  # Whoever has the kit must type the checklist's passphrase again.
+    window.click("switch-key")
+    window.click("continue-setup")
+    window.click("setup-1")
+    window.answer("setup-passphrase", passphrase="x")
     window.click("close")
     window.at("setup-close")
     window.click("yes")
-    window.at("start")
+    assert window.screen() in ("start", "backup")
     assert [path.parents[2].name for path in laptop.top.glob("*/*/setup/list.age")] == ["ONE"]
 
 

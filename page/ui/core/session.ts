@@ -14,6 +14,8 @@ class Session {
     status?: Status;
     /** Every key whose passphrase was typed, by its id. */
     readonly unlocked = new Map<string, Key>();
+    /** By key folder. Until a checklist's production exists, no key holds its passphrase. */
+    readonly setupPassphrases = new Map<string, string>();
     /** The file names of kits that are older than a replaced locker. */
     readonly oldKits = new Set<string>();
     /** The results of shared runs, by their numbers. Read them with resultOf(). */

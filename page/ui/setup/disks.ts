@@ -168,8 +168,10 @@ export function askDisks(plan: DiskPlan, more?: View) {
                 _("This laptop cannot tell some of the disks apart."), " ",
                 _("Select only one partition of each disk: they would be lost together.")),
             partitionWarning([plan.setup?.disk], disks),
-            ready && world.choosesDisks && codeCheck("separate",
-                _("Each of these is a separate disk or USB stick. This page cannot check that.")),
+            // The id changes with the list, so that a tick never covers a later disk.
+            ready && world.choosesDisks && make("div", { id: "separate-" + disks.length },
+                codeCheck("separate",
+                    _("Each of these is a separate disk or USB stick. This page cannot check that."))),
             (ready || plan.setup) && actions(ready && submit(_("Continue")),
                 plan.setup && button("back", _("Add disks later"), () => done(BACK), "link")))),
         more?.());

@@ -12,7 +12,7 @@ import { type Key, type KeyFile, keyOf, readers } from "../core/keys";
 import { type Message, needsPassphrase } from "../core/messages";
 import { heading, soft, wrong } from "../core/parts";
 import { type Back, BACK, go, moment, question, stage, type View } from "../core/screen";
-import { session, sessionState } from "../core/session";
+import { session } from "../core/session";
 import { named } from "../core/text";
 import { warningsOf } from "../core/warnings";
 import { world } from "../core/world";
@@ -40,9 +40,6 @@ export interface Setup extends KeyFolder {
     opened?: SetupStep;
 }
 
-/** By key folder. Until the production exists, there is no key to hold the passphrase. */
-const setupPassphrases = sessionState(() => new Map<string, string>());
-
 export function hasSetup() {
     return host.setup.folders().length > 0;
 }
@@ -53,7 +50,7 @@ export function hasUnfinishedSetup(key: KeyFile) {
 
 export function openedSetup({ path, disk }: KeyFolder, passphrase: string,
     list: Answer & Checklist): Setup {
-    setupPassphrases().set(path, passphrase);
+    session.setupPassphrases.set(path, passphrase);
     return { path, disk, passphrase, list, results: [], warnings: [...warningsOf(list)] };
 }
 
@@ -134,7 +131,7 @@ export async function workOnSetup(setup: Setup, waiting: Blob[] = []) {
 
 async function unlockSetup(folder: KeyFolder): Promise<Setup | void> {
     const known = [...session.unlocked.values()].find((key) => key.paths.home === folder.path);
-    let passphrase: string | Back = known?.passphrase ?? setupPassphrases().get(folder.path) ?? "";
+    let passphrase: string | Back = known?.passphrase ?? session.setupPassphrases.get(folder.path) ?? "";
     while (passphrase !== BACK && await host.allowWriting() !== BACK) {
         moment();
         const list = await run("setup-show", { setup: folder.path }, { passphrase });

@@ -25,6 +25,8 @@ export function useKey(key: Key) {
     for (const other of session.unlocked.values())
         if (key.kit && !other.kit)
             session.unlocked.delete(other.id);
+    if (key.kit)
+        session.setupPassphrases.clear();
     session.unlocked.set(key.id, key);
     session.key = key;
 }
