@@ -6,7 +6,7 @@
 
 import { save } from "../common/hand_on";
 import { _ } from "../common/language";
-import { back, button } from "../ui/core/controls";
+import { back, button, fileButton } from "../ui/core/controls";
 import { host } from "../ui/core/host";
 import { begin, ending, type JobFields } from "../ui/core/jobs";
 import { type Key } from "../ui/core/keys";
@@ -15,7 +15,7 @@ import { big, heading, soft, wrong } from "../ui/core/parts";
 import { type Back, BACK, question, show, within } from "../ui/core/screen";
 import { amount, named, say } from "../ui/core/text";
 import { type StoredFile } from "../ui/footage/reader";
-import { fileButton, notEncrypted } from "../ui/footage/save";
+import { notEncrypted } from "../ui/footage/save";
 import { keeperReport } from "../ui/footage/save_results";
 import { type ClipFetch, clipLimits, fetchClip, type FetchedClip, fetchProgress } from "./footage";
 import { stayAwake } from "./guard";

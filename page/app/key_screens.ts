@@ -5,7 +5,7 @@
 
 import { _ } from "../common/language";
 import { type AnswerOf } from "../ui/core/answers";
-import { actions, back, button, field, form, submit, typed } from "../ui/core/controls";
+import { actions, back, button, field, fileButton, form, submit, typed } from "../ui/core/controls";
 import { run, UPLOAD_BYTES } from "../ui/core/jobs";
 import { type Key, type KeyFile, keyOf, type KeyRequest } from "../ui/core/keys";
 import { details } from "../ui/core/messages";
@@ -61,9 +61,7 @@ async function askInvitation(home: string, noRecord: boolean, parcels?: string):
             big(_("An invitation is a file that a member of the production made for you.")),
             refused && [wrong(_("That file is not an invitation for this recovery phrase.")),
                 details([refused.error?.split("\n")[0]])],
-            field("invitation", _("Choose the invitation"), { type: "file",
-                onchange: ({ target }: { target: HTMLInputElement }) =>
-                    target.files?.[0] && done(target.files[0]) }),
+            fileButton("invitation", _("Choose the invitation"), ([chosen]) => done(chosen)),
             soft(_("If you have none, ask a member of the production to invite you again.")),
             back(done)]);
         if (file === -1)

@@ -4,7 +4,7 @@
 
 import { _ } from "../common/language";
 import { type Answer, type AnswerOf } from "../ui/core/answers";
-import { actions, back, button, field, form, submit, typed } from "../ui/core/controls";
+import { actions, back, button, field, fileButton, form, submit, typed } from "../ui/core/controls";
 import { diskPicture, shelfOf } from "../ui/core/disks";
 import { begin, run } from "../ui/core/jobs";
 import { type Key } from "../ui/core/keys";
@@ -15,7 +15,7 @@ import { say } from "../ui/core/text";
 import { warningNotes } from "../ui/core/warnings";
 import { world } from "../ui/core/world";
 import { type StoredFile } from "../ui/footage/reader";
-import { awaitStart, fileButton } from "../ui/footage/save";
+import { awaitStart } from "../ui/footage/save";
 import { plainDisks } from "./footage";
 
 const CONTACT_BYTES = 16000; // A contact file may have a mail around it.

@@ -75,7 +75,7 @@ function instruction(lesson: Lesson) {
     return {
         prepare: "",
         backup: _("First, back up the sample card. Leave real cards and disks alone."),
-        lose: _("The sample is backed up. Now see what a lost disk costs."),
+        lose: _("Only the sample is backed up: format no real card."),
         restore: say(_("%s is lost. Open Footage, and save the roll."), LOST_DISK),
         done: _("You lost a disk, and got the film back. Try anything else here."),
     }[lesson];

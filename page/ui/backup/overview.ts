@@ -129,8 +129,8 @@ function earlierRow(one: Run, key: Key) {
     const name = key.kit ? answer.number : `${rollOf(one)} (${answer.number})`;
     return isFolder(one) ? row(tile("clock"), safeLine(one, name), named(timeOf(one)))
         : row(tile("clock"), say(_("Earlier: %s was safe at %s."), name, timeOf(one)),
-            [_("Anything shot since then is not backed up."), " ",
-                colourOf(one) === "amber" && conditionOf(one, answer)]);
+            [colourOf(one) === "amber" && conditionOf(one, answer), " ",
+                _("Anything shot since then is not backed up.")]);
 }
 
 export function otherCards(key: Key, shown?: Run) {

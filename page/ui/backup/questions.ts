@@ -67,7 +67,7 @@ function wholeCardQuestion(step: Step) {
 function oneDriveQuestion() {
     return questionPanel(_("Did the card appear as one drive?"),
         make("p", {}, _("Some recorders divide a card into two drives. Formatting erases both.")),
-        make("p", {}, _("If the computer offered to format a second drive, answer no.")));
+        make("p", {}, _("If the computer offered to format a second drive, refuse, and answer no here.")));
 }
 
 function bothQuestions(one: Run, step: Step) {

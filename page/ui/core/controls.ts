@@ -68,3 +68,12 @@ export function form(id: string, action: () => unknown, ...content: Content[]) {
 export function submit(text: Content) {
     return make("button main", { type: "submit" }, text);
 }
+
+/** The browser's own button for files would speak the browser's language. */
+export function fileButton(id: string, text: string, take: (files: File[]) => unknown,
+    multiple = false) {
+    const onchange = ({ target }: { target: HTMLInputElement }) =>
+        target.files?.length && take([...target.files]);
+    return make("div", {}, button("choose-" + id, [icon("folder"), text], () => part(id).click()),
+        make("input", { id, type: "file", hidden: "", autocomplete: "off", multiple, onchange }));
+}

@@ -3,11 +3,9 @@
 // Starts saving footage to a disk: a clip, a roll, all proxy clips, or the originals of a cut. A
 // save continues behind the lock, and in the window also after that is closed.
 
-import { part } from "../../common/basics";
 import { make } from "../../common/dom";
-import { icon } from "../../common/icons";
 import { _ } from "../../common/language";
-import { back, button, choice } from "../core/controls";
+import { back, choice, fileButton } from "../core/controls";
 import { host } from "../core/host";
 import { begin, type Begun, run, UPLOAD_BYTES } from "../core/jobs";
 import { type Key } from "../core/keys";
@@ -138,15 +136,6 @@ async function saveCut(key: Key) {
                 title: () => _("the originals of the cut") }, key);
         problem = answer;
     }
-}
-
-/** The browser's own button for files would speak the browser's language. */
-export function fileButton(id: string, text: string, take: (files: File[]) => unknown,
-    multiple = false) {
-    const onchange = ({ target }: { target: HTMLInputElement }) =>
-        target.files?.length && take([...target.files]);
-    return make("div", {}, button("choose-" + id, [icon("folder"), text], () => part(id).click()),
-        make("input", { id, type: "file", hidden: "", autocomplete: "off", multiple, onchange }));
 }
 
 /** The saves that take files from many rolls. */

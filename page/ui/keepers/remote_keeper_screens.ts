@@ -6,7 +6,7 @@ import { part } from "../../common/basics";
 import { type Attributes, type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { type AnswerOf } from "../core/answers";
-import { actions, back, button, field, form, submit, typed } from "../core/controls";
+import { actions, back, button, field, fileButton, form, submit, typed } from "../core/controls";
 import { resultOf } from "../core/jobs";
 import { details, problemOf, problemText } from "../core/messages";
 import { big, heading, small, soft, warning, wrong } from "../core/parts";
@@ -55,8 +55,6 @@ export function serverProblem(answer?: ServerFailure) {
         wrong(serverProblemText(answer) || problemText(answer)), details([answer.error]));
 }
 
-type FileEvent = { target: HTMLInputElement };
-
 /** Returns an address, or an invitation's file. */
 export async function askServerAddress(address: string, failed?: ServerFailure) {
     const { onDrop } = stage;
@@ -68,9 +66,8 @@ export async function askServerAddress(address: string, failed?: ServerFailure) 
             serverProblem(failed),
             field("address", _("Server address"), { value: address, dir: "ltr", required: "" }),
             soft(_("Nextcloud, WebDAV, SFTP and S3 all work.")), submit(_("Continue"))),
-        field("file", _("Or choose the invitation's file"), { type: "file",
-            onchange: ({ target }: FileEvent) => target.files?.[0] && done(target.files[0]),
-        }), back(done)]);
+        fileButton("file", _("Or choose the invitation's file"), ([file]) => done(file)),
+        back(done)]);
     Object.assign(stage, { onDrop });
     return given;
 }
@@ -110,8 +107,7 @@ function keyFileField(keeper: ServerLogin, id: string, secret: Attributes) {
         make("p", {}, say(_("Key file: %s"), file.name), " ",
             button("without-" + id, _("Do not use this file"), () => choose(undefined), "link")),
         field(id + "-words", _("The key file's passphrase, if it has one"), secret)]
-        : field(id, _("Or a private key file"), { type: "file",
-            onchange: ({ target }: FileEvent) => choose(target.files?.[0]) }));
+        : fileButton(id, _("Or a private key file"), ([chosen]) => choose(chosen)));
 }
 
 function loginFields(keeper: ServerLogin, prefix: "" | "write-") {

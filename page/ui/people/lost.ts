@@ -50,7 +50,7 @@ function showLostDisk() {
         big(_("Without a key, a disk shows no footage.")),
         warning(_("Do not format a card until you know that the other disks are enough.")),
         big(_("Plug in the disks that you still have, and an empty one to replace the lost disk.")),
-        soft(_("If too few are left, you need the parcels that were sent abroad.")),
+        soft(_("If too few are left, you need parcels, if any exist.")),
         actions(button("keepers", _("Check the keepers"), () => goTo("keepers"), "main"),
             back(showLostOrTaken))]);
 }

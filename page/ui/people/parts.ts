@@ -16,7 +16,7 @@ import { type Key, keyOf } from "../core/keys";
 import { problemOf } from "../core/messages";
 import { big, heading, sixNumbers, warning } from "../core/parts";
 import { pathOf } from "../core/paths";
-import { type Back, BACK, moment, never, question, type View, within } from "../core/screen";
+import { type Back, BACK, moment, never, question, stage, type View, within } from "../core/screen";
 import { session } from "../core/session";
 import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
@@ -51,7 +51,8 @@ export function fileZone(id: string, then: (files: Blob[]) => unknown, multiple 
         return files.length > 0 && then(await copyFiles(files));
     };
     return make("div drop-zone", { id: "drop-zone" }, icon("mail"),
-        make("p grow", {}, _("Drop a file that you received here. A saved mail works too.")),
+        make("p grow", {}, stage.name !== "key-file" && // Nobody should mail a key file.
+            _("Drop a file that you received here. A saved mail works too.")),
         button("choose-files", multiple ? _("Choose the files") : _("Choose the file"),
             () => part(id).click(), kind),
         make("input", { id, type: "file", multiple: multiple && "", hidden: "", autocomplete: "off",

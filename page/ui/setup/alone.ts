@@ -94,7 +94,7 @@ function lossChoice(plan: FilmPlan) {
         make("span", {}, free > 0
             ? say(_("%s of %s: space for %s of footage"), all - need, all, amount(need * free))
             : say(_("%s of %s"), all - need, all)).textContent);
-    return [all === 2 ? big(say(_("Of the %s disks with the film, %s may be lost."), all, 1))
+    return [all === 2 ? big(say(_("Of the %s disks with the film, you can lose %s."), all, 1))
         : make("label field", {}, _("How many of the disks can you afford to lose?"),
             make("select", { id: "need", onchange },
                 Array.from({ length: all - 1 }, (unused, i) => option(i + 1)))),

@@ -119,9 +119,8 @@ export async function restartSetup(setup: Setup) {
 }
 
 export function closingAdvice(setup: Setup) {
-    return setup.list.stage !== "collecting" && [
-        big(_("From now on, one screen shows your people, kits and keepers.")),
-        setup.disk && warning(_("Store the USB stick with your key away from this laptop."))];
+    return setup.list.stage !== "collecting" && setup.disk &&
+        warning(_("Store the USB stick with your key away from this laptop."));
 }
 
 export async function closeSetup(setup: Setup) {
