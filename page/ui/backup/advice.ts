@@ -34,7 +34,7 @@ function keeperAdvice(one: Run): Advice | false {
 /** The first row that has one of the verdict's reason codes applies. */
 function adviceByReason(one: Run, answer: Verdict): [string[], Advice | false][] {
     const onStick = world.choosesDisks || session.key?.disk !== undefined && !session.key.kit;
-    const makeSpace = _("Plug it in, or free some space on it. Then click “Try again”.");
+    const makeSpace = _("Plug in the disk, or free space there. Delete nothing from the card.");
     return [
         [["card-differs", "card-read"], [_("The card cannot be read."),
             _("Try another reader, then another cable."),

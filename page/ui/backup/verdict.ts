@@ -91,7 +91,7 @@ function safeBox(one: Run, answer: Verdict) {
     if (colourOf(one) === "green")
         return verdictBox(allGreen ? "safe green" : "safe outline", "check",
             say(_("%s is safe to format"), rollOf(one)),
-            say(_("The whole card is encrypted, and verified at %s keepers."), answer.proved));
+            say(_("An encrypted copy of the card is verified at %s keepers."), answer.proved));
     if (isFolder(one))
         return verdictBox("safe amber", "alert", safeLine(one),
             _("Do not delete the originals because of this."));
