@@ -104,7 +104,8 @@ def simd_loops_agree_with_libsodium_and_isal(page, _disk):
 
 def in_scripts(page, disk, code):
     """Runs `code` with `file`, a new DiskFile, and `large`, which is too much to be collected."""
-    scripts = page.run("document.getElementById('engine-worker').textContent")
+    bundle = page.run("document.getElementById('engine-worker').textContent")
+    scripts = bundle[bundle.index("{") + 1:bundle.rindex("}")]  # Its wrapper hides all names.
     return page.run(f"""(async () => {{
         let onmessage;
         const postMessage = () => {{}}, navigator = {{onLine: false}};
