@@ -115,7 +115,8 @@ export function requestWarnings(line: LockerRequest) {
 }
 
 function reasonQuote(line: LockerRequest) {
-    return make("blockquote reason", {}, small(_("The requester's reason, which nobody has checked:")),
+    return make("blockquote reason", {},
+        small(_("The requester's reason, which nobody has checked:")),
         named(line.reason));
 }
 

@@ -131,7 +131,8 @@ export async function workOnSetup(setup: Setup, waiting: Blob[] = []) {
 
 async function unlockSetup(folder: KeyFolder): Promise<Setup | void> {
     const known = [...session.unlocked.values()].find((key) => key.paths.home === folder.path);
-    let passphrase: string | Back = known?.passphrase ?? session.setupPassphrases.get(folder.path) ?? "";
+    let passphrase: string | Back =
+        known?.passphrase ?? session.setupPassphrases.get(folder.path) ?? "";
     while (passphrase !== BACK && await host.allowWriting() !== BACK) {
         moment();
         const list = await run("setup-show", { setup: folder.path }, { passphrase });
