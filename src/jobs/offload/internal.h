@@ -124,7 +124,7 @@ struct reader { /* state of the first stage: its position on the card */
     struct sl_card_item *item;
     struct sl_first_read *first_read;
     struct sl_content_hash *hash;
-    struct sl_sha256 *digest;
+    struct sl_sha256 *digest, *read_back_digest; /* see card_digest.c */
     struct sl_manifest_writer *manifest;
     struct sl_manifest_line *line;
     uint64_t file_offset; /* bytes read of the current file */
@@ -283,20 +283,21 @@ void sl_offload_start_split_file_line(struct offload *o);
 sl_rc sl_offload_next_file_or_folder(struct offload *o, bool *more, struct sl_err *err);
 /* Counts the finished item. Generated files are counted only in `items`. */
 void sl_offload_count_file_or_folder(struct reader *r);
-/* sl_offload_add_current_item_to_digest() adds the reader's finished item to the digest of
- * everything read. sl_offload_get_resume_digest() returns that digest for a part that ends at
- * `split_offset` in a file. */
-void sl_offload_add_current_item_to_digest(const struct offload *o,
-                                           const uint8_t sha256[SL_SHA256_BYTES]);
-void sl_offload_add_card_item_to_digest(struct sl_sha256 *digest, const struct sl_card_item *item,
-                                        bool stable_digest, const uint8_t sha256[SL_SHA256_BYTES]);
-void sl_offload_get_resume_digest(const struct sl_sha256 *digest, uint64_t split_offset,
-                                  const uint8_t partial[SL_SHA256_BYTES],
-                                  uint8_t ret[SL_SHA256_BYTES]);
 /* Closes everything that is open on the card, so that it can be unmounted. */
 void sl_offload_close_card(struct offload *o);
 /* Skips the current item: reports it, records it, and exempts it from the MHL check. */
 sl_rc sl_offload_record_skipped_item(struct offload *o, struct sl_err *err);
+
+/* card_digest.c */
+/* Adds the reader's finished item to both digests. `content` is NULL if none was read. */
+void sl_offload_add_current_item_to_digest(const struct offload *o,
+                                           const struct sl_content_digest *content);
+void sl_offload_add_card_item_to_digest(struct sl_sha256 *digest, const struct sl_card_item *item,
+                                        bool stable_digest, struct sl_view content_hash);
+/* Returns the resume digest for a part that ends at `split_offset` in a file. */
+void sl_offload_get_resume_digest(const struct sl_sha256 *digest, uint64_t split_offset,
+                                  const uint8_t partial[SL_SHA256_BYTES],
+                                  uint8_t ret[SL_SHA256_BYTES]);
 
 /* reuse.c */
 bool sl_offload_can_reuse_earlier_rolls(const struct offload *o);

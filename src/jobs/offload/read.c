@@ -14,62 +14,7 @@
 /* This is a generous upper bound on the uncompressed size of one manifest line. */
 #define MANIFEST_LINE_MAX 49152u
 
-/* ---- the digest of everything read, which a resumed run must reproduce ---- */
-
-static void hash_u64(struct sl_sha256 *h, uint64_t n)
-{
-    uint8_t le[8];
-
-    for (unsigned i = 0; i < 8; i++)
-        le[i] = (uint8_t)(n >> (8 * i));
-    sl_sha256_update(h, (struct sl_view){ le, sizeof le });
-}
-
-/* With `stable_digest`, the digest omits what may change between two runs on the same card:
- * operating system files, folder times and fractions of a second. See home/state.h. */
-void sl_offload_add_card_item_to_digest(struct sl_sha256 *digest, const struct sl_card_item *item,
-                                        bool stable_digest, const uint8_t sha256[SL_SHA256_BYTES])
-{
-    struct sl_card_stamp stamp = item->stamp;
-
-    if (stable_digest && item->is_os_file)
-        return;
-    if (stable_digest) {
-        stamp.mtime_s = item->type == SL_CARD_FILE ? stamp.mtime_s : 0;
-        stamp.mtime_ns = 0;
-    }
-    hash_u64(digest, (uint64_t)item->type);
-    hash_u64(digest, item->path_bytes);
-    sl_sha256_update(digest, sl_card_item_path(item));
-    hash_u64(digest, stamp.size);
-    hash_u64(digest, (uint64_t)stamp.mtime_s);
-    hash_u64(digest, stamp.mtime_ns);
-    sl_sha256_update(digest, (struct sl_view){ sha256, SL_SHA256_BYTES });
-}
-
-void sl_offload_add_current_item_to_digest(const struct offload *o,
-                                           const uint8_t sha256[SL_SHA256_BYTES])
-{
-    const struct reader *r = &o->reader;
-
-    if (r->generated_item == NULL || !r->generated_item->varies)
-        sl_offload_add_card_item_to_digest(r->digest, r->item, o->state.stable_digest, sha256);
-}
-
-void sl_offload_get_resume_digest(const struct sl_sha256 *digest, uint64_t split_offset,
-                                  const uint8_t partial[SL_SHA256_BYTES],
-                                  uint8_t ret[SL_SHA256_BYTES])
-{
-    uint8_t items_hash[SL_SHA256_BYTES], le[8];
-
-    sl_sha256_get_digest(digest, items_hash);
-    for (unsigned i = 0; i < 8; i++)
-        le[i] = (uint8_t)(split_offset >> (8 * i));
-    const struct sl_view pieces[] = { { items_hash, sizeof items_hash },
-                                      { le, sizeof le },
-                                      { partial, SL_SHA256_BYTES } };
-    sl_sha256_of_pieces(pieces, 3, ret);
-}
+/* ---- counting the card's items, and those that are left out ---- */
 
 /* Records an operating system file that we may not read. Such files hold no footage. All are
  * counted, and as many complete names as fit are saved for a remark. */
@@ -196,7 +141,7 @@ static sl_rc record_finished_file(struct offload *o, struct sl_err *err)
     SL_TRY(sl_offload_verify_and_count_reused_file(o, &d, err));
     SL_TRY(sl_offload_mhl_check_and_add_file(o, &d, err));
     SL_TRY(sl_reports_add_item(o, &d, err));
-    sl_offload_add_current_item_to_digest(o, d.sha256);
+    sl_offload_add_current_item_to_digest(o, &d);
     sl_first_read_free(r->first_read);
     r->first_read = NULL;
     r->in_file = false;
@@ -249,7 +194,6 @@ sl_rc sl_offload_next_file_or_folder(struct offload *o, bool *more, struct sl_er
  * completely. */
 static sl_rc begin_next_card_item(struct offload *o, struct sl_err *err)
 {
-    static const uint8_t none[SL_SHA256_BYTES];
     struct reader *r = &o->reader;
     bool more = false;
 
@@ -259,7 +203,7 @@ static sl_rc begin_next_card_item(struct offload *o, struct sl_err *err)
         return SL_OK;
     if (r->item->type == SL_CARD_FILE)
         return open_next_card_file(o, err);
-    sl_offload_add_current_item_to_digest(o, none);
+    sl_offload_add_current_item_to_digest(o, NULL);
     sl_offload_count_file_or_folder(r);
     if (sl_card_type_is_skipped(r->item->type))
         return sl_offload_record_skipped_item(o, err);
@@ -440,6 +384,7 @@ sl_rc sl_offload_reader_init(struct offload *o, struct sl_err *err)
         return sl_fail_memory(err);
     SL_TRY(sl_content_hash_new(&r->hash, err));
     SL_TRY(sl_sha256_new(&r->digest, err));
+    SL_TRY(sl_sha256_new(&r->read_back_digest, err));
     SL_TRY(sl_manifest_writer_new(&r->manifest, err));
     SL_TRY(sl_card_walk_new(o->card, &r->walk, err));
     uint64_t half_pack = sl_pack_content_bytes(o->args->vault->need) / 2;
@@ -473,6 +418,7 @@ void sl_offload_reader_clear(struct offload *o)
     sl_card_walk_free(r->walk);
     sl_content_hash_free(r->hash);
     sl_sha256_free(r->digest);
+    sl_sha256_free(r->read_back_digest);
     sl_manifest_writer_free(r->manifest);
     if (r->item != NULL)
         sl_wipe(r->item, sizeof *r->item);

@@ -2,7 +2,7 @@
  *
  * The card's part of a guided offload (PAGE-7): notices that the card is removed, recognises it
  * when it is inserted again, and reads all of it again. The digest of that read must equal the
- * digest of the names, sizes and hashes that went into the roll's manifest.
+ * digest of the names, sizes and hashes that went into the roll's manifest (card_digest.c).
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -12,6 +12,7 @@
 
 #include "base/message.h"
 #include "base/mounts.h"
+#include "card/digests.h"
 #include "offload/internal.h"
 
 /* ---- detecting the card's removal and return ---- */
@@ -127,51 +128,54 @@ bool sl_unplug_find_card(const struct offload *o, char ret[SL_PATH_MAX + 1])
 /* ---- reading the card again ---- */
 
 static sl_rc hash_file(struct offload *o, struct sl_second_read *second,
-                       const struct sl_card_item *item, uint8_t ret[SL_SHA256_BYTES],
+                       const struct sl_card_item *item, uint8_t ret[SL_CONTENT_XXH128_BYTES],
                        struct sl_err *err)
 {
-    SL_AUTO_FREE(sha256) *hash = NULL;
+    SL_AUTO_FREE(digest_set) *hash = NULL;
+    struct sl_digests digests;
     size_t got = 0;
 
-    SL_TRY(sl_sha256_new(&hash, err));
+    SL_TRY(sl_digest_set_new(&hash, err));
+    SL_TRY(sl_digest_set_start(hash, SL_HASH_BIT(SL_HASH_XXH128), err));
     for (uint64_t at = 0; at < item->stamp.size; at += got) {
         const uint8_t *piece = NULL;
         SL_TRY(sl_reporter_check_cancelled(o->args->reporter, err));
         SL_TRY(sl_second_read_range(second, sl_card_item_path(item), &item->stamp, at,
                                     item->stamp.size - at, &piece, &got, err));
-        sl_sha256_update(hash, (struct sl_view){ piece, got });
+        sl_digest_set_update(hash, (struct sl_view){ piece, got });
         sl_unplug_report_progress(o, got);
     }
-    sl_sha256_get_digest(hash, ret);
+    sl_digest_set_finish(hash, &digests);
+    memcpy(ret, digests.at[SL_HASH_XXH128], SL_CONTENT_XXH128_BYTES);
     return SL_OK;
 }
 
 static sl_rc compare_card_with_roll(struct offload *o, struct sl_card_item *item,
                                     struct sl_err *err)
 {
-    static const uint8_t none[SL_SHA256_BYTES];
     SL_AUTO_FREE(card) *card = NULL;
     SL_AUTO_FREE(card_walk) *walk = NULL;
     SL_AUTO_FREE(second_read) *second = NULL;
     SL_AUTO_FREE(sha256) *digest = NULL;
-    uint8_t card_digest[SL_SHA256_BYTES];
+    uint8_t copied[SL_SHA256_BYTES], read_again[SL_SHA256_BYTES];
 
     SL_TRY(open_card_if_same(o, o->unplug->card_path, &card, err));
     SL_TRY(sl_card_walk_new(card, &walk, err));
     SL_TRY(sl_second_read_new(card, &second, err));
     SL_TRY(sl_sha256_new(&digest, err));
     for (;;) {
-        uint8_t content[SL_SHA256_BYTES] = { 0 };
+        uint8_t content[SL_CONTENT_XXH128_BYTES] = { 0 };
         bool more = false;
         SL_TRY(sl_card_walk_next(walk, item, &more, err));
         if (!more)
             break;
         if (item->type == SL_CARD_FILE && !item->is_os_file)
             SL_TRY(hash_file(o, second, item, content, err));
-        sl_offload_add_card_item_to_digest(digest, item, o->state.stable_digest, content);
+        sl_offload_add_card_item_to_digest(digest, item, o->state.stable_digest, (struct sl_view){ content, sizeof content });
     }
-    sl_offload_get_resume_digest(digest, 0, none, card_digest);
-    o->unplug->content_differs = memcmp(card_digest, o->state.digest, sizeof card_digest) != 0;
+    sl_sha256_get_digest(o->reader.read_back_digest, copied);
+    sl_sha256_get_digest(digest, read_again);
+    o->unplug->content_differs = memcmp(copied, read_again, sizeof copied) != 0;
     if (!o->unplug->content_differs)
         return SL_OK;
     return sl_fail(err, SL_E_BROKEN,

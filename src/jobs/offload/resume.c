@@ -88,7 +88,7 @@ static sl_rc rehash_item_for_resume(struct offload *o, struct sl_err *err)
         SL_TRY(sl_offload_mhl_check_and_add_folder(o, err));
         SL_TRY(sl_reports_add_item(o, NULL, err));
     }
-    sl_offload_add_current_item_to_digest(o, d.sha256);
+    sl_offload_add_current_item_to_digest(o, &d);
     sl_offload_count_file_or_folder(r);
     return SL_OK;
 }

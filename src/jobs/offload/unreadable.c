@@ -147,7 +147,6 @@ static bool is_bad_sector_on_present_card(struct offload *o, const struct sl_err
 sl_rc sl_unreadable_skip_file_or_fail(struct offload *o, const struct sl_err *cause,
                                       struct sl_err *err)
 {
-    static const uint8_t none[SL_SHA256_BYTES];
     struct reader *r = &o->reader;
 
     if (r->generated_item != NULL || r->item->type != SL_CARD_FILE ||
@@ -161,7 +160,7 @@ sl_rc sl_unreadable_skip_file_or_fail(struct offload *o, const struct sl_err *ca
     r->in_file = false;
     r->item->type = SL_CARD_UNREADABLE;
     SL_TRY(sl_offload_mhl_note_if_unreadable(o, err));
-    sl_offload_add_current_item_to_digest(o, none);
+    sl_offload_add_current_item_to_digest(o, NULL);
     sl_offload_count_file_or_folder(r);
     return SL_OK;
 }
