@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Internals of the durable file store: the handle, resolving a path to its parent folder
- * (parent_folder.c), and temporary files (temp.c).
+ * (parent_folder.c), temporary files (temp.c), and a browser's swap files (in_place.c).
  */
 #pragma once
 
@@ -44,6 +44,14 @@ void sl_durable_parent_clear(struct sl_durable_parent *parent);
 /* frees the cache of durable folders */
 void sl_durable_free_folder_cache(struct sl_filestore *store);
 
+/* Writes all pieces at the start of the file. Returns 0, or -1 with errno. */
+int sl_durable_write_pieces(const struct sl_os *os, int fd, const struct sl_view *pieces,
+                            size_t count);
+/* Removes the swap file that a browser left while it wrote `parent->name`, if there is one. */
+void sl_durable_remove_swap_file(const struct sl_durable_parent *parent);
+
+/* A browser writes NAME through a swap file with this extension. */
+#define BROWSER_SUFFIX  ".crswap"
 #define TEMP_NAME_BYTES 33u /* 16 random bytes in hex, with NUL */
 
 /* A file in t/ that is being written. It is locked, so that another writer's cleanup skips it. */

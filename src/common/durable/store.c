@@ -98,8 +98,8 @@ static int build_iovecs(const struct sl_view *pieces, size_t count, size_t first
     return used;
 }
 
-/* Writes all pieces at the start of the file. Returns 0, or -1 with errno. */
-static int write_pieces(const struct sl_os *os, int fd, const struct sl_view *pieces, size_t count)
+int sl_durable_write_pieces(const struct sl_os *os, int fd, const struct sl_view *pieces,
+                            size_t count)
 {
     size_t first = 0, skip = 0;
     off_t offset = 0;
@@ -155,7 +155,7 @@ static bool try_direct_write_to_temp(struct sl_filestore *store, const struct sl
     if (!can_use_direct_io(store, pieces, count))
         return false;
     if (sl_durable_temp_new(store, O_DIRECT, &temp, NULL) != SL_OK ||
-        write_pieces(store->os, temp.fd, pieces, count) != 0) {
+        sl_durable_write_pieces(store->os, temp.fd, pieces, count) != 0) {
         store->no_direct_io = errno == EINVAL;
         return false;
     }
@@ -170,7 +170,7 @@ static sl_rc write_and_sync_temp_file(struct sl_filestore *store, const char *pa
 {
     if (!try_direct_write_to_temp(store, pieces, count, ret)) {
         SL_TRY(sl_durable_temp_new(store, 0, ret, err));
-        if (write_pieces(store->os, ret->fd, pieces, count) != 0)
+        if (sl_durable_write_pieces(store->os, ret->fd, pieces, count) != 0)
             return sl_fail_errno(err, _("cannot write '%s'"), path);
     }
     if (store->os->fsync(store->os->self, ret->fd) != 0)
@@ -234,19 +234,50 @@ static int rename_without_overwrite(struct sl_durable_temp *t,
     return rc;
 }
 
-sl_rc sl_filestore_put_if_absent(struct sl_filestore *store, const char *path,
-                                 const struct sl_view *pieces, size_t count, struct sl_err *err)
+static sl_rc replace_file(struct sl_filestore *store, const struct sl_durable_parent *parent,
+                          const char *path, const struct sl_view *pieces, size_t count,
+                          struct sl_err *err)
+{
+    SL_AUTO_CLEAR(durable_temp) temp = { .fd = -1 };
+    const struct sl_os *os = store->os;
+
+    SL_TRY(write_and_sync_temp_file(store, path, pieces, count, &temp, err));
+    if (os->renameat(os->self, store->temp_dir, temp.name, sl_durable_parent_fd(parent),
+                     parent->name, true) != 0)
+        return sl_fail_errno(err, _("cannot replace '%s'"), path);
+    temp.name[0] = '\0';
+    return sl_durable_parent_sync(parent, parent->name, err);
+}
+
+static bool is_empty_file(const struct sl_filestore *store, const char *path)
+{
+    uint64_t bytes = 0;
+
+    return sl_filestore_file_size(store, path, &bytes, NULL) == SL_OK && bytes == 0;
+}
+
+sl_rc sl_filestore_put_with_flags(struct sl_filestore *store, const char *path,
+                                  const struct sl_view *pieces, size_t count, unsigned flags,
+                                  struct sl_err *err)
 {
     SL_AUTO_CLEAR(durable_parent) parent = { 0 };
     SL_AUTO_CLEAR(durable_temp) temp = { .fd = -1 };
 
     SL_TRY(sl_durable_parent_open(store, path, true, &parent, err));
     sl_rc rc = verify_and_sync_existing_file(store, &parent, path, pieces, count, err);
+    if (rc == SL_E_REFUSED && (flags & SL_FILESTORE_FILL_EMPTY) != 0 &&
+        is_empty_file(store, path)) {
+        SL_TRY(replace_file(store, &parent, path, pieces, count, err));
+        sl_durable_remove_swap_file(&parent);
+        return SL_OK;
+    }
     if (rc != SL_E_MISSING)
         return rc;
     SL_TRY(write_and_sync_temp_file(store, path, pieces, count, &temp, err));
     if (rename_without_overwrite(&temp, &parent) == 0)
-        return sl_durable_parent_sync(&parent, parent.name, err);
+        return (flags & SL_FILESTORE_DEFER_FOLDER_SYNC) != 0
+                   ? SL_OK
+                   : sl_durable_parent_sync(&parent, parent.name, err);
     if (errno == EEXIST) { /* Another writer has created the file in the meantime. */
         rc = verify_and_sync_existing_file(store, &parent, path, pieces, count, err);
         if (rc != SL_E_MISSING)
@@ -271,20 +302,30 @@ sl_rc sl_filestore_put_if_absent(struct sl_filestore *store, const char *path,
         err, _("cannot give '%s' its final name after writing it as a temporary file"), path);
 }
 
+sl_rc sl_filestore_put_if_absent(struct sl_filestore *store, const char *path,
+                                 const struct sl_view *pieces, size_t count, struct sl_err *err)
+{
+    return sl_filestore_put_with_flags(store, path, pieces, count, 0, err);
+}
+
 sl_rc sl_filestore_replace(struct sl_filestore *store, const char *path,
                            const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
     SL_AUTO_CLEAR(durable_parent) parent = { 0 };
-    SL_AUTO_CLEAR(durable_temp) temp = { .fd = -1 };
-    const struct sl_os *os = store->os;
 
     SL_TRY(sl_durable_parent_open(store, path, true, &parent, err));
-    SL_TRY(write_and_sync_temp_file(store, path, pieces, count, &temp, err));
-    if (os->renameat(os->self, store->temp_dir, temp.name, sl_durable_parent_fd(&parent),
-                     parent.name, true) != 0)
-        return sl_fail_errno(err, _("cannot replace '%s'"), path);
-    temp.name[0] = '\0';
-    return sl_durable_parent_sync(&parent, parent.name, err);
+    return replace_file(store, &parent, path, pieces, count, err);
+}
+
+/* On FAT and exFAT, syncfs() does not empty the disk's own write cache, but fsync() does. */
+sl_rc sl_filestore_sync_all(struct sl_filestore *store, struct sl_err *err)
+{
+    const struct sl_os *os = store->os;
+
+    if (os->syncfs(os->self, store->dir) != 0 || os->fsync(os->self, store->dir) != 0)
+        return sl_fail_errno(err, _("cannot flush '%s' to disk, so a power cut could lose it"),
+                             store->display_path != NULL ? store->display_path : ".");
+    return SL_OK;
 }
 
 static sl_rc unlink_file(struct sl_filestore *store, const char *path,

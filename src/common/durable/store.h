@@ -45,6 +45,30 @@ int sl_filestore_dir_fd(const struct sl_filestore *store);
 sl_rc sl_filestore_put_if_absent(struct sl_filestore *store, const char *path,
                                  const struct sl_view *pieces, size_t count, struct sl_err *err);
 
+enum sl_filestore_put_flag {
+    /* An empty file counts as absent, because sl_filestore_put_in_place() may have left it. Use
+     * this only where every writer of a name writes the same bytes. */
+    SL_FILESTORE_FILL_EMPTY = 1,
+    /* The content is durable, but the name only after sl_filestore_sync_all(). */
+    SL_FILESTORE_DEFER_FOLDER_SYNC = 2,
+};
+/* Like sl_filestore_put_if_absent(), with the flags above. */
+sl_rc sl_filestore_put_with_flags(struct sl_filestore *store, const char *path,
+                                  const struct sl_view *pieces, size_t count, unsigned flags,
+                                  struct sl_err *err);
+/* Makes all names in the store durable, with one sync of its file system. That may have no effect
+ * on FUSE and network file systems. */
+sl_rc sl_filestore_sync_all(struct sl_filestore *store, struct sl_err *err);
+
+/* Like sl_filestore_put_with_flags() with SL_FILESTORE_FILL_EMPTY, but without a temporary name.
+ * Use it only in a browser, whose own swap file makes the write atomic. A kill leaves an empty file
+ * at `path`, and perhaps that swap file. */
+sl_rc sl_filestore_put_in_place(struct sl_filestore *store, const char *path,
+                                const struct sl_view *pieces, size_t count, struct sl_err *err);
+/* Removes what a killed sl_filestore_put_in_place() left, but no file with content. Nobody may be
+ * writing `path`. Returns false if nothing was there. */
+bool sl_filestore_remove_if_unfinished(struct sl_filestore *store, const char *path);
+
 /* Like sl_filestore_put_if_absent(), but atomically replaces any existing file: a reader, or a
  * restart after a power cut, sees either the old file or the new one. On failure the old file
  * remains, or the new one if only the folder's sync failed. */

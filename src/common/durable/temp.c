@@ -17,7 +17,6 @@
 #define TEMP_FOLDER      "t"
 #define TEMP_TRIES       16u
 #define ENTRIES_PER_READ 32u
-#define BROWSER_SUFFIX   ".crswap"
 
 static bool is_temp_name(const char *name)
 {

@@ -15,9 +15,6 @@
 #include "base/message.h"
 #include "keeper/internal.h"
 
-#define PREFIX_COUNT           256u
-#define PRECREATE_AFTER_SHARDS 32u
-
 static struct dir_keeper *as_dir_keeper(struct sl_keeper *k)
 {
     return (struct dir_keeper *)k;
@@ -163,65 +160,12 @@ static sl_rc dir_find_and_open(struct sl_keeper *keeper, const struct sl_keeper_
     k->in_memory = space.in_memory;
     k->has_lower_cache = space.has_lower_cache || config->os->cannot_bypass_cache;
     k->zfs = space.zfs;
+    k->in_browser = space.in_browser;
     SL_TRY(sl_filestore_new(config->os, folder.fd, &k->store, err));
     folder.fd = -1; /* The file store now owns the descriptor. */
     k->copies[0].store = k->store;
     sl_filestore_set_display_path(k->store, join_display_path(keeper->display_name, name, path));
     return SL_OK;
-}
-
-/* Durably creates the subfolders for those `names` that are of this kind. If `names` is NULL, it
- * creates all 256. */
-static sl_rc make_prefix_folders(struct dir_keeper *k, enum sl_object_kind kind,
-                                 const struct sl_object *names, size_t count, struct sl_err *err)
-{
-    const char folder[] = { (char)kind, '\0' };
-    const char *prefixes[PREFIX_COUNT];
-    char text[PREFIX_COUNT][3];
-    bool needed[PREFIX_COUNT] = { false };
-    size_t used = 0;
-
-    for (size_t i = 0; i < count; i++)
-        needed[names[i].name[0]] |= names[i].kind == kind;
-    for (unsigned i = 0; i < PREFIX_COUNT; i++) {
-        (void)snprintf(text[i], sizeof text[i], "%02x", i);
-        if (names == NULL || needed[i])
-            prefixes[used++] = text[i];
-    }
-    return used > 0 ? sl_filestore_make_subfolders(k->store, folder, prefixes, used, err) : SL_OK;
-}
-
-/* Creates all subfolders at once after PRECREATE_AFTER_SHARDS shards, because a large offload will
- * need them all. An error must fail the upload: the system reports a failed sync only once. */
-static sl_rc precreate_folders_if_due(struct dir_keeper *k, const struct sl_object *name,
-                                      struct sl_err *err)
-{
-    if (name->kind != SL_OBJECT_SHARD || ++k->shards_stored != PRECREATE_AFTER_SHARDS)
-        return SL_OK;
-    return make_prefix_folders(k, SL_OBJECT_SHARD, NULL, 0, err);
-}
-
-static sl_rc dir_create_folders_for_objects(struct sl_keeper *k, const struct sl_object *names,
-                                            size_t count, struct sl_err *err)
-{
-    SL_TRY(make_prefix_folders(as_dir_keeper(k), SL_OBJECT_ENTRY, names, count, err));
-    return make_prefix_folders(as_dir_keeper(k), SL_OBJECT_SHARD, names, count, err);
-}
-
-static sl_rc dir_put(struct sl_keeper *k, const struct sl_object *name,
-                     const struct sl_view *pieces, size_t count, struct sl_err *err)
-{
-    char text[SL_OBJECT_TEXT];
-
-    sl_object_name_text(name, text);
-    sl_rc rc = precreate_folders_if_due(as_dir_keeper(k), name, err);
-    if (rc == SL_OK)
-        rc = sl_filestore_put_if_absent(as_dir_keeper(k)->store, text, pieces, count, err);
-    /* The open folder is gone: its disk was unplugged, or somebody deleted it. */
-    if (rc == SL_E_MISSING)
-        rc = sl_fail(err, SL_E_RETRY,
-                     _("the keeper's folder has disappeared: is the disk still plugged in?"));
-    return rc;
 }
 
 /* On entry, *direct requests O_DIRECT. On return, it says whether reads bypass the page cache. */
@@ -545,8 +489,8 @@ const struct sl_keeper_kind sl_keeper_dir = {
     .handle_size = sizeof(struct dir_keeper),
     .open = dir_find_and_open,
     .free = dir_free,
-    .prepare_puts = dir_create_folders_for_objects,
-    .put = dir_put,
+    .prepare_puts = sl_keeper_dir_create_folders,
+    .put = sl_keeper_dir_put,
     .verify = dir_verify_bypassing_cache,
     .get = dir_get,
     .get_direct = dir_get_with_direct_io,

@@ -41,11 +41,13 @@ struct dir_keeper { /* a keeper in a folder that is mounted on this machine */
     struct sl_keeper keeper;
     const struct sl_os *os;
     struct sl_filestore *store;
-    bool in_memory;               /* tmpfs: no proof can be better than SL_PROOF_MEMORY */
-    bool has_lower_cache;         /* O_DIRECT alone does not reach the disk (base/os.h) */
-    bool zfs;                     /* the cache is that of ZFS */
-    unsigned shards_stored;       /* shards stored through this handle */
-    struct sl_folder_id found_in; /* as in struct sl_keeper_location */
+    bool in_memory;                        /* tmpfs: no proof can be better than SL_PROOF_MEMORY */
+    bool has_lower_cache;                  /* O_DIRECT alone does not reach the disk (base/os.h) */
+    bool zfs;                              /* the cache is that of ZFS */
+    bool in_browser;                       /* a rename costs as much as hashing the file */
+    bool syncfs_examined, syncfs_reliable; /* see sl_keeper_can_defer_sync() */
+    unsigned shards_stored;                /* shards stored through this handle */
+    struct sl_folder_id found_in;          /* as in struct sl_keeper_location */
 
     /* the first has `store`; the others are only read */
     struct dir_open_copy copies[DIR_COPIES_MAX];
@@ -56,6 +58,16 @@ struct dir_keeper { /* a keeper in a folder that is mounted on this machine */
     uint8_t rejected_name[SL_NAME_BYTES]; /* see sl_keeper_dir_count_rejected_copies() */
     unsigned rejected;
 };
+
+/* ---- dir_put.c. keeper.h has the contracts. ---- */
+
+sl_rc sl_keeper_dir_create_folders(struct sl_keeper *k, const struct sl_object *names, size_t count,
+                                   struct sl_err *err);
+sl_rc sl_keeper_dir_put(struct sl_keeper *k, const struct sl_object *name,
+                        const struct sl_view *pieces, size_t count, struct sl_err *err);
+sl_rc sl_keeper_dir_put_new_shard(struct sl_keeper *k, const struct sl_object *name,
+                                  const struct sl_view *pieces, size_t count, bool defer_sync,
+                                  struct sl_err *err);
 
 /* ---- dir_misplaced.c ---- */
 

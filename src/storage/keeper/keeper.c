@@ -139,6 +139,18 @@ sl_rc sl_keeper_put(struct sl_keeper *k, const struct sl_object *name, const str
     return sl_keeper_add_name_to_error(k, k->kind->put(k, name, pieces, count, err), err);
 }
 
+sl_rc sl_keeper_put_new_shard(struct sl_keeper *k, const struct sl_object *name,
+                              const struct sl_view *pieces, size_t count, bool defer_sync,
+                              struct sl_err *err)
+{
+    if (k->kind != &sl_keeper_dir)
+        return sl_keeper_put(k, name, pieces, count, err);
+    assert(name->kind == SL_OBJECT_SHARD && sl_pieces_total_bytes(pieces, count) == SL_SHARD_BYTES);
+    SL_TRY(refuse_received_or_duplicated_keeper(k, err));
+    return sl_keeper_add_name_to_error(
+        k, sl_keeper_dir_put_new_shard(k, name, pieces, count, defer_sync, err), err);
+}
+
 sl_rc sl_keeper_verify(struct sl_keeper *k, const struct sl_object *name,
                        const struct sl_view *pieces, size_t count, struct sl_aligned_memory scratch,
                        enum sl_proof *ret, struct sl_err *err)

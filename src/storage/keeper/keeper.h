@@ -200,6 +200,21 @@ sl_rc sl_keeper_create_folders_for_puts(struct sl_keeper *k, const struct sl_obj
 sl_rc sl_keeper_put(struct sl_keeper *k, const struct sl_object *name, const struct sl_view *pieces,
                     size_t count, struct sl_err *err);
 
+/* Like sl_keeper_put(), for a shard that no entry refers to yet. In a browser, a kill may leave an
+ * empty file under its name, which any later put fills. With `defer_sync`, the shard may not be
+ * durable until sl_keeper_sync_deferred() succeeds. */
+sl_rc sl_keeper_put_new_shard(struct sl_keeper *k, const struct sl_object *name,
+                              const struct sl_view *pieces, size_t count, bool defer_sync,
+                              struct sl_err *err);
+/* Returns whether `defer_sync` has any effect. It has only for a folder on a local disk. */
+bool sl_keeper_can_defer_sync(struct sl_keeper *k);
+/* Makes the shards durable that were stored through any handle of this keeper, provided that its
+ * disk was not disconnected in between. */
+sl_rc sl_keeper_sync_deferred(struct sl_keeper *k, struct sl_err *err);
+/* Removes the empty file and the swap file that a killed sl_keeper_put_new_shard() left in a
+ * folder. Returns false if no file had this name. */
+bool sl_keeper_remove_unfinished_shard(struct sl_keeper *k, const struct sl_object *name);
+
 /* Verifies the keeper's copy against these bytes, bypassing every cache that this kind knows of.
  * The caller provides `scratch`, whose size sets how much is read at once. *ret says how the copy
  * was verified, and is SL_PROOF_NONE on any failure. SL_E_BROKEN: the content or length differs.

@@ -7,6 +7,7 @@ sources = files(
   'dir_find.c',
   'dir_list.c',
   'dir_misplaced.c',
+  'dir_put.c',
   'dir_write_test.c',
   'failure_domains.c',
   'keeper.c',

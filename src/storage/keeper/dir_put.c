@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Stores objects in a folder keeper. A shard normally costs two syncs: its file, and its folder.
+ * An offload may instead sync the folders of many shards at once.
+ */
+#include <stdio.h>
+#include <string.h>
+
+#include "base/message.h"
+#include "keeper/internal.h"
+
+#define PREFIX_COUNT           256u
+#define PRECREATE_AFTER_SHARDS 32u
+
+/* Durably creates the subfolders for those `names` that are of this kind. If `names` is NULL, it
+ * creates all 256. */
+static sl_rc make_prefix_folders(struct dir_keeper *k, enum sl_object_kind kind,
+                                 const struct sl_object *names, size_t count, struct sl_err *err)
+{
+    const char folder[] = { (char)kind, '\0' };
+    const char *prefixes[PREFIX_COUNT];
+    char text[PREFIX_COUNT][3];
+    bool needed[PREFIX_COUNT] = { false };
+    size_t used = 0;
+
+    for (size_t i = 0; i < count; i++)
+        needed[names[i].name[0]] |= names[i].kind == kind;
+    for (unsigned i = 0; i < PREFIX_COUNT; i++) {
+        (void)snprintf(text[i], sizeof text[i], "%02x", i);
+        if (names == NULL || needed[i])
+            prefixes[used++] = text[i];
+    }
+    return used > 0 ? sl_filestore_make_subfolders(k->store, folder, prefixes, used, err) : SL_OK;
+}
+
+/* Creates all subfolders at once after PRECREATE_AFTER_SHARDS shards, because a large offload will
+ * need them all. An error must fail the upload: the system reports a failed sync only once. */
+static sl_rc precreate_folders_if_due(struct dir_keeper *k, const struct sl_object *name,
+                                      struct sl_err *err)
+{
+    if (name->kind != SL_OBJECT_SHARD || ++k->shards_stored != PRECREATE_AFTER_SHARDS)
+        return SL_OK;
+    return make_prefix_folders(k, SL_OBJECT_SHARD, NULL, 0, err);
+}
+
+sl_rc sl_keeper_dir_create_folders(struct sl_keeper *k, const struct sl_object *names, size_t count,
+                                   struct sl_err *err)
+{
+    SL_TRY(make_prefix_folders((struct dir_keeper *)k, SL_OBJECT_ENTRY, names, count, err));
+    return make_prefix_folders((struct dir_keeper *)k, SL_OBJECT_SHARD, names, count, err);
+}
+
+/* Every writer of a shard's name writes the same bytes, so an empty shard may be filled. That is not
+ * true of entries, which are encrypted anew for each copy. */
+static sl_rc put_object(struct dir_keeper *k, const struct sl_object *name,
+                        const struct sl_view *pieces, size_t count, bool in_place, unsigned flags,
+                        struct sl_err *err)
+{
+    char text[SL_OBJECT_TEXT];
+
+    sl_object_name_text(name, text);
+    flags |= name->kind == SL_OBJECT_SHARD ? SL_FILESTORE_FILL_EMPTY : 0;
+    sl_rc rc = precreate_folders_if_due(k, name, err);
+    if (rc == SL_OK)
+        rc = in_place ? sl_filestore_put_in_place(k->store, text, pieces, count, err)
+                      : sl_filestore_put_with_flags(k->store, text, pieces, count, flags, err);
+    /* The open folder is gone: its disk was unplugged, or somebody deleted it. */
+    if (rc == SL_E_MISSING)
+        rc = sl_fail(err, SL_E_RETRY,
+                     _("the keeper's folder has disappeared: is the disk still plugged in?"));
+    return rc;
+}
+
+sl_rc sl_keeper_dir_put(struct sl_keeper *k, const struct sl_object *name,
+                        const struct sl_view *pieces, size_t count, struct sl_err *err)
+{
+    return put_object((struct dir_keeper *)k, name, pieces, count, false, 0, err);
+}
+
+sl_rc sl_keeper_dir_put_new_shard(struct sl_keeper *keeper, const struct sl_object *name,
+                                  const struct sl_view *pieces, size_t count, bool defer_sync,
+                                  struct sl_err *err)
+{
+    struct dir_keeper *k = (struct dir_keeper *)keeper;
+
+    return put_object(
+        k, name, pieces, count, k->in_browser,
+        defer_sync && sl_keeper_can_defer_sync(keeper) ? SL_FILESTORE_DEFER_FOLDER_SYNC : 0, err);
+}
+
+bool sl_keeper_remove_unfinished_shard(struct sl_keeper *k, const struct sl_object *name)
+{
+    char text[SL_OBJECT_TEXT];
+
+    sl_object_name_text(name, text);
+    return k->kind == &sl_keeper_dir && !k->is_received && k->duplicate_path[0] == '\0' &&
+           sl_filestore_remove_if_unfinished(((struct dir_keeper *)k)->store, text);
+}
+
+/* ---- syncing the folders of many shards at once ---- */
+
+/* syncfs() may have no effect on FUSE, ZFS and network file systems. A RAM disk and a browser have
+ * no disk name, and gain nothing. */
+static bool is_syncfs_reliable(const struct dir_keeper *k)
+{
+    const int folder = sl_filestore_dir_fd(k->store);
+    struct sl_os_space space = { 0 };
+    char disk[SL_OS_DISK_TEXT] = "";
+
+    return k->os->space(k->os->self, folder, &space) == 0 && !space.fuse && !space.zfs &&
+           !space.in_memory && k->os->disk_names(k->os->self, folder, disk) == 0 &&
+           disk[0] != '\0' && strstr(disk, "net:") == NULL;
+}
+
+bool sl_keeper_can_defer_sync(struct sl_keeper *keeper)
+{
+    if (keeper->kind != &sl_keeper_dir)
+        return false;
+    struct dir_keeper *k = (struct dir_keeper *)keeper;
+    if (!k->syncfs_examined)
+        k->syncfs_reliable = is_syncfs_reliable(k);
+    k->syncfs_examined = true;
+    return k->syncfs_reliable;
+}
+
+/* This does not ask sl_keeper_can_defer_sync(), which may have answered another handle
+ * differently. */
+sl_rc sl_keeper_sync_deferred(struct sl_keeper *k, struct sl_err *err)
+{
+    if (k->kind != &sl_keeper_dir)
+        return SL_OK;
+    return sl_keeper_add_name_to_error(
+        k, sl_filestore_sync_all(((struct dir_keeper *)k)->store, err), err);
+}
