@@ -8,13 +8,17 @@
 
 #include "api/reuse.h"
 #include "api/simulator_hidden_data.h"
+#include "fake/browser.h"
 #include "fake/machine.h"
 #include "fake/plain_secrets.h"
 #include "fake/windows.h"
 
 #define KEEPERS 4u
-#define NEED    2u
 #define STEPS   (SL_UNPLUG_EJECT + 1)
+
+#ifndef NEED
+#define NEED 2u
+#endif
 
 enum { CARD = KEEPERS, HOME, READER, BACK, PROC, DISKS };
 
@@ -70,14 +74,6 @@ static inline ssize_t desk_no_volumes(void *, int, struct sl_os_volume *, size_t
     return -1;
 }
 
-static inline int desk_browser_space(void *self, int fd, struct sl_os_space *ret)
-{
-    const int rc = machine_space(self, fd, ret);
-
-    ret->in_browser = true;
-    return rc;
-}
-
 static inline ssize_t desk_count_read(struct machine *m, const struct machine_file *f, off_t,
                                       size_t got)
 {
@@ -92,6 +88,8 @@ static inline void desk_system(bool browser)
     desk.m.os.drop_cache = browser ? desk_no_forget : machine_forget;
     if (desk.windows)
         windows_boot(&desk.m, browser);
+    else
+        browser_boot(&desk.m, browser);
     desk.m.os.volumes = browser ? desk_no_volumes : machine_volumes;
     for (unsigned i = 0; i <= CARD; i++) {
         struct disk *d = &desk.m.disks[i];
@@ -324,7 +322,6 @@ static inline void desk_reset(void)
     windows = (struct windows){ .self_blocked = windows.self_blocked };
     desk.m.jump_ns = 0;
     desk.m.trouble = NULL;
-    desk.m.os.space = machine_space;
     desk.m.reads = desk_count_read;
     desk_card(1, 70000);
     desk_system(true);

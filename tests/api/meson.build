@@ -13,11 +13,11 @@ asan_tests = ['packing_lists',
   'check_in', 'release', 'signing_requests', 'recovery', 'recovery_phrase', 'restore_parts',
   'new_administrator', 'statement_author', 'out_hostile', 'seized', 'offload_guided', 'mail']
 tsan_tests = ['in_lanes', 'in_hunt_lanes', 'journey', 'keepers_added', 'keep', 'send',
-  'status_shards', 'offload_queue', 'stalled_keeper', 'offload_sleep']
+  'status_shards', 'offload_queue', 'stalled_keeper', 'offload_sleep', 'offload_batches']
 long_tests = ['repair', 'repair_worlds', 'in_deceived', 'in_again_safe', 'in_card', 'hand_over',
   'new_trustees_signers', 'restore_long_journal', 'one_stolen_key', 'out_liars',
   'offload_clip_metadata', 'offload_killed_at_end', 'buffers', 'out_memory', 'homes', 'in_many',
-  'in_again_many', 'in_lanes', 'in_hunt_lanes', 'later_lockers']
+  'in_again_many', 'in_lanes', 'in_hunt_lanes', 'later_lockers', 'offload_batches']
 fault_tests = ['receive_faults', 'parcels_power_cuts',
   'in_hunt', 'in_killed', 'in_faults', 'out_kill', 'quorum_faults', 'in_kill',
   'in_again_faults', 'seized_kill', 'offload_guided_simulator', 'windows_power_cuts',
@@ -29,7 +29,7 @@ unfilled = ['receive_faults', 'parcels_power_cuts',
   'out_liars', 'out_hostile', 'out_files', 'quorum_faults', 'quorum_attacks', 'homes', 'people',
   'one_stolen_key', 'later_lockers', 'restore_salvage', 'seized_kill', 'offload_guided',
   'offload_guided_simulator', 'windows', 'windows_power_cuts', 'separated_keepers_faults',
-  'offload_guided_proxies', 'packing_journal']
+  'offload_guided_proxies', 'packing_journal', 'offload_batches']
 
 fault_tests += 'send_parcels'
 unfilled += 'send_parcels'
@@ -39,4 +39,9 @@ paged_table_faults = executable('test_api_paged_table_faults', 'test_paged_table
   link_with: xml_direct, link_args: '-Wl,--wrap=sl_paged_read')
 test('api paged_table_faults', paged_table_faults, protocol: 'tap', suite: 'faults', timeout: 3000,
   env: {'MALLOC_PERTURB_': '0'})
+offload_guided_work = executable('test_api_offload_guided_work', 'test_offload_guided_work.c',
+  include_directories: '..', dependencies: libraries, link_with: xml_direct,
+  link_args: '-Wl,--wrap=sl_sha256_update')
+test('api offload_guided_work', offload_guided_work, protocol: 'tap', suite: 'faults',
+  timeout: 3000, env: {'MALLOC_PERTURB_': '0'})
 fuzzers = ['resume_note']

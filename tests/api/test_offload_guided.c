@@ -418,7 +418,6 @@ static void yes_for_a_folder_that_cameras_put_on_cards__is_not_accepted_in_a_bro
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         desk_reset();
-        desk.m.os.space = desk_browser_space;
         desk.m.disks[CARD].path = rows[i].path;
         desk.user.folder = rows[i].phone;
         desk.user.refuses = 1u << SL_UNPLUG_BEGIN;

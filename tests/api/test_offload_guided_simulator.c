@@ -15,6 +15,7 @@
 
 static uint64_t seed, drawn, trouble_at;
 static unsigned life;
+static bool on_linux;    /* it syncs in earnest, and a life may end with a power cut */
 static uint32_t damaged; /* keepers that a fault has changed */
 
 static unsigned draw(unsigned below)
@@ -58,7 +59,7 @@ static void returning(unsigned disk)
         desk_flip(n, draw(SL_SHARD_BYTES));
     else if (!open)
         disk_copy(d, &desk.founded[disk]);
-    desk_system(true);
+    desk_system(!on_linux);
 }
 
 static void begin_life(void)
@@ -72,6 +73,9 @@ static void begin_life(void)
     desk.user.stops_at = draw(8) == 0 ? 1 + draw(14) : 0;
     desk.m.trouble = trouble;
     trouble_at = draw(2 + life) == 0 ? 1 + draw(1500) : 0;
+    desk_system(!on_linux);
+    if (on_linux)
+        machine_boot(&desk.m, draw(2) == 0);
     if (!desk.windows)
         return;
     machine_boot(&desk.m, draw(2) == 0);
@@ -174,6 +178,13 @@ static void safe__is_never_said_wrongly(void)
     CHECK(runs < RUNS || (safe >= runs / 2 && with_damage >= runs / 4));
 }
 
+static void safe__is_never_said_wrongly_on_linux(void)
+{
+    on_linux = true;
+    safe__is_never_said_wrongly();
+    on_linux = false;
+}
+
 static void safe__is_never_said_wrongly_on_windows(void)
 {
     desk.windows = true;
@@ -184,6 +195,7 @@ static void safe__is_never_said_wrongly_on_windows(void)
 int main(void)
 {
     static const struct check_case cases[] = { CASE(desk_found), CASE(safe__is_never_said_wrongly),
+                                               CASE(safe__is_never_said_wrongly_on_linux),
                                                CASE(safe__is_never_said_wrongly_on_windows) };
     const int status = check_run(cases, sizeof cases / sizeof *cases);
 

@@ -228,6 +228,9 @@ struct offload {
     uint32_t not_reverified;
     /* Progress counters (progress.c), guarded by `mutex`: */
     uint64_t read_bytes, checked_bytes, done_bytes, done_files, shown_bytes, shown_ns;
+    struct {
+        uint64_t done_bytes, all_bytes;
+    } read_back;
     /* the last encrypted pack buffer, while it is in the pipeline; or NULL */
     const struct pack_buffer *newest_buffer;
     uint64_t skipped;
@@ -463,6 +466,9 @@ sl_rc sl_offload_list_card_as_in_saved_run(struct offload *o, const struct saved
 /* Presents the card as it is, for a new roll. */
 sl_rc sl_offload_reset_card_listing(struct offload *o, struct sl_err *err);
 
+/* resume_cleanup.c: removes the files that a kill in a browser left half-written at the keepers. */
+void sl_offload_remove_unfinished_shards(const struct offload *o);
+
 /* misread.c */
 /* Prepares the mark for the roll in the state. */
 void sl_offload_mark_misread(struct offload *o);
@@ -508,6 +514,9 @@ void sl_offload_add_to_memory_estimate(struct offload *o, const struct sl_card_i
 bool sl_offload_uses_lazy_parity(const struct offload *o); /* depends only on the keepers */
 size_t sl_offload_shard_buffer_count(const struct offload *o);
 size_t sl_offload_pack_buffer_count(const struct offload *o);
+/* These give the `batch_max` of the upload queues, and the further shard buffers for it. */
+size_t sl_offload_batch_max(const struct offload *o);
+size_t sl_offload_batch_buffer_count(const struct offload *o);
 /* Returns the uncompressed size of the manifest at which a part ends. */
 size_t sl_offload_max_manifest_bytes(const struct offload *o);
 /* Warns if the --low-memory limit cannot be met. */

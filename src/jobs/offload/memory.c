@@ -25,6 +25,9 @@
 #define LAZY_PARITY_ABOVE_LOW (36u << 20)
 /* memory for one upload queue's thread and read-back buffer */
 #define UPLOAD_QUEUE_BYTES    (512u << 10)
+/* A batch ends with two syncs, so a smaller one would save none. */
+#define BATCH_SHARDS_MIN      3u
+#define BATCH_SHARDS_MAX      6u
 
 /* memory for one file's name and hashes while its folder is being read */
 #define NAME_BYTES         128u
@@ -155,4 +158,25 @@ size_t sl_offload_pack_buffer_count(const struct offload *o)
     return count < 1 || o->args->one_thread ? 1
            : count > PACK_BUFFERS_MAX       ? PACK_BUFFERS_MAX
                                             : count;
+}
+
+/* Batches (transfer/upload_batch.c) get only the memory that nothing else wants. A guided offload
+ * needs none, because it syncs once for each part. */
+size_t sl_offload_batch_max(const struct offload *o)
+{
+    const size_t budget = buffer_memory_budget(o), packs = PACK_BUFFERS_MAX * pack_buffer_bytes(o);
+
+    if (o->args->one_thread || o->unplug != NULL || sl_offload_uses_lazy_parity(o) ||
+        budget < packs)
+        return 0;
+    const size_t shards =
+        min_size((budget - packs) / SL_SPOOL_BUFFER_BYTES / o->slot_count, BATCH_SHARDS_MAX);
+    return shards >= BATCH_SHARDS_MIN ? shards : 0;
+}
+
+size_t sl_offload_batch_buffer_count(const struct offload *o)
+{
+    const size_t shards = sl_offload_batch_max(o);
+
+    return shards > 0 ? (shards - 1) * o->slot_count : 0;
 }

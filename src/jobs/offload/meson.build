@@ -27,6 +27,7 @@ sources = files(
   'reports_clips.c',
   'rescue.c',
   'resume.c',
+  'resume_cleanup.c',
   'resume_find.c',
   'resume_keepers.c',
   'reuse.c',

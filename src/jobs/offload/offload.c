@@ -190,7 +190,9 @@ static sl_rc start_upload_queues(struct offload *o, struct sl_err *err)
         .card_count = o->args->card_count > 0 ? o->args->card_count : 1,
         .queue_count = o->slot_count,
         .roll_start_s = o->state.started_s,
-        .buffer_count = sl_offload_shard_buffer_count(o),
+        .buffer_count = sl_offload_shard_buffer_count(o) + sl_offload_batch_buffer_count(o),
+        .batch_max = sl_offload_batch_max(o),
+        .reads_back_later = o->unplug != NULL,
         .max_packs = sl_offload_pack_buffer_count(o),
         .one_thread = o->args->one_thread,
         .low_memory = o->args->low_memory,
@@ -486,6 +488,8 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
     sl_offload_save_card_id_for_clearing(o);
     SL_TRY(sl_offload_reader_init(o, err));
     SL_TRY(sl_offload_resume_or_begin_roll(o, &resuming, err));
+    if (o->unplug != NULL) /* PAGE-7 reads the card itself a second time. */
+        sl_card_read_through_cache(o->card);
     SL_TRY(sl_offload_find_reusable_files(o, err));
     sl_offload_set_progress_on_resume(o);
     SL_TRY(sl_offload_check_keepers_and_space(o, resuming, err));

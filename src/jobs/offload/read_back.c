@@ -132,10 +132,9 @@ static bool is_checksum_recorded(const struct offload *o, const struct checksum 
 
 bool sl_unplug_are_checksums_missing(const struct offload *o)
 {
-    bool missing = o->unplug != NULL && o->state.reused_bytes > 0;
+    bool missing = o->state.reused_bytes > 0;
 
-    for (size_t i = 0; o->unplug != NULL && i < sl_state_session_count(&o->state) && !missing;
-         i++) {
+    for (size_t i = 0; i < sl_state_session_count(&o->state) && !missing; i++) {
         struct sl_name_key name_key = { NULL };
         uint64_t packs = 0, entries = 0;
         if (sl_state_get_session(&o->state, i, &name_key, &packs, &entries, NULL) != SL_OK)
@@ -151,16 +150,14 @@ bool sl_unplug_are_checksums_missing(const struct offload *o)
 
 void sl_unplug_report_progress(struct offload *o, uint64_t added_bytes)
 {
-    struct unplug *u = o->unplug;
-
     /* The mutex guards the counter, and also ensures that only one thread reports at a time. */
     sl_mutex_lock(o->mutex);
-    u->done_bytes += added_bytes;
+    o->read_back.done_bytes += added_bytes;
+    const uint64_t done = o->read_back.done_bytes, all = o->read_back.all_bytes;
     const struct sl_progress p = { .task = "read-back",
                                    .roll = o->args->roll,
-                                   .done_bytes =
-                                       u->done_bytes < u->all_bytes ? u->done_bytes : u->all_bytes,
-                                   .all_bytes = u->all_bytes };
+                                   .done_bytes = done < all ? done : all,
+                                   .all_bytes = all };
     if (o->args->reporter->progress != NULL)
         o->args->reporter->progress(o->args->reporter->ctx, &p);
     sl_mutex_unlock(o->mutex);
@@ -171,6 +168,7 @@ struct keeper_reader {
     size_t slot;
     struct sl_keeper *keeper;
     uint8_t *buffer;
+    bool read_from_cache; /* at least one read did not bypass the cache */
 };
 
 static bool reopen_keeper(struct keeper_reader *r)
@@ -183,7 +181,7 @@ static bool reopen_keeper(struct keeper_reader *r)
            r->keeper->duplicate_path[0] == '\0';
 }
 
-static enum sl_copy_state read_object_and_match_checksum(const struct keeper_reader *r,
+static enum sl_copy_state read_object_and_match_checksum(struct keeper_reader *r,
                                                          const struct object_ref *object)
 {
     const struct sl_view bytes = { r->buffer, sl_object_bytes(object->kind) };
@@ -191,11 +189,11 @@ static enum sl_copy_state read_object_and_match_checksum(const struct keeper_rea
 
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
         const struct sl_object name = derive_object_name(object, attempt);
-        enum sl_proof ignored = SL_PROOF_NONE;
+        enum sl_proof proof = SL_PROOF_NONE;
         uint8_t xxh128[SL_CONTENT_XXH128_BYTES];
-        if (sl_keeper_get_uncached_if_possible(r->keeper, &name, r->buffer, &ignored, NULL) !=
-            SL_OK)
+        if (sl_keeper_get_uncached_if_possible(r->keeper, &name, r->buffer, &proof, NULL) != SL_OK)
             continue;
+        r->read_from_cache |= !sl_proof_is_sufficient(proof);
         if (sl_digest_xxh128_of_pieces(&bytes, 1, xxh128, NULL) != SL_OK)
             return SL_COPY_UNREACHABLE;
         const struct checksum c = make_object_checksum(object, xxh128);
@@ -204,6 +202,20 @@ static enum sl_copy_state read_object_and_match_checksum(const struct keeper_rea
         state = SL_COPY_ALTERED;
     }
     return state;
+}
+
+static bool is_object_in_spool(const struct offload *o, const struct object_ref *object)
+{
+    SL_AUTO_FREE(spool) *spool = NULL;
+    bool found = false;
+
+    if (sl_spool_open(o->args->home, o->args->vault, &spool, NULL) != SL_OK)
+        return false;
+    for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX && !found; attempt++) {
+        const struct sl_object name = derive_object_name(object, attempt);
+        found = sl_spool_has(spool, &object->keeper->id, false, &name);
+    }
+    return found;
 }
 
 /* If the object is not found, the keeper is reopened and asked again, so that an unplugged disk is
@@ -216,6 +228,9 @@ static enum sl_copy_state verify_object_retry_if_missing(struct keeper_reader *r
     enum sl_copy_state state = read_object_and_match_checksum(r, object);
     if (state == SL_COPY_MISSING)
         state = reopen_keeper(r) ? read_object_and_match_checksum(r, object) : SL_COPY_UNREACHABLE;
+    /* An ordinary offload verifies a spooled object when it sends it. */
+    if (state == SL_COPY_MISSING && r->o->unplug == NULL && is_object_in_spool(r->o, object))
+        state = SL_COPY_VERIFIED;
     sl_unplug_report_progress(r->o, sl_object_bytes(object->kind));
     return state;
 }
@@ -241,6 +256,7 @@ static enum sl_copy_state verify_session_objects(struct keeper_reader *r, size_t
     return state;
 }
 
+/* A guided offload has seen the disk unplugged. Any other must sync it, and bypass its cache. */
 static enum sl_copy_state verify_roll_at_keeper(struct offload *o, size_t slot)
 {
     struct keeper_reader r = { .o = o, .slot = slot, .buffer = sl_aligned_alloc(SL_SHARD_BYTES) };
@@ -249,6 +265,9 @@ static enum sl_copy_state verify_roll_at_keeper(struct offload *o, size_t slot)
 
     for (size_t i = 0; i < sl_state_session_count(&o->state) && state == SL_COPY_VERIFIED; i++)
         state = verify_session_objects(&r, i);
+    if (state == SL_COPY_VERIFIED && o->unplug == NULL &&
+        (r.read_from_cache || sl_keeper_sync_deferred(r.keeper, NULL) != SL_OK))
+        state = SL_COPY_CACHED;
     sl_keeper_free(r.keeper);
     free(r.buffer);
     return state;
@@ -256,32 +275,65 @@ static enum sl_copy_state verify_roll_at_keeper(struct offload *o, size_t slot)
 
 struct read_back_job {
     struct offload *o;
+    bool card;
     uint32_t slots;
+    enum sl_copy_state results[SL_KEEPERS_MAX];
 };
 
 /* Task 0 is the card, which takes longest. */
 static void read_back_card_or_keeper(void *ctx, size_t task)
 {
-    const struct read_back_job *job = ctx;
-    struct unplug *u = job->o->unplug;
+    struct read_back_job *job = ctx;
 
-    if (task == 0 && u->card == CARD_PULLED)
+    if (task == 0 && job->card)
         sl_unplug_reread_and_verify_card(job->o);
     else if (task > 0 && (job->slots >> (task - 1) & 1) != 0)
-        u->slots[task - 1].read_back = verify_roll_at_keeper(job->o, task - 1);
+        job->results[task - 1] = verify_roll_at_keeper(job->o, task - 1);
 }
 
-void sl_unplug_read_back_card_and_keepers(struct offload *o, uint32_t slots)
+static void read_back_in_parallel(struct read_back_job *job)
 {
-    struct unplug *u = o->unplug;
+    struct offload *o = job->o;
     const uint64_t bytes_each =
         o->state.total_packs * SL_SHARD_BYTES + o->state.total_parts * SL_STORED_ENTRY_BYTES;
     const size_t readers = o->args->one_thread ? 1 : o->args->low_memory ? READERS_LOW : READERS;
 
-    u->done_bytes = 0;
-    u->all_bytes = bytes_each * (unsigned)__builtin_popcount(slots) +
-                   (u->card == CARD_PULLED ? o->identity.totals.bytes : 0);
+    o->read_back.done_bytes = 0;
+    o->read_back.all_bytes = bytes_each * (unsigned)__builtin_popcount(job->slots) +
+                             (job->card ? o->identity.totals.bytes : 0);
     sl_unplug_report_progress(o, 0);
-    sl_threads_parallel_for(o->slot_count + 1, readers, read_back_card_or_keeper,
-                            &(struct read_back_job){ o, slots });
+    sl_threads_parallel_for(o->slot_count + 1, readers, read_back_card_or_keeper, job);
+}
+
+void sl_unplug_read_back_card_and_keepers(struct offload *o, uint32_t slots)
+{
+    struct read_back_job job = { .o = o, .card = o->unplug->card == CARD_PULLED, .slots = slots };
+
+    read_back_in_parallel(&job);
+    for (size_t i = 0; i < o->slot_count; i++)
+        if ((slots >> i & 1) != 0)
+            o->unplug->slots[i].read_back = job.results[i];
+}
+
+/* A roll of proxy clips is excluded, because its state does not list the sessions of all its
+ * parts. */
+void sl_unplug_verify_copies_of_guided_runs(struct offload *o)
+{
+    struct read_back_job job = { .o = o };
+    const uint32_t unverified = o->state.read_from_cache & o->state.held_or_spooled;
+
+    for (size_t i = 0; i < o->slot_count; i++)
+        job.slots |= (unverified >> o->slots[i].queue.keeper_index & 1) << i;
+    job.slots &= o->answered_slots;
+    if (job.slots == 0 || o->unplug != NULL || o->args->proxy_run != NULL ||
+        sl_unplug_are_checksums_missing(o))
+        return;
+    read_back_in_parallel(&job);
+    for (size_t i = 0; i < o->slot_count; i++) {
+        const uint32_t keeper_bit = 1u << o->slots[i].queue.keeper_index;
+        if (job.results[i] == SL_COPY_VERIFIED)
+            o->state.read_from_cache &= ~keeper_bit;
+        else if (sl_copy_is_lost(job.results[i]))
+            o->state.held_or_spooled &= ~keeper_bit;
+    }
 }

@@ -263,7 +263,7 @@ static sl_rc try_to_resume(struct offload *o, const struct saved_run *saved, boo
             _("this offload was interrupted too often to track what the keepers "
               "received: it starts again from the beginning"),
             err);
-    if (sl_unplug_are_checksums_missing(o))
+    if (o->unplug != NULL && sl_unplug_are_checksums_missing(o))
         return warn_and_reset_card_reader(
             o,
             _("an earlier run without --unplug sent data that cannot be read back "
@@ -277,6 +277,7 @@ static sl_rc try_to_resume(struct offload *o, const struct saved_run *saved, boo
               "roll was unfinished: the offload starts again from the beginning"),
             err);
     SL_TRY(sl_offload_check_earlier_uploads(o, err));
+    sl_unplug_verify_copies_of_guided_runs(o);
     if (reachable_keeper_lacks_data(o))
         return warn_and_reset_card_reader(
             o,
@@ -333,6 +334,7 @@ sl_rc sl_offload_resume_or_begin_roll(struct offload *o, bool *resuming, struct 
             err));
     if (saved.found == SL_STATE_RESUMABLE) {
         o->parts_before = o->state.total_parts;
+        sl_offload_remove_unfinished_shards(o);
         SL_TRY(spool_unsent_entries(o, saved.entries, saved.entry_count, err));
         sl_offload_detect_spool_losses(o);
         SL_TRY(try_to_resume(o, &saved, resuming, err));

@@ -226,9 +226,12 @@ static sl_rc check_keeper_has_all_sessions(const struct offload *o, size_t slot,
 }
 
 /* If a listing ends early with a permanent error, the unlisted objects are later queried one by
- * one. */
+ * one. A folder is not listed at all: that would examine every shard of every roll. */
 static sl_rc read_keeper_listings(struct holdings *h, struct sl_err *err)
 {
+    h->can_list = true;
+    if (!sl_keeper_is_server_url(h->info->url))
+        return SL_OK;
     sl_rc rc = sl_inventory_fill_from_keeper(h->shards, h->keeper, SL_OBJECT_SHARD, err);
 
     if (rc == SL_OK)

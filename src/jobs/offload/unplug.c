@@ -202,6 +202,17 @@ void sl_unplug_warn_if_home_on_keeper_disk(const struct offload *o)
 
 /* ---- stopping the copy if a keeper is unplugged ---- */
 
+static sl_rc fail_keeper_gone(const struct offload *o, size_t slot, const char *cause,
+                              struct sl_err *err)
+{
+    (void)sl_fail(err, SL_E_RETRY,
+                  _("keeper '%s' is unplugged or full: %s\n"
+                    "  do not format the card; plug the disk in or free some space on it, "
+                    "and run the same offload again to continue"),
+                  o->slots[slot].info->alias, cause);
+    return sl_set_error_kind(err, SL_E_RETRY, "keepers-away");
+}
+
 sl_rc sl_unplug_fail_if_keeper_gone(struct offload *o, struct sl_err *err)
 {
     sl_rc rc = SL_OK;
@@ -213,14 +224,25 @@ sl_rc sl_unplug_fail_if_keeper_gone(struct offload *o, struct sl_err *err)
         const struct sl_upload_status *queue =
             o->uploader != NULL ? sl_uploader_queue_status(o->uploader, i) : &o->slots[i].queue;
         if (queue->state == SL_UPLOAD_UNREACHABLE)
-            rc = sl_fail(err, SL_E_RETRY,
-                         _("keeper '%s' is unplugged or full: %s\n"
-                           "  do not format the card; plug the disk in or free some space on it, "
-                           "and run the same offload again to continue"),
-                         o->slots[i].info->alias, queue->first_error);
+            rc = fail_keeper_gone(o, i, queue->first_error, err);
     }
     sl_mutex_unlock(o->mutex);
-    return rc == SL_OK ? SL_OK : sl_set_error_kind(err, rc, "keepers-away");
+    return rc;
+}
+
+sl_rc sl_unplug_sync_shards(struct offload *o, struct sl_err *err)
+{
+    for (size_t i = 0; o->unplug != NULL && i < o->slot_count; i++) {
+        SL_AUTO_FREE(keeper) *k = NULL;
+        struct sl_err cause = { 0 };
+        if (sl_vault_open_keeper(o->os, o->args->vault, o->slots[i].queue.keeper_index, false, &k,
+                                 &cause) != SL_OK ||
+            sl_keeper_sync_deferred(k, &cause) != SL_OK) {
+            cause.text[strcspn(cause.text, "\n")] = '\0';
+            return fail_keeper_gone(o, i, cause.text, err);
+        }
+    }
+    return SL_OK;
 }
 
 /* ---- facts for the verdict ---- */

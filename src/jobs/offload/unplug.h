@@ -2,7 +2,7 @@
  *
  * The guided offload, for systems on which no cache can be bypassed (a browser, Windows). The user
  * unplugs the card and each disk, and everything is then read again. These files only observe and
- * record: verdict/ decides. The rules PAGE-1 to PAGE-11 are in docs/crew/safe-to-format.md.
+ * record: verdict/ decides. The rules PAGE-1 to PAGE-12 are in docs/crew/safe-to-format.md.
  *
  *   unplug.c          the questions before copying, and the facts for the verdict
  *   unplug_steps.c    watches the card and the disks go and return
@@ -38,7 +38,6 @@ struct unplug {
     struct sl_err card_error; /* why `card` is CARD_DIFFERS */
     char card_path[SL_PATH_MAX + 1];
     char card_file[SL_PATH_MAX + 1]; /* a file that can be read only while the card is in */
-    uint64_t done_bytes, all_bytes;  /* progress of the read-back; guarded by the offload's mutex */
     bool is_folder;                  /* the user said that the source is not a card */
     bool seeks_card;      /* the card is looked for under other drive letters (SAFE-28) */
     bool content_differs; /* the card returned with the same listing, but with different content */
@@ -68,6 +67,9 @@ void sl_unplug_store_proxies(struct offload *o);
 void sl_unplug_warn_if_home_on_keeper_disk(const struct offload *o);
 /* Fails if a keeper of a guided offload has disappeared or is full. Does nothing otherwise. */
 sl_rc sl_unplug_fail_if_keeper_gone(struct offload *o, struct sl_err *err);
+/* In a guided offload, makes the shards durable that were stored so far. Call this before a part's
+ * entry is saved. It fails like sl_unplug_fail_if_keeper_gone(). */
+sl_rc sl_unplug_sync_shards(struct offload *o, struct sl_err *err);
 /* Replace the usual facts about the card, and about one keeper, with what the steps showed. */
 void sl_unplug_add_card_facts(const struct unplug *u, struct sl_verdict_facts *f);
 void sl_unplug_set_keeper_facts(const struct unplug *u, size_t slot, struct sl_keeper_facts *ret);
@@ -80,7 +82,7 @@ sl_rc sl_unplug_guide_and_read_back(struct offload *o, struct sl_err *err);
 /* Asks the user to eject the disks after the last entry (PAGE-10). */
 void sl_unplug_prompt_to_eject(struct offload *o);
 
-/* ---- read_back.c. The first four do nothing unless sl_unplug_is_guided_or_required(). ---- */
+/* ---- read_back.c. The first three do nothing unless sl_unplug_is_guided_or_required(). ---- */
 
 /* Records the checksum of an object for a keeper slot. Thread-safe; the mutex must not be held. */
 sl_rc sl_unplug_queue_object_checksum(struct offload *o, size_t slot, enum sl_object_kind kind,
@@ -95,6 +97,9 @@ sl_rc sl_unplug_save_checksums_to_ledger(struct offload *o, struct sl_err *err);
 bool sl_unplug_are_checksums_missing(const struct offload *o);
 /* Reads the card if it is CARD_PULLED, and the whole roll at each of `slots`, in parallel. */
 void sl_unplug_read_back_card_and_keepers(struct offload *o, uint32_t slots);
+/* Call this when an ordinary offload resumes a guided one, which did not verify its shards. Reads
+ * them now, and updates the state. Does nothing in any other case. */
+void sl_unplug_verify_copies_of_guided_runs(struct offload *o);
 void sl_unplug_report_progress(struct offload *o, uint64_t added_bytes);
 
 /* ---- read_back_card.c ---- */

@@ -242,6 +242,7 @@ sl_rc sl_offload_write_part_entry(struct offload *o, struct pending_part *p, str
 {
     SL_AUTO_CLEAR(encrypted_entry) entry = { 0 };
 
+    SL_TRY(sl_unplug_sync_shards(o, err));
     SL_TRY(build_part_entry(o, p, &entry, err));
     memcpy(o->state.last_part, entry.hash, sizeof o->state.last_part);
     o->state.next_part = p->number + 1;

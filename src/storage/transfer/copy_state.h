@@ -17,7 +17,7 @@ enum sl_copy_state {
     SL_COPY_UNREACHABLE, /* the keeper was unreachable or gave no answer */
     SL_COPY_SPOOLED,     /* waiting in the spool for the keeper */
     SL_COPY_ACCEPTED,    /* accepted, but this machine cannot verify it */
-    SL_COPY_CACHED,      /* read back, but possibly from memory: stored, not verified */
+    SL_COPY_CACHED,      /* stored, not verified: read back from memory, or left for later */
     SL_COPY_VERIFIED,    /* verified, bypassing every known cache */
 };
 

@@ -22,6 +22,7 @@ sources = files(
   'spool_queue.c',
   'spool_send.c',
   'upload.c',
+  'upload_batch.c',
   'upload_estimate.c',
   'upload_object.c',
   'upload_progress.c',

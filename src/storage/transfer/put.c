@@ -15,8 +15,15 @@ sl_rc sl_put_and_verify(struct sl_keeper *k, struct sl_put_args *args, enum sl_c
     enum sl_proof proof = SL_PROOF_NONE;
 
     for (uint32_t attempt = 1;; attempt++) {
-        sl_rc rc = sl_keeper_put(k, &args->name, args->pieces, args->count, err);
+        sl_rc rc = args->is_new_shard
+                       ? sl_keeper_put_new_shard(k, &args->name, args->pieces, args->count,
+                                                 args->defer_sync, err)
+                       : sl_keeper_put(k, &args->name, args->pieces, args->count, err);
         bool name_unusable = rc == SL_E_REFUSED;
+        if (rc == SL_OK && args->skip_verify) {
+            *ret = SL_COPY_CACHED;
+            return SL_OK;
+        }
         if (rc == SL_OK) {
             if (args->on_uploaded != NULL)
                 args->on_uploaded(args->ctx);

@@ -14,6 +14,8 @@ struct sl_put_args {
     const struct sl_view *pieces; /* its bytes, to be concatenated */
     size_t count;
     struct sl_aligned_memory scratch;
+    bool is_new_shard, defer_sync; /* see sl_keeper_put_new_shard() */
+    bool skip_verify; /* the caller reads it back later; the result is SL_COPY_CACHED */
     /* Used to derive the names of later attempts. `name_key` is NULL if the session's keys are
      * gone, so that no other name can be derived. */
     const struct sl_name_key *name_key;

@@ -129,9 +129,8 @@ static bool has_sendable_item(const struct sl_uploader *up, const struct upload_
     return queue->items.head != NULL && (!next_item_needs_buffer(queue) || up->free_buffers > 0);
 }
 
-/* Returns whether a buffer is free for work that can wait. If there are several buffers, the last
- * is reserved for shards that must be generated. */
-static bool has_spare_buffer(const struct sl_uploader *up)
+/* If there are several buffers, the last is reserved for shards that must be generated. */
+bool sl_uploader_has_spare_buffer(const struct sl_uploader *up)
 {
     bool spare =
         up->free_buffers > (up->args.generate_shard != NULL && up->args.buffer_count > 1 ? 1 : 0);
@@ -186,6 +185,15 @@ static void copy_item_to_buffer(struct sl_uploader *up, struct upload_item *item
     release_request_memory(up, item);
 }
 
+void sl_upload_item_notify_and_release(struct sl_uploader *up, struct upload_item *item)
+{
+    if (item->state != ITEM_SPOOLED)
+        sl_upload_item_notify_submitter(up, item, item->result);
+    release_buffer(up, item->buffer);
+    sl_upload_item_release(up, item->queue->spool, item);
+    sl_mutex_wake_all(up->args.mutex);
+}
+
 /* Uploads the item, or spools it if its keeper is unreachable. The caller holds the mutex, which is
  * released during the transfer. */
 static void upload_or_spool_and_release(struct sl_uploader *up, struct upload_queue *queue,
@@ -196,20 +204,20 @@ static void upload_or_spool_and_release(struct sl_uploader *up, struct upload_qu
     bool should_copy = is_shard && !unreachable && !up->args.one_thread &&
                        sl_uploader_submitter_waits_for_memory(up);
     const bool must_generate = item->piece_count == 0;
-    uint8_t *buffer =
-        must_generate || (should_copy && has_spare_buffer(up)) ? acquire_buffer(up) : NULL;
 
-    if (!sl_upload_item_generate_shard(up, item, buffer)) {
-        sl_upload_item_notify_submitter(up, item, SL_COPY_MISSING);
-        release_buffer(up, buffer);
-        sl_upload_item_release(up, queue->spool, item);
+    item->batched = sl_upload_batch_wants_item(up, item);
+    if (must_generate || item->batched || (should_copy && sl_uploader_has_spare_buffer(up)))
+        item->buffer = acquire_buffer(up);
+    if (!sl_upload_item_generate_shard(up, item, item->buffer)) {
+        item->result = SL_COPY_MISSING;
+        sl_upload_item_notify_and_release(up, item);
         return;
     }
     queue->current = item;
     if (must_generate)
         release_request_memory(up, item);
-    else if (buffer != NULL)
-        copy_item_to_buffer(up, item, buffer);
+    else if (item->buffer != NULL)
+        copy_item_to_buffer(up, item, item->buffer);
     if (unreachable)
         item->state = ITEM_FINISHING;
     sl_mutex_unlock(up->args.mutex);
@@ -219,11 +227,10 @@ static void upload_or_spool_and_release(struct sl_uploader *up, struct upload_qu
         item->result = SL_COPY_MISSING;
     sl_mutex_lock(up->args.mutex);
     queue->current = NULL;
-    if (item->state != ITEM_SPOOLED)
-        sl_upload_item_notify_submitter(up, item, item->result);
-    release_buffer(up, buffer);
-    sl_upload_item_release(up, queue->spool, item);
-    sl_mutex_wake_all(up->args.mutex);
+    if (item->batched)
+        sl_upload_batch_add_item(item);
+    else
+        sl_upload_item_notify_and_release(up, item);
 }
 
 static unsigned probe_interval_ms(const struct sl_uploader *up, const struct upload_queue *queue)
@@ -275,12 +282,16 @@ static bool should_wake_worker(const void *ctx)
 
     return up->quit || has_sendable_item(up, queue) ||
            queue->status.state == SL_UPLOAD_UNREACHABLE ||
-           (queue->backlog != BACKLOG_NONE && has_spare_buffer(up));
+           (queue->backlog != BACKLOG_NONE && sl_uploader_has_spare_buffer(up));
 }
 
 static void run_upload_queue(struct sl_uploader *up, struct upload_queue *queue)
 {
     while (!up->quit) {
+        if (sl_upload_batch_is_due(up, queue)) {
+            sl_upload_batch_sync_and_release(up, queue);
+            continue;
+        }
         struct upload_item *item =
             has_sendable_item(up, queue) ? sl_upload_list_pop(&queue->items) : NULL;
         bool unreachable = queue->status.state == SL_UPLOAD_UNREACHABLE;
@@ -289,7 +300,7 @@ static void run_upload_queue(struct sl_uploader *up, struct upload_queue *queue)
         } else if (unreachable) {
             sl_mutex_wait(up->args.mutex, probe_interval_ms(up, queue));
             resume_queue_if_keeper_is_back(up, queue);
-        } else if (queue->backlog != BACKLOG_NONE && has_spare_buffer(up)) {
+        } else if (queue->backlog != BACKLOG_NONE && sl_uploader_has_spare_buffer(up)) {
             uint8_t *buffer = acquire_buffer(up);
             sl_upload_queue_send_or_verify_spool(up, queue, buffer);
             release_buffer(up, buffer);
@@ -407,7 +418,11 @@ void sl_uploader_set_error(struct sl_uploader *up, const struct sl_err *cause)
 
 sl_rc sl_uploader_get_error(const struct sl_uploader *up, struct sl_err *err)
 {
-    return up->failed ? sl_fail(err, up->first_error.rc, "%s", up->first_error.text) : SL_OK;
+    if (!up->failed)
+        return SL_OK;
+    if (err != NULL)
+        *err = up->first_error;
+    return up->first_error.rc;
 }
 
 /* ---- The status of a queue ---- */
@@ -425,7 +440,8 @@ const char *sl_uploader_spool_error(const struct sl_uploader *up)
 
 bool sl_upload_queue_has_work(const struct upload_queue *queue)
 {
-    return queue->current != NULL || queue->items.head != NULL || queue->backlog != BACKLOG_NONE;
+    return queue->current != NULL || queue->items.head != NULL || queue->batch_count > 0 ||
+           queue->backlog != BACKLOG_NONE;
 }
 
 void sl_upload_queue_set_error(struct upload_queue *queue, const struct sl_err *cause)
@@ -563,6 +579,9 @@ void sl_uploader_free(struct sl_uploader *up)
     if (up == NULL)
         return;
     sl_uploader_stop(up);
+    for (size_t i = 0; i < up->args.queue_count; i++)
+        for (struct upload_item *item = up->queues[i].batch.head; item != NULL; item = item->next)
+            free(item->buffer);
     while (up->submissions != NULL) { /* Submissions remain only after a failed run. */
         struct submission *submission = up->submissions;
         up->submissions = submission->next;

@@ -73,6 +73,11 @@ struct sl_uploader_args { /* must outlive the upload */
     size_t buffer_count;
     /* most packs in memory at once; beyond that, the submitter waits for a queue */
     size_t max_packs;
+    /* most shards that a folder's queue may hold in buffers, to sync them at once; 0: none */
+    size_t batch_max;
+    /* A guided offload reads everything back later. New shards are then not read, and the submitter
+     * syncs them (sl_keeper_sync_deferred()). Nothing is spooled for a keeper that is only slow. */
+    bool reads_back_later;
     bool one_thread, low_memory;
     bool wait_for_all; /* sl_uploader_wait_for_uploads() also waits for unreachable keepers */
     uint32_t skipped;  /* sl_upload_spooled_objects() leaves out these keepers (bit i: keeper i) */

@@ -69,11 +69,15 @@ static sl_rc upload_and_verify_item(struct sl_uploader *up, struct upload_item *
 {
     const struct sl_upload_request *request =
         item->submission != NULL ? &item->submission->request : NULL;
+    const bool is_new_shard = request != NULL && request->kind == SL_OBJECT_SHARD;
     struct put_context context = { up, item };
     struct sl_put_args args = { .name = item->name,
                                 .pieces = item->pieces,
                                 .count = item->piece_count,
                                 .scratch = item->queue->scratch,
+                                .is_new_shard = is_new_shard,
+                                .defer_sync = item->batched || up->args.reads_back_later,
+                                .skip_verify = is_new_shard && up->args.reads_back_later,
                                 .name_key = request != NULL ? request->name_key : NULL,
                                 .keeper = &item->queue->info->id,
                                 .number = request != NULL ? request->number : 0,
@@ -186,6 +190,9 @@ sl_rc sl_upload_item_send_with_retries(struct sl_uploader *up, struct upload_ite
             rc = upload_and_verify_item(up, item, err);
         if (rc == SL_OK)
             update_keeper_location(up, queue);
+        queue->can_batch =
+            rc == SL_OK && up->args.batch_max > 0 && sl_keeper_can_defer_sync(queue->keeper);
+        queue->batch_in_doubt |= rc != SL_OK && queue->batch_count > 0;
         __atomic_store_n(&queue->busy_since_ns, 0, __ATOMIC_RELAXED);
         disconnect_and_free_slot(up, queue);
         if (rc != SL_OK && needs_scheduler_turn(up, item))
@@ -335,9 +342,21 @@ void sl_upload_item_update_spool_and_stats(struct sl_uploader *up, struct upload
     sl_mutex_unlock(up->args.mutex);
 }
 
-void sl_upload_item_send_or_spool(struct sl_uploader *up, struct upload_item *item)
+void sl_upload_item_finish_or_spool(struct sl_uploader *up, struct upload_item *item, bool durable)
 {
     struct upload_queue *queue = item->queue;
+
+    if (durable) {
+        sl_upload_queue_count_sent_clear_stall(up, queue, item->name.kind);
+        sl_upload_item_update_spool_and_stats(up, item);
+    } else if (item->state != ITEM_SPOOLED &&
+               !sl_upload_item_write_to_spool(up, queue->spool, item)) {
+        item->result = SL_COPY_MISSING;
+    }
+}
+
+void sl_upload_item_send_or_spool(struct sl_uploader *up, struct upload_item *item)
+{
     struct sl_err cause = { 0 };
     sl_rc rc = sl_upload_item_send_with_retries(up, item, &cause);
 
@@ -347,12 +366,10 @@ void sl_upload_item_send_or_spool(struct sl_uploader *up, struct upload_item *it
     if (item->state == ITEM_PENDING)
         item->state = ITEM_FINISHING;
     sl_mutex_unlock(up->args.mutex);
-    if (rc == SL_OK) {
-        sl_upload_queue_count_sent_clear_stall(up, queue, item->name.kind);
-        sl_upload_item_update_spool_and_stats(up, item);
-        return;
+    if (rc != SL_OK) {
+        item->batched = false;
+        sl_upload_queue_record_failure(up, item->queue, rc, &cause);
     }
-    sl_upload_queue_record_failure(up, queue, rc, &cause);
-    if (item->state != ITEM_SPOOLED && !sl_upload_item_write_to_spool(up, queue->spool, item))
-        item->result = SL_COPY_MISSING;
+    if (!item->batched)
+        sl_upload_item_finish_or_spool(up, item, rc == SL_OK);
 }

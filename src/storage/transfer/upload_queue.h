@@ -32,6 +32,8 @@ struct upload_item {
     struct sl_id group;    /* its group in the spool */
     struct sl_view pieces[2];
     size_t piece_count;    /* number of pieces; 0: not yet generated */
+    uint8_t *buffer;       /* holds its bytes, if the queue has copied or generated them */
+    bool batched;          /* its name is synced with its queue's batch (upload_batch.c) */
     bool borrows_memory;   /* its pieces point into its request's memory */
     bool arrived_on_disk;  /* already at the keeper, delivered on a disk */
     uint64_t left_in_roll; /* objects of its roll that wait for this keeper, including this one */
@@ -55,6 +57,8 @@ struct upload_queue {
     unsigned index;
     struct item_list items;
     struct upload_item *current; /* the item being sent */
+    struct item_list batch;      /* stored and verified, but not durable yet */
+    size_t batch_count;
     /* The spool is sent in passes, oldest object first, with another pass if more arrived
      * meanwhile. The first pass is followed by one that tries to verify what the keeper accepted
      * earlier, in name order, starting after `verify_after`. */
@@ -79,6 +83,8 @@ struct upload_queue {
     bool located; /* its location was determined after an upload or a reconnection */
     /* Used only by the queue's own thread: */
     struct sl_keeper *keeper;
+    bool can_batch;      /* its last upload succeeded, and the keeper can defer its syncs */
+    bool batch_in_doubt; /* an upload has failed since the batch began */
     struct sl_spool *spool;
     struct sl_aligned_memory scratch;
 };
@@ -136,6 +142,10 @@ void sl_upload_item_notify_submitter(struct sl_uploader *up, struct upload_item 
                                      enum sl_copy_state state);
 void sl_upload_item_release(struct sl_uploader *up, struct sl_spool *spool,
                             struct upload_item *item);
+/* Does both for an item that its queue has finished, and frees its buffer for reuse. */
+void sl_upload_item_notify_and_release(struct sl_uploader *up, struct upload_item *item);
+/* Returns whether a buffer is free for work that can wait. Call it with the mutex held. */
+bool sl_uploader_has_spare_buffer(const struct sl_uploader *up);
 /* Generates the shard in `buffer` if the item has no pieces. Call it with the mutex held, which it
  * releases temporarily. Returns false if the whole upload has failed. */
 bool sl_upload_item_generate_shard(struct sl_uploader *up, struct upload_item *item,
@@ -148,8 +158,11 @@ bool sl_upload_queue_has_work(const struct upload_queue *queue);
 void sl_upload_queue_set_error(struct upload_queue *queue, const struct sl_err *cause);
 
 /* upload_object.c: call these without the mutex */
-/* Stores and verifies an item, then updates the spool and its submission. */
+/* Stores and verifies an item, then updates the spool and its submission. If `batched` is still set
+ * afterwards, the item is stored, but that update must wait for the sync. */
 void sl_upload_item_send_or_spool(struct sl_uploader *up, struct upload_item *item);
+/* Updates the spool and the submission for an item that is durable at its keeper, or is not. */
+void sl_upload_item_finish_or_spool(struct sl_uploader *up, struct upload_item *item, bool durable);
 /* Writes an item to the spool and reports this. Returns false if the spool cannot store it. */
 bool sl_upload_item_write_to_spool(struct sl_uploader *up, struct sl_spool *spool,
                                    struct upload_item *item);
@@ -170,6 +183,12 @@ bool sl_upload_queue_probe_if_keeper_answers(struct sl_uploader *up,
                                              struct sl_keeper_location *ret);
 void sl_upload_queue_record_failure(struct sl_uploader *up, struct upload_queue *queue, sl_rc rc,
                                     const struct sl_err *cause);
+
+/* upload_batch.c: call these with the mutex held. The last releases it temporarily. */
+bool sl_upload_batch_wants_item(const struct sl_uploader *up, const struct upload_item *item);
+void sl_upload_batch_add_item(struct upload_item *item);
+bool sl_upload_batch_is_due(const struct sl_uploader *up, const struct upload_queue *queue);
+void sl_upload_batch_sync_and_release(struct sl_uploader *up, struct upload_queue *queue);
 
 /* spool_send.c: sends some spooled objects. Call it with the mutex held, which it releases
  * temporarily. */

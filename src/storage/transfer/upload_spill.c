@@ -151,7 +151,7 @@ static bool is_delayed_by_slow_queue(struct sl_uploader *up, unsigned *max_pendi
     return idle && *max_pending > 0 &&
            (sl_uploader_submitter_waits_for_memory(up) ||
             (up->waiting_for & ~(unsigned)SL_WAIT_FOR_MEMORY) != 0) &&
-           !up->spool_full && up->to_spool.head == NULL;
+           !up->spool_full && up->to_spool.head == NULL && !up->args.reads_back_later;
 }
 
 /* Moves the items of the longest queues to the spool, if they have delayed the others for too long.
