@@ -12,9 +12,10 @@
 
 static struct counts {
     uint64_t hashed, hashed_at_return; /* bytes given to SHA-256 */
-    uint64_t shard_bytes_read, card_bytes_uncached;
+    uint64_t shard_bytes_read, card_bytes_read;
     unsigned folder_syncs, whole_syncs, shard_renames;
 } counts;
+static bool faulty_memory;
 
 void __real_sl_sha256_update(struct sl_sha256 *h, struct sl_view in);
 void __wrap_sl_sha256_update(struct sl_sha256 *h, struct sl_view in);
@@ -22,6 +23,10 @@ void __wrap_sl_sha256_update(struct sl_sha256 *h, struct sl_view in)
 {
     counts.hashed += in.len;
     __real_sl_sha256_update(h, in);
+    if (faulty_memory && in.len > 60000) { /* after the clip's hashes, before its encryption */
+        ((uint8_t *)(uintptr_t)in.at)[100] ^= 1;
+        faulty_memory = false;
+    }
 }
 
 static bool is_copying(void)
@@ -33,16 +38,9 @@ static ssize_t count_read(struct machine *m, const struct machine_file *f, off_t
 {
     if (is_copying() && f->disk->nodes[f->node].seen->len == SL_SHARD_BYTES)
         counts.shard_bytes_read += got;
-    if (is_copying() && f->disk == &m->disks[CARD] && f->direct)
-        counts.card_bytes_uncached += got;
+    if (is_copying() && f->disk == &m->disks[CARD])
+        counts.card_bytes_read += got;
     return desk_count_read(m, f, at, got);
-}
-
-static int count_eviction(void *self, int fd, off_t at, size_t bytes)
-{
-    if (is_copying() && machine_file(self, fd)->disk == &desk.m.disks[CARD])
-        counts.card_bytes_uncached += bytes;
-    return machine_forget(self, fd, at, bytes);
 }
 
 static bool holds_a_shard(const struct disk *d, const struct disk_node *folder)
@@ -95,10 +93,8 @@ static void begin(bool browser, size_t card_bytes)
     desk.m.reads = count_read;
     desk.m.os.renameat = count_rename;
     desk.m.os.syncfs = count_syncfs;
-    if (!browser) {
+    if (!browser)
         desk.m.os.fsync = count_fsync;
-        desk.m.os.drop_cache = count_eviction;
-    }
 }
 
 /* Files at a keeper that are empty, or a browser's swap files, outside the temporary folder. */
@@ -126,9 +122,26 @@ static void copying__reads_no_shard_and_the_card_only_once(void)
     begin(false, TWO_PACKS);
     CHECK(desk_offload("A001") == SL_OK && desk.v.proved == KEEPERS);
     CHECK_EQ(counts.shard_bytes_read, 0);
-    CHECK(counts.card_bytes_uncached < 1000000); /* the samples that identify the card */
+    CHECK(counts.card_bytes_read < TWO_PACKS + 1000000); /* and the samples that identify it */
     CHECK(desk.read_back[CARD] >= TWO_PACKS && desk.read_back[0] >= 2 * SL_SHARD_BYTES);
     CHECK_EQ(desk_shards(HOME), 0);
+}
+
+static int memory_fails_once(struct machine *, struct disk *d, enum fault_call call)
+{
+    if (is_copying() && d == &desk.m.disks[CARD] && call == CALL_PREADV)
+        faulty_memory = true;
+    return 0;
+}
+
+/* PAGE-12, SAFE-3 */
+static void bit_that_flips_before_the_encryption__never_reaches_a_keeper(void)
+{
+    begin(true, 70000);
+    desk.m.trouble = memory_fails_once;
+    CHECK(desk_offload("A001") == SL_E_BROKEN && world_said(&desk.w, "memory is faulty"));
+    CHECK_EQ(desk_shards(0), 0);
+    faulty_memory = false;
 }
 
 /* PAGE-12 */
@@ -339,6 +352,7 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(desk_found),
         CASE(copying__reads_no_shard_and_the_card_only_once),
+        CASE(bit_that_flips_before_the_encryption__never_reaches_a_keeper),
         CASE(folders__are_synced_once_for_each_part),
         CASE(fuse_disk__still_syncs_the_folder_of_each_shard),
         CASE(read_back__gives_no_footage_to_sha256),

@@ -274,11 +274,6 @@ sl_rc sl_card_open(const struct sl_os *os, const char *path, struct sl_card **re
     return SL_OK;
 }
 
-void sl_card_read_through_cache(struct sl_card *card)
-{
-    card->reads_through_cache = true;
-}
-
 void sl_card_use_less_memory(struct sl_card *card)
 {
     card->request_bytes = SL_CARD_REQUEST_BYTES_LOW;

@@ -44,9 +44,6 @@ SL_OWNED(card)
 
 /* Reduces the request size to SL_CARD_REQUEST_BYTES_LOW. Call this before anything is read. */
 void sl_card_use_less_memory(struct sl_card *card);
-/* From now on, the first read fills the page cache, and the second read may be served from it. Use
- * this only if the card is read again after it was unplugged. */
-void sl_card_read_through_cache(struct sl_card *card);
 /* Sets where walks spill the names of a large folder. Call this before anything is read. `spill`
  * must outlive the walks. */
 void sl_card_set_spill(struct sl_card *card, const struct sl_spill *spill);

@@ -26,7 +26,6 @@ struct sl_card {
     size_t exclusion_count;
     bool in_memory;               /* tmpfs: there is no medium behind the cache */
     bool has_lower_cache;         /* O_DIRECT alone does not reach the disk (base/os.h) */
-    bool reads_through_cache;     /* set by sl_card_read_through_cache() */
     bool skips_bad_areas;         /* set by sl_card_allow_bad_areas() */
     bool keeps_atime;             /* the mount changes no access times */
     atomic_bool atime_may_change; /* O_NOATIME was needed but refused */

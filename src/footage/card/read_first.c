@@ -51,7 +51,7 @@ static void wipe_and_free_read_buffer(struct sl_first_read *r)
 static sl_rc open_file_direct_if_large(struct sl_first_read *r, struct sl_view path,
                                        struct sl_err *err)
 {
-    if (r->stamp.size >= DIRECT_BYTES_MIN && !r->card->in_memory && !r->card->reads_through_cache)
+    if (r->stamp.size >= DIRECT_BYTES_MIN && !r->card->in_memory)
         r->window = sl_aligned_alloc(r->card->request_bytes);
     if (r->window != NULL &&
         sl_card_open_file(r->card, path, &r->stamp, O_DIRECT, &r->file.fd, NULL) == SL_OK)

@@ -104,7 +104,7 @@ static sl_rc open_file_direct_if_possible(struct sl_second_read *s, struct sl_vi
     memcpy(s->path, path.at, path.len);
     /* On a RAM disk, or a file system with another cache below it, O_DIRECT alone does not reach a
      * storage medium. */
-    if (s->card->in_memory || s->card->has_lower_cache || s->card->reads_through_cache)
+    if (s->card->in_memory || s->card->has_lower_cache)
         return open_without_direct_io(s, err);
     s->direct = true;
     sl_rc rc = sl_card_open_file(s->card, path, stamp, O_DIRECT, &s->file.fd, err);
@@ -161,7 +161,7 @@ static bool evict_with_retries(struct sl_second_read *s, uint64_t at, size_t cou
 /* Tries to make the next read come from the medium, and returns the method that applies. */
 static enum sl_cache_bypass try_to_bypass_cache(struct sl_second_read *s, size_t count)
 {
-    if (s->card->in_memory || s->card->reads_through_cache)
+    if (s->card->in_memory)
         return SL_BYPASS_NONE;
     bool evicted = evict_with_retries(s, s->buffer_offset, count);
     return s->direct ? SL_BYPASS_DIRECT : evicted ? SL_BYPASS_EVICTED : SL_BYPASS_NONE;

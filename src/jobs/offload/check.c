@@ -6,6 +6,9 @@
  * corrupted by a bad reader, bad memory or a bug never reaches a keeper. The pack's key is then
  * wiped.
  *
+ * A guided offload reads the card again only after it was unplugged, so it compares the pack with
+ * a checksum of the first read (PAGE-12).
+ *
  * Decoding, decrypting and comparing take each 64 KiB in turn, while it is in the CPU cache.
  */
 #include <assert.h>
@@ -113,6 +116,23 @@ static sl_rc compare_range_with_card(struct offload *o, struct sl_second_read *s
     return SL_OK;
 }
 
+static sl_rc add_plaintext_to_hash(void *ctx, uint64_t, struct sl_view plain, struct sl_err *)
+{
+    sl_digest_set_update(ctx, plain);
+    return SL_OK;
+}
+
+/* Returns the XXH128 of what was added to the buffer's hash, and starts that hash again. */
+static sl_rc take_card_hash(struct pack_buffer *buffer, uint8_t ret[SL_CONTENT_XXH128_BYTES],
+                            struct sl_err *err)
+{
+    struct sl_digests digests;
+
+    sl_digest_set_finish(buffer->card_hash, &digests);
+    memcpy(ret, digests.at[SL_HASH_XXH128], SL_CONTENT_XXH128_BYTES);
+    return sl_digest_set_start(buffer->card_hash, SL_HASH_BIT(SL_HASH_XXH128), err);
+}
+
 /* Compares the pack with a second read of a generated file, such as the report. */
 static sl_rc compare_pack_to_generated_file(struct sl_pack_decryptor *decryptor,
                                             struct comparison *c, const struct pack_range *range,
@@ -160,7 +180,10 @@ static sl_rc decode_pack_and_compare_to_card(struct offload *o, struct pack_buff
 {
     SL_AUTO_FREE(pack_decryptor) *decryptor = NULL;
     struct comparison c = { .buffer = buffer };
+    uint8_t as_read[SL_CONTENT_XXH128_BYTES] = { 0 }, decrypted[SL_CONTENT_XXH128_BYTES] = { 0 };
 
+    if (buffer->card_hash != NULL)
+        SL_TRY(take_card_hash(buffer, as_read, err));
     SL_TRY(choose_shards_to_decode(o, buffer, &c.slices, err));
     SL_TRY(sl_pack_decryptor_new(buffer->pack->need, &buffer->pack->key, buffer->pack->nonce,
                                  &buffer->pack->header, read_ciphertext_from_shards, &c, &decryptor,
@@ -171,11 +194,21 @@ static sl_rc decode_pack_and_compare_to_card(struct offload *o, struct pack_buff
             continue; /* Recovered data is not compared, to spare a failing card a third read. */
         if (range->generated != NULL)
             SL_TRY(compare_pack_to_generated_file(decryptor, &c, range, err));
+        else if (range->path_bytes > 0 && buffer->card_hash != NULL)
+            SL_TRY(sl_pack_decrypt_range(decryptor, range->offset, range->bytes,
+                                         add_plaintext_to_hash, buffer->card_hash, err));
         else if (range->path_bytes > 0)
             SL_TRY(compare_range_with_card(o, second, decryptor, &c, range, err));
         else
             SL_TRY(compare_pack_to_manifest_bytes(decryptor, &c, range, err));
     }
+    if (buffer->card_hash != NULL)
+        SL_TRY(take_card_hash(buffer, decrypted, err));
+    if (memcmp(as_read, decrypted, sizeof decrypted) != 0)
+        return sl_fail(err, SL_E_BROKEN,
+                       _("data from the card changed while it was encrypted: this computer's "
+                         "memory is faulty\n"
+                         "  do not format the card; try another computer"));
     return sl_pack_verify_padding(decryptor, buffer->content_bytes, err);
 }
 
@@ -188,14 +221,15 @@ sl_rc sl_offload_verify_pack_stage(void *ctx, void *item, struct sl_pipeline *pi
 
     SL_TRY(sl_reporter_check_cancelled(o->args->reporter, err));
     if (!buffer->is_empty) {
-        if (*second == NULL)
+        if (*second == NULL && buffer->card_hash == NULL)
             SL_TRY(sl_second_read_new(o->card, second, err));
         sl_rc rc = decode_pack_and_compare_to_card(o, buffer, *second, err);
         if (rc != SL_OK)
             return sl_note(err, rc, _("checking pack %" PRIu64 " before sending it"),
                            buffer->pack->header.number);
         sl_pack_wipe_key(buffer->pack);
-        sl_second_read_close_file_and_wipe(*second);
+        if (*second != NULL)
+            sl_second_read_close_file_and_wipe(*second);
         /* Leave no footage on the stack while this thread waits for the next pack. */
         sl_wipe_stack_deep();
     }

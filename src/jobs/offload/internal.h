@@ -15,6 +15,7 @@
 #include "card/camera.h"
 #include "card/card.h"
 #include "card/content_hash.h"
+#include "card/digests.h"
 #include "card/links.h"
 #include "card/read_first.h"
 #include "card/read_second.h"
@@ -107,6 +108,8 @@ struct pack_buffer {
     size_t index_in_part;   /* index among the part's packs */
     uint64_t content_bytes; /* bytes of content in use */
     struct pack_ranges ranges;
+    /* guided offload only: the XXH128 of the card's bytes in this pack, as they were read */
+    struct sl_digest_set *card_hash;
     /* number of pieces that must be hashed before the pack's memory is modified (hashing.h) */
     uint64_t pieces_to_hash;
 };

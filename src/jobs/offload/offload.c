@@ -97,6 +97,8 @@ static sl_rc alloc_pack_buffer(struct offload *o, struct pack_buffer *buffer, st
     /* A run has more than k keepers, so some of them get parity shards. */
     buffer->parity = sl_aligned_alloc(o->parity_count * (size_t)SL_SLICE_BYTES);
     buffer->ranges.paths = sl_buf_upto(SIZE_MAX / 2);
+    if (o->unplug != NULL)
+        SL_TRY(sl_digest_set_new(&buffer->card_hash, err));
     if (buffer->shard_headers == NULL || buffer->parity == NULL)
         return sl_fail(err, SL_E_SYSTEM, _("out of memory for pack buffers"));
     return SL_OK;
@@ -488,8 +490,6 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
     sl_offload_save_card_id_for_clearing(o);
     SL_TRY(sl_offload_reader_init(o, err));
     SL_TRY(sl_offload_resume_or_begin_roll(o, &resuming, err));
-    if (o->unplug != NULL) /* PAGE-7 reads the card itself a second time. */
-        sl_card_read_through_cache(o->card);
     SL_TRY(sl_offload_find_reusable_files(o, err));
     sl_offload_set_progress_on_resume(o);
     SL_TRY(sl_offload_check_keepers_and_space(o, resuming, err));
@@ -547,6 +547,7 @@ static void free_offload(struct offload *o)
         sl_pack_free(o->buffers[i].pack);
         free(o->buffers[i].shard_headers);
         free(o->buffers[i].parity);
+        sl_digest_set_free(o->buffers[i].card_hash);
         free(o->buffers[i].ranges.at);
         sl_buf_clear(&o->buffers[i].ranges.paths);
     }

@@ -47,7 +47,9 @@ sl_rc sl_offload_begin_pack(struct offload *o, struct sl_pipeline *pipeline, str
     buffer->index_in_part = r->part->pack_count++;
     sl_offload_wipe_pack_ranges(buffer);
     sl_pack_begin(buffer->pack, &header);
-    return SL_OK;
+    return buffer->card_hash != NULL
+               ? sl_digest_set_start(buffer->card_hash, SL_HASH_BIT(SL_HASH_XXH128), err)
+               : SL_OK;
 }
 
 void sl_offload_wipe_pack_ranges(struct pack_buffer *buffer)

@@ -217,6 +217,16 @@ static sl_rc begin_next_card_item(struct offload *o, struct sl_err *err)
     return sl_manifest_add_line(r->manifest, r->line, err);
 }
 
+static void add_piece_to_card_hash(struct pack_buffer *buffer, const struct iovec *iovecs,
+                                   size_t bytes)
+{
+    for (size_t i = 0; bytes > 0; i++) {
+        const size_t len = iovecs[i].iov_len < bytes ? iovecs[i].iov_len : bytes;
+        sl_digest_set_update(buffer->card_hash, (struct sl_view){ iovecs[i].iov_base, len });
+        bytes -= len;
+    }
+}
+
 /* Reads the next piece of the current file into the current pack. The read that reaches the end
  * also checks that the file has not changed. */
 static sl_rc read_piece_into_pack(struct offload *o, struct sl_err *err)
@@ -234,6 +244,10 @@ static sl_rc read_piece_into_pack(struct offload *o, struct sl_err *err)
                : sl_first_read_next(r->first_read, iovecs, count, &got, err));
     if (got == 0)
         return SL_OK;
+    /* The order matters. Memory that fails before the pack's hash also changes the file's hashes,
+     * which the read-back notices. If it fails later, check.c notices. */
+    if (r->buffer->card_hash != NULL && r->generated_item == NULL)
+        add_piece_to_card_hash(r->buffer, iovecs, got);
     SL_TRY(sl_hashing_submit(o, iovecs, got, err));
     sl_pack_advance_fill_position(r->buffer->pack, got);
     struct pack_range range = { .stamp = r->item->stamp,

@@ -171,7 +171,8 @@ static sl_rc compare_card_with_roll(struct offload *o, struct sl_card_item *item
             break;
         if (item->type == SL_CARD_FILE && !item->is_os_file)
             SL_TRY(hash_file(o, second, item, content, err));
-        sl_offload_add_card_item_to_digest(digest, item, o->state.stable_digest, (struct sl_view){ content, sizeof content });
+        sl_offload_add_card_item_to_digest(digest, item, o->state.stable_digest,
+                                           (struct sl_view){ content, sizeof content });
     }
     sl_sha256_get_digest(o->reader.read_back_digest, copied);
     sl_sha256_get_digest(digest, read_again);
