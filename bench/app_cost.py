@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Processor time of offload and restore in the app page and in the native program, and the memory
 of the page's tab. Any 3 of 5 keepers are needed, and two are missing for the restore. Each side
-restores what the other has offloaded. There is no passphrase, so unlocking is not measured."""
+restores what the other has offloaded. The page's offload is guided, as users run it. There is
+no passphrase, so unlocking is not measured."""
 import argparse
+import contextlib
 import os
 import pathlib
 import shutil
@@ -10,7 +12,8 @@ import subprocess
 import sys
 import tempfile
 import time
-from typing import Any, NamedTuple
+from collections.abc import Iterator
+from typing import NamedTuple
 
 sys.dont_write_bytecode = True
 TOP = pathlib.Path(__file__).resolve().parents[1]
@@ -18,8 +21,10 @@ os.environ.setdefault("SL_SOURCE", str(TOP))
 sys.path.append(str(TOP / "tests/page"))
 import app  # noqa: E402
 import common  # noqa: E402
+import unplugging  # noqa: E402
 
 KEEPERS = ["a", "b", "c", "d", "e"]
+SETTLE_S = 5
 
 
 class PageCost(NamedTuple):
@@ -29,37 +34,75 @@ class PageCost(NamedTuple):
     rest_of_browser: float
     tab_peak: float
 
+    def since(self, before: "PageCost") -> "PageCost":
+        """What was used between two readings."""
+        return PageCost(self.clock - before.clock, self.tab - before.tab,
+                        self.rest_of_browser - before.rest_of_browser, self.tab_peak)
 
-def processes(page: app.App) -> dict[int, Any]:
-    """Chromium's own account of its processes."""
+
+def used_so_far(page: app.App) -> PageCost:
+    """By Chromium's own account of its processes."""
     session, page.session = page.session, ""
     found = page.call("SystemInfo.getProcessInfo")["processInfo"]
     page.session = session
-    return {one["id"]: one for one in found}
+    tab = max((one for one in found if one["type"] == "renderer"), key=lambda one: one["cpuTime"])
+    status = pathlib.Path(f"/proc/{tab['id']}/status").read_text("ascii").split()
+    tabs = sum(one["cpuTime"] for one in found if one["type"] == "renderer")
+    return PageCost(time.monotonic(), tabs, sum(one["cpuTime"] for one in found) - tabs,
+                    int(status[status.index("VmHWM:") + 1]) * 1024 / 1e6)
 
 
-def in_page(top: pathlib.Path, folders: list[str], args: str, good: int) -> PageCost:
-    """Runs one command in a new browser."""
-    with app.App() as page:
+@contextlib.contextmanager
+def new_browser(html: pathlib.Path, top: pathlib.Path, folders: list[str]) -> Iterator[app.App]:
+    """The page with these folders, once the browser has finished starting."""
+    with app.App(page=html) as page:
         for name in folders:
             (page.give_listing if name == "card" else page.give)(top / name)
         page.command("version")
-        before, began = processes(page), time.monotonic()
-        running = page.start(*args.split())
+        time.sleep(SETTLE_S)
+        yield page
+
+
+def output_lines(page: app.App, running: app.Running) -> Iterator[str]:
+    """Polls rarely, because the page's time is being measured."""
+    while lines := page.run(f"""new Promise((done) => {{
+            const one = {running.name}, look = () => one.lines.length > 0 || one.ended ?
+                done(one.lines.splice(0)) : setTimeout(look, 250);
+            look(); }})"""):
+        yield from lines
+
+
+def check_exit(running: app.Running) -> None:
+    """Ends the benchmark if the command failed."""
+    result = running.finish()
+    if result.exit != 0:
+        sys.exit(f"a command ended with {result.exit}:\n{result.stdout}{result.stderr}")
+
+
+def offload_in_page(html: pathlib.Path, top: pathlib.Path) -> list[PageCost]:
+    """Returns the cost of the copying, and of the read-back."""
+    with new_browser(html, top, [*KEEPERS, "stick", "card"]) as page:
+        running = page.start(*"--json --home /media/stick/state offload --unplug /media/card "
+                             "--kit /media/stick/page.kit --to camera --roll P".split(),
+                             interactive=True)
+        phases = unplugging.follow_steps(top, output_lines(page, running), running.write,
+                                         lambda: used_so_far(page))
+        check_exit(running)
+        return [end.since(start) for start, end in phases]
+
+
+def restore_in_page(html: pathlib.Path, top: pathlib.Path) -> PageCost:
+    """Restores the native program's roll."""
+    with new_browser(html, top, [*KEEPERS[2:], "home", "out"]) as page:
+        before = used_so_far(page)
+        running = page.start(*"--home /media/home restore camera/N /media/out/page".split())
         page.run(f"{running.name}.command.done.then(() => true)")
-        clock, after = time.monotonic() - began, processes(page)
-        result = running.finish()
-        if result.exit != good:
-            sys.exit(f"{args} ended with {result.exit}:\n{result.stdout}{result.stderr}")
-        used = {pid: one["cpuTime"] - before.get(pid, {"cpuTime": 0})["cpuTime"]
-                for pid, one in after.items()}
-        tab = max((pid for pid in used if after[pid]["type"] == "renderer"), key=used.__getitem__)
-        status = pathlib.Path(f"/proc/{tab}/status").read_text("ascii").split()
-        return PageCost(clock, used[tab], sum(used.values()) - used[tab],
-                        int(status[status.index("VmHWM:") + 1]) * 1024 / 1e6)
+        cost = used_so_far(page).since(before)
+        check_exit(running)
+        return cost
 
 
-def measure(program: str, top: pathlib.Path, mib: int) -> None:
+def measure(program: str, html: pathlib.Path, top: pathlib.Path, mib: int) -> None:
     """Prints the table."""
     def native(args: str) -> float:
         return common.timed([program, *args.split()], good=(0, 7), at=top).cores
@@ -79,15 +122,13 @@ def measure(program: str, top: pathlib.Path, mib: int) -> None:
         native(f"--home home kit camera --out stick/{kit}.kit --new-no-passphrase")
     print("| | native | page (tab + rest of the browser) | ratio | tab's memory | page's clock |\n"
           "|---|---|---|---|---|---|")
-    row("offload",
-        native("--home state offload card --kit stick/native.kit --to camera --roll N"),
-        in_page(top, [*KEEPERS, "stick", "card"], "--home /media/stick/state offload /media/card "
-                "--kit /media/stick/page.kit --to camera --roll P", 7))
+    whole = native("--home state offload card --kit stick/native.kit --to camera --roll N")
+    copying, read_back = offload_in_page(html, top)
+    row("offload", whole, copying)
+    row("its read-back, beside the same native offload", whole, read_back)
     for name in KEEPERS[:2]:
         shutil.rmtree(top / name)
-    row("restore", native("--home home restore camera/P out/native"),
-        in_page(top, [*KEEPERS[2:], "home", "out"],
-                "--home /media/home restore camera/N /media/out/page", 0))
+    row("restore", native("--home home restore camera/P out/native"), restore_in_page(html, top))
     for name in "native", "page":
         subprocess.run(["diff", "-r", "-x", "ascmhl", "card", f"out/{name}"], cwd=top, check=True)
 
@@ -96,11 +137,13 @@ def main() -> None:
     """Needs eight times the card's size on the disk."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--safelight", required=True)
+    parser.add_argument("--page", type=pathlib.Path, default=app.PAGE, help="another app.html")
     parser.add_argument("--mib", type=int, default=2048, help="size of the card")
     parser.add_argument("--folder", default="/var/tmp", help="where to work; on a disk")
     given = parser.parse_args()
     with tempfile.TemporaryDirectory(dir=given.folder) as name:
-        measure(os.path.abspath(given.safelight), pathlib.Path(name), given.mib)
+        measure(os.path.abspath(given.safelight), given.page.resolve(), pathlib.Path(name),
+                given.mib)
 
 
 main()

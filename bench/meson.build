@@ -7,4 +7,5 @@ bench_stages = executable('bench_stages', 'stages.c',
 bench_line = executable('bench_line', 'line.c')
 bench_bare = executable('bench_bare', 'bare.c', dependencies: module_dep['base'])
 bench_rolls = executable('bench_rolls', 'rolls.c', dependencies: module_dep['journal'])
-alias_target('benchmarks', bench_stages, bench_line, bench_bare, bench_rolls)
+bench_slow_devices = shared_module('slow_devices', 'slow_devices.c', name_prefix: '')
+alias_target('benchmarks', bench_stages, bench_line, bench_bare, bench_rolls, bench_slow_devices)
