@@ -11,6 +11,7 @@
 #   url-behind       davs://..., basic: TLS ends at a proxy, and the server behind it speaks none
 #   keeper.access    the words to show it: ca, password, user; plain.access: without ca
 #                    (the user "writer" has the same password, and may write and not read)
+#   requests         the method and path of each request, one a line
 #   labels           pin=FINGERPRINT of the certificate
 #   data/keeper      what the addresses lead to; other-password: words that it does not take
 # Exits 77 where Apache is not installed, saying so.
@@ -123,6 +124,7 @@ DefaultRuntimeDir $dir
 ServerName 127.0.0.1
 PidFile $dir/apache.pid
 ErrorLog $dir/error.log
+CustomLog $dir/requests "%m %U"
 Mutex file:$dir default
 StartServers 1
 ServerLimit 2

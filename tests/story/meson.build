@@ -39,6 +39,7 @@ foreach story, suites : {
   '57-withdrawn-consent': ['main'],
   '58-misread': ['long'],
   '58-missing-data': ['long'],
+  '58-one-clip': ['long'],
   '58-find-a-clip': ['main'],
   '59-camera-proxies': ['long'],
   '59-offload-proxy-clips': ['long'],

@@ -139,8 +139,18 @@ struct pack_job {
 
 struct unlisted_shards { /* shards missing from a keeper's list */
     uint64_t count;
+    uint64_t repeats; /* further fetches of those shards, each of which fails again */
     bool unreachable;
     char error_text[256];
+};
+
+/* One fetch of a pack, in a restore of some files. */
+struct needed_pack {
+    uint64_t number;
+    uint32_t session;  /* index in the journal */
+    bool counted;      /* the keepers were asked for it */
+    bool lost;         /* its part is unavailable, so `session` is unknown */
+    bool has_manifest; /* even a dry run has fetched it */
 };
 
 /* A file that spans several packs. The write stage writes it, and the finish stage renames it. */
@@ -179,7 +189,9 @@ struct restore {
     bool used_spool;                  /* a shard of any pack came from the spool */
     struct unlisted_shards unlisted[SL_KEEPERS_MAX];
     struct sl_threads *count_threads; /* threads that fill `unlisted` while packs are fetched */
-    bool count_started;
+    bool counts_whole_roll;           /* the count of all the roll's packs has started */
+    struct needed_pack *needed;       /* the count's threads read these */
+    size_t needed_count, needed_capacity;
     size_t next_step;
     /* write stage */
     struct plan_cursor write_cursor;
@@ -305,14 +317,28 @@ sl_rc sl_restore_run_pipeline(struct restore *r, const struct sl_pipeline_stage 
 void sl_restore_mark_pack_done(struct restore *r);
 
 /* keeper_reports.c */
-/* Starts to count the roll's shards that each keeper does not list; later calls do nothing. The
- * count uses the journal's keeper handles, so wait for it before fetching an entry. */
+/* Starts to count the shards that each keeper does not list: once for a whole roll, and otherwise
+ * for the needed packs that are not counted yet. The count uses the journal's keeper handles, so
+ * wait for it before fetching an entry. */
 sl_rc sl_restore_start_missing_shard_count(struct restore *r, struct sl_err *err);
 void sl_restore_await_missing_shard_count(struct restore *r);
+/* Counts what is left, and waits for the result. */
+sl_rc sl_restore_finish_missing_shard_count(struct restore *r, struct sl_err *err);
 /* Copies the journal's findings about each keeper into the report. */
 void sl_restore_fill_keeper_reports_from_journal(struct restore *r);
 /* Adds the missing and withheld shards to the report. Call it once, after the count has ended. */
 void sl_restore_tally_missing_and_withheld(struct restore *r);
+
+/* needed_packs.c. Packs may be added only while no count is running. */
+sl_rc sl_restore_add_manifest_pack(struct restore *r, const struct plan_step *step,
+                                   struct sl_err *err);
+/* Adds the packs of the current plan's wanted files. Uses the journal. */
+sl_rc sl_restore_add_needed_packs_of_plan(struct restore *r, struct sl_err *err);
+/* Call this before each count. */
+void sl_restore_sort_needed_packs(struct restore *r);
+/* Asks one keeper for the packs that are not counted yet, and adds to its `unlisted`. */
+sl_rc sl_restore_count_unlisted_needed_packs(struct restore *r, size_t keeper_index,
+                                             struct sl_err *err);
 
 /* same_name_rolls.c: reports other rolls of this name, as a warning if `files_missing`. */
 void sl_restore_report_same_name_rolls(const struct restore *r, bool files_missing);

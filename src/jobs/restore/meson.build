@@ -15,6 +15,7 @@ sources = files(
   'memory.c',
   'mhl_conflict.c',
   'missing_shards.c',
+  'needed_packs.c',
   'other_names.c',
   'pipeline.c',
   'plan.c',

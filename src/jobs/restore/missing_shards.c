@@ -115,6 +115,30 @@ static sl_rc record_absent_pack(struct sl_table *runs, size_t session, uint64_t 
 
 /* Shards that were never assigned to the keeper, because it was added after the offload, are
  * counted as `unfilled` and not as missing. */
+static sl_rc add_missing_shards_in_run(const struct sl_journal *j, struct shard_lookup *lookup,
+                                       const struct sl_keeper_info *keeper, struct sl_pack_run r,
+                                       struct sl_restore_missing *ret, struct sl_err *err)
+{
+    const struct sl_journal_session s = sl_journal_session_at(j, r.session);
+    uint8_t shard = 0;
+    bool assigned = false,
+         has_shard = sl_fetch_find_shard_number(&s.summary, keeper, &shard, &assigned);
+    SL_TRY(sl_journal_io_status(j, err));
+    sl_keyring_unwrap_as_mac_key(lookup->name_mac, &s.name_key);
+    for (uint64_t p = 0; p < r.count; p++) {
+        enum sl_inventory_presence presence = SL_INVENTORY_ABSENT;
+        if (has_shard)
+            SL_TRY(get_shard_presence(lookup, &keeper->id, shard, r.first + p, &presence, err));
+        if (presence != SL_INVENTORY_PRESENT && lookup->absent != NULL)
+            SL_TRY(record_absent_pack(&lookup->absent->at, r.session, r.first + p, err));
+        if (presence == SL_INVENTORY_WRONG_SIZE)
+            ret->wrong_length++;
+        else if (presence == SL_INVENTORY_ABSENT)
+            *(assigned ? &ret->missing : &ret->unfilled) += 1;
+    }
+    return SL_OK;
+}
+
 static sl_rc count_missing_shards_in_roll(const struct sl_journal *j, struct shard_lookup *lookup,
                                           const struct sl_keeper_info *keeper,
                                           const struct sl_roll *roll,
@@ -124,26 +148,8 @@ static sl_rc count_missing_shards_in_roll(const struct sl_journal *j, struct sha
 
     SL_TRY(sl_journal_list_roll_packs(j, roll, &packs, err));
     *ret = (struct sl_restore_missing){ .missing = packs.lost };
-    for (size_t i = 0; i < packs.at.count; i++) {
-        const struct sl_pack_run r = sl_pack_run_at(&packs, i);
-        const struct sl_journal_session s = sl_journal_session_at(j, r.session);
-        uint8_t shard = 0;
-        bool assigned = false,
-             has_shard = sl_fetch_find_shard_number(&s.summary, keeper, &shard, &assigned);
-        SL_TRY(sl_journal_io_status(j, err));
-        sl_keyring_unwrap_as_mac_key(lookup->name_mac, &s.name_key);
-        for (uint64_t p = 0; p < r.count; p++) {
-            enum sl_inventory_presence presence = SL_INVENTORY_ABSENT;
-            if (has_shard)
-                SL_TRY(get_shard_presence(lookup, &keeper->id, shard, r.first + p, &presence, err));
-            if (presence != SL_INVENTORY_PRESENT && lookup->absent != NULL)
-                SL_TRY(record_absent_pack(&lookup->absent->at, r.session, r.first + p, err));
-            if (presence == SL_INVENTORY_WRONG_SIZE)
-                ret->wrong_length++;
-            else if (presence == SL_INVENTORY_ABSENT)
-                *(assigned ? &ret->missing : &ret->unfilled) += 1;
-        }
-    }
+    for (size_t i = 0; i < packs.at.count; i++)
+        SL_TRY(add_missing_shards_in_run(j, lookup, keeper, sl_pack_run_at(&packs, i), ret, err));
     return SL_OK;
 }
 
@@ -168,6 +174,18 @@ sl_rc sl_restore_count_missing_shards_of_roll(const struct sl_journal *j, size_t
     SL_TRY(shard_lookup_init(j, keeper_index, &lookup, err));
     return count_missing_shards_in_roll(j, &lookup, &j->vault->keepers[keeper_index], roll, ret,
                                         err);
+}
+
+sl_rc sl_restore_count_missing_shard_of_pack(const struct sl_journal *j, size_t keeper_index,
+                                             size_t session, uint64_t pack,
+                                             struct sl_restore_missing *ret, struct sl_err *err)
+{
+    AUTO_SHARD_LOOKUP lookup = { .queries_left = SL_ATTEMPTS_MAX };
+
+    SL_TRY(shard_lookup_init(j, keeper_index, &lookup, err));
+    *ret = (struct sl_restore_missing){ 0 };
+    return add_missing_shards_in_run(j, &lookup, &j->vault->keepers[keeper_index],
+                                     (struct sl_pack_run){ session, pack, 1 }, ret, err);
 }
 
 static sl_rc count_missing_in_all_rolls(const struct sl_journal *j, size_t keeper_index,

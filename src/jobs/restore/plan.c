@@ -184,6 +184,7 @@ static sl_rc fetch_manifest_from_pack(struct restore *r, struct plan *p, struct 
                                     { at, at + p->part.manifest_bytes } };
 
     SL_TRY(sl_restore_alloc_pack_buffers(r, err));
+    SL_TRY(sl_restore_add_manifest_pack(r, &last, err));
     sl_rc rc = sl_restore_fetch_and_decrypt_pack(r, &last, pack_job, NULL, err);
     sl_restore_add_pack_to_keeper_reports(r, pack_job);
     if (rc != SL_OK)

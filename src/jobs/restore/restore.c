@@ -36,6 +36,7 @@ static sl_rc restore_next_parts(struct restore *r, size_t *part, struct sl_err *
     SL_TRY(sl_restore_mark_wanted_and_create_folders(r, err));
     if (!r->args->dry_run)
         SL_TRY(sl_restore_plan_pack_order(r, err));
+    SL_TRY(sl_restore_add_needed_packs_of_plan(r, err));
     SL_TRY(sl_restore_start_missing_shard_count(r, err));
     if (r->args->dry_run)
         return SL_OK;
@@ -144,12 +145,9 @@ sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *re
         sl_restore_report_rename_total(r);
         SL_TRY(sl_restore_dest_sync(r, err));
     }
-    /* The count of missing shards has not started yet if the roll has no readable part. */
-    SL_TRY(sl_restore_start_missing_shard_count(r, err));
-
     /* The report needs the count, to distinguish shards that a keeper does not list from those that
      * it listed but did not return. */
-    sl_restore_await_missing_shard_count(r);
+    SL_TRY(sl_restore_finish_missing_shard_count(r, err));
     /* A local error in reading the journal's tables must not be reported as an unreachable
      * keeper. */
     SL_TRY(sl_journal_io_status(args->journal, err));

@@ -152,6 +152,12 @@ sl_rc sl_restore_count_missing_shards_of_roll(const struct sl_journal *j, size_t
                                               const struct sl_roll *roll,
                                               struct sl_restore_missing *ret, struct sl_err *err);
 
+/* Like sl_restore_count_missing_shards_of_roll(), for one pack of the journal's session `session`.
+ * It never reads the keeper's listing. */
+sl_rc sl_restore_count_missing_shard_of_pack(const struct sl_journal *j, size_t keeper_index,
+                                             size_t session, uint64_t pack,
+                                             struct sl_restore_missing *ret, struct sl_err *err);
+
 struct sl_restore_missing_all {
     struct sl_restore_missing sum;
     struct sl_table rolls;     /* ascending indices of trusted rolls with missing shards */

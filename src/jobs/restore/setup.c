@@ -58,6 +58,7 @@ void sl_restore_save_findings_and_free(struct restore **owner)
     sl_restore_dest_close(r);
     sl_restore_wipe_pack_buffers(r);
     free(r->pack_buffers);
+    free(r->needed);
     sl_mutex_free(r->mutex);
     sl_sha256_free(r->hash);
     sl_sha256_free(r->existing_hash);
