@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
   'clear_confirm.c',
+  'derived_keys.c',
   'identify.c',
   'keep.c',
   'keep_serve.c',

@@ -34,35 +34,37 @@ sl_rc sl_scrypt(struct sl_view passphrase, struct sl_view salt, struct sl_scrypt
                       (unsigned long long)(cost.n * cost.r * 128u >> 20));
 }
 
+/* The caller wipes `key`. */
 static sl_rc derive_and_set_wrap_key(struct sl_view passphrase,
                                      const uint8_t salt[SL_AGE_SALT_BYTES], unsigned work_factor,
-                                     struct sl_aead *aead, struct sl_err *err)
+                                     struct sl_aead *aead, uint8_t key[SL_AEAD_KEY_BYTES],
+                                     struct sl_err *err)
 {
     assert(work_factor <= SL_AGE_WORK_MAX);
     struct sl_scrypt_cost cost = { .n = UINT64_C(1) << work_factor, .r = 8, .p = 1 };
     uint8_t labelled_salt[LABEL_BYTES + SL_AGE_SALT_BYTES];
-    uint8_t key[SL_AEAD_KEY_BYTES];
 
     memcpy(labelled_salt, LABEL, LABEL_BYTES);
     memcpy(labelled_salt + LABEL_BYTES, salt, SL_AGE_SALT_BYTES);
     if (!sl_scrypt_cache_find(passphrase, salt, work_factor, key)) {
         SL_TRY(sl_scrypt(passphrase, (struct sl_view){ labelled_salt, sizeof labelled_salt }, cost,
-                         key, sizeof key, err));
+                         key, SL_AEAD_KEY_BYTES, err));
         sl_scrypt_cache_add(passphrase, salt, work_factor, key);
     }
     sl_aead_set_key(aead, key);
-    sl_wipe(key, sizeof key);
     return SL_OK;
 }
 
 sl_rc sl_age_scrypt_wrap(struct sl_aead *aead, struct sl_view passphrase, unsigned work_factor,
                          struct sl_view file_key, struct sl_buf *out, struct sl_err *err)
 {
-    uint8_t salt[SL_AGE_SALT_BYTES];
+    uint8_t salt[SL_AGE_SALT_BYTES], key[SL_AEAD_KEY_BYTES];
     char number[16];
 
     sl_random_bytes(salt, sizeof salt);
-    SL_TRY(derive_and_set_wrap_key(passphrase, salt, work_factor, aead, err));
+    SL_TRY(derive_and_set_wrap_key(passphrase, salt, work_factor, aead, key, err));
+    sl_scrypt_cache_export(passphrase, salt, work_factor, key);
+    sl_wipe(key, sizeof key);
     (void)snprintf(number, sizeof number, " %u", work_factor);
     return sl_age_stanza_write_wrapped_key(aead, "scrypt", (struct sl_view){ salt, sizeof salt },
                                            number, file_key, out, err);
@@ -124,7 +126,7 @@ sl_rc sl_age_scrypt_unwrap(struct sl_aead *aead, struct sl_view passphrase,
                            uint8_t file_key[SL_AGE_FILE_KEY_BYTES], bool *matched,
                            struct sl_err *err)
 {
-    uint8_t salt[SL_AGE_SALT_BYTES];
+    uint8_t salt[SL_AGE_SALT_BYTES], key[SL_AEAD_KEY_BYTES];
     unsigned work_factor = parse_work_factor(stanza->args[2]);
 
     if (work_factor == 0 || !sl_age_decode_base64(stanza->args[1], salt, sizeof salt))
@@ -136,7 +138,10 @@ sl_rc sl_age_scrypt_unwrap(struct sl_aead *aead, struct sl_view passphrase,
                        _("cannot decrypt the file: checking its passphrase would need too much "
                          "memory (its work factor is above %u)"),
                        max_work_factor);
-    SL_TRY(derive_and_set_wrap_key(passphrase, salt, work_factor, aead, err));
+    SL_TRY(derive_and_set_wrap_key(passphrase, salt, work_factor, aead, key, err));
     *matched = sl_age_stanza_unwrap_key(aead, stanza, file_key);
+    if (*matched)
+        sl_scrypt_cache_export(passphrase, salt, work_factor, key);
+    sl_wipe(key, sizeof key);
     return SL_OK;
 }

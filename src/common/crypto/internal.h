@@ -136,6 +136,9 @@ bool sl_scrypt_cache_find(struct sl_view passphrase, const uint8_t salt[SL_AGE_S
                           unsigned work_factor, uint8_t ret[SL_AEAD_KEY_BYTES]);
 void sl_scrypt_cache_add(struct sl_view passphrase, const uint8_t salt[SL_AGE_SALT_BYTES],
                          unsigned work_factor, const uint8_t key[SL_AEAD_KEY_BYTES]);
+/* Offers a key to other processes. Call it only once the passphrase is known to be right. */
+void sl_scrypt_cache_export(struct sl_view passphrase, const uint8_t salt[SL_AGE_SALT_BYTES],
+                            unsigned work_factor, const uint8_t key[SL_AEAD_KEY_BYTES]);
 
 /* Try to unwrap a stanza that passed its check. On SL_OK, *matched reports whether the identity or
  * passphrase fits, and if so `file_key` is filled. A low-order share gives SL_E_BROKEN. */

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "api/derived_keys.h"
 #include "base/aligned_memory.h"
 #include "base/message.h"
 #include "base/user_paths.h"
@@ -20,6 +21,7 @@ enum {
     OPT_PASSPHRASE_FILE,
     OPT_PASSPHRASE_FD,
     OPT_PASSPHRASE_COMMAND,
+    OPT_PASSPHRASE_DERIVED,
     OPT_LOW_MEMORY,
     OPT_LIMIT_UP,
     OPT_LIMIT_DOWN,
@@ -37,6 +39,7 @@ static const struct option COMMON_OPTIONS[] = {
     { "passphrase-file", required_argument, NULL, OPT_PASSPHRASE_FILE },
     { "passphrase-fd", required_argument, NULL, OPT_PASSPHRASE_FD },
     { "passphrase-command", required_argument, NULL, OPT_PASSPHRASE_COMMAND },
+    { SL_DERIVED_KEYS_OPTION, required_argument, NULL, OPT_PASSPHRASE_DERIVED },
     { "low-memory", no_argument, NULL, OPT_LOW_MEMORY },
     { "limit-up", required_argument, NULL, OPT_LIMIT_UP },
     { "limit-down", required_argument, NULL, OPT_LIMIT_DOWN },
@@ -193,6 +196,23 @@ static sl_rc set_home_path(struct sl_cli *c, const char *path, struct sl_err *er
     return SL_OK;
 }
 
+/* Only the window's server gives this option. Secrets then appear on standard output, so a file or
+ * a terminal is refused. A command may parse its options twice. */
+static sl_rc exchange_derived_keys(struct sl_cli *c, const char *text, struct sl_err *err)
+{
+    static const char name[] = "--" SL_DERIVED_KEYS_OPTION;
+    struct stat st;
+    unsigned count = 0;
+
+    if (c->has_derived_keys)
+        return SL_OK;
+    if (c->out.os->fstat(c->out.os->self, 1, &st) != 0 || !S_ISFIFO(st.st_mode))
+        return sl_fail(err, SL_E_USAGE, _("unknown option '%s'"), name);
+    SL_TRY(sl_cli_parse_number(text, SL_DERIVED_KEYS_MAX, name, &count, err));
+    c->has_derived_keys = true;
+    return sl_derived_keys_exchange(c->sl, count, err);
+}
+
 /* Returns SL_E_MISSING if `key` is not one of the options that every command accepts. */
 static sl_rc apply_common_option(struct sl_cli *c, int key, struct sl_err *err)
 {
@@ -213,6 +233,7 @@ static sl_rc apply_common_option(struct sl_cli *c, int key, struct sl_err *err)
         c->at.from.fd = (int)fd;
         return SL_OK;
     case OPT_PASSPHRASE_COMMAND: c->at.from.command = optarg; return SL_OK;
+    case OPT_PASSPHRASE_DERIVED: return exchange_derived_keys(c, optarg, err);
     case OPT_LOW_MEMORY:
         c->at.low_memory = true;
         sl_memory_tune_malloc(true);
