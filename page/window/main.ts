@@ -36,6 +36,7 @@ const windowHost: Host = {
     banner: () => [],
     openPractice: () => window.open("/practice/#practice-" + language, "_blank", "noopener"),
     chooseKey: chooseConnectedKey,
+    keepOnePassphrase: (passphrase) => post("/keep-one", {}, passphrase),
     chooseKeepers: async () => true,
     allowWriting: async () => true,
     backup: backupHost,

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import base64
 import ctypes.util
+import hashlib
 import http.client
 import json
 import os
@@ -24,7 +25,7 @@ from typing import Any
 from laptop import PATIENCE, SAFELIGHT, Laptop, Skip, run_cases, until
 
 ROUTES = ["/state", "/run", "/answer", "/stop", "/forget", "/keys", "/ticket", "/passphrase",
-          "/exchange", "/lock", "/leave"]
+          "/exchange", "/keep-one", "/lock", "/leave"]
 STRANGER = """import http.client, os, sys
 port, token, place = sys.argv[1:]
 for method, target in (("GET", "/"), ("POST", "/enter"), ("POST", "/state")):
@@ -96,6 +97,19 @@ class Caller:
             return got[0] != 202 and got
         got: tuple[int, Any] = until(ask)
         return got
+
+    def has_in_memory(self, secret: bytes) -> bool:
+        """Searches the server's writable memory."""
+        found = False
+        self.verb.send_signal(signal.SIGSTOP)  # else memory is given back while it is read
+        os.waitpid(self.verb.pid, os.WUNTRACED)
+        with open(f"/proc/{self.verb.pid}/mem", "rb", 0) as memory:
+            for line in pathlib.Path(f"/proc/{self.verb.pid}/maps").read_text().splitlines():
+                start, end = (int(at, 16) for at in line.split()[0].split("-"))
+                if line.split()[1].startswith("rw"):
+                    found |= secret in os.pread(memory.fileno(), end - start, start)
+        self.verb.send_signal(signal.SIGCONT)
+        return found
 
 
 def the_start_token_works_once(laptop: Laptop) -> None:
@@ -171,18 +185,111 @@ def a_passphrase_passes_through(laptop: Laptop) -> None:
     assert one.answer(one.begin("unlock", "other words\n", kit=kit))["code"] == "refused"
     assert one.answer(one.begin("unlock", words + "\n", kit=kit))["lockers"][0]["state"] == "shut"
     assert one.answer(one.begin("unlock", kit=kit))["code"] == "usage"
-    one.verb.send_signal(signal.SIGSTOP)  # else memory is given back while it is read
-    os.waitpid(one.verb.pid, os.WUNTRACED)
-    with open(f"/proc/{one.verb.pid}/mem", "rb", 0) as memory:
-        for line in pathlib.Path(f"/proc/{one.verb.pid}/maps").read_text().splitlines():
-            start, end = (int(at, 16) for at in line.split()[0].split("-"))
-            if line.split()[1].startswith("rw"):
-                assert words.encode() not in os.pread(memory.fileno(), end - start, start), line
-    one.verb.send_signal(signal.SIGCONT)
+    assert not one.has_in_memory(words.encode())
     one.post("/leave")
     out, said = one.verb.communicate(timeout=PATIENCE)
     assert one.verb.returncode == 0 and out == "" and said.count("\n") == 1, said
     assert sorted(os.listdir(laptop.place)) == ["serves", "turn"]
+
+
+class Unlocker(Caller):
+    """A window with a key folder and a kit, each under its own passphrase. It counts scrypt."""
+    FILM, KIT = "lantern oboe quiver marble\n", "cafe\u0301 tulip anchor velvet\n"
+
+    def __init__(self, laptop: Laptop) -> None:
+        laptop.found()
+        self.kit, self.log = laptop.kit(self.KIT), laptop.top / "scrypt.log"
+        self.home = pathlib.Path(laptop.plug("KEY"), "safelight")
+        (laptop.top / "film").write_text(self.FILM)
+        laptop.say("maker", "home", "abroad", "--out", self.home, "--new-passphrase-file=film")
+        laptop.env["SCRYPT_LOG"] = str(self.log)
+        super().__init__(laptop)
+
+    def cost(self, *errands: str, lines: str = FILM, code: str = "", **fields: Any) -> int:
+        """Runs these jobs at once, and returns how often they ran scrypt."""
+        key = {} if "kit" in fields else {"home": self.home, "production": "film"}
+        self.log.write_text("")
+        for begun in [self.begin(errand, lines, **key, **fields) for errand in errands]:
+            answer = self.answer(begun)
+            assert answer["code"] == code if code else answer["exit"] == 0, answer
+        return len(self.log.read_text().split())
+
+
+def derived_key(file: pathlib.Path, passphrase: str) -> bytes:
+    """What tests/story/cheap_scrypt.c derives for this file."""
+    salt, cost = file.read_bytes().split(b"\n")[1].split()[2:]
+    return hashlib.scrypt(passphrase.strip().encode(), n=16, r=8, p=1 + int(cost), dklen=32,
+                          salt=b"age-encryption.org/v1/scrypt" + base64.b64decode(salt + b"=="))
+
+
+def one_unlock_costs_one_scrypt(laptop: Laptop) -> None:
+    """For each key. A wrong passphrase costs one every time, and another window has its own."""
+    one = Unlocker(laptop)
+    assert one.cost("unlock") == 1
+    assert one.cost("status", "people", "kits", "keeper-list", "motions", "unlock") == 0
+    assert one.cost("unlock", lines=one.KIT, kit=one.kit) == 1
+    assert one.cost("unlock", "status", lines=one.KIT, kit=one.kit) == 0
+    for wrong in ("other words\n", "other words\n"):
+        assert one.cost("unlock", lines=wrong, code="refused") == 1
+    assert one.cost("unlock", kit=one.kit, code="refused") == 1
+    assert one.cost("status") == 0
+    one.key = Caller(laptop).key
+    assert one.cost("unlock") == 1
+
+
+def each_file_of_a_key_folder_costs_one_scrypt(laptop: Laptop) -> None:
+    """A member's key folder has their own key beside the production's."""
+    one = Unlocker(laptop)
+    one.home = one.home.with_name("member")
+    for who, *words in ((one.home, "person", "new", "--name=Ed", "--out=ed.card"),
+                        ("maker", "invite", "ed.card", "--grant=camera"),
+                        (one.home, "person", "accept", "--yes", "ed.invite")):
+        laptop.say(str(who), *words, "--passphrase-file=film")
+    jobs = ("unlock", "status", "people", "rolls", "motions", "mail-state")
+    costs = [one.cost(job) for job in jobs]
+    assert sum(costs) <= len(list(one.home.rglob("*.age"))) and costs[0] > 0, costs
+    assert one.cost(*jobs) == 0
+
+
+def derived_keys_are_wiped(laptop: Laptop) -> None:
+    """By a lock, by closing the window, and when the window changes to a kit."""
+    one = Unlocker(laptop)
+    secret = derived_key(one.home / "productions/film/vault.age", one.FILM)
+    other = Caller(laptop)
+    assert one.cost("unlock", lines=one.KIT, kit=one.kit) == 1
+    for route in ("/keep-one", "/lock", "/leave"):
+        assert one.cost("unlock") == 1 and one.has_in_memory(secret)
+        assert one.post(route, one.KIT.strip())[0] == 200 and not one.has_in_memory(secret)
+        if route == "/keep-one":
+            assert one.cost("status", lines=one.KIT, kit=one.kit) == 0
+    # A command that returns its key only after the lock leaves nothing either.
+    gate = f"while [ -e {laptop.top}/shut ]; do sleep 0.1; done; cat {laptop.top}/film"
+    one.key = Caller(laptop, "--passphrase-command", gate).key
+    (laptop.top / "shut").touch()
+    one.log.write_text("")
+    assert one.begin("send", home=one.home, production="film")[0] == 200
+    other.post("/lock")
+    (laptop.top / "shut").unlink()
+    until(lambda: not other.post("/state")[1]["working"])
+    assert one.log.read_text() and not one.has_in_memory(secret)
+    assert [one.cost("unlock", lines="") for _ in range(2)] == [1, 0]
+
+
+def derived_keys_follow_the_key_files(laptop: Laptop) -> None:
+    """A rewritten file has a new salt, and a new kit's key and an old passphrase open nothing."""
+    one = Unlocker(laptop)
+    vault, new = one.home / "productions/film/vault.age", "harbour ember willow quartz\n"
+    assert one.cost("unlock") == 1
+    before = derived_key(vault, one.FILM)
+    assert one.cost("keeper-country", keeper="Oslo", country="Norway") == 1
+    assert derived_key(vault, one.FILM) != before and one.cost("status") == 0
+    assert one.cost("kit-here", lines=one.FILM + new, name="second", each0="camera") == 1
+    assert not one.has_in_memory(derived_key(laptop.home / "second.kit", new))
+    (laptop.top / "new").write_text(new)
+    laptop.say(str(one.home), "passphrase", "change", "--passphrase-file=film",
+               "--new-passphrase-file=new")
+    assert one.cost("unlock", code="refused") == 1
+    assert [one.cost("unlock", lines=new) for _ in range(2)] == [1, 0]
 
 
 def a_ticket_is_for_one_clip_and_one_session(laptop: Laptop) -> None:
@@ -321,6 +428,8 @@ if __name__ == "__main__":
     CASES = [
         the_start_token_works_once, every_route_wants_key_host_and_origin,
         another_user_gets_nothing, a_window_has_only_errands_done, a_passphrase_passes_through,
+        one_unlock_costs_one_scrypt, each_file_of_a_key_folder_costs_one_scrypt,
+        derived_keys_are_wiped, derived_keys_follow_the_key_files,
         a_ticket_is_for_one_clip_and_one_session, no_session_ends_while_a_card_is_read,
         says_why_it_cannot_begin, ends_in_order, firefox_will_do,
         the_desktop_offers_it_for_kits_and_cards]

@@ -31,6 +31,8 @@ export interface Host {
     openPractice(): void;
     /** Lets the user find and unlock a key. */
     chooseKey(wanted: KeyRequest): Promise<Key | Back>;
+    /** Wipes the keys that the host has derived from all other passphrases. */
+    keepOnePassphrase?(passphrase: string): void;
     /** The app asks for the keepers' disks, if it has none or `always`. The window sees them. */
     chooseKeepers(always?: boolean): Promise<true | Back>;
     /** The app waits until it is offline, and may write to the keepers and keys. */

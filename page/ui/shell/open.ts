@@ -25,8 +25,10 @@ export function useKey(key: Key) {
     for (const other of session.unlocked.values())
         if (key.kit && !other.kit)
             session.unlocked.delete(other.id);
-    if (key.kit)
+    if (key.kit) {
         session.setupPassphrases.clear();
+        host.keepOnePassphrase?.(key.passphrase);
+    }
     session.unlocked.set(key.id, key);
     session.key = key;
 }

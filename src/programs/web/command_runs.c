@@ -11,7 +11,7 @@
 #include "crypto/secret.h"
 #include "web/internal.h"
 
-#define ARGS_MAX             64u
+#define ARGS_MAX             65u
 #define ARGS_BYTES           (256u << 10)
 #define RESULT_MAX           (256u << 20) /* enough for a listing of about 700,000 files */
 /* A result can be a recovery phrase. This much is allocated at the start, so that no reallocation
@@ -89,6 +89,15 @@ static void parse_progress_warnings_and_prompts(struct web_run *run, struct sl_v
     }
 }
 
+static void append_to_result(struct web_run *run, struct sl_view data)
+{
+    while (data.len > 0)
+        if (sl_buf_put(&run->result, web_derived_keys_filter_output(run, &data), NULL) != SL_OK)
+            /* Nothing is appended after lost data, so an incomplete result can never be valid
+             * JSON. */
+            run->result.limit = run->result.len;
+}
+
 static void read_child_output(const struct sl_os *os, struct web_run *run, int fd)
 {
     uint8_t buffer[RESULT_INITIAL_BYTES];
@@ -99,10 +108,8 @@ static void read_child_output(const struct sl_os *os, struct web_run *run, int f
         const struct sl_view data = { buffer, (size_t)got };
         if (fd == run->child.process.stderr_fd)
             parse_progress_warnings_and_prompts(run, data);
-        else if (sl_buf_put(&run->result, data, NULL) != SL_OK)
-            /* Nothing is appended after lost data, so an incomplete result can never be valid
-             * JSON. */
-            run->result.limit = run->result.len;
+        else
+            append_to_result(run, data);
         sl_wipe(buffer, data.len);
     }
 }
@@ -158,6 +165,7 @@ static bool start_child_process(struct web_server *server, struct web_run *run, 
     if (sl_child_start(server->os, &start_args, &run->child) != 0)
         return false;
     /* A write error is ignored: if the command has already exited, its result gives the reason. */
+    web_derived_keys_send(server->os, run);
     if (input.len > 0)
         (void)sl_os_write_all(server->os, run->child.process.stdin_fd, input.at, input.len);
     web_upload_feed_stdin(server, run);

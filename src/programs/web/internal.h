@@ -2,12 +2,15 @@
  *
  * Internals of the `safelight web` server. A window requests a job, the job becomes one run of
  * `safelight`, and the output is returned unchanged: the server makes no decisions and unlocks no
- * key. A passphrase passes from a request's body into a pipe, and is then wiped. All mutable state
- * in struct web_server is guarded by its spinlock, which is never held while waiting for a disk.
+ * key. A passphrase passes from a request's body into a pipe, and is then wiped; only the keys that
+ * commands derive from it are kept (derived_keys.c). All mutable state in struct web_server is
+ * guarded by its spinlock, which is never held while waiting for a disk.
  */
 #pragma once
 
 #include "base/spinlock.h"
+#include "crypto/derive.h"
+#include "crypto/scrypt_cache.h"
 #include "httpd/httpd.h"
 #include "web/system.h"
 #include "json/json.h"
@@ -50,8 +53,20 @@ struct web_window {
     char key[WEB_TOKEN_TEXT]; /* "": this slot is free */
     uint64_t last_request_ns;
     struct web_settings settings;
-    struct web_warnings warnings; /* from its own runs, until it next polls the state */
-    struct sl_buf upload;         /* the files that its next job reads, one after another */
+    struct web_warnings warnings;   /* from its own runs, until it next polls the state */
+    struct sl_buf upload;           /* the files that its next job reads, one after another */
+    struct sl_secret *derived_keys; /* see derived_keys.c; may be NULL */
+};
+
+/* A run's part in the exchange of derived keys. */
+struct web_run_keys {
+    bool exchanges; /* its command has --passphrase-derived */
+    unsigned count; /* entries that it is sent */
+    /* the window that keeps the entries that it returns; NULL: they are discarded */
+    struct web_window *window;
+    uint8_t tag[SL_SHA256_BYTES]; /* of its passphrase */
+    uint8_t entry[SL_SCRYPT_CACHE_ENTRY_BYTES];
+    size_t entry_left; /* bytes of `entry` that have not arrived yet */
 };
 
 struct web_run {
@@ -79,6 +94,7 @@ struct web_run {
     struct sl_buf step; /* with WEB_GUIDED: the newest question, as a line of JSON */
     unsigned steps_asked, steps_answered;
     bool awaits_reply; /* with WEB_STREAM: the last request has no complete reply yet */
+    struct web_run_keys keys;
 };
 
 struct web_ticket {
@@ -177,6 +193,19 @@ void web_run_interrupt(struct web_run *run);
 /* Detaches a run from its window: nobody is waiting for it any more. */
 void web_run_detach_window(struct web_run *run);
 void web_run_clear(struct web_server *server, struct web_run *run);
+
+/* ---- derived_keys.c ---- */
+
+/* Wipes the window's keys, except those of the passphrase in the request. */
+web_route web_handle_keep_one_passphrase;
+/* Fills in run->keys for the passphrase of a request. */
+void web_derived_keys_select(const struct web_request *request, struct web_run *run);
+/* Writes the selected entries to the command's standard input. */
+void web_derived_keys_send(const struct sl_os *os, const struct web_run *run);
+/* Consumes the start of a command's standard output. Returns it, unless it belongs to an entry. */
+struct sl_view web_derived_keys_filter_output(struct web_run *run, struct sl_view *output);
+/* Wipes the window's keys, and discards those that its running commands still return. */
+void web_derived_keys_wipe(struct web_server *server, struct web_window *window);
 
 /* ---- upload.c ---- */
 

@@ -12,6 +12,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "api/derived_keys.h"
 #include "base/message.h"
 #include "home/home.h"
 #include "web/internal.h"
@@ -483,6 +484,16 @@ static bool append_kit_or_home_args(const struct args_builder *builder)
            append_arg(builder, "--production=", production);
 }
 
+static bool append_derived_keys_option(const struct args_builder *builder)
+{
+    char count[16];
+
+    web_derived_keys_select(builder->request, builder->run);
+    (void)snprintf(count, sizeof count, "%u", builder->run->keys.count);
+    return !builder->run->keys.exchanges ||
+           append_arg(builder, "--" SL_DERIVED_KEYS_OPTION "=", count);
+}
+
 /* Always names a source for the passphrase. Otherwise the command would ask for it at a terminal
  * that nobody watches. */
 static bool append_common_options(const struct args_builder *builder)
@@ -491,7 +502,8 @@ static bool append_common_options(const struct args_builder *builder)
     bool use_stdin = builder->request->input.len > 0 || settings->passphrase_option[0] == '\0';
     bool ok =
         append_arg(builder, "--json", "") && append_arg(builder, "--progress=json", "") &&
-        append_arg(builder, use_stdin ? "--passphrase-fd=0" : settings->passphrase_option, "");
+        append_arg(builder, use_stdin ? "--passphrase-fd=0" : settings->passphrase_option, "") &&
+        append_derived_keys_option(builder);
 
     for (unsigned i = 0; i < WEB_EXTRA_OPTIONS_MAX && ok; i++)
         ok = settings->extra_options[i][0] == '\0' ||

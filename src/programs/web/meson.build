@@ -6,6 +6,7 @@ sources = files(
   'browser.c',
   'browser_start.c',
   'clip.c',
+  'derived_keys.c',
   'disks.c',
   'job_table.c',
   'keys.c',

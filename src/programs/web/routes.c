@@ -32,6 +32,7 @@ static const struct route {
     { "/forget", web_handle_forget_run, false },
     { "/leave", web_handle_close_window, false },
     { "/lock", web_handle_lock, false },
+    { "/keep-one", web_handle_keep_one_passphrase, false },
     { "/keys", web_handle_list_kits_and_homes, true },
     { "/ticket", web_handle_issue_file_access_ticket, true },
     { "/passphrase", web_rate_or_suggest_passphrase, true },

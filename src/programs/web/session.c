@@ -36,8 +36,10 @@ static void end_session(struct web_server *server)
     server->session++;
     sl_wipe(server->tickets, sizeof server->tickets);
     for (struct web_window *window = server->windows; window < server->windows + WEB_WINDOWS_MAX;
-         window++)
+         window++) {
         web_warnings_clear(&window->warnings);
+        web_derived_keys_wipe(server, window);
+    }
     for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
         if (run->id != 0 && run->ended && run->superseded)
             web_run_clear(server, run);
@@ -106,6 +108,7 @@ static void close_window(struct web_server *server, struct web_window *window)
             web_run_detach_window(run);
     web_warnings_clear(&window->warnings);
     sl_buf_clear(&window->upload);
+    web_derived_keys_wipe(server, window);
     sl_wipe(window, sizeof *window);
 }
 

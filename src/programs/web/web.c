@@ -292,6 +292,7 @@ sl_rc sl_web_open(struct sl *sl, const struct sl_web *options, struct sl_web_don
     for (unsigned i = 0; i < WEB_WINDOWS_MAX; i++) {
         web_warnings_clear(&process->server.windows[i].warnings);
         sl_buf_clear(&process->server.windows[i].upload);
+        web_derived_keys_wipe(&process->server, &process->server.windows[i]);
     }
     sl_web_runtime_clear(&process->runtime);
     free(process);
