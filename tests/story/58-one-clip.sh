@@ -40,7 +40,7 @@ print(*("{lacks_shards}/{lied_shards}".format(**k) + "away" * k["away"]
         for k in json.load(open("result"))["keepers"]))')" "$want"
 }
 # A listing of the shards would name their folders, which are further paths below f/.
-asked_for() { is "$(sed -n 's|.* \(.*/f\(/.*\)\{0,1\}\)$|\1|p' dav/requests | sort -u | wc -l)" "$1"; }
+asked_for() { is "$(cut -d' ' -f2 dav/requests | grep -E '/f(/|$)' | sort -u | wc -l)" "$1"; }
 
 that "one_clip__is_restored" faults "0/0 0/0" camera/A001/A/C0001.MP4
 that "  and_the_server_is_asked_for_one_shard" asked_for 1
