@@ -146,6 +146,8 @@ def a_second_kit_gets_a_name_of_its_own(laptop: Laptop) -> None:
     """The key is on two sticks. Then the kit is missing, as on another laptop."""
     for disk in ("RED", "BLUE", "KEY", "SPARE"):
         laptop.plug(disk)
+    scrypt_log = laptop.top / "scrypt.log"
+    laptop.env["SCRYPT_LOG"] = str(scrypt_log)
     window = Window(laptop)
     film, _ = set_up_alone(window, "KEY", {"RED": "red", "BLUE": "blue"}, "SPARE")
     assert list(laptop.top.glob("SPARE/safelight/productions/*"))
@@ -156,7 +158,10 @@ def a_second_kit_gets_a_name_of_its_own(laptop: Laptop) -> None:
     window.at("find-setup")
     window.look("window-find-setup")
     window.click("key-0")
+    scrypt_log.write_text("")
     window.answer("passphrase", passphrase=film)  # The setup has forgotten it.
+    window.at("laptop-passphrase")
+    assert len(scrypt_log.read_text().split()) == 1  # The server has wiped its key too.
     choose_passphrase(window, "laptop-passphrase")
     window.at("founded")
     assert (laptop.home / "film-2.kit").exists()
