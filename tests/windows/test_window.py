@@ -1,8 +1,10 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The window of safelight.exe under Wine, in Chromium. browser_relay.c takes the place of Edge."""
+import contextlib
 import http.client
 import os
+import pathlib
 import re
 import subprocess
 import sys
@@ -141,8 +143,20 @@ def skipped_step(w, window):
           "with a step skipped, the card is red", window.text())
 
 
+def derived_key_counts(w):
+    """How many results of scrypt the server has passed to each running command."""
+    counts = []
+    for process in pathlib.Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):
+            if os.fsencode(w.prefix) in (process / "environ").read_bytes():
+                counts += re.findall(rb"-derived=(\d+)", (process / "cmdline").read_bytes())
+    return [int(count) for count in counts]
+
+
 def every_step(w, window):
     copy_card(w, window, "again")
+    counts = derived_key_counts(w)
+    check(counts and min(counts) > 0, "a command gets the key that an earlier one derived", counts)
     for letter in KEEPERS:
         window.step("pull-disk", action=lambda: w.unplug(letter))
         window.at("step-return-disk")
