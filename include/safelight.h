@@ -20,6 +20,7 @@
 #include <stdint.h>
 
 #include <safelight/err.h>
+#include <safelight/progress.h>
 
 /* the build checks this against the newest heading of CHANGELOG.md */
 #define SL_VERSION_TEXT "0.1.0"
@@ -30,28 +31,6 @@
 struct sl; /* one program's handle to the library */
 
 enum sl_level { SL_SAY_DETAIL, SL_SAY_INFO, SL_SAY_WARNING };
-
-struct sl_progress_keeper {         /* upload progress of one keeper */
-    const char *alias;              /* not escaped */
-    uint64_t done_bytes, all_bytes; /* bytes that it has accepted, and the total */
-    uint64_t waiting_bytes; /* shards and stored entries in transit to it, or in the spool */
-    bool away;              /* unreachable: its data goes to the spool meanwhile */
-    bool unproved;          /* it accepts data, but this machine cannot verify its copy */
-};
-struct sl_progress {
-    const char *task; /* "offload", "restore", ... (stable identifiers) */
-    uint64_t done_bytes, all_bytes;
-    uint64_t done_files, all_files;
-    const char *name; /* current file, may be NULL; not escaped */
-    const char *roll; /* the roll being offloaded, or NULL */
-    /* Progress of an offload's stages, in bytes of the card: read once; read again and found to
-     * match the packs; verified at as many keepers as "safe to format" requires. */
-    uint64_t read_bytes, checked_bytes, held_bytes;
-    unsigned keeper_count; /* 0: this operation uploads nothing to keepers */
-    const struct sl_progress_keeper *keepers;
-    /* bit i: keepers[i] is reachable but stores nothing (a full disk, for example) */
-    uint32_t refusing;
-};
 
 struct sl_talk {
     void *who;
