@@ -363,6 +363,7 @@ struct sl_verdict { /* whether the card may be formatted (docs/crew/safe-to-form
      * sets this only if nothing is missing. */
     bool kept;
     struct sl_cleared cleared;
+    struct sl_slow_devices slow; /* advice only: the verdict does not depend on it */
 };
 /* Offload one card. SL_OK: it is safe to format. SL_E_UNSAFE: everything possible was done, and the
  * verdict says what is missing. *verdict is complete in both cases, and filled as far as possible

@@ -28,6 +28,21 @@ struct sl_progress {
     const struct sl_progress_keeper *keepers;
     /* bit i: keepers[i] is reachable but stores nothing (a full disk, for example) */
     uint32_t refusing;
+    /* The part of `done_bytes` that needed no work, and so does not count towards the speed. */
+    uint64_t skipped_bytes;
+    /* If devices work side by side: the share of the one that may finish last. Otherwise 0. */
+    uint64_t last_done_bytes, last_all_bytes;
+};
+
+/* The devices that an offload found slow, with their speeds in bytes a second. */
+struct sl_slow_keeper {
+    char name[65];
+    uint64_t bytes_s;
+};
+struct sl_slow_devices {
+    uint64_t card_bytes_s; /* 0: the card was not found slow */
+    unsigned keeper_count;
+    struct sl_slow_keeper keepers[32];
 };
 
 #endif

@@ -408,7 +408,9 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
 {
     sl_rc rc = SL_OK;
     size_t reported_count = 0;
+    uint32_t named_slow_keepers = 0;
 
+    args->named_slow_keepers = &named_slow_keepers;
     for (size_t i = 0; i < count && rc == SL_OK; i++) {
         if (count > 1 && sl_check_cancelled(sl, NULL) == SL_OK)
             sl_log(sl, SL_SAY_INFO, _("card %zu of %zu: '%s' becomes roll %s"), i + 1, count,
@@ -423,6 +425,7 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
             rc = report_ready_verdicts(results, count, i + 1, &reported_count, callback, ctx, err);
         }
     }
+    args->named_slow_keepers = NULL;
     generate_and_finish_proxy_rolls(proxy_rolls, results, count);
     for (size_t i = 0; i < count && !job->remember; i++)
         if (proxy_rolls[i] != NULL)

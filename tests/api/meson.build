@@ -4,7 +4,7 @@ unit_tests = ['seal_faults', 'journey', 'keepers_added', 'keep', 'number', 'send
   'scrub', 'testimony_page']
 main_tests = ['in_verdict', 'in_again', 'in_lists', 'in_touched', 'offload_clear', 'out_files',
   'out_subsets', 'restore_salvage', 'keeper_conflicts', 'testimony', 'new_trustees',
-  'offload_guided', 'offload_guided_proxies', 'packing_journal', 'windows']
+  'offload_guided', 'offload_guided_proxies', 'packing_journal', 'windows', 'pace']
 asan_tests = ['packing_lists',
   'offload_damaged_card', 'offload_hidden_data', 'in_reports', 'in_twice', 'in_part',
   'in_room', 'in_on_card', 'restore_long_names', 'out_strange', 'out_earlier', 'out_flood',

@@ -183,6 +183,45 @@ static void bar__of_a_run_that_goes_on_counts_only_what_it_did_itself(void)
     CHECK(strstr(l.text, "  1.0 kB/s  0:04 left") != NULL);
 }
 
+static void bar__starts_afresh_when_a_task_begins_again(void)
+{
+    struct sl_cli_bar b = { 0 };
+    struct sl_progress p = { .task = "read-back", .all_bytes = 100000 };
+
+    for (unsigned s = 0; s <= 50; s++, p.done_bytes += 1000)
+        (void)sl_cli_bar_update_if_redraw_due(&b, &p, s * SECOND, 100);
+    p.done_bytes = 0; /* The user needed ten minutes to plug the disk in again. */
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, 650 * SECOND, 100) && !b.has_estimate);
+    p.done_bytes = 4000;
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, 652 * SECOND, 100));
+    CHECK_EQ(b.remaining_s, 48);
+}
+
+static void bar__does_not_take_skipped_bytes_for_speed(void)
+{
+    struct sl_cli_bar b = { 0 };
+    struct sl_progress p = { .task = "restore", .all_bytes = 100000 };
+
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, SECOND, 100));
+    p.skipped_bytes = 50000;
+    p.done_bytes = 52000;
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, 3 * SECOND, 100));
+    CHECK_EQ(b.remaining_s, 48);
+}
+
+/* A card at 35 kB/s, beside disks that finish long before it. */
+static void bar__waits_for_the_device_that_finishes_last(void)
+{
+    struct sl_cli_bar b = { 0 };
+    struct sl_progress p = { .task = "read-back", .all_bytes = 7000000, .last_all_bytes = 3500000 };
+
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, SECOND, 100));
+    p.last_done_bytes = 70000;
+    p.done_bytes = 700000;
+    CHECK(sl_cli_bar_update_if_redraw_due(&b, &p, 3 * SECOND, 100));
+    CHECK_EQ(b.remaining_s, 98);
+}
+
 static void words__have_files_and_who_is_away(void)
 {
     struct sl_cli_bar b = { 0 };
@@ -268,6 +307,9 @@ int main(void)
         CASE(bar__says_how_long_wherever_it_says_anything),
         CASE(bar__without_a_total_promises_nothing),
         CASE(bar__of_a_run_that_goes_on_counts_only_what_it_did_itself),
+        CASE(bar__starts_afresh_when_a_task_begins_again),
+        CASE(bar__does_not_take_skipped_bytes_for_speed),
+        CASE(bar__waits_for_the_device_that_finishes_last),
         CASE(words__have_files_and_who_is_away),
         CASE(bar__is_drawn_first_last_and_now_and_then),
         CASE(bar__as_json_keeps_a_name_of_any_bytes),

@@ -33,7 +33,8 @@ export function keepersOfRun(one: Run): KeeperProgress[] {
 export function refusalOf(one: Run, keeper: KeeperProgress): Message | undefined {
     const error = verdictOf(one)?.error_message;
     const messages = [...error?.values?.keeper === keeper.name ? [error] : [],
-        ...warningsAbout(one, keeper.name)];
+        ...warningsAbout(one, keeper.name)
+            .filter((warning) => !hasKind(warning, "keeper-disk-slow"))];
     const known = messages.find((message) =>
         hasKind(message, ...FULL, "read-only", "no-hard-links", "no-permission"));
     return keeper.refuses ? known ?? messages[0] ?? { text: "" } : keeper.away ? known : undefined;

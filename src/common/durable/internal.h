@@ -15,9 +15,10 @@
 struct sl_filestore {
     const struct sl_os *os;
     int dir;
-    int temp_dir;       /* the open folder t/, or -1 until something is written */
-    char *display_path; /* the folder's path, for messages; NULL: not set */
-    bool no_direct_io;  /* this file system does not support direct writes */
+    int temp_dir;                 /* the open folder t/, or -1 until something is written */
+    char *display_path;           /* the folder's path, for messages; NULL: not set */
+    bool no_direct_io;            /* this file system does not support direct writes */
+    struct sl_meter *write_meter; /* may be NULL */
     /* atomic: hash table of paths, with linear probing */
     char *synced_folders[FILESTORE_SYNCED_MAX];
 };

@@ -54,6 +54,11 @@ void sl_filestore_set_display_path(struct sl_filestore *store, const char *path)
     store->display_path = strdup(path);
 }
 
+void sl_filestore_set_write_meter(struct sl_filestore *store, struct sl_meter *meter)
+{
+    store->write_meter = meter;
+}
+
 sl_rc sl_filestore_fail_access_denied(struct sl_err *err, const char *path)
 {
     if (sl_on_windows)
@@ -168,6 +173,10 @@ static sl_rc write_and_sync_temp_file(struct sl_filestore *store, const char *pa
                                       const struct sl_view *pieces, size_t count,
                                       struct sl_durable_temp *ret, struct sl_err *err)
 {
+    const size_t bytes = sl_pieces_total_bytes(pieces, count);
+    const bool is_timed = store->write_meter != NULL && bytes >= SL_METER_BYTES_MIN;
+    const uint64_t start_ns = is_timed ? store->os->monotonic_ns(store->os->self) : 0;
+
     if (!try_direct_write_to_temp(store, pieces, count, ret)) {
         SL_TRY(sl_durable_temp_new(store, 0, ret, err));
         if (sl_durable_write_pieces(store->os, ret->fd, pieces, count) != 0)
@@ -176,6 +185,9 @@ static sl_rc write_and_sync_temp_file(struct sl_filestore *store, const char *pa
     if (store->os->fsync(store->os->self, ret->fd) != 0)
         return sl_fail_errno(err, _("cannot flush '%s' to disk, so a power cut could lose it"),
                              path);
+    if (is_timed)
+        sl_meter_add(store->write_meter, bytes,
+                     store->os->monotonic_ns(store->os->self) - start_ns);
     return SL_OK;
 }
 

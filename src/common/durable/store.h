@@ -13,6 +13,7 @@
 
 #include "base/aligned_memory.h"
 #include "base/bytes.h"
+#include "base/meter.h"
 #include "base/os.h"
 #include "base/own.h"
 
@@ -32,6 +33,10 @@ void sl_filestore_set_display_path(struct sl_filestore *store, const char *path)
 /* Returns that ownership error (SL_E_SYSTEM), for a caller that could not open the folder
  * `path`. */
 sl_rc sl_filestore_fail_access_denied(struct sl_err *err, const char *path);
+
+/* Adds the writing and syncing of each large file to `meter`, which must outlive the store. The
+ * syncs of folders are left out, because they would make a good hard disk look slow. */
+void sl_filestore_set_write_meter(struct sl_filestore *store, struct sl_meter *meter);
 
 /* Returns the folder's descriptor, which the store still owns. */
 int sl_filestore_dir_fd(const struct sl_filestore *store);

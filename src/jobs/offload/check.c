@@ -103,8 +103,12 @@ static sl_rc compare_range_with_card(struct offload *o, struct sl_second_read *s
     while (done < range->bytes && !sl_unreadable_has_path(o, path)) {
         struct sl_err cause = { 0 };
         size_t got = 0;
-        if (sl_second_read_range(second, path, &range->stamp, range->file_offset + done,
-                                 range->bytes - done, &c->expected, &got, &cause) != SL_OK)
+        const struct sl_pace_read timer = sl_pace_begin_card_read(o, range->stamp.size);
+        const sl_rc rc =
+            sl_second_read_range(second, path, &range->stamp, range->file_offset + done,
+                                 range->bytes - done, &c->expected, &got, &cause);
+        sl_pace_end_card_read(o, timer, SL_PACE_SECOND_READ, got);
+        if (rc != SL_OK)
             return sl_unreadable_add_bad_reread_or_fail(o, path, &cause, err);
         c->expected_offset = range->offset + done;
         SL_TRY(sl_pack_decrypt_range(decryptor, c->expected_offset, got,

@@ -32,6 +32,7 @@
 #include "offload/hashing.h"
 #include "offload/mhl_manifests.h"
 #include "offload/offload.h"
+#include "offload/pace.h"
 #include "offload/reports.h"
 #include "offload/unplug.h"
 #include "offload/unreadable.h"
@@ -233,7 +234,9 @@ struct offload {
     uint64_t read_bytes, checked_bytes, done_bytes, done_files, shown_bytes, shown_ns;
     struct {
         uint64_t done_bytes, all_bytes;
+        uint64_t card_done_bytes, card_all_bytes; /* the card's share; 0 once it is read */
     } read_back;
+    struct pace *pace; /* the speeds of the devices; may be NULL */
     /* the last encrypted pack buffer, while it is in the pipeline; or NULL */
     const struct pack_buffer *newest_buffer;
     uint64_t skipped;
@@ -428,6 +431,12 @@ void sl_offload_count_pack_sent(struct offload *o, const struct pack_buffer *buf
 void sl_offload_set_progress_on_resume(struct offload *o);
 /* Counts bytes read from a reused file. */
 void sl_offload_count_reused_bytes(struct offload *o, uint64_t bytes, bool file_done);
+/* Returns about how many bytes of the card a resumed run compares with the earlier runs. */
+uint64_t sl_offload_bytes_to_reread(const struct offload *o);
+/* The card's share of the read-back, which usually decides the time left. The first function
+ * starts or ends the count. */
+void sl_offload_expect_card_read_back(struct offload *o, bool expected);
+void sl_offload_report_card_read_back(struct offload *o, uint64_t added_bytes);
 /* Reports that the user stopped the offload: what is saved, what must be read again, and how to
  * continue. Returns SL_E_CANCELLED. */
 sl_rc sl_offload_fail_cancelled(const struct offload *o, struct sl_err *err);

@@ -14,6 +14,7 @@ sources = files(
   'mhl_manifests.c',
   'misread.c',
   'offload.c',
+  'pace.c',
   'packing_list.c',
   'part.c',
   'progress.c',

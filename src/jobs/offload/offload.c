@@ -198,6 +198,7 @@ static sl_rc start_upload_queues(struct offload *o, struct sl_err *err)
         .max_packs = sl_offload_pack_buffer_count(o),
         .one_thread = o->args->one_thread,
         .low_memory = o->args->low_memory,
+        .write_meters = sl_pace_keeper_meters(o),
         .ctx = o,
         .on_result = sl_offload_record_upload_result,
         .on_memory_released = sl_offload_free_upload_memory,
@@ -358,6 +359,7 @@ static void fill_verdict_totals(const struct offload *o, struct sl_verdict *v)
     v->resumed_bytes = o->resumed_bytes;
     v->referred_files = o->state.reused_files;
     v->referred_bytes = o->state.reused_bytes;
+    sl_pace_list_slow_devices(o, &v->slow);
     v->elapsed_ms = (o->os->monotonic_ns(o->os->self) - o->start_ns) / 1000000u;
 }
 
@@ -488,6 +490,7 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
         sl_unplug_store_proxies(o);
     }
     sl_offload_save_card_id_for_clearing(o);
+    SL_TRY(sl_pace_new(o, err));
     SL_TRY(sl_offload_reader_init(o, err));
     SL_TRY(sl_offload_resume_or_begin_roll(o, &resuming, err));
     SL_TRY(sl_offload_find_reusable_files(o, err));
@@ -559,6 +562,7 @@ static void free_offload(struct offload *o)
     sl_session_writer_free(o->session);
     sl_spool_free(o->spool);
     sl_mutex_free(o->mutex);
+    sl_pace_free(o->pace);
     sl_buf_clear(&o->spooled);
     sl_buf_clear(&o->checksums);
     sl_packing_lists_free(o->packing.lists);

@@ -103,6 +103,9 @@ struct sl_offload_args {
     struct sl_unplugged *unplugged;
     struct sl_proxy_roll *guided_proxies;         /* what a guided offload stores first; or NULL */
     const struct sl_offload_proxy_run *proxy_run; /* NULL for an ordinary card */
+    /* Bit i: keeper i was reported as slow for an earlier card, and is not reported again. May be
+     * NULL. */
+    uint32_t *named_slow_keepers;
     bool kit;      /* `vault` comes from a kit, which `send` also needs */
     bool send_all; /* also send files that earlier rolls hold */
     bool dry_run, one_thread, low_memory;

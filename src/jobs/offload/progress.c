@@ -151,6 +151,34 @@ void sl_offload_report_progress(struct offload *o)
         o->args->reporter->progress(o->args->reporter->ctx, &p);
     /* No file name from the card may stay in memory longer than its pack. */
     sl_wipe(name, sizeof name);
+    sl_pace_warn_of_slow_devices(o);
+}
+
+/* ---- reading the card again ---- */
+
+/* The last pack of a part is not full, so this is slightly too much. */
+uint64_t sl_offload_bytes_to_reread(const struct offload *o)
+{
+    const uint64_t total = o->identity.totals.bytes,
+                   in_packs = o->state.total_packs * sl_pack_content_bytes(o->args->vault->need);
+
+    return o->state.complete ? total : min_u64(in_packs + o->state.reused_bytes, total);
+}
+
+void sl_offload_expect_card_read_back(struct offload *o, bool expected)
+{
+    sl_mutex_lock(o->mutex);
+    o->read_back.card_done_bytes = 0;
+    o->read_back.card_all_bytes = expected ? o->identity.totals.bytes : 0;
+    sl_mutex_unlock(o->mutex);
+}
+
+void sl_offload_report_card_read_back(struct offload *o, uint64_t added_bytes)
+{
+    sl_mutex_lock(o->mutex);
+    o->read_back.card_done_bytes += added_bytes;
+    sl_mutex_unlock(o->mutex);
+    sl_unplug_report_progress(o, added_bytes);
 }
 
 /* ---- the message for a cancelled offload ---- */

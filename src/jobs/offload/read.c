@@ -227,6 +227,16 @@ static void add_piece_to_card_hash(struct pack_buffer *buffer, const struct iove
     }
 }
 
+static sl_rc read_card_timed(struct offload *o, const struct iovec *to, int count, size_t *got,
+                             struct sl_err *err)
+{
+    const struct sl_pace_read timer = sl_pace_begin_card_read(o, o->reader.item->stamp.size);
+    const sl_rc rc = sl_first_read_next(o->reader.first_read, to, count, got, err);
+
+    sl_pace_end_card_read(o, timer, SL_PACE_FIRST_READ, *got);
+    return rc;
+}
+
 /* Reads the next piece of the current file into the current pack. The read that reaches the end
  * also checks that the file has not changed. */
 static sl_rc read_piece_into_pack(struct offload *o, struct sl_err *err)
@@ -241,7 +251,7 @@ static sl_rc read_piece_into_pack(struct offload *o, struct sl_err *err)
         r->buffer->pack, left < READ_PIECE_BYTES ? left : READ_PIECE_BYTES, iovecs);
     SL_TRY(r->generated_item != NULL
                ? sl_generated_file_read(r->generated_item, r->file_offset, iovecs, count, &got, err)
-               : sl_first_read_next(r->first_read, iovecs, count, &got, err));
+               : read_card_timed(o, iovecs, count, &got, err));
     if (got == 0)
         return SL_OK;
     /* The order matters. Memory that fails before the pack's hash also changes the file's hashes,

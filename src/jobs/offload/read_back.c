@@ -157,7 +157,9 @@ void sl_unplug_report_progress(struct offload *o, uint64_t added_bytes)
     const struct sl_progress p = { .task = "read-back",
                                    .roll = o->args->roll,
                                    .done_bytes = done < all ? done : all,
-                                   .all_bytes = all };
+                                   .all_bytes = all,
+                                   .last_done_bytes = o->read_back.card_done_bytes,
+                                   .last_all_bytes = o->read_back.card_all_bytes };
     if (o->args->reporter->progress != NULL)
         o->args->reporter->progress(o->args->reporter->ctx, &p);
     sl_mutex_unlock(o->mutex);
@@ -301,6 +303,7 @@ static void read_back_in_parallel(struct read_back_job *job)
     o->read_back.done_bytes = 0;
     o->read_back.all_bytes = bytes_each * (unsigned)__builtin_popcount(job->slots) +
                              (job->card ? o->identity.totals.bytes : 0);
+    sl_offload_expect_card_read_back(o, job->card);
     sl_unplug_report_progress(o, 0);
     sl_threads_parallel_for(o->slot_count + 1, readers, read_back_card_or_keeper, job);
 }

@@ -143,7 +143,7 @@ static sl_rc hash_file(struct offload *o, struct sl_second_read *second,
         SL_TRY(sl_second_read_range(second, sl_card_item_path(item), &item->stamp, at,
                                     item->stamp.size - at, &piece, &got, err));
         sl_digest_set_update(hash, (struct sl_view){ piece, got });
-        sl_unplug_report_progress(o, got);
+        sl_offload_report_card_read_back(o, got);
     }
     sl_digest_set_finish(hash, &digests);
     memcpy(ret, digests.at[SL_HASH_XXH128], SL_CONTENT_XXH128_BYTES);
@@ -190,6 +190,7 @@ void sl_unplug_reread_and_verify_card(struct offload *o)
     struct unplug *u = o->unplug;
     const sl_rc rc = compare_card_with_roll(o, o->reader.item, &u->card_error);
 
+    sl_offload_expect_card_read_back(o, false);
     sl_wipe(o->reader.item, sizeof *o->reader.item);
     sl_wipe_stack_deep();
     if (rc == SL_OK)

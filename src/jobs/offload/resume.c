@@ -13,9 +13,10 @@
 
 static void report_reread_progress(struct offload *o, uint64_t bytes)
 {
+    const uint64_t expected = sl_offload_bytes_to_reread(o);
     struct sl_progress p = { .task = "reread",
                              .done_bytes = bytes,
-                             .all_bytes = o->identity.totals.bytes,
+                             .all_bytes = expected > bytes ? expected : bytes,
                              .all_files = o->identity.totals.files };
 
     if (o->args->reporter->progress != NULL)

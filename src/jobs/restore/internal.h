@@ -228,8 +228,7 @@ struct restore {
     struct sl_external_sort folders;
     size_t folder_bytes;
     struct sl_scratch_spill scratch; /* temporary storage for `folders` */
-    /* failures reported so far; size of the roll, for progress */
-    uint64_t reported_failures, total_bytes;
+    uint64_t reported_failures;
     /* path of a file that continues in the next part and has already failed */
     struct sl_buf failed_split_path;
     bool found;          /* something matched the requested path */

@@ -129,7 +129,6 @@ sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *re
     AUTO_RESTORE *r = NULL;
 
     SL_TRY(sl_restore_new_state(args, !args->dry_run, ret, &r, err));
-    r->total_bytes = args->roll->bytes;
     if (!args->dry_run) {
         SL_TRY(sl_restore_create_and_prepare_dest(r, err));
         SL_TRY(sl_restore_find_case_collisions(r, err));

@@ -23,6 +23,11 @@ struct sl_restore_rename { /* where the new path is in `paths`; at most SL_PATH_
     size_t at, bytes;
 };
 
+struct sl_restore_totals {  /* for the progress of a restore, over all its rolls */
+    uint64_t all_bytes;     /* set by the caller */
+    uint64_t skipped_bytes; /* in files that were at the destination already */
+};
+
 struct sl_restore_args {
     const struct sl_os *os;
     const struct sl_reporter *reporter;
@@ -49,6 +54,7 @@ struct sl_restore_args {
      * it, and never while another reads `paths`. */
     void (*file_done)(void *ctx, uint32_t path_group, struct sl_view path);
     void *ctx;
+    struct sl_restore_totals *totals; /* NULL: the total is unknown */
 };
 
 /* Adds to *ret the requested bytes that are not yet at the destination, judging by name and length.

@@ -66,6 +66,8 @@ void sl_restore_count_done_file(struct restore *r, const struct plan_line *l, bo
      * when it was skipped. */
     r->result->bytes += extra->replaces ? 0 : l->size;
     r->result->kept_files += already_existed ? 1 : 0;
+    if (already_existed && !extra->replaces && r->args->totals != NULL)
+        r->args->totals->skipped_bytes += l->size;
 }
 
 static bool current_hash_equals(const struct restore *r, const uint8_t expected[SL_SHA256_BYTES])
@@ -229,14 +231,37 @@ void sl_restore_commit_last_empty_files(struct restore *r)
     }
 }
 
+/* Returns how much of the unfinished file is hashed. One clip may take many minutes. */
+static uint64_t bytes_of_current_file(const struct restore *r)
+{
+    const struct plan *p = r->plan;
+    const struct plan_cursor *cursor = &r->finish_cursor;
+    const bool at_end = cursor->line == p->count;
+    const struct plan_line *l = &p->lines[at_end ? cursor->line - 1 : cursor->line];
+    uint64_t bytes = l->from;
+
+    if (!l->wanted || l->failed)
+        return 0;
+    if (at_end)
+        return l->until < l->size ? l->until : 0;
+    for (size_t i = 0; i < cursor->extent; i++)
+        bytes += p->extents[l->first_extent + i].bytes;
+    return bytes;
+}
+
 static void report_progress(struct restore *r)
 {
+    const struct sl_restore_totals *totals = r->args->totals;
     struct sl_progress p = { .task = "restore",
-                             .done_bytes = r->result->bytes,
-                             .all_bytes = r->total_bytes,
-                             .done_files = r->result->files };
+                             .done_bytes = r->result->bytes + bytes_of_current_file(r),
+                             .all_bytes = totals != NULL ? totals->all_bytes : 0,
+                             .done_files = r->result->files,
+                             .skipped_bytes = totals != NULL ? totals->skipped_bytes : 0 };
 
     sl_restore_add_rename_queue_totals(r, &p.done_files, &p.done_bytes);
+    /* The total leaves out generated files, such as the report. */
+    if (p.all_bytes > 0 && p.done_bytes > p.all_bytes)
+        p.done_bytes = p.all_bytes;
     if (r->args->reporter->progress != NULL)
         r->args->reporter->progress(r->args->reporter->ctx, &p);
 }

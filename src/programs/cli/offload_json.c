@@ -40,6 +40,22 @@ static void write_mhl_counts(struct sl_json_writer *writer, const struct sl_verd
     sl_json_end(writer);
 }
 
+static void write_slow_devices(struct sl_json_writer *writer, const struct sl_slow_devices *slow)
+{
+    if (slow->card_bytes_s > 0)
+        sl_json_put_u64(writer, "slow_card_bytes_s", slow->card_bytes_s);
+    if (slow->keeper_count == 0)
+        return;
+    sl_json_begin_array(writer, "slow_keepers");
+    for (unsigned i = 0; i < slow->keeper_count; i++) {
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_message(writer, "name", slow->keepers[i].name);
+        sl_json_put_u64(writer, "bytes_s", slow->keepers[i].bytes_s);
+        sl_json_end(writer);
+    }
+    sl_json_end(writer);
+}
+
 void sl_cli_offload_json_card_overwrite(struct sl_json_writer *writer,
                                         const struct sl_cleared *cleared)
 {
@@ -70,6 +86,7 @@ void sl_cli_offload_json_result(struct sl_json_writer *writer, const struct sl_v
     sl_json_put_bool(writer, "dry_run", v->left_out);
     write_offload_counts(writer, v);
     write_mhl_counts(writer, &v->mhl);
+    write_slow_devices(writer, &v->slow);
     sl_cli_offload_json_card_overwrite(writer, &v->cleared);
 }
 

@@ -58,6 +58,11 @@ static bool is_task_finished(const struct sl_progress *p)
     return p->all_bytes > 0 && p->done_bytes >= p->all_bytes;
 }
 
+static uint64_t worked_bytes(const struct sl_progress *p)
+{
+    return p->done_bytes > p->skipped_bytes ? p->done_bytes - p->skipped_bytes : 0;
+}
+
 static uint64_t elapsed_ns(uint64_t then_ns, uint64_t now_ns)
 {
     return now_ns > then_ns ? now_ns - then_ns : 0;
@@ -88,12 +93,24 @@ static uint64_t seconds_remaining(const struct sl_cli_bar *bar, uint64_t now_ns)
     return bar->remaining_s > elapsed ? bar->remaining_s - elapsed : 0;
 }
 
+/* The sum of the devices' speeds drops when the faster ones finish, so it promises too much. */
+static double seconds_until_all_devices_finish(const struct sl_cli_bar *bar,
+                                               const struct sl_progress *p)
+{
+    const double overall = (double)(p->all_bytes - p->done_bytes) / bar->overall.rate;
+
+    if (p->last_all_bytes <= p->last_done_bytes || bar->last_device.rate < 1.0)
+        return overall;
+    const double last = (double)(p->last_all_bytes - p->last_done_bytes) / bar->last_device.rate;
+    return last > overall ? last : overall;
+}
+
 static void estimate_remaining_time(struct sl_cli_bar *bar, const struct sl_progress *p,
                                     uint64_t now_ns)
 {
     bool known = p->all_bytes > p->done_bytes && bar->overall.rate >= 1.0 &&
                  elapsed_ns(bar->start_ns, now_ns) >= NS_PER_S;
-    double estimate = known ? (double)(p->all_bytes - p->done_bytes) / bar->overall.rate : 0.0;
+    double estimate = known ? seconds_until_all_devices_finish(bar, p) : 0.0;
     double previous = (double)seconds_remaining(bar, now_ns),
            difference = estimate > previous ? estimate - previous : previous - estimate;
 
@@ -112,9 +129,10 @@ static void reset_for_new_task(struct sl_cli_bar *bar, const char *task,
 
     *bar = (struct sl_cli_bar){ .started = true, .start_ns = now_ns, .next_draw_ns = now_ns };
     (void)snprintf(bar->task, sizeof bar->task, "%s", task);
-    bar->overall = bar->read = bar->checked = bar->stored = initial;
+    bar->overall = bar->read = bar->checked = bar->stored = bar->last_device = initial;
     /* Bytes that an earlier run completed must not count towards the rate. */
-    bar->overall.sample_bytes = p->done_bytes;
+    bar->overall.sample_bytes = worked_bytes(p);
+    bar->last_device.sample_bytes = p->last_done_bytes;
     bar->read.sample_bytes = p->read_bytes;
     bar->checked.sample_bytes = p->checked_bytes;
     bar->stored.sample_bytes = p->held_bytes;
@@ -127,12 +145,15 @@ bool sl_cli_bar_update_if_redraw_due(struct sl_cli_bar *bar, const struct sl_pro
 
     (void)snprintf(task, sizeof task, "%s%s%s", p->task == NULL ? "" : p->task,
                    p->roll != NULL ? " " : "", p->roll != NULL ? p->roll : "");
-    if (!bar->started || strcmp(bar->task, task) != 0)
+    /* A task that goes backwards has begun again, perhaps after a pause or with another card. */
+    if (!bar->started || strcmp(bar->task, task) != 0 || p->done_bytes < bar->done_bytes)
         reset_for_new_task(bar, task, p, now_ns);
+    bar->done_bytes = p->done_bytes;
     if (now_ns < bar->next_draw_ns && !is_task_finished(p))
         return false;
     bar->next_draw_ns = now_ns + interval_ms * NS_PER_MS;
-    update_average_rate(&bar->overall, p->done_bytes, now_ns);
+    update_average_rate(&bar->overall, worked_bytes(p), now_ns);
+    update_average_rate(&bar->last_device, p->last_done_bytes, now_ns);
     update_average_rate(&bar->read, p->read_bytes, now_ns);
     update_average_rate(&bar->checked, p->checked_bytes, now_ns);
     update_average_rate(&bar->stored, p->held_bytes, now_ns);

@@ -24,8 +24,9 @@ struct sl_cli_bar {
     uint64_t start_ns;     /* start of this task, on the monotonic clock */
     uint64_t next_draw_ns; /* earliest time for the next redraw */
     char task[96];         /* includes the roll; a new task resets the bar */
-    struct sl_cli_bar_rate overall, read, checked, stored;
-    bool has_estimate; /* remaining_s was estimated at the time estimate_ns */
+    struct sl_cli_bar_rate overall, read, checked, stored, last_device;
+    uint64_t done_bytes; /* of the latest report */
+    bool has_estimate;   /* remaining_s was estimated at the time estimate_ns */
     uint64_t remaining_s, estimate_ns;
 };
 

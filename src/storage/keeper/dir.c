@@ -338,6 +338,12 @@ int sl_keeper_folder_fd(struct sl_keeper *k)
     return k->kind == &sl_keeper_dir ? sl_filestore_dir_fd(as_dir_keeper(k)->store) : -1;
 }
 
+void sl_keeper_set_write_meter(struct sl_keeper *k, struct sl_meter *meter)
+{
+    if (k->kind == &sl_keeper_dir)
+        sl_filestore_set_write_meter(as_dir_keeper(k)->store, meter);
+}
+
 /* Records the folder and all its ancestors. It crosses mount points, because a disk may be mounted
  * inside the card's folder. */
 static void record_ancestor_folders(const struct sl_os *os, int from,

@@ -11,6 +11,7 @@
 
 #include "base/aligned_memory.h"
 #include "base/bytes.h"
+#include "base/meter.h"
 #include "base/os.h"
 #include "base/own.h"
 #include "format/object_name.h"
@@ -286,6 +287,9 @@ void sl_keeper_get_location(struct sl_keeper *k, struct sl_keeper_location *ret)
 /* Returns the descriptor of a folder keeper's folder at its current location, or -1 for a server.
  * The handle owns it. */
 int sl_keeper_folder_fd(struct sl_keeper *k);
+/* Makes a folder keeper add its writes of shards to `meter`, which must outlive the handle.
+ * A server is not measured. */
+void sl_keeper_set_write_meter(struct sl_keeper *k, struct sl_meter *meter);
 
 /* Tests the permissions of the credentials, using random names under `t/` (an append-only keeper
  * retains them). The production's data is not touched. */

@@ -10,6 +10,7 @@
  */
 #pragma once
 
+#include "base/meter.h"
 #include "base/reporter.h"
 #include "keeper/failure_domains.h"
 #include "pipeline/threads.h"
@@ -81,6 +82,7 @@ struct sl_uploader_args { /* must outlive the upload */
     bool one_thread, low_memory;
     bool wait_for_all; /* sl_uploader_wait_for_uploads() also waits for unreachable keepers */
     uint32_t skipped;  /* sl_upload_spooled_objects() leaves out these keepers (bit i: keeper i) */
+    struct sl_meter *write_meters; /* one for each queue (sl_keeper_set_write_meter()), or NULL */
     /* Callbacks, made with the mutex held. `on_result`: object `name` of a request is at its keeper
      * (sl_copy_is_delivered()), in the spool (SL_COPY_SPOOLED), or in neither (SL_COPY_MISSING).
      * `on_memory_released`: the request's memory will not be read again. */

@@ -88,6 +88,8 @@ static sl_rc upload_and_verify_item(struct sl_uploader *up, struct upload_item *
                                 .on_uploaded = notify_scheduler_of_upload,
                                 .ctx = &context };
 
+    if (up->args.write_meters != NULL)
+        sl_keeper_set_write_meter(item->queue->keeper, &up->args.write_meters[item->queue->index]);
     return sl_put_and_verify(item->queue->keeper, &args, &item->result, err);
 }
 
