@@ -142,12 +142,36 @@ def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
     window.look("other-reason")
     window.run("""const [ended] = world.runs, at = JSON.parse(ended.progress), all_bytes = 64e9;
         const keepers = at.keepers.map((to, i) => ({ ...to, all_bytes, done_bytes: i * 7e9 }));
-        const runs = [{ ...ended, run: 99, ended: false, progress: JSON.stringify(
-            { ...at, task: "offload", all_bytes, read_bytes: 32e9, left_s: 540, keepers }) }];
+        const warnings = [{ kind: "card-slow", values: { speed: 35 }, text: "slow" },
+            { kind: "keeper-disk-slow", values: { keeper: "Berlin", speed: 28 }, text: "slow" }];
+        const asLine = (message) => JSON.stringify(message);
+        const runs = [{ ...ended, run: 99, ended: false, warnings: warnings.map(asLine),
+            progress: JSON.stringify({ ...at, task: "offload", all_bytes, done_bytes: 32e9,
+                read_bytes: 32e9, left_s: 540, keepers }) }];
         Object.defineProperty(world, "runs", { get: () => runs, set() {} }); poll()""")
     window.reads("9 minutes", ".copy-flow")
     assert "50%" in window.text(".copy-flow") and not window.filled()
+    window.shows("The card or its reader is slow", "[data-kind=card-slow]")
     window.look("half-copied")
+    check_estimate_follows_the_last_card(window)
+
+
+def check_estimate_follows_the_last_card(window: Window) -> None:
+    """The card on the screen has copied 32 GB in 9 minutes, and no read-back was measured yet."""
+    def show(step: str, progress: str = "{}") -> None:
+        window.run(f"""Object.assign(world.runs[0], {{ errand: "guided-offload", warnings: [],
+            step_answered: {str(step != "begin").lower()}, progress: JSON.stringify({progress}),
+            steps: [{{ step: "{step}", card: true, keepers: ["a", "b", "c"], need: 2, files: 9,
+                clips: 9, bytes: 64e9, bytes_each: 32e9 }}] }}); poll()""")
+    show("begin")
+    window.reads("These times are a guess.", "#estimate")
+    window.look("time-guessed")
+    show("eject", "{ task: 'read-back', done_bytes: 0, all_bytes: 80e9, left_s: 870 }")
+    window.reads("15 minutes", "#at-reading-back")
+    show("begin")
+    window.reads("These times follow the speed of the last card.", "#estimate")
+    assert re.search("About .?1[89] minutes.*About .?29 minutes", window.text("#estimate"), re.S)
+    window.look("time-measured")
 
 
 def the_last_click_is_in_view(laptop: Laptop) -> None:

@@ -15,6 +15,7 @@ import { type Run } from "../core/world";
 import { cardPicture, redCardsStripe, runningHead, runWarnings } from "./card_parts";
 import { isGuided, notesOf, rollOf, stepOf } from "./cards";
 import { keeperBars } from "./keeper_rows";
+import { rememberPace, SLOW_KINDS, slowNotes } from "./pace";
 
 function wires(count: number) {
     const wire = (_unused: unknown, i: number) => {
@@ -56,6 +57,8 @@ export function copyingView(one: Run) {
     const verifies = readsBack ||
         (!isGuided(one) && (at.task === "send" || (at.task === "offload" && share === 1)));
     const stalled = hasStalled(one), rows = readsBack ? readBackRows(one) : keeperBars(one);
+    if (!stalled)
+        rememberPace(at);
     return [runningHead(one, verifies ? 2 : 1, pauseButton(one), readsBack
         ? _("Safelight reads everything back. You can walk away.")
         : _("Leave everything plugged in.")),
@@ -64,10 +67,11 @@ export function copyingView(one: Run) {
         _("Leave everything plugged in. Safelight keeps trying.")),
     at.task === "reread" &&
         soft(_("This card was started before. First it is compared with what was copied.")),
+    slowNotes(one),
     make("section card copy-flow", { id: readsBack ? "at-reading-back" : "at-copying" },
         make("div source", {}, cardPicture(rollOf(one)), make("p huge", {}, percent(share)),
             make("b", {}, !stalled && timeLeft(at) && [_("Time left:"), timeLeft(at)]),
             all > 0 && small(say(_("%s of %s"), amount(share * all), amount(all)))),
         rows.length > 0 && [wires(rows.length), make("div col", {}, rows)]),
-    runWarnings(one)];
+    runWarnings(one, ...SLOW_KINDS)];
 }

@@ -29,7 +29,7 @@ export interface BackupHost {
     /** Lets the user point to a disk that the command does not find. */
     diskChooser(kind: string): Content;
     returnedCardChooser(one: Run): Content;
-    /** Bytes of the card a second, on a fast and on a slow laptop. */
+    /** A guess for the first card: bytes of it a second, on a fast and on a slow laptop. */
     copyPace: number[];
     /** The same for all that is read back. */
     readPace: number[];

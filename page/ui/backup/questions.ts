@@ -14,6 +14,7 @@ import { type Step, type StepReply } from "./answers";
 import { runningHead, runWarnings } from "./card_parts";
 import { notesOf, stepOf } from "./cards";
 import { copyingView, pauseButton } from "./copying";
+import { expectedPaces } from "./pace";
 import { replyToStep } from "./replies";
 import { unpluggingView } from "./unplugging";
 
@@ -35,7 +36,7 @@ function timeRange(seconds: number[]) {
 function estimate(step: Step) {
     const disks = step.keepers.length ||
         Math.max(step.need + 1, world.disks.filter((disk) => disk.keepers > 0).length);
-    const unplug = UNPLUG_S * (disks + 1), { copyPace, readPace } = host.backup;
+    const unplug = UNPLUG_S * (disks + 1), { copyPace, readPace, isGuess } = expectedPaces();
     const phase = (what: string, seconds: number[]) =>
         make("div", {}, make("b", {}, timeRange(seconds)), small(what));
     return make("section card stack", { id: "estimate" }, make("div three", {},
@@ -44,8 +45,10 @@ function estimate(step: Step) {
         phase(_("You unplug the card and each disk once."), [unplug, unplug]),
         phase(_("Safelight reads everything back. You can walk away."),
             readPace.map((pace) => (step.bytes + disks * step.bytes_each) / pace))),
-    small(say(_("Each disk needs %s of free space."), amount(step.bytes_each)), " ",
-        _("Connect the laptop to power. Leave its lid and this page open.")));
+    small(isGuess ? _("These times are a guess. Safelight measures the speed when it starts.")
+        : _("These times follow the speed of the last card."), " ",
+    say(_("Each disk needs %s of free space."), amount(step.bytes_each)), " ",
+    _("Connect the laptop to power. Leave its lid and this page open.")));
 }
 
 export function replyButton(one: Run, does: string, text: Content, reply: StepReply, kind = "") {

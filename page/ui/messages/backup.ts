@@ -36,9 +36,9 @@ export const BACKUP_SENTENCES: Sentences = {
         [_("This computer does not allow you to read %s on the card. Use another account or computer."), "file"],
     "try-another-reader": () => [_("Another reader may be able to read the card.")],
     "card-slow": () =>
-        [_("The card or its reader is slow: %s MB/s. Leave it plugged in. For the next card, try another reader, cable or port: one of them may be USB 2."), "speed"],
+        [_("The card or its reader is slow: %s MB/s. For the next card, try another reader, cable or port: one of them may be USB 2."), "speed"],
     "keeper-disk-slow": () =>
-        [_("The disk of %s is slow: %s MB/s. Leave it plugged in. For the next card, try another cable, port or disk: one of them may be USB 2."), "keeper", "speed"],
+        [_("The disk of %s is slow: %s MB/s. For the next card, try another cable, port or disk: one of them may be USB 2."), "keeper", "speed"],
     "copying-slow": () =>
         [_("Copying is slow: %s MB/s. Close other programs. For the next card, try another reader, cable or port: one of them may be USB 2."), "speed"],
     "file-left-out": () => [_("%s was not backed up."), "file"],
