@@ -307,6 +307,8 @@ struct sl_offload {
     void *unplug_who;
     /* Receives what the verdict takes from the user, before that verdict is given. May be NULL. */
     struct sl_unplugged *unplugged;
+    /* Receives a card's slow devices, before its verdict is given. May be NULL. */
+    struct sl_slow_devices *slow;
 };
 
 #define SL_REASON_MAX  24u
@@ -363,7 +365,6 @@ struct sl_verdict { /* whether the card may be formatted (docs/crew/safe-to-form
      * sets this only if nothing is missing. */
     bool kept;
     struct sl_cleared cleared;
-    struct sl_slow_devices slow; /* advice only: the verdict does not depend on it */
 };
 /* Offload one card. SL_OK: it is safe to format. SL_E_UNSAFE: everything possible was done, and the
  * verdict says what is missing. *verdict is complete in both cases, and filled as far as possible

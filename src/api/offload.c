@@ -115,7 +115,10 @@ static sl_rc open_production_for_offload(struct sl *sl, const struct sl_offload 
                                      .clear_ctx = job->clear_who,
                                      .unplug = job->unplug,
                                      .unplug_ctx = job->unplug_who,
-                                     .unplugged = job->unplugged };
+                                     .unplugged = job->unplugged,
+                                     .slow = job->slow };
+    if (job->slow != NULL)
+        *job->slow = (struct sl_slow_devices){ 0 };
     if (job->unplugged != NULL)
         *job->unplugged = (struct sl_unplugged){ 0 };
     /* A guided offload never overwrites the card (PAGE-9). */
@@ -356,14 +359,16 @@ static sl_rc report_interrupted_rolls(struct sl_offload_args *args, const struct
 
 /* Reports verdicts in queue order. If a card is on the same disk as a later card, its verdict and
  * all following ones wait until that later card has been read. */
-static sl_rc report_ready_verdicts(struct sl_card_result *results, size_t count, size_t read_count,
-                                   size_t *reported_count, sl_queue_each *callback, void *ctx,
-                                   struct sl_err *err)
+static sl_rc report_ready_verdicts(const struct sl_offload *job, struct sl_card_result *results,
+                                   size_t count, size_t read_count, size_t *reported_count,
+                                   sl_queue_each *callback, void *ctx, struct sl_err *err)
 {
     for (; *reported_count < read_count && results[*reported_count].last_sibling < read_count;
          ++*reported_count) {
         struct sl_card_result *result = &results[*reported_count];
         sl_siblings_mark_safe_if_all_safe(results, count, *reported_count);
+        if (job->slow != NULL)
+            *job->slow = result->slow;
         SL_TRY(callback(ctx, result->card, &result->verdict, &result->outcome, err));
     }
     return SL_OK;
@@ -418,11 +423,13 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
         sl_siblings_set_partition_args(results, count, i, args);
         args->in_user_dir = is_in_user_directory(sl, job, results[i].card->card);
         args->clear_request = results[i].clear_request;
+        args->slow = &results[i].slow;
         rc = send_or_defer_camera_proxies(job, args, results[i].card, &proxy_rolls[i], err);
         if (rc == SL_OK) {
             offload_queued_card(sl, args, results[i].card, &results[i].verdict,
                                 &results[i].outcome);
-            rc = report_ready_verdicts(results, count, i + 1, &reported_count, callback, ctx, err);
+            rc = report_ready_verdicts(job, results, count, i + 1, &reported_count, callback, ctx,
+                                       err);
         }
     }
     args->named_slow_keepers = NULL;

@@ -20,6 +20,7 @@ struct sl_card_result { /* one card of a queue, and its result */
     /* owned by the queue; NULL: clearing was not requested */
     const struct sl_clear_consent *clear_request;
     struct sl_state_slot **safe_state; /* receives the saved state of a safe roll; may be NULL */
+    struct sl_slow_devices slow;
     struct sl_err outcome;
 };
 

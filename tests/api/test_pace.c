@@ -10,6 +10,7 @@
 
 static struct world w;
 static struct sl_verdict verdict;
+static struct sl_slow_devices slow;
 static uint64_t now_ns;
 static const char *slow_folder; /* It reads and writes 1 MB/s. */
 static uint64_t folder_sync_ns;
@@ -49,13 +50,15 @@ static int slow_fsync(void *self, int fd)
 static void offload(const char *roll)
 {
     static struct world_os disk;
+    struct sl_offload job = world_offload_job(&w, roll);
 
+    job.slow = &slow;
     (void)world_os_start(&disk);
     disk.fault.os.monotonic_ns = read_clock;
     disk.fault.os.preadv = slow_preadv;
     disk.fault.os.pwritev = slow_pwritev;
     disk.fault.os.fsync = slow_fsync;
-    CHECK_EQ(world_offload(&w, &disk.fault.os, roll, &verdict), SL_OK);
+    CHECK_EQ(world_offload_as(&w, &disk.fault.os, &job, &verdict), SL_OK);
 }
 
 static void begin(void)
@@ -73,8 +76,8 @@ static void offload__names_a_slow_card_and_is_safe(void)
     slow_folder = "/card/";
     offload("A001");
     CHECK(world_said(&w, "the card or its reader is slow: it reads 1 MB/s"));
-    CHECK(verdict.slow.card_bytes_s > 900000 && verdict.slow.card_bytes_s < 1100000);
-    CHECK_EQ(verdict.slow.keeper_count, 0);
+    CHECK(slow.card_bytes_s > 900000 && slow.card_bytes_s < 1100000);
+    CHECK_EQ(slow.keeper_count, 0);
     world_end(&w);
 }
 
@@ -88,9 +91,9 @@ static void offload__names_a_slow_keeper_but_not_slow_folder_syncs(void)
     folder_sync_ns = 5 * SECOND;
     offload("A001");
     CHECK(world_said(&w, "is slow: its disk writes 1 MB/s"));
-    CHECK_EQ(verdict.slow.card_bytes_s, 0);
-    CHECK_EQ(verdict.slow.keeper_count, 1);
-    CHECK(strchr(verdict.slow.keepers[0].name, '2') != NULL);
+    CHECK_EQ(slow.card_bytes_s, 0);
+    CHECK_EQ(slow.keeper_count, 1);
+    CHECK(strchr(slow.keepers[0].name, '2') != NULL);
     world_end(&w);
 }
 

@@ -359,7 +359,7 @@ static void fill_verdict_totals(const struct offload *o, struct sl_verdict *v)
     v->resumed_bytes = o->resumed_bytes;
     v->referred_files = o->state.reused_files;
     v->referred_bytes = o->state.reused_bytes;
-    sl_pace_list_slow_devices(o, &v->slow);
+    sl_pace_list_slow_devices(o, o->args->slow);
     v->elapsed_ms = (o->os->monotonic_ns(o->os->self) - o->start_ns) / 1000000u;
 }
 

@@ -106,8 +106,9 @@ struct sl_offload_args {
     /* Bit i: keeper i was reported as slow for an earlier card, and is not reported again. May be
      * NULL. */
     uint32_t *named_slow_keepers;
-    bool kit;      /* `vault` comes from a kit, which `send` also needs */
-    bool send_all; /* also send files that earlier rolls hold */
+    struct sl_slow_devices *slow; /* receives the slow devices; may be NULL */
+    bool kit;                     /* `vault` comes from a kit, which `send` also needs */
+    bool send_all;                /* also send files that earlier rolls hold */
     bool dry_run, one_thread, low_memory;
     unsigned workers; /* 0: the default, tuned for two cores */
     /* If NULL, the local state of a safe roll is deleted at once. Otherwise it is returned here,

@@ -306,7 +306,7 @@ void sl_pace_warn_of_slow_devices(struct offload *o)
 
 void sl_pace_list_slow_devices(const struct offload *o, struct sl_slow_devices *ret)
 {
-    if (o->pace == NULL)
+    if (o->pace == NULL || ret == NULL)
         return;
     *ret = (struct sl_slow_devices){ .card_bytes_s = o->pace->card.named_bytes_s };
     for (size_t i = 0; i < o->slot_count; i++) {

@@ -173,6 +173,7 @@ struct card_queue {
     size_t count, reported;
     /* What the user unplugged during the most recent card's offload. */
     struct sl_unplugged unplugged;
+    struct sl_slow_devices slow; /* of the card that is being reported */
 };
 
 /* A long path is shortened to its last component, which best identifies the card. */
@@ -242,9 +243,9 @@ static sl_rc record_and_print_card_result(void *ctx, const struct sl_queued *car
         print_offload_result(o, v);
     sl_cli_print_card_overwrite_result(o, &v->cleared);
     if (q->count > 1)
-        sl_cli_offload_json_card(writer, card, v, &q->unplugged, outcome);
+        sl_cli_offload_json_card(writer, card, v, &q->unplugged, &q->slow, outcome);
     else
-        sl_cli_offload_json_result(writer, v, &q->unplugged, outcome);
+        sl_cli_offload_json_result(writer, v, &q->unplugged, &q->slow, outcome);
     if (q->count > 1 && !has_verdict)
         sl_cli_report_error(o, outcome);
     /* Flush now, so that the user sees this card's verdict without waiting for the next card. */
@@ -390,6 +391,7 @@ static sl_rc offload_cards(struct sl_cli *c, const struct sl_offload *job,
         full_job.unplug = sl_cli_unplug_ask_step;
     }
     full_job.unplugged = &q.unplugged;
+    full_job.slow = &q.slow;
     q.cards = calloc(q.count + 1, sizeof *q.cards);
     q.results = calloc(q.count + 1, sizeof *q.results);
     sl_rc rc = q.cards != NULL && q.results != NULL ? SL_OK : sl_fail_memory(err);

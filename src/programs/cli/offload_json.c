@@ -71,7 +71,8 @@ void sl_cli_offload_json_card_overwrite(struct sl_json_writer *writer,
 
 /* If the offload reached no verdict, writes only the error's reason code, if it has one. */
 void sl_cli_offload_json_result(struct sl_json_writer *writer, const struct sl_verdict *v,
-                                const struct sl_unplugged *unplugged, const struct sl_err *outcome)
+                                const struct sl_unplugged *unplugged,
+                                const struct sl_slow_devices *slow, const struct sl_err *outcome)
 {
     if (v->sentence[0] == '\0' && outcome->kind[0] != '\0') {
         sl_json_begin_array(writer, "reason_kinds");
@@ -86,18 +87,18 @@ void sl_cli_offload_json_result(struct sl_json_writer *writer, const struct sl_v
     sl_json_put_bool(writer, "dry_run", v->left_out);
     write_offload_counts(writer, v);
     write_mhl_counts(writer, &v->mhl);
-    write_slow_devices(writer, &v->slow);
+    write_slow_devices(writer, slow);
     sl_cli_offload_json_card_overwrite(writer, &v->cleared);
 }
 
 void sl_cli_offload_json_card(struct sl_json_writer *writer, const struct sl_queued *card,
                               const struct sl_verdict *v, const struct sl_unplugged *unplugged,
-                              const struct sl_err *outcome)
+                              const struct sl_slow_devices *slow, const struct sl_err *outcome)
 {
     sl_json_begin_object(writer, NULL);
     sl_cli_json_name(writer, "card", "card64", card->card);
     sl_cli_json_message(writer, "roll", card->roll);
-    sl_cli_offload_json_result(writer, v, unplugged, outcome);
+    sl_cli_offload_json_result(writer, v, unplugged, slow, outcome);
     sl_json_put_i64(writer, "exit", sl_cli_exit_code(outcome->rc));
     sl_json_put_string(writer, "code", sl_cli_rc_name(outcome->rc));
     if (outcome->rc != SL_OK) {

@@ -9,11 +9,12 @@
 /* Adds a card's verdict and counts to the open object. Without a verdict, it adds only the reason
  * code of `outcome`, if there is one. */
 void sl_cli_offload_json_result(struct sl_json_writer *writer, const struct sl_verdict *v,
-                                const struct sl_unplugged *unplugged, const struct sl_err *outcome);
+                                const struct sl_unplugged *unplugged,
+                                const struct sl_slow_devices *slow, const struct sl_err *outcome);
 /* Writes the object for one of several cards: its path, roll, result and exit code. */
 void sl_cli_offload_json_card(struct sl_json_writer *writer, const struct sl_queued *card,
                               const struct sl_verdict *v, const struct sl_unplugged *unplugged,
-                              const struct sl_err *outcome);
+                              const struct sl_slow_devices *slow, const struct sl_err *outcome);
 /* Adds whether the card was overwritten, if that was requested. */
 void sl_cli_offload_json_card_overwrite(struct sl_json_writer *writer,
                                         const struct sl_cleared *cleared);
