@@ -180,6 +180,12 @@ static bool needs_more_copies(void *ctx)
     return (o->unplug == NULL || !o->unplug->finished) && sl_offload_has_too_few_copies(o);
 }
 
+/* A slow disk is still writing from the spool after the card has been read. */
+static void warn_of_slow_devices(void *ctx)
+{
+    sl_pace_warn_of_slow_devices(ctx);
+}
+
 static sl_rc start_upload_queues(struct offload *o, struct sl_err *err)
 {
     struct sl_uploader_args args = {
@@ -203,7 +209,8 @@ static sl_rc start_upload_queues(struct offload *o, struct sl_err *err)
         .on_result = sl_offload_record_upload_result,
         .on_memory_released = sl_offload_free_upload_memory,
         .generate_shard = sl_offload_uses_lazy_parity(o) ? sl_offload_recompute_shard : NULL,
-        .needs_more_keepers = needs_more_copies
+        .needs_more_keepers = needs_more_copies,
+        .on_waiting = warn_of_slow_devices
     };
 
     for (size_t i = 0; i < o->slot_count; i++)

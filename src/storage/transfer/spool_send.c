@@ -375,6 +375,8 @@ static sl_rc wait_and_report_progress(struct sl_uploader *up, const struct sl_se
     sl_mutex_unlock(up->args.mutex);
     report_progress(up, baseline);
     sl_uploader_report_warnings(up);
+    if (up->args.on_waiting != NULL)
+        up->args.on_waiting(up->args.ctx);
     if (up->args.wait_for_all)
         sl_uploader_report_outage_and_eta(up);
     sl_rc rc = sl_reporter_check_cancelled(up->args.reporter, err);

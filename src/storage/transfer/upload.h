@@ -99,6 +99,8 @@ struct sl_uploader_args { /* must outlive the upload */
      * have finished. If NULL, stalled and unreachable keepers are waited for only after the
      * computer wakes from sleep. */
     bool (*needs_more_keepers)(void *ctx);
+    /* Called by the same function with each report of progress, without the mutex. May be NULL. */
+    void (*on_waiting)(void *ctx);
 };
 
 struct sl_uploader;
