@@ -33,12 +33,15 @@ def scrubbed(home: str | os.PathLike[str] = "/nonexistent") -> dict[str, str]:
 
 
 def timed(argv: Sequence[object], env: Mapping[str, str] | None = None,
-          good: Sequence[int] = (0,), at: pathlib.Path | None = None) -> Cost:
-    """Run it to its end. It is looked at between that and its burial."""
+          good: Sequence[int] = (0,), at: pathlib.Path | None = None, typed: str = "") -> Cost:
+    """Runs it to its end, with `typed` as its input. Its counters are read before it is reaped."""
     words = [str(word) for word in argv]
-    with tempfile.TemporaryFile("w+") as said, tempfile.TemporaryFile("w+") as trouble:
+    with (tempfile.TemporaryFile("w+") as said, tempfile.TemporaryFile("w+") as trouble,
+          tempfile.TemporaryFile("w+") as given):
+        given.write(typed)
+        given.seek(0)
         begin = time.monotonic()
-        child = subprocess.Popen(words, env=env or scrubbed(), cwd=at, stdin=subprocess.DEVNULL,
+        child = subprocess.Popen(words, env=env or scrubbed(), cwd=at, stdin=given,
                                  stdout=said, stderr=trouble)
         os.waitid(os.P_PID, child.pid, os.WEXITED | os.WNOWAIT)
         seconds = time.monotonic() - begin

@@ -32,9 +32,10 @@ def one_round(w: Any, program: list[str], windows: bool) -> Figures:
         folder = w.drive(letter)
         return f"{letter}:" if windows else str(folder)
 
-    def measure(name: str, *arguments: str) -> None:
+    def measure(name: str, *arguments: str, typed: str = "") -> None:
         before = seconds_of(w.server.pid)
-        cost = timed([*program, "--home", place("O") + "/home", *arguments], w.env, (0, 7), w.stick)
+        cost = timed([*program, "--home", place("O") + "/home", *arguments], w.env, (0, 7), w.stick,
+                     typed)
         figures[name] = cost.cores, seconds_of(w.server.pid) - before, cost.peak
 
     measure("init", "init", "film", "--need", "3", "--locker", "camera", "--no-passphrase",
@@ -43,6 +44,8 @@ def one_round(w: Any, program: list[str], windows: bool) -> Figures:
         ("", "K", []), (", --low-memory", "L", ["--low-memory"]), (", small files", "M", [])]
     for name, card, options in cases:
         measure("offload" + name, "offload", place(card), "--to=camera", "--roll", card, *options)
+    measure("guided offload, until the card is pulled", "offload", "--unplug", place("K"),
+            "--to=camera", "--roll", "G", typed="yes\nyes\nyes\nstop\n")
     for letter in LETTERS[:2]:
         w.unplug(letter)
         shutil.rmtree(w.folder / letter)
