@@ -93,6 +93,7 @@ COMMANDS = {
     "person revoke": ("NAME", ALL),
     "person show": ("ana.card", NOTHING),
     "person words": ("", PERSON),
+    "receive": ("card new", ALL),
     "refuse": (ID, ALL),
     "rehearse": ("--card missing", NOTHING),
     "release check": ("text.txt", NOTHING),
