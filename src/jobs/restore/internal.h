@@ -147,10 +147,9 @@ struct unlisted_shards { /* shards missing from a keeper's list */
 /* One fetch of a pack, in a restore of some files. */
 struct needed_pack {
     uint64_t number;
-    uint32_t session;  /* index in the journal */
-    bool counted;      /* the keepers were asked for it */
-    bool lost;         /* its part is unavailable, so `session` is unknown */
-    bool has_manifest; /* even a dry run has fetched it */
+    uint32_t session; /* index in the journal */
+    bool counted;     /* the keepers were asked for it */
+    bool lost;        /* its part is unavailable, so `session` is unknown */
 };
 
 /* A file that spans several packs. The write stage writes it, and the finish stage renames it. */
@@ -335,6 +334,7 @@ sl_rc sl_restore_add_manifest_pack(struct restore *r, const struct plan_step *st
 sl_rc sl_restore_add_needed_packs_of_plan(struct restore *r, struct sl_err *err);
 /* Call this before each count. */
 void sl_restore_sort_needed_packs(struct restore *r);
+bool sl_restore_has_too_many_packs_to_query(const struct restore *r);
 /* Asks one keeper for the packs that are not counted yet, and adds to its `unlisted`. */
 sl_rc sl_restore_count_unlisted_needed_packs(struct restore *r, size_t keeper_index,
                                              struct sl_err *err);

@@ -65,7 +65,8 @@ static sl_rc start_count(struct restore *r, bool whole_roll, struct sl_err *err)
 
 sl_rc sl_restore_start_missing_shard_count(struct restore *r, struct sl_err *err)
 {
-    return start_count(r, sl_restore_wants_whole_roll(r), err);
+    return start_count(
+        r, sl_restore_wants_whole_roll(r) || sl_restore_has_too_many_packs_to_query(r), err);
 }
 
 void sl_restore_await_missing_shard_count(struct restore *r)

@@ -8,7 +8,7 @@
 #include "restore/internal.h"
 
 /* A server answers one query for each round trip. That time is hidden behind fetching, except in a
- * dry run, which therefore asks for at most this many of a plan's packs. */
+ * dry run. For more packs than this, a listing is quicker there. */
 #define DRY_RUN_SERVER_PACKS 64u
 
 static sl_rc append_needed_pack(struct restore *r, struct needed_pack pack, struct sl_err *err)
@@ -35,10 +35,7 @@ static bool is_same_pack(const struct needed_pack *a, const struct needed_pack *
 sl_rc sl_restore_add_manifest_pack(struct restore *r, const struct plan_step *step,
                                    struct sl_err *err)
 {
-    struct needed_pack pack = pack_of_step(step);
-
-    pack.has_manifest = true;
-    return sl_restore_wants_whole_roll(r) ? SL_OK : append_needed_pack(r, pack, err);
+    return sl_restore_wants_whole_roll(r) ? SL_OK : append_needed_pack(r, pack_of_step(step), err);
 }
 
 /* Consecutive extents in one pack need one fetch. The current plan's packs begin at `first`. */
@@ -91,28 +88,25 @@ void sl_restore_sort_needed_packs(struct restore *r)
         qsort(r->needed, r->needed_count, sizeof *r->needed, compare_needed_packs);
 }
 
-/* Returns n, so that the keeper is asked for every nth pack that is not counted yet. */
-static size_t choose_query_interval(const struct restore *r, size_t keeper_index)
+bool sl_restore_has_too_many_packs_to_query(const struct restore *r)
 {
-    size_t uncounted = 0;
+    bool has_server = false;
 
-    if (!r->args->dry_run || !sl_keeper_is_server_url(r->args->vault->keepers[keeper_index].url))
-        return 1;
-    for (size_t i = 0; i < r->needed_count; i++)
-        uncounted += r->needed[i].counted ? 0 : 1;
-    return uncounted > DRY_RUN_SERVER_PACKS ? (uncounted - 1) / DRY_RUN_SERVER_PACKS + 1 : 1;
+    for (size_t i = 0; i < r->args->vault->keeper_count; i++)
+        has_server |= sl_keeper_is_server_url(r->args->vault->keepers[i].url) &&
+                      !r->args->journal->keepers[i].unreachable;
+    return r->args->dry_run && has_server && r->needed_count > DRY_RUN_SERVER_PACKS;
 }
 
 sl_rc sl_restore_count_unlisted_needed_packs(struct restore *r, size_t keeper_index,
                                              struct sl_err *err)
 {
     struct unlisted_shards *unlisted = &r->unlisted[keeper_index];
-    const size_t interval = choose_query_interval(r, keeper_index);
 
-    for (size_t i = 0, uncounted = 0; i < r->needed_count; i++) {
+    for (size_t i = 0; i < r->needed_count; i++) {
         const struct needed_pack *pack = &r->needed[i];
         struct sl_restore_missing found = { .missing = 1 };
-        if (pack->counted || (uncounted++ % interval != 0 && !pack->has_manifest))
+        if (pack->counted)
             continue;
         if (sl_reporter_check_cancelled(r->args->reporter, NULL) != SL_OK)
             return SL_OK; /* The keeper is not at fault, and the restore stops by itself. */
