@@ -21,8 +21,8 @@ struct sl_progress {
     uint64_t done_files, all_files;
     const char *name; /* current file, may be NULL; not escaped */
     const char *roll; /* the roll being offloaded, or NULL */
-    /* Progress of an offload's stages, in bytes of the card: read once; read again and found to
-     * match the packs; verified at as many keepers as "safe to format" requires. */
+    /* Progress of an offload's stages, in bytes of the card: read once; found to match the packs;
+     * verified at as many keepers as "safe to format" requires. */
     uint64_t read_bytes, checked_bytes, held_bytes;
     unsigned keeper_count; /* 0: this operation uploads nothing to keepers */
     const struct sl_progress_keeper *keepers;

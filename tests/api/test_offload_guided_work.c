@@ -347,6 +347,55 @@ static void ordinary_offload__counts_no_unread_shard_that_it_cannot_verify(void)
     CHECK(ordinary_offload() == SL_OK && desk.v.proved == 3 && desk_shards(0) == 1);
 }
 
+/* The second run adds a part, while the keeper with unread shards is away. */
+static void ordinary_offload__verifies_a_keeper_that_was_away_for_the_rest_of_the_roll(void)
+{
+    unsigned at = 1;
+
+    while (copy_until_change(false, at) && desk_shards(0) < 2)
+        at += 10;
+    desk_plug_all();
+    desk.m.disks[0].away = true;
+    desk.m.disks[1].away = true;
+    CHECK(ordinary_offload() == SL_E_UNSAFE && desk.v.resumed_bytes > 0);
+    CHECK(desk.v.resumed_bytes < TWO_PACKS);
+    desk_plug_all();
+    CHECK(ordinary_offload() == SL_OK && desk.v.proved == KEEPERS);
+}
+
+/* ---- a card that cannot become safe ---- */
+
+static ssize_t misread_once(struct machine *m, const struct machine_file *f, off_t at, size_t got)
+{
+    const bool strikes = is_copying() && f->disk == &m->disks[CARD] && got > 60000;
+
+    m->reads = strikes ? desk_count_read : misread_once;
+    return strikes ? 5000 : desk_count_read(m, f, at, got);
+}
+
+/* PAGE-12, MISREAD-2 */
+static void card_without_steps__is_still_read_twice_on_linux(void)
+{
+    for (unsigned damaged = 0; damaged < 2; damaged++)
+        for (unsigned misread = 0; misread < 2; misread++) {
+            struct disk *card = &desk.m.disks[CARD];
+            begin(false, 70000);
+            desk.user.refuses = damaged ? 0 : 1u << SL_UNPLUG_ONE_DRIVE;
+            card->bad_node = (unsigned)disk_look(card, 0, "b");
+            card->bad_until = damaged ? 100 : 0;
+            desk.m.reads = misread ? misread_once : desk_count_read;
+            CHECK(desk_offload("A001") == SL_E_UNSAFE && desk.asked_for[SL_UNPLUG_PULL_CARD] == 0);
+            CHECK(desk.read_back[CARD] >= (misread ? 70000 : 140000));
+            unsigned differs = 0;
+            for (unsigned i = 0; i < desk.v.reason_count; i++)
+                differs += strcmp(desk.v.reason_kinds[i], "card-differs") == 0 ? 1 : 0;
+            CHECK_EQ(differs, misread);
+            if (misread && !damaged)
+                CHECK_EQ(world_restore(&desk.w, &desk.m.os, "camera/A001", "back", NULL),
+                         SL_E_BROKEN);
+        }
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -365,6 +414,8 @@ int main(void)
         CASE(ordinary_offload__verifies_the_unread_shards_and_sends_nothing_again),
         CASE(ordinary_offload__sends_the_card_again_if_an_unread_shard_is_damaged),
         CASE(ordinary_offload__counts_no_unread_shard_that_it_cannot_verify),
+        CASE(ordinary_offload__verifies_a_keeper_that_was_away_for_the_rest_of_the_roll),
+        CASE(card_without_steps__is_still_read_twice_on_linux),
     };
     const int status = check_run(cases, sizeof cases / sizeof *cases);
 

@@ -67,6 +67,19 @@ static void plain_offload__is_not_proved_and_unplugging_sends_nothing_again(void
     CHECK(desk_check("A001", false, false) == SL_OK && desk.unplugged.card);
 }
 
+/* PAGE-12 */
+static void repeated_plain_offload__reads_only_shards_that_a_guided_one_left_unread(void)
+{
+    for (unsigned guided = 0; guided < 2; guided++) {
+        desk_reset();
+        desk.user.refuses = 1u << SL_UNPLUG_PULL_CARD;
+        CHECK_EQ(guided ? desk_offload("A001") : plain_offload("A001"), SL_E_UNSAFE);
+        desk.read_back[0] = 0;
+        CHECK(plain_offload("A001") == SL_E_UNSAFE && desk_has_reason("no-proof"));
+        CHECK_EQ(desk.read_back[0] >= SL_SHARD_BYTES, guided == 1);
+    }
+}
+
 static void plain_offload_to_too_few__is_not_called_copied(void)
 {
     desk_reset();
@@ -338,6 +351,7 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(desk_found),
         CASE(plain_offload__is_not_proved_and_unplugging_sends_nothing_again),
+        CASE(repeated_plain_offload__reads_only_shards_that_a_guided_one_left_unread),
         CASE(plain_offload_to_too_few__is_not_called_copied),
         CASE(roll_that_linux_proved__is_not_called_safe),
         CASE(second_partition__withholds_the_verdict),

@@ -302,7 +302,7 @@ static sl_rc unplug_and_read_back(struct offload *o, struct sl_err *err)
     SL_TRY(sl_unplug_guide_and_read_back(o, err));
     SL_TRY(sl_offload_check_keepers_and_space(o, true, err));
     SL_TRY(start_upload_queues(o, err));
-    if (o->unplug->content_differs && o->unplug->card != CARD_SAME) {
+    if (o->unplug->content_differs && o->unplug->card != CARD_SAME && !sl_unreadable_has_any(o)) {
         sl_offload_mark_misread(o);
         if (o->args->guided_proxies != NULL)
             sl_proxy_roll_delete_progress_file(o->args->guided_proxies);

@@ -53,19 +53,30 @@ static struct checksum make_object_checksum(const struct object_ref *object,
     return c;
 }
 
-/* Returns a special checksum, for no keeper, which records that all of a session's objects have
- * checksums. */
-static struct checksum session_has_checksums_marker(const struct sl_name_key *name_key)
+enum session_mark {
+    HAS_CHECKSUMS,     /* all objects of the session have checksums */
+    HAS_UNREAD_SHARDS, /* it was guided, so it did not read its shards */
+};
+
+/* Returns a special checksum, for no keeper, which records a fact about a session. */
+static struct checksum make_session_mark(const struct sl_name_key *name_key, enum session_mark fact)
 {
     struct checksum mark = { 0 };
     struct sl_object name;
 
-    sl_object_derive_name(name_key, SL_OBJECT_ENTRY, &mark.keeper, 0, 0, 0, &name);
+    sl_object_derive_name(name_key, SL_OBJECT_ENTRY, &mark.keeper, fact, 0, 0, &name);
     memcpy(mark.id.bytes, name.name, sizeof mark.id.bytes);
     return mark;
 }
 
 /* ---- recording the checksums of uploaded objects for the read-back ---- */
+
+/* An ordinary offload records them while a keeper has unverified copies. It may be away now, and
+ * the next run then reads the whole roll from it. */
+bool sl_unplug_records_checksums(const struct offload *o)
+{
+    return sl_unplug_is_guided_or_required(o) || o->resumes_unverified;
+}
 
 static sl_rc queue_checksum_for_ledger(struct offload *o, const struct checksum *c,
                                        struct sl_err *err)
@@ -82,7 +93,7 @@ sl_rc sl_unplug_queue_object_checksum(struct offload *o, size_t slot, enum sl_ob
                                       const uint8_t xxh128[SL_CONTENT_XXH128_BYTES],
                                       struct sl_err *err)
 {
-    if (!sl_unplug_is_guided_or_required(o))
+    if (!sl_unplug_records_checksums(o))
         return SL_OK;
     const struct object_ref object = { &o->session->name_key, o->slots[slot].info, kind, number };
     const struct checksum c = make_object_checksum(&object, xxh128);
@@ -91,15 +102,17 @@ sl_rc sl_unplug_queue_object_checksum(struct offload *o, size_t slot, enum sl_ob
 
 sl_rc sl_unplug_mark_session_checksummed(struct offload *o, struct sl_err *err)
 {
-    if (!sl_unplug_is_guided_or_required(o))
+    if (!sl_unplug_records_checksums(o))
         return SL_OK;
-    const struct checksum mark = session_has_checksums_marker(&o->session->name_key);
-    return queue_checksum_for_ledger(o, &mark, err);
+    const struct checksum checksums = make_session_mark(&o->session->name_key, HAS_CHECKSUMS),
+                          unread = make_session_mark(&o->session->name_key, HAS_UNREAD_SHARDS);
+    SL_TRY(queue_checksum_for_ledger(o, &checksums, err));
+    return o->unplug != NULL ? queue_checksum_for_ledger(o, &unread, err) : SL_OK;
 }
 
 sl_rc sl_unplug_save_checksums_to_ledger(struct offload *o, struct sl_err *err)
 {
-    if (!sl_unplug_is_guided_or_required(o))
+    if (!sl_unplug_records_checksums(o))
         return SL_OK;
     sl_mutex_lock(o->mutex);
     SL_AUTO_CLEAR(buf) unsaved = o->checksums;
@@ -130,20 +143,26 @@ static bool is_checksum_recorded(const struct offload *o, const struct checksum 
            state == SL_COPY_ACCEPTED;
 }
 
-bool sl_unplug_are_checksums_missing(const struct offload *o)
+/* Returns whether any session that finished a part has this mark, or lacks it. */
+static bool has_session_where(const struct offload *o, enum session_mark fact, bool marked)
 {
-    bool missing = o->state.reused_bytes > 0;
+    bool found = false;
 
-    for (size_t i = 0; i < sl_state_session_count(&o->state) && !missing; i++) {
+    for (size_t i = 0; i < sl_state_session_count(&o->state) && !found; i++) {
         struct sl_name_key name_key = { NULL };
         uint64_t packs = 0, entries = 0;
         if (sl_state_get_session(&o->state, i, &name_key, &packs, &entries, NULL) != SL_OK)
             return true;
-        const struct checksum mark = session_has_checksums_marker(&name_key);
+        const struct checksum mark = make_session_mark(&name_key, fact);
         sl_secret_free(name_key.bytes);
-        missing = entries > 0 && !is_checksum_recorded(o, &mark);
+        found = entries > 0 && is_checksum_recorded(o, &mark) == marked;
     }
-    return missing;
+    return found;
+}
+
+bool sl_unplug_are_checksums_missing(const struct offload *o)
+{
+    return o->state.reused_bytes > 0 || has_session_where(o, HAS_CHECKSUMS, false);
 }
 
 /* ---- reading the roll back from the keepers, and comparing checksums ---- */
@@ -325,12 +344,14 @@ void sl_unplug_verify_copies_of_guided_runs(struct offload *o)
     struct read_back_job job = { .o = o };
     const uint32_t unverified = o->state.read_from_cache & o->state.held_or_spooled;
 
+    if (unverified == 0 || o->unplug != NULL || o->args->proxy_run != NULL ||
+        !has_session_where(o, HAS_UNREAD_SHARDS, true) ||
+        has_session_where(o, HAS_CHECKSUMS, false))
+        return;
+    o->resumes_unverified = true;
     for (size_t i = 0; i < o->slot_count; i++)
         job.slots |= (unverified >> o->slots[i].queue.keeper_index & 1) << i;
     job.slots &= o->answered_slots;
-    if (job.slots == 0 || o->unplug != NULL || o->args->proxy_run != NULL ||
-        sl_unplug_are_checksums_missing(o))
-        return;
     read_back_in_parallel(&job);
     for (size_t i = 0; i < o->slot_count; i++) {
         const uint32_t keeper_bit = 1u << o->slots[i].queue.keeper_index;

@@ -150,16 +150,14 @@ static sl_rc hash_file(struct offload *o, struct sl_second_read *second,
     return SL_OK;
 }
 
-static sl_rc compare_card_with_roll(struct offload *o, struct sl_card_item *item,
-                                    struct sl_err *err)
+static sl_rc compare_card_with_roll(struct offload *o, struct sl_card *card,
+                                    struct sl_card_item *item, struct sl_err *err)
 {
-    SL_AUTO_FREE(card) *card = NULL;
     SL_AUTO_FREE(card_walk) *walk = NULL;
     SL_AUTO_FREE(second_read) *second = NULL;
     SL_AUTO_FREE(sha256) *digest = NULL;
     uint8_t copied[SL_SHA256_BYTES], read_again[SL_SHA256_BYTES];
 
-    SL_TRY(open_card_if_same(o, o->unplug->card_path, &card, err));
     SL_TRY(sl_card_walk_new(card, &walk, err));
     SL_TRY(sl_second_read_new(card, &second, err));
     SL_TRY(sl_sha256_new(&digest, err));
@@ -169,6 +167,9 @@ static sl_rc compare_card_with_roll(struct offload *o, struct sl_card_item *item
         SL_TRY(sl_card_walk_next(walk, item, &more, err));
         if (!more)
             break;
+        /* The copying recorded such a file without content. A failing card is spared its reading. */
+        if (item->type == SL_CARD_FILE && sl_unreadable_has_path(o, sl_card_item_path(item)))
+            item->type = SL_CARD_UNREADABLE;
         if (item->type == SL_CARD_FILE && !item->is_os_file)
             SL_TRY(hash_file(o, second, item, content, err));
         sl_offload_add_card_item_to_digest(digest, item, o->state.stable_digest,
@@ -188,8 +189,11 @@ static sl_rc compare_card_with_roll(struct offload *o, struct sl_card_item *item
 void sl_unplug_reread_and_verify_card(struct offload *o)
 {
     struct unplug *u = o->unplug;
-    const sl_rc rc = compare_card_with_roll(o, o->reader.item, &u->card_error);
+    SL_AUTO_FREE(card) *card = NULL;
 
+    sl_rc rc = open_card_if_same(o, u->card_path, &card, &u->card_error);
+    if (rc == SL_OK)
+        rc = compare_card_with_roll(o, card, o->reader.item, &u->card_error);
     sl_offload_expect_card_read_back(o, false);
     sl_wipe(o->reader.item, sizeof *o->reader.item);
     sl_wipe_stack_deep();
@@ -197,4 +201,24 @@ void sl_unplug_reread_and_verify_card(struct offload *o)
         u->card = CARD_SAME;
     else if (rc != SL_E_CANCELLED && !sl_unplug_card_is_gone(o))
         u->card = CARD_DIFFERS;
+}
+
+/* Where the cache cannot be bypassed, a second read would only take time. */
+void sl_unplug_reread_card_in_place(struct offload *o)
+{
+    struct unplug *u = o->unplug;
+    struct sl_os_space space = { 0 };
+
+    if (o->os->cannot_bypass_cache ||
+        (o->os->space(o->os->self, sl_card_fd(o->card), &space) == 0 && space.in_browser))
+        return;
+    o->read_back.done_bytes = 0;
+    o->read_back.all_bytes = o->identity.totals.bytes;
+    sl_offload_expect_card_read_back(o, true);
+    const sl_rc rc = compare_card_with_roll(o, o->card, o->reader.item, &u->card_error);
+    sl_wipe(o->reader.item, sizeof *o->reader.item);
+    sl_wipe_stack_deep();
+    if (rc != SL_OK && rc != SL_E_CANCELLED)
+        sl_verdict_set_reason_text(&u->card_facts, SL_UNSAFE_CARD_DIFFERS, "%s",
+                                   u->card_error.text);
 }

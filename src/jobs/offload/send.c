@@ -46,7 +46,7 @@ sl_rc sl_offload_record_shard_checksum_if_needed(struct offload *o,
 {
     struct sl_listed_shard *listed = sl_offload_shard_in_packing_list(o, upload, slot);
 
-    if (o->packing.lists == NULL && !sl_unplug_is_guided_or_required(o))
+    if (o->packing.lists == NULL && !sl_unplug_records_checksums(o))
         return SL_OK;
     SL_TRY(sl_digest_xxh128_of_pieces(pieces, count, listed->xxh128, err));
     return sl_unplug_queue_object_checksum(o, slot, SL_OBJECT_SHARD, upload->number, listed->xxh128,

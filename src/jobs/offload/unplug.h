@@ -82,8 +82,10 @@ sl_rc sl_unplug_guide_and_read_back(struct offload *o, struct sl_err *err);
 /* Asks the user to eject the disks after the last entry (PAGE-10). */
 void sl_unplug_prompt_to_eject(struct offload *o);
 
-/* ---- read_back.c. The first three do nothing unless sl_unplug_is_guided_or_required(). ---- */
+/* ---- read_back.c ---- */
 
+/* If this is false, the next three do nothing. */
+bool sl_unplug_records_checksums(const struct offload *o);
 /* Records the checksum of an object for a keeper slot. Thread-safe; the mutex must not be held. */
 sl_rc sl_unplug_queue_object_checksum(struct offload *o, size_t slot, enum sl_object_kind kind,
                                       uint64_t number,
@@ -113,3 +115,6 @@ bool sl_unplug_card_is_back(const struct offload *o);
 bool sl_unplug_find_card(const struct offload *o, char ret[SL_PATH_MAX + 1]);
 /* Reads the whole card, and sets `card` unless it is pulled again or the run is cancelled. */
 void sl_unplug_reread_and_verify_card(struct offload *o);
+/* Reads a card again that cannot become safe, and so is not unplugged. This proves nothing, but a
+ * misread becomes a reason in the verdict. The card must still be open. */
+void sl_unplug_reread_card_in_place(struct offload *o);

@@ -254,6 +254,8 @@ sl_rc sl_unplug_guide_and_read_back(struct offload *o, struct sl_err *err)
 
     save_keeper_locations(o);
     sl_offload_add_card_facts(o, &u->card_facts);
+    if (u->card_facts.reasons != 0)
+        sl_unplug_reread_card_in_place(o);
     sl_unplug_close_card_for_removal(o);
     if (u->card_facts.reasons == 0)
         guide_card_removal(o);
