@@ -530,6 +530,27 @@ static void parts__are_opened_once(void)
     scene_end(&s);
 }
 
+static void parts__are_not_decrypted_again_for_control_entries(void)
+{
+    SL_AUTO_FREE(journal) *j = NULL;
+    struct scene s;
+    size_t parts = 0;
+
+    scene_new(&s);
+    look_once(&s);
+    CHECK_EQ(sl_journal_load_control_entries(s.home, s.c.writer.vault, SL_TIMEOUT_INTERACTIVE, NULL,
+                                             &j, NULL),
+             SL_OK);
+    for (size_t i = 0; j != NULL && i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        parts += e.kind == SL_ENTRY_PART ? 1 : 0;
+        CHECK(e.kind != SL_ENTRY_PART || e.from_part_cache);
+    }
+    CHECK(parts > 0);
+    parts_are_known(&s, true);
+    scene_end(&s);
+}
+
 /* What a locker's parts say opens with that locker's key, and not with the home's; and no sheet
  * has rows that belong into the other. */
 static void parts__and_entries_stand_apart(void)
@@ -662,6 +683,7 @@ int main(void)
         CASE(memory__of_an_older_copy_learns_only_what_came_since),
         CASE(memory__that_cannot_be_written_is_said_and_harms_nothing),
         CASE(parts__are_opened_once),
+        CASE(parts__are_not_decrypted_again_for_control_entries),
         CASE(parts__and_entries_stand_apart),
         CASE(parts__are_forgotten_with_their_locker),
         CASE(memory__of_many_runs_becomes_few_sheets),

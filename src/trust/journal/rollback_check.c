@@ -493,7 +493,7 @@ void sl_journal_state_read(struct sl_journal_state *state, struct sl_home *home,
         (void)load_record_file(&folder, DROPPED_FILE, v, &state->dropped, NULL);
     (void)load_record_file(&folder, SUSPECT_FILE, v, &state->suspect, NULL);
     (void)sl_cache_open(home, v, reporter, &state->cache, NULL);
-    state->use_part_cache = !thorough && !state->control_only;
+    state->use_part_cache = !thorough;
 }
 
 void sl_journal_state_move_caches_to(struct sl_journal_state *state, struct sl_journal *j)
@@ -519,8 +519,9 @@ void sl_journal_state_save(const struct sl_journal_state *state, struct sl_home 
     if (j->vault->journal_identity == NULL ||
         sl_seen_folder_open(&folder, home, j->vault, true, NULL) != SL_OK)
         return;
+    /* A load of the control entries lacks most parts, so it would save an incomplete cache. */
     if (save_cache_and_dropped_and_suspect_names(&folder, j, state) && state->use_part_cache &&
-        sl_cache_parts_save(home, j, &cause) != SL_OK)
+        !j->control_only && sl_cache_parts_save(home, j, &cause) != SL_OK)
         report_warning(reporter,
                        _("cannot save the journal cache, so the entries will be fetched again"),
                        &cause);
