@@ -104,7 +104,7 @@ async function savedCopy(file: StoredFile) {
     return copy.size === file.bytes ? copy : undefined;
 }
 
-/** Each fetch needs much memory to unlock the key, so many clicks start one at a time. */
+/** Each fetch needs much memory, so many clicks start one at a time. */
 function fetchInTurn(file: StoredFile, key: Key, state: ClipFetch) {
     const player = playerState();
     const fetched = Promise.resolve(player.queue)

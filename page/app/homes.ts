@@ -3,12 +3,12 @@
 // Key folders (homes) that commands use in memory: a copy of one that may not be written now, and
 // one that was made from a recovery phrase and is on no disk.
 
-import { bytesOf } from "../ui/core/paths";
 import { sessionState } from "../ui/core/session";
 import { world } from "../ui/core/world";
 import { type InputFiles } from "./engine/messages";
 import { folders } from "./folders";
-import { mayWrite, removeFolder, setFolder } from "./runner";
+import { keptJournal } from "./kept_journal";
+import { type CommandResult, type FolderChoice, mayWrite, removeFolder, setFolder } from "./runner";
 
 const inMemory = sessionState(() => ({
     /** The files of each home, by its path. */
@@ -22,18 +22,51 @@ const inMemory = sessionState(() => ({
 let homesMade = 0;
 
 /**
+ * The journal cache, which is encrypted and is no evidence about a keeper (journal/cache.h), and
+ * the names of the entries that must or need not be read again.
+ */
+const CACHE_FILE = /^productions\/[^/]+\/seen\/(read-\w+|parts-[\w-]+|(doubted|passed)\.age)$/;
+
+/** The key folder as one command gets it. */
+interface JobHome {
+    path: string;
+    release?: (end: CommandResult) => void;
+}
+
+/** Each command gets a new copy. Only the journal cache passes from one copy to the next. */
+function copyOfHome(source: FolderChoice): JobHome {
+    const name = ".key-" + ++homesMade, top = `/media/${name}/`;
+    const cache = keptJournal.cacheFiles, added = new Map(cache);
+    const release = ({ kept, removed }: CommandResult) => {
+        removeFolder(name);
+        const changed = [...removed, ...Object.keys(kept)].filter((path) => path.startsWith(top))
+            .map((path) => path.slice(top.length)).filter((path) => CACHE_FILE.test(path));
+        if (changed.length === 0)
+            return;
+        cache.clear(); // Commands that ran at the same time have cached the same entries.
+        added.forEach((bytes, path) => cache.set(path, bytes));
+        for (const path of changed)
+            if (kept[top + path])
+                cache.set(path, kept[top + path]);
+            else
+                cache.delete(path);
+    };
+    setFolder(name, { ...source, inMemory: true, added });
+    return { path: "/media/" + name, release };
+}
+
+/**
  * Commands keep notes in their home, even when they only read. A job that can do without those
  * notes gets a copy, unless the disk may be written.
  */
-export function homeFor(path: string, reads: boolean): {path: string, release: () => void} {
+export function homeFor(path: string, reads: boolean): JobHome {
     const isIt = (one: { path: string }) => one.path === path;
     const disk = folders().find((one) => one.homes.some(isIt));
     const home = disk?.homes.find(isIt);
-    if (!reads || !disk || !home || (disk.writable && mayWrite()))
-        return { path, release: () => {} };
-    const name = ".key-" + ++homesMade;
-    setFolder(name, { ...home.tree.source(), inMemory: true });
-    return { path: bytesOf("/media/" + name), release: () => removeFolder(name) };
+    if (reads && disk && home && !(disk.writable && mayWrite()))
+        return copyOfHome(home.tree.source());
+    keptJournal.cacheFiles = new Map(); // This command may write newer files.
+    return { path };
 }
 
 /** Its files never become Blobs, which a browser may write to its profile. */

@@ -12,6 +12,17 @@ export type Job = {is: string[], words?: string[]};
 
 export const jobTable = new Map<string, Job>();
 
+/** The only jobs that may use a kept listing. They show footage, and decide nothing. */
+const FOOTAGE_VIEWS = ["rolls", "browse", "fetch-clip", "try-proxies", "try-cut"];
+
+/** These may too, but only for the overview in People. Other screens choose recipients by them. */
+const TEAM_VIEWS = ["mail-state", "unlock", "motions", "people", "kits"];
+
+/** Every other job lists the keepers again: also each new one, until it is added here. */
+export function mayUseKeptListings(job: string, fields: Record<string, unknown>) {
+    return FOOTAGE_VIEWS.includes(job) || (TEAM_VIEWS.includes(job) && !!fields.overview);
+}
+
 /** Adds jobs, or flags to known ones. */
 export function addJobs(jobs: Record<string, Job>) {
     for (const [name, job] of Object.entries(jobs)) {

@@ -8,7 +8,9 @@ import { answerOf } from "../ui/core/jobs";
 import { poll } from "../ui/core/poll";
 import { type Run, world } from "../ui/core/world";
 import { homeFor, keepMemoryHome, memoryHomeFiles, memoryOwners } from "./homes";
-import { type Job, jobTable } from "./job_table";
+import { type Job, jobTable, mayUseKeptListings } from "./job_table";
+import { dropListings } from "./kept_journal";
+import { closeKey, type OpenKey, openKeyAt, openKeyState } from "./open_key";
 import { isPractice } from "./practice/mode";
 import { type CommandResult, startCommand } from "./runner";
 
@@ -137,6 +139,20 @@ function noteEnd(one: AppRun, end: CommandResult) {
     noteChange();
 }
 
+/** The key whose passphrase begins `input`. A checklist's key folder may hold no key yet. */
+function keyOfJob(asked: RouteRequest, input: string) {
+    const path = asked.kit || asked.home || asked.setup || asked.stick;
+    return path ? openKeyAt(atob(path), input.split("\n", 1)[0]) : undefined;
+}
+
+/** After a failure or a gap in the journal, a new attempt must not depend on what was kept. */
+function dropIfDoubtful(one: AppRun, end: CommandResult, key?: OpenKey) {
+    if (one.is.includes("UNLOCKS") && end.exit !== 0)
+        closeKey(key);
+    if ((end.exit !== 0 && !one.stopped) || end.stderr.includes("journal-incomplete"))
+        dropListings();
+}
+
 function startRun(asked: RouteRequest, input: string) {
     if (asked.session !== jobs.session)
         return 410;
@@ -145,6 +161,7 @@ function startRun(asked: RouteRequest, input: string) {
         return 400;
     const key = atob(asked.kit || asked.home || "");
     const { upload: uploads = [], ...fields } = asked;
+    const openKey = keyOfJob(asked, input);
     const home = asked.home ? homeFor(key, job.is.includes("READS")) : undefined;
     if (home)
         fields.home = btoa(home.path);
@@ -164,13 +181,15 @@ function startRun(asked: RouteRequest, input: string) {
         ended_s: 0, progress: "", warnings: [], warnings_omitted: 0, steps: [],
     };
     one.command = startCommand({
-        args: argumentsOf(job, fields), input, files,
+        args: argumentsOf(job, fields), input, files, scrypt: openKey?.scrypt,
+        mayUseKeptListings: mayUseKeptListings(asked.errand, fields),
         interactive: job.is.includes("GUIDED") || job.is.includes("STREAM"),
         onLine: (line, stream) => stream === "stderr" ? noteLine(one, line) : one.onReply?.(),
         onState: (state) => Object.assign(one, { state }) && noteChange(),
     });
     one.done = one.command.done.then((end: CommandResult) => {
-        home?.release();
+        home?.release?.(end);
+        dropIfDoubtful(one, end, openKey);
         return noteEnd(one, end);
     });
     jobs.runs.set(one.run, one);
@@ -286,6 +305,7 @@ function endSession() {
             one.command?.stop();
             jobs.runs.delete(one.run);
         }
+    closeKey(openKeyState().key);
     jobs.session++;
     jobs.warnings = [];
     return 200;

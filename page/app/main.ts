@@ -22,10 +22,13 @@ import { clipLimits, footageHost } from "./footage";
 import {
     browserProblem, guard, guardWork, stayAwake, waitForOtherTab, warnOfClosing,
 } from "./guard";
+import { jobTable, mayUseKeptListings } from "./job_table";
 import { isWorking, outputOf, post, upload } from "./jobs";
 import { keepersHost } from "./keepers";
+import { dropListings, keptJournal, watchListedDisks } from "./kept_journal";
 import { askKey } from "./key_screens";
 import { allowWriting, onlineBanner } from "./offline";
+import { openKeyState } from "./open_key";
 import { parcelsHost } from "./parcels";
 import { peopleHost } from "./people";
 import { teamHost } from "./people_team";
@@ -48,6 +51,7 @@ const appHost: Host = {
     chooseKey: askKey,
     chooseKeepers: askKeepers,
     allowWriting: () => allowWriting(),
+    dropListings,
     backup: backupHost,
     footage: footageHost,
     keepers: keepersHost,
@@ -71,6 +75,7 @@ function listen() {
     window.addEventListener("beforeunload", warnOfClosing);
     setInterval(() => {
         guardWork(false);
+        watchListedDisks();
         if (isWorking("SHARED"))
             poll();
     }, TICK_MS);
@@ -97,7 +102,7 @@ Object.assign(globalThis, {
     answerText, messageList, problemOf,
     host: appHost, part, poll, world,
     confirmSafeBrowsingOff, engine, mayWrite, removeFolder, setFolder, startCommand, unpacked,
-    addFolder, clipLimits, stayAwake,
+    addFolder, clipLimits, jobTable, keptJournal, mayUseKeptListings, openKeyState, stayAwake,
     guard, guardWork, keeperPresent, save, warnOfClosing,
 });
 

@@ -5,9 +5,11 @@
 
 import { type Ending, type Handlers, type InputFiles, type ToPage } from "./engine/messages";
 import { type Chosen } from "./engine/volume";
+import { CommandListings, dropKeptJournal } from "./kept_journal";
 import { answerSimulatedCall } from "./practice/disks";
 import { simulatedSource } from "./practice/handles";
 import { isPractice } from "./practice/mode";
+import { type ScryptResults } from "./scrypt_results";
 
 /** A folder or file that the user chose. */
 export interface FolderChoice {
@@ -27,6 +29,8 @@ export interface FolderChoice {
     closed?: string[];
     /** each command changes only its own copy */
     inMemory?: boolean;
+    /** more files for that copy, by their paths below its top */
+    added?: Map<string, Uint8Array>;
 }
 
 export interface CommandResult extends Ending {
@@ -42,6 +46,10 @@ interface CommandRequest {
     /** Standard input stays open, for write(). */
     interactive?: boolean;
     files?: InputFiles;
+    /** Without it, the command computes every scrypt itself. */
+    scrypt?: ScryptResults;
+    /** It may get the keepers' listings from kept_journal.ts. */
+    mayUseKeptListings?: boolean;
     onLine?: (line: string, stream: string) => unknown;
     /** "online": it waits until it may write. "checking": the browser reads a large file again. */
     onState?: (state: string) => unknown;
@@ -53,7 +61,8 @@ type ListedFolder = Map<string, Listed>;
 const STDERR_KEPT = 1 << 20;
 
 export const engine = {
-    folders: new Map<string, { chosen: Chosen, list: ListedFolder | null }>(),
+    folders: new Map<string,
+        { chosen: Chosen, list: ListedFolder | null, added: FolderChoice["added"] }>(),
     choices: 0,
     /** by the first name below /media */
     devices: new Map<string, number>(),
@@ -163,13 +172,19 @@ export function setFolder(name: string, choice: FolderChoice) {
     const list = choice.files ? listOf(choice, choice.files) : null;
     const source = isPractice ? simulatedSource(choice)
         : { handle: list ? undefined : choice.handle, file: choice.file };
+    if (!choice.inMemory)
+        dropKeptJournal();
     engine.devices.set(disk, device);
-    engine.folders.set(name, { list, chosen: { name, id: ++engine.choices, device,
-        inMemory: !!choice.inMemory, listed: list !== null, ...source } });
+    const { added } = choice;
+    engine.folders.set(name, { list, added, chosen: { name, id: ++engine.choices, device,
+        inMemory: !!choice.inMemory, listed: list !== null, ...source,
+        added: added && new Map([...added].map(([path, bytes]) => [path, bytes.length])) } });
     announceFolders();
 }
 
 export function removeFolder(name: string) {
+    if (!engine.folders.get(name)?.chosen.inMemory)
+        dropKeptJournal();
     engine.folders.delete(name);
     announceFolders();
 }
@@ -223,7 +238,7 @@ class CommandLocks {
 }
 
 /** Computes a request of engine/scrypt.c. Returns nothing if the worker fails. */
-async function runScrypt({ request }: ToPage["scrypt"]) {
+async function runScrypt(request: Uint8Array) {
     const { module, script } = await (engine.loaded ??= loadEngine());
     const worker = new Worker(script);
     return new Promise<Uint8Array | undefined>((resolve) => {
@@ -233,7 +248,7 @@ async function runScrypt({ request }: ToPage["scrypt"]) {
     }).finally(() => worker.terminate());
 }
 
-/** Bytes are moved, so that no key stays in the page. */
+/** Bytes are moved, so that no copy of a key stays in the page. */
 async function sendAnswer(worker: Worker, question: number, pending: unknown) {
     const answer = await pending;
     worker.postMessage({ type: "answer", question, answer },
@@ -247,7 +262,7 @@ export function startCommand(request: CommandRequest) {
         stdout: new CommandOutput((line) => onLine?.(line, "stdout"), Infinity),
         stderr: new CommandOutput((line) => onLine?.(line, "stderr"), STDERR_KEPT),
     };
-    const locks = new CommandLocks();
+    const locks = new CommandLocks(), listings = new CommandListings(!!request.mayUseKeptListings);
     let resolve: (result: CommandResult) => void = () => {};
     const done: Promise<CommandResult> = new Promise((given) => { resolve = given; });
     let stopped = false;
@@ -256,6 +271,7 @@ export function startCommand(request: CommandRequest) {
         engine.commands.delete(send);
         started.then((worker) => worker.terminate(), () => {});
         [...locks.held.keys()].forEach((path) => locks.release(path));
+        listings.end();
         resolve({ exit, kept, removed, crash, stdout: output.stdout.text,
             stderr: output.stderr.text });
     }
@@ -280,7 +296,14 @@ export function startCommand(request: CommandRequest) {
             return found === "missing" ? found : "unreadable";
         },
         simulated: answerSimulatedCall,
-        end, scrypt: runScrypt,
+        readAdded: ({ folder, path, at, count }) =>
+            engine.folders.get(folder)?.added?.get(path)?.slice(at, at + count),
+        keptListing: (question) => listings.find(question),
+        newListing: (made) => listings.keep(made),
+        changesKeeper: () => listings.noteChange(),
+        scrypt: (asked) =>
+            request.scrypt?.get(asked.request, runScrypt) ?? runScrypt(asked.request),
+        end,
     };
 
     engine.loaded = engine.loaded || loadEngine();

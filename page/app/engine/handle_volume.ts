@@ -6,7 +6,7 @@
 
 import { DiskFile } from "./disk_file";
 import { ERRNO, fail, isNamed } from "./errors";
-import { type OpenMode } from "./volume";
+import { type OpenFile, type OpenMode } from "./volume";
 import { writeGate } from "./write_gate";
 
 const FOLDER_HANDLES_MAX = 2000;
@@ -89,7 +89,7 @@ export class HandleVolume {
             yield { name: name || "\ufffd", folder: handle.kind === "directory" };
     }
 
-    async open(names: string[], how: OpenMode) {
+    async open(names: string[], how: OpenMode): Promise<OpenFile | null> {
         let found = await this.find(names);
         const isNew = found === "missing", key = names.join("/");
         if (!isNew && how.exclusive)

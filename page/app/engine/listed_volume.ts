@@ -8,6 +8,9 @@ import { ERRNO, errnoOf, fail } from "./errors";
 import { readBlob } from "./memory_volume";
 import { type PageAnswers } from "./messages";
 import { askPage } from "./page_link";
+import { isEntryFolder } from "./volume";
+
+const PROBED_FILES = 8;
 
 /** @implements {OpenFile} */
 class ListedFile {
@@ -80,13 +83,34 @@ export class ListedVolume {
         return file?.stat() ?? { folder: true, size: 0, modified: 0, closed };
     }
 
-    async* list(names: string[]) {
+    async* list(names: string[]): AsyncGenerator<{ name: string, folder: boolean }, void> {
         const entries: [string, boolean][] | string = await askPage("list", { folder: this.name,
             names });
         if (typeof entries === "string")
             fail(entries === "missing" ? ERRNO.ENOENT : ERRNO.EIO);
+        if (isEntryFolder(["", this.name, ...names].join("/")))
+            await this.failIfUnplugged(names, entries);
         for (const [name, folder] of entries)
             yield { name, folder };
+    }
+
+    /**
+     * The list outlasts its disk, and a command that has cached a keeper's entries reads none. So
+     * this reads from a few of them.
+     */
+    private async failIfUnplugged(top: string[], subfolders: [string, boolean][]) {
+        let missing = 0;
+        for (const [name] of subfolders.filter(([, folder]) => folder).slice(0, PROBED_FILES)) {
+            const first = (await this.list([...top, name]).next()).value?.name ?? "";
+            const file = await askPage("find", { folder: this.name, names: [...top, name, first] });
+            if (typeof file === "string")
+                return;
+            if (await readBlob(file, 0, 1).then((bytes) => bytes.length > 0, () => false))
+                return;
+            missing++;
+        }
+        if (missing > 0)
+            fail(ERRNO.ENODEV);
     }
 
     async makeFolder() { fail(ERRNO.EROFS); }

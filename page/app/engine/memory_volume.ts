@@ -18,6 +18,13 @@ export async function readBlob(blob: Blob, at: number, count: number) {
     return new Uint8Array(await blob.slice(at, at + count).arrayBuffer());
 }
 
+/** Content that is not in the worker. */
+type FileSource = Blob | { size: number, read(at: number, count: number): Promise<Uint8Array> };
+
+function readSource(source: FileSource, at: number, count: number) {
+    return source instanceof Blob ? readBlob(source, at, count) : source.read(at, count);
+}
+
 /** The content of a file, in chunks, so that a large one is never copied as it grows. */
 export class Bytes {
     chunks: Uint8Array[] = [];
@@ -82,7 +89,7 @@ export class MemoryFile {
     named = true;
 
     /** @param source is read in place until the file is changed */
-    constructor(public source: Blob | null = null) {
+    constructor(public source: FileSource | null = null) {
         this.modified = source instanceof File ? source.lastModified : Date.now();
     }
 
@@ -91,14 +98,15 @@ export class MemoryFile {
     }
 
     async read(at: number, count: number) {
-        return this.source ? readBlob(this.source, at, count) : this.bytes.view(at, count).slice();
+        return this.source ? readSource(this.source, at, count)
+            : this.bytes.view(at, count).slice();
     }
 
     /** @param keep how much of the content is still needed */
     async beginChange(keep: number = Infinity) {
         const source = this.source;
         if (source) {
-            const content = await readBlob(source, 0, Math.min(keep, source.size));
+            const content = await readSource(source, 0, Math.min(keep, source.size));
             if (this.source)
                 this.bytes.write(0, content);
             this.source = null;

@@ -2,7 +2,7 @@
 //
 // The messages between the page (runner.ts) and a worker.
 
-import { type Chosen, type SimulatedCalls } from "./volume";
+import { type Chosen, type EntryListing, type SimulatedCalls } from "./volume";
 
 /** By absolute path outside /media. A path that ends with "/" is a folder. */
 export type InputFiles = Record<string, Blob | string | Uint8Array>;
@@ -38,6 +38,11 @@ export interface ToPage {
     list: { folder: string, names: string[] };
     simulated: { call: keyof SimulatedCalls, values: unknown[] };
     scrypt: { request: Uint8Array };
+    readAdded: { folder: string, path: string, at: number, count: number };
+    keptListing: { folder: string };
+    /** `generation` is from the answer to keptListing. `listing` is absent after an error. */
+    newListing: { folder: string, generation: number, listing?: EntryListing };
+    changesKeeper: object;
     end: Partial<Ending>;
 }
 
@@ -45,6 +50,8 @@ export interface ToPage {
 export interface PageAnswers {
     lock: boolean;
     scrypt: Uint8Array | undefined;
+    readAdded: Uint8Array | undefined;
+    keptListing: { kept?: EntryListing, generation: number };
     simulated: { errno?: number, result?: unknown };
     find: File | "folder" | "missing" | "unreadable" | "closed";
     list: [name: string, folder: boolean][] | "missing" | "unreadable";

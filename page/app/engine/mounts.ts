@@ -3,14 +3,23 @@
 // The tree of files that the command sees. Each chosen folder is mounted below /media, and appears
 // in /proc/self/mountinfo, where the command looks for keepers. All other paths are in memory.
 
+import { CACHE_FILE, cacheFile } from "./cache_file";
 import { ERRNO, fail } from "./errors";
 import { HandleVolume } from "./handle_volume";
+import { KeeperVolume } from "./keeper_volume";
 import { ListedVolume } from "./listed_volume";
 import { MemoryFile, MemoryVolume } from "./memory_volume";
+import { askPage } from "./page_link";
 import { simulatedVolume } from "./simulated_volume";
 import { type Chosen, type Volume } from "./volume";
 
 const MEMORY_DEVICE = 1, MEDIA_DEVICE = 2; // runner.ts numbers the chosen folders from 3
+
+function copyOfFile(path: string[], file: File) {
+    const copy = new MemoryFile(file);
+    return CACHE_FILE.test("/" + path.join("/"))
+        ? new MemoryFile({ size: file.size, read: cacheFile(copy).read }) : copy;
+}
 
 async function copyToMemory(from: HandleVolume | ListedVolume, to: MemoryVolume, names: string[]) {
     for await (const { name, folder } of from.list(names)) {
@@ -24,19 +33,26 @@ async function copyToMemory(from: HandleVolume | ListedVolume, to: MemoryVolume,
         if (found === null || found === "folder")
             fail(ERRNO.EISDIR);
         if (found !== "missing") // another command may have removed it meanwhile
-            to.place(path, new MemoryFile("file" in found ? found.file : await found.getFile()));
+            to.place(path, copyOfFile(path, "file" in found ? found.file : await found.getFile()));
     }
+}
+
+/** It stays in the page, because it may be large, and most commands read little of it. */
+function addedFile(folder: string, path: string, size: number) {
+    return new MemoryFile({ size, read: async (at, count) =>
+        await askPage("readAdded", { folder, path, at, count }) ?? fail(ERRNO.EIO) });
 }
 
 async function volumeOf(chosen: Chosen): Promise<Volume> {
     if (chosen.simulated)
         return simulatedVolume(chosen.simulated);
-    const volume = chosen.handle?.kind === "directory" ? new HandleVolume(chosen.handle)
-        : new ListedVolume(chosen.name);
+    const handle = chosen.handle?.kind === "directory" ? chosen.handle : undefined;
     if (!chosen.inMemory)
-        return volume;
+        return handle ? new KeeperVolume(handle, chosen) : new ListedVolume(chosen.name);
     const copy = new MemoryVolume();
-    await copyToMemory(volume, copy, []);
+    await copyToMemory(handle ? new HandleVolume(handle) : new ListedVolume(chosen.name), copy, []);
+    chosen.added?.forEach((size, path) =>
+        copy.place(path.split("/"), addedFile(chosen.name, path, size)));
     return copy;
 }
 

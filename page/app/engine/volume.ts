@@ -47,12 +47,34 @@ export interface Chosen {
     id: number;
     device: number;
     inMemory: boolean;
+    /** With `inMemory`: the sizes of more files for the copy, by path. runner.ts has them. */
+    added?: Map<string, number>;
     /** runner.ts has its list of files */
     listed: boolean;
     handle?: FileOrFolderHandle;
     file?: Blob;
     /** in practice, its path among the simulated disks */
     simulated?: string[];
+}
+
+/** A keeper's folder s/, with the length and time of each file in its subfolders. */
+export interface EntryListing {
+    folders: { name: string, files: string[], sizes: number[], times: number[] }[];
+    /** the files beside the subfolders */
+    otherFiles: string[];
+    /** One of the files. It shows whether the disk is still there. */
+    sample: { handle: FileSystemFileHandle, modified: number };
+}
+
+/** A key folder's spool has the layout of a keeper, but is not one. */
+const SPOOL = /\/(productions|kits)\/[^/]+\/spool\//;
+
+export function isEntryFolder(path: string) {
+    return path.endsWith("/s") && isInKeeper(path + "/");
+}
+
+export function isInKeeper(path: string) {
+    return /\/[0-9a-f]{32}\/[fst]\//.test(path) && !SPOOL.test(path);
 }
 
 /** What a simulated volume asks the page. `names` begins with the disk; open() gives `file`. */

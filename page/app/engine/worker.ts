@@ -79,6 +79,9 @@ function placeFiles(files: InputFiles) {
 /** @param given the paths of the input files */
 async function finish(exit: number, given: string[]) {
     const files = await mounts.filesInMemory();
+    for (const { chosen, volume } of mounts.folders.values())
+        if (volume && chosen.added)
+            given.push(...[...chosen.added.keys()].map((path) => `/media/${chosen.name}/${path}`));
     const kept = [...files].filter(([, file]) => file.changed)
         .map(([path, file]) => ([path, file.bytes.take()] as [string, Uint8Array]));
     tellPage("end", {

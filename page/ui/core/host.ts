@@ -37,6 +37,8 @@ export interface Host {
     chooseKeepers(always?: boolean): Promise<true | Back>;
     /** The app waits until it is offline, and may write to the keepers and keys. */
     allowWriting(): Promise<true | Back>;
+    /** Makes the next job list the keepers again. The window always does, and lacks this. */
+    dropListings?(): void;
 
     backup: BackupHost;
 

@@ -111,6 +111,7 @@ function libraryHead(library: Library) {
     make("input", { id: "search", type: "search", placeholder: label, "aria-label": label,
         value: library.query, maxlength: 200, autocomplete: "off", spellcheck: "false",
         oninput: () => narrowTo(library, "", typed("search")) }),
+    host.dropListings && button("refresh", _("Refresh"), library.reload, "link"),
     rolls.some((roll) => roll.readable) && button("save-for-editing",
         [icon("save"), _("Save for editing")], () => library.aside(() => saveForEditing(key))));
 }
@@ -220,7 +221,10 @@ export async function showFootage(key: Key, scope = "", resumed?: string) {
     const library: Library = {
         key, rolls, locked, scope: first ? scope : "", query: "", roll: first?.roll ?? rolls[0],
         warnings: warningsOf(list), clipsPlayed: 0,
-        reload: () => go(showFootage, key, library.scope, library.playing?.clip.path),
+        reload() {
+            host.dropListings?.();
+            go(showFootage, key, library.scope, library.playing?.clip.path);
+        },
         async aside(screens) {
             const position = scrollY;
             const { plugs } = world;

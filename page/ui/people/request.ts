@@ -7,7 +7,7 @@ import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { actions, back, button, field, form, submit, typed } from "../core/controls";
 import { host } from "../core/host";
-import { run } from "../core/jobs";
+import { type JobFields, run } from "../core/jobs";
 import { type Key, type Locker } from "../core/keys";
 import { big, heading, pill, sixNumbers, warning, wrong } from "../core/parts";
 import { pathOf } from "../core/paths";
@@ -23,9 +23,9 @@ import {
 } from "./parts";
 
 /** Also updates the key, because the other places use its lockers. */
-export async function readLockers(key: Key): Promise<Locker[]> {
+export async function readLockers(key: Key, fields: JobFields = {}): Promise<Locker[]> {
     moment();
-    const { lockers = key.lockers } = await run("unlock", {}, key);
+    const { lockers = key.lockers } = await run("unlock", fields, key);
     return Object.assign(key, { lockers }).lockers;
 }
 

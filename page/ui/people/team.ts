@@ -29,7 +29,7 @@ import { roster } from "./roster";
 import { oldKitsWarning } from "./seizure";
 import { replaceAdministrator, replaceTrustee } from "./team_changes";
 import {
-    hasKeeper, isAdministrator, loadTeam, type StartTask, type Team, type TeamTask,
+    hasKeeper, isAdministrator, loadTeam, OVERVIEW, type StartTask, type Team, type TeamTask,
 } from "./team_state";
 import { isRequestDue, mailPanels, type WaitingItem, waitingItems } from "./waiting";
 
@@ -38,10 +38,11 @@ function worksAlone({ state, people }: Team) {
 }
 
 function peopleHead(team: Team, start: StartTask) {
-    const { role } = team.state;
+    const { role } = team.state, { dropListings } = host;
     return pageHead(_("People"), facts(named(team.key.name),
         role === "trustee" ? _("You are a trustee")
             : role === "maker" ? _("You are the administrator") : _("You are a member")),
+    dropListings && button("refresh", _("Refresh"), () => start(dropListings), "link"),
     isAdministrator(team) &&
         button("invite", [icon("plus"), _("Invite somebody")], () => start(invitePerson)));
 }
@@ -112,7 +113,7 @@ async function askTask(team: Team) {
 /** People, even if the key has an unfinished checklist. */
 export async function showTeam(key: Key) {
     for (;;) {
-        const team = await loadTeam(key);
+        const team = await loadTeam(key, OVERVIEW);
         await (await askTask(team))(team);
     }
 }

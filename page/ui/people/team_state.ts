@@ -6,7 +6,7 @@ import { _ } from "../../common/language";
 import { type Answer, type AnswerOf } from "../core/answers";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
-import { run } from "../core/jobs";
+import { type JobFields, run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { failedWith } from "../core/messages";
 import { big, heading } from "../core/parts";
@@ -56,9 +56,12 @@ export function mayTakeOffice({ state, motions, people }: Team) {
         people.filter((one) => one.role === "maker" && !one.revoked).length > 1;
 }
 
-async function withHolders(team: Team): Promise<Team> {
+/** For the jobs of a screen that only shows the team. The app may then use its kept listings. */
+export const OVERVIEW: JobFields = { overview: 1 };
+
+async function withHolders(team: Team, fields: JobFields): Promise<Team> {
     const { key, state } = team;
-    const persons = await run("people", {}, key), crews = await run("kits", {}, key);
+    const persons = await run("people", fields, key), crews = await run("kits", fields, key);
     const { people = [] } = persons, { kits = [] } = crews;
     // `status` is slow, and a kit can be old only if a locker was replaced.
     const status = kits.length > 0 && key.lockers.some((one) => one.replaced_by)
@@ -70,24 +73,24 @@ async function withHolders(team: Team): Promise<Team> {
 }
 
 /** @returns the team, or the answer that failed */
-async function readTeam(key: Key): Promise<Team | Answer> {
+async function readTeam(key: Key, fields: JobFields): Promise<Team | Answer> {
     moment();
-    const state = await run("mail-state", {}, key);
+    const state = await run("mail-state", fields, key);
     if (state.exit !== 0)
         return state;
     const team: Team =
         { key, state, requests: [], texts: [], motions: [], people: [], kits: [], oldKits: {} };
     if (state.role !== "trustee")
-        await readLockers(key);
+        await readLockers(key, fields);
     if (!hasKeeper(team) && state.source !== "mail")
         return team;
     const journal: AnswerOf<"requests"> = state.quorum === 0 ? { ...state, requests: [] }
-        : await run(state.role === "trustee" ? "requests" : "motions", {}, key);
+        : await run(state.role === "trustee" ? "requests" : "motions", fields, key);
     if (journal.exit !== 0)
         return journal;
     const { requests = [], texts = [], orders: motions = [] } = journal;
     Object.assign(team, { journal, requests, texts, motions });
-    return hasKeeper(team) ? withHolders(team) : team;
+    return hasKeeper(team) ? withHolders(team, fields) : team;
 }
 
 /** A key in memory would lose the answers and new lockers that wait in it. */
@@ -106,15 +109,15 @@ function unreadableView(answer: Answer, done: (connect: boolean) => void) {
 }
 
 /** Reads the team, and offers a remedy for each failure until that succeeds. */
-export async function loadTeam(key: Key): Promise<Team> {
+export async function loadTeam(key: Key, fields: JobFields = {}): Promise<Team> {
     while (key.memory)
         await askForStick();
     if (await host.allowWriting() === BACK) {
         await tell("people-needs-writing", () => [heading(_("People")),
             big(_("This screen writes to your key and the keepers. Allow that first."))]);
-        return loadTeam(key);
+        return loadTeam(key, fields);
     }
-    const read = await readTeam(key);
+    const read = await readTeam(key, fields);
     if (!("exit" in read))
         return read;
     const repaired = failedWith(read, "mail-bad-copy") && await forgetJournalFile(key);
@@ -122,5 +125,5 @@ export async function loadTeam(key: Key): Promise<Team> {
     if (!repaired && await question<boolean>("people-unreadable", (done) =>
         [world.plugs !== plugs && done(false), unreadableView(read, done)]))
         await host.people.chooseKeepers(true);
-    return loadTeam(key);
+    return loadTeam(key, fields);
 }

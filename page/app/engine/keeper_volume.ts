@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// A folder on a disk that may hold keepers. Every command lists each keeper's entries (s/), and
+// asks for the length of each. This volume collects that listing in one pass and gives it to the
+// page, which may return it to a later command (kept_journal.ts). All other calls go to the disk.
+
+import { CACHE_FILE, cacheFile } from "./cache_file";
+import { ERRNO, errnoOf, fail } from "./errors";
+import { HandleVolume } from "./handle_volume";
+import { askPage, tellPage } from "./page_link";
+import { type Chosen, type EntryListing, isEntryFolder, isInKeeper, type OpenMode } from "./volume";
+
+const FOLDERS_AT_ONCE = 4;
+const NAMES_MAX = 200000; // A longer listing is not collected, so that a flood cannot fill memory.
+
+type ListedFolder = EntryListing["folders"][number];
+
+interface Totals { names: number, sample?: EntryListing["sample"] }
+
+/** Throws if anything in the folder is unusual. */
+async function readSubfolder(folder: FileSystemDirectoryHandle, totals: Totals) {
+    const handles: FileSystemFileHandle[] = [];
+    for await (const handle of folder.values())
+        handles.push(handle.kind === "file" && ++totals.names <= NAMES_MAX ? handle
+            : fail(ERRNO.ENOTSUP));
+    const files = await Promise.all(handles.map((handle) => handle.getFile()));
+    if (files.length > 0)
+        Object.assign(totals, { sample: { handle: handles[0], modified: files[0].lastModified } });
+    return { name: folder.name, files: handles.map(({ name }) => name),
+        sizes: files.map((file) => file.size), times: files.map((file) => file.lastModified) };
+}
+
+/** Throws if the listing is empty or incomplete. */
+async function readListing(top: FileSystemDirectoryHandle): Promise<EntryListing> {
+    const subfolders: FileSystemDirectoryHandle[] = [], otherFiles: string[] = [];
+    const folders: ListedFolder[] = [], totals: Totals = { names: 0 };
+    for await (const handle of top.values())
+        if (++totals.names > NAMES_MAX)
+            fail(ERRNO.ENOTSUP);
+        else if (handle.kind === "directory")
+            subfolders.push(handle);
+        else
+            otherFiles.push(handle.name || "\ufffd");
+    await Promise.all(Array.from({ length: FOLDERS_AT_ONCE }, async () => {
+        for (let next = subfolders.pop(); next; next = subfolders.pop())
+            folders.push(await readSubfolder(next, totals));
+    }));
+    return { folders, otherFiles, sample: totals.sample ?? fail(ERRNO.ENOENT) };
+}
+
+/** @implements {Volume} */
+export class KeeperVolume extends HandleVolume {
+    /** What the command has not yet taken of its listings, by path. Nothing is served twice. */
+    private readonly unlisted = new Map<string, ListedFolder>();
+    private readonly unexamined = new Map<string, { size: number, modified: number }>();
+    private usedKeptListing = false;
+    private hasChanged = false;
+
+    constructor(top: FileSystemDirectoryHandle, private readonly chosen: Chosen) {
+        super(top);
+    }
+
+    private pathOf(names: string[]) {
+        return ["", this.chosen.name, ...names].join("/");
+    }
+
+    /** Returns nothing if the command must list the folder itself, and meet any error there. */
+    private async listingOf(names: string[]) {
+        const folder = this.pathOf(names);
+        const { kept, generation } = await askPage("keptListing", { folder });
+        this.usedKeptListing ||= kept !== undefined;
+        if (kept)
+            return kept;
+        const listing = await this.folder(names).then(readListing)
+            .catch((error) => void errnoOf(error));
+        tellPage("newListing", { folder, generation, listing });
+        return listing;
+    }
+
+    async* list(names: string[]) {
+        const key = names.join("/"), listed = this.unlisted.get(key);
+        const listing = isEntryFolder(this.pathOf(names)) && await this.listingOf(names);
+        if (listing) {
+            for (const folder of listing.folders) {
+                this.unlisted.set(key + "/" + folder.name, folder);
+                yield { name: folder.name, folder: true };
+            }
+            yield* listing.otherFiles.map((name) => ({ name, folder: false }));
+        } else if (listed) {
+            this.unlisted.delete(key);
+            for (const [i, name] of listed.files.entries()) {
+                this.unexamined.set(key + "/" + name,
+                    { size: listed.sizes[i], modified: listed.times[i] });
+                yield { name, folder: false };
+            }
+        } else
+            yield* super.list(names);
+    }
+
+    async stat(names: string[]) {
+        const key = names.join("/"), file = this.unexamined.get(key);
+        if (this.unlisted.has(key))
+            return { folder: true, size: 0, modified: 0 };
+        return file && this.unexamined.delete(key) ? { folder: false, ...file } : super.stat(names);
+    }
+
+    /** A command that has used a kept listing must not change the keeper on that basis. */
+    private beginChange(names: string[]) {
+        if (!isInKeeper(this.pathOf(names)))
+            return;
+        if (this.usedKeptListing)
+            fail(ERRNO.EROFS);
+        this.unlisted.clear();
+        this.unexamined.clear();
+        if (!this.hasChanged)
+            tellPage("changesKeeper", {});
+        this.hasChanged = true;
+    }
+
+    async open(names: string[], how: OpenMode) {
+        const changes = how.create || how.write;
+        if (changes)
+            this.beginChange(names);
+        const file = await super.open(names, how);
+        return file && !changes && CACHE_FILE.test(this.pathOf(names)) ? cacheFile(file) : file;
+    }
+
+    async rename(from: string[], to: string[], replace: boolean) {
+        this.beginChange(to);
+        return super.rename(from, to, replace);
+    }
+
+    async remove(names: string[], folder: boolean) {
+        this.beginChange(names);
+        return super.remove(names, folder);
+    }
+}

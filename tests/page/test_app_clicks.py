@@ -1,0 +1,263 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What app.html keeps between commands, and when it drops that: scrypt's results, the keepers'
+listings and the journal cache. The cases count calls, and never measure time. Prints TAP.
+
+usage: test_app_clicks.py [CASE...]     with SAFELIGHT and SL_SOURCE
+"""
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
+from typing import Any, Iterator
+
+import app
+from app_counts import Counts, start_counting, take_counts
+from app_film import Production, show_footage
+from app_screens import AppUser, run_cases
+
+RUN_JOB = """async (errand, values, kit, passphrase) => {
+    const fields = {...world.keys.find((key) => key.kit === kit).paths, ...values};
+    Object.keys(fields).forEach((name) => { fields[name] = btoa(fields[name]); });
+    const begun = await host.post("/run", {...fields, errand, session: world.session},
+        passphrase + "\\n");
+    return JSON.parse((await host.post("/answer", JSON.parse(begun.text))).text);
+}"""
+# Holds on to the page's own arrays, to see later whether they were overwritten.
+HOLD_SECRETS = """Promise.all(openKeyState().key.scrypt.computations.flatMap((one) =>
+    [one.request, one.result])).then((all) => (window.testSecrets = all).length)"""
+SECRETS_REMAIN = "testSecrets.some((bytes) => bytes.some(Boolean))"
+KEPT = "[keptJournal.listings.size, keptJournal.cacheFiles.size]"
+TEAM_VIEWS = ["kits", "mail-state", "motions", "people", "unlock"]
+
+
+class Film(Production):
+    """Its cards are stored with a kit, so the key folder on the stick has seen none of them."""
+
+    def __init__(self, top: pathlib.Path) -> None:
+        super().__init__(top)
+        self.rolls, self.kit_stick = 0, top / "KIT"
+        self.kit_stick.mkdir()
+        for kit in "cards", "spare":
+            self.run("kit", "camera", f"--out={kit}.kit", f"--name={kit}", "--new-no-passphrase")
+        self.run("kit", "camera", "--out=KIT/set.kit", "--name=set",
+                 "--new-passphrase-file=passphrase")
+        self.add_roll()
+
+    def add_roll(self) -> None:
+        """As another computer would."""
+        self.rolls += 1
+        self.put(f"card{self.rolls}/clip.mov", os.urandom(3000))
+        self.run("offload", f"card{self.rolls}", "--kit=cards.kit", "--to=camera",
+                 f"--roll=A{self.rolls}", home=self.top / "state")
+
+
+def job_call(name: str, passphrase: str, kit: bool = False, **values: str) -> str:
+    """An expression that runs a job as a screen does."""
+    return f"({RUN_JOB})(...{json.dumps([name, values, kit, passphrase])})"
+
+
+def run_job(user: AppUser, film: Film, name: str, **values: Any) -> tuple[Any, Counts]:
+    """Its answer, and what it has cost."""
+    take_counts(user)
+    return user.run(job_call(name, film.passphrase, **values)), take_counts(user)
+
+
+def rolls_and_listings(user: AppUser, film: Film) -> tuple[int, int]:
+    """How many rolls Footage would show, and how many keepers were listed for that."""
+    answer, counts = run_job(user, film, "rolls")
+    return sum(one["type"] == "roll" for one in answer.get("entries", [])), counts.listings
+
+
+def open_film(user: AppUser, film: Film) -> None:
+    """In a new page, until Home has its status."""
+    user.again()
+    start_counting(user)
+    user.open_film(film.stick, film.disks, film.passphrase)
+    user.wait("keptJournal.listings.size === 3 && engine.commands.size === 0")
+
+
+@contextlib.contextmanager
+def unplugged(*disks: pathlib.Path) -> Iterator[None]:
+    """Meanwhile, each is beside its place."""
+    for disk in disks:
+        disk.rename(disk.with_suffix(".away"))
+    try:
+        yield
+    finally:
+        for disk in disks:
+            shutil.rmtree(disk, ignore_errors=True)
+            disk.with_suffix(".away").rename(disk)
+
+
+def one_unlock_costs_one_scrypt_until_the_lock(user: AppUser, film: Film) -> None:
+    """Also for commands that start together. Another passphrase gets nothing from it."""
+    open_film(user, film)
+    show_footage(user)
+    user.place("people")
+    user.at("people")
+    assert take_counts(user).scrypts == 1
+    assert user.run(HOLD_SECRETS) == 2 and user.run(SECRETS_REMAIN)
+    user.run("host.post('/lock', {}).then(poll)")
+    user.at("locked")
+    assert not user.run(SECRETS_REMAIN) and user.run(KEPT) == [0, 0]
+    together = ", ".join(job_call(name, film.passphrase) for name in ("unlock", "rolls", "kits"))
+    assert [one["exit"] for one in user.run(f"Promise.all([{together}])")] == [0, 0, 0]
+    assert take_counts(user).scrypts == 1
+    assert user.run(job_call("unlock", film.passphrase + "x"))["exit"] != 0
+    assert user.run("openKeyState().key") is None
+
+
+def a_kit_finds_nothing_of_a_members_key(user: AppUser, film: Film) -> None:
+    """Even with the same passphrase. The kit's own commands share one scrypt, and list nothing."""
+    open_film(user, film)
+    user.run(f"addFolder({{handle: {user.handle_of(film.kit_stick)}}}).then(() => true)")
+    rolls_and_listings(user, film)
+    user.run(HOLD_SECRETS)
+    answer, counts = run_job(user, film, "unlock", kit=True)
+    assert answer["exit"] == 0 and counts.scrypts == 1
+    assert not user.run(SECRETS_REMAIN) and user.run(KEPT) == [0, 0]
+    assert run_job(user, film, "status", kit=True)[1][1:] == (0, 0)
+
+
+def reading_costs_the_same_with_more_rolls(user: AppUser, film: Film) -> None:
+    """With a stick that may not be written, and with one that may. A restore reads a short journal
+    completely (journal/fetch_parts.c), so only its listings are counted."""
+    def file_calls() -> list[int]:
+        open_film(user, film)
+        found = [run_job(user, film, "rolls")[1] for _ in range(2)][1:]
+        user.run("host.allowWriting()")
+        found += [run_job(user, film, name, overview="1")[1]
+                  for name in ("rolls", "rolls", "people")][1:]
+        assert [one.listings for one in found] == [0, 0, 0]
+        return [one.file_calls for one in found]
+
+    before = file_calls()
+    for _ in range(4):
+        film.add_roll()
+    after = file_calls()
+    # A listing would add 180 calls. The stick has got another file of the journal cache.
+    assert all(late - early < 40 for early, late in zip(before, after)), (before, after)
+    show_footage(user)
+    user.place("people")
+    user.at("people")
+    answer, counts = run_job(user, film, "fetch-clip", what="camera/A1/clip.mov")
+    assert answer["exit"] == 0 and counts.listings == 0
+
+
+def only_views_use_a_kept_listing(user: AppUser, film: Film) -> None:
+    """Of all jobs. A decision sees a kit that was revoked elsewhere, and so do the next views."""
+    def revoked(**fields: str) -> list[bool]:
+        kits = run_job(user, film, "kits", **fields)[0]["kits"]
+        return [one["revoked"] for one in kits if one["alias"] == "spare"]
+
+    open_film(user, film)
+    views = ["browse", "fetch-clip", "rolls", "try-cut", "try-proxies"]
+    for fields, more in ("{}", []), ("{overview: 1}", TEAM_VIEWS):
+        assert sorted(user.run("[...jobTable.keys(), 'a-new-job'].filter((job) => "
+                               f"mayUseKeptListings(job, {fields}))")) == sorted(views + more)
+    assert run_job(user, film, "status", overview="1")[1].listings >= 3
+    film.run("kit", "revoke", "spare", "--passphrase-file=passphrase",
+             home=shutil.copytree(film.home, film.top / "elsewhere"))
+    assert revoked(overview="1") == [False]
+    assert revoked() == [True] and revoked(overview="1") == [True]
+
+
+def a_disk_that_was_away_is_listed_again(user: AppUser, film: Film) -> None:
+    """Pulled, swapped for an older copy, written elsewhere between clicks, or during a sleep."""
+    def is_away(disk: int) -> bool:
+        answer = run_job(user, film, "fetch-clip", what="camera/A1/clip.mov")[0]
+        warnings = answer.get("warning_messages", [])
+        return any(one.get("values", {}).get("keeper") == f"k{disk}" for one in warnings)
+
+    open_film(user, film)
+    old = shutil.copytree(film.disks[0], film.top / "old", copy_function=shutil.copyfile,
+                          ignore=shutil.ignore_patterns("f"))
+    with unplugged(film.disks[0]):
+        assert is_away(0)
+    assert rolls_and_listings(user, film) == (film.rolls, 1)
+    with unplugged(film.disks[0]):
+        old.rename(film.disks[0])
+        assert rolls_and_listings(user, film) == (film.rolls, 1)
+    with unplugged(*film.disks):
+        user.wait("keptJournal.listings.size === 0")
+    film.add_roll()
+    assert rolls_and_listings(user, film) == (film.rolls, 3)
+    user.run("{ const {now} = Date; Date.now = () => now() + 60000; }")
+    assert rolls_and_listings(user, film) == (film.rolls, 3)
+    for gone in [film.stick], film.disks:
+        with unplugged(*gone):
+            assert run_job(user, film, "rolls")[0]["exit"] != 0
+
+
+def a_disk_from_a_list_of_files_is_checked_too(user: AppUser, film: Film) -> None:
+    """As in Firefox. The list outlasts the disk, and the cache has every entry."""
+    user.again()
+    start_counting(user)
+    for disk in film.stick, *film.disks:
+        user.run(f"addFolder({{files: {user.listing_of(disk)}}}).then(() => true)")
+    assert rolls_and_listings(user, film)[0] == film.rolls
+    with unplugged(*film.disks):
+        assert run_job(user, film, "rolls")[0]["exit"] != 0
+
+
+def refresh_a_write_and_a_new_disk_drop_the_listings(user: AppUser, film: Film) -> None:
+    """Refresh shows what another program has written to disks that stayed connected."""
+    open_film(user, film)
+    film.add_roll()
+    show_footage(user)
+    user.reads(f"Rolls: {film.rolls - 1}")
+    user.click("refresh")
+    user.reads(f"Rolls: {film.rolls}")
+    user.run(f"addFolder({{handle: {user.handle_of(film.folder('new'))}}}).then(() => true)")
+    assert user.run(KEPT) == [0, 0]
+    user.place("people")
+    user.at("people")
+    take_counts(user)
+    user.click("refresh")
+    user.wait("testCounts.listings === 3 && document.querySelector('#at-people')")
+    assert run_job(user, film, "revoke-kit", holder="set")[0]["exit"] == 0
+    assert user.run(KEPT) == [0, 0]
+
+
+def a_cache_file_that_is_read_often_is_read_once(user: AppUser) -> None:
+    """Listing all clips reads a piece of it for each part of each roll."""
+    user.run(subprocess.check_output(
+        ["esbuild", "--bundle", "--global-name=testCache", "page/app/engine/cache_file.ts"],
+        cwd=os.environ["SL_SOURCE"], text=True))
+    assert user.run("""(async () => {
+        const all = Uint8Array.from({length: 5000}, (_, i) => i % 251);
+        let reads = 0, wrong = 0;
+        const file = testCache.cacheFile({stat: async () => ({size: all.length}),
+            read: async (at, count) => (reads++, all.slice(at, at + count))});
+        for (let at = 0; at <= all.length; at++)
+            wrong += String(await file.read(at, 3)) !== String(all.slice(at, at + 3));
+        return [reads, wrong];
+    })()""") == [128, 0]
+
+
+def main() -> int:
+    """Each case begins with a new page."""
+    if why := app.missing():
+        print(f"1..0 # SKIP {why}")
+        return 0
+    with tempfile.TemporaryDirectory() as top, AppUser() as user:
+        return run_cases("app_clicks", [
+            one_unlock_costs_one_scrypt_until_the_lock, a_kit_finds_nothing_of_a_members_key,
+            reading_costs_the_same_with_more_rolls, only_views_use_a_kept_listing,
+            a_disk_that_was_away_is_listed_again, a_disk_from_a_list_of_files_is_checked_too,
+            refresh_a_write_and_a_new_disk_drop_the_listings,
+            a_cache_file_that_is_read_often_is_read_once,
+        ], user, Film(pathlib.Path(top)), short=[
+            one_unlock_costs_one_scrypt_until_the_lock, only_views_use_a_kept_listing,
+            a_disk_that_was_away_is_listed_again])
+
+
+if __name__ == "__main__":
+    sys.exit(main())
