@@ -59,13 +59,17 @@ async function dropIfDiskIsGone(folder: string) {
         keptJournal.listings.delete(folder);
 }
 
+function checkListedDisks() {
+    return Promise.all([...keptJournal.listings.keys()].map(dropIfDiskIsGone));
+}
+
 /** Call it every second. It opens no file, so a disk can be ejected at any time. */
 export async function watchListedDisks() {
     dropIfUnwatched();
     if (keptJournal.isChecking)
         return;
     Object.assign(keptJournal, { watchedAt: Date.now(), isChecking: true });
-    await Promise.all([...keptJournal.listings.keys()].map(dropIfDiskIsGone));
+    await checkListedDisks();
     Object.assign(keptJournal, { isChecking: false });
 }
 
@@ -76,8 +80,7 @@ export class CommandListings {
     constructor(private readonly mayUseKept: boolean) {}
 
     async find({ folder }: ToPage["keptListing"]): Promise<PageAnswers["keptListing"]> {
-        if (this.mayUseKept)
-            await dropIfDiskIsGone(folder);
+        await checkListedDisks(); // All of them: a command never asks for one that is missing.
         dropIfUnwatched();
         return { kept: this.mayUseKept ? keptJournal.listings.get(folder) : undefined,
             generation: keptJournal.generation };

@@ -34,6 +34,8 @@ HOLD_SECRETS = """Promise.all(openKeyState().key.scrypt.computations.flatMap((on
     [one.request, one.result])).then((all) => (window.testSecrets = all).length)"""
 SECRETS_REMAIN = "testSecrets.some((bytes) => bytes.some(Boolean))"
 KEPT = "[keptJournal.listings.size, keptJournal.cacheFiles.size]"
+NO_WATCHING = """window.testTimer = setInterval(() =>
+    Object.assign(keptJournal, {isChecking: true, watchedAt: Date.now()}), 20)"""
 TEAM_VIEWS = ["kits", "mail-state", "motions", "people", "unlock"]
 
 
@@ -179,12 +181,14 @@ def a_disk_that_was_away_is_listed_again(user: AppUser, film: Film) -> None:
     open_film(user, film)
     old = shutil.copytree(film.disks[0], film.top / "old", copy_function=shutil.copyfile,
                           ignore=shutil.ignore_patterns("f"))
+    user.run(NO_WATCHING)  # Only the click itself can notice these two.
     with unplugged(film.disks[0]):
         assert is_away(0)
     assert rolls_and_listings(user, film) == (film.rolls, 1)
     with unplugged(film.disks[0]):
         old.rename(film.disks[0])
         assert rolls_and_listings(user, film) == (film.rolls, 1)
+    user.run("clearInterval(testTimer); keptJournal.isChecking = false")
     with unplugged(*film.disks):
         user.wait("keptJournal.listings.size === 0")
     film.add_roll()
