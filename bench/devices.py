@@ -29,8 +29,8 @@ class Production:
                       "--locker", "camera",
                       *(f"--keeper={name}={top / name},device={name}" for name in self.keepers)],
                      at=top)
-        common.timed([program, *"--home home kit camera --out stick/kit --new-no-passphrase".split()],
-                     at=top)
+        common.timed([program, "--home", "home", "kit", "camera", "--out", "stick/kit",
+                      "--new-no-passphrase"], at=top)
         self.offload = [program, *"--json --home stick/state offload card --kit stick/kit "
                         "--to camera --roll A001".split()]
 

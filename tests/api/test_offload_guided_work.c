@@ -17,6 +17,7 @@ static struct counts {
 } counts;
 static bool faulty_memory;
 
+/* NOLINTBEGIN(bugprone-reserved-identifier): the linker chooses these names */
 void __real_sl_sha256_update(struct sl_sha256 *h, struct sl_view in);
 void __wrap_sl_sha256_update(struct sl_sha256 *h, struct sl_view in);
 void __wrap_sl_sha256_update(struct sl_sha256 *h, struct sl_view in)
@@ -28,6 +29,8 @@ void __wrap_sl_sha256_update(struct sl_sha256 *h, struct sl_view in)
         faulty_memory = false;
     }
 }
+
+/* NOLINTEND(bugprone-reserved-identifier) */
 
 static bool is_copying(void)
 {
@@ -123,7 +126,7 @@ static void copying__reads_no_shard_and_the_card_only_once(void)
     CHECK(desk_offload("A001") == SL_OK && desk.v.proved == KEEPERS);
     CHECK_EQ(counts.shard_bytes_read, 0);
     CHECK(counts.card_bytes_read < TWO_PACKS + 1000000); /* and the samples that identify it */
-    CHECK(desk.read_back[CARD] >= TWO_PACKS && desk.read_back[0] >= 2 * SL_SHARD_BYTES);
+    CHECK(desk.read_back[CARD] >= TWO_PACKS && desk.read_back[0] >= UINT64_C(2) * SL_SHARD_BYTES);
     CHECK_EQ(desk_shards(HOME), 0);
 }
 

@@ -167,7 +167,7 @@ static sl_rc compare_card_with_roll(struct offload *o, struct sl_card *card,
         SL_TRY(sl_card_walk_next(walk, item, &more, err));
         if (!more)
             break;
-        /* The copying recorded such a file without content. A failing card is spared its reading. */
+        /* The copying recorded such a file without content. Do not try it again. */
         if (item->type == SL_CARD_FILE && sl_unreadable_has_path(o, sl_card_item_path(item)))
             item->type = SL_CARD_UNREADABLE;
         if (item->type == SL_CARD_FILE && !item->is_os_file)

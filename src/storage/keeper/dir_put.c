@@ -50,8 +50,8 @@ sl_rc sl_keeper_dir_create_folders(struct sl_keeper *k, const struct sl_object *
     return make_prefix_folders((struct dir_keeper *)k, SL_OBJECT_SHARD, names, count, err);
 }
 
-/* Every writer of a shard's name writes the same bytes, so an empty shard may be filled. That is not
- * true of entries, which are encrypted anew for each copy. */
+/* Every writer of a shard's name writes the same bytes, so an empty shard may be filled. That is
+ * not true of entries, which are encrypted anew for each copy. */
 static sl_rc put_object(struct dir_keeper *k, const struct sl_object *name,
                         const struct sl_view *pieces, size_t count, bool in_place, unsigned flags,
                         struct sl_err *err)

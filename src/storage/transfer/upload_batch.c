@@ -2,7 +2,7 @@
  *
  * Lets a disk that cannot keep up sync the folders of several shards at once. Each shard is still
  * synced and verified by itself. Its queue then keeps its bytes, and reports no result, until the
- * batch is synced. So a disk that is unplugged meanwhile loses nothing: the batch goes to the spool.
+ * batch is synced. So a disk that is unplugged meanwhile loses nothing: the batch is spooled.
  *
  * A queue that keeps up has no shard waiting, and never begins a batch.
  */
@@ -35,7 +35,7 @@ bool sl_upload_batch_is_due(const struct sl_uploader *up, const struct upload_qu
             !is_shard_waiting(queue) || !sl_uploader_has_spare_buffer(up));
 }
 
-/* After a failure, the disk may have been disconnected, and a successful sync would mean nothing. */
+/* After a failure, the disk may have been disconnected, so a successful sync means nothing. */
 static bool sync_batch(struct sl_uploader *up, struct upload_queue *queue)
 {
     struct sl_err cause = { 0 };
