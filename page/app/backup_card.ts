@@ -46,7 +46,7 @@ function pathOnCard(file: File) {
  * The list silently omits a folder that cannot be read. Only the handle reports the error.
  * @returns nothing: the handle is another folder's
  */
-async function findUnlisted(handle: FileSystemDirectoryHandle, files: File[]):
+export async function findUnlisted(handle: FileSystemDirectoryHandle, files: File[]):
     Promise<Unlisted | undefined> {
     const listed = new Set(files.map(pathOnCard)), found = nothingUnlisted();
     const expected = new Set([...listed].filter((path) => NEVER_HIDDEN.test(path)));

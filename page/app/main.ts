@@ -16,6 +16,7 @@ import { answerText } from "../ui/people/sign_text";
 import { goHome } from "../ui/shell/places";
 import { onActivity, startShell } from "../ui/shell/shell";
 import { backupHost } from "./backup";
+import { findUnlisted } from "./backup_card";
 import { askKeepers, takeDrop } from "./folder_screens";
 import { addFolder, canWriteFolders, keeperPresent } from "./folders";
 import { clipLimits, footageHost } from "./footage";
@@ -103,7 +104,7 @@ Object.assign(globalThis, {
     host: appHost, part, poll, world,
     confirmSafeBrowsingOff, engine, mayWrite, removeFolder, setFolder, startCommand, unpacked,
     addFolder, clipLimits, jobTable, keptJournal, mayUseKeptListings, openKeyState, stayAwake,
-    guard, guardWork, keeperPresent, save, warnOfClosing,
+    findUnlisted, guard, guardWork, keeperPresent, save, warnOfClosing,
 });
 
 main();
