@@ -26,13 +26,33 @@ IN_WORKER = """{
             return names;
         };
     }
+
+    // Marks each handle and Blob that comes from a keeper's folder of shards, f/.
+    let shardMoves = 0, shardReads = 0;
+    const ofShards = new WeakSet(), file = FileSystemFileHandle.prototype;
+    const watch = (owner, name, see) => {
+        const real = owner[name];
+        owner[name] = function (...values) {
+            return see(this, values[0], real.apply(this, values));
+        };
+    };
+    const mark = (from, name, made) => !ofShards.has(from) && name !== "f" ? made
+        : made.then?.((one) => (ofShards.add(one), one)) ?? (ofShards.add(made), made);
+    ["getDirectoryHandle", "getFileHandle"].forEach((name) => watch(folder, name, mark));
+    watch(file, "getFile", mark);
+    watch(Blob.prototype, "slice", mark);
+    watch(file, "move", (_, to, done) => (shardMoves += ofShards.has(to), done));
+    watch(Blob.prototype, "arrayBuffer",
+        (blob, _, done) => (shardReads += ofShards.has(blob), done));
+
     self.postMessage = (message, moved) => {
-        post({...message, fileCalls}, moved);
-        fileCalls = 0;
+        post({...message, fileCalls, shardMoves, shardReads}, moved);
+        fileCalls = shardMoves = shardReads = 0;
     };
 }"""
 IN_PAGE = """((inWorker) => {
-    const counts = window.testCounts = {file_calls: 0, scrypts: 0, listings: 0};
+    const counts = window.testCounts =
+        {file_calls: 0, scrypts: 0, listings: 0, shard_moves: 0, shard_reads: 0};
     const post = Worker.prototype.postMessage;
     part("engine-worker").firstChild.insertData(0, inWorker);
     Worker.prototype.postMessage = function (message, moved) {
@@ -40,6 +60,8 @@ IN_PAGE = """((inWorker) => {
         if (message.type === "start")
             this.addEventListener("message", ({data}) => {
                 counts.file_calls += data.fileCalls;
+                counts.shard_moves += data.shardMoves;
+                counts.shard_reads += data.shardReads;
                 counts.listings += data.type === "newListing";
             });
         return post.call(this, message, moved);
@@ -52,6 +74,8 @@ class Counts(NamedTuple):
     file_calls: int
     scrypts: int
     listings: int
+    shard_moves: int
+    shard_reads: int
 
 
 def start_counting(page: App) -> None:

@@ -125,7 +125,7 @@ def a_kit_finds_nothing_of_a_members_key(user: AppUser, film: Film) -> None:
     answer, counts = run_job(user, film, "unlock", kit=True)
     assert answer["exit"] == 0 and counts.scrypts == 1
     assert not user.run(SECRETS_REMAIN) and user.run(KEPT) == [0, 0]
-    assert run_job(user, film, "status", kit=True)[1][1:] == (0, 0)
+    assert run_job(user, film, "status", kit=True)[1][1:3] == (0, 0)
 
 
 def reading_costs_the_same_with_more_rolls(user: AppUser, film: Film) -> None:

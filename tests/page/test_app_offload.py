@@ -16,6 +16,7 @@ import sys
 
 import app
 import window
+from app_counts import start_counting, take_counts
 from app_screens import AppUser
 from backup_screens import LAST_BACKUP, answer_step, back_up, name_card
 from laptop import SAFELIGHT, Laptop, Skip, run_cases
@@ -117,11 +118,13 @@ def write_mhl(card: pathlib.Path, *paths: str) -> None:
 class Assistant(AppUser):
     """Follows the screens. Each screen is examined when it is first seen."""
 
-    def __init__(self, desk: Desk, *keepers: str) -> None:
+    def __init__(self, desk: Desk, *keepers: str, counting: bool = False) -> None:
         if app.missing():
             raise Skip(app.missing())
         super().__init__()
         self.desk = desk
+        if counting:
+            start_counting(self)
         used = (desk.stick / "safelight-state").exists()
         self.open_film(desk.stick, [desk.places[name] for name in keepers], desk.passphrase)
         if desk.stick in desk.places.values():  # The page has one keeper, and names the others.
@@ -356,17 +359,22 @@ def disks_that_are_pulled_together_count_as_one(laptop: Laptop) -> None:
 
 
 def an_assistant_with_a_kit_needs_15_clicks(laptop: Laptop) -> None:
-    """The first card of a day. Then a disk is full, which is said before any unplugging."""
+    """The first card of a day. No shard is renamed, or read before the unplugging. Then a disk is
+    full, which is said before any unplugging."""
     desk = Desk(laptop, passphrase="a long passphrase for the kit")
     desk.card("E001", 5000)
-    with Assistant(desk, *KEEPERS) as page:
+    with Assistant(desk, *KEEPERS, counting=True) as page:
         page.choose_card("E001", "E001")
         page.start_copying()
         page.pull("pull-card", "E001")
+        copying = take_counts(page)
+        assert (copying.shard_moves, copying.shard_reads) == (0, 0), copying
         for name in KEEPERS:
             page.cycle_disk(name)
         page.return_card("E001")
         assert page.result("safe")["safe"] and page.filled() == {"amber"}
+        reading = take_counts(page)
+        assert reading.shard_moves == 0 and reading.shard_reads >= len(KEEPERS), reading
         print("# clicks:", page.clicks)
         assert page.clicks <= 15
 
