@@ -164,7 +164,7 @@ def only_views_use_a_kept_listing(user: AppUser, film: Film) -> None:
     for fields, more in ("{}", []), ("{overview: 1}", TEAM_VIEWS):
         assert sorted(user.run("[...jobTable.keys(), 'a-new-job'].filter((job) => "
                                f"mayUseKeptListings(job, {fields}))")) == sorted(views + more)
-    assert run_job(user, film, "status", overview="1")[1].listings >= 3
+    assert run_job(user, film, "status", overview="1")[1].listings == 3
     film.run("kit", "revoke", "spare", "--passphrase-file=passphrase",
              home=shutil.copytree(film.home, film.top / "elsewhere"))
     assert revoked(overview="1") == [False]

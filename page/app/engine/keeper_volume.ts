@@ -53,6 +53,8 @@ export class KeeperVolume extends HandleVolume {
     /** What the command has not yet taken of its listings, by path. Nothing is served twice. */
     private readonly unlisted = new Map<string, ListedFolder>();
     private readonly unexamined = new Map<string, { size: number, modified: number }>();
+    /** The folders of entries that it lists from the disk, and the first subfolder of each. */
+    private readonly begun = new Map<string, { generation: number, first?: string }>();
     private usedKeptListing = false;
     private hasChanged = false;
 
@@ -64,29 +66,52 @@ export class KeeperVolume extends HandleVolume {
         return ["", this.chosen.name, ...names].join("/");
     }
 
-    /** Returns nothing if the command must list the folder itself, and meet any error there. */
-    private async listingOf(names: string[]) {
-        const folder = this.pathOf(names);
-        const { kept, generation } = await askPage("keptListing", { folder });
-        this.usedKeptListing ||= kept !== undefined;
-        if (kept)
-            return kept;
-        const listing = await this.folder(names).then(readListing)
+    private offer(key: string, folders: ListedFolder[]) {
+        for (const folder of folders)
+            this.unlisted.set(key + "/" + folder.name, folder);
+    }
+
+    private async* listEntryFolder(names: string[]) {
+        const key = names.join("/");
+        const { kept, generation } = await askPage("keptListing", { folder: this.pathOf(names) });
+        for (const earlier of [this.unlisted, this.unexamined, this.begun])
+            for (const path of earlier.keys())
+                if ((path + "/").startsWith(key + "/"))
+                    earlier.delete(path);
+        if (!kept) {
+            this.begun.set(key, { generation });
+            yield* super.list(names);
+            return;
+        }
+        this.usedKeptListing = true;
+        this.offer(key, kept.folders);
+        yield* kept.folders.map(({ name }) => ({ name, folder: true }));
+        yield* kept.otherFiles.map((name) => ({ name, folder: false }));
+    }
+
+    /**
+     * A command that looks for a keeper stops at its first entry. So the listing is collected only
+     * at the second subfolder. After a failure the command lists the disk, and meets the error.
+     */
+    private async collectAtSecondSubfolder(names: string[]) {
+        const top = names.slice(0, -1), key = top.join("/"), begun = this.begun.get(key);
+        if (!begun || (begun.first ??= names[top.length]) === names[top.length])
+            return;
+        this.begun.delete(key);
+        const listing = await this.folder(top).then(readListing)
             .catch((error) => void errnoOf(error));
-        tellPage("newListing", { folder, generation, listing });
-        return listing;
+        tellPage("newListing", { folder: this.pathOf(top), generation: begun.generation, listing });
+        this.offer(key, listing?.folders.filter(({ name }) => name !== begun.first) ?? []);
     }
 
     async* list(names: string[]) {
+        if (isEntryFolder(this.pathOf(names))) {
+            yield* this.listEntryFolder(names);
+            return;
+        }
+        await this.collectAtSecondSubfolder(names);
         const key = names.join("/"), listed = this.unlisted.get(key);
-        const listing = isEntryFolder(this.pathOf(names)) && await this.listingOf(names);
-        if (listing) {
-            for (const folder of listing.folders) {
-                this.unlisted.set(key + "/" + folder.name, folder);
-                yield { name: folder.name, folder: true };
-            }
-            yield* listing.otherFiles.map((name) => ({ name, folder: false }));
-        } else if (listed) {
+        if (listed) {
             this.unlisted.delete(key);
             for (const [i, name] of listed.files.entries()) {
                 this.unexamined.set(key + "/" + name,
