@@ -51,8 +51,9 @@ class Steps:
         self.user.choose("#file", list(files))
 
     def refresh(self) -> None:
-        """Reads People again."""
-        self.desk("place-people")
+        """Reads People again. The app keeps its listings unless it is told not to."""
+        self.desk()
+        self.user.click("refresh" if self.user.count("[data-does=refresh]") else "place-people")
         self.desk()
 
     def codes(self) -> list[str]:

@@ -21,6 +21,7 @@ import app
 from app_counts import Counts, start_counting, take_counts
 from app_film import Production, show_footage
 from app_screens import AppUser, run_cases
+from test_app_people import Film as TeamFilm
 
 RUN_JOB = """async (errand, values, kit, passphrase) => {
     const fields = {...world.keys.find((key) => key.kit === kit).paths, ...values};
@@ -36,7 +37,7 @@ SECRETS_REMAIN = "testSecrets.some((bytes) => bytes.some(Boolean))"
 KEPT = "[keptJournal.listings.size, keptJournal.cacheFiles.size]"
 NO_WATCHING = """window.testTimer = setInterval(() =>
     Object.assign(keptJournal, {isChecking: true, watchedAt: Date.now()}), 20)"""
-TEAM_VIEWS = ["kits", "mail-state", "motions", "people", "unlock"]
+TEAM_VIEWS = ["kits", "mail-state", "motions", "people", "requests", "unlock"]
 
 
 class Film(Production):
@@ -230,6 +231,44 @@ def refresh_a_write_and_a_new_disk_drop_the_listings(user: AppUser, film: Film) 
     assert user.run(KEPT) == [0, 0]
 
 
+def team_with_trustees(top: pathlib.Path, user: AppUser) -> TeamFilm:
+    """It has a kit, and a member who is called ed."""
+    top.mkdir()
+    team, trustees = TeamFilm(top, user), ("bo", "cy", "di")
+    for who in trustees:
+        team.newcomer("trustee", who)
+    team.newcomer("person", "ed")
+    team.run("maker", "init", "film", *team.new_keepers(), "--need=1", "--quorum=2",
+             "--no-passphrase", "--locker=camera", *(f"--trustee={who}.card" for who in trustees))
+    team.run("maker", "invite", "ed.card")
+    for kind, who in ("trustee", "bo"), ("person", "ed"):
+        team.run(who, kind, "accept", f"{who}.invite")
+    return team
+
+
+def listings_of_people(user: AppUser, button: str = "place-people") -> int:
+    """How many keepers are listed for one click that leads to People."""
+    user.wait("engine.commands.size === 0")
+    take_counts(user)
+    user.run("document.querySelector('#at-people')?.removeAttribute('id')")
+    user.click(button)
+    user.at("people")
+    return take_counts(user).listings
+
+
+def a_trustee_lists_the_keepers_only_to_answer(user: AppUser, film: Film) -> None:
+    """A request that can be answered in People is always read from a new listing."""
+    team = team_with_trustees(film.top / "trustees", user)
+    user.again()
+    start_counting(user)
+    user.open_film(team.stick("bo"), [team.top / "keepers"])
+    assert [listings_of_people(user) for _ in range(2)][1] == 0
+    team.run("ed", "open", "camera", "--reason=the cut")
+    listings_of_people(user, "refresh")
+    user.reads("the cut", "#due")
+    assert listings_of_people(user) == 2
+
+
 def a_cache_file_that_is_read_often_is_read_once(user: AppUser) -> None:
     """Listing all clips reads a piece of it for each part of each roll."""
     user.run(subprocess.check_output(
@@ -257,6 +296,7 @@ def main() -> int:
             reading_costs_the_same_with_more_rolls, only_views_use_a_kept_listing,
             a_disk_that_was_away_is_listed_again, a_disk_from_a_list_of_files_is_checked_too,
             refresh_a_write_and_a_new_disk_drop_the_listings,
+            a_trustee_lists_the_keepers_only_to_answer,
             a_cache_file_that_is_read_often_is_read_once,
         ], user, Film(pathlib.Path(top)), short=[
             one_unlock_costs_one_scrypt_until_the_lock, only_views_use_a_kept_listing,
