@@ -269,6 +269,26 @@ def a_trustee_lists_the_keepers_only_to_answer(user: AppUser, film: Film) -> Non
     assert listings_of_people(user) == 2
 
 
+def people_looks_for_old_kits_only_after_a_change(user: AppUser, film: Film) -> None:
+    """That needs `status`, which lists every entry and shard."""
+    (top := film.top / "seized").mkdir()
+    team = TeamFilm(top, user)
+    team.run("maker", "init", "film", *team.new_keepers(), "--need=1", "--locker=camera",
+             "--no-passphrase")
+    team.newcomer("person", "ed")
+    team.run("maker", "invite", "ed.card", "--grant=camera")
+    team.run("maker", "kit", "camera", "--out=old.kit", "--name=old", "--new-no-passphrase")
+    team.run("maker", "seized", "ed")
+    user.again()
+    start_counting(user)
+    user.open_film(team.stick("maker"), [top / "keepers"])
+    assert [listings_of_people(user) for _ in range(2)][1] == 0
+    user.reads("must be replaced: old")
+    team.run("maker", "kit", "revoke", "old")
+    listings_of_people(user, "refresh")
+    assert "must be replaced" not in user.text()
+
+
 def a_cache_file_that_is_read_often_is_read_once(user: AppUser) -> None:
     """Listing all clips reads a piece of it for each part of each roll."""
     user.run(subprocess.check_output(
@@ -297,6 +317,7 @@ def main() -> int:
             a_disk_that_was_away_is_listed_again, a_disk_from_a_list_of_files_is_checked_too,
             refresh_a_write_and_a_new_disk_drop_the_listings,
             a_trustee_lists_the_keepers_only_to_answer,
+            people_looks_for_old_kits_only_after_a_change,
             a_cache_file_that_is_read_often_is_read_once,
         ], user, Film(pathlib.Path(top)), short=[
             one_unlock_costs_one_scrypt_until_the_lock, only_views_use_a_kept_listing,

@@ -11,7 +11,8 @@ import { type Key } from "../core/keys";
 import { failedWith } from "../core/messages";
 import { big, heading } from "../core/parts";
 import { BACK, moment, question } from "../core/screen";
-import { loadStatus } from "../core/status";
+import { sessionState } from "../core/session";
+import { loadStatus, type Status } from "../core/status";
 import { world } from "../core/world";
 import {
     type ListedKit, type ListedPerson, type LockerRequest, type Motion, type OldKits,
@@ -59,13 +60,25 @@ export function mayTakeOffice({ state, motions, people }: Team) {
 /** For the jobs of a screen that only shows the team. The app may then use its kept listings. */
 export const OVERVIEW: JobFields = { overview: 1 };
 
+/** The last status that was loaded for its old kits, and the lists that these follow from. */
+const lastStatus = sessionState((): { lists?: string, status?: Status } => ({}));
+
+/** `status` lists every shard, so the overview repeats it only if a kit or a locker has changed. */
+async function statusForOldKits(key: Key, kits: ListedKit[], fields: JobFields) {
+    const last = lastStatus();
+    const lists = JSON.stringify([key.id, key.lockers, kits.map((one) => [one.key, one.revoked])]);
+    if (!fields.overview || last.lists !== lists || last.status?.exit !== 0)
+        Object.assign(last, { status: await loadStatus(key), lists });
+    return last.status;
+}
+
 async function withHolders(team: Team, fields: JobFields): Promise<Team> {
     const { key, state } = team;
     const persons = await run("people", fields, key), crews = await run("kits", fields, key);
     const { people = [] } = persons, { kits = [] } = crews;
     // `status` is slow, and a kit can be old only if a locker was replaced.
     const status = kits.length > 0 && key.lockers.some((one) => one.replaced_by)
-        ? await loadStatus(key) : undefined;
+        ? await statusForOldKits(key, kits, fields) : undefined;
     host.team.noteOldKits(status ?? {});
     return { ...team, people, kits, oldKits: status ?? {},
         me: people.find((one) => one.words === state.key_words),
