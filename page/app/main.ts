@@ -53,6 +53,7 @@ const appHost: Host = {
     chooseKeepers: askKeepers,
     allowWriting: () => allowWriting(),
     dropListings,
+    listedKeepers: () => [...keptJournal.listings.keys()].sort(),
     backup: backupHost,
     footage: footageHost,
     keepers: keepersHost,

@@ -37,6 +37,14 @@ SECRETS_REMAIN = "testSecrets.some((bytes) => bytes.some(Boolean))"
 KEPT = "[keptJournal.listings.size, keptJournal.cacheFiles.size]"
 NO_WATCHING = """window.testTimer = setInterval(() =>
     Object.assign(keptJournal, {isChecking: true, watchedAt: Date.now()}), 20)"""
+HOLD_READER = """{
+    const {post} = host;
+    host.post = async (route, ...more) => {
+        while (route === "/exchange" && window.testHeld)
+            await new Promise((done) => setTimeout(done, 20));
+        return post(route, ...more);
+    };
+}; true"""
 TEAM_VIEWS = ["kits", "mail-state", "motions", "people", "requests", "unlock"]
 
 
@@ -152,6 +160,25 @@ def reading_costs_the_same_with_more_rolls(user: AppUser, film: Film) -> None:
     user.at("people")
     answer, counts = run_job(user, film, "fetch-clip", what="camera/A1/clip.mov")
     assert answer["exit"] == 0 and counts.listings == 0
+
+
+def footage_lists_each_roll_once(user: AppUser, film: Film) -> None:
+    """Until Refresh, or until the rolls or the connected keepers have changed."""
+    def needs_reader(button: str) -> bool:
+        user.run("testHeld = true")
+        user.click(button)
+        user.has(".library")
+        waits = user.count("[data-listed]") == 0
+        user.run("testHeld = false")
+        user.reads(f"Clips: {film.rolls}")
+        return waits
+
+    open_film(user, film)
+    user.run(HOLD_READER)
+    assert needs_reader("place-footage") and not needs_reader("place-footage")
+    assert needs_reader("refresh")
+    with unplugged(film.disks[0]):
+        assert needs_reader("place-footage")
 
 
 def only_views_use_a_kept_listing(user: AppUser, film: Film) -> None:
@@ -313,7 +340,8 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as top, AppUser() as user:
         return run_cases("app_clicks", [
             one_unlock_costs_one_scrypt_until_the_lock, a_kit_finds_nothing_of_a_members_key,
-            reading_costs_the_same_with_more_rolls, only_views_use_a_kept_listing,
+            reading_costs_the_same_with_more_rolls, footage_lists_each_roll_once,
+            only_views_use_a_kept_listing,
             a_disk_that_was_away_is_listed_again, a_disk_from_a_list_of_files_is_checked_too,
             refresh_a_write_and_a_new_disk_drop_the_listings,
             a_trustee_lists_the_keepers_only_to_answer,

@@ -39,6 +39,8 @@ export interface Host {
     allowWriting(): Promise<true | Back>;
     /** Makes the next job list the keepers again. The window always does, and lacks this. */
     dropListings?(): void;
+    /** The keepers whose listings are kept. The last job has found each of them connected. */
+    listedKeepers?(): string[];
 
     backup: BackupHost;
 

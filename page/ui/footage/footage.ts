@@ -18,6 +18,7 @@ import { warningNotes, warningsOf } from "../core/warnings";
 import { world } from "../core/world";
 import { goTo } from "../shell/places";
 import { followScrolling, type GridLayout, gridView } from "./grid";
+import { dropKeptFiles, keptFiles, type RollFiles } from "./kept_files";
 import { askToUnlock } from "./locked_locker";
 import { drawSoon, pictureState, previewsOf, showsPictures } from "./pictures";
 import { chosenPanel, playClip, type Playing, retryButtons } from "./player";
@@ -173,17 +174,19 @@ function separateProxyRolls({ rolls }: Library, roll: Roll, content: RollContent
 }
 
 /** Lists one roll after another, the chosen one first. Pictures load in between. */
-async function listRolls(library: Library, resumed?: string) {
+async function listRolls(library: Library, kept: RollFiles, resumed?: string) {
     const { reader, rolls } = previewsOf(library.key);
     const next = () => [library.roll, ...library.rolls].find((one) => one && !isListed(one));
     for (let roll = next(); roll !== undefined; roll = next()) {
-        const files: StoredFile[] = [];
-        for (const { path } of [roll, ...roll.proxyRolls])
+        const files = kept.get(roll.path) ?? [];
+        for (const { path } of kept.has(roll.path) ? [] : [roll, ...roll.proxyRolls])
             try {
                 await within(reader.filesBelow(path, files));
             } catch (error) {
                 roll.failure = failureOf(error);
             }
+        if (!roll.failure)
+            kept.set(roll.path, files);
         roll.content = separateProxyRolls(library, roll, contentOf(roll.path, files));
         rolls.set(roll.path, roll.content);
         library.sections = undefined;
@@ -223,6 +226,7 @@ export async function showFootage(key: Key, scope = "", resumed?: string) {
         warnings: warningsOf(list), clipsPlayed: 0,
         reload() {
             host.dropListings?.();
+            dropKeptFiles(key);
             go(showFootage, key, library.scope, library.playing?.clip.path);
         },
         async aside(screens) {
@@ -241,5 +245,5 @@ export async function showFootage(key: Key, scope = "", resumed?: string) {
     await host.footage.open(key);
     followScrolling();
     show("footage", view);
-    await listRolls(library, resumed);
+    await listRolls(library, keptFiles(key, list), resumed);
 }
