@@ -547,7 +547,8 @@ static void found(struct hunt *h, struct shape *s)
 {
     static const char invitation[] = "@/card/invitation"; /* gone with the first card */
 
-    machine_start(&h->m, s->keepers);
+    /* A world with the same seed would generate the same "random" file names again. */
+    machine_start(&h->m, UINT64_MAX - s->keepers);
     h->m.os.write = hunt_write;
     for (unsigned i = 0; i < DISKS; i++)
         (void)machine_disk(&h->m, PATHS[i], PATHS[i]);

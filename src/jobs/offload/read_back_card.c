@@ -218,6 +218,7 @@ void sl_unplug_reread_card_in_place(struct offload *o)
     const sl_rc rc = compare_card_with_roll(o, o->card, o->reader.item, &u->card_error);
     sl_wipe(o->reader.item, sizeof *o->reader.item);
     sl_wipe_stack_deep();
+    sl_offload_expect_card_read_back(o, false);
     if (rc != SL_OK && rc != SL_E_CANCELLED)
         sl_verdict_set_reason_text(&u->card_facts, SL_UNSAFE_CARD_DIFFERS, "%s",
                                    u->card_error.text);
