@@ -86,4 +86,15 @@ for name in ["first", *(os.urandom(40).hex() for _ in range(1500))]:
 }
 that "the_story__has_a_long_file_list_and_an_emptied_disk" many_files
 that "emptied_disk__lacks_one_shard_and_has_not_lied" faults "1/0 0/0" camera/B001/D/first
+
+# Each pack would cost a round trip, so a dry run of a long clip uses the server's listing.
+long_clip() {
+    mkdir long && clip long/C0004.MP4 280 && echo x >long/note && shards dav/data >before &&
+        store long C001 && shards dav/data | comm -13 before - | head -n 3 | xargs rm -f
+}
+if long_form; then
+    that "the_story__has_a_clip_of_more_than_64_packs" long_clip
+    that "dry_run__counts_every_gap_of_a_long_clip" \
+        faults "0/0 3/0" --dry-run camera/C001/C0004.MP4
+fi
 the_end
