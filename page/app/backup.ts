@@ -201,6 +201,6 @@ export const backupHost: BackupHost = {
     diskChooser: (kind) => choosers().disk(_("Choose the disk"), kind),
     returnedCardChooser: (one) =>
         choosers().returnedCard(isFolder(one) ? undefined : _("Choose the card")),
-    copyPace: [30e6, 15e6],
-    readPace: [120e6, 40e6],
+    copyPace: [50e6, 15e6],
+    readPace: [240e6, 80e6],
 };

@@ -66,7 +66,7 @@ const runningListings = new Set<Promise<unknown>>();
 const LISTINGS_AT_ONCE = 2;
 
 /**
- * Like run(), for jobs that every click starts. Each takes 256 MiB to unlock the key, so they
+ * Like run(), for jobs that every click starts. Each is a program with its own memory, so they
  * wait for their turn. One that is no longer wanted by then never starts, and never answers.
  */
 export async function runListing<J extends JobName>(isWanted: () => boolean, job: J,
