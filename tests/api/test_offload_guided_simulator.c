@@ -10,7 +10,7 @@
 #include "api/guided_offload_fixture.h"
 #include "sample.h"
 
-#define RUNS  sample_size(100, 8)
+#define RUNS  sample_size(100, 24)
 #define LIVES 4u
 
 static uint64_t seed, drawn, trouble_at;
@@ -175,8 +175,7 @@ static void safe__is_never_said_wrongly(void)
     }
     printf("# last seed %ju; safe %ju; with damage %ju\n", (uintmax_t)seed - 1, (uintmax_t)safe,
            (uintmax_t)with_damage);
-    /* Three quarters end safe, which the few worlds of the short form do not always show. */
-    CHECK(runs < RUNS || (safe >= runs / sample_size(2, 4) && with_damage >= runs / 4));
+    CHECK(runs < RUNS || (safe >= runs / 2 && with_damage >= runs / 4));
 }
 
 static void safe__is_never_said_wrongly_on_linux(void)
