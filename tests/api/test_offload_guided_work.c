@@ -348,6 +348,16 @@ static void ordinary_offload__counts_no_unread_shard_that_it_cannot_verify(void)
     CHECK(ordinary_offload() == SL_E_UNSAFE && desk.v.proved == 2);
     desk.m.disks[0].away = false;
     CHECK(ordinary_offload() == SL_OK && desk.v.proved == 3 && desk_shards(0) == 1);
+
+    /* Neither keeper was taken for verified, so the next run still reads its shard. */
+    for (unsigned keeper = 0; keeper < 2; keeper++) {
+        copy_without_unplugging(false);
+        desk.m.disks[0].away = desk.m.disks[1].sticky = true;
+        CHECK_EQ(ordinary_offload(), SL_E_UNSAFE);
+        desk.m.disks[0].away = desk.m.disks[1].sticky = false;
+        desk_flip(desk_object(keeper, SL_SHARD_BYTES), 9);
+        CHECK(ordinary_offload() == SL_OK && desk_shards(keeper) == 2);
+    }
 }
 
 /* The second run adds a part, while the keeper with unread shards is away. */
