@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: `decrypt` refuses an encrypted text that a mail program or an editor changed,
-# and says how to get the original back. It reads a whole saved mail.
+# Goal of this test: `decrypt` reads an encrypted text that was saved or copied from a mail. Where
+# it must refuse a changed age file, it says how to get the original back.
 . "$SL_SOURCE/tests/story/tap.sh"
 age-keygen -o key 2>/dev/null || no_story "age is not installed"
 
@@ -15,32 +15,44 @@ advises() {
 decrypts() {
     "$SAFELIGHT" decrypt -i key saved >plain && head -c "$bytes" /dev/zero | cmp - plain
 }
+accepted() { that "decrypt__reads_$1_of_${bytes}_bytes" decrypts; }
+warns() { decrypts 2>error && grep -F "also has an encrypted text" error; }
 headers() { printf 'From: ana@example.org\r\nContent-Transfer-Encoding: %s\r\n\r\n' "$1"; }
 
 for bytes in 6 300000; do
     head -c $bytes /dev/zero | "$SAFELIGHT" encrypt -a -r "$(age-keygen -y key)" >text
-    { echo Hello, && cat text; } >saved
-    refused a_greeting "before the BEGIN AGE line"
+    { echo Hello, && cat text && echo Ana; } >saved
+    accepted a_greeting
     { echo '-----Original Message-----' && cat text; } >saved
-    refused a_forwarded_mail "before the BEGIN AGE line"
+    accepted a_forwarded_mail
     { cat text && printf '\n-- \nAna\n'; } >saved
     refused a_signature "END AGE, and cut away the rest"
     sed 's/^/> /' text >saved
-    refused quoting "cut away the '>'"
+    accepted quoting
+    sed '3s/./!/; s/^/> /' text >saved
+    refused quoted_damage "cut away the '>'"
     sed 's/$/ /' text >saved
     refused trailing_spaces "spaces around lines"
     sed G text >saved
     refused double_spacing "cut away empty lines"
     { printf '\357\273\277' && cat text; } >saved
-    refused a_byte_order_mark "UTF-8 without BOM"
+    accepted a_byte_order_mark
     for encoding in UTF-16 UTF-16BE; do
         iconv -t $encoding text >saved
-        refused $encoding "saved as UTF-16"
+        accepted $encoding
     done
     { headers quoted-printable && python3 -m quopri text; } >saved
-    that "decrypt__reads_a_quoted_printable_mail_of_${bytes}_bytes" decrypts
+    accepted a_quoted_printable_mail
     { headers base64 && base64 text; } >saved
-    that "decrypt__reads_a_base64_mail_of_${bytes}_bytes" decrypts
+    accepted a_base64_mail
+    {
+        printf 'Content-Type: multipart/mixed; boundary=part\n\n--part\n\n'
+        echo other | age -a -r "$(age-keygen -y key)"
+        echo --part && headers base64
+        head -c $bytes /dev/zero | age -r "$(age-keygen -y key)" | base64
+        echo --part--
+    } >saved
+    that "decrypt__warns_of_a_text_beside_an_attachment_of_${bytes}_bytes" warns
     sed 's/$/<br>/' text >saved
     refused html "into a plain text file"
     sed 1d text >saved

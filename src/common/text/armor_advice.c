@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Recognises what mail programs and editors do to age's ASCII armor. It only chooses a message:
- * decryption stays as strict as age.
+ * Recognises what mail programs and editors do to age's ASCII armor. It only chooses a message.
  */
 #include "text/armor_advice.h"
 

@@ -286,7 +286,10 @@ static sl_rc read_rest_of_invalid_input(struct file_stream *stream, struct sl_bu
                                         uint8_t *chunk, struct sl_err *err)
 {
     const struct sl_os *os = stream->in->os;
-    const bool is_text = start->len > 0 && memchr(start->at, '\0', start->len) == NULL;
+    /* Armor that was saved as UTF-16 has zero bytes. */
+    const bool is_text =
+        start->len > 0 && (memchr(start->at, '\0', start->len) == NULL ||
+                           sl_text_explain_damaged_armor(sl_buf_view(start)) != NULL);
 
     for (size_t got = start->len;
          got > 0 && start->len < (is_text ? start->limit : INPUT_BYTES) &&
@@ -334,21 +337,24 @@ static sl_rc decrypt_stream(struct file_stream *stream, struct unlock_state *sta
     return sl_stream_out_sync_and_rename(stream->out, err);
 }
 
-static bool begins_with_mail_headers(struct sl_view text)
+/* Such a file is no mail, and age's specification requires that it be read strictly. */
+static bool begins_with_armor(struct sl_view text)
 {
-    for (struct sl_view line; (line = sl_view_until(&text, '\n')).len > 1;)
-        if (sl_field_has_prefix(line, "From:") || sl_field_has_prefix(line, "Subject:") ||
-            sl_field_has_prefix(line, "Content-Type:"))
-            return true;
-    return false;
+    if (!sl_field_skip_prefix(&text, "-----"))
+        return false;
+    (void)sl_field_skip_prefix(&text, " ");
+    return sl_field_has_prefix(text, "BEGIN AGE");
 }
 
-/* Prefers a binary attachment. Outside a mail, armor is read as strictly as age reads it. *ret is
- * empty if there is no age file; the caller clears it. */
-static sl_rc extract_age_file_from_mail(struct sl_view mail, struct sl_buf *ret, struct sl_err *err)
+/* Prefers a binary attachment. *ret is empty if there is no age file; the caller clears it. */
+static sl_rc extract_age_file_from_mail(const struct sl *sl, struct sl_view mail,
+                                        struct sl_buf *ret, struct sl_err *err)
 {
     SL_TRY(sl_incoming_extract_attachment(mail, SL_INCOMING_ANY, ret, err));
-    if (ret->len > 0 || !begins_with_mail_headers(mail))
+    if (ret->len > 0 && sl_incoming_contains(mail, SL_INCOMING_ARMORED_AGE))
+        sl_log(sl, SL_SAY_WARNING, "%s",
+               _("this mail also has an encrypted text: save it as a file to decrypt it"));
+    if (ret->len > 0 || begins_with_armor(mail))
         return SL_OK;
     for (size_t i = 0; i < SL_ARMOR_TEXTS_MAX; i++) {
         SL_AUTO_CLEAR(buf) next = sl_buf_upto(SL_TEXT_OUTPUT_MAX(mail.len));
@@ -379,7 +385,7 @@ static sl_rc decrypt_file_or_attachment(struct file_stream *stream, struct unloc
     if (!state->unlocked)
         SL_TRY(read_rest_of_invalid_input(stream, &start, chunk, err));
     if (!state->unlocked && start.len < start.limit)
-        SL_TRY(extract_age_file_from_mail(sl_buf_view(&start), &attached, err));
+        SL_TRY(extract_age_file_from_mail(stream->sl, sl_buf_view(&start), &attached, err));
     if (attached.len == 0)
         return explain_invalid_input(stream->in->display_name.text, sl_buf_view(&start), err);
     inner.in = &(struct sl_stream_in){
