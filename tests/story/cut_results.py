@@ -24,7 +24,7 @@ ROLLS = {
     "A001": ["CLIP/C0001.MP4", "CLIP/C0002.MP4", "CLIP/C0003.THM", "CLIP/C0004.WAV",
              "CLIP/Proxy/C0005.MP4", "THMBNL/C0006.JPG"],
     "A002": ["DCIM/C0002.MP4"],
-    "A101": ["CLIP/C0500.MP4"],
+    "A101": ["CLIP/C0500.MP4", "dawn_000001.dpx", "dawn_000002.dpx", ".Trashes/501/C0900.MP4"],
     "red": ["R001_C001_0101AB_001.R3D", "R001_C001_0101AB_002.R3D", "R001_C002_0101AB_001.R3D"],
     "P001": ["DCIM/202405__/IMG_0102.MOV", "DCIM/100CANON/MVI_0007.MOV", "Cam A/door.mov",
              "M4ROOT/CLIP/C0100.MP4", "M4ROOT/SUB/C0100S03.MP4", "DCIM/100GOPRO/GH010007.MP4",
@@ -135,11 +135,15 @@ def another_camera_folder_is_ambiguous() -> None:
         expect(write(["/x/202605__/IMG_0102.MOV"]), 0, ["similar"], 1)
         expect(write(["/x/202405__/IMG_0102.MOV"]), 0, [""], 1)
     for path in ("/P001/DCIM/101CANON/MVI_0007.MOV", "/100APPLE/IMG_0102.MOV", "/Cam B/door.mov",
-                 "/DCIM/Camera/IMG_0102.MOV", "/XDROOT/Clip/C0100.MXF"):
+                 "/DCIM/Camera/IMG_0102.MOV", "/XDROOT/Clip/C0100.MXF",
+                 "/DJI_002/MVI_0007.MOV", "/CLIPS002/C0100.MXF", "/101CANON 2/MVI_0007.MOV",
+                 "/CamB/door.mov", "/Camera B/door.mov", "/B-Cam/door.mov", "/x/C0900.MP4"):
         expect(fcp7([path]), 0, ["similar"], 1)
     expect(fcp7(["/101CANON/MVI_0007.MOV"]), 0, ["similar"], 1, "--proxies")
     expect(fcp7(["/day 1/MVI_0007.MOV", "/DCIM/IMG_0102.MOV", "/x/door.mov"]), 0, [""] * 3, 3)
     expect(fcp7(["/100 Days/P001/MVI_0007.MOV", "/260514_A/C0100.MP4"]), 0, ["", ""], 2)
+    for path in "/A-Cam/door.mov", "/Cameras/door.mov":
+        expect(fcp7([path]), 0, [""], 1)
     expect(event(1, "P001", "Old town 2.mov"), 0, [""], 1)
 
 
@@ -149,6 +153,8 @@ def one_file_for_two_is_ambiguous() -> None:
         expect(write(["/x/A001/C0001.MP4", "/x/later/C0001.MP4"]), 0, ["shared"] * 2, 1)
     expect(fcp7(["/A001/C0001.MP4", "/C300/C0001.MP4"]), 3, ["shared", "unknown-card"], 1)
     expect(fcp7(["/A001/C0001.MP4", "/Proxies/C0001.mov"]), 0, ["", ""], 1)
+    expect(fcp7(["/A001/C0001", "/later/C0001"]), 0, ["shared"] * 2, 1)
+    expect(fcp7(["/A101/dawn_000001.dpx", "/later/dawn_000001.dpx"]), 0, ["shared"] * 2, 2)
     put("second", fcpxml(["/x/C0100.MOV"]))
     expect(fcp7(["/x/C0100.MP4"]), 0, ["shared"] * 2, 1, "--used-in=second", "--proxies")
     expect(WRITERS["mlt"](["C0001.MP4", "later/C0001.MP4"]), 0, ["shared"] * 2, 1)

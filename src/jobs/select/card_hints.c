@@ -119,30 +119,61 @@ unsigned sl_card_hints_count_shared_dirs(const char *hints, const char *folders,
     return shared;
 }
 
-/* In the next three functions, a name starts after a slash and ends at the next one. */
+/* In the next five functions, a name starts after a slash and ends at the next one. */
 static bool has_folder(const char *folders, const char *name)
 {
     return memmem(folders, strlen(folders), name - 1, strcspn(name, "/") + 2) != NULL;
 }
 
-/* Recognises a format's folder, any folder in DCIM, and "100canon" or an iPhone's "202605__" even
- * outside DCIM. `name` points into `folders`. */
+static bool has_three_digits_after(const char *prefix, const char *name)
+{
+    return strncmp(name, prefix, strlen(prefix)) == 0 && strspn(name + strlen(prefix), DIGITS) == 3;
+}
+
+/* Recognises a format's folder, any folder in DCIM, and "100canon", "dji_002", "clips002" or an
+ * iPhone's "202605__" anywhere, even as "100canon copy". `name` points into `folders`. */
 static bool is_camera_folder(const char *folders, const char *name)
 {
     static const char DCIM[] = "/dcim/";
     const size_t digits = strspn(name, DIGITS), parent = strlen(DCIM);
 
-    return has_folder(FORMAT_FOLDERS, name) ||
+    return has_folder(FORMAT_FOLDERS, name) || has_three_digits_after("dji_", name) ||
+           has_three_digits_after("clips", name) ||
            ((size_t)(name - folders) >= parent && memcmp(name - parent, DCIM, parent) == 0) ||
-           (strcspn(name, "/") == 8 && strcspn(name, "/ -.") == 8 && name[0] != '0' &&
+           (strcspn(name, "/ ") == 8 && strcspn(name, "/ -.") == 8 && name[0] != '0' &&
             (digits == 3 || (digits == 6 && name[6] == '_' && strncmp(name, "20", 2) == 0)));
 }
 
-/* Returns true if the names differ only in their numbers and in at most one letter. */
+/* Returns 'b' for "cam b", "camera_b" or "b-cam", and '\0' for a name of any other form. */
+static char get_camera_letter(const char *name)
+{
+    char compact[sizeof "camerab"] = "";
+    size_t len = 0;
+
+    for (; *name != '/'; name++) {
+        if (len == sizeof compact - 1)
+            return '\0';
+        if (!is_char_in_set(*name, " _-"))
+            compact[len++] = *name;
+    }
+    if ((len != strlen("camb") && len != strlen("camerab")) || compact[len - 1] == 's')
+        return '\0';
+    if (strncmp(compact, "camera", len - 1) == 0)
+        return compact[len - 1];
+    if (strncmp(compact + 1, "camera", len - 1) == 0)
+        return compact[0];
+    return '\0';
+}
+
+/* Returns true if the names differ only in their numbers and in at most one letter, or name two
+ * cameras. */
 static bool are_sibling_folders(const char *a, const char *b)
 {
+    const char camera_a = get_camera_letter(a), camera_b = get_camera_letter(b);
     unsigned differences = 0;
 
+    if (camera_a != '\0' && camera_b != '\0')
+        return camera_a != camera_b;
     while (*a != '/' && *b != '/') {
         const size_t a_digits = strspn(a, DIGITS), b_digits = strspn(b, DIGITS);
         if ((a_digits > 0) != (b_digits > 0))

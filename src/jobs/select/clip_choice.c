@@ -6,6 +6,7 @@
  */
 #include <string.h>
 
+#include "card/notices.h"
 #include "select/card_hints.h"
 #include "select/clip_match.h"
 
@@ -86,16 +87,18 @@ static enum sl_other_card reject_candidates_on_other_cards(struct sl_clip_match 
 }
 
 /* A camera repeats its file names in each new folder, so even the right roll may have the wrong
- * clip. */
+ * clip. It also reuses the name of a clip that was moved to the trash. */
 static bool is_in_other_camera_folder(const struct sl_clip_match *m,
                                       const struct sl_clip_candidate *c)
 {
     char key[SL_NAME_INDEX_NAME_MAX + 1], card[SL_PATH_MAX + 1], folder[SL_PATH_MAX + 1];
 
     (void)sl_name_index_get_name(&m->index->rows, c->row, key);
+    (void)sl_clip_index_copy_text(m->index, c->file.folder, folder);
+    if (sl_notices_is_in_trash(folder) && !sl_notices_is_in_trash(m->hints))
+        return true;
     return sl_card_hints_name_other_folder(
-        m->hints, sl_clip_index_copy_text(m->index, c->file.card, card),
-        sl_clip_index_copy_text(m->index, c->file.folder, folder), key);
+        m->hints, sl_clip_index_copy_text(m->index, c->file.card, card), folder, key);
 }
 
 static bool is_other_file_of_split_clip(const struct sl_clip_index_entry *primary,

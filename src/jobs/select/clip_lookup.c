@@ -293,11 +293,12 @@ static sl_rc record_name_in_cut(struct sl_clip_match *m, const char *written, st
     bool same_stem = false;
 
     SL_TRY(sl_clip_name_get_key_and_traits(written, &file, err));
-    if (file.traits.role != SL_CLIP_VIDEO && file.traits.role != SL_CLIP_SOUND &&
-        file.traits.role != SL_CLIP_STILL)
-        return SL_OK;
     SL_TRY(find_closest_chosen_file(m, file.stem, &c, &same_stem, err));
-    if (c == NULL || c->derived || (file.traits.role == SL_CLIP_STILL && !same_stem))
+    m->names_original = c != NULL && !c->derived && file.traits.role != SL_CLIP_PROXY;
+    if (!m->names_original)
+        return SL_OK;
+    if (file.traits.role != SL_CLIP_VIDEO && file.traits.role != SL_CLIP_SOUND &&
+        (file.traits.role != SL_CLIP_STILL || !same_stem))
         return SL_OK;
     /* Only other tracks of this take are stored. */
     if (file.traits.role == SL_CLIP_SOUND && !same_stem && strcmp(file.stem, file.key) != 0 &&
@@ -318,6 +319,7 @@ sl_rc sl_clip_match_resolve_reference(struct sl_clip_match *m, const struct sl_c
     char folders[SL_PATH_MAX + 1], reel[SL_CLIP_KEY_BYTES];
 
     m->count = m->file_row = 0;
+    m->names_original = false;
     m->reason = SL_USED_CERTAIN;
     SL_TRY(
         sl_card_hints_folders_of_path(ref->path[0] != '\0' ? ref->path : ref->name, folders, err));

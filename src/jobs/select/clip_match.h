@@ -28,6 +28,7 @@ struct sl_clip_match { /* to start, set the first two fields and zero the rest; 
     size_t count, capacity;
     bool card_known;       /* the cut says which card it means */
     bool names_sound_file; /* the cut gives a name such as T01.WAV */
+    bool names_original;   /* the cut names the chosen clip itself, and not its proxy clip */
     bool repeated;         /* the same cuts have referred to this name before */
     size_t file_row;       /* in the index: the stored file for the cut's file, plus 1; or 0 */
     uint64_t origin;       /* hash of the folder or reel that the cut gives; 0: none */

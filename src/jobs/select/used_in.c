@@ -99,8 +99,8 @@ static void link_clip_to_media(struct selector *s, struct sl_used_media *media, 
         use.several_origins[m->card_known] |=
             use.origin[m->card_known] != 0 && use.origin[m->card_known] != m->origin;
         use.origin[m->card_known] = m->origin;
-        /* A proxy clip has no `file_row`, and raises no doubt about its original. */
-        if (!media->scanned && (m->file_row > 0 || m->reason != SL_USED_CERTAIN))
+        /* A proxy clip raises no doubt about its original. */
+        if (!media->scanned && (m->names_original || m->reason != SL_USED_CERTAIN))
             use.cuts_with_file[m->card_known] |= s->reference.cuts;
     }
     sl_table_set(&s->uses, clip, &use);
