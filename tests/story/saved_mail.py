@@ -194,6 +194,8 @@ def other_results():
              "file-has-several"),
             ("a_wrapped_line_is_no_credentials_file", "far keeper move b @FILE",
              server_url + b"\n" + b" ".join(tokens), "accepted"),
+            ("a_full_stop_may_end_an_invitation", "far keeper move b @FILE",
+             b" ".join([server_url, *tokens]) + b".\n", "accepted"),
             ("tokens_may_be_reordered", "far keeper move b @FILE",
              b"\n".join([server_url, tokens[-1], *tokens[:-1]]), "accepted"),
             ("a_quoted_request_hides_no_zip", "boss unlock camera --in FILE", reply, "archive"),

@@ -67,8 +67,24 @@ sl_rc sl_credentials_set_proxy(struct sl *sl, const char *given, struct sl_vault
     return rc;
 }
 
+/* Recognises a full stop or the like, which the sender typed directly after the invitation. */
+static bool has_text_after_last_token(struct sl_view credentials, struct sl_view invitation)
+{
+    struct sl_view token = { 0 };
+
+    while (invitation.len > 0)
+        token = sl_view_until(&invitation, ' ');
+    while (credentials.len > 0) {
+        const struct sl_view line = sl_view_until(&credentials, '\n');
+        if (line.len > token.len && sl_constant_time_equal(line.at, token.at, token.len))
+            return true;
+    }
+    return false;
+}
+
 /* A space in a value shows that a mail program wrapped the line between two tokens. */
-static bool is_credentials_file(struct sl *sl, struct sl_view file)
+static bool is_credentials_file(struct sl *sl, struct sl_view file,
+                                const struct sl_secret *invitation)
 {
     SL_AUTO_FREE(secret) *credentials = NULL;
     char address[SL_PATH_MAX];
@@ -76,8 +92,11 @@ static bool is_credentials_file(struct sl *sl, struct sl_view file)
     if (sl_credentials_parse(sl_context_os(sl), file, address, sizeof address, &credentials,
                              NULL) != SL_OK)
         return false;
-    return credentials == NULL ||
-           memchr(sl_secret_expose(credentials).at, ' ', sl_secret_expose(credentials).len) == NULL;
+    if (credentials == NULL)
+        return true;
+    const struct sl_view values = sl_secret_expose(credentials);
+    return memchr(values.at, ' ', values.len) == NULL &&
+           (invitation == NULL || !has_text_after_last_token(values, sl_secret_expose(invitation)));
 }
 
 /* With `may_be_edited`, a valid credentials file is used whole, because the user may have added,
@@ -92,7 +111,7 @@ static sl_rc read_invitation_or_whole_file(struct sl *sl, const char *path, bool
     SL_TRY(sl_incoming_read(sl, path, SL_INCOMING_KEEPER_INVITATION, SL_CREDENTIALS_INPUT_MAX,
                             &file, err));
     const sl_rc rc = sl_text_find_keeper_invitation(file.bytes, &line, &cause);
-    if (rc == SL_E_MISSING || (may_be_edited && is_credentials_file(sl, file.bytes)))
+    if (rc == SL_E_MISSING || (may_be_edited && is_credentials_file(sl, file.bytes, line)))
         return sl_incoming_copy_secret(path, file.bytes, SL_CREDENTIALS_INPUT_MAX, ret, err);
     if (rc == SL_OK) {
         *ret = SL_TAKE(line);
