@@ -21,7 +21,8 @@ static sl_rc map_entries_to_listing_rows(const struct sl_journal *j, const struc
     SL_TRY(sl_table_grow_to_row_count(ret, j->entry_count, err));
     for (size_t i = 0; i < l->rows.count; i++) {
         const struct listing_row listed = sl_listing_row_at(l, i);
-        if (listed.entry > 0 && sl_listing_row_may_be_valid(&listed))
+        if (listed.entry > 0 && listed.state != LISTED_UNREADABLE &&
+            sl_listing_row_may_be_valid(&listed))
             sl_table_set_number(ret, listed.entry - 1u, i + 1);
     }
     return SL_OK;

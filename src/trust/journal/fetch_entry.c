@@ -19,15 +19,16 @@ static sl_rc fetch_entry_from_keeper(struct sl_journal *j, struct sl_journal_kee
 {
     struct entry_request request;
     uint8_t hash[SL_SHA256_BYTES];
+    uint32_t tried = 0;
 
     SL_TRY(sl_journal_entry_hash(j, e, hash, err));
     sl_rc rc =
         sl_fail(err, SL_E_MISSING,
                 _("the keeper does not have the requested journal entry in its list of files"));
 
-    for (bool tried = false; sl_journal_find_in_listing(j, k, e, NULL, &request) &&
-                             !(tried && request.listed.state == LISTED_WRONG);
-         tried = true) {
+    for (bool first = true; sl_journal_find_untried_copy(j, k, e, NULL, &tried, &request) &&
+                            (first || request.listed.state != LISTED_WRONG);
+         first = false) {
         *name = (struct sl_object){ .kind = SL_OBJECT_ENTRY };
         memcpy(name->name, request.listed.name, SL_NAME_BYTES);
         rc = sl_journal_fetch_and_decrypt(j, k, name, stored, plain, ret, err);
@@ -35,9 +36,10 @@ static sl_rc fetch_entry_from_keeper(struct sl_journal *j, struct sl_journal_kee
             rc = sl_fail(err, SL_E_BROKEN,
                          _("the keeper stores a different journal entry under this name than the "
                            "one expected"));
-        if (rc == SL_OK || (rc != SL_E_BROKEN && rc != SL_E_REFUSED))
+        if (rc == SL_E_BROKEN || rc == SL_E_REFUSED)
+            sl_journal_mark_copy_wrong(&request);
+        else if (rc != SL_E_MISSING) /* A repair stores an unreadable entry under the next name. */
             return rc;
-        sl_journal_mark_copy_wrong(&request);
     }
     return sl_journal_io_error_or_rc(j, rc, err);
 }

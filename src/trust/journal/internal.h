@@ -512,6 +512,10 @@ void sl_journal_set_flood_author(struct sl_journal *j, const char *alias);
 bool sl_journal_find_in_listing(const struct sl_journal *j, struct sl_journal_keeper *k,
                                 const struct sl_journal_entry *e, struct sl_mac *name_mac,
                                 struct entry_request *ret);
+/* The same, but skips the attempts whose bits are set in *tried, and sets the chosen one's bit. */
+bool sl_journal_find_untried_copy(const struct sl_journal *j, struct sl_journal_keeper *k,
+                                  const struct sl_journal_entry *e, struct sl_mac *name_mac,
+                                  uint32_t *tried, struct entry_request *ret);
 /* Returns whether `request` has the name under which its keeper lists this entry. */
 bool sl_journal_is_fetch_request_for_entry(const struct sl_journal *j,
                                            const struct entry_request *request,

@@ -17,19 +17,31 @@ uint64_t sl_journal_count_listed_entries(const struct sl_journal *j, size_t keep
 
 /* ---- finding an entry in a keeper's listing ---- */
 
-/* An entry can be listed under the names of several upload attempts. This chooses the first that is
- * not known to be wrong, or else the first that is listed. */
-bool sl_journal_find_in_listing(const struct sl_journal *j, struct sl_journal_keeper *k,
-                                const struct sl_journal_entry *e, struct sl_mac *name_mac,
-                                struct entry_request *ret)
+enum copy_rank { COPY_NONE, COPY_WRONG, COPY_UNREADABLE, COPY_USABLE };
+
+static enum copy_rank rank_listed_copy(const struct listing_row *listed)
+{
+    if (!sl_listing_row_may_be_valid(listed))
+        return COPY_WRONG;
+    return listed->state == LISTED_UNREADABLE ? COPY_UNREADABLE : COPY_USABLE;
+}
+
+/* An entry can be listed under the names of several upload attempts. This chooses the first of the
+ * best rank. */
+bool sl_journal_find_untried_copy(const struct sl_journal *j, struct sl_journal_keeper *k,
+                                  const struct sl_journal_entry *e, struct sl_mac *name_mac,
+                                  uint32_t *tried, struct entry_request *ret)
 {
     const struct sl_wrapped_key key = sl_journal_session_at(j, e->session).name_key;
-    bool found = false;
+    enum copy_rank best = COPY_NONE;
+    uint32_t chosen = 0;
 
     *ret = (struct entry_request){ .keeper = k };
-    for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
+    for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX && best != COPY_USABLE; attempt++) {
         struct sl_object o;
         struct listing_row listed;
+        if ((*tried >> attempt & 1) != 0)
+            continue;
         if (name_mac != NULL)
             sl_object_derive_name_with_mac(name_mac, SL_OBJECT_ENTRY, &k->info->id, e->number, 0,
                                            attempt, &o);
@@ -39,13 +51,21 @@ bool sl_journal_find_in_listing(const struct sl_journal *j, struct sl_journal_ke
         if (!(attempt == 0 ? sl_listing_find_first_attempt(k->listing, e->index, o.name, &listed)
                            : sl_listing_find(k->listing, o.name, &listed)))
             continue;
-        if (!found || sl_listing_row_may_be_valid(&listed))
+        if (rank_listed_copy(&listed) > best) {
+            best = rank_listed_copy(&listed);
+            chosen = 1u << attempt;
             ret->listed = listed;
-        found = true;
-        if (sl_listing_row_may_be_valid(&listed))
-            break;
+        }
     }
-    return found;
+    *tried |= chosen;
+    return best != COPY_NONE;
+}
+
+bool sl_journal_find_in_listing(const struct sl_journal *j, struct sl_journal_keeper *k,
+                                const struct sl_journal_entry *e, struct sl_mac *name_mac,
+                                struct entry_request *ret)
+{
+    return sl_journal_find_untried_copy(j, k, e, name_mac, &(uint32_t){ 0 }, ret);
 }
 
 bool sl_journal_is_fetch_request_for_entry(const struct sl_journal *j,
