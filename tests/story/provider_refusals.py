@@ -36,6 +36,9 @@ REFUSALS = {
     "s3_no_reason": ("s3", "403", NO_ACCESS),
     "s3_expired": ("s3", s3_error(400, "ExpiredToken", "Too old"), NO_ACCESS + ".*Too old"),
     "s3_quota": ("s3", s3_error(403, "QuotaExceeded", "Used up"), LIMIT + ".*Used up"),
+    "s3_rate": ("s3", s3_error(503, "SlowDown", "Too fast"), LIMIT + ".*Too fast"),
+    "dav_rate": ("dav", "429 Too fast", LIMIT + ".*Too fast"),
+    "dav_bandwidth": ("dav", "509 Used up", LIMIT + ".*Used up"),
     "dav_unpaid": ("dav", "402 Please pay", LIMIT + ".*Please pay"),
     "dav_denied": ("dav", "403 Forbidden", NO_ACCESS),
     "dav_expired": ("dav", f"401 {PASSWORD} has expired", NO_ACCESS),
@@ -43,6 +46,7 @@ REFUSALS = {
     "sftp_denied": ("sftp", "3 Suspended", NO_ACCESS + ".*Suspended"),
     "keep_revoked": ("keep", "401", NO_ACCESS),
 }
+RETRIED = ("s3_rate", "dav_rate")  # each command waits and tries again, so they get a shorter case
 
 
 class Skip(Exception):
@@ -158,6 +162,12 @@ def reads_leave_no_mark(w):
     run("check", "A001")
 
 
+def a_check_leaves_no_mark(w):
+    before = recorded_state()
+    w.refused(SHARDS, 0, "check", "A001", code=7)
+    assert recorded_state() == before
+
+
 def the_only_reachable_keeper_is_not_called_lost(w):
     before = recorded_state()
     os.rename("disk", "taken")
@@ -224,6 +234,33 @@ def one_forbidden_file_is_rebuilt(w):
     run("restore", "camera/A001", "out")
 
 
+def forbidden_files_are_replaced_once(w, *command):
+    def stored(kind):
+        return sorted(pathlib.Path("server").rglob(kind + "/??/*"), key=os.path.getmtime)
+
+    entries = stored("s")[-2:]
+    run("home", "on-set", "--out", "set", "--new-no-passphrase")
+    forbidden = [stored("f")[0], *entries]
+    w.behave(f"refuses 0 GET.*({'|'.join(file.name for file in forbidden)}) {w.response}")
+    run("check", "A001", code=7)
+    run(*command)
+    after = stored("[fs]")
+    run("check", "A001")
+    run(*command)
+    assert stored("[fs]") == after
+    assert not BLAME.search(run("status", home="set"))
+    os.rename("disk", "taken")
+    run("restore", "camera/A001", "out")
+
+
+def repair_replaces_forbidden_entries(w):
+    forbidden_files_are_replaced_once(w, "repair")
+
+
+def fill_replaces_forbidden_entries(w):
+    forbidden_files_are_replaced_once(w, "keeper", "fill", "cloud")
+
+
 def the_mount_blames_nobody(w):
     if not os.access("/dev/fuse", os.W_OK):
         raise Skip("FUSE is not available")
@@ -247,7 +284,8 @@ def the_mount_blames_nobody(w):
     assert recorded_state() == before
 
 
-CASES = [(name, reads_leave_no_mark) for name in REFUSALS] + [
+CASES = [(name, a_check_leaves_no_mark if name in RETRIED else reads_leave_no_mark)
+         for name in REFUSALS] + [
     ("s3_cap", the_only_reachable_keeper_is_not_called_lost),
     ("s3_cap", status_does_not_suspect_a_seizure),
     ("s3_cap", a_card_is_safe_only_after_the_limit),
@@ -255,6 +293,8 @@ CASES = [(name, reads_leave_no_mark) for name in REFUSALS] + [
     ("s3_cap", entries_that_are_not_cached_are_not_blamed),
     ("s3_cap", a_withheld_shard_is_still_a_lie),
     ("sftp_denied", one_forbidden_file_is_rebuilt),
+    ("sftp_denied", repair_replaces_forbidden_entries),
+    ("sftp_denied", fill_replaces_forbidden_entries),
     ("dav_denied", one_forbidden_file_is_rebuilt),
     ("dav_expired", the_mount_blames_nobody)]
 if os.environ.get("SL_SHORT") == "1":

@@ -13,6 +13,7 @@
 #include "audit/fill_plan.h"
 #include "audit/given_up.h"
 #include "audit/health_survey.h"
+#include "audit/repair_run.h"
 #include "audit/roll_coverage.h"
 #include "base/amount.h"
 #include "base/message.h"
@@ -53,6 +54,8 @@ static sl_rc put_and_verify_at_new_keeper(struct audit *audit, struct audit_work
 {
     const struct sl_keeper_info *info = &audit->args->vault->keepers[audit->fill_index];
     const struct sl_view object = { worker->shard_buffer, sl_object_bytes(kind) };
+    struct sl_keeper *keeper = worker->keepers[audit->fill_index];
+    struct sl_err cause = { 0 };
     struct sl_put_args p = { .pieces = &object,
                              .count = 1,
                              .scratch = { worker->shard_buffer +
@@ -65,8 +68,9 @@ static sl_rc put_and_verify_at_new_keeper(struct audit *audit, struct audit_work
 
     SL_TRY(sl_keyring_unwrap_to_secret(name_key, &worker->name_key.bytes, err));
     sl_object_derive_name(p.name_key, kind, &info->id, number, shard, 0, &p.name);
+    const struct sl_object first_name = p.name;
     *ret = SL_COPY_ACCEPTED;
-    sl_rc rc = sl_put_and_verify(worker->keepers[audit->fill_index], &p, ret, err);
+    sl_rc rc = sl_put_and_verify(keeper, &p, ret, err);
     const enum sl_repair_obstacle obstacle =
         rc == SL_E_REFUSED ? SL_OBSTACLE_CREDENTIALS : SL_OBSTACLE_STORAGE;
     /* The upload was refused or is not verified yet, but reading the object back may still verify
@@ -74,6 +78,15 @@ static sl_rc put_and_verify_at_new_keeper(struct audit *audit, struct audit_work
     if (rc == SL_E_REFUSED || (rc == SL_OK && *ret == SL_COPY_ACCEPTED)) {
         *ret = sl_audit_verify_object(audit, worker, audit->fill_index, &p.name, object, err);
         rc = sl_copy_matches(*ret) ? SL_OK : *ret == SL_COPY_UNREACHABLE ? SL_E_RETRY : SL_E_BROKEN;
+    }
+    /* An unreadable file with this name would stop every later run too. */
+    if ((rc == SL_E_SYSTEM || rc == SL_E_BROKEN) &&
+        sl_fetch_verify_object(keeper, &first_name, object, p.scratch, ret, &cause) ==
+            SL_E_SYSTEM) {
+        const struct repair_object o = {
+            .name_key = name_key, .kind = kind, .number = number, .shard = shard
+        };
+        rc = sl_repair_store_under_free_name(audit, worker, audit->fill_index, &o, ret, err);
     }
     /* Remember a failure, so that `status` does not advise the same step again. */
     if (rc != SL_E_RETRY && rc != SL_E_CANCELLED)

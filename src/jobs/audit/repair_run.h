@@ -144,3 +144,8 @@ size_t sl_repair_keeper_furthest_behind(const struct repair *r, uint32_t keepers
  * minute. */
 void sl_repair_save_progress(struct repair *r);
 void sl_repair_save_progress_if_due(struct repair *r);
+/* Stores and verifies the object in worker->shard_buffer, passing over names that hold wrong or
+ * unreadable data. SL_E_BROKEN: all of its names do (repair_store.c). */
+sl_rc sl_repair_store_under_free_name(struct audit *audit, struct audit_worker *worker,
+                                      size_t keeper_index, const struct repair_object *o,
+                                      enum sl_copy_state *ret, struct sl_err *err);

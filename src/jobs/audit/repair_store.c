@@ -37,9 +37,9 @@ static sl_rc store_under_name(struct sl_keeper *k, const struct sl_object *name,
                    "%s", cause.text);
 }
 
-static sl_rc store_under_free_name(struct audit *audit, struct audit_worker *worker,
-                                   size_t keeper_index, const struct repair_object *o,
-                                   enum sl_copy_state *ret, struct sl_err *err)
+sl_rc sl_repair_store_under_free_name(struct audit *audit, struct audit_worker *worker,
+                                      size_t keeper_index, const struct repair_object *o,
+                                      enum sl_copy_state *ret, struct sl_err *err)
 {
     const struct sl_view bytes = { worker->shard_buffer, sl_object_bytes(o->kind) };
     const struct sl_aligned_memory scratch = {
@@ -67,7 +67,8 @@ sl_rc sl_repair_store_object(struct repair *r, struct audit_worker *worker, size
     const uint32_t bit = 1u << keeper_index;
     struct sl_err cause = { 0 };
 
-    const sl_rc rc = store_under_free_name(&r->audit, worker, keeper_index, o, ret, &cause);
+    const sl_rc rc =
+        sl_repair_store_under_free_name(&r->audit, worker, keeper_index, o, ret, &cause);
     /* Connections are limited, so release this one for another keeper. */
     if (r->audit.args->vault->net.connections > 0)
         sl_handle_pool_release(r->audit.pool, keeper_index, SL_TAKE(worker->keepers[keeper_index]));
