@@ -25,7 +25,9 @@ jobs:
         with:
           persist-credentials: false
       - name: Allow user namespaces, without which the tests of FFmpeg's sandbox are skipped
-        run: echo 0 >/proc/sys/kernel/apparmor_restrict_unprivileged_userns
+        run: |
+          setting=/proc/sys/kernel/apparmor_restrict_unprivileged_userns
+          [ ! -e "$setting" ] || echo 0 >"$setting"
       - run: apt-get install -y --no-install-recommends npm && tools/axe.sh
       - run: ./check --all
         timeout-minutes: 345 # leaves time to save the logs
