@@ -55,6 +55,8 @@ for bytes in 6 300000; do
     that "decrypt__warns_of_a_text_beside_an_attachment_of_${bytes}_bytes" warns
     sed 's/$/<br>/' text >saved
     refused html "into a plain text file"
+    tar cf saved text
+    refused an_archive "extract it"
     sed 1d text >saved
     refused a_lost_first_line "must start with -----BEGIN AGE"
     sed '3s/./!/' text >saved

@@ -17,6 +17,7 @@
 #include "home/passphrase.h"
 #include "members/identity.h"
 #include "text/armor_advice.h"
+#include "text/container.h"
 #include "text/text.h"
 
 #define INPUT_BYTES   ((size_t)2 * SL_AGE_CHUNK_BYTES)
@@ -354,7 +355,8 @@ static sl_rc extract_age_file_from_mail(const struct sl *sl, struct sl_view mail
     if (ret->len > 0 && sl_incoming_contains(mail, SL_INCOMING_ARMORED_AGE))
         sl_log(sl, SL_SAY_WARNING, "%s",
                _("this mail also has an encrypted text: save it as a file to decrypt it"));
-    if (ret->len > 0 || begins_with_armor(mail))
+    if (ret->len > 0 || begins_with_armor(mail) ||
+        sl_container_detect(mail) == SL_CONTAINER_ARCHIVE)
         return SL_OK;
     for (size_t i = 0; i < SL_ARMOR_TEXTS_MAX; i++) {
         SL_AUTO_CLEAR(buf) next = sl_buf_upto(SL_TEXT_OUTPUT_MAX(mail.len));
