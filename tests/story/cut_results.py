@@ -142,7 +142,8 @@ def another_camera_folder_is_ambiguous() -> None:
     expect(fcp7(["/101CANON/MVI_0007.MOV"]), 0, ["similar"], 1, "--proxies")
     expect(fcp7(["/day 1/MVI_0007.MOV", "/DCIM/IMG_0102.MOV", "/x/door.mov"]), 0, [""] * 3, 3)
     expect(fcp7(["/100 Days/P001/MVI_0007.MOV", "/260514_A/C0100.MP4"]), 0, ["", ""], 2)
-    for path in "/A-Cam/door.mov", "/Cameras/door.mov":
+    for path in ("/A-Cam/door.mov", "/Cameras/door.mov", "/Camp/door.mov",
+                 "/DJI_120fps/MVI_0007.MOV", "/100Years Film/MVI_0007.MOV"):
         expect(fcp7([path]), 0, [""], 1)
     expect(event(1, "P001", "Old town 2.mov"), 0, [""], 1)
 

@@ -119,7 +119,7 @@ unsigned sl_card_hints_count_shared_dirs(const char *hints, const char *folders,
     return shared;
 }
 
-/* In the next five functions, a name starts after a slash and ends at the next one. */
+/* In the next six functions, a name starts after a slash and ends at the next one. */
 static bool has_folder(const char *folders, const char *name)
 {
     return memmem(folders, strlen(folders), name - 1, strcspn(name, "/") + 2) != NULL;
@@ -127,7 +127,18 @@ static bool has_folder(const char *folders, const char *name)
 
 static bool has_three_digits_after(const char *prefix, const char *name)
 {
-    return strncmp(name, prefix, strlen(prefix)) == 0 && strspn(name + strlen(prefix), DIGITS) == 3;
+    return strncmp(name, prefix, strlen(prefix)) == 0 &&
+           strspn(name + strlen(prefix), DIGITS) == 3 &&
+           !is_char_in_set(name[strlen(prefix) + 3], LETTERS);
+}
+
+/* Does not count the " 2", " (2)", " copy" or " - copy" that a file manager adds to a duplicate. */
+static size_t length_without_copy_suffix(const char *name)
+{
+    const size_t len = strcspn(name, "/ ");
+    const char *rest = name + len + strspn(name + len, " -()" DIGITS);
+
+    return *rest == '/' || strncmp(rest, "cop", 3) == 0 ? len : strcspn(name, "/");
 }
 
 /* Recognises a format's folder, any folder in DCIM, and "100canon", "dji_002", "clips002" or an
@@ -140,13 +151,14 @@ static bool is_camera_folder(const char *folders, const char *name)
     return has_folder(FORMAT_FOLDERS, name) || has_three_digits_after("dji_", name) ||
            has_three_digits_after("clips", name) ||
            ((size_t)(name - folders) >= parent && memcmp(name - parent, DCIM, parent) == 0) ||
-           (strcspn(name, "/ ") == 8 && strcspn(name, "/ -.") == 8 && name[0] != '0' &&
+           (length_without_copy_suffix(name) == 8 && strcspn(name, "/ -.") == 8 && name[0] != '0' &&
             (digits == 3 || (digits == 6 && name[6] == '_' && strncmp(name, "20", 2) == 0)));
 }
 
 /* Returns 'b' for "cam b", "camera_b" or "b-cam", and '\0' for a name of any other form. */
 static char get_camera_letter(const char *name)
 {
+    static const char CAMERAS[] = "abcdefgh" DIGITS; /* so that "camp" is no camera */
     char compact[sizeof "camerab"] = "";
     size_t len = 0;
 
@@ -156,11 +168,11 @@ static char get_camera_letter(const char *name)
         if (!is_char_in_set(*name, " _-"))
             compact[len++] = *name;
     }
-    if ((len != strlen("camb") && len != strlen("camerab")) || compact[len - 1] == 's')
+    if (len != strlen("camb") && len != strlen("camerab"))
         return '\0';
-    if (strncmp(compact, "camera", len - 1) == 0)
+    if (strncmp(compact, "camera", len - 1) == 0 && is_char_in_set(compact[len - 1], CAMERAS))
         return compact[len - 1];
-    if (strncmp(compact + 1, "camera", len - 1) == 0)
+    if (strncmp(compact + 1, "camera", len - 1) == 0 && is_char_in_set(compact[0], CAMERAS))
         return compact[0];
     return '\0';
 }
