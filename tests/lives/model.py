@@ -37,6 +37,7 @@ class Home:
     created: set = empty(set)  # lockers
     marked_lost: set = empty(set)
     given_up: set = empty(set)  # rolls
+    received: set = empty(set)  # rolls
     unnoticed_rot: set = empty(set)  # disks
 
 
@@ -64,6 +65,7 @@ class Series:
     arrived: set = empty(set)  # the rolls that the latest receiver reported
     again: str = ""  # the parcels that it asked for
     confirmed: set = empty(set)  # the rolls that the sender has marked as arrived
+    not_repeated: set = empty(set)  # those of them that a later courier has left out
 
 
 @dataclass

@@ -36,6 +36,8 @@ def pack(life, home, courier=""):
         series.count = max([series.count, *result.json["numbers"]])
         series.rolls |= packed & due
         packed |= series.confirmed
+        if courier:
+            series.not_repeated |= series.confirmed
     life.expect(due <= packed, "card-not-packed", f"{home} omits {sorted(due - packed)}: {result}")
 
 
@@ -72,6 +74,9 @@ def receive(life, home):
     require(life.member(home) and model.series)
     result = receive_uploads(life, home)
     arrived = rolls_with(model, result.json.get("arrived", []))
+    absent = rolls_with(model, [row["number"] for row in result.json.get("rolls", [])
+                                if row["state"] == "absent"])
+    model.homes[home].received |= set(arrived)
     rows = {row["series"]: row for row in result.json.get("series", [])}
     for name, series in model.series.items():
         row = rows.get(name, {"again": "", "count": 0})
@@ -79,6 +84,10 @@ def receive(life, home):
         if not series.damaged or not series.again and row["count"] >= series.count:
             missing = [roll for roll in series.rolls - series.arrived - model.homes[home].given_up
                        if not model.items[roll].doubtful]
+            elsewhere = series.not_repeated.intersection(absent) - model.homes[home].received
+            if series.damaged and elsewhere:
+                life.admit("after a courier, a roll that another receiver has is only named")
+                missing = [roll for roll in missing if roll not in elsewhere]
             life.expect(not missing, "card-not-received", f"{home} lacks {missing}: {result}")
     if arrived:
         with life.trial():

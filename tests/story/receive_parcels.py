@@ -305,6 +305,22 @@ def a_courier_replaces_lost_parcels():
     receive(0, "", 1)
 
 
+def a_second_receiver_can_ask_for_an_arrived_roll():
+    film = Film()
+    film.shoot("A", 1)
+    [roll] = json.loads(must(*film.sender("a", "send"), "--parcels", film.top / "first",
+                             "--json").stdout)["rolls"]
+    must(*film.sender("a", "send"), "--arrived", roll["number"])
+    film.shoot("B", 1)
+    carried, repeated = film.send("--courier"), film.send("--courier", roll["number"])
+    film.raid()
+    deliver(carried)
+    assert f"roll {roll['number']} has not come" in must("editor", "receive", FROM, TO).stdout
+    deliver(repeated)
+    receive(0, "", 2)
+    assert film.restored("A") == 1
+
+
 def reused_packs_are_needed_also_without_the_locker():
     film = Film()
     must("guest", "person", "new", "--name=guest", "--out=guest.card", "--no-passphrase")
@@ -477,6 +493,7 @@ def main():
              a_revoked_kits_roll_is_stored_but_untrusted]
     if os.environ.get("SL_SHORT") != "1":
         cases += [keepers_and_lockers_are_learnt_from_the_parcels,
+                  a_second_receiver_can_ask_for_an_arrived_roll,
                   clips_restore_from_one_or_three_shards, no_entry_of_a_roll_may_be_missing,
                   a_repaired_shard_arrives_under_its_second_name,
                   a_resumed_roll_arrives_from_either_sender, an_unfinished_roll_has_not_arrived]
