@@ -16,6 +16,18 @@
 
 static struct server fake;
 
+/* The back-off's jitter decides how long a call lasts. With pauses of up to a minute, this jitter
+ * would twice put the longest one just before a lock expires, so the call would time out. */
+static int unlucky_random(void *self, void *to, size_t count)
+{
+    const uint64_t jitter = slept_ms % 90000 >= 30000 ? 30000 : 0;
+
+    if (count != sizeof jitter)
+        return sl_os_real()->random(self, to, count);
+    memcpy(to, &jitter, count);
+    return 0;
+}
+
 static struct sl_keeper *reach(const char *kind)
 {
     static struct sl_os os;
@@ -31,6 +43,7 @@ static struct sl_keeper *reach(const char *kind)
     struct sl_err err = { 0 };
 
     os = still_world();
+    os.random = unlucky_random;
     (void)snprintf(url, sizeof url, "dav://127.0.0.1:%u/%s", server_port(&fake), kind);
     if (sl_keeper_open(&at, &k, &err) != SL_OK)
         printf("# %s\n", err.text);
@@ -51,6 +64,7 @@ static void claim__of_a_dead_writer_ends_by_no_clock(void)
             return;
         CHECK_EQ(object_put(k, &o, 0, &err), SL_OK);
         CHECK(slept_ms >= 2u * SILENCE_MS); /* a live one would have had its time */
+        CHECK(slept_ms <= 3u * SILENCE_MS);
         CHECK_EQ(object_get(k, &o, 0), SL_OK);
     }
 }
@@ -80,6 +94,7 @@ static void claim__that_cannot_be_ended_is_not_waited_for_for_ever(void)
     if (k == NULL)
         return;
     CHECK_EQ(object_put(k, &o, 0, &err), SL_E_RETRY);
+    printf("# %.*s\n", (int)strcspn(err.text, "\n"), err.text);
     CHECK(strstr(err.text, "another command is uploading the same file") != NULL);
     CHECK(strstr(err.text, "keeper 'dav://127.0.0.1:") != NULL);
 }

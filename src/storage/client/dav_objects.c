@@ -11,6 +11,10 @@
 #include "base/message.h"
 #include "client/dav.h"
 
+/* The pause between two checks of another writer's lock stops growing at this step (8 s). Longer
+ * pauses would notice a free lock late, and could outlast the call's deadline. */
+#define LOCK_BACK_OFF_STEPS 4u
+
 static struct dav_keeper *as_dav_keeper(struct sl_keeper *k)
 {
     return (struct dav_keeper *)k;
@@ -360,22 +364,27 @@ static sl_rc move_to_final_name(struct dav_keeper *d, const struct sl_object *o,
             rc = check_if_lock_holder_stored_it(d, o, pieces, count, &finished, err);
             if (finished || lock_wait.holders_seen > SL_DAV_LOCK_HOLDERS_MAX)
                 return rc;
-            waits++; /* Waiting for the lock does not count as a failed attempt. */
-        } else if (response.status == 412 || (response.status == 404 && made_parents)) {
+            waits += waits < LOCK_BACK_OFF_STEPS;
+            SL_TRY(sl_net_back_off(d->os, d->settings, waits, err));
+            attempt--; /* Waiting for the lock does not count as a failed attempt. */
+            continue;
+        }
+        if (response.status == 412 || (response.status == 404 && made_parents)) {
             /* A 404 can mean that an earlier MOVE succeeded and its response was lost. */
             return check_stored_object_is_identical(d, o, pieces, count, err);
-        } else if (!made_parents &&
-                   (rc != SL_OK || response.status == 403 || response.status == 404 ||
-                    response.status == 409 || sl_net_is_retryable_status(response.status))) {
+        }
+        if (!made_parents &&
+            (rc != SL_OK || response.status == 403 || response.status == 404 ||
+             response.status == 409 || sl_net_is_retryable_status(response.status))) {
             /* The parent folder may be missing. Servers report that as 409, 403, 404 or 500. */
             SL_TRY(make_parent_folders(d, o, err));
             made_parents = true;
             attempt--;
             continue;
-        } else if (rc == SL_OK) {
-            rc = sl_dav_fail_response(d, &response, err);
         }
-        if (rc != SL_E_RETRY || !sl_net_should_retry(d->os, d->settings, attempt - waits, 0))
+        if (rc == SL_OK)
+            rc = sl_dav_fail_response(d, &response, err);
+        if (rc != SL_E_RETRY || !sl_net_should_retry(d->os, d->settings, attempt, 0))
             return rc;
         SL_TRY(sl_net_back_off(d->os, d->settings, attempt, err));
     }
