@@ -9,6 +9,7 @@ refused() { # NAME ADVICE: of the file `saved`
     that "decrypt__explains_$1_of_${bytes}_bytes" advises "$2"
 }
 advises() {
+    rm -f out
     "$SAFELIGHT" decrypt -i key -o out saved 2>error
     is $? 4 && cat error && [ ! -e out ] && grep -qF -- "$1" error
 }
@@ -16,10 +17,14 @@ decrypts() {
     "$SAFELIGHT" decrypt -i key saved >plain && head -c "$bytes" /dev/zero | cmp - plain
 }
 accepted() { that "decrypt__reads_$1_of_${bytes}_bytes" decrypts; }
-warns() { decrypts 2>error && grep -F "also has an encrypted text" error; }
+has_several() {
+    rm -f out
+    "$SAFELIGHT" decrypt -i key -o out saved 2>error
+    is $? 2 && cat error && [ ! -e out ] && grep -qF "save each as a separate file" error
+}
 headers() { printf 'From: ana@example.org\r\nContent-Transfer-Encoding: %s\r\n\r\n' "$1"; }
 
-for bytes in 6 300000; do
+for bytes in 6 3000000; do
     head -c $bytes /dev/zero | "$SAFELIGHT" encrypt -a -r "$(age-keygen -y key)" >text
     { echo Hello, && cat text && echo Ana; } >saved
     accepted a_greeting
@@ -52,7 +57,20 @@ for bytes in 6 300000; do
         head -c $bytes /dev/zero | age -r "$(age-keygen -y key)" | base64
         echo --part--
     } >saved
-    that "decrypt__warns_of_a_text_beside_an_attachment_of_${bytes}_bytes" warns
+    that "decrypt__refuses_a_text_beside_an_attachment_of_${bytes}_bytes" has_several
+    {
+        printf 'Content-Type: multipart/mixed; boundary=part\n\n--part\n\n' && cat text
+        echo --part && headers base64 && sed '1d; $d' text && echo --part--
+    } >saved
+    accepted one_file_as_text_and_as_attachment
+    {
+        printf 'Content-Type: multipart/mixed; boundary=part\n\n--part\n\n'
+        echo other | age -a -r "$(age-keygen -y key)"
+        echo --part && headers base64 && base64 text && echo --part--
+    } >saved
+    that "decrypt__refuses_a_text_beside_an_armored_attachment_of_${bytes}_bytes" has_several
+    { echo Hello, && cat text && echo other | age -a -r "$(age-keygen -y key)"; } >saved
+    that "decrypt__refuses_two_texts_of_${bytes}_bytes" has_several
     sed 's/$/<br>/' text >saved
     refused html "into a plain text file"
     tar cf saved text
@@ -61,5 +79,12 @@ for bytes in 6 300000; do
     refused a_lost_first_line "must start with -----BEGIN AGE"
     sed '3s/./!/' text >saved
     refused real_damage "damaged in line 3"
+    mv saved damaged
+    { echo Hello, && cat damaged; } >saved
+    refused damage_after_a_greeting "cut away everything before"
+    { printf '\357\273\277' && cat damaged; } >saved
+    refused damage_after_a_byte_order_mark "saved with a byte order mark"
+    iconv -t UTF-16 damaged >saved
+    refused damage_in_UTF-16 "saved as UTF-16"
 done
 the_end

@@ -184,7 +184,7 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_people[] = {
     { "file-for-other", "share {#} belongs to another production" },
     { "file-has-several", "the file has several keepers' invitations" },
     { "file-has-several", "this mail has several encrypted attachments" },
-    { "file-has-several", "this mail also has an encrypted text" },
+    { "file-has-several", "this file has several encrypted texts or attachments" },
     { "file-has-several", "the file contains another request" },
     { "file-has-several", "'{}' has several different contact files in it" },
     { "may-be-forged", "the sender of this file is not a member or trustee" },
