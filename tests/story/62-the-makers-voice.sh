@@ -77,7 +77,11 @@ else
 fi
 that "voice__is_the_same_for_every_member" as ed voice --out of-ed
 that "that__is_the_same_file_too" cmp filed/VOICE.txt of-ed/VOICE.txt
-that "voice__names_nobody" sh -c '! grep -q -i -w -e ana -e bo -e cy -e dee -e eli filed/VOICE.txt'
+names_nobody() { # A random key can contain a name, as in "/Bo+".
+    sed -E 's|ssh-ed25519 [A-Za-z0-9+/]{68}||' "$1" >without-keys &&
+        ! grep -i -w -e ana -e bo -e cy -e dee -e eli without-keys
+}
+that "voice__names_nobody" names_nobody filed/VOICE.txt
 that "a_voice__that_came_by_hand_is_the_one_that_is_known" says "already had this" as ana voice \
     --in filed/VOICE.txt
 sed 's/need: 3/need: 1/' filed/VOICE.txt >forged.txt
