@@ -23,9 +23,17 @@ has_several() {
     is $? 2 && cat error && [ ! -e out ] && grep -qF "save each as a separate file" error
 }
 headers() { printf 'From: ana@example.org\r\nContent-Transfer-Encoding: %s\r\n\r\n' "$1"; }
+several() { that "decrypt__refuses_$1_of_${bytes}_bytes" has_several; }
+mail_with() { # BODY ATTACHMENT
+    printf 'Content-Type: multipart/mixed; boundary=part\n\n--part\n'
+    headers 7bit && cat "$1"
+    echo --part && headers base64 && base64 "$2" && echo --part--
+}
+echo other | age -a -r "$(age-keygen -y key)" >other
 
-for bytes in 6 3000000; do
+for bytes in 3000000 6; do
     head -c $bytes /dev/zero | "$SAFELIGHT" encrypt -a -r "$(age-keygen -y key)" >text
+    sed '1d; $d' text | base64 -d >binary
     { echo Hello, && cat text && echo Ana; } >saved
     accepted a_greeting
     { echo '-----Original Message-----' && cat text; } >saved
@@ -50,27 +58,10 @@ for bytes in 6 3000000; do
     accepted a_quoted_printable_mail
     { headers base64 && base64 text; } >saved
     accepted a_base64_mail
-    {
-        printf 'Content-Type: multipart/mixed; boundary=part\n\n--part\n\n'
-        echo other | age -a -r "$(age-keygen -y key)"
-        echo --part && headers base64
-        head -c $bytes /dev/zero | age -r "$(age-keygen -y key)" | base64
-        echo --part--
-    } >saved
-    that "decrypt__refuses_a_text_beside_an_attachment_of_${bytes}_bytes" has_several
-    {
-        printf 'Content-Type: multipart/mixed; boundary=part\n\n--part\n\n' && cat text
-        echo --part && headers base64 && sed '1d; $d' text && echo --part--
-    } >saved
-    accepted one_file_as_text_and_as_attachment
-    {
-        printf 'Content-Type: multipart/mixed; boundary=part\n\n--part\n\n'
-        echo other | age -a -r "$(age-keygen -y key)"
-        echo --part && headers base64 && base64 text && echo --part--
-    } >saved
-    that "decrypt__refuses_a_text_beside_an_armored_attachment_of_${bytes}_bytes" has_several
-    { echo Hello, && cat text && echo other | age -a -r "$(age-keygen -y key)"; } >saved
-    that "decrypt__refuses_two_texts_of_${bytes}_bytes" has_several
+    mail_with other binary >saved
+    several a_text_beside_an_attachment
+    mail_with other text >saved
+    several a_text_beside_an_armored_attachment
     sed 's/$/<br>/' text >saved
     refused html "into a plain text file"
     tar cf saved text
@@ -87,4 +78,33 @@ for bytes in 6 3000000; do
     iconv -t UTF-16 damaged >saved
     refused damage_in_UTF-16 "saved as UTF-16"
 done
+
+{ echo Hello, && cat text other; } >saved
+several two_texts
+mail_with text binary >saved
+accepted one_file_as_text_and_as_attachment
+echo "I copied from BEGIN AGE ENCRYPTED FILE to END AGE ENCRYPTED FILE" >body
+mail_with body text >saved
+accepted an_attachment_after_a_mention_of_armor
+sed 's/^/> /; 3q' text >body
+mail_with body binary >saved
+accepted an_attachment_after_its_shortened_quote
+sed 3q other >body
+mail_with body binary >saved
+several a_cut_off_text_beside_an_attachment
+tar cf archive other binary
+mail_with /dev/null archive >saved
+refused an_attached_archive "extract it"
+mail_with other archive >saved
+several a_text_beside_an_archive
+code=$(printf 'age-encryption.org/v1\n%050d' 0 | base64)
+echo "<script>start('$code', 'END AGE ENCRYPTED FILE')</script>" >page
+mail_with page binary >saved
+accepted an_attachment_beside_a_page
+mail_with page binary >forwarded
+mail_with /dev/null forwarded >saved
+accepted a_forwarded_mail_with_a_page
+cat page other >body
+mail_with body binary >saved
+several a_text_in_a_page_beside_an_attachment
 the_end

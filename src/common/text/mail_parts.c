@@ -125,6 +125,13 @@ static struct sl_view consume_part_body(const struct mime_parser *parser, struct
     return (struct sl_view){ all.at, all.len - rest->len };
 }
 
+/* A forwarded mail that only has such a page attached has MIME headers before the script. */
+static bool is_page_with_script(struct sl_view part)
+{
+    return contains_text(part, "</script>") &&
+           contains_text(consume_part_body(NULL, &part), "<script");
+}
+
 /* NOLINTBEGIN(misc-no-recursion): DEPTH_MAX limits it */
 static sl_rc split_mime_parts(struct mime_parser *parser, struct sl_view file, struct sl_err *err);
 
@@ -146,7 +153,7 @@ static sl_rc decode_and_visit_part(struct mime_parser *parser, struct sl_view *r
     /* Skip parts that contain a script: a reply may include one of Safelight's HTML pages, whose
      * script mentions every BEGIN marker. Also skip the HTML version of an armored text that was
      * already found. */
-    if (part.len == 0 || contains_text(sl_buf_view(&part), "</script>") ||
+    if (part.len == 0 || is_page_with_script(sl_buf_view(&part)) ||
         (headers.html && parser->is_alternative && parser->previous_had_armor))
         return SL_OK;
     if (headers.html)

@@ -13,11 +13,11 @@
 #include "context/private_path.h"
 #include "context/stream.h"
 #include "crypto/age_stream.h"
+#include "files/age_in_mail.h"
 #include "files/age_keys.h"
 #include "home/passphrase.h"
 #include "members/identity.h"
 #include "text/armor_advice.h"
-#include "text/container.h"
 #include "text/text.h"
 
 #define INPUT_BYTES   ((size_t)2 * SL_AGE_CHUNK_BYTES)
@@ -347,51 +347,6 @@ static bool begins_with_armor(struct sl_view text)
     return sl_field_has_prefix(text, "BEGIN AGE");
 }
 
-struct armor_search {
-    struct sl_buf *found;
-    bool has_other; /* a different age file, or a damaged one */
-};
-
-static sl_rc find_armored_files_in_part(void *ctx, struct sl_view part, struct sl_err *err)
-{
-    struct armor_search *search = ctx;
-
-    for (size_t i = 0; i < SL_ARMOR_TEXTS_MAX; i++) {
-        SL_AUTO_CLEAR(buf) next = sl_buf_upto(SL_TEXT_OUTPUT_MAX(part.len));
-        struct sl_err cause = { 0 };
-        const sl_rc rc = sl_text_extract_nth_age_file(part, i, &next, &cause);
-        if (rc == SL_E_MISSING)
-            return SL_OK;
-        if (rc == SL_E_USAGE)
-            break;
-        if (rc != SL_OK)
-            return sl_fail(err, rc, "%s", cause.text);
-        if (search->found->len == 0)
-            SL_TRY(sl_buf_put(search->found, sl_buf_view(&next), err));
-        else if (!sl_field_equal(sl_buf_view(search->found), sl_buf_view(&next)))
-            break;
-    }
-    search->has_other = true;
-    return SL_OK;
-}
-
-/* *ret is empty if there is no age file; the caller clears it. The parts are searched one by one,
- * because a search of the whole mail skips large parts. */
-static sl_rc extract_age_file_from_mail(struct sl_view mail, struct sl_buf *ret, struct sl_err *err)
-{
-    struct armor_search search = { .found = ret };
-
-    if (begins_with_armor(mail) || sl_container_detect(mail) == SL_CONTAINER_ARCHIVE)
-        return SL_OK;
-    SL_TRY(sl_incoming_extract_attachment(mail, SL_INCOMING_ANY, ret, err));
-    SL_TRY(sl_text_for_each_mail_part(mail, find_armored_files_in_part, &search, err));
-    if (ret->len > 0 && search.has_other)
-        return sl_fail(err, SL_E_USAGE,
-                       _("this file has several encrypted texts or attachments\n"
-                         "  save each as a separate file, and decrypt them one by one"));
-    return SL_OK;
-}
-
 static sl_rc decrypt_file_or_attachment(struct file_stream *stream, struct unlock_state *state,
                                         uint8_t *chunk, struct sl_err *err)
 {
@@ -403,8 +358,8 @@ static sl_rc decrypt_file_or_attachment(struct file_stream *stream, struct unloc
         return rc;
     if (!state->unlocked)
         SL_TRY(read_rest_of_invalid_input(stream, &start, chunk, err));
-    if (!state->unlocked && start.len < start.limit)
-        SL_TRY(extract_age_file_from_mail(sl_buf_view(&start), &attached, err));
+    if (!state->unlocked && start.len < start.limit && !begins_with_armor(sl_buf_view(&start)))
+        SL_TRY(sl_age_in_mail_extract(sl_buf_view(&start), &attached, err));
     if (attached.len == 0)
         return explain_invalid_input(stream->in->display_name.text, sl_buf_view(&start), err);
     inner.in = &(struct sl_stream_in){
