@@ -89,6 +89,14 @@ accepted an_attachment_after_a_mention_of_armor
 sed 's/^/> /; 3q' text >body
 mail_with body binary >saved
 accepted an_attachment_after_its_shortened_quote
+sed 4d text >body
+mail_with body text >saved
+accepted an_attachment_after_a_quote_with_a_gap
+for prose in is_here is_there is_inside is_sent_now; do # each length modulo 4
+    { sed 2q text | cut -c-52 && echo "... the whole file $prose"; } >body
+    mail_with body binary >saved
+    accepted "a_quote_cut_off_before_$prose"
+done
 sed 3q other >body
 mail_with body binary >saved
 several a_cut_off_text_beside_an_attachment

@@ -9,7 +9,6 @@
 #include "base/fields.h"
 #include "base/message.h"
 #include "context/incoming.h"
-#include "quorum/armor.h"
 #include "text/container.h"
 #include "text/text.h"
 
@@ -17,6 +16,8 @@
 #define FIRST_LINE_BYTES 48u
 /* The version line alone also appears in the Base64 of the code in Safelight's pages. */
 #define HEADER_START     "age-encryption.org/v1\n-> "
+/* Only this many texts of a part are candidates. refuse_other_files() checks all of them. */
+#define COPIES_MAX       8u
 
 static sl_rc fail_several_files(struct sl_err *err)
 {
@@ -30,11 +31,28 @@ static bool is_archive(struct sl_view file)
     return sl_container_detect(file) == SL_CONTAINER_ARCHIVE;
 }
 
-static sl_rc copy_complete_armored_file(void *ctx, struct sl_view part, struct sl_err *err)
+/* Prose that follows a cut-off quote is decoded with it, but does not give a line of text. */
+static bool has_recipient_line(struct sl_view file)
+{
+    if (!sl_field_skip_prefix(&file, HEADER_START))
+        return false;
+    for (size_t i = 0; i < file.len; i++)
+        if (file.at[i] < ' ' || file.at[i] > '~')
+            return file.at[i] == '\n';
+    return false;
+}
+
+static bool is_same_file(struct sl_view a, struct sl_view b)
+{
+    return a.len >= FIRST_LINE_BYTES && b.len >= FIRST_LINE_BYTES &&
+           memcmp(a.at, b.at, FIRST_LINE_BYTES) == 0;
+}
+
+static sl_rc copy_longest_armored_file(void *ctx, struct sl_view part, struct sl_err *err)
 {
     struct sl_buf *found = ctx;
 
-    for (size_t i = 0; i < SL_ARMOR_TEXTS_MAX && !is_archive(part); i++) {
+    for (size_t i = 0; i < COPIES_MAX && !is_archive(part); i++) {
         SL_AUTO_CLEAR(buf) next = sl_buf_upto(SL_TEXT_OUTPUT_MAX(part.len));
         struct sl_err cause = { 0 };
         const sl_rc rc = sl_text_extract_nth_age_file(part, i, &next, &cause);
@@ -42,24 +60,23 @@ static sl_rc copy_complete_armored_file(void *ctx, struct sl_view part, struct s
             break;
         if (rc != SL_OK)
             return sl_fail(err, rc, "%s", cause.text);
-        if (!sl_text_is_binary_age_file(sl_buf_view(&next)))
+        if (!has_recipient_line(sl_buf_view(&next)))
             continue; /* A sentence may mention the BEGIN and END lines. */
-        if (found->len == 0)
-            SL_TRY(sl_buf_put(found, sl_buf_view(&next), err));
-        else if (!sl_field_equal(sl_buf_view(found), sl_buf_view(&next)))
+        if (found->len > 0 && !is_same_file(sl_buf_view(found), sl_buf_view(&next)))
             return fail_several_files(err);
+        if (next.len > found->len) { /* A quote may have lost lines. */
+            found->len = 0;
+            SL_TRY(sl_buf_put(found, sl_buf_view(&next), err));
+        }
     }
     return SL_OK;
 }
 
-static sl_rc refuse_start_of_other_file(void *ctx, struct sl_view start, struct sl_err *err)
+static sl_rc refuse_start_of_other_file(void *found, struct sl_view start, struct sl_err *err)
 {
-    const struct sl_buf *found = ctx;
-
-    if (start.len < FIRST_LINE_BYTES || !sl_field_has_prefix(start, HEADER_START) ||
-        (found->len >= FIRST_LINE_BYTES && memcmp(start.at, found->at, FIRST_LINE_BYTES) == 0))
-        return SL_OK;
-    return fail_several_files(err);
+    return has_recipient_line(start) && !is_same_file(start, sl_buf_view(found))
+               ? fail_several_files(err)
+               : SL_OK;
 }
 
 /* This search also finds texts that have lost lines, and files in uncompressed archives. */
@@ -75,7 +92,7 @@ sl_rc sl_age_in_mail_extract(struct sl_view mail, struct sl_buf *ret, struct sl_
     if (is_archive(mail))
         return SL_OK;
     SL_TRY(sl_incoming_extract_attachment(mail, SL_INCOMING_ANY, ret, err));
-    SL_TRY(sl_text_for_each_mail_part(mail, copy_complete_armored_file, ret, err));
+    SL_TRY(sl_text_for_each_mail_part(mail, copy_longest_armored_file, ret, err));
     if (ret->len == 0)
         return SL_OK;
     SL_TRY(sl_text_for_each_mail_part(mail, refuse_other_files, ret, err));
