@@ -81,6 +81,10 @@ done
 
 { echo Hello, && cat text other; } >saved
 several two_texts
+for length in 165 166 167 168; do
+    { echo Hello, && cat text && head -c $length other; } >saved
+    several "a_second_text_cut_off_at_$length"
+done
 mail_with text binary >saved
 accepted one_file_as_text_and_as_attachment
 echo "I copied from BEGIN AGE ENCRYPTED FILE to END AGE ENCRYPTED FILE" >body
