@@ -84,6 +84,8 @@ several two_texts
 for length in 165 166 167 168; do
     { echo Hello, && cat text && head -c $length other; } >saved
     several "a_second_text_cut_off_at_$length"
+    mail_with text other | head -c -$length >saved
+    several "a_mail_without_its_last_${length}_characters"
 done
 mail_with text binary >saved
 accepted one_file_as_text_and_as_attachment

@@ -48,10 +48,6 @@ static sl_rc decode_base64_and_visit_file(const struct age_search *search, struc
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(base64.len);
 
     SL_TRY(text_decode_base64(base64, &bytes, err));
-    if (bytes.len == 0) { /* The text may be cut off inside a group of four characters. */
-        base64.len -= base64.len % 4;
-        SL_TRY(text_decode_base64(base64, &bytes, err));
-    }
     return search->visit(search->ctx, sl_buf_view(&bytes), err);
 }
 

@@ -103,11 +103,14 @@ void text_unescape_in_place(struct sl_buf *text, text_unescape_fn *unescape)
 
 sl_rc text_decode_base64(struct sl_view base64, struct sl_buf *ret, struct sl_err *err)
 {
+    const struct sl_view whole_groups = { base64.at, base64.len - base64.len % 4 };
     size_t decoded_len = 0;
 
     /* This only reserves space: the decoded bytes are fewer than the Base64 characters. */
     SL_TRY(sl_buf_put(ret, base64, err));
-    ret->len = base64.len >= 8 && sl_base64_decode(base64, ret->at, &decoded_len) ? decoded_len : 0;
+    const bool valid = base64.len >= 8 && (sl_base64_decode(base64, ret->at, &decoded_len) ||
+                                           sl_base64_decode(whole_groups, ret->at, &decoded_len));
+    ret->len = valid ? decoded_len : 0;
     return SL_OK;
 }
 

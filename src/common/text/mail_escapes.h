@@ -26,7 +26,8 @@ text_unescape_fn text_unescape_quoted_printable;
 text_unescape_fn text_unescape_html; /* Drops tags, and entities that are not ASCII. */
 void text_unescape_in_place(struct sl_buf *text, text_unescape_fn *unescape);
 
-/* Decodes unpadded Base64 into the empty buffer *ret, which stays empty if it is not Base64. */
+/* Decodes unpadded Base64 into the empty buffer *ret, which stays empty if it is not Base64.
+ * Text that was cut off is decoded up to the cut, so that callers see a damaged file. */
 sl_rc text_decode_base64(struct sl_view base64, struct sl_buf *ret, struct sl_err *err);
 /* Like text_decode_base64(), for the lines of Base64 at the start of *rest. Advances *rest past
  * them if they are valid. */
