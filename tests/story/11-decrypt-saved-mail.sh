@@ -103,6 +103,25 @@ for prose in is_here is_there is_inside is_sent_now; do # each length modulo 4
     mail_with body binary >saved
     accepted "a_quote_cut_off_before_$prose"
 done
+for length in 48 52 56 60; do # "Ch" decodes to a newline
+    { sed 2q text | cut -c-$length && echo "... Cheers, Ana"; } >body
+    mail_with body binary >saved
+    accepted "a_quote_cut_off_at_${length}_before_a_greeting"
+done
+sed 5p text >body
+mail_with body binary >saved
+accepted an_attachment_after_a_quote_with_a_repeated_line
+mail_with body text >saved
+refused different_copies "another may be intact"
+head -c 190 binary >short
+mail_with text short >saved
+accepted a_text_beside_its_cut_off_attachment
+sed 's/^/Ana> /' other >body
+mail_with body binary >saved
+several a_text_quoted_with_a_name_beside_an_attachment
+sed 's/$/\\par/' other >rich
+mail_with text rich >saved
+several a_second_text_in_rich_text
 sed 3q other >body
 mail_with body binary >saved
 several a_cut_off_text_beside_an_attachment

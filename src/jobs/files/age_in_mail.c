@@ -4,8 +4,6 @@
  */
 #include "files/age_in_mail.h"
 
-#include <string.h>
-
 #include "base/fields.h"
 #include "base/message.h"
 #include "context/incoming.h"
@@ -16,6 +14,8 @@
 #define FIRST_LINE_BYTES 48u
 /* The version line alone also appears in the Base64 of the code in Safelight's pages. */
 #define HEADER_START     "age-encryption.org/v1\n-> "
+/* This much text after the first difference shows that a header belongs to another file. */
+#define OTHER_HEADER_MIN 12u
 /* Only this many texts of a part are candidates. refuse_other_files() checks all of them. */
 #define COPIES_MAX       8u
 
@@ -31,27 +31,62 @@ static bool is_archive(struct sl_view file)
     return sl_container_detect(file) == SL_CONTAINER_ARCHIVE;
 }
 
-/* Prose that follows a cut-off quote is decoded with it, but does not give a line of text. */
-static bool has_recipient_line(struct sl_view file)
+/* Returns how many bytes at the start could belong to an age header. */
+static size_t header_text_len(struct sl_view file)
 {
-    if (!sl_field_skip_prefix(&file, HEADER_START))
-        return false;
-    for (size_t i = 0; i < file.len; i++)
-        if (file.at[i] < ' ' || file.at[i] > '~')
-            return file.at[i] == '\n';
-    return false;
+    size_t len = 0;
+
+    if (!sl_field_has_prefix(file, HEADER_START))
+        return 0;
+    while (len < file.len && (file.at[len] == '\n' || (file.at[len] >= ' ' && file.at[len] <= '~')))
+        len++;
+    return len;
 }
 
-static bool is_same_file(struct sl_view a, struct sl_view b)
+static size_t common_prefix_len(struct sl_view a, struct sl_view b)
 {
-    return a.len >= FIRST_LINE_BYTES && b.len >= FIRST_LINE_BYTES &&
-           memcmp(a.at, b.at, FIRST_LINE_BYTES) == 0;
+    size_t len = 0;
+
+    while (len < a.len && len < b.len && a.at[len] == b.at[len])
+        len++;
+    return len;
 }
 
-static sl_rc copy_longest_armored_file(void *ctx, struct sl_view part, struct sl_err *err)
+/* Prose that follows a cut-off quote is decoded with it, and also differs from the found file.
+ * Unlike another file's header, it does not decode to text. */
+static sl_rc refuse_start_of_other_file(void *found, struct sl_view start, struct sl_err *err)
 {
-    struct sl_buf *found = ctx;
+    const size_t common = common_prefix_len(start, sl_buf_view(found));
 
+    return common < FIRST_LINE_BYTES && header_text_len(start) >= common + OTHER_HEADER_MIN
+               ? fail_several_files(err)
+               : SL_OK;
+}
+
+struct best_copy {
+    struct sl_buf *bytes;
+    bool is_binary_attachment;
+    bool others_differ;
+};
+
+/* A quote may have lost or gained lines. A binary attachment can only have lost its end. */
+static sl_rc keep_better_copy(struct best_copy *best, struct sl_view copy, struct sl_err *err)
+{
+    const size_t common = common_prefix_len(copy, sl_buf_view(best->bytes));
+    const bool differs = common < copy.len && common < best->bytes->len;
+
+    if (differs) {
+        SL_TRY(refuse_start_of_other_file(best->bytes, copy, err));
+        best->others_differ = true;
+    }
+    if (copy.len <= best->bytes->len || (differs && best->is_binary_attachment))
+        return SL_OK;
+    best->bytes->len = 0;
+    return sl_buf_put(best->bytes, copy, err);
+}
+
+static sl_rc compare_armored_copies(void *best, struct sl_view part, struct sl_err *err)
+{
     for (size_t i = 0; i < COPIES_MAX && !is_archive(part); i++) {
         SL_AUTO_CLEAR(buf) next = sl_buf_upto(SL_TEXT_OUTPUT_MAX(part.len));
         struct sl_err cause = { 0 };
@@ -60,23 +95,11 @@ static sl_rc copy_longest_armored_file(void *ctx, struct sl_view part, struct sl
             break;
         if (rc != SL_OK)
             return sl_fail(err, rc, "%s", cause.text);
-        if (!has_recipient_line(sl_buf_view(&next)))
-            continue; /* A sentence may mention the BEGIN and END lines. */
-        if (found->len > 0 && !is_same_file(sl_buf_view(found), sl_buf_view(&next)))
-            return fail_several_files(err);
-        if (next.len > found->len) { /* A quote may have lost lines. */
-            found->len = 0;
-            SL_TRY(sl_buf_put(found, sl_buf_view(&next), err));
-        }
+        /* A sentence may mention the BEGIN and END lines. */
+        if (header_text_len(sl_buf_view(&next)) >= FIRST_LINE_BYTES)
+            SL_TRY(keep_better_copy(best, sl_buf_view(&next), err));
     }
     return SL_OK;
-}
-
-static sl_rc refuse_start_of_other_file(void *found, struct sl_view start, struct sl_err *err)
-{
-    return has_recipient_line(start) && !is_same_file(start, sl_buf_view(found))
-               ? fail_several_files(err)
-               : SL_OK;
 }
 
 /* This search also finds texts that have lost lines, and files in uncompressed archives. */
@@ -86,13 +109,17 @@ static sl_rc refuse_other_files(void *found, struct sl_view part, struct sl_err 
 }
 
 /* The parts are searched one by one, because a search of the whole mail skips large parts. */
-sl_rc sl_age_in_mail_extract(struct sl_view mail, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_age_in_mail_extract(struct sl_view mail, struct sl_buf *ret, bool *copies_differ,
+                             struct sl_err *err)
 {
     *ret = (struct sl_buf){ 0 };
+    *copies_differ = false;
     if (is_archive(mail))
         return SL_OK;
     SL_TRY(sl_incoming_extract_attachment(mail, SL_INCOMING_ANY, ret, err));
-    SL_TRY(sl_text_for_each_mail_part(mail, copy_longest_armored_file, ret, err));
+    struct best_copy best = { .bytes = ret, .is_binary_attachment = ret->len > 0 };
+    SL_TRY(sl_text_for_each_mail_part(mail, compare_armored_copies, &best, err));
+    *copies_differ = best.others_differ;
     if (ret->len == 0)
         return SL_OK;
     SL_TRY(sl_text_for_each_mail_part(mail, refuse_other_files, ret, err));

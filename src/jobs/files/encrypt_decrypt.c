@@ -352,14 +352,15 @@ static sl_rc decrypt_file_or_attachment(struct file_stream *stream, struct unloc
 {
     SL_AUTO_CLEAR(buf) start = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX), attached = { 0 };
     struct file_stream inner = *stream;
-    const sl_rc rc = decrypt_stream(stream, state, &start, chunk, err);
+    bool copies_differ = false;
+    sl_rc rc = decrypt_stream(stream, state, &start, chunk, err);
 
     if (rc != SL_E_BROKEN || sl_text_is_binary_age_file(sl_buf_view(&start)))
         return rc;
     if (!state->unlocked)
         SL_TRY(read_rest_of_invalid_input(stream, &start, chunk, err));
     if (!state->unlocked && start.len < start.limit && !begins_with_armor(sl_buf_view(&start)))
-        SL_TRY(sl_age_in_mail_extract(sl_buf_view(&start), &attached, err));
+        SL_TRY(sl_age_in_mail_extract(sl_buf_view(&start), &attached, &copies_differ, err));
     if (attached.len == 0)
         return explain_invalid_input(stream->in->display_name.text, sl_buf_view(&start), err);
     inner.in = &(struct sl_stream_in){
@@ -367,7 +368,12 @@ static sl_rc decrypt_file_or_attachment(struct file_stream *stream, struct unloc
     };
     if (err != NULL)
         *err = (struct sl_err){ 0 };
-    return decrypt_stream(&inner, state, &start, chunk, err);
+    rc = decrypt_stream(&inner, state, &start, chunk, err);
+    if (rc == SL_E_BROKEN && copies_differ)
+        return sl_note(err, rc,
+                       _("reading one of several different copies of the encrypted file\n"
+                         "  another may be intact: save each as a separate file, and try it"));
+    return rc;
 }
 
 /* If the input is damaged, keeps the output that was decrypted before the damage, and adds its path
