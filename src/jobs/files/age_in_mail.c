@@ -69,7 +69,7 @@ struct best_copy {
     bool others_differ;
 };
 
-/* A quote may have lost or gained lines. A binary attachment can only have lost its end. */
+/* People edit quotes, so a binary attachment gives way only to a copy that continues it. */
 static sl_rc keep_better_copy(struct best_copy *best, struct sl_view copy, struct sl_err *err)
 {
     const size_t common = common_prefix_len(copy, sl_buf_view(best->bytes));
