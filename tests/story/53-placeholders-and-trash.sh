@@ -40,6 +40,11 @@ set -- ._DSC1.MOV.icloud b.MOV.ICLOUD c.wav.nextcloud d.jpg.owncloud e.mov.cloud
 write kinds "$@"
 that "other_clients__are_recognised" finds kinds $#
 that "  and_named" hears "$@"
+write begun a.mov.3fa9c1d2.partial 'Unconfirmed 482913.crdownload' notes.3fa9c1d2.partial
+write begun/b.mov.download b.mov ._b.mov Info.plist && write begun/day2.download c.mov
+that "downloads_of_rclone_chrome_and_safari__are_recognised" finds begun 3
+write begun a.mov b.mov
+that "  until_their_clips_are_there" finds begun 1
 write box .dropbox && write box/film/day a.mov && touch box/film/day/b.mov box/film/empty.txt
 that "an_empty_clip_in_dropbox__is_a_placeholder" finds box/film 1
 write alike a.mov .icloud points.cloud zip.part ._.a.mov.icloud ._a.mov.nextcloud &&

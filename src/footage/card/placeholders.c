@@ -16,6 +16,7 @@
 
 #define STUB_BYTES_MAX (64u << 10)
 #define ANCESTORS_MAX  16u
+#define RCLONE_TAG_LEN 8u
 
 static const struct pattern {
     const char *prefix, *suffix; /* around the name of the real file */
@@ -39,7 +40,7 @@ static const struct pattern {
     { "", ".!sync", UINT64_MAX, false },
     { ".syncthing.", ".tmp", UINT64_MAX, false },
     { "~syncthing~", ".tmp", UINT64_MAX, false },
-    { "", ".crdownload", UINT64_MAX, true },
+    { "", ".crdownload", UINT64_MAX, false }, /* also "Unconfirmed 482913.crdownload" */
     { "", ".part", UINT64_MAX, true },
     { "", ".partial", UINT64_MAX, true },
 };
@@ -53,6 +54,10 @@ static bool match_name(const struct pattern *p, const char *name, char *ret)
         strcasecmp(name + len - after, p->suffix) != 0)
         return false;
     (void)snprintf(ret, len, "%.*s", (int)(len - before - after), name + before);
+    /* rclone writes "A.MOV.3fa9c1d2.partial". */
+    char *tag = strrchr(ret, '.');
+    if (strcmp(p->suffix, ".partial") == 0 && tag != NULL && strlen(tag + 1) == RCLONE_TAG_LEN)
+        *tag = '\0';
     return !p->only_clips || sl_proxy_pairs_is_recording(ret);
 }
 
@@ -82,6 +87,18 @@ static bool is_in_dropbox(const struct sl_card *card, char path[SL_PATH_MAX + 1]
     return false;
 }
 
+/* Safari downloads into "A.MOV.download/A.MOV". On a match, writes the path of the real file. */
+static bool match_safari_download(const char *path, const char *name, char ret[SL_PATH_MAX + 1])
+{
+    static const char suffix[] = ".download/";
+    const size_t folder_len = (size_t)(name - path), suffix_len = sizeof suffix - 1;
+
+    if (folder_len <= suffix_len || memcmp(name - suffix_len, suffix, suffix_len) != 0)
+        return false;
+    (void)snprintf(ret, SL_PATH_MAX + 1, "%.*s", (int)(folder_len - suffix_len), path);
+    return sl_proxy_pairs_is_recording(ret) && sl_proxy_pairs_is_recording(name);
+}
+
 bool sl_card_is_placeholder(const struct sl_card *card, const struct sl_card_item *item)
 {
     const char *slash = strrchr(item->path, '/'), *name = slash != NULL ? slash + 1 : item->path;
@@ -92,6 +109,8 @@ bool sl_card_is_placeholder(const struct sl_card *card, const struct sl_card_ite
      * "._DSC0001.MOV.icloud" is the placeholder of "_DSC0001.MOV". */
     if (strncmp(name, "._.", 3) == 0)
         return false;
+    if (!item->is_os_file && match_safari_download(item->path, name, path))
+        return !is_downloaded(card, path);
     memcpy(path, item->path, folder_len);
     for (size_t i = 0; i < sizeof PATTERNS / sizeof *PATTERNS; i++)
         if (item->stamp.size <= PATTERNS[i].bytes_max && match_name(&PATTERNS[i], name, real_name))
