@@ -82,6 +82,14 @@ def write(name, content):
     pathlib.Path(name).write_bytes(bytes(content))
 
 
+def testimony(options, *files):
+    with tarfile.open("tar", "w", format=tarfile.USTAR_FORMAT) as tar:
+        for file in files:
+            tar.add(file)
+    locker = json.loads(must("own --json locker list"))["lockers"][0]["recipient"]
+    return must(f"new encrypt -r {locker} {options} tar")
+
+
 def make_files():
     for folder in "a", "b", "a2", "b2", "a3", "b3", "a4", "card":
         os.mkdir(folder)
@@ -111,11 +119,8 @@ def make_files():
         must(f"{name} approve --in request --out {name}.answer --yes")
     write("ed.key", must(f"new encrypt -p -a {PASS} ed/identity.txt") + read("ed.invite"))
     write("text.txt", b"They came at night.\n")
-    with tarfile.open("tar", "w", format=tarfile.USTAR_FORMAT) as tar:
-        tar.add("text.txt")
-    locker = json.loads(must("own --json locker list"))["lockers"][0]["recipient"]
-    must(f"new encrypt -r {locker} -o testimony tar")
-    must(f"new encrypt -r {locker} -a -o testimony.txt tar")
+    write("testimony", testimony("", "text.txt"))
+    write("testimony.txt", testimony("-a", "text.txt"))
     shutil.copytree(".", "../start")
 
 
@@ -216,6 +221,35 @@ def other_results():
     yield "a_mail_is_not_overwritten", (done.returncode, read("saved.eml") == saved), (2, True)
 
 
+def added(content, name="saved.eml"):
+    """The exit code of `testimony add`, and for each stored testimony whether it was decrypted."""
+    write(name, content)
+    code = run(f"own testimony add {name}", read(name)).returncode
+    stored = json.loads(must("own --json testimony list"))["told"]
+    start_again()
+    return code, ["They came at night." in (one.get("text") or "") for one in stored]
+
+
+def testimony_results():
+    write("photo.jpg", os.urandom(1700000))
+    small, large = read("testimony.txt"), testimony("-a", "text.txt", "photo.jpg")
+    for name, content, want in (
+            ("with_a_photo_is_read_from_a_mail", mail("Here", large), (0, [True])),
+            ("with_a_photo_is_read_after_another", mail("Here", small, large), (0, [True, True])),
+            ("is_read_from_a_long_chat", b"[31.12.26] Ana: yes\n" * 60000 + small, (0, [True])),
+            ("with_a_photo_is_read_from_utf16", large.decode().encode("utf-16"), (0, [True])),
+            ("cut_off_as_binary_is_refused", bytes(mail("Here", read("testimony")))[:-999],
+             (4, [])),
+            ("cut_off_as_armor_is_refused", mail("Here", small[:-999]), (2, [])),
+            ("cut_off_in_the_body_is_refused", mail(small[:-999].decode()), (2, [])),
+            ("with_a_gap_is_refused", b"Hi\n" + small[:500] + b"[...]" + small[900:], (2, [])),
+            ("in_too_large_a_mail_is_refused", mail("Here", small, bytes(25 << 20)), (4, [])),
+            ("may_mention_the_begin_line", mail("I saw " + small[:34].decode()), (0, [False]))):
+        yield f"a_testimony__{name}", added(content), want
+    yield "a_testimony__cut_off_in_a_pipe_is_refused", added(small[:-999], "-"), (2, [])
+    yield "identify__finds_large_armor", len(identified(mail("Here", large)).get("found", [])), 1
+
+
 def wait_for_server():
     while server.poll() is None:
         with socket.socket() as client:
@@ -239,7 +273,7 @@ with tempfile.TemporaryDirectory(dir="/var/tmp") as work:
         try:
             wait_for_server()
             make_files()
-            cases = [*table_results(), *other_results()]
+            cases = [*table_results(), *other_results(), *testimony_results()]
         finally:
             server.terminate()
 for number, (name, have, want) in enumerate(cases, 1):

@@ -49,11 +49,13 @@ struct strip_state {
 
 static sl_rc append_part_without_mail_formatting(void *ctx, struct sl_view part, struct sl_err *err)
 {
+    static const char AGE_MARKER[] = "BEGIN AGE";
     const struct strip_state *state = ctx;
 
-    return part.len <= SL_TEXT_PART_MAX || part.len == state->file_len
-               ? strip_mail_formatting(part, state->out, err)
-               : SL_OK;
+    if (part.len > SL_TEXT_PART_MAX && part.len != state->file_len &&
+        memmem(part.at, part.len, AGE_MARKER, sizeof AGE_MARKER - 1) == NULL)
+        return SL_OK;
+    return strip_mail_formatting(part, state->out, err);
 }
 
 sl_rc sl_text_strip_mail_formatting(struct sl_view message, struct sl_buf *ret, struct sl_err *err)

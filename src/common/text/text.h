@@ -41,7 +41,8 @@ sl_rc sl_text_utf16_to_utf8_or_copy(struct sl_view file, struct sl_buf *ret, str
 /* Appends a message without anything that email programs and messengers add: spaces, line ends,
  * quoting marks, bidi marks, dashes and soft line breaks. UTF-16 becomes UTF-8. Bytes in another
  * encoding are skipped, because they can occur only around the wanted text. Of a saved mail,
- * it appends every part of up to SL_TEXT_PART_MAX bytes: larger ones are pictures and the like. */
+ * it appends every part of up to SL_TEXT_PART_MAX bytes, and larger ones with an armored age file.
+ * The others are pictures and the like. */
 #define SL_TEXT_PART_MAX (2u << 20)
 sl_rc sl_text_strip_mail_formatting(struct sl_view message, struct sl_buf *ret, struct sl_err *err);
 
@@ -67,6 +68,9 @@ sl_rc sl_text_for_each_age_file(struct sl_view file, size_t expected_len, sl_tex
  * them. Any other file is one part. */
 sl_rc sl_text_for_each_mail_part(struct sl_view file, sl_text_part_fn *visit, void *ctx,
                                  struct sl_err *err);
+/* Identifies the start of a damaged age file. The version line alone would not: it also appears in
+ * the Base64 of the code in Safelight's pages. */
+#define SL_TEXT_AGE_HEADER_START "age-encryption.org/v1\n-> "
 /* Returns whether these bytes begin like an age file without armor. */
 bool sl_text_is_binary_age_file(struct sl_view file);
 

@@ -12,8 +12,6 @@
 
 /* The first line of armor reaches into the file's random key or salt, so it identifies a quote. */
 #define FIRST_LINE_BYTES 48u
-/* The version line alone also appears in the Base64 of the code in Safelight's pages. */
-#define HEADER_START     "age-encryption.org/v1\n-> "
 /* This much text after the first difference shows that a header belongs to another file. */
 #define OTHER_HEADER_MIN 12u
 /* Only this many texts of a part are candidates. refuse_other_files() checks all of them. */
@@ -36,7 +34,7 @@ static size_t header_text_len(struct sl_view file)
 {
     size_t len = 0;
 
-    if (!sl_field_has_prefix(file, HEADER_START))
+    if (!sl_field_has_prefix(file, SL_TEXT_AGE_HEADER_START))
         return 0;
     while (len < file.len && (file.at[len] == '\n' || (file.at[len] >= ' ' && file.at[len] <= '~')))
         len++;
@@ -108,7 +106,7 @@ static sl_rc refuse_other_files(void *found, struct sl_view part, struct sl_err 
     return sl_text_for_each_age_file(part, part.len, refuse_start_of_other_file, found, err);
 }
 
-/* The parts are searched one by one, because a search of the whole mail skips large parts. */
+/* The parts are searched one by one, because a damaged text ends the search of its part. */
 sl_rc sl_age_in_mail_extract(struct sl_view mail, struct sl_buf *ret, bool *copies_differ,
                              struct sl_err *err)
 {

@@ -4,11 +4,11 @@
  * encrypted to a locker. It arrives as a file, or as armored text in a message. Nothing that is
  * decrypted here is written to a disk.
  */
-#include <ctype.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "base/fields.h"
 #include "base/message.h"
 #include "context/files.h"
 #include "context/incoming.h"
@@ -19,7 +19,7 @@
 #include "text/container.h"
 #include "text/text.h"
 
-/* A larger file is searched for testimonies only if it begins like a saved mail. */
+/* A larger file is searched for testimonies only if it begins like a text. */
 #define MESSAGE_BYTES_MAX (1u << 20)
 #define CHUNK_BYTES       ((size_t)2 * SL_AGE_CHUNK_BYTES)
 #define PLAINTEXT_BYTES   (2 * CHUNK_BYTES + SL_AGE_STREAM_SLACK)
@@ -53,28 +53,46 @@ static sl_rc extract_nth_testimony(struct sl_view mail, size_t index, struct sl_
                                : sl_text_extract_nth_age_file(mail, index - choice.seen, ret, err);
 }
 
+static sl_rc note_age_header(void *found, struct sl_view start, struct sl_err *err)
+{
+    (void)err;
+    *(bool *)found |= sl_field_has_prefix(start, SL_TEXT_AGE_HEADER_START);
+    return SL_OK;
+}
+
+/* A damaged text counts, so that it is refused while the witness can still send it again. Prose
+ * that only mentions the BEGIN line has no header. */
 bool sl_testimony_has_age_file(struct sl_view text)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(text.len));
+    const sl_rc rc = extract_nth_testimony(text, 0, &bytes, NULL);
+    bool has_header = false;
 
-    return extract_nth_testimony(text, 0, &bytes, NULL) == SL_OK;
+    if (rc != SL_E_USAGE)
+        return rc != SL_E_MISSING;
+    return sl_text_for_each_age_file(text, text.len, note_age_header, &has_header, NULL) != SL_OK ||
+           has_header;
 }
 
-/* Whether the file is searched as a message. A mail begins with the name of a header, a mailbox
- * with "From ", and Apple's .emlx with a number. */
+static bool begins_with_age_file(struct sl_view start)
+{
+    return sl_field_has_prefix(start, AGE_MAGIC) || sl_field_has_prefix(start, AGE_ARMOR_BEGIN);
+}
+
+/* Whether the file is searched as a message. A large age file is streamed instead. Pictures and
+ * recordings have zero bytes near their start; so has UTF-16, after its byte order mark. */
 static bool may_be_message(const struct sl_stream_in *in)
 {
-    char start[64] = "";
-    size_t len = 0;
+    uint8_t bytes[64];
+    const struct sl_view start = { bytes, sizeof bytes };
 
     if (in->bytes <= MESSAGE_BYTES_MAX)
         return true;
-    if (in->bytes > SL_ARMOR_TEXT_INPUT_MAX ||
-        sl_os_pread_all(in->os, in->fd, start, sizeof start - 1, 0) < 0)
+    if (sl_os_pread_all(in->os, in->fd, bytes, sizeof bytes, 0) != (ssize_t)sizeof bytes ||
+        begins_with_age_file(start))
         return false;
-    while (isalnum((unsigned char)start[len]) || (len > 0 && start[len] == '-'))
-        len++;
-    return len > 0 && (start[len] == ':' || isspace((unsigned char)start[len]));
+    return memchr(bytes, '\0', sizeof bytes) == NULL || sl_field_has_prefix(start, "\xff\xfe") ||
+           sl_field_has_prefix(start, "\xfe\xff");
 }
 
 /* Such a file must be refused with advice. Other documents are ordinary attachments. */
@@ -84,23 +102,23 @@ static bool is_testimony_saved_as_rich_text(struct sl_view text)
            memmem(text.at, text.len, AGE_ARMOR_BEGIN, sizeof AGE_ARMOR_BEGIN - 1) != NULL;
 }
 
+/* A message over the size limit is judged by its start, and refused when it is decrypted. */
 bool sl_testimony_is_encrypted_file(struct sl *sl, const char *path)
 {
     SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX);
-    char start[sizeof AGE_ARMOR_BEGIN] = "";
-    size_t got = 0;
+    SL_AUTO_WIPED text = { 0 };
 
     if (sl_stream_is_stdio_path(path) || sl_stream_in_open(sl, path, &in, NULL) != SL_OK ||
-        in.may_block)
+        in.may_block || in.bytes == 0)
         return false;
-    if (sl_stream_in_read(sl, &in, start, sizeof start - 1, &got, NULL) == SL_OK &&
-        (strncmp(start, AGE_MAGIC, sizeof AGE_MAGIC - 1) == 0 ||
-         strcmp(start, AGE_ARMOR_BEGIN) == 0))
-        return true;
-    return may_be_message(&in) && sl_file_read(sl, path, "", &text, NULL) == SL_OK &&
-           (sl_testimony_has_age_file(sl_buf_view(&text)) ||
-            is_testimony_saved_as_rich_text(sl_buf_view(&text)));
+    const size_t limit = may_be_message(&in) ? SL_ARMOR_TEXT_INPUT_MAX : sizeof AGE_ARMOR_BEGIN;
+    const size_t len = in.bytes < limit ? (size_t)in.bytes : limit;
+    if (sl_testimony_wiped_buf_new(len, &text, NULL) != SL_OK ||
+        sl_os_pread_all(in.os, in.fd, text.at, len, 0) != (ssize_t)len)
+        return false;
+    const struct sl_view start = { text.at, len };
+    return begins_with_age_file(start) || sl_testimony_has_age_file(start) ||
+           is_testimony_saved_as_rich_text(start);
 }
 
 /* ---- Extracting the tar archive ---- */
