@@ -242,11 +242,16 @@ def testimony_results():
              (4, [])),
             ("cut_off_as_armor_is_refused", mail("Here", small[:-999]), (2, [])),
             ("cut_off_in_the_body_is_refused", mail(small[:-999].decode()), (2, [])),
+            ("with_a_photo_may_be_followed", large + small + b"Thanks", (0, [True, True])),
+            ("with_a_photo_cut_off_is_damaged", large[:-999], (4, [])),
+            ("without_its_start_is_refused", small[999:], (2, [])),
             ("with_a_gap_is_refused", b"Hi\n" + small[:500] + b"[...]" + small[900:], (2, [])),
             ("in_too_large_a_mail_is_refused", mail("Here", small, bytes(25 << 20)), (4, [])),
             ("may_mention_the_begin_line", mail("I saw " + small[:34].decode()), (0, [False]))):
         yield f"a_testimony__{name}", added(content), want
     yield "a_testimony__cut_off_in_a_pipe_is_refused", added(small[:-999], "-"), (2, [])
+    yield ("a_testimony__sent_again_gets_advice",
+           b"add each separately" in run("own testimony add", small[:999] + small).stderr, True)
     yield "identify__finds_large_armor", len(identified(mail("Here", large)).get("found", [])), 1
 
 

@@ -8,118 +8,19 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/fields.h"
 #include "base/message.h"
-#include "context/files.h"
 #include "context/incoming.h"
 #include "context/stream.h"
 #include "crypto/age_stream.h"
+#include "testimony/find_encrypted.h"
 #include "testimony/internal.h"
 #include "testimony/tar_reader.h"
-#include "text/container.h"
 #include "text/text.h"
 
-/* A larger file is searched for testimonies only if it begins like a text. */
-#define MESSAGE_BYTES_MAX (1u << 20)
-#define CHUNK_BYTES       ((size_t)2 * SL_AGE_CHUNK_BYTES)
-#define PLAINTEXT_BYTES   (2 * CHUNK_BYTES + SL_AGE_STREAM_SLACK)
-#define TEXT_NAME         "text.txt"
-
-static const char AGE_MAGIC[] = "age-encryption.org/v1\n";
-static const char AGE_ARMOR_BEGIN[] = "-----BEGIN AGE ENCRYPTED FILE-----";
-
-struct attachment_choice {
-    size_t index, seen;
-    struct sl_buf *bytes;
-};
-
-static sl_rc copy_chosen_attachment(void *ctx, struct sl_view part, struct sl_err *err)
-{
-    struct attachment_choice *choice = ctx;
-
-    return sl_text_is_binary_age_file(part) && choice->seen++ == choice->index
-               ? sl_buf_put(choice->bytes, part, err)
-               : SL_OK;
-}
-
-/* Binary age files are counted first, then armored ones. SL_E_MISSING: there is no such file. */
-static sl_rc extract_nth_testimony(struct sl_view mail, size_t index, struct sl_buf *ret,
-                                   struct sl_err *err)
-{
-    struct attachment_choice choice = { .index = index, .bytes = ret };
-
-    SL_TRY(sl_text_for_each_mail_part(mail, copy_chosen_attachment, &choice, err));
-    return index < choice.seen ? SL_OK
-                               : sl_text_extract_nth_age_file(mail, index - choice.seen, ret, err);
-}
-
-static sl_rc note_age_header(void *found, struct sl_view start, struct sl_err *err)
-{
-    (void)err;
-    *(bool *)found |= sl_field_has_prefix(start, SL_TEXT_AGE_HEADER_START);
-    return SL_OK;
-}
-
-/* A damaged text counts, so that it is refused while the witness can still send it again. Prose
- * that only mentions the BEGIN line has no header. */
-bool sl_testimony_has_age_file(struct sl_view text)
-{
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(text.len));
-    const sl_rc rc = extract_nth_testimony(text, 0, &bytes, NULL);
-    bool has_header = false;
-
-    if (rc != SL_E_USAGE)
-        return rc != SL_E_MISSING;
-    return sl_text_for_each_age_file(text, text.len, note_age_header, &has_header, NULL) != SL_OK ||
-           has_header;
-}
-
-static bool begins_with_age_file(struct sl_view start)
-{
-    return sl_field_has_prefix(start, AGE_MAGIC) || sl_field_has_prefix(start, AGE_ARMOR_BEGIN);
-}
-
-/* Whether the file is searched as a message. A large age file is streamed instead. Pictures and
- * recordings have zero bytes near their start; so has UTF-16, after its byte order mark. */
-static bool may_be_message(const struct sl_stream_in *in)
-{
-    uint8_t bytes[64];
-    const struct sl_view start = { bytes, sizeof bytes };
-
-    if (in->bytes <= MESSAGE_BYTES_MAX)
-        return true;
-    if (sl_os_pread_all(in->os, in->fd, bytes, sizeof bytes, 0) != (ssize_t)sizeof bytes ||
-        begins_with_age_file(start))
-        return false;
-    return memchr(bytes, '\0', sizeof bytes) == NULL || sl_field_has_prefix(start, "\xff\xfe") ||
-           sl_field_has_prefix(start, "\xfe\xff");
-}
-
-/* Such a file must be refused with advice. Other documents are ordinary attachments. */
-static bool is_testimony_saved_as_rich_text(struct sl_view text)
-{
-    return sl_container_detect(text) == SL_CONTAINER_RICH_TEXT &&
-           memmem(text.at, text.len, AGE_ARMOR_BEGIN, sizeof AGE_ARMOR_BEGIN - 1) != NULL;
-}
-
-/* A message over the size limit is judged by its start, and refused when it is decrypted. */
-bool sl_testimony_is_encrypted_file(struct sl *sl, const char *path)
-{
-    SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
-    SL_AUTO_WIPED text = { 0 };
-
-    if (sl_stream_is_stdio_path(path) || sl_stream_in_open(sl, path, &in, NULL) != SL_OK ||
-        in.may_block || in.bytes == 0)
-        return false;
-    const size_t limit = may_be_message(&in) ? SL_ARMOR_TEXT_INPUT_MAX : sizeof AGE_ARMOR_BEGIN;
-    const size_t len = in.bytes < limit ? (size_t)in.bytes : limit;
-    if (sl_testimony_wiped_buf_new(len, &text, NULL) != SL_OK ||
-        sl_os_pread_all(in.os, in.fd, text.at, len, 0) != (ssize_t)len)
-        return false;
-    const struct sl_view start = { text.at, len };
-    return begins_with_age_file(start) || sl_testimony_has_age_file(start) ||
-           is_testimony_saved_as_rich_text(start);
-}
+#define TEXT_BYTES_MAX  (1u << 20)
+#define CHUNK_BYTES     ((size_t)2 * SL_AGE_CHUNK_BYTES)
+#define PLAINTEXT_BYTES (2 * CHUNK_BYTES + SL_AGE_STREAM_SLACK)
+#define TEXT_NAME       "text.txt"
 
 /* ---- Extracting the tar archive ---- */
 
@@ -145,7 +46,7 @@ static sl_rc begin_extracting_to_ram(void *ctx, const char *name, uint64_t bytes
 
     extractor->has_files = true;
     extractor->in_text =
-        strcmp(name, TEXT_NAME) == 0 && extractor->text.at == NULL && bytes <= MESSAGE_BYTES_MAX;
+        strcmp(name, TEXT_NAME) == 0 && extractor->text.at == NULL && bytes <= TEXT_BYTES_MAX;
     if (extractor->in_text)
         return sl_testimony_wiped_buf_new((size_t)bytes + 1, &extractor->text, err);
     extractor->offset = 0;
@@ -262,10 +163,19 @@ sl_rc sl_testimony_decrypt_message_into_draft(struct sl_testimony_draft *draft, 
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(text.len));
 
-    SL_TRY(extract_nth_testimony(text, 0, &bytes, err));
-    SL_TRY(decrypt_tar_bytes_into_draft(draft, sl_buf_view(&bytes), err));
+    sl_rc rc = sl_testimony_extract_nth(text, 0, &bytes, err);
+    if (rc == SL_E_MISSING)
+        SL_TRY(sl_testimony_refuse_lone_end_line(text, err));
+    if (rc == SL_OK)
+        rc = decrypt_tar_bytes_into_draft(draft, sl_buf_view(&bytes), err);
+    if ((rc == SL_E_USAGE || rc == SL_E_BROKEN) && !sl_text_is_binary_age_file(text))
+        return sl_note(
+            err, rc,
+            _("reading the first encrypted message\n"
+              "  if the input has other messages or text, save and add each separately"));
+    SL_TRY(rc);
     bytes.len = 0;
-    if (draft->mail.at != NULL || extract_nth_testimony(text, 1, &bytes, NULL) == SL_E_MISSING)
+    if (draft->mail.at != NULL || sl_testimony_extract_nth(text, 1, &bytes, NULL) == SL_E_MISSING)
         return SL_OK;
     SL_TRY(sl_testimony_wiped_buf_new(text.len, &draft->mail, err));
     return sl_buf_put(&draft->mail, text, err);
@@ -277,7 +187,7 @@ sl_rc sl_testimony_decrypt_nth_block_into_draft(struct sl_testimony_draft *draft
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(mail.len));
 
-    SL_TRY(extract_nth_testimony(mail, index, &bytes, err));
+    SL_TRY(sl_testimony_extract_nth(mail, index, &bytes, err));
     return decrypt_tar_bytes_into_draft(draft, sl_buf_view(&bytes), err);
 }
 
@@ -305,9 +215,21 @@ sl_rc sl_testimony_decrypt_file_into_draft(struct sl_testimony_draft *draft, con
 
     SL_TRY(sl_stream_in_open(draft->sl, path, &in, err));
     sl_rc rc = SL_OK;
-    if (may_be_message(&in)) {
-        SL_TRY(sl_incoming_read_stream(draft->sl, &in, SL_INCOMING_ANY, 0, &text, err));
+    if (sl_testimony_may_be_message(&in)) {
+        rc = sl_incoming_read_stream(draft->sl, &in, SL_INCOMING_ANY, 0, &text, err);
+        if (rc == SL_E_BROKEN)
+            return sl_note(err, rc,
+                           _("searching for testimonies\n"
+                             "  save each as a separate file, with nothing before its BEGIN line"));
+        SL_TRY(rc);
         rc = sl_testimony_decrypt_message_into_draft(draft, text.bytes, err);
+        /* A large damaged age file has the same exit code whether or not it is streamed. */
+        if (rc == SL_E_USAGE && in.bytes > SL_TESTIMONY_SMALL_FILE_MAX &&
+            sl_testimony_begins_with_age_file(text.bytes)) {
+            rc = SL_E_BROKEN;
+            if (err != NULL)
+                err->rc = rc;
+        }
     } else {
         rc = decrypt_tar_stream_into_draft(draft, &in, err);
     }

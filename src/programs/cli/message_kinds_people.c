@@ -160,6 +160,7 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_people[] = {
     { "file-damaged", "the encrypted file is incomplete" },
     { "file-damaged", "the encrypted data is damaged" },
     { "file-damaged", "the text was changed in transit" },
+    { "file-damaged", "the text is incomplete: its first line is missing" },
     { "file-damaged", "the text is incomplete: its last line is missing" },
     { "file-damaged", "the file also contains a damaged request" },
     { "file-damaged", "the file was cut off or altered on the way" },

@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Distinguishes encrypted testimonies, intact or damaged, from ordinary texts and attachments.
+ */
+#include "testimony/find_encrypted.h"
+
+#include <string.h>
+
+#include "base/fields.h"
+#include "base/message.h"
+#include "context/incoming.h"
+#include "testimony/internal.h"
+#include "text/container.h"
+#include "text/text.h"
+
+static const char AGE_MAGIC[] = "age-encryption.org/v1\n";
+static const char AGE_ARMOR_BEGIN[] = "-----BEGIN AGE ENCRYPTED FILE-----";
+static const char AGE_ARMOR_END[] = "-----END AGE ENCRYPTED FILE-----";
+
+struct attachment_choice {
+    size_t index, seen;
+    struct sl_buf *bytes;
+};
+
+static sl_rc copy_chosen_attachment(void *ctx, struct sl_view part, struct sl_err *err)
+{
+    struct attachment_choice *choice = ctx;
+
+    return sl_text_is_binary_age_file(part) && choice->seen++ == choice->index
+               ? sl_buf_put(choice->bytes, part, err)
+               : SL_OK;
+}
+
+sl_rc sl_testimony_extract_nth(struct sl_view mail, size_t index, struct sl_buf *ret,
+                               struct sl_err *err)
+{
+    struct attachment_choice choice = { .index = index, .bytes = ret };
+
+    SL_TRY(sl_text_for_each_mail_part(mail, copy_chosen_attachment, &choice, err));
+    return index < choice.seen ? SL_OK
+                               : sl_text_extract_nth_age_file(mail, index - choice.seen, ret, err);
+}
+
+static sl_rc note_age_header(void *found, struct sl_view start, struct sl_err *err)
+{
+    (void)err;
+    *(bool *)found |= sl_field_has_prefix(start, SL_TEXT_AGE_HEADER_START);
+    return SL_OK;
+}
+
+static sl_rc refuse_end_line(void *ctx, struct sl_view part, struct sl_err *err)
+{
+    (void)ctx;
+    if (memmem(part.at, part.len, AGE_ARMOR_END, sizeof AGE_ARMOR_END - 1) == NULL)
+        return SL_OK;
+    return sl_fail(err, SL_E_USAGE,
+                   _("the text is incomplete: its first line is missing\n"
+                     "  copy all of it, from BEGIN to END"));
+}
+
+sl_rc sl_testimony_refuse_lone_end_line(struct sl_view text, struct sl_err *err)
+{
+    return sl_text_for_each_mail_part(text, refuse_end_line, NULL, err);
+}
+
+/* A damaged text counts, so that it is refused while the witness can still send it again. Prose
+ * that only mentions the BEGIN line has no header. */
+bool sl_testimony_has_age_file(struct sl_view text)
+{
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(text.len));
+    const sl_rc rc = sl_testimony_extract_nth(text, 0, &bytes, NULL);
+    bool has_header = false;
+
+    if (rc == SL_E_MISSING)
+        return sl_testimony_refuse_lone_end_line(text, NULL) != SL_OK;
+    if (rc != SL_E_USAGE)
+        return true;
+    return sl_text_for_each_age_file(text, text.len, note_age_header, &has_header, NULL) != SL_OK ||
+           has_header;
+}
+
+bool sl_testimony_begins_with_age_file(struct sl_view start)
+{
+    return sl_field_has_prefix(start, AGE_MAGIC) || sl_field_has_prefix(start, AGE_ARMOR_BEGIN);
+}
+
+/* Most recordings have zero bytes near their start. So has UTF-16, after its byte order mark. */
+bool sl_testimony_may_be_message(const struct sl_stream_in *in)
+{
+    uint8_t bytes[64];
+    const struct sl_view start = { bytes, sizeof bytes };
+
+    if (in->bytes <= SL_TESTIMONY_SMALL_FILE_MAX)
+        return true;
+    if (sl_os_pread_all(in->os, in->fd, bytes, sizeof bytes, 0) != (ssize_t)sizeof bytes ||
+        sl_field_has_prefix(start, AGE_MAGIC) ||
+        (in->bytes > SL_ARMOR_TEXT_INPUT_MAX && sl_testimony_begins_with_age_file(start)))
+        return false;
+    return memchr(bytes, '\0', sizeof bytes) == NULL || sl_field_has_prefix(start, "\xff\xfe") ||
+           sl_field_has_prefix(start, "\xfe\xff");
+}
+
+/* Such a file must be refused with advice. Other documents are ordinary attachments. */
+static bool is_testimony_saved_as_rich_text(struct sl_view text)
+{
+    return sl_container_detect(text) == SL_CONTAINER_RICH_TEXT &&
+           memmem(text.at, text.len, AGE_ARMOR_BEGIN, sizeof AGE_ARMOR_BEGIN - 1) != NULL;
+}
+
+/* A message over the size limit is judged by its start, and refused when it is decrypted. */
+bool sl_testimony_is_encrypted_file(struct sl *sl, const char *path)
+{
+    SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
+    SL_AUTO_WIPED text = { 0 };
+
+    if (sl_stream_is_stdio_path(path) || sl_stream_in_open(sl, path, &in, NULL) != SL_OK ||
+        in.may_block || in.bytes == 0)
+        return false;
+    const size_t limit =
+        sl_testimony_may_be_message(&in) ? SL_ARMOR_TEXT_INPUT_MAX : sizeof AGE_ARMOR_BEGIN;
+    const size_t len = in.bytes < limit ? (size_t)in.bytes : limit;
+    if (sl_testimony_wiped_buf_new(len, &text, NULL) != SL_OK ||
+        sl_os_pread_all(in.os, in.fd, text.at, len, 0) != (ssize_t)len)
+        return false;
+    const struct sl_view start = { text.at, len };
+    return sl_testimony_begins_with_age_file(start) || sl_testimony_has_age_file(start) ||
+           is_testimony_saved_as_rich_text(start);
+}
