@@ -42,6 +42,16 @@ static sl_rc strip_mail_formatting(struct sl_view message, struct sl_buf *ret, s
     return SL_OK;
 }
 
+static bool has_age_marker(struct sl_view part)
+{
+    static const char BEGIN[] = "BEGIN AGE", END[] = "END AGE ENCRYPTED";
+    static const char UTF16[] = "A\0G\0E\0 \0E\0N\0C\0R"; /* either line, in either byte order */
+
+    return memmem(part.at, part.len, BEGIN, sizeof BEGIN - 1) != NULL ||
+           memmem(part.at, part.len, END, sizeof END - 1) != NULL ||
+           memmem(part.at, part.len, UTF16, sizeof UTF16 - 1) != NULL;
+}
+
 struct strip_state {
     size_t file_len;
     struct sl_buf *out;
@@ -49,11 +59,9 @@ struct strip_state {
 
 static sl_rc append_part_without_mail_formatting(void *ctx, struct sl_view part, struct sl_err *err)
 {
-    static const char AGE_MARKER[] = "BEGIN AGE";
     const struct strip_state *state = ctx;
 
-    if (part.len > SL_TEXT_PART_MAX && part.len != state->file_len &&
-        memmem(part.at, part.len, AGE_MARKER, sizeof AGE_MARKER - 1) == NULL)
+    if (part.len > SL_TEXT_PART_MAX && part.len != state->file_len && !has_age_marker(part))
         return SL_OK;
     return strip_mail_formatting(part, state->out, err);
 }

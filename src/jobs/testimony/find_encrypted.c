@@ -13,9 +13,11 @@
 #include "text/container.h"
 #include "text/text.h"
 
+/* It fits in one line of armor, because markup or names may stand between the lines. */
+#define SAMPLE_CHARS 60u
+
 static const char AGE_MAGIC[] = "age-encryption.org/v1\n";
 static const char AGE_ARMOR_BEGIN[] = "-----BEGIN AGE ENCRYPTED FILE-----";
-static const char AGE_ARMOR_END[] = "-----END AGE ENCRYPTED FILE-----";
 
 struct attachment_choice {
     size_t index, seen;
@@ -48,19 +50,50 @@ static sl_rc note_age_header(void *found, struct sl_view start, struct sl_err *e
     return SL_OK;
 }
 
-static sl_rc refuse_end_line(void *ctx, struct sl_view part, struct sl_err *err)
+/* Prose without its spaces is valid Base64 too, so the mix of characters decides. A sample of
+ * ciphertext has about 24 capitals, 24 small letters and 9 digits. */
+static bool has_ciphertext(struct sl_view stripped)
 {
-    (void)ctx;
-    if (memmem(part.at, part.len, AGE_ARMOR_END, sizeof AGE_ARMOR_END - 1) == NULL)
-        return SL_OK;
-    return sl_fail(err, SL_E_USAGE,
-                   _("the text is incomplete: its first line is missing\n"
-                     "  copy all of it, from BEGIN to END"));
+    size_t run = 0, capitals = 0, lowercase = 0, digits = 0;
+
+    for (size_t i = 0; i < stripped.len; i++) {
+        const uint8_t c = stripped.at[i];
+        bool is_base64 = true;
+        if (c >= 'A' && c <= 'Z')
+            capitals++;
+        else if (c >= 'a' && c <= 'z')
+            lowercase++;
+        else if (c >= '0' && c <= '9')
+            digits++;
+        else
+            is_base64 = c == '+' || c == '/';
+        if (is_base64 && ++run < SAMPLE_CHARS)
+            continue;
+        if (is_base64 && capitals >= run / 5 && lowercase >= run / 5 && digits >= run / 15)
+            return true;
+        run = capitals = lowercase = digits = 0;
+    }
+    return false;
 }
 
 sl_rc sl_testimony_refuse_lone_end_line(struct sl_view text, struct sl_err *err)
 {
-    return sl_text_for_each_mail_part(text, refuse_end_line, NULL, err);
+    static const char END[] = "ENDAGEENCRYPTEDFILE";
+    SL_AUTO_CLEAR(buf) stripped = sl_buf_upto(SL_TEXT_OUTPUT_MAX(text.len));
+
+    SL_TRY(sl_text_strip_mail_formatting(text, &stripped, err));
+    for (size_t at = 0; at < stripped.len; at += sizeof END - 1) {
+        const uint8_t *end = memmem(stripped.at + at, stripped.len - at, END, sizeof END - 1);
+        if (end == NULL)
+            break;
+        const struct sl_view before = { stripped.at + at, (size_t)(end - stripped.at) - at };
+        at += before.len;
+        if (has_ciphertext(before))
+            return sl_fail(err, SL_E_USAGE,
+                           _("the text is incomplete: its first line is missing\n"
+                             "  copy all of it, from BEGIN to END"));
+    }
+    return SL_OK;
 }
 
 /* A damaged text counts, so that it is refused while the witness can still send it again. Prose
@@ -76,7 +109,7 @@ bool sl_testimony_has_age_file(struct sl_view text)
     if (rc != SL_E_USAGE)
         return true;
     return sl_text_for_each_age_file(text, text.len, note_age_header, &has_header, NULL) != SL_OK ||
-           has_header;
+           has_header || sl_testimony_refuse_lone_end_line(text, NULL) != SL_OK;
 }
 
 bool sl_testimony_begins_with_age_file(struct sl_view start)

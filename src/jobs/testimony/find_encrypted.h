@@ -18,5 +18,5 @@ bool sl_testimony_begins_with_age_file(struct sl_view start);
 sl_rc sl_testimony_extract_nth(struct sl_view mail, size_t index, struct sl_buf *ret,
                                struct sl_err *err);
 
-/* For a text without a BEGIN line. Messengers split long texts, and people copy only the end. */
+/* For a text with no intact message. Messengers split long texts, and people copy only the end. */
 sl_rc sl_testimony_refuse_lone_end_line(struct sl_view text, struct sl_err *err);
