@@ -309,6 +309,8 @@ struct sl_offload {
     struct sl_unplugged *unplugged;
     /* Receives a card's slow devices, before its verdict is given. May be NULL. */
     struct sl_slow_devices *slow;
+    /* Filled before each card's verdict is reported (safelight/rotation.h). May be NULL. */
+    struct sl_rotation *rotation;
 };
 
 #define SL_REASON_MAX  24u

@@ -29,6 +29,7 @@ sources = files(
   'remote_requests.c',
   'remote_transport.c',
   'server_test.c',
+  'sets.c',
   'sftp_pin.c',
   'tls_trust.c',
 )

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Public API: what each disk of a shoot holds, what a raid here would take, and which disks to
+ * carry tonight. An offload, `send` and `status` all report this, and no verdict depends on it.
+ * Include this file in addition to safelight.h.
+ */
+#ifndef SAFELIGHT_ROTATION_H
+#define SAFELIGHT_ROTATION_H
+
+#include <safelight.h>
+
+#define SL_ROTATION_NUMBERS_MAX 12u
+#define SL_ROTATION_FEW_CARDS   3 /* warn if there is room for no more cards than this */
+
+enum sl_disk_place {
+    SL_DISK_CONNECTED,
+    SL_DISK_ELSEWHERE, /* not connected, which is normal during a shoot */
+    SL_DISK_STORED,    /* not connected, and its set is full */
+    SL_DISK_SPARE,     /* not connected, and its set is not yet in use */
+    SL_DISK_LOST,
+    SL_DISK_SERVER,
+};
+
+/* Each count is a number of rolls of the disk's set, as of the last time that the disk was seen. */
+struct sl_rotation_disk {
+    char name[65];
+    unsigned set; /* 0: a server that is in every set */
+    enum sl_disk_place place;
+    unsigned verified, copied, lacks, unknown; /* copied: stored, but not yet verified */
+    int64_t seen_at, verified_at;              /* 0: unknown; a kit records no dates */
+};
+
+struct sl_rotation_rolls {
+    unsigned count;
+    char numbers[SL_ROTATION_NUMBERS_MAX][12]; /* of the first ones */
+};
+
+/* In each mask, bit i stands for disks[i]. */
+struct sl_rotation {
+    unsigned disk_count; /* 0: there is no report */
+    struct sl_rotation_disk disks[32];
+    bool own_rolls_only; /* only the rolls that this key offloaded here are counted */
+    bool incomplete;     /* some records could not be read, so rolls may be left out */
+    unsigned rolls;
+    unsigned set; /* the set in use */
+
+    /* A raid that takes the connected disks would destroy `at_risk`, and perhaps `uncertain`. */
+    struct sl_rotation_rolls at_risk, uncertain;
+
+    /* What to do, in this order. */
+    uint32_t update;       /* connected and behind: `send` updates them now */
+    uint32_t fill;         /* connected and behind: `keeper fill` updates them now */
+    uint32_t blocked;      /* connected and behind, but too few connected disks have the rolls */
+    uint32_t take;         /* take these to the safe place tonight */
+    uint32_t store;        /* of a full set: store these away, each in a different place */
+    uint32_t update_there; /* update these at the safe place, from the disks in `take` */
+    uint32_t bring;        /* then bring these to the set */
+
+    int64_t cards_left; /* room in the set in use; -1: unknown */
+    unsigned next_set;  /* a set that is prepared for afterwards; 0: none */
+};
+
+#endif
