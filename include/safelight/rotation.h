@@ -55,6 +55,7 @@ struct sl_rotation {
     uint32_t store;        /* of a full set: store these away, each in a different place */
     uint32_t update_there; /* update these at the safe place, from the disks in `take` */
     uint32_t bring;        /* then bring these to the set */
+    unsigned disks_short;  /* keepers that a backup lacks while the disks in `take` are away */
 
     int64_t cards_left; /* room in the set in use; -1: unknown */
     unsigned next_set;  /* a set that is prepared for afterwards; 0: none */

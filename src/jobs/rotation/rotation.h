@@ -36,3 +36,9 @@ struct sl_rotation_facts {
 };
 
 void sl_rotation_evaluate(const struct sl_rotation_facts *facts, struct sl_rotation *ret);
+
+enum sl_survival { SL_SURVIVES_NO, SL_SURVIVES_UNKNOWN, SL_SURVIVES_YES };
+/* Returns whether a roll survives a raid that takes the connected disks. Only verified copies give
+ * a yes. facts->rolls is not used. */
+enum sl_survival sl_rotation_roll_survives(const struct sl_rotation_facts *facts,
+                                           const struct sl_rotation_roll *roll);

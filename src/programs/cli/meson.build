@@ -105,6 +105,8 @@ sources = files(
   'rehearse_disks.c',
   'release_film.c',
   'request_text.c',
+  'rotation_json.c',
+  'rotation_output.c',
   'send_parcels.c',
   'signals.c',
   'sleep_inhibitor.c',

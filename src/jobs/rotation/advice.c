@@ -1,0 +1,173 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Chooses the disks to update, to take away and to bring (SHOOT-6). After the evening's trip, k
+ * copies of every roll are away from the set, and k + 1 disks are on it for the next backup.
+ */
+#include "rotation/internal.h"
+
+struct disk_set {
+    const struct sl_rotation_facts *facts;
+    unsigned number;
+    uint32_t keepers;    /* with the servers */
+    uint32_t here, away; /* its disks */
+    uint32_t behind;     /* disks that lack a roll */
+};
+
+static struct disk_set describe_set(const struct sl_rotation_facts *facts, unsigned number)
+{
+    const uint32_t disks = sl_rotation_disks_of_set(facts, number);
+
+    return (struct disk_set){ .facts = facts,
+                              .number = number,
+                              .keepers = sl_rotation_keepers_of_set(facts, number),
+                              .here = disks & facts->connected,
+                              .away = disks & ~facts->connected };
+}
+
+/* No trip helps a roll that too few keepers hold, so it must not block the advice for the rest. */
+static bool is_relevant(const struct disk_set *s, const struct sl_rotation_roll *roll)
+{
+    return roll->set == s->number &&
+           sl_rotation_count(s->keepers & ~roll->lacking) >= s->facts->need;
+}
+
+static bool can_restore(const struct disk_set *s, const struct sl_rotation_roll *roll,
+                        uint32_t keepers)
+{
+    return sl_rotation_count(keepers & (roll->verified | roll->copied)) >= s->facts->need;
+}
+
+static void advise_updates_here(struct disk_set *s, struct sl_rotation *r)
+{
+    for (size_t i = 0; i < s->facts->roll_count; i++) {
+        const struct sl_rotation_roll *roll = &s->facts->rolls[i];
+        const uint32_t lacking = roll->lacking & s->here;
+        if (!is_relevant(s, roll))
+            continue;
+        s->behind |= roll->lacking & (s->here | s->away);
+        if (can_restore(s, roll, s->here)) {
+            r->update |= lacking & roll->updatable;
+            r->fill |= lacking & ~roll->updatable;
+        } else if (sl_rotation_count((s->here | s->away) & ~roll->lacking) < s->facts->need) {
+            r->fill |= lacking; /* Only a member reads from a server. */
+        } else {
+            r->blocked |= lacking;
+        }
+    }
+}
+
+/* Returns `count` of the disks in `from`, or all if there are fewer. The search goes backwards from
+ * the disks that are away, so the disks take turns, each leaves after its longest stay, and two kits
+ * name the same ones. */
+static uint32_t pick_in_turn(const struct disk_set *s, uint32_t from, unsigned count)
+{
+    unsigned start = 0;
+    uint32_t picked = 0;
+
+    for (unsigned i = 0; i < SL_KEEPERS_MAX; i++)
+        start = (s->away >> i & 1) != 0 ? i : start;
+    for (unsigned step = 1; step <= SL_KEEPERS_MAX && sl_rotation_count(picked) < count; step++)
+        picked |= from & 1u << (start + SL_KEEPERS_MAX - step) % SL_KEEPERS_MAX;
+    return picked;
+}
+
+static uint32_t pick_disks_to_take(const struct disk_set *s, unsigned count)
+{
+    const uint32_t complete = pick_in_turn(s, s->here & ~s->behind, count);
+
+    return complete | pick_in_turn(s, s->here & s->behind, count - sl_rotation_count(complete));
+}
+
+/* The disks that lack the most come first, so that none is left out for the whole shoot. */
+static uint32_t pick_disks_to_bring(const struct disk_set *s, uint32_t staying,
+                                    const struct sl_rotation *r)
+{
+    uint32_t bring = 0;
+
+    while (bring != s->away && sl_rotation_count(staying | bring) <= s->facts->need) {
+        unsigned best = (unsigned)__builtin_ctz(s->away & ~bring);
+        for (unsigned i = best + 1; i < r->disk_count; i++)
+            if (((s->away & ~bring) >> i & 1) != 0 && r->disks[i].lacks > r->disks[best].lacks)
+                best = i;
+        bring |= 1u << best;
+    }
+    return bring;
+}
+
+/* Returns whether every roll can be restored from these disks and the remote servers. */
+static bool hold_every_roll(const struct disk_set *s, uint32_t disks)
+{
+    for (size_t i = 0; i < s->facts->roll_count; i++)
+        if (is_relevant(s, &s->facts->rolls[i]) &&
+            !can_restore(s, &s->facts->rolls[i], disks | (s->facts->remote & s->keepers)))
+            return false;
+    return true;
+}
+
+/* Returns the disks that the safe place must update: those that stay there, and those that would
+ * find too few holders on set, as at any 2 of 5. */
+static uint32_t find_updates_at_safe_place(const struct disk_set *s, uint32_t take, uint32_t bring)
+{
+    uint32_t disks = 0;
+
+    for (size_t i = 0; i < s->facts->roll_count; i++) {
+        const struct sl_rotation_roll *roll = &s->facts->rolls[i];
+        if (is_relevant(s, roll) && can_restore(s, roll, s->away | take))
+            disks |= roll->lacking &
+                     (can_restore(s, roll, (s->here & ~take) | bring) ? take : take | bring);
+    }
+    return disks;
+}
+
+static void advise_trip(const struct disk_set *s, struct sl_rotation *r)
+{
+    const unsigned need = s->facts->need;
+    uint32_t take = 0, bring = 0;
+
+    for (unsigned count = 1; count <= need && !hold_every_roll(s, (s->away & ~bring) | take);
+         count++) {
+        take = pick_disks_to_take(s, count);
+        bring = pick_disks_to_bring(s, s->here & ~take, r);
+    }
+    /* A disk that can be updated here is not sent away before that. */
+    if (take == 0 || (take & (r->update | r->fill)) != 0)
+        return;
+    r->take |= take;
+    r->bring |= bring;
+    r->update_there |= find_updates_at_safe_place(s, take, bring);
+    const unsigned left = sl_rotation_count(s->keepers & ~take);
+    r->disks_short = left > need ? 0 : need + 1 - left;
+}
+
+/* No disk of a full set returns to the set. Those that are away are updated where they are. */
+static void advise_storing(const struct disk_set *s, struct sl_rotation *r)
+{
+    if ((s->here & (r->update | r->fill)) != 0)
+        return;
+    const uint32_t sources = (s->away & s->behind) != 0 ? pick_disks_to_take(s, s->facts->need) : 0;
+    const uint32_t take = sources | (s->here & s->behind);
+
+    r->take |= take;
+    r->store |= s->here & ~take;
+    r->update_there |= s->behind;
+}
+
+void sl_rotation_advise(const struct sl_rotation_facts *facts, unsigned set, bool is_full,
+                        struct sl_rotation *rotation)
+{
+    struct disk_set s = describe_set(facts, set);
+
+    advise_updates_here(&s, rotation);
+    if (is_full)
+        advise_storing(&s, rotation);
+    else
+        advise_trip(&s, rotation);
+}
+
+void sl_rotation_advise_starting(const struct sl_rotation_facts *facts, unsigned set,
+                                 struct sl_rotation *rotation)
+{
+    const struct disk_set s = describe_set(facts, set);
+
+    rotation->bring |= pick_disks_to_bring(&s, s.here, rotation);
+}

@@ -1,0 +1,161 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Puts the rotation of the disks into sentences: first the facts, then what to do.
+ */
+#include "cli/rotation_output.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/message.h"
+
+#define MANY_CARDS 1000
+
+struct name_list {
+    char text[SL_KEEPERS_MAX * (SL_ALIAS_MAX + 4) + 1];
+};
+
+static struct name_list list_disks(const struct sl_rotation *r, uint32_t disks)
+{
+    struct name_list list = { "" };
+
+    for (size_t i = 0, used = 0; i < r->disk_count; i++, used = strlen(list.text))
+        if ((disks >> i & 1) != 0)
+            (void)snprintf(list.text + used, sizeof list.text - used, "%s'%s'",
+                           used > 0 ? ", " : "", r->disks[i].name);
+    return list;
+}
+
+static struct name_list list_rolls(const struct sl_rotation_rolls *rolls)
+{
+    struct name_list list = { "" };
+
+    for (size_t i = 0, used = 0; i < rolls->count && i <= SL_ROTATION_NUMBERS_MAX;
+         i++, used = strlen(list.text))
+        (void)snprintf(list.text + used, sizeof list.text - used, "%s%s", used > 0 ? ", " : "",
+                       i < SL_ROTATION_NUMBERS_MAX ? rolls->numbers[i] : "...");
+    return list;
+}
+
+static uint32_t disks_at(const struct sl_rotation *r, enum sl_disk_place place)
+{
+    uint32_t disks = 0;
+
+    for (unsigned i = 0; i < r->disk_count; i++)
+        disks |= r->disks[i].place == place ? 1u << i : 0;
+    return disks;
+}
+
+static void print_raid(struct sl_cli_out *o, const struct sl_rotation *r)
+{
+    const uint32_t elsewhere = disks_at(r, SL_DISK_ELSEWHERE), stored = disks_at(r, SL_DISK_STORED);
+
+    if (r->incomplete)
+        sl_cli_print_wrapped(o, "%s",
+                             _("  some records of rolls cannot be read, so it is unknown which "
+                               "disks hold those rolls\n"));
+    if (r->at_risk.count > 0)
+        sl_cli_print_wrapped(o, _("  rolls that a raid here would destroy (%u of %u): %s\n"),
+                             r->at_risk.count, r->rolls, list_rolls(&r->at_risk).text);
+    if (r->uncertain.count > 0)
+        sl_cli_print_wrapped(
+            o, _("  rolls that are not known to be verified elsewhere (%u of %u): %s\n"),
+            r->uncertain.count, r->rolls, list_rolls(&r->uncertain).text);
+    /* Safelight cannot see where an unplugged disk is, or whether it still works. */
+    if (elsewhere != 0 && r->rolls > 0)
+        sl_cli_print_wrapped(o, _("  not plugged in, so counted as being in another place: %s\n"),
+                             list_disks(r, elsewhere).text);
+    if (stored != 0)
+        sl_cli_print_wrapped(o, _("  keep these full disks away from here: %s\n"),
+                             list_disks(r, stored).text);
+    if (r->own_rolls_only && elsewhere != 0)
+        sl_cli_print_wrapped(o, "%s",
+                             _("  this key knows only its own cards: if there are other kits, "
+                               "update the disks with each\n"));
+}
+
+static void print_room(struct sl_cli_out *o, const struct sl_rotation *r)
+{
+    if (r->cards_left < 0 || r->cards_left >= MANY_CARDS)
+        return;
+    if (r->cards_left == 0)
+        sl_cli_print_wrapped(o, "%s", _("  the disks are full: no room for another such card\n"));
+    else
+        sl_cli_print_wrapped(o,
+                             N_("  room for about %u more card\n",
+                                "  room for about %u more cards\n", (unsigned)r->cards_left),
+                             (unsigned)r->cards_left);
+    if (r->cards_left > SL_ROTATION_FEW_CARDS)
+        return;
+    uint32_t next = 0;
+    for (unsigned i = 0; i < r->disk_count && r->next_set != 0; i++)
+        next |= r->disks[i].set == r->next_set && r->disks[i].place != SL_DISK_LOST ? 1u << i : 0;
+    if (next != 0)
+        sl_cli_print_wrapped(o, _("  have the next set of disks ready: %s\n"),
+                             list_disks(r, next).text);
+    else
+        sl_cli_print_wrapped(o, "%s",
+                             _("  get new disks now; the administrator adds them with: safelight "
+                               "keeper add --new-set\n"));
+}
+
+static void print_disk_that_is_behind(struct sl_cli_out *o, const struct sl_rotation *r, unsigned i,
+                                      const char *send)
+{
+    const struct sl_rotation_disk *disk = &r->disks[i];
+
+    if ((r->update >> i & 1) != 0)
+        sl_cli_print_wrapped(o, _("  disk '%s' is behind (rolls missing: %u); update it now: %s\n"),
+                             disk->name, disk->lacks, send);
+    else if ((r->fill >> i & 1) != 0)
+        sl_cli_print_wrapped(o,
+                             _("  disk '%s' is behind (rolls missing: %u); update it now with a "
+                               "member's key folder: safelight keeper fill %s --quick\n"),
+                             disk->name, disk->lacks, sl_shell_quoted(disk->name).text);
+    else if ((r->blocked >> i & 1) != 0)
+        sl_cli_print_wrapped(o,
+                             _("  disk '%s' is behind (rolls missing: %u); it can be updated when "
+                               "it next meets the disks that hold them\n"),
+                             disk->name, disk->lacks);
+}
+
+static void print_trip(struct sl_cli_out *o, const struct sl_rotation *r, const char *send)
+{
+    if (r->take != 0 && r->bring != 0)
+        sl_cli_print_wrapped(o, _("  tonight take %s away from the set, and bring %s\n"),
+                             list_disks(r, r->take).text, list_disks(r, r->bring).text);
+    else if (r->take != 0)
+        sl_cli_print_wrapped(o, _("  tonight take %s away from the set\n"),
+                             list_disks(r, r->take).text);
+    else if (r->bring != 0)
+        sl_cli_print_wrapped(o, _("  for the next card, bring %s\n"), list_disks(r, r->bring).text);
+    if (r->update_there != 0)
+        sl_cli_print_wrapped(o,
+                             _("  at the safe place, update %s from the other disks there, with "
+                               "this computer and key: %s\n"),
+                             list_disks(r, r->update_there).text, send);
+    if (r->store != 0)
+        sl_cli_print_wrapped(o,
+                             _("  store these full disks in different places, if possible one "
+                               "abroad: %s\n"),
+                             list_disks(r, r->store).text);
+    if (r->disks_short > 0)
+        sl_cli_print_wrapped(o,
+                             _("  too few disks then remain for the next backup; the "
+                               "administrator should add %u more\n"),
+                             r->disks_short);
+}
+
+void sl_cli_print_rotation(struct sl_cli *c, const struct sl_rotation *r)
+{
+    char send[SL_CLI_COMMAND_BYTES];
+
+    if (r->disk_count == 0)
+        return;
+    sl_cli_format_suggested_command(c, "send", "", send);
+    print_raid(&c->out, r);
+    print_room(&c->out, r);
+    for (unsigned i = 0; i < r->disk_count; i++)
+        print_disk_that_is_behind(&c->out, r, i, send);
+    print_trip(&c->out, r, send);
+}

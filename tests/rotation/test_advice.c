@@ -1,0 +1,168 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Follows the advice about disks for many days, with every plan of up to nine disks (SHOOT-5,
+ * SHOOT-6), and checks the statements about room and full sets (SHOOT-9, SHOOT-10).
+ */
+#include "rotation/rotation.h"
+
+#include <stdio.h>
+
+#include "check.h"
+
+#define DAYS 30u
+
+static struct sl_keeper_info keepers[SL_KEEPERS_MAX];
+static struct sl_rotation_roll rolls[DAYS];
+static struct sl_rotation_facts facts;
+
+static unsigned count(uint32_t disks)
+{
+    return (unsigned)__builtin_popcount(disks);
+}
+
+static void set_up(unsigned need, unsigned disks_in_set, unsigned sets)
+{
+    facts = (struct sl_rotation_facts){ .keepers = keepers, .need = need, .rolls = rolls };
+    for (unsigned i = 0; i < disks_in_set * sets; i++) {
+        keepers[facts.keeper_count++] = (struct sl_keeper_info){ .url = "/disk" };
+        (void)snprintf(keepers[i].labels, sizeof keepers[i].labels, "set=%u", i / disks_in_set + 1);
+        facts.free_bytes[i] = UINT64_MAX;
+    }
+}
+
+static struct sl_rotation look(uint32_t connected)
+{
+    struct sl_rotation r;
+
+    facts.connected = connected;
+    sl_rotation_evaluate(&facts, &r);
+    return r;
+}
+
+static void back_up(uint32_t disks)
+{
+    const uint32_t absent = sl_sets_members(keepers, facts.keeper_count, 1) & ~disks;
+
+    rolls[facts.roll_count++] = (struct sl_rotation_roll){
+        .verified = disks, .lacking = absent, .updatable = absent, .set = 1, .bytes_each = 100
+    };
+}
+
+static void update(uint32_t targets, uint32_t present)
+{
+    for (size_t i = 0; i < facts.roll_count; i++)
+        if (count(rolls[i].verified & present) >= facts.need) {
+            rolls[i].verified |= targets & present;
+            rolls[i].lacking &= ~rolls[i].verified;
+        }
+}
+
+static unsigned count_lost_in_raid(uint32_t on_set)
+{
+    unsigned lost = 0;
+
+    for (size_t i = 0; i < facts.roll_count; i++)
+        lost += count(rolls[i].verified & ~on_set) < facts.need ? 1 : 0;
+    return lost;
+}
+
+/* Each bit of `forgetful` is a day on which the disks are swapped, but none is updated. */
+static void shoot(unsigned need, unsigned disks, uint32_t forgetful)
+{
+    const uint32_t all = (1u << disks) - 1;
+    uint32_t on_set = all;
+
+    set_up(need, disks, 1);
+    for (unsigned day = 0; day < DAYS; day++) {
+        const uint32_t obeys = (forgetful >> day & 1) != 0 ? 0 : all;
+        CHECK(count(on_set) > need);
+        back_up(on_set);
+        update(look(on_set).update & obeys, on_set);
+        const struct sl_rotation r = look(on_set);
+        CHECK_EQ(r.at_risk.count, count_lost_in_raid(on_set));
+        CHECK_EQ((r.take & ~on_set) | (r.bring & on_set) | (r.take & r.update), 0);
+        on_set &= ~r.take;
+        CHECK(on_set != 0);
+        update(r.update_there & obeys, all & ~on_set);
+        on_set |= r.bring;
+        if (obeys != 0)
+            CHECK_EQ(count_lost_in_raid(on_set), 0);
+    }
+}
+
+static void advice__keeps_every_earlier_day_out_of_a_raid(void)
+{
+    for (unsigned need = 1; need <= 4; need++)
+        for (unsigned disks = 2 * need + 1; disks <= 9; disks++)
+            shoot(need, disks, 0);
+}
+
+static void advice__recovers_from_forgotten_updates(void)
+{
+    for (uint32_t days = 1; days < 256; days++) {
+        shoot(1, 3, days);
+        shoot(1, 4, days);
+        shoot(2, 5, days);
+    }
+}
+
+static void advice__says_when_too_few_disks_remain(void)
+{
+    set_up(2, 3, 1);
+    back_up(7);
+    CHECK_EQ(count(look(7).take), 2);
+    CHECK_EQ(look(7).disks_short, 2);
+}
+
+static void survival__needs_a_verified_copy_on_a_disk_that_is_not_lost(void)
+{
+    set_up(1, 3, 1);
+    back_up(7);
+    CHECK_EQ(look(3).at_risk.count + look(3).uncertain.count + look(3).take, 0);
+    rolls[0].verified = 3;
+    CHECK_EQ(look(3).uncertain.count, 1);
+    CHECK_EQ(look(3).disks[2].unknown, 1);
+    rolls[0].copied = 4;
+    CHECK_EQ(look(3).uncertain.count, 1);
+    facts.lost = 4;
+    CHECK_EQ(look(3).at_risk.count, 1);
+    CHECK_EQ(look(3).bring, 0);
+}
+
+static void room__counts_the_fullest_disk_after_its_update(void)
+{
+    set_up(1, 3, 1);
+    back_up(3);
+    CHECK_EQ(look(5).cards_left, -1);
+    facts.free_bytes[0] = 520;
+    facts.free_bytes[2] = 550;
+    CHECK_EQ(look(5).cards_left, 4);
+}
+
+static void full_set__is_updated_and_stored_before_the_next_begins(void)
+{
+    set_up(1, 3, 2);
+    back_up(3);
+    facts.free_bytes[0] = facts.free_bytes[1] = 50;
+    const struct sl_rotation r = look(3);
+    CHECK_EQ(r.take | r.store, 3);
+    CHECK_EQ(r.update_there, 4);
+    CHECK_EQ(count(r.bring & 070), 2);
+    CHECK_EQ(r.disks[3].place, SL_DISK_SPARE);
+    CHECK_EQ(look(r.bring).set, 2);
+    CHECK_EQ(look(r.bring).disks[0].place, SL_DISK_STORED);
+}
+
+int main(void)
+{
+    static const struct check_case cases[] = {
+        CASE(advice__keeps_every_earlier_day_out_of_a_raid),
+        CASE(advice__recovers_from_forgotten_updates),
+        CASE(advice__says_when_too_few_disks_remain),
+        CASE(survival__needs_a_verified_copy_on_a_disk_that_is_not_lost),
+        CASE(room__counts_the_fullest_disk_after_its_update),
+        CASE(full_set__is_updated_and_stored_before_the_next_begins),
+    };
+
+    return check_run(cases, sizeof cases / sizeof *cases);
+}
