@@ -28,6 +28,7 @@ sources = files(
   'remote_protocol.c',
   'remote_requests.c',
   'remote_transport.c',
+  'room.c',
   'server_test.c',
   'sets.c',
   'sftp_pin.c',
