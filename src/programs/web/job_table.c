@@ -24,6 +24,7 @@ static const struct web_job JOBS[] = {
     { "cards", WEB_KEYLESS, { "cards" } },
     { "unlock", WEB_UNLOCKS, { "locker", "list" } },
     { "status", 0, { "status" } },
+    { "known-status", 0, { "status", "--known" } },
     { "offload", WEB_SHARED | WEB_CARD, { "offload", "--to={locker}", "--roll={roll}", "{disk}" } },
     { "guided-offload",
       WEB_SHARED | WEB_CARD | WEB_GUIDED,
