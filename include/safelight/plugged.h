@@ -100,12 +100,27 @@ sl_rc sl_send_to_disk(struct sl *sl, const struct sl_send_disk *job, struct sl_d
  * made. */
 sl_rc sl_send_where(struct sl *sl, const struct sl_home_at *at, const char *newer,
                     struct sl_sent *ret, struct sl_err *err);
+/* The disks that were behind, and got rolls from the other connected disks. */
+struct sl_updated_disk {
+    char name[65];
+    unsigned rolls;
+    uint64_t bytes;
+    bool verified; /* false: only copied; the next guided offload reads the copies back */
+};
+struct sl_updated {
+    unsigned count;
+    struct sl_updated_disk disks[32];
+};
 /* sl_send_as() is like sl_send_where(). With `stay`, it runs until the spool is empty or it is
- * stopped, and retries unreachable keepers every few seconds. */
+ * stopped, and retries unreachable keepers every few seconds. All three functions also update
+ * each connected disk that was away during an offload with this key. */
 struct sl_send {
     struct sl_home_at at;
     const char *newer;
     bool stay;
+    bool dry_run;                 /* only report what waits, and what an update would copy */
+    struct sl_updated *updated;   /* filled even after a failure; may be NULL */
+    struct sl_rotation *rotation; /* the state afterwards (safelight/rotation.h); may be NULL */
 };
 sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, struct sl_err *err);
 /* A production in a home on a connected disk, either in the disk's top folder or one level below.

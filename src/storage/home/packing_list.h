@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Packing lists (docs/format/packing-list.md) let a write-only machine find and verify its own
- * shards after the offload, to put them into parcels. Each part of a roll has one list, encrypted
- * under the state key. A list has checksums instead of the session's keys, with which a thief could
- * forge tags, or occupy the names that a repair needs.
+ * Packing lists (docs/format/packing-list.md) let a machine find and verify its own shards after
+ * the offload, to update a disk that was away or to make parcels. Each roll has a folder, with one
+ * list for each part, encrypted under the state key. A list has checksums instead of the session's
+ * keys, with which a thief could forge tags, or occupy the names that a repair needs.
  */
 #pragma once
 
@@ -12,6 +12,7 @@
 
 #define SL_PACKING_LIST_PACKS_MAX      (SL_PART_PACKS_MAX + 1u) /* the manifest may add a pack */
 #define SL_PACKING_LIST_CHECKSUM_BYTES 16u
+#define SL_PACKING_LIST_HEAD_BYTES     1056u /* the rest of a shard's head is zero */
 
 struct sl_listed_shard {
     uint8_t name[SL_NAME_BYTES];                    /* at its keeper, or in the spool */
@@ -28,10 +29,24 @@ struct sl_packing_list {
     struct sl_id keepers[SL_KEEPERS_MAX];
     /* Borrowed. The shard of pack p at keeper i is at index p * keeper_count + i. */
     const struct sl_listed_shard *shards;
+    /* Version 1 has neither of these, so they are zero. */
+    uint32_t absent; /* bit i: keepers[i] was away, and got a supplement instead of this part */
+    uint8_t entry_names[SL_KEEPERS_MAX][SL_NAME_BYTES]; /* of the part's entry at each keeper */
+};
+
+/* A supplement has what an absent disk needs of one entry, and no other disk has (SHOOT-1). */
+struct sl_supplement {
+    uint8_t entry_name[SL_NAME_BYTES];
+    const uint8_t *entry; /* that disk's copy, of SL_STORED_ENTRY_BYTES */
+    bool is_part;
+    uint8_t pack_count;
+    const uint8_t *heads; /* of a part: SL_PACKING_LIST_HEAD_BYTES for each of that disk's shards */
 };
 
 /* Parses a decrypted list. ret->shards points into `plain`. SL_E_BROKEN: it is not a list. */
 sl_rc sl_packing_list_parse(struct sl_view plain, struct sl_packing_list *ret, struct sl_err *err);
+sl_rc sl_packing_list_parse_supplement(struct sl_view plain, struct sl_supplement *ret,
+                                       struct sl_err *err);
 
 struct sl_packing_lists; /* the folder of one kit's or production's lists; serves one thread */
 
@@ -42,6 +57,21 @@ sl_rc sl_packing_lists_open(struct sl_home *h, const struct sl_vault *v, bool cr
 void sl_packing_lists_free(struct sl_packing_lists *lists);
 SL_OWNED(packing_lists)
 
+/* Creates a roll's folder if necessary, and selects it. *run is for this offload's lists. */
+sl_rc sl_packing_lists_begin_roll(struct sl_packing_lists *lists, const struct sl_id *roll,
+                                  uint64_t *run, struct sl_err *err);
+struct sl_id sl_packing_lists_folder_of(const struct sl_packing_lists *lists,
+                                        const struct sl_id *roll);
+/* Selects the folder for all calls about lists and supplements. NULL selects the top folder, which
+ * has the lists of version 1. */
+void sl_packing_lists_select(struct sl_packing_lists *lists, const struct sl_id *folder);
+
+/* Durably stores a supplement. Call it before the entry's state is saved, and before its list is
+ * stored. After a failure this handle stores nothing more, so the roll cannot pass for complete. */
+sl_rc sl_packing_lists_store_supplement(struct sl_packing_lists *lists,
+                                        const uint8_t entry_hash[SL_SHA256_BYTES],
+                                        const struct sl_id *keeper,
+                                        const struct sl_supplement *supplement, struct sl_err *err);
 /* Durably stores the list of the part whose entry has this hash. Readers do not see it yet. */
 sl_rc sl_packing_lists_store_uncommitted(struct sl_packing_lists *lists,
                                          const uint8_t entry_hash[SL_SHA256_BYTES],
@@ -57,3 +87,26 @@ sl_rc sl_packing_lists_each_committed_id(struct sl_packing_lists *lists, sl_pack
 /* Reads one list. ret->shards is valid until the next call. SL_E_BROKEN: it is damaged. */
 sl_rc sl_packing_lists_load(struct sl_packing_lists *lists, const struct sl_id *id,
                             struct sl_packing_list *ret, struct sl_err *err);
+/* Calls `each` with every roll's folder, and counts the lists in the top folder. */
+sl_rc sl_packing_lists_each_folder(struct sl_packing_lists *lists, sl_packing_list_fn *each,
+                                   void *ctx, uint64_t *top_lists, struct sl_err *err);
+
+/* The supplement of a part has the id of the part's list. */
+sl_rc sl_packing_lists_each_supplement(struct sl_packing_lists *lists, const struct sl_id *keeper,
+                                       sl_packing_list_fn *each, void *ctx, struct sl_err *err);
+/* *ret is valid until the next supplement is loaded. SL_E_MISSING: there is none. */
+sl_rc sl_packing_lists_load_supplement(struct sl_packing_lists *lists, const struct sl_id *id,
+                                       const struct sl_id *keeper, struct sl_supplement *ret,
+                                       struct sl_err *err);
+sl_rc sl_packing_lists_remove_supplement(struct sl_packing_lists *lists, const struct sl_id *id,
+                                         const struct sl_id *keeper, struct sl_err *err);
+
+/* Read and replace the index of rolls (update/roll_index.h). *ret points into `file`. */
+sl_rc sl_packing_lists_load_index(struct sl_packing_lists *lists, struct sl_buf *file,
+                                  struct sl_view *ret, struct sl_err *err);
+sl_rc sl_packing_lists_store_index(struct sl_packing_lists *lists, struct sl_buf *plain,
+                                   struct sl_err *err);
+/* Takes the lock of this name, until the caller clears *ret. SL_E_RETRY: another command held it
+ * for `wait_ms`. */
+sl_rc sl_packing_lists_lock(struct sl_packing_lists *lists, const char *name, unsigned wait_ms,
+                            struct sl_fd *ret, struct sl_err *err);

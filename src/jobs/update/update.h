@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Remembers which of this key's rolls each keeper holds (SHOOT-5), and updates a returning disk from
+ * the other disks (SHOOT-2). It needs only the packing lists, and opens no server. In each mask, bit
+ * i stands for keeper i of the vault.
+ *
+ *   roll_parts.c   reads the packing lists of one roll, in order
+ *   roll_index.c   one file that summarises all rolls, and the state of each copy
+ *   spot_check.c   compares the index with the connected disks and the spool
+ *   report.c       records an offload's result, and gathers the facts for rotation/
+ *   update.c       chooses the rolls and disks to update or to read back
+ *   copy_roll.c    brings one roll to one disk, part by part
+ *   copy_object.c  rebuilds, stores and verifies one shard or entry
+ */
+#pragma once
+
+#include <safelight/plugged.h>
+#include <safelight/rotation.h>
+
+#include "format/object_name.h"
+#include "format/session.h"
+#include "home/home.h"
+
+struct sl_reporter;
+
+/* What an offload knows about its roll. Any other keeper of the set lacks the roll, unless it is in
+ * `unseen` and was already known to hold it. */
+struct sl_update_note {
+    struct sl_id roll;
+    char number[SL_ROLL_NUMBER_TEXT];
+    unsigned set;
+    uint64_t packs;
+    bool is_proxy;
+    uint32_t verified, copied, spooled; /* copied: stored, but not verified */
+    uint32_t unseen;                    /* absent or left out in this run */
+    bool reuses_packs;                  /* it needs packs of earlier rolls */
+    /* For each keeper, a shard that the roll needs but that no list has, or zeros: the last reused
+     * shard, or the roll's last shard if its lists could not be saved. */
+    uint8_t unlisted[SL_KEEPERS_MAX][SL_NAME_BYTES];
+};
+
+/* Call this whenever an offload ends with a complete roll, even if its lists could not be saved. */
+sl_rc sl_update_note_roll(struct sl_home *h, const struct sl_vault *v,
+                          const struct sl_update_note *note, struct sl_err *err);
+
+/* Spot-checks the connected disks, except those in `absent`, and reports on this key's rolls. It
+ * works with a read-only key folder. Unreadable records set ret->incomplete. */
+sl_rc sl_update_report_rotation(const struct sl_os *os, struct sl_home *h, const struct sl_vault *v,
+                                uint32_t absent, struct sl_rotation *ret, struct sl_err *err);
+
+struct sl_own_roll {
+    char number[SL_ROLL_NUMBER_TEXT];
+    uint32_t verified, copied, lacking, updatable; /* as in struct sl_rotation_roll */
+    int64_t verified_at[SL_KEEPERS_MAX];           /* 0 in a kit */
+};
+/* Returns what is remembered of this key's rolls, and opens no disk. The caller frees *ret. */
+sl_rc sl_update_list_own_rolls(struct sl_home *h, const struct sl_vault *v,
+                               struct sl_own_roll **ret, size_t *count, struct sl_err *err);
+
+struct sl_update_args {
+    const struct sl_os *os;
+    const struct sl_reporter *reporter;
+    struct sl_home *home;
+    const struct sl_vault *vault;
+    bool one_thread, low_memory;
+    bool dry_run; /* only count what would be copied */
+};
+
+/* Updates each connected disk that is behind, with the rolls that k connected disks hold. A failure
+ * does not stop the other rolls and disks, and *ret is filled even then. Progress has the task
+ * "update". */
+sl_rc sl_update_disks(const struct sl_update_args *args, struct sl_updated *ret,
+                      struct sl_err *err);
+
+/* Verifies what earlier updates copied to these disks. The caller must have seen each of them
+ * unplugged since. A damaged copy causes a warning, and the disk is then behind again. Progress has
+ * the task "update-read-back". */
+sl_rc sl_update_read_back(const struct sl_update_args *args, uint32_t unplugged,
+                          struct sl_err *err);
