@@ -10,7 +10,10 @@ import { dropFolder, type Folder, folders, rescan } from "./folders";
 import { addJobs } from "./job_table";
 import { hostRun } from "./jobs";
 
-addJobs({ "status": { is: ["READS"] }, "keeper-list": { is: ["READS"] } });
+addJobs({
+    "status": { is: ["READS"] }, "known-status": { is: ["READS"] },
+    "keeper-list": { is: ["READS"] },
+});
 
 function unfitForKeeper(disk: Folder) {
     return disk.found.keepers.length + disk.homes.length + disk.kits.length > 0 &&

@@ -5,7 +5,7 @@
 import { type Answer, type AnswerOf, type JobName, type Progress } from "./answers";
 import { host } from "./host";
 import { type Key } from "./keys";
-import { never, pause, within } from "./screen";
+import { never, onLeave, pause, within } from "./screen";
 import { session, sessionState } from "./session";
 import { type Run, world } from "./world";
 
@@ -21,6 +21,20 @@ export type JobKey = Partial<Pick<Key, "paths" | "passphrase">>;
 export interface Begun<J extends JobName = JobName> extends Answer {
     job: J;
     run?: number;
+}
+
+/** These only read, and may list every entry. Leaving their screen cancels them (SHOOT-12). */
+const READING_JOBS: JobName[] = ["status", "known-status", "parcel-status", "keeper-list", "rolls",
+    "people", "kits", "requests", "motions", "mail-state", "try-proxies", "try-cut"];
+
+/** These do not change the film either, but their callers decide when they end. */
+const OTHER_READERS: JobName[] = ["cards", "unlock", "browse", "mount", "fetch-clip"];
+
+let changes = 0;
+
+/** Counts the ended jobs that may have changed the film. */
+export function changeCount() {
+    return changes;
 }
 
 /** A job that was killed has printed nothing, or only half of its JSON. */
@@ -51,34 +65,44 @@ export async function ending<J extends JobName>(begun: Begun<J>): Promise<Answer
     for (let ms = 20; begun.run; ms = Math.min(ms * 2, 250)) {
         await pause(ms);
         const { status, text } = await host.post("/answer", { run: begun.run });
-        if (status !== 202)
-            return answerOf<AnswerOf<J>>(text);
+        if (status === 202)
+            continue;
+        if (![...READING_JOBS, ...OTHER_READERS].includes(begun.job))
+            changes++;
+        return answerOf<AnswerOf<J>>(text);
     }
     return { exit: -1, status: begun.status } as AnswerOf<J>;
 }
 
-/** Runs a job to its end. If the journey is left meanwhile, the caller never continues. */
-export function run<J extends JobName>(job: J, values: JobFields, key?: JobKey, lines?: string[]) {
-    return within<AnswerOf<J>>(begin(job, values, key, lines).then((begun) => ending(begun)));
+/** Stops the job when its journey is left, or at the signal. */
+async function endOrCancel<J extends JobName>(starting: Promise<Begun<J>>, signal?: AbortSignal) {
+    let isOver = false;
+    const cancel = () => {
+        if (!isOver) // A second Ctrl-C would kill it before it has saved what it has read.
+            starting.then((begun) => host.post("/stop", { run: begun.run }));
+        isOver = true;
+    };
+    onLeave(cancel);
+    signal?.addEventListener("abort", cancel);
+    const answer = await ending(await starting);
+    isOver = true;
+    return answer;
 }
 
-const runningListings = new Set<Promise<unknown>>();
-const LISTINGS_AT_ONCE = 2;
+/** Runs a job to its end. If the journey is left meanwhile, the caller never continues. */
+export function run<J extends JobName>(job: J, values: JobFields, key?: JobKey, lines?: string[]) {
+    const starting = begin(job, values, key, lines);
+    return within<AnswerOf<J>>(READING_JOBS.includes(job) ? endOrCancel(starting)
+        : starting.then((begun) => ending(begun)));
+}
 
-/**
- * Like run(), for jobs that every click starts. Each is a program with its own memory, so they
- * wait for their turn. One that is no longer wanted by then never starts, and never answers.
- */
-export async function runListing<J extends JobName>(isWanted: () => boolean, job: J,
-    values: JobFields, key?: JobKey): Promise<AnswerOf<J>> {
-    while (runningListings.size >= LISTINGS_AT_ONCE)
-        await within(Promise.race(runningListings));
-    if (!isWanted())
+/** Like run(), for a reading job. The signal has the same effect as leaving the journey. */
+export async function readUntil<J extends JobName>(signal: AbortSignal, job: J, key: JobKey):
+    Promise<AnswerOf<J>> {
+    if (signal.aborted)
         return never();
-    const listing: Promise<AnswerOf<J>> = begin(job, values, key).then((begun) => ending(begun))
-        .finally(() => runningListings.delete(listing));
-    runningListings.add(listing);
-    return within(listing);
+    const answer = await within(endOrCancel(begin(job, {}, key), signal));
+    return signal.aborted ? never() : answer;
 }
 
 /** The answer of a shared run of job J, once it has ended. */

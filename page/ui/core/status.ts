@@ -113,6 +113,8 @@ export interface Raid {
 export interface Status extends Answer {
     production: string;
     can_read: boolean;
+    /** The journal was not read, so the health, the rolls and the trustees are left out. */
+    known_only?: boolean;
     administrator: boolean;
     received_copy: boolean;
     only_key: "yes" | "perhaps" | "no";

@@ -10,6 +10,7 @@ import { type Key } from "../core/keys";
 import { listPanel, pageHead, pill, row, soft, tile } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { show } from "../core/screen";
+import { sharedStatus, statusPending } from "../core/shared_status";
 import { type Status, type StatusRoll } from "../core/status";
 import { amount, daysAgo, facts, named, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
@@ -20,7 +21,6 @@ import { readOut } from "../parcels/parts";
 import { goHome, goTo } from "../shell/places";
 import { nextStepBox, routineStep, urgentStep } from "./next_step";
 import { riskCards } from "./risks";
-import { statusPending, watchStatus } from "./watch_status";
 
 const LATEST_ROLLS = 4;
 
@@ -89,5 +89,8 @@ function homeView(key: Key, status?: Status) {
 }
 
 export function showHome(key: Key) {
-    show("home", watchStatus(key, (status) => homeView(key, status)));
+    show("home", () => {
+        const { status, fresh } = sharedStatus(key, false);
+        return homeView(key, fresh ? status : undefined);
+    });
 }

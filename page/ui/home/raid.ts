@@ -10,6 +10,7 @@ import { type Key } from "../core/keys";
 import { big, pageHead, soft, warning } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { go, show } from "../core/screen";
+import { sharedStatus, statusPending } from "../core/shared_status";
 import { type Raid, type Status } from "../core/status";
 import { addKeeper } from "../keepers/replace_disk";
 import { updateDisk } from "../keepers/update_disk";
@@ -17,7 +18,6 @@ import { sendAbroad } from "../parcels/send";
 import { goTo } from "../shell/places";
 import { oneKeeperWarning, raidLines } from "./raid_lines";
 import { hasUnrestorableRoll, protectKey } from "./risks";
-import { statusPending, watchStatus } from "./watch_status";
 
 function raidView(status: Status) {
     const needs = (count: (raid: Raid) => number) => status.raids.some((raid) => count(raid) > 0);
@@ -43,7 +43,10 @@ function raidView(status: Status) {
 
 /** A kit can use it too. */
 export function showRaids(key: Key) {
-    show("raid", watchStatus(key, (status) => status?.exit === 0 ? raidView(status)
-        : [pageHead(_("What would one raid take?")),
-            statusPending(status, () => go(showRaids, key))]));
+    show("raid", () => {
+        const { status, fresh } = sharedStatus(key, false);
+        return fresh && status?.exit === 0 ? raidView(status)
+            : [pageHead(_("What would one raid take?")),
+                statusPending(fresh ? status : undefined, () => go(showRaids, key))];
+    });
 }

@@ -4,7 +4,7 @@
 
 import { type Answer } from "../core/answers";
 import { type Message } from "../core/messages";
-import { type Health, type Keeper, type Obstacle } from "../core/status";
+import { type Health, type Keeper, type Obstacle, type Status } from "../core/status";
 import { type Checklist } from "../setup/answers";
 
 export interface Repaired {
@@ -42,6 +42,7 @@ export interface TriedServer extends Answer {
 export type ListedKeeper = Pick<Keeper, "name" | "kind" | "away" | "lost" | "country">;
 
 export interface KeepersAnswers {
+    "known-status": Status;
     "repair": Repaired;
     "send": { objects: number, bytes: number, waiting: number };
     "try-add-keeper": Filled;

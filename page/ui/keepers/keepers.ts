@@ -14,7 +14,7 @@ import { type Key, readers } from "../core/keys";
 import { details, problemOf } from "../core/messages";
 import { big, listPanel, pageHead, row, small, soft, tile } from "../core/parts";
 import { go, show } from "../core/screen";
-import { session } from "../core/session";
+import { type SharedStatus, sharedStatus } from "../core/shared_status";
 import { type Keeper, type Status } from "../core/status";
 import { named, plain, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
@@ -30,7 +30,6 @@ import { recordPlaces } from "./countries";
 import { healthCard } from "./health_card";
 import { holdingsTable } from "./holdings";
 import { credentialsButton, showKeeper } from "./keeper";
-import { type LiveStatus, watchStatus } from "./live_status";
 import { connectButton, mayChangeKeepers, startTask, stateCard, taskButton } from "./parts";
 import { addKeeper, replaceDisk } from "./replace_disk";
 import { activeKeepers, hasDamage, isServer, keeperIcon, keeperRow, lacksData } from "./rows";
@@ -127,8 +126,8 @@ function statusFailure(status: Answer, keepers: ListedKeeper[], isFirst: boolean
         row(tile(keeperIcon(one)), named(one.name), named(one.country), credentialsButton(one))))];
 }
 
-function stateCards({ status, keepers = [], stale }: LiveStatus, isFirst: boolean): Content {
-    if (!status || stale)
+function stateCards({ status, keepers = [], fresh }: SharedStatus, isFirst: boolean): Content {
+    if (!status || !fresh)
         return stateCard({ id: "reading-status" }, { sign: ["clock", ""], title: _("One moment."),
             text: make("progress", { "aria-hidden": "true" }) });
     if (status.exit !== 0)
@@ -151,12 +150,13 @@ function keepersHead(key: Key, status?: Status) {
 export async function showKeepers(key: Key): Promise<void> {
     if (key.kit && !await mayChangeKeepers()) // A kit's state is in a folder on its stick.
         return goHome();
-    const watch = watchStatus(key), table = { allRolls: false };
+    const table = { allRolls: false };
     return show("keepers", () => {
-        const live = watch(), runs = keeperRuns(key);
+        const runs = keeperRuns(key);
         const job = runs.find((one) => !one.ended) ?? runs.pop(), idle = !job || job.ended;
-        const last = live.status ?? session.status, status = last?.exit === 0 ? last : undefined;
-        const current = idle && !live.stale;
+        const live = sharedStatus(key, !idle);
+        const status = live.status?.exit === 0 ? live.status : undefined;
+        const current = idle && live.fresh;
         return [keepersHead(key, status), job && runCard(job), idle && stateCards(live, !job),
             status && [
                 make("div keeper-columns", { id: "keeper-columns" },

@@ -12,7 +12,7 @@ import { type JobFields, run } from "../core/jobs";
 import { type Key, readers } from "../core/keys";
 import { heading, tile, type Tone } from "../core/parts";
 import { type Back, BACK, moment, question } from "../core/screen";
-import { session } from "../core/session";
+import { currentStatus } from "../core/shared_status";
 import { loadStatus, type Status } from "../core/status";
 import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
@@ -48,7 +48,8 @@ export function taskButton(does: string, text: Content, task: (key: Key) => unkn
 
 /** If there is no status, Keepers shows why. */
 export async function taskWithStatus(key: Key, task: (status: Status) => unknown) {
-    const status = session.status ?? await loadStatus(key);
+    moment(() => _("Looking for new rolls"));
+    const status = currentStatus(key) ?? await loadStatus(key);
     if (status.exit === 0)
         await task(status);
     goTo("keepers");

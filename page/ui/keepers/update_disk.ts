@@ -12,11 +12,11 @@ import { problemOf } from "../core/messages";
 import { big, heading, soft, warning } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { go, show } from "../core/screen";
+import { sharedStatus } from "../core/shared_status";
 import { type Keeper, type Status } from "../core/status";
 import { say } from "../core/text";
 import { world } from "../core/world";
 import { goTo } from "../shell/places";
-import { watchStatus } from "./live_status";
 import { taskButton } from "./parts";
 import { activeKeepers, keeperRow } from "./rows";
 import { isKeeperJobRunning, startKeeperJob } from "./runs";
@@ -46,10 +46,9 @@ function updateChoices(status: Status) {
 export function updateDisk(key: Key): void {
     if (isKeeperJobRunning(key))
         return goTo("keepers");
-    const watch = watchStatus(key);
     const chooseMore = () => go(() => host.chooseKeepers(true).then(() => updateDisk(key)));
     return show("update-disk", () => {
-        const { status } = watch();
+        const { status } = sharedStatus(key, false);
         return [heading(_("Update a disk")), unmountedDisks(),
             !status ? make("progress", { "aria-hidden": "true" })
                 : status.exit === 0 ? updateChoices(status) : problemOf(status),
