@@ -12,6 +12,7 @@
 #include "context/keeper_claims.h"
 #include "context/moved_keepers.h"
 #include "format/control_bodies.h"
+#include "keeper/sets.h"
 
 struct recorded_addresses {
     const struct sl_keeper_info *keeper;
@@ -77,7 +78,7 @@ static bool has_at_most_country(const char *labels)
 static bool is_user_chosen_path(struct sl_journal *j, struct recorded_addresses *r)
 {
     if (j == NULL || sl_keeper_is_server_url(r->keeper->url) ||
-        !has_at_most_country(r->keeper->labels))
+        !has_at_most_country(sl_sets_skip_label(r->keeper->labels)))
         return false;
     for (size_t i = 0; i < j->control.count && !r->has_path; i++)
         read_entry_addresses(j, &j->control.at[i], r);
@@ -114,7 +115,7 @@ void sl_chosen_paths_reset_from_journal(struct sl *sl, const struct sl_productio
                k->alias, sl_printable(recorded->url).text, sl_shell_quoted(k->alias).text,
                sl_shell_quoted(sl_printable(k->url).text).text);
         memcpy(k->url, recorded->url, sizeof k->url);
-        memcpy(k->labels, recorded->labels, sizeof k->labels);
+        sl_sets_replace_other_labels(k, recorded->labels);
     }
 }
 

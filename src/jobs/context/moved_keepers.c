@@ -14,6 +14,7 @@
 #include "format/control_bodies.h"
 #include "home/secret_files.h"
 #include "journal/answered.h"
+#include "keeper/sets.h"
 #include "transfer/connector.h"
 
 /* The home records each reported move under the name "m-" followed by the keeper's id. */
@@ -166,13 +167,14 @@ static bool has_same_address(struct sl_keeper_info a, struct sl_keeper_info b)
 {
     sl_moved_keeper_remove_label(a.labels, "country");
     sl_moved_keeper_remove_label(b.labels, "country");
-    return strcmp(a.url, b.url) == 0 && strcmp(a.labels, b.labels) == 0;
+    return strcmp(a.url, b.url) == 0 &&
+           strcmp(sl_sets_skip_label(a.labels), sl_sets_skip_label(b.labels)) == 0;
 }
 
 static void set_keeper_address(struct sl_keeper_info *k, const struct sl_keeper_info *to)
 {
     memcpy(k->url, to->url, sizeof k->url);
-    memcpy(k->labels, to->labels, sizeof k->labels);
+    sl_sets_replace_other_labels(k, to->labels);
 }
 
 sl_rc sl_moved_keeper_save_address(struct sl_production *prod, size_t keeper_index,

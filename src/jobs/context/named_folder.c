@@ -18,6 +18,7 @@
 #include "context/moved_keepers.h"
 #include "context/received.h"
 #include "format/control_bodies.h"
+#include "keeper/sets.h"
 #include "transfer/findings.h"
 
 /* Number of entries that are tried before a folder counts as belonging to another production. */
@@ -152,7 +153,7 @@ void sl_named_folder_set_temporary_keeper(struct sl *sl, struct sl_vault *v, con
         v->keeper_count = keeper_index + 1;
     }
     (void)snprintf(k->url, sizeof k->url, "%s", root);
-    k->labels[0] = '\0';
+    sl_sets_replace_other_labels(k, "");
     sl_keepers_reset_unreachable(sl, v, keeper_index);
 }
 
@@ -283,7 +284,7 @@ sl_rc sl_named_folder_save_as_keeper_path(struct sl *sl, struct sl_production *p
     if (known || !should_keep_address(sl, v, &named, force)) {
         SL_TRY(sl_named_folder_reset_repair_round(prod, keeper_index, err));
         memcpy(k->url, named.url, sizeof k->url);
-        memcpy(k->labels, named.labels, sizeof k->labels);
+        sl_sets_replace_other_labels(k, named.labels);
     }
     sl_keepers_reset_unreachable(sl, v, keeper_index);
     SL_TRY(sl_moved_keeper_save_address(prod, keeper_index, err));

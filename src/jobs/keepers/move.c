@@ -16,6 +16,7 @@
 #include "context/moved_keepers.h"
 #include "format/control_bodies.h"
 #include "keeper/keeper.h"
+#include "keeper/sets.h"
 #include "keepers/credentials.h"
 #include "members/person_list.h"
 #include "members/stale_credentials.h"
@@ -80,6 +81,10 @@ static sl_rc set_keeper_address_in_memory(struct sl *sl, const struct sl_keeper_
     if (len < 0 || (size_t)len >= sizeof text)
         return sl_fail(err, SL_E_USAGE, _("the address of keeper '%s' is too long"), k->alias);
     SL_TRY(sl_keeper_parse_spec(text, &to, err));
+    if (sl_sets_skip_label(to.labels) != to.labels &&
+        sl_sets_number_of(&to) != sl_sets_number_of(k))
+        return sl_fail(err, SL_E_USAGE, _("keeper '%s' cannot move to another set of disks"),
+                       k->alias);
     SL_TRY(read_credentials(sl, job, v, keeper_index, &to, affected, err));
     SL_TRY(sl_keeper_kind_of(to.url, &kind, err));
     memcpy(k->url, to.url, sizeof k->url);

@@ -52,7 +52,8 @@ enum sl_entry_kind {
     SL_ENTRY_BUNDLE = 30,   /* copies of the entries that a reader needs to trust this session */
     SL_ENTRY_MISREAD = 31,  /* a roll differs from the card that it was read from */
     SL_ENTRY_DECISION = 32, /* the administrator decides on the work of a revoked key */
-    SL_ENTRY_KIND_LAST = 32,
+    SL_ENTRY_NEXT_SET = 33, /* the administrator closes the older sets of disks */
+    SL_ENTRY_KIND_LAST = 33,
 };
 
 typedef uint64_t sl_kind_set; /* bit i: kind i */

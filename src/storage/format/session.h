@@ -38,6 +38,7 @@ struct sl_session {
 struct sl_session_summary {
     uint8_t session[SL_SESSION_BYTES], author[SL_SIGN_PUBLIC_BYTES];
     uint8_t need, slot_count;
+    uint32_t sets; /* bit n: a disk of set n has a slot (keeper/sets.h) */
     const struct sl_keeper_slot *slots;
 };
 

@@ -10,13 +10,14 @@
 #include "format/setup.h"
 #include "keeper/internal.h"
 #include "keeper/kind_support.h"
+#include "keeper/sets.h"
 
 /* The first IDENTIFYING_LABELS labels name a keeper's operator and country. The others describe its
- * device and its connection. */
+ * set, its device and its connection. */
 #define IDENTIFYING_LABELS 2u
-static const char *const LABELS[] = { "operator", "country",   "device",      "tls",
-                                      "pin",      "key-pin",   "region",      "style",
-                                      "host-key", "lock-days", "primarycache" };
+static const char *const LABELS[] = { "operator", "country",  "set",       "device",
+                                      "tls",      "pin",      "key-pin",   "region",
+                                      "style",    "host-key", "lock-days", "primarycache" };
 
 static bool starts_with_label(const char *text)
 {
@@ -54,6 +55,28 @@ static sl_rc validate_primarycache_label(const struct sl_keeper_info *k, struct 
                        _("keeper '%s': the cache setting primarycache= applies only to a folder on "
                          "ZFS or to keep://"),
                        k->alias);
+    return SL_OK;
+}
+
+/* Validates the label set=, and moves it to the front. A reader that does not know the label would
+ * otherwise take it for the end of the previous label's value (SHOOT-7). */
+static sl_rc move_set_label_to_front(struct sl_keeper_info *k, struct sl_err *err)
+{
+    char labels[sizeof k->labels + 1];
+
+    (void)snprintf(labels, sizeof labels, ",%s", k->labels);
+    const char *label = strstr(labels, ",set=");
+    if (label == NULL)
+        return SL_OK;
+    const char *value = label + strlen(",set=");
+    const size_t len = strcspn(value, ",");
+    const uint64_t set = sl_view_number((struct sl_view){ (const uint8_t *)value, len });
+    if (set < 1 || set > SL_SETS_MAX || strstr(value, ",set=") != NULL)
+        return sl_fail(err, SL_E_USAGE,
+                       _("keeper '%s': the label set= needs one number from 1 to %u"), k->alias,
+                       SL_SETS_MAX);
+    (void)snprintf(k->labels, sizeof k->labels, "set=%u%.*s%s", (unsigned)set,
+                   (int)(label - labels), labels, value + len);
     return SL_OK;
 }
 
@@ -105,6 +128,7 @@ sl_rc sl_keeper_parse_spec(const char *text, struct sl_keeper_info *ret, struct 
     (void)snprintf(k.labels, sizeof k.labels, "%s", labels_len > 0 ? url + len + 1 : "");
     SL_TRY(sl_keeper_normalise_url(k.url, err));
     SL_TRY(validate_primarycache_label(&k, err));
+    SL_TRY(move_set_label_to_front(&k, err));
     SL_TRY(sl_keeper_check_kind_supported(k.url, err));
     *ret = k;
     return SL_OK;
@@ -160,7 +184,7 @@ sl_rc sl_keeper_inherit_labels_except_trust(struct sl_keeper_info *k, const char
             return sl_fail(err, SL_E_USAGE, _("a keeper can have at most %u bytes of labels"),
                            SL_KEEPER_LABELS_MAX);
     }
-    return SL_OK;
+    return move_set_label_to_front(k, err);
 }
 
 /* Gives each distinct device= label a number: 1 to 9, then letters. A number is one character, so

@@ -5,6 +5,7 @@
  */
 #pragma once
 
+#include "format/session.h"
 #include "format/setup.h"
 
 #define SL_SET_EVERY 0u  /* the set of a server without the label set= */
@@ -16,3 +17,20 @@ unsigned sl_sets_number_of(const struct sl_keeper_info *keeper);
 uint32_t sl_sets_members(const struct sl_keeper_info *keepers, size_t count, unsigned set);
 /* Returns the highest number of a set, which is at least 1. */
 unsigned sl_sets_newest(const struct sl_keeper_info *keepers, size_t count);
+/* Returns the keepers whose own set is among `sets`, in which bit n stands for set n. */
+uint32_t sl_sets_disks(const struct sl_keeper_info *keepers, size_t count, uint32_t sets);
+
+/* Computes the value of s->sets. */
+uint32_t sl_sets_with_slots(const struct sl_keeper_info *keepers, size_t count,
+                            const struct sl_session_summary *s);
+/* Returns the set that a session wrote to. If it has slots in several, that is the oldest. */
+unsigned sl_sets_of_session(const struct sl_session_summary *s);
+/* Returns whether the keeper is in a set that the session wrote to. */
+bool sl_sets_share_session(const struct sl_keeper_info *keeper, const struct sl_session_summary *s);
+
+/* Returns the labels after a leading set=. */
+const char *sl_sets_skip_label(const char *labels);
+/* Puts the keeper into a set. It gets no label if it is in that set without one. */
+sl_rc sl_sets_assign(struct sl_keeper_info *keeper, unsigned set, struct sl_err *err);
+/* Replaces the keeper's labels, except set=: a keeper's set never changes. */
+void sl_sets_replace_other_labels(struct sl_keeper_info *keeper, const char *labels);

@@ -13,6 +13,7 @@
 #include "base/utf8.h"
 #include "keeper/other_copies.h"
 #include "keeper/received.h"
+#include "keeper/sets.h"
 #include "transfer/fetch_request.h"
 
 /* A pack of more shards than this may not fit into the 64 MiB of --low-memory. */
@@ -33,7 +34,7 @@ bool sl_fetch_find_shard_number(const struct sl_session_summary *s,
         }
         taken |= s->slots[i].shard == keeper->shard;
     }
-    return !taken;
+    return !taken && sl_sets_share_session(keeper, s);
 }
 
 void sl_keep_first_error_line(char *ret, size_t capacity, const char *text)

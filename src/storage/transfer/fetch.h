@@ -21,7 +21,7 @@
 
 /* Finds which shard of each pack in a session this keeper holds. That is the shard assigned to it
  * in the session (*assigned is true), or its own number if it was added and filled later. Returns
- * false if another keeper has that number in this session. */
+ * false if another keeper has that number in this session, or the session is of another set. */
 bool sl_fetch_find_shard_number(const struct sl_session_summary *s,
                                 const struct sl_keeper_info *keeper, uint8_t *ret, bool *assigned);
 

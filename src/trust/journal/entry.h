@@ -35,6 +35,7 @@ struct sl_entry_fields { /* content of entries other than parts */
     uint8_t trustee; /* for a key announcement or a text's signature: the trustee's number */
     /* DECISION: enum sl_decision, on the entry `subject_hash` by the key `subject_key` */
     uint8_t decision;
+    uint8_t next_set, closing_stage; /* NEXT_SET: as in format/next_set.h */
     /* TEXT: it is a signers file (VOICE.txt), readable with the journal key */
     bool is_signers_file;
     struct { /* the author, copied from the session */

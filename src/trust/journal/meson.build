@@ -16,6 +16,7 @@ sources = files(
   'control_entries.c',
   'decisions.c',
   'decrypt_entry.c',
+  'disk_sets.c',
   'duplicate_names.c',
   'entry.c',
   'fetch_ahead.c',

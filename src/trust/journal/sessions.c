@@ -10,6 +10,7 @@
 
 #include "base/message.h"
 #include "journal/internal.h"
+#include "keeper/sets.h"
 
 struct sl_journal_session sl_journal_session_at(const struct sl_journal *j, size_t index)
 {
@@ -67,6 +68,7 @@ sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_data *s,
                                       .newest = SIZE_MAX };
     struct journal_tables *t = j->tables;
 
+    new.summary.sets = sl_sets_with_slots(j->vault->keepers, j->vault->keeper_count, &s->summary);
     memcpy(new.block_hash, s->block_hash, sizeof new.block_hash);
     SL_TRY(sl_paged_append(&t->sessions, &new, sizeof new, err));
     SL_TRY(sl_table_grow_to_row_count(&t->load_states, ++j->session_count, err));
