@@ -196,6 +196,7 @@ function firstCard(_key: Key, isMain: boolean) {
 
 export const backupHost: BackupHost = {
     firstCard, newCards, close, retry, reply, readStatus,
+    prepareState: mountKitState,
     waitingCards: () => [],
     listing: cardListing,
     diskChooser: (kind) => choosers().disk(_("Choose the disk"), kind),

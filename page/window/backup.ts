@@ -158,6 +158,7 @@ export const backupHost: BackupHost = {
     waitingCards, firstCard, newCards, retry, reply, returnedCardChooser,
     close: () => {}, // The verdict stays in the list until its card is exchanged.
     readStatus: loadStatus,
+    prepareState: async () => {},
     listing: () => [],
     diskChooser: () => [],
     copyPace: [120e6, 30e6],

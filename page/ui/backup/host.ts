@@ -18,6 +18,8 @@ export interface BackupHost {
     newCards(key: Key, alone: boolean): Content;
     /** The status, with the cards that were started with this key. */
     readStatus(key: Key): Promise<Status>;
+    /** Call this before a job that writes the state beside a kit. */
+    prepareState(key: Key): Promise<void>;
     /** The user leaves this verdict for the next card. */
     close(one: Run): unknown;
     /** Continues a card that is not safe, or asks for it again. */

@@ -7,6 +7,7 @@ import { type FootageAnswers } from "../footage/answers";
 import { type KeepersAnswers } from "../keepers/answers";
 import { type ParcelsAnswers } from "../parcels/answers";
 import { type PeopleAnswers } from "../people/answers";
+import { type RotationAnswers } from "../rotation/answers";
 import { type SetupAnswers } from "../setup/answers";
 import { type Locker } from "./keys";
 import { type Message } from "./messages";
@@ -53,7 +54,7 @@ export interface Progress {
 }
 
 interface JobAnswers extends BackupAnswers, FootageAnswers, KeepersAnswers, ParcelsAnswers,
-    PeopleAnswers, SetupAnswers {
+    PeopleAnswers, RotationAnswers, SetupAnswers {
     "cards": { plugged?: Omit<Disk, "path" | "name">[], unmounted?: UnmountedDisk[] };
     "status": Status;
     "unlock": { lockers: Locker[] };

@@ -30,6 +30,7 @@ static const struct web_job JOBS[] = {
       WEB_SHARED | WEB_CARD | WEB_GUIDED,
       { "offload", "--unplug", "--to={locker}", "--roll={roll}", "{disk}" } },
     { "send", WEB_SHARED, { "send" } },
+    { "update-disks", WEB_SHARED, { "send" } },
     /* Jobs that create a production and back up its key. */
     { "test-disk", WEB_KEYLESS, { "cards", "--test={disk}" } },
     { "init",

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The key "rotation" of `offload`, `send` and `status` (docs/reference/json.md). The command makes
+// every statement about copies and raids, and the screens only show it (SHOOT-5).
+
+export type DiskPlace = "connected" | "elsewhere" | "stored" | "spare" | "lost" | "server";
+
+/** Each count is a number of rolls, as of the last time that the disk was seen. */
+export interface RotationDisk {
+    name: string;
+    set: number;
+    place: DiskPlace;
+    verified: number;
+    copied: number;
+    lacks: number;
+    unknown: number;
+    seen_at: number;
+    verified_at: number;
+}
+
+/** `numbers` has only the first ones. */
+export interface RollNumbers {
+    count: number;
+    numbers: string[];
+}
+
+export interface Rotation {
+    own_rolls_only: boolean;
+    incomplete: boolean;
+    rolls: number;
+    set: number;
+    next_set: number;
+    /** -1: unknown */
+    cards_left: number;
+    few_cards_left: boolean;
+    disks: RotationDisk[];
+    at_risk: RollNumbers;
+    uncertain: RollNumbers;
+
+    update: string[];
+    fill: string[];
+    blocked: string[];
+    take: string[];
+    store: string[];
+    update_there: string[];
+    bring: string[];
+    disks_short: number;
+}
+
+export interface Updated {
+    updated?: { name: string, rolls: number, bytes: number, verified: boolean }[];
+    rotation?: Rotation;
+}
+
+export interface RotationAnswers {
+    "update-disks": Updated;
+}
+
+export function disksAt(rotation: Rotation, place: DiskPlace) {
+    return rotation.disks.filter((disk) => disk.place === place).map((disk) => disk.name);
+}
+
+/** The connected disks that lack a roll. */
+export function disksBehind({ disks, update, fill, blocked }: Rotation) {
+    return disks.filter((disk) => [...update, ...fill, ...blocked].includes(disk.name));
+}

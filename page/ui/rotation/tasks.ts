@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What to do with the disks: which to update, which to carry tonight, and when to get new ones
+// (SHOOT-6, SHOOT-10).
+
+import { type Content, make } from "../../common/dom";
+import { type Icon } from "../../common/icons";
+import { _ } from "../../common/language";
+import { button } from "../core/controls";
+import { type Key } from "../core/keys";
+import { row, tile, type Tone } from "../core/parts";
+import { BACK } from "../core/screen";
+import { listed, say } from "../core/text";
+import { updateDisk } from "../keepers/update_disk";
+import { requireMemberKey } from "../shell/open";
+import { goTo } from "../shell/places";
+import { disksBehind, type Rotation } from "./answers";
+import { roomText } from "./facts";
+import { updateButton } from "./update";
+
+export interface DiskTask {
+    /** Identifies the task for tests. */
+    kind: string;
+    sign: [Icon, Tone];
+    title: Content;
+    text?: Content;
+    tool?: Content;
+}
+
+async function fillAsMember() {
+    const key = await requireMemberKey();
+    return key === BACK ? goTo("backup") : updateDisk(key);
+}
+
+/** One for each connected disk that is behind. */
+export function updateTasks(key: Key, rotation: Rotation, isMain = false): DiskTask[] {
+    const { update, fill } = rotation;
+    return disksBehind(rotation).map(({ name, lacks }) => ({
+        kind: "behind", sign: ["disk", "warn"],
+        title: say(_("The disk %s is behind. Rolls missing: %s"), name, lacks),
+        ...update.includes(name) ? { text: _("Update it before you take any disk away."),
+            tool: updateButton(key, name, isMain && name === update[0] ? "main" : "") }
+        : fill.includes(name) ? {
+            text: key.kit ? _("A kit cannot copy these rolls. Update the disk with a member's key.")
+                : _("Update it before you take any disk away."),
+            tool: button("fill-" + name, say(_("Update %s"), name),
+                () => goTo("keepers", fillAsMember)) }
+        : { text: _("It can be updated when it next meets the disks that hold these rolls.") },
+    }));
+}
+
+function tripTitle({ take, bring }: Rotation) {
+    if (take.length === 0)
+        return bring.length > 0 && say(_("For the next card, bring %s"), listed(bring));
+    return bring.length === 0 ? say(_("Tonight take %s away"), listed(take))
+        : say(_("Tonight take %s away, and bring %s"), listed(take), listed(bring));
+}
+
+export function tripTasks(rotation: Rotation): DiskTask[] {
+    const { take, store, update_there: there, disks_short: short } = rotation;
+    const all: DiskTask[] = [
+        { kind: "trip", sign: ["moon", "act"], title: tripTitle(rotation),
+            text: take.length > 0 && _("Choose a safe place, away from the set and this laptop.") },
+        { kind: "update-there", sign: ["disk", "act"],
+            title: there.length > 0 && say(_("At the safe place, update %s"), listed(there)),
+            text: _("Take this laptop and its key or kit along. Plug in the disks there, and open “Back up”.") },
+        { kind: "store", sign: ["pin", "act"],
+            title: store.length > 0 && say(_("Store these full disks away: %s"), listed(store)),
+            text: _("Use a different place for each, and if possible one abroad.") },
+        { kind: "disks-short", sign: ["plus", "warn"],
+            title: short > 0 && say(_("More disks needed: %s"), short),
+            text: _("Too few then remain for the next backup. The administrator can add disks.") },
+    ];
+    return all.filter((task) => task.title);
+}
+
+/** The way on from disks that are full, or nearly so. */
+export function newDisksAdvice(key: Key, rotation?: Rotation, kind = "") {
+    const next = rotation?.disks.filter((disk) =>
+        disk.set > 0 && disk.set === rotation.next_set && disk.place !== "lost") ?? [];
+    if (next.length > 0)
+        return { text: say(_("The film continues on the next set of disks: %s."),
+            listed(next.map((disk) => disk.name))) };
+    return { text: [_("Get new disks now. Delete nothing from the full ones."), key.kit &&
+        [" ", _("The film's administrator adds them with their key, and gives you a new kit.")]],
+    tool: button("disks-full", _("The disks are full"), () => goTo("keepers"), kind) };
+}
+
+export function roomTasks(key: Key, rotation: Rotation): DiskTask[] {
+    return !rotation.few_cards_left ? [] : [{ kind: "room", sign: ["alert", "warn"],
+        title: roomText(rotation), ...newDisksAdvice(key, rotation) }];
+}
+
+export function taskRow({ kind, sign, title, text, tool }: DiskTask) {
+    const line = row(tile(...sign), title, text, tool);
+    line.dataset.task = kind;
+    return line;
+}
+
+export function taskPanel(tasks: DiskTask[]): Content {
+    return tasks.length > 0 && make("section card list", { id: "disk-tasks" }, tasks.map(taskRow));
+}
