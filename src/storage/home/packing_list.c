@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Encodes, encrypts, stores and reads packing lists (docs/format/packing-list.md).
+ * Encodes, encrypts, stores and reads packing lists and their supplements (docs/format/packing-list.md).
  */
 #include "home/packing_list.h"
 
+#include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,14 +16,19 @@
 #include "format/field_writer.h"
 
 #define FOLDER           "packing"
+#define INDEX_NAME       "index"
 #define PREPARED_SUFFIX  ".new"
 #define COMMITTED_SUFFIX ".list"
 #define MAGIC            "SLPLIST\n"
+#define SUPPLEMENT_MAGIC "SLSUPPL\n"
+#define VERSION          2u
 #define SALT_BYTES       32u
-#define FILE_BYTES_MAX   (128u << 10)
+#define FILE_BYTES_MAX   (160u << 10)
+#define LOCK_PAUSE_MS    20u
 #define FLAG_LAST        1u
 #define FLAG_PROXY       2u
 #define FLAG_MANIFEST    4u
+#define ALL_HEADS_BYTES  ((size_t)SL_PACKING_LIST_PACKS_MAX * SL_PACKING_LIST_HEAD_BYTES)
 /* Lists leave this much space for an offload's state, without which no card becomes safe. */
 #define RESERVED_BYTES   (8u << 20)
 
@@ -32,7 +39,9 @@ struct sl_packing_lists {
     const struct sl_os *os;
     struct sl_filestore *store;
     struct sl_state_key key; /* the state key, which the vault owns and frees */
-    struct sl_buf loaded;
+    char folder[SL_ID_TEXT]; /* the selected one; "": the top folder */
+    struct sl_err failure;   /* why a supplement could not be stored */
+    struct sl_buf loaded, supplement;
 };
 
 /* ---- encoding and parsing a packing list ---- */
@@ -43,7 +52,7 @@ static sl_rc encode_list(const struct sl_packing_list *list, struct sl_buf *out,
     struct sl_writer w = sl_writer_to(out, err);
     const size_t used = (size_t)list->pack_count * list->keeper_count;
 
-    sl_writer_magic(&w, MAGIC);
+    sl_writer_magic_and_version(&w, MAGIC, VERSION);
     sl_writer_bytes(&w, list->roll.bytes, SL_ID_BYTES);
     sl_writer_bytes(&w, list->number, SL_ROLL_NUMBER_TEXT - 1);
     sl_writer_u64(&w, list->run);
@@ -56,6 +65,25 @@ static sl_rc encode_list(const struct sl_packing_list *list, struct sl_buf *out,
     sl_writer_bytes(&w, list->shards, used * sizeof *list->shards);
     for (size_t i = used; i < (size_t)SL_PACKING_LIST_PACKS_MAX * list->keeper_count; i++)
         sl_writer_zeros(&w, sizeof *list->shards);
+    sl_writer_u32(&w, list->absent);
+    sl_writer_bytes(&w, list->entry_names, list->keeper_count * sizeof *list->entry_names);
+    return sl_writer_finish(&w);
+}
+
+static sl_rc encode_supplement(const struct sl_supplement *s, struct sl_buf *out,
+                               struct sl_err *err)
+{
+    static const uint8_t NO_HEAD[SL_PACKING_LIST_HEAD_BYTES];
+    struct sl_writer w = sl_writer_to(out, err);
+
+    sl_writer_magic(&w, SUPPLEMENT_MAGIC);
+    sl_writer_u8(&w, s->is_part);
+    sl_writer_u8(&w, s->pack_count);
+    sl_writer_bytes(&w, s->entry_name, sizeof s->entry_name);
+    sl_writer_bytes(&w, s->entry, SL_STORED_ENTRY_BYTES);
+    for (size_t i = 0; s->is_part && i < SL_PACKING_LIST_PACKS_MAX; i++)
+        sl_writer_bytes(&w, i < s->pack_count ? s->heads + i * sizeof NO_HEAD : NO_HEAD,
+                        sizeof NO_HEAD);
     return sl_writer_finish(&w);
 }
 
@@ -69,8 +97,9 @@ sl_rc sl_packing_list_parse(struct sl_view plain, struct sl_packing_list *ret, s
     struct sl_cur c = sl_cur_over(plain);
     struct sl_packing_list list = { 0 };
     char number[SL_ROLL_NUMBER_TEXT] = "";
+    uint32_t version = 0;
 
-    SL_TRY(sl_field_read_magic(&c, MAGIC, _("packing list"), err));
+    SL_TRY(sl_field_read_magic_upto(&c, MAGIC, VERSION, _("packing list"), &version, err));
     sl_cur_copy(&c, list.roll.bytes, SL_ID_BYTES);
     sl_cur_copy(&c, (uint8_t *)number, sizeof number - 1);
     list.run = sl_cur_u64(&c);
@@ -89,6 +118,10 @@ sl_rc sl_packing_list_parse(struct sl_view plain, struct sl_packing_list *ret, s
         sl_cur_copy(&c, list.keepers[i].bytes, SL_ID_BYTES);
     const struct sl_view shards =
         sl_cur_take(&c, sizeof *list.shards * list.keeper_count * SL_PACKING_LIST_PACKS_MAX);
+    if (version >= 2) {
+        list.absent = sl_cur_u32(&c);
+        sl_cur_copy(&c, (uint8_t *)list.entry_names, list.keeper_count * sizeof *list.entry_names);
+    }
     if (!sl_cur_done(&c))
         return fail_damaged(err);
     list.shards = (const struct sl_listed_shard *)shards.at;
@@ -96,33 +129,77 @@ sl_rc sl_packing_list_parse(struct sl_view plain, struct sl_packing_list *ret, s
     return SL_OK;
 }
 
-/* ---- deriving a packing list's file name and encryption key ---- */
+sl_rc sl_packing_list_parse_supplement(struct sl_view plain, struct sl_supplement *ret,
+                                       struct sl_err *err)
+{
+    struct sl_cur c = sl_cur_over(plain);
+    struct sl_supplement s = { 0 };
 
-static struct sl_id derive_list_id(const struct sl_packing_lists *lists,
-                                   const uint8_t entry_hash[SL_SHA256_BYTES])
+    SL_TRY(sl_field_read_magic(&c, SUPPLEMENT_MAGIC, _("packing list"), err));
+    s.is_part = sl_cur_u8(&c) != 0;
+    s.pack_count = sl_cur_u8(&c);
+    sl_cur_copy(&c, s.entry_name, sizeof s.entry_name);
+    s.entry = sl_cur_take(&c, SL_STORED_ENTRY_BYTES).at;
+    s.heads = sl_cur_take(&c, s.is_part ? ALL_HEADS_BYTES : 0).at;
+    if (!sl_cur_done(&c) || s.pack_count > (s.is_part ? SL_PACKING_LIST_PACKS_MAX : 0))
+        return fail_damaged(err);
+    *ret = s;
+    return SL_OK;
+}
+
+/* ---- naming and encrypting the files ---- */
+
+static struct sl_id derive_id(const struct sl_packing_lists *lists, const uint8_t *salt, size_t len)
 {
     struct sl_id id;
 
-    sl_hkdf_sha256(sl_secret_expose(lists->key.bytes),
-                   (struct sl_view){ entry_hash, SL_SHA256_BYTES },
+    sl_hkdf_sha256(sl_secret_expose(lists->key.bytes), (struct sl_view){ salt, len },
                    sl_view_of("safelight/1 packing list name"), id.bytes, sizeof id.bytes);
     return id;
 }
 
-struct file_names {
-    char committed[SL_ID_TEXT + sizeof COMMITTED_SUFFIX];
-    char prepared[SL_ID_TEXT + sizeof PREPARED_SUFFIX];
+struct file {
+    char path[3 * SL_ID_TEXT];
+    struct sl_id id; /* enters the file's key, so that no file can stand in for another */
 };
 
-static struct file_names make_file_names(const struct sl_id *id)
+static const struct file INDEX_FILE = { .path = INDEX_NAME };
+
+static struct file name_file(const char *folder, const struct sl_id *id, const char *suffix)
 {
-    struct file_names names;
+    struct file file = { .id = *id };
     char hex[SL_ID_TEXT];
 
     sl_id_text(id, hex);
-    (void)snprintf(names.committed, sizeof names.committed, "%s" COMMITTED_SUFFIX, hex);
-    (void)snprintf(names.prepared, sizeof names.prepared, "%s" PREPARED_SUFFIX, hex);
-    return names;
+    (void)snprintf(file.path, sizeof file.path, "%s%s%s%s", folder, folder[0] != '\0' ? "/" : "",
+                   hex, suffix);
+    return file;
+}
+
+struct suffix {
+    char text[10];
+};
+
+static struct suffix derive_keeper_suffix(const struct sl_packing_lists *lists,
+                                          const struct sl_id *keeper)
+{
+    const struct sl_id id = derive_id(lists, keeper->bytes, SL_ID_BYTES);
+    struct suffix suffix;
+    char hex[SL_ID_TEXT];
+
+    sl_id_text(&id, hex);
+    (void)snprintf(suffix.text, sizeof suffix.text, ".%.8s", hex);
+    return suffix;
+}
+
+static struct file name_supplement(const struct sl_packing_lists *lists, const struct sl_id *id,
+                                   const struct sl_id *keeper)
+{
+    struct file file = name_file(lists->folder, id, derive_keeper_suffix(lists, keeper).text);
+
+    for (size_t i = 0; i < SL_ID_BYTES; i++)
+        file.id.bytes[i] ^= keeper->bytes[i];
+    return file;
 }
 
 /* A zero nonce is safe, because each key encrypts only one message. */
@@ -144,7 +221,41 @@ static sl_rc create_file_cipher(const struct sl_packing_lists *lists,
     return SL_OK;
 }
 
-/* ---- storing, committing and loading packing lists in the key folder ---- */
+/* Encrypts `body` in place. */
+static sl_rc store_file(struct sl_packing_lists *lists, struct file file, struct sl_buf *body,
+                        struct sl_err *err)
+{
+    SL_AUTO_FREE(aead) *aead = NULL;
+    uint8_t salt[SALT_BYTES], tag[SL_AEAD_TAG_BYTES];
+
+    sl_random_bytes(salt, sizeof salt);
+    SL_TRY(create_file_cipher(lists, salt, &file.id, &aead, err));
+    sl_aead_seal(aead, NONCE, (struct sl_view){ 0 }, body->at, body->len, body->at, tag);
+    const struct sl_view pieces[] = { { salt, sizeof salt },
+                                      sl_buf_view(body),
+                                      { tag, sizeof tag } };
+    return sl_filestore_replace(lists->store, file.path, pieces, 3, err);
+}
+
+static sl_rc load_file(struct sl_packing_lists *lists, struct file file, struct sl_buf *buffer,
+                       struct sl_view *ret, struct sl_err *err)
+{
+    SL_AUTO_FREE(aead) *aead = NULL;
+
+    buffer->len = 0;
+    SL_TRY(sl_filestore_read(lists->store, file.path, buffer, err));
+    if (buffer->len <= SALT_BYTES + SL_AEAD_TAG_BYTES)
+        return fail_damaged(err);
+    uint8_t *body = buffer->at + SALT_BYTES;
+    const size_t len = buffer->len - SALT_BYTES - SL_AEAD_TAG_BYTES;
+    SL_TRY(create_file_cipher(lists, buffer->at, &file.id, &aead, err));
+    if (!sl_aead_open(aead, NONCE, (struct sl_view){ 0 }, body, len, body + len, body))
+        return fail_damaged(err);
+    *ret = (struct sl_view){ body, len };
+    return SL_OK;
+}
+
+/* ---- opening, locking and listing the folders ---- */
 
 sl_rc sl_packing_lists_open(struct sl_home *h, const struct sl_vault *v, bool create,
                             struct sl_packing_lists **ret, struct sl_err *err)
@@ -155,7 +266,7 @@ sl_rc sl_packing_lists_open(struct sl_home *h, const struct sl_vault *v, bool cr
     SL_TRY(sl_check_alloc(lists, err));
     lists->os = sl_home_os(h);
     lists->key = v->state_key;
-    lists->loaded = sl_buf_upto(FILE_BYTES_MAX);
+    lists->loaded = lists->supplement = sl_buf_upto(FILE_BYTES_MAX);
     SL_TRY(create ? sl_home_open_or_create_subfolder(h, v, FOLDER, &dir.fd, err)
                   : sl_home_open_subfolder(h, v, FOLDER, &dir.fd, err));
     SL_TRY(sl_filestore_new(lists->os, dir.fd, &lists->store, err));
@@ -170,65 +281,50 @@ void sl_packing_lists_free(struct sl_packing_lists *lists)
         return;
     sl_filestore_free(lists->store);
     sl_buf_clear(&lists->loaded);
+    sl_buf_clear(&lists->supplement);
     free(lists);
 }
 
-sl_rc sl_packing_lists_store_uncommitted(struct sl_packing_lists *lists,
-                                         const uint8_t entry_hash[SL_SHA256_BYTES],
-                                         const struct sl_packing_list *list, struct sl_err *err)
-{
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(FILE_BYTES_MAX);
-    SL_AUTO_FREE(aead) *aead = NULL;
-    const struct sl_id id = derive_list_id(lists, entry_hash);
-    const struct file_names names = make_file_names(&id);
-    uint8_t salt[SALT_BYTES], tag[SL_AEAD_TAG_BYTES];
-    struct sl_os_space space = { 0 };
-
-    if (lists->os->space(lists->os->self, sl_filestore_dir_fd(lists->store), &space) == 0 &&
-        space.free_bytes < RESERVED_BYTES)
-        return sl_fail(err, SL_E_SYSTEM, _("the key folder's disk is almost full"));
-    SL_TRY(encode_list(list, &body, err));
-    sl_random_bytes(salt, sizeof salt);
-    SL_TRY(create_file_cipher(lists, salt, &id, &aead, err));
-    sl_aead_seal(aead, NONCE, (struct sl_view){ 0 }, body.at, body.len, body.at, tag);
-    const struct sl_view pieces[] = { { salt, sizeof salt },
-                                      sl_buf_view(&body),
-                                      { tag, sizeof tag } };
-    return sl_filestore_replace(lists->store, names.prepared, pieces, 3, err);
-}
-
-sl_rc sl_packing_lists_commit(struct sl_packing_lists *lists,
-                              const uint8_t entry_hash[SL_SHA256_BYTES], struct sl_err *err)
+sl_rc sl_packing_lists_lock(struct sl_packing_lists *lists, const char *name, unsigned wait_ms,
+                            struct sl_fd *ret, struct sl_err *err)
 {
     const struct sl_os *os = lists->os;
-    const struct sl_id id = derive_list_id(lists, entry_hash);
-    const struct file_names names = make_file_names(&id);
-    const int dir = sl_filestore_dir_fd(lists->store);
-    uint64_t bytes = 0;
 
-    if (sl_filestore_file_size(lists->store, names.prepared, &bytes, NULL) == SL_E_MISSING)
-        SL_TRY(sl_filestore_file_size(lists->store, names.committed, &bytes, err));
-    else if (os->renameat(os->self, dir, names.prepared, dir, names.committed, true) != 0)
+    *ret = (struct sl_fd){ os, os->open(os->self, sl_filestore_dir_fd(lists->store), name,
+                                        O_RDWR | O_CREAT | O_NOFOLLOW, 0600, 0) };
+    if (ret->fd < 0)
         return sl_fail_errno(err, _("cannot write to the key folder"));
-    if (os->fsync(os->self, dir) != 0)
-        return sl_fail_errno(err, _("cannot write to the key folder"));
+    for (unsigned waited = 0; os->lock(os->self, ret->fd) != 0; waited += LOCK_PAUSE_MS) {
+        if (errno != EWOULDBLOCK)
+            return sl_fail_errno(err, _("cannot lock a file in the key folder"));
+        if (waited >= wait_ms)
+            return sl_fail(err, SL_E_RETRY,
+                           _("another Safelight command is updating the disks\n"
+                             "  wait until the other one has finished"));
+        os->sleep_ms(os->self, LOCK_PAUSE_MS);
+    }
     return SL_OK;
 }
 
 struct visitor {
-    sl_packing_list_fn *each;
+    const char *suffix;
+    sl_packing_list_fn *each; /* may be NULL */
     void *ctx;
+    uint64_t lists, folders;
 };
 
-static sl_rc visit_if_committed_packing_list(void *ctx, const struct sl_os_entry *entry,
-                                             struct sl_err *err)
+static sl_rc visit_name(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
-    const struct visitor *visitor = ctx;
+    struct visitor *visitor = ctx;
     const struct sl_view stem = { (const uint8_t *)entry->name, strcspn(entry->name, ".") };
+    const char *suffix = entry->name + stem.len;
     struct sl_id id;
 
-    if (strcmp(entry->name + stem.len, COMMITTED_SUFFIX) != 0 ||
-        sl_id_parse(stem, &id, NULL) != SL_OK)
+    if (sl_id_parse(stem, &id, NULL) != SL_OK)
+        return SL_OK;
+    visitor->lists += strcmp(suffix, COMMITTED_SUFFIX) == 0;
+    visitor->folders += suffix[0] == '\0';
+    if (visitor->each == NULL || strcmp(suffix, visitor->suffix) != 0)
         return SL_OK;
     return visitor->each(visitor->ctx, &id, err);
 }
@@ -236,25 +332,172 @@ static sl_rc visit_if_committed_packing_list(void *ctx, const struct sl_os_entry
 sl_rc sl_packing_lists_each_committed_id(struct sl_packing_lists *lists, sl_packing_list_fn *each,
                                          void *ctx, struct sl_err *err)
 {
-    return sl_filestore_list(lists->store, "", visit_if_committed_packing_list,
-                             &(struct visitor){ each, ctx }, err);
+    struct visitor visitor = { .suffix = COMMITTED_SUFFIX, .each = each, .ctx = ctx };
+
+    return sl_filestore_list(lists->store, lists->folder, visit_name, &visitor, err);
 }
+
+sl_rc sl_packing_lists_each_supplement(struct sl_packing_lists *lists, const struct sl_id *keeper,
+                                       sl_packing_list_fn *each, void *ctx, struct sl_err *err)
+{
+    const struct suffix suffix = derive_keeper_suffix(lists, keeper);
+    struct visitor visitor = { .suffix = suffix.text, .each = each, .ctx = ctx };
+
+    return sl_filestore_list(lists->store, lists->folder, visit_name, &visitor, err);
+}
+
+sl_rc sl_packing_lists_each_folder(struct sl_packing_lists *lists, sl_packing_list_fn *each,
+                                   void *ctx, uint64_t *top_lists, struct sl_err *err)
+{
+    struct visitor visitor = { .suffix = "", .each = each, .ctx = ctx };
+
+    SL_TRY(sl_filestore_list(lists->store, "", visit_name, &visitor, err));
+    *top_lists = visitor.lists;
+    return SL_OK;
+}
+
+struct sl_id sl_packing_lists_folder_of(const struct sl_packing_lists *lists,
+                                        const struct sl_id *roll)
+{
+    return derive_id(lists, roll->bytes, SL_ID_BYTES);
+}
+
+void sl_packing_lists_select(struct sl_packing_lists *lists, const struct sl_id *folder)
+{
+    lists->folder[0] = '\0';
+    if (folder != NULL)
+        sl_id_text(folder, lists->folder);
+}
+
+/* ---- writing ---- */
+
+sl_rc sl_packing_lists_begin_roll(struct sl_packing_lists *lists, const struct sl_id *roll,
+                                  uint64_t *run, struct sl_err *err)
+{
+    const struct sl_id folder = sl_packing_lists_folder_of(lists, roll);
+    struct visitor count = { 0 };
+
+    sl_packing_lists_select(lists, &folder);
+    SL_TRY(sl_filestore_make_folder(lists->store, lists->folder, err));
+    SL_TRY(sl_filestore_list(lists->store, "", visit_name, &count, err));
+    SL_TRY(sl_filestore_list(lists->store, lists->folder, visit_name, &count, err));
+    *run = count.lists + count.folders;
+    return SL_OK;
+}
+
+static sl_rc check_may_store(const struct sl_packing_lists *lists, struct sl_err *err)
+{
+    struct sl_os_space space = { 0 };
+
+    if (lists->failure.rc != SL_OK)
+        return sl_fail(err, lists->failure.rc, "%s", lists->failure.text);
+    if (lists->os->space(lists->os->self, sl_filestore_dir_fd(lists->store), &space) == 0 &&
+        space.free_bytes < RESERVED_BYTES)
+        return sl_fail(err, SL_E_SYSTEM, _("the key folder's disk is almost full"));
+    return SL_OK;
+}
+
+sl_rc sl_packing_lists_store_supplement(struct sl_packing_lists *lists,
+                                        const uint8_t entry_hash[SL_SHA256_BYTES],
+                                        const struct sl_id *keeper,
+                                        const struct sl_supplement *supplement, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(FILE_BYTES_MAX);
+    const struct sl_id id = derive_id(lists, entry_hash, SL_SHA256_BYTES);
+    struct sl_err cause = { 0 };
+
+    if (check_may_store(lists, &cause) == SL_OK &&
+        encode_supplement(supplement, &body, &cause) == SL_OK &&
+        store_file(lists, name_supplement(lists, &id, keeper), &body, &cause) == SL_OK)
+        return SL_OK;
+    lists->failure = cause;
+    return sl_fail(err, cause.rc, "%s", cause.text);
+}
+
+sl_rc sl_packing_lists_remove_supplement(struct sl_packing_lists *lists, const struct sl_id *id,
+                                         const struct sl_id *keeper, struct sl_err *err)
+{
+    return sl_filestore_remove_without_sync(lists->store, name_supplement(lists, id, keeper).path,
+                                            err);
+}
+
+sl_rc sl_packing_lists_store_uncommitted(struct sl_packing_lists *lists,
+                                         const uint8_t entry_hash[SL_SHA256_BYTES],
+                                         const struct sl_packing_list *list, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(FILE_BYTES_MAX);
+    const struct sl_id id = derive_id(lists, entry_hash, SL_SHA256_BYTES);
+
+    SL_TRY(check_may_store(lists, err));
+    SL_TRY(encode_list(list, &body, err));
+    return store_file(lists, name_file(lists->folder, &id, PREPARED_SUFFIX), &body, err);
+}
+
+static sl_rc commit_in_folder(struct sl_packing_lists *lists, const char *folder,
+                              const struct sl_id *id, struct sl_err *err)
+{
+    const struct sl_os *os = lists->os;
+    const struct file prepared = name_file("", id, PREPARED_SUFFIX),
+                      committed = name_file("", id, COMMITTED_SUFFIX);
+    SL_AUTO_FD dir = { os, os->open(os->self, sl_filestore_dir_fd(lists->store),
+                                    folder[0] != '\0' ? folder : ".",
+                                    O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0, 0) };
+    uint64_t bytes = 0;
+
+    if (dir.fd < 0)
+        return sl_fail_errno(err, _("cannot write to the key folder"));
+    if (sl_filestore_file_size(lists->store, name_file(folder, id, PREPARED_SUFFIX).path, &bytes,
+                               NULL) == SL_E_MISSING)
+        SL_TRY(sl_filestore_file_size(lists->store, name_file(folder, id, COMMITTED_SUFFIX).path,
+                                      &bytes, err));
+    else if (os->renameat(os->self, dir.fd, prepared.path, dir.fd, committed.path, true) != 0)
+        return sl_fail_errno(err, _("cannot write to the key folder"));
+    if (os->fsync(os->self, dir.fd) != 0)
+        return sl_fail_errno(err, _("cannot write to the key folder"));
+    return SL_OK;
+}
+
+sl_rc sl_packing_lists_commit(struct sl_packing_lists *lists,
+                              const uint8_t entry_hash[SL_SHA256_BYTES], struct sl_err *err)
+{
+    const struct sl_id id = derive_id(lists, entry_hash, SL_SHA256_BYTES);
+    const sl_rc rc = commit_in_folder(lists, lists->folder, &id, err);
+
+    /* The interrupted run may have written version 1. */
+    return rc == SL_E_MISSING ? commit_in_folder(lists, "", &id, err) : rc;
+}
+
+/* The index may use the reserve, so that a roll without lists is still known. */
+sl_rc sl_packing_lists_store_index(struct sl_packing_lists *lists, struct sl_buf *plain,
+                                   struct sl_err *err)
+{
+    return store_file(lists, INDEX_FILE, plain, err);
+}
+
+/* ---- reading ---- */
 
 sl_rc sl_packing_lists_load(struct sl_packing_lists *lists, const struct sl_id *id,
                             struct sl_packing_list *ret, struct sl_err *err)
 {
-    SL_AUTO_FREE(aead) *aead = NULL;
-    struct sl_buf *file = &lists->loaded;
-    const struct file_names names = make_file_names(id);
+    struct sl_view plain = { 0 };
 
-    file->len = 0;
-    SL_TRY(sl_filestore_read(lists->store, names.committed, file, err));
-    if (file->len <= SALT_BYTES + SL_AEAD_TAG_BYTES)
-        return fail_damaged(err);
-    uint8_t *body = file->at + SALT_BYTES;
-    const size_t len = file->len - SALT_BYTES - SL_AEAD_TAG_BYTES;
-    SL_TRY(create_file_cipher(lists, file->at, id, &aead, err));
-    if (!sl_aead_open(aead, NONCE, (struct sl_view){ 0 }, body, len, body + len, body))
-        return fail_damaged(err);
-    return sl_packing_list_parse((struct sl_view){ body, len }, ret, err);
+    SL_TRY(load_file(lists, name_file(lists->folder, id, COMMITTED_SUFFIX), &lists->loaded, &plain,
+                     err));
+    return sl_packing_list_parse(plain, ret, err);
+}
+
+sl_rc sl_packing_lists_load_supplement(struct sl_packing_lists *lists, const struct sl_id *id,
+                                       const struct sl_id *keeper, struct sl_supplement *ret,
+                                       struct sl_err *err)
+{
+    struct sl_view plain = { 0 };
+
+    SL_TRY(load_file(lists, name_supplement(lists, id, keeper), &lists->supplement, &plain, err));
+    return sl_packing_list_parse_supplement(plain, ret, err);
+}
+
+sl_rc sl_packing_lists_load_index(struct sl_packing_lists *lists, struct sl_buf *file,
+                                  struct sl_view *ret, struct sl_err *err)
+{
+    return load_file(lists, INDEX_FILE, file, ret, err);
 }
