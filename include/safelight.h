@@ -311,6 +311,9 @@ struct sl_offload {
     struct sl_slow_devices *slow;
     /* Filled before each card's verdict is reported (safelight/rotation.h). May be NULL. */
     struct sl_rotation *rotation;
+    /* If enough keepers are connected, treat the disks that are elsewhere as `without` does, instead
+     * of spooling their data. A guided offload always does this. */
+    bool connected_only;
 };
 
 #define SL_REASON_MAX  24u
@@ -432,6 +435,9 @@ struct sl_list_line {
     /* The roll differs from another reading of its card, and is restored only as NAME~N. */
     bool misread;
     const char *good_roll; /* misread rolls: "camera/A001~2"; otherwise "" or NULL */
+    /* rolls: if too few connected keepers hold the roll, the others that do or may hold it */
+    const char *const *plug_in;
+    unsigned plug_in_count, plug_in_need; /* any plug_in_need of them are enough */
 };
 typedef sl_rc sl_list_each(void *who, const struct sl_list_line *line, struct sl_err *err);
 /* List the production's contents. `what` is NULL or "" for lockers and rolls, a locker such as
@@ -509,7 +515,7 @@ struct sl_keeper_line {
     char disk[160];
     char note[160];         /* a remark specific to its kind, or "" */
     unsigned shard;         /* index of the shard that it gets from every pack */
-    bool away, far, listed; /* listed: `shards` and `slips` come from the keeper's own listing */
+    bool away, far, listed; /* listed: `shards` and `slips` are known */
     bool account_empties;   /* anyone with its account can delete everything */
     /* slips: stored entries; waiting: objects in this home's spool */
     uint64_t shards, slips, waiting;
@@ -518,7 +524,7 @@ struct sl_keeper_line {
     uint64_t behind; /* other authors' entries that have not been copied to it yet */
     int64_t proved;  /* when this home last verified all that it asked for, as claimed; 0: never */
     char trouble[256];
-    int64_t counted; /* when it listed these shards, as claimed */
+    int64_t counted; /* when these shards were listed or spot-checked, as claimed */
     bool lost;       /* marked in this home as permanently lost: not waited for, not counted */
 };
 #define SL_RAIDS_MAX 96u
@@ -526,7 +532,7 @@ struct sl_status_raid {
     char what[16];        /* "machine", "device", "operator", "country" (stable identifiers) */
     char name[257];       /* which device, operator or country; "-" for this machine */
     uint32_t keepers;     /* bit i: keeper i is lost in this raid */
-    unsigned taken, left; /* left: counts only keepers that are reachable and have everything */
+    unsigned taken, left; /* left: known holders of the worst roll, also disks elsewhere */
     bool suffice;         /* the remaining keepers are enough to restore */
 };
 struct sl_status_roll {
@@ -611,9 +617,8 @@ struct sl_status {
 /* Get the status from scratch: fetch every keeper's listings and all journal entries. */
 sl_rc sl_status_of(struct sl *sl, const struct sl_home_at *at, struct sl_status *ret,
                    struct sl_err *err);
-/* Like sl_status_of(), using what this home already knows. A keeper that once listed every shard
- * that it should have is asked for one shard instead of a listing; lines[].counted gives the date
- * of that listing. */
+/* Like sl_status_of(), using what this home already knows. No keeper lists its shards: each is
+ * asked for a few shards of each roll. */
 sl_rc sl_status_known(struct sl *sl, const struct sl_home_at *at, struct sl_status *ret,
                       struct sl_err *err);
 void sl_status_clear(struct sl_status *s);

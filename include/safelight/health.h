@@ -61,6 +61,14 @@ struct sl_health_detail {
     int obstacle;       /* enum sl_repair_obstacle: why it failed at `keeper` */
     unsigned unreachable_count; /* keepers that do not answer, and are not marked lost */
     char unreachable[32][65];
+    uint32_t elsewhere; /* bit i: unreachable[i] is a disk that is not plugged in */
+    /* The roll is weak only among the connected keepers: with the copies that were verified on disks elsewhere, it has enough. */
+    bool has_copies_elsewhere;
+    unsigned stored_count; /* disks of other sets, which count as they were last seen */
+    struct sl_stored_disk {
+        char name[65];
+        int64_t verified_at; /* 0: never */
+    } stored[32];
 };
 
 struct sl_roll_health {

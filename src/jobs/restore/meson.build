@@ -9,6 +9,7 @@ sources = files(
   'dest_rename.c',
   'dest_space.c',
   'fetch.c',
+  'holders.c',
   'keeper_reports.c',
   'list_files.c',
   'verify_files.c',

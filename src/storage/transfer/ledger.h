@@ -25,8 +25,7 @@ enum sl_ledger_subject {
     SL_SUBJECT_KEEPER, /* the keeper as a whole; `id` is NULL */
     SL_SUBJECT_ROLL,   /* identified by the hash of its last part */
     SL_SUBJECT_CARD,   /* what remains of that roll at the keeper once its card is formatted */
-    /* all rolls up to a given one, identified by a hash of their last parts; SL_COPY_ACCEPTED if
-     * the keeper listed all their shards */
+    /* what was last seen of that roll, or of the keeper if `id` is NULL (ledger_seen.h) */
     SL_SUBJECT_LISTED,
 };
 

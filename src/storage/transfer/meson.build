@@ -12,6 +12,7 @@ sources = files(
   'ledger.c',
   'ledger_import.c',
   'ledger_rows.c',
+  'ledger_seen.c',
   'ledger_verified.c',
   'parcel_entries.c',
   'put.c',
