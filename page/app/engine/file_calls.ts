@@ -195,6 +195,11 @@ async function followName(from: string[], to?: string[]) {
     }
 }
 
+/** The name of the keeper's folder that `path` is. Each is mounted at the top of its disk. */
+function keeperAt(path: string[]) {
+    return path.length === 3 && path[0] === "media" && /^[0-9a-f]{32}$/.test(path[2]) && path[2];
+}
+
 export const fileCalls: Record<string, (...values: number[]) => Promise<number | void>> = {
     async open(dir, address, flags) {
         const { start, path } = resolvePath(dir, address, (flags & OPEN.beneath) !== 0);
@@ -303,6 +308,9 @@ export const fileCalls: Record<string, (...values: number[]) => Promise<number |
         await below(start, () => source.volume.rename(source.names, target.names, replace !== 0));
         await followName(to);
         await followName(from, to);
+        const keeper = to[3] === "f" && keeperAt(to.slice(0, 3));
+        if (keeper)
+            tellPage("shardAdded", { keeper });
     },
 
     async unlink(dir, address, folder) {
@@ -330,12 +338,15 @@ export const fileCalls: Record<string, (...values: number[]) => Promise<number |
             fail(ERRNO.EAGAIN);
     },
 
+    // A total of 0 means that the space is unknown.
     async space(fd, result) {
-        const { volume } = await mounts.locate(descriptorOf(fd).path);
+        const { path } = descriptorOf(fd), { volume } = await mounts.locate(path);
         // The copy of a key folder is in memory too, but its original is still on a disk.
-        const inMemory = volume === mounts.memory;
+        const inMemory = volume === mounts.memory, keeper = keeperAt(path);
+        const space = inMemory ? { free: memoryUse.limit - memoryUse.bytes, total: memoryUse.limit }
+            : keeper ? await askPage("keeperSpace", { keeper }) : undefined;
         heap.putNumbers(result, [Number(inMemory), Number(await volume.isReadOnly()),
-            memoryUse.limit - memoryUse.bytes, inMemory ? memoryUse.limit : 0]);
+            space?.free ?? 0, space?.total ?? 0]);
     },
 
     async ready(fd, toWrite, _c, _d, ms) {

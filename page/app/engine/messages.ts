@@ -43,6 +43,9 @@ export interface ToPage {
     /** `generation` is from the answer to keptListing. `listing` is absent after an error. */
     newListing: { folder: string, generation: number, listing?: EntryListing };
     changesKeeper: object;
+    /** `keeper` is the name of its folder. */
+    keeperSpace: { keeper: string };
+    shardAdded: { keeper: string };
     /** Another program may have held a file that was too large for the worker to write again. */
     lostLargeFile: object;
     end: Partial<Ending>;
@@ -54,6 +57,7 @@ export interface PageAnswers {
     scrypt: Uint8Array | undefined;
     readAdded: Uint8Array | undefined;
     keptListing: { kept?: EntryListing, generation: number };
+    keeperSpace: { total: number, free: number } | undefined;
     simulated: { errno?: number, result?: unknown };
     find: File | "folder" | "missing" | "unreadable" | "closed";
     list: [name: string, folder: boolean][] | "missing" | "unreadable";

@@ -171,7 +171,7 @@ static int page_describe_file_system(void *, int fd, struct sl_os_space *ret)
     if (CALL(CALL_SPACE, fd, &info, 0) < 0)
         return -1;
     *ret = (struct sl_os_space){ .free_bytes =
-                                     info.in_memory != 0 ? (uint64_t)info.free_bytes : UINT64_MAX,
+                                     info.total_bytes != 0 ? (uint64_t)info.free_bytes : UINT64_MAX,
                                  .total_bytes = (uint64_t)info.total_bytes,
                                  .free_files = UINT64_MAX,
                                  .in_memory = info.in_memory != 0,
