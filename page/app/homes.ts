@@ -22,10 +22,15 @@ const inMemory = sessionState(() => ({
 let homesMade = 0;
 
 /**
- * The journal cache, which is encrypted and is no evidence about a keeper (journal/cache.h), and
- * the names of the entries that must or need not be read again.
+ * The journal cache, which is encrypted and is no evidence about a keeper (journal/cache.h), the
+ * names of the entries that must or need not be read again, and the ledger of what each disk held.
+ * They outlast a change of disks, as they would on a stick that may be written.
  */
-const CACHE_FILE = /^productions\/[^/]+\/seen\/(read-\w+|parts-[\w-]+|(doubted|passed)\.age)$/;
+const CACHE_FILE =
+    /^productions\/[^/]+\/(ledger\/[\w-]+|seen\/(read-\w+|parts-[\w-]+|(doubted|passed)\.age))$/;
+
+/** The choice that the kept files belong to. Another stick can get the same path. */
+let cachedHome: unknown;
 
 /** The key folder as one command gets it. */
 interface JobHome {
@@ -33,7 +38,7 @@ interface JobHome {
     release?: (end: CommandResult) => void;
 }
 
-/** Each command gets a new copy. Only the journal cache passes from one copy to the next. */
+/** Each command gets a new copy. Only the files above pass from one copy to the next. */
 function copyOfHome(source: FolderChoice): JobHome {
     const name = ".key-" + ++homesMade, top = `/media/${name}/`;
     const cache = keptJournal.cacheFiles, added = new Map(cache);
@@ -63,6 +68,9 @@ export function homeFor(path: string, reads: boolean): JobHome {
     const isIt = (one: { path: string }) => one.path === path;
     const disk = folders().find((one) => one.homes.some(isIt));
     const home = disk?.homes.find(isIt);
+    if (home?.tree !== cachedHome)
+        keptJournal.cacheFiles = new Map();
+    cachedHome = home?.tree;
     if (reads && disk && home && !(disk.writable && mayWrite()))
         return copyOfHome(home.tree.source());
     keptJournal.cacheFiles = new Map(); // This command may write newer files.

@@ -4,9 +4,11 @@
 // in the app. post() answers the same routes, and runner.ts runs each job's command.
 
 import { textOf } from "../common/basics";
+import { diskOf } from "../ui/core/disks";
 import { answerOf } from "../ui/core/jobs";
 import { poll } from "../ui/core/poll";
 import { type Run, world } from "../ui/core/world";
+import { folders } from "./folders";
 import { homeFor, keepMemoryHome, memoryHomeFiles, memoryOwners } from "./homes";
 import { type Job, jobTable, mayUseKeptListings } from "./job_table";
 import { dropListings } from "./kept_journal";
@@ -141,8 +143,10 @@ function noteEnd(one: AppRun, end: CommandResult) {
 
 /** The key whose passphrase begins `input`. A checklist's key folder may hold no key yet. */
 function keyOfJob(asked: RouteRequest, input: string) {
-    const path = asked.kit || asked.home || asked.setup || asked.stick;
-    return path ? openKeyAt(atob(path), input.split("\n", 1)[0]) : undefined;
+    // Back up reads the old and the new kit of a folder in turn, and would repeat scrypt each time.
+    const path = asked.kit ? atob(asked.kit).replace(/[^/]*$/, "*.kit")
+        : atob(asked.home || asked.setup || asked.stick || "");
+    return path ? openKeyAt(path, input.split("\n", 1)[0]) : undefined;
 }
 
 /** After a failure or a gap in the journal, a new attempt must not depend on what was kept. */
@@ -151,6 +155,16 @@ function dropIfDoubtful(one: AppRun, end: CommandResult, key?: OpenKey) {
         closeKey(key);
     if ((end.exit !== 0 && !one.stopped) || end.stderr.includes("journal-incomplete"))
         dropListings();
+}
+
+/**
+ * Testing a passphrase must not wait for a listing (SHOOT-12). Without the keepers' disks, the job
+ * answers as it does when the film is first opened.
+ */
+function keeperMountsApartFrom(key: string) {
+    const stick = diskOf(key);
+    return folders().filter((disk) => stick && disk !== stick && disk.keepers > 0)
+        .flatMap((disk) => disk.mounts);
 }
 
 function startRun(asked: RouteRequest, input: string) {
@@ -183,6 +197,7 @@ function startRun(asked: RouteRequest, input: string) {
     one.command = startCommand({
         args: argumentsOf(job, fields), input, files, scrypt: openKey?.scrypt,
         mayUseKeptListings: mayUseKeptListings(asked.errand, fields),
+        hidden: asked.key_only ? keeperMountsApartFrom(key) : [],
         interactive: job.is.includes("GUIDED") || job.is.includes("STREAM"),
         onLine: (line, stream) => stream === "stderr" ? noteLine(one, line) : one.onReply?.(),
         onState: (state) => Object.assign(one, { state }) && noteChange(),

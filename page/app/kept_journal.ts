@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Keeps what commands have read of the journal: each keeper's listing of entries
-// (engine/keeper_volume.ts), and the cache of a key folder that cannot be written (homes.ts).
+// (engine/keeper_volume.ts), and the notes of a key folder that cannot be written (homes.ts).
 //
 // A browser cannot say whether a disk was changed elsewhere. A listing is therefore kept only while
 // its disk is seen to stay connected. job_table.ts decides which jobs may use one.
@@ -33,15 +33,11 @@ export function dropListings() {
     keptJournal.generation++;
 }
 
-export function dropKeptJournal() {
-    keptJournal.cacheFiles = new Map();
-    dropListings();
-}
-
 /** A command that outlasts the lock adds no listing afterwards. */
 export function dropKeptJournalAtLock() {
     keptJournal.locks++;
-    dropKeptJournal();
+    keptJournal.cacheFiles = new Map();
+    dropListings();
 }
 
 function dropIfUnwatched() {
@@ -96,11 +92,11 @@ export class CommandListings {
 
     noteChange() {
         keptJournal.writers.add(this);
-        dropKeptJournal();
+        dropListings();
     }
 
     end() {
         if (keptJournal.writers.delete(this))
-            dropKeptJournal();
+            dropListings();
     }
 }

@@ -3,9 +3,10 @@
 // Runs the command, safelight, inside the page: each run is a new worker (page/app/engine/). The
 // folders that the user has chosen appear to every run as /media/NAME.
 
+import { keeperSpace, noteShardAdded } from "./disk_space";
 import { type Ending, type Handlers, type InputFiles, type ToPage } from "./engine/messages";
 import { type Chosen } from "./engine/volume";
-import { CommandListings, dropKeptJournal } from "./kept_journal";
+import { CommandListings, dropListings } from "./kept_journal";
 import { answerSimulatedCall } from "./practice/disks";
 import { simulatedSource } from "./practice/handles";
 import { isPractice } from "./practice/mode";
@@ -50,6 +51,8 @@ interface CommandRequest {
     scrypt?: ScryptResults;
     /** It may get the keepers' listings from kept_journal.ts. */
     mayUseKeptListings?: boolean;
+    /** The names of chosen folders that it does not see. */
+    hidden?: string[];
     onLine?: (line: string, stream: string) => unknown;
     /** "online": it waits until it may write. "checking": the browser reads a large file again. */
     onState?: (state: string) => unknown;
@@ -176,7 +179,7 @@ export function setFolder(name: string, choice: FolderChoice) {
     const source = isPractice ? simulatedSource(choice)
         : { handle: list ? undefined : choice.handle, file: choice.file };
     if (!choice.inMemory)
-        dropKeptJournal();
+        dropListings();
     engine.devices.set(disk, device);
     const { added } = choice;
     engine.folders.set(name, { list, added, chosen: { name, id: ++engine.choices, device,
@@ -187,7 +190,7 @@ export function setFolder(name: string, choice: FolderChoice) {
 
 export function removeFolder(name: string) {
     if (!engine.folders.get(name)?.chosen.inMemory)
-        dropKeptJournal();
+        dropListings();
     engine.folders.delete(name);
     announceFolders();
 }
@@ -305,11 +308,12 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
         changesKeeper: () => listings.noteChange(),
         scrypt: (asked) =>
             request.scrypt?.get(asked.request, runScrypt) ?? runScrypt(asked.request),
+        keeperSpace, shardAdded: noteShardAdded,
         lostLargeFile, end,
     };
 
     engine.loaded = engine.loaded || loadEngine();
-    const folders = chosenFolders();
+    const folders = chosenFolders().filter(({ name }) => !request.hidden?.includes(name));
     const started = engine.loaded.then(({ module, script }) => {
         const worker = new Worker(script);
         worker.onerror = (event) => end({ crash: `the worker failed: ${event.message}` });

@@ -9,6 +9,7 @@ import { ERRNO, errnoOf, fail } from "./errors";
 import { HandleVolume } from "./handle_volume";
 import { askPage, tellPage } from "./page_link";
 import { type Chosen, type EntryListing, isEntryFolder, isInKeeper, type OpenMode } from "./volume";
+import { writeGate } from "./write_gate";
 
 const FOLDERS_AT_ONCE = 4;
 const NAMES_MAX = 200000; // A longer listing is not collected, so that a flood cannot fill memory.
@@ -17,8 +18,10 @@ type ListedFolder = EntryListing["folders"][number];
 
 interface Totals { names: number, sample?: EntryListing["sample"] }
 
-/** Throws if anything in the folder is unusual. */
+/** Throws if anything in the folder is unusual, or the command was stopped. */
 async function readSubfolder(folder: FileSystemDirectoryHandle, totals: Totals) {
+    if (writeGate.stopped)
+        fail(ERRNO.ECANCELED);
     const handles: FileSystemFileHandle[] = [];
     for await (const handle of folder.values())
         handles.push(handle.kind === "file" && ++totals.names <= NAMES_MAX ? handle
@@ -100,6 +103,8 @@ export class KeeperVolume extends HandleVolume {
         this.begun.delete(key);
         const listing = await this.folder(top).then(readListing)
             .catch((error) => void errnoOf(error));
+        if (writeGate.stopped) // The listing that the page has kept is still valid.
+            return;
         tellPage("newListing", { folder: this.pathOf(top), generation: begun.generation, listing });
         this.offer(key, listing?.folders.filter(({ name }) => name !== begun.first) ?? []);
     }

@@ -3,43 +3,17 @@
 // The tree of files that the command sees. Each chosen folder is mounted below /media, and appears
 // in /proc/self/mountinfo, where the command looks for keepers. All other paths are in memory.
 
-import { CACHE_FILE, cacheFile } from "./cache_file";
+import { CopiedVolume, sourceOf } from "./copied_volume";
 import { ERRNO, fail } from "./errors";
 import { HandleVolume } from "./handle_volume";
 import { KeeperVolume } from "./keeper_volume";
 import { ListedVolume } from "./listed_volume";
-import { MemoryFile, MemoryVolume, sourceRetrier } from "./memory_volume";
+import { MemoryFile, MemoryVolume } from "./memory_volume";
 import { askPage } from "./page_link";
 import { simulatedVolume } from "./simulated_volume";
 import { type Chosen, type Volume } from "./volume";
 
 const MEMORY_DEVICE = 1, MEDIA_DEVICE = 2; // runner.ts numbers the chosen folders from 3
-
-function sourceOf(handle: FileSystemFileHandle) {
-    return sourceRetrier.run(() => handle.getFile());
-}
-
-function copyOfFile(path: string[], file: File) {
-    const copy = new MemoryFile(file);
-    return CACHE_FILE.test("/" + path.join("/"))
-        ? new MemoryFile({ size: file.size, read: cacheFile(copy).read }) : copy;
-}
-
-async function copyToMemory(from: HandleVolume | ListedVolume, to: MemoryVolume, names: string[]) {
-    for await (const { name, folder } of from.list(names)) {
-        const path = [...names, name];
-        if (folder) {
-            to.place(path);
-            await copyToMemory(from, to, path);
-            continue;
-        }
-        const found = from instanceof HandleVolume ? await from.find(path) : await from.open(path);
-        if (found === null || found === "folder")
-            fail(ERRNO.EISDIR);
-        if (found !== "missing") // another command may have removed it meanwhile
-            to.place(path, copyOfFile(path, "file" in found ? found.file : await sourceOf(found)));
-    }
-}
 
 /** It stays in the page, because it may be large, and most commands read little of it. */
 function addedFile(folder: string, path: string, size: number) {
@@ -53,8 +27,9 @@ async function volumeOf(chosen: Chosen): Promise<Volume> {
     const handle = chosen.handle?.kind === "directory" ? chosen.handle : undefined;
     if (!chosen.inMemory)
         return handle ? new KeeperVolume(handle, chosen) : new ListedVolume(chosen.name);
-    const copy = new MemoryVolume();
-    await copyToMemory(handle ? new HandleVolume(handle) : new ListedVolume(chosen.name), copy, []);
+    const disk = handle ? new HandleVolume(handle) : new ListedVolume(chosen.name);
+    await disk.stat([]); // An unplugged stick has no copy.
+    const copy = new CopiedVolume(disk);
     chosen.added?.forEach((size, path) =>
         copy.place(path.split("/"), addedFile(chosen.name, path, size)));
     return copy;

@@ -3,6 +3,7 @@
 // The state of the film, as `status` reports it. docs/reference/json.md describes each field.
 // Times are in seconds since 1970, and 0 means never.
 
+import { type Rotation } from "../rotation/answers";
 import { type Answer } from "./answers";
 import { run } from "./jobs";
 import { type Key } from "./keys";
@@ -35,7 +36,11 @@ export interface Health {
     obstacle: Obstacle;
     undecided: number;
     entry: string;
-    unreachable: { name: string }[];
+    /** The worst roll has enough copies if the unplugged disks are still intact. */
+    copies_elsewhere?: boolean;
+    unreachable: { name: string, elsewhere?: boolean }[];
+    /** The disks of full sets, which count as they were last seen. */
+    stored?: { name: string }[];
 }
 
 export interface Keeper {
@@ -62,6 +67,8 @@ export interface Keeper {
     answered: number;
     behind: number;
     proved: number;
+    /** A number of rolls. */
+    spot_checked?: number;
 }
 
 interface RollFacts {
@@ -87,6 +94,13 @@ export interface StatusRoll extends RollFacts {
     kept: boolean;
     said_disks: number;
     small_copies: boolean;
+    set: number;
+    /** The keepers of its set by name, as they were last seen. */
+    verified_at: string[];
+    copied_at: string[];
+    lacking_at: string[];
+    unknown_at: string[];
+    survives_raid: "yes" | "no" | "unknown";
     /** `held` and `damaged` have a number for each of the status's keepers. */
     health: { level: HealthLevel, given_up: boolean, packs: number, held: number[],
         damaged: number[] };
@@ -112,6 +126,7 @@ export interface Raid {
 
 export interface Status extends Answer {
     production: string;
+    production_id: string;
     can_read: boolean;
     /** The journal was not read, so the health, the rolls and the trustees are left out. */
     known_only?: boolean;
@@ -128,6 +143,9 @@ export interface Status extends Answer {
     health?: Health;
     keepers: Keeper[];
     raids: Raid[];
+    rotation?: Rotation;
+    /** The administrator should close a full set of disks. */
+    close_set?: boolean;
 
     rolls: StatusRoll[];
     revoked_rolls: RevokedRoll[];

@@ -15,9 +15,10 @@ import { say } from "./text";
 /** Asks for the passphrase, if the key has one, until it opens or the user goes back. */
 export async function unlock(key: KeyFile): Promise<Key | undefined> {
     let passphrase = session.unlocked.get(key.id)?.passphrase ?? "";
+    const fields = session.unlocked.has(key.id) ? {} : { key_only: 1 };
     for (;;) {
         moment();
-        const answer = await run("unlock", {}, { ...key, passphrase });
+        const answer = await run("unlock", fields, { ...key, passphrase });
         if (answer.exit === 0) {
             const open = { ...key, passphrase, lockers: answer.lockers };
             session.unlocked.set(key.id, open);

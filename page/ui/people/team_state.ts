@@ -63,7 +63,7 @@ export const OVERVIEW: JobFields = { overview: 1 };
 /** The last status that was loaded for its old kits, and the lists that these follow from. */
 const lastStatus = sessionState((): { lists?: string, status?: Status } => ({}));
 
-/** `status` lists every shard, so the overview repeats it only if a kit or a locker has changed. */
+/** `status` lists every entry, so the overview repeats it only if a kit or a locker has changed. */
 async function statusForOldKits(key: Key, kits: ListedKit[], fields: JobFields) {
     const last = lastStatus();
     const lists = JSON.stringify([key.id, key.lockers, kits.map((one) => [one.key, one.revoked])]);
