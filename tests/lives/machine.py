@@ -81,6 +81,7 @@ class Machine:
         self.files, self.out = pathlib.Path(top, "post/files"), pathlib.Path(top, "out")
         for folder in (*GROUPS, "media", "pool", "post/files"):
             os.mkdir(f"{top}/{folder}")
+        self.environment = {**os.environ, "HOME": self.home("nobody"), "LC_ALL": "C.UTF-8"}
         self.listings = {}  # of the trees that have not changed since they were listed
         self.saved = {}  # the latest snapshot
 
@@ -107,7 +108,7 @@ class Machine:
             done = subprocess.run(
                 [self.program, "--json", "--home", self.home(home), *arguments], input=typed,
                 cwd=self.files, capture_output=True, text=True, errors="replace", timeout=DEADLINE,
-                env={**os.environ, "HOME": self.home("nobody"), "LC_ALL": "C.UTF-8"})
+                env=self.environment)
         except subprocess.TimeoutExpired:
             return -1, "", "the command hangs"
         return done.returncode, done.stdout, done.stderr
