@@ -1,9 +1,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Whole productions that earlier releases wrote, each with the script that checks it.
 foreach release, script : {'4a770ed': 'check-4a770ed.sh', 'c955554': 'check.sh',
-                           '58d9246': 'check-58d9246.sh', 'b0c5f61': 'check-b0c5f61.sh'}
+                           '58d9246': 'check-58d9246.sh', 'b0c5f61': 'check-b0c5f61.sh',
+                           'fe8bb14': 'check-fe8bb14.sh'}
   test('stored ' + release, find_program('test_production.sh'), args: script, suite: 'stored',
     protocol: 'tap', timeout: 1200, priority: 100, depends: safelight,
     env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root(),
           'MALLOC_PERTURB_': '0'})
+endforeach
+
+# Sets of disks and updated disks, read by recover.md and by a release that knows neither.
+foreach name, options : {'recover': [], 'release': ['--build-in', meson.current_build_dir()]}
+  test('stored sets_' + name, find_program('test_disk_sets.py'), args: [safelight, options],
+    suite: 'stored', protocol: 'tap', timeout: 3600,
+    env: {'PYTHONDONTWRITEBYTECODE': '1', 'MALLOC_PERTURB_': '0'})
 endforeach
