@@ -3,7 +3,7 @@
 // Formats names, numbers and sentences. A user's text always stays text.
 
 import { type Content, make } from "../../common/dom";
-import { _, digits, locale } from "../../common/language";
+import { _, calendars, digits, locale } from "../../common/language";
 
 export const APART = " — "; // Beside a Persian number, a dot is read as zero and a bar as one.
 
@@ -64,6 +64,10 @@ export function noAlias() {
 export function facts(...all: Content[]): Content {
     const separator = document.dir === "rtl" ? "، " : " · ";
     return all.filter(Boolean).map((one, i) => [i > 0 && separator, make("span fact", {}, one)]);
+}
+
+export function dateOf(seconds: number): string {
+    return calendars(new Date(seconds * 1000), {})[0];
 }
 
 /** "today", "yesterday" or "3 days ago", for seconds since 1970. */

@@ -15,6 +15,9 @@ export interface ListedRoll {
     number: string;
     author?: string;
     claimed: number;
+    /** A restore needs `plug_in_need` more of these disks. */
+    plug_in?: string[];
+    plug_in_need?: number;
     files: number;
     bytes: number;
 }

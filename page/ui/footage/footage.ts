@@ -22,6 +22,7 @@ import { dropKeptFiles, keptFiles, type RollFiles } from "./kept_files";
 import { askToUnlock } from "./locked_locker";
 import { drawSoon, pictureState, previewsOf, showsPictures } from "./pictures";
 import { chosenPanel, playClip, type Playing, retryButtons } from "./player";
+import { needsDisks, noteAbsentRolls } from "./plug_in";
 import { failureOf, folderOf, type StoredFile } from "./reader";
 import { contentOf, type Roll, type RollContent, rollsOf } from "./rolls";
 import { saveForEditing } from "./save";
@@ -125,11 +126,11 @@ function noteKeeperWarning({ warnings }: Library, line: string) {
         warnings.push(message);
 }
 
-/** It is normal that some disks are stored elsewhere, so they get one quiet line. */
-function libraryWarnings({ warnings }: Library) {
+/** It is normal that some disks are stored elsewhere, so they get one quiet line at most. */
+function libraryWarnings({ warnings, rolls }: Library) {
     const away = new Set(warnings.filter((one) => hasKind(one, ...KEEPER_AWAY))
         .map((one) => String(one.values?.keeper)));
-    return [away.size > 0 && make("small", { id: "keepers-away" },
+    return [away.size > 0 && !rolls.some(needsDisks) && make("small", { id: "keepers-away" },
         say(_("Not connected or unreachable: %s."), listed([...away]))),
     warningNotes({ warning_messages: warnings }, ...KEEPER_AWAY)];
 }
@@ -156,7 +157,9 @@ function libraryView(library: Library) {
         make("div library-rolls", {}, filterBar(library), libraryWarnings(library),
             query.trim() !== "" && searchResult(library, sections),
             failure && make("div box", { id: "no-pictures" },
-                make("b", {}, _("Some clips cannot be read now.")), problemOf(failure),
+                make("b", {}, _("Some clips cannot be read now.")),
+                rolls.some(needsDisks) ? soft(_("Click on a roll to see which disks it needs."))
+                    : problemOf(failure),
                 retryButtons(library)),
             gridView(library, sections), !failure && moreKeepersButton(library.reload, "link")))];
 }
@@ -216,6 +219,7 @@ async function listLockersAndRolls(key: Key) {
  */
 export async function showFootage(key: Key, scope = "", resumed?: string) {
     const list = await listLockersAndRolls(key), { entries = [] } = list;
+    noteAbsentRolls(entries);
     const locked = entries.filter((one) => one.type === "locker" && !one.readable)
         .map((one) => pathOf(one, "path"));
     const rolls = rollsOf(entries).filter((roll) => !locked.includes(folderOf(roll.path)));

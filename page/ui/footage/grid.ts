@@ -12,6 +12,7 @@ import { amount, daysAgo, facts, named, plain, say } from "../core/text";
 import { type Library } from "./footage";
 import { clipPicture, previewsOf } from "./pictures";
 import { playClip, selectRoll } from "./player";
+import { needsDisks } from "./plug_in";
 import { folderOf } from "./reader";
 import { type Clip, type Roll, stemOf } from "./rolls";
 import { saveRoll } from "./save";
@@ -108,6 +109,8 @@ function clipTile(library: Library, clip: Clip, clock: Intl.DateTimeFormat) {
 function rollFlag(roll: Roll) {
     if (roll.revoked || roll.misread)
         return pill(roll.revoked ? _("revoked") : _("misread"), "alert", "bad");
+    if (needsDisks(roll))
+        return pill(_("On other disks"), "disk");
     if (roll.failure || !roll.readable)
         return pill(_("Cannot be read"), "alert", "warn");
     return !roll.whole && pill(_("Incomplete"), "clock", "warn");

@@ -16,7 +16,8 @@ import { type Back, BACK, go, moment, never, question, within } from "../core/sc
 import { say } from "../core/text";
 import { unlock } from "../core/unlock";
 import { warningNotes } from "../core/warnings";
-import { isRefused, pendingView, reasonForm, saveRequest } from "../people/request";
+import { isRefused, pendingView, readLockers, reasonForm, saveRequest } from "../people/request";
+import { OVERVIEW } from "../people/team_state";
 import { showFootage } from "./footage";
 
 type NextStep = { reason?: string, saveFile?: boolean } | Back;
@@ -35,6 +36,8 @@ function requestView(asking: AnswerOf<"collect">, key: Key, done: (next: NextSte
 /** Returns only if the locker stays locked. */
 export async function askToUnlock(locker: string, key: Key) {
     const title = () => heading(say(_("The locker %s is locked"), nameOf(locker)));
+    if (!key.lockers.some((one) => pathOf(one, "locker") === locker)) // Only the journal has it.
+        await readLockers(key, OVERVIEW);
     if (!key.lockers.some((one) => pathOf(one, "locker") === locker && one.quorum))
         return question<Back>("locker", (done) => [title(),
             big(_("Ask the production's administrator to grant it to you.")), back(done)]);

@@ -19,6 +19,7 @@ import { type Library } from "./footage";
 import { clipLength, formatTime } from "./grid";
 import { type ClipSource } from "./host";
 import { clipPicture, previewsOf } from "./pictures";
+import { needsDisks, plugInAdvice } from "./plug_in";
 import { failureOf } from "./reader";
 import { type Clip, type Roll } from "./rolls";
 import { saveClip, savedWith, saveRoll } from "./save";
@@ -148,7 +149,7 @@ function playerView(library: Library, playing: Playing) {
         return notice("no-fuse", _("This laptop cannot play clips, because FUSE is not available."),
             big(_("Save the clip to a disk, and play it from there.")), details([answer.error]));
     return notice("unfetched", _("The clip cannot be fetched."),
-        tooFewKeepers(answer) || problemOf(answer), retryButtons(library), clip.proxy &&
+        tooFewKeepers(answer, clip.path) || problemOf(answer), retryButtons(library), clip.proxy &&
         !playing.proxyReason && button("play-proxy", _("Play its proxy clip"),
             () => playClip(library, clip, "failed")));
 }
@@ -172,7 +173,7 @@ function clipPanel(library: Library, playing: Playing) {
     return [make("div", { id: "player" }, playerView(library, playing)), make("div chosen-text", {},
         make("div row wrap", {}, make("h2 title", {}, named(clip.name)), proxyReason &&
             source?.address && make("span pill", { id: "proxy" }, _("Playing the proxy clip"))),
-        keeperReport(source?.answer), warningNotes(source?.answer, ...KEEPER_AWAY),
+        keeperReport(source?.answer, clip.path), warningNotes(source?.answer, ...KEEPER_AWAY),
         actions(button("save-clip", [icon("save"), _("Save this clip")],
             () => aside(() => saveClip(clip, key)), isMain ? "main" : ""),
         encryptClip && button("seal", _("Encrypt for someone"),
@@ -199,6 +200,9 @@ function rollProblem(library: Library, roll: Roll) {
                 : _("Ask the crew to back up the card again, with another card reader.")),
             button("save-misread", _("Save this copy anyway"),
                 () => library.aside(() => saveRoll(copy, library.key))));
+    if (needsDisks(roll))
+        return notice("plug-in", _("On other disks"), big(plugInAdvice(roll.path)),
+            retryButtons(library));
     return (roll.failure || !roll.readable) && notice("unlisted", _("Cannot be read"),
         roll.failure && problemOf(roll.failure), retryButtons(library));
 }

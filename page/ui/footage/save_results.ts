@@ -20,6 +20,7 @@ import { SERVER_REFUSALS, warnedOf, warningNotes, warningsOf } from "../core/war
 import { type Run, world } from "../core/world";
 import { type AskedKeeper, type CutMedia, type Restored } from "./answers";
 import { type Library } from "./footage";
+import { plugInAdvice } from "./plug_in";
 import { lockedLockers, startedSaves, startSave } from "./save";
 
 const SAVING_JOBS = ["restore", "restore-proxies", "restore-cut", "seal"];
@@ -81,12 +82,12 @@ export function cutReport(answer: Restored) {
 }
 
 /** What the command says of the keepers that it has asked. */
-export function keeperReport(answer?: Restored) {
+export function keeperReport(answer?: Restored, path?: string) {
     const names = (which: (keeper: AskedKeeper) => boolean) =>
         listed((answer?.keepers ?? []).filter(which).map((one) => one.name));
     const lied = names((one) => one.lied_shards + one.lied_slips > 0);
     const lack = names((one) => !one.away && one.lacks_shards + one.lacks_slips > 0);
-    const away = names((one) => one.away && !one.lost);
+    const away = !plugInAdvice(path) && names((one) => one.away && !one.lost);
     return [lied && make("div", { id: "lied" }, warning(
         say(_("These keepers returned altered data, which was not used: %s."), lied), " ",
         _("If the film is not yours, tell its owner."))),
@@ -96,16 +97,17 @@ export function keeperReport(answer?: Restored) {
 }
 
 /** Advice, if data could not be rebuilt while some keepers were not connected. */
-export function tooFewKeepers(answer: Restored) {
+export function tooFewKeepers(answer: Restored, path?: string) {
     if (failedWith(answer, ...SERVER_REFUSALS))
         return problemOf(answer);
     const away = answer.keepers?.some((one) => one.away && !one.lost);
-    return (answer.exit === 6 || (answer.exit === 4 && away)) && [
+    const disks = plugInAdvice(path);
+    return (disks || answer.exit === 6 || (answer.exit === 4 && away)) && [
         make("p", { "data-cause": "keepers" }, _("Too few keepers are reachable."), " ",
-            _("Plug in more of their disks.")), details([answer.error])];
+            disks || _("Plug in more of their disks.")), details([answer.error])];
 }
 
-function whyNotSaved(one: Run, answer: Restored) {
+function whyNotSaved(one: Run, answer: Restored, path?: string) {
     const cause = (kind: string, text: string) =>
         [make("p", { "data-cause": kind }, text), details([answer.error])];
     // A keeper's disk that is gone says nothing about the disk that is written.
@@ -117,7 +119,7 @@ function whyNotSaved(one: Run, answer: Restored) {
         return cause("full", _("The disk is full. Free some space, or save to another disk."));
     if (isFrom("disk-gone") || (![4, 6].includes(answer.exit) && failedWith(answer, "not-found")))
         return cause("unplugged", _("A disk was unplugged. Plug it in again."));
-    return tooFewKeepers(answer) || (isFrom("name-not-storable", "file-too-large")
+    return tooFewKeepers(answer, path) || (isFrom("name-not-storable", "file-too-large")
         ? cause("names", _("This disk cannot store some of the files. Save to another disk."))
         : problemOf(answer));
 }
@@ -129,7 +131,9 @@ function notSaved(one: Run, answer: Restored, aside: Library["aside"]) {
         await within(host.post("/forget", { run: one.run }));
         await startSave(save);
     });
-    return [whyNotSaved(one, answer), keeperReport(answer), !one.stopped && cutReport(answer),
+    const path = save?.request.fields.what;
+    return [whyNotSaved(one, answer, path), keeperReport(answer, path),
+        !one.stopped && cutReport(answer),
         missing > 0 && !one.stopped && warning(
             say(_("Files that are missing: %s. The warnings below name them."), missing)),
         one.errand !== "seal" &&

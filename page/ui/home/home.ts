@@ -10,14 +10,20 @@ import { type Key } from "../core/keys";
 import { listPanel, pageHead, pill, row, soft, tile } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { show } from "../core/screen";
-import { sharedStatus, statusPending } from "../core/shared_status";
+import {
+    lookingForRolls, type SharedStatus, sharedStatus, statusPending,
+} from "../core/shared_status";
 import { type Status, type StatusRoll } from "../core/status";
 import { amount, daysAgo, facts, named, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { showFootage } from "../footage/footage";
 import { rollPicture } from "../footage/pictures";
-import { keeperRows } from "../keepers/rows";
+import { diskTasks } from "../keepers/disk_tasks";
+import { keeperRows, keepersOfSet } from "../keepers/rows";
 import { readOut } from "../parcels/parts";
+import { roomText } from "../rotation/facts";
+import { taskPanel } from "../rotation/tasks";
+import { updateCard } from "../rotation/update";
 import { goHome, goTo } from "../shell/places";
 import { nextStepBox, routineStep, urgentStep } from "./next_step";
 import { riskCards } from "./risks";
@@ -35,9 +41,10 @@ function rollPill(roll: StatusRoll, status: Status) {
         return pill(_("May be in parcels"), "parcel");
     if (level === "damaged" || level === "disputed")
         return pill(level === "damaged" ? _("damaged") : _("disputed"), "x", "bad");
-    const text = say(_("At %s of %s keepers"), roll.keepers_full,
-        status.keepers.filter((one) => !one.lost).length);
-    return level === "good" ? pill(text, "check") : pill(text, "alert", "warn");
+    const text = say(_("At %s of %s keepers"), roll.verified_at.length + roll.copied_at.length,
+        keepersOfSet(status, roll.set).length);
+    return roll.survives_raid === "no" && !status.known_only
+        ? pill(facts(text, _("Only here")), "alert", "warn") : pill(text, "disk");
 }
 
 function latestRollRow(key: Key, roll: StatusRoll, status: Status) {
@@ -58,17 +65,17 @@ function filmFacts(status: Status) {
     const rolls = cardRolls(status);
     return rolls.length > 0 && facts(rolls.every((roll) => roll.bytes > 0) &&
         amount(rolls.reduce((sum, roll) => sum + roll.bytes, 0)),
-    say(_("Rolls: %s"), rolls.length));
+    say(_("Rolls: %s"), rolls.length), status.rotation && roomText(status.rotation));
 }
 
-function filmState(key: Key, status: Status) {
+function filmState(key: Key, status: Status, fresh: boolean) {
     const latest = cardRolls(status).reverse().sort((a, b) => b.claimed - a.claimed)
         .slice(0, LATEST_ROLLS);
-    return [riskCards(status), make("div two", {},
+    return [riskCards(status, fresh), make("div two", {},
         listPanel(_("Latest rolls"),
             button("all-footage", _("All footage"), () => goTo("footage"), "link"),
-            latest.length === 0 &&
-                soft(status.can_read ? _("No roll was found.") : _("This key cannot check that")),
+            latest.length === 0 && soft(!fresh ? _("Not checked yet")
+                : status.can_read ? _("No roll was found.") : _("This key cannot check that")),
             latest.map((roll) => latestRollRow(key, roll, status))),
         listPanel(say(_("Keepers: a restore needs %s"), status.need),
             button("all-keepers", _("See the keepers"), () => goTo("keepers"), "link"),
@@ -76,21 +83,20 @@ function filmState(key: Key, status: Status) {
     warningNotes(status, "keeper-unreachable", "keeper-missing", "only-key", "key-revoked")];
 }
 
-function homeView(key: Key, status?: Status) {
-    const urgent = urgentStep(key, status), known = status?.exit === 0 && status;
+function homeView(key: Key, { status, fresh }: SharedStatus) {
+    const urgent = urgentStep(key, fresh ? status : undefined), known = status?.exit === 0 && status;
     const card = (!urgent || hasWaitingCard()) && waitingCard(key, true);
-    const step = urgent || (!card && known && routineStep(known));
-    return [pageHead(named(key.name), known && filmFacts(known)),
-        card, step && nextStepBox(step, !card),
-        known ? filmState(key, known) : [statusPending(status, goHome),
+    const tasks = known ? diskTasks(key, known, fresh) : [];
+    const step = urgent || (!card && fresh && known && routineStep(known, tasks.length > 0));
+    return [
+        pageHead(named(key.name), known && filmFacts(known), known && !fresh && lookingForRolls()),
+        card, step && nextStepBox(step, !card), updateCard(), taskPanel(tasks),
+        known ? filmState(key, known, fresh) : [statusPending(status, goHome),
             // A trustee may have no keeper at all.
             status && choice("received-file", "mail", _("Open a file that you were sent"), "",
                 () => goTo("people"))]];
 }
 
 export function showHome(key: Key) {
-    show("home", () => {
-        const { status, fresh } = sharedStatus(key, false);
-        return homeView(key, fresh ? status : undefined);
-    });
+    show("home", () => homeView(key, sharedStatus(key, false)));
 }

@@ -124,11 +124,13 @@ export function urgentStep(key: Key, status?: Status): NextStep | false {
 }
 
 /** For a Home that has neither an urgent step nor a card to offer. */
-export function routineStep(status: Status): NextStep {
+export function routineStep(status: Status, hasDiskTasks: boolean): NextStep | false {
     const hasRolls = status.rolls.length > 0, raid = raidRisk(status);
     if (hasRolls && raid.level === "lost")
-        return { name: "raid", sign: "pin", title: _("One raid could lose the film"),
+        return { name: "raid", sign: "pin", title: _("One raid could lose footage"),
             label: _("See what to do"), act: raid.act };
+    if (hasDiskTasks)
+        return false;
     if (lacksOnlyAbsentDisks(status))
         return { name: "absent", sign: "pin", ...absentDisksText(), label: _("See the keepers"),
             act: () => goTo("keepers") };

@@ -2,6 +2,7 @@
 //
 // The screen that shows what each possible raid would take, and what to do about it.
 
+import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { awayWords, unmountedDisks } from "../backup/disk_trouble";
 import { button } from "../core/controls";
@@ -12,16 +13,22 @@ import { pathOf } from "../core/paths";
 import { go, show } from "../core/screen";
 import { sharedStatus, statusPending } from "../core/shared_status";
 import { type Raid, type Status } from "../core/status";
+import { diskTasks } from "../keepers/disk_tasks";
 import { addKeeper } from "../keepers/replace_disk";
+import { isServer } from "../keepers/rows";
 import { updateDisk } from "../keepers/update_disk";
 import { sendAbroad } from "../parcels/send";
+import { raidSentences } from "../rotation/facts";
+import { taskPanel } from "../rotation/tasks";
 import { goTo } from "../shell/places";
 import { oneKeeperWarning, raidLines } from "./raid_lines";
-import { hasUnrestorableRoll, protectKey } from "./risks";
+import { hasUnrestorableRoll, otherRaids, protectKey } from "./risks";
 
-function raidView(status: Status) {
+function raidView(key: Key, status: Status) {
+    const here = status.rotation ? raidSentences(status.rotation) : [];
     const needs = (count: (raid: Raid) => number) => status.raids.some((raid) => count(raid) > 0);
     const away = status.keepers.filter((one) => one.away && !one.lost);
+    const failing = away.filter((one) => isServer(one) || diskOf(pathOf(one, "place")));
     const isPluggedIn = away.some((one) => diskOf(pathOf(one, "place")));
     return [
         pageHead(_("What would one raid take?"), "",
@@ -30,13 +37,16 @@ function raidView(status: Status) {
             needs((raid) => raid.move_disks + raid.update_keepers) &&
                 button("update-disk", _("Update a disk"), () => goTo("keepers", updateDisk)),
             button("send-abroad", _("Send abroad"), () => goTo("keepers", sendAbroad))),
-        away.length > 0 && [warning(awayWords(away.map((one) => one.name), isPluggedIn), " ",
-            _("These keepers are not counted below.")), unmountedDisks()],
+        failing.length > 0 && warning(awayWords(failing.map((one) => one.name), isPluggedIn)),
+        away.length > 0 && unmountedDisks(),
         status.only_key !== "no" && warning(_("If the only key is lost, the film is lost."), " ",
             button("protect-key", _("Back up the key"), protectKey, "link")),
         hasUnrestorableRoll(status) && away.length === 0 &&
             warning(_("Part of the film cannot be restored even now.")),
-        raidLines(status), oneKeeperWarning(status.need),
+        here.length > 0 && make("section card stack", { id: "raid-here" },
+            make("h2", {}, _("If everything here is taken")), here.map((line) => big(line))),
+        taskPanel(diskTasks(key, status, true)),
+        raidLines({ ...status, raids: otherRaids(status) }), oneKeeperWarning(status.need),
         big(_("Keep the recovery phrase or a spare key in another place too.")),
         !status.can_read && soft(_("A kit cannot read what the keepers hold."))];
 }
@@ -45,7 +55,7 @@ function raidView(status: Status) {
 export function showRaids(key: Key) {
     show("raid", () => {
         const { status, fresh } = sharedStatus(key, false);
-        return fresh && status?.exit === 0 ? raidView(status)
+        return fresh && status?.exit === 0 ? raidView(key, status)
             : [pageHead(_("What would one raid take?")),
                 statusPending(fresh ? status : undefined, () => go(showRaids, key))];
     });

@@ -12,7 +12,7 @@ import { facts, listed, say } from "../core/text";
 /** The part that `status` and `setup` have in common. */
 export interface RaidFacts {
     raids: Raid[];
-    keepers: { name: string, lost?: boolean, away?: boolean, far?: boolean }[];
+    keepers: { name: string, lost?: boolean, away?: boolean }[];
     need: number;
 }
 
@@ -30,16 +30,6 @@ export function oneKeeperWarning(need: number) {
         _("One keeper and a key that can read the film are enough to see it. Store them apart."));
 }
 
-/**
- * The keepers that are not connected, if the film could survive the raid through them. The program
- * never counts them: it knows neither where an unplugged disk is, nor what it holds.
- */
-export function uncountedSurvivors(raid: Raid, { keepers, need }: RaidFacts): string[] {
-    const away = keepers.filter((one) => one.away && !one.lost &&
-        (!raid.keepers.includes(one.name) || (raid.what === "machine" && !one.far)));
-    return !raid.suffice && raid.left + away.length >= need ? away.map((one) => one.name) : [];
-}
-
 /** Only all of these steps together remove the danger. */
 function raidAdvice(raid: Raid) {
     const step = (count: number, sentence: string, more?: Content) =>
@@ -52,18 +42,16 @@ function raidAdvice(raid: Raid) {
         step(raid.add_on_set, _("Too few keepers then remain for a backup. Disks to add on set: %s.")));
 }
 
-function dangerBox(raid: Raid, status: RaidFacts) {
-    const all = status.keepers.filter((one) => !one.lost).length;
-    const away = uncountedSurvivors(raid, status), depends = away.length > 0;
-    return make("div box row raid", {}, tile("alert", depends ? "warn" : "bad"),
-        make("div grow", {}, make("b", {}, raidName(raid), ": ", depends
-            ? _("the film depends on keepers that are not connected.")
-            : _("the film would be lost.")),
-        small(say(_("Keepers taken: %s."), listed(raid.keepers.filter((n) => !away.includes(n)))
-            || digits(0)), " ",
-        say(_("Keepers left: %s of %s. Needed: %s."), raid.left, all, status.need)),
-        depends && make("p", {}, say(_("These count if they are in another place and up to date, which Safelight cannot check: %s."), listed(away))),
-        depends && small(_("Only if they are not:")), raidAdvice(raid)));
+function dangerBox(raid: Raid, { keepers, need }: RaidFacts) {
+    const active = keepers.filter((one) => !one.lost);
+    // An absent keeper may hold some of the rolls, or more than it did when it was last seen.
+    const outcome = active.some((one) => one.away) ? _("footage could be lost.")
+        : _("the film would be lost.");
+    return make("div box row raid", {}, tile("alert", "bad"),
+        make("div grow", {}, make("b", {}, raidName(raid), ": ", outcome),
+            small(say(_("Keepers taken: %s."), listed(raid.keepers) || digits(0)), " ",
+                say(_("Keepers left: %s of %s. Needed: %s."), raid.left, active.length, need)),
+            raidAdvice(raid)));
 }
 
 /** One box for each raid that could lose the film, and one for all the others. */

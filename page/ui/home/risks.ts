@@ -9,19 +9,21 @@ import { _ } from "../../common/language";
 import { button } from "../core/controls";
 import { small, tile } from "../core/parts";
 import { type Raid, type Status } from "../core/status";
-import { daysAgo, say } from "../core/text";
+import { daysAgo, listed, say } from "../core/text";
 import { world } from "../core/world";
-import { mayBeKeptElsewhere } from "../keepers/health";
 import { verifyFilm } from "../keepers/runs";
 import { showLostOrTaken } from "../people/lost";
+import { type RollNumbers } from "../rotation/answers";
 import { copyKey } from "../setup/finish";
 import { goHome, goOutside, goTo } from "../shell/places";
 import { showRaids } from "./raid";
-import { raidName, uncountedSurvivors } from "./raid_lines";
+import { raidName } from "./raid_lines";
+
+const NAMED_ROLLS = 4;
 
 interface Risk {
     /** "elsewhere": the film survives on a condition that only the user can check. */
-    level: "survives" | "elsewhere" | "unknown" | "lost";
+    level: "survives" | "elsewhere" | "unknown" | "lost" | "pending";
     outcome: Content;
     advice: Content;
     act: () => unknown;
@@ -37,6 +39,11 @@ function hasAbsentKeeper(status: Status) {
     return status.keepers.some((one) => one.away && !one.lost);
 }
 
+function survivesElsewhere(): Pick<Risk, "level" | "outcome"> {
+    return { level: "elsewhere",
+        outcome: _("The film survives if the absent disks are safe elsewhere") };
+}
+
 function diskRisk(status: Status): Risk {
     const { health } = status;
     const link = { advice: _("See the keepers"), act: () => goTo("keepers") };
@@ -49,6 +56,8 @@ function diskRisk(status: Status): Risk {
             outcome: world.choosesDisks // A browser cannot tell whether two folders share a disk.
                 ? _("The film survives if each keeper has its own disk")
                 : _("The film would survive") };
+    if (health.copies_elsewhere)
+        return { ...link, ...survivesElsewhere() };
     if (hasAbsentKeeper(status))
         return { ...link, level: "unknown", outcome: _("It depends on the absent keepers") };
     if (health.level === "unknown")
@@ -66,35 +75,50 @@ function shortRaidAdvice(dangers: Raid[], status: Status) {
         : say(_("Keep %1$s up-to-date disks in %2$s other places"), move, move);
 }
 
-/** The raids that the film may not survive, the certain losses first. */
-function raidDangers(status: Status) {
-    const rank = (raid: Raid) => Math.sign(uncountedSurvivors(raid, status).length);
-    return status.raids.filter((raid) => !raid.suffice).sort((a, b) => rank(a) - rank(b));
+/** Once a disk has left, the rotation describes a raid here better: roll by roll. */
+export function otherRaids(status: Status) {
+    const { rotation } = status;
+    const isDescribed = rotation && hasAbsentKeeper(status) &&
+        rotation.at_risk.count + rotation.uncertain.count > 0;
+    return status.raids.filter((raid) => raid.what !== "machine" || !isDescribed);
 }
 
-export function raidRisk(status: Status): Risk {
-    const dangers = raidDangers(status);
+function rollNames(status: Status, { count, numbers }: RollNumbers) {
+    const names = numbers.slice(0, NAMED_ROLLS).map((number) =>
+        status.rolls.find((roll) => roll.number === number && roll.readable)?.roll ?? number);
+    return listed(count > names.length ? [...names, "…"] : names);
+}
+
+function lossOutcome(status: Status, here?: RollNumbers) {
+    if (status.rolls.some((roll) => roll.parcels === "arrived") && !hasAbsentKeeper(status))
+        return _("Only the rolls sent abroad would remain");
+    if (here && (status.known_only || here.count !== status.rotation?.rolls))
+        return say(_("These rolls would be lost: %s"), rollNames(status, here));
+    return !here && hasAbsentKeeper(status) ? _("Footage could be lost")
+        : _("The film would be lost");
+}
+
+/** `raid` is set if the risk is about another raid than one here. */
+export function raidRisk(status: Status): Risk & { raid?: Raid } {
+    const { rotation, rolls } = status, here = rotation?.at_risk.count ? rotation.at_risk : undefined;
+    const dangers = otherRaids(status).filter((raid) => !raid.suffice && !status.known_only);
     const link = { advice: _("See each case"), act: () => goTo("home", showRaids) };
-    const isUncertain = dangers.length > 0 ? uncountedSurvivors(dangers[0], status).length > 0
-        : hasUnrestorableRoll(status) && hasAbsentKeeper(status);
-    if (isUncertain && mayBeKeptElsewhere(status) && status.only_key === "no" &&
-        (!hasUnrestorableRoll(status) || status.health?.next === "reconnect"))
-        return { ...link, level: "elsewhere",
-            outcome: _("The film survives if the absent disks are elsewhere and up to date") };
-    if (isUncertain)
-        return { ...link, level: "unknown", outcome: _("It depends on the absent keepers") };
-    if (dangers.length > 0) {
-        const abroad = status.rolls.filter((roll) => roll.parcels === "arrived").length;
-        const isAbroad = abroad > 0 && abroad === status.rolls.length;
-        return { ...link, advice: shortRaidAdvice(dangers, status),
-            level: isAbroad ? "unknown" : "lost",
-            outcome: abroad > 0 ? _("Only the rolls sent abroad would remain")
-                : _("The film would be lost") };
+    if (!here && rotation?.uncertain.count)
+        return { ...link, level: "unknown", outcome:
+            say(_("Not known to be verified elsewhere: %s"), rollNames(status, rotation.uncertain)) };
+    if (here || dangers.length > 0) {
+        const isAbroad = rolls.length > 0 && rolls.every((roll) => roll.parcels === "arrived");
+        return { ...link, level: isAbroad ? "unknown" : "lost", outcome: lossOutcome(status, here),
+            raid: here || dangers[0].what === "machine" ? undefined : dangers[0],
+            advice: dangers.length === 0 || hasAbsentKeeper(status) ? _("See what to do")
+                : shortRaidAdvice(dangers, status) };
     }
-    if (!status.can_read)
+    if (!status.health || rotation?.incomplete)
         return { ...link, level: "unknown", outcome: _("This key cannot check that") };
-    return hasUnrestorableRoll(status) || status.only_key !== "no"
-        ? { ...link, level: "lost", outcome: _("Footage could be lost") }
+    if ((hasUnrestorableRoll(status) && status.health.next !== "reconnect") ||
+        status.only_key !== "no")
+        return { ...link, level: "lost", outcome: _("Footage could be lost") };
+    return hasAbsentKeeper(status) ? { ...link, ...survivesElsewhere() }
         : { ...link, level: "survives", outcome: _("The film would survive") };
 }
 
@@ -103,7 +127,7 @@ export function protectKey() {
 }
 
 export function lacksTrustees(status: Status) {
-    return status.can_read && status.quorum > 0 &&
+    return status.can_read && !status.known_only && status.quorum > 0 &&
         (status.accepted < status.quorum || !status.test_opened);
 }
 
@@ -127,17 +151,20 @@ function keyRisk(status: Status): Risk {
 function riskCard(name: string, sign: Icon, event: Content, risk: Risk) {
     return make("section card row risk", { id: "risk-" + name, "data-level": risk.level },
         risk.level === "survives" ? tile(sign) : risk.level === "elsewhere" ? tile("pin")
-            : tile("alert", risk.level === "lost" ? "bad" : "warn"),
+            : risk.level === "pending" ? tile("clock")
+                : tile("alert", risk.level === "lost" ? "bad" : "warn"),
         make("div grow", {}, small(event), make("h2", {}, risk.outcome),
             button("risk-" + name, risk.advice, risk.act, "link")));
 }
 
-export function riskCards(status: Status) {
-    const [worst] = raidDangers(status);
+/** A known danger appears at once. Every other answer waits for the fresh status. */
+export function riskCards(status: Status, fresh: boolean) {
+    const shown = (risk: Risk): Risk => fresh || risk.level === "lost" ? risk
+        : { ...risk, level: "pending", outcome: _("Not checked yet") };
+    const worst = raidRisk(status);
     return make("div three", {},
-        riskCard("disk", "shield", _("If one disk fails"), diskRisk(status)),
-        riskCard("raid", "shield", !worst || worst.what === "machine"
-            ? _("If everything here is taken") : [_("If this is taken:"), " ", raidName(worst)],
-        raidRisk(status)),
-        riskCard("key", "key", _("If you lose your key"), keyRisk(status)));
+        riskCard("disk", "shield", _("If one disk fails"), shown(diskRisk(status))),
+        riskCard("raid", "shield", worst.raid ? [_("If this is taken:"), " ", raidName(worst.raid)]
+            : _("If everything here is taken"), shown(worst)),
+        riskCard("key", "key", _("If you lose your key"), shown(keyRisk(status))));
 }

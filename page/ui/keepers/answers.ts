@@ -41,7 +41,17 @@ export interface TriedServer extends Answer {
 
 export type ListedKeeper = Pick<Keeper, "name" | "kind" | "away" | "lost" | "country">;
 
-export interface KeepersAnswers {
+export const SET_JOBS = ["add-set", "prepare-set", "close-set"] as const;
+export type SetJob = typeof SET_JOBS[number];
+
+/** Lists of disks' names. A job that waits for more disks has them too. */
+interface ChangedSet {
+    waiting?: string[];
+    smaller?: string[];
+    plug_in?: string[];
+}
+
+export interface KeepersAnswers extends Record<SetJob, ChangedSet> {
     "known-status": Status;
     "repair": Repaired;
     "send": { objects: number, bytes: number, waiting: number };

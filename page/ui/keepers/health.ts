@@ -3,25 +3,17 @@
 // Puts the health that `status` reports into sentences: its level, the reason and the next step.
 
 import { type Content } from "../../common/dom";
-import { _, calendars } from "../../common/language";
+import { _ } from "../../common/language";
 import { type Health, type Obstacle, type Status } from "../core/status";
-import { say } from "../core/text";
+import { dateOf, say } from "../core/text";
 
-/**
- * Whether the only absent keepers are disks for which no data waits. Home advises keeping disks in
- * another place, so no screen may then ask to bring them back.
- */
-export function mayBeKeptElsewhere({ keepers }: Status) {
-    const away = keepers.filter((one) => one.away && !one.lost);
-    return away.length > 0 && away.every((one) => one.kind === "folder" && one.waiting === 0);
-}
-
-export function lacksOnlyAbsentDisks(status: Status) {
-    return status.health?.next === "reconnect" && mayBeKeptElsewhere(status);
+/** Home advises keeping disks in another place, so no screen may then ask to bring them back. */
+export function lacksOnlyAbsentDisks({ health }: Status) {
+    return health?.next === "reconnect" && health.copies_elsewhere === true;
 }
 
 export function absentDisksText() {
-    return { title: _("Absent disks are not counted"),
+    return { title: _("Some copies are elsewhere"),
         text: _("A disk that you keep in another place can stay there: update and verify it there. Only a dead or lost disk needs replacing.") };
 }
 
@@ -39,8 +31,7 @@ export function healthTitle(health: Health) {
 export function healthReason(health: Health): Content {
     if (health.level === "good")
         return say(_("Any %s of %s keepers may be lost. Everything was verified since %s."),
-            health.may_be_lost, health.keepers,
-            calendars(new Date(health.verified_since * 1000), {})[0]);
+            health.may_be_lost, health.keepers, dateOf(health.verified_since));
     if (health.entry)
         return say(_("The roll %s was written with a revoked or unknown key, and is not repaired."),
             health.roll);
@@ -65,7 +56,7 @@ export function obstacleAdvice(obstacle: Obstacle, keeper: string) {
         return say(_("Two copies of the keeper %s are connected. Unplug one."), keeper);
     return say(obstacle === "credentials"
         ? _("This key may not write to the keeper %s. Ask the administrator to repair it.")
-        : _("The keeper %s cannot store anything. Free some space on it, or replace it."), keeper);
+        : _("The keeper %s cannot store anything. Delete nothing from it. If it is full, add new disks; otherwise replace it."), keeper);
 }
 
 export function healthAdvice(health: Health): Content {
@@ -73,9 +64,7 @@ export function healthAdvice(health: Health): Content {
     return {
         "none": health.level === "disputed" &&
             _("Keep every keeper as it is. Do not change or delete its files."),
-        "repair": health.unreachable.length > 0
-            ? _("Connect the keepers that you have, and verify them.")
-            : _("Safelight reads every copy, and rebuilds what is damaged or missing."),
+        "repair": _("Safelight reads every copy, and rebuilds what is damaged or missing."),
         "send": _("On the laptop that backed up this roll, send the waiting data."),
         "reconnect": say(_("Connect the keeper %s. If it is gone for ever, replace it."), keeper),
         "add-keeper": _("Add a keeper on another disk."),

@@ -11,7 +11,7 @@ import { big, heading, soft, type Tone, warning } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { question } from "../core/screen";
 import { type Health, type HealthLevel, type Status } from "../core/status";
-import { say } from "../core/text";
+import { listed, say } from "../core/text";
 import { world } from "../core/world";
 import { showFootage } from "../footage/footage";
 import { goTo } from "../shell/places";
@@ -107,16 +107,17 @@ export function healthCard(status: Status, health: Health, isFirst: boolean) {
     if (lacksOnlyAbsentDisks(status)) {
         const { title, text } = absentDisksText();
         return stateCard({ id: "health", "data-level": health.level }, {
-            sign: ["disk", "warn"], title, text: [soft(healthReason(health)), big(text)],
-            buttons: connectButton() });
+            sign: ["pin", ""], title, text: big(text), buttons: connectButton() });
     }
-    const advice = healthAdvice(health);
+    const advice = healthAdvice(health), { stored = [] } = health;
     return stateCard({ id: "health", "data-level": health.level }, {
         sign: LEVEL_SIGNS[health.level], title: healthTitle(health),
         marked: isFirst && health.level !== "good",
         text: [soft(healthReason(health),
             health.rolls > 1 && [" ", say(_("Rolls affected: %s."), health.rolls)]),
         advice && big(advice),
+        stored.length > 0 && soft(say(_("Stored away, and counted as last seen: %s."),
+            listed(stored.map((one) => one.name)))),
         world.choosesDisks && health.level === "good" &&
             soft(_("Each keeper needs a disk of its own. This page cannot check that.")),
         world.choosesDisks && health.next === "add-keeper" &&

@@ -1,43 +1,60 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The table of how much of each roll each keeper holds. The rolls in the worst state come first.
+// For each set, a table of which keeper holds which roll. The rolls in the worst state come first.
 
 import { make } from "../../common/dom";
+import { type Icon } from "../../common/icons";
 import { _, digits } from "../../common/language";
 import { button } from "../core/controls";
-import { pill, small } from "../core/parts";
+import { pill, small, type Tone } from "../core/parts";
 import { draw } from "../core/screen";
 import { type HealthLevel, type Keeper, type Status, type StatusRoll } from "../core/status";
-import { facts, named, percent } from "../core/text";
-import { activeKeepers } from "./rows";
+import { facts, named } from "../core/text";
+import { lacksOnlyAbsentDisks } from "./health";
+import { keepersOfSet, setNumbers, setTitle } from "./rows";
 
 const BEST_TO_WORST: HealthLevel[] = ["good", "unknown", "weak", "damaged", "disputed"];
 const FIRST_ROLLS = 50; // The table is drawn again several times a second.
 
-function holdingCell(roll: StatusRoll, keeper: Keeper, index: number) {
-    const { packs, held, damaged } = roll.health;
-    const state = keeper.away ? "away" : damaged[index] > 0 ? "damaged"
-        : held[index] < packs ? "part" : "all";
-    const share = percent(packs === 0 ? 1 : held[index] / packs);
-    return make("td", { "data-state": state }, state === "away" ? small(_("Not connected"))
-        : state === "damaged" ? pill(facts(share, _("damaged")), "alert", "bad")
-            : state === "part" ? pill(share, "alert", "warn") : pill(share, "check"));
+/** An absent keeper shows what it held when it was last seen, without a warning. */
+function holdingCell(roll: StatusRoll, { name, away }: Keeper, index: number) {
+    const cell = (state: string, text: string, sign?: Icon, tone?: Tone) =>
+        make("td", { "data-state": away ? "away" : state },
+            away ? small(text) : pill(text, sign, tone));
+    if (roll.health.damaged[index] > 0)
+        return cell("damaged", _("damaged"), "alert", "bad");
+    if (roll.lacking_at.includes(name))
+        return cell("part", _("missing"), "alert", "warn");
+    if (roll.verified_at.includes(name))
+        return cell("all", _("verified"), "check");
+    return roll.copied_at.includes(name) ? cell("all", _("copied, not verified"))
+        : cell("unknown", _("unknown"));
 }
 
-function holdingRow(roll: StatusRoll, keepers: Keeper[]) {
+function holdingRow(status: Status, roll: StatusRoll, keepers: Keeper[]) {
     const note = roll.health.given_up ? _("given up") : {
-        good: "", unknown: "", weak: _("too few copies"), damaged: _("damaged"),
-        disputed: _("disputed"),
+        good: "", unknown: "", damaged: _("damaged"), disputed: _("disputed"),
+        weak: !lacksOnlyAbsentDisks(status) && _("too few copies"),
     }[roll.health.level];
     return make("tr", {}, make("th", { scope: "row" },
         named(roll.readable ? roll.locker + "/" + roll.roll : roll.number),
-        small(facts(roll.misread && _("misread"), note))),
-    keepers.map((keeper, index) => !keeper.lost && holdingCell(roll, keeper, index)));
+        small(facts(roll.misread && _("misread"), note,
+            roll.survives_raid === "no" && _("Only here")))),
+    keepers.map((keeper) => holdingCell(roll, keeper, status.keepers.indexOf(keeper))));
+}
+
+function setTable(status: Status, set: number, rolls: StatusRoll[]) {
+    const keepers = keepersOfSet(status, set);
+    return rolls.length > 0 && make("table", {},
+        setNumbers(status).length > 1 && make("caption set-title", {}, setTitle(status, set)),
+        make("thead", {}, make("tr", {}, make("th", { scope: "col" }, _("Roll")),
+            keepers.map((keeper) => make("th", { scope: "col" }, named(keeper.name))))),
+        make("tbody", {}, rolls.map((roll) => holdingRow(status, roll, keepers))));
 }
 
 /** @param table remembers whether the user has asked for all rolls */
 export function holdingsTable(status: Status, table: { allRolls: boolean }) {
-    const { keepers, rolls } = status;
+    const { rolls } = status;
     const rank = ({ health }: StatusRoll) =>
         health.given_up ? -1 : BEST_TO_WORST.indexOf(health.level);
     const sorted = [...rolls].sort((a, b) => rank(b) - rank(a) || b.claimed - a.claimed);
@@ -47,12 +64,10 @@ export function holdingsTable(status: Status, table: { allRolls: boolean }) {
         draw();
     };
     return rolls.length > 0 && make("section card stack", { id: "holdings" },
-        make("h2", { id: "holdings-title" }, _("How much of each roll each keeper holds")),
+        make("h2", { id: "holdings-title" }, _("What each keeper held when it was last seen")),
         make("div holdings", { role: "region", tabindex: 0, "aria-labelledby": "holdings-title" },
-            make("table", {}, make("thead", {}, make("tr", {},
-                make("th", { scope: "col" }, _("Roll")), activeKeepers(status).map((keeper) =>
-                    make("th", { scope: "col" }, named(keeper.name))))),
-            make("tbody", {}, shown.map((roll) => holdingRow(roll, keepers))))),
+            [...new Set(shown.map((roll) => roll.set))].map((set) =>
+                setTable(status, set, shown.filter((roll) => roll.set === set)))),
         shown.length < rolls.length &&
             button("all-rolls", [_("Show all rolls"), " (", digits(rolls.length), ")"], showAll));
 }

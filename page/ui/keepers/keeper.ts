@@ -4,7 +4,7 @@
 
 import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { actions, back } from "../core/controls";
+import { actions, back, button } from "../core/controls";
 import { type Key } from "../core/keys";
 import { details, messageList } from "../core/messages";
 import { big, heading, small, tile, warning } from "../core/parts";
@@ -18,7 +18,7 @@ import { goTo } from "../shell/places";
 import { type ListedKeeper } from "./answers";
 import { changeCredentials } from "./credentials";
 import {
-    canReachServers, confirmOrCancel, connectButton, runKeeperChange, taskButton,
+    canReachServers, confirmOrCancel, connectButton, runKeeperChange, taskButton, taskWithStatus,
 } from "./parts";
 import { replaceKeeper } from "./replace_disk";
 import { isServer, keeperBadge, keeperFacts, keeperIcon } from "./rows";
@@ -34,12 +34,12 @@ async function markLost(key: Key, keeper: Keeper) {
         await runKeeperChange("lose-keeper", { keeper: pathOf(keeper, "name") }, key);
 }
 
-function keeperActions(status: Status, keeper: Keeper): Content {
+function keeperActions(keeper: Keeper): Content {
     const fill = !keeper.away && taskButton("update",
         keeper.lost ? _("Use it again") : _("Update"), (key) => fillKeeper(key, keeper));
     return keeper.lost ? fill : [fill,
-        taskButton("replace", say(_("Replace %s"), keeper.name),
-            (key) => replaceKeeper(key, status, keeper)),
+        button("replace", say(_("Replace %s"), keeper.name), () => goTo("keepers",
+            (key) => taskWithStatus(key, (status) => replaceKeeper(key, status, keeper)))),
         taskButton("lose", _("Stop counting it"), (key) => markLost(key, keeper))];
 }
 
@@ -53,11 +53,11 @@ export function showKeeper(status: Status, keeper: Keeper) {
     const warnings = warningsAbout(status, keeper.name);
     show("keeper", () => [
         make("div row wrap", {}, tile(keeperIcon(keeper)),
-            make("div grow", {}, heading(named(keeper.name)), small(keeperFacts(keeper))),
+            make("div grow", {}, heading(named(keeper.name)), small(keeperFacts(status, keeper))),
             keeperBadge(status, keeper)),
         keeper.proved > 0 && big(say(_("Last verified: %s"), daysAgo(keeper.proved))),
         warnings.length > 0 ? messageList(warnings) : details([keeper.first_trouble]),
         actions(keeper.away && connectButton("main"),
-            status.health && keeperActions(status, keeper), credentialsButton(keeper)),
+            status.can_read && keeperActions(keeper), credentialsButton(keeper)),
         back(() => goTo("keepers"))]);
 }

@@ -14,26 +14,34 @@ import { type Key, readers } from "../core/keys";
 import { details, problemOf } from "../core/messages";
 import { big, listPanel, pageHead, row, small, soft, tile } from "../core/parts";
 import { go, show } from "../core/screen";
-import { type SharedStatus, sharedStatus } from "../core/shared_status";
+import { lookingForRolls, type SharedStatus, sharedStatus } from "../core/shared_status";
 import { type Keeper, type Status } from "../core/status";
-import { named, plain, say } from "../core/text";
+import { facts, named, plain, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
 import { showRaids } from "../home/raid";
 import { receiveParcels } from "../parcels/receive";
 import { sendAbroad } from "../parcels/send";
 import { oldKitsWarning } from "../people/seizure";
+import { raidSentences, roomText } from "../rotation/facts";
+import { taskPanel } from "../rotation/tasks";
+import { updateCard } from "../rotation/update";
 import { openKey, requireMemberKey } from "../shell/open";
 import { goHome, goTo } from "../shell/places";
 import { type ListedKeeper } from "./answers";
 import { recordPlaces } from "./countries";
+import { diskTasks } from "./disk_tasks";
 import { healthCard } from "./health_card";
 import { holdingsTable } from "./holdings";
 import { credentialsButton, showKeeper } from "./keeper";
+import { addDiskSet } from "./new_set";
 import { connectButton, mayChangeKeepers, startTask, stateCard, taskButton } from "./parts";
 import { addKeeper, replaceDisk } from "./replace_disk";
-import { activeKeepers, hasDamage, isServer, keeperIcon, keeperRow, lacksData } from "./rows";
-import { keeperRuns, runCard, sendWaiting, verifyFilm } from "./runs";
+import {
+    activeKeepers, hasDamage, isServer, keeperIcon, keeperRow, keeperRows, keepersOfSet, lacksData,
+    setNumbers,
+} from "./rows";
+import { isKeeperJobRunning, keeperRuns, runCard, sendWaiting, verifyFilm } from "./runs";
 import { canUpdate, fillKeeper, updateDisk } from "./update_disk";
 
 /** A keeper's row shows these warnings as its state. */
@@ -49,8 +57,10 @@ function cureButton(status: Status, keeper: Keeper) {
         return false;
     if (hasDamage(status, keeper))
         return button("repair-" + name, _("Repair"), () => goTo("keepers", verifyFilm), "link");
+    if (status.rotation?.update.includes(name)) // The tasks above offer that.
+        return false;
     return lacksData(status, keeper) && button("update-" + name, _("Update"),
-        () => canUpdate(status) ? startTask((key) => fillKeeper(key, keeper))
+        () => canUpdate(status, keeper) ? startTask((key) => fillKeeper(key, keeper))
             : goTo("keepers", updateDisk), "link");
 }
 
@@ -58,13 +68,14 @@ function keeperList(status: Status, idle: boolean) {
     const more = (keeper: Keeper) => make("button keeper-more", { type: "button",
         "data-does": "keeper-" + keeper.name, "aria-label": plain(keeper.name),
         onclick: () => go(showKeeper, status, keeper) }, icon("next"));
+    const buttons = (keeper: Keeper) => idle && [cureButton(status, keeper), more(keeper)];
     const active = activeKeepers(status);
     return listPanel(
         say(_("Connected: %s of %s"), active.filter((one) => !one.away).length, active.length),
-        idle && status.health &&
+        idle && status.can_read &&
             button("add-keeper", _("Add a keeper"), () => goTo("keepers", addKeeper), "link"),
-        [...active, ...status.keepers.filter((one) => one.lost)].map((keeper) =>
-            keeperRow(status, keeper, idle && [cureButton(status, keeper), more(keeper)])));
+        keeperRows(status, buttons),
+        status.keepers.filter((one) => one.lost).map((one) => keeperRow(status, one, buttons(one))));
 }
 
 function taskRow(does: string, sign: Icon, title: string, subtitle: string,
@@ -80,7 +91,7 @@ async function useMemberKey(key: Key) {
 }
 
 function keeperTasks(status: Status) {
-    return make("section card list", { id: "keeper-tasks" }, status.health ? [
+    return make("section card list", { id: "keeper-tasks" }, status.can_read ? [
         taskRow("repair", "shield", _("Verify and repair"), _("Reads every copy"), verifyFilm),
         taskRow("update-disk", "save", _("Update a disk"), _("For a disk that was away"),
             updateDisk),
@@ -90,6 +101,8 @@ function keeperTasks(status: Status) {
             recordPlaces),
     ] : taskRow("member-key", "key", _("Verify, repair or replace"),
         _("This needs a member's key"), useMemberKey),
+    taskRow("disks-full", "plus", _("The disks are full"), _("Continue the film on new disks"),
+        addDiskSet),
     taskRow("raids", "alert", _("What would one raid take?"), "", showRaids));
 }
 
@@ -108,7 +121,8 @@ function spoolCard(status: Status, isFirst: boolean) {
             unfinished > 0 && big(
                 say(_("Cards started here and not yet safe, because their backup is unfinished: %s."),
                     unfinished), " ", _("Plug each card in again when its keepers are working.")),
-            !due && big(_("A disk that was away during a backup may lack that card.")),
+            !status.can_read && status.rotation &&
+                raidSentences(status.rotation).map((sentence) => soft(sentence)),
             onlyHere > 0 && soft(say(_("Rolls not yet packed to be sent abroad: %s."), onlyHere))],
         buttons: waits
             ? button("send", _("Send waiting data"), () => goTo("keepers", sendWaiting), kind)
@@ -128,8 +142,7 @@ function statusFailure(status: Answer, keepers: ListedKeeper[], isFirst: boolean
 
 function stateCards({ status, keepers = [], fresh }: SharedStatus, isFirst: boolean): Content {
     if (!status || !fresh)
-        return stateCard({ id: "reading-status" }, { sign: ["clock", ""], title: _("One moment."),
-            text: make("progress", { "aria-hidden": "true" }) });
+        return make("section card", { id: "reading-status" }, lookingForRolls());
     if (status.exit !== 0)
         return statusFailure(status, keepers, isFirst);
     const { health } = status;
@@ -138,10 +151,16 @@ function stateCards({ status, keepers = [], fresh }: SharedStatus, isFirst: bool
         spoolCard(status, isFirst && (!health || ["none", "send"].includes(health.next)))];
 }
 
+function restoreRule(status: Status) {
+    return setNumbers(status).length > 1
+        ? say(_("A roll needs %s of the keepers in its set"), status.need)
+        : say(_("Any %1$s of %2$s keepers restore the film, if they are up to date"), status.need,
+            keepersOfSet(status).length);
+}
+
 function keepersHead(key: Key, status?: Status) {
     return pageHead(_("Keepers"), status &&
-        say(_("Any %1$s of %2$s keepers restore the film, if they are up to date"), status.need,
-            activeKeepers(status).length),
+        facts(restoreRule(status), status.rotation && roomText(status.rotation)),
     button("send-abroad", [icon("parcel"), _("Send abroad")], () => goTo("keepers", sendAbroad)),
     !key.kit && button("receive-parcels", [icon("save"), _("Receive parcels")],
         () => goTo("keepers", receiveParcels)));
@@ -153,17 +172,18 @@ export async function showKeepers(key: Key): Promise<void> {
     const table = { allRolls: false };
     return show("keepers", () => {
         const runs = keeperRuns(key);
-        const job = runs.find((one) => !one.ended) ?? runs.pop(), idle = !job || job.ended;
+        const job = runs.find((one) => !one.ended) ?? runs.pop(), idle = !isKeeperJobRunning(key);
         const live = sharedStatus(key, !idle);
         const status = live.status?.exit === 0 ? live.status : undefined;
         const current = idle && live.fresh;
-        return [keepersHead(key, status), job && runCard(job), idle && stateCards(live, !job),
-            status && [
+        return [keepersHead(key, status), job && runCard(job), updateCard(),
+            idle && stateCards(live, !job),
+            status && [idle && taskPanel(diskTasks(key, status, live.fresh)),
                 make("div keeper-columns", { id: "keeper-columns" },
-                    make("div col", {}, keeperList(status, current),
+                    make("div col", {}, keeperList(status, idle),
                         warningNotes(status, ...SHOWN_IN_ROWS)),
-                    current && keeperTasks(status)),
-                current && status.health && holdingsTable(status, table)],
+                    idle && keeperTasks(status)),
+                idle && status.health && holdingsTable(status, table)],
             small(_("This screen does not say whether a card is safe to format.")),
             current && details([status?.health?.says])];
     });

@@ -20,13 +20,14 @@ import { type Disk, world } from "../core/world";
 import { codeCheck, explainFailure } from "../people/parts";
 import { canReachServers, mayChangeKeepers, otherKeyButton, taskWithStatus } from "./parts";
 import { addRemoteKeeper } from "./remote_keeper";
-import { activeKeepers, keeperFacts, keeperIcon } from "./rows";
+import { activeKeepers, keeperFacts, keeperIcon, rotationDisk } from "./rows";
 import { isKeeperJobRunning, startKeeperJob } from "./runs";
 
-const SHARD_BYTES = 4 * 2 ** 20, ENTRY_BYTES = 65536; // SL_SHARD_BYTES, SL_STORED_ENTRY_BYTES
+const SHARD_BYTES = 4 * 2 ** 20; // SL_SHARD_BYTES
+export const ENTRY_BYTES = 65536; // SL_STORED_ENTRY_BYTES
 
 /** A newly appointed administrator's key takes that role only with its first such command. */
-async function mayAddKeeper(key: Key, status: Status) {
+export async function mayAddKeeper(key: Key, status: Status) {
     if (!status.administrator && await question<true | Back>("not-administrator", (done) => [
         heading(_("Only the administrator can add a keeper")),
         big(_("Ask the administrator, or open the film with the administrator's key.")),
@@ -62,19 +63,21 @@ function confirmNewKeeper(status: Status, disk: Disk, dead?: Keeper) {
     actions(submit(_("Fill the disk")), back(done))));
 }
 
-/** Without `dead`, the disk is only added. */
+/** The disk joins the set of `dead`. Without `dead`, it is added to the set in use (SHOOT-7). */
 async function fillNewDisk(key: Key, status: Status, dead?: Keeper) {
-    const bytes = status.rolls.reduce((sum, roll) => sum + roll.packs * SHARD_BYTES,
-        status.entries * ENTRY_BYTES);
+    const set = (dead && rotationDisk(status, dead)?.set) || status.rotation?.set;
+    const bytes = status.rolls.filter((roll) => roll.set === set)
+        .reduce((sum, roll) => sum + roll.packs * SHARD_BYTES, status.entries * ENTRY_BYTES);
     const disk = await host.keepers.chooseNewDisk(() => [
         heading(_("Plug in the new disk, and choose it")),
         big(say(_("It needs %s of free space."), amount(bytes))),
+        !dead && soft(_("This adds a copy, but no room. For more room, click “The disks are full”.")),
         dead?.away && soft(_("A disk that is only unplugged does not need to be replaced."))],
     bytes);
     const name = disk === BACK ? BACK : await confirmNewKeeper(status, disk, dead);
     if (disk === BACK || name === BACK)
         return;
-    const added = { keeper: bytesOf(name), disk: disk.path };
+    const added = { keeper: bytesOf(name), disk: disk.path, old: dead && pathOf(dead, "name") };
     moment(() => _("Leave all disks plugged in"));
     let answer = await host.keepers.testDisk(disk);
     if (answer.exit === 0)
@@ -102,7 +105,7 @@ export function replaceDisk(key: Key) {
             heading(_("Which keeper is dead or gone for ever?")),
             big(_("A disk that is only unplugged does not need to be replaced.")),
             keepers.map((one) => choice("dead-" + one.name, keeperIcon(one), named(one.name),
-                keeperFacts(one), () => done(one))), back(done)]);
+                keeperFacts(status, one), () => done(one))), back(done)]);
         if (dead !== BACK)
             await replaceKeeper(key, status, dead);
     });

@@ -21,12 +21,13 @@ import { warningNotes } from "../core/warnings";
 import { type Run, world } from "../core/world";
 import { makeCrewKit } from "../people/kit";
 import { explainFailure } from "../people/parts";
+import { isUpdating } from "../rotation/update";
 import { goTo } from "../shell/places";
-import { type Filled, type Repaired } from "./answers";
+import { type Filled, type Repaired, SET_JOBS } from "./answers";
 import { obstacleAdvice } from "./health";
 import { mayChangeKeepers, stateCard, taskButton } from "./parts";
 
-const LONG_JOBS = ["repair", "add-keeper", "add-server", "fill-keeper", "send"];
+const LONG_JOBS = ["repair", "add-keeper", "add-server", "fill-keeper", "send", ...SET_JOBS];
 
 /** Oldest first. A member's runs can name rolls, so a kit never sees them (P1). */
 export function keeperRuns(key: Key) {
@@ -34,7 +35,11 @@ export function keeperRuns(key: Key) {
 }
 
 export function isKeeperJobRunning(key: Key) {
-    return keeperRuns(key).some((one) => !one.ended);
+    return isUpdating() || keeperRuns(key).some((one) => !one.ended);
+}
+
+function isSetJob(one: Run) {
+    return SET_JOBS.some((job) => job === one.errand);
 }
 
 function outdatedKits(one: Run) {
@@ -47,7 +52,7 @@ export function outdatedKitsWarning(kits: Filled["kits"] = []) {
             listed(kits.map((one) => one.kit))));
 }
 
-function dismissRun(one: Run) {
+export function dismissRun(one: Run) {
     return within(host.post("/forget", { run: one.run }).then(poll));
 }
 
@@ -82,7 +87,8 @@ export function keeperJobProgress(one: Run): Content {
             keeperBars(one)];
     const at = progressOf(one), { done_bytes: done = 0, all_bytes: all = 0 } = at;
     const task = one.errand === "repair" ? at.task === "rebuild" ? _("Rebuilding") : _("Verifying")
-        : one.errand === "fill-keeper" ? _("Updating the keeper") : _("Filling the new keeper");
+        : one.errand === "fill-keeper" || isSetJob(one) ? _("Updating the keeper")
+            : _("Filling the new keeper");
     return progressRow(task, done, all, facts(all > 0 && percent(done / all), timeLeft(at)));
 }
 
@@ -121,6 +127,14 @@ function outcomeOf(one: Run, answer: Answer & Filled): JobOutcome {
     const repaired = resultOf<"repair">(one);
     if (one.errand === "repair" && repaired?.health)
         return repairOutcome(repaired);
+    if (one.errand === "close-set")
+        return answer.exit === 0 ? { complete: true, title: _("The change is saved"), text: "" }
+            : { complete: false, title: _("The full set is not closed yet"),
+                text: problemOf(answer) };
+    if (isSetJob(one)) // Its journey was left, so disks or kits may still be missing.
+        return { complete: false, title: _("The work was not finished"),
+            explained: ["keeper-unreachable", "keeper-cached"],
+            text: big(_("To continue, click “The disks are full” again.")) };
     const isUpdate = one.errand === "fill-keeper", unverified = (answer.weak ?? 0) > 0;
     // A browser cannot read past the cache, so even a complete copy ends with exit code 7.
     if (answer.exit !== 0 && !(answer.exit === 7 && unverified && world.choosesDisks))

@@ -12,34 +12,35 @@ import { problemOf } from "../core/messages";
 import { big, heading, soft, warning } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { go, show } from "../core/screen";
-import { sharedStatus } from "../core/shared_status";
+import { lookingForRolls, sharedStatus } from "../core/shared_status";
 import { type Keeper, type Status } from "../core/status";
 import { say } from "../core/text";
 import { world } from "../core/world";
 import { goTo } from "../shell/places";
 import { taskButton } from "./parts";
-import { activeKeepers, keeperRow } from "./rows";
+import { activeKeepers, keeperRows, keepersOfSet, rotationDisk } from "./rows";
 import { isKeeperJobRunning, startKeeperJob } from "./runs";
 
 export function fillKeeper(key: Key, keeper: Keeper) {
     return startKeeperJob("fill-keeper", { keeper: pathOf(keeper, "name") }, key);
 }
 
-/** Whether enough other keepers are connected to fill one from them, or parcels. */
-export function canUpdate(status: Status) {
-    return status.received_copy ||
-        activeKeepers(status).filter((one) => !one.away).length > status.need;
+/** Whether enough other keepers of its set are connected to fill it from them, or parcels. */
+export function canUpdate(status: Status, keeper: Keeper) {
+    const set = keepersOfSet(status, rotationDisk(status, keeper)?.set || undefined);
+    return !keeper.away &&
+        (status.received_copy || set.filter((one) => !one.away).length > status.need);
 }
 
 function updateChoices(status: Status) {
-    const update = (keeper: Keeper) => canUpdate(status) && !keeper.away &&
+    const update = (keeper: Keeper) => canUpdate(status, keeper) &&
         taskButton("update-" + keeper.name, _("Update"), (key) => fillKeeper(key, keeper));
     return [
         big(say(_("Plug in the disk that was away, and %s of the disks with the newest cards."),
             status.need)),
-        !canUpdate(status) && warning(_("Too few keepers are connected")),
-        make("div list", {},
-            activeKeepers(status).map((keeper) => keeperRow(status, keeper, update(keeper)))),
+        !activeKeepers(status).some((keeper) => canUpdate(status, keeper)) &&
+            warning(_("Too few keepers are connected")),
+        make("div list", {}, keeperRows(status, update)),
         soft(_("The disk is filled from the other keepers. Nothing is deleted."))];
 }
 
@@ -48,10 +49,10 @@ export function updateDisk(key: Key): void {
         return goTo("keepers");
     const chooseMore = () => go(() => host.chooseKeepers(true).then(() => updateDisk(key)));
     return show("update-disk", () => {
-        const { status } = sharedStatus(key, false);
+        const { status, fresh } = sharedStatus(key, false);
         return [heading(_("Update a disk")), unmountedDisks(),
-            !status ? make("progress", { "aria-hidden": "true" })
-                : status.exit === 0 ? updateChoices(status) : problemOf(status),
+            status && (status.exit === 0 ? updateChoices(status) : problemOf(status)),
+            !fresh && lookingForRolls(),
             actions(world.choosesDisks &&
                 button("connect", _("Choose more keepers' disks"), chooseMore),
             back(() => goTo("keepers")))];
