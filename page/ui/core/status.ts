@@ -50,6 +50,8 @@ export interface Keeper {
     kind: string;
     /** Its path or address. Read it with pathOf(). */
     place?: string;
+    /** The name of its folder on a disk. */
+    folder?: string;
     device: string;
     operator: string;
     country: string;
