@@ -13,6 +13,8 @@
 #include "base/refusal_text.h"
 #include "context/received.h"
 #include "journal/unsent_entries.h"
+#include "restore/holders.h"
+#include "select/plug_in.h"
 #include "transfer/ledger_verified.h"
 #include "transfer/spool.h"
 
@@ -21,14 +23,19 @@ static unsigned count_keepers(uint32_t mask)
     return (unsigned)__builtin_popcount(mask);
 }
 
-static bool format_unreachable_keepers(const struct sl_restored *result, char *ret, size_t size)
+static bool format_keepers_to_connect(const struct sl_production *prod, const struct sl_journal *j,
+                                      const struct sl_roll *roll, const struct sl_restored *result,
+                                      char *ret, size_t size)
 {
+    uint32_t absent = 0;
+
+    for (size_t i = 0; i < result->keeper_count; i++)
+        absent |= result->keepers[i].away ? 1u << i : 0;
+    const struct sl_plug_in keepers = sl_plug_in_find(prod->home, j, roll, absent);
     ret[0] = '\0';
-    for (size_t i = 0, used = 0; i < result->keeper_count; i++, used = strlen(ret))
-        if (result->keepers[i].away && !result->keepers[i].lost)
-            (void)snprintf(ret + used, size - used, "%s'%s'", used > 0 ? ", " : "",
-                           result->keepers[i].alias);
-    return ret[0] != '\0';
+    for (size_t i = 0, used = 0; i < keepers.count; i++, used = strlen(ret))
+        (void)snprintf(ret + used, size - used, "%s'%s'", used > 0 ? ", " : "", keepers.names[i]);
+    return keepers.count > 0;
 }
 
 /* Returns the largest number N such that at least `need` keepers each list N shards of the roll. */
@@ -54,6 +61,7 @@ static void explain_missing_shards(const struct sl_production *prod, const struc
     const struct sl_ledger_roll_record local =
         sl_ledger_get_roll_keeper_states(prod->home, prod->vault, roll->last_part_hash);
     const uint32_t verified = roll->verified_keepers | roll->read_back | local.verified;
+    const uint32_t members = sl_holders_recall(prod->home, j, roll).members;
     const struct sl_err original = *failure;
     const unsigned need = prod->vault->need;
     uint64_t shard_counts[SL_KEEPERS_MAX] = { 0 };
@@ -61,6 +69,8 @@ static void explain_missing_shards(const struct sl_production *prod, const struc
 
     for (unsigned i = 0; i < result->keeper_count; i++) {
         const uint64_t missing = result->keepers[i].lacks_shards - missing_before[i];
+        if ((members >> i & 1) == 0)
+            continue;
         unreachable |= result->keepers[i].away && !result->keepers[i].lost ? 1u << i : 0;
         if (result->keepers[i].away || result->keepers[i].lost ||
             result->keepers[i].lied_shards > 0)
@@ -135,7 +145,7 @@ void sl_restore_advice_explain_failed_roll(const struct sl_production *prod,
             original.text, refusing->first_trouble, refusing->alias);
         return;
     }
-    if (format_unreachable_keepers(result, names, sizeof names))
+    if (format_keepers_to_connect(prod, j, roll, result, names, sizeof names))
         (void)sl_fail(
             failure, original.rc,
             _("%s\n"

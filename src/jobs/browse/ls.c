@@ -15,6 +15,7 @@
 #include "restore/restore.h"
 #include "select/find.h"
 #include "select/misread.h"
+#include "select/plug_in.h"
 #include "select/proxies.h"
 #include "select/restore_setup.h"
 
@@ -85,11 +86,24 @@ static sl_rc list_roll_files(struct sl *sl, struct listing_state *listing, struc
     return sl_restore_list_files(&args, list_manifest_line, listing, err);
 }
 
+static struct sl_plug_in find_keepers_to_plug_in(const struct sl_production *prod,
+                                                 const struct sl_journal *j,
+                                                 const struct sl_roll *roll)
+{
+    uint32_t absent = 0;
+
+    for (size_t i = 0; i < j->keeper_count; i++)
+        absent |= j->keepers[i].unreachable ? 1u << i : 0;
+    const struct sl_plug_in found = sl_plug_in_find(prod->home, j, roll, absent);
+    return found.need > 0 ? found : (struct sl_plug_in){ 0 };
+}
+
 static sl_rc list_roll(struct sl *sl, struct listing_state *listing, struct sl_journal *j,
                        const struct sl_roll *roll, struct sl_err *err)
 {
     char path[2 * SL_ALIAS_MAX + 48];
     int len = format_roll_path(listing, roll, path, sizeof path);
+    const struct sl_plug_in plug_in = find_keepers_to_plug_in(listing->prod, j, roll);
     struct sl_list_line line = { .what = SL_LISTED_ROLL,
                                  .path = path,
                                  .path_bytes = (size_t)len,
@@ -100,7 +114,10 @@ static sl_rc list_roll(struct sl *sl, struct listing_state *listing, struct sl_j
                                  .author = roll->author,
                                  .claimed = roll->claimed_time,
                                  .revoked = roll->revoked,
-                                 .number = roll->number };
+                                 .number = roll->number,
+                                 .plug_in = plug_in.names,
+                                 .plug_in_count = plug_in.count,
+                                 .plug_in_need = plug_in.need };
     struct sl_err cause = { 0 };
 
     SL_TRY(sl_misread_detect_and_find_good(sl, listing->prod, j, roll, &listing->misread, err));

@@ -12,6 +12,7 @@ sources = files(
   'find_by_name.c',
   'misread.c',
   'name_scanner.c',
+  'plug_in.c',
   'proxies.c',
   'proxy_selection.c',
   'restore_setup.c',

@@ -52,6 +52,10 @@ static void print_roll(struct sl_cli_out *o, const struct sl_list_line *item, co
                                           : _("  untrusted: written with a revoked key"));
     if (item->misread && item->good_roll[0] != '\0')
         sl_cli_print(o, _("%10s  the good roll is %s\n"), "", sl_cli_escape(item->good_roll).text);
+    if (item->plug_in_count > 0)
+        sl_cli_print(o, _("%10s  to restore it, connect %u of:"), "", item->plug_in_need);
+    for (unsigned i = 0; i < item->plug_in_count; i++)
+        sl_cli_print(o, " '%s'%s", item->plug_in[i], i + 1 < item->plug_in_count ? "," : "\n");
 }
 
 static sl_rc print_listed_path_with_details(struct sl_cli_out *o, const struct sl_list_line *item,
@@ -99,6 +103,11 @@ static void write_listed_path_json(struct sl_json_writer *writer, const struct s
         sl_cli_json_name(writer, "author", "author64", item->author);
         sl_json_put_i64(writer, "claimed", item->claimed);
         sl_json_put_u64(writer, "files", item->files);
+        sl_json_begin_array(writer, "plug_in");
+        for (unsigned i = 0; i < item->plug_in_count; i++)
+            sl_cli_json_message(writer, NULL, item->plug_in[i]);
+        sl_json_end(writer);
+        sl_json_put_u64(writer, "plug_in_need", item->plug_in_need);
     }
     if (item->what == SL_LISTED_ROLL || item->what == SL_LISTED_FILE)
         sl_json_put_u64(writer, "bytes", item->bytes);
