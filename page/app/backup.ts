@@ -26,6 +26,7 @@ import { named, noAlias, say } from "../ui/core/text";
 import { type Run } from "../ui/core/world";
 import { goTo } from "../ui/shell/places";
 import { cardListing, chooseCardAgain, forgetCard, mountCard } from "./backup_card";
+import { diskSizeForm } from "./disk_size_form";
 import { folderChooser } from "./folder_screens";
 import { type Folder, folders } from "./folders";
 import { hostRun, post } from "./jobs";
@@ -199,6 +200,7 @@ export const backupHost: BackupHost = {
     prepareState: mountKitState,
     waitingCards: () => [],
     listing: cardListing,
+    diskSizes: diskSizeForm,
     diskChooser: (kind) => choosers().disk(_("Choose the disk"), kind),
     returnedCardChooser: (one) =>
         choosers().returnedCard(isFolder(one) ? undefined : _("Choose the card")),

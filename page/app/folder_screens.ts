@@ -147,7 +147,7 @@ export async function askKeepers(always?: boolean): Promise<true | Back> {
     return (any() && !always) || question<true | Back>("choose-keepers", (done) => [
         heading(_("Choose the disks that store the film")),
         big(_("The film is stored in encrypted pieces on several disks, called keepers.")),
-        big(_("Plug in all that you have. Then choose each disk here, one after another.")),
+        big(_("Plug in the disks that are here, and choose one after another. Leave the others where they are.")),
         folders().some(useful) && make("ul folders", {},
             folders().filter(useful).map(folderRow)),
         any() ? chooser(_("Choose another disk"), "") : chooser(),

@@ -9,6 +9,7 @@ import { draw } from "../ui/core/screen";
 import { type Disk, world } from "../ui/core/world";
 import { type DiskUse } from "../ui/setup/disks";
 import { type Unlisted } from "./backup_card";
+import { measureDisk } from "./disk_watch";
 import { type Findings, type Found, handleTree, listedTree, scanTree } from "./folder_scan";
 import { isPractice } from "./practice/mode";
 import { type FolderChoice, removeFolder, setFolder } from "./runner";
@@ -128,6 +129,7 @@ export async function rescan(disk: Folder) {
     if (!folders().includes(disk))
         world.disks.push(disk);
     mountFolder(disk);
+    await measureDisk(disk);
     noteFolders();
     return disk;
 }

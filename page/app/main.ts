@@ -17,6 +17,7 @@ import { goHome } from "../ui/shell/places";
 import { onActivity, startShell } from "../ui/shell/shell";
 import { backupHost } from "./backup";
 import { findUnlisted } from "./backup_card";
+import { watchKeeperDisks } from "./disk_watch";
 import { askKeepers, takeDrop } from "./folder_screens";
 import { addFolder, canWriteFolders, keeperPresent } from "./folders";
 import { clipLimits, footageHost } from "./footage";
@@ -80,6 +81,8 @@ function listen() {
         watchListedDisks();
         if (isWorking("SHARED"))
             poll();
+        else
+            watchKeeperDisks();
     }, TICK_MS);
 }
 

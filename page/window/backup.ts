@@ -160,6 +160,7 @@ export const backupHost: BackupHost = {
     readStatus: loadStatus,
     prepareState: async () => {},
     listing: () => [],
+    diskSizes: () => [],
     diskChooser: () => [],
     copyPace: [120e6, 30e6],
     readPace: [200e6, 60e6],

@@ -205,7 +205,7 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
     write_mhl(card, f"{CLIP}A001C001.MP4", ODD_NAMES[0])
     wanted = content(card)
     with Assistant(desk, "red", "green") as page:
-        assert "blue\nNot connected" in page.text("#backup-keepers")
+        assert "blue\nElsewhere" in page.text("#backup-keepers") and page.count("#too-few") == 1
         page.choose_card("A001", "A001")
         page.see("step-connect")
         assert "blue" in page.text() and "green" not in page.text()
@@ -240,7 +240,7 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
         assert told["safe"] and told["pulled_disks"] == 3 and told["mhl"]["agreed"] == 2, told
         assert page.filled() == {"amber"} and CONDITION in page.text("#report-line")
         assert "unplugged the card and 3 disks, and the card is one drive" in page.text(".verdict")
-        page.reads("Take 2 of the verified disks away today, each to a different place")
+        page.reads("Tonight take green, blue away", "[data-task=trip]")
 
         for name in KEEPERS:
             desk.plug(name, "green 1" if name == "green" else "")
@@ -315,22 +315,21 @@ def a_killed_tab_proves_nothing_and_the_offload_resumes(laptop: Laptop) -> None:
 
 
 def two_of_three_disks_are_enough_on_set(laptop: Laptop) -> None:
-    """The first step of docs/crew/three-disks.md; test_app_team.py has the update."""
+    """The first step of docs/crew/three-disks.md; test_app_shoot.py has the update."""
     desk = Desk(laptop, need=1)
     desk.card("C001", 5000)
     desk.eject("green")
     with Assistant(desk, "red", "blue") as page:
         page.choose_card("C001", "C001")
-        page.step("connect", "no")
         page.start_copying()
         page.pull("pull-card", "C001")
         page.cycle_disk("red")
         page.cycle_disk("blue")
         page.return_card("C001")
         assert page.result("safe")["move_disks"] == 1
-        page.reads("Take 1 of the verified disks")
+        page.reads("Tonight take red away, and bring green")
         assert page.text("#keeper-results").split("\n")[1:] == [
-            "red", "Verified", "blue", "Verified", "green", "Not connected"]
+            "red", "Verified", "blue", "Verified"]
         page.place("keepers")
         page.reads("may lack that card", "#spool")
 

@@ -200,6 +200,13 @@ function keeperAt(path: string[]) {
     return path.length === 3 && path[0] === "media" && /^[0-9a-f]{32}$/.test(path[2]) && path[2];
 }
 
+/** Keeps the page's estimate of the free space up to date (disk_space.ts). */
+function noteNewFile(path: string[]) {
+    const keeper = path[3] === "f" && keeperAt(path.slice(0, 3));
+    if (keeper)
+        tellPage("shardAdded", { keeper });
+}
+
 export const fileCalls: Record<string, (...values: number[]) => Promise<number | void>> = {
     async open(dir, address, flags) {
         const { start, path } = resolvePath(dir, address, (flags & OPEN.beneath) !== 0);
@@ -207,6 +214,8 @@ export const fileCalls: Record<string, (...values: number[]) => Promise<number |
             fail(ERRNO.EXDEV);
         const file = await below(start, () =>
             (flags & OPEN.unnamed) !== 0 ? openUnnamed(path) : openPath(path, flags));
+        if ((flags & OPEN.exclusive) !== 0)
+            noteNewFile(path);
         let fd = 3;
         while (descriptors.has(fd))
             fd++;
@@ -308,9 +317,7 @@ export const fileCalls: Record<string, (...values: number[]) => Promise<number |
         await below(start, () => source.volume.rename(source.names, target.names, replace !== 0));
         await followName(to);
         await followName(from, to);
-        const keeper = to[3] === "f" && keeperAt(to.slice(0, 3));
-        if (keeper)
-            tellPage("shardAdded", { keeper });
+        noteNewFile(to);
     },
 
     async unlink(dir, address, folder) {

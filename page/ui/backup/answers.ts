@@ -5,8 +5,9 @@
 import { type Answer } from "../core/answers";
 import { type Message } from "../core/messages";
 import { type Disk } from "../core/world";
+import { type Rotation } from "../rotation/answers";
 
-/** An offload that ends with an error has at most `reason_kinds`. */
+/** An offload that ends with an error has at most `reason_kinds` and `rotation`. */
 export interface Verdict extends Answer {
     verb?: string;
     safe?: boolean;
@@ -25,6 +26,7 @@ export interface Verdict extends Answer {
     clips: number;
     files: number;
     bytes: number;
+    rotation?: Rotation;
 }
 
 export interface BackupAnswers {

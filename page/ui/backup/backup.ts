@@ -11,6 +11,7 @@ import { type Key, keyWords, offloadLockers, writers } from "../core/keys";
 import { big, heading, pageHead, row, small, tile } from "../core/parts";
 import { draw, go, show, stage } from "../core/screen";
 import { session, sessionState } from "../core/session";
+import { sharedStatus } from "../core/shared_status";
 import { type Run, world } from "../core/world";
 import { restoreKey } from "../people/recovery_phrase";
 import { finishSetup } from "../setup/finish";
@@ -21,7 +22,7 @@ import {
     colourOf, guidedRun, isCurrent, isGuided, offloads, redCards, safeLine, stepOf, verdictOf,
 } from "./cards";
 import { copyingView } from "./copying";
-import { keeperShelf, otherCards, refreshStatus, unfinishedNote, waitingData } from "./overview";
+import { diskAdvice, keeperShelf, otherCards, unfinishedNote, waitingData } from "./overview";
 import { guidedView } from "./questions";
 import { verdictView } from "./verdict";
 
@@ -103,16 +104,18 @@ function keyNote(key: Key) {
 
 function backupView(key: Key) {
     const one = shownCard(), answer = one && verdictOf(one), usable = canBackUp(key);
-    refreshStatus(key);
+    sharedStatus(key); // This also stops its reading while a backup runs.
     keepInView(one);
     if (one && isGuided(one) && !answer)
         return guidedView(one);
+    const advice = one ? [] : diskAdvice(key);
     return [make("div stack", { id: "top" },
         one ? answer ? verdictView(one, answer, key) : copyingView(one)
-            : [pageHead(_("Back up")), redCardsStripe(), unfinishedNote(), backupSteps(0)]),
+            : [pageHead(_("Back up")), redCardsStripe(), unfinishedNote(key),
+                advice.some(Boolean) ? advice : backupSteps(0)]),
     make("div stack", { id: "cards" },
         usable ? host.backup.newCards(key, !one) : !one && kitNeeded(key)),
-    make("div stack", { id: "rest" }, one ? unfinishedNote() : keeperShelf(),
+    make("div stack", { id: "rest" }, one ? unfinishedNote(key) : keeperShelf(key),
         otherCards(key, one), waitingData(key), !one && usable && keyNote(key),
         world.windows > 1 && small(_("Another window is open. Both show the same cards.")),
         // A kit's file is often named after the film (P1).

@@ -13,10 +13,14 @@ import { type Key, offloadLockers } from "../core/keys";
 import { hasKind, type Message } from "../core/messages";
 import { heading, pageHead, pill, stepBar } from "../core/parts";
 import { bytesOf, nameOf, pathOf } from "../core/paths";
+import { within } from "../core/screen";
 import { alias, amount, facts, listed, named, plain, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Disk, type Run } from "../core/world";
+import { stopUpdateForBackup } from "../rotation/update";
+import { useKey } from "../shell/open";
 import { guidedRun, isGuided, redCards, rollOf, stepOf, verdictOf } from "./cards";
+import { keyForNextCard } from "./other_kits";
 
 export function cardPicture(label = "") {
     return make("span card-picture", { "aria-hidden": "true" },
@@ -87,8 +91,12 @@ export function typedRoll(id: string, key: Key): RollChoice {
         locker: lockers.length > 1 ? typed(id + "-locker") : lockers[0] };
 }
 
-export function beginOffload(job: "offload" | "guided-offload", disk: string, to: RollChoice,
-    key: Key) {
+export async function beginOffload(job: "offload" | "guided-offload", disk: string, to: RollChoice,
+    open: Key) {
+    const key = await within(keyForNextCard(open));
+    await within(stopUpdateForBackup());
+    if (key !== open)
+        useKey(key);
     return begin(job, { disk, roll: bytesOf(to.roll), locker: bytesOf(to.locker) }, key);
 }
 

@@ -9,6 +9,7 @@ import { resultOf } from "../core/jobs";
 import { sessionState } from "../core/session";
 import { clockTime, say } from "../core/text";
 import { type Run, world } from "../core/world";
+import { type Rotation } from "../rotation/answers";
 import { type Step, type StepReply, type Verdict } from "./answers";
 
 export function verdictOf(one: Run): Verdict | undefined {
@@ -100,6 +101,8 @@ class RunNotes {
     queued?: { reply: StepReply, keepers: string };
     /** Somebody has vouched for the disks of an amber verdict. */
     confirmed = false;
+    /** The advice that has replaced that of the verdict. */
+    rotation?: Rotation;
 }
 
 const runNotes = sessionState(() => new Map<number, RunNotes>());

@@ -68,6 +68,8 @@ export function copyingView(one: Run) {
         _("Leave everything plugged in. Safelight keeps trying.")),
     at.task === "reread" &&
         soft(_("This card was started before. First it is compared with what was copied.")),
+    at.task === "update-read-back" &&
+        soft(_("Safelight now also verifies the rolls that an update has copied.")),
     slowNotes(one),
     make("section card copy-flow", { id: readsBack ? "at-reading-back" : "at-copying" },
         make("div source", {}, cardPicture(rollOf(one)), make("p huge", {}, percent(share)),

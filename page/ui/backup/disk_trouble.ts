@@ -77,7 +77,7 @@ export function remedyFor(message: Message | undefined) {
         return _("The disk's file system cannot store footage. If it is exFAT:") + " " +
             useKernelExfat();
     if (isFull(message))
-        return _("Free some space on this disk. Never delete a folder named with 32 letters and digits.");
+        return _("Delete nothing from this disk. The film needs new disks.");
     if (hasKind(message, "read-only"))
         return _("Check the disk's write-protect switch, repair the disk, or use another one.");
     const checkCable = _("Check the disk's cable, or use another disk.");

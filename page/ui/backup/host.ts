@@ -30,6 +30,8 @@ export interface BackupHost {
     listing: View;
     /** Lets the user point to a disk that the command does not find. */
     diskChooser(kind: string): Content;
+    /** The app asks for the sizes of the disks. The window sees them. */
+    diskSizes: View;
     returnedCardChooser(one: Run): Content;
     /** A guess for the first card: bytes of it a second, on a fast and on a slow laptop. */
     copyPace: number[];

@@ -9,15 +9,20 @@ import { host } from "../core/host";
 import { begin, progressOf } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { problemOf } from "../core/messages";
-import { big, listPanel, pill, progressBar, row, tile } from "../core/parts";
+import { big, listPanel, pill, progressBar, row, small, tile } from "../core/parts";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft } from "../core/progress";
-import { draw, go, stage } from "../core/screen";
-import { session, sessionState } from "../core/session";
-import { type Status } from "../core/status";
+import { go } from "../core/screen";
+import { session } from "../core/session";
+import { sharedStatus } from "../core/shared_status";
+import { type Keeper } from "../core/status";
 import { facts, named, percent, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Run, world } from "../core/world";
+import { type RotationDisk } from "../rotation/answers";
+import { placePill, roomText, shortfallText } from "../rotation/facts";
+import { taskPanel } from "../rotation/tasks";
+import { isUpdating, updateCard } from "../rotation/update";
 import { goTo } from "../shell/places";
 import { adviceFor } from "./advice";
 import { type Verdict } from "./answers";
@@ -26,34 +31,11 @@ import {
     colourOf, isCurrent, isFolder, notesOf, offloads, rollOf, safeLine, timeOf, verdictOf,
 } from "./cards";
 import { shareDone } from "./copying";
+import { diskTasks, keysInUse } from "./disk_tasks";
 import { keeperBars } from "./keeper_rows";
 
-const checked = sessionState(() =>
-    ({ key: undefined as Key | undefined, situation: "",
-        status: undefined as Status | undefined }));
-
-function situationOf(key: Key) {
-    return [key.id, stage.journey, world.runs.map((one) => [one.run, one.ended]),
-        world.disks.filter((disk) => disk.keepers > 0).map((disk) => disk.path)].join();
-}
-
-/** Asks again after each run, and when a keeper's disk comes or goes. */
-export async function refreshStatus(key: Key) {
-    const state = checked(), situation = situationOf(key);
-    if (state.key?.id !== key.id)
-        Object.assign(state, { key, situation: "", status: undefined });
-    if (state.situation === situation || !host.isKnown() || world.runs.some((one) => !one.ended))
-        return;
-    state.situation = situation;
-    const status = await host.backup.readStatus(key);
-    // A late answer may have seen a card half done, or belong to the previous key.
-    if (situation === situationOf(state.key ?? key))
-        state.status = status;
-    draw();
-}
-
-export function unfinishedCards() {
-    return checked().status?.unfinished ?? 0;
+export function unfinishedCards(key: Key) {
+    return sharedStatus(key).status?.unfinished ?? 0;
 }
 
 async function chooseDisks() {
@@ -61,24 +43,45 @@ async function chooseDisks() {
     goTo("backup");
 }
 
-/** Names a missing disk before the user begins. */
-export function keeperShelf() {
-    const { status } = checked();
-    return status && (status.exit !== 0 ? make("div card stack", {}, problemOf(status))
-        : [make("div disks", { id: "backup-keepers" }, status.keepers.filter((to) => !to.lost)
-            .map((to) => make("div disk", {}, tile(to.far ? "globe" : "disk"),
-                make("div grow", {}, make("b", {}, named(to.name)), !to.away
-                    ? pill(_("Connected"), "check") : pill(_("Not connected"), "alert", "warn"))))),
-        world.choosesDisks && status.keepers.some((to) => to.away && !to.lost && !to.far) &&
-            actions(button("more-disks", _("Choose another disk"), () => go(chooseDisks), "link")),
-        warningNotes(status, "keeper-unreachable", "no-keeper-reachable")]);
+function shelfDisk(keeper: Keeper, disk?: RotationDisk) {
+    const state = !keeper.away ? pill(_("Connected"), "check")
+        : disk?.place === "elsewhere" ? placePill(disk) : pill(_("Not connected"), "alert", "warn");
+    return make("div disk", {}, tile(keeper.far ? "globe" : "disk"),
+        make("div grow", {}, make("b", {}, named(keeper.name)), state,
+            disk && small(shortfallText(disk))));
 }
 
-export function unfinishedNote() {
-    return unfinishedCards() > 0 && world.runs.every((one) => one.ended) &&
+/** Shows the set in use, and of the other sets only the connected disks. */
+export function keeperShelf(key: Key) {
+    const status = keysInUse(key)[0]?.status ?? sharedStatus(key).status;
+    if (status?.exit !== 0)
+        return status && make("div card stack", {}, problemOf(status));
+    const { rotation } = status, keepers = status.keepers.filter((to) => !to.lost);
+    const diskOf = (to: Keeper) => rotation?.disks.find((disk) => disk.name === to.name);
+    const shown = keepers.filter((to) => !["stored", "spare"].includes(diskOf(to)?.place ?? ""));
+    return [make("div disks", { id: "backup-keepers" },
+        shown.map((to) => shelfDisk(to, diskOf(to)))),
+    actions(shown.filter((to) => !to.away).length <= status.need &&
+        make("b", { id: "too-few" }, say(_("A safe card needs %s disks."), status.need + 1)),
+    rotation && !rotation.few_cards_left && roomText(rotation) &&
+        make("span soft", { id: "room" }, roomText(rotation)),
+    world.choosesDisks &&
+        button("more-disks", _("Choose another disk"), () => go(chooseDisks), "link")),
+    host.backup.diskSizes(), warningNotes(status, "keeper-unreachable", "no-keeper-reachable")];
+}
+
+/** Offers the update as soon as a disk that is behind appears (SHOOT-2). */
+export function diskAdvice(key: Key) {
+    const [first, ...others] = keysInUse(key), rotation = first?.status.rotation;
+    return [updateCard(), rotation && !isUpdating() &&
+        taskPanel(diskTasks(first.key, rotation, others, sharedStatus(key).fresh))];
+}
+
+export function unfinishedNote(key: Key) {
+    return unfinishedCards(key) > 0 && world.runs.every((one) => one.ended) &&
         make("p box warn", { id: "unfinished" },
             say(_("Cards started here and not yet safe, because their backup is unfinished: %s."),
-                unfinishedCards()), " ", world.choosesDisks
+                unfinishedCards(key)), " ", world.choosesDisks
                 ? _("Choose such a card again to continue it.")
                 : _("Plug each card in again when its keepers are working."));
 }
@@ -91,7 +94,7 @@ export function waitingData(key: Key) {
             big(_("The waiting data is being sent. This does not make any card safe to format.")),
             keeperBars(send), actions(stopButton(send)));
     return !world.choosesDisks && world.runs.every((one) => one.ended) &&
-        (checked().status?.waiting_objects ?? 0) > 0 && make("section card stack", {},
+        (sharedStatus(key).status?.waiting_objects ?? 0) > 0 && make("section card stack", {},
         row(tile("clock"), _("Some data has not reached its keeper yet"), "",
             button("send", _("Send waiting data"), () => begin("send", {}, key).then(poll))),
         sent && sent.exit !== 0 && problemOf(sent), warningNotes(sent));

@@ -9,12 +9,15 @@ import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
 import { details, hasKind, type Message, messageList, problemOf } from "../core/messages";
-import { listPanel, pageHead, row, tile } from "../core/parts";
+import { listPanel, pageHead, row, small, tile } from "../core/parts";
 import { draw, go, within } from "../core/screen";
 import { APART, named, say } from "../core/text";
 import { warningsOf } from "../core/warnings";
 import { type Run } from "../core/world";
 import { sendAbroad } from "../parcels/send";
+import { raidSentences, roomText } from "../rotation/facts";
+import { type DiskTask, roomTask, taskRow } from "../rotation/tasks";
+import { updateCard } from "../rotation/update";
 import { copyKey } from "../setup/finish";
 import { goTo } from "../shell/places";
 import { adviceFor } from "./advice";
@@ -25,6 +28,7 @@ import {
     colourOf, hasReason, isCurrent, isFolder, isGuided, notesOf, offloads, redCards, rollOf,
     safeLine, timeOf,
 } from "./cards";
+import { diskTasks, keysInUse, rotationAfter } from "./disk_tasks";
 import { unmountedDisks } from "./disk_trouble";
 import { FULL, isFull, keeperResults, keepersOfRun, refusalOf } from "./keeper_rows";
 import { unfinishedCards } from "./overview";
@@ -40,17 +44,33 @@ function verdictBox(look: string, sign: Icon, title: Content, ...text: Content[]
         make("div grow", {}, make("h2 huge", {}, title), make("p", {}, text)));
 }
 
-/** Each task is a title and, perhaps, more text. */
-function tasks(...all: (Content[] | false)[]) {
+/** A task for the card is a title and, perhaps, more text. */
+function tasks(...all: (Content[] | DiskTask | false)[]) {
     return make("div", { id: "tasks" }, listPanel(_("What to do now"), "",
-        all.flatMap((task) => task ? [task] : []).map(([title, ...more], i) =>
-            row(tile({ text: digits(i + 1) }, "act"), title, more))));
+        all.flatMap((task) => task ? [task] : []).map((task, i) => Array.isArray(task)
+            ? row(tile({ text: digits(i + 1) }, "act"), task[0], task.slice(1))
+            : taskRow(task, { text: digits(i + 1) }))));
+}
+
+function tasksForDisks(one: Run, key: Key, withTrip: boolean) {
+    const rotation = rotationAfter(one, key);
+    return rotation && diskTasks(key, rotation,
+        keysInUse(key).filter((other) => other.key.id !== key.id), withTrip);
+}
+
+function raidPanel(one: Run, key: Key) {
+    const rotation = rotationAfter(one, key);
+    const lines = !rotation ? [] : [!rotation.few_cards_left && roomText(rotation),
+        ...raidSentences(rotation)].filter(Boolean);
+    return lines.length > 0 && make("section card stack", { id: "disk-facts" },
+        lines.map((line) => small(line)));
 }
 
 function ejectTask(one: Run) {
     return isGuided(one) && [_("Eject each disk before you pull it out")];
 }
 
+/** For a verdict that could not say which disks to carry. */
 function moveTask({ move_disks: count }: Verdict) {
     return count > 0 && [count === 1
         ? say(_("Take %s of the verified disks to another place today."), count)
@@ -74,7 +94,7 @@ function confirmationTask(one: Run, answer: Verdict) {
         actions(button("confirm", _("Confirmed: the disks are different"), toggle))];
 }
 
-function safeTasks(one: Run, answer: Verdict) {
+function safeTasks(one: Run, answer: Verdict, key: Key) {
     const declared = colourOf(one) === "amber" && !answer.pulled_card, { confirmed } = notesOf(one);
     return tasks(declared && confirmationTask(one, answer),
         [_("Write this on the card report:"), make("span", { id: "report-line" }, safeLine(one),
@@ -84,12 +104,12 @@ function safeTasks(one: Run, answer: Verdict) {
             [say(_("Does the tape on the card say %s?"), rollOf(one)),
                 _("Then take the tape off, and format the card in the camera."), " ",
                 _("A formatted card can still be read if it is taken.")],
-        ejectTask(one), moveTask(answer));
+        ...tasksForDisks(one, key, true) ?? [moveTask(answer)], ejectTask(one));
 }
 
 /** Green is only an outline while another card is not green, lest it be read for that card. */
-function safeBox(one: Run, answer: Verdict) {
-    const allGreen = redCards().length === 0 && unfinishedCards() === 0 &&
+function safeBox(one: Run, answer: Verdict, key: Key) {
+    const allGreen = redCards().length === 0 && unfinishedCards(key) === 0 &&
         offloads().filter(isCurrent).every((other) => colourOf(other) === "green");
     if (colourOf(one) === "green")
         return verdictBox(allGreen ? "safe green" : "safe outline", "check",
@@ -117,7 +137,7 @@ function cures(one: Run, key: Key) {
     const copies = hasReason(one, "key-memory") && !key.kit;
     return [copies && button("copy-key", _("Copy the key"), () => go(copyFirst), "main"),
         !one.pulled && button("again", _("Try again"), () => host.backup.retry(one, key),
-            copies ? "" : "main")];
+            copies || hasReason(one, "disks-full") ? "" : "main")];
 }
 
 function messagePanel(id: string, title: string, content: Content) {
@@ -149,16 +169,23 @@ function otherWarnings(one: Run) {
 }
 
 /** Advice covers one reason at most, so all of the command's reasons are shown too. */
-function redView(one: Run, answer: Verdict) {
+function redView(one: Run, answer: Verdict, key: Key) {
     const [cause, ...steps] = adviceFor(one, answer), keepers = keepersOfRun(one);
     const needsDisk = keepers.some((to) => refusalOf(one, to)) ||
         hasReason(one, "keeper-lies", "keeper-lacks") || answer.reason_kinds?.[0] === "too-few";
+    const full = hasReason(one, "disks-full") || keepers.some((to) => isFull(refusalOf(one, to)));
+    const forDisks = (tasksForDisks(one, key, full) ?? [])
+        .filter((task) => !full || task.kind !== "room");
     return [verdictBox("stripe", "x", say(_("Do not format %s"), rollOf(one)), cause),
+        updateCard(),
         keepers.some((to) => to.away) && unmountedDisks(),
         make("div two verdict-panels", {}, make("div col", {},
             tasks([_("Keep the card with you"), _("Leave its tape on.")],
                 Boolean(one.pulled) && isGuided(one) && [_("Put the card in again.")],
-                ...steps.filter(Boolean).map((step) => [step]), ejectTask(one)),
+                ...steps.filter(Boolean).map((step) => [step]),
+                full && roomTask(key, rotationAfter(one, key), _("Continue on new disks")),
+                ...forDisks, ejectTask(one)),
+            full && host.backup.diskSizes(),
             needsDisk && actions(
                 button("other-disk", _("Add or replace a disk"), () => goTo("keepers"))),
             reasonsPanel(one, answer)),
@@ -173,8 +200,9 @@ export function verdictView(one: Run, answer: Verdict, key: Key) {
         button("next-card", _("Back up another card"), () => leaveCard(one), red ? "" : "main"),
         red && cures(one, key)),
     redCardsStripe(one),
-    make("div stack", { id: red ? "at-not-safe" : "at-safe" }, red ? redView(one, answer)
-        : [safeBox(one, answer), make("div two verdict-panels", {}, safeTasks(one, answer),
-            make("div col", {}, runWarnings(one), remarksPanel(answer),
-                keeperResults(one, answer)))])];
+    make("div stack", { id: red ? "at-not-safe" : "at-safe" }, red ? redView(one, answer, key)
+        : [safeBox(one, answer, key), updateCard(),
+            make("div two verdict-panels", {}, safeTasks(one, answer, key),
+                make("div col", {}, runWarnings(one), remarksPanel(answer),
+                    keeperResults(one, answer), raidPanel(one, key)))])];
 }

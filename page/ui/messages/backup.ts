@@ -147,7 +147,7 @@ export const BACKUP_SENTENCES: Sentences = {
     "keeper-holds-key": () =>
         [_("Do not unplug %s: your key is on it. For this disk to count, move Safelight and the key to a separate USB stick."), "keeper"],
     "keeper-too-small": () =>
-        [_("%s has too little free space for this card. Free some space, or replace the disk."), "keeper"],
+        [_("%s has too little free space for this card. Delete nothing from it."), "keeper"],
     "card-not-cleared": () =>
         [_("The card is not overwritten. Its footage can still be recovered.")],
     "card-written-to": () =>

@@ -7,7 +7,7 @@ import { _ } from "../../common/language";
 import { type Sentences } from "../core/messages";
 
 export const SYSTEM_SENTENCES: Sentences = {
-    "disk-full": () => [_("The disk is full. Free some space, or use another disk.")],
+    "disk-full": () => [_("The disk is full. Use a disk with more free space.")],
     "disk-gone": () => [_("The disk is not connected. Plug it in.")],
     "not-found": () => [_("A file or folder was not found. Check that its disk is plugged in.")],
     "read-only": () =>

@@ -11,6 +11,7 @@ import { type Key } from "../core/keys";
 import { row, tile, type Tone } from "../core/parts";
 import { BACK } from "../core/screen";
 import { listed, say } from "../core/text";
+import { addDiskSet } from "../keepers/new_set";
 import { updateDisk } from "../keepers/update_disk";
 import { requireMemberKey } from "../shell/open";
 import { goTo } from "../shell/places";
@@ -75,28 +76,30 @@ export function tripTasks(rotation: Rotation): DiskTask[] {
 }
 
 /** The way on from disks that are full, or nearly so. */
-export function newDisksAdvice(key: Key, rotation?: Rotation, kind = "") {
+export function roomTask(key: Key, rotation: Rotation | undefined, title: Content): DiskTask {
+    const task: DiskTask = { kind: "room", sign: ["alert", "warn"], title };
     const next = rotation?.disks.filter((disk) =>
         disk.set > 0 && disk.set === rotation.next_set && disk.place !== "lost") ?? [];
     if (next.length > 0)
-        return { text: say(_("The film continues on the next set of disks: %s."),
+        return { ...task, text: say(_("The film continues on the next set of disks: %s."),
             listed(next.map((disk) => disk.name))) };
-    return { text: [_("Get new disks now. Delete nothing from the full ones."), key.kit &&
+    return { ...task, text: [_("Get new disks now. Delete nothing from the full ones."), key.kit &&
         [" ", _("The film's administrator adds them with their key, and gives you a new kit.")]],
-    tool: button("disks-full", _("The disks are full"), () => goTo("keepers"), kind) };
+    tool: button("disks-full", _("The disks are full"), () => goTo("keepers", addDiskSet)) };
 }
 
 export function roomTasks(key: Key, rotation: Rotation): DiskTask[] {
-    return !rotation.few_cards_left ? [] : [{ kind: "room", sign: ["alert", "warn"],
-        title: roomText(rotation), ...newDisksAdvice(key, rotation) }];
+    return rotation.few_cards_left ? [roomTask(key, rotation, roomText(rotation))] : [];
 }
 
-export function taskRow({ kind, sign, title, text, tool }: DiskTask) {
-    const line = row(tile(...sign), title, text, tool);
+/** @param number takes the place of the icon, in a numbered list */
+export function taskRow({ kind, sign, title, text, tool }: DiskTask, number?: { text: string }) {
+    const line = row(tile(number ?? sign[0], sign[1]), title, text, tool);
     line.dataset.task = kind;
     return line;
 }
 
 export function taskPanel(tasks: DiskTask[]): Content {
-    return tasks.length > 0 && make("section card list", { id: "disk-tasks" }, tasks.map(taskRow));
+    return tasks.length > 0 &&
+        make("section card list", { id: "disk-tasks" }, tasks.map((task) => taskRow(task)));
 }

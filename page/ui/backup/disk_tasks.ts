@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Chooses the advice about disks that "Back up" shows: that of a verdict or of a later status,
+// together with that of the film's other kits.
+
+import { resultOf } from "../core/jobs";
+import { type Key } from "../core/keys";
+import { sharedStatus } from "../core/shared_status";
+import { type Run } from "../core/world";
+import { disksAt, disksBehind, type Rotation } from "../rotation/answers";
+import { type DiskTask, roomTasks, tripTasks, updateTasks } from "../rotation/tasks";
+import { isUpdating, lastUpdate } from "../rotation/update";
+import { notesOf, offloads, verdictOf } from "./cards";
+import { keysOfFilm, type KeyStatus, lockedKitTasks } from "./other_kits";
+
+/** The first one takes the next card. There is none until the status has come. */
+export function keysInUse(key: Key): KeyStatus[] {
+    const { status } = sharedStatus(key);
+    return status?.exit === 0 ? keysOfFilm({ key, status }) : [];
+}
+
+/**
+ * A verdict's advice follows each update. It stays as it is while the user ejects the disks, because
+ * an unplugged disk counts as being elsewhere, and the advice to carry it away would vanish.
+ */
+export function rotationAfter(one: Run, key: Key): Rotation | undefined {
+    const notes = notesOf(one), { status, fresh } = sharedStatus(key), update = lastUpdate();
+    const shown = notes.rotation ?? verdictOf(one)?.rotation;
+    // A kit's status comes at once, and the update may have been another kit's.
+    const newer = fresh ? status?.rotation
+        : !key.kit && update && update.run > one.run && resultOf<"update-disks">(update)?.rotation;
+    const hasLeft = (from: Rotation, to: Rotation) =>
+        disksAt(from, "connected").some((name) => !disksAt(to, "connected").includes(name));
+    if (newer && (!shown || !hasLeft(shown, newer) || hasLeft(newer, shown)))
+        notes.rotation = newer;
+    return notes.rotation ?? shown;
+}
+
+function union(a: string[], b: string[]) {
+    return [...new Set([...a, ...b])];
+}
+
+/** An older kit does not know that its set is full, and would have its disks brought back. */
+function withFullSet(trip: Rotation, old: Rotation, need: number): Rotation {
+    const behind = old.disks.filter(({ lacks, place }) =>
+        lacks > 0 && place !== "lost" && place !== "server").map((disk) => disk.name);
+    const here = disksAt(old, "connected"), complete = here.filter((name) => !behind.includes(name));
+    const stored = complete.slice(behind.length > 0 ? need : 0);
+    const take = union(trip.take, here.filter((name) => !stored.includes(name)));
+    return { ...trip, take, update_there: union(trip.update_there, behind),
+        store: union(trip.store, stored).filter((name) => !take.includes(name)) };
+}
+
+function withOtherKit(trip: Rotation, { status: { rotation: other, need } }: KeyStatus): Rotation {
+    const disksOf = ({ disks }: Rotation) =>
+        disks.filter((disk) => disk.set === trip.set).map((disk) => disk.name).join();
+    if (other && other.set < trip.set)
+        return withFullSet(trip, other, need);
+    // A kit from before a disk was replaced would name the wrong disks.
+    if (!other || disksOf(other) !== disksOf(trip))
+        return trip;
+    const { take, bring } = trip.take.length + trip.store.length > 0 ? trip : other;
+    return { ...trip, take, bring, update_there: union(trip.update_there, other.update_there) };
+}
+
+/** A disk that several kits must update has one line, for one kit after the other. */
+function allUpdateTasks(key: Key, rotation: Rotation, others: KeyStatus[]) {
+    const byDisk = new Map<string, DiskTask>();
+    for (const [owner, own] of [...others.map((one) => [one.key, one.status.rotation] as const),
+        [key, rotation] as const])
+        if (own)
+            updateTasks(owner, own).forEach((task, i) => {
+                const { name } = disksBehind(own)[i];
+                if (!byDisk.has(name) || own.update.includes(name))
+                    byDisk.set(name, task);
+            });
+    return [...byDisk.values()];
+}
+
+/**
+ * @param rotation as `key` sees it
+ * @param isCurrent it is recent enough to send a disk away
+ */
+export function diskTasks(key: Key, rotation: Rotation, others: KeyStatus[], isCurrent: boolean) {
+    const waits = !isCurrent || isUpdating() || offloads().some((one) => !one.ended) ||
+        others.some(({ status }) => status.rotation?.update.length);
+    return [...allUpdateTasks(key, rotation, others), ...lockedKitTasks(key),
+        ...waits ? [] : tripTasks(others.reduce(withOtherKit, rotation)),
+        ...roomTasks(key, rotation)];
+}
