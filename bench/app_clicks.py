@@ -1,17 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a click costs in the app, with one card and with many: processor time, and calls of the
-browser's file API. Any 2 of 3 keepers are needed, and the key has a passphrase.
+"""What a click costs in the app, with one small card and with many large ones: waiting time, and
+calls of the browser's file API. Any 1 of 3 keepers is needed, one of them is elsewhere, and the key
+has a passphrase.
 
-The cards are simulated by bench_rolls. Each has the journal entries of 64 GB, and 120 clips. Their
-shards are removed, so Home lists none. One small, real clip is played."""
+The large cards are simulated by bench_rolls. Each has the journal entries of 64 GB, and its shards
+as sparse files. One small, real clip is played."""
 import argparse
 import os
 import pathlib
-import shutil
 import statistics
 import subprocess
 import sys
 import tempfile
+import time
 
 sys.dont_write_bytecode = True
 TOP = pathlib.Path(__file__).resolve().parents[1]
@@ -22,7 +23,8 @@ from app_screens import AppUser  # noqa: E402
 
 KEEPERS = ["a", "b", "c"]
 PASSPHRASE = "orbit velvet maple candle harbor river"
-CARD_PARTS, PART_PACKS = 120, 64
+KEY = "--home=stick/safelight --passphrase-file=passphrase "
+CARD_PARTS, PART_PACKS = 240, 64
 ROUNDS = 3
 # The player would refuse the clip, which is not a video. This is the job that it runs.
 FETCH_CLIP = """(async () => {
@@ -36,7 +38,10 @@ FETCH_CLIP = """(async () => {
         throw new Error(text);
 })()""" % PASSPHRASE
 
-Cost = tuple[float, int]  # processor seconds, and file calls
+IS_FRESH = "document.querySelector('#risk-disk') && !document.querySelector('#looking')"
+PATIENCE_S = 3600
+
+Cost = tuple[float, int]  # seconds, and file calls
 
 
 def store_film(top: pathlib.Path, rolls: str, cards: int) -> None:
@@ -45,69 +50,102 @@ def store_film(top: pathlib.Path, rolls: str, cards: int) -> None:
         subprocess.run([os.environ["SAFELIGHT"], *command.split()], cwd=top, check=True,
                        capture_output=True)
 
-    for name in *KEEPERS, "stick", "card":
+    for name in *KEEPERS, "stick", "kit", "card":
         (top / name).mkdir(parents=True)
     (top / "passphrase").write_text(PASSPHRASE)
     (top / "card/clip.mov").write_bytes(os.urandom(3000))
-    key = "--home=stick/safelight --passphrase-file=passphrase "
-    run(key + "init film --need=2 --locker=camera " +
+    run(KEY + "init film --need=1 --locker=camera " +
         " ".join(f"--keeper={name}={top / name},device={name}" for name in KEEPERS))
-    run(key + "kit camera --out=cards.kit --new-no-passphrase")
-    for card in range(cards):
-        subprocess.run([rolls, "cards.kit", *map(str, (card, 1, CARD_PARTS, PART_PACKS))],
-                       cwd=top, check=True)
-        for shards in top.glob("?/*/f"):
-            shutil.rmtree(shards)
-    run("--home=state offload card --kit=cards.kit --to=camera --roll=REAL")
+    run(KEY + "kit camera --out=kit/cards.kit --new-no-passphrase")
+    subprocess.run([rolls, "kit/cards.kit", *map(str, (0, cards, CARD_PARTS, PART_PACKS)),
+                    "linked"], cwd=top, check=True)
+    run("--home=kit/safelight-state offload card --kit=kit/cards.kit --to=camera --roll=REAL")
 
 
-def processor_seconds(page: AppUser) -> float:
-    """Of all the browser's processes."""
-    session, page.session = page.session, ""
-    found = page.call("SystemInfo.getProcessInfo")["processInfo"]
-    page.session = session
-    return float(sum(one["cpuTime"] for one in found))
+class Clicks:
+    """Uses one film, and records the cost of each step."""
+
+    def __init__(self, page: AppUser, top: pathlib.Path) -> None:
+        self.page, self.top = page, top
+        self.costs: dict[str, list[Cost]] = {}
+
+    def note(self, name: str, until: str, action: str = "true") -> None:
+        take_counts(self.page)
+        began = time.monotonic()
+        self.page.run(action)
+        while not self.page.run(f"Boolean({until})"):
+            if time.monotonic() - began > PATIENCE_S:
+                raise TimeoutError(f"{name}: {self.page.text()}")
+            time.sleep(0.02)
+        cost = time.monotonic() - began, take_counts(self.page).file_calls
+        self.costs.setdefault(name, []).append(cost)
+        print(f"{name}: {cost[0]:.2f} s, {cost[1]} file calls", file=sys.stderr)
+
+    def click(self, name: str, button: str, shown: str) -> None:
+        self.note(name, f"document.querySelector('{shown}')",
+                  f"document.querySelector('[data-does={button}]').click()")
+
+    def open_film(self, name: str, stick: str, shown: str) -> None:
+        """The time begins once the passphrase is typed and the disks are chosen."""
+        self.page.again()
+        start_counting(self.page)
+        self.page.click("open-film")
+        self.page.drop_folders(self.top / stick)
+        if stick == "stick":
+            self.page.answer("passphrase", passphrase=PASSPHRASE)
+        self.page.at("choose-keepers")
+        self.page.drop_folders(*(self.top / keeper for keeper in KEEPERS[:2]))
+        self.click(name, "continue", shown)
+
+    def start_backup(self, name: str, roll: str) -> None:
+        """From the last click until the command reports its first progress or question."""
+        (card := self.top / roll).mkdir()
+        (card / "clip.mov").write_bytes(os.urandom(3000))
+        self.page.list_folder(card)
+        self.page.at("roll")
+        self.page.answer_picker(card)
+        self.note(name, "world.runs.some((one) => one.progress || one.steps.length > 0)",
+                  f"part('roll').value = '{roll}'; document.querySelector('[type=submit]').click()")
+
+    def first_opening(self) -> None:
+        self.open_film("first opening: Home is usable", "stick", "#risk-disk")
+        self.note("first opening: then every entry is read", IS_FRESH)
+
+    def everyday_use(self) -> None:
+        for _ in range(ROUNDS):
+            self.open_film("Home is usable", "stick", "#risk-disk")
+        self.note("then the entries are listed", IS_FRESH)
+        for _ in range(ROUNDS):
+            self.click("Keepers is usable", "place-keepers", "#keeper-tasks")
+            self.click("Footage shows the rolls", "place-footage", ".library")
+            self.note("then it lists all clips", "document.querySelector('[data-listed]')")
+        self.note("play a clip", "true", FETCH_CLIP)
+        self.click("People, when the stick becomes writable", "place-people", "#at-people")
+        self.click("People, again", "place-people", "#at-people")
+        self.click("Back up is usable; member", "place-backup", "#backup-keepers")
+        self.start_backup("a backup starts; member", "B001")
+        self.open_film("Back up is usable; kit", "kit", "#backup-keepers")
+        self.start_backup("a backup starts; kit", "B002")
 
 
-def measure(top: pathlib.Path) -> dict[str, Cost]:
+def measure(top: pathlib.Path, first_opening: bool) -> dict[str, Cost]:
     """A repeated click counts with its median."""
-    costs: dict[str, list[Cost]] = {}
-
-    def note(name: str, action: str, until: str = "true") -> None:
-        take_counts(page)
-        began = processor_seconds(page)
-        page.run(action)
-        page.wait(until)
-        costs.setdefault(name, []).append(
-            (processor_seconds(page) - began, take_counts(page).file_calls))
-
-    def open_place(name: str, place: str, shown: str) -> None:
-        note(name, f"document.querySelector('[data-does=place-{place}]').click()",
-             f"document.querySelector('{shown}')")
-
-    def browse(stick: str) -> None:
-        for _ in range(ROUNDS):
-            open_place(f"Footage shows the rolls; {stick}", "footage", ".library")
-            note(f"then it lists all clips; {stick}", "true",
-                 "document.querySelector('[data-listed]')")
-            note(f"play a clip; {stick}", FETCH_CLIP)
-
     with AppUser() as page:
-        start_counting(page)
-        page.open_film(top / "stick", [top / name for name in KEEPERS], PASSPHRASE)
-        note("Home, when the film is opened", "true", "engine.commands.size === 0")
-        browse("stick read-only")
-        open_place("People, when the stick becomes writable", "people", "#at-people")
-        for _ in range(ROUNDS):
-            open_place("People, again", "people", "#at-people")
-        browse("stick writable")
+        clicks = Clicks(page, top)
+        if first_opening:
+            clicks.first_opening()
+        # A key folder that is used every day has read the earlier entries.
+        subprocess.run([os.environ["SAFELIGHT"], *KEY.split(), "status"], cwd=top, check=True,
+                       capture_output=True)
+        clicks.everyday_use()
     return {name: (statistics.median(one[0] for one in each),
-                   statistics.median_low(one[1] for one in each)) for name, each in costs.items()}
+                   statistics.median_low(one[1] for one in each))
+            for name, each in clicks.costs.items()}
 
 
 def print_table(one: dict[str, Cost], many: dict[str, Cost], cards: int) -> None:
     """In Markdown."""
-    print(f"| click | 1 card | {cards} cards | ratio | file calls, 1 card | {cards} cards |\n"
+    print(f"| click | 1 small card | {cards} cards | ratio | file calls, 1 | {cards} cards |\n"
           "|---|---|---|---|---|---|")
     for name, (seconds, calls) in one.items():
         more_seconds, more_calls = many[name]
@@ -116,17 +154,18 @@ def print_table(one: dict[str, Cost], many: dict[str, Cost], cards: int) -> None
 
 
 def main() -> None:
-    """Needs 25 MB on the disk for each card."""
+    """Needs 25 MB and 47,000 inodes for each card."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rolls", required=True, help="bench_rolls")
     parser.add_argument("--cards", type=int, default=30)
     parser.add_argument("--folder", default="/var/tmp", help="where to work; on a disk")
+    parser.add_argument("--no-first-opening", action="store_true", help="skip the slowest step")
     given = parser.parse_args()
     results = []
-    for cards in 1, given.cards:
+    for cards in 0, given.cards:
         with tempfile.TemporaryDirectory(dir=given.folder) as name:
             store_film(pathlib.Path(name), os.path.abspath(given.rolls), cards)
-            results.append(measure(pathlib.Path(name)))
+            results.append(measure(pathlib.Path(name), not given.no_first_opening))
     print_table(results[0], results[1], given.cards)
 
 

@@ -28,7 +28,7 @@ IN_WORKER = """{
     }
 
     // Marks each handle and Blob that comes from a keeper's folder of shards, f/.
-    let shardMoves = 0, shardReads = 0;
+    let shardMoves = 0, shardReads = 0, shardListings = 0;
     const ofShards = new WeakSet(), file = FileSystemFileHandle.prototype;
     const watch = (owner, name, see) => {
         const real = owner[name];
@@ -44,15 +44,17 @@ IN_WORKER = """{
     watch(file, "move", (_, to, done) => (shardMoves += ofShards.has(to), done));
     watch(Blob.prototype, "arrayBuffer",
         (blob, _, done) => (shardReads += ofShards.has(blob), done));
+    for (const name of ["keys", "values", Symbol.asyncIterator])
+        watch(folder, name, (listed, _, names) => (shardListings += ofShards.has(listed), names));
 
     self.postMessage = (message, moved) => {
-        post({...message, fileCalls, shardMoves, shardReads}, moved);
-        fileCalls = shardMoves = shardReads = 0;
+        post({...message, fileCalls, shardMoves, shardReads, shardListings}, moved);
+        fileCalls = shardMoves = shardReads = shardListings = 0;
     };
 }"""
 IN_PAGE = """((inWorker) => {
     const counts = window.testCounts =
-        {file_calls: 0, scrypts: 0, listings: 0, shard_moves: 0, shard_reads: 0};
+        {file_calls: 0, scrypts: 0, listings: 0, shard_moves: 0, shard_reads: 0, shard_listings: 0};
     const post = Worker.prototype.postMessage;
     part("engine-worker").firstChild.insertData(0, inWorker);
     Worker.prototype.postMessage = function (message, moved) {
@@ -62,6 +64,7 @@ IN_PAGE = """((inWorker) => {
                 counts.file_calls += data.fileCalls;
                 counts.shard_moves += data.shardMoves;
                 counts.shard_reads += data.shardReads;
+                counts.shard_listings += data.shardListings;
                 counts.listings += data.type === "newListing";
             });
         return post.call(this, message, moved);
@@ -76,6 +79,7 @@ class Counts(NamedTuple):
     listings: int
     shard_moves: int
     shard_reads: int
+    shard_listings: int
 
 
 def start_counting(page: App) -> None:

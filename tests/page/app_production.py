@@ -26,14 +26,14 @@ def files_in(folder: pathlib.Path) -> dict[bytes, bytes]:
 
 
 class World:
-    """Three keepers, of which two are needed; the locker is `camera` unless it is named."""
+    """Three keepers, of which `need` restore; the locker is `camera` unless it is named."""
 
     def __init__(self, top: pathlib.Path, production: str = "film", locker: str = "camera",
-                 declares_disks: bool = True) -> None:
+                 declares_disks: bool = True, need: int = 2) -> None:
         self.top, self.locker = top, locker
         for name in (*KEEPERS, "out"):
             (top / name).mkdir(parents=True)
-        self.native("init", production, "--no-passphrase", "--need", "2", "--locker", locker,
+        self.native("init", production, "--no-passphrase", f"--need={need}", "--locker", locker,
                     *(f"--keeper={name}={top / name}" +
                       (f",device={name}" if declares_disks else "")
                       for name in KEEPERS))

@@ -26,7 +26,17 @@ def keepers_window(laptop: Laptop, *options: str) -> Window:
     window.open_film()
     window.place("keepers")
     window.has("#keeper-tasks")
+    window.gone("#looking")
     return window
+
+
+def name_new_disks(window: Screens, when: str, *names: str) -> None:
+    """After "The disks are full". `when` is "set-now" or "set-in-advance"."""
+    window.click(when)
+    window.at("set-names")
+    if window.count("#separate"):
+        window.click("#separate")
+    window.answer("set-names", **{f"disk_{i}": name for i, name in enumerate(names)})
 
 
 @contextlib.contextmanager

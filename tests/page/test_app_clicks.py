@@ -248,7 +248,7 @@ def refresh_a_write_and_a_new_disk_drop_the_listings(user: AppUser, film: Film) 
     user.click("refresh")
     user.reads(f"Rolls: {film.rolls}")
     user.run(f"addFolder({{handle: {user.handle_of(film.folder('new'))}}}).then(() => true)")
-    assert user.run(KEPT) == [0, 0]
+    assert [size > 0 for size in user.run(KEPT)] == [False, True]  # The cache is no evidence.
     user.place("people")
     user.at("people")
     take_counts(user)
@@ -297,7 +297,7 @@ def a_trustee_lists_the_keepers_only_to_answer(user: AppUser, film: Film) -> Non
 
 
 def people_looks_for_old_kits_only_after_a_change(user: AppUser, film: Film) -> None:
-    """That needs `status`, which lists every entry and shard."""
+    """That needs `status`, which lists every entry."""
     (top := film.top / "seized").mkdir()
     team = TeamFilm(top, user)
     team.run("maker", "init", "film", *team.new_keepers(), "--need=1", "--locker=camera",

@@ -27,6 +27,7 @@ def open_keepers(page, world, key="home", disks=KEEPERS):
     page.open_film(world.top / key, [world.top / name for name in disks])
     page.place("keepers")
     page.has("#keeper-tasks, #no-status")
+    page.gone("#looking")
 
 
 def choose_more(page, button, *disks):
@@ -138,7 +139,7 @@ def a_member_updates_a_disk_that_was_away(top):
         page.at("keeper-places")
         page.look("keeper-places")
         page.answer("keeper-places", country_1="New Zealand", country_2="new, zealand")
-        page.reads("Not connected · New Zealand", "[data-keeper=c]")
+        page.reads("Elsewhere · New Zealand", "[data-keeper=c]")
         page.click("update-disk")
         page.reads("Too few keepers are connected", "#at-update-disk")
         choose_more(page, "connect", world.top / "c")

@@ -9,7 +9,7 @@ from __future__ import annotations
 import shutil
 import sys
 
-from keeper_screens import keepers_window
+from keeper_screens import keepers_window, name_new_disks
 from laptop import Laptop, run_cases, until
 from window import Window, axe_finds_nothing_on_any_screen
 from window import every_screen_fits_and_speaks_every_language
@@ -114,6 +114,38 @@ def a_dead_disk_is_replaced(laptop: Laptop) -> None:
     laptop.say("", "restore", f"camera/{ODD}", "back")
 
 
+def a_set_is_prepared_and_a_replacement_keeps_its_set(laptop: Laptop) -> None:
+    """SHOOT-7, SHOOT-8. The new disks share one socket, and appear at the same path."""
+    laptop.say("", "init", "film", "--need=1", "--locker=camera", "--no-passphrase",
+               *(f"--keeper={name}={laptop.plug(name)},device={name}" for name in ("a", "b")))
+    laptop.card("CARD", "A001")
+    laptop.say("", "offload", "CARD", "--to=camera", "--roll=A001")
+    window = keepers_window(laptop)
+    window.click("disks-full")
+    name_new_disks(window, "set-in-advance", "c", "d")
+    for name, following in ("c", "Plug in the new disk d,"), ("d", "Each crew needs a new kit"):
+        (laptop.top / name).mkdir()
+        laptop.plug("NEW", name)
+        window.has("button[data-does=disk-NEW]")
+        window.click("disk-NEW")
+        window.reads(following)
+        laptop.pull("NEW")
+        until(lambda: window.run("world.disks.every((disk) => disk.name !== 'NEW')"))
+    window.click("no-more-kits")
+    window.click("continue")
+    window.reads("Not in use yet", "[data-keeper=d]")
+    window.has("#health")
+    window.look("keepers-set-prepared")
+    laptop.plug("OTHER")
+    for button in "replace", "dead-d", "disk-OTHER":
+        window.click(button)
+    window.answer("new-keeper", keeper="e")
+    window.reads("The new keeper is filled")
+    assert {one["name"]: one["set"] for one in laptop.say("", "status")["rotation"]["disks"]
+            if one["place"] != "lost"} == {"a": 1, "b": 1, "c": 2, "e": 2}
+    assert not list(laptop.top.glob("OTHER/*/f/*/*"))
+
+
 def rolls_of_a_revoked_kit_are_decided(laptop: Laptop) -> None:
     """The first is trusted, and the second rejected."""
     laptop.found("")
@@ -169,7 +201,7 @@ def a_keeper_is_given_up_and_used_again(laptop: Laptop) -> None:
     window.reads("Connected: 5 of 5")
     (laptop.top / "Oslo").rename(laptop.top / "carried")
     laptop.plug("OTHER")
-    window.reads("Not connected", "[data-keeper=Oslo]")
+    window.reads("Elsewhere", "[data-keeper=Oslo]")
     laptop.plug("OSLO", "carried")
     window.reads("Plugged in", "[data-keeper=Oslo]")
 
@@ -195,5 +227,6 @@ if __name__ == "__main__":
     sys.exit(run_cases("window", [
         damage_is_shown_and_repaired, a_disk_is_updated, a_repair_shows_progress_and_can_be_stopped,
         a_dead_disk_is_replaced, a_keeper_is_given_up_and_used_again, a_kit_sends_what_is_waiting,
+        a_set_is_prepared_and_a_replacement_keeps_its_set,
         rolls_of_a_revoked_kit_are_decided, a_decision_names_the_keeper_that_lacks_it,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

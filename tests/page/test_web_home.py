@@ -45,12 +45,14 @@ def follow_the_advice(laptop: Laptop, need: int) -> None:
     for name in DISKS[:count]:
         has_risks(window, raid="lost")
         laptop.pull(name)
-        window.reads(f"At {2 - DISKS.index(name)} of 3 keepers")
+        window.reads("Elsewhere", f"[data-keeper={name}]")
+        window.gone("#looking")
+        window.reads("At 3 of 3 keepers")
         assert not re.search("Connect the keeper |Too few", text := window.text()), text
     has_risks(window, raid="elsewhere")  # An unplugged disk may still be on the table.
     window.look("home-disks-away")
     window.click("risk-raid")
-    window.reads("which Safelight cannot check: " + ", ".join(DISKS[:count]))
+    window.reads("counted as being in another place: " + ", ".join(DISKS[:count]))
     window.look("raid-disks-away")
     window.place("keepers")
     window.has("#health")
@@ -104,8 +106,6 @@ def each_dangerous_raid_is_named(laptop: Laptop) -> None:
     window = Window(laptop)
     window.open_film()
     window.click("risk-raid")
-    window.reads("Not connected or unreachable: Oslo.")
-    window.reads("Everything in France: the film depends on keepers that are not connected.")
     window.reads("The disk Berlin", ".survived")
     laptop.say("", "keeper", "lost", "Oslo")
     window.place("home")

@@ -89,6 +89,8 @@ class Screens(Browser):
         """With the mouse; a bare word is what a button does."""
         what = what if what[0] in "#.[" else f'[data-does="{what}"]'
         self.has(what)
+        if self.count(f"main {what}"):  # The fresh status would move it from under the pointer.
+            self.gone(":is(#at-home, #at-keepers, #at-update-disk) #looking")
         self.clicks += 1
         # The library would move its clips with the next frame, from under the pointer.
         self.run("dispatchEvent(new Event('resize'))")

@@ -1,0 +1,193 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Home, Keepers and Footage in app.html, while disks are elsewhere or full. Prints TAP.
+
+usage: test_app_sets.py [CASE...]     with SAFELIGHT and SL_SOURCE
+"""
+import os
+import pathlib
+import re
+import sys
+import tempfile
+
+import app
+from app_counts import start_counting, take_counts
+from app_production import World, files_in
+from app_screens import AppUser, run_cases
+from keeper_screens import name_new_disks
+from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
+
+CARD = {b"CLIP/C1.MXF": os.urandom(3000)}
+KIT_PASSPHRASE = "orbit velvet maple candle harbor river"
+# While testHeld is set, no command gets a keeper's list of entries, until it is stopped.
+HOLD_LISTINGS = """{
+    const post = Worker.prototype.postMessage;
+    Object.assign(window, {testHeld: true, testWaiting: 0, testStops: 0});
+    Worker.prototype.postMessage = async function (message, moved) {
+        if (message.type === "start")
+            this.isHeld = message.args[0] === "status" && !message.args.includes("--known");
+        if (message.type === "stop" && this.isHeld)
+            testStops++, this.isHeld = false;
+        if (message.answer?.generation !== undefined) {
+            testWaiting += this.isHeld;
+            while (testHeld && this.isHeld)
+                await new Promise((done) => setTimeout(done, 20));
+        }
+        post.call(this, message, moved);
+    };
+}; true"""
+
+
+def film_with_c_behind(top):
+    """Any one of three disks. A002 was stored after c had left."""
+    world = World(top, need=1)
+    world.native("home", "abroad", "--out=spare", "--new-no-passphrase")
+    world.offload("A001", CARD)
+    world.native("offload", world.card("second", {b"C2.MXF": os.urandom(3000)}), "--to=camera",
+                 "--roll=A002", "--without=c")
+    return world
+
+
+def open_film(page, world, disks):
+    page.open_film(world.top / "home", [world.top / name for name in disks])
+
+
+def home_is_usable_before_the_entries_are_listed(top):
+    """SHOOT-12. It then names the roll at risk (SHOOT-5), and no click lists shards (SHOOT-11)."""
+    world = film_with_c_behind(top / "known")
+    with AppUser() as page:
+        start_counting(page)
+        page.run(HOLD_LISTINGS)
+        open_film(page, world, "ab")
+        page.reads("Elsewhere", "[data-keeper=c]")
+        page.wait("testWaiting > 0")
+        assert take_counts(page).listings == 0 and page.count("#looking") == 1
+        assert not re.search("survive|good|Tonight|No roll", page.text())
+        page.look("home-looking")
+        page.place("keepers")
+        page.has("#keeper-tasks")
+        page.wait("testStops === 1 && engine.commands.size === 1")
+        assert page.count("#health") == 0
+        page.run("testHeld = false")
+        page.reads("spot-checked now", "[data-keeper=a]")
+        page.reads("Rolls missing: 1", "[data-keeper=c]")
+        assert page.count("[data-keeper=c] :is(.warn, .bad)") == 0  # SHOOT-4
+        page.look("keepers-elsewhere")
+        page.place("home")
+        page.reads("and bring c", "[data-task=trip]")
+        assert re.findall(r"A00\d", page.text("#risk-raid")) == ["A002"]
+        page.look("home-only-here")
+        page.click("risk-raid")
+        page.reads("(1 of 2)", "#raid-here")
+        page.look("raid-only-here")
+        for place, shown in ("footage", "[data-listed]"), ("backup", "#backup-keepers"):
+            page.place(place)
+            page.has(shown)
+        page.wait("engine.commands.size === 0")
+        assert take_counts(page).shard_listings == 0
+        page.place("keepers")
+        page.click("repair")
+        page.reads("The verification has ended")
+        assert take_counts(page).shard_listings > 0
+
+
+def a_read_only_stick_remembers_a_disk_that_left(top):
+    """SHOOT-12: only the page's own copy of the ledger knows that c has lost its rolls."""
+    world = film_with_c_behind(top / "ledger")
+    for shard in world.top.glob("c/*/f/*/*"):
+        shard.unlink()
+    (unused := world.top / "home/unused").mkdir()
+    for number in range(3000):
+        (unused / str(number)).touch()
+    before = files_in(world.top / "home")
+    with AppUser() as page:
+        start_counting(page)
+        open_film(page, world, "ac")
+        page.reads("Rolls missing: 2", "[data-task=behind]")
+        page.look("home-behind")
+        assert take_counts(page).file_calls < 3000
+        page.place("keepers")
+        for button in "connect-b", "remove-c", "continue":
+            page.click(button)
+        page.has("#health")
+        page.reads("Rolls missing: 2", "[data-keeper=c][data-away]")
+    assert files_in(world.top / "home") == before
+
+
+def new_disk(page, world, name):
+    page.reads(f"Plug in the new disk {name},")
+    (world.top / name).mkdir()
+    page.drop_folders(world.top / name)
+
+
+def the_film_continues_on_new_disks(top):
+    """SHOOT-8, with one old and one new disk at a time, and a break after the first."""
+    world = film_with_c_behind(top / "full")
+    with AppUser() as page:
+        open_film(page, world, "a")
+        page.place("keepers")
+        page.click("disks-full")
+        page.at("set-when")
+        page.look("set-when")
+        name_new_disks(page, "set-now", "d", "a")
+        page.reads("Another keeper already has this name.")
+        page.look("set-names")
+        page.answer("set-names", disk_1="e")
+        new_disk(page, world, "d")
+        page.reads("Plug in the new disk e,")
+        page.look("set-next-disk")
+        page.click("back")
+        page.click("finish-set")
+        name_new_disks(page, "set-now", "d", "e")
+        new_disk(page, world, "e")
+        page.at("close-set")
+        page.look("close-set")
+        page.click("later")
+        page.at("set-kit")
+        page.look("set-kit")
+        page.click("new-kit")
+        page.answer("kit-name", name="crew")
+        page.click("stick")
+        page.drop_folders(world.top / "out")
+        page.answer("kit-passphrase", first=KIT_PASSPHRASE, twice=KIT_PASSPHRASE)
+        page.click("continue")
+        page.click("no-more-kits")
+        page.reads("Keep the old kit", "#at-set-added")
+        page.look("set-added")
+        page.click("continue")
+        page.click("close-set")
+        page.at("close-set")
+        page.click("connect")
+        page.drop_folders(world.top / "b")
+        page.click("continue")
+        page.has("#health")
+        assert page.count("[data-task=close-set]") == 0
+        assert (world.top / "out/crew.kit").exists() and not list(world.top.glob("[de]/*/f/*/*"))
+
+        page.again()
+        open_film(page, world, "de")
+        page.place("keepers")
+        page.has("#health")
+        page.reads("Stored away · verified on", "[data-keeper=a]")  # SHOOT-9
+        page.look("keepers-two-sets")
+        page.place("footage")
+        page.click("roll-A002")
+        page.reads("plug in 1 of these disks: a, b.", "#plug-in")  # SHOOT-6
+        assert page.count("#keepers-away") == 0
+        page.look("footage-other-set")
+
+
+def main():
+    if why := app.missing():
+        print(f"1..0 # SKIP {why}")
+        return 0
+    rules = [every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]
+    with tempfile.TemporaryDirectory(dir="/var/tmp") as top:
+        return run_cases("app_sets", [
+            home_is_usable_before_the_entries_are_listed,
+            a_read_only_stick_remembers_a_disk_that_left, the_film_continues_on_new_disks, *rules,
+        ], pathlib.Path(top), short=[home_is_usable_before_the_entries_are_listed, *rules])
+
+
+if __name__ == "__main__":
+    sys.exit(main())
