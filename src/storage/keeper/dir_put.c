@@ -3,11 +3,13 @@
  * Stores objects in a folder keeper. A shard normally costs two syncs: its file, and its folder.
  * An offload may instead sync the folders of many shards at once.
  */
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/message.h"
 #include "keeper/internal.h"
+#include "keeper/room.h"
 
 #define PREFIX_COUNT           256u
 #define PRECREATE_AFTER_SHARDS 32u
@@ -50,6 +52,27 @@ sl_rc sl_keeper_dir_create_folders(struct sl_keeper *k, const struct sl_object *
     return make_prefix_folders((struct dir_keeper *)k, SL_OBJECT_SHARD, names, count, err);
 }
 
+/* SHOOT-10: no shard may use the reserve for entries. Asking for the free space is slow, so a handle asks again only after it has used a small share of it; other handles may be writing too. A browser only estimates the free space, and a received copy needs no reserve. */
+static sl_rc check_shard_fits(struct dir_keeper *k, const struct sl_object *name,
+                              struct sl_err *err)
+{
+    bool is_stored = false;
+
+    if (name->kind != SL_OBJECT_SHARD || k->in_browser || k->keeper.is_received)
+        return SL_OK;
+    if (k->shards_that_fit > 0) {
+        k->shards_that_fit--;
+        return SL_OK;
+    }
+    const uint64_t shards = sl_room_for_footage(k->os, &k->keeper) / SL_SHARD_BYTES;
+    k->shards_that_fit = shards / SL_KEEPERS_MAX;
+    if (shards > 0 ||
+        (sl_keeper_has_object(&k->keeper, name, &is_stored, NULL) == SL_OK && is_stored))
+        return SL_OK;
+    errno = ENOSPC;
+    return sl_fail_errno(err, _("cannot store more footage"));
+}
+
 /* Every writer of a shard's name writes the same bytes, so an empty shard may be filled. That is
  * not true of entries, which are encrypted anew for each copy. */
 static sl_rc put_object(struct dir_keeper *k, const struct sl_object *name,
@@ -58,6 +81,7 @@ static sl_rc put_object(struct dir_keeper *k, const struct sl_object *name,
 {
     char text[SL_OBJECT_TEXT];
 
+    SL_TRY(check_shard_fits(k, name, err));
     sl_object_name_text(name, text);
     flags |= name->kind == SL_OBJECT_SHARD ? SL_FILESTORE_FILL_EMPTY : 0;
     sl_rc rc = precreate_folders_if_due(k, name, err);

@@ -47,6 +47,7 @@ struct dir_keeper { /* a keeper in a folder that is mounted on this machine */
     bool in_browser;                       /* a rename costs as much as hashing the file */
     bool syncfs_examined, syncfs_reliable; /* see sl_keeper_can_defer_sync() */
     unsigned shards_stored;                /* shards stored through this handle */
+    uint64_t shards_that_fit;              /* before the free space must be asked for again */
     struct sl_folder_id found_in;          /* as in struct sl_keeper_location */
 
     /* the first has `store`; the others are only read */
