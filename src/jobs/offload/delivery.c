@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "keeper/room.h"
 #include "offload/internal.h"
 
 /* ---- uploading journal entries to the keepers ---- */
@@ -22,12 +23,32 @@ static sl_rc fail_cannot_store(const struct offload *o, unsigned slot, struct sl
     return sl_fail(
         err, SL_E_SYSTEM,
         _("the data for keeper '%s' can be stored neither at the keeper nor in the spool\n"
-          "  do not format the card; free some space and run the same offload again, or leave the "
-          "keeper out with --without %s\n"
+          "  do not format the card; delete nothing at the keeper, and run the same offload "
+          "again when it works, or with --without %s\n"
           "  the spool: %s\n"
           "  the keeper: %s"),
         alias, alias, sl_uploader_spool_error(o->uploader),
         sl_uploader_queue_status(o->uploader, slot)->first_error);
+}
+
+/* SHOOT-7: the connected disks of other sets get the entries too, unless only their reserve is left.
+ * The roll does not depend on these copies, so a disk that fails gets no spool and no warning. */
+static void copy_entry_to_other_sets(const struct offload *o,
+                                     const struct sl_encrypted_entry *entry)
+{
+    size_t copy = o->slot_count + o->absent.count;
+
+    for (size_t i = 0; i < o->args->vault->keeper_count; i++) {
+        SL_AUTO_FREE(keeper) *k = NULL;
+        if ((o->choice.entries_only >> i & 1) == 0)
+            continue;
+        const struct sl_view bytes = { entry->copies + copy * SL_STORED_ENTRY_BYTES,
+                                       SL_STORED_ENTRY_BYTES };
+        if (sl_vault_open_keeper(o->os, o->args->vault, i, false, &k, NULL) == SL_OK &&
+            sl_room_for_footage(o->os, k) >= bytes.len)
+            (void)sl_keeper_put(k, &entry->names[copy], &bytes, 1, NULL);
+        copy++;
+    }
 }
 
 /* An entry's copies go through the upload queues like shards. They also stay in the saved resume
@@ -43,6 +64,7 @@ sl_rc sl_offload_queue_entry_upload(struct offload *o, struct sl_encrypted_entry
     for (size_t i = 0; i < o->slot_count; i++)
         upload.objects[i].pieces[0] =
             (struct sl_view){ entry->copies + i * SL_STORED_ENTRY_BYTES, SL_STORED_ENTRY_BYTES };
+    copy_entry_to_other_sets(o, entry);
     SL_TRY(sl_uploader_submit(o->uploader, &upload, err));
     entry->copies = NULL;
     return SL_OK;
@@ -67,6 +89,7 @@ static void free_pending_part(struct pending_part *p)
     for (size_t i = 0; i <= SL_PART_PACKS_MAX; i++)
         sl_buf_clear(&p->packs[i].header);
     sl_buf_clear(&p->manifest);
+    free(p->heads);
     free(p);
 }
 
@@ -112,7 +135,8 @@ void sl_offload_record_upload_result(void *ctx, const struct sl_upload_request *
         (p != NULL || sl_uploader_queue_status(o->uploader, slot)->state == SL_UPLOAD_UNREACHABLE);
     if (p == NULL) /* This upload is a journal entry, not a shard of a part. */
         return;
-    memcpy(sl_offload_shard_in_packing_list(o, upload, slot)->name, name->name, sizeof name->name);
+    memcpy(sl_offload_shard_in_packing_list(o, p, upload->number, slot)->name, name->name,
+           sizeof name->name);
     p->stored_slots &= state == SL_COPY_MISSING ? ~(1u << slot) : UINT32_MAX;
     p->verified_slots &= state != SL_COPY_VERIFIED ? ~(1u << slot) : UINT32_MAX;
     p->shards_pending--;

@@ -9,7 +9,6 @@
 
 #include "base/amount.h"
 #include "base/message.h"
-#include "home/lost_keepers.h"
 #include "offload/internal.h"
 
 /* This is the start of 2024, before this program existed. An earlier time means that the clock is
@@ -61,7 +60,7 @@ static void add_keeper_facts(const struct offload *o, struct sl_verdict_facts *f
     for (size_t i = 0; i < o->slot_count; i++)
         f->keepers[f->keeper_count++] = get_keeper_facts(o, &o->slots[i]);
     for (size_t i = 0; i < v->keeper_count; i++)
-        if ((o->args->without >> i & 1) != 0 && !sl_vault_keeper_is_lost(v, i))
+        if (((o->args->without & o->choice.members) >> i & 1) != 0)
             f->keepers[f->keeper_count++] =
                 (struct sl_keeper_facts){ .keeper.info = &v->keepers[i], .left_out = true };
     if (o->home_unavailable)

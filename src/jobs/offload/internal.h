@@ -29,6 +29,7 @@
 #include "journal/session_writer.h"
 #include "keeper/failure_domains.h"
 #include "keeper/keeper.h"
+#include "offload/choose_keepers.h"
 #include "offload/generated_files.h"
 #include "offload/hashing.h"
 #include "offload/mhl_manifests.h"
@@ -90,10 +91,12 @@ struct pending_part { /* one part of the roll, from its first pack until its ent
     uint64_t reused_files, reused_bytes; /* of these, reused from packs of earlier rolls */
     /* the reused packs; other fields are filled at the end */
     struct sl_part_journal_body journal_body;
-    size_t entry_hash_bytes; /* manifest bytes taken by the entry hashes of reused parts */
-    uint32_t stored_slots;   /* slots for which the whole part is stored or spooled */
-    uint32_t verified_slots; /* slots at which the whole part is verified */
-    /* one for each slot of each pack; complete once no shard is pending */
+    size_t entry_hash_bytes;   /* manifest bytes taken by the entry hashes of reused parts */
+    uint32_t stored_slots;     /* slots for which the whole part is stored or spooled */
+    uint32_t verified_slots;   /* slots at which the whole part is verified */
+    uint8_t *heads;            /* of the absent disks' shards (absent_disks.c), or NULL */
+    struct sl_err heads_error; /* why they could not be computed */
+    /* for each pack, one for each slot and absent disk; complete once no shard is pending */
     struct sl_listed_shard listed[];
 };
 
@@ -194,9 +197,18 @@ struct offload {
     struct sl_ledger *ledger;
     struct {
         struct sl_packing_lists *lists; /* NULL if this run writes none */
-        uint64_t run;                   /* the number of lists when it began */
+        uint64_t run;                   /* orders the rolls */
         bool has_warned;
     } packing;
+    struct keeper_choice choice;
+    /* The absent disks for which lists are written. They follow the slots, both in a list and among
+     * an entry's copies. */
+    struct {
+        const struct sl_keeper_info *disks[SL_KEEPERS_MAX];
+        size_t count;
+        struct sl_aead *cipher; /* this and `slice` belong to the last stage */
+        uint8_t *slice;
+    } absent;
     struct sl_shard_coder *erasure_code;
     size_t parity_count;
     /* pack buffers hold no parity slices; each is recomputed when it is sent (memory.c) */
@@ -257,9 +269,12 @@ struct offload {
 
 /* keeper_precheck.c: checks the keepers before the card is read. A keeper without enough free space
  * is treated as unreachable. */
-sl_rc sl_offload_check_keepers_and_space(struct offload *o, bool resuming, struct sl_err *err);
+sl_rc sl_offload_check_keepers_and_space(struct offload *o, struct sl_err *err);
 /* Returns the estimated number of bytes that each keeper will receive. */
 uint64_t sl_offload_bytes_per_keeper(const struct offload *o);
+/* Returns the part of that which is still to come for a roll in this state. */
+uint64_t sl_offload_bytes_left_per_keeper(const struct offload *o,
+                                          const struct sl_roll_state *state);
 /* Returns false if a keeper is known to lack the space for the card and a roll of `bytes`. */
 bool sl_offload_has_space_for_extra_roll(struct offload *o, uint64_t bytes);
 
@@ -377,13 +392,26 @@ sl_rc sl_offload_record_shard_checksum_if_needed(struct offload *o,
 
 /* packing_list.c */
 void sl_offload_open_packing_lists(struct offload *o);
-/* Returns the place of a shard in its part's list. */
+void sl_offload_warn_packing_list_not_saved(struct offload *o, const char *cause);
+/* Returns the place of a shard in its part's list. `column` is a slot, or an absent disk. */
 struct sl_listed_shard *sl_offload_shard_in_packing_list(const struct offload *o,
-                                                         const struct sl_upload_request *upload,
-                                                         size_t slot);
+                                                         struct pending_part *p, uint64_t pack,
+                                                         size_t column);
 /* These two act on the newest part in `state`. */
-void sl_offload_save_pending_packing_list(struct offload *o, const struct pending_part *p);
+void sl_offload_save_pending_packing_list(struct offload *o, const struct pending_part *p,
+                                          const struct sl_encrypted_entry *entry);
 void sl_offload_commit_packing_list(struct offload *o);
+/* Records which keepers hold the finished roll (SHOOT-5). */
+void sl_offload_record_holders(struct offload *o);
+
+/* absent_disks.c */
+size_t sl_offload_absent_memory_bytes(const struct offload *o);
+/* Call this before the pack is queued. */
+void sl_offload_list_shards_of_absent_disks(struct offload *o, const struct pack_buffer *buffer,
+                                            struct pending_part *p);
+/* Call this for every entry, before its state is saved. `p` is NULL unless it is a part. */
+void sl_offload_save_supplements(struct offload *o, const struct sl_encrypted_entry *entry,
+                                 const struct pending_part *p);
 
 /* delivery.c */
 /* Callbacks of the upload queues (transfer/upload.h), called with `mutex` locked. */
@@ -474,6 +502,8 @@ struct saved_run {
 };
 sl_rc sl_offload_lock_and_load_resume_state(struct offload *o, struct saved_run *ret,
                                             struct sl_err *err);
+/* Reads that state, without its sessions, and leaves it unlocked. False: there is none. */
+bool sl_offload_peek_resume_state(const struct offload *o, struct sl_roll_state *ret);
 /* Presents the card as it was when the roll was started, and reports whether the roll can be
  * resumed. */
 sl_rc sl_offload_list_card_as_in_saved_run(struct offload *o, const struct saved_run *saved,

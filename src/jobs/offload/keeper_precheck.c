@@ -9,6 +9,7 @@
 #include "base/amount.h"
 #include "base/message.h"
 #include "keeper/failure_domains.h"
+#include "keeper/room.h"
 #include "offload/internal.h"
 
 #define RECORD_BYTES 1536u /* approximate space that one file takes in the roll's MHL and reports */
@@ -35,13 +36,12 @@ static sl_rc get_keeper_location_and_space(void *ctx, size_t keeper_index, unsig
     /* Opening an S3 keeper sends no request, so it succeeds even if the server is down. */
     if (o->slots[slot].queue.location.no_response)
         return sl_fail(err, SL_E_RETRY, _("the server does not respond"));
-    if (sl_keeper_get_free_space(k, &precheck->free_bytes[slot], NULL) != SL_OK)
-        precheck->free_bytes[slot] = UINT64_MAX;
+    precheck->free_bytes[slot] = sl_room_for_footage(o->os, k);
     return SL_OK;
 }
 
 static void set_keeper_reachable_or_warn(struct offload *o, struct keeper_slot *slot, sl_rc rc,
-                                         const struct sl_err *cause)
+                                         const struct sl_err *cause, enum sl_level level)
 {
     struct sl_upload_status *queue = &slot->queue;
     char text[300];
@@ -54,8 +54,29 @@ static void set_keeper_reachable_or_warn(struct offload *o, struct keeper_slot *
     (void)snprintf(queue->first_error, sizeof queue->first_error, "%.*s",
                    (int)strcspn(cause->text, "\n"), cause->text);
     (void)snprintf(text, sizeof text, _("keeper '%s': %s"), slot->info->alias, queue->first_error);
-    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
+    o->args->reporter->report(o->args->reporter->ctx, level, text);
     queue->error_reported = true;
+}
+
+/* SHOOT-4: a disk that is elsewhere causes no warning, as long as enough keepers answer. */
+static void report_probe_results(struct offload *o, const struct sl_connector_results *results)
+{
+    uint32_t answered = 0, disks = 0, elsewhere = 0;
+
+    for (size_t i = 0; i < o->slot_count; i++) {
+        const sl_rc rc = results->rc[o->slots[i].queue.keeper_index];
+        answered |= rc == SL_OK ? 1u << i : 0;
+        disks |= sl_keeper_is_server_url(o->slots[i].info->url) ? 0 : 1u << i;
+        elsewhere |= rc == SL_E_RETRY || rc == SL_E_MISSING ? disks & 1u << i : 0;
+    }
+    const uint32_t normal = sl_offload_are_enough_keepers(o->args, answered) ? elsewhere : 0;
+    for (size_t i = 0; i < o->slot_count; i++) {
+        const unsigned keeper = o->slots[i].queue.keeper_index;
+        set_keeper_reachable_or_warn(o, &o->slots[i], results->rc[keeper], &results->cause[keeper],
+                                     (normal >> i & 1) != 0 ? SL_SAY_INFO : SL_SAY_WARNING);
+    }
+    if (disks != 0 && elsewhere == disks && normal == 0 && o->unplug == NULL)
+        sl_offload_warn_if_kit_may_be_old(o->args);
 }
 
 /* The keepers are probed in parallel, so that one that does not answer does not delay the
@@ -77,9 +98,7 @@ static void probe_all_keepers(struct precheck *precheck)
     precheck->connector.reporter = o->args->reporter;
     sl_connector_query_keepers(&precheck->connector, &request, &results);
     sl_connector_clear(&precheck->connector);
-    for (size_t i = 0; i < o->slot_count; i++)
-        set_keeper_reachable_or_warn(o, &o->slots[i], results.rc[o->slots[i].queue.keeper_index],
-                                     &results.cause[o->slots[i].queue.keeper_index]);
+    report_probe_results(o, &results);
 }
 
 /* Each keeper receives one shard for each pack, and a few journal entries. */
@@ -88,13 +107,27 @@ static uint64_t stored_bytes_for_packs(uint64_t packs)
     return packs * SL_SHARD_BYTES + (packs / SL_PART_PACKS_MAX + 8) * SL_STORED_ENTRY_BYTES;
 }
 
+static uint64_t stored_bytes_for_card(const struct offload *o, uint64_t done_bytes)
+{
+    const uint64_t content = sl_pack_content_bytes(o->args->vault->need);
+    const uint64_t all = o->identity.totals.bytes + o->identity.totals.files * RECORD_BYTES;
+    const uint64_t spared = done_bytes + (o->reuse != NULL ? o->reuse->bytes : 0);
+
+    return stored_bytes_for_packs((all > spared ? all - spared : 0) / content + 1 +
+                                  o->identity.totals.files / 20000);
+}
+
 uint64_t sl_offload_bytes_per_keeper(const struct offload *o)
 {
-    uint64_t content = sl_pack_content_bytes(o->args->vault->need);
-    uint64_t bytes = o->identity.totals.bytes + o->identity.totals.files * RECORD_BYTES;
-    if (o->reuse != NULL)
-        bytes -= o->reuse->bytes;
-    return stored_bytes_for_packs(bytes / content + 1 + o->identity.totals.files / 20000);
+    return stored_bytes_for_card(o, 0);
+}
+
+uint64_t sl_offload_bytes_left_per_keeper(const struct offload *o,
+                                          const struct sl_roll_state *state)
+{
+    const uint64_t in_packs = state->total_packs * sl_pack_content_bytes(o->args->vault->need);
+
+    return state->complete ? 0 : stored_bytes_for_card(o, in_packs + state->reused_bytes);
 }
 
 /* Sets bit j of ret[i] if the keepers in slots i and j share a disk, by the same rule that the
@@ -130,17 +163,22 @@ static uint64_t bytes_needed_on_disk(const struct offload *o, const struct prech
     return needed;
 }
 
-/* Returns whether enough other keepers have space, and the spool can hold the data for the full
- * ones. */
-static bool can_spool_for_full_keepers(const struct offload *o, uint32_t full, uint64_t bytes_each)
+static bool enough_others_have_space(const struct offload *o, uint32_t full)
 {
-    struct sl_os_space spool_space = { 0 };
-    SL_AUTO_FD spool = { o->os, -1 };
     unsigned others = 0;
 
     for (size_t i = 0; i < o->slot_count; i++)
         others += is_keeper_unreachable(o, i) || (full >> i & 1) != 0 ? 0 : 1;
-    return others > o->args->vault->need &&
+    return others > o->args->vault->need;
+}
+
+/* A guided offload spools nothing, because it could not read that back. */
+static bool can_spool_for_full_keepers(const struct offload *o, uint32_t full, uint64_t bytes_each)
+{
+    struct sl_os_space spool_space = { 0 };
+    SL_AUTO_FD spool = { o->os, -1 };
+
+    return o->unplug == NULL &&
            sl_home_open_or_create_subfolder(o->args->home, o->args->vault, "spool", &spool.fd,
                                             NULL) == SL_OK &&
            o->os->space(o->os->self, spool.fd, &spool_space) == 0 &&
@@ -165,35 +203,37 @@ bool sl_offload_has_space_for_extra_roll(struct offload *o, uint64_t bytes)
     return true;
 }
 
-sl_rc sl_offload_check_keepers_and_space(struct offload *o, bool resuming, struct sl_err *err)
+sl_rc sl_offload_check_keepers_and_space(struct offload *o, struct sl_err *err)
 {
     struct precheck precheck = { .o = o };
-    uint64_t bytes_each = sl_offload_bytes_per_keeper(o), needed[SL_KEEPERS_MAX];
+    const uint64_t bytes_each = o->parts_before > 0 || o->state.complete
+                                    ? sl_offload_bytes_left_per_keeper(o, &o->state)
+                                    : sl_offload_bytes_per_keeper(o);
+    uint64_t needed[SL_KEEPERS_MAX];
     uint32_t same_disk[SL_KEEPERS_MAX], full = 0;
 
     probe_all_keepers(&precheck);
     find_keepers_sharing_disks(o, same_disk);
-    for (size_t i = 0; i < o->slot_count && !resuming; i++) {
+    for (size_t i = 0; i < o->slot_count; i++) {
         needed[i] = bytes_needed_on_disk(o, &precheck, i, same_disk[i], bytes_each);
         full |= precheck.free_bytes[i] < needed[i] ? 1u << i : 0;
     }
-    bool use_spool = full != 0 && can_spool_for_full_keepers(o, full, bytes_each);
+    const bool others_suffice = enough_others_have_space(o, full);
+    const bool use_spool =
+        full != 0 && others_suffice && can_spool_for_full_keepers(o, full, bytes_each);
     for (size_t i = 0; i < o->slot_count; i++) {
         const struct sl_amount free_space = sl_amount_format_bytes(precheck.free_bytes[i]);
         struct sl_err cause = { 0 };
         if ((full >> i & 1) == 0)
             continue;
         if (!use_spool)
-            return sl_fail(err, SL_E_SYSTEM,
-                           _("keeper '%s' has %s free, but this card needs %s on its disk\n"
-                             "  free some space, or leave the keeper out with --without"),
-                           o->slots[i].info->alias, free_space.text,
-                           sl_amount_format_bytes(needed[i]).text);
+            return sl_offload_fail_no_room(o, i, precheck.free_bytes[i], needed[i], others_suffice,
+                                           err);
         (void)sl_fail(&cause, SL_E_SYSTEM,
                       _("the keeper has %s free, but this card needs %s on its disk: its data will "
                         "wait in the spool"),
                       free_space.text, sl_amount_format_bytes(needed[i]).text);
-        set_keeper_reachable_or_warn(o, &o->slots[i], SL_E_SYSTEM, &cause);
+        set_keeper_reachable_or_warn(o, &o->slots[i], SL_E_SYSTEM, &cause, SL_SAY_WARNING);
     }
     return SL_OK;
 }

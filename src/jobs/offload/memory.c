@@ -52,7 +52,7 @@ static size_t min_size(uint64_t a, uint64_t b)
 static size_t upload_memory_for_shards(const struct offload *o, size_t shards)
 {
     return (shards + 1) * SL_SHARD_BYTES + o->slot_count * UPLOAD_QUEUE_BYTES +
-           sl_handle_pool_estimate_memory(o->args->vault, 1);
+           sl_offload_absent_memory_bytes(o) + sl_handle_pool_estimate_memory(o->args->vault, 1);
 }
 
 /* With lazy parity, a parity shard is computed again when it is sent. That is more work, and the
@@ -119,7 +119,8 @@ static size_t card_metadata_memory(const struct offload *o)
 static size_t buffer_memory_budget(const struct offload *o)
 {
     size_t total = o->args->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
-    size_t others = card_metadata_memory(o) + sl_handle_pool_estimate_memory(o->args->vault, 1);
+    size_t others = card_metadata_memory(o) + sl_offload_absent_memory_bytes(o) +
+                    sl_handle_pool_estimate_memory(o->args->vault, 1);
 
     /* Allow for the spool's shard buffer, and for more upload queues than the budgets were measured
      * with. */

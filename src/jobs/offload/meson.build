@@ -1,13 +1,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
+  'absent_disks.c',
   'card_digest.c',
   'check.c',
+  'choose_keepers.c',
   'clearing.c',
   'delivery.c',
   'encrypt.c',
   'facts.c',
   'generated_files.c',
   'hashing.c',
+  'keeper_advice.c',
   'keeper_precheck.c',
   'memory.c',
   'mhl_exceptions.c',

@@ -10,7 +10,7 @@
  *            waits until all shards of a part are delivered                    delivery.c
  *            writes parts as entries, saved locally before they are sent       write_entries.c
  *
- * Before the pipeline, it resumes an interrupted run (resume.c) and finds files that earlier rolls
+ * Before the pipeline, it chooses a set of disks (choose_keepers.c), resumes an interrupted run (resume.c) and finds files that earlier rolls
  * already hold (reuse.c). Afterwards, it gives the verdict (facts.c) and clears the card if
  * requested (clearing.c). A guided offload reads everything back before its verdict (unplug.h).
  */
@@ -38,29 +38,9 @@ static const struct sl_pipeline_stage STAGES[] = {
     { sl_offload_queue_upload_stage, 1, PACK_BUFFERS_MAX },
 };
 
-/* ---- setting up an offload's keeper slots, session and pack buffers ---- */
+/* ---- setting up an offload's session and pack buffers ---- */
 
-static sl_rc assign_keeper_slots(struct offload *o, struct sl_err *err)
-{
-    const struct sl_offload_args *args = o->args;
-
-    for (unsigned i = 0; i < args->vault->keeper_count; i++) {
-        if ((args->without >> i & 1) != 0)
-            continue;
-        o->slots[o->slot_count++] =
-            (struct keeper_slot){ .info = &args->vault->keepers[i],
-                                  .queue.keeper_index = i,
-                                  .reused_state = SL_COPY_VERIFIED /* Nothing is reused yet. */ };
-    }
-    if (o->slot_count <= args->vault->need)
-        return sl_fail(err, SL_E_USAGE,
-                       _("too few keepers remain: %zu; this production needs any %u to restore, so "
-                         "an offload needs at least %u"),
-                       o->slot_count, args->vault->need, args->vault->need + 1u);
-    return SL_OK;
-}
-
-/* The session covers only the keepers of this run. */
+/* The session has slots only for the keepers of this run. Absent disks, and then the connected disks of other sets, get further copies of its entries. */
 static sl_rc create_session_writer(struct offload *o, struct sl_err *err)
 {
     struct sl_vault *subset = calloc(1, sizeof *subset);
@@ -72,10 +52,15 @@ static sl_rc create_session_writer(struct offload *o, struct sl_err *err)
     for (size_t i = 0; i < o->slot_count; i++)
         subset->keepers[i] = *o->slots[i].info;
     sl_rc rc = sl_session_writer_new(o->os, subset, &o->session, err);
-    if (rc == SL_OK)
-        o->session->round_to_day = o->args->date_only;
     free(subset);
-    return rc;
+    SL_TRY(rc);
+    o->session->round_to_day = o->args->date_only;
+    for (size_t i = 0; i < o->absent.count; i++)
+        sl_session_writer_add_copy(o->session, &o->absent.disks[i]->id);
+    for (size_t i = 0; i < o->args->vault->keeper_count; i++)
+        if ((o->choice.entries_only >> i & 1) != 0)
+            sl_session_writer_add_copy(o->session, &o->args->vault->keepers[i].id);
+    return SL_OK;
 }
 
 static sl_rc create_erasure_code(struct offload *o, struct sl_err *err)
@@ -302,7 +287,7 @@ static sl_rc unplug_and_read_back(struct offload *o, struct sl_err *err)
     SL_TRY(sl_unplug_fail_if_keeper_gone(o, err));
     sl_uploader_free(SL_TAKE(o->uploader));
     SL_TRY(sl_unplug_guide_and_read_back(o, err));
-    SL_TRY(sl_offload_check_keepers_and_space(o, true, err));
+    SL_TRY(sl_offload_check_keepers_and_space(o, err));
     SL_TRY(start_upload_queues(o, err));
     if (o->unplug->content_differs && o->unplug->card != CARD_SAME && !sl_unreadable_has_any(o)) {
         sl_offload_mark_misread(o);
@@ -344,8 +329,10 @@ static sl_rc finish_and_record_verdict(struct offload *o, struct sl_err *err)
     sl_offload_recount_spool_and_copies(o);
     /* Report the final state, because some programs read only the last progress report. */
     sl_offload_report_progress(o);
+    sl_offload_record_holders(o);
     if (o->unplug != NULL) {
         sl_uploader_free(SL_TAKE(o->uploader));
+        sl_unplug_read_back_updates(o);
         sl_unplug_prompt_to_eject(o);
     }
     return SL_OK;
@@ -497,6 +484,7 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
     bool resuming = false;
 
     SL_TRY(scan_and_identify_card(o, err));
+    SL_TRY(sl_offload_choose_keepers(o, err));
     if (o->args->unplug != NULL) {
         SL_TRY(sl_unplug_new(o, err));
         SL_TRY(sl_unplug_confirm_start(o, err));
@@ -508,7 +496,7 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
     SL_TRY(sl_offload_resume_or_begin_roll(o, &resuming, err));
     SL_TRY(sl_offload_find_reusable_files(o, err));
     sl_offload_set_progress_on_resume(o);
-    SL_TRY(sl_offload_check_keepers_and_space(o, resuming, err));
+    SL_TRY(sl_offload_check_keepers_and_space(o, err));
     SL_TRY(sl_unplug_fail_if_keeper_gone(o, err));
     sl_unplug_warn_if_home_on_keeper_disk(o);
     sl_offload_warn_of_memory_use(o);
@@ -571,6 +559,8 @@ static void free_offload(struct offload *o)
         sl_aead_free(o->tag_ciphers[i]);
     for (size_t i = 0; i <= CHECK_WORKERS; i++)
         sl_second_read_free(o->second_reads[i]);
+    sl_aead_free(o->absent.cipher);
+    free(o->absent.slice);
     sl_shard_coder_free(o->erasure_code);
     sl_session_writer_free(o->session);
     sl_spool_free(o->spool);
@@ -593,7 +583,8 @@ static sl_rc scan_card_for_dry_run_verdict(struct offload *o, struct sl_verdict 
                                            struct sl_err *err)
 {
     SL_TRY(scan_and_identify_card(o, err));
-    SL_TRY(sl_offload_check_keepers_and_space(o, false, err));
+    SL_TRY(sl_offload_choose_keepers(o, err));
+    SL_TRY(sl_offload_check_keepers_and_space(o, err));
     sl_offload_warn_of_memory_use(o);
     fill_verdict_totals(o, v);
     sl_offload_make_dry_run_verdict(o, sl_offload_bytes_per_keeper(o), v);
@@ -612,9 +603,7 @@ static sl_rc set_up_and_run_offload(const struct sl_offload_args *args, struct s
     o->spooled = sl_buf_upto(SIZE_MAX / 2);
     o->checksums = sl_buf_upto(SIZE_MAX / 2);
     o->start_ns = args->os->monotonic_ns(args->os->self);
-    sl_rc rc = assign_keeper_slots(o, err);
-    if (rc == SL_OK)
-        rc = sl_mutex_new(&o->mutex, err);
+    sl_rc rc = sl_mutex_new(&o->mutex, err);
     if (rc == SL_OK && !args->dry_run)
         rc = sl_ledger_open(args->home, args->vault, &o->ledger, err);
     if (rc == SL_OK)

@@ -46,6 +46,7 @@ struct sl_offload_proxy_run {
     bool more_follow;                    /* more runs follow, so this one does not end the roll */
     const char *const *stored_paths; /* paths written by earlier runs, whose folders are recorded */
     size_t stored_count;
+    uint64_t card_bytes;          /* the size of their card, if that is still to be stored */
     struct sl_state_slot **state; /* receives the run's state; drop it once `chain` is saved */
     bool guided;                  /* part of a guided offload, which stops if a keeper disappears */
 };
@@ -81,6 +82,8 @@ struct sl_offload_args {
     bool locker_exposed;          /* the locker was replaced, or a revoked key can read it */
     bool key_in_memory;           /* this home holds the only key, and is in memory (SAFE-23) */
     uint32_t without;             /* bit i: the user excluded keeper i of the production */
+    bool connected_only;          /* spool nothing for disks that are elsewhere (SHOOT-4) */
+    unsigned set;                 /* the set of disks for a new roll; 0: choose one */
     const char *const *leave_out; /* paths on the card that the user excluded (card/card.h) */
     size_t leave_out_count;
     const char *const *deleted; /* paths in the card's MHL that the user declared as deleted */

@@ -1,39 +1,32 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Writes a packing list (home/packing_list.h) for each part that a write-only machine offloads. The
+ * Writes a packing list (home/packing_list.h) for each part of a roll. The
  * list is prepared before the part's state is saved, and committed afterwards. So after a kill, no
  * finished part lacks a list, and no visible list describes a part that will be written again. A
- * failure is only a warning, because the verdict does not depend on parcels.
+ * failure is only a warning, because the verdict does not depend on updates or parcels.
  */
 #include <stdio.h>
+#include <string.h>
 
 #include "base/message.h"
 #include "format/field_writer.h"
 #include "offload/internal.h"
+#include "update/update.h"
 
-static void warn_packing_list_not_saved(struct offload *o, const char *cause)
+void sl_offload_warn_packing_list_not_saved(struct offload *o, const char *cause)
 {
     char text[1200];
 
     if (o->packing.has_warned)
         return;
     o->packing.has_warned = true;
-    (void)snprintf(text, sizeof text,
-                   _("cannot save this roll's packing list: %.400s\n"
-                     "  the keepers' copies are not affected, but sending the whole roll in "
-                     "parcels needs a member's key folder"),
-                   cause);
+    (void)snprintf(
+        text, sizeof text,
+        _("cannot save this roll's packing list: %.400s\n"
+          "  the keepers' copies are not affected, but updating a disk with this roll, or "
+          "sending it in parcels, needs a member's key folder"),
+        cause);
     o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
-}
-
-static sl_rc increment_packing_list_count(void *ctx, const struct sl_id *id, struct sl_err *err)
-{
-    uint64_t *count = ctx;
-
-    (void)id;
-    (void)err;
-    ++*count;
-    return SL_OK;
 }
 
 void sl_offload_open_packing_lists(struct offload *o)
@@ -41,32 +34,33 @@ void sl_offload_open_packing_lists(struct offload *o)
     SL_AUTO_FREE(packing_lists) *lists = NULL;
     struct sl_err cause = { 0 };
 
-    /* A member finds the shards through the journal. The attachments of testimony get no list,
-     * because it would show that, and when, this machine submitted some. */
-    if (o->args->vault->journal_identity != NULL || o->args->date_only)
+    /* PLIST-1: a list for the attachments of testimony would show that, and when, this machine
+     * submitted some. */
+    if (o->args->date_only)
         return;
     if (sl_packing_lists_open(o->args->home, o->args->vault, true, &lists, &cause) != SL_OK ||
-        sl_packing_lists_each_committed_id(lists, increment_packing_list_count, &o->packing.run,
-                                           &cause) != SL_OK) {
-        warn_packing_list_not_saved(o, cause.text);
+        sl_packing_lists_begin_roll(lists, &o->state.roll, &o->packing.run, &cause) != SL_OK) {
+        sl_offload_warn_packing_list_not_saved(o, cause.text);
         return;
     }
     o->packing.lists = SL_TAKE(lists);
+    for (size_t i = 0; i < o->args->vault->keeper_count; i++)
+        if ((o->choice.absent >> i & 1) != 0)
+            o->absent.disks[o->absent.count++] = &o->args->vault->keepers[i];
     /* The previous run may have been killed just after it saved its state. */
     if (!o->state.complete)
         sl_offload_commit_packing_list(o);
 }
 
 struct sl_listed_shard *sl_offload_shard_in_packing_list(const struct offload *o,
-                                                         const struct sl_upload_request *upload,
-                                                         size_t slot)
+                                                         struct pending_part *p, uint64_t pack,
+                                                         size_t column)
 {
-    struct pending_part *p = upload->user_data;
-
-    return &p->listed[(size_t)(upload->number - p->first_pack) * o->slot_count + slot];
+    return &p->listed[(size_t)(pack - p->first_pack) * (o->slot_count + o->absent.count) + column];
 }
 
-void sl_offload_save_pending_packing_list(struct offload *o, const struct pending_part *p)
+void sl_offload_save_pending_packing_list(struct offload *o, const struct pending_part *p,
+                                          const struct sl_encrypted_entry *entry)
 {
     struct sl_packing_list list = { .roll = o->state.roll,
                                     .run = o->packing.run,
@@ -74,24 +68,28 @@ void sl_offload_save_pending_packing_list(struct offload *o, const struct pendin
                                     .is_last = p->last,
                                     .is_proxy = o->args->proxy_run != NULL,
                                     .manifest_in_pack = p->manifest_in_pack,
-                                    .keeper_count = (uint8_t)o->slot_count,
+                                    .keeper_count = (uint8_t)(o->slot_count + o->absent.count),
                                     .pack_count = (uint8_t)p->pack_count,
                                     .shards = p->listed };
     const struct sl_view first = { o->state.first_session, sizeof o->state.first_session };
     struct sl_err cause = { 0 };
 
-    if (o->packing.lists == NULL)
+    if (o->packing.lists == NULL || p->heads_error.rc != SL_OK)
         return;
     if (sl_view_is_all_zero(first)) {
-        warn_packing_list_not_saved(o, _("an earlier version of Safelight began the roll"));
+        sl_offload_warn_packing_list_not_saved(o,
+                                               _("an earlier version of Safelight began the roll"));
         return;
     }
     sl_session_roll_number(first.at, list.number);
-    for (size_t i = 0; i < o->slot_count; i++)
-        list.keepers[i] = o->slots[i].info->id;
+    for (size_t i = 0; i < list.keeper_count; i++) {
+        list.keepers[i] = entry->keepers[i];
+        list.absent |= i >= o->slot_count ? 1u << i : 0;
+        memcpy(list.entry_names[i], entry->names[i].name, sizeof list.entry_names[i]);
+    }
     if (sl_packing_lists_store_uncommitted(o->packing.lists, o->state.last_part, &list, &cause) !=
         SL_OK)
-        warn_packing_list_not_saved(o, cause.text);
+        sl_offload_warn_packing_list_not_saved(o, cause.text);
 }
 
 void sl_offload_commit_packing_list(struct offload *o)
@@ -102,6 +100,71 @@ void sl_offload_commit_packing_list(struct offload *o)
         return;
     const sl_rc rc = sl_packing_lists_commit(o->packing.lists, o->state.last_part, &cause);
     if (rc != SL_OK)
-        warn_packing_list_not_saved(
+        sl_offload_warn_packing_list_not_saved(
             o, rc == SL_E_MISSING ? _("an earlier run did not list its data") : cause.text);
+}
+
+/* ---- recording which keepers hold the roll ---- */
+
+/* With this name, a later look at a disk shows whether a member has filled it. */
+static void name_last_shard(const struct offload *o, struct sl_update_note *note)
+{
+    const struct sl_vault *v = o->args->vault;
+    uint64_t packs = 0, entries = 0;
+
+    for (size_t session = sl_state_session_count(&o->state); session > 0 && packs == 0; session--) {
+        struct sl_name_key key = { NULL };
+        if (sl_state_get_session(&o->state, session - 1, &key, &packs, &entries, NULL) != SL_OK)
+            return;
+        for (size_t i = 0; i < v->keeper_count && packs > 0; i++) {
+            struct sl_object name;
+            sl_object_derive_name(&key, SL_OBJECT_SHARD, &v->keepers[i].id, packs - 1,
+                                  v->keepers[i].shard, 0, &name);
+            memcpy(note->unlisted[i], name.name, sizeof name.name);
+        }
+        sl_secret_free(key.bytes);
+    }
+}
+
+static void classify_copies(const struct offload *o, struct sl_update_note *note)
+{
+    const uint32_t verified = sl_offload_verified_slots(o);
+    const uint32_t on_card = sl_offload_make_ledger_record(o).on_card;
+
+    for (size_t i = 0; i < o->slot_count; i++) {
+        const struct keeper_slot *slot = &o->slots[i];
+        const uint32_t bit = 1u << slot->queue.keeper_index;
+        if ((verified >> i & 1) != 0)
+            note->verified |= bit;
+        else if (sl_copy_is_lost(slot->copy_state) || (on_card & bit) != 0)
+            continue;
+        else if (slot->queue.waiting > 0)
+            note->spooled |= bit;
+        else if (slot->copy_state == SL_COPY_UNREACHABLE || slot->reused_state != SL_COPY_VERIFIED)
+            note->unseen |= bit;
+        else
+            note->copied |= bit;
+    }
+}
+
+void sl_offload_record_holders(struct offload *o)
+{
+    struct sl_update_note note = { .roll = o->state.roll,
+                                   .set = o->choice.set,
+                                   .packs = o->state.total_packs,
+                                   .is_proxy = o->args->proxy_run != NULL,
+                                   .unseen = o->choice.members & ~o->choice.used,
+                                   .reuses_packs = o->state.reused_bytes > 0 };
+    struct sl_err cause = { 0 };
+
+    if (o->args->date_only || !o->state.complete)
+        return;
+    sl_session_roll_number(o->state.first_session, note.number);
+    classify_copies(o, &note);
+    if (o->packing.has_warned)
+        name_last_shard(o, &note);
+    else if (o->reuse != NULL)
+        memcpy(note.unlisted, o->reuse->last_shard, sizeof note.unlisted);
+    if (sl_update_note_roll(o->args->home, o->args->vault, &note, &cause) != SL_OK)
+        sl_offload_warn_packing_list_not_saved(o, cause.text);
 }

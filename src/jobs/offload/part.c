@@ -14,7 +14,8 @@ sl_rc sl_offload_begin_part(struct offload *o, struct sl_err *err)
 {
     struct reader *r = &o->reader;
     struct pending_part *p =
-        calloc(1, sizeof *p + o->slot_count * SL_PACKING_LIST_PACKS_MAX * sizeof *p->listed);
+        calloc(1, sizeof *p + (o->slot_count + o->absent.count) * SL_PACKING_LIST_PACKS_MAX *
+                                  sizeof *p->listed);
 
     SL_TRY(sl_check_alloc(p, err));
     p->number = r->next_part++;

@@ -152,6 +152,7 @@ static sl_rc scan_card_for_clips(struct sl_proxy_roll *proxies, const struct sl_
     SL_TRY(sl_card_identify(proxies->card, &(struct sl_card_observer){ add_unless_in_trash, scan },
                             &identity, err));
     memcpy(proxies->identity, identity.card, sizeof proxies->identity);
+    proxies->card_bytes = identity.totals.bytes;
     SL_TRY(sl_proxy_pairs_find(scan, &proxies->clips, err));
     proxies->is_stored = calloc(proxies->clips.count + 1, sizeof *proxies->is_stored);
     proxies->stored_paths = calloc(proxies->clips.count + 1, sizeof *proxies->stored_paths);
@@ -341,6 +342,7 @@ sl_rc sl_proxy_roll_offload_files(struct sl_proxy_roll *proxies,
                                         .more_follow = more_follow,
                                         .stored_paths = proxies->stored_paths,
                                         .stored_count = proxies->stored_count,
+                                        .card_bytes = needs_card ? proxies->card_bytes : 0,
                                         .state = &proxies->state,
                                         .guided = proxies->guided };
     struct sl_verdict *unused = calloc(1, sizeof *unused);
@@ -396,8 +398,10 @@ void sl_proxy_roll_send_camera_proxies(struct sl_proxy_roll *proxies)
     report_message(proxies, SL_SAY_WARNING, text);
 }
 
-void sl_proxy_roll_send_skipping_keepers(struct sl_proxy_roll *proxies, uint32_t skipped_keepers)
+void sl_proxy_roll_send_to_set(struct sl_proxy_roll *proxies, unsigned set,
+                               uint32_t skipped_keepers)
 {
+    proxies->args.set = set;
     proxies->args.without = skipped_keepers;
     sl_proxy_roll_send_camera_proxies(proxies);
 }

@@ -24,8 +24,9 @@ SL_OWNED(proxy_roll)
 /* Sends the proxies that the camera wrote. A failure causes a warning and does not stop the card's
  * offload. */
 void sl_proxy_roll_send_camera_proxies(struct sl_proxy_roll *proxies);
-/* Does the same, but leaves out the keepers in `skipped_keepers` (bit i: keeper i). */
-void sl_proxy_roll_send_skipping_keepers(struct sl_proxy_roll *proxies, uint32_t skipped_keepers);
+/* Does the same in this set of disks, without `skipped_keepers` (bit i: keeper i). */
+void sl_proxy_roll_send_to_set(struct sl_proxy_roll *proxies, unsigned set,
+                               uint32_t skipped_keepers);
 /* Returns the size of the proxies that these two functions would send. */
 uint64_t sl_proxy_roll_unsent_bytes(const struct sl_proxy_roll *proxies);
 /* Deletes the record of which proxies were sent, so that the card's next offload sends them

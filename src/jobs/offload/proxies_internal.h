@@ -16,6 +16,7 @@ struct sl_proxy_roll {
     struct sl_reporter quiet;
     struct sl_card *card;
     uint8_t identity[SL_SHA256_BYTES];
+    uint64_t card_bytes;
     struct sl_proxy_pairs clips;
     bool *is_stored;           /* per clip: its proxy is stored */
     const char **stored_paths; /* paths of the stored proxies that are in the chain's roll */

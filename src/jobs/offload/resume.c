@@ -170,12 +170,12 @@ static sl_rc reread_and_compare_sent_parts(struct offload *o, bool *matches, boo
 }
 
 /* The interrupted run may not have sent the copies of its newest entry. They are spooled under
- * their original names. */
+ * their original names, unless the roll starts again in another set. */
 static sl_rc spool_unsent_entries(struct offload *o, const struct sl_state_pending_entry *entries,
                                   size_t count, struct sl_err *err)
 {
     SL_TRY(sl_spool_open(o->args->home, o->args->vault, &o->spool, err));
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < count && !o->choice.leaves_set; i++) {
         struct sl_view bytes = { entries[i].bytes, SL_STORED_ENTRY_BYTES };
         SL_TRY(sl_spool_put(o->spool, &entries[i].keeper, &entries[i].name, &bytes, 1, err));
         SL_TRY(sl_offload_record_spooled(o, &entries[i].keeper, &entries[i].name, err));
@@ -258,6 +258,12 @@ static sl_rc try_to_resume(struct offload *o, const struct saved_run *saved, boo
 {
     bool can_resume = false, parser_changed = false;
 
+    if (o->choice.leaves_set)
+        return warn_and_reset_card_reader(
+            o,
+            _("the set of disks on which this roll was begun is full or not plugged in: the "
+              "offload starts again from the beginning"),
+            err);
     if (sl_state_session_count(&o->state) >= SL_STATE_SESSIONS_MAX)
         return warn_and_reset_card_reader(
             o,

@@ -106,6 +106,22 @@ sl_rc sl_offload_lock_and_load_resume_state(struct offload *o, struct saved_run 
     return ret->found == SL_STATE_NONE ? warn_of_other_roll_name(o, err) : SL_OK;
 }
 
+bool sl_offload_peek_resume_state(const struct offload *o, struct sl_roll_state *ret)
+{
+    const struct sl_vault *v = o->args->vault;
+    SL_AUTO_FREE(state_slot) *slot = NULL;
+    SL_AUTO_CLEAR(buf) bytes = { 0 };
+    struct saved_run saved = { .found = SL_STATE_NONE };
+
+    *ret = (struct sl_roll_state){ 0 };
+    /* An error occurs again when the state is opened for the run, which reports it. */
+    const sl_rc rc = sl_state_lock_slot_and_load(
+        o->args->home, v, o->identity.card, &v->lockers[o->args->locker].id, o->args->roll, &slot,
+        &saved.found, ret, &bytes, saved.entries, &saved.entry_count, NULL);
+    sl_secret_free(SL_TAKE(ret->sessions));
+    return rc == SL_OK && saved.found == SL_STATE_RESUMABLE;
+}
+
 static sl_rc adjust_listing_and_rehash(struct offload *o, int64_t time_shift_s,
                                        bool without_os_files, struct sl_err *err)
 {

@@ -38,7 +38,8 @@ static struct sl_reuse_args make_reuse_args(const struct offload *o)
                                    .journal = o->args->journal,
                                    .first_item = o->state.items,
                                    .unverified = o->state.reused_unverified | o->not_reverified |
-                                                 o->args->without,
+                                                 ~o->choice.used,
+                                   .set = o->choice.set,
                                    .one_thread = o->args->one_thread,
                                    .low_memory = o->args->low_memory };
 }

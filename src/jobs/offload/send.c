@@ -44,7 +44,8 @@ sl_rc sl_offload_record_shard_checksum_if_needed(struct offload *o,
                                                  size_t slot, const struct sl_view *pieces,
                                                  size_t count, struct sl_err *err)
 {
-    struct sl_listed_shard *listed = sl_offload_shard_in_packing_list(o, upload, slot);
+    struct sl_listed_shard *listed =
+        sl_offload_shard_in_packing_list(o, upload->user_data, upload->number, slot);
 
     if (o->packing.lists == NULL && !sl_unplug_records_checksums(o))
         return SL_OK;
@@ -87,8 +88,10 @@ sl_rc sl_offload_queue_upload_stage(void *ctx, void *item, struct sl_pipeline *p
     (void)pipeline;
     SL_TRY(sl_reporter_check_cancelled(o->args->reporter, err));
     SL_TRY(sl_unplug_fail_if_keeper_gone(o, err));
-    if (!is_empty)
+    if (!is_empty) {
         SL_TRY(save_pack_header_in_part(p, buffer, err));
+        sl_offload_list_shards_of_absent_disks(o, buffer, p);
+    }
     register_pack_with_part(o, buffer, p);
     if (!is_empty)
         SL_TRY(queue_pack_shards(o, buffer, p, err));

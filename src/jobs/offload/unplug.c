@@ -64,42 +64,42 @@ static sl_rc fail_not_started(struct sl_err *err)
 
 /* ---- asking the user about the keepers and the card before copying ---- */
 
-/* A server cannot be unplugged, so it always counts as missing. */
-static uint32_t find_missing_keepers(const struct sl_offload_args *args)
+static void explain_too_few_disks(const struct sl_offload_args *args, uint32_t connected,
+                                  unsigned set)
 {
-    uint32_t missing = 0;
+    struct sl_err cause = { 0 };
 
-    for (size_t i = 0; i < args->vault->keeper_count; i++) {
-        SL_AUTO_FREE(keeper) *k = NULL;
-        if ((args->without >> i & 1) == 0 &&
-            (sl_keeper_is_server_url(args->vault->keepers[i].url) ||
-             sl_vault_open_keeper(args->os, args->vault, i, false, &k, NULL) != SL_OK))
-            missing |= 1u << i;
-    }
-    return missing;
+    if (connected == 0)
+        sl_offload_warn_if_kit_may_be_old(args);
+    if ((connected & ~sl_offload_keepers_of_set(args, set)) == 0)
+        return;
+    (void)sl_offload_fail_too_few_disks(args, connected, set, &cause);
+    args->reporter->report(args->reporter->ctx, SL_SAY_WARNING, cause.text);
 }
 
 sl_rc sl_unplug_ask_to_connect_keepers(struct sl_offload_args *args, struct sl_err *err)
 {
     struct sl_unplug_request request = { .step = SL_UNPLUG_CONNECT, .card = true };
-    unsigned remaining = 0;
 
-    for (uint32_t missing = 0; (missing = find_missing_keepers(args)) != 0; request.again = true) {
+    for (;; request.again = true) {
+        const struct disk_survey disks = sl_offload_survey_disks(args);
+        const unsigned set = sl_offload_choose_set(args, &disks, SL_SHARD_BYTES);
+        const uint32_t keepers = sl_offload_keepers_of_set(args, set);
+        const bool enough = sl_offload_are_enough_keepers(args, keepers & disks.connected);
+        const uint32_t missing = keepers & ~disks.connected & ~(enough ? disks.elsewhere : 0);
+        if (missing == 0)
+            return enough ? SL_OK : sl_offload_fail_too_few_disks(args, disks.connected, set, err);
+        /* The disks are ejected after each card, so at first it is normal to find none. */
+        if (!enough && (request.again || disks.connected != 0))
+            explain_too_few_disks(args, disks.connected, set);
         const enum sl_unplug_reply reply = prompt_user(args, request, missing).reply;
+        if (reply == SL_UNPLUG_NO && !enough)
+            return sl_offload_fail_too_few_disks(args, disks.connected, set, err);
         if (reply == SL_UNPLUG_NO)
             args->without |= missing;
         else if (reply != SL_UNPLUG_YES)
             return fail_not_started(err);
     }
-    for (size_t i = 0; i < args->vault->keeper_count; i++)
-        remaining += (args->without >> i & 1) == 0 ? 1 : 0;
-    if (remaining > args->vault->need)
-        return SL_OK;
-    (void)sl_fail(err, SL_E_RETRY,
-                  _("too few keepers are connected: %u of the %u that an offload needs\n"
-                    "  do not format the card; connect more disks, and run the same offload again"),
-                  remaining, args->vault->need + 1u);
-    return sl_set_error_kind(err, SL_E_RETRY, "too-few");
 }
 
 sl_rc sl_unplug_new(struct offload *o, struct sl_err *err)
@@ -170,7 +170,8 @@ void sl_unplug_store_proxies(struct offload *o)
         return;
     /* The second copy of the proxy clips must not take the space that the card needs. */
     if (sl_offload_has_space_for_extra_roll(o, bytes))
-        sl_proxy_roll_send_skipping_keepers(proxies, o->args->without);
+        sl_proxy_roll_send_to_set(proxies, o->choice.set,
+                                  ~(o->choice.used | o->choice.entries_only));
     else
         o->args->reporter->report(
             o->args->reporter->ctx, SL_SAY_WARNING,
@@ -207,7 +208,7 @@ static sl_rc fail_keeper_gone(const struct offload *o, size_t slot, const char *
 {
     (void)sl_fail(err, SL_E_RETRY,
                   _("keeper '%s' is unplugged or full: %s\n"
-                    "  do not format the card; plug the disk in or free some space on it, "
+                    "  do not format the card; delete nothing on the disk, check its cable, "
                     "and run the same offload again to continue"),
                   o->slots[slot].info->alias, cause);
     return sl_set_error_kind(err, SL_E_RETRY, "keepers-away");

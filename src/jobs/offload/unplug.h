@@ -50,8 +50,7 @@ struct unplug {
 
 /* Returns true in a guided offload, and in one that only a guided offload can finish (SAFE-26). */
 bool sl_unplug_is_guided_or_required(const struct offload *o);
-/* Waits until every keeper is connected, or adds the missing ones to args->without. A missing
- * keeper would fill the spool with its share of the card. */
+/* Waits until k + 1 disks of one set are connected, and then asks for no disk that is elsewhere (SHOOT-4). Servers and failing disks are added to args->without, if the user agrees. */
 sl_rc sl_unplug_ask_to_connect_keepers(struct sl_offload_args *args, struct sl_err *err);
 sl_rc sl_unplug_new(struct offload *o, struct sl_err *err);
 void sl_unplug_free(struct unplug *u);
@@ -79,6 +78,9 @@ void sl_unplug_set_keeper_facts(const struct unplug *u, size_t slot, struct sl_k
 /* Guides the user through all steps, and reads everything back. Closes the card. Fails only if the
  * run is cancelled: a step that is skipped is merely missing from the facts. */
 sl_rc sl_unplug_guide_and_read_back(struct offload *o, struct sl_err *err);
+/* Verifies what `send` copied earlier to the disks that were unplugged now (SHOOT-2). The verdict
+ * does not depend on it. */
+void sl_unplug_read_back_updates(const struct offload *o);
 /* Asks the user to eject the disks after the last entry (PAGE-10). */
 void sl_unplug_prompt_to_eject(struct offload *o);
 

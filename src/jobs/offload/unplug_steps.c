@@ -9,6 +9,7 @@
 
 #include "base/message.h"
 #include "offload/internal.h"
+#include "update/update.h"
 
 #define POLL_MS   250u
 /* PAGE-4: a disk counts as unplugged only if it stays absent for this long. */
@@ -272,6 +273,27 @@ sl_rc sl_unplug_guide_and_read_back(struct offload *o, struct sl_err *err)
             o->state.held_or_spooled &= ~(1u << o->slots[i].queue.keeper_index);
     u->finished = true;
     return sl_reporter_check_cancelled(o->args->reporter, err);
+}
+
+void sl_unplug_read_back_updates(const struct offload *o)
+{
+    const struct sl_update_args args = { .os = o->os,
+                                         .reporter = o->args->reporter,
+                                         .home = o->args->home,
+                                         .vault = o->args->vault,
+                                         .one_thread = o->args->one_thread,
+                                         .low_memory = o->args->low_memory };
+    const uint32_t slots = usable_slots_in_state(o, SL_PULL_RETURNED);
+    struct sl_err cause = { 0 };
+    uint32_t keepers = 0;
+
+    for (size_t i = 0; i < o->slot_count; i++)
+        keepers |= (slots >> i & 1) << o->slots[i].queue.keeper_index;
+    if (keepers == 0 || o->unplug->gave_up)
+        return;
+    const sl_rc rc = sl_update_read_back(&args, keepers, &cause);
+    if (rc != SL_OK && rc != SL_E_CANCELLED)
+        o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, cause.text);
 }
 
 void sl_unplug_prompt_to_eject(struct offload *o)

@@ -35,7 +35,7 @@ static sl_rc save_resume_state(struct offload *o, const struct sl_encrypted_entr
     SL_TRY(sl_offload_save_spooled_list(o, err));
     record_unverified_keepers(o);
     sl_offload_warn_if_spool_in_ram(o);
-    for (size_t i = 0; i < entry->count; i++) {
+    for (size_t i = 0; i < o->slot_count; i++) {
         const struct sl_view bytes = { entry->copies + i * SL_STORED_ENTRY_BYTES,
                                        SL_STORED_ENTRY_BYTES };
         uint8_t xxh128[SL_CONTENT_XXH128_BYTES];
@@ -48,7 +48,7 @@ static sl_rc save_resume_state(struct offload *o, const struct sl_encrypted_entr
      * detects the misread again. */
     if (o->misread_pending)
         return SL_OK;
-    return sl_state_save(o->state_file, &o->state, copies, entry->count, err);
+    return sl_state_save(o->state_file, &o->state, copies, o->slot_count, err);
 }
 
 /* `body` is the journal body, or NULL. */
@@ -64,6 +64,7 @@ static sl_rc make_save_and_send_entry(struct offload *o, struct sl_entry_args ar
     args.journal_body = sl_buf_view(&journal_body);
     SL_TRY(sl_session_writer_sign_and_encrypt(o->session, &args, &entry, err));
     o->state.entries++;
+    sl_offload_save_supplements(o, &entry, NULL);
     SL_TRY(save_resume_state(o, &entry, err));
     return sl_offload_queue_entry_upload(o, &entry, err);
 }
@@ -265,7 +266,8 @@ sl_rc sl_offload_write_part_entry(struct offload *o, struct pending_part *p, str
     o->state.reused_bytes = p->reused_bytes;
     o->state.complete = p->last;
     SL_TRY(sl_offload_flag_bad_areas_in_ledger(o, err));
-    sl_offload_save_pending_packing_list(o, p);
+    sl_offload_save_supplements(o, &entry, p);
+    sl_offload_save_pending_packing_list(o, p, &entry);
     SL_TRY(save_resume_state(o, &entry, err));
     o->saved_bytes = p->bytes + p->offset;
     SL_TRY(sl_offload_queue_entry_upload(o, &entry, err));

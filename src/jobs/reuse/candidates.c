@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "journal/disk_sets.h"
 #include "restore/restore.h"
 #include "reuse/internal.h"
 
@@ -262,7 +263,8 @@ sl_rc sl_reuse_index_candidates(struct reuse_search *search, struct sl_err *err)
 
     for (size_t i = 0; i < j->roll_count; i++) {
         const struct sl_roll r = sl_journal_roll_at(j, i);
-        if (r.locker == search->args->locker && !is_roll_below_smallest_card_file(search, &r))
+        if (r.locker == search->args->locker && !is_roll_below_smallest_card_file(search, &r) &&
+            (search->args->set == 0 || sl_disk_sets_of_roll(j, &r) == search->args->set))
             SL_TRY(sl_table_add(&rolls, &(struct roll_sort_key){ r.claimed_time, r.id, i }, err));
     }
     SL_TRY(sl_table_sort(&rolls, compare_newest_first, NULL, err));

@@ -181,6 +181,30 @@ static sl_rc detect_roll_name_mixups(const struct reuse_search *search, struct s
     return sl_journal_io_status(j, err);
 }
 
+/* A disk that was away holds this roll only once it has the reused packs too (update/update.h). */
+static sl_rc name_last_reused_shard(const struct reuse_search *search, struct sl_reuse *ret,
+                                    struct sl_err *err)
+{
+    const struct sl_vault *v = search->args->vault;
+    struct sl_journal_entry e = { 0 };
+    bool found = false;
+
+    if (ret->file_count == 0)
+        return SL_OK;
+    const struct sl_reuse_file *file = &ret->files[ret->file_count - 1];
+    const struct sl_reuse_extent *last = &ret->extents[file->first + file->count - 1];
+    SL_TRY(sl_journal_find_part_by_hash(search->journal, ret->parts[last->part], &e, &found, err));
+    for (size_t i = 0; i < v->keeper_count && found; i++) {
+        const struct sl_wrapped_key key =
+            sl_journal_session_at(search->journal, e.session).name_key;
+        struct sl_object name;
+        sl_object_derive_name_wrapped(&key, SL_OBJECT_SHARD, &v->keepers[i].id, last->pack,
+                                      v->keepers[i].shard, 0, &name);
+        memcpy(ret->last_shard[i], name.name, sizeof name.name);
+    }
+    return SL_OK;
+}
+
 static sl_rc find_reusable_files(struct reuse_search *search, struct sl_reuse *ret,
                                  struct sl_err *err)
 {
@@ -202,7 +226,8 @@ static sl_rc find_reusable_files(struct reuse_search *search, struct sl_reuse *r
         return SL_OK;
     if (sl_reuse_verify_packs_and_select_files(search, &verified, &cause) != SL_OK)
         return report_search_failure(search, &cause, err);
-    return collect_reusable_files(search, verified, ret, err);
+    SL_TRY(collect_reusable_files(search, verified, ret, err));
+    return name_last_reused_shard(search, ret, err);
 }
 
 sl_rc sl_reuse_find_files(const struct sl_reuse_args *args, struct sl_reuse **ret,

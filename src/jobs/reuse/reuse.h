@@ -20,6 +20,7 @@
 #include "base/own.h"
 #include "base/reporter.h"
 #include "card/card.h"
+#include "format/object_name.h"
 #include "home/home.h"
 
 /* Smaller files are always sent, because that is cheaper than fetching an old pack. */
@@ -49,6 +50,7 @@ struct sl_reuse_args {
     struct sl_id roll;   /* the roll's id; the parts that earlier runs sent are searched too */
     uint64_t first_item; /* walk index; earlier items are already in the roll */
     uint32_t unverified; /* keepers (bit i: keeper i) that do not count for reused data */
+    unsigned set;        /* only packs in this set of disks are reused (SHOOT-8); 0: any */
     size_t extents_max;  /* 0: use the limit above */
     bool one_thread, low_memory;
 };
@@ -73,6 +75,8 @@ struct sl_reuse {
     uint8_t (*parts)[SL_SHA256_BYTES]; /* hashes of the parts' entries */
     uint64_t bytes;                    /* total size of `files` */
     uint32_t verified; /* keepers at which all of it is verified; on at least k+1 different disks */
+    /* for each keeper, the name of its shard of the last reused pack; or zeros */
+    uint8_t last_shard[SL_KEEPERS_MAX][SL_NAME_BYTES];
     /* Signs of a mislabelled card. `name_is_taken`: an earlier roll has this roll's name but none
      * of these files. `other_name`: if only rolls with other names hold these files, one of those
      * names; otherwise "". */

@@ -4,6 +4,7 @@
  */
 #include "journal/session_writer.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -84,6 +85,12 @@ void sl_session_writer_free(struct sl_session_writer *w)
     free(w);
 }
 
+void sl_session_writer_add_copy(struct sl_session_writer *w, const struct sl_id *keeper)
+{
+    assert(w->session.slot_count + w->extra_count < SL_KEEPERS_MAX);
+    w->extra_keepers[w->extra_count++] = *keeper;
+}
+
 void sl_encrypted_entry_clear(struct sl_encrypted_entry *entry)
 {
     free(entry->copies);
@@ -129,14 +136,15 @@ static sl_rc encrypt_for_each_keeper(const struct sl_session_writer *w,
                                      const struct sl_age_key *file_key,
                                      struct sl_encrypted_entry *out, struct sl_err *err)
 {
-    for (size_t i = 0; i < w->session.slot_count; i++) {
-        out->keepers[i] = w->session.slots[i].keeper;
+    const size_t slots = w->session.slot_count;
+
+    for (size_t i = 0; i < out->count; i++) {
+        out->keepers[i] = i < slots ? w->session.slots[i].keeper : w->extra_keepers[i - slots];
         sl_object_derive_name(&w->name_key, SL_OBJECT_ENTRY, &out->keepers[i], w->next_number, 0, 0,
                               &out->names[i]);
         SL_TRY(sl_stored_entry_encrypt_with_key(stored, &w->journal_recipient, file_key,
                                                 out->copies + i * SL_STORED_ENTRY_BYTES, err));
     }
-    out->count = w->session.slot_count;
     return SL_OK;
 }
 
@@ -151,7 +159,8 @@ sl_rc sl_session_writer_sign_and_encrypt(struct sl_session_writer *w,
                                       .journal_body = args->journal_body };
     struct sl_entry_record record;
 
-    out.copies = calloc(w->session.slot_count, SL_STORED_ENTRY_BYTES);
+    out.count = w->session.slot_count + w->extra_count;
+    out.copies = calloc(out.count, SL_STORED_ENTRY_BYTES);
     SL_TRY(sl_check_alloc(out.copies, err));
     build_entry_record(w, args, &record);
     sl_entry_record_write(&record, stored.record_bytes);

@@ -1,0 +1,211 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * A new roll goes to the oldest set that has room and k + 1 connected keepers. A resumed roll keeps
+ * its set, unless only another one can take it. If no set can, the nearest to it is chosen, so that
+ * the spool or the refusal is for the right disks.
+ */
+#include "offload/choose_keepers.h"
+
+#include "base/message.h"
+#include "keeper/room.h"
+#include "keeper/sets.h"
+#include "offload/internal.h"
+#include "update/update.h"
+
+/* From worst to best. */
+enum set_rank {
+    SET_AWAY,
+    SET_FEW_AND_FULL,
+    SET_FEW_DISKS,
+    SET_FULL,
+    SET_CLOSED, /* this and the following can take the roll */
+    SET_PARTLY_FULL,
+    SET_FITS,
+};
+
+bool sl_offload_are_enough_keepers(const struct sl_offload_args *args, uint32_t keepers)
+{
+    return __builtin_popcount(keepers) > args->vault->need;
+}
+
+uint32_t sl_offload_keepers_of_set(const struct sl_offload_args *args, unsigned set)
+{
+    return sl_sets_members(args->vault->keepers, args->vault->keeper_count, set) & ~args->without;
+}
+
+struct disk_survey sl_offload_survey_disks(const struct sl_offload_args *args)
+{
+    struct disk_survey disks = { 0 };
+
+    for (size_t i = 0; i < args->vault->keeper_count; i++) {
+        SL_AUTO_FREE(keeper) *k = NULL;
+        if ((args->without >> i & 1) != 0)
+            continue;
+        if (sl_keeper_is_server_url(args->vault->keepers[i].url)) {
+            /* A guided offload cannot use a server, because nobody can unplug it. */
+            disks.servers |= args->unplug == NULL ? 1u << i : 0;
+            continue;
+        }
+        const sl_rc rc = sl_vault_open_keeper(args->os, args->vault, i, false, &k, NULL);
+        disks.connected |= rc == SL_OK ? 1u << i : 0;
+        disks.elsewhere |= rc == SL_E_RETRY || rc == SL_E_MISSING ? 1u << i : 0;
+        disks.free_bytes[i] = rc == SL_OK ? sl_room_for_footage(args->os, k) : 0;
+    }
+    return disks;
+}
+
+/* ---- choosing the set ---- */
+
+/* A server counts as connected, because asking it may take long, and its data can wait. */
+static enum set_rank rank_set(const struct sl_offload_args *args, const struct disk_survey *disks,
+                              unsigned set, uint64_t bytes_each)
+{
+    const uint32_t keepers = sl_offload_keepers_of_set(args, set);
+    const uint32_t here = keepers & disks->connected, servers = keepers & disks->servers;
+    uint32_t fitting = 0;
+
+    for (size_t i = 0; i < args->vault->keeper_count; i++)
+        fitting |= disks->free_bytes[i] >= bytes_each ? here & 1u << i : 0;
+    if (here == 0)
+        return SET_AWAY;
+    if (!sl_offload_are_enough_keepers(args, here | servers))
+        return fitting == 0 ? SET_FEW_AND_FULL : SET_FEW_DISKS;
+    if (fitting == 0 || !sl_offload_are_enough_keepers(args, fitting | servers))
+        return SET_FULL;
+    if ((args->vault->full_sets >> set & 1) != 0)
+        return SET_CLOSED;
+    return fitting == here ? SET_FITS : SET_PARTLY_FULL;
+}
+
+/* Without any disk, only this key's earlier rolls show which set is in use. */
+static unsigned find_set_in_use(const struct sl_offload_args *args)
+{
+    const struct sl_vault *v = args->vault;
+    const unsigned newest = sl_sets_newest(v->keepers, v->keeper_count);
+    struct sl_rotation rotation;
+    unsigned set = 1;
+
+    if (newest > 1 &&
+        sl_update_report_rotation(args->os, args->home, v, UINT32_MAX, &rotation, NULL) == SL_OK &&
+        rotation.set > 1 && rotation.set <= newest)
+        set = rotation.set;
+    while (set < newest && (sl_sets_disks(v->keepers, v->keeper_count, 1u << set & ~v->full_sets) &
+                            ~args->without) == 0)
+        set++;
+    return set;
+}
+
+unsigned sl_offload_choose_set(const struct sl_offload_args *args, const struct disk_survey *disks,
+                               uint64_t bytes_each)
+{
+    enum set_rank best = SET_AWAY;
+    unsigned chosen = 0;
+
+    for (unsigned set = 1; set <= SL_SETS_MAX; set++) {
+        const enum set_rank rank = rank_set(args, disks, set, bytes_each);
+        /* Of two full sets the newer is refused, so that the advice names neither. */
+        if (rank > best || (rank == best && rank == SET_FULL)) {
+            best = rank;
+            chosen = set;
+        }
+    }
+    return chosen != 0 ? chosen : find_set_in_use(args);
+}
+
+/* Returns the set of the keepers that hold a roll's finished parts, or 0. */
+static unsigned find_set_of_holders(const struct sl_vault *v, uint32_t holders)
+{
+    for (size_t i = 0; i < v->keeper_count; i++)
+        if ((holders >> i & 1) != 0 && sl_sets_number_of(&v->keepers[i]) != SL_SET_EVERY)
+            return sl_sets_number_of(&v->keepers[i]);
+    return 0;
+}
+
+static unsigned choose_or_keep_set(struct offload *o, const struct disk_survey *disks)
+{
+    const struct sl_offload_args *args = o->args;
+    const struct sl_offload_proxy_run *proxies = args->proxy_run;
+    /* Proxy clips go where their card fits too. */
+    const uint64_t bytes_each = sl_offload_bytes_per_keeper(o) +
+                                (proxies != NULL ? proxies->card_bytes / args->vault->need : 0);
+    const unsigned best =
+        args->set != 0 ? args->set : sl_offload_choose_set(args, disks, bytes_each);
+    struct sl_roll_state saved;
+
+    if (proxies != NULL && proxies->chain->next_part > 0) {
+        const unsigned begun = find_set_of_holders(args->vault, proxies->chain->held_or_spooled);
+        return begun != 0 ? begun : best;
+    }
+    if (args->dry_run || !sl_offload_peek_resume_state(o, &saved) || saved.next_part == 0)
+        return best;
+    const unsigned begun = find_set_of_holders(args->vault, saved.held_or_spooled);
+    const uint64_t rest = sl_offload_bytes_left_per_keeper(o, &saved);
+    sl_wipe(&saved, sizeof saved);
+    if (begun == 0)
+        return best;
+    o->choice.leaves_set = rank_set(args, disks, begun, rest) < SET_CLOSED &&
+                           rank_set(args, disks, best, bytes_each) >= SET_CLOSED;
+    return o->choice.leaves_set ? best : begun;
+}
+
+/* ---- choosing the keepers within the set ---- */
+
+/* SHOOT-4. An update rebuilds shards from k disks, so with fewer the spool must hold them. */
+static uint32_t find_disks_to_skip(const struct sl_offload_args *args,
+                                   const struct disk_survey *disks, uint32_t keepers)
+{
+    const uint32_t here = keepers & disks->connected;
+
+    if (args->unplug != NULL)
+        return keepers & ~here;
+    return args->connected_only && __builtin_popcount(here) >= args->vault->need &&
+                   sl_offload_are_enough_keepers(args, here | (keepers & disks->servers))
+               ? keepers & disks->elsewhere
+               : 0;
+}
+
+static void assign_keeper_slots(struct offload *o)
+{
+    const struct sl_vault *v = o->args->vault;
+
+    for (unsigned i = 0; i < v->keeper_count; i++) {
+        if ((o->choice.used >> i & 1) != 0)
+            o->slots[o->slot_count++] = (struct keeper_slot){
+                .info = &v->keepers[i],
+                .queue.keeper_index = i,
+                .reused_state = SL_COPY_VERIFIED /* Nothing is reused yet. */
+            };
+        else if ((o->choice.members >> i & 1) != 0 && !sl_keeper_is_server_url(v->keepers[i].url))
+            o->choice.absent |= 1u << i;
+    }
+}
+
+sl_rc sl_offload_choose_keepers(struct offload *o, struct sl_err *err)
+{
+    const struct sl_offload_args *args = o->args;
+    const struct sl_vault *v = args->vault;
+    const bool has_sets = sl_sets_newest(v->keepers, v->keeper_count) > 1;
+    struct keeper_choice *choice = &o->choice;
+    struct disk_survey disks = { 0 };
+
+    if (has_sets || args->connected_only || args->unplug != NULL)
+        disks = sl_offload_survey_disks(args);
+    choice->set = has_sets ? choose_or_keep_set(o, &disks) : 1;
+    choice->members = sl_sets_members(v->keepers, v->keeper_count, choice->set) & ~v->lost;
+    choice->entries_only = disks.connected & ~choice->members;
+
+    const uint32_t keepers = sl_offload_keepers_of_set(args, choice->set);
+    /* With disks of two sets, the user means to have enough, and a spool would hide the mistake.
+     * Testimony is never refused for that. */
+    if (!sl_offload_are_enough_keepers(args, keepers & (disks.connected | disks.servers)) &&
+        (args->unplug != NULL || (choice->entries_only != 0 && !args->date_only)))
+        return sl_offload_fail_too_few_disks(args, disks.connected, choice->set, err);
+    choice->used = keepers & ~find_disks_to_skip(args, &disks, keepers);
+    assign_keeper_slots(o);
+    if (o->slot_count <= v->need)
+        return sl_fail(err, SL_E_USAGE,
+                       _("too few keepers remain: %zu; this production needs any %u to restore, so "
+                         "an offload needs at least %u"),
+                       o->slot_count, v->need, v->need + 1u);
+    return SL_OK;
+}
