@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight repair`: sends the spool, runs the repair, and then judges the production's health.
+ * `safelight repair`: updates returning disks, sends the spool, runs the repair, and then judges the production's health.
  */
 #include "audit/repair.h"
 
@@ -16,6 +16,7 @@
 #include "status/health.h"
 #include "transfer/findings.h"
 #include "transfer/upload.h"
+#include "update/update.h"
 
 /* Two concurrent repairs would read everything twice, and use up two object names for each damaged
  * entry. A read-only key folder repairs without the lock, and warns when it cannot save its
@@ -124,6 +125,26 @@ static sl_rc send_spool_and_reload_journal(struct sl *sl, const struct sl_repair
     return sl_production_load_journal_with_timeout(sl, prod, false, SL_TIMEOUT_INTERACTIVE, j, err);
 }
 
+/* The repair would rebuild the same shards, but the supplements would then stay in the key folder
+ * (SHOOT-1). It also deals with whatever this update cannot do. */
+static sl_rc update_returning_disks(struct sl *sl, const struct sl_repair *job,
+                                    struct sl_production *prod, struct sl_err *err)
+{
+    const struct sl_update_args args = { .os = sl_context_os(sl),
+                                         .reporter = &prod->reporter,
+                                         .home = prod->home,
+                                         .vault = prod->vault,
+                                         .one_thread = job->one_thread || job->at.one_thread,
+                                         .low_memory = job->at.low_memory };
+    struct sl_updated updated = { 0 };
+
+    (void)sl_update_disks(&args, &updated, NULL);
+    for (unsigned i = 0; i < updated.count; i++)
+        sl_log(sl, SL_SAY_INFO, _("updated disk '%s': rolls %u"),
+               sl_printable(updated.disks[i].name).text, updated.disks[i].rolls);
+    return sl_check_cancelled(sl, err);
+}
+
 /* Saves why each keeper could not be repaired. Another repair would fail in the same way, so
  * `status` needs the reason for its advice (REPAIR-11). */
 static sl_rc save_why_repairs_failed(const struct sl_production *prod, const struct sl_journal *j,
@@ -184,8 +205,10 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
 
     *ret = (struct sl_repaired){ 0 };
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
-    if (!job->dry_run && prod.vault->journal_identity != NULL)
+    if (!job->dry_run && prod.vault->journal_identity != NULL) {
         SL_TRY(lock_or_fail_if_repair_running(&prod, &lock, err));
+        SL_TRY(update_returning_disks(sl, job, &prod, err));
+    }
     /* Do not use sl_production_load_and_sync_journal() here: it copies entries between keepers
      * without comparing their copies first. */
     SL_TRY(

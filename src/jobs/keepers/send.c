@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * `safelight send`: uploads the contents of the spool to the keepers, or copies them to a disk to
- * be carried there.
+ * be carried there. It also updates the connected disks that are behind.
  */
 #include <safelight/plugged.h>
 
@@ -12,6 +12,7 @@
 #include "context/production.h"
 #include "home/lost_keepers.h"
 #include "transfer/upload.h"
+#include "update/update.h"
 
 /* Lists how many objects wait in the spool for each keeper, such as "'lab' 3, 'attic' 12". */
 static sl_rc format_spool_counts(const struct sl_production *prod, char *ret, size_t capacity,
@@ -132,30 +133,84 @@ sl_rc sl_send_where(struct sl *sl, const struct sl_home_at *at, const char *new_
     return sl_send_as(sl, &job, ret, err);
 }
 
-/* Sends the spool to the keepers, with all options given in `job`. */
+static sl_rc count_spool(const struct sl_production *prod, struct sl_sent *ret, struct sl_err *err)
+{
+    SL_AUTO_FREE(spool) *spool = NULL;
+
+    SL_TRY(sl_spool_open(prod->home, prod->vault, &spool, err));
+    for (size_t i = 0; i < prod->vault->keeper_count; i++) {
+        uint64_t count = 0;
+        if (!sl_vault_keeper_is_lost(prod->vault, i))
+            SL_TRY(sl_spool_count_waiting(spool, &prod->vault->keepers[i].id, &count, err));
+        ret->waiting += count;
+    }
+    return SL_OK;
+}
+
+static sl_rc upload_spool(struct sl *sl, const struct sl_send *job, struct sl_production *prod,
+                          struct sl_sent *ret, struct sl_err *err)
+{
+    const struct sl_uploader_args args = { .os = sl_context_os(sl),
+                                           .reporter = &prod->reporter,
+                                           .home = prod->home,
+                                           .vault = prod->vault,
+                                           .one_thread = job->at.one_thread,
+                                           .low_memory = job->at.low_memory,
+                                           .wait_for_all = job->stay };
+
+    SL_TRY(sl_upload_spooled_objects(&args, ret, err));
+    ret->objects += prod->sent;
+    ret->bytes += prod->sent * SL_STORED_ENTRY_BYTES;
+    return ret->waiting == 0 ? SL_OK : fail_data_still_waiting(prod, err);
+}
+
+static sl_rc update_disks(struct sl *sl, const struct sl_send *job, struct sl_production *prod,
+                          struct sl_err *err)
+{
+    const struct sl_update_args args = { .os = sl_context_os(sl),
+                                         .reporter = &prod->reporter,
+                                         .home = prod->home,
+                                         .vault = prod->vault,
+                                         .one_thread = job->at.one_thread,
+                                         .low_memory = job->at.low_memory,
+                                         .dry_run = job->dry_run };
+    struct sl_updated unused = { 0 };
+
+    return sl_update_disks(&args, job->updated != NULL ? job->updated : &unused, err);
+}
+
+/* The disks come before the spool, because a server may take all night. The spool may also hold the
+ * beginning of a roll whose end needs an update. */
 sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
+    struct sl_err failure = { 0 };
 
     *ret = (struct sl_sent){ 0 };
+    if (job->updated != NULL)
+        job->updated->count = 0;
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     if (job->newer != NULL)
         SL_TRY(use_keepers_of_new_kit(sl, &job->at, job->newer, &prod, err));
     /* Loading the journal sends the waiting entries, so that they arrive before the footage. */
-    if (prod.vault->person != NULL && prod.vault->journal_identity != NULL)
+    if (prod.vault->person != NULL && prod.vault->journal_identity != NULL && !job->dry_run)
         (void)sl_production_load_and_sync_journal(sl, &prod, false, &j, NULL);
-    const struct sl_uploader_args args = { .os = sl_context_os(sl),
-                                           .reporter = &prod.reporter,
-                                           .home = prod.home,
-                                           .vault = prod.vault,
-                                           .one_thread = job->at.one_thread,
-                                           .low_memory = job->at.low_memory,
-                                           .wait_for_all = job->stay };
-    SL_TRY(sl_upload_spooled_objects(&args, ret, err));
-    ret->objects += prod.sent;
-    ret->bytes += prod.sent * SL_STORED_ENTRY_BYTES;
-    return ret->waiting == 0 ? SL_OK : fail_data_still_waiting(&prod, err);
+    sl_rc updated = update_disks(sl, job, &prod, &failure);
+    if (updated == SL_E_CANCELLED)
+        return sl_fail(err, updated, "%s", failure.text);
+    const sl_rc sent =
+        job->dry_run ? count_spool(&prod, ret, err) : upload_spool(sl, job, &prod, ret, err);
+    if (updated == SL_OK && sent != SL_E_CANCELLED && ret->objects > 0)
+        updated = update_disks(sl, job, &prod, &failure);
+    if (job->rotation != NULL && (sent == SL_OK || sent == SL_E_RETRY))
+        SL_TRY(sl_update_report_rotation(sl_context_os(sl), prod.home, prod.vault, 0, job->rotation,
+                                         err));
+    if (updated == SL_OK)
+        return sent;
+    if (sent != SL_OK && err != NULL)
+        sl_log(sl, SL_SAY_WARNING, "%s", err->text);
+    return sl_fail(err, updated, "%s", failure.text);
 }
 
 sl_rc sl_send_to_disk(struct sl *sl, const struct sl_send_disk *job, struct sl_disk_loaded *ret,

@@ -1,3 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
+  'copy_object.c',
+  'copy_roll.c',
+  'report.c',
+  'roll_index.c',
+  'roll_index_format.c',
+  'roll_parts.c',
+  'spot_check.c',
+  'update.c',
 )

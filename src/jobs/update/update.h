@@ -43,12 +43,17 @@ struct sl_update_note {
 sl_rc sl_update_note_roll(struct sl_home *h, const struct sl_vault *v,
                           const struct sl_update_note *note, struct sl_err *err);
 
+/* Stops reporting and updating a roll, because its card is offloaded again as a new roll. */
+sl_rc sl_update_drop_roll(struct sl_home *h, const struct sl_vault *v, const struct sl_id *id,
+                          struct sl_err *err);
+
 /* Spot-checks the connected disks, except those in `absent`, and reports on this key's rolls. It
  * works with a read-only key folder. Unreadable records set ret->incomplete. */
 sl_rc sl_update_report_rotation(const struct sl_os *os, struct sl_home *h, const struct sl_vault *v,
                                 uint32_t absent, struct sl_rotation *ret, struct sl_err *err);
 
 struct sl_own_roll {
+    struct sl_id roll;
     char number[SL_ROLL_NUMBER_TEXT];
     uint32_t verified, copied, lacking, updatable; /* as in struct sl_rotation_roll */
     int64_t verified_at[SL_KEEPERS_MAX];           /* 0 in a kit */
@@ -67,13 +72,13 @@ struct sl_update_args {
 };
 
 /* Updates each connected disk that is behind, with the rolls that k connected disks hold. A failure
- * does not stop the other rolls and disks, and *ret is filled even then. Progress has the task
+ * does not stop the other rolls and disks, and the results are added to *ret even then. Progress has the task
  * "update". */
 sl_rc sl_update_disks(const struct sl_update_args *args, struct sl_updated *ret,
                       struct sl_err *err);
 
 /* Verifies what earlier updates copied to these disks. The caller must have seen each of them
- * unplugged since. A damaged copy causes a warning, and the disk is then behind again. Progress has
+ * unplugged since. A damaged copy is a failure, and the disk is then behind again. Progress has
  * the task "update-read-back". */
 sl_rc sl_update_read_back(const struct sl_update_args *args, uint32_t unplugged,
                           struct sl_err *err);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight send: sends the objects waiting in the spool to their keepers, or copies them to a disk
+ * safelight send: updates the disks that are behind, and sends the objects waiting in the spool to their keepers, or copies them to a disk
  * that is carried there. send_parcels.c has the forms that make parcels.
  */
 #include <safelight/plugged.h>
@@ -11,16 +11,20 @@
 #include "base/message.h"
 #include "base/user_paths.h"
 #include "cli/cmd.h"
+#include "cli/rotation_output.h"
 #include "cli/send_parcels.h"
 
 const char *sl_cmd_send_help(void)
 {
     return _("send waiting data to its keepers, or footage abroad in parcels\n"
              "\n"
-             "usage: safelight send [--kit FILE] [--new-kit FILE] [--stay]\n"
+             "usage: safelight send [--kit FILE] [--new-kit FILE] [--stay] [--dry-run]\n"
              "       safelight send --disk NAME=DIR [--kit FILE]\n"
              "       safelight send --parcels DIR [ROLL...] [--kit FILE] [--courier]\n"
              "       safelight send --arrived ROLL... [--kit FILE]\n"
+             "\n"
+             "Updates each connected disk that was away during an offload, from the other\n"
+             "connected disks. Use the kit or key folder that did the offload.\n"
              "\n"
              "Sends the encrypted objects that are waiting in the spool on this machine\n"
              "because a keeper could not accept them earlier. Exit 6 means that some are still\n"
@@ -103,10 +107,74 @@ static sl_rc copy_spool_to_disk(struct sl_cli *c, const char *option_value, stru
     return SL_OK;
 }
 
+static void print_updated_disks(struct sl_cli *c, const struct sl_updated *updated, bool dry_run)
+{
+    for (unsigned i = 0; i < updated->count; i++) {
+        const struct sl_updated_disk *disk = &updated->disks[i];
+        sl_cli_print(&c->out,
+                     dry_run ? _("would update disk '%s': rolls %u, %s\n")
+                     : disk->verified
+                         ? _("updated disk '%s': rolls %u, %s, verified\n")
+                         : _("updated disk '%s': rolls %u, %s, copied, not verified\n"),
+                     disk->name, disk->rolls, sl_amount_format_bytes(disk->bytes).text);
+        if (!dry_run && !disk->verified)
+            sl_cli_print_wrapped(
+                &c->out, "%s",
+                _("  the next offload that asks you to unplug this disk verifies the copies\n"));
+    }
+}
+
+static void write_updated_disks(struct sl_json_writer *writer, const struct sl_updated *updated)
+{
+    sl_json_begin_array(writer, "updated");
+    for (unsigned i = 0; i < updated->count; i++) {
+        sl_json_begin_object(writer, NULL);
+        sl_json_put_string(writer, "name", updated->disks[i].name);
+        sl_json_put_u64(writer, "rolls", updated->disks[i].rolls);
+        sl_json_put_u64(writer, "bytes", updated->disks[i].bytes);
+        sl_json_put_bool(writer, "verified", updated->disks[i].verified);
+        sl_json_end(writer);
+    }
+    sl_json_end(writer);
+}
+
+static sl_rc update_disks_and_send_spool(struct sl_cli *c, struct sl_send job, struct sl_err *err)
+{
+    struct sl_sent sent = { 0 };
+    struct sl_updated updated = { 0 };
+    struct sl_rotation rotation = { 0 };
+
+    job.at = c->at;
+    job.updated = &updated;
+    job.rotation = &rotation;
+    const sl_rc rc = sl_send_as(c->sl, &job, &sent, err);
+    if (rc != SL_OK && rc != SL_E_RETRY && rotation.disk_count == 0)
+        return rc;
+    sl_cli_erase_progress(&c->out);
+    sl_cli_print(&c->out, N_("sent: %llu object, %s", "sent: %llu objects, %s", sent.objects),
+                 (unsigned long long)sent.objects, sl_amount_format_bytes(sent.bytes).text);
+    sl_cli_print(
+        &c->out, /* The error message names the keepers for which objects are still waiting. */
+        N_("; still waiting: %llu object\n", "; still waiting: %llu objects\n", sent.waiting),
+        (unsigned long long)sent.waiting);
+    print_updated_disks(c, &updated, job.dry_run);
+    sl_cli_print_rotation(c, &rotation);
+    sl_cli_print_wrapped(
+        &c->out, "%s",
+        _("sending the waiting data does not tell whether a card can be formatted: run "
+          "the same offload again, with the card plugged in\n"));
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "send");
+    sl_json_put_u64(writer, "objects", sent.objects);
+    sl_json_put_u64(writer, "bytes", sent.bytes);
+    sl_json_put_u64(writer, "waiting", sent.waiting);
+    write_updated_disks(writer, &updated);
+    sl_cli_json_rotation(writer, &rotation);
+    return rc;
+}
+
 sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
 {
     const char *disk = NULL;
-    struct sl_sent sent = { 0 };
     struct sl_send job = { 0 };
     struct sl_cli_parcel_options parcels = { 0 };
     const struct sl_cli_option options[] = {
@@ -126,8 +194,9 @@ sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
 
     c->accepts_kit = true;
     const sl_rc parsed = sl_cli_parse_options(c, options, err);
+    job.dry_run = parcels.dry_run;
     /* Parcels are made after the verdict, and must not seem to contradict it. */
-    if (sl_cli_has_parcel_option(&parcels)) {
+    if (sl_cli_has_parcel_option(&parcels) || (job.dry_run && disk != NULL)) {
         SL_TRY(parsed);
         if (disk != NULL || job.stay || job.newer != NULL)
             return sl_fail(
@@ -144,24 +213,5 @@ sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
             _("--disk only writes to a disk: it cannot be used with --stay or --new-kit"));
     if (disk != NULL)
         return copy_spool_to_disk(c, disk, err);
-    job.at = c->at;
-    sl_rc rc = sl_send_as(c->sl, &job, &sent, err);
-    if (rc != SL_OK && rc != SL_E_RETRY)
-        return rc;
-    sl_cli_erase_progress(&c->out);
-    sl_cli_print(&c->out, N_("sent: %llu object, %s", "sent: %llu objects, %s", sent.objects),
-                 (unsigned long long)sent.objects, sl_amount_format_bytes(sent.bytes).text);
-    sl_cli_print(
-        &c->out, /* The error message names the keepers for which objects are still waiting. */
-        N_("; still waiting: %llu object\n", "; still waiting: %llu objects\n", sent.waiting),
-        (unsigned long long)sent.waiting);
-    sl_cli_print_wrapped(
-        &c->out, "%s",
-        _("sending the waiting data does not tell whether a card can be formatted: run "
-          "the same offload again, with the card plugged in\n"));
-    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "send");
-    sl_json_put_u64(writer, "objects", sent.objects);
-    sl_json_put_u64(writer, "bytes", sent.bytes);
-    sl_json_put_u64(writer, "waiting", sent.waiting);
-    return rc;
+    return update_disks_and_send_spool(c, job, err);
 }

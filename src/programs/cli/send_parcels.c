@@ -217,7 +217,7 @@ static bool has_packing_option(const struct sl_cli_parcel_options *options)
 
 bool sl_cli_has_parcel_option(const struct sl_cli_parcel_options *options)
 {
-    return has_packing_option(options) || options->dry_run || options->arrived;
+    return has_packing_option(options) || options->arrived;
 }
 
 sl_rc sl_cli_make_parcels_or_mark_arrived(struct sl_cli *c,

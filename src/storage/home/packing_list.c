@@ -337,11 +337,16 @@ sl_rc sl_packing_lists_each_committed_id(struct sl_packing_lists *lists, sl_pack
     return sl_filestore_list(lists->store, lists->folder, visit_name, &visitor, err);
 }
 
-sl_rc sl_packing_lists_each_supplement(struct sl_packing_lists *lists, const struct sl_id *keeper,
-                                       sl_packing_list_fn *each, void *ctx, struct sl_err *err)
+static sl_rc append_id(void *ctx, const struct sl_id *id, struct sl_err *err)
+{
+    return sl_buf_put(ctx, (struct sl_view){ id->bytes, SL_ID_BYTES }, err);
+}
+
+sl_rc sl_packing_lists_list_supplements(struct sl_packing_lists *lists, const struct sl_id *keeper,
+                                        struct sl_buf *ids, struct sl_err *err)
 {
     const struct suffix suffix = derive_keeper_suffix(lists, keeper);
-    struct visitor visitor = { .suffix = suffix.text, .each = each, .ctx = ctx };
+    struct visitor visitor = { .suffix = suffix.text, .each = append_id, .ctx = ids };
 
     return sl_filestore_list(lists->store, lists->folder, visit_name, &visitor, err);
 }

@@ -91,9 +91,9 @@ sl_rc sl_packing_lists_load(struct sl_packing_lists *lists, const struct sl_id *
 sl_rc sl_packing_lists_each_folder(struct sl_packing_lists *lists, sl_packing_list_fn *each,
                                    void *ctx, uint64_t *top_lists, struct sl_err *err);
 
-/* The supplement of a part has the id of the part's list. */
-sl_rc sl_packing_lists_each_supplement(struct sl_packing_lists *lists, const struct sl_id *keeper,
-                                       sl_packing_list_fn *each, void *ctx, struct sl_err *err);
+/* Appends the ids of a keeper's supplements. That of a part has the id of the part's list. */
+sl_rc sl_packing_lists_list_supplements(struct sl_packing_lists *lists, const struct sl_id *keeper,
+                                        struct sl_buf *ids, struct sl_err *err);
 /* *ret is valid until the next supplement is loaded. SL_E_MISSING: there is none. */
 sl_rc sl_packing_lists_load_supplement(struct sl_packing_lists *lists, const struct sl_id *id,
                                        const struct sl_id *keeper, struct sl_supplement *ret,

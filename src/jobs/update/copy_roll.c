@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Brings one roll to one disk. A supplement is deleted as soon as its part is verified there, which
+ * is how an interrupted update knows where to resume. A pack that cannot be rebuilt does not hold up
+ * the others.
+ */
+#include "update/internal.h"
+
+static const struct sl_id *get_target_id(const struct update *u)
+{
+    return &u->args->vault->keepers[u->target].id;
+}
+
+/* Moves the workers' findings into *total. Returns whether all that they did is verified. */
+static bool collect_results(struct update *u, struct copy_result *total)
+{
+    bool is_verified = true;
+
+    for (size_t i = 0; i < u->worker_count; i++) {
+        struct copy_result *r = &u->workers[i].result;
+        is_verified &= !r->is_unverified && !r->has_gaps && r->failure.rc == SL_OK;
+        total->bytes += r->bytes;
+        total->is_unverified |= r->is_unverified;
+        total->has_gaps |= r->has_gaps;
+        total->needs_member |= r->needs_member;
+        total->moved_damaged |= r->moved_damaged;
+        total->bad_sources |= r->bad_sources;
+        if (total->failure.rc == SL_OK)
+            total->failure = r->failure;
+        *r = (struct copy_result){ 0 };
+    }
+    return is_verified;
+}
+
+/* If the key folder is read-only, the next update merely verifies the same data again. */
+static void remove_supplement(struct update *u, const struct sl_id *id)
+{
+    (void)sl_packing_lists_remove_supplement(u->index.lists, id, get_target_id(u), NULL);
+}
+
+static void copy_shards_of_part(void *ctx, size_t worker)
+{
+    struct update *u = ctx;
+    struct update_worker *w = &u->workers[worker];
+    const struct sl_reporter *reporter = u->args->reporter;
+
+    sl_mutex_lock(u->mutex);
+    while (u->next_pack < u->list.pack_count) {
+        const size_t pack = u->next_pack++;
+        sl_mutex_unlock(u->mutex);
+        const bool failed = sl_reporter_check_cancelled(reporter, &w->result.failure) != SL_OK ||
+                            sl_update_copy_shard(u, w, pack, &w->result.failure) != SL_OK;
+        sl_mutex_lock(u->mutex);
+        if (failed) {
+            u->next_pack = u->list.pack_count;
+            break;
+        }
+        u->progress.done_bytes += SL_SHARD_BYTES;
+        u->progress.skipped_bytes += u->was_verified ? SL_SHARD_BYTES : 0;
+        if (reporter->progress != NULL)
+            reporter->progress(reporter->ctx, &u->progress);
+    }
+    sl_mutex_unlock(u->mutex);
+}
+
+static sl_rc copy_part(struct update *u, const struct sl_listed_part *part,
+                       struct copy_result *total)
+{
+    struct update_worker *w = &u->workers[0];
+    struct sl_keeper *target = w->disks.at[u->target];
+    struct sl_err *err = &total->failure;
+    struct sl_supplement supplement = { 0 };
+
+    SL_TRY(sl_roll_parts_load_list(u->index.lists, part, &u->list, err));
+    if (!sl_roll_parts_find_column(&u->list, get_target_id(u), &u->column)) {
+        total->has_gaps = total->needs_member = true;
+        return SL_OK;
+    }
+    const sl_rc loaded = sl_packing_lists_load_supplement(u->index.lists, &part->id,
+                                                          get_target_id(u), &supplement, NULL);
+    u->heads = supplement.is_part ? supplement.heads : NULL;
+    u->was_verified = loaded == SL_E_MISSING && (u->list.absent >> u->column & 1) != 0;
+    u->next_pack = 0;
+    sl_threads_parallel_for(u->worker_count, u->worker_count, copy_shards_of_part, u);
+    const bool has_shards = collect_results(u, total);
+    SL_TRY(err->rc);
+    if (!u->was_verified && sl_keeper_can_defer_sync(target))
+        SL_TRY(sl_keeper_sync_deferred(target, err));
+
+    const struct sl_object entry =
+        sl_spot_check_name(SL_OBJECT_ENTRY, u->list.entry_names[u->column]);
+    if (loaded == SL_OK)
+        (void)sl_update_copy_entry(u, w, &supplement, &w->result.failure);
+    else if (!part->is_in_top &&
+             sl_spot_check_object(&w->disks, u->target, entry) != SL_PRESENCE_WHOLE)
+        w->result.has_gaps = w->result.needs_member = true;
+    if (collect_results(u, total) && has_shards && loaded != SL_E_MISSING)
+        remove_supplement(u, &part->id);
+    return err->rc;
+}
+
+static bool is_listed(const struct sl_roll_parts *parts, const struct sl_id *id)
+{
+    for (size_t i = 0; i < parts->count; i++)
+        if (sl_id_equal(&parts->at[i].id, id))
+            return true;
+    return false;
+}
+
+/* These entries come first, because no part is trusted without its session's bundle. The supplement
+ * of a part that has no list is from a killed run, and no keeper got that part. */
+static sl_rc copy_session_entries(struct update *u, const struct sl_roll_parts *parts,
+                                  struct copy_result *total)
+{
+    SL_AUTO_CLEAR(buf) ids = sl_buf_upto(SIZE_MAX / 2);
+    struct update_worker *w = &u->workers[0];
+
+    SL_TRY(
+        sl_packing_lists_list_supplements(u->index.lists, get_target_id(u), &ids, &total->failure));
+    for (size_t at = 0; at < ids.len && total->failure.rc == SL_OK; at += SL_ID_BYTES) {
+        const struct sl_id *id = (const struct sl_id *)(ids.at + at);
+        struct sl_supplement supplement;
+        if (is_listed(parts, id))
+            continue;
+        if (sl_packing_lists_load_supplement(u->index.lists, id, get_target_id(u), &supplement,
+                                             NULL) != SL_OK)
+            w->result.has_gaps = w->result.needs_member =
+                !sl_holding_is_whole(u->roll->copies[u->target].state);
+        else if (!supplement.is_part)
+            (void)sl_update_copy_entry(u, w, &supplement, &w->result.failure);
+        if (collect_results(u, total))
+            remove_supplement(u, id);
+    }
+    return total->failure.rc;
+}
+
+void sl_update_copy_roll(struct update *u, struct copy_result *ret)
+{
+    SL_AUTO_CLEAR(roll_parts) parts = { 0 };
+
+    if (sl_roll_index_read_parts(&u->index, u->roll, &parts, &ret->failure) != SL_OK)
+        return;
+    if (parts.has_gaps || !parts.is_finished) {
+        ret->has_gaps = ret->needs_member = ret->lacks_lists = true;
+        return;
+    }
+    if (copy_session_entries(u, &parts, ret) != SL_OK || ret->has_gaps)
+        return;
+    for (size_t i = 0; i < parts.count; i++)
+        if (copy_part(u, &parts.at[i], ret) != SL_OK)
+            return;
+    if (!ret->has_gaps && !sl_spot_check_reused_packs(&u->index, u->roll, &u->disks, u->target))
+        ret->has_gaps = ret->needs_member = true;
+}

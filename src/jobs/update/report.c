@@ -1,0 +1,180 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Records what an offload knows about its roll, and gathers this key's facts for rotation/.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "format/field_writer.h"
+#include "keeper/remote_endpoint.h"
+#include "keeper/room.h"
+#include "rotation/rotation.h"
+#include "update/spot_check.h"
+#include "update/update.h"
+
+static sl_rc lock_roll(struct sl_home *h, const struct sl_vault *v, const struct sl_id *id,
+                       struct sl_roll_index *index, struct sl_indexed_roll **ret,
+                       struct sl_err *err)
+{
+    SL_TRY(sl_roll_index_open(h, v, true, index, err));
+    const struct sl_id folder = sl_packing_lists_folder_of(index->lists, id);
+    return sl_roll_index_find_or_add(index, &folder, ret, err);
+}
+
+static enum sl_holding get_noted_state(const struct sl_update_note *note, size_t keeper)
+{
+    if ((note->verified >> keeper & 1) != 0)
+        return SL_HOLDING_VERIFIED;
+    if ((note->spooled >> keeper & 1) != 0)
+        return SL_HOLDING_SPOOLED;
+    return (note->copied >> keeper & 1) != 0 ? SL_HOLDING_COPIED : SL_HOLDING_LACKING;
+}
+
+sl_rc sl_update_note_roll(struct sl_home *h, const struct sl_vault *v,
+                          const struct sl_update_note *note, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(roll_index) index = { 0 };
+    struct sl_indexed_roll *roll = NULL;
+
+    SL_TRY(lock_roll(h, v, &note->roll, &index, &roll, err));
+    if (roll->is_noted) /* This run may have added supplements, but no list. */
+        SL_TRY(sl_roll_index_summarise(&index, roll, err));
+    if (roll->number[0] == '\0')
+        memcpy(roll->number, note->number, sizeof roll->number);
+    roll->id = note->roll;
+    roll->set = (uint8_t)note->set;
+    roll->noted_packs = note->packs;
+    roll->is_proxy = note->is_proxy;
+    roll->reuses_packs |= note->reuses_packs;
+    roll->is_noted = true;
+    for (size_t i = 0; i < v->keeper_count; i++) {
+        struct sl_indexed_copy *copy = &roll->copies[i];
+        const enum sl_holding state = get_noted_state(note, i);
+        if (!sl_view_is_all_zero((struct sl_view){ note->unlisted[i], SL_NAME_BYTES }))
+            memcpy(copy->names.unlisted, note->unlisted[i], SL_NAME_BYTES);
+        if ((note->unseen >> i & 1) == 0 || copy->state == SL_HOLDING_UNKNOWN)
+            sl_roll_index_set_state(sl_home_os(h), v, copy, state);
+        /* A guided offload leaves its proxy clips for sl_update_read_back(). */
+        copy->is_pending |= roll->is_proxy && copy->state == SL_HOLDING_COPIED;
+    }
+    return sl_roll_index_save(&index, err);
+}
+
+sl_rc sl_update_drop_roll(struct sl_home *h, const struct sl_vault *v, const struct sl_id *id,
+                          struct sl_err *err)
+{
+    SL_AUTO_CLEAR(roll_index) index = { 0 };
+    struct sl_indexed_roll *roll = NULL;
+
+    SL_TRY(lock_roll(h, v, id, &index, &roll, err));
+    roll->is_dropped = true;
+    SL_TRY(sl_roll_index_save(&index, err));
+    sl_packing_lists_select(index.lists, &roll->folder);
+    for (size_t i = 0; i < v->keeper_count; i++) {
+        SL_AUTO_CLEAR(buf) ids = sl_buf_upto(SIZE_MAX / 2);
+        SL_TRY(sl_packing_lists_list_supplements(index.lists, &v->keepers[i].id, &ids, err));
+        for (size_t at = 0; at < ids.len; at += sizeof *id)
+            SL_TRY(sl_packing_lists_remove_supplement(
+                index.lists, (const struct sl_id *)(ids.at + at), &v->keepers[i].id, err));
+    }
+    return SL_OK;
+}
+
+static struct sl_rotation_roll describe_roll(const struct sl_vault *v,
+                                             const struct sl_indexed_roll *roll)
+{
+    const uint64_t packs = roll->is_noted ? roll->noted_packs : roll->packs;
+    struct sl_rotation_roll ret = { .set = roll->set,
+                                    .is_proxy = roll->is_proxy,
+                                    .bytes_each = packs * SL_SHARD_BYTES +
+                                                  (uint64_t)roll->lists * SL_STORED_ENTRY_BYTES };
+
+    memcpy(ret.number, roll->number, sizeof ret.number);
+    for (size_t i = 0; i < v->keeper_count; i++) {
+        const struct sl_indexed_copy *copy = &roll->copies[i];
+        ret.verified |= copy->state == SL_HOLDING_VERIFIED ? 1u << i : 0;
+        ret.copied |= copy->state == SL_HOLDING_COPIED ? 1u << i : 0;
+        ret.lacking |= sl_holding_is_behind(copy->state) ? 1u << i : 0;
+        ret.updatable |= copy->is_updatable || copy->state == SL_HOLDING_SPOOLED ? 1u << i : 0;
+    }
+    ret.updatable &= ret.lacking;
+    return ret;
+}
+
+sl_rc sl_update_list_own_rolls(struct sl_home *h, const struct sl_vault *v,
+                               struct sl_own_roll **ret, size_t *count, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(roll_index) index = { 0 };
+    size_t used = 0;
+
+    SL_TRY(sl_roll_index_open(h, v, false, &index, err));
+    struct sl_own_roll *rolls = calloc(index.count + 1, sizeof *rolls);
+    if (rolls == NULL)
+        return sl_fail_memory(err);
+    for (size_t i = 0; i < index.count; i++) {
+        if (!sl_roll_index_counts(&index.rolls[i]))
+            continue;
+        const struct sl_rotation_roll from = describe_roll(v, &index.rolls[i]);
+        struct sl_own_roll *to = &rolls[used++];
+        *to = (struct sl_own_roll){ .roll = index.rolls[i].id,
+                                    .verified = from.verified,
+                                    .copied = from.copied,
+                                    .lacking = from.lacking,
+                                    .updatable = from.updatable };
+        memcpy(to->number, from.number, sizeof to->number);
+        for (size_t k = 0; k < v->keeper_count; k++)
+            to->verified_at[k] = index.rolls[i].copies[k].verified_at;
+    }
+    *ret = rolls;
+    *count = used;
+    return SL_OK;
+}
+
+static void describe_keepers(const struct sl_open_disks *disks, struct sl_rotation_facts *facts)
+{
+    for (size_t i = 0; i < facts->keeper_count; i++) {
+        struct sl_keeper_config config;
+        struct sl_endpoint endpoint;
+        sl_vault_keeper_config(disks->os, disks->vault, i, &config);
+        if (sl_keeper_is_server_url(config.url) &&
+            sl_endpoint_from_config(&config, &endpoint, NULL) == SL_OK && endpoint.is_remote)
+            facts->remote |= 1u << i;
+        facts->free_bytes[i] =
+            disks->at[i] != NULL ? sl_room_for_footage(disks->os, disks->at[i]) : SL_ROOM_UNKNOWN;
+    }
+    facts->connected = disks->connected;
+}
+
+sl_rc sl_update_report_rotation(const struct sl_os *os, struct sl_home *h, const struct sl_vault *v,
+                                uint32_t absent, struct sl_rotation *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(roll_index) index = { 0 };
+    SL_AUTO_CLEAR(open_disks) disks = { 0 };
+    SL_AUTO_CLEAR(buf) rolls = sl_buf_upto(SIZE_MAX / 2);
+    struct sl_rotation_facts facts = { .keepers = v->keepers,
+                                       .keeper_count = v->keeper_count,
+                                       .need = v->need,
+                                       .lost = v->lost,
+                                       .closed_sets = v->full_sets,
+                                       .own_rolls_only = true };
+
+    const bool is_readable = sl_roll_index_open(h, v, false, &index, NULL) == SL_OK;
+    sl_open_disks_open(os, v, ~absent, &disks);
+    sl_spot_check_rolls(h, &index, &disks);
+    if (is_readable) /* A read-only key folder finds the same again next time. */
+        (void)sl_roll_index_save(&index, NULL);
+    describe_keepers(&disks, &facts);
+    facts.incomplete = !is_readable || index.top_damaged > 0;
+    for (size_t i = 0; i < index.count; i++) {
+        const struct sl_rotation_roll roll = describe_roll(v, &index.rolls[i]);
+        if (sl_roll_index_counts(&index.rolls[i]))
+            SL_TRY(
+                sl_buf_put(&rolls, (struct sl_view){ (const uint8_t *)&roll, sizeof roll }, err));
+        else
+            facts.incomplete |= index.rolls[i].damaged > 0;
+    }
+    facts.rolls = (const struct sl_rotation_roll *)(const void *)rolls.at;
+    facts.roll_count = rolls.len / sizeof *facts.rolls;
+    sl_rotation_evaluate(&facts, ret);
+    return SL_OK;
+}
