@@ -18,5 +18,6 @@ sources = files(
   'source.c',
   'source_journal.c',
   'source_list.c',
+  'unlisted_shards.c',
   'write_parcels.c',
 )

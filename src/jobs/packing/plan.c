@@ -136,6 +136,7 @@ static sl_rc warn_of_unlisted_or_absent_rolls(struct sl_packing *run, struct sl_
 {
     struct sl_err cause = { 0 };
 
+    run->source->must_find_all = run->job->courier;
     SL_TRY(sl_source_warn_of_footage_left_out(run->source, &run->result->unknown_packs, err));
     if (run->prod.vault->journal_identity != NULL)
         report_absent_rolls(run);

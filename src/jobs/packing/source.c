@@ -19,7 +19,7 @@ sl_rc sl_source_open_sendable_rolls(struct sl *sl, struct sl_production *prod,
 {
     if (prod->vault->journal_identity != NULL)
         return sl_source_open_from_journal(sl, prod, ret, err);
-    return sl_source_open_from_packing_lists(sl, prod, ret, err);
+    return sl_source_open_from_lists_and_disks(sl, prod, ret, err);
 }
 
 void sl_source_free(struct sl_source *s)

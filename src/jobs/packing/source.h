@@ -61,8 +61,9 @@ struct sl_source {
     size_t roll_count;
     size_t unreadable_rolls; /* damaged lists; each may hide a roll, or the end of one */
     bool lacks_entries;      /* some are known to exist, but not here; each may hide a roll too */
-    uint32_t damaged;        /* bit i: keeper i returned a damaged shard, and was reported */
-    uint32_t tried; /* bit i: sl_source_get_or_open_disk_keeper() has tried to open keeper i */
+    bool must_find_all; /* set by the caller: even a little footage of other keys must be noticed */
+    uint32_t damaged;   /* bit i: keeper i returned a damaged shard, and was reported */
+    uint32_t tried;     /* bit i: sl_source_get_or_open_disk_keeper() has tried to open keeper i */
     struct sl_keeper *keepers[SL_KEEPERS_MAX];
 };
 
@@ -93,7 +94,7 @@ sl_rc sl_source_read_shards_of_pack(struct sl_source *s, size_t roll, uint64_t p
                                     sl_source_shard_fn *each, void *ctx, struct sl_err *err);
 
 /* Warns if the connected disks hold footage that this source cannot send: that of another kit or
- * computer, or of a release without packing lists. *packs is the least number of such packs. */
+ * computer, or of a release without packing lists. *packs estimates the number of such packs. */
 sl_rc sl_source_warn_of_footage_left_out(struct sl_source *s, uint64_t *unknown_packs,
                                          struct sl_err *err);
 
@@ -105,6 +106,9 @@ struct sl_keeper *sl_source_get_or_open_disk_keeper(struct sl_source *s, size_t 
 /* Opens the packing lists. No keeper is opened until a pack is read. */
 sl_rc sl_source_open_from_packing_lists(struct sl *sl, struct sl_production *prod,
                                         struct sl_source **ret, struct sl_err *err);
+/* Does the same, and finds out which rolls the connected disks have gained. */
+sl_rc sl_source_open_from_lists_and_disks(struct sl *sl, struct sl_production *prod,
+                                          struct sl_source **ret, struct sl_err *err);
 /* Warns, once for each keeper, that it returned a damaged shard. */
 void sl_source_warn_of_damaged_keeper(struct sl_source *s, size_t keeper_index);
 /* Fails as sl_source_read_shards_of_pack() does, after `valid_shards` shards. `unreachable_keepers`

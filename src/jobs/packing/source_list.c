@@ -1,35 +1,25 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The source of parcels on a write-only machine. It joins the packing lists of parts into rolls,
- * reads shards from the keepers' disks or the spool, and compares them with the listed checksums.
- * Only a summary of each part stays in memory.
+ * The source of parcels on a write-only machine. It takes the rolls from their index, reads shards
+ * from the keepers' disks or the spool, and compares them with the listed checksums. It opens only
+ * the packing lists of the rolls that are packed.
  */
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/message.h"
 #include "card/digests.h"
-#include "home/packing_list.h"
-#include "packing/source.h"
+#include "packing/unlisted_shards.h"
 #include "transfer/spool.h"
-
-struct listed_part {
-    struct sl_id list_id, roll;
-    char roll_number[SL_ROLL_NUMBER_TEXT];
-    uint64_t run, number;
-    uint64_t first_run; /* the run that began its roll */
-    size_t roll_index;
-    uint64_t first_pack, pack_count; /* the range of this part's packs within its roll */
-    uint32_t keepers;
-    bool is_last, is_proxy;
-};
+#include "update/spot_check.h"
 
 struct list_source {
     struct sl_source base;
-    struct sl_packing_lists *lists;
-    struct listed_part *parts; /* in the order of the rolls, and then of their packs */
-    size_t part_count, part_capacity;
-    const struct listed_part *loaded; /* the part that `list` describes, or NULL */
+    struct sl_roll_index index;
+    struct sl_indexed_roll **indexed;      /* for each of base.rolls */
+    const struct sl_indexed_roll *current; /* the roll that `parts` describes, or NULL */
+    struct sl_roll_parts parts;
+    const struct sl_listed_part *loaded; /* the part that `list` describes, or NULL */
     struct sl_packing_list list;
     struct sl_spool *spool; /* opened when a disk first lacks a shard */
     uint8_t *buffer; /* holds the shard that is being read; its size is SL_SPOOL_BUFFER_BYTES */
@@ -48,99 +38,46 @@ static bool find_keeper_index(const struct list_source *s, const struct sl_id *i
     return false;
 }
 
-static int compare_numbers(uint64_t a, uint64_t b)
+/* ---- the rolls ---- */
+
+static sl_rc take_rolls_from_index(struct list_source *s, struct sl_err *err)
 {
-    return (a > b) - (a < b);
-}
-
-/* ---- joining parts into rolls ---- */
-
-static sl_rc add_part_from_packing_list(void *ctx, const struct sl_id *id, struct sl_err *err)
-{
-    struct list_source *s = ctx;
-    struct sl_packing_list list;
-    struct sl_err cause = { 0 };
-
-    SL_TRY(sl_reporter_check_cancelled(&s->base.prod->reporter, err));
-    if (sl_packing_lists_load(s->lists, id, &list, &cause) != SL_OK) {
-        if (s->base.unreadable_rolls++ == 0)
-            sl_log(s->base.sl, SL_SAY_WARNING,
-                   _("some footage cannot be sent from here: %s\n"
-                     "  a member's key folder can send it"),
-                   cause.text);
-        return SL_OK;
-    }
-    SL_TRY(
-        sl_array_grow((void **)&s->parts, s->part_count, &s->part_capacity, sizeof *s->parts, err));
-    struct listed_part *p = &s->parts[s->part_count++];
-    *p = (struct listed_part){ .list_id = *id,
-                               .roll = list.roll,
-                               .run = list.run,
-                               .number = list.part,
-                               .pack_count = list.pack_count,
-                               .is_last = list.is_last,
-                               .is_proxy = list.is_proxy };
-    memcpy(p->roll_number, list.number, sizeof p->roll_number);
-    for (size_t i = 0, keeper_index = 0; i < list.keeper_count; i++)
-        if (find_keeper_index(s, &list.keepers[i], &keeper_index))
-            p->keepers |= 1u << keeper_index;
-    return SL_OK;
-}
-
-/* A run of proxy clips that starts again repeats part numbers. Its parts come after the earlier
- * ones, so that no pack changes its index. */
-static int compare_parts(const void *left, const void *right)
-{
-    const struct listed_part *a = left, *b = right;
-
-    if (a->first_run != b->first_run)
-        return compare_numbers(a->first_run, b->first_run);
-    if (!sl_id_equal(&a->roll, &b->roll))
-        return memcmp(a->roll.bytes, b->roll.bytes, SL_ID_BYTES);
-    return a->run != b->run ? compare_numbers(a->run, b->run)
-                            : compare_numbers(a->number, b->number);
-}
-
-static bool begins_roll(const struct list_source *s, size_t part)
-{
-    return part == 0 || !sl_id_equal(&s->parts[part].roll, &s->parts[part - 1].roll);
-}
-
-/* The first sort groups the parts by roll, and the second puts the oldest roll first. */
-static void sort_parts(struct list_source *s)
-{
-    qsort(s->parts, s->part_count, sizeof *s->parts, compare_parts);
-    for (size_t i = 0; i < s->part_count; i++)
-        s->parts[i].first_run = begins_roll(s, i) ? s->parts[i].run : s->parts[i - 1].first_run;
-    qsort(s->parts, s->part_count, sizeof *s->parts, compare_parts);
-}
-
-static sl_rc join_parts_into_rolls(struct list_source *s, struct sl_err *err)
-{
-    if (s->part_count == 0)
-        return SL_OK;
-    sort_parts(s);
-    s->base.rolls = calloc(s->part_count, sizeof *s->base.rolls);
-    SL_TRY(sl_check_alloc(s->base.rolls, err));
-    for (size_t i = 0; i < s->part_count; i++) {
-        struct listed_part *p = &s->parts[i];
-        const uint64_t expected = begins_roll(s, i) ? 0 : s->parts[i - 1].number + 1;
-        if (begins_roll(s, i))
-            memcpy(s->base.rolls[s->base.roll_count++].number, p->roll_number, SL_ROLL_NUMBER_TEXT);
-        p->roll_index = s->base.roll_count - 1;
-        struct sl_source_roll *roll = &s->base.rolls[p->roll_index];
-        roll->has_gaps |= p->number > expected;
-        roll->keepers |= p->keepers;
-        roll->is_proxy = p->is_proxy;
-        roll->is_finished = p->is_last;
-        p->first_pack = roll->packs;
-        roll->packs += roll->has_gaps ? 0 : p->pack_count;
+    s->base.rolls = calloc(s->index.count + 1, sizeof *s->base.rolls);
+    s->indexed = calloc(s->index.count + 1, sizeof(struct sl_indexed_roll *));
+    if (s->base.rolls == NULL || s->indexed == NULL)
+        return sl_fail_memory(err);
+    s->base.unreadable_rolls = s->index.top_damaged;
+    for (size_t i = 0; i < s->index.count; i++) {
+        struct sl_indexed_roll *from = &s->index.rolls[i];
+        s->base.unreadable_rolls += from->damaged;
+        if (from->lists == from->damaged && !from->has_top_lists)
+            continue;
+        s->indexed[s->base.roll_count] = from;
+        struct sl_source_roll *to = &s->base.rolls[s->base.roll_count++];
+        *to = (struct sl_source_roll){
+            .packs = from->packs,
+            .is_proxy = from->is_proxy,
+            .is_finished = from->is_finished,
+            .has_gaps = from->has_gaps || (from->is_noted && from->packs < from->noted_packs)
+        };
+        memcpy(to->number, from->number, sizeof to->number);
+        for (size_t k = 0; k < s->index.vault->keeper_count; k++) {
+            const struct sl_indexed_copy *copy = &from->copies[k];
+            if (sl_holding_is_whole(copy->state) || copy->state == SL_HOLDING_DAMAGED ||
+                (copy->was_given && !copy->is_updatable))
+                to->keepers |= 1u << k;
+        }
     }
     return SL_OK;
 }
 
 static void warn_of_incomplete_packing_lists(const struct sl_source *s)
 {
+    if (s->unreadable_rolls > 0)
+        sl_log(s->sl, SL_SAY_WARNING,
+               _("some footage cannot be sent from here: %s\n"
+                 "  a member's key folder can send it"),
+               _("a packing list in the key folder is damaged"));
     for (size_t i = 0; i < s->roll_count; i++)
         if (s->rolls[i].has_gaps)
             sl_log(s->sl, SL_SAY_WARNING,
@@ -151,14 +88,15 @@ static void warn_of_incomplete_packing_lists(const struct sl_source *s)
 
 /* ---- reading a pack ---- */
 
-static sl_rc load_packing_list_of_part(struct list_source *s, const struct listed_part *p,
-                                       struct sl_err *err)
+static sl_rc select_roll(struct list_source *s, struct sl_indexed_roll *roll, struct sl_err *err)
 {
-    if (s->loaded == p)
+    if (s->current == roll)
         return SL_OK;
+    s->current = NULL;
     s->loaded = NULL;
-    SL_TRY(sl_packing_lists_load(s->lists, &p->list_id, &s->list, err));
-    s->loaded = p;
+    sl_roll_parts_clear(&s->parts);
+    SL_TRY(sl_roll_index_read_parts(&s->index, roll, &s->parts, err));
+    s->current = roll;
     return SL_OK;
 }
 
@@ -166,40 +104,53 @@ static sl_rc load_packing_list_of_part(struct list_source *s, const struct liste
 static sl_rc find_listed_shards_of_pack(struct list_source *s, size_t roll, uint64_t pack,
                                         const struct sl_listed_shard **ret, struct sl_err *err)
 {
-    size_t low = 0, high = s->part_count;
-
-    while (high - low > 1) {
-        const size_t middle = low + (high - low) / 2;
-        const struct listed_part *p = &s->parts[middle];
-        if (p->roll_index < roll || (p->roll_index == roll && p->first_pack <= pack))
-            low = middle;
-        else
-            high = middle;
+    SL_TRY(select_roll(s, s->indexed[roll], err));
+    if (pack >= s->parts.packs) /* A list was damaged after the roll was indexed. */
+        return sl_fail(err, SL_E_MISSING,
+                       _("the packing list of roll %s is incomplete\n"
+                         "  a member's key folder can send the whole roll"),
+                       s->current->number);
+    const struct sl_listed_part *part = sl_roll_parts_find_pack(&s->parts, pack);
+    if (s->loaded != part) {
+        s->loaded = NULL;
+        SL_TRY(sl_roll_parts_load_list(s->index.lists, part, &s->list, err));
+        s->loaded = part;
     }
-    SL_TRY(load_packing_list_of_part(s, &s->parts[low], err));
-    *ret = s->list.shards + (size_t)(pack - s->parts[low].first_pack) * s->list.keeper_count;
+    *ret = s->list.shards + (size_t)(pack - part->first_pack) * s->list.keeper_count;
     return SL_OK;
 }
 
-/* A write-only machine reuses no packs, so the name of any one shard identifies a pack. */
+/* A write-only machine reuses no packs, so the roll and the position identify a pack. For lists of
+ * version 1, the record of parcels has the name of the first shard instead. */
 static sl_rc get_pack_id(struct sl_source *base, size_t roll, uint64_t pack, struct sl_id *ret,
                          struct sl_err *err)
-{
-    const struct sl_listed_shard *shards = NULL;
-
-    SL_TRY(find_listed_shards_of_pack((struct list_source *)base, roll, pack, &shards, err));
-    memcpy(ret->bytes, shards[0].name, sizeof ret->bytes);
-    return SL_OK;
-}
-
-static sl_rc find_manifest_pack(struct sl_source *base, size_t roll, uint64_t pack, uint64_t *ret,
-                                struct sl_err *err)
 {
     struct list_source *s = (struct list_source *)base;
     const struct sl_listed_shard *shards = NULL;
 
-    SL_TRY(find_listed_shards_of_pack(s, roll, pack, &shards, err));
-    *ret = s->list.manifest_in_pack ? s->loaded->first_pack + s->loaded->pack_count - 1 : pack;
+    *ret = s->indexed[roll]->id;
+    for (size_t i = 0; i < sizeof pack; i++)
+        ret->bytes[i] ^= (uint8_t)(pack >> 8 * i);
+    if (s->indexed[roll]->has_top_lists) {
+        SL_TRY(select_roll(s, s->indexed[roll], err));
+        if (pack >= s->parts.packs) /* read_pack() reports the damaged list. */
+            return SL_OK;
+        SL_TRY(find_listed_shards_of_pack(s, roll, pack, &shards, err));
+        memcpy(ret->bytes, shards[0].name, sizeof ret->bytes);
+    }
+    return SL_OK;
+}
+
+static sl_rc find_manifest_pack(struct sl_source *base, size_t roll, uint64_t pack, uint64_t *ret,
+                                struct sl_err *)
+{
+    struct list_source *s = (struct list_source *)base;
+    const struct sl_listed_shard *shards = NULL;
+
+    /* A damaged list must not stop the planning of other rolls. read_pack() reports it. */
+    const bool is_in_pack = find_listed_shards_of_pack(s, roll, pack, &shards, NULL) == SL_OK &&
+                            s->list.manifest_in_pack;
+    *ret = is_in_pack ? s->loaded->first_pack + s->loaded->pack_count - 1 : pack;
     return SL_OK;
 }
 
@@ -275,11 +226,18 @@ static sl_rc read_pack(struct sl_source *base, size_t roll, uint64_t pack, sl_so
         SL_TRY(sl_reporter_check_cancelled(&base->prod->reporter, err));
         if (!find_keeper_index(s, &shard.keeper, &keeper_index))
             continue;
+        /* A disk that was away is not damaged. It may have got the shard since (SHOOT-3). */
+        const bool is_behind =
+            (s->list.absent >> i & 1) != 0 && (base->rolls[roll].keepers >> keeper_index & 1) == 0;
+        if (is_behind && s->current->copies[keeper_index].state != SL_HOLDING_PARTIAL)
+            continue;
         memcpy(shard.name.name, listed[i].name, SL_NAME_BYTES);
         SL_TRY(read_verified_shard(s, keeper_index, &shard, &listed[i], &bytes, err));
         if (bytes.len > 0) {
             SL_TRY(each(ctx, &shard, bytes, err));
             good++;
+        } else if (is_behind) {
+            continue;
         } else if (is_still_connected(base, keeper_index)) {
             sl_source_warn_of_damaged_keeper(base, keeper_index);
         } else {
@@ -289,75 +247,12 @@ static sl_rc read_pack(struct sl_source *base, size_t roll, uint64_t pack, sl_so
     return good == need ? SL_OK : sl_source_fail_too_few_shards(base, roll, good, absent, err);
 }
 
-/* ---- counting the shards that are in no packing list ---- */
-
-/* Names are random, so their first bytes distinguish them. These take 4 MB for a disk of 2 TB. */
-#define PREFIX_BYTES 8u
-
-struct unknown_count {
-    const struct sl_reporter *reporter;
-    struct sl_view listed; /* the first bytes of each shard name in the packing lists, sorted */
-    uint64_t shards;
-};
-
-static int compare_prefixes(const void *a, const void *b)
-{
-    return memcmp(a, b, PREFIX_BYTES);
-}
-
-static sl_rc collect_shard_name_prefixes(struct list_source *s, const struct sl_id *keeper,
-                                         struct sl_buf *ret, struct sl_err *err)
-{
-    const struct sl_packing_list *list = &s->list;
-
-    for (size_t part = 0; part < s->part_count; part++) {
-        SL_TRY(load_packing_list_of_part(s, &s->parts[part], err));
-        for (size_t i = 0; i < (size_t)list->pack_count * list->keeper_count; i++)
-            if (sl_id_equal(&list->keepers[i % list->keeper_count], keeper))
-                SL_TRY(
-                    sl_buf_put(ret, (struct sl_view){ list->shards[i].name, PREFIX_BYTES }, err));
-    }
-    if (ret->len > 0)
-        qsort(ret->at, ret->len / PREFIX_BYTES, PREFIX_BYTES, compare_prefixes);
-    return SL_OK;
-}
-
-static sl_rc count_shard_if_in_no_packing_list(void *ctx, const struct sl_object *name,
-                                               uint64_t bytes, struct sl_err *err)
-{
-    struct unknown_count *count = ctx;
-    const size_t listed = count->listed.len / PREFIX_BYTES;
-
-    (void)bytes;
-    if (listed == 0 ||
-        bsearch(name->name, count->listed.at, listed, PREFIX_BYTES, compare_prefixes) == NULL)
-        count->shards++;
-    return sl_reporter_check_cancelled(count->reporter, err);
-}
-
-/* Every keeper has one shard of a pack, so the keeper with the most unknown shards decides. */
 static sl_rc count_unknown_packs(struct sl_source *base, uint64_t *ret, struct sl_err *err)
 {
-    const struct sl_vault *v = base->prod->vault;
-    uint64_t max = 0;
+    struct list_source *s = (struct list_source *)base;
 
-    for (size_t i = 0; i < v->keeper_count; i++) {
-        SL_AUTO_CLEAR(buf) listed = sl_buf_upto(SIZE_MAX / 2);
-        struct sl_keeper *k = sl_source_get_or_open_disk_keeper(base, i);
-        if (k == NULL)
-            continue;
-        SL_TRY(collect_shard_name_prefixes((struct list_source *)base, &v->keepers[i].id, &listed,
-                                           err));
-        struct unknown_count count = { &base->prod->reporter, sl_buf_view(&listed), 0 };
-        const sl_rc rc = sl_keeper_list(k, SL_OBJECT_SHARD, count_shard_if_in_no_packing_list,
-                                        &count, NULL, NULL);
-        SL_TRY(sl_reporter_check_cancelled(count.reporter, err));
-        if (rc != SL_OK)
-            sl_source_warn_of_damaged_keeper(base, i);
-        max = count.shards > max ? count.shards : max;
-    }
-    *ret = max;
-    return SL_OK;
+    s->loaded = NULL;
+    return sl_unlisted_shards_count(base, &s->index, ret, err);
 }
 
 /* ---- opening and freeing the source that reads packing lists ---- */
@@ -366,9 +261,10 @@ static void free_list_source(struct sl_source *base)
 {
     struct list_source *s = (struct list_source *)base;
 
-    sl_packing_lists_free(s->lists);
+    sl_roll_index_clear(&s->index);
     sl_spool_free(s->spool);
-    free(s->parts);
+    sl_roll_parts_clear(&s->parts);
+    free(s->indexed);
     free(s->buffer);
 }
 
@@ -378,23 +274,35 @@ static const struct sl_source_kind LIST_SOURCE = { .get_pack_id = get_pack_id,
                                                    .count_unknown_packs = count_unknown_packs,
                                                    .free = free_list_source };
 
-sl_rc sl_source_open_from_packing_lists(struct sl *sl, struct sl_production *prod,
-                                        struct sl_source **ret, struct sl_err *err)
+static sl_rc open_source(struct sl *sl, struct sl_production *prod, bool check_disks,
+                         struct sl_source **ret, struct sl_err *err)
 {
+    SL_AUTO_CLEAR(open_disks) disks = { 0 };
     struct list_source *s = calloc(1, sizeof *s);
-    struct sl_err cause = { 0 };
 
     if (s == NULL)
         return sl_fail_memory(err);
     SL_AUTO_FREE(source) *base = &s->base;
     *base = (struct sl_source){ .kind = &LIST_SOURCE, .sl = sl, .prod = prod };
-    const sl_rc rc = sl_packing_lists_open(prod->home, prod->vault, false, &s->lists, &cause);
-    if (rc == SL_OK)
-        SL_TRY(sl_packing_lists_each_committed_id(s->lists, add_part_from_packing_list, s, err));
-    else if (rc != SL_E_MISSING)
-        return sl_fail(err, rc, "%s", cause.text);
-    SL_TRY(join_parts_into_rolls(s, err));
+    SL_TRY(sl_roll_index_open(prod->home, prod->vault, false, &s->index, err));
+    if (check_disks) {
+        sl_open_disks_open(sl_context_os(sl), prod->vault, UINT32_MAX, &disks);
+        sl_spot_check_rolls(prod->home, &s->index, &disks);
+    }
+    SL_TRY(take_rolls_from_index(s, err));
     warn_of_incomplete_packing_lists(base);
     *ret = SL_TAKE(base);
     return SL_OK;
+}
+
+sl_rc sl_source_open_from_packing_lists(struct sl *sl, struct sl_production *prod,
+                                        struct sl_source **ret, struct sl_err *err)
+{
+    return open_source(sl, prod, false, ret, err);
+}
+
+sl_rc sl_source_open_from_lists_and_disks(struct sl *sl, struct sl_production *prod,
+                                          struct sl_source **ret, struct sl_err *err)
+{
+    return open_source(sl, prod, true, ret, err);
 }
