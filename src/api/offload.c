@@ -21,6 +21,7 @@
 #include "offload/proxies.h"
 #include "reporting/report.h"
 #include "transfer/spool.h"
+#include "update/update.h"
 
 /* ---- Choosing the production, locker and keepers of an offload ---- */
 
@@ -104,6 +105,7 @@ static sl_rc open_production_for_offload(struct sl *sl, const struct sl_offload 
                                      .mhl = job->mhl,
                                      .report = job->report,
                                      .send_all = job->send_all,
+                                     .connected_only = job->connected_only,
                                      .leave_out = job->leave_out,
                                      .leave_out_count = job->leave_out_count,
                                      .deleted = job->deleted,
@@ -148,6 +150,28 @@ static bool is_in_user_directory(struct sl *sl, const struct sl_offload *job, co
     return job->person != NULL && sl_file_is_within_folder(sl_context_os(sl), card, job->person);
 }
 
+/* A card that is refused for lack of room needs the advice too: the full disks must leave the set.
+ * No verdict depends on it, so a failure is only a warning. */
+static void report_rotation(struct sl *sl, const struct sl_offload *job,
+                            const struct sl_offload_args *args, const struct sl_verdict *verdict,
+                            const struct sl_err *outcome)
+{
+    const bool is_full = outcome != NULL && strcmp(outcome->kind, "disks-full") == 0;
+    struct sl_err cause = { 0 };
+
+    if (job->rotation == NULL)
+        return;
+    *job->rotation = (struct sl_rotation){ 0 };
+    if (job->dry_run || (verdict->sentence[0] == '\0' && !is_full))
+        return;
+    if (sl_update_report_rotation(args->os, args->home, args->vault, 0, job->rotation, &cause) !=
+        SL_OK)
+        sl_log(sl, SL_SAY_WARNING, _("cannot find out which rolls each disk holds: %s"),
+               cause.text);
+    if (is_full)
+        job->rotation->cards_left = 0;
+}
+
 sl_rc sl_offload_card(struct sl *sl, const struct sl_offload *job, struct sl_verdict *verdict,
                       struct sl_err *err)
 {
@@ -168,6 +192,7 @@ sl_rc sl_offload_card(struct sl *sl, const struct sl_offload *job, struct sl_ver
     args.clear_request = consent;
     sl_rc rc = sl_report_offload_with_local_report(sl, &args, verdict, err);
     free(consent);
+    report_rotation(sl, job, &args, verdict, rc != SL_OK ? err : NULL);
     return rc == SL_OK || rc == SL_E_UNSAFE
                ? rc
                : sl_note(err, rc, _("offloading '%s'"), sl_printable(job->card).text);
@@ -428,6 +453,7 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
         if (rc == SL_OK) {
             offload_queued_card(sl, args, results[i].card, &results[i].verdict,
                                 &results[i].outcome);
+            report_rotation(sl, job, args, &results[i].verdict, &results[i].outcome);
             rc = report_ready_verdicts(job, results, count, i + 1, &reported_count, callback, ctx,
                                        err);
         }

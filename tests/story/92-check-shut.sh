@@ -22,8 +22,7 @@ print(rolls[0]["roll"], rolls[0]["number"])'
 both=$(number)
 roll=${both% *} said=${both#* } # for machines; on the telephone
 that "status__gives_it_a_number" test -n "$roll"
-that "check__by_number" fails 0 "one raid here would take them all take 3 of the verified disks \
-to another place today safe to format: $said" \
+that "check__by_number" fails 0 "one raid here would take them all safe to format: $said" \
     as ed check "$roll"
 that "check__knows_no_name_of_it" fails 3 "knows of no roll 'A001'" as ed check A001
 that "check__of_all" fails 0 "safe to format" as ed check

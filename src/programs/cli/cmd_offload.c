@@ -16,6 +16,7 @@
 #include "cli/offload_json.h"
 #include "cli/offload_support.h"
 #include "cli/question.h"
+#include "cli/rotation_output.h"
 #include "cli/unplug_prompt.h"
 
 #define SHOWN_PATH_MAX   60u
@@ -67,6 +68,8 @@ static const char HELP[] = gettext_noop(
     "      --kit FILE        write with this kit (see safelight-kit)\n"
     "      --forget ROLL     discard an unfinished roll; needs no card\n"
     "      --without KEEPER  skip this keeper in this run (may be repeated)\n"
+    "      --connected-only  spool nothing for disks that are elsewhere; 'send'\n"
+    "                        updates them when they return\n"
     "      --leave-out PATH  skip an unreadable file or folder on the card: the rest\n"
     "                        is saved, but the card is not safe to format\n"
     "      --deleted PATH    you deleted this yourself, but a checksum manifest on\n"
@@ -177,6 +180,7 @@ struct card_queue {
     /* What the user unplugged during the most recent card's offload. */
     struct sl_unplugged unplugged;
     struct sl_slow_devices slow; /* of the card that is being reported */
+    struct sl_rotation rotation; /* after the most recent card */
 };
 
 /* A long path is shortened to its last component, which best identifies the card. */
@@ -244,6 +248,7 @@ static sl_rc record_and_print_card_result(void *ctx, const struct sl_queued *car
         print_card_verdict(q, q->reported - 1);
     if (has_verdict)
         print_offload_result(o, v);
+    sl_cli_print_rotation(q->cli, &q->rotation);
     sl_cli_print_card_overwrite_result(o, &v->cleared);
     if (q->count > 1)
         sl_cli_offload_json_card(writer, card, v, &q->unplugged, &q->slow, outcome);
@@ -361,6 +366,7 @@ static sl_rc run_offload_queue(struct card_queue *q, const struct sl_offload *jo
     sl_cli_erase_progress(&q->cli->out);
     if (q->count > 1)
         sl_json_end(writer);
+    sl_cli_json_rotation(writer, &q->rotation);
     if (!job->dry_run)
         print_restore_hint(q, job);
     if (q->count > 1 && q->reported > 0 && !job->dry_run)
@@ -417,6 +423,7 @@ static sl_rc offload_cards(struct sl_cli *c, const struct sl_offload *job,
     SL_TRY(confirm_storing_trash(c, &full_job, args, err));
     full_job.unplugged = &q.unplugged;
     full_job.slow = &q.slow;
+    full_job.rotation = &q.rotation;
     q.cards = calloc(q.count + 1, sizeof *q.cards);
     q.results = calloc(q.count + 1, sizeof *q.results);
     sl_rc rc = q.cards != NULL && q.results != NULL ? SL_OK : sl_fail_memory(err);
@@ -476,6 +483,7 @@ static sl_rc parse_offload_options(struct sl_cli *c, struct sl_offload *job,
         { "kit", .text = &c->at.kit },
         { "forget", .text = &args->roll_to_forget },
         { "dry-run", .flag = &job->dry_run },
+        { "connected-only", .flag = &job->connected_only },
         { "send-all", .flag = &job->send_all },
         { "clear", .flag = &job->clear },
         { "proxies", .flag = &job->proxies },
@@ -522,6 +530,7 @@ static sl_rc offload_detected_cards(struct sl_cli *c, const struct sl_offload *b
     }
     if (detected.kit[0] != '\0')
         job.at.kit = detected.kit;
+    job.connected_only = true;
     job.begun = adopt_resumed_roll_name;
     const struct offload_args args = { .cards = cards,
                                        .rolls = rolls,
@@ -529,7 +538,11 @@ static sl_rc offload_detected_cards(struct sl_cli *c, const struct sl_offload *b
                                        .roll_count = detected.count,
                                        .detected = &detected };
     SL_TRY(check_single_card_options(&job, &args, err));
-    return offload_cards(c, &job, &args, err);
+    /* The commands that the advice suggests must name the kit that was found. */
+    c->at.kit = job.at.kit;
+    const sl_rc rc = offload_cards(c, &job, &args, err);
+    c->at.kit = base_job->at.kit;
+    return rc;
 }
 
 /* Finishes overwriting a card that has no clips left, and therefore nothing to offload. */

@@ -89,14 +89,9 @@ static unsigned count_disks_to_move_off_site(const struct sl_verdict *v)
 
 void sl_cli_print_safety_margin(struct sl_cli_out *o, const struct sl_verdict *v)
 {
-    const unsigned move = count_disks_to_move_off_site(v);
-
     sl_cli_print_wrapped(o, "  %s\n", v->margin);
     if (v->place[0] != '\0')
         sl_cli_print_wrapped(o, "  %s\n", v->place);
-    if (move > 0)
-        sl_cli_print_wrapped(o, _("  take %u of the verified disks to another place today\n"),
-                             move);
     sl_cli_mark_verdict_printed(o, v->sentence);
 }
 
