@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // One command's copy, in memory, of a key folder that may not be written. After a long shoot that
-// folder has thousands of packing lists, so each name is copied only when the command first uses it.
+// folder has thousands of packing lists, so each name is copied only when it is first used.
 
 import { CACHE_FILE, cacheFile } from "./cache_file";
 import { ERRNO, errnoOf, fail } from "./errors";
@@ -44,7 +44,8 @@ export class CopiedVolume extends MemoryVolume {
     }
 
     private async copyLastName(path: string[]) {
-        if (!this.unlisted.has(path.slice(0, -1).join("/")) || this.find(path) instanceof MemoryFile)
+        if (!this.unlisted.has(path.slice(0, -1).join("/")) ||
+            this.find(path) instanceof MemoryFile)
             return;
         const found = await this.findOnDisk(path);
         if (found === "folder")

@@ -84,7 +84,8 @@ function filmState(key: Key, status: Status, fresh: boolean) {
 }
 
 function homeView(key: Key, { status, fresh }: SharedStatus) {
-    const urgent = urgentStep(key, fresh ? status : undefined), known = status?.exit === 0 && status;
+    const urgent = urgentStep(key, fresh ? status : undefined);
+    const known = status?.exit === 0 && status;
     const card = (!urgent || hasWaitingCard()) && waitingCard(key, true);
     const tasks = known ? diskTasks(key, known, fresh) : [];
     const step = urgent || (!card && fresh && known && routineStep(known, tasks.length > 0));

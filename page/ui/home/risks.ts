@@ -100,12 +100,14 @@ function lossOutcome(status: Status, here?: RollNumbers) {
 
 /** `raid` is set if the risk is about another raid than one here. */
 export function raidRisk(status: Status): Risk & { raid?: Raid } {
-    const { rotation, rolls } = status, here = rotation?.at_risk.count ? rotation.at_risk : undefined;
+    const { rotation, rolls } = status;
+    const here = rotation?.at_risk.count ? rotation.at_risk : undefined;
     const dangers = otherRaids(status).filter((raid) => !raid.suffice && !status.known_only);
     const link = { advice: _("See each case"), act: () => goTo("home", showRaids) };
     if (!here && rotation?.uncertain.count)
-        return { ...link, level: "unknown", outcome:
-            say(_("Not known to be verified elsewhere: %s"), rollNames(status, rotation.uncertain)) };
+        return { ...link, level: "unknown",
+            outcome: say(_("Not known to be verified elsewhere: %s"),
+                rollNames(status, rotation.uncertain)) };
     if (here || dangers.length > 0) {
         const isAbroad = rolls.length > 0 && rolls.every((roll) => roll.parcels === "arrived");
         return { ...link, level: isAbroad ? "unknown" : "lost", outcome: lossOutcome(status, here),

@@ -75,7 +75,8 @@ function keeperList(status: Status, idle: boolean) {
         idle && status.can_read &&
             button("add-keeper", _("Add a keeper"), () => goTo("keepers", addKeeper), "link"),
         keeperRows(status, buttons),
-        status.keepers.filter((one) => one.lost).map((one) => keeperRow(status, one, buttons(one))));
+        status.keepers.filter((one) => one.lost)
+            .map((one) => keeperRow(status, one, buttons(one))));
 }
 
 function taskRow(does: string, sign: Icon, title: string, subtitle: string,

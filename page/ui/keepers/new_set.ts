@@ -55,8 +55,8 @@ export function disksAlreadyAdded(status: Status) {
 function askNames(status: Status, added: string[]) {
     const least = status.need + 1, advised = 2 * status.need + 1;
     const others = status.keepers.filter((one) => !added.includes(one.name));
-    const fields = Array.from({ length: Math.max(advised,
-        ...setNumbers(status).map((set) => disksOfSet(status, set).length)) }, (_x, i) => "disk-" + i);
+    const sizes = setNumbers(status).map((set) => disksOfSet(status, set).length);
+    const fields = [...Array(Math.max(advised, ...sizes)).keys()].map((i) => "disk-" + i);
     let names: string[] = [];
     const problem = () => names.map((name, i) => keeperNameProblem(name,
         [...others, ...names.slice(0, i).map((earlier) => ({ name: earlier }))])).find(Boolean);
