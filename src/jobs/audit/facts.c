@@ -7,6 +7,7 @@
 
 #include "base/message.h"
 #include "home/lost_keepers.h"
+#include "journal/disk_sets.h"
 
 static enum sl_copy_state keeper_copy_state(const struct sl_check_keeper *k)
 {
@@ -22,6 +23,9 @@ static enum sl_copy_state keeper_copy_state(const struct sl_check_keeper *k)
 static void add_keeper_facts(const struct audit *audit, const struct sl_roll *roll,
                              const struct sl_checked *checked, struct sl_verdict_facts *f)
 {
+    const uint32_t members = sl_sets_members(audit->args->vault->keepers, checked->keeper_count,
+                                             sl_disk_sets_of_roll(audit->args->journal, roll));
+
     f->basis = audit->uses_past_results ? SL_BASIS_PAST_RESULTS : SL_BASIS_CHECK;
     for (size_t i = 0; i < checked->keeper_count; i++) {
         const struct sl_check_keeper *k = &checked->keepers[i];
@@ -29,7 +33,7 @@ static void add_keeper_facts(const struct audit *audit, const struct sl_roll *ro
         const enum sl_domain_overlap overlap = (roll->declared_separate >> i & 1) != 0
                                                    ? SL_DOMAIN_DECLARED_SEPARATE
                                                    : SL_DOMAIN_SEPARATE;
-        if (k->lost)
+        if (k->lost || (members >> i & 1) == 0)
             continue;
         f->keepers[f->keeper_count++] =
             (struct sl_keeper_facts){ .keeper = { &audit->args->vault->keepers[i],

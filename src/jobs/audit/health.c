@@ -87,6 +87,13 @@ static uint32_t keepers_adding_a_disk(const struct sl_health_keepers *k,
     return found;
 }
 
+/* Returns the unreachable keepers for which a repair would wait. */
+static uint32_t find_awaited_keepers(const struct sl_health_keepers *k,
+                                     const struct sl_health_copies *c)
+{
+    return k->unreachable & ~k->lost & (c->is_entry ? ~(k->stored | k->spare) : c->eligible);
+}
+
 /* Without an extra copy that confirms the others, repair waits until every keeper has answered
  * (REPAIR-4). It reads no shard at a keeper that is marked lost. */
 static bool repair_would_copy(const struct sl_health_keepers *k, const struct sl_health_copies *c,
@@ -94,7 +101,7 @@ static bool repair_would_copy(const struct sl_health_keepers *k, const struct sl
 {
     const uint32_t sources = readable & ~k->lost;
 
-    if ((k->unreachable & ~k->lost) == 0 || c->has_other_source)
+    if (find_awaited_keepers(k, c) == 0 || c->has_other_source)
         return has_enough_copies_to_restore(c, c->is_entry ? readable : sources);
     return count_distinct_copies(c, sources) > (c->is_entry ? 1 : c->need);
 }
@@ -106,7 +113,7 @@ static void choose_step_for_weak_grade(const struct sl_health_keepers *k,
                                        const struct sl_health_copies *c, uint32_t readable,
                                        uint32_t unreachable_holders, struct sl_health_grade *g)
 {
-    const uint32_t unreachable = k->unreachable & ~k->lost,
+    const uint32_t unreachable = find_awaited_keepers(k, c),
                    present = c->eligible & ~k->unreachable & ~k->lost;
     const uint32_t good = readable & ~k->lost & ~sl_health_distrusted_keepers(k, c);
     const uint32_t targets =
@@ -124,12 +131,15 @@ static void choose_step_for_weak_grade(const struct sl_health_keepers *k,
         set_next_step(g, SL_STEP_FILL, fillable);
     } else if (fixable != 0) {
         set_next_step(g, SL_STEP_FIX_KEEPER, fixable);
+    } else if (!g->restorable &&
+               has_enough_copies_to_restore(c, readable | (c->unsure & ~c->unsent))) {
+        set_next_step(g, SL_STEP_REPAIR, 0);
     } else if (!has_enough_copies_to_restore(c, readable | unreachable_holders)) {
         g->spooled = has_enough_copies_to_restore(c, readable | unreachable_holders | c->spooled);
         set_next_step(g, g->spooled ? SL_STEP_SALVAGE : SL_STEP_SEND, 0);
-    } else if (unreachable != 0) {
-        set_next_step(g, SL_STEP_RECONNECT,
-                      unreachable_holders != 0 ? unreachable_holders : unreachable);
+    } else if ((unreachable | unreachable_holders) != 0) {
+        const uint32_t best = unreachable & unreachable_holders;
+        set_next_step(g, SL_STEP_RECONNECT, best != 0 ? best : unreachable | unreachable_holders);
     } else {
         set_next_step(g, SL_STEP_ADD_KEEPER, 0);
     }
@@ -142,7 +152,8 @@ struct sl_health_grade sl_health_grade_copies(const struct sl_health_keepers *k,
     /* A keeper that is marked lost is still read if it answers. */
     const uint32_t readable = undamaged & c->listed & ~k->unreachable;
     const uint32_t absent = undamaged & k->unreachable & ~k->lost;
-    const uint32_t good = readable & ~k->lost & ~sl_health_distrusted_keepers(k, c);
+    const uint32_t good =
+        (readable | (absent & c->remembered)) & ~k->lost & ~sl_health_distrusted_keepers(k, c);
     struct sl_health_grade g = { .margin = count_independent_disks(k, c, good) - (int)c->need,
                                  .is_entry = c->is_entry,
                                  .restorable = has_enough_copies_to_restore(c, readable) };
@@ -156,13 +167,16 @@ struct sl_health_grade sl_health_grade_copies(const struct sl_health_keepers *k,
                       : c->is_entry  ? SL_STEP_NONE
                                      : SL_STEP_RESTORE;
         g.keeper = c->forged != 0 ? (unsigned)__builtin_ctz(c->forged & ~k->lost) : 0;
-    } else if (!has_enough_copies_to_restore(c, readable | absent | c->spooled |
-                                                    (undamaged & c->unsent & ~k->lost))) {
+    } else if (!has_enough_copies_to_restore(
+                   c, readable | absent | c->spooled |
+                          (undamaged & (c->unsent | c->unsure) & ~k->lost))) {
         g.level = SL_HEALTH_DAMAGED;
         g.next_step = SL_STEP_SALVAGE;
     } else if (g.margin < 1) {
         g.level = SL_HEALTH_WEAK;
         choose_step_for_weak_grade(k, c, readable, absent, &g);
+    } else {
+        g.restorable = true; /* A set that is stored away only has to be plugged in. */
     }
     return g;
 }
@@ -233,7 +247,7 @@ static uint32_t find_overdue_keepers(const struct sl_health_keepers *k, struct s
 
     for (unsigned i = 0; i < k->count; i++) {
         const struct sl_verify_round *r = &k->rounds[i];
-        if ((k->lost >> i & 1) != 0)
+        if (((k->lost | k->spare) >> i & 1) != 0)
             continue;
         if (ret->keepers++ == 0 || r->verified_since < ret->verified_since)
             ret->verified_since = r->verified_since;

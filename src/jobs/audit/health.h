@@ -16,9 +16,10 @@
 struct sl_health_keepers {
     unsigned count;
     uint32_t unreachable, lost;
-    uint32_t overflowed;   /* see sl_findings_keepers_with_dropped_findings() */
-    uint32_t blocked;      /* the last attempt to store something there failed */
-    uint32_t out_of_names; /* of these: because all names of a file hold damaged copies */
+    uint32_t stored, spare; /* unreachable disks of other sets, with rolls and without (SHOOT-9) */
+    uint32_t overflowed;    /* see sl_findings_keepers_with_dropped_findings() */
+    uint32_t blocked;       /* the last attempt to store something there failed */
+    uint32_t out_of_names;  /* of these: because all names of a file hold damaged copies */
     struct sl_domain_keeper domain_keepers[SL_KEEPERS_MAX];
     struct sl_verify_round rounds[SL_KEEPERS_MAX];
     int64_t now;
@@ -29,12 +30,14 @@ struct sl_health_copies {  /* of one pack or entry */
     bool has_other_source; /* a bundle or the key folder has a copy of the entry */
     bool disputed;
     unsigned need;
-    uint32_t eligible;             /* keepers that can have a copy */
-    uint32_t listed;               /* reachable keepers that list a copy */
-    uint32_t damaged;              /* the copy was found damaged */
-    uint32_t forged;               /* decryption showed that the copy is false */
-    uint32_t unsent;               /* the copy may still wait on the machine that offloaded it */
-    uint32_t spooled;              /* the copy is in this home's spool */
+    uint32_t eligible;   /* keepers that can have a copy */
+    uint32_t listed;     /* reachable keepers that list a copy */
+    uint32_t remembered; /* unplugged disks that count, because they had a copy when last seen */
+    uint32_t unsure;  /* reachable keepers that may have a copy, which only a listing would show */
+    uint32_t damaged; /* the copy was found damaged */
+    uint32_t forged;  /* decryption showed that the copy is false */
+    uint32_t unsent;  /* the copy may still wait on the machine that offloaded it */
+    uint32_t spooled; /* the copy is in this home's spool */
     uint32_t unverified;           /* nobody has ever read the copy back */
     uint8_t shard[SL_KEEPERS_MAX]; /* of a pack: each eligible keeper's shard number */
 };

@@ -9,10 +9,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "audit/roll_coverage.h"
 #include "journal/remembered.h"
 #include "journal/second_copy.h"
 #include "transfer/fetch.h"
+#include "transfer/ledger_seen.h"
 #include "transfer/ledger_verified.h"
 
 /* The grades of one roll, or of the entries that belong to no roll. */
@@ -26,7 +26,9 @@ struct grade_counter {
     struct sl_health_copies last;
     struct sl_health_grade last_grade;
     uint32_t verified; /* keepers at which somebody has read the whole roll back */
-    bool is_proxy;     /* the roll holds proxy clips */
+    struct sl_survey_roll found;
+    uint32_t assumed; /* unplugged disks that count as last seen, besides the stored ones */
+    bool is_proxy;    /* the roll holds proxy clips */
     /* keepers for which no part of the roll can still wait on another machine */
     uint32_t delivered;
     /* `unreadable` counts the entries that no reachable keeper returns, and `lost` those that no
@@ -45,9 +47,10 @@ static bool copies_are_equal(const struct sl_health_copies *a, const struct sl_h
 {
     return a->is_entry == b->is_entry && a->disputed == b->disputed && a->need == b->need &&
            a->eligible == b->eligible && a->listed == b->listed && a->damaged == b->damaged &&
-           a->forged == b->forged && a->unsent == b->unsent &&
-           a->has_other_source == b->has_other_source && a->spooled == b->spooled &&
-           a->unverified == b->unverified && memcmp(a->shard, b->shard, sizeof a->shard) == 0;
+           a->forged == b->forged && a->unsent == b->unsent && a->remembered == b->remembered &&
+           a->unsure == b->unsure && a->has_other_source == b->has_other_source &&
+           a->spooled == b->spooled && a->unverified == b->unverified &&
+           memcmp(a->shard, b->shard, sizeof a->shard) == 0;
 }
 
 static uint64_t add_saturating(uint64_t a, uint64_t b)
@@ -142,6 +145,11 @@ static uint32_t keepers_with_spooled_shard(const struct sl_survey *s, uint32_t k
     return found;
 }
 
+static uint32_t remembered_holders(const struct grade_counter *c)
+{
+    return c->found.holders & (c->survey->stored | c->assumed);
+}
+
 static void grade_pack_run(struct grade_counter *c, struct sl_pack_run run)
 {
     const struct sl_survey *s = c->survey;
@@ -152,6 +160,7 @@ static void grade_pack_run(struct grade_counter *c, struct sl_pack_run run)
     /* A guided offload does not read its roll of proxy clips back. The card's own roll can replace
      * those clips, so only their damage or absence lowers the film's health. */
     struct sl_health_copies copies = { .need = session.need,
+                                       .remembered = remembered_holders(c),
                                        .unverified = c->is_proxy ? 0 : ~c->verified };
     uint32_t assigned_keepers = 0;
 
@@ -163,21 +172,26 @@ static void grade_pack_run(struct grade_counter *c, struct sl_pack_run run)
         assigned_keepers |= assigned ? 1u << i : 0;
     }
     const uint32_t reachable = copies.eligible & ~s->unreachable,
-                   gaps = keepers_missing_packs(s, reachable, run);
+                   unlisted = reachable & (c->found.empty | c->found.unsure),
+                   gaps = keepers_missing_packs(s, reachable & ~c->found.empty, run);
     const bool damage =
         sl_findings_affected_keepers_in_range(f, SL_FOUND_DAMAGED_SHARD, item, run.count) != 0;
     const bool dispute = sl_findings_has_disputed_pack(f, item, run.count);
-    copies.listed = reachable;
-    const bool waits_for_lost_keeper =
-        (s->waiting & s->unreachable & s->keepers.lost & assigned_keepers & ~c->verified) != 0;
-    if (gaps == 0 && !damage && !dispute && !waits_for_lost_keeper) {
+    copies.listed = reachable & ~unlisted;
+    copies.unsure = reachable & c->found.unsure;
+    copies.unsent = (gaps | unlisted) != 0 ? assigned_keepers & ~c->delivered : 0;
+    const bool may_be_spooled =
+        (s->waiting & assigned_keepers &
+         (unlisted | (s->unreachable & s->keepers.lost & ~c->verified))) != 0;
+    if (gaps == 0 && !damage && !dispute && !may_be_spooled) {
         grade_copies_and_add_to_tally(c, &copies, run.count);
         return;
     }
-    copies.unsent = gaps != 0 ? assigned_keepers & ~c->delivered : 0;
     for (; item.number - run.first < run.count; item.number++) {
         const struct sl_pack_run single = { run.session, item.number, 1 };
-        copies.listed = reachable & ~keepers_missing_packs(s, gaps, single);
+        const uint32_t possible = reachable & ~keepers_missing_packs(s, gaps, single);
+        copies.listed = possible & ~unlisted;
+        copies.unsure = possible & c->found.unsure;
         copies.spooled =
             keepers_with_spooled_shard(s, assigned_keepers & ~copies.listed, &copies, single);
         copies.damaged = damage ? sl_findings_affected_keepers(f, SL_FOUND_DAMAGED_SHARD, item) : 0;
@@ -207,6 +221,7 @@ static void grade_session_entries(struct grade_counter *c, size_t index)
     struct sl_health_copies copies = entry_without_copies(c->survey);
     struct sl_journal_entry e;
 
+    copies.remembered = remembered_holders(c);
     if (c->counted != NULL)
         sl_table_set_number(c->counted, index, 1);
     for (struct sl_journal_walk walk = sl_journal_begin_session_walk(j, index);
@@ -246,13 +261,13 @@ static void load_verified_keepers(struct grade_counter *c, const struct sl_roll 
 {
     const struct sl_survey *s = c->survey;
 
-    c->delivered = c->verified = sl_roll_coverage_get(s->home, s->journal->vault, roll).read;
+    sl_table_get(&s->rolls, roll->index, &c->found);
+    c->delivered = c->verified = c->found.verified;
     if ((all_keepers_mask(s) & ~c->verified) == 0)
         return;
     const struct sl_ledger_roll_record record =
         sl_ledger_get_roll_keeper_states_cached(s->home, s->journal->vault, roll->last_part_hash);
-    c->verified |= record.verified;
-    c->delivered |= record.verified | record.pending;
+    c->delivered |= record.pending;
 }
 
 static sl_rc grade_roll(struct grade_counter *c, const struct sl_roll *roll, struct sl_err *err)
@@ -339,12 +354,13 @@ static void add_roll_grades_to_summary(struct summary *sum, const struct grade_c
     sum->distrusted |= c->roll.distrusted;
 }
 
-static sl_rc grade_production(struct sl_survey *s, struct summary *sum, struct sl_err *err)
+static sl_rc grade_production(struct sl_survey *s, uint32_t assumed, struct summary *sum,
+                              struct sl_err *err)
 {
     const struct sl_journal *j = s->journal;
     const struct sl_health_copies missing = entry_without_copies(s);
     SL_AUTO_CLEAR(table) counted = sl_table_new_numbers(j->pager);
-    struct grade_counter c = { .survey = s, .counted = &counted };
+    struct grade_counter c = { .survey = s, .counted = &counted, .assumed = assumed };
 
     SL_TRY(sl_table_grow_to_row_count(&counted, j->session_count, err));
     sl_table_clear(&s->distrusted);
@@ -398,6 +414,30 @@ static void assume_disk_in_browser(const struct sl_os *os, struct sl_keeper *kee
                        (unsigned long long)location->ancestors[0].device);
 }
 
+void sl_survey_assume_disks(struct sl_home *home, const struct sl_vault *v, uint32_t unplugged,
+                            struct sl_keeper_location locations[SL_KEEPERS_MAX])
+{
+    const uint32_t sharing = unplugged != 0 ? sl_ledger_seen_get_keepers(home, v).sharing : 0;
+
+    for (unsigned i = 0; i < v->keeper_count; i++)
+        if (((unplugged & ~sharing) >> i & 1) != 0)
+            (void)snprintf(locations[i].disk, sizeof locations[i].disk, "unplugged-%u", i);
+}
+
+static void name_absent_keeper(struct sl_survey *s, size_t i)
+{
+    const char *name = s->journal->vault->keepers[i].alias;
+    struct sl_health_detail *d = &s->detail;
+
+    if ((s->stored >> i & 1) != 0) {
+        d->stored[d->stored_count].verified_at = s->verified_at[i];
+        (void)snprintf(d->stored[d->stored_count++].name, sizeof d->stored->name, "%s", name);
+    } else {
+        d->elsewhere |= (s->unplugged >> i & 1) << d->unreachable_count;
+        (void)snprintf(d->unreachable[d->unreachable_count++], sizeof *d->unreachable, "%s", name);
+    }
+}
+
 static void load_keeper_states_for_grading(struct sl_survey *s)
 {
     const struct sl_journal *j = s->journal;
@@ -408,6 +448,8 @@ static void load_keeper_states_for_grading(struct sl_survey *s)
         (struct sl_health_keepers){ .count = (unsigned)j->keeper_count,
                                     .unreachable = s->unreachable,
                                     .lost = j->vault->lost,
+                                    .stored = s->stored,
+                                    .spare = s->spare,
                                     .overflowed =
                                         sl_findings_keepers_with_dropped_findings(j->findings),
                                     .now = now.tv_sec };
@@ -421,10 +463,10 @@ static void load_keeper_states_for_grading(struct sl_survey *s)
             obstacle != SL_OBSTACLE_NONE || sl_journal_keeper_has_duplicate_folder(j, i) ? 1u << i
                                                                                          : 0;
         s->keepers.out_of_names |= obstacle == SL_OBSTACLE_NAMES ? 1u << i : 0;
-        if (((s->unreachable & ~j->vault->lost) >> i & 1) != 0)
-            (void)snprintf(s->detail.unreachable[s->detail.unreachable_count++],
-                           sizeof *s->detail.unreachable, "%s", j->vault->keepers[i].alias);
+        if (((s->unreachable & ~j->vault->lost & ~s->spare) >> i & 1) != 0)
+            name_absent_keeper(s, i);
     }
+    sl_survey_assume_disks(s->home, j->vault, s->unplugged, s->locations);
     s->detail.blocked = s->keepers.blocked;
 }
 
@@ -454,8 +496,7 @@ static void copy_roll_name_to_health(const struct sl_journal *j, size_t index,
 static void set_keeper_to_act_on(struct sl_survey *s, size_t keeper_index, struct sl_health *ret)
 {
     const struct sl_vault *v = s->journal->vault;
-    const int64_t verified =
-        sl_ledger_keeper_verified_time(s->home, v, &v->keepers[keeper_index].id);
+    const int64_t verified = s->verified_at[keeper_index];
     const int64_t reached = s->keepers.rounds[keeper_index].reached;
 
     (void)snprintf(ret->keeper, sizeof ret->keeper, "%s", v->keepers[keeper_index].alias);
@@ -479,6 +520,16 @@ static void set_fix_step_if_keeper_duplicated(struct sl_survey *s, struct sl_hea
     }
 }
 
+/* A disk that a raid has taken looks like one that is elsewhere, so the level does not count such disks. But the advice must not be to gather them if they only make up the numbers. */
+static sl_rc check_for_copies_elsewhere(struct sl_survey *s, struct sl_err *err)
+{
+    struct summary sum = { 0 };
+
+    SL_TRY(grade_production(s, s->unplugged, &sum, err));
+    s->detail.has_copies_elsewhere = sum.rolls[SL_HEALTH_WEAK] == 0 && sum.worst.worst.restorable;
+    return SL_OK;
+}
+
 sl_rc sl_survey_production_health(struct sl_survey *s, struct sl_health *ret, struct sl_err *err)
 {
     struct summary sum = { .worst_roll = SIZE_MAX, .min_margin = (int)SL_KEEPERS_MAX };
@@ -487,7 +538,7 @@ sl_rc sl_survey_production_health(struct sl_survey *s, struct sl_health *ret, st
     s->detail = (struct sl_health_detail){ 0 };
     load_keeper_states_for_grading(s);
     SL_TRY(open_spool_and_set_waiting_keepers(s, err));
-    SL_TRY(grade_production(s, &sum, err));
+    SL_TRY(grade_production(s, 0, &sum, err));
     int keeper = sl_health_evaluate(&s->keepers, &sum.worst, sum.min_margin, &h);
     size_t roll = h.level >= SL_HEALTH_WEAK ? sum.worst_roll : SIZE_MAX;
     h.rolls = h.level >= SL_HEALTH_WEAK ? sum.rolls[h.level] : 0;
@@ -496,6 +547,8 @@ sl_rc sl_survey_production_health(struct sl_survey *s, struct sl_health *ret, st
         h.unverified_percent = (unsigned)((100 * sum.unverified_packs + sum.packs - 1) / sum.packs);
         h.verified_since = 0;
     }
+    if (h.level == SL_HEALTH_WEAK && h.next == SL_STEP_RECONNECT && s->unplugged != 0)
+        SL_TRY(check_for_copies_elsewhere(s, err));
     s->detail.spooled = sum.worst.worst.spooled;
     SL_TRY(sl_survey_lower_health_if_undecided(s, &h, &roll, &keeper, err));
     if (keeper >= 0)
@@ -514,6 +567,7 @@ void sl_survey_clear(struct sl_survey *s)
 {
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
         sl_pack_runs_clear(&s->absent[i]);
+    sl_table_clear(&s->rolls);
     sl_spool_free(SL_TAKE(s->spool));
     sl_table_clear(&s->distrusted);
 }

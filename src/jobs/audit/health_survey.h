@@ -11,13 +11,24 @@
 #include "journal/load.h"
 #include "transfer/spool.h"
 
+struct sl_survey_roll {
+    uint32_t holders;  /* keepers that had all of it when last seen */
+    uint32_t verified; /* keepers at which it was once read back */
+    /* Keepers whose missing shards were not looked up one by one: they have none, or perhaps some. */
+    uint32_t empty, unsure;
+};
+
 struct sl_survey {
     /* The caller fills these in, and then calls sl_survey_production_health(). */
     struct sl_home *home;
     const struct sl_journal *journal;
-    uint32_t unreachable; /* bit i: keeper i did not answer */
+    uint32_t unreachable;   /* bit i: keeper i did not answer */
+    uint32_t unplugged;     /* those that are disks, and are not here */
+    uint32_t stored, spare; /* those of them that are of other sets, with rolls and without */
+    int64_t verified_at[SL_KEEPERS_MAX];
+    struct sl_table rolls; /* struct sl_survey_roll, for each trusted roll */
     struct sl_keeper_location locations[SL_KEEPERS_MAX];
-    /* For each keeper, sorted: the packs of trusted rolls whose shard it does not list. */
+    /* For each keeper, sorted: the packs of trusted rolls whose shard was found missing. */
     struct sl_pack_runs absent[SL_KEEPERS_MAX];
 
     struct sl_health_keepers keepers;
@@ -46,6 +57,10 @@ sl_rc sl_survey_can_give_up_roll(const struct sl_survey *s, const struct sl_roll
  * *h and sets *roll to the one to decide on. It sets *keeper if that keeper must return first. */
 sl_rc sl_survey_lower_health_if_undecided(struct sl_survey *s, struct sl_health *h, size_t *roll,
                                           int *keeper, struct sl_err *err);
+
+/* Gives each of these keepers a disk of its own, unless it shared one when it was last seen. No verdict on a card uses these locations. */
+void sl_survey_assume_disks(struct sl_home *home, const struct sl_vault *v, uint32_t unplugged,
+                            struct sl_keeper_location locations[SL_KEEPERS_MAX]);
 
 /* Finds the keepers for which the spool has anything. */
 sl_rc sl_survey_keepers_with_data_in_spool(struct sl_spool *spool, const struct sl_vault *v,

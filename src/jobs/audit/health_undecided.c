@@ -27,7 +27,7 @@ static sl_rc can_roll_be_trusted(const struct sl_journal *j,
 sl_rc sl_survey_lower_health_if_undecided(struct sl_survey *s, struct sl_health *h, size_t *roll,
                                           int *keeper, struct sl_err *err)
 {
-    const uint32_t unreachable = s->keepers.unreachable & ~s->keepers.lost;
+    const uint32_t unreachable = s->keepers.unreachable & ~s->keepers.lost & ~s->spare;
     struct sl_roll_decision decision;
     size_t first = 0;
 

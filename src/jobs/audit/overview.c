@@ -2,22 +2,25 @@
  *
  * A quick overview of which rolls are safe. It uses the same verdict rules as a check, with earlier
  * verification results for the packs. Nothing is read from any keeper: an entry counts if a keeper
- * lists it. The result is therefore not permission to format a card.
+ * lists it, or if a disk that is elsewhere is known to hold its roll (SHOOT-6). The result is therefore not permission to format a card.
  */
 #include <stdlib.h>
 
+#include "audit/health_survey.h"
 #include "audit/internal.h"
 #include "base/message.h"
 #include "journal/answered.h"
 
-static enum sl_copy_state copy_state_from_listing(const struct sl_journal *j,
+static enum sl_copy_state copy_state_from_listing(const struct audit *audit,
                                                   const struct sl_journal_entry *e,
                                                   size_t keeper_index)
 {
-    return !sl_journal_keeper_answered(&j->keepers[keeper_index]) ? SL_COPY_UNREACHABLE
-           : (e->altered_by >> keeper_index & 1) != 0             ? SL_COPY_ALTERED
-           : (e->held_by >> keeper_index & 1) != 0                ? SL_COPY_VERIFIED
-                                                                  : SL_COPY_MISSING;
+    if (audit->unreachable[keeper_index])
+        return (audit->args->incomplete_keepers >> keeper_index & 1) != 0 ? SL_COPY_UNREACHABLE
+                                                                          : SL_COPY_VERIFIED;
+    return (e->altered_by >> keeper_index & 1) != 0 ? SL_COPY_ALTERED
+           : (e->held_by >> keeper_index & 1) != 0  ? SL_COPY_VERIFIED
+                                                    : SL_COPY_MISSING;
 }
 
 void sl_audit_visit_listed_copies(struct audit *audit, const struct sl_table *entries,
@@ -29,26 +32,32 @@ void sl_audit_visit_listed_copies(struct audit *audit, const struct sl_table *en
         const struct sl_journal_entry e = sl_journal_entry_at(j, sl_table_get_number(entries, i));
         for (size_t keeper_index = 0; keeper_index < audit->args->vault->keeper_count;
              keeper_index++)
-            on_result(audit, i, &e, keeper_index, copy_state_from_listing(j, &e, keeper_index));
+            on_result(audit, i, &e, keeper_index, copy_state_from_listing(audit, &e, keeper_index));
     }
 }
 
-static void load_keeper_locations(struct audit *audit)
+/* Returns the keepers that did not answer. */
+static uint32_t load_keeper_locations(struct audit *audit)
 {
     const struct sl_journal *j = audit->args->journal;
+    uint32_t absent = 0;
 
     for (size_t i = 0; i < j->keeper_count; i++) {
         audit->unreachable[i] =
             !sl_journal_keeper_answered(&j->keepers[i]) || j->keepers[i].handle == NULL;
         if (!audit->unreachable[i])
             sl_keeper_get_location(j->keepers[i].handle, &audit->locations[i]);
+        absent |= audit->unreachable[i] ? 1u << i : 0;
     }
+    sl_survey_assume_disks(audit->args->home, j->vault, absent, audit->locations);
+    return absent;
 }
 
 struct sl_audit_overview {
     struct audit audit;
     struct sl_audit_args args;
     struct sl_checked checked;
+    uint32_t absent;
 };
 
 sl_rc sl_audit_overview_new(const struct sl_audit_args *args, struct sl_audit_overview **ret,
@@ -60,7 +69,7 @@ sl_rc sl_audit_overview_new(const struct sl_audit_args *args, struct sl_audit_ov
     overview->args = *args;
     overview->audit.args = &overview->args;
     overview->audit.uses_past_results = overview->audit.uses_listings = true;
-    load_keeper_locations(&overview->audit);
+    overview->absent = load_keeper_locations(&overview->audit);
     *ret = overview;
     return SL_OK;
 }
@@ -78,6 +87,9 @@ sl_rc sl_audit_summarize_roll(struct sl_audit_overview *overview, const struct s
 {
     struct sl_err cause = { 0 };
 
+    /* Keepers that were unplugged together may be one disk. */
+    if (roll->unplugged && roll->unplugged_disks <= overview->args.vault->need)
+        incomplete_keepers |= overview->absent;
     overview->args.incomplete_keepers = incomplete_keepers;
     const sl_rc rc =
         sl_audit_verify_roll_and_decide(&overview->audit, roll, &overview->checked, &cause);

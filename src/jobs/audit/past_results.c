@@ -55,6 +55,9 @@ uint32_t sl_audit_keepers_located_on_card(struct audit *audit, const struct sl_r
         audit->in_card_folders = audit->args->find_keepers_on_cards(
             audit->args->os, audit->args->vault, &audit->unlocated);
     audit->cards_searched = true;
+    /* The overview counts an unplugged disk only if the roll was verified there. */
+    for (size_t i = 0; audit->uses_listings && i < audit->args->vault->keeper_count; i++)
+        audit->unlocated &= audit->unreachable[i] ? ~(1u << i) : UINT32_MAX;
     return look_up_roll_in_ledger(audit, roll).on_card | roll->on_card |
            (audit->in_card_folders & ~(roll->verified_keepers | roll->read_back));
 }

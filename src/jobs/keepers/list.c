@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight keeper list`: each keeper's details, and how many objects it holds.
+ * Describes each keeper: its settings, its location, and whether it is here.
  */
 #include "keepers/list.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/message.h"
@@ -50,19 +49,12 @@ void sl_keepers_describe_location(struct sl_keeper *k, struct sl_keeper_line *li
         line->note[0] = '\0';
 }
 
-static void count_shards_and_entries(const struct sl_os *os, struct sl_keeper *k,
-                                     struct sl_keeper_line *line)
+static void count_entries(struct sl_keeper *k, struct sl_keeper_line *line)
 {
     struct sl_err cause = { 0 };
-    struct timespec now = { 0 };
 
-    sl_rc rc =
-        sl_keeper_list(k, SL_OBJECT_SHARD, increment_object_count, &line->shards, NULL, &cause);
-    if (rc == SL_OK)
-        rc = sl_keeper_list(k, SL_OBJECT_ENTRY, increment_object_count, &line->slips, NULL, &cause);
-    line->listed = rc == SL_OK;
-    if (line->listed && os->clock(os->self, &now) == 0)
-        line->counted = now.tv_sec;
+    const sl_rc rc =
+        sl_keeper_list(k, SL_OBJECT_ENTRY, increment_object_count, &line->slips, NULL, &cause);
     /* Write-only credentials cannot list, so an error here is only noted and does not fail the
      * command. */
     if (rc != SL_OK)
@@ -105,7 +97,7 @@ static sl_rc open_keeper_and_count_objects(void *ctx, size_t keeper_index, unsig
     SL_TRY(sl_connector_open_keeper(&inspection->connector, keeper_index, &k, err));
     sl_keepers_describe_location(k, line, &inspection->locations[keeper_index]);
     if (inspection->with_counts)
-        count_shards_and_entries(inspection->connector.os, k, line);
+        count_entries(k, line);
     return line->away ? sl_fail(err, SL_E_RETRY, "%s", line->trouble) : SL_OK;
 }
 
@@ -140,19 +132,32 @@ void sl_keepers_inspect_all(struct sl *sl, const struct sl_production *prod, boo
     }
 }
 
-sl_rc sl_keeper_list_all(struct sl *sl, const struct sl_home_at *at, sl_keeper_each_line *each,
-                         void *ctx, struct sl_err *err)
+bool sl_keepers_is_unplugged(const struct sl_os *os, const struct sl_vault *v, size_t keeper_index,
+                             struct sl_err *cause)
 {
-    SL_AUTO_CLEAR(production) prod = { 0 };
+    const struct sl_keeper_info *info = &v->keepers[keeper_index];
+    const struct sl_keeper_config config = { .os = os,
+                                             .url = info->url,
+                                             .labels = info->labels,
+                                             .folder = &info->id,
+                                             .keepers = v->keepers,
+                                             .keeper_count = v->keeper_count };
+    SL_AUTO_FREE(keeper) *k = NULL;
 
-    SL_TRY(sl_production_open(sl, at, &prod, err));
-    struct sl_keeper_location locations[SL_KEEPERS_MAX];
-    struct sl_keeper_line *lines = calloc(SL_KEEPERS_MAX, sizeof *lines);
-    SL_TRY(sl_check_alloc(lines, err));
-    sl_keepers_inspect_all(sl, &prod, true, lines, locations);
-    sl_rc rc = sl_check_cancelled(sl, err);
-    for (size_t i = 0; rc == SL_OK && i < prod.vault->keeper_count; i++)
-        rc = each(ctx, &lines[i], err);
-    free(lines);
-    return rc;
+    if (sl_keeper_is_server_url(info->url))
+        return false;
+    const sl_rc rc = sl_keeper_open(&config, &k, cause);
+    return rc == SL_E_RETRY || rc == SL_E_MISSING;
+}
+
+uint32_t sl_keepers_find_unplugged(const struct sl_os *os, const struct sl_vault *v,
+                                   const struct sl_keeper_line *lines)
+{
+    uint32_t unplugged = 0;
+
+    for (size_t i = 0; i < v->keeper_count; i++)
+        if (lines[i].away && !sl_vault_keeper_is_lost(v, i) &&
+            sl_keepers_is_unplugged(os, v, i, NULL))
+            unplugged |= 1u << i;
+    return unplugged;
 }

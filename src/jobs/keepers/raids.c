@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "keeper/failure_domains.h"
+#include "rotation/rotation.h"
 
 struct raid_list {
     struct sl_status_raid *items;
@@ -38,10 +39,8 @@ static void add_keeper_to_loss_group(struct raid_list *r, const char *category, 
     (void)snprintf(raid->name, sizeof raid->name, "%s", name);
 }
 
-/* Returns whether a thief who has this machine could erase the keeper: a local disk, or an account
- * whose saved credentials allow more than appending. */
-static bool can_machine_erase_keeper(const struct sl_vault *v, size_t keeper_index,
-                                     const struct sl_keeper_line *line)
+bool sl_keepers_can_machine_erase(const struct sl_vault *v, size_t keeper_index,
+                                  const struct sl_keeper_line *line)
 {
     return (!line->far && !line->away) || strcmp(line->kind, "folder") == 0 ||
            (line->account_empties && v->credentials[keeper_index] != NULL);
@@ -70,7 +69,7 @@ void sl_keepers_group_by_shared_risk(const struct sl_vault *v, const struct sl_k
     *count = 0;
     find_failure_domains(v, locations, lost_together);
     for (unsigned i = 0; i < n; i++)
-        if (!lines[i].lost && can_machine_erase_keeper(v, i, &lines[i]))
+        if (!lines[i].lost && sl_keepers_can_machine_erase(v, i, &lines[i]))
             add_keeper_to_loss_group(&r, "machine", "-", i, 0);
     for (unsigned i = 0; i < n; i++) {
         bool has_device_label = lines[i].device[0] != '\0';
@@ -88,40 +87,55 @@ void sl_keepers_group_by_shared_risk(const struct sl_vault *v, const struct sl_k
 /* Returns how many keepers would still hold the least protected roll. A roll that already has too
  * few keepers would hide the raid's effect on the others, so it counts only if all rolls have too
  * few. */
-static unsigned count_worst_roll_survivors(const struct sl_status *status,
-                                           const struct sl_table *roll_keeper_masks,
-                                           uint32_t lost_mask)
+static unsigned count_worst_roll_survivors(unsigned need, const struct sl_rotation_roll *rolls,
+                                           size_t roll_count, uint32_t counted, uint32_t taken)
 {
     unsigned min_restorable = SL_KEEPERS_MAX, min_of_all = SL_KEEPERS_MAX;
 
-    if (roll_keeper_masks->count == 0)
-        return (unsigned)__builtin_popcount(status->here & ~lost_mask);
-    for (size_t i = 0; i < roll_keeper_masks->count; i++) {
-        uint32_t holders = sl_table_get_number(roll_keeper_masks, i) & status->here;
-        unsigned left = (unsigned)__builtin_popcount(holders & ~lost_mask);
+    for (size_t i = 0; i < roll_count; i++) {
+        uint32_t holders = (rolls[i].verified | rolls[i].copied) & counted;
+        unsigned left = (unsigned)__builtin_popcount(holders & ~taken);
         if (left < min_of_all)
             min_of_all = left;
-        if ((unsigned)__builtin_popcount(holders) >= status->need && left < min_restorable)
+        if ((unsigned)__builtin_popcount(holders) >= need && left < min_restorable)
             min_restorable = left;
     }
     return min_restorable < SL_KEEPERS_MAX ? min_restorable : min_of_all;
 }
 
-void sl_keepers_count_raid_survivors(struct sl_status *status,
-                                     const struct sl_table *roll_keeper_masks)
+uint32_t sl_keepers_find_usable(const struct sl_status *status)
 {
-    status->here = 0;
+    uint32_t usable = 0;
+
     for (unsigned i = 0; i < status->keeper_count; i++)
         if (!status->keepers[i].away && !status->lines[i].lost &&
             status->keepers[i].lied_shards + status->keepers[i].lied_slips == 0)
-            status->here |= 1u << i;
-    status->have_all = status->here;
-    for (size_t i = 0; i < roll_keeper_masks->count; i++)
-        status->have_all &= sl_table_get_number(roll_keeper_masks, i);
-    status->left = count_worst_roll_survivors(status, roll_keeper_masks, 0);
+            usable |= 1u << i;
+    return usable;
+}
+
+void sl_keepers_count_raid_survivors(struct sl_status *status, struct sl_status_disks *disks,
+                                     const struct sl_rotation_roll *rolls, size_t roll_count)
+{
+    const struct sl_rotation_roll next_card = { .copied = status->here };
+    const uint32_t known = status->here | disks->unplugged;
+    const unsigned need = status->need;
+
+    if (roll_count == 0) {
+        rolls = &next_card;
+        roll_count = 1;
+    }
+    status->left =
+        count_worst_roll_survivors(need, rolls, roll_count, status->here | disks->stored, 0);
+    disks->known_left = count_worst_roll_survivors(need, rolls, roll_count, known, 0);
     for (unsigned i = 0; i < status->raid_count; i++) {
-        status->raids[i].left =
-            count_worst_roll_survivors(status, roll_keeper_masks, status->raids[i].keepers);
-        status->raids[i].suffice = status->raids[i].left >= status->need;
+        struct sl_status_raid *raid = &status->raids[i];
+        const bool is_here = strcmp(raid->what, "machine") == 0;
+        raid->keepers &= is_here ? ~disks->unplugged : UINT32_MAX;
+        raid->taken = (unsigned)__builtin_popcount(raid->keepers);
+        /* The rotation names every roll that a raid here would destroy, so none is left out. */
+        raid->left =
+            count_worst_roll_survivors(is_here ? 0 : need, rolls, roll_count, known, raid->keepers);
+        raid->suffice = raid->left >= need;
     }
 }

@@ -6,6 +6,7 @@
  */
 #include <stdlib.h>
 
+#include "journal/disk_sets.h"
 #include "restore/restore.h"
 #include "transfer/fetch.h"
 
@@ -195,6 +196,10 @@ static sl_rc count_missing_in_all_rolls(const struct sl_journal *j, size_t keepe
     for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
         struct sl_restore_missing in_roll = { 0 };
+        if ((sl_sets_members(j->vault->keepers, j->keeper_count, sl_disk_sets_of_roll(j, &roll)) >>
+                 keeper_index &
+             1) == 0)
+            continue;
         SL_TRY(count_missing_shards_in_roll(j, lookup, &j->vault->keepers[keeper_index], &roll,
                                             &in_roll, err));
         to->sum.missing += in_roll.missing;
@@ -234,35 +239,4 @@ void sl_restore_missing_all_clear(struct sl_restore_missing_all *missing)
 {
     sl_table_clear(&missing->rolls);
     sl_pack_runs_clear(&missing->packs);
-}
-
-sl_rc sl_restore_keeper_has_random_shard(const struct sl_journal *j, size_t keeper_index,
-                                         const struct sl_pack_runs *packs, bool *ret,
-                                         struct sl_err *err)
-{
-    const struct sl_keeper_info *keeper = &j->vault->keepers[keeper_index];
-    struct sl_pack_run r = { 0 };
-    uint64_t random_index = 0;
-    uint8_t shard = 0;
-    bool assigned = false;
-
-    *ret = packs->packs == 0;
-    if (*ret)
-        return SL_OK;
-    sl_random_bytes(&random_index, sizeof random_index);
-    random_index %= packs->packs;
-    for (size_t i = 0; i < packs->at.count && random_index >= r.count; i++) {
-        random_index -= r.count;
-        r = sl_pack_run_at(packs, i);
-    }
-    const struct sl_journal_session s = sl_journal_session_at(j, r.session);
-    SL_TRY(sl_journal_io_status(j, err));
-    (void)sl_fetch_find_shard_number(&s.summary, keeper, &shard, &assigned);
-    for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX && !*ret; attempt++) {
-        struct sl_object o;
-        sl_object_derive_name_wrapped(&s.name_key, SL_OBJECT_SHARD, &keeper->id,
-                                      r.first + random_index, shard, attempt, &o);
-        SL_TRY(sl_keeper_has_object(j->keepers[keeper_index].handle, &o, ret, err));
-    }
-    return SL_OK;
 }

@@ -177,9 +177,3 @@ sl_rc sl_restore_find_missing_shards_of_all_rolls(const struct sl_journal *j, si
                                                   const struct sl_inventory_args *storage,
                                                   struct sl_restore_missing_all *ret,
                                                   struct sl_err *err);
-
-/* Checks whether the keeper has its shard of one randomly chosen pack of `packs`; true if there are
- * no packs. Threading and failures are as for sl_restore_count_missing_shards_of_roll(). */
-sl_rc sl_restore_keeper_has_random_shard(const struct sl_journal *j, size_t keeper_index,
-                                         const struct sl_pack_runs *packs, bool *ret,
-                                         struct sl_err *err);

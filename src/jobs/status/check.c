@@ -19,9 +19,9 @@
 #include "members/home_copies.h"
 #include "restore/restore.h"
 #include "select/misread.h"
-#include "status/holdings.h"
 #include "status/roll_lookup.h"
 #include "status/same_card.h"
+#include "transfer/ledger_seen.h"
 #include "transfer/spool.h"
 #include "verdict/verdict.h"
 
@@ -90,7 +90,6 @@ struct check_run {
     struct sl_checked *result;
     size_t found_count;
     size_t unsafe_count;
-    uint32_t faulty_keepers; /* Bit i is set if keeper i lacks or has altered a shard. */
     sl_rc worst;
     struct sl_err worst_err;
     char worst_path[160]; /* "locker/roll" of the roll with the worst result */
@@ -102,11 +101,20 @@ static bool is_worse_result(sl_rc a, sl_rc b)
     return b == SL_OK || (a == SL_E_BROKEN && b == SL_E_UNSAFE);
 }
 
-static void record_faulty_keepers(struct check_run *run)
+/* A spot check would seldom find a single missing shard again, so `status` relies on this record. */
+static void record_which_keepers_hold_roll(const struct check_run *run, const struct sl_roll *roll)
 {
-    for (unsigned i = 0; i < run->result->keeper_count; i++)
-        if (run->result->keepers[i].lacks_shards + run->result->keepers[i].lied_shards > 0)
-            run->faulty_keepers |= 1u << i;
+    struct sl_ledger_seen_roll seen = { 0 };
+
+    memcpy(seen.last_part, roll->last_part_hash, sizeof seen.last_part);
+    for (unsigned i = 0; i < run->result->keeper_count; i++) {
+        const struct sl_check_keeper *k = &run->result->keepers[i];
+        if (k->proved_shards + k->weak_shards == run->result->packs)
+            seen.whole |= k->away ? 0 : 1u << i;
+        else if (k->lacks_shards + k->unfilled > 0)
+            seen.partial |= 1u << i;
+    }
+    sl_ledger_seen_save_rolls(run->args->home, run->args->vault, &seen, 1);
 }
 
 static void record_unsafe_roll(struct check_run *run, sl_rc rc)
@@ -157,6 +165,8 @@ static sl_rc verify_roll_and_set_verdict(struct check_run *run, const struct sl_
         run->args, roll, run->result, &cause);
     if (rc != SL_OK && rc != SL_E_UNSAFE && rc != SL_E_BROKEN)
         return sl_fail(err, rc, "%s", cause.text);
+    if (!run->use_known_results && roll->part_count > 0)
+        record_which_keepers_hold_roll(run, roll);
     if (rc == SL_E_BROKEN && sl_given_up_has_roll(run->args->journal, roll))
         sl_verdict_override_as_unsafe(
             &run->result->verdict, "given-up", _("damaged, and given up as lost"),
@@ -197,7 +207,6 @@ static sl_rc report_roll_result(struct check_run *run, struct sl_err *err)
     if (makes_card_unsafe(run->result))
         record_unsafe_roll(run, run->result->unbuilt + run->result->lost > 0 ? SL_E_BROKEN
                                                                              : SL_E_UNSAFE);
-    record_faulty_keepers(run);
     run->result->namesakes = run->card.other_card_rolls > 0;
     return run->callback(run->ctx, run->result, err);
 }
@@ -417,8 +426,6 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *c
         rc = check_journal_and_rolls(&run, &journal_result, err);
     if (job->journal != NULL)
         *job->journal = journal_result;
-    if (run.faulty_keepers != 0)
-        sl_holdings_invalidate_listings(&prod, j, run.faulty_keepers);
     sl_same_card_clear(&run.card);
     free(run.result);
     return sl_journal_io_error_or_rc(j, rc, err);

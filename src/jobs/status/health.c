@@ -12,12 +12,11 @@ sl_rc sl_health_survey_keepers(const struct sl_production *prod, struct sl_journ
                                bool list_all, struct sl_survey *survey, struct sl_health *ret,
                                struct sl_err *err)
 {
-    SL_AUTO_CLEAR(table) complete_masks = { 0 };
+    SL_AUTO_CLEAR(holdings) holdings = { 0 };
     struct sl_status *status = calloc(1, sizeof *status);
 
     SL_TRY(sl_check_alloc(status, err));
-    const sl_rc rc =
-        sl_holdings_query_keepers(prod, j, list_all, status, survey, &complete_masks, err);
+    const sl_rc rc = sl_holdings_query_keepers(prod, j, list_all, status, survey, &holdings, err);
     free(status);
     SL_TRY(rc);
     return sl_survey_production_health(survey, ret, err);

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Finds out which shards each keeper has, without listing them all every time. A keeper that once
- * listed every shard has those of all rolls started until then. The ledger, which is the key
- * folder's record of verifications, stores this as one hash over those rolls. A later roll counts
- * if the keeper's copy was verified, by this key folder or by the machine that offloaded it.
+ * Asks the keepers which rolls they hold. An everyday command spot-checks each roll, and only a full
+ * verification lists shards (SHOOT-11). Both record what they saw, for when the disk is elsewhere.
  */
 #include "status/holdings.h"
 
@@ -16,269 +14,210 @@
 #include "restore/restore.h"
 #include "transfer/fetch.h"
 #include "transfer/handle_pool.h"
-#include "transfer/ledger.h"
-#include "transfer/ledger_verified.h"
+#include "transfer/ledger_seen.h"
 
 /* The journal, the listings and the connections share this much of the 128 MiB budget. The next two
  * limits are the journal's portion. */
-#define MEMORY_BYTES            (96u << 20)
-#define JOURNAL_BYTES           (32u << 20)
-#define JOURNAL_LOW_BYTES       (12u << 20)
-/* After more new rolls than this, a keeper is listed again. */
-#define ROLLS_SINCE_LISTING_MAX 64u
-#define LISTING_STATES          (SL_STATE_BIT(SL_COPY_ACCEPTED) | SL_STATE_BIT(SL_COPY_MISSING))
+#define MEMORY_BYTES       (96u << 20)
+#define JOURNAL_BYTES      (32u << 20)
+#define JOURNAL_LOW_BYTES  (12u << 20)
+/* A server takes a round trip for each name, so its spot checks end after this time. */
+#define SERVER_NANOSECONDS UINT64_C(10000000000)
+#define ROLLS_PER_SAVE     128u
 
-/* ---- Earlier listings, as recorded in the key folder ---- */
-
-struct roll_summary {
-    int64_t claimed_time;
-    uint8_t last_part_hash[SL_SHA256_BYTES];
-    uint32_t verified_keepers;
+struct roll_answer {
+    bool asked, exact; /* exact: survey->absent has all its missing shards */
+    uint8_t holding;   /* enum sl_holding */
 };
-
-struct checkpoint {
-    struct roll_summary roll;            /* the newest roll included; all zeros if there is none */
-    uint8_t chain_hash[SL_SHA256_BYTES]; /* hash over the last parts of all rolls up to this one */
-};
-
-/* The checkpoints to look up in the record of earlier listings, newest first. */
-struct recent_checkpoints {
-    struct checkpoint items[ROLLS_SINCE_LISTING_MAX + 1];
-    size_t count;
-};
-
-static int compare_by_start_time(const void *a, const void *b, void *unused)
-{
-    const struct roll_summary *x = a, *y = b;
-
-    (void)unused;
-    if (x->claimed_time != y->claimed_time)
-        return x->claimed_time < y->claimed_time ? -1 : 1;
-    return memcmp(x->last_part_hash, y->last_part_hash, SL_SHA256_BYTES);
-}
-
-static sl_rc compute_recent_roll_chain_hashes(const struct sl_journal *j,
-                                              struct recent_checkpoints *ret, struct sl_err *err)
-{
-    SL_AUTO_CLEAR(table) rolls = sl_table_new(j->pager, sizeof(struct roll_summary));
-    struct checkpoint current = { 0 };
-
-    for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
-        const struct sl_roll roll = sl_journal_roll_at(j, i);
-        struct roll_summary summary = { .claimed_time = roll.claimed_time,
-                                        .verified_keepers = roll.verified_keepers };
-        memcpy(summary.last_part_hash, roll.last_part_hash, sizeof summary.last_part_hash);
-        if (roll.part_count > 0)
-            SL_TRY(sl_table_add(&rolls, &summary, err));
-    }
-    SL_TRY(sl_table_sort(&rolls, compare_by_start_time, NULL, err));
-    *ret = (struct recent_checkpoints){
-        .count = (rolls.count < ROLLS_SINCE_LISTING_MAX ? rolls.count : ROLLS_SINCE_LISTING_MAX) + 1
-    };
-    for (size_t i = 0; i < rolls.count; i++) {
-        const struct checkpoint previous = current;
-        const struct sl_view pieces[] = { { previous.chain_hash, SL_SHA256_BYTES },
-                                          { current.roll.last_part_hash, SL_SHA256_BYTES } };
-        sl_table_get(&rolls, i, &current.roll);
-        sl_sha256_of_pieces(pieces, 2, current.chain_hash);
-        if (rolls.count - 1 - i < ret->count)
-            ret->items[rolls.count - 1 - i] = current;
-    }
-    return sl_journal_io_status(j, err);
-}
-
-/* Returns a bit mask of the keepers whose copy of the whole roll is verified, according to the
- * journal and this key folder. */
-static uint32_t get_verified_keepers(const struct sl_production *prod,
-                                     const struct roll_summary *roll)
-{
-    struct sl_ledger_roll_record local =
-        sl_ledger_get_roll_keeper_states_cached(prod->home, prod->vault, roll->last_part_hash);
-
-    return local.verified | (roll->verified_keepers & ~local.failed);
-}
-
-/* Returns the time at which each keeper last listed all its shards. The time is 0 if it never did,
- * or if it has lacked data since. */
-static void load_listing_times(const struct sl_production *prod,
-                               const struct recent_checkpoints *recent, int64_t ret[SL_KEEPERS_MAX])
-{
-    SL_AUTO_FREE(ledger) *ledger = NULL;
-    uint32_t undecided = UINT32_MAX;
-
-    if (sl_ledger_open(prod->home, prod->vault, &ledger, NULL) != SL_OK)
-        return;
-    for (size_t i = 0; i < recent->count && undecided != 0; i++) {
-        for (size_t k = 0; k < prod->vault->keeper_count; k++) {
-            enum sl_copy_state state = SL_COPY_MISSING;
-            int64_t when = 0;
-            if ((undecided >> k & 1) == 0 ||
-                !sl_ledger_find_state(ledger, LISTING_STATES, &prod->vault->keepers[k].id,
-                                      SL_SUBJECT_LISTED, recent->items[i].chain_hash, &state,
-                                      &when))
-                continue;
-            undecided &= ~(1u << k);
-            ret[k] = state == SL_COPY_ACCEPTED ? when : 0;
-        }
-        if (i + 1 < recent->count)
-            undecided &= get_verified_keepers(prod, &recent->items[i].roll);
-    }
-}
-
-/* Errors are ignored: if a result is not saved, the keeper is simply listed again next time. */
-static void save_keeper_completeness_in_ledger(const struct sl_production *prod,
-                                               const struct checkpoint *newest, uint32_t complete,
-                                               uint32_t incomplete)
-{
-    SL_AUTO_FREE(ledger) *ledger = NULL;
-    struct sl_ledger_fact facts[SL_KEEPERS_MAX];
-    size_t count = 0;
-
-    for (size_t k = 0; k < prod->vault->keeper_count; k++)
-        if (((complete | incomplete) >> k & 1) != 0)
-            facts[count++] = (struct sl_ledger_fact){ (complete >> k & 1) != 0 ? SL_COPY_ACCEPTED
-                                                                               : SL_COPY_MISSING,
-                                                      &prod->vault->keepers[k].id,
-                                                      SL_SUBJECT_LISTED, newest->chain_hash };
-    if (count > 0 && sl_ledger_open(prod->home, prod->vault, &ledger, NULL) == SL_OK &&
-        sl_ledger_record(ledger, facts, count, NULL) == SL_OK)
-        (void)sl_ledger_compact(ledger, false, NULL);
-}
-
-void sl_holdings_invalidate_listings(const struct sl_production *prod, const struct sl_journal *j,
-                                     uint32_t keepers)
-{
-    struct recent_checkpoints recent;
-
-    if (compute_recent_roll_chain_hashes(j, &recent, NULL) == SL_OK)
-        save_keeper_completeness_in_ledger(prod, &recent.items[0], 0, keepers);
-}
-
-/* ---- Asking the keepers which shards they lack ---- */
 
 struct holdings_query {
+    const struct sl_production *prod;
     struct sl_journal *j;
     bool list_all;
     struct sl_status *status;
-    struct sl_keeper_location *locations;
-    struct sl_table *complete_masks;
-    struct sl_pack_runs packs;
+    struct sl_survey *survey;
+    struct sl_holdings *holdings;
     struct sl_inventory_args inventory_args; /* memory limit for each keeper's listing */
-    int64_t listed_at[SL_KEEPERS_MAX];
-    /* the shards missing from each keeper's listing; valid if `listed_now` is set */
-    struct sl_restore_missing_all gaps[SL_KEEPERS_MAX];
-    bool listed_now[SL_KEEPERS_MAX]; /* The keeper returned a full listing in this run. */
+    struct sl_table answers[SL_KEEPERS_MAX]; /* struct roll_answer, for each roll */
 };
 
-static sl_rc find_what_keeper_is_missing(void *ctx, size_t keeper_index, unsigned worker,
-                                         struct sl_err *err)
+void sl_holdings_clear(struct sl_holdings *h)
 {
-    struct holdings_query *query = ctx;
-    struct sl_keeper *keeper = query->j->keepers[keeper_index].handle;
-    struct sl_keeper_line *line = &query->status->lines[keeper_index];
-    bool has_sample = false;
+    sl_table_clear(&h->rolls);
+}
+
+struct sl_held_roll sl_holdings_roll_at(const struct sl_holdings *h, size_t roll_index)
+{
+    struct sl_held_roll held;
+
+    sl_table_get(&h->rolls, roll_index, &held);
+    return held;
+}
+
+/* ---- Asking one keeper ---- */
+
+static sl_rc spot_check_roll(struct holdings_query *q, size_t k, size_t roll_index,
+                             const struct sl_holders *known, struct sl_err *err)
+{
+    const struct sl_roll roll = sl_journal_roll_at(q->j, roll_index);
+    struct sl_spot_check found;
+
+    SL_TRY(sl_reporter_check_cancelled(&q->prod->reporter, err));
+    SL_TRY(sl_holders_spot_check(q->j, &roll, known, k, &q->survey->absent[k], &found, err));
+    sl_table_set(&q->answers[k], roll_index,
+                 &(struct roll_answer){ true, found.exact, (uint8_t)found.holding });
+    q->status->lines[k].shards += found.present < roll.packs ? found.present : roll.packs;
+    q->status->keepers[k].lacks_shards += found.assigned ? found.missing : 0;
+    q->holdings->disks.spot_checked[k]++;
+    return SL_OK;
+}
+
+/* The rolls that the keeper is not known to hold come first, and each run begins at another roll, so that a slow server is asked about all of them in the end. */
+static sl_rc spot_check_rolls(struct holdings_query *q, size_t k, struct sl_err *err)
+{
+    const struct sl_os *os = q->j->os;
+    const bool is_server = sl_keeper_is_server_url(q->j->vault->keepers[k].url);
+    const size_t count = q->holdings->rolls.count;
+    const uint64_t began = os->monotonic_ns(os->self);
+    uint32_t start = 0;
+
+    if (is_server)
+        sl_random_bytes(&start, sizeof start);
+    for (size_t step = 0; step < 2 * count; step++) {
+        const size_t i = (start % count + step) % count;
+        const struct sl_holders known = sl_holdings_roll_at(q->holdings, i).at;
+        const bool holds = ((known.verified | known.copied) >> k & 1) != 0;
+        if ((known.members >> k & 1) == 0 || holds != (step >= count))
+            continue;
+        /* The first pass gets half of the time, so that the second always runs too. */
+        if (!is_server || os->monotonic_ns(os->self) - began < SERVER_NANOSECONDS / (holds ? 1 : 2))
+            SL_TRY(spot_check_roll(q, k, i, &known, err));
+        else if (holds)
+            q->status->lines[k].shards += sl_journal_roll_at(q->j, i).packs;
+    }
+    return sl_pack_runs_sort_and_merge(&q->survey->absent[k], err);
+}
+
+static sl_rc list_shards(struct holdings_query *q, size_t k, struct sl_err *err)
+{
+    struct sl_restore_missing_all gaps;
+
+    SL_TRY(sl_restore_find_missing_shards_of_all_rolls(q->j, k, &q->inventory_args, &gaps, err));
+    for (size_t i = 0; i < q->holdings->rolls.count; i++)
+        sl_table_set(&q->answers[k], i, &(struct roll_answer){ true, true, SL_HOLDS_ALL });
+    for (size_t i = 0; i < gaps.rolls.count; i++)
+        sl_table_set(&q->answers[k], sl_table_get_number(&gaps.rolls, i),
+                     &(struct roll_answer){ true, true, SL_HOLDS_PART });
+    sl_table_clear(&gaps.rolls);
+    q->survey->absent[k] = gaps.packs;
+    q->status->lines[k].shards = gaps.listed;
+    q->status->keepers[k].lacks_shards += gaps.sum.missing + gaps.sum.wrong_length;
+    return SL_OK;
+}
+
+static sl_rc ask_keeper(void *ctx, size_t k, unsigned worker, struct sl_err *err)
+{
+    struct holdings_query *q = ctx;
+    struct sl_keeper *keeper = q->j->keepers[k].handle;
 
     (void)worker;
     /* The keeper was unreachable when the journal was loaded, so do not wait for it again. A
      * received copy must not count for the health. */
     if (keeper == NULL || keeper->is_received)
-        return sl_fail(err, SL_E_RETRY, "%s", query->j->keepers[keeper_index].first_error);
-    sl_keepers_describe_location(keeper, line, &query->locations[keeper_index]);
-    if (!query->list_all && query->listed_at[keeper_index] != 0 &&
-        sl_restore_keeper_has_random_shard(query->j, keeper_index, &query->packs, &has_sample,
-                                           err) == SL_E_RETRY)
+        return sl_fail(err, SL_E_RETRY, "%s", q->j->keepers[k].first_error);
+    sl_keepers_describe_location(keeper, &q->status->lines[k], &q->survey->locations[k]);
+    q->survey->absent[k] = sl_pack_runs_new(q->j);
+    q->answers[k] = sl_table_new(q->j->pager, sizeof(struct roll_answer));
+    SL_TRY(sl_table_grow_to_row_count(&q->answers[k], q->holdings->rolls.count, err));
+    SL_TRY(q->list_all ? list_shards(q, k, err) : spot_check_rolls(q, k, err));
+    /* A disk that was pulled meanwhile seems to have lost its shards, and must not be recorded so. */
+    if (q->survey->absent[k].at.count > 0 && sl_keepers_is_unplugged(q->j->os, q->j->vault, k, err))
         return SL_E_RETRY;
-    if (has_sample) {
-        line->shards = query->packs.packs;
-        return SL_OK;
-    }
-    SL_TRY(sl_restore_find_missing_shards_of_all_rolls(
-        query->j, keeper_index, &query->inventory_args, &query->gaps[keeper_index], err));
-    query->listed_now[keeper_index] = true;
-    line->shards = query->gaps[keeper_index].listed;
     return SL_OK;
 }
 
-static void mark_rolls_complete_at_keeper(struct holdings_query *query, size_t keeper_index)
-{
-    const struct sl_restore_missing_all *gaps = &query->gaps[keeper_index];
+/* ---- Combining the answers ---- */
 
-    query->status->keepers[keeper_index].lacks_shards += gaps->sum.missing + gaps->sum.wrong_length;
-    for (size_t roll = 0, gap = 0; roll < query->complete_masks->count; roll++) {
-        if (gap < gaps->rolls.count && sl_table_get_number(&gaps->rolls, gap) == roll)
-            gap++;
-        else
-            sl_table_set_number(query->complete_masks, roll,
-                                sl_table_get_number(query->complete_masks, roll) |
-                                    1u << keeper_index);
-    }
-}
-
-static void fill_keeper_reports(struct holdings_query *query,
-                                const struct sl_connector_results *results, int64_t now,
-                                uint32_t *complete, uint32_t *incomplete)
+static void fill_keeper_reports(struct holdings_query *q,
+                                const struct sl_connector_results *results)
 {
-    for (size_t i = 0; i < query->j->keeper_count; i++) {
-        const struct sl_journal_keeper *keeper = &query->j->keepers[i];
-        struct sl_keeper_report *report = &query->status->keepers[i];
-        struct sl_keeper_line *line = &query->status->lines[i];
+    struct timespec now = { 0 };
+
+    (void)q->j->os->clock(q->j->os->self, &now);
+    for (size_t i = 0; i < q->j->keeper_count; i++) {
+        const struct sl_journal_keeper *keeper = &q->j->keepers[i];
+        struct sl_keeper_report *report = &q->status->keepers[i];
+        struct sl_keeper_line *line = &q->status->lines[i];
         report->away = line->away = results->rc[i] != SL_OK;
         report->lied_slips = sl_journal_keeper_is_received(keeper) ? 0 : keeper->lied;
         report->lacks_slips = keeper->missing;
         line->behind = keeper->behind;
-        line->slips = sl_journal_count_listed_entries(query->j, i);
+        line->slips = sl_journal_count_listed_entries(q->j, i);
         line->listed = !report->away;
         (void)snprintf(report->first_trouble, sizeof report->first_trouble, "%s",
                        keeper->first_error);
         sl_keep_first_error_line(line->trouble, sizeof line->trouble, results->cause[i].text);
+        line->counted = report->away ? 0 : now.tv_sec;
         if (report->away)
-            continue;
-        const bool listed_now = query->listed_now[i], has_all = query->gaps[i].rolls.count == 0;
-        mark_rolls_complete_at_keeper(query, i);
-        line->counted = listed_now ? now : query->listed_at[i];
-        *complete |= has_all && listed_now ? 1u << i : 0;
-        *incomplete |= !has_all && query->listed_at[i] != 0 ? 1u << i : 0;
+            line->shards = report->lacks_shards = q->holdings->disks.spot_checked[i] = 0;
     }
 }
 
-static sl_rc collect_trusted_packs(const struct sl_journal *j, struct sl_pack_runs *ret,
-                                   struct sl_err *err)
+/* Corrects what was remembered of one roll, and returns what the health needs to know. */
+static struct sl_survey_roll apply_answers(const struct holdings_query *q, size_t roll_index,
+                                           struct sl_holders *at)
 {
-    *ret = sl_pack_runs_new(j);
-    for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
-        const struct sl_roll roll = sl_journal_roll_at(j, i);
-        for (size_t n = 0; n < roll.part_count; n++) {
-            const struct sl_journal_entry part = sl_journal_roll_part(j, &roll, n);
-            SL_TRY(sl_pack_runs_add_part(ret, j, &part, err));
+    uint32_t exact = 0;
+
+    for (size_t k = 0; k < q->j->keeper_count; k++) {
+        struct roll_answer answer = { 0 };
+        if (((at->members & ~q->survey->unreachable) >> k & 1) != 0)
+            sl_table_get(&q->answers[k], roll_index, &answer);
+        if (answer.asked)
+            sl_holders_set(at, k, answer.holding);
+        exact |= answer.exact ? 1u << k : 0;
+    }
+    const uint32_t holders = at->verified | at->copied, empty = at->lacking & ~at->partial & ~exact;
+    return (struct sl_survey_roll){ .holders = holders,
+                                    .verified = at->once_verified,
+                                    .empty = empty,
+                                    .unsure = at->members & ~(holders | empty | exact) };
+}
+
+static sl_rc apply_and_record_answers(struct holdings_query *q, struct sl_err *err)
+{
+    struct sl_ledger_seen_roll changes[ROLLS_PER_SAVE];
+    uint32_t lacking = 0, has_lost = 0;
+    size_t count = 0;
+
+    q->survey->rolls = sl_table_new(q->j->pager, sizeof(struct sl_survey_roll));
+    for (size_t i = 0; i < q->holdings->rolls.count; i++) {
+        const struct sl_roll roll = sl_journal_roll_at(q->j, i);
+        struct sl_held_roll held = sl_holdings_roll_at(q->holdings, i);
+        const struct sl_holders before = held.at;
+        const struct sl_survey_roll found = apply_answers(q, i, &held.at);
+        sl_table_set(&q->holdings->rolls, i, &held);
+        SL_TRY(sl_table_add(&q->survey->rolls, &found, err));
+        SL_TRY(sl_journal_io_status(q->j, err));
+        lacking |= held.at.lacking;
+        has_lost |= held.at.lacking & held.at.once_verified;
+        /* `send` keeps its own record of a roll that is owed, and would not correct this one. */
+        const uint32_t gaps = held.at.lacking & ~q->survey->unreachable & ~held.owed;
+        struct sl_ledger_seen_roll *seen = &changes[count];
+        *seen = (struct sl_ledger_seen_roll){ .whole = found.holders &
+                                                       ~(before.verified | before.copied),
+                                              .partial = gaps & held.at.partial,
+                                              .absent = gaps & ~held.at.partial };
+        memcpy(seen->last_part, roll.last_part_hash, sizeof seen->last_part);
+        count += roll.part_count > 0 && (seen->whole | gaps) != 0 ? 1 : 0;
+        if (count == ROLLS_PER_SAVE || i + 1 == q->holdings->rolls.count) {
+            sl_ledger_seen_save_rolls(q->prod->home, q->prod->vault, changes, count);
+            count = 0;
         }
     }
-    return sl_pack_runs_sort_and_merge(ret, err);
-}
-
-static sl_rc list_keepers_and_record_results(const struct sl_production *prod,
-                                             struct holdings_query *query, struct sl_err *err)
-{
-    struct sl_connector *connector = &query->j->handle_pool->connector;
-    size_t limit = prod->vault->net.connections;
-    const struct sl_connector_query request = { .keepers = UINT32_MAX,
-                                                .workers_per_keeper = 1,
-                                                .max_threads = limit > 0 ? limit : SL_KEEPERS_MAX,
-                                                .query_keeper = find_what_keeper_is_missing,
-                                                .ctx = query };
-    struct recent_checkpoints recent;
-    struct timespec now = { 0 };
-    struct sl_connector_results results;
-    uint32_t complete = 0, incomplete = 0;
-
-    SL_TRY(compute_recent_roll_chain_hashes(query->j, &recent, err));
-    load_listing_times(prod, &recent, query->listed_at);
-    /* Use the interactive timeout, because the user is waiting for these listings. */
-    sl_connector_set_timeout(connector, SL_TIMEOUT_INTERACTIVE);
-    sl_connector_query_keepers(connector, &request, &results);
-    (void)query->j->os->clock(query->j->os->self, &now);
-    fill_keeper_reports(query, &results, now.tv_sec, &complete, &incomplete);
-    SL_TRY(sl_journal_io_status(query->j, err));
-    save_keeper_completeness_in_ledger(prod, &recent.items[0], complete, incomplete);
+    for (size_t k = 0; k < q->j->keeper_count; k++)
+        if (!sl_keeper_is_server_url(q->j->vault->keepers[k].url))
+            q->holdings->disks.behind |= lacking & ~has_lost & ~q->survey->unreachable & 1u << k;
     return SL_OK;
 }
 
@@ -301,27 +240,33 @@ static struct sl_inventory_args shrink_journal_and_budget_listing(const struct s
 
 sl_rc sl_holdings_query_keepers(const struct sl_production *prod, struct sl_journal *j,
                                 bool list_all, struct sl_status *status, struct sl_survey *survey,
-                                struct sl_table *complete_masks, struct sl_err *err)
+                                struct sl_holdings *ret, struct sl_err *err)
 {
-    struct holdings_query query = { .j = j,
-                                    .list_all = list_all,
-                                    .status = status,
-                                    .locations = survey->locations,
-                                    .complete_masks = complete_masks,
-                                    .inventory_args = shrink_journal_and_budget_listing(prod, j) };
+    struct holdings_query q = { .prod = prod,
+                                .j = j,
+                                .list_all = list_all,
+                                .status = status,
+                                .survey = survey,
+                                .holdings = ret,
+                                .inventory_args = shrink_journal_and_budget_listing(prod, j) };
+    const size_t limit = prod->vault->net.connections;
+    const struct sl_connector_query request = { .keepers = UINT32_MAX,
+                                                .workers_per_keeper = 1,
+                                                .max_threads = limit > 0 ? limit : SL_KEEPERS_MAX,
+                                                .query_keeper = ask_keeper,
+                                                .ctx = &q };
+    struct sl_connector_results results;
 
-    *complete_masks = sl_table_new_numbers(j->pager);
-    SL_TRY(sl_table_grow_to_row_count(complete_masks, sl_journal_trusted_roll_count(j), err));
-    sl_rc rc = collect_trusted_packs(j, &query.packs, err);
-    if (rc == SL_OK)
-        rc = list_keepers_and_record_results(prod, &query, err);
     survey->home = prod->home;
     survey->journal = j;
-    for (size_t i = 0; i < j->keeper_count; i++) {
-        survey->unreachable |= status->keepers[i].away ? 1u << i : 0;
-        survey->absent[i] = query.gaps[i].packs;
-        sl_table_clear(&query.gaps[i].rolls);
-    }
-    sl_pack_runs_clear(&query.packs);
+    SL_TRY(sl_holdings_recall(prod, j, ret, err));
+    /* Use the interactive timeout, because the user is waiting for these answers. */
+    sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_INTERACTIVE);
+    sl_connector_query_keepers(&j->handle_pool->connector, &request, &results);
+    fill_keeper_reports(&q, &results);
+    sl_holdings_locate_disks(status, survey, ret);
+    const sl_rc rc = apply_and_record_answers(&q, err);
+    for (size_t k = 0; k < j->keeper_count; k++)
+        sl_table_clear(&q.answers[k]);
     return rc;
 }

@@ -1,26 +1,50 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Finds out which shards each keeper has, for status. A listing of 10 TB has 800,000 names, so a
- * keeper that once listed everything that it should have is asked for just one arbitrary shard; the
- * ledger records the date of that listing. A keeper that lacks this shard, or was never seen to be
- * complete, is listed again.
+ * Finds out which rolls each keeper holds, for `status`, `keeper list` and the health.
  */
 #pragma once
 
+#include <safelight/holdings.h>
+
 #include "audit/health_survey.h"
 #include "context/production.h"
-#include "keeper/keeper.h"
+#include "restore/holders.h"
+#include "rotation/rotation.h"
 
-/* Fill status->lines and status->keepers, which already have their names, with each keeper's
- * details and contents, and *survey with its inputs. With `list_all`, every keeper is listed,
- * whatever is already known. *complete_masks gets a bit mask for each trusted roll, with bit i set
- * if keeper i lists all of it. The caller clears *survey and *complete_masks, even after a
- * failure. */
+struct sl_held_roll {
+    struct sl_holders at;
+    uint32_t owed,
+        updatable; /* keepers that never got this key's own roll; those that `send` can update */
+};
+
+struct sl_holdings {
+    struct sl_table rolls;          /* struct sl_held_roll, for each trusted roll */
+    struct sl_rotation_facts facts; /* without the rolls */
+    struct sl_status_disks disks;
+};
+void sl_holdings_clear(struct sl_holdings *h);
+struct sl_held_roll sl_holdings_roll_at(const struct sl_holdings *h, size_t roll_index);
+
+/* Spot-checks each roll at each reachable keeper, or with `list_all` lists all their shards, and records the result in the ledger. Fills the keepers' reports and lines in *status, and the caller's part of *survey. The caller clears *survey and *ret, even after a failure. */
 sl_rc sl_holdings_query_keepers(const struct sl_production *prod, struct sl_journal *j,
                                 bool list_all, struct sl_status *status, struct sl_survey *survey,
-                                struct sl_table *complete_masks, struct sl_err *err);
+                                struct sl_holdings *ret, struct sl_err *err);
 
-/* Record that these keepers (a bit mask by index) lack data or lied, so that the next status lists
- * them again. */
-void sl_holdings_invalidate_listings(const struct sl_production *prod, const struct sl_journal *j,
-                                     uint32_t keepers);
+/* holdings_recall.c: fills h->rolls and the dates of verification, from this key folder's records and the journal. */
+sl_rc sl_holdings_recall(const struct sl_production *prod, const struct sl_journal *j,
+                         struct sl_holdings *h, struct sl_err *err);
+/* holdings_recall.c: records which keepers are here now, and decides which of the others are stored away. */
+void sl_holdings_locate_disks(const struct sl_status *status, struct sl_survey *survey,
+                              struct sl_holdings *h);
+
+/* holdings_raids.c: fills h->disks.rotation, and what each raid of *status would leave. Call it after sl_survey_production_health(), because damaged copies do not count. */
+sl_rc sl_holdings_evaluate_raids(struct sl_holdings *h, const struct sl_survey *survey,
+                                 struct sl_status *status, struct sl_err *err);
+/* Does the same from this key's own records, without the journal. */
+sl_rc sl_holdings_evaluate_raids_on_own_rolls(struct sl_holdings *h,
+                                              const struct sl_production *prod,
+                                              struct sl_status *status, struct sl_err *err);
+/* Describes one roll, after sl_holdings_evaluate_raids(). */
+struct sl_roll_holders sl_holdings_describe_roll(const struct sl_holdings *h,
+                                                 const struct sl_survey *survey,
+                                                 const struct sl_status *status, size_t roll_index);

@@ -41,8 +41,7 @@ struct roll_assessment {
 struct sl_status_rolls {
     const struct sl_status *status;
     struct sl_journal *journal; /* NULL if this key folder can only write */
-    /* for each trusted roll, a bit mask of the keepers that list all of it */
-    struct sl_table complete_masks;
+    struct sl_holdings holdings;
     struct sl_table assessments;
     struct sl_survey survey;
     struct sl_health health;
@@ -52,18 +51,20 @@ struct sl_status_rolls {
 
 static void sl_status_rolls_clear(struct sl_status_rolls *rolls)
 {
-    sl_table_clear(&rolls->complete_masks);
+    sl_holdings_clear(&rolls->holdings);
     sl_table_clear(&rolls->assessments);
     sl_parcels_overview_clear(&rolls->parcels);
     sl_survey_clear(&rolls->survey);
     sl_journal_free(rolls->journal);
 }
 
-/* Returns the keepers that list all of a roll, and at which none of it was found damaged. */
+/* Returns the keepers that hold all of a roll, and at which none of it was found damaged. */
 static uint32_t get_intact_keepers(const struct sl_status_rolls *rolls, size_t roll_index)
 {
-    return sl_table_get_number(&rolls->complete_masks, roll_index) &
-           ~sl_table_get_number(&rolls->survey.distrusted, roll_index);
+    const struct sl_roll_holders at =
+        sl_holdings_describe_roll(&rolls->holdings, &rolls->survey, rolls->status, roll_index);
+
+    return at.verified | at.copied;
 }
 
 /* A key folder that cannot read the roll knows only its packs, and the packs of earlier rolls that
@@ -103,9 +104,9 @@ static sl_rc compute_roll_sizes_and_verdicts(struct sl *sl, const struct sl_prod
     sl_quorum_format_too_few_accepted_warning(prod->vault, j, unlock_problem);
     SL_TRY(sl_audit_overview_new(&args, &overview, err));
     rolls->assessments = sl_table_new(j->pager, sizeof(struct roll_assessment));
-    for (size_t i = 0; i < rolls->complete_masks.count; i++) {
+    for (size_t i = 0; i < rolls->holdings.rolls.count; i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        const uint32_t complete_keepers = get_intact_keepers(rolls, i) & rolls->status->here;
+        const uint32_t complete_keepers = get_intact_keepers(rolls, i);
         struct roll_assessment assessment = { 0 };
         SL_TRY(estimate_max_roll_size(j, &roll, &assessment.max_bytes, err));
         SL_TRY(
@@ -131,7 +132,8 @@ sl_rc sl_status_roll_at(const struct sl_status_rolls *rolls, size_t roll_index,
     if (roll_index >= status->roll_count)
         return fail_no_such_roll(roll_index, err);
     const struct sl_roll roll = sl_journal_roll_at(rolls->journal, roll_index);
-    const uint32_t complete_keepers = sl_table_get_number(&rolls->complete_masks, roll_index);
+    const struct sl_holders at = sl_holdings_roll_at(&rolls->holdings, roll_index).at;
+    const uint32_t complete_keepers = (at.verified | at.copied) & ~rolls->survey.unreachable;
     sl_table_get(&rolls->assessments, roll_index, &assessment);
     SL_TRY(sl_journal_io_status(rolls->journal, err));
     sl_members_describe_roll(&result, rolls->journal, &roll);
@@ -159,6 +161,20 @@ sl_rc sl_status_roll_unplugged(const struct sl_status_rolls *rolls, size_t roll_
     SL_TRY(sl_journal_io_status(rolls->journal, err));
     *ret = assessment.verdict.unplugged;
     return SL_OK;
+}
+
+sl_rc sl_status_roll_holders(const struct sl_status_rolls *rolls, size_t roll_index,
+                             struct sl_roll_holders *ret, struct sl_err *err)
+{
+    if (roll_index >= rolls->status->roll_count)
+        return fail_no_such_roll(roll_index, err);
+    *ret = sl_holdings_describe_roll(&rolls->holdings, &rolls->survey, rolls->status, roll_index);
+    return sl_journal_io_status(rolls->journal, err);
+}
+
+const struct sl_status_disks *sl_status_get_disks(const struct sl_status_rolls *rolls)
+{
+    return &rolls->holdings.disks;
 }
 
 sl_rc sl_status_roll_misread(const struct sl_status_rolls *rolls, size_t roll_index, bool *ret,
@@ -250,8 +266,6 @@ static sl_rc count_spooled_and_unfinished(const struct sl_production *prod,
     return sl_state_count_resume_files(prod->home, prod->vault, &status->unfinished, err);
 }
 
-/* A key folder that can only write learns which keepers are reachable, and nothing about their
- * contents. */
 static void fill_keeper_reachability(struct sl_status *status)
 {
     for (unsigned i = 0; i < status->keeper_count; i++) {
@@ -259,7 +273,6 @@ static void fill_keeper_reachability(struct sl_status *status)
         memcpy(status->keepers[i].first_trouble, status->lines[i].trouble,
                sizeof status->lines[i].trouble);
     }
-    sl_keepers_count_raid_survivors(status, &(struct sl_table){ 0 });
 }
 
 static bool can_decrypt_entry(struct sl_journal *j, const struct sl_journal_entry *e)
@@ -385,32 +398,6 @@ static void fill_journal_counts(const struct sl_journal *j, struct sl_status *st
         status->foreign_slips += j->keepers[i].unrecognised;
 }
 
-/* A raid has the same effect on all rolls that the same keepers hold, so each set of keepers is
- * evaluated once. No command can complete a roll that was given up as lost, so its missing shards
- * must not lead to advice (REPAIR-12). */
-static sl_rc count_keepers_surviving_raids(struct sl_status *status,
-                                           const struct sl_status_rolls *rolls, struct sl_err *err)
-{
-    SL_AUTO_CLEAR(table) keeper_sets = sl_table_new_numbers(rolls->journal->pager);
-    uint32_t complete = UINT32_MAX;
-
-    for (size_t i = 0; i < rolls->complete_masks.count; i++) {
-        struct sl_roll_health health = { 0 };
-        if (rolls->health.given_up > 0)
-            SL_TRY(sl_status_roll_health(rolls, i, &health, err));
-        if (health.given_up)
-            continue;
-        complete &= sl_table_get_number(&rolls->complete_masks, i);
-        SL_TRY(sl_table_add_number(&keeper_sets, get_intact_keepers(rolls, i), err));
-    }
-    for (unsigned i = 0; i < status->keeper_count && rolls->health.given_up > 0; i++)
-        if ((complete >> i & 1) != 0)
-            status->keepers[i].lacks_shards = 0;
-    SL_TRY(sl_table_sort_unique_numbers(&keeper_sets, err));
-    sl_keepers_count_raid_survivors(status, &keeper_sets);
-    return SL_OK;
-}
-
 static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool list_all,
                                  struct sl_status *status, struct sl_status_rolls *rolls,
                                  struct sl_err *err)
@@ -422,7 +409,7 @@ static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool
     SL_TRY(sl_duplicate_names_count(rolls->journal, &status->namesakes, err));
     SL_TRY(fill_trustee_status(prod, rolls->journal, status, err));
     SL_TRY(sl_holdings_query_keepers(prod, rolls->journal, list_all, status, &rolls->survey,
-                                     &rolls->complete_masks, err));
+                                     &rolls->holdings, err));
     SL_TRY(sl_check_cancelled(sl, err));
     SL_TRY(sl_survey_production_health(&rolls->survey, &rolls->health, err));
     sl_health_advise_repair_if_new_keeper(prod, &rolls->health);
@@ -430,12 +417,13 @@ static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool
         sl_misplaced_files_warn(sl, rolls->journal);
     sl_keepers_group_by_shared_risk(prod->vault, status->lines, rolls->survey.locations,
                                     status->raids, &status->raid_count);
-    SL_TRY(count_keepers_surviving_raids(status, rolls, err));
+    SL_TRY(sl_holdings_evaluate_raids(&rolls->holdings, &rolls->survey, status, err));
     return compute_roll_sizes_and_verdicts(sl, prod, rolls, err);
 }
 
-static sl_rc collect_write_only_status(struct sl *sl, struct sl_production *prod,
-                                       struct sl_status *status, struct sl_err *err)
+static sl_rc collect_status_without_journal(struct sl *sl, struct sl_production *prod,
+                                            struct sl_status *status, struct sl_status_rolls *rolls,
+                                            struct sl_err *err)
 {
     struct sl_keeper_location locations[SL_KEEPERS_MAX] = { 0 };
 
@@ -444,10 +432,13 @@ static sl_rc collect_write_only_status(struct sl *sl, struct sl_production *prod
     sl_keepers_group_by_shared_risk(prod->vault, status->lines, locations, status->raids,
                                     &status->raid_count);
     fill_keeper_reachability(status);
-    return SL_OK;
+    rolls->holdings.disks.known_only = status->can_read;
+    return sl_holdings_evaluate_raids_on_own_rolls(&rolls->holdings, prod, status, err);
 }
 
-static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at, bool list_all,
+enum depth { WITHOUT_JOURNAL, SPOT_CHECK, LIST_ALL };
+
+static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at, enum depth depth,
                                      struct sl_status *status, sl_status_shown *show, void *ctx,
                                      struct sl_err *err)
 {
@@ -456,11 +447,15 @@ static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at,
 
     *status = (struct sl_status){ 0 };
     SL_TRY(sl_production_open(sl, at, &prod, err));
-    sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_IF_AWAY);
+    if (depth != WITHOUT_JOURNAL)
+        sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_IF_AWAY);
     fill_production_settings(&prod, status);
     sl_copies_warn_if_key_in_ram(sl, prod.home, prod.vault);
-    SL_TRY(status->can_read ? collect_full_status(sl, &prod, list_all, status, &rolls, err)
-                            : collect_write_only_status(sl, &prod, status, err));
+    SL_TRY(status->can_read && depth != WITHOUT_JOURNAL
+               ? collect_full_status(sl, &prod, depth == LIST_ALL, status, &rolls, err)
+               : collect_status_without_journal(sl, &prod, status, &rolls, err));
+    for (unsigned i = 0; i < status->keeper_count; i++)
+        sl_id_text(&prod.vault->keepers[i].id, rolls.holdings.disks.folders[i]);
     /* A replaced administrator was warned while the journal was loaded. */
     if (rolls.journal != NULL && !status->maker &&
         sl_production_is_own_key_revoked(prod.vault, rolls.journal))
@@ -470,7 +465,8 @@ static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at,
     SL_TRY(count_spooled_and_unfinished(&prod, status, err));
     if (status->waiting_objects > 0)
         sl_spool_warn_if_in_memory(prod.home, prod.vault, &prod.reporter);
-    sl_parcels_overview_load(sl, &prod, rolls.journal, &rolls.parcels);
+    if (!rolls.holdings.disks.known_only)
+        sl_parcels_overview_load(sl, &prod, rolls.journal, &rolls.parcels);
     rolls.has_received_copy = rolls.journal != NULL && sl_received_is_any_copy_available(sl, &prod);
     if (rolls.has_received_copy)
         sl_log(sl, SL_SAY_WARNING, "%s",
@@ -489,7 +485,16 @@ sl_rc sl_status_show(struct sl *sl, const struct sl_home_at *at, bool list_all,
 {
     struct sl_status status;
 
-    return collect_and_show_status(sl, at, list_all, &status, show, ctx, err);
+    return collect_and_show_status(sl, at, list_all ? LIST_ALL : SPOT_CHECK, &status, show, ctx,
+                                   err);
+}
+
+sl_rc sl_status_show_without_journal(struct sl *sl, const struct sl_home_at *at,
+                                     sl_status_shown *show, void *ctx, struct sl_err *err)
+{
+    struct sl_status status;
+
+    return collect_and_show_status(sl, at, WITHOUT_JOURNAL, &status, show, ctx, err);
 }
 
 /* ---- The status with all rolls in one array ---- */
@@ -512,11 +517,10 @@ static sl_rc copy_rolls_into_status(void *ctx, const struct sl_status *status,
     return SL_OK;
 }
 
-static sl_rc collect_status_with_rolls(struct sl *sl, const struct sl_home_at *at, bool list_all,
+static sl_rc collect_status_with_rolls(struct sl *sl, const struct sl_home_at *at, enum depth depth,
                                        struct sl_status *ret, struct sl_err *err)
 {
-    const sl_rc rc =
-        collect_and_show_status(sl, at, list_all, ret, copy_rolls_into_status, ret, err);
+    const sl_rc rc = collect_and_show_status(sl, at, depth, ret, copy_rolls_into_status, ret, err);
 
     if (rc != SL_OK)
         sl_status_clear(ret);
@@ -527,14 +531,14 @@ static sl_rc collect_status_with_rolls(struct sl *sl, const struct sl_home_at *a
 sl_rc sl_status_of(struct sl *sl, const struct sl_home_at *at, struct sl_status *ret,
                    struct sl_err *err)
 {
-    return collect_status_with_rolls(sl, at, true, ret, err);
+    return collect_status_with_rolls(sl, at, LIST_ALL, ret, err);
 }
 
-/* Returns the status, relying on the keepers' earlier listings where possible. */
+/* Returns the status, from what is remembered and a spot check of each roll. */
 sl_rc sl_status_known(struct sl *sl, const struct sl_home_at *at, struct sl_status *ret,
                       struct sl_err *err)
 {
-    return collect_status_with_rolls(sl, at, false, ret, err);
+    return collect_status_with_rolls(sl, at, SPOT_CHECK, ret, err);
 }
 
 void sl_status_clear(struct sl_status *status)

@@ -98,14 +98,12 @@ void sl_cli_warn_if_only_key(struct sl_cli *c, enum sl_only_key key);
 const char *sl_cli_only_key_json_value(enum sl_only_key key); /* the value for JSON */
 /* Returns the number of keepers that are not marked as permanently lost. */
 unsigned sl_cli_count_keepers_not_lost(const struct sl_status *status);
-/* Reports what each raid would leave, what is left now, and what to do next. `distrusted_mask` is
- * as in struct sl_health. */
+/* Reports what each raid would leave, what is left now, and what to do next. */
 void sl_cli_print_raid_risks_and_next_steps(struct sl_cli *c, const struct sl_status *status,
-                                            uint32_t distrusted_mask, uint32_t unrepairable_mask,
-                                            bool has_received_copy);
+                                            const struct sl_status_rolls *rolls);
 void sl_cli_raid_risks_and_next_steps_json(const struct sl_cli *c, struct sl_json_writer *writer,
-                                           const struct sl_status *status, uint32_t distrusted_mask,
-                                           uint32_t unrepairable_mask);
+                                           const struct sl_status *status,
+                                           const struct sl_status_rolls *rolls);
 
 /* Writes the kits that are older than a replaced locker as the JSON array "old_kits". */
 struct sl_old_key_use;

@@ -10,6 +10,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 #include "cli/health_line.h"
+#include "cli/status_keepers.h"
 #include "cli/status_parcels.h"
 #include "sandbox/confine.h"
 
@@ -17,7 +18,7 @@ const char *sl_cmd_status_help(void)
 {
     return _("show what is safe, and which losses it would survive\n"
              "\n"
-             "usage: safelight status [--all] [--kit FILE] [ROLL]\n"
+             "usage: safelight status [--all | --known] [--kit FILE] [ROLL]\n"
              "\n"
              "Contacts every keeper, and reads the journal if this key folder can. Shows which\n"
              "trustees have accepted, how many arrests would unlock the film or block it, and\n"
@@ -26,13 +27,13 @@ const char *sl_cmd_status_help(void)
              "\n"
              "For parcels, each roll is only here, packed, or arrived, as you were told.\n"
              "\n"
-             "A keeper that has once listed every shard is asked for only one random shard,\n"
-             "and its line shows the date of its last list. --all fetches every list and every\n"
-             "entry again.\n"
+             "Each connected keeper is asked for the first, the last and one random shard of\n"
+             "each roll. A disk that is elsewhere is shown as it was last seen. --all lists\n"
+             "every shard and reads every entry again.\n"
              "\n"
              "Each roll is shown with its number, date and size, who offloaded it, and whether\n"
              "it is safe, even if this key folder cannot unlock its locker. This is based only\n"
-             "on the keepers' lists: it is not permission to format a card.\n"
+             "on earlier results: it is not permission to format a card.\n"
              "\n"
              "The last line is the health: good, unknown, weak, damaged or disputed. Damage\n"
              "that was found earlier is not counted as a copy until it is repaired.\n"
@@ -43,40 +44,8 @@ const char *sl_cmd_status_help(void)
              "not yet, or only safelight check can tell.\n"
              "\n"
              "      --all        fetch every list and read every entry\n"
+             "      --known      answer at once, without the journal, its rolls or the health\n"
              "      --kit FILE   show the status of this kit (see safelight-kit)\n");
-}
-
-static void print_keeper_details(struct sl_cli_out *o, const struct sl_keeper_line *l)
-{
-    if (l->listed)
-        sl_cli_print(o, _("    holds %s\n"),
-                     sl_amount_format_shards_and_entries(l->shards, l->slips).text);
-    if (l->listed && l->counted != 0)
-        sl_cli_print(o, _("    date on which this keeper last listed its shards: %s\n"),
-                     sl_cli_format_local_time(l->counted).text);
-    if (l->proved != 0)
-        sl_cli_print(o, _("    last passed verification: %s\n"),
-                     sl_cli_format_local_time(l->proved).text);
-    if (l->answered > 0)
-        sl_cli_print_wrapped(o,
-                             N_("    received but not verified: %llu object; also kept here until "
-                                "enough other copies are verified\n",
-                                "    received but not verified: %llu objects; also kept here until "
-                                "enough other copies are verified\n",
-                                l->answered),
-                             (unsigned long long)l->answered);
-    if (l->waiting > 0)
-        sl_cli_print(o,
-                     N_("    waiting to be sent to it: %llu object\n",
-                        "    waiting to be sent to it: %llu objects\n", l->waiting),
-                     (unsigned long long)l->waiting);
-    if (l->behind > 0 && !l->lost)
-        sl_cli_print(o,
-                     N_("    not yet copied to it: %llu journal entry\n",
-                        "    not yet copied to it: %llu journal entries\n", l->behind),
-                     (unsigned long long)l->behind);
-    if (l->note[0] != '\0')
-        sl_cli_print(o, "    %s\n", l->note);
 }
 
 /* Landlock, a Linux sandbox, matters only if at least one keeper is a server. */
@@ -86,29 +55,6 @@ static bool needs_landlock_warning(const struct sl_status *s)
         if (strcmp(s->lines[i].kind, "folder") != 0)
             return sl_landlock_is_missing();
     return false;
-}
-
-static void print_keepers(struct sl_cli_out *o, const struct sl_status *s, uint32_t distrusted_mask,
-                          uint32_t unrepairable_mask)
-{
-    sl_cli_print(o, "%s", _("keepers:\n"));
-    for (unsigned i = 0; i < s->keeper_count; i++) {
-        const struct sl_keeper_report *k = &s->keepers[i];
-        sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(k->alias).text,
-                     k->lost                          ? _("permanently lost")
-                     : k->away                        ? _("unreachable")
-                     : k->lied_shards + k->lied_slips ? _("lied (returned altered data)")
-                     : sl_cli_keeper_has_problem(k)   ? _("some data is missing")
-                                                      : _("reachable"));
-        print_keeper_details(o, &s->lines[i]);
-        if ((unrepairable_mask >> i & 1) != 0 && !k->lost)
-            sl_cli_print_wrapped(
-                o, "%s", _("    the last attempt to repair it from this key folder failed\n"));
-        else if ((distrusted_mask >> i & 1) != 0 && !k->lost)
-            sl_cli_print_wrapped(
-                o, "%s",
-                _("    some of its data was found damaged or disputed: run safelight repair\n"));
-    }
 }
 
 static void print_trustees(struct sl_cli_out *o, const struct sl_status *s)
@@ -214,6 +160,7 @@ struct roll_details {
     struct sl_status_roll summary;
     struct sl_unplugged unplugged;
     struct sl_roll_health health;
+    struct sl_roll_holders holders;
     struct sl_status_parcels parcels;
     bool misread;
     bool may_be_in_parcels; /* Too few keepers have it, and a received copy is connected. */
@@ -232,6 +179,7 @@ static sl_rc load_roll_details(struct status_view view, size_t index, struct rol
     SL_TRY(sl_status_roll_at(view.rolls, index, &ret->summary, err));
     SL_TRY(sl_status_roll_unplugged(view.rolls, index, &ret->unplugged, err));
     SL_TRY(sl_status_roll_health(view.rolls, index, &ret->health, err));
+    SL_TRY(sl_status_roll_holders(view.rolls, index, &ret->holders, err));
     SL_TRY(sl_status_roll_misread(view.rolls, index, &ret->misread, err));
     SL_TRY(sl_status_parcels_at(view.rolls, index, &ret->parcels, err));
     ret->may_be_in_parcels = sl_status_has_received_copy(view.rolls) &&
@@ -249,6 +197,36 @@ static sl_rc load_roll_details(struct status_view view, size_t index, struct rol
     return SL_OK;
 }
 
+static void print_roll_copies(struct sl_cli_out *o, const struct sl_status *s,
+                              const struct roll_details *roll)
+{
+    const struct sl_status_roll *r = &roll->summary;
+    const struct sl_roll_holders *at = &roll->holders;
+    const uint32_t holders = at->verified | at->copied, elsewhere = holders & ~s->here;
+    char name[2 * sizeof(struct sl_cli_safe_text)];
+
+    (void)snprintf(name, sizeof name, "%s/%s", sl_cli_escape(r->locker).text,
+                   sl_cli_escape(r->roll).text);
+    sl_cli_print_wrapped(o, _("    %s: %s; %u of %u keepers list all of this roll; %s\n"),
+                         r->readable ? name : _("this key folder cannot read it"),
+                         r->whole ? _("complete") : _("incomplete"), r->keepers_full,
+                         (unsigned)__builtin_popcount(holders | at->lacking | at->unknown),
+                         roll->may_be_in_parcels
+                             ? _("to see what has arrived in parcels: safelight receive FROM TO")
+                         : elsewhere != 0 && (unsigned)__builtin_popcount(holders) >= s->need
+                             ? _("others are not plugged in")
+                             : describe_tolerated_keeper_losses(r, s->need).text);
+    if (elsewhere != 0)
+        sl_cli_print_wrapped(o, _("    elsewhere, as last seen, on: %s\n"),
+                             sl_status_keepers_names(s, elsewhere).text);
+    if (at->lacking != 0)
+        sl_cli_print_wrapped(o, _("    missing or incomplete on: %s\n"),
+                             sl_status_keepers_names(s, at->lacking).text);
+    if (at->unknown != 0)
+        sl_cli_print_wrapped(o, _("    not known to be on: %s\n"),
+                             sl_status_keepers_names(s, at->unknown).text);
+}
+
 /* The first line has the facts that everybody can see without the locker's key: number, date, size
  * and author. The later lines show what the keepers list. */
 static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
@@ -257,7 +235,6 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
     const struct sl_status_roll *r = &roll->summary;
     const unsigned labelled_disks =
         roll->unplugged.card ? roll->unplugged.labelled_disks : r->said_disks;
-    char name[2 * sizeof(struct sl_cli_safe_text)];
 
     sl_cli_print_wrapped(
         o, r->at_most > 0 ? _("  %s: %s, up to %s, by %s: %s\n") : _("  %s: %s, %s, by %s: %s\n"),
@@ -281,15 +258,7 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
                         "    (device=, primarycache=); Safelight has not checked that\n",
                         labelled_disks),
                      labelled_disks);
-    (void)snprintf(name, sizeof name, "%s/%s", sl_cli_escape(r->locker).text,
-                   sl_cli_escape(r->roll).text);
-    sl_cli_print_wrapped(o, _("    %s: %s; %u of %u keepers list all of this roll; %s\n"),
-                         r->readable ? name : _("this key folder cannot read it"),
-                         r->whole ? _("complete") : _("incomplete"), r->keepers_full,
-                         sl_cli_count_keepers_not_lost(s),
-                         roll->may_be_in_parcels
-                             ? _("to see what has arrived in parcels: safelight receive FROM TO")
-                             : describe_tolerated_keeper_losses(r, s->need).text);
+    print_roll_copies(o, s, roll);
     for (unsigned i = 0; i < s->keeper_count; i++)
         if ((roll->health.distrusted >> i & 1) != 0 && !s->keepers[i].lost)
             sl_cli_print_wrapped(
@@ -378,31 +347,28 @@ static sl_rc print_rolls_by_revoked_keys(struct sl_cli *c, struct status_view vi
     return SL_OK;
 }
 
-static uint32_t distrusted_keeper_mask(struct status_view view)
-{
-    return view.status->can_read ? sl_status_health(view.rolls)->distrusted : 0;
-}
-
-static uint32_t unrepairable_keeper_mask(struct status_view view)
-{
-    return view.status->can_read ? sl_status_health_detail(view.rolls)->blocked : 0;
-}
-
 static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_err *err)
 {
     const struct sl_status *s = view.status;
     struct sl_cli_out *o = &c->out;
 
-    sl_cli_print(o,
-                 N_("production '%s': any %u of %u keepers is enough to restore it; lockers: %u\n",
-                    "production '%s': any %u of %u keepers are enough to restore it; lockers: %u\n",
-                    s->need),
-                 sl_cli_escape(s->production).text, s->need, sl_cli_count_keepers_not_lost(s),
-                 s->locker_count);
-    print_keepers(o, s, distrusted_keeper_mask(view), unrepairable_keeper_mask(view));
-    sl_cli_print_raid_risks_and_next_steps(c, s, distrusted_keeper_mask(view),
-                                           unrepairable_keeper_mask(view),
-                                           sl_status_has_received_copy(view.rolls));
+    const struct sl_rotation *rotation = &sl_status_get_disks(view.rolls)->rotation;
+    if (rotation->set > 1 || rotation->next_set != 0)
+        sl_cli_print_wrapped(o,
+                             _("production '%s': set %u of disks is in use; keepers of its set "
+                               "that a roll needs: %u; lockers: %u\n"),
+                             sl_cli_escape(s->production).text, rotation->set, s->need,
+                             s->locker_count);
+    else
+        sl_cli_print(
+            o,
+            N_("production '%s': any %u of %u keepers is enough to restore it; lockers: %u\n",
+               "production '%s': any %u of %u keepers are enough to restore it; lockers: %u\n",
+               s->need),
+            sl_cli_escape(s->production).text, s->need, sl_cli_count_keepers_not_lost(s),
+            s->locker_count);
+    sl_status_keepers_print(o, s, view.rolls);
+    sl_cli_print_raid_risks_and_next_steps(c, s, view.rolls);
     print_trustees(o, s);
     sl_cli_warn_if_only_key(c, s->only_key);
     if (needs_landlock_warning(s))
@@ -410,7 +376,11 @@ static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_e
             o, "%s",
             _("this system lacks Landlock, so server names are looked up outside the sandbox\n"
               "  backups still work; for this protection, use a Linux kernel with Landlock\n"));
-    if (s->can_read) {
+    if (sl_status_get_disks(view.rolls)->known_only) {
+        sl_cli_print_wrapped(o, "%s",
+                             _("the journal was not read, so only the rolls that were offloaded "
+                               "with this key folder are counted\n"));
+    } else if (s->can_read) {
         SL_TRY(print_rolls(o, view, err));
         SL_TRY(print_rolls_by_revoked_keys(c, view, err));
         sl_cli_print(o, _("journal: entries %llu, written in %llu runs of Safelight\n"),
@@ -465,6 +435,7 @@ static sl_rc write_rolls_json(struct sl_json_writer *writer, struct status_view 
             sl_json_put_bool(writer, "misread", true);
         sl_json_put_bool(writer, "small_copies", r.has_proxies);
         sl_status_parcels_delivery_json(writer, &r.parcels);
+        sl_status_keepers_holders_json(writer, view.status, &r.holders);
         sl_cli_health_roll_json(writer, &r.health, view.status->keeper_count);
         sl_json_end(writer);
     }
@@ -558,9 +529,10 @@ static void write_status_json(const struct sl_cli *c, struct sl_json_writer *wri
     sl_json_put_u64(writer, "over_heads", s->over_heads);
     sl_json_put_u64(writer, "namesakes", s->namesakes);
     write_trustees_json(writer, s);
-    sl_cli_raid_risks_and_next_steps_json(c, writer, s, distrusted_keeper_mask(view),
-                                          unrepairable_keeper_mask(view));
-    if (s->can_read)
+    sl_cli_raid_risks_and_next_steps_json(c, writer, s, view.rolls);
+    if (sl_status_get_disks(view.rolls)->known_only)
+        sl_json_put_bool(writer, "known_only", true);
+    else if (s->can_read)
         sl_cli_health_json(c, writer, sl_status_health(view.rolls),
                            sl_status_health_detail(view.rolls));
     sl_json_begin_array(writer, "keepers");
@@ -568,6 +540,8 @@ static void write_status_json(const struct sl_cli *c, struct sl_json_writer *wri
         sl_json_begin_object(writer, NULL);
         sl_cli_keeper_report_json(writer, &s->keepers[i]);
         sl_cli_keeper_details_json(writer, &s->lines[i]);
+        sl_json_put_string(writer, "folder", sl_status_get_disks(view.rolls)->folders[i]);
+        sl_json_put_u64(writer, "spot_checked", sl_status_get_disks(view.rolls)->spot_checked[i]);
         sl_json_end(writer);
     }
     sl_json_end(writer);
@@ -580,8 +554,7 @@ static sl_rc show_status(void *ctx, const struct sl_status *s, const struct sl_s
     struct sl_cli *c = ctx;
 
     sl_cli_erase_progress(&c->out);
-    for (unsigned i = 0; i < s->keeper_count; i++)
-        sl_cli_warn_about_keeper(&c->out, &s->keepers[i]);
+    sl_status_keepers_warn(&c->out, s, sl_status_get_disks(rolls));
     SL_TRY(print_status(c, view, err));
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "status");
     write_status_json(c, writer, view);
@@ -590,7 +563,7 @@ static sl_rc show_status(void *ctx, const struct sl_status *s, const struct sl_s
         sl_cli_health_print_with_parcel_advice(c, sl_status_health(rolls),
                                                sl_status_health_detail(rolls),
                                                (unsigned)__builtin_popcount(s->here) >= s->need);
-    else if (s->can_read)
+    else if (sl_status_health(rolls) != NULL)
         sl_cli_health_print_for_status(c, sl_status_health(rolls), sl_status_health_detail(rolls));
     SL_TRY(write_rolls_json(writer, view, err));
     SL_TRY(write_revoked_rolls_json(writer, view, err));
@@ -601,9 +574,10 @@ sl_rc sl_cmd_status(struct sl_cli *c, struct sl_err *err)
 {
 
     struct sl_check job = { .recall = true };
-    bool fetch_all = false;
+    bool fetch_all = false, known_only = false;
     const struct sl_cli_option options[] = {
         { "all", .flag = &fetch_all },
+        { "known", .flag = &known_only },
         { "kit", .text = &c->at.kit },
         { 0 },
     };
@@ -611,6 +585,11 @@ sl_rc sl_cmd_status(struct sl_cli *c, struct sl_err *err)
     c->accepts_kit = true;
     SL_TRY(sl_cli_parse_options(c, options, err));
     SL_TRY(sl_cli_get_args(c, 0, 1, "[ROLL]", &job.roll, err));
+    if (known_only && (job.roll != NULL || fetch_all))
+        return sl_fail(err, SL_E_USAGE,
+                       _("--known cannot be used with --all or with a single roll"));
+    if (known_only)
+        return sl_status_show_without_journal(c->sl, &c->at, show_status, c, err);
     if (job.roll != NULL && fetch_all)
         return sl_fail(err, SL_E_USAGE,
                        _("--all cannot be used with a single roll\n"

@@ -41,6 +41,10 @@ static void describe_weak_health(struct text_buffer line, const struct sl_health
                     _("health: weak: roll %s was written with a revoked or unknown key, and is not "
                       "repaired until the administrator trusts it"),
                     roll);
+    else if (detail->has_copies_elsewhere)
+        append_text(line, "%s",
+                    _("health: weak only if the unplugged disks are gone: when they were last "
+                      "seen, every roll had enough copies"));
     else if (!health->restorable && roll[0] != '\0')
         append_text(
             line, _("health: weak: the reachable keepers have too little of roll %s to restore it"),
@@ -71,6 +75,38 @@ static void describe_damaged_health(struct text_buffer line, const struct sl_hea
     else
         append_text(line, "%s",
                     _("health: damaged: no keeper has a good copy of some journal entries"));
+}
+
+/* Returns whether the next step is about a disk that is not plugged in. */
+static bool awaits_unplugged_disk(const struct sl_health *health,
+                                  const struct sl_health_detail *detail)
+{
+    for (unsigned i = 0; i < detail->unreachable_count; i++)
+        if (strcmp(detail->unreachable[i], health->keeper) == 0 &&
+            (detail->elsewhere >> i & 1) == 0)
+            return false;
+    return health->next == SL_STEP_RECONNECT;
+}
+
+static void describe_absent_keepers(struct text_buffer line, const struct sl_health *health,
+                                    const struct sl_health_detail *detail)
+{
+    for (unsigned i = 0; i < detail->unreachable_count; i++)
+        if ((detail->elsewhere >> i & 1) != 0)
+            append_text(line, _("; keeper '%s' is elsewhere"),
+                        sl_cli_escape(detail->unreachable[i]).text);
+        else if (health->next != SL_STEP_RECONNECT ||
+                 strcmp(detail->unreachable[i], health->keeper) != 0)
+            append_text(line, _("; keeper '%s' is unreachable"),
+                        sl_cli_escape(detail->unreachable[i]).text);
+    for (unsigned i = 0; i < detail->stored_count; i++)
+        if (detail->stored[i].verified_at != 0)
+            append_text(line, _("; '%s' is stored away, verified on %.*s"),
+                        sl_cli_escape(detail->stored[i].name).text, (int)sizeof "2027-03-02" - 1,
+                        sl_cli_format_local_time(detail->stored[i].verified_at).text);
+        else
+            append_text(line, _("; '%s' is stored away, never verified"),
+                        sl_cli_escape(detail->stored[i].name).text);
 }
 
 static void describe_health(struct text_buffer line, const struct sl_health *health,
@@ -116,11 +152,7 @@ static void describe_health(struct text_buffer line, const struct sl_health *hea
         append_text(line,
                     _("; untrusted rolls that wait for the administrator's 'kit believe': %llu"),
                     (unsigned long long)detail->undecided);
-    for (unsigned i = 0; i < detail->unreachable_count; i++)
-        if (health->next != SL_STEP_RECONNECT ||
-            strcmp(detail->unreachable[i], health->keeper) != 0)
-            append_text(line, _("; keeper '%s' is unreachable"),
-                        sl_cli_escape(detail->unreachable[i]).text);
+    describe_absent_keepers(line, health, detail);
 }
 
 /* ---- advising on the next step ---- */
@@ -175,8 +207,8 @@ static void advise_on_repair_obstacle(struct text_buffer line, const struct sl_h
     append_text(
         line,
         detail->obstacle == SL_OBSTACLE_STORAGE
-            ? _("; keeper '%s' could not store anything. Next: give it free space and write "
-                "access before you repair again")
+            ? _("; keeper '%s' could not store anything; do not delete its files. Next: check that "
+                "it is not read-only or full before you repair again")
             : _("; this key folder may not write at keeper '%s'. Next: ask the administrator to "
                 "repair it, and verify here afterwards"),
         keeper.text);
@@ -196,17 +228,36 @@ static void advise_on_untrusted_roll(struct text_buffer line, const struct sl_he
                 command);
 }
 
+static void advise_on_absent_keeper(struct text_buffer line, const struct sl_health *health,
+                                    const struct sl_health_detail *detail, const char *command)
+{
+    const struct sl_cli_safe_text keeper = sl_cli_escape(health->keeper);
+
+    if (awaits_unplugged_disk(health, detail)) {
+        if (detail->has_copies_elsewhere)
+            append_text(line, _(". Keep the disks apart. Only if '%s' is gone for ever: %s"),
+                        keeper.text, command);
+        else
+            append_text(line,
+                        _(". Next: run 'safelight repair' when '%s' is next connected, or if it is "
+                          "gone for ever: %s"),
+                        keeper.text, command);
+        return;
+    }
+    if (health->keeper_reached != 0)
+        append_text(line, _("; keeper '%s' is unreachable, and was last verified on %.*s"),
+                    keeper.text, (int)sizeof "2027-03-02" - 1,
+                    sl_cli_format_local_time(health->keeper_reached).text);
+    else
+        append_text(line, _("; keeper '%s' is unreachable"), keeper.text);
+    append_text(line, _(". Next: connect that keeper, or if it is gone for ever: %s"), command);
+}
+
 static void advise_next_step(struct text_buffer line, const struct sl_health *health,
                              const struct sl_health_detail *detail, const char *command)
 {
     const struct sl_cli_safe_text keeper = sl_cli_escape(health->keeper);
 
-    if (health->next == SL_STEP_RECONNECT && health->keeper_reached != 0)
-        append_text(line, _("; keeper '%s' is unreachable, and was last verified on %.*s"),
-                    keeper.text, (int)sizeof "2027-03-02" - 1,
-                    sl_cli_format_local_time(health->keeper_reached).text);
-    else if (health->next == SL_STEP_RECONNECT)
-        append_text(line, _("; keeper '%s' is unreachable"), keeper.text);
     switch (health->next) {
     case SL_STEP_NONE:
         if (health->level == SL_HEALTH_DISPUTED)
@@ -222,9 +273,7 @@ static void advise_next_step(struct text_buffer line, const struct sl_health *he
               "run: safelight repair --lost %s"),
             health->number);
         break;
-    case SL_STEP_RECONNECT:
-        append_text(line, _(". Next: connect that keeper, or if it is gone for ever: %s"), command);
-        break;
+    case SL_STEP_RECONNECT: advise_on_absent_keeper(line, health, detail, command); break;
     case SL_STEP_ADD_KEEPER:
         append_text(line, _(". Next, the administrator adds a keeper on another disk: %s"),
                     command);
@@ -372,6 +421,16 @@ void sl_cli_health_json(const struct sl_cli *c, struct sl_json_writer *writer,
     for (unsigned i = 0; i < detail->unreachable_count; i++) {
         sl_json_begin_object(writer, NULL);
         sl_cli_json_name(writer, "name", "name64", detail->unreachable[i]);
+        sl_json_put_bool(writer, "elsewhere", (detail->elsewhere >> i & 1) != 0);
+        sl_json_end(writer);
+    }
+    sl_json_end(writer);
+    sl_json_put_bool(writer, "copies_elsewhere", detail->has_copies_elsewhere);
+    sl_json_begin_array(writer, "stored");
+    for (unsigned i = 0; i < detail->stored_count; i++) {
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_name(writer, "name", "name64", detail->stored[i].name);
+        sl_json_put_i64(writer, "verified_at", detail->stored[i].verified_at);
         sl_json_end(writer);
     }
     sl_json_end(writer);

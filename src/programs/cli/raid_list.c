@@ -4,6 +4,7 @@
  */
 #include "cli/raid_list.h"
 
+#include <safelight/rotation.h>
 #include <string.h>
 
 #include "base/message.h"
@@ -13,27 +14,25 @@ struct sl_raid_advice sl_cli_raid_advice(const struct sl_status_raid *raid,
 {
     /* Moving a disk helps only against the seizure of this machine. Other raids are defined by a
      * keeper's device or labels, which moving does not change. */
-    const uint32_t movable =
-        strcmp(raid->what, "machine") == 0 ? raid->keepers & keepers->disks : 0;
-    const struct sl_raid_facts facts = { .need = keepers->need,
-                                         .keepers = keepers->count,
-                                         .seized = raid->taken,
-                                         .movable = (unsigned)__builtin_popcount(movable),
-                                         .surviving = raid->left };
+    const uint32_t movable = strcmp(raid->what, "machine") == 0
+                                 ? raid->keepers & keepers->disks & ~keepers->other_sets
+                                 : 0;
+    const struct sl_raid_facts facts = {
+        .need = keepers->need,
+        .keepers = keepers->count - (unsigned)__builtin_popcount(keepers->other_sets),
+        .seized = (unsigned)__builtin_popcount(raid->keepers & ~keepers->other_sets),
+        .movable = (unsigned)__builtin_popcount(movable),
+        .surviving = raid->left
+    };
 
     return sl_raid_plan_keeper_changes(&facts);
 }
 
-static void print_raid_advice(struct sl_cli_out *o, struct sl_raid_advice advice,
-                              bool has_unreachable_disk)
+static void print_raid_advice(struct sl_cli_out *o, struct sl_raid_advice advice)
 {
     if (advice.move > 0)
         sl_cli_print_wrapped(o, _("    disks to keep in another place, each with every roll: %u\n"),
                              advice.move);
-    if (advice.move > 0 && has_unreachable_disk)
-        sl_cli_print_wrapped(o, "%s",
-                             _("    a disk that is already there counts if it is up to date; this "
-                               "machine cannot check that\n"));
     if (advice.update > 0)
         sl_cli_print_wrapped(o, _("    other keepers to connect and bring up to date: %u\n"),
                              advice.update);
@@ -51,11 +50,16 @@ void sl_cli_raid_print(struct sl_cli_out *o, const struct sl_status_raid *raid,
 {
     struct sl_cli_safe_text name = sl_cli_escape(raid->name);
     unsigned taken = (unsigned)__builtin_popcount(raid->keepers & keepers->reachable);
-    const char *outcome = raid->left > keepers->need    ? _("enough")
+    const bool is_machine = strcmp(raid->what, "machine") == 0;
+    const struct sl_rotation *rotation = is_machine ? keepers->rotation : NULL;
+    const bool is_unknown = rotation != NULL && rotation->at_risk.count == 0 &&
+                            (rotation->uncertain.count > 0 || rotation->incomplete);
+    const char *outcome = is_unknown                    ? _("not certain")
+                          : raid->left > keepers->need  ? _("enough")
                           : raid->left == keepers->need ? _("just enough")
                                                         : _("too few");
 
-    if (strcmp(raid->what, "machine") == 0)
+    if (is_machine)
         sl_cli_print_wrapped(
             o, _("  seizing this machine would take %u of %u keepers: %u left, %u needed: %s\n"),
             taken, keepers->count, raid->left, keepers->need, outcome);
@@ -69,8 +73,9 @@ void sl_cli_raid_print(struct sl_cli_out *o, const struct sl_status_raid *raid,
                     "needed: %s\n")
                 : _("  seizing device %s would take %u of %u keepers: %u left, %u needed: %s\n"),
             name.text, raid->taken, keepers->count, raid->left, keepers->need, outcome);
-    print_raid_advice(o, sl_cli_raid_advice(raid, keepers),
-                      (raid->keepers & keepers->disks & ~keepers->reachable) != 0);
+    /* For disks that hold rolls, the rotation gives this advice by name. */
+    if (rotation == NULL || rotation->rolls == 0 || (raid->keepers & keepers->disks) == 0)
+        print_raid_advice(o, sl_cli_raid_advice(raid, keepers));
 }
 
 void sl_cli_raid_list_json(struct sl_json_writer *writer, const struct sl_status_raid *raids,

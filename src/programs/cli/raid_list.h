@@ -11,6 +11,9 @@
 struct sl_cli_raid_keepers {
     unsigned need, count;      /* keepers needed to restore; keepers that are not marked as lost */
     uint32_t reachable, disks; /* bit i: keeper i is reachable; keeper i is a local disk */
+    /* `status` names the disks to carry, and knows whether rolls are at risk; NULL for `setup`. */
+    const struct sl_rotation *rotation;
+    uint32_t other_sets; /* keepers of sets that are not in use, for which there is no advice */
     const char *names[SL_KEEPERS_MAX];
 };
 

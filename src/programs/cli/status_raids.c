@@ -3,6 +3,8 @@
  * The part of `status` that people need after a raid: how many keepers are left, what the next loss
  * would take, and which commands help.
  */
+#include <safelight/holdings.h>
+#include <safelight/parcels_status.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -10,6 +12,7 @@
 #include "base/refusal_text.h"
 #include "cli/cmd.h"
 #include "cli/raid_list.h"
+#include "cli/rotation_output.h"
 
 /* ---- counting the keepers ---- */
 
@@ -22,13 +25,18 @@ unsigned sl_cli_count_keepers_not_lost(const struct sl_status *status)
     return count;
 }
 
-static struct sl_cli_raid_keepers get_keepers_for_raid_advice(const struct sl_status *status)
+static struct sl_cli_raid_keepers get_keepers_for_raid_advice(const struct sl_status *status,
+                                                              const struct sl_status_disks *disks)
 {
     struct sl_cli_raid_keepers k = { .need = status->need,
                                      .count = sl_cli_count_keepers_not_lost(status),
-                                     .reachable = status->here };
+                                     .reachable = status->here,
+                                     .rotation = &disks->rotation };
 
     for (unsigned i = 0; i < status->keeper_count; i++) {
+        const unsigned set = disks->rotation.disks[i].set;
+        k.other_sets |=
+            set != 0 && set != disks->rotation.set && !status->lines[i].lost ? 1u << i : 0;
         k.names[i] = status->lines[i].alias;
         if (strcmp(status->lines[i].kind, "folder") == 0 && !status->lines[i].far)
             k.disks |= 1u << i;
@@ -48,8 +56,6 @@ struct step_sink {
     const struct sl_cli *cli;
     step_callback *on_step;
     void *ctx;
-    uint32_t distrusted; /* keepers with damaged data, which `keeper fill` does not repair */
-    uint32_t blocked;    /* keepers at which the last repair or fill failed */
 };
 
 void sl_cli_format_suggested_command(const struct sl_cli *c, const char *command_name,
@@ -81,7 +87,7 @@ static void suggest_command(const struct step_sink *sink, const char *command_na
 
 static bool survives_each_single_raid(const struct sl_status *status)
 {
-    bool survives = status->left > status->need;
+    bool survives = true;
 
     for (unsigned i = 0; i < status->raid_count; i++)
         survives &= status->raids[i].suffice;
@@ -90,10 +96,11 @@ static bool survives_each_single_raid(const struct sl_status *status)
 
 /* Returns whether the film would still be at risk after filling the keepers and moving disks
  * away. */
-static bool needs_new_keeper(const struct sl_status *status)
+static bool needs_new_keeper(const struct sl_status *status, const struct sl_status_disks *disks)
 {
-    const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(status);
-    bool needed = (unsigned)__builtin_popcount(status->here) <= status->need;
+    const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(status, disks);
+    bool needed = (unsigned)__builtin_popcount((status->here | disks->unplugged) &
+                                               ~keepers.other_sets) <= status->need;
 
     for (unsigned i = 0; i < status->raid_count; i++) {
         const struct sl_raid_advice advice = sl_cli_raid_advice(&status->raids[i], &keepers);
@@ -104,23 +111,30 @@ static bool needs_new_keeper(const struct sl_status *status)
 
 /* Suggests `send` for data in the spool, `repair` for damage, `keeper fill` for each keeper that
  * misses data, and `keeper add` if one loss could still destroy the film. */
-static void suggest_next_steps(const struct step_sink *sink, const struct sl_status *status)
+static void suggest_next_steps(const struct step_sink *sink, const struct sl_status *status,
+                               const struct sl_status_rolls *rolls)
 {
+    const struct sl_status_disks *disks = sl_status_get_disks(rolls);
+    const struct sl_health *health = sl_status_health(rolls);
+    /* `keeper fill` does not repair damage, and would fail where the last attempt did. */
+    const uint32_t distrusted = health != NULL ? health->distrusted : 0,
+                   blocked = health != NULL ? sl_status_health_detail(rolls)->blocked : 0;
+    const uint32_t fillable =
+        status->here & ~(status->have_all | distrusted | blocked | disks->rotation.update |
+                         (disks->rotation.blocked & disks->behind & ~disks->rotation.fill));
     bool has_spooled_data = false;
 
     for (unsigned i = 0; i < status->keeper_count; i++)
         has_spooled_data |= (status->here >> i & 1) != 0 && status->lines[i].waiting > 0;
-    if (has_spooled_data)
+    if (has_spooled_data || disks->rotation.update != 0)
         suggest_command(sink, "send", "", NULL);
-    if ((sink->distrusted & ~sink->blocked & status->here) != 0)
+    if ((distrusted & ~blocked & status->here) != 0)
         suggest_command(sink, "repair", "", NULL);
     for (unsigned i = 0; i < status->keeper_count && status->can_read; i++)
-        if (((status->here & ~status->have_all & ~sink->distrusted & ~sink->blocked) >> i & 1) !=
-                0 &&
-            status->lines[i].waiting == 0)
+        if ((fillable >> i & 1) != 0 && status->lines[i].waiting == 0)
             suggest_command(sink, "keeper fill ", sl_shell_quoted(status->keepers[i].alias).text,
                             NULL);
-    if (needs_new_keeper(status))
+    if (needs_new_keeper(status, disks))
         suggest_command(sink, "keeper add ", "NAME=PLACE",
                         status->maker ? NULL : _("the administrator"));
 }
@@ -135,67 +149,81 @@ static void print_next_step(void *ctx, const char *command, const char *actor)
         sl_cli_print_wrapped(ctx, _("  next step, by %s: %s\n"), actor, command);
 }
 
-static const char *describe_remaining_safety(const struct sl_status *status)
+static const char *describe_remaining_safety(const struct sl_status *status,
+                                             const struct sl_status_disks *disks)
 {
-    unsigned reachable = (unsigned)__builtin_popcount(status->here);
+    const struct sl_rotation *r = &disks->rotation;
 
-    return survives_each_single_raid(status)
-               ? _("the film would survive any one of the raids listed here")
-           : status->left > status->need  ? _("one raid could still destroy the film")
-           : status->left == status->need ? _("one more loss would destroy the film")
-           : reachable < status->need
+    if (status->left <= status->need && disks->known_left > status->left)
+        return status->left == status->need
+                   ? _("one more loss would destroy the film, if the unplugged disks are gone")
+                   : _("nothing can be restored now without the unplugged disks");
+    if (status->left > status->need)
+        return r->at_risk.count == 0 && (r->uncertain.count > 0 || r->incomplete)
+                   ? _("it is not certain that the film would survive a raid")
+               : r->at_risk.count == 0 && survives_each_single_raid(status)
+                   ? _("the film would survive any one of the raids listed here")
+                   : _("one raid could still destroy the film");
+    return status->left == status->need ? _("one more loss would destroy the film")
+           : (unsigned)__builtin_popcount(status->here) < status->need
                ? _("nothing can be restored now")
                : _("too few keepers have all the data; to verify them: safelight check");
 }
 
-/* An unreachable keeper need not be lost: it may be a USB stick in somebody's pocket. */
-static void print_unreachable_keepers(struct sl_cli *c, const struct sl_status *status)
+/* A disk that is elsewhere is normal (SHOOT-4). The user is asked about it only if the film depends on it. */
+static void print_unreachable_keepers(struct sl_cli *c, const struct sl_status *status,
+                                      const struct sl_status_disks *disks)
 {
+    const uint32_t normal = status->left > status->need ? disks->unplugged : disks->stored;
     struct sl_cli_out *o = &c->out;
     char command[SL_CLI_COMMAND_BYTES];
 
     for (unsigned i = 0; i < status->keeper_count; i++) {
-        if (!status->keepers[i].away || status->keepers[i].lost)
+        if (!status->keepers[i].away || status->keepers[i].lost || (normal >> i & 1) != 0)
             continue;
         /* Nobody has taken a server that refuses, and its reason is already printed. */
         if (sl_refusal_text_matches(status->keepers[i].first_trouble))
             continue;
         sl_cli_print_wrapped(
             o,
-            _("  unreachable: '%s'; does someone have it? This keeper will count again "
-              "when it is reachable\n"),
+            (disks->unplugged >> i & 1) != 0
+                ? _("  elsewhere: '%s'; does someone have it?\n")
+                : _("  unreachable: '%s'; does someone have it? This keeper will count again "
+                    "when it is reachable\n"),
             sl_cli_escape(status->keepers[i].alias).text);
         sl_cli_format_suggested_command(c, "keeper lost ",
                                         sl_shell_quoted(status->keepers[i].alias).text, command);
         if (status->can_read) /* A kit cannot mark a keeper as lost. */
             sl_cli_print_wrapped(o, _("    if the keeper is permanently lost: %s\n"), command);
     }
-    if (status->left < status->need)
+    if (disks->known_left < status->need)
         sl_cli_print_wrapped(o, "%s",
                              _("  do not format any card: footage that is still on a card can be "
                                "offloaded again\n"));
 }
 
 void sl_cli_print_raid_risks_and_next_steps(struct sl_cli *c, const struct sl_status *status,
-                                            uint32_t distrusted_mask, uint32_t unrepairable_mask,
-                                            bool has_received_copy)
+                                            const struct sl_status_rolls *rolls)
 {
-    struct step_sink sink = { c, print_next_step, &c->out, distrusted_mask, unrepairable_mask };
-    const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(status);
+    const struct step_sink sink = { c, print_next_step, &c->out };
+    const struct sl_status_disks *disks = sl_status_get_disks(rolls);
+    const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(status, disks);
 
     /* A raid is omitted if all of its keepers are already unreachable. */
     for (unsigned i = 0; i < status->raid_count; i++)
         if ((status->raids[i].keepers & status->here) != 0)
             sl_cli_raid_print(&c->out, &status->raids[i], &keepers);
     sl_cli_print_wrapped(&c->out,
-                         status->can_read ? _("left now: %u of %u keepers, %u needed: %s\n")
-                                          : _("reachable now: %u of %u keepers, %u needed: %s\n"),
+                         sl_status_health(rolls) != NULL || disks->rotation.rolls > 0
+                             ? _("left now: %u of %u keepers, %u needed: %s\n")
+                             : _("reachable now: %u of %u keepers, %u needed: %s\n"),
                          status->left, sl_cli_count_keepers_not_lost(status), status->need,
-                         has_received_copy && status->left < status->need
+                         sl_status_has_received_copy(rolls) && status->left < status->need
                              ? _("a restore depends on the copy from parcels")
-                             : describe_remaining_safety(status));
-    print_unreachable_keepers(c, status);
-    suggest_next_steps(&sink, status);
+                             : describe_remaining_safety(status, disks));
+    print_unreachable_keepers(c, status, disks);
+    sl_cli_print_rotation(c, &disks->rotation);
+    suggest_next_steps(&sink, status, rolls);
 }
 
 /* ---- writing the possible raids and the next steps as JSON ---- */
@@ -207,15 +235,17 @@ static void write_next_step_json(void *ctx, const char *command, const char *act
 }
 
 void sl_cli_raid_risks_and_next_steps_json(const struct sl_cli *c, struct sl_json_writer *writer,
-                                           const struct sl_status *status, uint32_t distrusted_mask,
-                                           uint32_t unrepairable_mask)
+                                           const struct sl_status *status,
+                                           const struct sl_status_rolls *rolls)
 {
-    struct step_sink sink = { c, write_next_step_json, writer, distrusted_mask, unrepairable_mask };
-    const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(status);
+    const struct step_sink sink = { c, write_next_step_json, writer };
+    const struct sl_status_disks *disks = sl_status_get_disks(rolls);
+    const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(status, disks);
 
+    sl_cli_json_rotation(writer, &disks->rotation);
     sl_cli_raid_list_json(writer, status->raids, status->raid_count, &keepers);
     sl_json_put_u64(writer, "left", status->left);
     sl_json_begin_array(writer, "next");
-    suggest_next_steps(&sink, status);
+    suggest_next_steps(&sink, status, rolls);
     sl_json_end(writer);
 }

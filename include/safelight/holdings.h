@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Public API: what `status` knows about each disk, connected or not. Include this file in addition
+ * to safelight.h. In each mask, bit i stands for keeper i.
+ */
+#ifndef SAFELIGHT_HOLDINGS_H
+#define SAFELIGHT_HOLDINGS_H
+
+#include <safelight/rotation.h>
+
+struct sl_status_disks {
+    struct sl_rotation rotation;
+    uint32_t unplugged;  /* disks that are not here, as opposed to those that fail */
+    uint32_t stored;     /* those of them whose set is not the one being worked with */
+    uint32_t behind;     /* connected disks that lack only rolls which were never verified there */
+    unsigned known_left; /* like `left` of struct sl_status, with all unplugged disks */
+    uint64_t spot_checked[32]; /* rolls that were looked for in this run, without a listing */
+    char folders[32][33];      /* the name of each keeper's folder */
+    bool known_only;           /* from sl_status_show_without_journal() */
+};
+
+enum sl_raid_outcome { SL_RAID_DESTROYS, SL_RAID_UNKNOWN, SL_RAID_SURVIVED };
+
+struct sl_roll_holders {
+    unsigned set;
+    /* Each keeper of the set that is not marked lost is in one of these, as last seen. */
+    uint32_t verified, copied, lacking, unknown;
+    enum sl_raid_outcome raid; /* of a raid that takes the connected disks */
+};
+
+/* Call these during the `show` callback of sl_status_show(). */
+const struct sl_status_disks *sl_status_get_disks(const struct sl_status_rolls *rolls);
+sl_rc sl_status_roll_holders(const struct sl_status_rolls *rolls, size_t number,
+                             struct sl_roll_holders *ret, struct sl_err *err);
+
+/* Like sl_status_show(), but takes the same time for any length of journal. It reports no rolls and no health, and its rotation counts only the rolls that this key offloaded here. */
+sl_rc sl_status_show_without_journal(struct sl *sl, const struct sl_home_at *at,
+                                     sl_status_shown *show, void *who, struct sl_err *err);
+
+#endif
