@@ -7,7 +7,8 @@
  *
  * usage: rolls KIT FIRST COUNT PARTS PACKS [linked]    KIT: without a passphrase. Rolls are called
  * R and their number; each has so many parts, and each part so many packs. linked: all keepers
- * have one file of each entry together, which takes a fifth of the disk.
+ * have one file of each entry together, which takes a fifth of the disk, and a roll's shards are hard
+ * links to a few holes, which saves millions of inodes. A card of 64 GB at k = 1 is 240 parts of 64.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,6 +23,7 @@
 #include "journal/session_writer.h"
 
 #define FILE_BYTES 3000u
+#define LINKS_MAX  1000u /* NTFS allows 1,024 names for one file */
 
 #define MUST(call)                                                                                 \
     do {                                                                                           \
@@ -50,6 +52,7 @@ struct path {
 /* Its folders are made. */
 static struct path path_of(const struct film *f, size_t place, const struct sl_object *name)
 {
+    static bool is_made[SL_KEEPERS_MAX][2][UINT8_MAX + 1];
     const struct sl_keeper_info *k = &f->vault->keepers[place];
     char text[SL_OBJECT_TEXT], id[SL_ID_TEXT];
     const char *top = k->url[0] == '/' ? k->url : k->alias;
@@ -57,10 +60,13 @@ static struct path path_of(const struct film *f, size_t place, const struct sl_o
 
     sl_object_name_text(name, text);
     sl_id_text(&k->id, id);
-    for (int folder = 1; folder <= 4; folder += 3) { /* "f", "f/f0" */
+    for (int folder = 1;
+         folder <= 4 && !is_made[place][name->kind == SL_OBJECT_SHARD][name->name[0]];
+         folder += 3) { /* "f", "f/f0" */
         (void)snprintf(path.text, sizeof path.text, "%s/%s/%.*s", top, id, folder, text);
         (void)mkdir(path.text, 0700);
     }
+    is_made[place][name->kind == SL_OBJECT_SHARD][name->name[0]] = true;
     (void)snprintf(path.text, sizeof path.text, "%s/%s/%s", top, id, text);
     return path;
 }
@@ -165,6 +171,24 @@ static void write_part(struct film *f, struct sl_part *part, uint8_t hash[SL_SHA
     write_entry(f, &in, sl_buf_view(&care), hash);
 }
 
+static void write_shards(const struct film *f, size_t keeper_index)
+{
+    const struct sl_keeper_info *k = &f->vault->keepers[keeper_index];
+    struct path hole = { "" };
+
+    for (unsigned long pack = 0; pack < f->parts * f->packs; pack++) {
+        struct sl_object shard;
+        sl_object_derive_name(&f->session->name_key, SL_OBJECT_SHARD, &k->id, pack, k->shard, 0,
+                              &shard);
+        if (!f->linked || pack % LINKS_MAX == 0) {
+            put(f, keeper_index, &shard, NULL, SL_SHARD_BYTES);
+            hole = path_of(f, keeper_index, &shard);
+        } else if (link(hole.text, path_of(f, keeper_index, &shard).text) != 0) {
+            fail("shards cannot share a file here");
+        }
+    }
+}
+
 /* As an offload does: a session with what it began, a part, its verdict and its end. */
 static void write_roll(struct film *f, const char *name)
 {
@@ -172,7 +196,10 @@ static void write_roll(struct film *f, const char *name)
                        closed = sl_buf_upto(4096);
     const struct sl_session_start_body begun = { .role = SL_ROLE_CAPTURE };
     const struct sl_session_end_body ended = { .packs = f->parts * f->packs };
-    struct sl_verdict_body verdict = { .parts = f->parts,
+    struct sl_verdict_body verdict = { .flags = SL_VERDICT_ALL,
+                                       .verified =
+                                           (uint32_t)((UINT64_C(1) << f->vault->keeper_count) - 1),
+                                       .parts = f->parts,
                                        .packs = ended.packs,
                                        .need = f->vault->need };
     struct sl_entry_args in = { .kind = SL_ENTRY_OPENED };
@@ -198,15 +225,8 @@ static void write_roll(struct film *f, const char *name)
     MUST(sl_session_end_body_write(&ended, &closed, &err));
     in = (struct sl_entry_args){ .kind = SL_ENTRY_CLOSED };
     write_entry(f, &in, sl_buf_view(&closed), hash);
-    for (size_t i = 0; i < f->vault->keeper_count; i++) {
-        const struct sl_keeper_info *k = &f->vault->keepers[i];
-        for (unsigned long pack = 0; pack < ended.packs; pack++) {
-            struct sl_object shard;
-            sl_object_derive_name(&f->session->name_key, SL_OBJECT_SHARD, &k->id, pack, k->shard, 0,
-                                  &shard);
-            put(f, i, &shard, NULL, SL_SHARD_BYTES);
-        }
-    }
+    for (size_t i = 0; i < f->vault->keeper_count; i++)
+        write_shards(f, i);
     sl_session_writer_free(f->session);
     free(part);
 }
