@@ -175,6 +175,10 @@ endif
 
 subdir('bench')
 
+# The benchmarks' generator makes large rolls in no time.
+test('story spot-checks', find_program('tests/story/spot_checks.py'),
+  args: [safelight, bench_rolls], suite: 'main', protocol: 'tap', timeout: 600)
+
 # The first tenth of the fault simulator's worlds.
 test('api in_hunt_first', test_programs['api in_hunt'], protocol: 'tap', timeout: 600,
   suite: 'main', priority: 100,

@@ -10,6 +10,7 @@
 #include "format/keep_protocol.h"
 #include "keeper/credentials.h"
 #include "keepers/raids.h"
+#include "rotation/rotation.h"
 
 static struct sl_home_at at(const struct world *w, const char *home)
 {
@@ -354,26 +355,29 @@ static void left__is_who_has_everything_now(void)
     };
 
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        SL_AUTO_CLEAR(pager) pager = { 0 };
-        SL_AUTO_CLEAR(table) sets = sl_table_new_numbers(&pager);
+        const struct sl_rotation_roll rolls[] = { { .verified = rows[i].full[0] },
+                                                  { .copied = rows[i].full[1] } };
+        struct sl_status_disks disks = { 0 };
         static struct sl_status s;
         s = (struct sl_status){ .need = 2, .keeper_count = 4, .raid_count = 1, .roll_count = 2 };
-        for (unsigned k = 0; k < 2; k++)
-            CHECK_EQ(sl_table_add_number(&sets, rows[i].full[k], NULL), SL_OK);
         s.raids[0].keepers = 3;
         for (unsigned k = 0; k < 4; k++) {
             s.keepers[k].away = (rows[i].away >> k & 1) != 0;
             s.keepers[k].lied_slips = rows[i].lies >> k & 1;
         }
-        sl_keepers_count_raid_survivors(&s, &sets);
+        s.here = sl_keepers_find_usable(&s);
+        sl_keepers_count_raid_survivors(&s, &disks, rolls, 2);
         if (s.left != rows[i].left || s.raids[0].left != rows[i].after_raid)
             printf("# %s: %u, %u\n", rows[i].why, s.left, s.raids[0].left);
         CHECK_EQ(s.left, rows[i].left);
         CHECK_EQ(s.raids[0].left, rows[i].after_raid);
         CHECK_EQ(s.raids[0].suffice, rows[i].suffice);
-        CHECK_EQ(s.have_all, s.here & rows[i].full[0] & rows[i].full[1]);
-        sl_table_clear(&sets); /* a home that cannot see what they hold: who answers */
-        sl_keepers_count_raid_survivors(&s, &sets);
+        disks.unplugged = rows[i].away;
+        sl_keepers_count_raid_survivors(&s, &disks, rolls, 2);
+        CHECK_EQ(s.left, rows[i].left);
+        CHECK_EQ(s.raids[0].left, rows[i].away != 0 ? 2 : rows[i].after_raid);
+        sl_keepers_count_raid_survivors(&s, &disks, NULL,
+                                        0); /* Without rolls, all that answer count. */
         CHECK_EQ(s.left, 4 - __builtin_popcount(rows[i].away | rows[i].lies));
     }
 }

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * What status says of shards: a keeper that had all of them gives no list again, and whatever it
- * has lost since is seen where one shard tells it. An object that belongs to nobody tells a list
- * from what is known: only a list counts it.
+ * Status asks for three shards of each roll, and lists none (SHOOT-11). An object that belongs to
+ * no roll reveals a listing, because only a listing counts it.
  */
 #include <fcntl.h>
 
@@ -45,7 +44,6 @@ static void begin(struct world *w, struct insider *in)
     world_new(w, 3, 1);
     world_file(w, "card/a", 1, 70000);
     CHECK_EQ(world_offload(w, NULL, "A001", NULL), SL_OK);
-    CHECK_EQ(shards(w, 1, false), 1);
     insider_enter(in, w);
     insider_look(in);
 }
@@ -56,7 +54,7 @@ static void end(struct world *w, struct insider *in)
     world_end(w);
 }
 
-static void status__asks_for_no_list_twice(void)
+static void status__lists_shards_only_with_all(void)
 {
     struct world w;
     struct insider in;
@@ -84,12 +82,13 @@ static void status__sees_who_lost_its_shards_or_went_away(void)
     CHECK_EQ(known(&w, &s), SL_OK);
     CHECK(s.keepers[0].lacks_shards == 1 && s.keepers[1].away && s.rolls[0].full == 4);
     CHECK_EQ(s.left, 1);
+    CHECK_EQ(s.have_all, 4);
     sl_status_clear(&s);
     world_hide(&w, 2, false);
     world_must(rename(moved, path) == 0, "a shard");
     add_stranger(&in, 1);
     add_stranger(&in, 2);
-    CHECK_EQ(shards(&w, 1, false), 2); /* it had lacked something: its list is wanted once more */
+    CHECK_EQ(shards(&w, 1, false), 1);
     CHECK_EQ(shards(&w, 2, false), 1);
     end(&w, &in);
 }
@@ -101,7 +100,7 @@ static sl_rc see(void *who, const struct sl_checked *r, struct sl_err *err)
     return SL_OK;
 }
 
-static void status__lists_whom_a_check_found_lacking(void)
+static void status__lists_nothing_after_a_failed_check(void)
 {
     struct world w;
     struct insider in;
@@ -119,7 +118,7 @@ static void status__lists_whom_a_check_found_lacking(void)
     add_stranger(&in, 1);
     struct sl_status s = { 0 };
     CHECK_EQ(known(&w, &s), SL_OK);
-    CHECK_EQ(s.lines[0].shards, 2);
+    CHECK_EQ(s.lines[0].shards, 1);
     sl_status_clear(&s);
     end(&w, &in);
 }
@@ -142,13 +141,53 @@ static void status__knows_a_roll_that_came_since(void)
     end(&w, &in);
 }
 
+static unsigned shard_paths;
+
+static int count_and_open(void *self, int dir, const char *path, int flags, mode_t mode,
+                          uint64_t resolve)
+{
+    if (path[0] == 'f' && (path[1] == '/' || path[1] == '\0'))
+        __atomic_add_fetch(&shard_paths, 1, __ATOMIC_RELAXED);
+    return sl_os_real()->open(self, dir, path, flags, mode, resolve);
+}
+
+static sl_rc add_shards(void *sum, const struct sl_keeper_line *line, struct sl_err *err)
+{
+    (void)err;
+    *(uint64_t *)sum += line->shards;
+    return SL_OK;
+}
+
+static void status_and_keeper_list__ask_for_three_shards_of_a_roll(void)
+{
+    struct sl_os os = *sl_os_real();
+    struct sl_status s = { 0 };
+    struct world w;
+    uint64_t held = 0;
+
+    os.open = count_and_open;
+    world_new(&w, 2, 1);
+    world_file(&w, "card/a", 1, 18000000);
+    CHECK_EQ(world_offload(&w, NULL, "A001", NULL), SL_OK);
+    const struct sl_home_at at = world_at(&w, "abroad");
+    struct sl *sl = world_start(&w, &os);
+    CHECK_EQ(sl_status_known(sl, &at, &s, &w.err), SL_OK);
+    CHECK_EQ(shard_paths, 2 * 3);
+    CHECK_EQ(world_finish(&w, sl, sl_keeper_list_all(sl, &at, add_shards, &held, &w.err)), SL_OK);
+    CHECK_EQ(shard_paths, 2 * 2 * 3);
+    CHECK_EQ(held, 2 * 5);
+    sl_status_clear(&s);
+    world_end(&w);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
-        CASE(status__asks_for_no_list_twice),
+        CASE(status__lists_shards_only_with_all),
         CASE(status__sees_who_lost_its_shards_or_went_away),
-        CASE(status__lists_whom_a_check_found_lacking),
+        CASE(status__lists_nothing_after_a_failed_check),
         CASE(status__knows_a_roll_that_came_since),
+        CASE(status_and_keeper_list__ask_for_three_shards_of_a_roll),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);
