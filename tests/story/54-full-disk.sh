@@ -21,7 +21,7 @@ clip card/CLIP/C0001.MP4 120
 
 too_small() {
     leaves 1 offload large LARGE && grep "keeper 'k3' has .* free, but this card needs" .heard &&
-        heard "free some space, or leave"
+        heard "keeper add --new-set"
 }
 that "offload__says_beforehand_that_a_disk_is_too_small" too_small
 

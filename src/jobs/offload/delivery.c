@@ -23,8 +23,8 @@ static sl_rc fail_cannot_store(const struct offload *o, unsigned slot, struct sl
     return sl_fail(
         err, SL_E_SYSTEM,
         _("the data for keeper '%s' can be stored neither at the keeper nor in the spool\n"
-          "  do not format the card; delete nothing at the keeper, and run the same offload "
-          "again when it works, or with --without %s\n"
+          "  do not format the card, and delete nothing at the keeper; make room on this computer, "
+          "or leave the keeper out with --without %s\n"
           "  the spool: %s\n"
           "  the keeper: %s"),
         alias, alias, sl_uploader_spool_error(o->uploader),

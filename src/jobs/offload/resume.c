@@ -10,6 +10,7 @@
 
 #include "base/message.h"
 #include "offload/internal.h"
+#include "update/update.h"
 
 static void report_reread_progress(struct offload *o, uint64_t bytes)
 {
@@ -345,6 +346,9 @@ sl_rc sl_offload_resume_or_begin_roll(struct offload *o, bool *resuming, struct 
         SL_TRY(spool_unsent_entries(o, saved.entries, saved.entry_count, err));
         sl_offload_detect_spool_losses(o);
         SL_TRY(try_to_resume(o, &saved, resuming, err));
+        /* The new roll replaces this one, so no disk is behind for lacking it. A roll of proxy clips may continue under its id. After a failure, the old roll merely stays listed. */
+        if (!*resuming && (o->args->proxy_run == NULL || o->args->proxy_run->chain->next_part == 0))
+            (void)sl_update_drop_roll(o->args->home, o->args->vault, &o->state.roll, NULL);
     }
     return *resuming ? SL_OK : begin_new_roll(o, err);
 }

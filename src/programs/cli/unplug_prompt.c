@@ -99,6 +99,10 @@ static void print_step_question(struct sl_cli_out *o, const struct sl_unplug_req
     sl_cli_print_wrapped_stderr(
         o, "\n%s",
         request->again ? _("Safelight did not see that happen; type stop to give up\n") : "");
+    if (request->step == SL_UNPLUG_CONNECT)
+        sl_cli_print_wrapped_stderr(
+            o, _("disks that a card needs: %u; the others may stay elsewhere\n"),
+            request->need + 1u);
     if (request->keeper_count > 0)
         sl_cli_print_wrapped_stderr(o, _("keepers: %s\n"), names);
     sl_cli_print_wrapped_stderr(o, "%s:", question_for_step(request->step));

@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Guided offloads while a disk is elsewhere (SHOOT-1, SHOOT-2, SHOOT-4), on the simulated desk of
+ * guided_offload_fixture.h: four disks, of which any two restore.
+ */
+#include <safelight/rotation.h>
+
+#include "api/guided_offload_fixture.h"
+
+#define TWO_PACKS 9000000u
+#define A_MINUTE  UINT64_C(61000000000)
+
+static struct sl_rotation rotation;
+
+static void connect_all_but(uint32_t away)
+{
+    desk_plug_all();
+    desk.user.stays_out = away;
+    for (unsigned i = 0; i < KEEPERS; i++)
+        if ((away >> i & 1) != 0)
+            desk_pull(i);
+}
+
+static sl_rc offload(const char *roll)
+{
+    struct sl_offload job = world_offload_job(&desk.w, roll);
+
+    job.unplug = desk_answer;
+    job.rotation = &rotation;
+    memset(desk.asked_for, 0, sizeof desk.asked_for);
+    return world_offload_as(&desk.w, &desk.m.os, &job, &desk.v);
+}
+
+static void update_with_all_but(uint32_t away)
+{
+    connect_all_but(away);
+    CHECK_EQ(world_send(&desk.w, &desk.m.os, NULL), SL_OK);
+}
+
+/* Disk 0 has a slice of the payload, and disk 3 has parity. */
+static void disk_that_is_elsewhere__is_not_asked_for_and_restores_after_its_update(void)
+{
+    for (unsigned disk = 0; disk < KEEPERS; disk += 3) {
+        desk_reset();
+        desk_card(1, TWO_PACKS);
+        connect_all_but(1u << disk);
+        CHECK(offload("A001") == SL_OK && desk.asked_for[SL_UNPLUG_CONNECT] == 0);
+        CHECK(strstr(desk.w.heard, "keeper '") == NULL && desk_shards(HOME) == 0);
+        CHECK(rotation.disks[disk].lacks == 1 && rotation.disks[1].verified == 1);
+        update_with_all_but(1u << 1);
+        connect_all_but(~(1u << disk | 1u << 1));
+        CHECK(desk_restores("camera/A001"));
+    }
+}
+
+static void next_unplugging__verifies_an_update_and_keeps_its_own_verdict(void)
+{
+    for (unsigned damaged = 0; damaged < 2; damaged++) {
+        desk_reset();
+        connect_all_but(1u << 3);
+        CHECK_EQ(offload("A001"), SL_OK);
+        update_with_all_but(1u << 0);
+        desk_pull(3);
+        if (damaged != 0)
+            desk_flip(desk_object(3, SL_SHARD_BYTES), 70000);
+        desk_plug(3);
+        desk_card(2, 70000);
+        CHECK(offload("A002") == SL_OK && desk.v.proved == 3);
+        CHECK_EQ(rotation.disks[3].verified, 2 - damaged);
+        CHECK_EQ(rotation.disks[3].lacks, damaged);
+    }
+}
+
+static void roll_that_resumes_with_other_disks__reaches_the_one_that_left(void)
+{
+    desk_reset();
+    connect_all_but(1u << 3);
+    desk.user.refuses = 1u << SL_UNPLUG_PULL_CARD;
+    CHECK_EQ(offload("A001"), SL_E_UNSAFE);
+    CHECK(rotation.disks[0].copied == 1 && rotation.disks[0].verified == 0);
+    desk.user.refuses = 0;
+    connect_all_but(1u << 0);
+    CHECK(offload("A001") == SL_OK && desk.v.proved == 3);
+    update_with_all_but(1u << 1);
+    connect_all_but(1u << 1 | 1u << 2);
+    CHECK(desk_restores("camera/A001"));
+}
+
+static ssize_t fail_disk_after_its_first_shard(struct machine *m, const struct machine_file *f,
+                                               off_t at, size_t)
+{
+    if (f->disk == &m->disks[CARD] && at > (off_t)TWO_PACKS && desk_shards(3) > 0)
+        m->disks[3].full = true;
+    return -1;
+}
+
+static void disk_that_fails_midway__gets_the_rest_by_an_update(void)
+{
+    desk_reset();
+    desk_card(1, (size_t)2 * TWO_PACKS);
+    desk.m.jump_ns = A_MINUTE; /* Each pack ends a part. */
+    desk.m.reads = fail_disk_after_its_first_shard;
+    CHECK_EQ(offload("A001"), SL_E_RETRY);
+    desk.m.reads = desk_count_read;
+    desk.m.disks[3].full = false;
+    desk.m.jump_ns = 0;
+    connect_all_but(1u << 3);
+    CHECK(offload("A001") == SL_OK && desk.v.resumed_bytes > 0);
+    CHECK_EQ(rotation.disks[3].lacks, 1);
+    update_with_all_but(1u << 0);
+    connect_all_but(1u << 1 | 1u << 2);
+    CHECK(desk_restores("camera/A001"));
+}
+
+static void kit_that_finds_no_disk__says_that_it_may_be_old(void)
+{
+    desk_reset();
+    connect_all_but(UINT32_MAX);
+    desk.user.pretends = 1u << SL_UNPLUG_CONNECT;
+    CHECK(offload("A001") == SL_E_RETRY && world_said(&desk.w, "use the new kit"));
+}
+
+int main(void)
+{
+    static const struct check_case cases[] = {
+        CASE(desk_found),
+        CASE(disk_that_is_elsewhere__is_not_asked_for_and_restores_after_its_update),
+        CASE(next_unplugging__verifies_an_update_and_keeps_its_own_verdict),
+        CASE(roll_that_resumes_with_other_disks__reaches_the_one_that_left),
+        CASE(disk_that_fails_midway__gets_the_rest_by_an_update),
+        CASE(kit_that_finds_no_disk__says_that_it_may_be_old),
+        CASE(desk_end),
+    };
+
+    return check_run(cases, sizeof cases / sizeof *cases);
+}

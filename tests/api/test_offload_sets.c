@@ -1,0 +1,216 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Which set of disks an offload uses, and what the other disks get (SHOOT-4, SHOOT-7 to SHOOT-10).
+ * Any one disk restores. Keepers 1 to 3 are the first set, and 4 to 6 a second, made in advance.
+ */
+#include "base/limits.h"
+#include "fake/world.h"
+#include "keeper/room.h"
+
+#define DISKS      6u
+#define DISK_BYTES 1000000000u
+
+static struct world w;
+static struct world_os os;
+static struct sl_verdict verdict;
+static const char *connected = "123456", *full = "";
+
+/* A full disk has only its reserve left, which would be enough for the card. */
+static int report_space(void *self, int fd, struct sl_os_space *ret)
+{
+    const int rc = world_os_space(self, fd, ret);
+    const char *keeper = strstr(world_os_path(fd), "/keepers/");
+
+    if (keeper != NULL && strchr(full, keeper[strlen("/keepers/")]) != NULL) {
+        ret->total_bytes = DISK_BYTES;
+        ret->free_bytes = DISK_BYTES / 100;
+    }
+    return rc;
+}
+
+static void connect_only(const char *disks)
+{
+    for (unsigned i = 1; i <= DISKS; i++) {
+        const bool away = strchr(disks, '0' + (int)i) == NULL;
+        if (away != (strchr(connected, '0' + (int)i) == NULL))
+            world_hide(&w, i, away);
+    }
+    connected = disks;
+}
+
+static void begin(const char *disks, const char *full_disks)
+{
+    connect_only("123456");
+    world_thaw(&w);
+    connect_only(disks);
+    full = full_disks;
+    w.home = NULL;
+    (void)world_os_start(&os);
+    os.fault.os.space = report_space;
+}
+
+static sl_rc offload(const char *roll, bool connected_only)
+{
+    struct sl_offload job = world_offload_job(&w, roll);
+
+    job.connected_only = connected_only;
+    return world_offload_as(&w, &os.fault.os, &job, &verdict);
+}
+
+static size_t shards_at(unsigned disk)
+{
+    return world_count_at(world_keeper(&w, disk), "f", false);
+}
+
+static size_t entries_at(unsigned disk)
+{
+    return world_count_at(world_keeper(&w, disk), "s", false);
+}
+
+static bool restores_from(const char *disks, const char *roll)
+{
+    connect_only(disks);
+    folder_remove(world_path(&w, "back"));
+    return world_restore(&w, NULL, roll, "back", NULL) == SL_OK && world_same(&w, "card", "back");
+}
+
+/* The copies are complete, but cannot be verified, so the roll can be resumed. */
+static void leave_roll_unfinished(void)
+{
+    os.sticky = true;
+    CHECK_EQ(offload("A001", true), SL_E_UNSAFE);
+    os.sticky = false;
+}
+
+static void production__has_two_sets(void)
+{
+    world_bare(&w, DISKS, 1);
+    w.labels[3] = ",set=2,device=d4";
+    w.labels[4] = ",set=2,device=d5";
+    w.labels[5] = ",set=2,device=d6";
+    CHECK_EQ(world_found(&w, NULL), SL_OK);
+    CHECK_EQ(world_home(&w, NULL, SL_HOME_ON_SET, "on-set"), SL_OK);
+    world_file(&w, "card/CLIP/a.bin", 1, 1100000);
+    world_freeze(&w);
+}
+
+static void oldest_set__gets_the_shards_and_the_other_only_entries(void)
+{
+    begin("12345", "");
+    const size_t first = entries_at(1), second = entries_at(4);
+    CHECK(offload("A001", false) == SL_OK && verdict.keepers == 3);
+    CHECK(shards_at(1) == 1 && shards_at(4) == 0);
+    CHECK_EQ(entries_at(4) - second, entries_at(1) - first);
+    CHECK(strstr(w.heard, "k6") == NULL && world_count(&w, "on-set", "s") == 0);
+}
+
+static void full_set__is_passed_over_and_keeps_its_reserve(void)
+{
+    begin("1245", "12");
+    const size_t before = entries_at(1);
+    CHECK(offload("A001", true) == SL_OK && shards_at(1) == 0 && entries_at(1) == before);
+    CHECK_EQ(world_count(&w, "on-set", "f"), 0);
+    connect_only("46");
+    CHECK_EQ(world_send(&w, NULL, NULL), SL_OK);
+    CHECK(restores_from("6", "camera/A001"));
+}
+
+static void full_disks__name_the_prepared_set_or_else_new_disks(void)
+{
+    begin("12", "1245");
+    CHECK(offload("A001", true) == SL_E_SYSTEM && strcmp(w.err.kind, "disks-full") == 0);
+    CHECK(world_said(&w, "'k4', 'k5', 'k6'"));
+    connect_only("1245");
+    CHECK(offload("A001", true) == SL_E_SYSTEM && strcmp(w.err.kind, "disks-full") == 0);
+    CHECK(world_said(&w, "keeper add --new-set") && world_count(&w, "keepers", "f") == 0);
+}
+
+static void one_disk_of_each_set__is_refused_with_the_disks_to_plug_in(void)
+{
+    begin("14", "1");
+    CHECK(offload("A001", false) == SL_E_RETRY && strcmp(w.err.kind, "too-few") == 0);
+    CHECK(world_said(&w, "another set: 'k1'") && world_said(&w, "'k4', 'k5', 'k6'"));
+}
+
+static void resumed_roll__keeps_its_set(void)
+{
+    begin("45", "");
+    leave_roll_unfinished();
+    connect_only("1245");
+    (void)offload("A001", true);
+    CHECK(verdict.resumed_bytes > 0 && shards_at(1) == 0 && shards_at(4) == 1);
+}
+
+static void resumed_roll__starts_again_if_its_set_is_gone(void)
+{
+    begin("12", "");
+    leave_roll_unfinished();
+    connect_only("45");
+    CHECK(offload("A001", true) == SL_OK && verdict.resumed_bytes == 0);
+    CHECK_EQ(world_send(&w, NULL, NULL), SL_OK); /* Nothing waits for the first set. */
+    CHECK(restores_from("4", "camera/A001"));
+}
+
+static void clips__are_reused_only_within_a_set(void)
+{
+    begin("12", "");
+    w.home = "abroad";
+    CHECK_EQ(offload("A001", true), SL_OK);
+    CHECK(offload("A002", true) == SL_OK && verdict.referred_files == 1);
+    connect_only("13");
+    CHECK_EQ(world_send(&w, NULL, NULL), SL_OK);
+    CHECK(restores_from("3", "camera/A002"));
+    connect_only("1245");
+    full = "12";
+    CHECK(offload("A003", true) == SL_OK && verdict.referred_files == 0);
+    CHECK(restores_from("4", "camera/A003"));
+}
+
+static void spool__is_for_the_set_in_use_if_no_disk_is_connected(void)
+{
+    begin("456", "");
+    CHECK_EQ(offload("A001", true), SL_OK);
+    connect_only("");
+    CHECK_EQ(offload("A002", true), SL_E_UNSAFE);
+    connect_only("456");
+    CHECK(world_send(&w, NULL, NULL) == SL_OK && shards_at(6) == 2);
+}
+
+static void reserve__takes_entries_but_no_shard_from_the_spool(void)
+{
+    begin("123", "3");
+    CHECK(offload("A001", false) == SL_OK && verdict.proved == 2);
+    CHECK(world_send(&w, &os.fault.os, NULL) != SL_OK && shards_at(3) == 0);
+    const size_t before = entries_at(3);
+    CHECK(world_revoke(&w, &os.fault.os) == SL_OK && entries_at(3) > before);
+    CHECK_EQ(sl_room_reserve_bytes(UINT64_C(4000) * DISK_BYTES), 512u << 20);
+}
+
+/* PLIST-3 */
+static void full_key_folder__warns_and_leaves_the_verdict_alone(void)
+{
+    begin("12", "");
+    os.full[0] = "/packing";
+    CHECK(offload("A001", true) == SL_OK && world_said(&w, "needs a member's key folder"));
+}
+
+int main(void)
+{
+    static const struct check_case cases[] = {
+        CASE(production__has_two_sets),
+        CASE(oldest_set__gets_the_shards_and_the_other_only_entries),
+        CASE(full_set__is_passed_over_and_keeps_its_reserve),
+        CASE(full_disks__name_the_prepared_set_or_else_new_disks),
+        CASE(one_disk_of_each_set__is_refused_with_the_disks_to_plug_in),
+        CASE(resumed_roll__keeps_its_set),
+        CASE(resumed_roll__starts_again_if_its_set_is_gone),
+        CASE(clips__are_reused_only_within_a_set),
+        CASE(spool__is_for_the_set_in_use_if_no_disk_is_connected),
+        CASE(reserve__takes_entries_but_no_shard_from_the_spool),
+        CASE(full_key_folder__warns_and_leaves_the_verdict_alone),
+    };
+    const int status = check_run(cases, sizeof cases / sizeof *cases);
+
+    world_end(&w);
+    return status;
+}
