@@ -152,4 +152,13 @@ export const BACKUP_SENTENCES: Sentences = {
         [_("The card is not overwritten. Its footage can still be recovered.")],
     "card-written-to": () =>
         [_("Something wrote to the card during the backup. Check that no keeper or key is on it, and back it up again.")],
+    "disks-full": () => [_("The disks have no room for this card.")],
+    "disks-of-two-sets": () =>
+        [_("These disks belong to another set: %s. Plug in more of these: %s."), "others", "wanted"],
+    "kit-disks-absent": () =>
+        [_("None of this kit's disks is plugged in. A new set of disks needs the new kit.")],
+    "holdings-unknown": () =>
+        [_("It is unknown which rolls each disk holds. A member can check that under Keepers.")],
+    "packing-list-unsaved": () =>
+        [_("This kit cannot update a disk with this roll, or put it into parcels. A member's key can.")],
 };

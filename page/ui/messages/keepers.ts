@@ -95,4 +95,14 @@ export const KEEPERS_SENTENCES: Sentences = {
         [_("The film's journal is too large to check completely. Tell the administrator.")],
     "keepers-linkable": () =>
         [_("Each keeper holds a whole encrypted copy. Whoever compares two of them can tell that they belong together.")],
+    "update-unrecorded": () => [_("The update cannot be recorded beside your key or kit.")],
+    "update-unplugged": () => [_("%s was unplugged. Plug it in, and update again."), "keeper"],
+    "update-needs-member": () =>
+        [_("%s still lacks some of roll %s. Update it under Keepers, with a member's key."), "keeper", "roll"],
+    "update-source-damaged": () =>
+        [_("%s still lacks some of roll %s, which is damaged on the connected disks. Update it from another disk."), "keeper", "roll"],
+    "update-copy-damaged": () =>
+        [_("Roll %s is damaged or incomplete on %s. Update that disk again."), "roll", "keeper"],
+    "update-no-room": () =>
+        [_("%s is too full to be updated. Delete nothing from it. The administrator can replace it with a larger disk."), "keeper"],
 };

@@ -134,6 +134,8 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_backup[] = {
     { "report-incomplete", "the roll has no report: the report's folder needs a name" },
     { "report-incomplete", "clips without a picture in the report" },
     { "report-incomplete", "the report has no picture of '{}'" },
+    { "backup-restarted",
+      "the set of disks on which this roll was begun is full or not plugged in" },
     { "backup-restarted", "this offload was interrupted too often to track what the keepers" },
     { "backup-restarted",
       "an earlier run without --unplug sent data that cannot be read back now" },
@@ -217,5 +219,12 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_backup[] = {
     { "card-not-cleared", "the keepers were asked again" },
     { "card-not-cleared", "overwriting the card was not confirmed" },
     { "card-written-to", "the card changed during the offload" },
+    { "disks-full", "the disks are full: keeper '{}' has {} free" },
+    { "disks-of-two-sets",
+      "a card needs {#} keepers of one set of disks, and these disks belong to another set: "
+      "{others}\n  do not format the card; plug in more of these: {wanted}" },
+    { "kit-disks-absent", "none of this kit's disks is plugged in" },
+    { "holdings-unknown", "cannot find out which rolls each disk holds: {cause}" },
+    { "packing-list-unsaved", "cannot save this roll's packing list: {cause}" },
     { NULL, NULL },
 };

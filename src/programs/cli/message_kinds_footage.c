@@ -111,7 +111,6 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_footage[] = {
     { "keepers-not-packed",
       "rolls that only these keepers hold do NOT go into the parcels: {keepers}" },
     { "keepers-not-packed", "the entries of keeper '{keepers}' cannot be packed" },
-    { "no-packing-list", "cannot save this roll's packing list" },
     { "no-packing-list", "an earlier version of Safelight began the roll" },
     { "no-packing-list", "an earlier run did not list its data" },
     { "no-packing-list", "this computer has no usable packing list for some of the footage" },

@@ -5,6 +5,7 @@
 #include "cli/message_kinds.h"
 
 const struct sl_cli_message_pattern sl_cli_message_patterns_keepers[] = {
+    { "keeper-failed", "cannot update disk '{keeper}': {cause}" },
     { "keeper-failed", "keeper '{keeper}': {cause}" },
     { "keeper-failed", "the existing copy at keeper '{keeper}' cannot be verified: {cause}" },
     { "keeper-failed", "cannot find out what keeper '{keeper}' already has: {cause}" },
@@ -220,5 +221,14 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_keepers[] = {
     { "journal-too-large",
       "the journal is too large to check that the keepers return every entry" },
     { "keepers-linkable", "with --need 1 every keeper holds a full encrypted copy" },
+    { "update-unrecorded", "cannot remember which disks were updated: {cause}" },
+    { "update-unplugged", "disk '{keeper}' was unplugged during the update" },
+    { "update-needs-member",
+      "disk '{keeper}' still lacks some of roll {roll}, which the records here do not cover" },
+    { "update-source-damaged",
+      "disk '{keeper}' still lacks some of roll {roll}, which is damaged on the other" },
+    { "update-copy-damaged",
+      "the copy of roll {roll} on disk '{keeper}' is damaged or incomplete" },
+    { "update-no-room", "disk '{keeper}' is too full to be updated" },
     { NULL, NULL },
 };

@@ -42,6 +42,7 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_system[] = {
     { "file-in-use", "a restored file became shorter while it was being checked" },
     { "file-in-use", "the file '{}' disappeared while it was being stored" },
     { "file-in-use", "temporary files disappear as soon as they are created" },
+    { "busy", "another Safelight command is updating the disks" },
     { "busy", "another repair is running with this key folder" },
     { "busy", "another command is writing '{}.part'" },
     { "busy", "another command is creating a locker in this key folder" },
