@@ -24,8 +24,9 @@ const answering = sessionState(() => ({ problem: (() => "") as View }));
 
 /** "4,000 GB" is refused, because its comma has two meanings. */
 function parseSize(text: string) {
-    const [, number, unit = ""] = SIZE.exec(text.trim().replace(/[,\u066b]/, ".")
-        .replace(/[\u0660-\u0669\u06f0-\u06f9]/g, (digit) => String(digit.charCodeAt(0) % 16))) ?? [];
+    const latin = text.trim().replace(/[,\u066b]/, ".")
+        .replace(/[\u0660-\u0669\u06f0-\u06f9]/g, (digit) => String(digit.charCodeAt(0) % 16));
+    const [, number, unit = ""] = SIZE.exec(latin) ?? [];
     const bytes = Math.round(Number(number) * 1e6 * 1000 ** UNITS.indexOf(unit.toUpperCase()));
     return bytes > 0 && bytes <= DISK_BYTES_MAX ? bytes : undefined;
 }

@@ -12,7 +12,7 @@ if 'cli' in module_dep
                          'keepers': 'long', 'messages': 'long', 'scanner': 'long',
                          'engine': 'long', 'network': 'root', 'people': 'long', 'parcels': 'long',
                          'team': 'long', 'answers': 'long', 'join': 'long', 'setup': 'long',
-                         'abroad': 'long', 'clicks': 'long'}
+                         'abroad': 'long', 'clicks': 'long', 'sets': 'long', 'shoot': 'long'}
     test('app ' + part, find_program('test_app_' + part + '.py'), suite: [suite, 'browser'],
       protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})

@@ -20,7 +20,7 @@ export function keysInUse(key: Key): KeyStatus[] {
 }
 
 /**
- * A verdict's advice follows each update. It stays as it is while the user ejects the disks, because
+ * A verdict's advice follows each update. It remains while the user ejects the disks, because
  * an unplugged disk counts as being elsewhere, and the advice to carry it away would vanish.
  */
 export function rotationAfter(one: Run, key: Key): Rotation | undefined {
@@ -44,7 +44,8 @@ function union(a: string[], b: string[]) {
 function withFullSet(trip: Rotation, old: Rotation, need: number): Rotation {
     const behind = old.disks.filter(({ lacks, place }) =>
         lacks > 0 && place !== "lost" && place !== "server").map((disk) => disk.name);
-    const here = disksAt(old, "connected"), complete = here.filter((name) => !behind.includes(name));
+    const here = disksAt(old, "connected");
+    const complete = here.filter((name) => !behind.includes(name));
     const stored = complete.slice(behind.length > 0 ? need : 0);
     const take = union(trip.take, here.filter((name) => !stored.includes(name)));
     return { ...trip, take, update_there: union(trip.update_there, behind),

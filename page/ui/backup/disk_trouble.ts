@@ -77,7 +77,7 @@ export function remedyFor(message: Message | undefined) {
         return _("The disk's file system cannot store footage. If it is exFAT:") + " " +
             useKernelExfat();
     if (isFull(message))
-        return _("Delete nothing from this disk. The film needs new disks.");
+        return _("Delete nothing from this disk. If enough others have room, unplug it and try again.");
     if (hasKind(message, "read-only"))
         return _("Check the disk's write-protect switch, repair the disk, or use another one.");
     const checkCable = _("Check the disk's cable, or use another disk.");

@@ -61,7 +61,7 @@ function newestSet({ status }: KeyStatus) {
     return Math.max(0, ...status.rotation?.disks.map((disk) => disk.set) ?? []);
 }
 
-/** The first one takes the next card. A kit for other lockers is somebody else's, and never does. */
+/** The first one takes the next card. A kit for other lockers never does. */
 function sortedKits(open: KeyStatus): KeyStatus[] {
     const others = kitsBeside(open.key).flatMap(({ id }) => {
         const key = session.unlocked.get(id), status = kits().statuses.get(id);
@@ -74,7 +74,7 @@ function sortedKits(open: KeyStatus): KeyStatus[] {
     return [first, ...[open, ...others].filter((one) => one !== first)];
 }
 
-/** The open key and the film's other kits, for a view. Each new status has the others read again. */
+/** The open key and the film's other kits, for a view. It reads them after each new status. */
 export function keysOfFilm(open: KeyStatus) {
     const state = kits(), others = kitsBeside(open.key);
     if (state.readAfter !== open.status && others.length > 0) {

@@ -11,7 +11,7 @@ import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { begin, progressOf, resultOf } from "../core/jobs";
 import { type Key } from "../core/keys";
-import { problemOf } from "../core/messages";
+import { failedWith, problemOf } from "../core/messages";
 import { big, progressRow, small, soft } from "../core/parts";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft } from "../core/progress";
@@ -80,17 +80,20 @@ function resultCard(one: Run, answer: AnswerOf<"update-disks">) {
     const updated = (answer.updated ?? []).filter((disk) => disk.rolls > 0);
     const names = listed(updated.map((disk) => disk.name));
     const unverified = updated.some((disk) => !disk.verified);
-    // A disk that was pulled out is no longer in `update`, so the exit code counts too.
-    const complete = answer.exit === 0 && updated.length > 0 && answer.rotation?.update.length === 0;
+    // `send` also fails if a server is out of reach, which does not matter to the disks.
+    const complete = (answer.exit === 0 || failedWith(answer, "data-waiting")) &&
+        updated.length > 0 && answer.rotation?.update.length === 0;
     return stateCard({ id: "disk-update", "data-state": complete ? "complete" : "incomplete" }, {
         sign: complete ? ["check", "act"] : ["alert", "warn"],
         title: !complete ? _("The update is not finished")
-            : say(unverified ? _("Copied, not verified: %s") : _("Updated and verified: %s"), names),
+            : say(unverified ? _("Copied, not verified: %s") : _("Updated and verified: %s"),
+                names),
         text: [complete
             ? unverified && soft(_("The next backup to this disk verifies the copy."), " ",
                 _("Eject the disk before you unplug it. Otherwise files may be incomplete."))
-            : [one.stopped ? big(_("You have stopped it.")) : answer.exit !== 0 && problemOf(answer),
-                soft(_("You can resume later from where it stopped."))],
+            : [one.stopped ? big(_("You have stopped it."))
+                : answer.exit !== 0 && problemOf(answer),
+            soft(_("You can resume later from where it stopped."))],
         warningNotes(one, "keeper-cached", ...complete ? ["keeper-unreachable"] : [])],
         buttons: button("dismiss-update", _("OK"), dismissUpdate) });
 }
