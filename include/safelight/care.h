@@ -61,6 +61,7 @@ struct sl_checked {
     bool misread;                  /* an offload found that the roll differs from its card */
     /* For a misread roll: the roll in this check whose verdict is the card's; otherwise "". */
     char good_roll[160];
+    uint32_t other_sets; /* bit i: keepers[i] is in another set of disks than this roll */
 };
 typedef sl_rc sl_check_each(void *who, const struct sl_checked *roll, struct sl_err *err);
 /* Check rolls, and call `each` after each one. SL_OK: all are safe to format, or kept if the source
@@ -92,6 +93,10 @@ struct sl_keeper_add {
      * read the journal, so they must be made again. May be NULL. */
     sl_keeper_each_kit *kit;
     void *who;
+    const char *replaces; /* a keeper whose set of disks the new one joins; may be NULL */
+    /* Called before any change if no card would fit after the fill. An error stops it. May be NULL. */
+    sl_rc (*confirm)(void *confirmer, struct sl_err *err);
+    void *confirmer;
 };
 /* Administrator only: add a keeper to an existing production, record it in the journal, and fill
  * it. A second call resumes. Fails like sl_keeper_fill_one(), or with SL_E_USAGE or SL_E_REFUSED

@@ -53,6 +53,7 @@ struct sl_repaired {
     struct sl_health health; /* after the run */
     struct sl_health_detail detail;
     uint64_t sent_objects; /* from this home's spool, before the run */
+    uint32_t other_sets;   /* bit i: keepers[i] is in a set of disks that is not connected */
 };
 
 /* Send the spool, then repair the production. This needs only the journal key, and nothing at a

@@ -34,7 +34,8 @@ struct sl_audit_args {
     /* names of later rolls of the same card that are not safe */
     char (*later_rolls)[SL_ROLL_NAME_TEXT];
     size_t later_roll_count;
-    bool quick; /* for sl_audit_fill_keeper: shards that were verified before are not read */
+    bool quick;        /* for sl_audit_fill_keeper: shards that were verified before are not read */
+    bool entries_only; /* for sl_audit_fill_keeper: leave out the rolls of the keeper's own set */
 };
 
 /* Verifies one roll at every keeper, and gives a verdict. An untrusted roll is never safe. Writes

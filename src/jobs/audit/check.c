@@ -12,6 +12,7 @@
 #include "base/message.h"
 #include "base/refusal_text.h"
 #include "home/lost_keepers.h"
+#include "journal/disk_sets.h"
 #include "journal/roles.h"
 #include "transfer/ledger_verified.h"
 
@@ -165,6 +166,9 @@ static void init_check_result_from_roll(const struct audit *audit, const struct 
     (void)snprintf(ret->roll, sizeof ret->roll, "%s", roll->name);
     (void)snprintf(ret->author, sizeof ret->author, "%s", roll->author);
     ret->keeper_count = (unsigned)v->keeper_count;
+    ret->other_sets = sl_sets_disks(v->keepers, v->keeper_count,
+                                    ~(1u << sl_disk_sets_of_roll(audit->args->journal, roll))) &
+                      ~(roll->verified_keepers | roll->read_back);
     for (size_t i = 0; i < v->keeper_count; i++) {
         (void)snprintf(ret->keepers[i].alias, sizeof ret->keepers[i].alias, "%s",
                        v->keepers[i].alias);
@@ -179,6 +183,11 @@ static void decide_and_record_verified_keepers(struct audit *audit, const struct
 {
     for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
         struct sl_check_keeper *k = &ret->keepers[i];
+        if ((ret->other_sets >> i & 1) != 0) {
+            *k = (struct sl_check_keeper){ .lost = k->lost };
+            memcpy(k->alias, audit->args->vault->keepers[i].alias, sizeof k->alias);
+            continue;
+        }
         k->far = audit->locations[i].is_remote;
         k->away |= audit->unreachable[i];
         k->on_card = (audit->on_card >> i & 1) != 0;
@@ -206,7 +215,7 @@ static bool does_refusal_explain_unread_data(const struct sl_checked *checked, u
     for (unsigned i = 0; i < checked->keeper_count; i++) {
         const struct sl_check_keeper *k = &checked->keepers[i];
         verified += k->proved ? 1 : 0;
-        if (k->lost ||
+        if (k->lost || (checked->other_sets >> i & 1) != 0 ||
             k->lied_shards + k->lacks_shards + k->lied_slips + k->lacks_slips + k->unfilled > 0)
             continue;
         faultless++;
@@ -223,6 +232,8 @@ static void save_roll_results_in_ledger(const struct audit *audit, const struct 
 
     for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
         const struct sl_check_keeper *k = &audit->checked->keepers[i];
+        if ((audit->checked->other_sets >> i & 1) != 0)
+            continue;
         if (k->proved_shards == sl_audit_pack_count(audit))
             update.verified |= 1u << i;
         else if (k->lied_shards + k->lacks_shards + k->unfilled + audit->checked->disputed > 0)

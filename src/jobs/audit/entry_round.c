@@ -13,6 +13,7 @@
 #include "base/message.h"
 #include "home/lost_keepers.h"
 #include "journal/decisions.h"
+#include "journal/disk_sets.h"
 #include "pipeline/threads.h"
 
 #define BATCH_ENTRIES 32u /* A remote keeper reads this many entries in about 15 seconds. */
@@ -115,6 +116,8 @@ static void classify_entry_copies(struct batch *b, size_t i)
 {
     const struct sl_audit_args *args = b->audit->args;
     struct sl_entry_copies *copies = &b->copies[i];
+    const struct sl_session_summary session =
+        sl_journal_session_at(args->journal, copies->entry.session).summary;
     const uint8_t *first_hash = NULL;
     uint32_t at_lost_keeper = 0;
 
@@ -135,7 +138,7 @@ static void classify_entry_copies(struct batch *b, size_t i)
             copies->damaged |= bit;
         } else if (keeper_should_have_entry(args, &copies->entry, keeper_index)) {
             copies->missing |= bit;
-        } else {
+        } else if (sl_disk_sets_takes_entries(&args->vault->keepers[keeper_index], &session)) {
             copies->unfilled |= bit;
         }
     }

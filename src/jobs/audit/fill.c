@@ -18,8 +18,10 @@
 #include "base/amount.h"
 #include "base/message.h"
 #include "base/refusal_text.h"
+#include "journal/disk_sets.h"
 #include "transfer/findings.h"
 #include "transfer/inventory.h"
+#include "transfer/ledger_seen.h"
 #include "transfer/ledger_verified.h"
 #include "transfer/put.h"
 
@@ -33,7 +35,7 @@ static bool keeper_has_valid_shard(struct audit *audit, struct audit_worker *wor
 
     for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX; attempt++) {
         struct sl_object name;
-        if (!sl_fill_plan_is_shard_listed(audit, &check->pack, number, attempt, &name))
+        if (!sl_fill_plan_is_shard_listed(audit, worker, &check->pack, number, attempt, &name))
             continue;
         if (sl_keeper_get(worker->keepers[audit->fill_index], &name, 0, SL_SHARD_BYTES,
                           worker->shard_buffer, NULL) == SL_OK &&
@@ -138,6 +140,8 @@ static void add_pack_to_keeper_fill_totals(struct audit *audit, const struct pac
 {
     const struct sl_pack_run pack = { check->session, check->pack.number, 1 };
 
+    if ((check->too_few_shards || check->disputed) && audit->rc == SL_OK)
+        audit->rc = sl_pack_runs_append(&audit->not_rebuilt, pack, &audit->cause);
     /* A roll that the user gave up as lost does not make the fill fail (REPAIR-12). */
     if (check->too_few_shards && sl_survey_runs_overlap(&audit->given_up, pack)) {
         audit->given_up_unbuilt++;
@@ -159,6 +163,37 @@ static void add_pack_to_keeper_fill_totals(struct audit *audit, const struct pac
 
 /* ---- Copying journal entries to the new keeper ---- */
 
+static bool is_of_keepers_set(const struct audit *audit, size_t session)
+{
+    const struct sl_session_summary s =
+        sl_journal_session_at(audit->args->journal, session).summary;
+
+    return sl_sets_share_session(&audit->args->vault->keepers[audit->fill_index], &s);
+}
+
+static bool is_entry_due(const struct audit *audit, const struct sl_journal_entry *e)
+{
+    const struct sl_journal *j = audit->args->journal;
+    const struct sl_session_summary s = sl_journal_session_at(j, e->session).summary;
+
+    if (!sl_audit_must_preserve_entry(j, e) ||
+        !sl_disk_sets_takes_entries(&j->vault->keepers[audit->fill_index], &s))
+        return false;
+    return !audit->args->entries_only || !is_of_keepers_set(audit, e->session) ||
+           !sl_disk_sets_session_has_roll(j, e->session);
+}
+
+/* A quick fill does not read the parts that the keeper lists: there are hundreds for each card. */
+static bool can_skip_listed_entry(const struct audit *audit, const struct sl_journal_entry *e)
+{
+    const struct sl_journal *j = audit->args->journal;
+    const uint32_t damaged = sl_findings_affected_keepers(j->findings, SL_FOUND_DAMAGED_ENTRY,
+                                                          sl_survey_entry_item_id(j, e));
+
+    return e->kind == SL_ENTRY_PART && sl_fill_plan_trusts_records(audit) &&
+           ((e->held_by & ~damaged) >> audit->fill_index & 1) != 0;
+}
+
 static sl_rc put_entry_at_new_keeper(struct audit *audit, const struct sl_journal_entry *e,
                                      struct sl_err *err)
 {
@@ -169,6 +204,12 @@ static sl_rc put_entry_at_new_keeper(struct audit *audit, const struct sl_journa
     const struct sl_wrapped_key name_key =
         sl_journal_session_at(audit->args->journal, e->session).name_key;
     SL_TRY(sl_journal_io_status(audit->args->journal, err));
+    /* The author's own copy may still arrive from a spool, and can use only the first name. */
+    const struct repair_object second_name = { &name_key, SL_OBJECT_ENTRY, .number = e->number,
+                                               .first_attempt = 1 };
+    if (audit->args->entries_only && is_of_keepers_set(audit, e->session))
+        return sl_repair_store_under_free_name(audit, worker, audit->fill_index, &second_name,
+                                               &state, err);
     SL_TRY(put_and_verify_at_new_keeper(audit, worker, &name_key, SL_OBJECT_ENTRY, e->number, 0,
                                         &state, err));
     audit->filled->weak += state == SL_COPY_CACHED ? 1 : 0;
@@ -184,8 +225,10 @@ static sl_rc mark_entry_if_new_keeper_lacks_it(struct audit *audit,
     struct sl_journal *j = audit->args->journal;
 
     SL_TRY(sl_reporter_check_cancelled(audit->args->reporter, err));
-    sl_rc lookup_rc =
-        sl_journal_fetch_from_keeper(j, audit->fill_index, e, &j->buffers, &name, &bytes, &cause);
+    sl_rc lookup_rc = can_skip_listed_entry(audit, e)
+                          ? SL_OK
+                          : sl_journal_fetch_from_keeper(j, audit->fill_index, e, &j->buffers,
+                                                         &name, &bytes, &cause);
     /* The keeper may already have the entry, so sending it now could store it twice. */
     if (lookup_rc == SL_E_RETRY || lookup_rc == SL_E_SYSTEM)
         return sl_fail(err, lookup_rc, _("cannot find out what keeper '%s' already has: %s"),
@@ -241,7 +284,7 @@ static sl_rc copy_missing_entries(struct audit *audit, struct sl_err *err)
     SL_TRY(sl_table_grow_to_row_count(&audit->entry_missing, j->entry_count, err));
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
-        if (sl_audit_must_preserve_entry(j, &e))
+        if (is_entry_due(audit, &e))
             SL_TRY(mark_entry_if_new_keeper_lacks_it(audit, &e, err));
     }
     SL_TRY(sl_entry_round_verify(audit, &round, err));
@@ -265,18 +308,38 @@ static void warn_unconfirmed_shards(const struct audit *audit)
     audit->args->reporter->report(audit->args->reporter->ctx, SL_SAY_WARNING, text);
 }
 
-/* Each shard at the keeper has been read back by now, unless its pack could not be rebuilt. */
-static void record_rolls_read_at_new_keeper(const struct audit *audit)
+/* Each shard at the keeper has been read back, now or earlier, unless its pack was not rebuilt. */
+static sl_rc record_roll_if_whole(const struct audit *audit, const struct sl_roll *roll,
+                                  struct sl_err *err)
 {
+    const struct sl_audit_args *args = audit->args;
     const struct sl_roll_coverage added = { .read = 1u << audit->fill_index };
+    SL_AUTO_CLEAR(pack_runs) packs = { 0 };
 
-    if (audit->dry_run || audit->filled->unbuilt + audit->filled->disputed > 0)
-        return;
-    for (size_t i = 0; i < sl_journal_trusted_roll_count(audit->args->journal); i++) {
-        const struct sl_roll roll = sl_journal_roll_at(audit->args->journal, i);
-        if (audit->given_up_unbuilt == 0 || !sl_given_up_has_roll(audit->args->journal, &roll))
-            sl_roll_coverage_add(audit->args->home, audit->args->vault, &roll, added);
+    SL_TRY(sl_journal_list_roll_packs(args->journal, roll, &packs, err));
+    bool whole = packs.lost == 0;
+    for (size_t i = 0; whole && i < packs.at.count; i++) {
+        const struct sl_pack_run run = sl_pack_run_at(&packs, i);
+        whole = is_of_keepers_set(audit, run.session) &&
+                !sl_survey_runs_overlap(&audit->not_rebuilt, run);
     }
+    SL_TRY(sl_journal_io_status(args->journal, err));
+    if (whole && audit->filled->lost + audit->filled->disputed_slips == 0)
+        sl_ledger_seen_save_whole(args->home, args->vault, roll->last_part_hash, added.read);
+    if (whole)
+        sl_roll_coverage_add(args->home, args->vault, roll, added);
+    return SL_OK;
+}
+
+static sl_rc record_rolls_read_at_new_keeper(struct audit *audit, struct sl_err *err)
+{
+    SL_TRY(sl_pack_runs_sort_and_merge(&audit->not_rebuilt, err));
+    for (size_t i = 0; !audit->dry_run && i < sl_journal_trusted_roll_count(audit->args->journal);
+         i++) {
+        const struct sl_roll roll = sl_journal_roll_at(audit->args->journal, i);
+        SL_TRY(record_roll_if_whole(audit, &roll, err));
+    }
+    return SL_OK;
 }
 
 static void warn_given_up_rolls(const struct audit *audit)
@@ -287,26 +350,10 @@ static void warn_given_up_rolls(const struct audit *audit)
             _("rolls that were given up as lost could not be copied in full"));
 }
 
-static sl_rc copy_all_data_to_new_keeper(struct audit *audit, struct sl_err *err)
+static sl_rc fail_if_not_all_copied(const struct audit *audit, struct sl_err *err)
 {
-    struct sl_filled *f = audit->filled;
-    struct audit_worker *worker = &audit->workers[0];
-    uint64_t skipped = 0;
+    const struct sl_filled *f = audit->filled;
 
-    SL_TRY(sl_audit_connect_worker_to_keeper(audit, worker, audit->fill_index, err));
-    SL_TRY(sl_inventory_fill_from_keeper(audit->inventory, worker->keepers[audit->fill_index],
-                                         SL_OBJECT_SHARD, err));
-    SL_TRY(copy_missing_entries(audit, err));
-    SL_TRY(sl_audit_queue_all_trusted_packs(audit, err));
-    SL_TRY(sl_given_up_list_packs(audit->args->journal, &audit->given_up, err));
-    audit->given_up_unbuilt = audit->given_up.lost;
-    f->unbuilt += audit->given_up.lost == 0 ? audit->packs.lost : 0;
-    SL_TRY(sl_fill_plan_queue_missing_first(audit, &skipped, err));
-    f->had_shards += skipped;
-    SL_TRY(sl_audit_run_workers_on_packs(audit, err));
-    record_rolls_read_at_new_keeper(audit);
-    warn_given_up_rolls(audit);
-    warn_unconfirmed_shards(audit);
     if (f->disputed + f->disputed_slips > 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("the keepers disagree about %s, so a copy is forged; only the rest was "
@@ -328,6 +375,36 @@ static sl_rc copy_all_data_to_new_keeper(struct audit *audit, struct sl_err *err
                          "  run the command again when more keepers are reachable\n"
                          "  if no keeper has the data, see the next step in: safelight status"),
                        sl_amount_format_packs_and_entries(f->unbuilt, f->lost).text);
+    return SL_OK;
+}
+
+static sl_rc copy_all_data_to_new_keeper(struct audit *audit, struct sl_err *err)
+{
+    struct sl_filled *f = audit->filled;
+    struct audit_worker *worker = &audit->workers[0];
+    uint64_t skipped = 0;
+
+    SL_TRY(sl_audit_connect_worker_to_keeper(audit, worker, audit->fill_index, err));
+    SL_TRY(copy_missing_entries(audit, err));
+    if (audit->args->entries_only)
+        return fail_if_not_all_copied(audit, err);
+    /* A disk is asked for single shards. At a server, one listing is cheaper (SHOOT-11). */
+    if (sl_fill_plan_trusts_records(audit) && !audit->locations[audit->fill_index].is_remote)
+        audit->inventory = NULL;
+    else
+        SL_TRY(sl_inventory_fill_from_keeper(audit->inventory, worker->keepers[audit->fill_index],
+                                             SL_OBJECT_SHARD, err));
+    SL_TRY(sl_audit_queue_all_trusted_packs(audit, err));
+    SL_TRY(sl_given_up_list_packs(audit->args->journal, &audit->given_up, err));
+    audit->given_up_unbuilt = audit->given_up.lost;
+    f->unbuilt += audit->given_up.lost == 0 ? audit->packs.lost : 0;
+    SL_TRY(sl_fill_plan_queue_missing_first(audit, &skipped, err));
+    f->had_shards += skipped;
+    SL_TRY(sl_audit_run_workers_on_packs(audit, err));
+    SL_TRY(record_rolls_read_at_new_keeper(audit, err));
+    warn_given_up_rolls(audit);
+    warn_unconfirmed_shards(audit);
+    SL_TRY(fail_if_not_all_copied(audit, err));
     /* On Windows no read bypasses the cache, so another run would not help. Only warn. */
     if (f->weak > 0 && audit->args->os->cannot_bypass_cache) {
         char text[600];
@@ -368,11 +445,13 @@ sl_rc sl_audit_fill_keeper(const struct sl_audit_args *args, size_t keeper_index
     audit->dry_run = dry_run;
     audit->filled = ret;
     audit->inventory = inventory;
+    audit->not_rebuilt = sl_pack_runs_new(args->journal);
     sl_rc rc = sl_audit_init_and_connect(audit, args, err);
     if (rc == SL_OK)
         rc = copy_all_data_to_new_keeper(audit, err);
     sl_table_clear(&audit->entry_missing);
     sl_pack_runs_clear(&audit->given_up);
+    sl_pack_runs_clear(&audit->not_rebuilt);
     sl_audit_save_findings_and_release(audit);
     free(audit);
     return rc;

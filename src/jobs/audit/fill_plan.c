@@ -1,44 +1,70 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Plans a fill from the keeper's list and this home's records. No shard is read.
+ * Plans a fill from this home's records, and from the keeper's list or a few probes. No shard is read.
  */
 #include "audit/fill_plan.h"
 
 #include "audit/roll_coverage.h"
+#include "keeper/sets.h"
 #include "transfer/findings.h"
 #include "transfer/inventory.h"
 
-bool sl_fill_plan_is_shard_listed(const struct audit *audit, const struct sl_pack_ref *pack,
-                                  uint8_t shard, uint32_t attempt, struct sl_object *name)
+/* A quick fill looks for about this many shards of each roll that was verified before. */
+#define PROBES_PER_RUN 16u
+
+bool sl_fill_plan_is_shard_listed(const struct audit *audit, const struct audit_worker *worker,
+                                  const struct sl_pack_ref *pack, uint8_t shard, uint32_t attempt,
+                                  struct sl_object *name)
 {
     enum sl_inventory_presence presence = SL_INVENTORY_ABSENT;
+    bool present = false;
 
     sl_object_derive_name_wrapped(&pack->name_key, SL_OBJECT_SHARD,
                                   &audit->args->vault->keepers[audit->fill_index].id, pack->number,
                                   shard, attempt, name);
+    if (audit->inventory == NULL)
+        return sl_keeper_has_object(worker->keepers[audit->fill_index], name, &present, NULL) ==
+                   SL_OK &&
+               present;
     return sl_inventory_find(audit->inventory, name, &presence, NULL) == SL_OK &&
            presence == SL_INVENTORY_PRESENT;
 }
 
-static bool is_shard_listed_and_undamaged(const struct audit *audit, const struct sl_pack_ref *pack)
+static bool is_shard_damaged(const struct audit *audit, const struct sl_journal_session *s,
+                             uint64_t pack)
 {
     const uint32_t damaged =
         sl_findings_affected_keepers(audit->args->journal->findings, SL_FOUND_DAMAGED_SHARD,
-                                     sl_item_id_make(pack->session.session, pack->number));
+                                     sl_item_id_make(s->summary.session, pack));
+
+    return (damaged >> audit->fill_index & 1) != 0;
+}
+
+static bool is_shard_present(const struct audit *audit, const struct sl_journal_session *s,
+                             uint64_t number)
+{
+    const struct sl_pack_ref pack = sl_journal_make_pack_ref(s, number);
     struct sl_object name;
     uint8_t shard = 0;
     bool assigned = false;
 
-    return (damaged >> audit->fill_index & 1) == 0 &&
-           sl_fetch_find_shard_number(&pack->session,
-                                      &audit->args->vault->keepers[audit->fill_index], &shard,
-                                      &assigned) &&
-           sl_fill_plan_is_shard_listed(audit, pack, shard, 0, &name);
+    return sl_fetch_find_shard_number(
+               &pack.session, &audit->args->vault->keepers[audit->fill_index], &shard, &assigned) &&
+           sl_fill_plan_is_shard_listed(audit, &audit->workers[0], &pack, shard, 0, &name);
+}
+
+static bool passes_spot_check(const struct audit *audit, const struct sl_journal_session *s,
+                              struct sl_pack_run run)
+{
+    for (uint64_t n = 0; n < run.count; n += run.count / PROBES_PER_RUN + 1)
+        if (!is_shard_present(audit, s, run.first + n))
+            return false;
+    return is_shard_present(audit, s, run.first + run.count - 1);
 }
 
 /* If two copies of the keeper's folder are connected, its list does not show which of them has a
  * shard, so no shard may be skipped. */
-static bool can_skip_verified_shards(const struct audit *audit)
+bool sl_fill_plan_trusts_records(const struct audit *audit)
 {
     const uint32_t doubtful = audit->args->vault->lost | sl_findings_keepers_with_dropped_findings(
                                                              audit->args->journal->findings);
@@ -89,17 +115,23 @@ sl_rc sl_fill_plan_queue_missing_first(struct audit *audit, uint64_t *skipped, s
 
     *skipped = 0;
     audit->packs = sl_pack_runs_new(j);
-    if (can_skip_verified_shards(audit))
+    if (sl_fill_plan_trusts_records(audit))
         SL_TRY(list_verified_packs(audit, &verified, err));
     for (size_t i = 0; i < all.at.count; i++) {
         const struct sl_pack_run run = sl_pack_run_at(&all, i);
         const struct sl_journal_session session = sl_journal_session_at(j, run.session);
         SL_TRY(sl_journal_io_status(j, err));
         SL_TRY(sl_reporter_check_cancelled(audit->args->reporter, err));
+        if (!sl_sets_share_session(&j->vault->keepers[audit->fill_index], &session.summary)) {
+            all.packs -= run.count;
+            continue;
+        }
+        const bool seems_whole =
+            audit->inventory == NULL && passes_spot_check(audit, &session, run);
         for (uint64_t n = 0; n < run.count; n++) {
             const struct sl_pack_run single = { run.session, run.first + n, 1 };
-            const struct sl_pack_ref pack = sl_journal_make_pack_ref(&session, single.first);
-            const bool intact = is_shard_listed_and_undamaged(audit, &pack);
+            const bool intact = !is_shard_damaged(audit, &session, single.first) &&
+                                (seems_whole || is_shard_present(audit, &session, single.first));
             if (intact && runs_contain_pack(&verified, &cursor, single))
                 ++*skipped;
             else

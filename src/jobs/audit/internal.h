@@ -79,15 +79,16 @@ struct audit { /* one run */
         /* What waits in this home (other_offloads.c). An unsent entry is one that no reachable
          * keeper has; an unknown offload is one that the journal does not have. */
     } pending;
-    struct sl_pack_runs given_up; /* fill.c: packs that need not be rebuilt */
-    uint64_t given_up_unbuilt;    /* fill.c: how many of these could not be rebuilt */
+    struct sl_pack_runs not_rebuilt; /* fill.c: packs that the keeper still lacks */
+    struct sl_pack_runs given_up;    /* fill.c: packs that need not be rebuilt */
+    uint64_t given_up_unbuilt;       /* fill.c: how many of these could not be rebuilt */
 
     struct sl_filled *filled; /* fill.c */
     size_t fill_index;
     bool dry_run;
     uint64_t unconfirmed;           /* fill.c: shards computed from just k others */
     struct sl_table entry_missing;  /* fill.c: for each entry, whether the new keeper lacks it */
-    struct sl_inventory *inventory; /* fill.c: what the new keeper lists */
+    struct sl_inventory *inventory; /* fill.c: what the keeper lists; NULL: ask it */
 };
 
 /* Counts all packs that a roll needs, including those whose part is lost. */

@@ -10,6 +10,7 @@
 #include "base/aligned_memory.h"
 #include "base/message.h"
 #include "base/refusal_text.h"
+#include "keeper/sets.h"
 #include "pipeline/threads.h"
 #include "transfer/findings.h"
 
@@ -229,6 +230,7 @@ bool sl_audit_all_keepers_answered(const struct audit *audit, const struct pack_
     for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
         const struct sl_shard_result *result = &check->fetched.results[i];
         if (((check->pack.skip | audit->args->vault->lost) >> i & 1) == 0 &&
+            sl_sets_share_session(&audit->args->vault->keepers[i], &check->pack.session) &&
             (!result->finished || result->state == SL_COPY_UNREACHABLE))
             return false;
     }

@@ -11,6 +11,7 @@
 
 #include "audit/repair_run.h"
 #include "home/lost_keepers.h"
+#include "journal/disk_sets.h"
 #include "journal/second_copy.h"
 
 static void mark_unreachable_or_blocked_keepers(struct repair *r)
@@ -18,12 +19,13 @@ static void mark_unreachable_or_blocked_keepers(struct repair *r)
     const struct sl_audit_args *args = r->audit.args;
 
     r->ret->keeper_count = (unsigned)args->vault->keeper_count;
+    r->ret->other_sets = sl_disk_sets_put_away(args->journal);
     for (size_t i = 0; i < args->vault->keeper_count; i++) {
         const struct sl_journal_keeper *from = &args->journal->keepers[i];
         struct sl_repaired_keeper *k = &r->ret->keepers[i];
         (void)snprintf(k->alias, sizeof k->alias, "%s", args->vault->keepers[i].alias);
         k->lost = sl_vault_keeper_is_lost(args->vault, i);
-        if (k->lost)
+        if (k->lost || sl_keeper_in_set(r->ret->other_sets, i))
             continue;
         r->active |= 1u << i;
         if (from->unreachable || from->handle == NULL || r->audit.unreachable[i]) {
@@ -52,6 +54,10 @@ static void estimate_dry_run_verified_counts(struct repair *r)
         if (sl_keeper_in_set(sl_repair_keepers_in_phase(r, PHASE_PACKS), i) &&
             r->cursors[i].left > packs)
             packs = r->cursors[i].left;
+    uint64_t readable = 0;
+    for (size_t i = 0; i < r->map.rows.count; i++)
+        readable += sl_repair_map_row(&r->map, i).read ? 0 : 1;
+    packs = packs < readable ? packs : readable;
     for (; ret->verified_entries < entries && ret->read_bytes < r->budget; ret->verified_entries++)
         ret->read_bytes += keepers * SL_STORED_ENTRY_BYTES;
     for (; ret->verified_packs < packs && ret->read_bytes < r->budget; ret->verified_packs++)
@@ -127,7 +133,9 @@ static void fill_repair_result_totals(const struct repair *r)
     ret->revoked_rolls = r->audit.args->journal->revoked_count;
     ret->unbuilt_packs = r->map.lost;
     for (size_t i = 0; i < r->map.rows.count; i++) {
-        const enum pack_state state = sl_repair_map_row(&r->map, i).state;
+        const struct pack_row row = sl_repair_map_row(&r->map, i);
+        const enum pack_state state =
+            row.put_away && row.state == PACK_TOO_FEW_SHARDS ? PACK_OK : row.state;
         ret->unbuilt_packs += state == PACK_TOO_FEW_SHARDS ? 1 : 0;
         ret->waiting_packs += state == PACK_UNCONFIRMED ? 1 : 0;
         ret->disputed_packs += state == PACK_DISPUTED ? 1 : 0;

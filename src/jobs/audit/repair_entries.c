@@ -7,6 +7,7 @@
 #include "audit/entry_round.h"
 #include "audit/health_survey.h"
 #include "audit/repair_run.h"
+#include "journal/disk_sets.h"
 #include "journal/remembered.h"
 
 struct entry_scan {
@@ -69,7 +70,8 @@ static sl_rc repair_entry(struct repair *r, const struct sl_entry_copies *copies
         r->ret->disputed_entries += trusted;
     else if (copies->good == 0 && !sl_remembered_has_entry(r->audit.args->journal, &copies->entry))
         r->ret->lost_entries += trusted;
-    else if (faulty != 0 && __builtin_popcount(copies->good) == 1 && copies->unreachable != 0)
+    else if (faulty != 0 && __builtin_popcount(copies->good) == 1 &&
+             (copies->unreachable & r->active) != 0)
         r->ret->waiting_entries += trusted;
     else
         return replace_faulty_copies(r, copies, faulty, err);
@@ -123,8 +125,13 @@ static void tally_keepers_needing_entry(struct repair *r, const struct sl_journa
 {
     const uint32_t damaged = sl_findings_affected_keepers(
         r->findings, SL_FOUND_DAMAGED_ENTRY, sl_survey_entry_item_id(r->audit.args->journal, e));
-    const uint32_t needed = sl_repair_reachable_mask(r) & (~e->held_by | damaged);
+    const struct sl_journal *j = r->audit.args->journal;
+    const struct sl_session_summary session = sl_journal_session_at(j, e->session).summary;
+    uint32_t needed = sl_repair_reachable_mask(r) & (~e->held_by | damaged);
 
+    for (size_t i = 0; i < j->keeper_count; i++)
+        needed &=
+            sl_disk_sets_takes_entries(&j->vault->keepers[i], &session) ? UINT32_MAX : ~(1u << i);
     sl_table_set_number(&r->entry_needed, e->index, needed);
     r->entries++;
     for (size_t i = 0; i < r->ret->keeper_count; i++) {

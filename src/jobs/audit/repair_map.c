@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "audit/repair_run.h"
+#include "keeper/sets.h"
 #include "transfer/inventory.h"
 
 struct pack_span {
@@ -171,6 +172,7 @@ static sl_rc add_pack_row_from_listings(struct repair *r, const struct listings 
         enum sl_inventory_presence presence = SL_INVENTORY_ABSENT;
         uint8_t shard = 0;
         bool assigned = false;
+        row.members |= sl_sets_share_session(&v->keepers[i], &s->summary) ? 1u << i & ~v->lost : 0;
         if (!sl_keeper_in_set(sl_repair_reachable_mask(r), i) ||
             !sl_fetch_find_shard_number(&s->summary, &v->keepers[i], &shard, &assigned))
             continue;
@@ -187,12 +189,16 @@ static sl_rc add_pack_row_from_listings(struct repair *r, const struct listings 
         r->ret->keepers[i].missing_shards += presence != SL_INVENTORY_PRESENT ? 1 : 0;
         r->ret->keepers[i].damaged_shards += sl_keeper_in_set(row.listed & damaged, i) ? 1 : 0;
     }
+    row.put_away = (row.members & r->ret->other_sets) != 0;
+    row.read = row.put_away && (row.members & r->active) == 0;
+    row.answered = r->active & ~row.members; /* Their rounds pass over this pack. */
     row.good = (uint8_t)__builtin_popcount(row.listed & ~damaged);
     if (sl_findings_has_disputed_pack(r->findings, pack, 1))
         row.state = PACK_DISPUTED;
     else if (row.good < row.need)
         row.state = PACK_TOO_FEW_SHARDS;
-    else if (row.good == row.need && row.needed != 0 && r->unreachable != 0)
+    else if (row.good == row.need && row.needed != 0 &&
+             (row.members & ~sl_repair_reachable_mask(r)) != 0)
         row.state = PACK_UNCONFIRMED;
     return sl_table_add(&r->map.rows, &row, err);
 }

@@ -126,7 +126,7 @@ static sl_rc verify_and_repair_queued_packs(struct repair *r, struct sl_err *err
  * were found damaged are read again too, because the cause may have been a faulty cable. */
 static bool is_worth_repairing(const struct repair *r, const struct pack_row *row)
 {
-    const int enough = row->need + (sl_repair_reachable_mask(r) != r->active ? 1 : 0);
+    const int enough = row->need + ((row->members & ~sl_repair_reachable_mask(r)) != 0 ? 1 : 0);
 
     return row->state == PACK_DISPUTED ||
            ((row->needed & sl_repair_writable_mask(r)) != 0 &&

@@ -24,6 +24,8 @@ struct pack_row {
     uint8_t need;      /* k */
     uint8_t state;     /* enum pack_state; predicted from the listings until the pack is read */
     bool read;         /* by this run */
+    bool put_away; /* no disk of its set is connected, so it is no fault that shards are lacking */
+    uint32_t members; /* the keepers of its set that are not lost */
 };
 
 /* All packs of trusted rolls, by session key and number. That order is the same in every load of

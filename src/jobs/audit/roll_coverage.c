@@ -6,15 +6,8 @@
  */
 #include "audit/roll_coverage.h"
 
+#include "transfer/ledger_seen.h"
 #include "transfer/ledger_verified.h"
-
-static void derive_ledger_name(const struct sl_roll *roll, uint8_t ret[SL_SHA256_BYTES])
-{
-    const struct sl_view pieces[] = { sl_view_of("safelight/1 roll coverage"),
-                                      { roll->last_part_hash, sizeof roll->last_part_hash } };
-
-    sl_sha256_of_pieces(pieces, 2, ret);
-}
 
 struct sl_roll_coverage sl_roll_coverage_get(struct sl_home *home, const struct sl_vault *v,
                                              const struct sl_roll *roll)
@@ -24,7 +17,7 @@ struct sl_roll_coverage sl_roll_coverage_get(struct sl_home *home, const struct 
 
     if ((size_t)__builtin_popcount(by_offload) == v->keeper_count)
         return (struct sl_roll_coverage){ .read = by_offload };
-    derive_ledger_name(roll, name);
+    sl_ledger_seen_coverage_name(roll->last_part_hash, name);
     const struct sl_ledger_roll_record record =
         sl_ledger_get_roll_keeper_states_cached(home, v, name);
     return (struct sl_roll_coverage){ .read = by_offload | record.verified,
@@ -41,7 +34,7 @@ void sl_roll_coverage_add(struct sl_home *home, const struct sl_vault *v,
     };
     uint8_t name[SL_SHA256_BYTES];
 
-    derive_ledger_name(roll, name);
+    sl_ledger_seen_coverage_name(roll->last_part_hash, name);
     if ((update.verified | update.pending) != 0)
         sl_ledger_save_roll_keeper_states(home, v, name, &update, true);
 }

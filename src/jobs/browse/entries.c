@@ -67,6 +67,7 @@ static const char *const KIND_NAMES[SL_ENTRY_KIND_LAST + 1] = {
     [SL_ENTRY_BUNDLE] = "bundle",
     [SL_ENTRY_MISREAD] = "misread",
     [SL_ENTRY_DECISION] = "decision",
+    [SL_ENTRY_NEXT_SET] = "next-set",
     [SL_ENTRY_LOCKER_NAME] = "locker-name",
 };
 

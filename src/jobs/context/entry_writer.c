@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/set_state.h"
 #include "home/lost_keepers.h"
 #include "journal/bundle.h"
 #include "journal/mail.h"
@@ -44,6 +45,7 @@ struct sl_entry_writer {
      * entries there. */
     uint32_t refused;
     struct sl_err refusal;
+    uint32_t not_awaited;        /* disks of full or spare sets that did not take the entries */
     uint32_t in_received;        /* bit mask of the keepers whose received copy has all entries */
     bool by_mail;                /* no keeper is reachable, and the entries go into a reply file */
     struct sl_entry_set written; /* entries that the home will remember once a keeper has them */
@@ -363,20 +365,28 @@ static sl_rc send_entries_to_keeper(void *ctx, size_t slot, unsigned worker, str
     return rc;
 }
 
+static void report_unreachable(const struct sl *sl, bool is_normal, const char *alias,
+                               const struct sl_err *cause)
+{
+    sl_log(sl, is_normal ? SL_SAY_INFO : SL_SAY_WARNING,
+           _("keeper '%s': %s\n"
+             "  its data is waiting in the spool; send it later with: safelight send"),
+           alias, cause->text);
+}
+
 void sl_entry_writer_warn_unreachable(const struct sl *sl, const struct sl_vault *v,
                                       size_t keeper_index, const struct sl_err *cause)
 {
-    sl_log(sl, SL_SAY_WARNING,
-           _("keeper '%s': %s\n"
-             "  its data is waiting in the spool; send it later with: safelight send"),
-           v->keepers[keeper_index].alias, cause->text);
+    report_unreachable(sl, false, v->keepers[keeper_index].alias, cause);
 }
 
 /* Sends to all keepers in parallel, or one after another if all are local folders, which never
  * cause a long wait. Returns whether at least one keeper stored every entry. */
 static bool send_to_all_keepers(struct sl_entry_writer *writer)
 {
-    bool any_spooled = false, stored = false;
+    const uint32_t resting = sl_set_state_resting_disks(writer->vault);
+    uint32_t stored = 0;
+    bool any_spooled = false;
     struct sl_connector_query query = { .workers_per_keeper = 1,
                                         .max_threads = 1,
                                         .query_keeper = send_entries_to_keeper,
@@ -391,22 +401,43 @@ static bool send_to_all_keepers(struct sl_entry_writer *writer)
             query.max_threads = SL_KEEPERS_MAX;
     }
     sl_connector_query_keepers(&writer->connector, &query, &results);
+    for (size_t i = 0; i < writer->vault->keeper_count; i++)
+        stored |= results.rc[i] == SL_OK ? query.keepers & 1u << i : 0;
+    writer->not_awaited = stored != 0 ? resting & query.keepers & ~stored : 0;
     for (size_t i = 0; i < writer->vault->keeper_count; i++) {
         sl_rc rc = results.rc[i];
-        stored |= rc == SL_OK && !sl_vault_keeper_is_lost(writer->vault, i);
-        if (rc == SL_OK || rc == SL_E_CANCELLED || sl_vault_keeper_is_lost(writer->vault, i))
+        if (rc == SL_OK || rc == SL_E_CANCELLED || ((writer->vault->lost | resting) >> i & 1) != 0)
             continue;
         if (rc != SL_E_RETRY && writer->vault->role != SL_ROLE_ADMIN) {
             writer->refused |= 1u << i;
             writer->refusal = results.cause[i];
             continue;
         }
-        sl_entry_writer_warn_unreachable(writer->sl, writer->vault, i, &results.cause[i]);
+        /* During a shoot, one disk is always elsewhere (SHOOT-4). */
+        const struct sl_keeper_info *k = &writer->vault->keepers[i];
+        const bool is_normal = rc == SL_E_RETRY && !sl_keeper_is_server_url(k->url) &&
+                               __builtin_popcount(stored) > writer->vault->need;
+        report_unreachable(writer->sl, is_normal, k->alias, &results.cause[i]);
         any_spooled = true;
     }
     if (any_spooled)
         sl_spool_warn_if_in_memory(writer->home, writer->vault, writer->connector.reporter);
-    return stored;
+    return stored != 0;
+}
+
+/* Any member's command copies the entries to a stored disk when it is connected again. If an entry
+ * cannot be removed from the spool now, the next command removes it. */
+static void unspool_for_resting_disks(struct sl_entry_writer *writer)
+{
+    const struct sl_id no_group = { { 0 } };
+
+    for (size_t k = 0; k < writer->vault->keeper_count; k++) {
+        const struct sl_id *keeper = &writer->vault->keepers[k].id;
+        for (size_t i = 0; (writer->not_awaited >> k & 1) != 0 && i < writer->count; i++)
+            if (sl_spool_has(writer->spool, keeper, false, &writer->entries[i].names[k]))
+                (void)sl_spool_record_state_and_remove(writer->spool, SL_COPY_MISSING, &no_group,
+                                                       keeper, &writer->entries[i].names[k], NULL);
+    }
 }
 
 sl_rc sl_entry_writer_send(struct sl_entry_writer *writer, struct sl_err *err)
@@ -424,6 +455,7 @@ sl_rc sl_entry_writer_send(struct sl_entry_writer *writer, struct sl_err *err)
     /* A warning is enough, because the entries remain in the spool as a batch. */
     if (sl_spool_queue_unsent_batch_rows(writer->spool, &cause) != SL_OK)
         sl_log(writer->sl, SL_SAY_WARNING, "%s", cause.text);
+    unspool_for_resting_disks(writer);
     SL_TRY(sl_check_cancelled(writer->sl, err));
     if (sl_spool_prune_and_compact_ledger(writer->spool, &cause) != SL_OK)
         sl_log(writer->sl, SL_SAY_WARNING, "%s", cause.text);

@@ -10,7 +10,9 @@
 
 #include "base/message.h"
 #include "context/entry_writer.h"
+#include "context/set_state.h"
 #include "home/state.h"
+#include "journal/disk_sets.h"
 #include "transfer/handle_pool.h"
 #include "transfer/put.h"
 #include "transfer/received_reads.h"
@@ -66,6 +68,7 @@ static void unspool_entries_held_elsewhere(struct forwarder *fwd, size_t keeper_
 {
     const struct sl_id *keeper = &fwd->vault->keepers[keeper_index].id;
     const struct sl_id no_group = { { 0 } };
+    const uint32_t resting = sl_set_state_resting_disks(fwd->vault);
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
     sl_sign_get_public_key(&fwd->vault->sign_key, own_key);
@@ -73,8 +76,11 @@ static void unspool_entries_held_elsewhere(struct forwarder *fwd, size_t keeper_
         const struct sl_journal_entry e = sl_journal_entry_at(fwd->journal, i);
         const struct sl_journal_session s = sl_journal_session_at(fwd->journal, e.session);
         struct sl_object name;
-        if (!s.needs_replication || e.held_by == 0 ||
-            memcmp(s.summary.author, own_key, sizeof own_key) != 0)
+        if ((e.held_by & ~resting) == 0 || memcmp(s.summary.author, own_key, sizeof own_key) != 0)
+            continue;
+        if ((resting >> keeper_index & 1) != 0
+                ? sl_disk_sets_session_has_roll(fwd->journal, e.session)
+                : !s.needs_replication)
             continue;
         sl_object_derive_name_wrapped(&s.name_key, SL_OBJECT_ENTRY, keeper, e.number, 0, 0, &name);
         if (sl_spool_has(fwd->spool, keeper, false, &name))
@@ -124,6 +130,9 @@ static void send_spooled_to_all(struct sl *sl, struct forwarder *fwd)
         struct sl_err cause = { 0 };
         uint64_t start_ns = os->monotonic_ns(os->self);
         struct sl_keeper *k = fwd->journal->keepers[i].handle;
+        if (k == NULL && (sl_set_state_resting_disks(fwd->vault) >> i & 1) != 0 &&
+            !has_read_received_copy(fwd))
+            unspool_entries_held_elsewhere(fwd, i);
         if (k == NULL)
             continue;
         k->may_use_entry_token = true;
@@ -184,31 +193,45 @@ bool sl_forward_spooled_entries(struct sl *sl, struct sl_production *prod, struc
 
 /* ---- Copying entries to keepers that lack them ---- */
 
-static void copy_missing_entries(struct sl *sl, struct sl_journal *j)
+static void copy_missing_entries(struct sl *sl, struct sl_journal *j, bool of_rolls,
+                                 uint32_t *keepers, size_t *copied)
 {
-    size_t copied = 0;
-
     for (size_t keeper_index = 0; keeper_index < j->keeper_count; keeper_index++) {
         const struct sl_journal_keeper *k = &j->keepers[keeper_index];
-        bool can_write = k->handle != NULL && !k->handle->read_only &&
-                         !sl_production_stalled_recently(sl, keeper_index);
-        for (size_t i = 0; i < j->entry_count && can_write && k->behind > 0; i++) {
+        const uint32_t bit = 1u << keeper_index;
+        if (k->handle == NULL || k->handle->read_only ||
+            sl_production_stalled_recently(sl, keeper_index))
+            continue;
+        for (size_t i = 0; i < j->entry_count && (*keepers & bit) != 0 && k->behind > 0; i++) {
             struct sl_journal_entry e = sl_journal_entry_at(j, i);
-            if ((e.behind >> keeper_index & 1) == 0)
+            if ((e.behind & bit) == 0 || (!of_rolls && sl_disk_sets_session_has_roll(j, e.session)))
                 continue;
-            if (copied++ == COPIES_PER_COMMAND_MAX || sl_check_cancelled(sl, NULL) != SL_OK)
+            if (*copied == COPIES_PER_COMMAND_MAX || sl_check_cancelled(sl, NULL) != SL_OK)
                 return;
             /* Stop after a keeper's first failure. Another home may have write access there. */
-            can_write = sl_journal_replicate_entry(j, keeper_index, &e, NULL) == SL_OK;
+            if (sl_journal_replicate_entry(j, keeper_index, &e, NULL) == SL_OK)
+                ++*copied;
+            else
+                *keepers &= ~bit;
         }
     }
 }
 
-void sl_forward_to_lagging_keepers(struct sl *sl, struct sl_journal *j)
+bool sl_forward_to_keepers(struct sl *sl, struct sl_journal *j, uint32_t keepers)
 {
+    size_t copied = 0;
+
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_INTERACTIVE);
-    copy_missing_entries(sl, j);
+    /* A revocation must not wait behind the thousands of entries of an older set's rolls. */
+    copy_missing_entries(sl, j, false, &keepers, &copied);
+    copy_missing_entries(sl, j, true, &keepers, &copied);
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
+    return copied > 0;
+}
+
+bool sl_forward_to_lagging_keepers(struct sl *sl, struct sl_journal *j)
+{
+    return sl_forward_to_keepers(sl, j, UINT32_MAX);
 }
 
 /* ---- Advice for an entry that reached no keeper ---- */

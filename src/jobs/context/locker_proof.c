@@ -5,49 +5,17 @@
  * them have done so.
  */
 #include <stdio.h>
-#include <string.h>
 
 #include "base/message.h"
+#include "context/keeper_notes.h"
 #include "context/later_lockers.h"
+#include "context/set_state.h"
 #include "home/later_lockers.h"
 #include "home/lost_keepers.h"
 #include "home/secret_files.h"
 #include "journal/answered.h"
 #include "journal/later_lockers.h"
 #include "transfer/received_reads.h"
-
-/* Returns the mask of the keepers that returned the locker's entries to earlier commands. If the
- * saved list of their ids is lost, they are simply asked again. */
-static uint32_t load_verified_keepers(const struct sl_production *prod, const char *name)
-{
-    SL_AUTO_FREE(secret) *record = NULL;
-    uint32_t keepers = 0;
-
-    if (sl_secret_file_load(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name, &record, NULL) !=
-        SL_OK)
-        return 0;
-    const struct sl_view ids = sl_secret_expose(record);
-    for (size_t at = 0; at + SL_ID_BYTES <= ids.len; at += SL_ID_BYTES)
-        for (size_t i = 0; i < prod->vault->keeper_count; i++)
-            if (memcmp(ids.at + at, prod->vault->keepers[i].id.bytes, SL_ID_BYTES) == 0)
-                keepers |= 1u << i;
-    return keepers;
-}
-
-static sl_rc save_verified_keepers(const struct sl_production *prod, const char *name,
-                                   uint32_t keepers, struct sl_err *err)
-{
-    struct sl_id ids[SL_KEEPERS_MAX];
-    size_t count = 0;
-
-    for (size_t i = 0; i < prod->vault->keeper_count; i++)
-        if ((keepers >> i & 1) != 0)
-            ids[count++] = prod->vault->keepers[i].id;
-    if (count == 0)
-        return sl_secret_file_delete(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name, err);
-    return sl_secret_file_store(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name,
-                                (struct sl_view){ (const uint8_t *)ids, count * sizeof *ids }, err);
-}
 
 static struct sl_later_locker_copies count_locker_copies(const struct sl_journal *j,
                                                          uint32_t holders)
@@ -56,7 +24,8 @@ static struct sl_later_locker_copies count_locker_copies(const struct sl_journal
                                              .verified = (unsigned)__builtin_popcount(holders) };
 
     for (size_t i = 0; i < j->keeper_count; i++) {
-        const bool missing = !sl_vault_keeper_is_lost(j->vault, i) && (holders >> i & 1) == 0;
+        const bool missing =
+            ((j->vault->lost | sl_set_state_resting_disks(j->vault) | holders) >> i & 1) == 0;
         copies.missing += missing ? 1 : 0;
         copies.unsent |= missing && sl_journal_keeper_answered(&j->keepers[i]);
     }
@@ -76,7 +45,7 @@ static sl_rc verify_copies_and_mark_ready(struct sl_production *prod, struct sl_
         SL_TRY(sl_journal_replicate_locker_entries(j, &l->announced.id, &copies, err));
     sl_id_text(&l->announced.id, id);
     (void)snprintf(name, sizeof name, "e-%s", id);
-    const uint32_t saved = load_verified_keepers(prod, name);
+    const uint32_t saved = sl_keeper_notes_load(prod, name);
     copies &= saved | ~sl_received_keepers_with_copy_in_use(prod->vault);
     for (size_t i = 0; i < j->keeper_count; i++)
         if (!sl_journal_keeper_answered(&j->keepers[i]) && !sl_vault_keeper_is_lost(prod->vault, i))
@@ -85,7 +54,7 @@ static sl_rc verify_copies_and_mark_ready(struct sl_production *prod, struct sl_
     if (l->ready)
         return SL_OK;
     if (ret->verified <= prod->vault->need)
-        return copies != saved ? save_verified_keepers(prod, name, copies, err) : SL_OK;
+        return copies != saved ? sl_keeper_notes_save(prod, name, copies, err) : SL_OK;
     l->ready = true;
     const sl_rc rc = sl_later_locker_save(prod->home, prod->vault, locker, err);
     /* The locker is ready only once that is saved, because the next command must choose the same

@@ -20,6 +20,7 @@
 #include "context/mail_copy.h"
 #include "context/received.h"
 #include "context/role_changes.h"
+#include "context/set_state.h"
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
 #include "home/keys.h"
@@ -28,6 +29,7 @@
 #include "home/lost_keepers.h"
 #include "home/request_notes.h"
 #include "home/swap.h"
+#include "journal/disk_sets.h"
 #include "journal/remembered.h"
 #include "journal/roles.h"
 #include "journal/rollback_check.h"
@@ -198,6 +200,7 @@ sl_rc sl_production_open_with_passphrase(struct sl *sl, const struct sl_home_at 
     ret->low_memory = at->low_memory;
     sl_production_set_net_options(sl, at, ret->vault);
     sl_lost_keepers_load(ret->home, ret->vault);
+    sl_set_state_load(ret);
     load_saved_locker_keys(sl, ret);
     return SL_OK;
 }
@@ -311,7 +314,18 @@ static sl_rc accept_new_grants(struct sl *sl, struct sl_production *prod, struct
 static void warn_of_unstored_entries(struct sl *sl, const struct sl_journal *j)
 {
     const uint64_t count = sl_remembered_count_held_by_no_keeper(j);
+    const uint32_t answering = sl_disk_sets_answering_keepers(j);
 
+    /* Disks that were stored away cannot have what was written since. */
+    if (answering != 0 && (answering & ~sl_disk_sets_uncounted(j)) == 0)
+        return;
+    if (j->missing > 0)
+        sl_log(
+            sl, SL_SAY_WARNING,
+            N_("%ju journal entry is known to exist, but no reachable keeper returns it: %s",
+               "%ju journal entries are known to exist, but no reachable keeper returns them: %s",
+               j->missing),
+            (uintmax_t)j->missing, j->missing_text);
     if (count > 0)
         sl_log(
             sl, SL_SAY_WARNING,
@@ -355,14 +369,6 @@ static void warn_of_journal_anomalies(struct sl *sl, const struct sl_journal *j)
         sl_log(sl, SL_SAY_WARNING,
                _("the journal is too large to check that the keepers return every entry: if a "
                  "keeper hides entries, this may go unnoticed"));
-    if (j->missing > 0)
-        sl_log(
-            sl, SL_SAY_WARNING,
-            N_("%ju journal entry is known to exist, but no reachable keeper returns it: %s",
-               "%ju journal entries are known to exist, but no reachable keeper returns them: %s",
-               j->missing),
-            (uintmax_t)j->missing, j->missing_text);
-    warn_of_unstored_entries(sl, j);
     if (j->disagreements > 0)
         sl_log(sl, SL_SAY_WARNING,
                N_("in %ju case, two authors saw different versions of a journal entry: %s",
@@ -447,6 +453,7 @@ static sl_rc load_journal_and_adopt_changes(struct sl *sl, struct sl_production 
         SL_TRY(load_journal_with_fallbacks(sl, prod, options, &j, err));
         SL_TRY(sl_keepers_adopt_added_and_moved(sl, prod, j, policy, &changed, err));
     }
+    sl_set_state_update(prod, j);
     sl_received_report_copy_in_use(sl, j);
     sl_duplicate_names_warn(sl, j);
     SL_TRY(accept_new_grants(sl, prod, j, &gained_access, err));
@@ -466,6 +473,8 @@ static sl_rc load_journal_and_adopt_changes(struct sl *sl, struct sl_production 
     }
     SL_TRY(sl_rollback_check_and_record(j, prod->home, &prod->reporter, err));
     warn_of_journal_anomalies(sl, j);
+    if (!prod->expects_missing_entries)
+        warn_of_unstored_entries(sl, j);
     SL_TRY(sl_journal_io_status(j, err));
     *ret = SL_TAKE(j);
     return SL_OK;
@@ -485,8 +494,12 @@ static sl_rc load_journal_and_replicate_entries(struct sl *sl, struct sl_product
 {
     SL_TRY(load_journal_and_adopt_changes(sl, prod, options, ret, err));
     sl_append_rights_obtain_and_publish(sl, prod, *ret);
-    sl_forward_to_lagging_keepers(sl, *ret);
-    return SL_OK;
+    if (!sl_forward_to_lagging_keepers(sl, *ret) ||
+        sl_sets_newest(prod->vault->keepers, prod->vault->keeper_count) == 1)
+        return SL_OK;
+    /* A majority may depend on the new copies, and the listings do not show them yet. */
+    sl_journal_free(SL_TAKE(*ret));
+    return load_journal_and_adopt_changes(sl, prod, options, ret, err);
 }
 
 sl_rc sl_production_load_and_sync_journal(struct sl *sl, struct sl_production *prod, bool thorough,

@@ -35,6 +35,7 @@ struct sl_production { /* an unlocked production in its home */
      * `has_deferred_keepers` refers to, and the number of keepers that were left out. */
     struct sl_id deferred[SL_KEEPERS_MAX];
     size_t deferred_count, omitted_count;
+    bool expects_missing_entries; /* the command copies them from disk to disk, so do not warn */
 };
 
 /* Opens the home and the production (or kit) named by `at`, with every locker that was unlocked or

@@ -10,7 +10,9 @@
 #include "base/message.h"
 #include "context/later_lockers.h"
 #include "context/mail_copy.h"
+#include "context/set_state.h"
 #include "journal/answered.h"
+#include "journal/disk_sets.h"
 #include "journal/later_lockers.h"
 #include "journal/remembered.h"
 
@@ -140,6 +142,7 @@ struct sl_production_state sl_production_state_of(struct sl_production *prod, st
         else
             lied |= j->keepers[i].lied > 0;
     }
+    s.unreachable &= j != NULL ? ~sl_disk_sets_uncounted(j) : UINT32_MAX;
     s.complete = j != NULL && s.unreachable == 0 && !lied && j->missing == 0 &&
                  sl_remembered_count_held_by_no_keeper(j) == 0 && !prod->has_deferred_keepers;
     return s;
@@ -204,7 +207,7 @@ struct sl_keeper_names sl_production_list_keeper_names(const struct sl_vault *v,
 void sl_production_warn_unreachable(struct sl *sl, const struct sl_production_state *s)
 {
     const struct sl_vault *v = s->prod->vault;
-    const uint32_t unreachable = s->unreachable & ~v->lost;
+    const uint32_t unreachable = s->unreachable & ~(v->lost | sl_set_state_resting_disks(v));
 
     if ((unsigned)__builtin_popcount(unreachable) > v->need)
         sl_log(sl, SL_SAY_WARNING,

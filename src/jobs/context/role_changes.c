@@ -14,7 +14,7 @@
 #include "format/field_writer.h"
 #include "home/keys.h"
 #include "home/signers_files.h"
-#include "journal/answered.h"
+#include "journal/disk_sets.h"
 #include "journal/motions.h"
 #include "journal/roles.h"
 #include "signing/signers.h"
@@ -160,15 +160,6 @@ static sl_rc republish_quorum_decisions(struct sl *sl, struct sl_production *pro
     return sl_entry_writer_send(writer, err);
 }
 
-static bool is_keeper_majority_reachable(const struct sl_journal *j)
-{
-    size_t reachable = 0;
-
-    for (size_t i = 0; i < j->keeper_count; i++)
-        reachable += sl_journal_keeper_answered(&j->keepers[i]) ? 1 : 0;
-    return reachable * 2 > j->keeper_count;
-}
-
 /* Returns true if the home has no share afterwards, including if it never had one. */
 static bool wipe_share_if_obsolete(struct sl *sl, struct sl_production *prod,
                                    const struct sl_journal *j)
@@ -276,7 +267,7 @@ static void wipe_former_trustee_secrets(struct sl *sl, struct sl_production *pro
 
     if (prod->vault->role != SL_ROLE_TRUSTEE || prod->vault->successors.quorum_bytes == 0 ||
         sl_quorum_own_trustee_number(prod->vault) > 0 || prod->vault->text_sign_key.bytes != NULL ||
-        !is_keeper_majority_reachable(j))
+        !sl_disk_sets_majority_answers(j))
         return;
     sl_sign_get_public_key(&prod->vault->sign_key, own_key);
     if (wipe_share_if_obsolete(sl, prod, j) && was_named_in_past_motion(j, own_key))

@@ -7,75 +7,31 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/amount.h"
 #include "base/message.h"
 #include "base/utf8.h"
 #include "context/added_keepers.h"
-#include "context/append_rights.h"
-#include "context/credentials.h"
-#include "context/entry_writer.h"
 #include "context/follow_keepers.h"
 #include "context/moved_keepers.h"
 #include "context/received.h"
-#include "format/control_bodies.h"
 #include "home/lost_keepers.h"
 #include "journal/answered.h"
+#include "journal/disk_sets.h"
 #include "keeper/keeper.h"
+#include "keeper/room.h"
 #include "keepers/fill.h"
+#include "keepers/new_keeper.h"
 #include "members/person_list.h"
-#include "members/resume.h"
-
-/* Returns a random one of the shard numbers with the lowest `use`. The low numbers that setup
- * assigns are chosen only if all others are used more. */
-static uint8_t pick_rarest_shard_number(const uint8_t use[SL_SHARDS_MAX])
-{
-    uint8_t best[SL_SHARDS_MAX] = { SL_SHARDS_MAX - 1 };
-    uint32_t count = 1, random_value = 0;
-
-    for (unsigned i = SL_SHARDS_MAX - 1; i-- > 0;) {
-        if (use[i] < use[best[0]])
-            count = 0;
-        if (count == 0 || (use[i] == use[best[0]] && i >= SL_KEEPERS_MAX))
-            best[count++] = (uint8_t)i;
-    }
-    sl_random_bytes(&random_value, sizeof random_value);
-    return best[random_value % count];
-}
-
-/* Picks a shard number that no keeper has, in the vault or in any session. It is random, because
- * another copy of this home may be adding a keeper that we cannot see (DEED-25). A stolen key can
- * claim every number in its sessions. The fallback is then a number that no trusted session uses,
- * and finally any that is free in the vault (DEED-18). */
-static sl_rc pick_unused_shard_number(const struct sl_vault *v, const struct sl_journal *j,
-                                      uint8_t *ret, struct sl_err *err)
-{
-    enum { FREE, IN_A_SESSION, IN_A_TRUSTED_SESSION, WITH_FOOTAGE, IN_THE_VAULT };
-    uint8_t use[SL_SHARDS_MAX] = { FREE };
-
-    for (size_t n = 0; n < j->entry_count; n++) {
-        const struct sl_journal_entry e = sl_journal_entry_at(j, n);
-        const struct sl_journal_session s = sl_journal_session_at(j, e.session);
-        const uint8_t level = e.trust != SL_TRUST_YES   ? IN_A_SESSION
-                              : e.kind != SL_ENTRY_PART ? IN_A_TRUSTED_SESSION
-                                                        : WITH_FOOTAGE;
-        for (size_t i = 0; i < s.summary.slot_count && s.role != 0; i++)
-            if (use[s.summary.slots[i].shard] < level)
-                use[s.summary.slots[i].shard] = level;
-    }
-    SL_TRY(sl_journal_io_status(j, err));
-    for (size_t i = 0; i < v->keeper_count; i++)
-        use[v->keepers[i].shard] = IN_THE_VAULT;
-    *ret = pick_rarest_shard_number(use);
-    return SL_OK;
-}
 
 /* Unreachable keepers are normal after a raid, so they cause only a warning and do not stop the
  * command. */
 static void warn_if_half_unreachable(struct sl *sl, const struct sl_journal *j)
 {
+    const uint32_t ignored = j->vault->lost | sl_disk_sets_put_away(j);
     unsigned unreachable_count = 0, total = 0;
 
     for (size_t i = 0; i < j->keeper_count; i++) {
-        if (sl_vault_keeper_is_lost(j->vault, i))
+        if ((ignored >> i & 1) != 0)
             continue;
         total++;
         unreachable_count += sl_journal_keeper_answered(&j->keepers[i]) ? 0 : 1;
@@ -88,139 +44,104 @@ static void warn_if_half_unreachable(struct sl *sl, const struct sl_journal *j)
                unreachable_count, total);
 }
 
-/* Reads the credentials from the --access file. With "NAME=@FILE[,labels]", FILE has both the
- * address and the credentials. */
-static sl_rc read_credentials(struct sl *sl, const struct sl_keeper_add *job, struct sl_vault *v,
-                              size_t keeper_index, struct sl_err *err)
+/* A disk can only be filled from its own set, so by default it joins the set that is connected. */
+static sl_rc choose_set(const struct sl_keeper_add *job, const struct sl_journal *j,
+                        struct sl_keeper_info *k, struct sl_err *err)
 {
-    struct sl_keeper_info *info = &v->keepers[keeper_index];
-    char file[SL_KEEPER_URL_MAX + 1];
+    const struct sl_vault *v = j->vault;
+    const bool labelled = sl_sets_skip_label(k->labels) != k->labels;
+    const uint32_t connected =
+        sl_disk_sets_answering_keepers(j) & sl_sets_disks(v->keepers, j->keeper_count, UINT32_MAX);
+    unsigned set = sl_disk_sets_read(j).current;
+    size_t old = 0;
 
-    if (info->url[0] != '@')
-        return job->access == NULL
-                   ? SL_OK
-                   : sl_credentials_load_file(sl, v, keeper_index, job->access, NULL, 0, err);
-    if (job->access != NULL)
+    if (job->replaces != NULL)
+        SL_TRY(sl_production_find_keeper(v, job->replaces, &old, err));
+    if (job->replaces != NULL && (labelled || old == v->keeper_count - 1))
         return sl_fail(err, SL_E_USAGE,
-                       _("--access cannot be used with NAME=@FILE: that file already contains the "
-                         "credentials"));
-    (void)snprintf(file, sizeof file, "%s", info->url + 1);
-    return sl_credentials_load_file(sl, v, keeper_index, file, info->url, sizeof info->url, err);
+                       _("--replaces needs the name of an existing keeper, and cannot be used with "
+                         "the label set="));
+    if (sl_sets_number_of(k) > sl_sets_newest(v->keepers, v->keeper_count - 1))
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("there is no set %u of disks\n"
+              "  to begin the next set: safelight keeper add --new-set NAME=PLACE NAME=PLACE ..."),
+            sl_sets_number_of(k));
+    if (labelled || sl_sets_number_of(k) == SL_SET_EVERY)
+        return SL_OK;
+    if (job->replaces != NULL && sl_sets_number_of(&v->keepers[old]) != SL_SET_EVERY)
+        set = sl_sets_number_of(&v->keepers[old]);
+    else if (connected != 0 && (connected & sl_sets_members(v->keepers, j->keeper_count, set)) == 0)
+        set = sl_sets_number_of(&v->keepers[__builtin_ctz(connected)]);
+    return sl_sets_assign(k, set, err);
 }
 
-/* Validates the new keeper and appends it to the vault in memory. Nothing is saved yet. */
-static sl_rc append_keeper_to_vault(struct sl *sl, const struct sl_keeper_add *job,
-                                    struct sl_vault *v, const struct sl_keeper_info *spec,
-                                    struct sl_err *err)
-{
-    const struct sl_keeper_kind *kind = NULL;
-    size_t keeper_index = v->keeper_count;
-
-    if (keeper_index == SL_KEEPERS_MAX)
-        return sl_fail(err, SL_E_USAGE, _("a production can have at most %u keepers"),
-                       SL_KEEPERS_MAX);
-    v->keepers[keeper_index] = *spec;
-    SL_TRY(read_credentials(sl, job, v, keeper_index, err));
-    SL_TRY(sl_keeper_kind_of(v->keepers[keeper_index].url, &kind, err));
-    SL_TRY(sl_credentials_reject_keeper_in_home(sl, &job->at, &v->keepers[keeper_index], err));
-    SL_TRY(sl_credentials_pin_host_key(sl, &job->at, v, keeper_index, err));
-    sl_credentials_warn_file_system(sl, &v->keepers[keeper_index]);
-    sl_id_generate(&v->keepers[keeper_index].id);
-    v->keeper_count++;
-    return SL_OK;
-}
-
-/* ---- Publishing the new keeper's KEEPER entry in the journal ---- */
-
-/* Returns whether the setup entry or a trusted KEEPER entry names this keeper. */
-static bool is_keeper_in_journal(struct sl_journal *j, const struct sl_keeper_info *info)
-{
-    for (size_t i = 0; i < j->control.count; i++) {
-        SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
-        const struct sl_journal_entry *e = &j->control.at[i];
-        struct sl_keeper_body added = { 0 };
-        if (e->trust != SL_TRUST_YES || (e->kind != SL_ENTRY_KEEPER && e->kind != SL_ENTRY_SETUP) ||
-            sl_journal_read_journal_body(j, e, &body, NULL) != SL_OK)
-            continue;
-        bool same = e->kind == SL_ENTRY_KEEPER &&
-                    sl_keeper_body_read(sl_buf_view(&body), &added, NULL) == SL_OK &&
-                    sl_id_equal(&added.keeper.id, &info->id);
-        if (e->kind == SL_ENTRY_SETUP)
-            same = memmem(body.at, body.len, info->id.bytes, sizeof info->id.bytes) != NULL;
-        sl_wipe(body.at, body.len);
-        if (same)
-            return true;
-    }
-    return false;
-}
-
-static sl_rc publish_keeper_entry(struct sl *sl, struct sl_production *prod,
-                                  const struct sl_journal *j, size_t keeper_index,
-                                  struct sl_err *err)
-{
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
-    SL_AUTO_FREE(secret) *credentials = NULL;
-    struct sl_keeper_body added = { .keeper = prod->vault->keepers[keeper_index] };
-    struct sl_entry_content content = { .kind = SL_ENTRY_KEEPER };
-
-    if (prod->vault->credentials[keeper_index] != NULL)
-        SL_TRY(sl_credentials_without_write_role(prod->vault->credentials[keeper_index],
-                                                 &credentials, err));
-    if (credentials != NULL)
-        added.credentials = sl_secret_expose(credentials);
-    sl_rc rc = sl_keeper_body_write(&added, &body, err);
-    content.journal_body = sl_buf_view(&body);
-    if (rc == SL_OK)
-        rc = sl_entries_publish(sl, prod, j, &content, 1, err);
-    if (body.at != NULL)
-        sl_wipe(body.at, body.cap);
-    return rc;
-}
-
-/* ---- Running `keeper add`: creating, publishing and filling the keeper ---- */
-
-static sl_rc create_and_save_keeper(struct sl *sl, struct sl_production *prod, size_t keeper_index,
-                                    struct sl_err *err)
-{
-    SL_AUTO_FREE(keeper) *k = NULL;
-
-    SL_TRY(sl_resume_reuse_keeper_ids(prod->home, prod->vault, keeper_index, err));
-    SL_TRY(sl_resume_note_keeper_ids(prod->home, prod->vault, keeper_index, err));
-    sl_rc rc = sl_vault_open_keeper(sl_context_os(sl), prod->vault, keeper_index, true, &k, err);
-    SL_TRY(sl_note(err, rc, _("connecting to the new keeper '%s'"),
-                   prod->vault->keepers[keeper_index].alias));
-    rc = sl_connector_test_upload(sl_context_os(sl), prod->vault, keeper_index, err);
-    SL_TRY(sl_note(err, rc, _("testing the new keeper '%s'"),
-                   prod->vault->keepers[keeper_index].alias));
-    (void)sl_append_rights_obtain_token(prod->vault, keeper_index, k);
-    return sl_home_overwrite_vault(prod->home, prod->vault, prod->passphrase, err);
-}
-
-static sl_rc estimate_data_for_new_keeper(const struct sl_journal *j, struct sl_filled *ret,
+static sl_rc estimate_data_for_new_keeper(const struct sl_journal *j,
+                                          const struct sl_keeper_info *k, struct sl_filled *ret,
                                           struct sl_err *err)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
-        ret->slips += sl_journal_session_at(j, e.session).role != 0 ? 1 : 0;
-        if (e.kind == SL_ENTRY_PART && e.trust == SL_TRUST_YES)
+        const struct sl_journal_session s = sl_journal_session_at(j, e.session);
+        ret->slips += s.role != 0 && sl_disk_sets_takes_entries(k, &s.summary) ? 1 : 0;
+        if (e.kind == SL_ENTRY_PART && e.trust == SL_TRUST_YES &&
+            sl_sets_share_session(k, &s.summary))
             ret->shards += e.pack_count;
     }
     ret->bytes = ret->shards * SL_SHARD_BYTES + ret->slips * SL_STORED_ENTRY_BYTES;
     return sl_journal_io_status(j, err);
 }
 
-/* An existing name resumes an earlier run of the command, so the address must be the same as it was
- * then. */
-static sl_rc check_same_address(const struct sl_vault *v, size_t keeper_index,
-                                const struct sl_keeper_info *spec, struct sl_err *err)
+static uint64_t largest_roll_bytes_at_one_keeper(const struct sl_journal *j)
 {
-    if (spec->url[0] == '@' || strcmp(v->keepers[keeper_index].url, spec->url) == 0)
+    uint64_t largest = 0;
+
+    for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
+        const uint64_t bytes = sl_journal_roll_at(j, i).packs * SL_SHARD_BYTES;
+        largest = bytes > largest ? bytes : largest;
+    }
+    return largest;
+}
+
+/* A crew whose disks are full buys more and adds them, and expects room for the next card. Whoever
+ * replaces a disk does want the old rolls on it, and is not asked (SHOOT-8). */
+static sl_rc report_room_and_confirm(struct sl *sl, const struct sl_keeper_add *job,
+                                     const struct sl_journal *j, const struct sl_keeper_info *k,
+                                     uint64_t bytes, struct sl_err *err)
+{
+    const struct sl_vault *v = j->vault;
+    const uint64_t card_bytes = largest_roll_bytes_at_one_keeper(j);
+    const unsigned set = sl_sets_number_of(k);
+    struct sl_os_space space;
+
+    if (set != SL_SET_EVERY && sl_sets_newest(v->keepers, v->keeper_count) > 1)
+        sl_log(sl, SL_SAY_INFO, _("keeper '%s' joins set %u of disks"), k->alias, set);
+    if (card_bytes == 0 || !sl_new_keeper_measure_disk(sl_context_os(sl), k, &space) ||
+        space.total_bytes == 0)
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("a keeper named '%s' already exists at another address\n"
-                     "  choose another NAME, or copy the footage to the existing keeper: safelight "
-                     "keeper fill %s"),
-                   spec->alias, sl_shell_quoted(spec->alias).text);
+    const uint64_t used = bytes + sl_room_reserve_bytes(space.total_bytes);
+    const uint64_t left = space.free_bytes > used ? space.free_bytes - used : 0;
+    if (used > space.free_bytes)
+        sl_log(
+            sl, SL_SAY_WARNING,
+            _("keeper '%s' is too small for the earlier rolls: they need %s, and it has %s free"),
+            k->alias, sl_amount_format_bytes(used).text,
+            sl_amount_format_bytes(space.free_bytes).text);
+    else
+        sl_log(sl, SL_SAY_INFO,
+               _("keeper '%s' gets %s of earlier rolls, which leaves %s for new cards"), k->alias,
+               sl_amount_format_bytes(bytes).text, sl_amount_format_bytes(left).text);
+    if (left >= card_bytes || job->replaces != NULL || (v->full_sets >> set & 1) != 0)
+        return SL_OK;
+    sl_log(sl, SL_SAY_WARNING,
+           _("no further card would fit on keeper '%s'\n"
+             "  if your disks are full, add the new ones together, and they stay empty: "
+             "safelight keeper add --new-set NAME=PLACE NAME=PLACE ... --out NEW.kit"),
+           k->alias);
+    if (job->dry_run || job->confirm == NULL ||
+        (v->lost & sl_sets_members(v->keepers, v->keeper_count, set)) != 0)
+        return SL_OK;
+    return job->confirm(job->confirmer, err);
 }
 
 /* A blank disk must not get the name of the keeper that it replaces: the journal records what was
@@ -263,12 +184,14 @@ static sl_rc publish_and_fill_keeper(struct sl *sl, const struct sl_keeper_add *
     SL_AUTO_FREE(journal) *j = NULL;
 
     SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &j, err));
-    if (!is_keeper_in_journal(j, &prod->vault->keepers[keeper_index])) {
-        SL_TRY(publish_keeper_entry(sl, prod, j, keeper_index, err));
+    if (!sl_new_keeper_is_in_journal(j, &prod->vault->keepers[keeper_index])) {
+        SL_TRY(sl_new_keeper_publish(sl, prod, j, 1u << keeper_index, err));
         sl_journal_free(SL_TAKE(j));
         SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &j, err));
     }
-    SL_TRY(sl_person_list_outdated_kits(j, keeper_index, job->kit, job->who, err));
+    /* No kit needs to write to a full set. */
+    if ((prod->vault->full_sets >> sl_sets_number_of(&prod->vault->keepers[keeper_index]) & 1) == 0)
+        SL_TRY(sl_person_list_outdated_kits(j, keeper_index, job->kit, job->who, err));
     return sl_keepers_fill(sl, prod, j, keeper_index, false, ret, err);
 }
 
@@ -278,6 +201,7 @@ sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct s
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
     struct sl_keeper_info spec = { 0 };
+    struct sl_filled estimate = { 0 };
     size_t keeper_index = 0;
 
     *ret = (struct sl_filled){ 0 };
@@ -291,22 +215,27 @@ sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct s
     if (known) {
         sl_received_settings_of(prod.vault)->excluded = 1u << keeper_index;
         SL_TRY(check_not_reusing_lost_name(sl, j, keeper_index, job->keeper, err));
-        SL_TRY(check_same_address(prod.vault, keeper_index, &spec, err));
+        SL_TRY(sl_new_keeper_check_same_address(prod.vault, keeper_index, &spec, err));
     } else {
         warn_if_half_unreachable(sl, j);
-        SL_TRY(pick_unused_shard_number(prod.vault, j, &spec.shard, err));
+        SL_TRY(sl_new_keeper_pick_shard_number(prod.vault, j, &spec.shard, err));
         if (prod.vault->keeper_count == SL_KEEPERS_MAX)
             SL_TRY(sl_added_keepers_evict_one_if_replaceable(sl, &prod, j, err));
         keeper_index = prod.vault->keeper_count;
-        SL_TRY(append_keeper_to_vault(sl, job, prod.vault, &spec, err));
+        SL_TRY(sl_new_keeper_append(sl, job, prod.vault, &spec, err));
         SL_TRY(sl_moved_keeper_reject_shared_folder(sl, prod.vault, keeper_index, err));
+        struct sl_keeper_info *added = &prod.vault->keepers[keeper_index];
+        SL_TRY(choose_set(job, j, added, err));
+        SL_TRY(estimate_data_for_new_keeper(j, added, &estimate, err));
+        SL_TRY(report_room_and_confirm(sl, job, j, added, estimate.bytes, err));
     }
-    if (job->dry_run)
-        return known ? sl_keepers_fill(sl, &prod, j, keeper_index, true, ret, err)
-                     : estimate_data_for_new_keeper(j, ret, err);
+    if (job->dry_run) {
+        *ret = estimate;
+        return known ? sl_keepers_fill(sl, &prod, j, keeper_index, true, ret, err) : SL_OK;
+    }
     /* This journal was loaded without the new keeper, and must be loaded again. */
     sl_journal_free(SL_TAKE(j));
     if (!known)
-        SL_TRY(create_and_save_keeper(sl, &prod, keeper_index, err));
+        SL_TRY(sl_new_keeper_create_and_save(sl, &prod, keeper_index, err));
     return publish_and_fill_keeper(sl, job, &prod, keeper_index, ret, err);
 }

@@ -14,6 +14,7 @@
 #include "context/received.h"
 #include "home/lost_keepers.h"
 #include "journal/decisions.h"
+#include "keeper/sets.h"
 
 struct fill_options {
     bool dry_run, quick;
@@ -75,9 +76,13 @@ sl_rc sl_keepers_fill(struct sl *sl, struct sl_production *prod, struct sl_journ
 static sl_rc check_other_keeper_answered(const struct sl_vault *v, const struct sl_journal *j,
                                          size_t keeper_index, struct sl_err *err)
 {
+    const unsigned set = sl_sets_number_of(&v->keepers[keeper_index]);
     bool others_expected = false;
 
     for (size_t i = 0; i < j->keeper_count; i++) {
+        if (set != SL_SET_EVERY &&
+            (sl_sets_members(v->keepers, v->keeper_count, set) >> i & 1) == 0)
+            continue;
         if (i != keeper_index && !j->keepers[i].unreachable)
             return SL_OK;
         others_expected |= i != keeper_index && !sl_vault_keeper_is_lost(v, i);

@@ -15,8 +15,7 @@
 #include "context/quorum.h"
 #include "context/received.h"
 #include "crypto/verification_code.h"
-#include "home/lost_keepers.h"
-#include "journal/answered.h"
+#include "journal/disk_sets.h"
 #include "journal/mail.h"
 #include "journal/remembered.h"
 #include "journal/rollback_check.h"
@@ -50,12 +49,11 @@ static sl_rc write_mail_file(struct sl *sl, const struct sl_vault *v, const char
 static void count_reachable_keepers(struct sl *sl, const struct sl_journal *j,
                                     struct sl_mail_report *ret)
 {
-    for (size_t i = 0; i < j->keeper_count; i++) {
-        ret->keepers += sl_vault_keeper_is_lost(j->vault, i) ? 0 : 1;
-        ret->answered +=
-            sl_vault_keeper_is_lost(j->vault, i) || !sl_journal_keeper_answered(&j->keepers[i]) ? 0
-                                                                                                : 1;
-    }
+    const uint32_t counted =
+        sl_session_slot_mask(j->keeper_count) & ~(j->vault->lost | sl_disk_sets_uncounted(j));
+
+    ret->keepers = (unsigned)__builtin_popcount(counted);
+    ret->answered = (unsigned)__builtin_popcount(counted & sl_disk_sets_answering_keepers(j));
     if (ret->answered < ret->keepers)
         sl_log(sl, SL_SAY_WARNING,
                _("only %u of %u keepers answered: the file lacks any entries that only the others "

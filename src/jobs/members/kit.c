@@ -20,14 +20,15 @@
 #include "context/recipients.h"
 #include "format/control_bodies.h"
 #include "home/keys.h"
-#include "home/lost_keepers.h"
 #include "home/work_factor.h"
 #include "journal/bundle.h"
+#include "journal/disk_sets.h"
 #include "journal/roles.h"
 #include "members/home_copies.h"
 #include "members/identity.h"
 #include "members/resume.h"
 #include "members/revoke.h"
+#include "members/set_kit.h"
 
 /* The production's alias inside a kit, which does not know the film's real name. */
 #define KIT_ALIAS       "kit"
@@ -78,8 +79,10 @@ sl_rc sl_members_build_capture_vault(const struct sl_vault *from, const char *al
     to->role = SL_ROLE_CAPTURE;
     to->need = from->need;
     to->journal_recipient = from->journal_recipient;
+    const uint32_t unused =
+        from->lost | sl_sets_disks(from->keepers, from->keeper_count, from->full_sets);
     for (size_t i = 0; i < from->keeper_count; i++)
-        if (!sl_vault_keeper_is_lost(from, i))
+        if ((unused >> i & 1) == 0)
             to->keepers[to->keeper_count++] = from->keepers[i];
     if (to->keeper_count <= to->need)
         return sl_fail(err, SL_E_REFUSED,
@@ -156,7 +159,7 @@ struct kit_run {
     struct sl *sl;
     const struct sl_kit_make *job;
     struct sl_kit_made *ret;
-    struct sl_production prod;
+    struct sl_production *prod;
     struct sl_journal *journal;
     struct sl_resume resume;
     struct sl_vault *kit;
@@ -168,7 +171,6 @@ static void kit_run_clear(struct kit_run *run)
     sl_resume_clear(&run->resume);
     sl_vault_free(run->kit);
     sl_journal_free(run->journal);
-    sl_production_clear(&run->prod);
 }
 #define AUTO_KIT_RUN __attribute__((cleanup(kit_run_clear))) struct kit_run
 
@@ -178,8 +180,8 @@ static sl_rc load_resume_note(struct kit_run *run, struct sl_err *err)
 {
     struct sl_resume *resume = &run->resume;
 
-    resume->home = run->prod.home;
-    resume->vault = run->prod.vault;
+    resume->home = run->prod->home;
+    resume->vault = run->prod->vault;
     sl_resume_hash_text_arg(resume, "kit");
     sl_resume_hash_text_arg(resume, run->ret->alias);
     for (size_t i = 0; i < run->lockers.count; i++)
@@ -223,9 +225,9 @@ static sl_rc register_kit_in_journal(struct kit_run *run, struct sl_err *err)
 
     sl_sign_get_public_key(&run->kit->sign_key, key);
     if (sl_journal_role_of(run->journal, key, known_alias) == SL_ROLE_CAPTURE) {
-        const struct sl_bundle_args bundle_args = { .home = run->prod.home,
-                                                    .vault = run->prod.vault,
-                                                    .reporter = &run->prod.reporter };
+        const struct sl_bundle_args bundle_args = { .home = run->prod->home,
+                                                    .vault = run->prod->vault,
+                                                    .reporter = &run->prod->reporter };
         return sl_bundle_make_for_machine(&bundle_args, run->kit, err);
     }
     SL_TRY(sl_secret_new_zeroed(KEYS_BYTES, &keys, err));
@@ -234,7 +236,7 @@ static sl_rc register_kit_in_journal(struct kit_run *run, struct sl_err *err)
     memcpy(at + SL_SESSION_KEY_BYTES, sl_secret_expose(run->kit->sign_key.bytes).at,
            SL_SESSION_KEY_BYTES);
     SL_TRY(sl_resume_mark_started(&run->resume, sl_secret_expose(keys), err));
-    return sl_entry_writer_authorise_kit(run->sl, &run->prod, run->journal, run->kit,
+    return sl_entry_writer_authorise_kit(run->sl, run->prod, run->journal, run->kit,
                                          run->ret->alias, err);
 }
 
@@ -275,16 +277,39 @@ static sl_rc load_journal_and_choose_lockers(struct kit_run *run, struct sl_err 
 {
     SL_AUTO_CLEAR(production_state) state = { 0 };
 
-    SL_TRY(sl_production_state_read(run->sl, &run->prod, SL_READ_KEEPERS, &state, err));
+    SL_TRY(sl_production_state_read(run->sl, run->prod, SL_READ_KEEPERS, &state, err));
     run->journal = SL_TAKE(state.journal);
     return sl_recipient_lockers_for_kit(run->sl, &state, run->job->lockers, run->job->locker_count,
                                         &run->lockers, err);
 }
 
+static sl_rc build_kit_vault(struct kit_run *run, struct sl_err *err)
+{
+    SL_TRY(sl_keepers_check_none_deferred(run->prod, err));
+    sl_moved_keepers_set_untested_paths(run->prod->vault, run->journal);
+    SL_TRY(sl_vault_new(&run->kit, err));
+    SL_TRY(sl_members_build_capture_vault(run->prod->vault, KIT_ALIAS, run->lockers.names,
+                                          run->lockers.count, run->kit, err));
+    sl_chosen_paths_reset_from_journal_for_kit(run->sl, run->prod, run->journal, run->kit);
+    SL_TRY(restore_or_generate_keys(run->resume.keys, run->kit, err));
+    sl_credentials_warn_if_same_for_all_roles(run->sl, run->kit);
+    return SL_OK;
+}
+
+static sl_rc check_and_write_kit(struct kit_run *run, bool written, struct sl_err *err)
+{
+    SL_TRY(check_kit_alias_free(run, err));
+    SL_TRY(check_trustees_accepted(run->sl, run->prod, run->journal, run->job, run->ret, err));
+    if (!written)
+        SL_TRY(register_and_write_kit(run, err));
+    return sl_resume_mark_finished(&run->resume, err);
+}
+
 sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use_defaults,
                           struct sl_kit_made *ret, struct sl_err *err)
 {
-    AUTO_KIT_RUN run = { .sl = sl, .job = job, .ret = ret, .resume = { .sl = sl } };
+    SL_AUTO_CLEAR(production) prod = { 0 };
+    AUTO_KIT_RUN run = { .sl = sl, .job = job, .ret = ret, .prod = &prod, .resume = { .sl = sl } };
     struct sl_resume *resume = &run.resume;
     char unused_code[SL_WORDS_TEXT];
     bool written = false;
@@ -296,9 +321,9 @@ sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use
             _("name the lockers that the kit may write to, and the file to save the kit in"));
     SL_TRY(choose_kit_alias(job, ret->alias, err));
     SL_TRY(sl_resume_check_path_defer_exists_error(resume, job->out, err));
-    SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &run.prod, err));
-    ret->only_key = sl_copies_only_key_status(run.prod.home, run.prod.vault);
-    sl_copies_warn_if_key_in_ram(sl, run.prod.home, run.prod.vault);
+    SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
+    ret->only_key = sl_copies_only_key_status(prod.home, prod.vault);
+    sl_copies_warn_if_key_in_ram(sl, prod.home, prod.vault);
     SL_TRY(load_journal_and_choose_lockers(&run, err));
     if (use_defaults)
         SL_TRY(pick_unused_kit_alias(&run, err));
@@ -307,22 +332,78 @@ sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use
     SL_TRY(load_resume_note(&run, err));
     SL_TRY(sl_resume_accept_own_old_output(resume, job->out, &written, unused_code, err));
 
-    /* Build the kit's vault, with its lockers and its own keys. */
-    SL_TRY(sl_keepers_check_none_deferred(&run.prod, err));
-    sl_moved_keepers_set_untested_paths(run.prod.vault, run.journal);
-    SL_TRY(sl_vault_new(&run.kit, err));
-    SL_TRY(sl_members_build_capture_vault(run.prod.vault, KIT_ALIAS, run.lockers.names,
-                                          run.lockers.count, run.kit, err));
-    sl_chosen_paths_reset_from_journal_for_kit(sl, &run.prod, run.journal, run.kit);
-    SL_TRY(restore_or_generate_keys(resume->keys, run.kit, err));
-    sl_credentials_warn_if_same_for_all_roles(sl, run.kit);
+    SL_TRY(build_kit_vault(&run, err));
+    return check_and_write_kit(&run, written, err);
+}
 
-    /* Check that the kit may be made, and then write its file. */
-    SL_TRY(check_kit_alias_free(&run, err));
-    SL_TRY(check_trustees_accepted(sl, &run.prod, run.journal, job, ret, err));
-    if (!written)
-        SL_TRY(register_and_write_kit(&run, err));
-    return sl_resume_mark_finished(resume, err);
+/* A crew may well give the next kit's file the name of the last one. */
+static void append_set_if_alias_taken(struct kit_run *run, unsigned set)
+{
+    char *alias = run->ret->alias;
+
+    if (run->job->alias != NULL || check_kit_alias_free(run, NULL) == SL_OK)
+        return;
+    alias[SL_ALIAS_MAX - 8] = '\0';
+    const size_t len = sl_utf8_trim_partial_char(alias).len;
+    (void)snprintf(alias + len, sizeof run->ret->alias - len, "-set%u", set);
+}
+
+/* Runs count as the same command if the kit would have the same keepers. */
+static sl_rc find_earlier_set_kit(struct kit_run *run, bool *written, struct sl_err *err)
+{
+    struct sl_resume *resume = &run->resume;
+    char text[SL_WORDS_TEXT];
+
+    *resume =
+        (struct sl_resume){ .sl = run->sl, .home = run->prod->home, .vault = run->prod->vault };
+    SL_TRY(choose_kit_alias(run->job, run->ret->alias, err));
+    SL_TRY(sl_resume_check_path_defer_exists_error(resume, run->job->out, err));
+    sl_resume_hash_text_arg(resume, "kit for a set");
+    sl_resume_hash_text_arg(resume, run->ret->alias);
+    for (size_t i = 0; i < resume->vault->keeper_count; i++)
+        sl_resume_hash_text_arg(resume, resume->vault->keepers[i].alias);
+    SL_TRY(sl_resume_load_note(resume, err));
+    *written = resume->output_error.rc != SL_OK;
+    if (*written && !sl_resume_wrote_file(resume, run->job->out, text))
+        return sl_fail(err, resume->output_error.rc, "%s", resume->output_error.text);
+    return SL_OK;
+}
+
+sl_rc sl_set_kit_check(struct sl *sl, struct sl_production *prod, const struct sl_kit_make *job,
+                       struct sl_err *err)
+{
+    struct sl_kit_made made = { 0 };
+    AUTO_KIT_RUN run = { .sl = sl, .job = job, .ret = &made, .prod = prod };
+    bool written = false;
+    int locker = -1;
+
+    for (size_t i = 0; i < job->locker_count; i++)
+        SL_TRY(sl_production_find_locker(prod->vault, job->lockers[i], &locker, err));
+    return find_earlier_set_kit(&run, &written, err);
+}
+
+sl_rc sl_set_kit_make(struct sl *sl, struct sl_production *prod, const struct sl_kit_make *job,
+                      unsigned set, struct sl_kit_made *ret, struct sl_err *err)
+{
+    AUTO_KIT_RUN run = { .sl = sl, .job = job, .ret = ret, .prod = prod };
+    uint8_t key[SL_SIGN_PUBLIC_BYTES];
+    char registered[SL_ALIAS_MAX + 1];
+    bool written = false;
+
+    *ret = (struct sl_kit_made){ 0 };
+    SL_TRY(find_earlier_set_kit(&run, &written, err));
+    if (written) {
+        ret->alias[0] = '\0';
+        return sl_resume_mark_finished(&run.resume, err);
+    }
+    SL_TRY(load_journal_and_choose_lockers(&run, err));
+    SL_TRY(build_kit_vault(&run, err));
+    sl_sign_get_public_key(&run.kit->sign_key, key);
+    if (sl_journal_role_of(run.journal, key, registered) == SL_ROLE_CAPTURE)
+        memcpy(ret->alias, registered, sizeof registered);
+    else
+        append_set_if_alias_taken(&run, set);
+    return check_and_write_kit(&run, false, err);
 }
 
 sl_rc sl_kit_make_one(struct sl *sl, const struct sl_kit_make *job, struct sl_kit_made *ret,
@@ -424,8 +505,12 @@ static sl_rc publish_revocation(struct sl *sl, struct sl_production *prod, struc
  * because the thief's entries would be among them. */
 static void warn_of_unreachable_keepers(struct sl *sl, const struct sl_journal *j, const char *name)
 {
+    /* A spare set is named, because the kit may have begun it. */
+    const uint32_t ignored = j->vault->lost | sl_sets_disks(j->vault->keepers, j->keeper_count,
+                                                            sl_disk_sets_read(j).closed);
+
     for (size_t i = 0; i < j->keeper_count; i++)
-        if (j->keepers[i].unreachable && !sl_vault_keeper_is_lost(j->vault, i))
+        if (j->keepers[i].unreachable && (ignored >> i & 1) == 0)
             sl_log(sl, SL_SAY_WARNING,
                    _("keeper '%s' is unreachable: anything from '%s' that only this keeper has "
                      "will be untrusted\n"

@@ -11,6 +11,7 @@
 #include "base/message.h"
 #include "context/received.h"
 #include "journal/answered.h"
+#include "journal/disk_sets.h"
 #include "journal/roll_name.h"
 #include "members/identity.h"
 #include "report/set.h"
@@ -155,11 +156,12 @@ static sl_rc fail_empty_selection(const struct set_report *r, struct sl_err *err
 static void warn_if_rolls_might_be_missing(struct set_report *r)
 {
     const struct sl_vault *v = r->prod.vault;
+    const uint32_t ignored = v->lost | sl_disk_sets_uncounted(r->journal);
     unsigned unreachable = 0;
 
     for (size_t i = 0; i < r->journal->keeper_count; i++)
         unreachable +=
-            !sl_journal_keeper_answered(&r->journal->keepers[i]) && (v->lost >> i & 1u) == 0;
+            !sl_journal_keeper_answered(&r->journal->keepers[i]) && (ignored >> i & 1u) == 0;
     if (!r->may_miss_rolls || (unreachable == 0 && r->journal->missing == 0))
         return;
     if (unreachable > 0)

@@ -7,8 +7,7 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "home/lost_keepers.h"
-#include "journal/answered.h"
+#include "journal/disk_sets.h"
 #include "journal/roles.h"
 #include "testimony/consent.h"
 #include "testimony/review_write.h"
@@ -200,11 +199,11 @@ static sl_rc check_majority_has_withdrawal(struct sl *sl, struct sl_testimony_re
 
 static bool may_have_missed_entries(const struct sl_testimony_record *record)
 {
-    for (size_t i = 0; i < record->journal->keeper_count; i++)
-        if (!sl_journal_keeper_answered(&record->journal->keepers[i]) &&
-            !sl_vault_keeper_is_lost(record->prod.vault, i))
-            return true;
-    return record->journal->missing > 0;
+    const struct sl_journal *j = record->journal;
+    const uint32_t accounted =
+        sl_disk_sets_answering_keepers(j) | sl_disk_sets_uncounted(j) | j->vault->lost;
+
+    return (sl_session_slot_mask(j->keeper_count) & ~accounted) != 0 || j->missing > 0;
 }
 
 /* Withdraws consent when the testimony cannot be looked up, for every id with the given prefix

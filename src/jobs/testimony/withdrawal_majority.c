@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Checks that more than half of the keepers hold a withdrawal of consent, and that an export has
- * read at least half of them.
+ * read at least half of them. Each set of disks that is in use is counted by itself (SHOOT-9).
  */
 #include "testimony/withdrawal_majority.h"
 
@@ -9,41 +9,33 @@
 
 #include "base/message.h"
 #include "context/received.h"
-#include "home/lost_keepers.h"
-#include "journal/answered.h"
+#include "journal/disk_sets.h"
 #include "journal/unsent_entries.h"
 #include "members/trusted_entries.h"
 
 #define REASON_TEXT 512u
 
-static uint32_t get_keepers_not_lost(const struct sl_vault *v)
+static uint32_t get_counted_keepers(const struct sl_vault *v, uint32_t sets)
 {
-    uint32_t mask = 0;
-
-    for (size_t i = 0; i < v->keeper_count; i++)
-        mask |= sl_vault_keeper_is_lost(v, i) ? 0 : 1u << i;
-    return mask;
+    return sl_session_slot_mask(v->keeper_count) &
+           ~(v->lost | sl_sets_disks(v->keepers, v->keeper_count, ~sets));
 }
 
-static uint32_t get_reachable_keepers(const struct sl_journal *j)
+static void advise_closing_if_several_sets(struct sl *sl, uint32_t sets)
 {
-    uint32_t mask = 0;
-
-    for (size_t i = 0; i < j->keeper_count; i++)
-        mask |= sl_journal_keeper_answered(&j->keepers[i]) ? 1u << i : 0;
-    return mask & get_keepers_not_lost(j->vault);
-}
-
-static unsigned count_keepers(uint32_t mask)
-{
-    return (unsigned)__builtin_popcount(mask);
+    if (__builtin_popcount(sets) > 1)
+        sl_log(sl, SL_SAY_WARNING,
+               _("an older set of disks is not closed yet, so enough disks of each set must be "
+                 "connected\n"
+                 "  the administrator closes it with: safelight keeper fill --close-set"));
 }
 
 /* ---- Checking that an export has read enough keepers ---- */
 
 static void warn_of_unreachable_keepers(struct sl *sl, const struct sl_journal *j)
 {
-    const uint32_t unreachable = get_keepers_not_lost(j->vault) & ~get_reachable_keepers(j);
+    const uint32_t unreachable = get_counted_keepers(j->vault, sl_disk_sets_read(j).in_use) &
+                                 ~sl_disk_sets_answering_keepers(j);
 
     for (size_t i = 0; i < j->keeper_count; i++)
         if ((unreachable >> i & 1) != 0)
@@ -118,15 +110,22 @@ sl_rc sl_majority_require_keepers_read(struct sl *sl, struct sl_testimony_record
                                        bool allow_incomplete, struct sl_majority_coverage *ret,
                                        struct sl_err *err)
 {
+    const struct sl_vault *v = record->prod.vault;
+    const uint32_t sets = sl_disk_sets_read(record->journal).in_use;
+    /* A closed set cannot answer in place of a later one whose keepers are all lost. */
+    const uint32_t ignored = get_counted_keepers(v, sets) == 0 && v->full_sets != 0 ? 0 : v->lost;
+    const struct sl_set_tally tally = sl_disk_sets_weakest_tally(
+        v, sets, sl_disk_sets_answering_keepers(record->journal), ignored);
     char reason[REASON_TEXT];
 
-    ret->keepers = count_keepers(get_keepers_not_lost(record->prod.vault));
-    ret->answered = count_keepers(get_reachable_keepers(record->journal));
+    ret->keepers = tally.total;
+    ret->answered = tally.count;
     warn_of_unreachable_keepers(sl, record->journal);
     SL_TRY(explain_incomplete_journal(record, ret, reason, err));
     ret->complete = reason[0] == '\0';
     if (ret->complete)
         return SL_OK;
+    advise_closing_if_several_sets(sl, sets);
     if (!allow_incomplete)
         return sl_fail(
             err, SL_E_RETRY,
@@ -153,7 +152,7 @@ static uint32_t get_keepers_with_entry(const struct sl_testimony_entries *entrie
 
 static sl_rc find_keepers_with_withdrawal(struct sl *sl, struct sl_production *prod,
                                           const struct sl_majority_withdrawal *withdrawal,
-                                          uint32_t *ret, struct sl_err *err)
+                                          uint32_t *ret, uint32_t *sets, struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     SL_AUTO_CLEAR(testimony_entries) entries = { 0 };
@@ -161,7 +160,10 @@ static sl_rc find_keepers_with_withdrawal(struct sl *sl, struct sl_production *p
     sl_received_allow_reading_copies(sl, prod, SL_RECEIVED_NEVER);
     SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &j, err));
     SL_TRY(sl_testimony_entries_read(sl, prod, j, &entries, err));
-    *ret = get_reachable_keepers(j);
+    /* This listing is newer than the withdrawal. If it shows no closing, then a later closing will
+     * find the withdrawal and copy it (DEED-34). */
+    *sets = sl_disk_sets_read(j).in_use;
+    *ret = sl_disk_sets_answering_keepers(j);
     for (size_t i = 0; i < withdrawal->count; i++)
         *ret &= get_keepers_with_entry(&entries, withdrawal->ids[i]);
     return SL_OK;
@@ -171,11 +173,12 @@ sl_rc sl_majority_check_consent_withdrawal_stored(struct sl *sl, struct sl_produ
                                                   const struct sl_majority_withdrawal *withdrawal,
                                                   struct sl_err *err)
 {
-    const uint32_t counted = get_keepers_not_lost(prod->vault);
+    const struct sl_vault *v = prod->vault;
+    uint32_t sets = 2u << __builtin_popcount(v->full_sets); /* for the message if none answers */
     struct sl_err cause = { 0 };
     uint32_t holders = 0;
 
-    sl_rc rc = find_keepers_with_withdrawal(sl, prod, withdrawal, &holders, &cause);
+    sl_rc rc = find_keepers_with_withdrawal(sl, prod, withdrawal, &holders, &sets, &cause);
     if (rc != SL_OK && rc != SL_E_RETRY)
         return sl_fail(err, rc,
                        _("the withdrawal of consent to share this testimony is written, but cannot "
@@ -186,10 +189,12 @@ sl_rc sl_majority_check_consent_withdrawal_stored(struct sl *sl, struct sl_produ
                        _("the withdrawal of consent to share this testimony is written, but a "
                          "keeper was added that does not have it\n"
                          "  run the same command again"));
-    if (2 * count_keepers(holders) > count_keepers(counted))
+    const struct sl_set_tally tally = sl_disk_sets_weakest_tally(v, sets, holders, v->lost);
+    if (2 * tally.count > tally.total)
         return SL_OK;
+    advise_closing_if_several_sets(sl, sets);
     for (size_t i = 0; i < prod->vault->keeper_count; i++)
-        if (((counted & ~holders) >> i & 1) != 0)
+        if (((get_counted_keepers(v, sets) & ~holders) >> i & 1) != 0)
             sl_log(sl, SL_SAY_WARNING,
                    _("keeper '%s' does not have the withdrawal of consent to share this testimony"),
                    prod->vault->keepers[i].alias);
@@ -198,5 +203,5 @@ sl_rc sl_majority_check_consent_withdrawal_stored(struct sl *sl, struct sl_produ
                      "%u are needed\n"
                      "  tell your colleagues not to export this testimony; run the same command "
                      "again when more keepers answer"),
-                   count_keepers(holders), count_keepers(counted), count_keepers(counted) / 2 + 1);
+                   tally.count, tally.total, tally.total / 2 + 1);
 }

@@ -106,7 +106,7 @@ static bool is_cancellable_change(const struct sl_journal *j, const struct sl_jo
         return sl_journal_role_of(j, e->fields->subject_key, alias) != SL_ROLE_ADMIN;
     return e->kind == SL_ENTRY_AUTHOR || e->kind == SL_ENTRY_TRUSTED ||
            e->kind == SL_ENTRY_DECISION || e->kind == SL_ENTRY_KEEPER ||
-           e->kind == SL_ENTRY_MOVED || e->kind == SL_ENTRY_LOCKER;
+           e->kind == SL_ENTRY_MOVED || e->kind == SL_ENTRY_LOCKER || e->kind == SL_ENTRY_NEXT_SET;
 }
 
 /* Adds the entry's session to the list, or updates it, so that each session records its earliest
@@ -237,6 +237,8 @@ static void describe_change(const struct takeover *takeover, const struct sl_jou
             e->fields->decision == SL_DECISION_ACCEPT
                 ? _("accepts a withdrawal of consent by a revoked or unknown key\n")
                 : _("rejects rolls or withdrawals of consent by a revoked or unknown key\n"));
+    else if (e->kind == SL_ENTRY_NEXT_SET)
+        append_description(shown, "%s", _("closes a set of disks\n"));
     else if (e->kind == SL_ENTRY_LOCKER)
         append_description(shown, "%s", _("creates a locker\n"));
 }

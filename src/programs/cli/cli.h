@@ -28,6 +28,7 @@ struct sl_cli {
     bool accepts_kit;                         /* the command, as it was called, accepts --kit */
     bool home_given;                          /* set by --home, not by the environment */
     bool has_derived_keys;                    /* --passphrase-derived was applied */
+    char default_home[SL_PATH_MAX + 1]; /* from the environment, whichever is used; may be "" */
     char home[SL_PATH_MAX + 1], known_hosts[SL_PATH_MAX + 1];
     /* the production in a key folder that was found on a connected disk */
     char production[SL_ALIAS_MAX + 1];

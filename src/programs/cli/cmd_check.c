@@ -90,8 +90,9 @@ static void print_checked_roll(struct sl_cli_out *o, const struct sl_checked *r,
     sl_cli_print(o, "%s\n", heading);
     print_roll_author_and_date(o, r);
     for (unsigned i = 0; i < r->keeper_count; i++)
-        sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(r->keepers[i].alias).text,
-                     keeper_state_text(r, &r->keepers[i]));
+        if ((r->other_sets >> i & 1) == 0)
+            sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(r->keepers[i].alias).text,
+                         keeper_state_text(r, &r->keepers[i]));
     if (r->verdict.kept && !r->verdict.safe)
         print_proxy_roll_verdict(o, &r->verdict);
     else
@@ -130,6 +131,8 @@ static void write_keepers_json(struct sl_json_writer *writer, const struct sl_ch
     sl_json_begin_array(writer, "keepers");
     for (unsigned i = 0; i < r->keeper_count; i++) {
         const struct sl_check_keeper *k = &r->keepers[i];
+        if ((r->other_sets >> i & 1) != 0)
+            continue;
         sl_json_begin_object(writer, NULL);
         sl_cli_json_name(writer, "name", "name64", k->alias);
         sl_json_put_bool(writer, "proved", k->proved);

@@ -11,17 +11,21 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/keeper_sets.h"
 #include "cli/message_json.h"
+#include "cli/question.h"
 
 const char *sl_cmd_keeper_help(void)
 {
     return _("add, move, refill, list and test a production's keepers\n"
              "\n"
              "usage: safelight keeper add NAME=PLACE[,LABEL=...] [--access FILE] [--dry-run]\n"
+             "       safelight keeper add --new-set NAME=PLACE... [--in-advance] [--out FILE]\n"
              "       safelight keeper move NAME PLACE[,LABEL=...] [--access FILE]\n"
              "       safelight keeper move NAME --access FILE\n"
              "       safelight keeper move NAME --country TEXT\n"
              "       safelight keeper fill NAME [--quick] [--dry-run]\n"
+             "       safelight keeper fill --close-set\n"
              "       safelight keeper lost NAME\n"
              "       safelight keeper list\n"
              "       safelight keeper test [NAME]\n"
@@ -32,6 +36,11 @@ const char *sl_cmd_keeper_help(void)
              "journal, and fills it from the other keepers. Its shards are computed from\n"
              "theirs with the journal key alone; no footage is decrypted. If it is\n"
              "interrupted, nothing is lost: run the same command again, or use fill.\n"
+             "\n"
+             "add --new-set is for a film that has filled its disks. It adds at least k + 1\n"
+             "empty disks, copies only journal entries, and makes a kit for them. If you\n"
+             "cannot connect all at once, name all, swap disks, and run it again. It also\n"
+             "closes the older set; fill --close-set finishes that if disks were away.\n"
              "\n"
              "fill (any member) brings a keeper up to date from the others, for example a disk\n"
              "that was away. With only k others connected, it works and warns.\n"
@@ -75,6 +84,16 @@ const char *sl_cmd_keeper_help(void)
              "      --account NAME try: the account at the server\n"
              "      --folder PATH  try: a folder or bucket to add to the address\n"
              "      --proxy URL    try: the network proxy (default: that of --production)\n"
+             "      --replaces OLD add: join the set of disks of the keeper OLD\n"
+             "      --yes          add: fill the disk even if no card fits afterwards\n"
+             "      --in-advance   --new-set: the disks in use are not full yet\n"
+             "      --with NAME    --new-set: a disk of the set whose PLACE is given in\n"
+             "                     another run; may be repeated\n"
+             "      --out FILE     --new-set: the new kit; must not exist\n"
+             "      --locker NAME  --new-set: a locker for the kit (default: all)\n"
+             "      --name NAME, --before-acceptance, --new-passphrase-file FILE,\n"
+             "      --new-passphrase-fd N, --new-passphrase-command C, --new-no-passphrase\n"
+             "                     --new-set: see safelight help kit\n"
              "      --quick        fill: do not read shards that were verified before\n"
              "  -n, --dry-run      only show how much would be copied\n");
 }
@@ -132,6 +151,7 @@ static sl_rc show_keeper_fill_result(struct sl_cli *c, struct sl_json_writer *wr
 
 void sl_cli_print_keeper(struct sl_cli_out *o, const struct sl_keeper_line *l)
 {
+    const char *absent = strcmp(l->kind, "folder") == 0 ? _("elsewhere") : _("unreachable");
     char holdings[160] = "";
 
     if (l->listed)
@@ -139,7 +159,7 @@ void sl_cli_print_keeper(struct sl_cli_out *o, const struct sl_keeper_line *l)
                        sl_amount_format_shards_and_entries(l->shards, l->slips).text);
     sl_cli_print(o, "  %-16s %-7s %s\n", sl_cli_escape(l->alias).text, l->kind,
                  l->lost     ? _("permanently lost")
-                 : l->away   ? _("unreachable")
+                 : l->away   ? absent
                  : l->listed ? holdings
                              : _("reachable"));
     sl_cli_print(o, "    %s%s%s%s%s%s%s\n", sl_cli_escape(l->place).text,
@@ -278,8 +298,24 @@ static const char *const SUBCOMMANDS[] = { "add",  "fill", "list", "test", "choo
 struct keeper_args {
     unsigned subcommand;
     const char *operand, *access, *country;
-    bool dry_run, quick;
+    const char *replaces;
+    bool dry_run, quick, yes, new_set, close_set;
+    struct sl_set_add set;
+    struct sl_keeper_trial trial;
 };
+
+static sl_rc confirm_fill_without_room(void *ctx, struct sl_err *err)
+{
+    struct sl_cli *c = ctx;
+
+    if (sl_cli_can_ask(&c->out))
+        return sl_cli_require_y_or_yes(
+            c, _("type yes to fill this disk with the earlier rolls anyway"), err);
+    return SL_FAIL_AS("fill-leaves-no-room", err, SL_E_REFUSED,
+                      _("the keeper was not added, because the earlier rolls would fill it\n"
+                        "  for room for new cards, use --new-set; for another copy of the earlier "
+                        "rolls, add --replaces OLD or --yes"));
+}
 
 static sl_rc add_or_fill_keeper(struct sl_cli *c, const struct keeper_args *args,
                                 struct sl_err *err)
@@ -292,7 +328,10 @@ static sl_rc add_or_fill_keeper(struct sl_cli *c, const struct keeper_args *args
                                        .access = args->access,
                                        .dry_run = args->dry_run,
                                        .kit = show_outdated_kit,
-                                       .who = &rows };
+                                       .who = &rows,
+                                       .replaces = args->replaces,
+                                       .confirm = args->yes ? NULL : confirm_fill_without_room,
+                                       .confirmer = c };
     struct sl_filled filled = { 0 };
 
     if (args->subcommand == SUB_ADD)
@@ -515,45 +554,89 @@ static sl_rc try_keeper_address(struct sl_cli *c, struct sl_keeper_trial *job, s
     return rc;
 }
 
-sl_rc sl_cmd_keeper(struct sl_cli *c, struct sl_err *err)
+static sl_rc check_options_fit_subcommand(const struct keeper_args *a, struct sl_err *err)
 {
-    struct keeper_args args = { 0 };
-    struct sl_keeper_trial trial = { 0 };
+    const struct sl_kit_make *kit = &a->set.kit;
+    const bool add = a->subcommand == SUB_ADD && !a->new_set, trial = a->subcommand == SUB_TRY;
+    const bool fill = a->subcommand == SUB_FILL && !a->close_set;
+    const struct {
+        const char *name;
+        bool given, allowed;
+    } options[] = {
+        { "--new-set", a->new_set, a->subcommand == SUB_ADD },
+        { "--close-set", a->close_set, a->subcommand == SUB_FILL },
+        { "--access", a->access != NULL, add || trial || a->subcommand == SUB_MOVE },
+        { "--dry-run", a->dry_run, add || fill || a->new_set },
+        { "--with", a->set.other_count > 0, a->new_set },
+        { "--quick", a->quick, fill },
+        { "--replaces", a->replaces != NULL, add },
+        { "--yes", a->yes, add },
+        { "--kind", a->trial.kind != NULL, trial },
+        { "--account", a->trial.account != NULL, trial },
+        { "--folder", a->trial.folder != NULL, trial },
+        { "--proxy", a->trial.proxy != NULL, trial },
+    };
+    const char *form = a->subcommand == SUB_ADD && !add     ? "add --new-set"
+                       : a->subcommand == SUB_FILL && !fill ? "fill --close-set"
+                                                            : SUBCOMMANDS[a->subcommand];
+
+    for (size_t i = 0; i < sizeof options / sizeof *options; i++)
+        SL_TRY(sl_cli_check_option_allowed(options[i].given, options[i].allowed, options[i].name,
+                                           form, err));
+    if (!a->new_set &&
+        (a->set.in_advance || kit->out != NULL || kit->alias != NULL || kit->locker_count > 0 ||
+         kit->before_acceptance || kit->new_no_passphrase || kit->new_from.file != NULL ||
+         kit->new_from.command != NULL || kit->new_from.fd >= 0))
+        return sl_fail(err, SL_E_USAGE,
+                       _("--in-advance and the options for a kit can only be used with: keeper add "
+                         "--new-set"));
+    return SL_OK;
+}
+
+static sl_rc parse_keeper_args(struct sl_cli *c, struct keeper_args *args, struct sl_err *err)
+{
+    struct sl_kit_make *kit = &args->set.kit;
     const struct sl_cli_option options[] = {
-        { "access", .text = &args.access },
-        { "dry-run", .flag = &args.dry_run, .letter = 'n' },
-        { "quick", .flag = &args.quick },
-        { "kind", .text = &trial.kind },
-        { "account", .text = &trial.account },
-        { "folder", .text = &trial.folder },
-        { "proxy", .text = &trial.proxy },
-        { "country", .text = &args.country },
+        { "access", .text = &args->access },
+        { "dry-run", .flag = &args->dry_run, .letter = 'n' },
+        { "quick", .flag = &args->quick },
+        { "kind", .text = &args->trial.kind },
+        { "account", .text = &args->trial.account },
+        { "folder", .text = &args->trial.folder },
+        { "proxy", .text = &args->trial.proxy },
+        { "country", .text = &args->country },
+        { "replaces", .text = &args->replaces },
+        { "yes", .flag = &args->yes },
+        { "new-set", .flag = &args->new_set },
+        { "close-set", .flag = &args->close_set },
+        { "with", .list = &args->set.others, .count = &args->set.other_count },
+        { "in-advance", .flag = &args->set.in_advance },
+        { "out", .text = &kit->out },
+        { "name", .text = &kit->alias },
+        { "locker", .list = &kit->lockers, .count = &kit->locker_count },
+        { "before-acceptance", .flag = &kit->before_acceptance },
+        SL_CLI_NEW_PASSPHRASE_OPTIONS(kit),
         { 0 },
     };
 
     SL_TRY(sl_cli_parse_options(c, options, err));
-    SL_TRY(sl_cli_parse_subcommand(c, SUBCOMMANDS, &args.subcommand, err));
-    SL_TRY(sl_cli_check_option_allowed(args.access != NULL,
-                                       args.subcommand == SUB_ADD || args.subcommand == SUB_MOVE ||
-                                           args.subcommand == SUB_TRY,
-                                       "--access", SUBCOMMANDS[args.subcommand], err));
-    SL_TRY(sl_cli_check_option_allowed(args.dry_run, args.subcommand <= SUB_FILL, "--dry-run",
-                                       SUBCOMMANDS[args.subcommand], err));
-    SL_TRY(sl_cli_check_option_allowed(args.quick, args.subcommand == SUB_FILL, "--quick",
-                                       SUBCOMMANDS[args.subcommand], err));
-    SL_TRY(sl_cli_check_option_allowed(trial.kind != NULL, args.subcommand == SUB_TRY, "--kind",
-                                       SUBCOMMANDS[args.subcommand], err));
-    SL_TRY(sl_cli_check_option_allowed(trial.account != NULL, args.subcommand == SUB_TRY,
-                                       "--account", SUBCOMMANDS[args.subcommand], err));
-    SL_TRY(sl_cli_check_option_allowed(trial.folder != NULL, args.subcommand == SUB_TRY, "--folder",
-                                       SUBCOMMANDS[args.subcommand], err));
-    SL_TRY(sl_cli_check_option_allowed(trial.proxy != NULL, args.subcommand == SUB_TRY, "--proxy",
-                                       SUBCOMMANDS[args.subcommand], err));
+    SL_TRY(sl_cli_parse_subcommand(c, SUBCOMMANDS, &args->subcommand, err));
+    args->trial.access = args->access;
+    args->set.dry_run = args->dry_run;
+    return check_options_fit_subcommand(args, err);
+}
+
+sl_rc sl_cmd_keeper(struct sl_cli *c, struct sl_err *err)
+{
+    struct keeper_args args = { .set.kit.new_from.fd = -1 };
+
+    SL_TRY(parse_keeper_args(c, &args, err));
     if (args.country != NULL)
         return record_keeper_country(c, &args, err);
-    trial.access = args.access;
+    if (args.new_set || args.close_set)
+        return args.new_set ? sl_cli_add_set(c, &args.set, err) : sl_cli_close_set(c, err);
     if (args.subcommand == SUB_TRY)
-        return try_keeper_address(c, &trial, err);
+        return try_keeper_address(c, &args.trial, err);
     if (args.subcommand == SUB_LOST)
         return mark_keeper_lost(c, err);
     if (args.subcommand == SUB_CHOOSE || args.subcommand == SUB_MOVE)

@@ -75,7 +75,8 @@ static void warn_if_keeper_not_repairable(struct sl_cli_out *o, const struct sl_
         sl_cli_warn(o,
                     _("keeper '%s' needs repair, but cannot store anything\n"
                       "  %s\n"
-                      "  give it free space and write access, then run repair again"),
+                      "  check its write access; if it is full, delete nothing, and replace it "
+                      "with a larger disk"),
                     name.text, k->trouble);
     else if (k->obstacle == SL_OBSTACLE_NAMES)
         sl_cli_warn(o,
@@ -186,18 +187,24 @@ static void print_repair_result(struct sl_cli_out *o, const struct sl_repaired *
         sl_amount_format_packs_and_entries(r->verified_packs, r->verified_entries).text,
         sl_amount_format_bytes(r->read_bytes).text, sl_amount_format_bytes(r->written_bytes).text);
     for (unsigned i = 0; i < r->keeper_count; i++)
-        print_keeper_repair(o, &r->keepers[i], dry_run);
+        if ((r->other_sets >> i & 1) != 0 && !r->keepers[i].lost)
+            sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(r->keepers[i].alias).text,
+                         _("not verified now: its set of disks is not connected"));
+        else
+            print_keeper_repair(o, &r->keepers[i], dry_run);
     if (!r->finished && !dry_run)
         sl_cli_print_wrapped(
             o,
             _("this repair stopped at its --budget limit; the next repair continues from there\n"));
 }
 
-static void write_keeper_json(struct sl_json_writer *writer, const struct sl_repaired_keeper *k)
+static void write_keeper_json(struct sl_json_writer *writer, const struct sl_repaired_keeper *k,
+                              bool other_set)
 {
     sl_json_begin_object(writer, NULL);
     sl_cli_json_name(writer, "name", "name64", k->alias);
     sl_json_put_bool(writer, "away", k->away);
+    sl_json_put_bool(writer, "other_set", other_set);
     sl_json_put_bool(writer, "lost", k->lost);
     sl_json_put_bool(writer, "cached", k->cached);
     sl_json_put_i64(writer, "reached", k->reached);
@@ -232,7 +239,7 @@ static void write_repair_json(struct sl_json_writer *writer, const struct sl_rep
     sl_json_put_u64(writer, "revoked_rolls", r->revoked_rolls);
     sl_json_begin_array(writer, "keepers");
     for (unsigned i = 0; i < r->keeper_count; i++)
-        write_keeper_json(writer, &r->keepers[i]);
+        write_keeper_json(writer, &r->keepers[i], (r->other_sets >> i & 1) != 0);
     sl_json_end(writer);
 }
 

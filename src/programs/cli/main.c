@@ -46,8 +46,10 @@ static void load_defaults_from_environment(struct sl_cli *c)
         len = snprintf(c->home, sizeof c->home, "%s/safelight", xdg_data_home);
     else if (user_dir != NULL && user_dir[0] != '\0')
         len = snprintf(c->home, sizeof c->home, "%s/.local/share/safelight", user_dir);
-    if (len > 0 && (size_t)len < sizeof c->home)
+    if (len > 0 && (size_t)len < sizeof c->home) {
         c->at.home = c->home;
+        memcpy(c->default_home, c->home, sizeof c->home);
+    }
 
     /* The user's own ssh records the keys of known servers in this file. */
     len = 0;

@@ -29,6 +29,7 @@ sources = files(
   'cmd_entry.c',
   'cmd_hand_over.c',
   'cmd_setup.c',
+  'keeper_sets.c',
   'setup_output.c',
   'cmd_split.c',
   'cmd_help.c',

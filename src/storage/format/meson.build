@@ -17,6 +17,7 @@ sources = files(
   'manifest_read.c',
   'manifest_write.c',
   'misread.c',
+  'next_set.c',
   'object_name.c',
   'pack_header.c',
   'parcel.c',

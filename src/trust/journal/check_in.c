@@ -10,7 +10,7 @@
 
 #include "base/message.h"
 #include "format/field_writer.h"
-#include "journal/answered.h"
+#include "journal/disk_sets.h"
 #include "journal/internal.h"
 
 #define MAGIC "SLWAIT\n\0"
@@ -124,15 +124,6 @@ static bool record_and_detect_new_entries(struct sl_check_in_timer *timer,
     return ret;
 }
 
-static bool is_majority_reachable(const struct sl_journal *j)
-{
-    size_t reachable = 0;
-
-    for (size_t i = 0; i < j->keeper_count; i++)
-        reachable += sl_journal_keeper_answered(&j->keepers[i]) ? 1 : 0;
-    return reachable * 2 > j->keeper_count;
-}
-
 /* ---- counting the time without a check-in ---- */
 
 /* A new entry by an author resets the count. Otherwise the count grows by the time since the last
@@ -149,7 +140,7 @@ void sl_check_in_timer_advance_or_reset(struct sl_check_in_timer *timer, const s
         timer->resets += is_first ? 0 : 1;
         timer->checks = 0;
         timer->seconds = 0;
-    } else if (is_majority_reachable(j)) {
+    } else if (sl_disk_sets_majority_answers(j)) {
         if (!__builtin_sub_overflow(now, timer->last_check, &elapsed) && elapsed > 0)
             timer->seconds += (uint64_t)(elapsed < WEEK ? elapsed : WEEK);
         timer->checks++;

@@ -11,6 +11,7 @@
 #include "base/message.h"
 #include "format/control_bodies.h"
 #include "format/decision.h"
+#include "format/next_set.h"
 #include "format/signing_bodies.h"
 #include "format/testimony.h"
 #include "format/timestamps.h"
@@ -377,6 +378,16 @@ static sl_rc parse_trust_or_reject_decision(struct entry_parser *p, struct sl_er
     return SL_OK;
 }
 
+static sl_rc parse_next_set(struct entry_parser *p, struct sl_err *err)
+{
+    struct sl_next_set_body body;
+
+    SL_TRY(sl_next_set_read(p->journal_body, &body, err));
+    p->fields->next_set = body.set;
+    p->fields->closing_stage = body.stage;
+    return SL_OK;
+}
+
 /* Only validates the body. The code that uses it fetches it again (context/keeper_claims.h,
  * context/moved_keepers.h). */
 static sl_rc validate_keeper_entry_body(struct entry_parser *p, struct sl_err *err)
@@ -585,6 +596,7 @@ sl_rc sl_journal_parse_entry(struct sl_journal *j, const struct decrypted_entry 
         [SL_ENTRY_CHECK_IN] = validate_check_in_body,
         [SL_ENTRY_TRUSTED] = parse_revocation_or_trusted_roll,
         [SL_ENTRY_DECISION] = parse_trust_or_reject_decision,
+        [SL_ENTRY_NEXT_SET] = parse_next_set,
         [SL_ENTRY_TOKEN] = validate_entry_token_body,
         [SL_ENTRY_MOVED] = validate_keeper_entry_body,
         [SL_ENTRY_RECOVERY_RECORD] = validate_recovery_record_entry,

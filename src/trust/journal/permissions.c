@@ -23,7 +23,7 @@ static const sl_kind_set ALLOWED_KINDS[SL_ROLE_LAST + 1] = {
                       MAY(CHECK_IN) | MAY(TRUSTED) | MAY(TOKEN) | MAY(MOVED) |
                       MAY(RECOVERY_RECORD) | MAY(VOTE) /* forwarded for a trustee */ | MAY(MOTION) |
                       MAY(TESTIMONY) | MAY(TIMESTAMP) | MAY(QUALIFICATION) | MAY(LOCKER_NAME) |
-                      MAY(BUNDLE) | MAY(MISREAD) | MAY(DECISION),
+                      MAY(BUNDLE) | MAY(MISREAD) | MAY(DECISION) | MAY(NEXT_SET),
     [SL_ROLE_CAPTURE] = MAY(OPENED) | MAY(CLOSED) | MAY(PART) | MAY(VERDICT) | MAY(TESTIMONY) |
                         MAY(QUALIFICATION) | MAY(BUNDLE) | MAY(MISREAD),
     [SL_ROLE_MEMBER] = MAY(OPENED) | MAY(CLOSED) | MAY(PART) | MAY(CHECKPOINT) | MAY(GRANT) |

@@ -3,12 +3,16 @@
  * Copies members' and trustees' entries between keepers. These people may not have write access
  * everywhere, so one keeper is enough to accept an entry. Any home with write access then copies it
  * to the others, encrypting it separately for each. Until then, those keepers count as behind, not
- * as missing the entry.
+ * as missing the entry. A disk is behind in the same way with the entries that were written while
+ * another set of disks was connected.
  */
 #include "base/message.h"
 #include "format/field_writer.h"
+#include "journal/answered.h"
+#include "journal/disk_sets.h"
 #include "journal/entry_copy.h"
 #include "journal/internal.h"
+#include "journal/remembered.h"
 #include "transfer/fetch.h"
 
 /* Marks the sessions of members and trustees, except those with a roll, whose entries go to the
@@ -45,28 +49,64 @@ static bool was_written_to_keeper(size_t keeper_index, const struct sl_journal_e
     return (folder_keepers >> keeper_index & 1) != 0 && (e->held_by & folder_keepers) != 0;
 }
 
+static bool has_slot(const struct sl_journal *j, size_t keeper_index, size_t session)
+{
+    const struct sl_session_summary s = sl_journal_session_at(j, session).summary;
+    uint8_t shard = 0;
+    bool assigned = false;
+
+    (void)sl_fetch_find_shard_number(&s, j->keepers[keeper_index].info, &shard, &assigned);
+    return assigned;
+}
+
 static void recount_missing_copy_as_behind(struct sl_journal *j, size_t keeper_index,
-                                           struct sl_journal_entry *e, uint32_t folder_keepers)
+                                           struct sl_journal_entry *e)
 {
     struct sl_journal_keeper *k = &j->keepers[keeper_index];
     struct entry_request request;
-    uint8_t shard = 0;
-    bool has_slot = false;
 
     if (k->unreachable || ((e->held_by | e->altered_by) >> keeper_index & 1) != 0 ||
-        was_written_to_keeper(keeper_index, e, folder_keepers) ||
         sl_journal_find_in_listing(j, k, e, NULL, &request))
         return;
-    const struct sl_session_summary s = sl_journal_session_at(j, e->session).summary;
-    (void)sl_fetch_find_shard_number(&s, k->info, &shard, &has_slot);
-    if (!has_slot)
-        return;
-    k->missing--;
+    k->missing -= has_slot(j, keeper_index, e->session) ? 1 : 0;
     if (e->trust != SL_TRUST_YES && e->trust != SL_TRUST_UNKNOWN_KIND)
         return; /* Untrusted entries are never copied to other keepers. */
     e->behind |= 1u << keeper_index;
     sl_journal_update_entry(j, e);
     k->behind++;
+}
+
+/* Returns whether the keeper is a disk in a production with several sets. */
+static bool takes_turns_with_other_sets(const struct sl_journal *j, size_t keeper_index)
+{
+    return sl_sets_newest(j->vault->keepers, j->keeper_count) > 1 &&
+           sl_sets_number_of(&j->vault->keepers[keeper_index]) != SL_SET_EVERY;
+}
+
+/* The entries of the rolls of a disk's own set are left out: they come with the shards. */
+static void recount_disk_of_a_set(struct sl_journal *j, size_t keeper_index)
+{
+    const struct sl_keeper_info *disk = &j->vault->keepers[keeper_index];
+
+    for (size_t i = 0; i < j->session_count; i++) {
+        const struct sl_journal_session s = sl_journal_session_at(j, i);
+        struct sl_journal_entry e;
+        if (s.role == 0 || !sl_disk_sets_takes_entries(disk, &s.summary) ||
+            (sl_disk_sets_session_has_roll(j, i) &&
+             (j->control_only || sl_sets_share_session(disk, &s.summary))))
+            continue;
+        for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, i);
+             sl_journal_walk_next(&w, &e);)
+            if (e.held_by != 0 || sl_remembered_has_entry(j, &e))
+                recount_missing_copy_as_behind(j, keeper_index, &e);
+    }
+}
+
+void sl_journal_recount_other_sets_as_behind(struct sl_journal *j)
+{
+    for (size_t i = 0; i < j->keeper_count; i++)
+        if (takes_turns_with_other_sets(j, i) && sl_journal_keeper_answered(&j->keepers[i]))
+            recount_disk_of_a_set(j, i);
 }
 
 void sl_journal_recount_unreplicated_as_behind(struct sl_journal *j)
@@ -82,7 +122,9 @@ void sl_journal_recount_unreplicated_as_behind(struct sl_journal *j)
         const bool needs_replication =
             e.held_by != 0 && sl_journal_session_at(j, e.session).needs_replication;
         for (size_t k = 0; needs_replication && k < j->keeper_count; k++)
-            recount_missing_copy_as_behind(j, k, &e, folder_keepers);
+            if ((e.held_by >> k & 1) == 0 && !takes_turns_with_other_sets(j, k) &&
+                !was_written_to_keeper(k, &e, folder_keepers) && has_slot(j, k, e.session))
+                recount_missing_copy_as_behind(j, k, &e);
     }
 }
 
@@ -134,9 +176,13 @@ static sl_rc store_under_free_name(struct sl_journal *j, size_t keeper_index,
     sl_rc rc = SL_E_REFUSED;
     bool name_taken = true;
     const struct sl_wrapped_key name_key = sl_journal_session_at(j, e->session).name_key;
+    /* The author's own copy may still arrive from a spool, and can use only the first name. */
+    const uint32_t first =
+        takes_turns_with_other_sets(j, keeper_index) && has_slot(j, keeper_index, e->session) ? 1
+                                                                                              : 0;
 
     SL_TRY(sl_journal_io_status(j, err));
-    for (uint32_t attempt = 0; rc == SL_E_REFUSED && name_taken && attempt < SL_ATTEMPTS_MAX;
+    for (uint32_t attempt = first; rc == SL_E_REFUSED && name_taken && attempt < SL_ATTEMPTS_MAX;
          attempt++) {
         struct sl_object name;
         sl_object_derive_name_wrapped(&name_key, SL_OBJECT_ENTRY,

@@ -22,7 +22,7 @@ bool sl_spare_is_allowed_kind(const struct sl_vault *v, uint32_t kind, const uin
     const sl_kind_set kinds = SL_KIND(SETUP) | SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(AUTHOR) |
                               SL_KIND(REVOKED) | SL_KIND(TRUSTED) | SL_KIND(DECISION) |
                               SL_KIND(LOCKER) | SL_KIND(LOCKER_NAME) | SL_KIND(KEEPER) |
-                              SL_KIND(MOVED) | SL_KIND(MOTION) | SL_KIND(VOTE);
+                              SL_KIND(MOVED) | SL_KIND(MOTION) | SL_KIND(VOTE) | SL_KIND(NEXT_SET);
 
     /* Without trustees, the key of a locker created after setup is stored as a grant to the
      * administrator. */
