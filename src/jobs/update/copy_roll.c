@@ -18,15 +18,13 @@ static bool collect_results(struct update *u, struct copy_result *total)
 
     for (size_t i = 0; i < u->worker_count; i++) {
         struct copy_result *r = &u->workers[i].result;
-        is_verified &= !r->is_unverified && !r->has_gaps && r->failure.rc == SL_OK;
+        is_verified &= !r->is_unverified && !r->has_gaps;
         total->bytes += r->bytes;
         total->is_unverified |= r->is_unverified;
         total->has_gaps |= r->has_gaps;
         total->needs_member |= r->needs_member;
         total->moved_damaged |= r->moved_damaged;
         total->bad_sources |= r->bad_sources;
-        if (total->failure.rc == SL_OK)
-            total->failure = r->failure;
         *r = (struct copy_result){ 0 };
     }
     return is_verified;
@@ -48,10 +46,12 @@ static void copy_shards_of_part(void *ctx, size_t worker)
     while (u->next_pack < u->list.pack_count) {
         const size_t pack = u->next_pack++;
         sl_mutex_unlock(u->mutex);
-        const bool failed = sl_reporter_check_cancelled(reporter, &w->result.failure) != SL_OK ||
-                            sl_update_copy_shard(u, w, pack, &w->result.failure) != SL_OK;
+        struct sl_err cause = { 0 };
+        const bool failed = sl_reporter_check_cancelled(reporter, &cause) != SL_OK ||
+                            sl_update_copy_shard(u, w, pack, &cause) != SL_OK;
         sl_mutex_lock(u->mutex);
         if (failed) {
+            u->shard_failure = cause;
             u->next_pack = u->list.pack_count;
             break;
         }
@@ -64,11 +64,10 @@ static void copy_shards_of_part(void *ctx, size_t worker)
 }
 
 static sl_rc copy_part(struct update *u, const struct sl_listed_part *part,
-                       struct copy_result *total)
+                       struct copy_result *total, struct sl_err *err)
 {
     struct update_worker *w = &u->workers[0];
     struct sl_keeper *target = w->disks.at[u->target];
-    struct sl_err *err = &total->failure;
     struct sl_supplement supplement = { 0 };
 
     SL_TRY(sl_roll_parts_load_list(u->index.lists, part, &u->list, err));
@@ -81,22 +80,24 @@ static sl_rc copy_part(struct update *u, const struct sl_listed_part *part,
     u->heads = supplement.is_part ? supplement.heads : NULL;
     u->was_verified = loaded == SL_E_MISSING && (u->list.absent >> u->column & 1) != 0;
     u->next_pack = 0;
+    u->shard_failure.rc = SL_OK;
     sl_threads_parallel_for(u->worker_count, u->worker_count, copy_shards_of_part, u);
     const bool has_shards = collect_results(u, total);
-    SL_TRY(err->rc);
+    if (u->shard_failure.rc != SL_OK)
+        return sl_fail(err, u->shard_failure.rc, "%s", u->shard_failure.text);
     if (!u->was_verified && sl_keeper_can_defer_sync(target))
         SL_TRY(sl_keeper_sync_deferred(target, err));
 
     const struct sl_object entry =
         sl_spot_check_name(SL_OBJECT_ENTRY, u->list.entry_names[u->column]);
     if (loaded == SL_OK)
-        (void)sl_update_copy_entry(u, w, &supplement, &w->result.failure);
+        SL_TRY(sl_update_copy_entry(u, w, &supplement, err));
     else if (!part->is_in_top &&
              sl_spot_check_object(&w->disks, u->target, entry) != SL_PRESENCE_WHOLE)
         w->result.has_gaps = w->result.needs_member = true;
     if (collect_results(u, total) && has_shards && loaded != SL_E_MISSING)
         remove_supplement(u, &part->id);
-    return err->rc;
+    return SL_OK;
 }
 
 static bool is_listed(const struct sl_roll_parts *parts, const struct sl_id *id)
@@ -110,14 +111,13 @@ static bool is_listed(const struct sl_roll_parts *parts, const struct sl_id *id)
 /* These entries come first, because no part is trusted without its session's bundle. The supplement
  * of a part that has no list is from a killed run, and no keeper got that part. */
 static sl_rc copy_session_entries(struct update *u, const struct sl_roll_parts *parts,
-                                  struct copy_result *total)
+                                  struct copy_result *total, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) ids = sl_buf_upto(SIZE_MAX / 2);
     struct update_worker *w = &u->workers[0];
 
-    SL_TRY(
-        sl_packing_lists_list_supplements(u->index.lists, get_target_id(u), &ids, &total->failure));
-    for (size_t at = 0; at < ids.len && total->failure.rc == SL_OK; at += SL_ID_BYTES) {
+    SL_TRY(sl_packing_lists_list_supplements(u->index.lists, get_target_id(u), &ids, err));
+    for (size_t at = 0; at < ids.len; at += SL_ID_BYTES) {
         const struct sl_id *id = (const struct sl_id *)(ids.at + at);
         struct sl_supplement supplement;
         if (is_listed(parts, id))
@@ -127,28 +127,37 @@ static sl_rc copy_session_entries(struct update *u, const struct sl_roll_parts *
             w->result.has_gaps = w->result.needs_member =
                 !sl_holding_is_whole(u->roll->copies[u->target].state);
         else if (!supplement.is_part)
-            (void)sl_update_copy_entry(u, w, &supplement, &w->result.failure);
+            SL_TRY(sl_update_copy_entry(u, w, &supplement, err));
         if (collect_results(u, total))
             remove_supplement(u, id);
     }
-    return total->failure.rc;
+    return SL_OK;
+}
+
+static sl_rc copy_entries_and_parts(struct update *u, struct copy_result *total, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(roll_parts) parts = { 0 };
+
+    SL_TRY(sl_roll_index_read_parts(&u->index, u->roll, &parts, err));
+    if (parts.has_gaps || !parts.is_finished) {
+        total->has_gaps = total->needs_member = total->lacks_lists = true;
+        return SL_OK;
+    }
+    SL_TRY(copy_session_entries(u, &parts, total, err));
+    if (total->has_gaps)
+        return SL_OK;
+    for (size_t i = 0; i < parts.count; i++)
+        SL_TRY(copy_part(u, &parts.at[i], total, err));
+    if (!total->has_gaps && !sl_spot_check_reused_packs(&u->index, u->roll, &u->disks, u->target))
+        total->has_gaps = total->needs_member = true;
+    return SL_OK;
 }
 
 void sl_update_copy_roll(struct update *u, struct copy_result *ret)
 {
-    SL_AUTO_CLEAR(roll_parts) parts = { 0 };
+    struct sl_err cause = { 0 };
 
-    if (sl_roll_index_read_parts(&u->index, u->roll, &parts, &ret->failure) != SL_OK)
-        return;
-    if (parts.has_gaps || !parts.is_finished) {
-        ret->has_gaps = ret->needs_member = ret->lacks_lists = true;
-        return;
-    }
-    if (copy_session_entries(u, &parts, ret) != SL_OK || ret->has_gaps)
-        return;
-    for (size_t i = 0; i < parts.count; i++)
-        if (copy_part(u, &parts.at[i], ret) != SL_OK)
-            return;
-    if (!ret->has_gaps && !sl_spot_check_reused_packs(&u->index, u->roll, &u->disks, u->target))
-        ret->has_gaps = ret->needs_member = true;
+    if (copy_entries_and_parts(u, ret, &cause) != SL_OK)
+        ret->failure = cause;
+    (void)collect_results(u, ret);
 }

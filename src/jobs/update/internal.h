@@ -54,6 +54,7 @@ struct update {
 
     struct sl_mutex *mutex; /* guards the rest */
     size_t next_pack;
+    struct sl_err shard_failure;
     struct sl_progress progress;
 };
 

@@ -144,7 +144,8 @@ static void confirm_loss(const struct check *c)
 
     sl_open_disks_open(c->disks->os, c->disks->vault, 1u << c->keeper, &now);
     if (now.connected == 0 ||
-        (sl_keeper_has_object(now.at[c->keeper], &name, &found, NULL) == SL_OK && found))
+        (sl_keeper_has_object(now.at[c->keeper], &name, &found, NULL) == SL_OK && found) ||
+        !sl_open_disks_still_has(&now, c->keeper))
         return;
     c->copy->state =
         sl_spot_check_object(&now, c->keeper, name) == SL_PRESENCE_MISSING || c->copy->is_updatable
@@ -256,6 +257,10 @@ static void check_copy(struct check *c)
     if (sl_holding_is_whole(copy->state) || copy->state == SL_HOLDING_DAMAGED) {
         if (fails_probe(c))
             confirm_loss(c);
+        /* A disk that was pulled just after an update may have lost what was written last. */
+        else if (copy->is_updatable &&
+                 lacks(c->disks, c->keeper, SL_OBJECT_ENTRY, copy->names.entry))
+            copy->state = SL_HOLDING_LACKING;
         return;
     }
     look_for_roll(c, was_spooled);

@@ -78,7 +78,8 @@ static void save_copy(struct update *u, size_t keeper)
 
     if (sl_roll_index_open(u->args->home, u->args->vault, true, &index, &cause) == SL_OK &&
         sl_roll_index_find_or_add(&index, &u->roll->folder, &roll, &cause) == SL_OK) {
-        roll->copies[keeper] = u->roll->copies[keeper];
+        if (roll->lists == u->roll->lists) /* A roll of proxy clips may have grown. */
+            roll->copies[keeper] = u->roll->copies[keeper];
         if (sl_roll_index_save(&index, &cause) == SL_OK)
             return;
     }
@@ -145,11 +146,14 @@ static void record_target(struct update *u, const struct copy_result *result)
     } else if (result->failure.rc == SL_OK) {
         copy->is_pending = result->is_unverified;
         copy->is_updatable &= result->is_unverified;
-        /* Nothing here has read the packs that a roll reuses. */
+        /* No list has checksums of reused packs, or of the entries that a guided offload gave to a
+         * disk before that disk left. */
+        const bool has_unread =
+            u->roll->reuses_packs || (u->is_read_back && copy->was_given && !u->roll->is_proxy &&
+                                      copy->state != SL_HOLDING_VERIFIED);
         sl_roll_index_set_state(u->args->os, u->args->vault, copy,
-                                result->is_unverified || u->roll->reuses_packs
-                                    ? SL_HOLDING_COPIED
-                                    : SL_HOLDING_VERIFIED);
+                                result->is_unverified || has_unread ? SL_HOLDING_COPIED
+                                                                    : SL_HOLDING_VERIFIED);
     }
     save_copy(u, u->target);
 }
@@ -220,7 +224,8 @@ static sl_rc update_roll(struct update *u, struct sl_updated *summary, struct sl
     struct sl_os_space space = { 0 };
 
     (void)os->space(os->self, sl_keeper_folder_fd(u->disks.at[u->target]), &space);
-    u->reads_are_cached = os->cannot_bypass_cache || space.in_browser;
+    u->reads_are_cached =
+        (os->cannot_bypass_cache || space.in_browser) && copy->state != SL_HOLDING_DAMAGED;
     u->sources = find_sources(u, u->roll);
     if (!sl_holding_is_whole(copy->state)) {
         copy->state = SL_HOLDING_PARTIAL;
