@@ -13,7 +13,9 @@
 #include "base/message.h"
 #include "context/production_state.h"
 #include "journal/decisions.h"
+#include "journal/disk_sets.h"
 #include "journal/roll_name.h"
+#include "keeper/sets.h"
 #include "packing/journal_packs.h"
 #include "packing/journal_shards.h"
 #include "transfer/findings.h"
@@ -89,6 +91,9 @@ static sl_rc describe_roll(const struct sl_journal *j, const struct sl_roll *rol
                            (!roll->revoked && sl_given_up_has_roll(j, roll));
     for (size_t i = 0; i < roll->part_count; i++)
         ret->keepers |= sl_journal_roll_part(j, roll, i).held_by;
+    /* The disks of other sets have only its entries. */
+    ret->keepers &=
+        sl_sets_members(j->vault->keepers, j->vault->keeper_count, sl_disk_sets_of_roll(j, roll));
     return sl_journal_packs_count(j, roll, &ret->packs, &ret->has_gaps, err);
 }
 
@@ -131,16 +136,19 @@ static sl_rc list_rolls(struct journal_source *s, struct sl_err *err)
     return SL_OK;
 }
 
-/* A safe card is at k + 1 keepers. It leaves no trace here if each of them is away, or cannot
+/* A safe card is at k + 1 keepers of one set. It leaves no trace here if each of them is away, or cannot
  * return its entries. */
-static void warn_of_unseen_rolls(struct sl_source *base, const struct sl_journal *j)
+static void warn_of_unseen_rolls(struct sl_source *base, const struct sl_journal *j, unsigned set)
 {
+    const uint32_t members = sl_sets_members(j->vault->keepers, j->vault->keeper_count, set);
     uint32_t absent = 0, unreadable = 0;
 
     for (size_t i = 0; i < j->keeper_count; i++) {
         absent |= j->keepers[i].unreachable ? 1u << i & ~j->vault->lost : 0;
         unreadable |= j->keepers[i].unrecognised > 0 ? 1u << i : 0;
     }
+    absent &= members;
+    unreadable &= members;
     const bool may_hide_roll = (unsigned)__builtin_popcount(absent | unreadable) > j->vault->need;
     for (size_t i = 0; i < j->keeper_count; i++)
         if (j->keepers[i].lied > 0 || (may_hide_roll && (unreadable >> i & 1) != 0))
@@ -157,6 +165,7 @@ static sl_rc report_skipped_rolls(struct sl_source *base, uint64_t *unknown_pack
                                   struct sl_err *err)
 {
     const struct journal_source *s = (struct journal_source *)base;
+    const struct sl_vault *v = base->prod->vault;
 
     for (size_t i = 0; i < base->roll_count; i++) {
         if (!base->rolls[i].only_on_request)
@@ -169,7 +178,10 @@ static sl_rc report_skipped_rolls(struct sl_source *base, uint64_t *unknown_pack
                : roll.revoked ? _("the administrator rejected it")
                               : _("it was given up as lost"));
     }
-    warn_of_unseen_rolls(base, s->journal);
+    /* A full set's entries were copied to the next set, and a spare set has no rolls. */
+    for (unsigned set = 1; set <= sl_sets_newest(v->keepers, v->keeper_count); set++)
+        if (((v->full_sets | v->spare_sets) >> set & 1) == 0)
+            warn_of_unseen_rolls(base, s->journal, set);
     *unknown_packs = 0;
     return sl_journal_io_status(s->journal, err);
 }
