@@ -4,7 +4,8 @@ unit_tests = ['seal_faults', 'journey', 'keepers_added', 'keep', 'number', 'send
   'scrub', 'testimony_page']
 main_tests = ['in_verdict', 'in_again', 'in_lists', 'in_touched', 'offload_clear', 'out_files',
   'out_subsets', 'restore_salvage', 'keeper_conflicts', 'testimony', 'new_trustees',
-  'offload_guided', 'offload_guided_proxies', 'packing_journal', 'windows', 'pace']
+  'offload_guided', 'offload_guided_proxies', 'packing_journal', 'windows', 'pace',
+  'offload_absent', 'offload_sets']
 asan_tests = ['packing_lists',
   'offload_damaged_card', 'offload_hidden_data', 'in_reports', 'in_twice', 'in_part',
   'in_room', 'in_on_card', 'restore_long_names', 'out_strange', 'out_earlier', 'out_flood',
@@ -31,8 +32,8 @@ unfilled = ['receive_faults', 'parcels_power_cuts',
   'offload_guided_simulator', 'windows', 'windows_power_cuts', 'separated_keepers_faults',
   'offload_guided_proxies', 'packing_journal', 'offload_batches']
 
-fault_tests += 'send_parcels'
-unfilled += 'send_parcels'
+fault_tests += ['send_parcels', 'update']
+unfilled += ['offload_absent', 'send_parcels', 'update']
 
 paged_table_faults = executable('test_api_paged_table_faults', 'test_paged_table_faults.c',
   include_directories: '..', dependencies: module_dep[module], c_args: unoptimised,

@@ -121,6 +121,7 @@ static void source__follows_the_spool_and_skips_a_left_out_disk(void)
     CHECK_EQ(read_all(&w, NULL), SL_OK);
     CHECK(newest_roll_is(&verdict) && found.damaged == 0 && found.rolls[0].keepers == 6);
     CHECK_EQ(world_send(&w, NULL, NULL), SL_OK);
+    world_hide(&w, 2, true); /* SHOOT-3: that send has updated the disk that was left out. */
     CHECK_EQ(read_all(&w, NULL), SL_OK);
     CHECK(found.packs == 1 && found.damaged == 0 && found.unknown == 0);
     world_end(&w);
@@ -243,10 +244,18 @@ static void source__never_takes_a_roll_with_a_damaged_list_for_whole(void)
     CHECK_EQ(world_offload(&w, &os.fault.os, "A001", &verdict), SL_OK);
     CHECK(verdict.parts >= 2);
     for (size_t i = 0; i < verdict.parts; i++) {
-        flip("on-set/*/*/packing/*.list", i);
+        flip("on-set/*/*/packing/*/*.list", i);
+        /* The index still knows the roll's size, and a last part without packs is not needed. */
+        const sl_rc rc = read_all(&w, NULL);
+        CHECK(rc == SL_E_MISSING || (rc == SL_OK && found.shards == verdict.packs));
+        flip("on-set/*/*/packing/*/*.list", i);
+    }
+    CHECK_EQ(unlink(world_path(&w, "on-set/productions/film/packing/index")), 0);
+    for (size_t i = 0; i < verdict.parts; i++) {
+        flip("on-set/*/*/packing/*/*.list", i);
         CHECK_EQ(read_all(&w, NULL), SL_OK);
         CHECK(found.unreadable == 1 && (found.rolls[0].has_gaps || !found.rolls[0].is_finished));
-        flip("on-set/*/*/packing/*.list", i);
+        flip("on-set/*/*/packing/*/*.list", i);
     }
     world_end(&w);
 }

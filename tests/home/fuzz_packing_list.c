@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A decrypted packing list is parsed or refused, and its shards are always inside the input.
+ * A decrypted packing list or supplement is parsed or refused, and never points outside the input.
  */
 #include "home/packing_list.h"
 
@@ -11,7 +11,12 @@
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct sl_packing_list list;
+    struct sl_supplement s;
 
+    if (sl_packing_list_parse_supplement((struct sl_view){ data, size }, &s, NULL) == SL_OK &&
+        (s.entry + SL_STORED_ENTRY_BYTES > data + size ||
+         (s.is_part && s.heads + (size_t)s.pack_count * SL_PACKING_LIST_HEAD_BYTES > data + size)))
+        abort();
     if (sl_packing_list_parse((struct sl_view){ data, size }, &list, NULL) != SL_OK)
         return 0;
     const uint8_t *end = (const uint8_t *)&list.shards[(size_t)list.pack_count * list.keeper_count];

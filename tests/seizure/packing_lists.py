@@ -10,21 +10,25 @@ import sys
 import age
 import vault
 
-HEAD_BYTES, KEEPER_COUNT_AT, BYTES_PER_KEEPER = 58, 56, 16 + 65 * 32
+HEAD_BYTES, KEEPER_COUNT_AT, BYTES_PER_KEEPER = 62, 56, 32 + 65 * 32
 
 
 def main() -> None:
     program, kit, passphrase_file, home = sys.argv[1:]
     state_key = vault.Vault.read(program, kit, passphrase_file).state_key
     files = [path for path in pathlib.Path(home).rglob("*") if path.is_file()]
-    assert files, "there is no packing list"
+    assert any(path.suffix == ".list" for path in files), "there is no packing list"
     for path in files:
-        assert path.parent.name == "packing", path
+        assert "packing" in (path.parent.name, path.parent.parent.name), path
         data = path.read_bytes()
-        key = age.hkdf(state_key, data[:32] + bytes.fromhex(path.stem), b"safelight/1 packing list")
+        if path.suffix == ".lock" and not data:
+            continue
+        is_index = path.name == "index"
+        file_id = bytes(16) if is_index else bytes.fromhex(path.stem)
+        key = age.hkdf(state_key, data[:32] + file_id, b"safelight/1 packing list")
         plain = age.opened(key, bytes(12), data[32:])
-        assert plain and plain.startswith(b"SLPLIST\n"), path
-        assert len(plain) == HEAD_BYTES + plain[KEEPER_COUNT_AT] * BYTES_PER_KEEPER, path
+        assert plain and plain.startswith(b"SLROLLS\n" if is_index else b"SLPLIST\n"), path
+        assert is_index or len(plain) == HEAD_BYTES + plain[KEEPER_COUNT_AT] * BYTES_PER_KEEPER
         path.with_suffix(".plain").write_bytes(plain)
 
 
