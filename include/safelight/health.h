@@ -69,6 +69,7 @@ struct sl_health_detail {
         char name[65];
         int64_t verified_at; /* 0: never */
     } stored[32];
+    bool omits_later_sets; /* only an older set is connected, so later rolls may not be counted */
 };
 
 struct sl_roll_health {

@@ -16,6 +16,7 @@ struct sl_status_disks {
     unsigned known_left; /* like `left` of struct sl_status, with all unplugged disks */
     uint64_t spot_checked[32]; /* rolls that were looked for in this run, without a listing */
     char folders[32][33];      /* the name of each keeper's folder */
+    bool has_set_to_close;     /* an older set still counts for majorities */
     bool known_only;           /* from sl_status_show_without_journal() */
 };
 

@@ -14,7 +14,7 @@ that the_story__has_any_1_of_3 start 3 1
 unplug 3
 that a_card__is_safe_on_two_disks offload A001 A001
 that health__names_the_missing_disk health_is good none
-that "  in_its_line" grep -q "\"says\":\"health: good[^\"]*keeper 'k3' is unreachable" status.json
+that "  in_its_line" grep -q "\"says\":\"health: good[^\"]*keeper 'k3' is elsewhere" status.json
 in_norway() { abroad --json keeper list | grep -q '"country":"Norway"'; }
 that country__is_recorded_for_a_missing_disk abroad keeper move k3 --country Norway
 that "  and_listed" in_norway

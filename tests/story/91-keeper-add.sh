@@ -41,29 +41,33 @@ does() { # WORDS: that command, as it stands there, with a place where it wants 
 }
 that "status__counts_what_is_left_after_a_raid" \
     counts "left now: 3 of 6 keepers, 3 needed: one more loss would destroy the film"
+that "status__asks_whether_the_others_are_gone" heard "keeper lost k1"
+for n in 1 2 3; do abroad keeper lost "k$n" >/dev/null 2>&1; done
+that "status__then_counts_without_them" counts "left now: 3 of 3 keepers"
 that "status__says_what_the_next_raid_leaves" \
-    heard "seizing device d4 would take 1 of 6 keepers: 2 left, 3 needed: too few"
+    heard "seizing device d4 would take 1 of 3 keepers: 2 left, 3 needed: too few"
 that "status__names_no_raid_on_what_is_gone" sh -c '! grep "seizing device d1" .heard'
 that "restore__brings_every_byte" comes_back card back
 mkdir keepers/7
 that "status__names_a_command_that_works" does "keeper add "
-that "status__counts_the_new_keeper" counts "left now: 4 of 7 keepers, 3 needed"
+that "status__counts_the_new_keeper" counts "left now: 4 of 4 keepers, 3 needed"
 pick_files 1 keepers/7 -type f -path '*/f/*' | xargs rm -f
-# One shard is asked for, by lot: who lacks another is seen with --all.
+# A spot check may miss that shard, and --all does not.
 that "status__does_not_count_who_lacks_something" \
-    counts "left now: 3 of 7 keepers, 3 needed" --all
+    counts "left now: 3 of 4 keepers, 3 needed" --all
 that "status__names_the_command_that_fills_it" does "keeper fill k7"
-that "status__counts_it_again" counts "left now: 4 of 7 keepers, 3 needed"
+that "status__counts_it_again" counts "left now: 4 of 4 keepers, 3 needed"
 mv keepers/4 four && mv keepers/5 five
 that "status__says_that_too_few_are_left" \
-    counts "left now: 2 of 7 keepers, 3 needed: nothing can be restored now"
-that "status__asks_who_has_the_others" heard "unreachable: 'k4'; does someone have it?"
+    counts "left now: 2 of 4 keepers, 3 needed: nothing can be restored now"
+that "status__names_the_others" heard "elsewhere: 'k4'"
 left() { # what machines read
     abroad --json status 2>/dev/null | python3 -c 'import json, sys
 s = json.load(sys.stdin)
-assert s["left"] == 2 and s["next"] and not any(r["suffice"] for r in s["raids"]), s'
+assert s["left"] == 2 and not s["health"]["restorable"], s
+assert {(r["what"], r["left"]) for r in s["raids"]} == {("machine", 2), ("device", 3), ("country", 3)}, s'
 }
 command -v python3 >/dev/null && that "status__counts_so_for_machines" left
 mv four keepers/4 && mv five keepers/5
-that "status__counts_who_was_only_away" counts "left now: 4 of 7 keepers, 3 needed"
+that "status__counts_who_was_only_away" counts "left now: 4 of 4 keepers, 3 needed"
 the_end

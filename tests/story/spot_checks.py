@@ -164,13 +164,19 @@ def full_set__is_stored_away_and_repaired_alone():
     assert [(roll["set"], roll["safe_by_lists"], roll["survives_raid"])
             for roll in report["rolls"]] == [(1, True, "yes"), (2, True, "no")]
     assert report["next"] == [] and run("status").stderr == ""
+    assert "not checked" in run("check").stderr
+    run("check A1", code=7)
     connect_only("abc")
-    run("repair")
+    assert json.loads(run("--json repair").stdout)["health"]["omits_later_sets"]
     for shard in shards("ab"):
         shard.unlink()
     status()
     connect_only("def")
     assert status()["health"]["level"] == "weak"
+    connect_only("c")
+    run("keeper lost a")
+    run("keeper lost b")
+    assert status()["health"]["command"].endswith("--replaces a")
 
 
 def main():

@@ -23,9 +23,6 @@ static enum sl_copy_state keeper_copy_state(const struct sl_check_keeper *k)
 static void add_keeper_facts(const struct audit *audit, const struct sl_roll *roll,
                              const struct sl_checked *checked, struct sl_verdict_facts *f)
 {
-    const uint32_t members = sl_sets_members(audit->args->vault->keepers, checked->keeper_count,
-                                             sl_disk_sets_of_roll(audit->args->journal, roll));
-
     f->basis = audit->uses_past_results ? SL_BASIS_PAST_RESULTS : SL_BASIS_CHECK;
     for (size_t i = 0; i < checked->keeper_count; i++) {
         const struct sl_check_keeper *k = &checked->keepers[i];
@@ -33,7 +30,7 @@ static void add_keeper_facts(const struct audit *audit, const struct sl_roll *ro
         const enum sl_domain_overlap overlap = (roll->declared_separate >> i & 1) != 0
                                                    ? SL_DOMAIN_DECLARED_SEPARATE
                                                    : SL_DOMAIN_SEPARATE;
-        if (k->lost || (members >> i & 1) == 0)
+        if (k->lost || (checked->other_sets >> i & 1) != 0)
             continue;
         f->keepers[f->keeper_count++] =
             (struct sl_keeper_facts){ .keeper = { &audit->args->vault->keepers[i],
@@ -151,9 +148,23 @@ static void add_roll_unsafe_reasons(const struct audit *audit, const struct sl_r
             args->later_rolls[i]);
 }
 
+/* The packs of a set that is put away are unread, not damaged. This holds only while too few keepers are verified, so it cannot make a roll safe. */
+static bool is_set_put_away(const struct audit *audit, const struct sl_checked *checked)
+{
+    unsigned verified = 0;
+
+    for (size_t i = 0; i < checked->keeper_count; i++)
+        verified += checked->keepers[i].proved ? 1 : 0;
+    return verified < audit->args->vault->need &&
+           (sl_disk_sets_put_away(audit->args->journal) & ~checked->other_sets &
+            ~audit->args->vault->lost) != 0;
+}
+
 void sl_audit_decide_verdict(const struct audit *audit, const struct sl_roll *roll,
                              struct sl_checked *ret)
 {
+    if (ret->unbuilt > 0 && is_set_put_away(audit, ret))
+        ret->unbuilt = 0;
     struct sl_verdict_facts f = { .source = classify_as_card_folder_or_proxies(roll),
                                   .cannot_bypass_cache = audit->args->os->cannot_bypass_cache,
                                   .need = max_shards_needed(audit),

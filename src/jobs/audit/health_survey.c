@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "journal/disk_sets.h"
 #include "journal/remembered.h"
 #include "journal/second_copy.h"
 #include "transfer/fetch.h"
@@ -183,7 +184,9 @@ static void grade_pack_run(struct grade_counter *c, struct sl_pack_run run)
     const bool may_be_spooled =
         (s->waiting & assigned_keepers &
          (unlisted | (s->unreachable & s->keepers.lost & ~c->verified))) != 0;
-    if (gaps == 0 && !damage && !dispute && !may_be_spooled) {
+    /* The spool is searched pack by pack, and matters only if there are too few copies. */
+    if (gaps == 0 && !damage && !dispute &&
+        (!may_be_spooled || sl_health_grade_copies(&s->keepers, &copies).level == SL_HEALTH_GOOD)) {
         grade_copies_and_add_to_tally(c, &copies, run.count);
         return;
     }
@@ -379,6 +382,8 @@ static sl_rc grade_production(struct sl_survey *s, uint32_t assumed, struct summ
     for (size_t i = 0; i < j->session_count; i++)
         if (sl_table_get_number(&counted, i) == 0)
             grade_session_entries(&c, i);
+    /* A full disk does not get the entries of later sets. */
+    c.given_up = s->omits_later_sets ? UINT64_MAX : c.given_up;
     grade_copies_and_add_to_tally(&c, &missing, j->missing);
     add_roll_grades_to_summary(sum, &c, SIZE_MAX);
     s->unreadable_entries = c.unreadable;
@@ -520,6 +525,19 @@ static void set_fix_step_if_keeper_duplicated(struct sl_survey *s, struct sl_hea
     }
 }
 
+/* A new disk joins the set in use, unless it replaces one of the weak roll's set (SHOOT-7). */
+static int find_disk_to_replace(const struct sl_survey *s, size_t roll_index)
+{
+    const struct sl_vault *v = s->journal->vault;
+    const struct sl_roll roll = sl_journal_roll_at(s->journal, roll_index);
+    const uint32_t disks =
+        sl_sets_disks(v->keepers, v->keeper_count, 1u << sl_disk_sets_of_roll(s->journal, &roll)) &
+        (v->lost | s->keepers.blocked);
+
+    return disks != 0 && sl_sets_newest(v->keepers, v->keeper_count) > 1 ? __builtin_ctz(disks)
+                                                                         : -1;
+}
+
 /* A disk that a raid has taken looks like one that is elsewhere, so the level does not count such disks. But the advice must not be to gather them if they only make up the numbers. */
 static sl_rc check_for_copies_elsewhere(struct sl_survey *s, struct sl_err *err)
 {
@@ -535,7 +553,7 @@ sl_rc sl_survey_production_health(struct sl_survey *s, struct sl_health *ret, st
     struct summary sum = { .worst_roll = SIZE_MAX, .min_margin = (int)SL_KEEPERS_MAX };
     struct sl_health h;
 
-    s->detail = (struct sl_health_detail){ 0 };
+    s->detail = (struct sl_health_detail){ .omits_later_sets = s->omits_later_sets };
     load_keeper_states_for_grading(s);
     SL_TRY(open_spool_and_set_waiting_keepers(s, err));
     SL_TRY(grade_production(s, 0, &sum, err));
@@ -551,6 +569,8 @@ sl_rc sl_survey_production_health(struct sl_survey *s, struct sl_health *ret, st
         SL_TRY(check_for_copies_elsewhere(s, err));
     s->detail.spooled = sum.worst.worst.spooled;
     SL_TRY(sl_survey_lower_health_if_undecided(s, &h, &roll, &keeper, err));
+    if (h.next == SL_STEP_ADD_KEEPER && roll != SIZE_MAX)
+        keeper = find_disk_to_replace(s, roll);
     if (keeper >= 0)
         set_keeper_to_act_on(s, (size_t)keeper, &h);
     set_fix_step_if_keeper_duplicated(s, &h);

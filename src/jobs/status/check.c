@@ -14,9 +14,11 @@
 #include "context/production.h"
 #include "context/quorum.h"
 #include "home/state.h"
+#include "journal/disk_sets.h"
 #include "journal/roll_name.h"
 #include "keeper/keeper.h"
 #include "members/home_copies.h"
+#include "restore/holders.h"
 #include "restore/restore.h"
 #include "select/misread.h"
 #include "status/roll_lookup.h"
@@ -90,6 +92,7 @@ struct check_run {
     struct sl_checked *result;
     size_t found_count;
     size_t unsafe_count;
+    size_t put_away_count; /* rolls that are left for the day when their set is connected */
     sl_rc worst;
     struct sl_err worst_err;
     char worst_path[160]; /* "locker/roll" of the roll with the worst result */
@@ -270,14 +273,34 @@ static size_t find_end_of_same_name_rolls(const struct sl_journal *j, const stru
     return end;
 }
 
+/* A check of all rolls goes set by set (SHOOT-9). It never passes over a roll with too few verified copies, whose card may not be formatted yet. */
+static bool are_rolls_put_away(const struct check_run *run, uint32_t put_away, size_t first,
+                               size_t end)
+{
+    const struct sl_vault *v = run->args->vault;
+
+    for (size_t i = first; put_away != 0 && i < end; i++) {
+        const struct sl_roll roll = sl_journal_roll_at(run->args->journal, i);
+        const struct sl_holders at = sl_holders_recall(run->args->home, run->args->journal, &roll);
+        if ((at.members & put_away) == 0 ||
+            (unsigned)__builtin_popcount(at.verified & ~v->lost) <= v->need)
+            return false;
+    }
+    return put_away != 0;
+}
+
 static sl_rc verify_and_report_requested_rolls(struct check_run *run, size_t count,
                                                struct sl_err *err)
 {
+    const uint32_t put_away = run->query == NULL ? sl_disk_sets_put_away(run->args->journal) : 0;
+
     for (size_t i = 0, end = 0; i < count; i = end) {
         const struct sl_roll roll = sl_journal_roll_at(run->args->journal, i);
         end = run->query == NULL ? find_end_of_same_name_rolls(run->args->journal, &roll) : i + 1;
         SL_TRY(sl_journal_io_status(run->args->journal, err));
-        if (end > i + 1) {
+        if (are_rolls_put_away(run, put_away, i, end)) {
+            run->put_away_count += end - i;
+        } else if (end > i + 1) {
             SL_TRY(verify_and_report_same_name_rolls(run, i, end, err));
         } else if (is_roll_requested(run, &roll)) {
             SL_TRY(verify_roll_and_set_verdict(run, &roll, err));
@@ -302,6 +325,10 @@ static sl_rc check_journal_and_rolls(struct check_run *run,
     SL_TRY(verify_and_report_requested_rolls(
         run, run->query != NULL ? sl_journal_total_roll_count(j) : sl_journal_trusted_roll_count(j),
         err));
+    if (run->put_away_count > 0)
+        sl_log(run->sl, SL_SAY_WARNING,
+               _("rolls that were not checked, because their set of disks is not connected: %zu"),
+               run->put_away_count);
     if (run->journal_err.rc != SL_OK && run->worst != SL_E_BROKEN)
         return sl_fail(err, run->journal_err.rc, "%s", run->journal_err.text);
     if (run->journal_err.rc != SL_OK)

@@ -67,7 +67,7 @@ static void fill_keeper_facts(struct sl_holdings *h, const struct sl_journal *j,
     f->need = j->vault->need;
     f->lost = j->vault->lost;
     f->closed_sets = j->vault->full_sets;
-    f->incomplete = status->missing_entries > sl_findings_given_up_entry_count(j->findings);
+    f->incomplete |= status->missing_entries > sl_findings_given_up_entry_count(j->findings);
     for (size_t k = 0; k < j->keeper_count; k++) {
         const bool is_disk = !sl_keeper_is_server_url(f->keepers[k].url),
                    answers = !status->lines[k].away;

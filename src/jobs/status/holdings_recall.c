@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "journal/disk_sets.h"
 #include "keepers/list.h"
 #include "status/holdings.h"
 #include "transfer/ledger_seen.h"
@@ -88,22 +89,26 @@ static uint32_t find_keepers_sharing_a_disk(const struct sl_survey *survey)
 }
 
 /* A set is stored away if it is full. The yearly repair goes set by set, so a set also counts as stored while only disks of other sets are connected (SHOOT-9). */
-static void find_stored_and_spare_disks(struct sl_survey *survey, const struct sl_holdings *h)
+static void find_stored_and_spare_disks(struct sl_survey *survey, struct sl_holdings *h)
 {
     const struct sl_vault *v = survey->journal->vault;
-    uint32_t used = 1u << 1, connected = 0, stored = v->full_sets;
+    const struct sl_disk_sets sets = sl_disk_sets_read(survey->journal);
+    uint32_t used = ~sets.spare, full = v->full_sets;
 
     for (size_t i = 0; i < h->rolls.count; i++) {
         const unsigned set = sl_holdings_roll_at(h, i).at.set;
         used |= 1u << set;
-        stored |= (1u << set) - 1;
+        full |= (1u << set) - 1;
     }
-    for (size_t k = 0; k < survey->journal->keeper_count; k++)
-        if ((survey->unreachable >> k & 1) == 0 && !sl_keeper_is_server_url(v->keepers[k].url))
-            connected |= 1u << sl_sets_number_of(&v->keepers[k]);
-    stored |= connected != 0 ? ~connected : v->spare_sets;
-    survey->stored = survey->unplugged & sl_sets_disks(v->keepers, v->keeper_count, stored & used);
-    survey->spare = survey->unplugged & sl_sets_disks(v->keepers, v->keeper_count, stored & ~used);
+    const uint32_t put_away = survey->unplugged & (sl_disk_sets_put_away(survey->journal) |
+                                                   sl_sets_disks(v->keepers, v->keeper_count,
+                                                                 full & ~(1u << SL_SET_EVERY)));
+    survey->stored = put_away & sl_sets_disks(v->keepers, v->keeper_count, used);
+    survey->spare = put_away & ~survey->stored;
+    h->facts.incomplete = survey->omits_later_sets =
+        (survey->stored & sl_sets_disks(v->keepers, v->keeper_count, 1u << sets.current)) != 0 &&
+        sets.current > 1;
+    h->disks.has_set_to_close = __builtin_popcount(sets.in_use) > 1;
 }
 
 void sl_holdings_locate_disks(const struct sl_status *status, struct sl_survey *survey,

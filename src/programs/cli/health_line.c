@@ -152,6 +152,9 @@ static void describe_health(struct text_buffer line, const struct sl_health *hea
         append_text(line,
                     _("; untrusted rolls that wait for the administrator's 'kit believe': %llu"),
                     (unsigned long long)detail->undecided);
+    if (detail->omits_later_sets)
+        append_text(line, "%s",
+                    _("; this is about the connected set only, and not about later rolls"));
     describe_absent_keepers(line, health, detail);
 }
 
@@ -185,6 +188,9 @@ static void format_next_step_command(const struct sl_cli *c, const struct sl_hea
     else if (health->next == SL_STEP_DECIDE)
         sl_cli_format_suggested_command(
             c, health->restorable ? "kit believe " : "kit believe --reject ", detail->entry, ret);
+    else if (health->next == SL_STEP_ADD_KEEPER && health->keeper[0] != '\0')
+        sl_cli_format_suggested_command(c, "keeper add NAME=PLACE --replaces ",
+                                        sl_shell_quoted(health->keeper).text, ret);
     else if (health->next == SL_STEP_ADD_KEEPER ||
              (health->next == SL_STEP_FIX_KEEPER && detail->obstacle == SL_OBSTACLE_STORAGE &&
               health->restorable))
@@ -426,6 +432,7 @@ void sl_cli_health_json(const struct sl_cli *c, struct sl_json_writer *writer,
     }
     sl_json_end(writer);
     sl_json_put_bool(writer, "copies_elsewhere", detail->has_copies_elsewhere);
+    sl_json_put_bool(writer, "omits_later_sets", detail->omits_later_sets);
     sl_json_begin_array(writer, "stored");
     for (unsigned i = 0; i < detail->stored_count; i++) {
         sl_json_begin_object(writer, NULL);

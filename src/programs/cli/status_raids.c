@@ -134,6 +134,9 @@ static void suggest_next_steps(const struct step_sink *sink, const struct sl_sta
         if ((fillable >> i & 1) != 0 && status->lines[i].waiting == 0)
             suggest_command(sink, "keeper fill ", sl_shell_quoted(status->keepers[i].alias).text,
                             NULL);
+    if (disks->has_set_to_close)
+        suggest_command(sink, "keeper fill --close-set", "",
+                        status->maker ? NULL : _("the administrator"));
     if (needs_new_keeper(status, disks))
         suggest_command(sink, "keeper add ", "NAME=PLACE",
                         status->maker ? NULL : _("the administrator"));
@@ -170,27 +173,28 @@ static const char *describe_remaining_safety(const struct sl_status *status,
                : _("too few keepers have all the data; to verify them: safelight check");
 }
 
-/* A disk that is elsewhere is normal (SHOOT-4). The user is asked about it only if the film depends on it. */
+/* A disk that is elsewhere is normal (SHOOT-4), but only the user knows if it is gone. */
 static void print_unreachable_keepers(struct sl_cli *c, const struct sl_status *status,
                                       const struct sl_status_disks *disks)
 {
-    const uint32_t normal = status->left > status->need ? disks->unplugged : disks->stored;
     struct sl_cli_out *o = &c->out;
     char command[SL_CLI_COMMAND_BYTES];
 
     for (unsigned i = 0; i < status->keeper_count; i++) {
-        if (!status->keepers[i].away || status->keepers[i].lost || (normal >> i & 1) != 0)
+        if (!status->keepers[i].away || status->keepers[i].lost || (disks->stored >> i & 1) != 0)
             continue;
         /* Nobody has taken a server that refuses, and its reason is already printed. */
         if (sl_refusal_text_matches(status->keepers[i].first_trouble))
             continue;
-        sl_cli_print_wrapped(
-            o,
-            (disks->unplugged >> i & 1) != 0
-                ? _("  elsewhere: '%s'; does someone have it?\n")
-                : _("  unreachable: '%s'; does someone have it? This keeper will count again "
-                    "when it is reachable\n"),
-            sl_cli_escape(status->keepers[i].alias).text);
+        if ((disks->unplugged >> i & 1) == 0)
+            sl_cli_print_wrapped(
+                o,
+                _("  unreachable: '%s'; does someone have it? This keeper will count again "
+                  "when it is reachable\n"),
+                sl_cli_escape(status->keepers[i].alias).text);
+        else if (status->can_read)
+            sl_cli_print_wrapped(o, _("  elsewhere: '%s'\n"),
+                                 sl_cli_escape(status->keepers[i].alias).text);
         sl_cli_format_suggested_command(c, "keeper lost ",
                                         sl_shell_quoted(status->keepers[i].alias).text, command);
         if (status->can_read) /* A kit cannot mark a keeper as lost. */
