@@ -105,4 +105,14 @@ export const KEEPERS_SENTENCES: Sentences = {
         [_("Roll %s is damaged or incomplete on %s. Update that disk again."), "roll", "keeper"],
     "update-no-room": () =>
         [_("%s is too full to be updated. Delete nothing from it. The administrator can replace it with a larger disk."), "keeper"],
+    "no-set-to-close": () => [_("Plug in a disk of the newer set too.")],
+    "set-still-open": () =>
+        [_("The older set of disks is not closed yet. The administrator closes it under Keepers.")],
+    "set-too-small": () => [_("A new set needs at least %s disks."), "count"],
+    "set-prepared": () =>
+        [_("A new set of disks is already prepared. Plug in its disks, and back up the next card.")],
+    "set-disks-waiting": () => [_("The new set is not complete yet. Plug in %s."), "keeper"],
+    "new-keeper-too-small": () => [_("%s is too small for the earlier rolls."), "keeper"],
+    "fill-leaves-no-room": () =>
+        [_("The earlier rolls would fill %s. For more room, click “The disks are full” under Keepers."), "keeper"],
 };

@@ -74,6 +74,8 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_system[] = {
     { "text-too-long", "{} is {#} character too long" },
     { "text-too-long", "{} is {#} characters too long" },
     { "text-too-long", "the request or answer does not fit into a text of {#} characters" },
+    { "name-taken", "keeper '{}' already belongs to a set of disks" },
+    { "name-taken", "keeper '{}' is named twice" },
     { "name-taken", "a keeper named '{name}' already exists at another address" },
     { "name-taken", "keeper '{name}' is marked as lost, and its replacement needs another name" },
     { "name-taken", "keeper '{name}' already exists" },
