@@ -16,8 +16,10 @@ static int little_space(void *self, int fd, struct sl_os_space *ret)
 {
     int rc = world_os_space(self, fd, ret);
 
-    if (strstr(world_os_path(fd), "keepers/2") != NULL)
-        ret->free_bytes = 1000000;
+    if (strstr(world_os_path(fd), "keepers/2") != NULL) {
+        ret->total_bytes = 100000000;
+        ret->free_bytes = 2000000; /* Half of this is the reserve. */
+    }
     return rc;
 }
 

@@ -627,7 +627,7 @@ static int room_for_one(void *self, int fd, struct sl_os_space *ret)
     int rc = world_os_space(self, fd, ret);
 
     if (strstr(world_os_path(fd), "keepers/") != NULL)
-        ret->free_bytes = SL_SHARD_BYTES * 3 / 2;
+        ret->total_bytes = ret->free_bytes = SL_SHARD_BYTES * 3 / 2;
     return rc;
 }
 

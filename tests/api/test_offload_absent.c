@@ -81,9 +81,10 @@ static void roll_that_resumes_with_other_disks__reaches_the_one_that_left(void)
     desk.user.refuses = 0;
     connect_all_but(1u << 0);
     CHECK(offload("A001") == SL_OK && desk.v.proved == 3);
+    update_with_all_but(1u << 0); /* Nothing waits in the spool for that disk. */
     update_with_all_but(1u << 1);
     connect_all_but(1u << 1 | 1u << 2);
-    CHECK(desk_restores("camera/A001"));
+    CHECK(desk_restores("camera/A001") && desk_restores("camera/A001~2"));
 }
 
 static ssize_t fail_disk_after_its_first_shard(struct machine *m, const struct machine_file *f,

@@ -3,7 +3,8 @@
  * Which set of disks an offload uses, and what the other disks get (SHOOT-4, SHOOT-7 to SHOOT-10).
  * Any one disk restores. Keepers 1 to 3 are the first set, and 4 to 6 a second, made in advance.
  */
-#include "base/limits.h"
+#include <safelight/sets.h>
+
 #include "fake/world.h"
 #include "keeper/room.h"
 
@@ -84,11 +85,21 @@ static void leave_roll_unfinished(void)
 
 static void production__has_two_sets(void)
 {
+    char specs[3][FOLDER_TEXT + 64];
+    const char *const disks[] = { specs[0], specs[1], specs[2] };
+    struct sl_set_report report;
+
     world_bare(&w, DISKS, 1);
-    w.labels[3] = ",set=2,device=d4";
-    w.labels[4] = ",set=2,device=d5";
-    w.labels[5] = ",set=2,device=d6";
+    w.keepers = 3;
     CHECK_EQ(world_found(&w, NULL), SL_OK);
+    for (unsigned i = 4; i <= DISKS; i++)
+        (void)snprintf(specs[i - 4], sizeof specs[0], "k%u=%s,device=d%u", i, world_keeper(&w, i),
+                       i);
+    const struct sl_set_add job = {
+        .kit.at = world_at(&w, "abroad"), .disks = disks, .disk_count = 3, .in_advance = true
+    };
+    struct sl *sl = world_start(&w, NULL);
+    CHECK_EQ(world_finish(&w, sl, sl_set_add(sl, &job, &report, &w.err)), SL_OK);
     CHECK_EQ(world_home(&w, NULL, SL_HOME_ON_SET, "on-set"), SL_OK);
     world_file(&w, "card/CLIP/a.bin", 1, 1100000);
     world_freeze(&w);

@@ -403,6 +403,8 @@ void sl_offload_save_pending_packing_list(struct offload *o, const struct pendin
 void sl_offload_commit_packing_list(struct offload *o);
 /* Records which keepers hold the finished roll (SHOOT-5). */
 void sl_offload_record_holders(struct offload *o);
+/* Call this when the roll in `state` starts again, so that no disk is behind for lacking it. */
+void sl_offload_drop_replaced_roll(const struct offload *o);
 
 /* absent_disks.c */
 size_t sl_offload_absent_memory_bytes(const struct offload *o);

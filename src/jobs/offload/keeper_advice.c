@@ -74,6 +74,7 @@ sl_rc sl_offload_fail_no_room(const struct offload *o, size_t slot, uint64_t fre
 {
     const struct sl_vault *v = o->args->vault;
     const uint32_t next = find_disks_of_next_set(v, o->choice.set);
+    const bool needs_kit = v->journal_identity == NULL;
     const char *alias = o->slots[slot].info->alias;
     const struct sl_amount has = sl_amount_format_bytes(free_bytes),
                            needs = sl_amount_format_bytes(needed);
@@ -89,14 +90,11 @@ sl_rc sl_offload_fail_no_room(const struct offload *o, size_t slot, uint64_t fre
                           _("the disks are full: keeper '%s' has %s free, but this card needs %s\n"
                             "  delete nothing on them; plug in the next set of disks instead: %s"),
                           alias, has.text, needs.text, list_disk_names(v, next).text);
-    return SL_FAIL_AS(
-        "disks-full", err, SL_E_SYSTEM,
-        _("the disks are full: keeper '%s' has %s free, but this card needs %s\n"
-          "  delete nothing on them; the administrator adds new disks with: "
-          "safelight keeper add --new-set NAME=PLACE NAME=PLACE ...%s%s"),
-        alias, has.text, needs.text,
-        o->args->kit                  ? " --out NEW.kit"
-        : v->journal_identity == NULL ? " --on-set DIR"
-                                      : "",
-        o->args->kit ? _("\n  then use that new kit: this one knows only the old disks") : "");
+    return SL_FAIL_AS("disks-full", err, SL_E_SYSTEM,
+                      _("the disks are full: keeper '%s' has %s free, but this card needs %s\n"
+                        "  delete nothing on them; the administrator adds new disks with: "
+                        "safelight keeper add --new-set NAME=PLACE NAME=PLACE ...%s%s"),
+                      alias, has.text, needs.text, needs_kit ? " --out NEW.kit" : "",
+                      needs_kit ? _("\n  then use that new kit: this key knows only the old disks")
+                                : "");
 }

@@ -41,7 +41,7 @@ static sl_rc get_keeper_location_and_space(void *ctx, size_t keeper_index, unsig
 }
 
 static void set_keeper_reachable_or_warn(struct offload *o, struct keeper_slot *slot, sl_rc rc,
-                                         const struct sl_err *cause, enum sl_level level)
+                                         const struct sl_err *cause, bool is_elsewhere)
 {
     struct sl_upload_status *queue = &slot->queue;
     char text[300];
@@ -53,8 +53,15 @@ static void set_keeper_reachable_or_warn(struct offload *o, struct keeper_slot *
         return;
     (void)snprintf(queue->first_error, sizeof queue->first_error, "%.*s",
                    (int)strcspn(cause->text, "\n"), cause->text);
-    (void)snprintf(text, sizeof text, _("keeper '%s': %s"), slot->info->alias, queue->first_error);
-    o->args->reporter->report(o->args->reporter->ctx, level, text);
+    if (is_elsewhere)
+        (void)snprintf(text, sizeof text,
+                       _("keeper '%s' is not plugged in: its data waits in the spool"),
+                       slot->info->alias);
+    else
+        (void)snprintf(text, sizeof text, _("keeper '%s': %s"), slot->info->alias,
+                       queue->first_error);
+    o->args->reporter->report(o->args->reporter->ctx, is_elsewhere ? SL_SAY_INFO : SL_SAY_WARNING,
+                              text);
     queue->error_reported = true;
 }
 
@@ -73,7 +80,7 @@ static void report_probe_results(struct offload *o, const struct sl_connector_re
     for (size_t i = 0; i < o->slot_count; i++) {
         const unsigned keeper = o->slots[i].queue.keeper_index;
         set_keeper_reachable_or_warn(o, &o->slots[i], results->rc[keeper], &results->cause[keeper],
-                                     (normal >> i & 1) != 0 ? SL_SAY_INFO : SL_SAY_WARNING);
+                                     (normal >> i & 1) != 0);
     }
     if (disks != 0 && elsewhere == disks && normal == 0 && o->unplug == NULL)
         sl_offload_warn_if_kit_may_be_old(o->args);
@@ -233,7 +240,7 @@ sl_rc sl_offload_check_keepers_and_space(struct offload *o, struct sl_err *err)
                       _("the keeper has %s free, but this card needs %s on its disk: its data will "
                         "wait in the spool"),
                       free_space.text, sl_amount_format_bytes(needed[i]).text);
-        set_keeper_reachable_or_warn(o, &o->slots[i], SL_E_SYSTEM, &cause, SL_SAY_WARNING);
+        set_keeper_reachable_or_warn(o, &o->slots[i], SL_E_SYSTEM, &cause, false);
     }
     return SL_OK;
 }

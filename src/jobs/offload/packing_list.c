@@ -6,6 +6,7 @@
  * failure is only a warning, because the verdict does not depend on updates or parcels.
  */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/message.h"
@@ -167,4 +168,31 @@ void sl_offload_record_holders(struct offload *o)
         memcpy(note.unlisted, o->reuse->last_shard, sizeof note.unlisted);
     if (sl_update_note_roll(o->args->home, o->args->vault, &note, &cause) != SL_OK)
         sl_offload_warn_packing_list_not_saved(o, cause.text);
+}
+
+static bool can_reach_every_disk(const struct offload *o)
+{
+    struct sl_own_roll *rolls = NULL;
+    size_t count = 0;
+    bool found = false;
+
+    if (sl_update_list_own_rolls(o->args->home, o->args->vault, &rolls, &count, NULL) != SL_OK)
+        return false;
+    for (size_t i = 0; i < count; i++)
+        found |=
+            sl_id_equal(&rolls[i].roll, &o->state.roll) &&
+            (rolls[i].lacking & ~rolls[i].updatable & (o->choice.used | o->choice.absent)) == 0;
+    free(rolls);
+    return found;
+}
+
+/* A complete roll that was read correctly keeps its name, so a restore chooses it before the new one. It therefore stays, if updates can bring it to every disk. After a failure, any roll stays. */
+void sl_offload_drop_replaced_roll(const struct offload *o)
+{
+    const bool keeps_id = o->args->proxy_run != NULL && o->args->proxy_run->chain->next_part > 0;
+
+    if (o->args->date_only || keeps_id ||
+        (o->state.complete && !o->misread_pending && can_reach_every_disk(o)))
+        return;
+    (void)sl_update_drop_roll(o->args->home, o->args->vault, &o->state.roll, NULL);
 }

@@ -10,7 +10,6 @@
 
 #include "base/message.h"
 #include "offload/internal.h"
-#include "update/update.h"
 
 static void report_reread_progress(struct offload *o, uint64_t bytes)
 {
@@ -170,13 +169,24 @@ static sl_rc reread_and_compare_sent_parts(struct offload *o, bool *matches, boo
     return SL_OK;
 }
 
+/* A keeper outside this run gets no spool, except for a part's entry, which its shards need. */
+static bool needs_unsent_entry(const struct offload *o, const struct sl_id *keeper)
+{
+    for (size_t i = 0; i < o->slot_count; i++)
+        if (sl_id_equal(&o->slots[i].info->id, keeper))
+            return true;
+    return !o->choice.leaves_set && o->state.entries == o->state.part_entries;
+}
+
 /* The interrupted run may not have sent the copies of its newest entry. They are spooled under
- * their original names, unless the roll starts again in another set. */
+ * their original names. */
 static sl_rc spool_unsent_entries(struct offload *o, const struct sl_state_pending_entry *entries,
                                   size_t count, struct sl_err *err)
 {
     SL_TRY(sl_spool_open(o->args->home, o->args->vault, &o->spool, err));
-    for (size_t i = 0; i < count && !o->choice.leaves_set; i++) {
+    for (size_t i = 0; i < count; i++) {
+        if (!needs_unsent_entry(o, &entries[i].keeper))
+            continue;
         struct sl_view bytes = { entries[i].bytes, SL_STORED_ENTRY_BYTES };
         SL_TRY(sl_spool_put(o->spool, &entries[i].keeper, &entries[i].name, &bytes, 1, err));
         SL_TRY(sl_offload_record_spooled(o, &entries[i].keeper, &entries[i].name, err));
@@ -346,9 +356,8 @@ sl_rc sl_offload_resume_or_begin_roll(struct offload *o, bool *resuming, struct 
         SL_TRY(spool_unsent_entries(o, saved.entries, saved.entry_count, err));
         sl_offload_detect_spool_losses(o);
         SL_TRY(try_to_resume(o, &saved, resuming, err));
-        /* The new roll replaces this one, so no disk is behind for lacking it. A roll of proxy clips may continue under its id. After a failure, the old roll merely stays listed. */
-        if (!*resuming && (o->args->proxy_run == NULL || o->args->proxy_run->chain->next_part == 0))
-            (void)sl_update_drop_roll(o->args->home, o->args->vault, &o->state.roll, NULL);
+        if (!*resuming)
+            sl_offload_drop_replaced_roll(o);
     }
     return *resuming ? SL_OK : begin_new_roll(o, err);
 }
