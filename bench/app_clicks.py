@@ -154,7 +154,7 @@ def print_table(one: dict[str, Cost], many: dict[str, Cost], cards: int) -> None
 
 
 def main() -> None:
-    """Needs 25 MB and 47,000 inodes for each card."""
+    """Needs 25 MB on the disk for each card."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rolls", required=True, help="bench_rolls")
     parser.add_argument("--cards", type=int, default=30)

@@ -54,7 +54,7 @@ def pictures_are_taken(laptop):
     window.has(".verdict")
     take(window, "verdict")
     window.place("keepers")
-    window.has("#keeper-tasks")
+    window.has("#health")
     take(window, "keepers")
     window.place("footage")
     window.has("[data-does=clip] canvas", 12)

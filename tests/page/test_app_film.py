@@ -261,7 +261,7 @@ def too_few_keepers_and_one_that_lies(user: AppUser, film: Film) -> None:
     user.click("save-roll-B002")
     save_to(user, out := film.folder("few"))
     assert result(user) == "failed" and user.count("[data-cause=keepers]") == 1, user.text()
-    assert "k1, k2" in user.text("#away") and files_in(out) == {}
+    assert "k1, k2" in user.text("[data-cause=keepers]") and files_in(out) == {}
     user.look("too-few")
     shards = {shard: shard.read_bytes() for shard in film.long_shards
               if film.keepers[0] in shard.parents}

@@ -38,6 +38,8 @@ export interface Health {
     entry: string;
     /** The worst roll has enough copies if the unplugged disks are still intact. */
     copies_elsewhere?: boolean;
+    /** Only an older set is connected, so the level says nothing about the newest rolls. */
+    omits_later_sets?: boolean;
     unreachable: { name: string, elsewhere?: boolean }[];
     /** The disks of full sets, which count as they were last seen. */
     stored?: { name: string }[];

@@ -11,6 +11,7 @@ import { small, tile } from "../core/parts";
 import { type Raid, type Status } from "../core/status";
 import { daysAgo, listed, say } from "../core/text";
 import { world } from "../core/world";
+import { laterSetsText } from "../keepers/health";
 import { verifyFilm } from "../keepers/runs";
 import { showLostOrTaken } from "../people/lost";
 import { type RollNumbers } from "../rotation/answers";
@@ -49,6 +50,8 @@ function diskRisk(status: Status): Risk {
     const link = { advice: _("See the keepers"), act: () => goTo("keepers") };
     if (health === undefined)
         return { ...link, level: "unknown", outcome: _("This key cannot check that") };
+    if (health.omits_later_sets)
+        return { ...link, level: "unknown", outcome: laterSetsText() };
     const verify = { act: () => goTo("keepers", verifyFilm), advice: health.verified_since > 0
         ? say(_("Verified %s"), daysAgo(health.verified_since)) : _("Verify and repair") };
     if (health.may_be_lost > 0)
@@ -92,7 +95,8 @@ function rollNames(status: Status, { count, numbers }: RollNumbers) {
 function lossOutcome(status: Status, here?: RollNumbers) {
     if (status.rolls.some((roll) => roll.parcels === "arrived") && !hasAbsentKeeper(status))
         return _("Only the rolls sent abroad would remain");
-    if (here && (status.known_only || here.count !== status.rotation?.rolls))
+    if (here && (status.known_only || status.rotation?.incomplete ||
+        here.count !== status.rotation?.rolls))
         return say(_("These rolls would be lost: %s"), rollNames(status, here));
     return !here && hasAbsentKeeper(status) ? _("Footage could be lost")
         : _("The film would be lost");
@@ -116,7 +120,8 @@ export function raidRisk(status: Status): Risk & { raid?: Raid } {
                 : shortRaidAdvice(dangers, status) };
     }
     if (!status.health || rotation?.incomplete)
-        return { ...link, level: "unknown", outcome: _("This key cannot check that") };
+        return { ...link, level: "unknown", outcome:
+            status.health?.omits_later_sets ? laterSetsText() : _("This key cannot check that") };
     if ((hasUnrestorableRoll(status) && status.health.next !== "reconnect") ||
         status.only_key !== "no")
         return { ...link, level: "lost", outcome: _("Footage could be lost") };

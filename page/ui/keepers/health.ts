@@ -17,9 +17,14 @@ export function absentDisksText() {
         text: _("A disk that you keep in another place can stay there: update and verify it there. Only a dead or lost disk needs replacing.") };
 }
 
+export function laterSetsText() {
+    return _("Only a disk of the newest set lists all rolls");
+}
+
 export function healthTitle(health: Health) {
     return health.entry ? _("A roll needs a decision") : {
-        good: _("The film is in good health"),
+        good: health.omits_later_sets ? _("This set of disks is in good health")
+            : _("The film is in good health"),
         unknown: _("The film needs to be verified"),
         weak: health.next === "reconnect" ? _("Too few keepers are connected")
             : _("The film has too few copies"),

@@ -16,7 +16,7 @@ import { world } from "../core/world";
 import { showFootage } from "../footage/footage";
 import { goTo } from "../shell/places";
 import {
-    absentDisksText, healthAdvice, healthReason, healthTitle, lacksOnlyAbsentDisks,
+    absentDisksText, healthAdvice, healthReason, healthTitle, lacksOnlyAbsentDisks, laterSetsText,
 } from "./health";
 import {
     confirmOrCancel, connectButton, otherKeyButton, runKeeperChange, stateCard, taskButton,
@@ -116,6 +116,7 @@ export function healthCard(status: Status, health: Health, isFirst: boolean) {
         text: [soft(healthReason(health),
             health.rolls > 1 && [" ", say(_("Rolls affected: %s."), health.rolls)]),
         advice && big(advice),
+        health.omits_later_sets && big(laterSetsText()),
         stored.length > 0 && soft(say(_("Stored away, and counted as last seen: %s."),
             listed(stored.map((one) => one.name)))),
         world.choosesDisks && health.level === "good" &&

@@ -48,7 +48,8 @@ function askWhen() {
 /** A newest set without a roll is continued, so that trying again never begins another set. */
 export function disksAlreadyAdded(status: Status) {
     const newest = Math.max(...setNumbers(status));
-    return newest > 1 && !status.rolls.some((roll) => roll.set === newest)
+    return newest > 1 && !status.health?.omits_later_sets &&
+        !status.rolls.some((roll) => roll.set === newest)
         ? disksOfSet(status, newest).map((one) => one.name) : [];
 }
 
