@@ -1,0 +1,66 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Measures how `safelight send` updates a disk that was away, beside copying the same files and
+reading them back. The target is a ratio of at most 1.3. Three folders on one disk are the keepers,
+and any one is enough. Every command starts with its input out of the page cache. The disk needs
+three times the size of the card.
+"""
+import argparse
+import pathlib
+import shutil
+import tempfile
+
+import common
+from repair import evict, files_in, print_figures, size_of
+from run import Safelight
+
+
+def offload_without_green(ours: Safelight, mib: int, work: pathlib.Path) -> None:
+    common.make_card(work / "card", mib)
+    keepers = []
+    for name in ("red", "blue", "green"):
+        (work / name).mkdir()
+        keepers += ["--keeper", f"{name}={work / name},device={name}"]
+    ours.run(ours.abroad, "init", "bench", *keepers, "--need", "1", "--locker", "camera",
+             "--no-passphrase")
+    ours.run(ours.abroad, "home", "on-set", "--out", ours.on_set, "--new-no-passphrase")
+    ours.run(ours.on_set, "offload", work / "card", "--to", "camera", "--roll", "A001",
+             "--without", "green")
+    shutil.rmtree(work / "card")
+
+
+def one_round(program: str, mib: int, work: pathlib.Path) -> dict[str, float]:
+    """Fill a disk in both ways, and return the figures by their names."""
+    ours = Safelight(program, work)
+    offload_without_green(ours, mib, work)
+    shutil.rmtree(work / "blue")
+
+    evict(work)
+    update = ours.run(ours.on_set, "send")
+    assert size_of(files_in(work / "green")) == size_of(files_in(work / "red"))
+    evict(work)
+    copy = common.timed(["sh", "-ec", "cp -r red copy; sync -f copy"], at=work)
+    evict(work)
+    read = common.timed(["sh", "-ec", "find copy -type f -exec cat {} + >/dev/null"], at=work)
+
+    shutil.rmtree(work)
+    return {"update / copy and read back": update.seconds / (copy.seconds + read.seconds),
+            "update, MiB/s": mib / update.seconds,
+            "memory of the update, MiB": update.peak}
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--safelight", required=True)
+    parser.add_argument("--rounds", type=int, default=3)
+    parser.add_argument("--mib", type=int, default=2048, help="size of the card")
+    parser.add_argument("--disk", default="/var/tmp", help="a folder on the disk to measure")
+    args = parser.parse_args()
+    with tempfile.TemporaryDirectory(prefix="safelight-bench-", dir=args.disk) as folder:
+        rounds = [one_round(args.safelight, args.mib, pathlib.Path(folder) / "work")
+                  for _ in range(args.rounds)]
+    print_figures(rounds)
+
+
+if __name__ == "__main__":
+    main()
