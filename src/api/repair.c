@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight repair`: updates returning disks, sends the spool, runs the repair, and then judges the production's health.
+ * `safelight repair`: updates returning disks, sends the spool, runs the repair, and then judges
+ * the production's health.
  */
 #include "audit/repair.h"
 

@@ -260,6 +260,45 @@ static void source__never_takes_a_roll_with_a_damaged_list_for_whole(void)
     world_end(&w);
 }
 
+/* Version 1 kept the lists of all rolls in one folder, without an index. */
+static void source__finds_lists_in_the_top_folder(void)
+{
+    glob_t files = { 0 };
+    char to[100];
+
+    begin(2, 1, 1000);
+    CHECK_EQ(world_offload(&w, NULL, "A001", &verdict), SL_OK);
+    world_must(glob(world_path(&w, "on-set/*/*/packing/*/*.list"), 0, NULL, &files) == 0, "list");
+    (void)snprintf(to, sizeof to, "on-set/productions/film/packing%s",
+                   strrchr(files.gl_pathv[0], '/'));
+    CHECK_EQ(rename(files.gl_pathv[0], world_path(&w, to)), 0);
+    CHECK_EQ(unlink(world_path(&w, "on-set/productions/film/packing/index")), 0);
+    globfree(&files);
+    CHECK_EQ(read_all(&w, NULL), SL_OK);
+    CHECK(found.roll_count == 1 && newest_roll_is(&verdict) && found.unknown == 0);
+    world_end(&w);
+}
+
+/* SHOOT-11: a full listing would count 9. */
+static void source__estimates_unlisted_footage_on_a_large_disk(void)
+{
+    glob_t folders = { 0 };
+    char name[200];
+
+    begin(2, 1, 1000);
+    CHECK_EQ(world_offload(&w, NULL, "A001", &verdict), SL_OK);
+    world_must(glob(world_path(&w, "keepers/1/*/f"), 0, NULL, &folders) == 0, "keeper");
+    for (unsigned i = 0; i < 9; i++) {
+        (void)snprintf(name, sizeof name, "%s/00/%032u", strstr(folders.gl_pathv[0], "keepers/1/"),
+                       i);
+        world_file(&w, name, 1, 1);
+    }
+    globfree(&folders);
+    CHECK_EQ(read_all(&w, NULL), SL_OK);
+    CHECK_EQ(found.unknown, 9 * 128);
+    world_end(&w);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -271,6 +310,8 @@ int main(void)
         CASE(list__is_whole_after_a_kill_and_no_pack_changes),
         CASE(offload__is_safe_without_a_list_and_the_source_says_so),
         CASE(source__never_takes_a_roll_with_a_damaged_list_for_whole),
+        CASE(source__finds_lists_in_the_top_folder),
+        CASE(source__estimates_unlisted_footage_on_a_large_disk),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

@@ -4,6 +4,7 @@
  * wrong on the way. Keeper 1 is the disk that was away.
  */
 #include <safelight/plugged.h>
+#include <safelight/repair.h>
 #include <safelight/rotation.h>
 
 #include <glob.h>
@@ -13,7 +14,6 @@
 #include "sample.h"
 
 #define A_MINUTE    UINT64_C(61000000000) /* if the clock jumps this far, each pack ends a part */
-#define TWO_PACKS   4500000u              /* with k = 1 */
 #define LISTS       "on-set/productions/film/packing"
 #define SUPPLEMENTS LISTS "/*/*.????????"
 #define SHARDS(k)   "keepers/" #k "/*/f/*/*"
@@ -47,12 +47,12 @@ static void offload_without_first(const char *roll)
     (void)world_os_start(&os);
 }
 
-static void begin(unsigned keepers, unsigned need, size_t bytes)
+static void begin(unsigned keepers, unsigned need, bool several_parts)
 {
     world_new(&w, keepers, need);
-    world_file(&w, "card/a.bin", 1, bytes);
+    world_file(&w, "card/a.bin", 1, 1000);
     (void)world_os_start(&os);
-    os.jump_ns = A_MINUTE;
+    os.jump_ns = several_parts ? A_MINUTE : 0;
     offload_without_first("A001");
 }
 
@@ -104,7 +104,7 @@ static void check_update_finishes(void)
 /* SHOOT-1, SHOOT-2, PLIST-6 */
 static void send__rebuilds_from_any_k_holders_once_they_are_connected(void)
 {
-    begin(4, 2, 1000);
+    begin(4, 2, true);
     w.threads = true;
     world_hide(&w, 1, true);
     CHECK_EQ(run_send(NULL, false), SL_OK);
@@ -129,7 +129,7 @@ static void send__rebuilds_from_any_k_holders_once_they_are_connected(void)
 /* PLIST-4 */
 static void rotten_source__is_named_and_never_copied(void)
 {
-    begin(3, 1, 1000);
+    begin(3, 1, false);
     (void)harm_files(SHARDS(2), FLIP);
     world_hide(&w, 3, true);
     CHECK_EQ(run_send(NULL, false), SL_E_BROKEN);
@@ -143,7 +143,7 @@ static void rotten_source__is_named_and_never_copied(void)
 /* PLIST-6, PLIST-7 */
 static void cached_copy__is_not_verified_and_is_replaced_if_damaged(void)
 {
-    begin(3, 1, 1000);
+    begin(3, 1, false);
     const size_t supplements = harm_files(SUPPLEMENTS, NONE);
     os.sticky = true;
     CHECK_EQ(run_send(&os.fault.os, false), SL_OK);
@@ -166,7 +166,7 @@ static void cached_copy__is_not_verified_and_is_replaced_if_damaged(void)
 
 static void full_target__is_an_error_but_a_full_key_folder_is_not(void)
 {
-    begin(3, 1, 1000);
+    begin(3, 1, false);
     os.full[0] = "/keepers/1/";
     CHECK_EQ(run_send(&os.fault.os, false), SL_E_SYSTEM);
     CHECK(world_said(&w, "'k1'") && rotation.disks[0].lacks == 1);
@@ -182,7 +182,7 @@ static void damaged_records__never_pass_for_an_update(void)
 {
     static const char *const patterns[] = { SUPPLEMENTS, LISTS "/*/*.list" };
 
-    begin(3, 1, 1000);
+    begin(3, 1, false);
     world_freeze(&w);
     for (size_t i = 0; i < 4; i++) {
         (void)harm_files(patterns[i / 2], i % 2 == 0 ? FLIP : REMOVE);
@@ -210,7 +210,7 @@ static void count_lists_and_shard_folders(struct world_os *, int, const char *pa
 /* SHOOT-5, SHOOT-11 */
 static void report__opens_no_list_and_notices_a_deleted_roll(void)
 {
-    begin(3, 1, 1000);
+    begin(3, 1, false);
     os.opening = count_lists_and_shard_folders;
     CHECK_EQ(run_send(&os.fault.os, true), SL_OK);
     CHECK(costly_opens == 0 && rotation.disks[2].verified == 1);
@@ -236,6 +236,33 @@ static void spooled_roll__counts_once_it_is_delivered(void)
     world_end(&w);
 }
 
+static void repair_as_member(void)
+{
+    static struct sl_repaired repaired;
+    const struct sl_repair job = { .at = world_at(&w, "abroad") };
+    struct sl *sl = world_start(&w, NULL);
+
+    CHECK_EQ(world_finish(&w, sl, sl_repair_run(sl, &job, &repaired, &w.err)), SL_OK);
+}
+
+/* SHOOT-1, SHOOT-3 */
+static void member__may_do_the_update_for_a_kit_or_for_itself(void)
+{
+    begin(3, 1, false);
+    repair_as_member();
+    CHECK_EQ(run_send(NULL, true), SL_OK);
+    CHECK(rotation.disks[0].copied == 1 && rotation.update == 0);
+    check_update_finishes();
+    CHECK(updated.disks[0].bytes == 0 && harm_files("keepers/1/*/damaged", NONE) == 0);
+    w.home = "abroad";
+    world_file(&w, "card/a.bin", 2, 2000);
+    offload_without_first("A002");
+    CHECK(harm_files("abroad/*/*/packing/*/*.????????", NONE) > 0);
+    repair_as_member();
+    CHECK_EQ(harm_files("abroad/*/*/packing/*/*.????????", NONE), 0);
+    world_end(&w);
+}
+
 static void offload_and_send_meanwhile(void *)
 {
     world_file(&w, "card/a.bin", 2, 2000);
@@ -254,7 +281,7 @@ static void interrupt_first_shard(struct world_os *self, int, const char *path, 
 
 static void update__lets_a_backup_run_and_keeps_its_record(void)
 {
-    begin(3, 1, 1000);
+    begin(3, 1, false);
     os.opening = interrupt_first_shard;
     CHECK_EQ(run_send(&os.fault.os, false), SL_OK);
     CHECK(rotation.disks[0].verified == 1 && rotation.disks[0].lacks == 1);
@@ -268,7 +295,7 @@ static void check_report_is_true_and_update_resumes(void)
     CHECK_EQ(rotation.rolls, 1);
     if (rotation.disks[0].lacks == 0)
         check_restores();
-    const size_t lacking = 2 - harm_files(SHARDS(1), NONE);
+    const size_t lacking = harm_files(SHARDS(2), NONE) - harm_files(SHARDS(1), NONE);
     check_update_finishes();
     CHECK_EQ(updated.count > 0 ? updated.disks[0].bytes / SL_SHARD_BYTES : 0, lacking);
     CHECK_EQ(rotation.disks[1].verified, 1);
@@ -284,12 +311,12 @@ static void send_until_killed(void *)
 
 static void update__resumes_after_a_kill_at_any_step(void)
 {
-    begin(3, 1, TWO_PACKS);
+    begin(3, 1, true);
     world_freeze(&w);
     for (step = sample_first(1, 13); world_apart(send_until_killed, NULL) == WORLD_KILLED;
          step += sample_step(1, 13))
         check_report_is_true_and_update_resumes();
-    CHECK(step > 30);
+    CHECK(step > 30 && harm_files(SHARDS(1), NONE) >= 2);
     world_end(&w);
 }
 
@@ -311,7 +338,7 @@ static void update__resumes_after_any_disk_is_pulled_at_any_step(void)
 {
     static const char *const disks[] = { "/keepers/1", "/keepers/2", "/on-set" };
 
-    begin(3, 1, TWO_PACKS);
+    begin(3, 1, true);
     world_freeze(&w);
     os.fault.os.open = open_until_pulled;
     for (size_t i = 0; i < 3; i++) {
@@ -338,6 +365,7 @@ int main(void)
         CASE(damaged_records__never_pass_for_an_update),
         CASE(report__opens_no_list_and_notices_a_deleted_roll),
         CASE(spooled_roll__counts_once_it_is_delivered),
+        CASE(member__may_do_the_update_for_a_kit_or_for_itself),
         CASE(update__lets_a_backup_run_and_keeps_its_record),
         CASE(update__resumes_after_a_kill_at_any_step),
         CASE(update__resumes_after_any_disk_is_pulled_at_any_step),

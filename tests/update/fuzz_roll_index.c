@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A decrypted index of rolls is parsed or refused, and what was parsed can be stored and read again.
+ * A decrypted index of rolls is parsed or refused, and what was parsed can be stored and read
+ * again.
  */
 #include "update/roll_index.h"
 

@@ -136,8 +136,8 @@ static sl_rc list_rolls(struct journal_source *s, struct sl_err *err)
     return SL_OK;
 }
 
-/* A safe card is at k + 1 keepers of one set. It leaves no trace here if each of them is away, or cannot
- * return its entries. */
+/* A safe card is at k + 1 keepers of one set. It leaves no trace here if each of them is away, or
+ * cannot return its entries. */
 static void warn_of_unseen_rolls(struct sl_source *base, const struct sl_journal *j, unsigned set)
 {
     const uint32_t members = sl_sets_members(j->vault->keepers, j->vault->keeper_count, set);

@@ -142,16 +142,16 @@ static sl_rc count_at_disk(struct sl_source *source, struct sl_roll_index *index
 sl_rc sl_unlisted_shards_count(struct sl_source *source, struct sl_roll_index *index, uint64_t *ret,
                                struct sl_err *err)
 {
-    uint64_t most[SL_SETS_MAX + 1] = { 0 };
+    uint64_t largest[SL_SETS_MAX + 1] = { 0 };
 
     for (size_t i = 0; i < index->vault->keeper_count; i++) {
-        uint64_t *of_set = &most[sl_sets_number_of(&index->vault->keepers[i])], count = 0;
+        uint64_t *of_set = &largest[sl_sets_number_of(&index->vault->keepers[i])], count = 0;
         if (sl_source_get_or_open_disk_keeper(source, i) != NULL)
             SL_TRY(count_at_disk(source, index, i, &count, err));
         *of_set = count > *of_set ? count : *of_set;
     }
     *ret = 0;
     for (size_t set = 0; set <= SL_SETS_MAX; set++)
-        *ret += most[set];
+        *ret += largest[set];
     return SL_OK;
 }

@@ -163,7 +163,8 @@ sl_rc sl_update_copy_shard(const struct update *u, struct update_worker *w, size
 /* ---- entries ---- */
 
 /* A member's commands copy entries to a disk, encrypt them anew, and verify them. Such a copy is an
- * age file that has nothing in common with ours, whereas a damaged one has parts of ours, or zeros. */
+ * age file that has nothing in common with ours, whereas a damaged one has parts of ours, or
+ * zeros. */
 static bool is_copy_by_member(const uint8_t *stored, const uint8_t *ours)
 {
     for (size_t at = 0; at < SL_STORED_ENTRY_BYTES; at += COMPARED_BYTES)

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Brings one roll to one disk. A supplement is deleted as soon as its part is verified there, which
- * is how an interrupted update knows where to resume. A pack that cannot be rebuilt does not hold up
- * the others.
+ * is how an interrupted update knows where to resume. A pack that cannot be rebuilt does not hold
+ * up the others.
  */
 #include "update/internal.h"
 

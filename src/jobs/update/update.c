@@ -209,8 +209,8 @@ static sl_rc fail_target(struct update *u, const struct sl_err *cause, struct sl
         return sl_fail(err, SL_E_SYSTEM,
                        _("disk '%s' is too full to be updated\n"
                          "  delete nothing on it; the administrator can replace it with a larger "
-                         "disk: safelight keeper add --replaces"),
-                       alias);
+                         "disk: safelight keeper add NAME=PLACE --replaces %s"),
+                       alias, alias);
     return sl_fail(err, cause->rc, _("cannot update disk '%s': %s"), alias, cause->text);
 }
 

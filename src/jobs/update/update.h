@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Remembers which of this key's rolls each keeper holds (SHOOT-5), and updates a returning disk from
- * the other disks (SHOOT-2). It needs only the packing lists, and opens no server. In each mask, bit
- * i stands for keeper i of the vault.
+ * Remembers which of this key's rolls each keeper holds (SHOOT-5), and updates a returning disk
+ * from the other disks (SHOOT-2). It needs only the packing lists, and opens no server. In each
+ * mask, bit i stands for keeper i of the vault.
  *
  *   roll_parts.c   reads the packing lists of one roll, in order
  *   roll_index.c   one file that summarises all rolls, and the state of each copy
@@ -72,8 +72,8 @@ struct sl_update_args {
 };
 
 /* Updates each connected disk that is behind, with the rolls that k connected disks hold. A failure
- * does not stop the other rolls and disks, and the results are added to *ret even then. Progress has the task
- * "update". */
+ * does not stop the other rolls and disks, and the results are added to *ret even then. Progress
+ * has the task "update". */
 sl_rc sl_update_disks(const struct sl_update_args *args, struct sl_updated *ret,
                       struct sl_err *err);
 

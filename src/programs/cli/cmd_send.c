@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight send: updates the disks that are behind, and sends the objects waiting in the spool to their keepers, or copies them to a disk
- * that is carried there. send_parcels.c has the forms that make parcels.
+ * safelight send: updates the disks that are behind, and sends the objects waiting in the spool to
+ * their keepers, or copies them to a disk that is carried there. send_parcels.c has the forms that
+ * make parcels.
  */
 #include <safelight/plugged.h>
 

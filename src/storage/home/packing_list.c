@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Encodes, encrypts, stores and reads packing lists and their supplements (docs/format/packing-list.md).
+ * Encodes, encrypts, stores and reads packing lists and their supplements
+ * (docs/format/packing-list.md).
  */
 #include "home/packing_list.h"
 
