@@ -115,4 +115,6 @@ export const KEEPERS_SENTENCES: Sentences = {
     "new-keeper-too-small": () => [_("%s is too small for the earlier rolls."), "keeper"],
     "fill-leaves-no-room": () =>
         [_("The earlier rolls would fill %s. For more room, click “The disks are full” under Keepers."), "keeper"],
+    "set-disks-smaller": () =>
+        [_("These disks are smaller, and limit the whole set: %s."), "keepers"],
 };

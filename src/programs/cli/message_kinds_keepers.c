@@ -239,5 +239,6 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_keepers[] = {
     { "set-disks-waiting", "the new set is not complete yet: disk '{keeper}' is not connected" },
     { "new-keeper-too-small", "keeper '{keeper}' is too small for the earlier rolls" },
     { "fill-leaves-no-room", "no further card would fit on keeper '{keeper}'" },
+    { "set-disks-smaller", "smaller than your other disks: {keepers}; a set is full" },
     { NULL, NULL },
 };
