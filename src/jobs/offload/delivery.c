@@ -31,8 +31,9 @@ static sl_rc fail_cannot_store(const struct offload *o, unsigned slot, struct sl
         sl_uploader_queue_status(o->uploader, slot)->first_error);
 }
 
-/* SHOOT-7: the connected disks of other sets get the entries too, unless only their reserve is left.
- * The roll does not depend on these copies, so a disk that fails gets no spool and no warning. */
+/* SHOOT-7: the connected disks of other sets get the entries too, unless only their reserve is
+ * left. The roll does not depend on these copies, so a disk that fails gets no spool and no
+ * warning. */
 static void copy_entry_to_other_sets(const struct offload *o,
                                      const struct sl_encrypted_entry *entry)
 {

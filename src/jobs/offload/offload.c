@@ -10,9 +10,10 @@
  *            waits until all shards of a part are delivered                    delivery.c
  *            writes parts as entries, saved locally before they are sent       write_entries.c
  *
- * Before the pipeline, it chooses a set of disks (choose_keepers.c), resumes an interrupted run (resume.c) and finds files that earlier rolls
- * already hold (reuse.c). Afterwards, it gives the verdict (facts.c) and clears the card if
- * requested (clearing.c). A guided offload reads everything back before its verdict (unplug.h).
+ * Before the pipeline, it chooses a set of disks (choose_keepers.c), resumes an interrupted run
+ * (resume.c) and finds files that earlier rolls already hold (reuse.c). Afterwards, it gives the
+ * verdict (facts.c) and clears the card if requested (clearing.c). A guided offload reads
+ * everything back before its verdict (unplug.h).
  */
 #include "offload/offload.h"
 
@@ -40,7 +41,8 @@ static const struct sl_pipeline_stage STAGES[] = {
 
 /* ---- setting up an offload's session and pack buffers ---- */
 
-/* The session has slots only for the keepers of this run. Absent disks, and then the connected disks of other sets, get further copies of its entries. */
+/* The session has slots only for the keepers of this run. Absent disks, and then the connected
+ * disks of other sets, get further copies of its entries. */
 static sl_rc create_session_writer(struct offload *o, struct sl_err *err)
 {
     struct sl_vault *subset = calloc(1, sizeof *subset);

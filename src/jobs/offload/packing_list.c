@@ -186,7 +186,9 @@ static bool can_reach_every_disk(const struct offload *o)
     return found;
 }
 
-/* A complete roll that was read correctly keeps its name, so a restore chooses it before the new one. It therefore stays, if updates can bring it to every disk. After a failure, any roll stays. */
+/* A complete roll that was read correctly keeps its name, so a restore chooses it before the new
+ * one. It therefore stays, if updates can bring it to every disk. After a failure, any roll
+ * stays. */
 void sl_offload_drop_replaced_roll(const struct offload *o)
 {
     const bool keeps_id = o->args->proxy_run != NULL && o->args->proxy_run->chain->next_part > 0;

@@ -50,7 +50,8 @@ struct unplug {
 
 /* Returns true in a guided offload, and in one that only a guided offload can finish (SAFE-26). */
 bool sl_unplug_is_guided_or_required(const struct offload *o);
-/* Waits until k + 1 disks of one set are connected, and then asks for no disk that is elsewhere (SHOOT-4). Servers and failing disks are added to args->without, if the user agrees. */
+/* Waits until k + 1 disks of one set are connected, and then asks for no disk that is elsewhere
+ * (SHOOT-4). Servers and failing disks are added to args->without, if the user agrees. */
 sl_rc sl_unplug_ask_to_connect_keepers(struct sl_offload_args *args, struct sl_err *err);
 sl_rc sl_unplug_new(struct offload *o, struct sl_err *err);
 void sl_unplug_free(struct unplug *u);

@@ -52,7 +52,9 @@ sl_rc sl_keeper_dir_create_folders(struct sl_keeper *k, const struct sl_object *
     return make_prefix_folders((struct dir_keeper *)k, SL_OBJECT_SHARD, names, count, err);
 }
 
-/* SHOOT-10: no shard may use the reserve for entries. Asking for the free space is slow, so a handle asks again only after it has used a small share of it; other handles may be writing too. A browser only estimates the free space, and a received copy needs no reserve. */
+/* SHOOT-10: no shard may use the reserve for entries. Asking for the free space is slow, so a
+ * handle asks again only after it has used a small share of it; other handles may be writing too. A
+ * browser only estimates the free space, and a received copy needs no reserve. */
 static sl_rc check_shard_fits(struct dir_keeper *k, const struct sl_object *name,
                               struct sl_err *err)
 {
