@@ -28,7 +28,7 @@ def shard_names(name_key, keeper_id):
     """Every name that a shard of a session's first pack can have at this keeper (NAME-1)."""
     start = b"safelight/1 namef" + bytes.fromhex(keeper_id)
     return {hmac.digest(name_key, start + struct.pack("<QBI", 0, *rest), "sha256").hex()[:32]
-            for rest in itertools.product(range(32), range(4))}
+            for rest in itertools.product(range(256), range(4))}
 
 
 class ShootMachine(Machine):
