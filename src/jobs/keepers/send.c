@@ -201,8 +201,13 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
         return sl_fail(err, updated, "%s", failure.text);
     const sl_rc sent =
         job->dry_run ? count_spool(&prod, ret, err) : upload_spool(sl, job, &prod, ret, err);
-    if (updated == SL_OK && sent != SL_E_CANCELLED && ret->objects > 0)
-        updated = update_disks(sl, job, &prod, &failure);
+    if (sent != SL_E_CANCELLED && ret->objects > 0) {
+        struct sl_err cause = { 0 };
+        if (update_disks(sl, job, &prod, &cause) != SL_OK) {
+            failure = cause;
+            updated = cause.rc;
+        }
+    }
     if (job->rotation != NULL && (sent == SL_OK || sent == SL_E_RETRY))
         SL_TRY(sl_update_report_rotation(sl_context_os(sl), prod.home, prod.vault, 0, job->rotation,
                                          err));

@@ -105,11 +105,13 @@ static sl_rc find_listed_shards_of_pack(struct list_source *s, size_t roll, uint
                                         const struct sl_listed_shard **ret, struct sl_err *err)
 {
     SL_TRY(select_roll(s, s->indexed[roll], err));
-    if (pack >= s->parts.packs) /* A list was damaged after the roll was indexed. */
-        return sl_fail(err, SL_E_MISSING,
-                       _("the packing list of roll %s is incomplete\n"
-                         "  a member's key folder can send the whole roll"),
-                       s->current->number);
+    if (pack >= s->parts.packs) { /* A list was damaged after the roll was indexed. */
+        (void)sl_fail(err, SL_E_MISSING,
+                      _("the packing list of roll %s is incomplete\n"
+                        "  a member's key folder can send the whole roll"),
+                      s->current->number);
+        return SL_E_MISSING;
+    }
     const struct sl_listed_part *part = sl_roll_parts_find_pack(&s->parts, pack);
     if (s->loaded != part) {
         s->loaded = NULL;

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "format/field_writer.h"
-#include "keeper/remote_endpoint.h"
 #include "keeper/room.h"
 #include "rotation/rotation.h"
 #include "update/spot_check.h"
@@ -130,15 +129,20 @@ sl_rc sl_update_list_own_rolls(struct sl_home *h, const struct sl_vault *v,
     return SL_OK;
 }
 
+/* Through a network proxy, 127.0.0.1 is another machine. */
+static bool survives_raid_here(const struct sl_vault *v, size_t keeper)
+{
+    const char *address = v->keepers[keeper].url;
+    struct sl_net_url url;
+
+    return sl_keeper_is_server_url(address) && sl_net_url_parse(address, &url, NULL) == SL_OK &&
+           (!sl_net_url_is_loopback(&url) || v->net.proxy[0] != '\0');
+}
+
 static void describe_keepers(const struct sl_open_disks *disks, struct sl_rotation_facts *facts)
 {
     for (size_t i = 0; i < facts->keeper_count; i++) {
-        struct sl_keeper_config config;
-        struct sl_endpoint endpoint;
-        sl_vault_keeper_config(disks->os, disks->vault, i, &config);
-        if (sl_keeper_is_server_url(config.url) &&
-            sl_endpoint_from_config(&config, &endpoint, NULL) == SL_OK && endpoint.is_remote)
-            facts->remote |= 1u << i;
+        facts->remote |= survives_raid_here(disks->vault, i) ? 1u << i : 0;
         facts->free_bytes[i] =
             disks->at[i] != NULL ? sl_room_for_footage(disks->os, disks->at[i]) : SL_ROOM_UNKNOWN;
     }

@@ -217,6 +217,8 @@ static bool waits_in_spool(struct check *c)
 
     if (is_spooled(c, SL_OBJECT_SHARD, c->copy->names.missing))
         return true;
+    if (c->spool == NULL)
+        return false;
     if (sl_spool_list_names(c->spool, keeper, false, NULL, &any, 1, &waiting, NULL) == SL_OK &&
         waiting == 0)
         return false;
@@ -264,9 +266,10 @@ static void check_copy(struct check *c)
         return;
     }
     look_for_roll(c, was_spooled);
-    /* The offload may have ended before it noted what it had spooled. */
+    /* An interrupted run may have spooled some of the roll. An update must wait for that. */
     if (sl_holding_is_behind(copy->state) && copy->was_given &&
-        is_spooled(c, SL_OBJECT_SHARD, copy->names.missing))
+        (copy->is_updatable ? waits_in_spool(c)
+                            : is_spooled(c, SL_OBJECT_SHARD, copy->names.missing)))
         copy->state = SL_HOLDING_SPOOLED;
 }
 
