@@ -10,6 +10,7 @@
 #include "format/control_bodies.h"
 #include "format/decision.h"
 #include "format/locker_name.h"
+#include "format/next_set.h"
 #include "fuzz/fuzz.h"
 
 static void must_be(struct sl_view in, struct sl_buf *back, sl_rc written)
@@ -27,6 +28,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct sl_locker_body locker;
     struct sl_locker_name named;
     struct sl_decision_body decision;
+    struct sl_next_set_body next_set;
     struct sl_grant_journal_body grant;
     struct sl_grant_body granted;
     struct sl_request_journal_body request;
@@ -56,6 +58,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         must_be(in, &back, sl_trusted_body_write(&revoked, &back, &err));
     if (sl_decision_read(in, &decision, &err) == SL_OK)
         must_be(in, &back, sl_decision_write(&decision, &back, &err));
+    if (sl_next_set_read(in, &next_set, &err) == SL_OK)
+        must_be(in, &back, sl_next_set_write(&next_set, &back, &err));
     if (sl_keeper_body_read(in, &keeper, &err) == SL_OK)
         must_be(in, &back, sl_keeper_body_write(&keeper, &back, &err));
     if (sl_keeper_moved_body_read(in, &keeper, &err) == SL_OK)

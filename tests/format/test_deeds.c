@@ -5,6 +5,7 @@
 #include "control_body_samples.h"
 #include "format/decision.h"
 #include "format/internal.h"
+#include "format/next_set.h"
 
 static struct sl_buf deed_bytes(size_t kind)
 {
@@ -268,6 +269,29 @@ static void decision__refuses_other_lengths_suites_and_types(void)
     }
 }
 
+/* DEED-34 */
+static void next_set__refuses_other_lengths_sets_and_stages(void)
+{
+    SL_AUTO_CLEAR(buf) out = sl_buf_upto(64);
+    struct sl_next_set_body body = { 3, SL_CLOSING_DONE };
+
+    CHECK_EQ(sl_next_set_write(&body, &out, NULL), SL_OK);
+    CHECK(out.len == 14 && memcmp(out.at, "SLNXSET\n\1\0\0\0\3\2", 14) == 0);
+    CHECK_EQ(sl_buf_put(&out, view_text("x"), NULL), SL_OK);
+    for (size_t len = 0; len <= out.len; len++)
+        CHECK_EQ(sl_next_set_read((struct sl_view){ out.at, len }, &body, NULL) == SL_OK,
+                 len == 14);
+    for (uint8_t set = 0; set < 40; set++) {
+        for (uint8_t stage = 0; stage < 4; stage++) {
+            out.at[12] = set;
+            out.at[13] = stage;
+            CHECK_EQ(sl_next_set_read((struct sl_view){ out.at, 14 }, &body, NULL) == SL_OK,
+                     set >= 2 && set <= 16 && (stage == 1 || stage == 2));
+        }
+    }
+    CHECK(body.set == 16 && body.stage == SL_CLOSING_DONE);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -280,6 +304,7 @@ int main(void)
         CASE(deed__carries_what_fits_and_nothing_else),
         CASE(revoked__of_800_sessions_fits_a_slip),
         CASE(decision__refuses_other_lengths_suites_and_types),
+        CASE(next_set__refuses_other_lengths_sets_and_stages),
         CASE(believed__names_a_session),
         CASE(moved__comes_without_words),
     };

@@ -9,6 +9,7 @@
 #include "format/decision.h"
 #include "format/field_writer.h"
 #include "format/misread.h"
+#include "format/next_set.h"
 #include "format/signing_bodies.h"
 #include "format/testimony.h"
 #include "format/timestamps.h"
@@ -279,6 +280,8 @@ static inline sl_rc cast_body(const struct cast *c, uint32_t kind, struct sl_buf
     case SL_ENTRY_ACCEPTED: return sl_acceptance_body_write(&accepted, out, NULL);
     case SL_ENTRY_REVOKED: return cast_revoked(&c->stranger, NULL, 0, out);
     case SL_ENTRY_TRUSTED: return cast_believed(&c->stranger, &head, 1, out);
+    case SL_ENTRY_NEXT_SET:
+        return sl_next_set_write(&(struct sl_next_set_body){ 2, SL_CLOSING_BEGUN }, out, NULL);
     case SL_ENTRY_DECISION:
         return sl_decision_write(&(struct sl_decision_body){ .decision = SL_DECISION_REJECT }, out,
                                  NULL);

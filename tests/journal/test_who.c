@@ -13,18 +13,18 @@
 /* y: may. Kinds from 1: founding, opened, closed, part, author,
  * locker, keeper, checkpoint, grant, request, answer, accepted, revoked, verdict, voice, text,
  * said, alive, believed, right, moved, dealt, way back, yes, order, telling, dated, locker name,
- * qualification, bundle, misread, decision. */
-#define MAKERS   "yyyyyyyyyynyyyyynyyyynyyyyyyyyyy"
-#define CAPTURES "nyyynnnnnnnnnynnnnnnnnnnnynnyyyn"
-#define MEMBERS  "nyyynnnyyynnnynynynnnnynyyynyyyn"
-#define TRUSTEES "nyynnnnynnyynnyyyynnnyyyyyynnynn"
+ * qualification, bundle, misread, decision, next set. */
+#define MAKERS   "yyyyyyyyyynyyyyynyyyynyyyyyyyyyyy"
+#define CAPTURES "nyyynnnnnnnnnynnnnnnnnnnnynnyyynn"
+#define MEMBERS  "nyyynnnyyynnnynynynnnnynyyynyyynn"
+#define TRUSTEES "nyynnnnynnyynnyyyynnnyyyyyynnynnn"
 
 static const char *const kind_names[SL_ENTRY_KIND_LAST] = {
     "founding",      "opened",   "closed",  "part",     "author",   "locker",  "keeper",
     "checkpoint",    "grant",    "request", "answer",   "accepted", "revoked", "verdict",
     "voice",         "text",     "said",    "alive",    "believed", "right",   "moved",
     "dealt",         "way back", "yes",     "order",    "telling",  "dated",   "locker name",
-    "qualification", "bundle",   "misread", "decision",
+    "qualification", "bundle",   "misread", "decision", "next set",
 };
 
 /* A session writes one entry of every kind, in order; of those that its author may write each is
@@ -103,7 +103,7 @@ static void journal__believes_of_a_trustee_answers_acceptances_and_checkpoints(v
     }
 }
 
-#define NOTHING "nnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnn"
+#define NOTHING "nnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnn"
 
 static void journal__believes_nothing_of_a_stranger(void)
 {

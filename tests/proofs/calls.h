@@ -12,6 +12,7 @@
 #include "format/internal.h"
 #include "format/keep_protocol.h"
 #include "format/misread.h"
+#include "format/next_set.h"
 #include "format/pack_header.h"
 #include "format/part.h"
 #include "format/signing_bodies.h"
@@ -39,6 +40,7 @@ DECODER(sl_request_journal_body_read, struct sl_request_journal_body)
 DECODER(sl_answer_journal_body_read, struct sl_answer_journal_body)
 DECODER(sl_revocation_body_read, struct sl_revocation_body)
 DECODER(sl_decision_read, struct sl_decision_body)
+DECODER(sl_next_set_read, struct sl_next_set_body)
 DECODER(sl_trusted_body_read, struct sl_revocation_body)
 DECODER(sl_keeper_moved_body_read, struct sl_keeper_body)
 DECODER(sl_entry_record_read, struct sl_entry_record)

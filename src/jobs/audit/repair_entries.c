@@ -138,8 +138,11 @@ static void tally_keepers_needing_entry(struct repair *r, const struct sl_journa
         struct sl_repaired_keeper *k = &r->ret->keepers[i];
         if (!sl_keeper_in_set(needed, i))
             continue;
-        *(sl_keeper_in_set(e->held_by | e->altered_by, i) ? &k->damaged_entries
-                                                          : &k->missing_entries) += 1;
+        /* A disk is not damaged because entries were written while its set was put away. */
+        if (!sl_keeper_in_set(e->behind, i) ||
+            sl_sets_newest(j->vault->keepers, j->keeper_count) == 1)
+            *(sl_keeper_in_set(e->held_by | e->altered_by, i) ? &k->damaged_entries
+                                                              : &k->missing_entries) += 1;
         if (r->dry_run &&
             ((e->held_by & ~needed) != 0 || sl_remembered_has_entry(r->audit.args->journal, e)))
             k->copied_entries += sl_repair_writable_mask(r) >> i & 1;

@@ -4,43 +4,50 @@
  */
 #include "context/set_state.h"
 
-#include "format/field_writer.h"
-#include "home/secret_files.h"
+#include "context/keeper_notes.h"
 #include "journal/disk_sets.h"
 
-#define FILE_NAME "sets"
+static uint32_t load_sets(const struct sl_production *prod, const char *name)
+{
+    uint32_t sets = 0;
+
+    for (uint32_t disks = sl_keeper_notes_load(prod, name); disks != 0; disks &= disks - 1)
+        sets |= 1u << sl_sets_number_of(&prod->vault->keepers[__builtin_ctz(disks)]);
+    return sets;
+}
+
+/* A key folder that cannot save this learns it from the journal again in each command. */
+static void save_sets_if_changed(const struct sl_production *prod, const char *name, uint32_t sets)
+{
+    const uint32_t disks = sl_sets_disks(prod->vault->keepers, prod->vault->keeper_count, sets);
+
+    if (sl_keeper_notes_load(prod, name) != disks)
+        (void)sl_keeper_notes_save(prod, name, disks, NULL);
+}
+
+static bool keeps_notes_on_sets(const struct sl_vault *v)
+{
+    return v->person != NULL && sl_sets_newest(v->keepers, v->keeper_count) > 1;
+}
 
 void sl_set_state_load(struct sl_production *prod)
 {
-    SL_AUTO_FREE(secret) *saved = NULL;
-    struct sl_vault *v = prod->vault;
-
-    if (v->person == NULL || sl_sets_newest(v->keepers, v->keeper_count) == 1 ||
-        sl_secret_file_load(prod->home, v, SL_SECRET_DIR_REQUESTS, FILE_NAME, &saved, NULL) !=
-            SL_OK)
+    if (!keeps_notes_on_sets(prod->vault))
         return;
-    struct sl_cur c = sl_cur_over(sl_secret_expose(saved));
-    v->full_sets = sl_cur_u32(&c);
-    v->spare_sets = sl_cur_u32(&c);
+    prod->vault->full_sets = load_sets(prod, "full");
+    prod->vault->spare_sets = load_sets(prod, "spare");
 }
 
 void sl_set_state_update(struct sl_production *prod, const struct sl_journal *j)
 {
     const struct sl_disk_sets sets = sl_disk_sets_read(j);
-    struct sl_vault *v = prod->vault;
-    uint8_t bytes[8];
-    struct sl_buf out = sl_buf_fixed(bytes, sizeof bytes);
-    struct sl_writer writer = sl_writer_to(&out, NULL);
 
-    if (v->full_sets == sets.full && v->spare_sets == sets.spare)
+    prod->vault->full_sets = sets.full;
+    prod->vault->spare_sets = sets.spare;
+    if (!keeps_notes_on_sets(prod->vault))
         return;
-    v->full_sets = sets.full;
-    v->spare_sets = sets.spare;
-    sl_writer_u32(&writer, sets.full);
-    sl_writer_u32(&writer, sets.spare);
-    /* A read-only key folder learns the same from the journal in each command. */
-    (void)sl_secret_file_store(prod->home, v, SL_SECRET_DIR_REQUESTS, FILE_NAME, sl_buf_view(&out),
-                               NULL);
+    save_sets_if_changed(prod, "full", sets.full);
+    save_sets_if_changed(prod, "spare", sets.spare);
 }
 
 uint32_t sl_set_state_resting_disks(const struct sl_vault *v)

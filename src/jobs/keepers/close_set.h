@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Copies the journal to a new set of disks, and closes the sets before it (DEED-33, DEED-34).
+ * Copies the journal to a new set of disks, and closes the sets before it (DEED-35, DEED-36).
  */
 #pragma once
 

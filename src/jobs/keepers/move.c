@@ -67,6 +67,21 @@ static sl_rc read_credentials(struct sl *sl, const struct sl_keeper_move *job, s
                                                     sizeof to->url, affected, err);
 }
 
+/* A disk of set 1 that moves into a server needs a label now, or it would be in every set. */
+static sl_rc keep_in_set(const struct sl_vault *v, struct sl_keeper_info *k, unsigned set,
+                         struct sl_err *err)
+{
+    const bool labelled = sl_sets_skip_label(k->labels) != k->labels;
+
+    if (sl_sets_number_of(k) == set ||
+        (!labelled && sl_sets_newest(v->keepers, v->keeper_count) == 1))
+        return SL_OK;
+    if (labelled || set == SL_SET_EVERY)
+        return sl_fail(err, SL_E_USAGE, _("keeper '%s' cannot move to another set of disks"),
+                       k->alias);
+    return sl_sets_assign(k, set, err);
+}
+
 /* Sets the new address in the vault in memory. Labels that the user does not give again keep their
  * values. */
 static sl_rc set_keeper_address_in_memory(struct sl *sl, const struct sl_keeper_move *job,
@@ -76,15 +91,12 @@ static sl_rc set_keeper_address_in_memory(struct sl *sl, const struct sl_keeper_
     char text[SL_ALIAS_MAX + SL_KEEPER_URL_MAX + SL_KEEPER_LABELS_MAX + 3];
     struct sl_keeper_info *k = &v->keepers[keeper_index], to = { 0 };
     const struct sl_keeper_kind *kind = NULL;
+    const unsigned set = sl_sets_number_of(k);
 
     int len = snprintf(text, sizeof text, "%s=%s", k->alias, job->place);
     if (len < 0 || (size_t)len >= sizeof text)
         return sl_fail(err, SL_E_USAGE, _("the address of keeper '%s' is too long"), k->alias);
     SL_TRY(sl_keeper_parse_spec(text, &to, err));
-    if (sl_sets_skip_label(to.labels) != to.labels &&
-        sl_sets_number_of(&to) != sl_sets_number_of(k))
-        return sl_fail(err, SL_E_USAGE, _("keeper '%s' cannot move to another set of disks"),
-                       k->alias);
     SL_TRY(read_credentials(sl, job, v, keeper_index, &to, affected, err));
     SL_TRY(sl_keeper_kind_of(to.url, &kind, err));
     memcpy(k->url, to.url, sizeof k->url);
@@ -93,6 +105,7 @@ static sl_rc set_keeper_address_in_memory(struct sl *sl, const struct sl_keeper_
         SL_TRY(sl_keeper_inherit_labels_except_trust(&to, k->labels, err));
         memcpy(k->labels, to.labels, sizeof k->labels);
     }
+    SL_TRY(keep_in_set(v, k, set, err));
     SL_TRY(sl_credentials_reject_keeper_in_home(sl, &job->at, k, err));
     return pin_host_key(sl, &job->at, v, keeper_index, labels_given, err);
 }

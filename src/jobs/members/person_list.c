@@ -15,6 +15,7 @@
 #include "crypto/verification_code.h"
 #include "format/control_bodies.h"
 #include "journal/duplicate_names.h"
+#include "keeper/sets.h"
 #include "members/resume.h"
 #include "members/trusted_entries.h"
 
@@ -156,6 +157,22 @@ static void add_keepers_of_kit(const struct sl_journal *j, const struct sl_journ
     line->keeper_count = (unsigned)j->vault->keeper_count;
 }
 
+/* A kit for a later set may not have the full disks, although the session that registered it has. */
+static void omit_full_sets_for_later_kit(const struct sl_vault *v, struct sl_person_line *line)
+{
+    const uint32_t full = sl_sets_disks(v->keepers, v->keeper_count, v->full_sets);
+    const uint32_t later = sl_sets_disks(v->keepers, v->keeper_count, ~v->full_sets);
+    bool is_later_kit = false;
+    unsigned count = 0;
+
+    for (unsigned k = 0; k < line->keeper_count; k++)
+        is_later_kit |= line->keepers[k].known && (later >> k & 1) != 0;
+    for (unsigned k = 0; k < line->keeper_count; k++)
+        if (!is_later_kit || (full >> k & 1) == 0)
+            line->keepers[count++] = line->keepers[k];
+    line->keeper_count = count;
+}
+
 /* ---- Listing people and kits ---- */
 
 static void describe_person(const struct sl_journal *j, const struct sl_journal_author *author,
@@ -195,6 +212,7 @@ static sl_rc list_people(struct sl *sl, struct sl_home *home, const struct sl_va
             line.accepted = number == 0 || (acceptances.accepted >> number & 1) != 0;
         if (line.role == SL_PERSON_KIT)
             add_keepers_of_kit(j, &people[i], &move_times, &line);
+        omit_full_sets_for_later_kit(v, &line);
         /* Show the invitation's code until the person has accepted. A member sends no
          * acknowledgement, but any entry of theirs shows that they accepted. */
         if (!line.accepted && (line.role != SL_PERSON_MEMBER || line.wrote == 0))

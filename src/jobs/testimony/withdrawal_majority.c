@@ -161,7 +161,7 @@ static sl_rc find_keepers_with_withdrawal(struct sl *sl, struct sl_production *p
     SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &j, err));
     SL_TRY(sl_testimony_entries_read(sl, prod, j, &entries, err));
     /* This listing is newer than the withdrawal. If it shows no closing, then a later closing will
-     * find the withdrawal and copy it (DEED-34). */
+     * find the withdrawal and copy it (DEED-36). */
     *sets = sl_disk_sets_read(j).in_use;
     *ret = sl_disk_sets_answering_keepers(j);
     for (size_t i = 0; i < withdrawal->count; i++)

@@ -12,7 +12,7 @@
 
 static sl_rc validate_set_and_stage(const struct sl_next_set_body *body, struct sl_err *err)
 {
-    /* An impossible set or an unknown stage is refused (DEED-32). */
+    /* An impossible set or an unknown stage is refused (DEED-34). */
     if (body->set < 2 || body->set > SL_KEEPERS_MAX / 2 || body->stage < SL_CLOSING_BEGUN ||
         body->stage > SL_CLOSING_DONE)
         return sl_fail(

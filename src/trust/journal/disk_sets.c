@@ -34,7 +34,7 @@ static unsigned count_bits(uint32_t mask)
 }
 
 /* A reader that does not know the next set's disks must go on reading the older sets, where it will
- * find them (DEED-33). */
+ * find them (DEED-35). */
 static bool is_usable_closing(const struct sl_vault *v, const struct sl_journal_entry *e)
 {
     return e->kind == SL_ENTRY_NEXT_SET && e->trust == SL_TRUST_YES &&

@@ -1,0 +1,34 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Goal of this test: disks without one free byte get a next set, and are not called closed. Plain
+# `keeper add` does not fill a new disk with old rolls unasked (SHOOT-8, SHOOT-9).
+. "$SL_SOURCE/tests/story/tap.sh"
+. "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/sets.sh"
+[ "$(id -u)" = 0 ] || no_story "mounting a small disk takes root"
+trap 'umount -l "$work"/keepers/[abg] 2>/dev/null; tidy' EXIT
+
+set_up() {
+    first_set && as maker kit camera --out old.kit --new-no-passphrase && shoot old.kit A001 &&
+        mount -t tmpfs -o size=8m none keepers/g || return 1
+    for letter in a b; do
+        cp -a "keepers/$letter" . && mount -t tmpfs -o size=8m none "keepers/$letter" &&
+            cp -a "$letter" keepers && ! cat /dev/zero >"keepers/$letter/filler" || return 1
+    done
+}
+that "the_story__has_two_full_disks" set_up
+
+that "plain_add__names_the_new_option" \
+    fails 5 "keeper add --new-set" as maker keeper add "$(disk g)"
+that "  and_leaves_the_disk_empty" is "$(ls keepers/g)" ""
+that "a_smaller_disk__is_mentioned" \
+    fails 0 "smaller than your other disks: 'g'" second_set "$(disk g)" --dry-run
+that "a_new_set__is_added" \
+    fails 0 "cannot record the closing: 'a', 'b'" second_set --out new.kit --new-no-passphrase
+that "the_new_kit__backs_up" shoot new.kit A002
+that "nothing__waits_for_the_full_disks" as maker send
+that "the_old_set__stays_open" leaves 6 as maker keeper fill --close-set
+mount -o remount,size=16m keepers/a
+that "a_larger_disk__lets_it_close" as maker keeper fill --close-set
+the_end

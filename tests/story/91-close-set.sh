@@ -1,0 +1,66 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Goal of this test: no withdrawal of consent is missed while a film changes to a new set of disks,
+# even by people who have not heard of it. Two sockets are enough (SHOOT-9, DEED-35, DEED-36).
+. "$SL_SOURCE/tests/story/tap.sh"
+. "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/sets.sh"
+command -v python3 >/dev/null || no_story "no python3 here"
+
+allow() { # TEXT: submits it, and saves its id
+    echo "They came $1." >text.txt
+    as maker testimony add text.txt | grep -oE '[0-9a-f]{12}' | head -n 1 >"$1.id" &&
+        as maker testimony sort "$(cat "$1.id")" --heard self --may court
+}
+withdraw() { as "$1" testimony sort "$(cat "$2.id")" --may nobody; }
+export_by() { rm -rf out && as "$1" testimony export --for court --out out; }
+lacks() { export_by "$1" && grep -rq "came often" out && ! grep -rq "came $2" out; }
+close_set() { as maker keeper fill --close-set "$@"; }
+set_up() {
+    first_set && allow often && allow early && allow late &&
+        cp -a homes/friend homes/writer && cp -a homes/friend homes/reader
+}
+that "the_story__has_testimony" set_up
+
+# --- a set in a cupboard blocks nothing
+prepare() { second_set --in-advance --out both.kit --new-no-passphrase; }
+only ad
+that "an_absent_new_disk__is_asked_for" fails 6 "disk 'e' is not connected" prepare
+only de
+that "the_next_disk__is_added_by_itself" fails 6 "disk 'f' is not" \
+    as maker keeper add --new-set --in-advance "$(disk e)" --with d --with f
+that "  and_there_is_no_kit_yet" test ! -e both.kit
+only df
+that "the_last_disk__completes_the_set" prepare
+only abgh
+that "a_spare_set__is_not_needed_to_export" export_by maker
+that "a_spare_set__is_not_skipped" \
+    fails 5 "set 2 of disks is prepared" as maker keeper add --new-set "$(disk g)" "$(disk h)"
+only bc
+that "a_spare_set__is_not_needed_to_withdraw" withdraw friend early
+
+# --- both sets count until the closing
+only de
+that "a_backup__does_not_wait_for_the_closing" shoot both.kit A001
+that "the_new_set_alone__cannot_export" fails 6 "--close-set" export_by maker
+only ade
+that "one_old_disk__does_not_close" fails 6 "Plug in together: 'b', 'd'" close_set
+only bd
+that "one_new_disk__does_not_close" fails 6 "Plug in together: 'd', 'e'" close_set
+only de
+that "  and_the_export_still_waits" leaves 6 export_by maker
+that "two_of_each__close" close_set
+only ef
+that "the_new_set__has_the_old_withdrawal" lacks maker early
+
+# --- people who know only the old set
+only bc
+that "a_withdrawal_at_the_old_set__is_no_success" fails 6 "only 0 of 3" withdraw writer late
+only de
+that "a_withdrawal_at_the_new_set__succeeds" withdraw writer late
+only ac
+that "the_old_set_alone__cannot_export" fails 6 "only 0 of 3" export_by reader
+only ef
+that "the_new_set_alone__exports" lacks reader late
+the_end
