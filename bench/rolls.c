@@ -6,9 +6,10 @@
  * under its name here.
  *
  * usage: rolls KIT FIRST COUNT PARTS PACKS [linked]    KIT: without a passphrase. Rolls are called
- * R and their number; each has so many parts, and each part so many packs. linked: all keepers
- * have one file of each entry together, which takes a fifth of the disk, and a roll's shards are hard
- * links to a few holes, which saves millions of inodes. A card of 64 GB at k = 1 is 240 parts of 64.
+ * R and their number; each has so many parts, and each part so many packs. linked: all keepers have
+ * one file of each entry together, which takes a fifth of the disk, and a roll's shards are hard
+ * links to a few holes, which saves millions of inodes. A card of 64 GB at k = 1 is 240 parts of
+ * 64.
  */
 #include <stdio.h>
 #include <stdlib.h>

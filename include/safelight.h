@@ -311,8 +311,8 @@ struct sl_offload {
     struct sl_slow_devices *slow;
     /* Filled before each card's verdict is reported (safelight/rotation.h). May be NULL. */
     struct sl_rotation *rotation;
-    /* If enough keepers are connected, treat the disks that are elsewhere as `without` does, instead
-     * of spooling their data. A guided offload always does this. */
+    /* If enough keepers are connected, treat the disks that are elsewhere as `without` does,
+     * instead of spooling their data. A guided offload always does this. */
     bool connected_only;
 };
 

@@ -62,7 +62,8 @@ struct sl_health_detail {
     unsigned unreachable_count; /* keepers that do not answer, and are not marked lost */
     char unreachable[32][65];
     uint32_t elsewhere; /* bit i: unreachable[i] is a disk that is not plugged in */
-    /* The roll is weak only among the connected keepers: with the copies that were verified on disks elsewhere, it has enough. */
+    /* The roll is weak only among the connected keepers: with the copies that were verified on
+     * disks elsewhere, it has enough. */
     bool has_copies_elsewhere;
     unsigned stored_count; /* disks of other sets, which count as they were last seen */
     struct sl_stored_disk {

@@ -34,7 +34,8 @@ const struct sl_status_disks *sl_status_get_disks(const struct sl_status_rolls *
 sl_rc sl_status_roll_holders(const struct sl_status_rolls *rolls, size_t number,
                              struct sl_roll_holders *ret, struct sl_err *err);
 
-/* Like sl_status_show(), but takes the same time for any length of journal. It reports no rolls and no health, and its rotation counts only the rolls that this key offloaded here. */
+/* Like sl_status_show(), but takes the same time for any length of journal. It reports no rolls and
+ * no health, and its rotation counts only the rolls that this key offloaded here. */
 sl_rc sl_status_show_without_journal(struct sl *sl, const struct sl_home_at *at,
                                      sl_status_shown *show, void *who, struct sl_err *err);
 

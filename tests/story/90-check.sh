@@ -19,7 +19,7 @@ small_card card
 that "offload__brings_a_card" offload card A001
 
 keeps_quiet() { # what was sent when is nobody's business who takes this machine
-    on_set status >.said 2>&1 && ! grep -q "last passed verification" .said &&
+    on_set status >.said 2>&1 && ! grep -q "verified on " .said &&
         [ -z "$(find . -path '*on-set*' -name 'proved-*')" ]
 }
 that "status__of_who_only_writes_knows_no_time" keeps_quiet
@@ -46,7 +46,7 @@ all_files >after
 that "check__writes_to_no_keeper" cmp before after
 that "check__of_what_is_not_there" leaves 3 abroad check A002
 that "check__by_who_only_writes_is_refused" leaves 5 on_set check A001
-that "status__says_when_it_was_listed" says "listed its shards: " abroad status
+that "status__says_that_it_spot_checked" says ", spot-checked now" abroad status
 that "status__lists_and_reads_everything" leaves 0 abroad status --all
 that "status__of_one_roll_lists_nothing_else" leaves 2 abroad status --all A001
 that "status__says_when_it_was_proved" says "last passed verification" abroad status

@@ -148,7 +148,8 @@ static void add_roll_unsafe_reasons(const struct audit *audit, const struct sl_r
             args->later_rolls[i]);
 }
 
-/* The packs of a set that is put away are unread, not damaged. This holds only while too few keepers are verified, so it cannot make a roll safe. */
+/* The packs of a set that is put away are unread, not damaged. This holds only while too few
+ * keepers are verified, so it cannot make a roll safe. */
 static bool is_set_put_away(const struct audit *audit, const struct sl_checked *checked)
 {
     unsigned verified = 0;

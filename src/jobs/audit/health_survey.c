@@ -538,7 +538,8 @@ static int find_disk_to_replace(const struct sl_survey *s, size_t roll_index)
                                                                          : -1;
 }
 
-/* A disk that a raid has taken looks like one that is elsewhere, so the level does not count such disks. But the advice must not be to gather them if they only make up the numbers. */
+/* A disk that a raid has taken looks like one that is elsewhere, so the level does not count such
+ * disks. But the advice must not be to gather them if they only make up the numbers. */
 static sl_rc check_for_copies_elsewhere(struct sl_survey *s, struct sl_err *err)
 {
     struct summary sum = { 0 };

@@ -14,7 +14,8 @@
 struct sl_survey_roll {
     uint32_t holders;  /* keepers that had all of it when last seen */
     uint32_t verified; /* keepers at which it was once read back */
-    /* Keepers whose missing shards were not looked up one by one: they have none, or perhaps some. */
+    /* Keepers whose missing shards were not looked up one by one: they have none, or perhaps
+     * some. */
     uint32_t empty, unsure;
 };
 
@@ -59,7 +60,8 @@ sl_rc sl_survey_can_give_up_roll(const struct sl_survey *s, const struct sl_roll
 sl_rc sl_survey_lower_health_if_undecided(struct sl_survey *s, struct sl_health *h, size_t *roll,
                                           int *keeper, struct sl_err *err);
 
-/* Gives each of these keepers a disk of its own, unless it shared one when it was last seen. No verdict on a card uses these locations. */
+/* Gives each of these keepers a disk of its own, unless it shared one when it was last seen. No
+ * verdict on a card uses these locations. */
 void sl_survey_assume_disks(struct sl_home *home, const struct sl_vault *v, uint32_t unplugged,
                             struct sl_keeper_location locations[SL_KEEPERS_MAX]);
 

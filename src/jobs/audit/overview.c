@@ -2,7 +2,8 @@
  *
  * A quick overview of which rolls are safe. It uses the same verdict rules as a check, with earlier
  * verification results for the packs. Nothing is read from any keeper: an entry counts if a keeper
- * lists it, or if a disk that is elsewhere is known to hold its roll (SHOOT-6). The result is therefore not permission to format a card.
+ * lists it, or if a disk that is elsewhere is known to hold its roll (SHOOT-6). The result is
+ * therefore not permission to format a card.
  */
 #include <stdlib.h>
 

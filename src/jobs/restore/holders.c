@@ -11,7 +11,8 @@
 #include "transfer/ledger_seen.h"
 #include "transfer/ledger_verified.h"
 
-/* A copy in doubt is asked for this many shards, which is all of a small roll. A server takes a round trip for each name. */
+/* A copy in doubt is asked for this many shards, which is all of a small roll. A server takes a
+ * round trip for each name. */
 #define SAMPLE_AT_DISK   64u
 #define SAMPLE_AT_SERVER 16u
 
@@ -100,7 +101,8 @@ static uint64_t random_below(uint64_t limit)
     return value % limit;
 }
 
-/* A roll that was resumed or reuses clips has packs of several sessions, and a disk may have been away for any of them. So the first and the last shard of each session are asked for. */
+/* A roll that was resumed or reuses clips has packs of several sessions, and a disk may have been
+ * away for any of them. So the first and the last shard of each session are asked for. */
 static sl_rc ask_for_ends_and_random_shard(struct probe *p, struct sl_err *err)
 {
     uint64_t first = 0, end = 0;

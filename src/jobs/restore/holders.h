@@ -18,7 +18,8 @@ struct sl_holders {
     uint32_t once_verified; /* also those that have lost shards since */
 };
 
-/* Returns what the roll's verdicts and this home's ledger say. No keeper is contacted. Damaged shards are recorded separately (transfer/findings.h). */
+/* Returns what the roll's verdicts and this home's ledger say. No keeper is contacted. Damaged
+ * shards are recorded separately (transfer/findings.h). */
 struct sl_holders sl_holders_recall(struct sl_home *home, const struct sl_journal *j,
                                     const struct sl_roll *roll);
 
@@ -31,12 +32,16 @@ struct sl_spot_check {
     bool assigned;             /* the offload was to store the roll at this keeper */
     uint64_t present, missing; /* shards; for SL_HOLDS_PART, only those that were asked for */
 };
-/* Asks a keeper for the first, the last and one random shard of a roll, and for a limited number more if there is doubt. Appends the packs that it found missing to `absent`, which may be NULL. Uses the journal's handle, so only one thread at a time may call it for a keeper. Fails if the keeper does not answer. */
+/* Asks a keeper for the first, the last and one random shard of a roll, and for a limited number
+ * more if there is doubt. Appends the packs that it found missing to `absent`, which may be NULL.
+ * Uses the journal's handle, so only one thread at a time may call it for a keeper. Fails if the
+ * keeper does not answer. */
 sl_rc sl_holders_spot_check(const struct sl_journal *j, const struct sl_roll *roll,
                             const struct sl_holders *known, size_t keeper_index,
                             struct sl_pack_runs *absent, struct sl_spot_check *ret,
                             struct sl_err *err);
 
-/* Returns sl_holders_recall(), corrected by a spot check of each connected disk. It asks no server, and records nothing. */
+/* Returns sl_holders_recall(), corrected by a spot check of each connected disk. It asks no server,
+ * and records nothing. */
 struct sl_holders sl_holders_find(struct sl_home *home, const struct sl_journal *j,
                                   const struct sl_roll *roll);

@@ -104,7 +104,8 @@ static bool is_worse_result(sl_rc a, sl_rc b)
     return b == SL_OK || (a == SL_E_BROKEN && b == SL_E_UNSAFE);
 }
 
-/* A spot check would seldom find a single missing shard again, so `status` relies on this record. */
+/* A spot check would seldom find a single missing shard again, so `status` relies on this
+ * record. */
 static void record_which_keepers_hold_roll(const struct check_run *run, const struct sl_roll *roll)
 {
     struct sl_ledger_seen_roll seen = { 0 };
@@ -273,7 +274,8 @@ static size_t find_end_of_same_name_rolls(const struct sl_journal *j, const stru
     return end;
 }
 
-/* A check of all rolls goes set by set (SHOOT-9). It never passes over a roll with too few verified copies, whose card may not be formatted yet. */
+/* A check of all rolls goes set by set (SHOOT-9). It never passes over a roll with too few verified
+ * copies, whose card may not be formatted yet. */
 static bool are_rolls_put_away(const struct check_run *run, uint32_t put_away, size_t first,
                                size_t end)
 {

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Asks the keepers which rolls they hold. An everyday command spot-checks each roll, and only a full
- * verification lists shards (SHOOT-11). Both record what they saw, for when the disk is elsewhere.
+ * Asks the keepers which rolls they hold. An everyday command spot-checks each roll, and only a
+ * full verification lists shards (SHOOT-11). Both record what they saw, for when the disk is
+ * elsewhere.
  */
 #include "status/holdings.h"
 
@@ -72,7 +73,8 @@ static sl_rc spot_check_roll(struct holdings_query *q, size_t k, size_t roll_ind
     return SL_OK;
 }
 
-/* The rolls that the keeper is not known to hold come first, and each run begins at another roll, so that a slow server is asked about all of them in the end. */
+/* The rolls that the keeper is not known to hold come first, and each run begins at another roll,
+ * so that a slow server is asked about all of them in the end. */
 static sl_rc spot_check_rolls(struct holdings_query *q, size_t k, struct sl_err *err)
 {
     const struct sl_os *os = q->j->os;
@@ -130,7 +132,8 @@ static sl_rc ask_keeper(void *ctx, size_t k, unsigned worker, struct sl_err *err
     q->answers[k] = sl_table_new(q->j->pager, sizeof(struct roll_answer));
     SL_TRY(sl_table_grow_to_row_count(&q->answers[k], q->holdings->rolls.count, err));
     SL_TRY(q->list_all ? list_shards(q, k, err) : spot_check_rolls(q, k, err));
-    /* A disk that was pulled meanwhile seems to have lost its shards, and must not be recorded so. */
+    /* A disk that was pulled meanwhile seems to have lost its shards, and must not be recorded
+     * so. */
     if (q->survey->absent[k].at.count > 0 && sl_keepers_is_unplugged(q->j->os, q->j->vault, k, err))
         return SL_E_RETRY;
     return SL_OK;

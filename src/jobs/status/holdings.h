@@ -25,19 +25,24 @@ struct sl_holdings {
 void sl_holdings_clear(struct sl_holdings *h);
 struct sl_held_roll sl_holdings_roll_at(const struct sl_holdings *h, size_t roll_index);
 
-/* Spot-checks each roll at each reachable keeper, or with `list_all` lists all their shards, and records the result in the ledger. Fills the keepers' reports and lines in *status, and the caller's part of *survey. The caller clears *survey and *ret, even after a failure. */
+/* Spot-checks each roll at each reachable keeper, or with `list_all` lists all their shards, and
+ * records the result in the ledger. Fills the keepers' reports and lines in *status, and the
+ * caller's part of *survey. The caller clears *survey and *ret, even after a failure. */
 sl_rc sl_holdings_query_keepers(const struct sl_production *prod, struct sl_journal *j,
                                 bool list_all, struct sl_status *status, struct sl_survey *survey,
                                 struct sl_holdings *ret, struct sl_err *err);
 
-/* holdings_recall.c: fills h->rolls and the dates of verification, from this key folder's records and the journal. */
+/* holdings_recall.c: fills h->rolls and the dates of verification, from this key folder's records
+ * and the journal. */
 sl_rc sl_holdings_recall(const struct sl_production *prod, const struct sl_journal *j,
                          struct sl_holdings *h, struct sl_err *err);
-/* holdings_recall.c: records which keepers are here now, and decides which of the others are stored away. */
+/* holdings_recall.c: records which keepers are here now, and decides which of the others are stored
+ * away. */
 void sl_holdings_locate_disks(const struct sl_status *status, struct sl_survey *survey,
                               struct sl_holdings *h);
 
-/* holdings_raids.c: fills h->disks.rotation, and what each raid of *status would leave. Call it after sl_survey_production_health(), because damaged copies do not count. */
+/* holdings_raids.c: fills h->disks.rotation, and what each raid of *status would leave. Call it
+ * after sl_survey_production_health(), because damaged copies do not count. */
 sl_rc sl_holdings_evaluate_raids(struct sl_holdings *h, const struct sl_survey *survey,
                                  struct sl_status *status, struct sl_err *err);
 /* Does the same from this key's own records, without the journal. */

@@ -93,7 +93,8 @@ static int compare_by_time(const void *a, const void *b, void *unused)
                               : (x->index > y->index) - (x->index < y->index);
 }
 
-/* No command can complete a roll that was given up as lost, so its missing shards must not lead to advice (REPAIR-12). */
+/* No command can complete a roll that was given up as lost, so its missing shards must not lead to
+ * advice (REPAIR-12). */
 static sl_rc list_rolls_not_given_up(const struct sl_holdings *h, const struct sl_survey *survey,
                                      struct sl_status *status, struct sl_table *ret,
                                      struct sl_err *err)

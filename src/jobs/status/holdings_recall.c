@@ -88,7 +88,8 @@ static uint32_t find_keepers_sharing_a_disk(const struct sl_survey *survey)
     return sharing;
 }
 
-/* A set is stored away if it is full. The yearly repair goes set by set, so a set also counts as stored while only disks of other sets are connected (SHOOT-9). */
+/* A set is stored away if it is full. The yearly repair goes set by set, so a set also counts as
+ * stored while only disks of other sets are connected (SHOOT-9). */
 static void find_stored_and_spare_disks(struct sl_survey *survey, struct sl_holdings *h)
 {
     const struct sl_vault *v = survey->journal->vault;

@@ -269,11 +269,13 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
             o, "%s",
             _("    given up as beyond repair: the film's health rating does not count "
               "this roll\n"));
-    if (r->keepers_full < s->need && roll->has_proxies && roll->health.level < SL_HEALTH_DAMAGED)
+    if ((unsigned)__builtin_popcount(roll->holders.verified | roll->holders.copied) < s->need &&
+        roll->has_proxies && roll->health.level < SL_HEALTH_DAMAGED)
         sl_cli_print(o, "%s",
                      _("    all its proxy clips (low-resolution copies) have arrived; the "
                        "originals have not yet\n"));
-    sl_status_parcels_print_roll(o, s, &roll->parcels, r->full);
+    sl_status_parcels_print_roll(o, s, &roll->parcels,
+                                 roll->holders.verified | roll->holders.copied);
 }
 
 static sl_rc print_rolls(struct sl_cli_out *o, struct status_view view, struct sl_err *err)

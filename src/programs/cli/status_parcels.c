@@ -8,20 +8,21 @@
 
 #include "base/message.h"
 
-/* "Only here" would be false for a roll that servers can restore, or that no disk here holds. */
+/* "Only here" would be false for a roll that keepers elsewhere can restore, or that no disk here
+ * holds. */
 static bool depends_on_local_disks(const struct sl_status *s, uint32_t keepers_with_roll)
 {
-    unsigned folders = 0, servers = 0;
+    unsigned folders = 0, elsewhere = 0;
 
     for (unsigned i = 0; i < s->keeper_count; i++) {
         if ((keepers_with_roll >> i & 1) == 0)
             continue;
-        if (strcmp(s->lines[i].kind, "folder") == 0)
+        if (strcmp(s->lines[i].kind, "folder") == 0 && !s->lines[i].away)
             folders++;
         else
-            servers++;
+            elsewhere++;
     }
-    return folders > 0 && servers < s->need;
+    return folders > 0 && elsewhere < s->need;
 }
 
 static const char *describe_roll_delivery_state(const struct sl_status *s,

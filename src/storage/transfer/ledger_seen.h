@@ -32,6 +32,7 @@ struct sl_ledger_seen_keepers sl_ledger_seen_get_keepers(struct sl_home *h,
 void sl_ledger_seen_save_keepers(struct sl_home *h, const struct sl_vault *v, uint32_t connected,
                                  uint32_t sharing, int64_t now);
 
-/* Derives the name under which audit/roll_coverage.h records the keepers at which a repair or fill has read a roll back (REPAIR-10). */
+/* Derives the name under which audit/roll_coverage.h records the keepers at which a repair or fill
+ * has read a roll back (REPAIR-10). */
 void sl_ledger_seen_coverage_name(const uint8_t last_part[SL_SHA256_BYTES],
                                   uint8_t ret[SL_SHA256_BYTES]);
