@@ -117,4 +117,6 @@ export const KEEPERS_SENTENCES: Sentences = {
         [_("The earlier rolls would fill %s. For more room, click “The disks are full” under Keepers."), "keeper"],
     "set-disks-smaller": () =>
         [_("These disks are smaller, and limit the whole set: %s."), "keepers"],
+    "set-not-checked": () =>
+        [_("Rolls not checked, because their disks are not connected: %s."), "count"],
 };

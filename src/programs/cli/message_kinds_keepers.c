@@ -240,5 +240,7 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_keepers[] = {
     { "new-keeper-too-small", "keeper '{keeper}' is too small for the earlier rolls" },
     { "fill-leaves-no-room", "no further card would fit on keeper '{keeper}'" },
     { "set-disks-smaller", "smaller than your other disks: {keepers}; a set is full" },
+    { "set-not-checked",
+      "rolls that were not checked, because their set of disks is not connected: {#count}" },
     { NULL, NULL },
 };
