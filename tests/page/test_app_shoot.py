@@ -70,7 +70,7 @@ class Shoot:
         for disk in disks:
             shutil.copytree(disk, self.top / "set" / disk.name)
         for disk in (disk for disk in disks if disk.name in NEW):  # The app knew no real path.
-            self.native("keeper", "move", f"{disk.name}={self.top}/set/{disk.name}",
+            self.native("keeper", "move", disk.name, self.top / "set" / disk.name,
                         home=raid / "home")
         for card in cards:
             self.native("restore", f"camera/{card.name}", raid / card.name, home=raid / "home")
