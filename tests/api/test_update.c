@@ -164,12 +164,30 @@ static void cached_copy__is_not_verified_and_is_replaced_if_damaged(void)
     world_end(&w);
 }
 
+/* A shard would still fit, but only into the reserve. */
+static int report_first_disk_as_full(void *self, int fd, struct sl_os_space *ret)
+{
+    const int rc = world_os_space(self, fd, ret);
+
+    if (strstr(world_os_path(fd), "/keepers/1/") != NULL) {
+        ret->total_bytes = UINT64_C(1) << 40;
+        ret->free_bytes = 100u << 20;
+    }
+    return rc;
+}
+
+/* SHOOT-10 */
 static void full_target__is_an_error_but_a_full_key_folder_is_not(void)
 {
     begin(3, 1, false);
     os.full[0] = "/keepers/1/";
     CHECK_EQ(run_send(&os.fault.os, false), SL_E_SYSTEM);
     CHECK(world_said(&w, "'k1'") && rotation.disks[0].lacks == 1);
+    os.full[0] = NULL;
+    os.fault.os.space = report_first_disk_as_full;
+    CHECK_EQ(run_send(&os.fault.os, false), SL_E_SYSTEM);
+    CHECK(world_said(&w, "--replaces k1") && harm_files(SHARDS(1), NONE) == 0);
+    (void)world_os_start(&os);
     os.full[0] = "/on-set/";
     CHECK_EQ(run_send(&os.fault.os, false), SL_OK);
     CHECK(world_said(&w, "cannot remember") && rotation.disks[0].lacks == 0);

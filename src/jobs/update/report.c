@@ -129,12 +129,17 @@ sl_rc sl_update_list_own_rolls(struct sl_home *h, const struct sl_vault *v,
     return SL_OK;
 }
 
-/* Through a network proxy, 127.0.0.1 is another machine. */
+/* A raid also takes the credentials, with which most kinds of server can be erased. Through a
+ * network proxy, 127.0.0.1 is another machine. */
 static bool survives_raid_here(const struct sl_vault *v, size_t keeper)
 {
     const char *address = v->keepers[keeper].url;
     struct sl_net_url url;
+    bool can_erase = true;
 
+    (void)sl_keeper_kind_lets_account_erase(address, &can_erase, NULL);
+    if (can_erase && v->credentials[keeper] != NULL)
+        return false;
     return sl_keeper_is_server_url(address) && sl_net_url_parse(address, &url, NULL) == SL_OK &&
            (!sl_net_url_is_loopback(&url) || v->net.proxy[0] != '\0');
 }
@@ -146,7 +151,7 @@ static void describe_keepers(const struct sl_open_disks *disks, struct sl_rotati
         facts->free_bytes[i] =
             disks->at[i] != NULL ? sl_room_for_footage(disks->os, disks->at[i]) : SL_ROOM_UNKNOWN;
     }
-    facts->connected = disks->connected;
+    facts->connected = disks->connected | disks->failing;
 }
 
 sl_rc sl_update_report_rotation(const struct sl_os *os, struct sl_home *h, const struct sl_vault *v,

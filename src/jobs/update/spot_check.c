@@ -18,10 +18,13 @@ void sl_open_disks_open(const struct sl_os *os, const struct sl_vault *v, uint32
                         struct sl_open_disks *ret)
 {
     *ret = (struct sl_open_disks){ .os = os, .vault = v };
-    for (size_t i = 0; i < v->keeper_count; i++)
-        if ((wanted >> i & 1) != 0 && !sl_keeper_is_server_url(v->keepers[i].url) &&
-            sl_vault_open_keeper(os, v, i, false, &ret->at[i], NULL) == SL_OK)
-            ret->connected |= 1u << i;
+    for (size_t i = 0; i < v->keeper_count; i++) {
+        if ((wanted >> i & 1) == 0 || sl_keeper_is_server_url(v->keepers[i].url))
+            continue;
+        const sl_rc rc = sl_vault_open_keeper(os, v, i, false, &ret->at[i], NULL);
+        ret->connected |= rc == SL_OK ? 1u << i : 0;
+        ret->failing |= rc == SL_E_SYSTEM ? 1u << i : 0;
+    }
 }
 
 void sl_open_disks_clear(struct sl_open_disks *disks)
