@@ -110,7 +110,8 @@ def not_restored(world, rolls):
 def check_restore(world, rolls, disks, kind):
     """The key folder abroad has seen nothing since the setup, so it is shown each newer disk."""
     with world.trial():
-        known = {row["name"] for row in world.run(ABROAD, "status", disks=disks).json["keepers"]}
+        status = world.run(ABROAD, "status", disks=disks).json
+        known = {row["name"] for row in status.get("keepers", [])}
         for disk in sorted(set(disks) - known):
             world.must(ABROAD, "keeper", "choose", disk, world.machine.place(disk), disks=disks)
         if world.trustees:

@@ -36,6 +36,7 @@ class User:
         self.advice = {}  # the latest rotation that each key has shown
         self.verdict = {}  # the latest one
         self.brought = set()  # the disks that came to the set last night
+        self.full_disks = set()  # to be stored away tonight
         self.was_warned = False  # that the set in use is nearly full
 
     def buy_set(self):
@@ -83,6 +84,7 @@ class User:
     def add_set(self):
         self.world.expect(self.was_warned, "full-without-warning", "no verdict had warned of it")
         self.was_warned = False
+        self.full_disks = self.world.at(ON_SET)  # This command says to update and store them.
         command = ("keeper", "add", "--new-set", *self.buy_set())
         if self.plan.has_kits:
             self.replace_kits(command)
@@ -157,7 +159,7 @@ class User:
         (world.machine.files / name).mkdir()
         (world.machine.files / name / f"{name}.BIN").write_bytes(content(name))
         entries, result = world.entries_on_set(), self.offload(self.keys[crew], name)
-        if result.json.get("error_kind") == "disks-full":
+        if result.json.get("error_message", {}).get("kind") == "disks-full":
             self.make_room(self.keys[crew], result)
             entries, result = world.entries_on_set(), self.offload(self.keys[crew], name)
         world.insist(result.json.get("safe"), "card-refused",
@@ -186,6 +188,11 @@ class User:
                                             for step in ("take", "store", "bring", "update_there"))
         world.insist(take | store <= world.at(ON_SET), "advice-impossible",
                      f"take {take} and store {store}, with {world.places}")
+        if self.full_disks and self.plan.has_kits:
+            take |= {disk for key in self.old_kits for disk in self.advice[key]["take"]}
+            store |= self.full_disks
+            update_there |= take & self.full_disks
+        self.full_disks = set()
         for disk in sorted(store - take):
             world.carry([disk], f"with the friend who keeps {disk}")
         world.carry(take, SAFE_PLACE)
