@@ -129,12 +129,10 @@ class Assistant(AppUser):
         self.settle()
 
     def carry_disks(self, shoot):
-        """Returns the disks to plug in at the safe place, if there is work there."""
         take, _, bring = map(disks_named, self.text("[data-task=trip] b").partition("bring"))
-        there = disks_named(self.text("[data-task=update-there] b"))
+        assert self.count("[data-task=update-there]") == 0, self.text()
         shoot.carry(take + disks_named(self.text("[data-task=store] b")), "safe")
         shoot.carry(bring, "set")
-        return there and [shoot.top / "safe" / name for name in take + there]
 
     def add_new_set(self, shoot):
         """The administrator comes with their key."""
@@ -168,7 +166,7 @@ def an_obedient_user_loses_nothing_in_four_days(top):
             if day <= 2:
                 user.look(f"shoot-morning-{day}")
                 user.state_sizes(DISK_SIZE)
-            if day != 2:  # On that day, the card cannot wait.
+            if day == 3:  # On other days the card cannot wait. Day 4 then needs the old kit.
                 user.update_disks()
             card, disks = shoot.new_card(), shoot.disks()
             if day == 4:
@@ -180,14 +178,13 @@ def an_obedient_user_loses_nothing_in_four_days(top):
                 user.open_kit(shoot, shoot.disks())
                 disks = [disk for disk in shoot.disks() if disk.name in NEW]
             user.back_up(card, disks)
-            user.look(f"shoot-verdict-{day}")
-            assert len(user.update_disks()) == (day == 2), user.text()
+            if day in (2, 4):
+                user.look(f"shoot-verdict-{day}")
+            assert len(user.update_disks()) == (day in (2, 4)), user.text()
             assert user.count("[data-task=room]") == (day < 4), user.text()
             user.reads(f"would destroy (1 of {day if day < 4 else 1})", "#disk-facts")
             shoot.restore_from(shoot.disks("safe"), shoot.cards[:-1])
-            if there := user.carry_disks(shoot):
-                user.open_kit(shoot, there)
-                assert user.update_disks()
+            user.carry_disks(shoot)
             shoot.restore_from(shoot.disks("safe"), shoot.cards)
         for name in OLD:
             shoot.restore_from([shoot.top / "safe" / name], shoot.cards[:3])

@@ -118,6 +118,27 @@ def red_with_two_keepers_away(laptop: Laptop) -> None:
     window.reads("A001 is safe to format", ".verdict")
 
 
+def a_disk_that_was_elsewhere_is_updated(laptop: Laptop) -> None:
+    """SHOOT-2, SHOOT-4, SHOOT-6"""
+    laptop.found()
+    laptop.kit()
+    laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    away = (laptop.top / "Oslo").rename(laptop.top / "away")
+    window = Window(laptop)
+    window.reads("Oslo\nElsewhere", "#backup-keepers")
+    window.click(GO)
+    window.reads("A001 is safe to format", ".verdict")
+    window.reads("bring Oslo", "[data-task=trip]")
+    assert window.count(".pill.warn, [data-does=send]") == 0, window.text()
+    away.rename(laptop.top / "Oslo")
+    window.place("backup")
+    window.click("update-Oslo")
+    window.reads("Updated and verified: Oslo", "#disk-update")
+    window.gone("[data-task=behind]")
+    window.look("disk-updated")
+
+
 def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
     """Answers that no test can have a machine give: each has its own sentence."""
     laptop.found()
@@ -275,14 +296,16 @@ def a_key_in_memory_is_copied_first(laptop: Laptop) -> None:
     laptop.mount("-t", "tmpfs", "none", str(laptop.person))
     laptop.found("")
     (laptop.top / "Oslo").rename(laptop.top / "away")
+    laptop.card("EARLIER", "A000")  # The window itself spools nothing for a disk that is elsewhere.
+    laptop.start("offload", "EARLIER", "--to=camera", "--roll=A000").communicate()
     laptop.card("CARD", "A001")
     laptop.plug("CARD")
     laptop.plug("STICK")
     window = Window(laptop)
+    window.reads("Send the waiting data first", ".warning-notes")
     window.click(GO)
     window.reads("The only key is in memory", ".verdict")
     assert window.text(".verdict h2") == "Do not format A001"
-    window.reads("Send the waiting data first", ".warning-notes")
     window.click("copy-key")
     window.click("disk-STICK")
     choose_passphrase(window, "film-passphrase")
@@ -541,6 +564,7 @@ def choose_passphrase(window: Window, screen: str) -> str:
 if __name__ == "__main__":
     sys.exit(run_cases("window", [
         two_cards_with_one_click_each, red_with_two_keepers_away,
+        a_disk_that_was_elsewhere_is_updated,
         trash_and_placeholders_are_named_before_the_click,
         green_only_where_this_run_said_safe, the_last_click_is_in_view,
         a_disk_that_stores_nothing_is_not_out_of_reach, a_key_in_memory_is_copied_first,
@@ -553,6 +577,7 @@ if __name__ == "__main__":
         axe_finds_nothing_on_any_screen
     ], short=[
         two_cards_with_one_click_each, red_with_two_keepers_away,
+        a_disk_that_was_elsewhere_is_updated,
         trash_and_placeholders_are_named_before_the_click,
         green_only_where_this_run_said_safe, the_screen_stays_on_during_a_backup,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

@@ -45,11 +45,12 @@ function withFullSet(trip: Rotation, old: Rotation, need: number): Rotation {
     const behind = old.disks.filter(({ lacks, place }) =>
         lacks > 0 && place !== "lost" && place !== "server").map((disk) => disk.name);
     const here = disksAt(old, "connected");
-    const complete = here.filter((name) => !behind.includes(name));
-    const stored = complete.slice(behind.length > 0 ? need : 0);
-    const take = union(trip.take, here.filter((name) => !stored.includes(name)));
+    // With few sockets, a complete disk may be on the set without being plugged in.
+    const sources = [...here, ...disksAt(old, "elsewhere")].filter((name) => !behind.includes(name))
+        .slice(0, behind.length > 0 ? need : 0);
+    const take = union(trip.take, [...sources, ...here.filter((name) => behind.includes(name))]);
     return { ...trip, take, update_there: union(trip.update_there, behind),
-        store: union(trip.store, stored).filter((name) => !take.includes(name)) };
+        store: union(trip.store, here).filter((name) => !take.includes(name)) };
 }
 
 function withOtherKit(trip: Rotation, { status: { rotation: other, need } }: KeyStatus): Rotation {
@@ -62,6 +63,13 @@ function withOtherKit(trip: Rotation, { status: { rotation: other, need } }: Key
         return trip;
     const { take, bring } = trip.take.length + trip.store.length > 0 ? trip : other;
     return { ...trip, take, bring, update_there: union(trip.update_there, other.update_there) };
+}
+
+/** The unplugged disks of full sets. A new kit does not know them, but an older one does. */
+export function storedDisks(key: Key, rotation: Rotation) {
+    return union(disksAt(rotation, "stored"), keysInUse(key).flatMap(({ status }) =>
+        status.rotation && status.rotation.set < rotation.set
+            ? disksAt(status.rotation, "elsewhere") : []));
 }
 
 /** A disk that several kits must update has one line, for one kit after the other. */

@@ -59,7 +59,7 @@ export function keeperShelf(key: Key) {
     const { rotation } = status, keepers = status.keepers.filter((to) => !to.lost);
     const diskOf = (to: Keeper) => rotation?.disks.find((disk) => disk.name === to.name);
     const shown = keepers.filter((to) => !["stored", "spare"].includes(diskOf(to)?.place ?? ""));
-    return [make("div disks", { id: "backup-keepers" },
+    return [host.backup.diskSizes(), make("div disks", { id: "backup-keepers" },
         shown.map((to) => shelfDisk(to, diskOf(to)))),
     actions(shown.filter((to) => !to.away).length <= status.need &&
         make("b", { id: "too-few" }, say(_("A safe card needs %s disks."), status.need + 1)),
@@ -67,7 +67,7 @@ export function keeperShelf(key: Key) {
         make("span soft", { id: "room" }, roomText(rotation)),
     world.choosesDisks &&
         button("more-disks", _("Choose another disk"), () => go(chooseDisks), "link")),
-    host.backup.diskSizes(), warningNotes(status, "keeper-unreachable", "no-keeper-reachable")];
+    warningNotes(status, "keeper-unreachable", "no-keeper-reachable")];
 }
 
 /** Offers the update as soon as a disk that is behind appears (SHOOT-2). */

@@ -11,7 +11,7 @@ import { type Key } from "../core/keys";
 import { details, hasKind, type Message, messageList, problemOf } from "../core/messages";
 import { listPanel, pageHead, row, small, tile } from "../core/parts";
 import { draw, go, within } from "../core/screen";
-import { APART, named, say } from "../core/text";
+import { APART, listed, named, say } from "../core/text";
 import { warningsOf } from "../core/warnings";
 import { type Run } from "../core/world";
 import { sendAbroad } from "../parcels/send";
@@ -28,7 +28,7 @@ import {
     colourOf, hasReason, isCurrent, isFolder, isGuided, notesOf, offloads, redCards, rollOf,
     safeLine, timeOf,
 } from "./cards";
-import { diskTasks, keysInUse, rotationAfter } from "./disk_tasks";
+import { diskTasks, keysInUse, rotationAfter, storedDisks } from "./disk_tasks";
 import { unmountedDisks } from "./disk_trouble";
 import { FULL, isFull, keeperResults, keepersOfRun, refusalOf } from "./keeper_rows";
 import { unfinishedCards } from "./overview";
@@ -52,15 +52,16 @@ function tasks(...all: (Content[] | DiskTask | false)[]) {
             : taskRow(task, { text: digits(i + 1) }))));
 }
 
-function tasksForDisks(one: Run, key: Key, withTrip: boolean) {
+function tasksForDisks(one: Run, key: Key) {
     const rotation = rotationAfter(one, key);
     return rotation && diskTasks(key, rotation,
-        keysInUse(key).filter((other) => other.key.id !== key.id), withTrip);
+        keysInUse(key).filter((other) => other.key.id !== key.id), true);
 }
 
 function raidPanel(one: Run, key: Key) {
-    const rotation = rotationAfter(one, key);
+    const rotation = rotationAfter(one, key), stored = rotation ? storedDisks(key, rotation) : [];
     const lines = !rotation ? [] : [!rotation.few_cards_left && roomText(rotation),
+        stored.length > 0 && say(_("Keep these full disks away from here: %s."), listed(stored)),
         ...raidSentences(rotation)].filter(Boolean);
     return lines.length > 0 && make("section card stack", { id: "disk-facts" },
         lines.map((line) => small(line)));
@@ -104,7 +105,7 @@ function safeTasks(one: Run, answer: Verdict, key: Key) {
             [say(_("Does the tape on the card say %s?"), rollOf(one)),
                 _("Then take the tape off, and format the card in the camera."), " ",
                 _("A formatted card can still be read if it is taken.")],
-        ...tasksForDisks(one, key, true) ?? [moveTask(answer)], ejectTask(one));
+        ...tasksForDisks(one, key) ?? [moveTask(answer)], ejectTask(one));
 }
 
 /** Green is only an outline while another card is not green, lest it be read for that card. */
@@ -174,7 +175,7 @@ function redView(one: Run, answer: Verdict, key: Key) {
     const needsDisk = keepers.some((to) => refusalOf(one, to)) ||
         hasReason(one, "keeper-lies", "keeper-lacks") || answer.reason_kinds?.[0] === "too-few";
     const full = hasReason(one, "disks-full") || keepers.some((to) => isFull(refusalOf(one, to)));
-    const forDisks = (tasksForDisks(one, key, full) ?? [])
+    const forDisks = (tasksForDisks(one, key) ?? [])
         .filter((task) => !full || task.kind !== "room");
     return [verdictBox("stripe", "x", say(_("Do not format %s"), rollOf(one)), cause),
         updateCard(),

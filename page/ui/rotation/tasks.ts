@@ -38,7 +38,7 @@ export function updateTasks(key: Key, rotation: Rotation, isMain = false): DiskT
     const { update, fill } = rotation;
     return disksBehind(rotation).map(({ name, lacks }) => ({
         kind: "behind", sign: ["disk", "warn"],
-        title: say(_("The disk %s is behind. Rolls missing: %s"), name, lacks),
+        title: say(_("%s is behind (rolls missing: %s)"), name, lacks),
         ...update.includes(name) ? { text: _("Update it before you take any disk away."),
             tool: updateButton(key, name, isMain && name === update[0] ? "main" : "") }
         : fill.includes(name) ? {
@@ -84,7 +84,7 @@ export function roomTask(key: Key, rotation: Rotation | undefined, title: Conten
         return { ...task, text: say(_("The film continues on the next set of disks: %s."),
             listed(next.map((disk) => disk.name))) };
     return { ...task, text: [_("Get new disks now. Delete nothing from the full ones."), key.kit &&
-        [" ", _("The film's administrator adds them with their key, and gives you a new kit.")]],
+        [" ", _("The film's administrator adds the new disks with their key, and gives you a new kit.")]],
     tool: button("disks-full", _("The disks are full"), () => goTo("keepers", addDiskSet)) };
 }
 
