@@ -144,6 +144,7 @@ static void keeper__that_is_away_is_not_one_that_is_slow(void)
     CHECK(is(kind_of(&s.v, "keeper 'k1'"), "keepers-away"));
     CHECK(is(kind_of(&s.v, "keeper 'k2'"), "waits"));
     s.in.without = 1u << 1;
+    s.o.choice.members = UINT32_MAX;
     s.o.slots[1] = s.o.slots[--s.o.slot_count];
     sl_offload_make_verdict(&s.o, &s.v);
     CHECK(s.v.keepers == KEEPERS - 1 && is(kind_of(&s.v, "keeper 'k2'"), ""));
