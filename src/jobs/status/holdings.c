@@ -85,7 +85,7 @@ static sl_rc spot_check_rolls(struct holdings_query *q, size_t k, struct sl_err 
 
     if (is_server)
         sl_random_bytes(&start, sizeof start);
-    for (size_t step = 0; step < 2 * count; step++) {
+    for (size_t step = 0; count > 0 && step < 2 * count; step++) {
         const size_t i = (start % count + step) % count;
         const struct sl_holders known = sl_holdings_roll_at(q->holdings, i).at;
         const bool holds = ((known.verified | known.copied) >> k & 1) != 0;
