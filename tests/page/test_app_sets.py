@@ -78,7 +78,7 @@ def home_is_usable_before_the_entries_are_listed(top):
         assert re.findall(r"A00\d", page.text("#risk-raid")) == ["A002"]
         page.look("home-only-here")
         page.click("risk-raid")
-        page.reads("(1 of 2)", "#raid-here")
+        page.reads("(1 of 2): A002", "#raid-here")
         page.look("raid-only-here")
         for place, shown in ("footage", "[data-listed]"), ("backup", "#backup-keepers"):
             page.place(place)
@@ -104,8 +104,9 @@ def a_read_only_stick_remembers_a_disk_that_left(top):
         start_counting(page)
         open_film(page, world, "ac")
         page.reads("Rolls missing: 2", "[data-task=behind]")
+        page.gone("#looking")
         page.look("home-behind")
-        assert take_counts(page).file_calls < 3000
+        assert take_counts(page).file_calls < 9000  # Copying a file takes three.
         page.place("keepers")
         for button in "connect-b", "remove-c", "continue":
             page.click(button)
@@ -121,7 +122,7 @@ def new_disk(page, world, name):
 
 
 def the_film_continues_on_new_disks(top):
-    """SHOOT-8, with one old and one new disk at a time, and a break after the first."""
+    """SHOOT-8, with one old disk, a break after the first new one, and a later closing."""
     world = film_with_c_behind(top / "full")
     with AppUser() as page:
         open_film(page, world, "a")

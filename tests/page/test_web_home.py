@@ -48,7 +48,7 @@ def follow_the_advice(laptop: Laptop, need: int) -> None:
         window.reads("Elsewhere", f"[data-keeper={name}]")
         window.gone("#looking")
         window.reads("At 3 of 3 keepers")
-        assert not re.search("Connect the keeper |Too few", text := window.text()), text
+        assert not re.search("Connect the keeper |Too few keepers", text := window.text()), text
     has_risks(window, raid="elsewhere")  # An unplugged disk may still be on the table.
     window.look("home-disks-away")
     window.click("risk-raid")

@@ -19,6 +19,7 @@ import { warningNotes } from "../core/warnings";
 import { showFootage } from "../footage/footage";
 import { rollPicture } from "../footage/pictures";
 import { diskTasks } from "../keepers/disk_tasks";
+import { atRiskLabel } from "../keepers/holdings";
 import { keeperRows, keepersOfSet } from "../keepers/rows";
 import { readOut } from "../parcels/parts";
 import { roomText } from "../rotation/facts";
@@ -44,7 +45,8 @@ function rollPill(roll: StatusRoll, status: Status) {
     const text = say(_("At %s of %s keepers"), roll.verified_at.length + roll.copied_at.length,
         keepersOfSet(status, roll.set).length);
     return roll.survives_raid === "no" && !status.known_only
-        ? pill(facts(text, _("Only here")), "alert", "warn") : pill(text, "disk");
+        ? make("div roll-pills", {}, pill(text, "disk"), pill(atRiskLabel(status), "alert", "warn"))
+        : pill(text, "disk");
 }
 
 function latestRollRow(key: Key, roll: StatusRoll, status: Status) {

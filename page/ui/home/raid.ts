@@ -22,10 +22,13 @@ import { raidSentences } from "../rotation/facts";
 import { taskPanel } from "../rotation/tasks";
 import { goTo } from "../shell/places";
 import { oneKeeperWarning, raidLines } from "./raid_lines";
-import { hasUnrestorableRoll, otherRaids, protectKey } from "./risks";
+import { hasUnrestorableRoll, otherRaids, protectKey, withNames } from "./risks";
 
 function raidView(key: Key, status: Status) {
-    const here = status.rotation ? raidSentences(status.rotation) : [];
+    const { rotation } = status;
+    const here = !rotation ? [] : raidSentences({ ...rotation,
+        at_risk: withNames(status, rotation.at_risk),
+        uncertain: withNames(status, rotation.uncertain) });
     const needs = (count: (raid: Raid) => number) => status.raids.some((raid) => count(raid) > 0);
     const away = status.keepers.filter((one) => one.away && !one.lost);
     const failing = away.filter((one) => isServer(one) || diskOf(pathOf(one, "place")));

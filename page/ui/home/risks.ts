@@ -86,10 +86,15 @@ export function otherRaids(status: Status) {
     return status.raids.filter((raid) => raid.what !== "machine" || !isDescribed);
 }
 
-function rollNames(status: Status, { count, numbers }: RollNumbers) {
-    const names = numbers.slice(0, NAMED_ROLLS).map((number) =>
-        status.rolls.find((roll) => roll.number === number && roll.readable)?.roll ?? number);
-    return listed(count > names.length ? [...names, "…"] : names);
+/** A roll keeps its number if this key cannot read its name. */
+export function withNames({ rolls }: Status, { count, numbers }: RollNumbers): RollNumbers {
+    return { count, numbers: numbers.map((number) =>
+        rolls.find((roll) => roll.number === number && roll.readable)?.roll ?? number) };
+}
+
+function rollNames(status: Status, some: RollNumbers) {
+    const names = withNames(status, some).numbers.slice(0, NAMED_ROLLS);
+    return listed(some.count > names.length ? [...names, "…"] : names);
 }
 
 function lossOutcome(status: Status, here?: RollNumbers) {

@@ -69,8 +69,8 @@ function nextStepButtons(status: Status, health: Health, kind: string): Content 
         "repair": verify,
         "send": giveUp,
         "reconnect": [connectButton(kind), replace()],
-        "add-keeper": button("next-step", _("Add a keeper"),
-            () => goTo("keepers", addKeeper), kind),
+        "add-keeper": keeper?.lost ? replace(kind) // The new disk must join that keeper's set.
+            : button("next-step", _("Add a keeper"), () => goTo("keepers", addKeeper), kind),
         "salvage": health.roll === "" ? [verify, decision("give-up-entries")] : [save, giveUp],
         "restore": save,
         "mark-lost": replace(kind),

@@ -16,6 +16,11 @@ import { keepersOfSet, setNumbers, setTitle } from "./rows";
 const BEST_TO_WORST: HealthLevel[] = ["good", "unknown", "weak", "damaged", "disputed"];
 const FIRST_ROLLS = 50; // The table is drawn again several times a second.
 
+/** If a restore needs several keepers, a raid can destroy a roll that is also on an absent disk. */
+export function atRiskLabel({ need }: Status) {
+    return need === 1 ? _("Only here") : _("Too few copies elsewhere");
+}
+
 /** An absent keeper shows what it held when it was last seen, without a warning. */
 function holdingCell(roll: StatusRoll, { name, away }: Keeper, index: number) {
     const cell = (state: string, text: string, sign?: Icon, tone?: Tone) =>
@@ -39,7 +44,7 @@ function holdingRow(status: Status, roll: StatusRoll, keepers: Keeper[]) {
     return make("tr", {}, make("th", { scope: "row" },
         named(roll.readable ? roll.locker + "/" + roll.roll : roll.number),
         small(facts(roll.misread && _("misread"), note,
-            roll.survives_raid === "no" && _("Only here")))),
+            roll.survives_raid === "no" && atRiskLabel(status)))),
     keepers.map((keeper) => holdingCell(roll, keeper, status.keepers.indexOf(keeper))));
 }
 

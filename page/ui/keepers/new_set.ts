@@ -144,6 +144,7 @@ export async function closeFullSet(key: Key) {
         const next = await question<string>("close-set", (done) => [
             heading(_("The full set is not closed yet")),
             big(say(_("To close it, plug in: %s."), listed(wanted))), soft(closingText()),
+            warning(_("Do not fetch a disk from its safe place for this. Close the set there, later.")),
             actions(button("continue", _("Continue"), () => done("again"), "main"),
                 world.choosesDisks &&
                     button("connect", _("Choose more keepers' disks"), () => done("choose")),
@@ -166,7 +167,7 @@ async function makeNewKits(key: Key, smaller: string[]) {
         actions(button("new-kit", _("Make a new kit"), () => done(true), made ? "" : "main"),
             button("no-more-kits", _("No more kits are needed"), () => done(false),
                 made ? "main" : ""))]))
-        made = await makeCrewKit(key) || made;
+        made = await makeCrewKit(key, undefined, true) || made;
 }
 
 function whatNextView({ names, inAdvance }: NewSet) {
@@ -178,6 +179,7 @@ function whatNextView({ names, inAdvance }: NewSet) {
             _("Store the old disks in different places, if possible one abroad. Never erase them: only they hold the old rolls."),
             _("Keep the old kit until its disks are updated and its parcels are packed."),
         ].map((step) => make("li", {}, step))),
+        warning(_("Your key can read the film. Store it away from the laptop and the disks.")),
         soft(_("Eject the disk before you unplug it. Otherwise files may be incomplete."))];
 }
 

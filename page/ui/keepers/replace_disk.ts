@@ -82,7 +82,7 @@ async function fillNewDisk(key: Key, status: Status, dead?: Keeper) {
     let answer = await host.keepers.testDisk(disk);
     if (answer.exit === 0)
         answer = await run("try-add-keeper", added, key);
-    if (answer.exit === 0 && dead)
+    if (answer.exit === 0 && dead && !dead.lost)
         answer = await run("lose-keeper", { keeper: pathOf(dead, "name") }, key);
     if (answer.exit !== 0) {
         await explainFailure(() => _("No keeper was changed"), answer);

@@ -111,9 +111,11 @@ function kitMadeView(name: string, disk: Disk | undefined, made: MadeKit) {
 /**
  * @param key the administrator's, unlocked
  * @param given the kit's name; without it, the user is asked
+ * @param followsOldKit Back up opens both kits at once only if they share a passphrase
  * @returns the kit was made
  */
-export async function makeCrewKit(key: Key, given?: string): Promise<boolean> {
+export async function makeCrewKit(key: Key, given?: string, followsOldKit = false):
+    Promise<boolean> {
     const failed = () => _("The kit was not made");
     moment();
     const list = await run("unlock", {}, key), lockers = footageLockers(list.lockers || []);
@@ -129,7 +131,8 @@ export async function makeCrewKit(key: Key, given?: string): Promise<boolean> {
             return false;
         const passphrase = await newPassphrase("kit-passphrase", () => [
             heading(_("Write down the passphrase of the kit")),
-            big(say(_("%s types it to back up cards. It is not shown again."), name))],
+            big(say(_("%s types it to back up cards. It is not shown again."), name)),
+            followsOldKit && big(_("If you know the old kit's passphrase, type that one instead."))],
         key.passphrase);
         if (passphrase === BACK || await host.allowWriting() === BACK)
             continue;
