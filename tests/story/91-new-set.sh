@@ -69,6 +69,7 @@ with_strace "a_full_fill__lists_shards" lists_shards yes
 with_strace "a_quick_fill__lists_none" lists_shards no --quick # SHOOT-11
 that "a_revocation__does_not_wait_for_a_stored_set" quietly as maker kit revoke film
 that "send__has_nothing_for_it" as maker send
+that "keeper_test__does_not_miss_it" quietly as maker keeper test
 that "check__does_not_miss_it" quietly as maker check A002
 mv keepers/f moved
 that "a_disk__cannot_change_its_set" \

@@ -9,6 +9,7 @@
 
 #include "base/message.h"
 #include "context/follow_keepers.h"
+#include "context/set_state.h"
 #include "home/lost_keepers.h"
 #include "keepers/list.h"
 
@@ -215,6 +216,12 @@ sl_rc sl_keeper_test_all(struct sl *sl, const struct sl_home_at *at, const char 
         rc = sl_check_cancelled(sl, err);
         if (rc == SL_OK)
             rc = connect_and_test(sl, &connector, i, &result, err);
+        if (rc == SL_OK && result.away && alias == NULL &&
+            (sl_set_state_resting_disks(prod.vault) >> i & 1) != 0) {
+            sl_log(sl, SL_SAY_INFO, _("keeper '%s' is not tested: its set of disks is not in use"),
+                   result.alias);
+            continue;
+        }
         if (rc == SL_OK)
             rc = each(ctx, &result, err);
         any_unreachable |= rc == SL_OK && result.away && !sl_vault_keeper_is_lost(prod.vault, i);
