@@ -97,9 +97,13 @@ class User:
         world = self.world
         world.places[disk] = DEAD
         world.must(ADMIN, "keeper", "lost", disk)
-        # This cannot finish if a roll's other holders are elsewhere. The advice must then go on.
-        world.run(ADMIN, "keeper", "add", self.buy_disk(f"new-{disk}", world.sets[disk]),
-                  "--replaces", disk)
+        new = f"new-{disk}"
+        added = world.must(ADMIN, "keeper", "add", self.buy_disk(new, world.sets[disk]),
+                           "--replaces", disk)
+        if added.json.get("fill_with"):
+            world.carry([new], SAFE_PLACE)
+            world.must(ADMIN, "keeper", "fill", new, "--quick", disks=world.at(SAFE_PLACE))
+            world.carry([new], ON_SET)
         self.replace_kits()
         self.update_disks(ADMIN)
 

@@ -98,7 +98,7 @@ class World:
             self.places[disk] = place
         for number, first_day in self.first_days.items():
             together = len({self.places[disk] for disk in self.disks_of(number)}) == 1
-            self.expect(not together or self.day == first_day or self.servers, "disks-gathered",
+            self.expect(not together or self.day == first_day, "disks-gathered",
                         f"all of {sorted(self.disks_of(number))} are in one place")
 
     def run(self, key, *arguments, disks=None):
