@@ -73,7 +73,8 @@ def main():
         with new_machine(options.program, options.verbose) as machine:
             user = User(machine, plan)
             faults, sets = user.shoot(), len(user.world.first_days)
-        report(not faults and sets * plan.days_per_set >= plan.days, f"{name}__loses_nothing")
+        disks_filled_up = sets * plan.days_per_set >= plan.days
+        report(disks_filled_up and not faults, f"{name}__loses_nothing")
         print(f"# days {user.world.day}, cards {len(user.world.rolls)}, sets {sets}")
         for kind, details in faults.items():
             print(f"# {kind} on {details}")

@@ -88,7 +88,7 @@ class World:
         return {roll for roll in copies if copies[roll] >= self.need}
 
     def buy_disk(self, name, number, cards):
-        """The disk also has room for the entries of the setup, and for those of earlier rolls."""
+        """The disk also has room for the entries of the setup."""
         self.places[name], self.sets[name] = ON_SET, number
         return self.machine.new_disk(name, cards * CARD_BYTES + SHARD_BYTES * 3 // 4)
 
