@@ -331,7 +331,7 @@ def two_of_three_disks_are_enough_on_set(laptop: Laptop) -> None:
         assert page.text("#keeper-results").split("\n")[1:] == [
             "red", "Verified", "blue", "Verified"]
         page.place("keepers")
-        page.reads("may lack that card", "#spool")
+        page.reads("Rolls missing: 1", "[data-keeper=green]")
 
 
 def disks_that_are_pulled_together_count_as_one(laptop: Laptop) -> None:
