@@ -119,4 +119,6 @@ export const KEEPERS_SENTENCES: Sentences = {
         [_("These disks are smaller, and limit the whole set: %s."), "keepers"],
     "set-not-checked": () =>
         [_("Rolls not checked, because their disks are not connected: %s."), "count"],
+    "only-copy-elsewhere": () =>
+        [_("%s may hold the only copy of some rolls. Before it returns to the set, take the new disk and your key to it, and update the new disk there."), "keeper"],
 };

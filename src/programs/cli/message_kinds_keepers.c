@@ -242,5 +242,7 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_keepers[] = {
     { "set-disks-smaller", "smaller than your other disks: {keepers}; a set is full" },
     { "set-not-checked",
       "rolls that were not checked, because their set of disks is not connected: {#count}" },
+    { "only-copy-elsewhere",
+      "disk '{keeper}' is elsewhere, and may hold the only copy of some rolls" },
     { NULL, NULL },
 };
