@@ -91,4 +91,7 @@ that "  and_stay_apart" eval 'shards a 1 && shards f 1'
 that "a_replacement__joins_the_old_set" fails 0 "joins set 1" add "$(disk g)" --replaces c
 only g
 that "  and_has_only_its_roll" eval 'shards g 1 && restores maker A001'
+only dh
+that "a_replacement__is_sent_to_the_disk_that_is_elsewhere" \
+    fails 0 '"fill_with":["f"]' add "$(disk h)" --replaces e --json
 the_end

@@ -4,6 +4,7 @@
  * interruption loses nothing and the same command resumes: create the keeper's folder, save it in
  * the administrator's home, write a KEEPER entry to the journal, and fill it (audit/fill.c).
  */
+#include <safelight/sets.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -177,10 +178,29 @@ static sl_rc check_not_reusing_lost_name(struct sl *sl, const struct sl_journal 
     return SL_OK;
 }
 
+/* A safe roll is at k + 1 keepers. If that many do not answer, the others may know nothing of it. */
+static void list_disks_with_unseen_rolls(const struct sl_journal *j, size_t keeper_index,
+                                         const char *replaced, struct sl_absent_disks *ret)
+{
+    const struct sl_vault *v = j->vault;
+    const unsigned set = sl_sets_number_of(&v->keepers[keeper_index]);
+    const uint32_t absent = sl_sets_members(v->keepers, v->keeper_count, set) &
+                            ~(sl_disk_sets_answering_keepers(j) | 1u << keeper_index);
+
+    for (size_t i = 0; __builtin_popcount(absent) > v->need && i < v->keeper_count; i++) {
+        const struct sl_keeper_info *k = &v->keepers[i];
+        if (((absent & ~v->lost) >> i & 1) != 0 && !sl_keeper_is_server_url(k->url) &&
+            (replaced == NULL || strcmp(replaced, k->alias) != 0))
+            memcpy(ret->names[ret->count++], k->alias, sizeof k->alias);
+    }
+}
+
 static sl_rc publish_and_fill_keeper(struct sl *sl, const struct sl_keeper_add *job,
                                      struct sl_production *prod, size_t keeper_index,
-                                     struct sl_filled *ret, struct sl_err *err)
+                                     struct sl_filled *ret, struct sl_absent_disks *absent,
+                                     struct sl_err *err)
 {
+    const char *name = prod->vault->keepers[keeper_index].alias;
     SL_AUTO_FREE(journal) *j = NULL;
 
     SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &j, err));
@@ -192,11 +212,20 @@ static sl_rc publish_and_fill_keeper(struct sl *sl, const struct sl_keeper_add *
     /* No kit needs to write to a full set. */
     if ((prod->vault->full_sets >> sl_sets_number_of(&prod->vault->keepers[keeper_index]) & 1) == 0)
         SL_TRY(sl_person_list_outdated_kits(j, keeper_index, job->kit, job->who, err));
-    return sl_keepers_fill(sl, prod, j, keeper_index, false, ret, err);
+    const sl_rc rc = sl_keepers_fill(sl, prod, j, keeper_index, false, ret, err);
+    list_disks_with_unseen_rolls(j, keeper_index, job->replaces, absent);
+    for (unsigned i = 0; i < absent->count; i++)
+        sl_log(sl, SL_SAY_WARNING,
+               _("disk '%s' is elsewhere, and may hold the only copy of some rolls, whatever an "
+                 "old kit says\n"
+                 "  before it returns to the set, take the new disk and this key folder to it, and "
+                 "run: safelight keeper fill %s --quick"),
+               absent->names[i], sl_shell_quoted(name).text);
+    return rc;
 }
 
-sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct sl_filled *ret,
-                        struct sl_err *err)
+sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct sl_filled *ret,
+                        struct sl_absent_disks *absent, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
@@ -205,6 +234,7 @@ sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct s
     size_t keeper_index = 0;
 
     *ret = (struct sl_filled){ 0 };
+    absent->count = 0;
     SL_TRY(sl_keeper_parse_spec(job->keeper, &spec, err));
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
@@ -237,5 +267,11 @@ sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct s
     sl_journal_free(SL_TAKE(j));
     if (!known)
         SL_TRY(sl_new_keeper_create_and_save(sl, &prod, keeper_index, err));
-    return publish_and_fill_keeper(sl, job, &prod, keeper_index, ret, err);
+    return publish_and_fill_keeper(sl, job, &prod, keeper_index, ret, absent, err);
+}
+
+sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct sl_filled *ret,
+                        struct sl_err *err)
+{
+    return sl_set_add_keeper(sl, job, ret, &(struct sl_absent_disks){ 0 }, err);
 }

@@ -338,16 +338,22 @@ static sl_rc add_or_fill_keeper(struct sl_cli *c, const struct keeper_args *args
                                        .confirm = args->yes ? NULL : confirm_fill_without_room,
                                        .confirmer = c };
     struct sl_filled filled = { 0 };
+    struct sl_absent_disks absent = { 0 };
 
     if (args->subcommand == SUB_ADD)
         sl_json_begin_array(rows.writer, "kits");
-    sl_rc rc = args->subcommand == SUB_ADD ? sl_keeper_add_one(c->sl, &add, &filled, err)
+    sl_rc rc = args->subcommand == SUB_ADD ? sl_set_add_keeper(c->sl, &add, &filled, &absent, err)
                : args->quick
                    ? sl_keeper_fill_quick(c->sl, &c->at, args->operand, args->dry_run, &filled, err)
                    : sl_keeper_fill_one(c->sl, &c->at, args->operand, args->dry_run, &filled, err);
 
-    if (args->subcommand == SUB_ADD)
+    if (args->subcommand == SUB_ADD) {
         sl_json_end(rows.writer);
+        sl_json_begin_array(rows.writer, "fill_with");
+        for (unsigned i = 0; i < absent.count; i++)
+            sl_json_put_string(rows.writer, NULL, absent.names[i]);
+        sl_json_end(rows.writer);
+    }
     return show_keeper_fill_result(c, rows.writer, args->dry_run, &filled, rc);
 }
 
