@@ -4,7 +4,7 @@
 
 On a copy of each day, a raid takes everything on set. Every card of the earlier days must come
 back, and each statement about copies, raids and room must be true (SHOOT-1 to SHOOT-10).
-Without a choice, this plays every variant and the spoilers; with SL_SHORT, a few days of some.
+Without a choice, this plays every variant and the spoilers; with SL_SHORT, a sample of them.
 """
 import argparse
 import collections
@@ -35,7 +35,7 @@ VARIANTS = {
     "dead_staying_disk": Plan(mishap="the disk that stayed dies"),
     "revoked_kit": Plan(mishap="the kit is seized"),
 }
-SHORT_VARIANTS, SHORT_DAYS = ["three_disks", "any_2_of_5"], 5
+SHORT_VARIANTS, SHORT_DAYS = ["three_disks"], 5
 
 
 def read_options():

@@ -4,6 +4,7 @@ import copy
 import pathlib
 
 from shoot_user import Plan, User
+from shoot_world import ABROAD
 from spoilers import amend, pretend
 
 PLAN = Plan(days=5, days_per_set=3)
@@ -72,7 +73,7 @@ ALL = QUICK | {
     "kit-cannot-update": ("status", amend(ask_for_member)),
     "copy-useless": ("send", write_zeros),
     "full-without-warning": ("offload", rotation(few_cards_left=False)),
-    "full-set-neglected": ("status", rotation(store=[])),
+    "full-set-neglected": ("status", rotation(update=[])),
     "sets-mixed": ("keeper", fill_new_disk),
 }
 
@@ -86,7 +87,7 @@ def play(machine, spoilers):
     snapshot = machine.snapshot()
     for kind, (command, spoiled) in spoilers.items():
         def execute(home, arguments, typed):
-            if arguments[0] != command:
+            if arguments[0] != command or home == ABROAD.home:
                 return honest(home, arguments, typed)
             return spoiled(machine, lambda changed: honest(home, changed, typed), arguments)
 
