@@ -94,7 +94,8 @@ struct sl_keeper_add {
     sl_keeper_each_kit *kit;
     void *who;
     const char *replaces; /* a keeper whose set of disks the new one joins; may be NULL */
-    /* Called before any change if no card would fit after the fill. An error stops it. May be NULL. */
+    /* Called before any change if no card would fit after the fill. An error stops it.
+     * May be NULL. */
     sl_rc (*confirm)(void *confirmer, struct sl_err *err);
     void *confirmer;
 };

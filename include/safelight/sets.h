@@ -33,7 +33,8 @@ struct sl_set_report {
     char kit_path[4096];     /* "": there is no new kit */
     char kit_name[65];       /* "": this run made no kit */
     bool closed;             /* the older sets are closed */
-    /* If they are not, connect `plug_in` and call sl_set_close(). Any disk of `instead` can replace `replaceable`, which is one of them. */
+    /* If they are not, connect `plug_in` and call sl_set_close(). Any disk of `instead` can replace
+     * `replaceable`, which is one of them. */
     uint32_t plug_in, replaceable, instead;
     uint32_t no_room; /* older disks that did not take the closing entry */
 };
@@ -43,7 +44,8 @@ struct sl_set_report {
  * waiting. *ret is filled even after a failure. */
 sl_rc sl_set_add(struct sl *sl, const struct sl_set_add *job, struct sl_set_report *ret,
                  struct sl_err *err);
-/* Administrator only: go on closing the sets before the newest one in use. Returns SL_E_RETRY until they are closed. */
+/* Administrator only: go on closing the sets before the newest one in use. Returns SL_E_RETRY until
+ * they are closed. */
 sl_rc sl_set_close(struct sl *sl, const struct sl_home_at *at, struct sl_set_report *ret,
                    struct sl_err *err);
 

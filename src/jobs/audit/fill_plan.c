@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Plans a fill from this home's records, and from the keeper's list or a few probes. No shard is read.
+ * Plans a fill from this home's records, and from the keeper's list or a few probes.
+ * No shard is read.
  */
 #include "audit/fill_plan.h"
 

@@ -178,7 +178,8 @@ static sl_rc check_not_reusing_lost_name(struct sl *sl, const struct sl_journal 
     return SL_OK;
 }
 
-/* A safe roll is at k + 1 keepers. If that many do not answer, the others may know nothing of it. */
+/* A safe roll is at k + 1 keepers. If that many do not answer, the others may know nothing of
+ * it. */
 static void list_disks_with_unseen_rolls(const struct sl_journal *j, size_t keeper_index,
                                          const char *replaced, struct sl_absent_disks *ret)
 {

@@ -121,7 +121,8 @@ static sl_rc choose_set_number(struct sl_set_run *run, const struct sl_set_add *
     return SL_OK;
 }
 
-/* Two disks that take turns at one socket may get the same path, but two folders at once may not. */
+/* Two disks that take turns at one socket may get the same path, but two folders at once may
+ * not. */
 static sl_rc reject_same_place(const struct sl_vault *v, size_t first_new, struct sl_err *err)
 {
     const struct sl_keeper_info *last = &v->keepers[v->keeper_count - 1];

@@ -147,7 +147,8 @@ static sl_rc record_sources(const struct sl_set_run *run, uint32_t sources[SL_KE
     return SL_OK;
 }
 
-/* Returns the other keepers of the first of `sets` in which `keepers` are not more than half, or 0. */
+/* Returns the other keepers of the first of `sets` in which `keepers` are not more than half, or
+ * 0. */
 static uint32_t find_keepers_still_needed(const struct sl_vault *v, uint32_t sets, uint32_t keepers)
 {
     for (unsigned set = 1; set <= SL_SETS_MAX; set++) {
@@ -160,7 +161,8 @@ static uint32_t find_keepers_still_needed(const struct sl_vault *v, uint32_t set
 }
 
 /* Returns true if more than half of the new keepers have the entries of more than half of each open
- * set. Otherwise it reports the next disks: one new disk collects the entries, then passes them on. */
+ * set. Otherwise it reports the next disks: one new disk collects the entries, then passes them
+ * on. */
 static bool is_copied_or_name_next_disks(const struct sl_set_run *run, uint32_t open,
                                          const uint32_t sources[SL_KEEPERS_MAX])
 {

@@ -17,7 +17,8 @@ struct sl_set_run {
 };
 void sl_set_run_clear(struct sl_set_run *run);
 
-/* Lists the keepers again. No entry is copied between them, because copies must be compared first. */
+/* Lists the keepers again. No entry is copied between them, because copies must be compared
+ * first. */
 sl_rc sl_close_set_reload(struct sl_set_run *run, struct sl_err *err);
 /* Gives the report the set's number and the keepers' names. */
 void sl_close_set_begin_report(struct sl_set_run *run);

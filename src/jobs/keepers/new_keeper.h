@@ -22,6 +22,7 @@ sl_rc sl_new_keeper_publish(struct sl *sl, struct sl_production *prod, const str
 
 sl_rc sl_new_keeper_check_same_address(const struct sl_vault *v, size_t keeper_index,
                                        const struct sl_keeper_info *spec, struct sl_err *err);
-/* Returns false if the keeper's place is a folder that does not exist. ret->total_bytes is 0 if the size is unknown. */
+/* Returns false if the keeper's place is a folder that does not exist. ret->total_bytes is 0 if the
+ * size is unknown. */
 bool sl_new_keeper_measure_disk(const struct sl_os *os, const struct sl_keeper_info *k,
                                 struct sl_os_space *ret);

@@ -157,7 +157,8 @@ static void add_keepers_of_kit(const struct sl_journal *j, const struct sl_journ
     line->keeper_count = (unsigned)j->vault->keeper_count;
 }
 
-/* A kit for a later set may not have the full disks, although the session that registered it has. */
+/* A kit for a later set may not have the full disks, although the session that registered it
+ * has. */
 static void omit_full_sets_for_later_kit(const struct sl_vault *v, struct sl_person_line *line)
 {
     const uint32_t full = sl_sets_disks(v->keepers, v->keeper_count, v->full_sets);

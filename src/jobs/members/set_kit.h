@@ -7,7 +7,8 @@
 
 #include "context/production.h"
 
-/* Checks the kit's name, file and lockers, and changes nothing. The vault must have the new disks. */
+/* Checks the kit's name, file and lockers, and changes nothing. The vault must have the new
+ * disks. */
 sl_rc sl_set_kit_check(struct sl *sl, struct sl_production *prod, const struct sl_kit_make *job,
                        struct sl_err *err);
 /* A job without lockers means all. ret->alias is empty if an earlier run wrote the kit. */
