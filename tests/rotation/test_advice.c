@@ -112,6 +112,16 @@ static void advice__says_when_too_few_disks_remain(void)
     back_up(7);
     CHECK_EQ(count(look(7).take), 2);
     CHECK_EQ(look(7).disks_short, 2);
+    CHECK_EQ(count(look(3).take), 1);
+    CHECK_EQ(look(3).bring, 0);
+}
+
+static void advice__keeps_a_doubtful_disk_on_set(void)
+{
+    set_up(1, 3, 1);
+    back_up(3);
+    for (rolls[0].verified = 1; rolls[0].verified <= 2; rolls[0].verified++)
+        CHECK_EQ(look(3).take, rolls[0].verified);
 }
 
 static void survival__needs_a_verified_copy_on_a_disk_that_is_not_lost(void)
@@ -159,6 +169,7 @@ int main(void)
         CASE(advice__keeps_every_earlier_day_out_of_a_raid),
         CASE(advice__recovers_from_forgotten_updates),
         CASE(advice__says_when_too_few_disks_remain),
+        CASE(advice__keeps_a_doubtful_disk_on_set),
         CASE(survival__needs_a_verified_copy_on_a_disk_that_is_not_lost),
         CASE(room__counts_the_fullest_disk_after_its_update),
         CASE(full_set__is_updated_and_stored_before_the_next_begins),

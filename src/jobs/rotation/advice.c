@@ -11,6 +11,7 @@ struct disk_set {
     uint32_t keepers;    /* with the servers */
     uint32_t here, away; /* its disks */
     uint32_t behind;     /* disks that lack a roll */
+    uint32_t doubtful;   /* disks that may lack one */
 };
 
 static struct disk_set describe_set(const struct sl_rotation_facts *facts, unsigned number)
@@ -37,6 +38,16 @@ static bool can_restore(const struct disk_set *s, const struct sl_rotation_roll 
     return sl_rotation_count(keepers & (roll->verified | roll->copied)) >= s->facts->need;
 }
 
+/* Returns whether the disks alone cannot update each other, unless all of them are gathered. */
+static bool needs_server(const struct disk_set *s, const struct sl_rotation_roll *roll)
+{
+    const uint32_t disks = s->here | s->away;
+
+    return sl_rotation_count(disks & ~roll->lacking) < s->facts->need ||
+           (sl_rotation_count(disks) <= s->facts->need + 1 &&
+            can_restore(s, roll, s->keepers & ~s->away));
+}
+
 static void advise_updates_here(struct disk_set *s, struct sl_rotation *r)
 {
     for (size_t i = 0; i < s->facts->roll_count; i++) {
@@ -45,10 +56,11 @@ static void advise_updates_here(struct disk_set *s, struct sl_rotation *r)
         if (!is_relevant(s, roll))
             continue;
         s->behind |= roll->lacking & (s->here | s->away);
+        s->doubtful |= ~(roll->verified | roll->copied) & (s->here | s->away);
         if (can_restore(s, roll, s->here)) {
             r->update |= lacking & roll->updatable;
             r->fill |= lacking & ~roll->updatable;
-        } else if (sl_rotation_count((s->here | s->away) & ~roll->lacking) < s->facts->need) {
+        } else if (needs_server(s, roll)) {
             r->fill |= lacking; /* Only a member reads from a server. */
         } else {
             r->blocked |= lacking;
@@ -73,9 +85,12 @@ static uint32_t pick_in_turn(const struct disk_set *s, uint32_t from, unsigned c
 
 static uint32_t pick_disks_to_take(const struct disk_set *s, unsigned count)
 {
-    const uint32_t complete = pick_in_turn(s, s->here & ~s->behind, count);
+    const uint32_t best_first[] = { ~s->doubtful, ~s->behind, UINT32_MAX };
+    uint32_t take = 0;
 
-    return complete | pick_in_turn(s, s->here & s->behind, count - sl_rotation_count(complete));
+    for (size_t i = 0; i < sizeof best_first / sizeof *best_first; i++)
+        take |= pick_in_turn(s, s->here & best_first[i] & ~take, count - sl_rotation_count(take));
+    return take;
 }
 
 /* The disks that lack the most come first, so that none is left out for the whole shoot. */
@@ -119,15 +134,21 @@ static uint32_t find_updates_at_safe_place(const struct disk_set *s, uint32_t ta
     return disks;
 }
 
+/* The routine takes 2k + 1 disks. With fewer, servers must stand in for some. If that is not enough
+ * either, disks only leave: the rolls that exist come before the next backup. */
 static void advise_trip(const struct disk_set *s, struct sl_rotation *r)
 {
-    const unsigned need = s->facts->need;
+    const unsigned need = s->facts->need, keepers = sl_rotation_count(s->keepers);
+    const uint32_t disks = s->here | s->away;
+    const uint32_t servers = sl_rotation_count(disks) > 2 * need ? 0 : s->keepers & ~disks;
+    const bool can_swap = keepers > 2 * need || (servers != 0 && keepers > need + 1);
+    const unsigned take_max = can_swap && keepers <= 2 * need ? keepers - need - 1 : need;
     uint32_t take = 0, bring = 0;
 
-    for (unsigned count = 1; count <= need && !hold_every_roll(s, (s->away & ~bring) | take);
+    for (unsigned count = 1; count <= take_max && !hold_every_roll(s, (s->away & ~bring) | take);
          count++) {
         take = pick_disks_to_take(s, count);
-        bring = pick_disks_to_bring(s, s->here & ~take, r);
+        bring = can_swap ? pick_disks_to_bring(s, (s->here & ~take) | servers, r) : 0;
     }
     /* A disk that can be updated here is not sent away before that. */
     if (take == 0 || (take & (r->update | r->fill)) != 0)
@@ -135,7 +156,7 @@ static void advise_trip(const struct disk_set *s, struct sl_rotation *r)
     r->take |= take;
     r->bring |= bring;
     r->update_there |= find_updates_at_safe_place(s, take, bring);
-    const unsigned left = sl_rotation_count(s->keepers & ~take);
+    const unsigned left = sl_rotation_count((s->keepers & ~take & ~s->away) | bring);
     r->disks_short = left > need ? 0 : need + 1 - left;
 }
 

@@ -117,6 +117,11 @@ static void print_disk_that_is_behind(struct sl_cli_out *o, const struct sl_rota
                              _("  disk '%s' is behind (rolls missing: %u); it can be updated when "
                                "it next meets the disks that hold them\n"),
                              disk->name, disk->lacks);
+    if (disk->place == SL_DISK_CONNECTED && disk->unknown > 0 && r->own_rolls_only)
+        sl_cli_print_wrapped(o,
+                             _("  disk '%s' may lack rolls that this key cannot check (%u); before "
+                               "it leaves, a member must have run: safelight keeper fill %s\n"),
+                             disk->name, disk->unknown, sl_shell_quoted(disk->name).text);
 }
 
 static void print_trip(struct sl_cli_out *o, const struct sl_rotation *r, const char *send)
