@@ -207,6 +207,8 @@ def a_disk_that_was_away_is_listed_again(user: AppUser, film: Film) -> None:
         return any(one.get("values", {}).get("keeper") == f"k{disk}" for one in warnings)
 
     open_film(user, film)
+    user.click("switch-key")  # Home would list the disks by itself when one comes or goes.
+    user.at("which-key")
     old = shutil.copytree(film.disks[0], film.top / "old", copy_function=shutil.copyfile,
                           ignore=shutil.ignore_patterns("f"))
     user.run(NO_WATCHING)  # Only the click itself can notice these two.
