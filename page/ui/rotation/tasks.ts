@@ -59,7 +59,12 @@ function tripTitle({ take, bring }: Rotation) {
 
 export function tripTasks(rotation: Rotation): DiskTask[] {
     const { take, store, update_there: there, disks_short: short } = rotation;
+    const doubtful = rotation.disks.filter((disk) => rotation.own_rolls_only &&
+        disk.place === "connected" && disk.unknown > 0).map((disk) => disk.name);
     const all: DiskTask[] = [
+        { kind: "doubtful", sign: ["disk", "warn"], title: doubtful.length > 0 &&
+            say(_("This key cannot check all rolls on: %s"), listed(doubtful)),
+        text: _("Before such a disk leaves, a member must update it under Keepers.") },
         { kind: "trip", sign: ["moon", "act"], title: tripTitle(rotation),
             text: take.length > 0 && _("Choose a safe place, away from the set and this laptop.") },
         { kind: "update-there", sign: ["disk", "act"],
