@@ -19,8 +19,13 @@ set_up() {
 }
 that "the_story__has_two_full_disks" set_up
 
-that "plain_add__names_the_new_option" \
-    fails 5 "keeper add --new-set" as maker keeper add "$(disk g)"
+declines() {
+    expect -c "set timeout 120; spawn $SAFELIGHT --home homes/maker keeper add $(disk g)" -c '
+        expect new-set {} default {exit 1}
+        expect anyway {send "no\r"} default {exit 1}
+        expect eof'
+}
+that "plain_add__names_the_new_option_and_asks" declines
 that "  and_leaves_the_disk_empty" is "$(ls keepers/g)" ""
 that "a_smaller_disk__is_mentioned" \
     fails 0 "smaller than your other disks: 'g'" second_set "$(disk g)" --dry-run
@@ -31,4 +36,5 @@ that "nothing__waits_for_the_full_disks" as maker send
 that "the_old_set__stays_open" leaves 6 as maker keeper fill --close-set
 mount -o remount,size=16m keepers/a
 that "a_larger_disk__lets_it_close" as maker keeper fill --close-set
+that "a_script__still_fills_a_disk" as maker keeper add "$(disk g)"
 the_end

@@ -316,13 +316,10 @@ static sl_rc confirm_fill_without_room(void *ctx, struct sl_err *err)
 {
     struct sl_cli *c = ctx;
 
-    if (sl_cli_can_ask(&c->out))
-        return sl_cli_require_y_or_yes(
-            c, _("type yes to fill this disk with the earlier rolls anyway"), err);
-    return SL_FAIL_AS("fill-leaves-no-room", err, SL_E_REFUSED,
-                      _("the keeper was not added, because the earlier rolls would fill it\n"
-                        "  for room for new cards, use --new-set; for another copy of the earlier "
-                        "rolls, add --replaces OLD or --yes"));
+    if (!sl_cli_can_ask(&c->out)) /* A script that adds a copy must keep working. */
+        return SL_OK;
+    return sl_cli_require_y_or_yes(c, _("type yes to fill this disk with the earlier rolls anyway"),
+                                   err);
 }
 
 static sl_rc add_or_fill_keeper(struct sl_cli *c, const struct keeper_args *args,
