@@ -424,9 +424,13 @@ void sl_survey_assume_disks(struct sl_home *home, const struct sl_vault *v, uint
 {
     const uint32_t sharing = unplugged != 0 ? sl_ledger_seen_get_keepers(home, v).sharing : 0;
 
-    for (unsigned i = 0; i < v->keeper_count; i++)
-        if (((unplugged & ~sharing) >> i & 1) != 0)
+    for (unsigned i = 0; i < v->keeper_count; i++) {
+        char device[2];
+        /* A declared disk stays a declaration, which every verdict must mention (P4). */
+        sl_keeper_get_label(v->keepers[i].labels, "device", device, sizeof device);
+        if (((unplugged & ~sharing) >> i & 1) != 0 && device[0] == '\0')
             (void)snprintf(locations[i].disk, sizeof locations[i].disk, "unplugged-%u", i);
+    }
 }
 
 static void name_absent_keeper(struct sl_survey *s, size_t i)
