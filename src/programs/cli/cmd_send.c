@@ -139,6 +139,20 @@ static void write_updated_disks(struct sl_json_writer *writer, const struct sl_u
     sl_json_end(writer);
 }
 
+static void print_spool_result(struct sl_cli *c, const struct sl_sent *sent)
+{
+    sl_cli_print(&c->out, N_("sent: %llu object, %s", "sent: %llu objects, %s", sent->objects),
+                 (unsigned long long)sent->objects, sl_amount_format_bytes(sent->bytes).text);
+    sl_cli_print(
+        &c->out, /* The error message names the keepers for which objects are still waiting. */
+        N_("; still waiting: %llu object\n", "; still waiting: %llu objects\n", sent->waiting),
+        (unsigned long long)sent->waiting);
+    sl_cli_print_wrapped(
+        &c->out, "%s",
+        _("sending the waiting data does not tell whether a card can be formatted: run "
+          "the same offload again, with the card plugged in\n"));
+}
+
 static sl_rc update_disks_and_send_spool(struct sl_cli *c, struct sl_send job, struct sl_err *err)
 {
     struct sl_sent sent = { 0 };
@@ -152,18 +166,13 @@ static sl_rc update_disks_and_send_spool(struct sl_cli *c, struct sl_send job, s
     if (rc != SL_OK && rc != SL_E_RETRY && rotation.disk_count == 0)
         return rc;
     sl_cli_erase_progress(&c->out);
-    sl_cli_print(&c->out, N_("sent: %llu object, %s", "sent: %llu objects, %s", sent.objects),
-                 (unsigned long long)sent.objects, sl_amount_format_bytes(sent.bytes).text);
-    sl_cli_print(
-        &c->out, /* The error message names the keepers for which objects are still waiting. */
-        N_("; still waiting: %llu object\n", "; still waiting: %llu objects\n", sent.waiting),
-        (unsigned long long)sent.waiting);
     print_updated_disks(c, &updated, job.dry_run);
     sl_cli_print_rotation(c, &rotation);
-    sl_cli_print_wrapped(
-        &c->out, "%s",
-        _("sending the waiting data does not tell whether a card can be formatted: run "
-          "the same offload again, with the card plugged in\n"));
+    /* The daily update concerns cards that are already formatted, so it ends without a verdict. */
+    if (rc == SL_OK && updated.count > 0 && sent.objects + sent.waiting == 0)
+        c->out.ends_with_verdict = false;
+    else
+        print_spool_result(c, &sent);
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "send");
     sl_json_put_u64(writer, "objects", sent.objects);
     sl_json_put_u64(writer, "bytes", sent.bytes);
