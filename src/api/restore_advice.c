@@ -12,7 +12,9 @@
 #include "base/message.h"
 #include "base/refusal_text.h"
 #include "context/received.h"
+#include "journal/disk_sets.h"
 #include "journal/unsent_entries.h"
+#include "keepers/list.h"
 #include "restore/holders.h"
 #include "select/plug_in.h"
 #include "transfer/ledger_verified.h"
@@ -175,4 +177,53 @@ void sl_restore_advice_warn_unsent(struct sl *sl, const struct sl_production *pr
                _("this key folder's spool has journal entries that no reachable keeper has, and "
                  "the missing footage may be among them\n"
                  "  run 'safelight send', and restore again"));
+}
+
+void sl_restore_advice_explain_not_found(struct sl *sl, const struct sl_production *prod,
+                                         const struct sl_journal *j)
+{
+    struct sl_err cause = { 0 };
+
+    sl_restore_advice_warn_unsent(sl, prod, j);
+    if (j != NULL && sl_plug_in_require_newest_set(j, &cause) != SL_OK)
+        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+}
+
+/* A cut names its clips, and reports those that it misses. */
+static bool may_mean_unlisted_rolls(const struct sl_restore *job, const struct sl_vault *v)
+{
+    const char *const *args = job->words != NULL ? job->words : &job->what;
+    const size_t count = job->words != NULL ? job->word_count : job->what != NULL ? 1 : 0;
+    bool is_open_ended = count == 0;
+
+    for (size_t i = 0; i < count; i++) {
+        char first[SL_ALIAS_MAX + 2];
+        const char *roll = args[i] + strcspn(args[i], "/");
+        (void)snprintf(first, sizeof first, "%.*s", (int)(roll - args[i]), args[i]);
+        roll += strspn(roll, "/");
+        if (sl_vault_find_locker(v, first) < 0)
+            roll = args[i];
+        is_open_ended |= roll[0] == '\0' || strcspn(roll, "*?") < strcspn(roll, "/");
+    }
+    return is_open_ended && job->used_in_count == 0;
+}
+
+uint32_t sl_restore_advice_disks_not_to_name(const struct sl_restore *job,
+                                             const struct sl_journal *j)
+{
+    const unsigned current = sl_disk_sets_read(j).current;
+    const bool wants_newer_rolls = may_mean_unlisted_rolls(job, j->vault);
+    uint32_t disks = 0;
+
+    for (size_t i = 0; i < j->keeper_count; i++)
+        if (j->keepers[i].unreachable && sl_keepers_is_unplugged(j->os, j->vault, i, NULL) &&
+            (!wants_newer_rolls || sl_sets_number_of(&j->vault->keepers[i]) < current))
+            disks |= 1u << i;
+    return disks;
+}
+
+sl_rc sl_restore_advice_require_every_roll(const struct sl_restore *job, const struct sl_journal *j,
+                                           struct sl_err *err)
+{
+    return may_mean_unlisted_rolls(job, j->vault) ? sl_plug_in_require_newest_set(j, err) : SL_OK;
 }

@@ -17,3 +17,13 @@ void sl_restore_advice_explain_failed_roll(const struct sl_production *prod,
 /* Warns if the spool has journal entries that no reachable keeper has. */
 void sl_restore_advice_warn_unsent(struct sl *sl, const struct sl_production *prod,
                                    const struct sl_journal *j);
+/* Warns of the places that may have a roll which was not found. `j` may be NULL. */
+void sl_restore_advice_explain_not_found(struct sl *sl, const struct sl_production *prod,
+                                         const struct sl_journal *j);
+
+/* Returns the unplugged disks that need no warning: a roll that fails names its own (SHOOT-6). */
+uint32_t sl_restore_advice_disks_not_to_name(const struct sl_restore *job,
+                                             const struct sl_journal *j);
+/* Fails if the job asks for a locker or a pattern, and the connected disks do not list all rolls. */
+sl_rc sl_restore_advice_require_every_roll(const struct sl_restore *job, const struct sl_journal *j,
+                                           struct sl_err *err);

@@ -1,6 +1,6 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: with the routine of docs/crew/three-disks.md, every card is safe to format, and
+# Goal of this test: with one of three disks always elsewhere, every card is safe to format, and
 # the one disk in the safe place restores them all. A member who can read no footage updates it.
 # shellcheck disable=SC1091,SC2154,SC2317 # tap.sh sets $work, and calls these functions
 . "$SL_SOURCE/tests/story/tap.sh"
@@ -30,7 +30,7 @@ shoot() {
 }
 day() { # ROLL DISK-ON-SET DISK-AWAY [OPTION]
     connect_only red "$2"
-    that "$1__is_safe_on_two_disks" says "take 1 of the verified disks" shoot "$1" ${4:+"$4"}
+    that "$1__is_safe_on_two_disks" says "and bring '$3'" shoot "$1" ${4:+"$4"}
     connect_only "$3"
     that "$1__fill_without_a_source_fails" leaves 6 as runner keeper fill "$3"
     connect_only "$2" "$3"
@@ -43,7 +43,7 @@ restores() {
 that "the_story__has_a_production" set_up
 day A001 blue green --without=green
 day A002 green blue
-that "status__counts_the_disks_to_move" says "each with every roll: 1" as runner status
+that "status__counts_the_disk_that_is_elsewhere" says "2 of 3 keepers: 1 left" as runner status
 that "status__asks_for_no_fourth_disk" sh -c '! grep "keeper add" .heard'
 connect_only green
 that "one_disk__restores_the_card_that_it_missed" restores A001

@@ -54,7 +54,7 @@ exits 2 "batch__takes_no_clip" abroad split --batch "$what"
 # Found in the browser page: this was reported as a roll that is "not fully uploaded yet".
 away() {
     mkdir away && mv keepers/[2-9] away && ! abroad restore camera/A001 few 2>.said-few &&
-        grep -q unreachable .said-few && ! grep 'not fully uploaded' .said-few
+        grep -q 'connect the keepers' .said-few && ! grep 'not fully uploaded' .said-few
 }
 that "restore__does_not_blame_the_upload_for_absent_keepers" away
 

@@ -56,6 +56,16 @@ only de
 that "a_member__finds_the_set" as friend keeper choose d "$work/keepers/d"
 that "the_new_kit__backs_up" shoot copy.kit A002
 that "a_new_disk__lists_the_old_roll" says A001 as friend ls camera
+that "  and_names_its_disks" heard "connect 1 of: 'a', 'b', 'c'" # SHOOT-6
+that "restore__names_the_disks_of_a_roll" \
+    fails 4 "restore again: 'a', 'b', 'c'" as maker restore camera/A001 none
+that "  and_no_other" sh -c "! grep \"'f'\" .heard"
+that "status__repeats_that_absent_disks_were_declared" says "only if 3 disks" as maker status
+only a
+that "an_old_set__is_not_the_whole_locker" \
+    fails 6 "later rolls are left out" as maker restore camera film
+only de
+that "the_newest_set__completes_it" as maker restore camera film
 that "a_recovery_phrase__works_with_a_new_disk" from_paper paper again --keeper "$work/keepers/d"
 that "  and_restores" restores again A002
 only def

@@ -300,11 +300,13 @@ static sl_rc list_paths_and_names(struct sl *sl, const struct sl_home_at *at,
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_err missing = { 0 };
+    struct sl_err missing = { 0 }, unlisted = { 0 };
 
     SL_TRY(sl_production_open(sl, at, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
+    if (sl_plug_in_require_newest_set(j, &unlisted) != SL_OK)
+        sl_log(sl, SL_SAY_WARNING, "%s", unlisted.text);
     if (options->proxies)
         SL_TRY(sl_proxies_keep_and_rename_proxy_rolls(j, err));
     for (size_t i = 0; i < count; i++) {

@@ -12,7 +12,8 @@
 
 void sl_restore_warn_of_faulty_keepers(struct sl *sl, const struct sl_vault *v,
                                        const struct sl_restored *r,
-                                       const uint64_t unrepairable[SL_KEEPERS_MAX])
+                                       const uint64_t unrepairable[SL_KEEPERS_MAX],
+                                       uint32_t unplugged)
 {
     const uint32_t replaced = sl_received_keepers_replaced_by_copy(v);
 
@@ -33,7 +34,8 @@ void sl_restore_warn_of_faulty_keepers(struct sl *sl, const struct sl_vault *v,
                    _("keeper '%s' lacks data that came in parcels\n"
                      "  to copy it there, run: safelight keeper fill %s"),
                    k->alias, sl_shell_quoted(k->alias).text);
-        if (k->away && replaced == 0) /* Otherwise sl_received_report_copy_in_use() has named it. */
+        /* With a received copy, sl_received_report_copy_in_use() has named the keeper. */
+        if (k->away && replaced == 0 && (unplugged >> i & 1) == 0)
             sl_log(sl, SL_SAY_WARNING, _("keeper '%s' is unreachable: %s"), k->alias,
                    k->first_trouble);
         if (k->lied_shards + k->lied_slips > 0)
@@ -59,7 +61,7 @@ void sl_restore_warn_of_all_keeper_faults(struct sl *sl, const struct sl_vault *
 {
     static const uint64_t none[SL_KEEPERS_MAX];
 
-    sl_restore_warn_of_faulty_keepers(sl, v, r, none);
+    sl_restore_warn_of_faulty_keepers(sl, v, r, none, 0);
 }
 
 /* Names the lockers that replace the requested ones. This is done after a failure too,

@@ -10,10 +10,11 @@
 void sl_restore_warn_of_all_keeper_faults(struct sl *sl, const struct sl_vault *v,
                                           const struct sl_restored *r);
 /* Does the same, but `unrepairable` counts each keeper's missing shards that no repair can rebuild
- * (REPAIR-12). */
+ * (REPAIR-12). The disks in the mask `unplugged` are merely elsewhere (SHOOT-4). */
 void sl_restore_warn_of_faulty_keepers(struct sl *sl, const struct sl_vault *v,
                                        const struct sl_restored *r,
-                                       const uint64_t unrepairable[SL_KEEPERS_MAX]);
+                                       const uint64_t unrepairable[SL_KEEPERS_MAX],
+                                       uint32_t unplugged);
 /* Name the lockers that replace those of the job's arguments. `j` may be NULL. */
 void sl_restore_warn_of_replaced_lockers(struct sl *sl, const struct sl_restore *job,
                                          const struct sl_journal *j);
