@@ -22,9 +22,16 @@ def rolls_spoken_of(world, key, report, connected):
         *map(world.held, connected))
 
 
+def unchecked_disks(rotation):
+    """A kit asks for a member to fill these, because it cannot check some of its rolls there."""
+    return [row["name"] for row in rotation.get("disks", ())
+            if rotation["own_rolls_only"] and row["place"] == "connected" and row["unknown"]]
+
+
 def check_copies(world, key, rotation, rolls, connected):
     """A disk that is elsewhere may have gained rolls since this key last saw it (SHOOT-5)."""
-    named = {*rotation["update"], *rotation["fill"], *rotation["blocked"]}
+    named = {*rotation["update"], *rotation["fill"], *rotation["blocked"],
+             *unchecked_disks(rotation)}
     for row in (row for row in rotation["disks"] if row["place"] != "lost"):
         name = row["name"]
         wanted, held = rolls & world.rolls_of(name), rolls & world.held(name)

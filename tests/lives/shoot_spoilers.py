@@ -47,7 +47,7 @@ def write_zeros(machine, run, arguments):
 def fill_new_disk(machine, run, arguments):
     """One disk of the new set joins the old one."""
     disk = next(one for one in arguments if one.startswith("c2="))
-    run(["keeper", "add", disk])
+    run(["keeper", "add", disk, "--yes"])
     return run([one for one in arguments if one != disk])
 
 

@@ -132,7 +132,7 @@ class User:
         if advice.get("update"):
             self.ask(key, "send", place)
             advice = self.ask(key, "status", place)
-        for disk in advice.get("fill", ()):
+        for disk in advice.get("fill", []) + checks.unchecked_disks(advice):
             self.world.run(ADMIN if key.kit else key, "keeper", "fill", disk, "--quick",
                            disks=self.world.at(place))
             advice = self.ask(key, "status", place)
