@@ -24,6 +24,6 @@ void sl_restore_advice_explain_not_found(struct sl *sl, const struct sl_producti
 /* Returns the unplugged disks that need no warning: a roll that fails names its own (SHOOT-6). */
 uint32_t sl_restore_advice_disks_not_to_name(const struct sl_restore *job,
                                              const struct sl_journal *j);
-/* Fails if the job asks for a locker or a pattern, and the connected disks do not list all rolls. */
+/* Fails if the job asks for a locker or a pattern, and later rolls may be left out. */
 sl_rc sl_restore_advice_require_every_roll(const struct sl_restore *job, const struct sl_journal *j,
                                            struct sl_err *err);

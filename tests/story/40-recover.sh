@@ -83,9 +83,10 @@ rm -rf keepers/1 keepers/2 keepers/4
 that "recover__uses_a_keeper_that_was_added_later" back_to back-5
 that "recover__brings_every_byte_through_it" same card back-5/A001
 
-# SHOOT-1: a disk that was away has no seat in the roll either, and is updated without a reading key.
+# SHOOT-1: a disk that was away has no seat in the roll, and is updated without a reading key.
 rm -rf keepers && cp -a all-keepers keepers && clip later/C0001.MXF 1
-that "the_story__has_a_roll_without_one_disk" on_set offload later --to camera --roll D004 --without k5
+that "the_story__has_a_roll_without_one_disk" \
+    on_set offload later --to camera --roll D004 --without k5
 that "the_story__updates_that_disk" on_set send
 rm -rf keepers/1 keepers/2
 that "recover__uses_an_updated_disk" back_to back-6

@@ -69,8 +69,8 @@ static void advise_updates_here(struct disk_set *s, struct sl_rotation *r)
 }
 
 /* Returns `count` of the disks in `from`, or all if there are fewer. The search goes backwards from
- * the disks that are away, so the disks take turns, each leaves after its longest stay, and two kits
- * name the same ones. */
+ * the disks that are away, so the disks take turns, each leaves after its longest stay, and two
+ * kits name the same ones. */
 static uint32_t pick_in_turn(const struct disk_set *s, uint32_t from, unsigned count)
 {
     unsigned start = 0;
