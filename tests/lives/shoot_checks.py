@@ -87,6 +87,8 @@ def check_statements(world, key, report, connected):
     world.log({name: value for name, value in rotation.items() if value and name != "disks"})
     for disk in connected:
         world.last_seen[key, disk] = world.held(disk)
+        foreign = world.last_seen[key, disk] - world.rolls_of(disk)
+        world.expect(not foreign, "sets-mixed", f"{disk} holds {sorted(foreign)}")
     rolls = rolls_spoken_of(world, key, report, connected)
     world.expect(rotation["rolls"] == len(rolls) and not rotation["incomplete"], "rolls-left-out",
                  f"{key} counts {rotation['rolls']} of {sorted(rolls)}")
@@ -150,7 +152,6 @@ def check_disks_at_end(world):
         check_restore(world, rolls, disks, "copy-useless")
     for disk in sorted(world.places.keys() - world.at(DEAD)):
         wanted, held = world.rolls_of(disk), world.held(disk)
-        world.expect(held <= wanted, "sets-mixed", f"{disk} holds {sorted(held - wanted)}")
         if world.first_days.get(world.sets[disk] + 1, world.day) < world.day:
             world.expect(wanted <= held and world.places[disk] != ON_SET, "full-set-neglected",
                          f"{disk} is {world.places[disk]}, and lacks {sorted(wanted - held)}")

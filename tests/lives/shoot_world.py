@@ -88,9 +88,10 @@ class World:
         return {roll for roll in copies if copies[roll] >= self.need}
 
     def buy_disk(self, name, number, cards):
-        """The disk also has room for the entries of the setup."""
+        """The reserve of a tiny disk holds few entries, so it gets some more room for them."""
+        earlier = sum(roll.set < number for roll in self.rolls) * (CARD_BYTES - SHARD_BYTES)
         self.places[name], self.sets[name] = ON_SET, number
-        return self.machine.new_disk(name, cards * CARD_BYTES + SHARD_BYTES * 3 // 4)
+        return self.machine.new_disk(name, cards * CARD_BYTES + earlier + SHARD_BYTES * 3 // 4)
 
     def carry(self, disks, place):
         for disk in sorted(disks):
