@@ -98,7 +98,7 @@ export function keeperReport(answer?: Restored, path?: string) {
 
 /** Advice, if data could not be rebuilt while some keepers were not connected. */
 export function tooFewKeepers(answer: Restored, path?: string) {
-    if (failedWith(answer, ...SERVER_REFUSALS))
+    if (failedWith(answer, ...SERVER_REFUSALS, "later-rolls-unlisted"))
         return problemOf(answer);
     const away = answer.keepers?.some((one) => one.away && !one.lost);
     const disks = plugInAdvice(path);

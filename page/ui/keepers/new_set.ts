@@ -183,7 +183,7 @@ function whatNextView({ names, inAdvance }: NewSet) {
         soft(_("Eject the disk before you unplug it. Otherwise files may be incomplete."))];
 }
 
-async function addSet(key: Key, status: Status) {
+export async function addSet(key: Key, status: Status) {
     const when = await mayAddKeeper(key, status) ? await askWhen() : BACK;
     const added = disksAlreadyAdded(status);
     const names = when === BACK ? BACK : await askNames(status, added);

@@ -16,8 +16,10 @@ import { bytesOf, pathOf } from "../core/paths";
 import { type Back, BACK, draw, moment, question } from "../core/screen";
 import { type Keeper, type Status } from "../core/status";
 import { alias, amount, named, noAlias, say } from "../core/text";
+import { warnedOf } from "../core/warnings";
 import { type Disk, world } from "../core/world";
 import { codeCheck, explainFailure } from "../people/parts";
+import { addSet } from "./new_set";
 import { canReachServers, mayChangeKeepers, otherKeyButton, taskWithStatus } from "./parts";
 import { addRemoteKeeper } from "./remote_keeper";
 import { activeKeepers, keeperFacts, keeperIcon, rotationDisk } from "./rows";
@@ -63,6 +65,17 @@ function confirmNewKeeper(status: Status, disk: Disk, dead?: Keeper) {
     actions(submit(_("Fill the disk")), back(done))));
 }
 
+/** Whoever adds a disk because the others are full expects room for the next card (SHOOT-8). */
+function askWithoutRoom(name: string) {
+    return question<"new-set" | "fill" | Back>("no-room-left", (done) => [
+        heading(say(_("The earlier rolls would leave no room on %s"), name)),
+        choice("disks-full", "plus", _("The disks are full"), _("Continue the film on new disks"),
+            () => done("new-set"), true),
+        choice("fill", "disk", _("Fill the disk"), _("This adds a copy, but no room."),
+            () => done("fill")),
+        back(done)]);
+}
+
 /** The disk joins the set of `dead`. Without `dead`, it is added to the set in use (SHOOT-7). */
 async function fillNewDisk(key: Key, status: Status, dead?: Keeper) {
     const set = (dead && rotationDisk(status, dead)?.set) || status.rotation?.set;
@@ -82,6 +95,13 @@ async function fillNewDisk(key: Key, status: Status, dead?: Keeper) {
     let answer = await host.keepers.testDisk(disk);
     if (answer.exit === 0)
         answer = await run("try-add-keeper", added, key);
+    if (answer.exit === 0 && warnedOf(answer, "fill-leaves-no-room")) {
+        const wanted = await askWithoutRoom(name);
+        if (wanted === "new-set")
+            await addSet(key, status);
+        if (wanted !== "fill")
+            return;
+    }
     if (answer.exit === 0 && dead && !dead.lost)
         answer = await run("lose-keeper", { keeper: pathOf(dead, "name") }, key);
     if (answer.exit !== 0) {

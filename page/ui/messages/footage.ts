@@ -73,6 +73,8 @@ export const FOOTAGE_SENTENCES: Sentences = {
         [_("The connected disks hold too little of roll %s. Plug in the other disks, and try again."), "roll"],
     "keepers-not-packed": () =>
         [_("Data that only these keepers hold is not in the parcels: %s. Connect them, and try again."), "keepers"],
+    "later-rolls-unlisted": () =>
+        [_("Later rolls are left out, because only the newest disks list them. Plug in one of these: %s."), "keepers"],
     "no-packing-list": () =>
         [_("This kit cannot put all of the footage into parcels here. A member's key can.")],
     "roll-not-packed": () => [_("Roll %s is not packed."), "roll"],

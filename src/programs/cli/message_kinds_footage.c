@@ -111,6 +111,9 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_footage[] = {
     { "keepers-not-packed",
       "rolls that only these keepers hold do NOT go into the parcels: {keepers}" },
     { "keepers-not-packed", "the entries of keeper '{keepers}' cannot be packed" },
+    { "later-rolls-unlisted",
+      "later rolls are left out, because only the newest set of disks lists them\n"
+      "  connect one of these disks, and repeat the command: {keepers}" },
     { "no-packing-list", "an earlier version of Safelight began the roll" },
     { "no-packing-list", "an earlier run did not list its data" },
     { "no-packing-list", "this computer has no usable packing list for some of the footage" },
