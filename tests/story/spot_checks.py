@@ -89,6 +89,15 @@ def one_lost_shard__is_remembered_until_a_listing_finds_it():
         assert holders(status(options))[0] == "abc"
 
 
+def known_gap__is_not_passed_over_by_a_quick_fill():
+    """These shards are not real, so only a dry run can count them."""
+    for shard in large_roll(1)[:2]:
+        shard.rename("aside")
+        status("--all")
+        assert json.loads(run("--json keeper fill a --quick --dry-run").stdout)["shards"] == 1
+        os.rename("aside", shard)
+
+
 def gaps_at_every_disk__ask_for_a_repair_and_not_for_giving_up():
     large_roll(1)
     for disk in "abc":
