@@ -18,7 +18,7 @@ ONLY_IN_TERMINAL = re.compile(
     r"files/mhl|keep_serve|cmd_scrub|cmd_web)")
 # These get no kind: each is a part of another message, or is only seen in a terminal.
 WITHOUT_KIND = ("{}\\n", "repeat this offload, or", "--kit FILE", "if you deleted it",
-                "this testimony came from an old page")
+                "this testimony came from an old page", "the replaced keeper")
 # The functions whose messages are warnings, reasons or remarks.
 REPORTS = re.compile(r"SL_SAY_WARNING|warn\w*\(|reason_text\(|remark\(|\[SL_UNSAFE_")
 

@@ -196,6 +196,20 @@ static void list_disks_with_unseen_rolls(const struct sl_journal *j, size_t keep
     }
 }
 
+/* A dead disk looks like one that is elsewhere, so the crew would be told to bring it. */
+static void warn_if_replaced_keeper_counts(struct sl *sl, const struct sl_vault *v,
+                                           const char *alias)
+{
+    size_t old = 0;
+
+    if (alias != NULL && sl_production_find_keeper(v, alias, &old, NULL) == SL_OK &&
+        !sl_vault_keeper_is_lost(v, old))
+        sl_log(sl, SL_SAY_WARNING,
+               _("the replaced keeper '%s' still counts as a copy\n"
+                 "  before you make new kits, run: safelight keeper lost %s"),
+               alias, sl_shell_quoted(alias).text);
+}
+
 static sl_rc publish_and_fill_keeper(struct sl *sl, const struct sl_keeper_add *job,
                                      struct sl_production *prod, size_t keeper_index,
                                      struct sl_filled *ret, struct sl_absent_disks *absent,
@@ -222,6 +236,7 @@ static sl_rc publish_and_fill_keeper(struct sl *sl, const struct sl_keeper_add *
                  "  before it returns to the set, take the new disk and this key folder to it, and "
                  "run: safelight keeper fill %s --quick"),
                absent->names[i], sl_shell_quoted(name).text);
+    warn_if_replaced_keeper_counts(sl, prod->vault, job->replaces);
     return rc;
 }
 
