@@ -124,6 +124,18 @@ static void advice__keeps_a_doubtful_disk_on_set(void)
         CHECK_EQ(look(3).take, rolls[0].verified);
 }
 
+static void advice__does_not_wait_for_an_update_that_cannot_fit(void)
+{
+    set_up(1, 3, 1);
+    back_up(5);
+    back_up(6);
+    back_up(3);
+    CHECK_EQ(look(3).take, 0);
+    facts.free_bytes[0] = facts.free_bytes[1] = 50;
+    const struct sl_rotation r = look(3);
+    CHECK_EQ(count_lost_in_raid((3 & ~r.take) | r.bring), 0);
+}
+
 static void survival__needs_a_verified_copy_on_a_disk_that_is_not_lost(void)
 {
     set_up(1, 3, 1);
@@ -170,6 +182,7 @@ int main(void)
         CASE(advice__recovers_from_forgotten_updates),
         CASE(advice__says_when_too_few_disks_remain),
         CASE(advice__keeps_a_doubtful_disk_on_set),
+        CASE(advice__does_not_wait_for_an_update_that_cannot_fit),
         CASE(survival__needs_a_verified_copy_on_a_disk_that_is_not_lost),
         CASE(room__counts_the_fullest_disk_after_its_update),
         CASE(full_set__is_updated_and_stored_before_the_next_begins),

@@ -134,6 +134,18 @@ static uint32_t find_updates_at_safe_place(const struct disk_set *s, uint32_t ta
     return disks;
 }
 
+/* Returns the disks that must not leave before their update. One that is too full for it would
+ * otherwise keep the newest rolls on set for ever. */
+static uint32_t find_disks_to_wait_for(const struct disk_set *s, const struct sl_rotation *r)
+{
+    uint32_t disks = s->here & (r->update | r->fill);
+
+    for (size_t k = 0; k < s->facts->keeper_count; k++)
+        if (sl_rotation_missing_bytes(s->facts, s->number, k) > s->facts->free_bytes[k])
+            disks &= ~(1u << k);
+    return disks;
+}
+
 /* The routine takes 2k + 1 disks. With fewer, servers must stand in for some. If that is not enough
  * either, disks only leave: the rolls that exist come before the next backup. */
 static void advise_trip(const struct disk_set *s, struct sl_rotation *r)
@@ -150,9 +162,10 @@ static void advise_trip(const struct disk_set *s, struct sl_rotation *r)
         take = pick_disks_to_take(s, count);
         bring = can_swap ? pick_disks_to_bring(s, (s->here & ~take) | servers, r) : 0;
     }
-    /* A disk that can be updated here is not sent away before that. */
-    if (take == 0 || (take & (r->update | r->fill)) != 0)
+    if (take == 0 || (take & find_disks_to_wait_for(s, r)) != 0)
         return;
+    if ((take & (r->update | r->fill)) != 0)
+        bring = 0; /* The disk that is away may hold what this one has no room for. */
     r->take |= take;
     r->bring |= bring;
     r->update_there |= find_updates_at_safe_place(s, take, bring);
@@ -163,7 +176,7 @@ static void advise_trip(const struct disk_set *s, struct sl_rotation *r)
 /* No disk of a full set returns to the set. Those that are away are updated where they are. */
 static void advise_storing(const struct disk_set *s, struct sl_rotation *r)
 {
-    if ((s->here & (r->update | r->fill)) != 0)
+    if (find_disks_to_wait_for(s, r) != 0)
         return;
     const uint32_t sources = (s->away & s->behind) != 0 ? pick_disks_to_take(s, s->facts->need) : 0;
     const uint32_t take = sources | (s->here & s->behind);

@@ -15,6 +15,9 @@ static inline unsigned sl_rotation_count(uint32_t keepers)
 uint32_t sl_rotation_keepers_of_set(const struct sl_rotation_facts *facts, unsigned set);
 /* The same, without the servers. */
 uint32_t sl_rotation_disks_of_set(const struct sl_rotation_facts *facts, unsigned set);
+/* Returns the size of the rolls of a set that a keeper lacks. */
+uint64_t sl_rotation_missing_bytes(const struct sl_rotation_facts *facts, unsigned set,
+                                   size_t keeper);
 
 /* Adds what to do with the disks of one set. The counts in *rotation must be complete. */
 void sl_rotation_advise(const struct sl_rotation_facts *facts, unsigned set, bool is_full,

@@ -82,6 +82,17 @@ static uint64_t estimate_card_bytes(const struct sl_rotation_facts *facts)
     return card + proxies;
 }
 
+uint64_t sl_rotation_missing_bytes(const struct sl_rotation_facts *facts, unsigned set,
+                                   size_t keeper)
+{
+    uint64_t bytes = 0;
+
+    for (size_t i = 0; i < facts->roll_count; i++)
+        if (facts->rolls[i].set == set && (facts->rolls[i].lacking >> keeper & 1) != 0)
+            bytes += facts->rolls[i].bytes_each;
+    return bytes;
+}
+
 /* Every disk of a set gets every roll, so the fullest decides, once it has been updated. */
 static int64_t count_cards_left(const struct sl_rotation_facts *facts, unsigned set)
 {
@@ -93,9 +104,8 @@ static int64_t count_cards_left(const struct sl_rotation_facts *facts, unsigned 
         uint64_t space = facts->free_bytes[k];
         if ((here >> k & 1) == 0 || space == UINT64_MAX)
             continue;
-        for (size_t i = 0; i < facts->roll_count; i++)
-            if (facts->rolls[i].set == set && (facts->rolls[i].lacking >> k & 1) != 0)
-                space -= facts->rolls[i].bytes_each < space ? facts->rolls[i].bytes_each : space;
+        const uint64_t missing = sl_rotation_missing_bytes(facts, set, k);
+        space -= missing < space ? missing : space;
         smallest = space < smallest ? space : smallest;
     }
     return card == 0 || smallest == UINT64_MAX ? -1 : (int64_t)(smallest / card);
