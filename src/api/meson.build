@@ -11,6 +11,7 @@ sources = files(
   'repair_lost.c',
   'restore.c',
   'restore_advice.c',
+  'send.c',
   'siblings.c',
   'trustee_verify.c',
 )

@@ -20,8 +20,8 @@
 #include "members/home_copies.h"
 #include "offload/proxies.h"
 #include "reporting/report.h"
+#include "status/rotation_report.h"
 #include "transfer/spool.h"
-#include "update/update.h"
 
 /* ---- Choosing the production, locker and keepers of an offload ---- */
 
@@ -152,9 +152,8 @@ static bool is_in_user_directory(struct sl *sl, const struct sl_offload *job, co
 
 /* A card that is refused for lack of room needs the advice too: the full disks must leave the set.
  * No verdict depends on it, so a failure is only a warning. */
-static void report_rotation(struct sl *sl, const struct sl_offload *job,
-                            const struct sl_offload_args *args, const struct sl_verdict *verdict,
-                            const struct sl_err *outcome)
+static void report_rotation(struct sl *sl, const struct sl_offload *job, struct sl_production *prod,
+                            const struct sl_verdict *verdict, const struct sl_err *outcome)
 {
     const bool is_full = outcome != NULL && strcmp(outcome->kind, "disks-full") == 0;
     struct sl_err cause = { 0 };
@@ -164,8 +163,7 @@ static void report_rotation(struct sl *sl, const struct sl_offload *job,
     *job->rotation = (struct sl_rotation){ 0 };
     if (job->dry_run || (verdict->sentence[0] == '\0' && !is_full))
         return;
-    if (sl_update_report_rotation(args->os, args->home, args->vault, 0, job->rotation, &cause) !=
-        SL_OK)
+    if (sl_status_report_rotation(sl, prod, job->rotation, &cause) != SL_OK)
         sl_log(sl, SL_SAY_WARNING, _("cannot find out which rolls each disk holds: %s"),
                cause.text);
     if (is_full)
@@ -192,7 +190,7 @@ sl_rc sl_offload_card(struct sl *sl, const struct sl_offload *job, struct sl_ver
     args.clear_request = consent;
     sl_rc rc = sl_report_offload_with_local_report(sl, &args, verdict, err);
     free(consent);
-    report_rotation(sl, job, &args, verdict, rc != SL_OK ? err : NULL);
+    report_rotation(sl, job, &prod, verdict, rc != SL_OK ? err : NULL);
     return rc == SL_OK || rc == SL_E_UNSAFE
                ? rc
                : sl_note(err, rc, _("offloading '%s'"), sl_printable(job->card).text);
@@ -433,9 +431,11 @@ static void generate_and_finish_proxy_rolls(struct sl_proxy_roll **proxy_rolls,
 
 static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
                                struct sl_offload_args *args, struct sl_card_result *results,
-                               struct sl_proxy_roll **proxy_rolls, size_t count,
-                               sl_queue_each *callback, void *ctx, struct sl_err *err)
+                               struct sl_offload_cleanup *pending, sl_queue_each *callback,
+                               void *ctx, struct sl_err *err)
 {
+    struct sl_proxy_roll **proxy_rolls = pending->proxy_rolls;
+    const size_t count = pending->count;
     sl_rc rc = SL_OK;
     size_t reported_count = 0;
     uint32_t named_slow_keepers = 0;
@@ -453,7 +453,7 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
         if (rc == SL_OK) {
             offload_queued_card(sl, args, results[i].card, &results[i].verdict,
                                 &results[i].outcome);
-            report_rotation(sl, job, args, &results[i].verdict, &results[i].outcome);
+            report_rotation(sl, job, &pending->prod, &results[i].verdict, &results[i].outcome);
             rc = report_ready_verdicts(job, results, count, i + 1, &reported_count, callback, ctx,
                                        err);
         }
@@ -531,8 +531,7 @@ sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct
     for (size_t i = 0; rc == SL_OK && consents != NULL && i < count; i++)
         results[i].clear_request = &consents[i];
     if (rc == SL_OK)
-        rc = offload_all_cards(sl, job, &args, results, pending->proxy_rolls, count, callback, ctx,
-                               err);
+        rc = offload_all_cards(sl, job, &args, results, pending, callback, ctx, err);
     bool defer_cleanup = rc == SL_OK && job->remember;
     if (rc == SL_OK)
         rc = fail_with_worst_card_result(results, count, err);

@@ -73,6 +73,19 @@ cp -a disks/green/. disks/red && rm -r disks/green/*/f
 that "second_copy__makes_no_disk_count_twice" says "any 1 of 3 keepers may be lost" as runner status
 that "quick_fill__does_not_count_a_second_copy" leaves 6 as runner keeper fill green --quick
 
+# --- a member's advice covers a kit's rolls too (SHOOT-6)
+rm -r disks away director runner* crew set.kit
+that "the_story__has_another_production" set_up
+connect_only red blue
+that "a_kit__backs_up_without_green" shoot A003 --connected-only
+connect_only blue green
+that "a_members_verdict__names_the_disk_that_is_behind" says "disk 'green' is behind" \
+    as director offload A001 --to camera --roll B001 --connected-only
+that "  and_sends_the_other_away" heard "take 'blue' away"
+that "a_members_send__agrees" says "take 'blue' away" as director send
+that "a_kits_update__gives_no_verdict" says "updated disk 'green'" as crew send --kit set.kit
+that "  about_any_card" sh -c '! grep "do not format" .heard'
+
 # --- on Windows, a folder that starts with two slashes is a server (DEED-26)
 mkdir share
 that "share__is_added" as director keeper add "share=/$work/share"

@@ -11,7 +11,6 @@ sources = files(
   'move.c',
   'new_keeper.c',
   'raids.c',
-  'send.c',
   'test_access.c',
   'try.c',
 )

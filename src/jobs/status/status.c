@@ -29,7 +29,9 @@
 #include "status/holdings.h"
 #include "status/parcels.h"
 #include "status/roll_lookup.h"
+#include "status/rotation_report.h"
 #include "transfer/spool.h"
+#include "update/update.h"
 
 /* ---- Each roll's size and verdict, found without unlocking a locker ---- */
 
@@ -434,6 +436,42 @@ static sl_rc collect_status_without_journal(struct sl *sl, struct sl_production 
     fill_keeper_reachability(status);
     rolls->holdings.disks.known_only = status->can_read;
     return sl_holdings_evaluate_raids_on_own_rolls(&rolls->holdings, prod, status, err);
+}
+
+static sl_rc evaluate_rotation_of_all_rolls(struct sl *sl, struct sl_production *prod,
+                                            struct sl_status *status, struct sl_rotation *ret,
+                                            struct sl_err *err)
+{
+    SL_AUTO_CLEAR(status_rolls) rolls = { .status = status };
+
+    SL_TRY(sl_production_load_journal_with_timeout(sl, prod, false, SL_TIMEOUT_SKIP_SLOW,
+                                                   &rolls.journal, err));
+    fill_production_settings(prod, status);
+    SL_TRY(sl_holdings_query_keepers(prod, rolls.journal, false, status, &rolls.survey,
+                                     &rolls.holdings, err));
+    SL_TRY(sl_survey_production_health(&rolls.survey, &rolls.health, err));
+    SL_TRY(sl_holdings_evaluate_raids(&rolls.holdings, &rolls.survey, status, err));
+    *ret = rolls.holdings.disks.rotation;
+    return SL_OK;
+}
+
+sl_rc sl_status_report_rotation(struct sl *sl, struct sl_production *prod, struct sl_rotation *ret,
+                                struct sl_err *err)
+{
+    bool any_here = false, any_elsewhere = false;
+
+    SL_TRY(sl_update_report_rotation(sl_context_os(sl), prod->home, prod->vault, 0, ret, err));
+    for (unsigned i = 0; i < ret->disk_count; i++) {
+        any_here |= ret->disks[i].place == SL_DISK_CONNECTED;
+        any_elsewhere |= ret->disks[i].place == SL_DISK_ELSEWHERE;
+    }
+    if (prod->vault->journal_identity == NULL || !any_here || !any_elsewhere)
+        return SL_OK;
+    struct sl_status *status = calloc(1, sizeof *status);
+    if (status == NULL || evaluate_rotation_of_all_rolls(sl, prod, status, ret, NULL) != SL_OK)
+        ret->incomplete = true;
+    free(status);
+    return SL_OK;
 }
 
 enum depth { WITHOUT_JOURNAL, SPOT_CHECK, LIST_ALL };

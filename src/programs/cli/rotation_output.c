@@ -68,7 +68,7 @@ static void print_raid(struct sl_cli_out *o, const struct sl_rotation *r)
     if (stored != 0)
         sl_cli_print_wrapped(o, _("  keep these full disks away from here: %s\n"),
                              list_disks(r, stored).text);
-    if (r->own_rolls_only && elsewhere != 0)
+    if (r->own_rolls_only && (elsewhere != 0 || r->at_risk.count > 0))
         sl_cli_print_wrapped(o, "%s",
                              _("  this key knows only its own cards: if there are other kits, "
                                "update the disks with each\n"));

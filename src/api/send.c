@@ -11,6 +11,7 @@
 #include "base/message.h"
 #include "context/production.h"
 #include "home/lost_keepers.h"
+#include "status/rotation_report.h"
 #include "transfer/upload.h"
 #include "update/update.h"
 
@@ -208,9 +209,13 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
             updated = cause.rc;
         }
     }
-    if (job->rotation != NULL && (sent == SL_OK || sent == SL_E_RETRY))
+    sl_journal_free(SL_TAKE(j));
+    /* A dry run must not load the journal, which would send entries. */
+    if (job->rotation != NULL && job->dry_run)
         SL_TRY(sl_update_report_rotation(sl_context_os(sl), prod.home, prod.vault, 0, job->rotation,
                                          err));
+    else if (job->rotation != NULL && (sent == SL_OK || sent == SL_E_RETRY))
+        SL_TRY(sl_status_report_rotation(sl, &prod, job->rotation, err));
     if (updated == SL_OK)
         return sent;
     if (sent != SL_OK && err != NULL)
