@@ -51,7 +51,8 @@ speaking roll
 that "  and_for_who_asks_for_nothing" begins "safe to format: A001, if"
 
 judged() { # without times and sizes, of which some differ each time
-    as cap --json offload card --to camera --roll A001 --kit cam.kit 2>&1 | tr -d 0-9
+    as cap --json offload card --to camera --roll A001 --kit cam.kit 2>&1 | tr -d 0-9 |
+        sed 's/\(,"--"\)*]/]/g' # each run adds a roll's number
 }
 speaking judged >.plain
 speaking LANGUAGE=fa judged >.persian

@@ -65,6 +65,9 @@ static void see_session(struct sight *s, uint64_t number)
 /* `wrote`: how many entries there are, five to a session. `away`: so many keepers. */
 static void see(struct sight *s, unsigned wrote, unsigned away)
 {
+    static const struct sl_vault one_set = { .keeper_count = KEEPERS };
+
+    s->journal.vault = &one_set;
     s->journal.keeper_count = KEEPERS;
     for (unsigned i = 0; i < KEEPERS; i++)
         s->journal.keepers[i].unreachable = i < away;
