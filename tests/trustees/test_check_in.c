@@ -261,7 +261,6 @@ static void silence__ends_with_any_of_many_sessions(void)
     struct sl_journal *j = &sight.journal;
 
     see(&sight, 0, 0);
-    j->keeper_count = 1;
     for (size_t i = 0; i < count; i++)
         see_session(&sight, 0);
     sl_check_in_timer_advance_or_reset(&s, j, &for_maker, DAY);
@@ -281,7 +280,6 @@ static void silence__ends_although_other_sessions_vanish(void)
     struct sl_journal *j = &sight.journal;
 
     see(&sight, 0, 0);
-    j->keeper_count = 1;
     for (size_t i = 0; i < SL_CHECK_IN_SESSIONS_MAX + 10; i++)
         see_session(&sight, 0);
     sl_check_in_timer_advance_or_reset(&s, j, &for_maker, DAY);
