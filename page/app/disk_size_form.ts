@@ -74,7 +74,7 @@ export function diskSizeForm(): Content {
         small(_("A browser cannot see free space. Type the size on each disk's label, less any other files on it. Safelight then warns you before the disks are full.")),
         make("div row wrap", {}, keepers.map((keeper) =>
             make("div", { id: fieldId(keeper) + "-field" },
-                field(fieldId(keeper), named(nameOf(keeper)), { dir: "ltr", placeholder: "4 TB",
+                field(fieldId(keeper), named(nameOf(keeper)), { dir: "ltr", placeholder: "… TB",
                     value: keeper.size && sizeText(keeper.size) }))),
         make("button", { type: "submit", "data-does": "save-sizes" }, _("Save"))),
         wrong(problem));

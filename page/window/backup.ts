@@ -66,6 +66,8 @@ async function startCard(path: string, to: RollChoice, key: Key) {
     if (card.problem)
         reveal(".waiting .wrong");
     await within(poll());
+    if (stage.name === "moment") // The user was asked which kit to use.
+        goTo("backup");
     return !card.problem;
 }
 

@@ -103,7 +103,7 @@ def a_read_only_stick_remembers_a_disk_that_left(top):
     with AppUser() as page:
         start_counting(page)
         open_film(page, world, "ac")
-        page.reads("Rolls missing: 2", "[data-task=behind]")
+        page.reads("c is behind (rolls missing: 2)", "[data-task=behind]")
         page.gone("#looking")
         page.look("home-behind")
         assert take_counts(page).file_calls < 9000  # Copying a file takes three.
@@ -177,6 +177,28 @@ def the_film_continues_on_new_disks(top):
         assert page.count("#keepers-away") == 0
         page.look("footage-other-set")
 
+        page.again()
+        open_film(page, world, "a")
+        page.place("footage")
+        page.reads("Plug in one of these:", "[data-kind=later-rolls-unlisted]")
+        page.look("footage-old-set")
+
+
+def a_replacement_names_the_disk_with_the_only_copy(top):
+    """c has come back without A002, b is elsewhere, and a has died."""
+    world = film_with_c_behind(top / "dead")
+    with AppUser() as page:
+        open_film(page, world, "c")
+        page.place("keepers")
+        page.click("replace")
+        page.click("dead-a")
+        page.drop_folders(world.top / "out")
+        page.click("#separate")
+        page.answer("new-keeper", keeper="d")
+        page.reads("b may hold the only copy", "#keeper-job[data-state=incomplete]")
+        page.has("#health")
+        page.look("keepers-only-copy")
+
 
 def main():
     if why := app.missing():
@@ -186,7 +208,8 @@ def main():
     with tempfile.TemporaryDirectory(dir="/var/tmp") as top:
         return run_cases("app_sets", [
             home_is_usable_before_the_entries_are_listed,
-            a_read_only_stick_remembers_a_disk_that_left, the_film_continues_on_new_disks, *rules,
+            a_read_only_stick_remembers_a_disk_that_left, the_film_continues_on_new_disks,
+            a_replacement_names_the_disk_with_the_only_copy, *rules,
         ], pathlib.Path(top), short=[home_is_usable_before_the_entries_are_listed, *rules])
 
 

@@ -134,11 +134,24 @@ class Assistant(AppUser):
         shoot.carry(take + disks_named(self.text("[data-task=store] b")), "safe")
         shoot.carry(bring, "set")
 
+    def try_one_more_disk(self, shoot):
+        """That would give no room, so the screens lead back to a new set."""
+        self.click("back")
+        self.click("add-keeper")
+        self.at("new-disk")
+        (shoot.top / "extra").mkdir()
+        self.drop_folders(shoot.top / "extra")
+        self.click("#separate")
+        self.answer("new-keeper", keeper="extra")
+        self.click("#at-no-room-left [data-does=disks-full]")
+
     def add_new_set(self, shoot):
         """The administrator comes with their key."""
         self.click("disks-full")
         self.at("key")
         self.drop_folders(shoot.top / "KEY")
+        self.at("set-when")
+        self.try_one_more_disk(shoot)
         name_new_disks(self, "set-now", *NEW)
         for name in NEW:
             self.reads(name, "#at-new-disk h1")
@@ -180,6 +193,7 @@ def an_obedient_user_loses_nothing_in_four_days(top):
             user.back_up(card, disks)
             if day in (2, 4):
                 user.look(f"shoot-verdict-{day}")
+                user.reads("Tonight take", "[data-task=trip]")
             assert len(user.update_disks()) == (day in (2, 4)), user.text()
             assert user.count("[data-task=room]") == (day < 4), user.text()
             user.reads(f"would destroy (1 of {day if day < 4 else 1})", "#disk-facts")
@@ -221,6 +235,38 @@ def an_open_page_follows_a_swap_and_a_stopped_update(top):
     shoot.restore_from([(shoot.top / "set/blue").rename(shoot.top / "safe/green")], shoot.cards)
 
 
+def the_new_kit_takes_the_card_after_a_disk_was_replaced(top):
+    """The old kit would ask for the dead disk, and leave the new one without the card."""
+    shoot = Shoot(top)
+    shutil.rmtree(shoot.top / "safe/green")
+    (shoot.top / "set/oak").mkdir()
+    shoot.native("keeper", "lost", "green")
+    shoot.native("keeper", "add", f"oak={shoot.top}/set/oak,device=oak", "--replaces=green")
+    shoot.native("kit", "camera", "--out=KIT/second.kit", "--new-passphrase-file=words",
+                 "--low-memory")
+    shoot.carry(["oak"], "safe")
+    with Assistant() as user:
+        user.open_kit(shoot, shoot.disks())
+        user.list_folder(card := shoot.new_card())
+        name_card(user, card, card.name)
+        user.reads("red, blue, oak", "[data-does=disks-1]")
+        user.look("which-disks")
+        user.click("disks-1")
+        answer_step(user, "source")
+        prove(user, card, shoot.disks())
+        user.reads("and bring oak", "[data-task=trip]")
+        user.carry_disks(shoot)
+        user.open_kit(shoot, shoot.disks())
+        assert "green" not in user.text()
+        user.place("keepers")
+        user.reads("oak is behind", "#at-keepers")
+        user.place("backup")
+        user.back_up(shoot.new_card(), shoot.disks())
+        assert user.update_disks() == ["oak"]
+    shoot.carry(["oak"], "safe")
+    shoot.restore_from([shoot.top / "safe/oak"], shoot.cards)
+
+
 def main():
     if why := app.missing():
         print(f"1..0 # SKIP {why}")
@@ -229,6 +275,7 @@ def main():
         return run_cases("app_shoot", [
             an_obedient_user_loses_nothing_in_four_days,
             an_open_page_follows_a_swap_and_a_stopped_update,
+            the_new_kit_takes_the_card_after_a_disk_was_replaced,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,
         ], pathlib.Path(top))
 

@@ -6,6 +6,7 @@ usage: test_web_health.py [CASE...]     as root, with SAFELIGHT and SL_SOURCE
 """
 from __future__ import annotations
 
+import os
 import shutil
 import sys
 
@@ -146,6 +147,27 @@ def a_set_is_prepared_and_a_replacement_keeps_its_set(laptop: Laptop) -> None:
     assert not list(laptop.top.glob("OTHER/*/f/*/*"))
 
 
+def a_disk_is_filled_to_the_brim_only_on_purpose(laptop: Laptop) -> None:
+    """SHOOT-8"""
+    laptop.say("", "init", "film", "--need=1", "--locker=camera", "--no-passphrase",
+               *(f"--keeper={name}={laptop.plug(name)},device={name}" for name in ("a", "b")))
+    laptop.card("CARD", "A001", 60_000_000)
+    laptop.say("", "offload", "CARD", "--to=camera", "--roll=A001")
+    laptop.mount("--mkdir", laptop.attach("NEW", "mkfs.ext4", "-q", "-m0"), "/media/mina/NEW")
+    window = keepers_window(laptop)
+    for button in "add-keeper", "add-disk", "disk-NEW":
+        window.click(button)
+    window.at("new-keeper")
+    with open("/media/mina/NEW/other", "wb") as other:  # So small a disk could not be chosen.
+        os.posix_fallocate(other.fileno(), 0, shutil.disk_usage(other.name).free - 120_000_000)
+    window.answer("new-keeper", keeper="c")
+    window.at("no-room-left")
+    window.look("no-room-left")
+    assert len(laptop.say("", "status")["keepers"]) == 2
+    window.click("fill")
+    window.reads("Connected: 3 of 3")
+
+
 def rolls_of_a_revoked_kit_are_decided(laptop: Laptop) -> None:
     """The first is trusted, and the second rejected."""
     laptop.found("")
@@ -228,5 +250,6 @@ if __name__ == "__main__":
         damage_is_shown_and_repaired, a_disk_is_updated, a_repair_shows_progress_and_can_be_stopped,
         a_dead_disk_is_replaced, a_keeper_is_given_up_and_used_again, a_kit_sends_what_is_waiting,
         a_set_is_prepared_and_a_replacement_keeps_its_set,
+        a_disk_is_filled_to_the_brim_only_on_purpose,
         rolls_of_a_revoked_kit_are_decided, a_decision_names_the_keeper_that_lacks_it,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

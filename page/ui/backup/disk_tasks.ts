@@ -57,7 +57,7 @@ function withOtherKit(trip: Rotation, { status: { rotation: other, need } }: Key
     const disksOf = ({ disks }: Rotation) =>
         disks.filter((disk) => disk.set === trip.set).map((disk) => disk.name).join();
     if (other && other.set < trip.set)
-        return withFullSet(trip, other, need);
+        return other.update.length > 0 ? trip : withFullSet(trip, other, need);
     // A kit from before a disk was replaced would name the wrong disks.
     if (!other || disksOf(other) !== disksOf(trip))
         return trip;
@@ -91,9 +91,17 @@ function allUpdateTasks(key: Key, rotation: Rotation, others: KeyStatus[]) {
  * @param isCurrent it is recent enough to send a disk away
  */
 export function diskTasks(key: Key, rotation: Rotation, others: KeyStatus[], isCurrent: boolean) {
+    // A full disk whose update keeps failing must not keep the new set's rolls here overnight.
     const waits = !isCurrent || isUpdating() || offloads().some((one) => !one.ended) ||
-        others.some(({ status }) => status.rotation?.update.length);
+        others.some(({ status: { rotation: other } }) =>
+            other && other.set >= rotation.set && other.update.length > 0);
     return [...allUpdateTasks(key, rotation, others), ...lockedKitTasks(key),
         ...waits ? [] : tripTasks(others.reduce(withOtherKit, rotation)),
         ...roomTasks(key, rotation)];
+}
+
+/** The same tasks, whichever of the film's kits is open. */
+export function tasksOfKeys([first, ...others]: KeyStatus[], isCurrent: boolean) {
+    const rotation = first?.status.rotation;
+    return rotation ? diskTasks(first.key, rotation, others, isCurrent) : [];
 }

@@ -4,13 +4,15 @@
 // update the old disks (SHOOT-8). Whichever was opened, "Back up" uses each for its own work.
 
 import { _ } from "../../common/language";
-import { button } from "../core/controls";
+import { button, choice } from "../core/controls";
 import { host } from "../core/host";
 import { begin, ending } from "../core/jobs";
 import { type Key, type KeyFile, offloadLockers } from "../core/keys";
-import { draw, go } from "../core/screen";
+import { big, heading } from "../core/parts";
+import { draw, go, moment, question } from "../core/screen";
 import { session, sessionState } from "../core/session";
 import { type Status } from "../core/status";
+import { listed } from "../core/text";
 import { unlock } from "../core/unlock";
 import { world } from "../core/world";
 import { type DiskTask } from "../rotation/tasks";
@@ -28,6 +30,8 @@ const kits = sessionState(() => ({
     /** The open kit's passphrase is tried once on each of the others. */
     tried: new Map<string, Promise<void>>(),
     locked: new Set<string>(),
+    /** The kit whose disks the user has said are in use. */
+    chosen: "",
 }));
 
 function kitsBeside(key: Key) {
@@ -61,20 +65,52 @@ function newestSet({ status }: KeyStatus) {
     return Math.max(0, ...status.rotation?.disks.map((disk) => disk.set) ?? []);
 }
 
-/** The first one takes the next card. A kit for other lockers never does. */
-function sortedKits(open: KeyStatus): KeyStatus[] {
-    const others = kitsBeside(open.key).flatMap(({ id }) => {
+function disksInUse({ status: { rotation } }: KeyStatus) {
+    return rotation?.disks.filter((disk) => disk.set === rotation.set) ?? [];
+}
+
+/** A kit records no date. But one from before a disk was replaced does not see the new disk. */
+function newerFirst(a: KeyStatus, b: KeyStatus) {
+    const connected = (kit: KeyStatus) =>
+        disksInUse(kit).filter((disk) => disk.place === "connected").length;
+    const chosen = (kit: KeyStatus) => Number(kit.key.id === kits().chosen);
+    return newestSet(b) - newestSet(a) || connected(b) - connected(a) || chosen(b) - chosen(a);
+}
+
+function otherKitsOfFilm(open: KeyStatus): KeyStatus[] {
+    return kitsBeside(open.key).flatMap(({ id }) => {
         const key = session.unlocked.get(id), status = kits().statuses.get(id);
         return key && status?.exit === 0 && status.production_id === open.status.production_id
             ? [{ key, status }] : [];
     });
-    const [first] = [open, ...others.filter(({ key }) =>
-        offloadLockers(open.key).every((locker) => offloadLockers(key).includes(locker)))]
-        .sort((a, b) => newestSet(b) - newestSet(a));
-    return [first, ...[open, ...others].filter((one) => one !== first)];
 }
 
-/** The open key and the film's other kits, for a view. It reads them after each new status. */
+/** Those that may be the newest, the open one first. A kit for other lockers takes no card. */
+function newestKits(open: KeyStatus) {
+    const sorted = [open, ...otherKitsOfFilm(open).filter(({ key }) =>
+        offloadLockers(open.key).every((locker) => offloadLockers(key).includes(locker)))]
+        .sort(newerFirst);
+    return sorted.filter((kit) => newerFirst(sorted[0], kit) === 0);
+}
+
+/** While the new disk is elsewhere, only the user can distinguish it from the dead one. */
+async function chooseKitByDisks(candidates: KeyStatus[]) {
+    const names = (kit: KeyStatus) => disksInUse(kit).map((disk) => disk.name);
+    const distinct = candidates.filter((kit, i) =>
+        candidates.findIndex((other) => names(other).join() === names(kit).join()) === i);
+    if (distinct.length === 1)
+        return distinct[0].key;
+    const key = await question<Key>("which-disks", (done) => [
+        heading(_("Which disks do you use now?")),
+        big(_("A disk was replaced or added, so your kits differ. Count the disks that are elsewhere too.")),
+        distinct.map((kit, i) =>
+            choice("disks-" + i, "disk", listed(names(kit)), "", () => done(kit.key)))]);
+    kits().chosen = key.id;
+    moment();
+    return key;
+}
+
+/** The open key and the film's other kits, the newest first. It reads them after each status. */
 export function keysOfFilm(open: KeyStatus) {
     const state = kits(), others = kitsBeside(open.key);
     if (state.readAfter !== open.status && others.length > 0) {
@@ -82,7 +118,8 @@ export function keysOfFilm(open: KeyStatus) {
         state.statuses.set(open.key.id, open.status);
         readKits(others, open.key.passphrase).then(draw);
     }
-    return sortedKits(open);
+    const [first] = newestKits(open);
+    return [first, ...[open, ...otherKitsOfFilm(open)].filter(({ key }) => key !== first.key)];
 }
 
 export async function keyForNextCard(key: Key) {
@@ -91,7 +128,7 @@ export async function keyForNextCard(key: Key) {
         return key;
     await readKits([key, ...others].filter(({ id }) => !statuses.has(id)), key.passphrase);
     const status = statuses.get(key.id);
-    return status?.exit === 0 ? sortedKits({ key, status })[0].key : key;
+    return status?.exit === 0 ? chooseKitByDisks(newestKits({ key, status })) : key;
 }
 
 /** It shows no name, because a kit's file is often named after the film (P1). */

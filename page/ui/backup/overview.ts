@@ -31,7 +31,7 @@ import {
     colourOf, isCurrent, isFolder, notesOf, offloads, rollOf, safeLine, timeOf, verdictOf,
 } from "./cards";
 import { shareDone } from "./copying";
-import { diskTasks, keysInUse } from "./disk_tasks";
+import { keysInUse, tasksOfKeys } from "./disk_tasks";
 import { keeperBars } from "./keeper_rows";
 
 export function unfinishedCards(key: Key) {
@@ -72,9 +72,8 @@ export function keeperShelf(key: Key) {
 
 /** Offers the update as soon as a disk that is behind appears (SHOOT-2). */
 export function diskAdvice(key: Key) {
-    const [first, ...others] = keysInUse(key), rotation = first?.status.rotation;
-    return [updateCard(), rotation && !isUpdating() &&
-        taskPanel(diskTasks(first.key, rotation, others, sharedStatus(key).fresh))];
+    return [updateCard(),
+        !isUpdating() && taskPanel(tasksOfKeys(keysInUse(key), sharedStatus(key).fresh))];
 }
 
 export function unfinishedNote(key: Key) {

@@ -26,6 +26,8 @@ export interface Filled {
     weak?: number;
     /** The kits that do not know a new keeper. */
     kits?: { kit: string }[];
+    /** Absent disks that may hold the only copy of some rolls. */
+    fill_with?: string[];
 }
 
 /** The answer of `keeper try`, also if it fails. */

@@ -3,6 +3,8 @@
 // What Home and Keepers ask the user to do with the disks, the most urgent first.
 
 import { _ } from "../../common/language";
+import { tasksOfKeys } from "../backup/disk_tasks";
+import { keysOfFilm } from "../backup/other_kits";
 import { button } from "../core/controls";
 import { type Key } from "../core/keys";
 import { type Status } from "../core/status";
@@ -26,6 +28,8 @@ function setTasks(status: Status): DiskTask[] {
 
 /** Until the status is fresh, no disk is sent away: it may lack a roll that is not known yet. */
 export function diskTasks(key: Key, status: Status, fresh: boolean): DiskTask[] {
+    if (key.kit)
+        return tasksOfKeys(keysOfFilm({ key, status }), fresh);
     const { rotation } = status;
     return !rotation ? [] : [...updateTasks(key, rotation), ...fresh ? tripTasks(rotation) : [],
         ...roomTasks(key, rotation), ...fresh && status.administrator ? setTasks(status) : []];

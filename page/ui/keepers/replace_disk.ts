@@ -68,7 +68,7 @@ function confirmNewKeeper(status: Status, disk: Disk, dead?: Keeper) {
 /** Whoever adds a disk because the others are full expects room for the next card (SHOOT-8). */
 function askWithoutRoom(name: string) {
     return question<"new-set" | "fill" | Back>("no-room-left", (done) => [
-        heading(say(_("The earlier rolls would leave no room on %s"), name)),
+        heading(say(_("%s would be filled with the earlier rolls"), name)),
         choice("disks-full", "plus", _("The disks are full"), _("Continue the film on new disks"),
             () => done("new-set"), true),
         choice("fill", "disk", _("Fill the disk"), _("This adds a copy, but no room."),
@@ -95,7 +95,10 @@ async function fillNewDisk(key: Key, status: Status, dead?: Keeper) {
     let answer = await host.keepers.testDisk(disk);
     if (answer.exit === 0)
         answer = await run("try-add-keeper", added, key);
-    if (answer.exit === 0 && warnedOf(answer, "fill-leaves-no-room")) {
+    // The app cannot measure a new disk, so it judges by the others.
+    const lacksRoom = warnedOf(answer, "fill-leaves-no-room") ||
+        (world.choosesDisks && !dead && status.rotation?.few_cards_left);
+    if (answer.exit === 0 && lacksRoom) {
         const wanted = await askWithoutRoom(name);
         if (wanted === "new-set")
             await addSet(key, status);

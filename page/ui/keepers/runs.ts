@@ -46,6 +46,11 @@ function outdatedKits(one: Run) {
     return resultOf<"add-keeper">(one)?.kits ?? [];
 }
 
+/** The warning "only-copy-elsewhere" names the disk, and says what to do. */
+function needsAbsentDisk(one: Run) {
+    return Boolean(resultOf<"add-keeper">(one)?.fill_with?.length);
+}
+
 export function outdatedKitsWarning(kits: Filled["kits"] = []) {
     return kits.length > 0 &&
         warning(say(_("These kits cannot write to the new keeper, and must be replaced: %s."),
@@ -61,8 +66,9 @@ export async function startKeeperJob(job: JobName, fields: JobFields, key: Key) 
     if (isKeeperJobRunning(key) || !await mayChangeKeepers())
         return undefined;
     moment();
-    for (const one of keeperRuns(key).filter((old) => outdatedKits(old).length === 0))
-        await dismissRun(one);
+    for (const one of keeperRuns(key))
+        if (outdatedKits(one).length === 0 && !needsAbsentDisk(one))
+            await dismissRun(one);
     const begun = await within(begin(job, fields, key));
     await (begun.run ? within(poll())
         : explainFailure(() => _("The work was not finished"), begun));
@@ -145,6 +151,10 @@ function outcomeOf(one: Run, answer: Answer & Filled): JobOutcome {
     if (one.errand === "send")
         return { complete: true, title: _("The waiting data was sent"),
             text: soft(_("This screen does not say whether a card is safe to format.")) };
+    if (needsAbsentDisk(one))
+        return { complete: false, explained: ["keeper-unreachable", "keeper-cached"],
+            title: _("The new disk may still lack some rolls"),
+            text: soft(_("Eject the disk before you unplug it. Otherwise files may be incomplete.")) };
     return { complete: true, explained: ["keeper-unreachable", "keeper-cached"],
         title: isUpdate ? _("The disk is up to date with the connected keepers")
             : _("The new keeper is filled"),
@@ -156,7 +166,7 @@ function outcomeOf(one: Run, answer: Answer & Filled): JobOutcome {
 
 async function replaceKit(key: Key) {
     if (await mayChangeKeepers())
-        await makeCrewKit(key);
+        await makeCrewKit(key, undefined, true);
 }
 
 export function runCard(one: Run) {

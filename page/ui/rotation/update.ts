@@ -83,13 +83,16 @@ function resultCard(one: Run, answer: AnswerOf<"update-disks">) {
     // `send` also fails if a server is out of reach, which does not matter to the disks.
     const complete = (answer.exit === 0 || failedWith(answer, "data-waiting")) &&
         updated.length > 0 && answer.rotation?.update.length === 0;
+    const verifier = answer.rotation?.few_cards_left // A full disk gets no further backup.
+        ? _("Ask a member to verify it under Keepers.")
+        : _("The next backup to this disk verifies the copy.");
     return stateCard({ id: "disk-update", "data-state": complete ? "complete" : "incomplete" }, {
         sign: complete ? ["check", "act"] : ["alert", "warn"],
         title: !complete ? _("The update is not finished")
             : say(unverified ? _("Copied, not verified: %s") : _("Updated and verified: %s"),
                 names),
         text: [complete
-            ? unverified && soft(_("The next backup to this disk verifies the copy."), " ",
+            ? unverified && soft(verifier, " ",
                 _("Eject the disk before you unplug it. Otherwise files may be incomplete."))
             : [one.stopped ? big(_("You have stopped it."))
                 : answer.exit !== 0 && problemOf(answer),
