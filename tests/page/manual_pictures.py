@@ -41,7 +41,7 @@ def pictures_are_taken(laptop):
     if fonts := os.environ.get("FONTCONFIG_FILE"):
         laptop.env["FONTCONFIG_FILE"] = fonts
     window = Window(laptop)
-    window.size(1366, 720)
+    window.size(1366, 780)
     window.call("Emulation.setScrollbarsHidden", hidden=True)
     window.at("start")
     take(window, "start")
