@@ -152,14 +152,14 @@ class Laptop:
         told: dict[str, Any] = json.loads(done.stdout)
         return told
 
-    def found(self, who: str = "maker", *more: str) -> None:
-        """A production of five keepers, any three of which suffice."""
+    def found(self, who: str = "maker", *more: str, need: int = 3) -> None:
+        """A production of five keepers, any `need` of which suffice."""
         keepers = []
         for city in ("Paris", "Berlin", "Oslo", "Lisbon", "Lyon")[:5 - more.count("--keeper")]:
             (self.top / city).mkdir()
             land = {"Paris": "France", "Lyon": "France"}.get(city, city + "land")
             keepers += ["--keeper", f"{city}={self.top / city},device={city},country={land}"]
-        self.say(who, "init", "film", *keepers, "--need", "3", "--locker", "camera",
+        self.say(who, "init", "film", *keepers, "--need", str(need), "--locker", "camera",
                  "--no-passphrase", *more)
 
     def kit(self, passphrase: str = "") -> pathlib.Path:

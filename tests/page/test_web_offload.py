@@ -119,8 +119,8 @@ def red_with_two_keepers_away(laptop: Laptop) -> None:
 
 
 def a_disk_that_was_elsewhere_is_updated(laptop: Laptop) -> None:
-    """SHOOT-2, SHOOT-4, SHOOT-6"""
-    laptop.found()
+    """SHOOT-2, SHOOT-4, SHOOT-6. Swapping takes 2k + 1 disks."""
+    laptop.found(need=2)
     laptop.kit()
     laptop.card("CARD", "A001")
     laptop.plug("CARD")
