@@ -141,7 +141,8 @@ def a_set_is_prepared_and_a_replacement_keeps_its_set(laptop: Laptop) -> None:
     for button in "replace", "dead-d", "disk-OTHER":
         window.click(button)
     window.answer("new-keeper", keeper="e")
-    window.reads("The new keeper is filled")
+    window.reads("The new disk may still lack some rolls")  # A crew may have begun on c and d.
+    window.reads("c may hold the only copy")
     assert {one["name"]: one["set"] for one in laptop.say("", "status")["rotation"]["disks"]
             if one["place"] != "lost"} == {"a": 1, "b": 1, "c": 2, "e": 2}
     assert not list(laptop.top.glob("OTHER/*/f/*/*"))
