@@ -5,13 +5,11 @@ same objects. Five folders on one disk are the keepers, and any three are enough
 starts with its input out of the page cache, and ends with its output on the disk. The disk needs
 three times the size of the card.
 """
-import argparse
 import pathlib
 import shutil
-import tempfile
 
 import common
-from repair import evict, files_in, print_figures, size_of
+from repair import evict, files_in, run_rounds, size_of
 from run import Safelight
 
 UNPACK = """for parcel in ../parcels/*.bin; do tar -xf "$parcel"; done
@@ -56,18 +54,5 @@ def one_round(program: str, mib: int, work: pathlib.Path) -> dict[str, float]:
             "memory of receive, MiB": receive.peak}
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--safelight", required=True)
-    parser.add_argument("--rounds", type=int, default=3)
-    parser.add_argument("--mib", type=int, default=2048, help="size of the card")
-    parser.add_argument("--disk", default="/var/tmp", help="a folder on the disk to measure")
-    args = parser.parse_args()
-    with tempfile.TemporaryDirectory(prefix="safelight-bench-", dir=args.disk) as folder:
-        rounds = [one_round(args.safelight, args.mib, pathlib.Path(folder) / "work")
-                  for _ in range(args.rounds)]
-    print_figures(rounds)
-
-
 if __name__ == "__main__":
-    main()
+    run_rounds(__doc__, one_round)

@@ -10,6 +10,7 @@ import pathlib
 import shutil
 import statistics
 import tempfile
+from typing import Callable
 
 import common
 from run import KEEPERS, Restic, Safelight
@@ -82,6 +83,21 @@ def print_figures(rounds: list[dict[str, float]]) -> None:
         values = [figures[name] for figures in rounds]
         print(f"| {name} | {statistics.median(values):.2f} | "
               f"{min(values):.2f} to {max(values):.2f} |")
+
+
+def run_rounds(description: str,
+               one_round: Callable[[str, int, pathlib.Path], dict[str, float]]) -> None:
+    """The main program of a benchmark that takes only the size of a card."""
+    parser = argparse.ArgumentParser(description=description)
+    parser.add_argument("--safelight", required=True)
+    parser.add_argument("--rounds", type=int, default=3)
+    parser.add_argument("--mib", type=int, default=2048, help="size of the card")
+    parser.add_argument("--disk", default="/var/tmp", help="a folder on the disk to measure")
+    args = parser.parse_args()
+    with tempfile.TemporaryDirectory(prefix="safelight-bench-", dir=args.disk) as folder:
+        rounds = [one_round(args.safelight, args.mib, pathlib.Path(folder) / "work")
+                  for _ in range(args.rounds)]
+    print_figures(rounds)
 
 
 def main() -> None:
