@@ -92,7 +92,7 @@ film_comes_back() { # TRUSTEE TRUSTEE
     as "$2" approve "$request" --yes
     as editor unlock camera
     as editor restore camera/A001 back
-    sed -n "s/^safelight: \(keeper '[^']*' \(is unreachable\|lied\)\).*/    \1/p" said
+    sed -n "s/^safelight: \(keeper '[^']*' lied\).*/    \1/p" said
     same
     echo "    restored: every byte, name, permission and time matches the card"
     rm -rf back

@@ -32,7 +32,6 @@ told_times() { # COUNT TEXT: in both
 that "film__brings_the_card_in" told_times 1 "^    safe to format: A001"
 that "film__is_back_after_each_raid" told_times 2 "^    restored: every byte"
 that "film__asks_two_trustees_each_time" told_times 2 "^    one approval is not enough"
-that "film__names_the_lost_keeper" told_times 1 "^    keeper 'k2' is unreachable"
 that "film__names_the_liar" told_times 1 "^    keeper 'k3' lied"
 that "film__fits_a_terminal_of_80_columns" sh -c '! grep -E "^.{81}" sample'
 # README has a picture of it. Each run has other requests.

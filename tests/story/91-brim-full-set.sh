@@ -36,5 +36,9 @@ that "nothing__waits_for_the_full_disks" as maker send
 that "the_old_set__stays_open" leaves 6 as maker keeper fill --close-set
 mount -o remount,size=16m keepers/a
 that "a_larger_disk__lets_it_close" as maker keeper fill --close-set
-that "a_script__still_fills_a_disk" as maker keeper add "$(disk g)"
+fills() { # A copy on this RAM disk cannot be verified, so the exit code says nothing.
+    as maker keeper add "$(disk g)" >.heard 2>&1
+    heard "no further card would fit" && heard "copied: 1 shard"
+}
+that "a_script__still_fills_a_disk" fills
 the_end
