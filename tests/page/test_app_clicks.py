@@ -203,8 +203,7 @@ def a_disk_that_was_away_is_listed_again(user: AppUser, film: Film) -> None:
     """Pulled, swapped for an older copy, written elsewhere between clicks, or during a sleep."""
     def is_away(disk: int) -> bool:
         answer = run_job(user, film, "fetch-clip", what="camera/A1/clip.mov")[0]
-        warnings = answer.get("warning_messages", [])
-        return any(one.get("values", {}).get("keeper") == f"k{disk}" for one in warnings)
+        return answer["keepers"][disk]["away"]
 
     open_film(user, film)
     user.click("switch-key")  # Home would list the disks by itself when one comes or goes.
