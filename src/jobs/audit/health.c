@@ -123,17 +123,18 @@ static void choose_step_for_weak_grade(const struct sl_health_keepers *k,
     /* While a keeper is unreachable, do not advise filling a keeper with a damaged copy: the
      * unreachable one should confirm the other copies first. */
     const uint32_t fillable = unreachable != 0 ? writable & ~c->listed & ~c->damaged : writable;
+    const bool repair_may_find_copies =
+        (fillable | fixable) == 0 && !g->restorable &&
+        has_enough_copies_to_restore(c, readable | (c->unsure & ~c->unsent));
 
     g->spooled = (targets & c->spooled) != 0;
-    if ((writable & c->spooled) != 0 || (writable != 0 && repair_would_copy(k, c, readable))) {
+    if ((writable & c->spooled) != 0 || (writable != 0 && repair_would_copy(k, c, readable)) ||
+        repair_may_find_copies) {
         set_next_step(g, SL_STEP_REPAIR, 0);
     } else if (fillable != 0) {
         set_next_step(g, SL_STEP_FILL, fillable);
     } else if (fixable != 0) {
         set_next_step(g, SL_STEP_FIX_KEEPER, fixable);
-    } else if (!g->restorable &&
-               has_enough_copies_to_restore(c, readable | (c->unsure & ~c->unsent))) {
-        set_next_step(g, SL_STEP_REPAIR, 0);
     } else if (!has_enough_copies_to_restore(c, readable | unreachable_holders)) {
         g->spooled = has_enough_copies_to_restore(c, readable | unreachable_holders | c->spooled);
         set_next_step(g, g->spooled ? SL_STEP_SALVAGE : SL_STEP_SEND, 0);
