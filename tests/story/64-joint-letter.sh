@@ -248,7 +248,7 @@ sorted() { # LETTER-9
     is "$(head -1 NAMES.txt)" \
         "# names: 50, promised: 50, letter: $(sha256sum <out/LETTER.txt | cut -c-64)" &&
         LC_ALL=C sort -c NAMES.txt && is "$(wc -l <NAMES.txt)" 51 &&
-        grep -qx "Ana Lima" NAMES.txt && ! grep -q -e Zoë -e Mohamad -e 555 NAMES.txt
+        grep -qx "Ana Lima" NAMES.txt && ! sed 1d NAMES.txt | grep -q -e Zoë -e Mohamad -e 555
 }
 that "the_list__has_those_who_said_yes_and_nothing_else" sorted
 that "names__writes_the_same_list_again" names in --out NAMES.txt
