@@ -15,6 +15,7 @@ static struct world w;
 static struct world_os os;
 static struct sl_verdict verdict;
 static const char *connected = "123456", *full = "";
+static uint64_t bytes_left = DISK_BYTES / 100;
 
 /* A full disk has only its reserve left, which would be enough for the card. */
 static int report_space(void *self, int fd, struct sl_os_space *ret)
@@ -24,7 +25,7 @@ static int report_space(void *self, int fd, struct sl_os_space *ret)
 
     if (keeper != NULL && strchr(full, keeper[strlen("/keepers/")]) != NULL) {
         ret->total_bytes = DISK_BYTES;
-        ret->free_bytes = DISK_BYTES / 100;
+        ret->free_bytes = bytes_left;
     }
     return rc;
 }
@@ -190,11 +191,21 @@ static void spool__is_for_the_set_in_use_if_no_disk_is_connected(void)
 static void reserve__takes_entries_but_no_shard_from_the_spool(void)
 {
     begin("123", "3");
+    bytes_left = DISK_BYTES / 200;
     CHECK(offload("A001", false) == SL_OK && verdict.proved == 2);
     CHECK(world_send(&w, &os.fault.os, NULL) != SL_OK && shards_at(3) == 0);
     const size_t before = entries_at(3);
     CHECK(world_revoke(&w, &os.fault.os) == SL_OK && entries_at(3) > before);
     CHECK_EQ(sl_room_reserve_bytes(UINT64_C(4000) * DISK_BYTES), 512u << 20);
+    bytes_left = DISK_BYTES / 100;
+}
+
+static void reserve__lends_half_to_an_update(void)
+{
+    begin("12", "3");
+    CHECK_EQ(offload("A001", true), SL_OK);
+    connect_only("13");
+    CHECK(world_send(&w, &os.fault.os, NULL) == SL_OK && shards_at(3) == shards_at(1));
 }
 
 /* PLIST-3 */
@@ -218,6 +229,7 @@ int main(void)
         CASE(clips__are_reused_only_within_a_set),
         CASE(spool__is_for_the_set_in_use_if_no_disk_is_connected),
         CASE(reserve__takes_entries_but_no_shard_from_the_spool),
+        CASE(reserve__lends_half_to_an_update),
         CASE(full_key_folder__warns_and_leaves_the_verdict_alone),
     };
     const int status = check_run(cases, sizeof cases / sizeof *cases);

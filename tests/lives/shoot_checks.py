@@ -3,7 +3,7 @@
 import itertools
 
 from life import content
-from shoot_world import ABROAD, ADMIN, CARD_BYTES, DEAD, ON_SET, Key
+from shoot_world import ABROAD, ADMIN, CARD_BYTES, DEAD, ON_SET, RESERVE_BYTES, Key
 
 
 def check_verdict(world, roll, verdict):
@@ -70,7 +70,7 @@ def check_raid_statements(world, key, report, rolls, connected):
 
 def check_room(world, key, rotation, rolls, connected):
     """The number of cards may be wrong by one, or by a fifth (SHOOT-10)."""
-    room = [world.machine.free_bytes(disk) // CARD_BYTES
+    room = [max(0, world.machine.free_bytes(disk) - RESERVE_BYTES) // CARD_BYTES
             - len(rolls & world.rolls_of(disk) - world.held(disk))
             for disk in world.disks_of(rotation["set"]) & connected]
     if room and rotation["cards_left"] >= 0:

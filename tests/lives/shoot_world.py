@@ -8,6 +8,7 @@ from shoot_machine import ENTRY_BYTES, SERVER, SHARD_BYTES
 
 ON_SET, SAFE_PLACE, DEAD = "on set", "at the safe place", "dead"
 CARD_BYTES = SHARD_BYTES + 4 * ENTRY_BYTES  # at each keeper
+RESERVE_BYTES = 8 << 20  # 1 % of the size that each disk reports
 
 
 class Stuck(Exception):
@@ -88,10 +89,11 @@ class World:
         return {roll for roll in copies if copies[roll] >= self.need}
 
     def buy_disk(self, name, number, cards):
-        """The reserve of a tiny disk holds few entries, so it gets some more room for them."""
+        """It has room for the entries of the setup and of earlier rolls too."""
         earlier = sum(roll.set < number for roll in self.rolls) * (CARD_BYTES - SHARD_BYTES)
         self.places[name], self.sets[name] = ON_SET, number
-        return self.machine.new_disk(name, cards * CARD_BYTES + earlier + SHARD_BYTES * 3 // 4)
+        room = cards * CARD_BYTES + earlier + SHARD_BYTES * 5 // 8
+        return self.machine.new_disk(name, room + RESERVE_BYTES)
 
     def carry(self, disks, place):
         for disk in sorted(disks):

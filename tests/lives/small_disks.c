@@ -2,6 +2,8 @@
  *
  * A library for LD_PRELOAD, which gives folders the capacity of small disks without needing root.
  * The folder $SMALL_DISKS/NAME holds as many bytes as the sparse file NAME.size beside it has.
+ * It reports that as the free part of a larger disk, because the reserve of a tiny one holds too
+ * few entries.
  */
 #include <dlfcn.h>
 #include <errno.h>
@@ -15,6 +17,8 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
+#define REPORTED_BYTES (800u << 20)
+
 static _Thread_local off_t used;
 
 static int add_file_size(const char *, const struct stat *status, int type)
@@ -24,7 +28,7 @@ static int add_file_size(const char *, const struct stat *status, int type)
 }
 
 /* Returns false if the file is not on a small disk. */
-static bool measure_disk(int fd, size_t *ret_total, size_t *ret_free)
+static bool measure_disk(int fd, size_t *ret_free)
 {
     const char *top = getenv("SMALL_DISKS");
     char name[PATH_MAX + 8], disk[PATH_MAX] = "";
@@ -41,7 +45,6 @@ static bool measure_disk(int fd, size_t *ret_total, size_t *ret_free)
     used = 0;
     if (ftw(disk, add_file_size, 8) != 0)
         abort();
-    *ret_total = (size_t)size.st_size;
     *ret_free = used < size.st_size ? (size_t)(size.st_size - used) : 0;
     return true;
 }
@@ -50,10 +53,10 @@ int fstatvfs64(int fd, struct statvfs64 *buf)
 {
     __typeof__(fstatvfs64) *real = dlsym(RTLD_NEXT, __func__);
     const int result = real(fd, buf);
-    size_t total, space;
+    size_t space;
 
-    if (result == 0 && measure_disk(fd, &total, &space)) {
-        buf->f_blocks = total / buf->f_frsize;
+    if (result == 0 && measure_disk(fd, &space)) {
+        buf->f_blocks = REPORTED_BYTES / buf->f_frsize;
         buf->f_bfree = buf->f_bavail = space / buf->f_frsize;
     }
     return result;
@@ -62,11 +65,11 @@ int fstatvfs64(int fd, struct statvfs64 *buf)
 ssize_t pwritev64(int fd, const struct iovec *iovec, int count, off64_t offset)
 {
     __typeof__(pwritev64) *real = dlsym(RTLD_NEXT, __func__);
-    size_t total, space, bytes = 0;
+    size_t space, bytes = 0;
 
     for (int i = 0; i < count; i++)
         bytes += iovec[i].iov_len;
-    if (measure_disk(fd, &total, &space) && bytes > space) {
+    if (measure_disk(fd, &space) && bytes > space) {
         errno = ENOSPC;
         return -1;
     }

@@ -66,7 +66,7 @@ static sl_rc check_shard_fits(struct dir_keeper *k, const struct sl_object *name
         k->shards_that_fit--;
         return SL_OK;
     }
-    const uint64_t shards = sl_room_for_footage(k->os, &k->keeper) / SL_SHARD_BYTES;
+    const uint64_t shards = sl_room_for_accepted_footage(k->os, &k->keeper) / SL_SHARD_BYTES;
     k->shards_that_fit = shards / SL_KEEPERS_MAX;
     if (shards > 0 ||
         (sl_keeper_has_object(&k->keeper, name, &is_stored, NULL) == SL_OK && is_stored))
