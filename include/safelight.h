@@ -237,6 +237,7 @@ enum sl_unplug_step {
     SL_UNPLUG_RETURN_DISK, /* plug in the disk of `keepers` again */
     SL_UNPLUG_RETURN_CARD, /* put the card in again */
     SL_UNPLUG_EJECT,       /* eject `keepers` once more, after the last write */
+    SL_UNPLUG_OFFER,       /* only to `unplug_offer`: make this a guided offload? */
 };
 struct sl_unplug_request {
     enum sl_unplug_step step;
@@ -314,6 +315,9 @@ struct sl_offload {
     /* If enough keepers are connected, treat the disks that are elsewhere as `without` does,
      * instead of spooling their data. A guided offload always does this. */
     bool connected_only;
+    /* Asked, with `unplug_who`, if only a guided offload can make the card safe, as with NTFS disks
+     * on Linux. After a yes it takes the place of `unplug`. Only sl_offload_queue() uses it. */
+    sl_unplug_ask *unplug_offer;
 };
 
 #define SL_REASON_MAX  24u

@@ -32,8 +32,9 @@ struct sl_plugged {
     const char *warning_kind, *warning;
     /* An offload's warnings about deleted files and placeholders, each ending in a newline. */
     const char *notices;
-    bool built_in;    /* on the system's disk, or on a bus that does not unplug */
-    bool system_disk; /* on the same physical disk as the running system */
+    bool built_in;         /* on the system's disk, or on a bus that does not unplug */
+    bool system_disk;      /* on the same physical disk as the running system */
+    bool needs_unplugging; /* mounted through FUSE, with a cache that this user cannot empty */
 };
 typedef sl_rc sl_plugged_each(void *who, const struct sl_plugged *one, struct sl_err *err);
 /* List everything mounted under /media, /run/media and /mnt, except network file systems and RAM

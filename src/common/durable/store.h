@@ -138,3 +138,10 @@ int sl_pieces_match_file(const struct sl_os *os, int fd, const struct sl_view *p
 
 /* Returns the total length of the pieces. */
 uint64_t sl_pieces_total_bytes(const struct sl_view *pieces, size_t count);
+
+/* Removes the temporary files of dead writers, once for each handle. Every write does this first;
+ * call it before you create anything beside the store. */
+void sl_filestore_remove_leftovers(struct sl_filestore *store);
+/* Declares that folders up to `depth` levels down are stores too. On FAT and exFAT, their leftovers
+ * are then removed together with this store's. */
+void sl_filestore_set_nested_depth(struct sl_filestore *store, unsigned depth);

@@ -27,6 +27,7 @@ static void print_step_json(struct sl_cli_out *o, const struct sl_unplug_request
         [SL_UNPLUG_RETURN_DISK] = "return-disk",
         [SL_UNPLUG_RETURN_CARD] = "return-card",
         [SL_UNPLUG_EJECT] = "eject",
+        [SL_UNPLUG_OFFER] = "offer",
     };
     SL_AUTO_CLEAR(buf) line = sl_buf_upto(LINE_BYTES);
     struct sl_err err = { 0 };

@@ -274,6 +274,7 @@ struct sl_keeper_location {
     bool no_response;       /* the server has not responded; ask again once it has */
     bool declared_uncached; /* the user declared (primarycache=) that verification reads the disk */
     bool zfs;               /* its folder is on ZFS, without that declaration */
+    bool needs_unplugging;  /* see sl_file_system_needs_unplugging() */
     /* For a local folder: itself and its ancestors, nearest first. The list is incomplete if there
      * are too many, or if a parent is inaccessible. */
     struct sl_folder_id ancestors[SL_KEEPER_ANCESTORS_MAX];
@@ -368,3 +369,6 @@ void sl_keeper_anonymise_labels(struct sl_keeper_info *keepers, size_t count);
  * its copies. */
 bool sl_keeper_is_remote(const struct sl_keeper *k);
 bool sl_keeper_can_verify(const struct sl_keeper *k);
+
+/* Call this before you create anything through sl_keeper_folder_fd() (durable/temp.c says why). */
+void sl_keeper_remove_leftovers(struct sl_keeper *k);
