@@ -62,6 +62,8 @@ struct sl_net_settings {
     struct sl_net_rate_limiter *rate_limiter; /* required with a limit; must outlive the handles */
     /* NULL: sleep is not detected; must outlive the handles */
     struct sl_net_sleep_record *sleep_record;
+    /* NULL: rejected logins are not remembered; must outlive the handles */
+    struct sl_login_guard *login_guard;
     bool optional;        /* the request is not worth extra attempts after a sleep */
     unsigned connections; /* concurrent connections; 0: the operation decides */
     bool no_keep_alive;   /* close each connection as soon as its task is done */
