@@ -68,12 +68,21 @@ def checker(name: str, *arguments: str | pathlib.Path) -> Job:
                alone=name in PARALLEL_CHECKERS)
 
 
+def download_settings() -> dict[str, str]:
+    return {name: value for name, value in os.environ.items()
+            if name.endswith("_proxy") or name == "SL_SOURCE_FILES"}
+
+
 def cross_compile(runner: Runner, folder: str) -> bool:
     """Builds "page" or "windows". Both download the sources of libraries."""
     install(folder)
-    env = {name: value for name, value in os.environ.items()
-           if name.endswith("_proxy") or name == "SL_SOURCE_FILES"}
-    return runner.step(Job(f"build {folder}", [TOP / folder / "build"], env))
+    return runner.step(Job(f"build {folder}", [TOP / folder / "build"], download_settings()))
+
+
+def guest_tests(runner: Runner) -> None:
+    """They build and install the package, so they belong to no meson suite."""
+    runner.step(Job("guest", [TOP / "tests/guest/guest.py"], download_settings(), timeout=10000,
+                    build="package"))
 
 
 def build_tests(runner: Runner, build: Build, tests: list[Test], *more: str) -> bool:
@@ -147,13 +156,17 @@ def second_tier(runner: Runner, everything: bool) -> None:
         else:
             runner.tally.add("check", "proofs", "check", "skip", "this system has no Frama-C")
         runner.step(Job("fuzzing", [TOOLS / "fuzz.sh", FUZZ_SECONDS_EACH, "*", ASAN.folder]))
+        guest_tests(runner)
 
 
 def named_tests(runner: Runner, chosen: argparse.Namespace) -> None:
     """The tests of some modules, all in the gcc build."""
-    if not configure(runner, [GCC]):
+    names = [name for name in chosen.names if pathlib.PurePath(name).name != "guest"]
+    if names != chosen.names:
+        guest_tests(runner)
+    if not names or not configure(runner, [GCC]):
         return
-    tests = named(tests_of(GCC, "main", "asan", "tsan", *SECOND_TIER), chosen.names,
+    tests = named(tests_of(GCC, "main", "asan", "tsan", *SECOND_TIER), names,
                   {} if chosen.all else read_table("tests/slow.txt"))
     suites = {suite for test in tests for suite in test.suites}
     if not suites.isdisjoint(SECOND_TIER):
