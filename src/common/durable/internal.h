@@ -18,6 +18,8 @@ struct sl_filestore {
     int temp_dir;                 /* the open folder t/, or -1 until something is written */
     char *display_path;           /* the folder's path, for messages; NULL: not set */
     bool no_direct_io;            /* this file system does not support direct writes */
+    bool leftovers_removed;       /* atomic */
+    unsigned nested_depth;        /* see sl_filestore_set_nested_depth() */
     struct sl_meter *write_meter; /* may be NULL */
     /* atomic: hash table of paths, with linear probing */
     char *synced_folders[FILESTORE_SYNCED_MAX];
@@ -62,8 +64,7 @@ struct sl_durable_temp {
     char name[TEMP_NAME_BYTES]; /* "" once it has been renamed or removed */
 };
 
-/* Creates a temporary file. On first use, opens t/ and removes what dead writers left there.
- * `flags` is 0 or O_DIRECT, which some file systems reject. */
+/* Creates a temporary file. `flags` is 0 or O_DIRECT, which some file systems reject. */
 sl_rc sl_durable_temp_new(struct sl_filestore *store, int flags, struct sl_durable_temp *ret,
                           struct sl_err *err);
 void sl_durable_temp_clear(struct sl_durable_temp *t); /* removes the file unless it was renamed */

@@ -2,9 +2,13 @@
  *
  * Creates temporary files in t/ and removes abandoned ones. A writer locks its file as soon as it
  * creates it. An unlocked file in t/ therefore belongs either to a dead writer, or to one that will
- * notice after locking that the file is gone, and retry. Cleanup needs no coordination between
- * writers.
+ * notice after locking that the file is gone, and retry.
+ *
+ * The cleanup comes before anything is created. FAT and exFAT have no journal: after a power cut, a
+ * leftover may own clusters that are still marked as free. A new file or folder would take them,
+ * and removing the leftover afterwards would free them for yet another file.
  */
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -17,6 +21,9 @@
 #define TEMP_FOLDER      "t"
 #define TEMP_TRIES       16u
 #define ENTRIES_PER_READ 32u
+#define FOLDER_FLAGS     (O_RDONLY | O_DIRECTORY | O_NOFOLLOW)
+#define LOCK_PAUSE_MS    10u
+#define LOCK_WAIT_MS     30000u /* A suspended process must not block all other writers. */
 
 static bool is_temp_name(const char *name)
 {
@@ -72,27 +79,77 @@ static void remove_abandoned_temp_files(const struct sl_os *os, int temp_dir)
     }
 }
 
-static sl_rc open_and_clean_temp_folder(struct sl_filestore *store, struct sl_err *err)
+/* On FAT, a writer must not skip a leftover that another writer is still removing, so they take
+ * turns. */
+static void clean_temp_folder(const struct sl_os *os, int dir, bool is_fat)
+{
+    SL_AUTO_FD temp = { os, os->open(os->self, dir, TEMP_FOLDER, FOLDER_FLAGS, 0,
+                                     FILESTORE_RESOLVE_FLAGS) };
+
+    if (temp.fd < 0)
+        return;
+    for (unsigned ms = 0;
+         is_fat && ms < LOCK_WAIT_MS && os->lock(os->self, temp.fd) != 0 && errno == EWOULDBLOCK;
+         ms += LOCK_PAUSE_MS)
+        os->sleep_ms(os->self, LOCK_PAUSE_MS);
+    remove_abandoned_temp_files(os, temp.fd);
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): `depth` bounds it. */
+static void clean_nested_stores(const struct sl_os *os, int parent, const char *name,
+                                unsigned depth)
+{
+    SL_AUTO_FD dir = { os,
+                       os->open(os->self, parent, name, FOLDER_FLAGS, 0, FILESTORE_RESOLVE_FLAGS) };
+    struct sl_os_entry entry;
+
+    if (dir.fd < 0)
+        return;
+    clean_temp_folder(os, dir.fd, true);
+    while (depth > 0 && os->list(os->self, dir.fd, &entry, 1) == 1)
+        if (entry.type == DT_DIR)
+            clean_nested_stores(os, dir.fd, entry.name, depth - 1);
+}
+
+void sl_filestore_set_nested_depth(struct sl_filestore *store, unsigned depth)
+{
+    store->nested_depth = depth;
+}
+
+void sl_filestore_remove_leftovers(struct sl_filestore *store)
 {
     const struct sl_os *os = store->os;
-    int flags = O_RDONLY | O_DIRECTORY | O_NOFOLLOW;
+    struct sl_os_space space = { 0 };
+
+    if (__atomic_load_n(&store->leftovers_removed, __ATOMIC_ACQUIRE))
+        return;
+    if (os->space(os->self, store->dir, &space) == 0 && space.cluster_bytes > 0 && !space.windows)
+        clean_nested_stores(os, store->dir, ".", store->nested_depth);
+    else
+        clean_temp_folder(os, store->dir, false);
+    __atomic_store_n(&store->leftovers_removed, true, __ATOMIC_RELEASE);
+}
+
+static sl_rc open_temp_folder(struct sl_filestore *store, struct sl_err *err)
+{
+    const struct sl_os *os = store->os;
 
     if (store->temp_dir >= 0)
         return SL_OK;
+    sl_filestore_remove_leftovers(store);
     if (os->mkdirat(os->self, store->dir, TEMP_FOLDER, 0700) != 0 && errno != EEXIST)
         return sl_durable_explain_eacces(
             store,
             sl_fail_errno(err, _("cannot create folder '%s' for temporary files"), TEMP_FOLDER),
             err);
     store->temp_dir =
-        os->open(os->self, store->dir, TEMP_FOLDER, flags, 0, FILESTORE_RESOLVE_FLAGS);
+        os->open(os->self, store->dir, TEMP_FOLDER, FOLDER_FLAGS, 0, FILESTORE_RESOLVE_FLAGS);
     if (store->temp_dir < 0 && (errno == ELOOP || errno == ENOTDIR))
         return sl_fail(err, SL_E_REFUSED, _("'%s' is a link or a file, not a folder"), TEMP_FOLDER);
     if (store->temp_dir < 0)
         return sl_durable_explain_eacces(
             store, sl_fail_errno(err, _("cannot use folder '%s' for temporary files"), TEMP_FOLDER),
             err);
-    remove_abandoned_temp_files(os, store->temp_dir);
     return SL_OK;
 }
 
@@ -141,7 +198,7 @@ sl_rc sl_durable_temp_new(struct sl_filestore *store, int flags, struct sl_durab
 {
     const struct sl_os *os = store->os;
 
-    SL_TRY(open_and_clean_temp_folder(store, err));
+    SL_TRY(open_temp_folder(store, err));
     for (unsigned tries = 0; tries < TEMP_TRIES; tries++) {
         struct sl_durable_temp t = { .store = store, .fd = -1 };
         if (generate_temp_name(os, t.name) != 0)

@@ -63,6 +63,7 @@ static sl_rc move_damaged_file(const struct update *u, struct update_worker *w,
     sl_object_name_text(name, from);
     sl_random_bytes(random.bytes, sizeof random.bytes);
     sl_id_text(&random, to);
+    sl_keeper_remove_leftovers(k);
     (void)os->mkdirat(os->self, root, DAMAGED_FOLDER, 0700);
     SL_AUTO_FD folder = { os, os->open(os->self, root, DAMAGED_FOLDER,
                                        O_RDONLY | O_DIRECTORY | O_NOFOLLOW, 0, 0) };

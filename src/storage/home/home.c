@@ -107,6 +107,7 @@ sl_rc sl_home_open(const struct sl_os *os, const char *path, bool create, struct
         return rc;
     }
     sl_filestore_set_display_path(h->store, h->display_path);
+    sl_filestore_set_nested_depth(h->store, 3); /* such as productions/NAME/spool */
     *ret = SL_TAKE(h);
     return SL_OK;
 }

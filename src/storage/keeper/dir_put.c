@@ -114,6 +114,12 @@ sl_rc sl_keeper_dir_put_new_shard(struct sl_keeper *keeper, const struct sl_obje
         defer_sync && sl_keeper_can_defer_sync(keeper) ? SL_FILESTORE_DEFER_FOLDER_SYNC : 0, err);
 }
 
+void sl_keeper_remove_leftovers(struct sl_keeper *k)
+{
+    if (k->kind == &sl_keeper_dir)
+        sl_filestore_remove_leftovers(((struct dir_keeper *)k)->store);
+}
+
 bool sl_keeper_remove_unfinished_shard(struct sl_keeper *k, const struct sl_object *name)
 {
     char text[SL_OBJECT_TEXT];
