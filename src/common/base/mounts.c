@@ -181,6 +181,20 @@ bool sl_mounts_has_device(const struct sl_mounts *m, const char *device)
     return false;
 }
 
+bool sl_mounts_find_folder(const struct sl_mounts *m, const char *device, char *ret, size_t size)
+{
+    struct sl_view rest = sl_buf_view(&m->text);
+    struct mount mount;
+
+    while (parse_next_mount(&rest, &mount))
+        if (sl_view_is(mount.source, device) && sl_view_is(mount.root, "/") &&
+            strlen(mount.folder) < size) {
+            memcpy(ret, mount.folder, strlen(mount.folder) + 1);
+            return true;
+        }
+    return false;
+}
+
 void sl_mounts_summarise_device(const struct sl_mounts *m, uint64_t device,
                                 struct sl_mounts_summary *ret)
 {

@@ -7,6 +7,7 @@
 
 #include <linux/openat2.h>
 
+#include "base/limits.h"
 #include "card/card.h"
 #include "clear/clear.h"
 
@@ -23,9 +24,10 @@ struct clear_state { /* the state of one run */
     const struct sl_os *os;
     const struct sl_clear_snapshot *approved;
     bool *modified;
-    struct sl_card *card;         /* NULL while unmounted or not yet opened */
-    int root_fd;                  /* descriptor of the root folder; owned by `card` */
-    struct sl_buf files, folders; /* in walk order; `folders` holds NUL-terminated paths */
+    struct sl_card *card;           /* NULL while unmounted or not yet opened */
+    char moved_to[SL_PATH_MAX + 1]; /* its mount point, if that is no longer args->card */
+    int root_fd;                    /* descriptor of the root folder; owned by `card` */
+    struct sl_buf files, folders;   /* in walk order; `folders` holds NUL-terminated paths */
     /* files before this offset in `files` were deleted to make space for the marker */
     size_t deleted_until;
     uint8_t *zeros;

@@ -6,9 +6,11 @@
  */
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "base/message.h"
+#include "base/mounts.h"
 #include "clear/internal.h"
 
 sl_rc sl_clear_fail_io(struct sl_err *err)
@@ -69,8 +71,37 @@ static bool run_udisksctl(const struct clear_state *c, const char *command)
     return c->os->run(c->os->self, argv, NULL) == 0;
 }
 
-/* udisks chooses the mount point, so the caller must check that the path still holds the expected
- * files. */
+static bool holds_approved_card(const struct clear_state *c, const char *path)
+{
+    SL_AUTO_FD dir = { c->os,
+                       c->os->open(c->os->self, SL_OS_CWD, path, O_RDONLY | O_DIRECTORY, 0, 0) };
+    struct sl_os_medium medium;
+
+    return dir.fd >= 0 && c->os->medium(c->os->self, dir.fd, &medium) == 0 &&
+           medium.number == c->approved->medium;
+}
+
+/* udisks takes the first free one of EOS_DIGITAL, EOS_DIGITAL1 and so on. So the card may have
+ * moved, and another card may have its old path. The user needs the new path to resume. */
+static const char *find_remounted_card(struct clear_state *c)
+{
+    const char *before = c->moved_to[0] != '\0' ? c->moved_to : c->args->card;
+    SL_AUTO_CLEAR(mounts) mounts = { 0 };
+    char folder[sizeof c->moved_to], text[600];
+
+    if (holds_approved_card(c, before) || sl_mounts_read(c->os, &mounts, NULL) != SL_OK ||
+        !sl_mounts_find_folder(&mounts, c->approved->device, folder, sizeof folder) ||
+        !holds_approved_card(c, folder))
+        return before;
+    memcpy(c->moved_to, folder, strlen(folder) + 1);
+    char shown[300];
+    (void)snprintf(text, sizeof text,
+                   _("the card is now at '%s': use this path if you repeat the command"),
+                   sl_message_escape(sl_view_of(folder), shown, sizeof shown));
+    c->args->reporter->report(c->args->reporter->ctx, SL_SAY_INFO, text);
+    return c->moved_to;
+}
+
 sl_rc sl_clear_unmount_and_remount_card(struct clear_state *c, struct sl_err *err)
 {
     if (c->card != NULL)
@@ -84,11 +115,11 @@ sl_rc sl_clear_unmount_and_remount_card(struct clear_state *c, struct sl_err *er
                         "terminal, and run the same command again"));
         return sl_set_error_kind(err, SL_E_RETRY, "in-use");
     }
-    if (!run_udisksctl(c, "mount") || sl_card_open(c->os, c->args->card, &c->card, NULL) != SL_OK)
-        return sl_fail(
-            err, SL_E_RETRY,
-            _("the card was unmounted, but could not be mounted at the same place again\n"
-              "  remove the card, insert it again, and run the same command"));
+    if (!run_udisksctl(c, "mount") ||
+        sl_card_open(c->os, find_remounted_card(c), &c->card, NULL) != SL_OK)
+        return sl_fail(err, SL_E_RETRY,
+                       _("the card was unmounted, but could not be mounted again\n"
+                         "  remove the card, insert it again, and run the same command"));
     c->root_fd = sl_card_fd(c->card);
     return sl_clear_check_same_card(c, err);
 }
