@@ -9,10 +9,16 @@ import { details, hasKind, type Message } from "../core/messages";
 import { warning } from "../core/parts";
 import { amount, APART, listed, named, say } from "../core/text";
 import { type Disk, world } from "../core/world";
-import { isFull } from "./keeper_rows";
+import { SYSTEM_SENTENCES } from "../messages/system";
+import { isFull, READ_ONLY_CAUSES } from "./keeper_rows";
 
 function useKernelExfat() {
     return _("Keep the disk as exFAT, remove the package exfat-fuse, and plug the disk in again.");
+}
+
+/** The sentence for the first of these kinds that the message has. */
+function sentenceOf(message: Message | undefined, kinds: string[]) {
+    return SYSTEM_SENTENCES[kinds.find((kind) => hasKind(message, kind)) ?? ""]?.()[0];
 }
 
 /** Short, for the picture of a disk. */
@@ -36,7 +42,8 @@ export function diskWarnings(disks: Disk[]) {
     };
     return disks.filter((disk) => disk.warning_kind).map((disk) => warning(
         make("b", {}, named(disk.name)), APART,
-        known[disk.warning_kind ?? ""]?.join(" ") || details([disk.warning])));
+        sentenceOf(disk.warning_message, READ_ONLY_CAUSES) ||
+            known[disk.warning_kind ?? ""]?.join(" ") || details([disk.warning])));
 }
 
 /** For the disks that the user has chosen. */
@@ -86,5 +93,5 @@ export function remedyFor(message: Message | undefined) {
         (world.choosesDisks && hasKind(message, "io-error", "no-permission")))
         return _("A virus scanner may be holding its files: wait a minute, and try again.") + " " +
             checkCable;
-    return checkCable;
+    return sentenceOf(message, [...READ_ONLY_CAUSES, "io-error"]) ?? checkCable;
 }

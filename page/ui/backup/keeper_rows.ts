@@ -18,6 +18,8 @@ import { colourOf, notesOf, verdictOf } from "./cards";
 import { remedyFor } from "./disk_trouble";
 
 export const FULL = ["disk-full", "keeper-too-small"];
+export const READ_ONLY_CAUSES =
+    ["read-only-mac", "read-only-format", "read-only-ntfs", "read-only-errors"];
 
 /** Includes the keepers that were left out, and one that stopped the run before any progress. */
 export function keepersOfRun(one: Run): KeeperProgress[] {
@@ -36,7 +38,8 @@ export function refusalOf(one: Run, keeper: KeeperProgress): Message | undefined
         ...warningsAbout(one, keeper.name)
             .filter((warning) => !hasKind(warning, "keeper-disk-slow"))];
     const known = messages.find((message) =>
-        hasKind(message, ...FULL, "read-only", "no-hard-links", "no-permission"));
+        hasKind(message, ...FULL, "read-only", ...READ_ONLY_CAUSES, "no-hard-links",
+            "no-permission"));
     return keeper.refuses ? known ?? messages[0] ?? { text: "" } : keeper.away ? known : undefined;
 }
 

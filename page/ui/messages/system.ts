@@ -11,10 +11,19 @@ export const SYSTEM_SENTENCES: Sentences = {
     "disk-gone": () => [_("The disk is not connected. Plug it in.")],
     "not-found": () => [_("A file or folder was not found. Check that its disk is plugged in.")],
     "read-only": () =>
-        [_("The disk is write-protected. Check its lock switch, or use another disk.")],
+        [_("The disk is read-only. Check its lock switch if it has one, or use another disk.")],
+    "read-only-mac": () =>
+        [_("The disk is formatted for a Mac, so Linux can only read it. Use a disk formatted as exFAT.")],
+    "read-only-format": () =>
+        [_("The disk has a format that can only be read. Use a disk formatted as exFAT.")],
+    "read-only-ntfs": () =>
+        [_("This NTFS disk is read-only. Repair it on Windows and eject it there, or use another disk.")],
+    "read-only-errors": () =>
+        [_("The disk is read-only, perhaps after an error. Repair it with the computer's disk utility, and plug it in again.")],
     "no-permission": () =>
         [_("This computer does not allow access to the folder. Allow it, or choose another folder.")],
-    "io-error": () => [_("The disk reported an error. Check its cable, and plug it in again.")],
+    "io-error": () =>
+        [_("The disk reported an error. Check its cable, and repair it with the computer's disk utility.")],
     "no-hard-links": () =>
         [_("This computer cannot store files safely on this disk. Use another disk or computer.")],
     "disk-ntfs": () =>

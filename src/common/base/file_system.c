@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Identifies a file system from udev's database or its on-disk signature, and warns about file
- * systems that are unsuitable for a keeper.
+ * Identifies a file system from udev's database or its on-disk signature, warns about file
+ * systems that are unsuitable for a keeper, and explains why one cannot be written to.
  */
 #include "base/file_system.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
@@ -49,6 +50,8 @@ static void identify_from_signature(const struct sl_os *os, const char *device,
         { 0, "LUKS\xba\xbe", "crypto_LUKS" },
         { 82, "FAT32   ", "vfat" },
         { 54, "FAT16   ", "vfat" },
+        { 1024, "H+", "hfsplus" },
+        { 1024, "HX", "hfsplus" },
         /* This also matches ext2 and ext3, which the ext4 driver mounts too. */
         { 1080, "\x53\xef", "ext4" },
     };
@@ -79,11 +82,53 @@ void sl_file_system_identify(const struct sl_os *os, const char *device, struct 
         identify_from_signature(os, device, ret);
 }
 
+/* Returns true only if the kernel says that the device itself accepts writes. */
+static bool is_device_writable(const struct sl_os *os, const char *device)
+{
+    SL_AUTO_FD node = { os, os->open(os->self, SL_OS_CWD, device, O_PATH, 0, 0) };
+    char path[64], flag = '1';
+    struct stat st;
+
+    if (node.fd < 0 || os->fstat(os->self, node.fd, &st) != 0 || !S_ISBLK(st.st_mode))
+        return false;
+    (void)snprintf(path, sizeof path, "/sys/dev/block/%u:%u/ro", major(st.st_rdev),
+                   minor(st.st_rdev));
+    SL_AUTO_FD f = { os, os->open(os->self, SL_OS_CWD, path, O_RDONLY, 0, 0) };
+    return f.fd >= 0 && sl_os_pread_all(os, f.fd, &flag, 1, 0) == 1 && flag == '0';
+}
+
+static const char *why_read_only(const struct sl_os *os, const struct sl_os_space *space)
+{
+    struct sl_file_system fs = { 0 };
+
+    if (space->device[0] != '\0' && !space->windows)
+        sl_file_system_identify(os, space->device, &fs);
+    if (strcmp(fs.type, "hfsplus") == 0 || strcmp(fs.type, "apfs") == 0)
+        return _("the disk is formatted for a Mac, as Mac OS Extended (HFS+) with a journal or as "
+                 "APFS, so it is read-only on Linux\n"
+                 "  use a disk formatted as exFAT; formatting erases a disk");
+    if (strcmp(fs.type, "iso9660") == 0 || strcmp(fs.type, "squashfs") == 0)
+        return _("the disk has a read-only format, like a DVD or an installer\n"
+                 "  use a disk formatted as exFAT; formatting erases a disk");
+    if (!fs.on_block_device || !is_device_writable(os, space->device))
+        return _("the disk is mounted read-only, so it cannot store footage\n"
+                 "  check its write-protect switch, repair it, or use another disk");
+    if (space->ntfs || strcmp(fs.type, "ntfs") == 0)
+        return _("this NTFS disk is read-only, probably because Windows was hibernated or did not "
+                 "eject it\n"
+                 "  on Windows, repair it with chkdsk /f, and eject it; or use another disk");
+    return _(
+        "the disk is read-only because its file system has errors, or because it was mounted so\n"
+        "  repair its file system (in Disks, or with fsck), and plug it in again");
+}
+
 struct sl_disk_warning sl_file_system_warning(const struct sl_os *os,
                                               const struct sl_os_space *space)
 {
     struct sl_file_system fuse = { 0 };
 
+    if (space->read_only)
+        return (struct sl_disk_warning){ "read-only", why_read_only(os, space) };
     if (space->fuse && space->device[0] != '\0')
         sl_file_system_identify(os, space->device, &fuse);
     if (space->ntfs || strcmp(fuse.type, "ntfs") == 0)
@@ -92,11 +137,6 @@ struct sl_disk_warning sl_file_system_warning(const struct sl_os *os,
                       "during a write\n"
                       "  use a disk formatted as exFAT, mounted by the kernel and not by "
                       "exfat-fuse; formatting erases a disk")
-        };
-    if (space->read_only)
-        return (struct sl_disk_warning){
-            "read-only", _("the disk is mounted read-only, so it cannot store footage\n"
-                           "  check its write-protect switch, repair it, or use another disk")
         };
     if (strcmp(fuse.type, "exfat") == 0)
         return (struct sl_disk_warning){
@@ -112,4 +152,56 @@ struct sl_disk_warning sl_file_system_warning(const struct sl_os *os,
                       "  use a disk formatted as exFAT, and remove the package exfat-fuse")
         };
     return (struct sl_disk_warning){ "", "" };
+}
+
+bool sl_file_system_needs_unplugging(const struct sl_os *os, int folder)
+{
+    struct sl_os_space space = { 0 };
+
+    /* An empty range leaves only the disk's own cache to drop. Without a disk, as for a phone or a
+     * server, the error is another one. */
+    return os->space(os->self, folder, &space) == 0 && space.fuse &&
+           os->drop_cache(os->self, folder, 0, 0) < 0 && (errno == EACCES || errno == EPERM);
+}
+
+/* The cleanup after a failure may change errno, but sl_fail_errno() has described it. */
+static bool ends_with_errno(const struct sl_err *err, int number)
+{
+    const char *description = strerrordesc_np(number);
+    const size_t len = strlen(err->text);
+
+    return description != NULL && len >= strlen(description) &&
+           strcmp(err->text + len - strlen(description), description) == 0;
+}
+
+bool sl_file_system_is_disk_error(const struct sl_err *err)
+{
+#ifdef EUCLEAN
+    if (ends_with_errno(err, EUCLEAN))
+        return true;
+#endif
+    return ends_with_errno(err, EIO) || ends_with_errno(err, EBADMSG) ||
+           ends_with_errno(err, EROFS);
+}
+
+sl_rc sl_file_system_explain_write_error(const struct sl_os *os, int folder, sl_rc rc,
+                                         struct sl_err *err)
+{
+    struct sl_os_space space = { 0 };
+
+    if (rc != SL_E_SYSTEM || err == NULL || os->cannot_bypass_cache ||
+        !sl_file_system_is_disk_error(err))
+        return rc;
+    /* A share, or a folder in a browser, has no disk that the user could repair. */
+    if (os->space(os->self, folder, &space) == 0 && space.device[0] == '\0')
+        return rc;
+    const struct sl_err cause = *err;
+    if (!ends_with_errno(err, EROFS))
+        return sl_fail(err, rc,
+                       _("the disk failed: check its cable, and repair its file system (in Disks, "
+                         "or with fsck or chkdsk); %s"),
+                       cause.text);
+    const char *why = why_read_only(os, &space), *advice = why + strcspn(why, "\n");
+    return sl_fail(err, rc, "%.*s; %s (%s)", (int)(advice - why), why,
+                   advice + strspn(advice, "\n "), strerrordesc_np(EROFS));
 }

@@ -5,6 +5,7 @@
  */
 #pragma once
 
+#include "base/err.h"
 #include "base/os.h"
 
 struct sl_file_system {
@@ -27,3 +28,15 @@ struct sl_disk_warning {
  * keeper. */
 struct sl_disk_warning sl_file_system_warning(const struct sl_os *os,
                                               const struct sl_os_space *space);
+
+/* Returns whether `folder` is on a disk that a program mounts (FUSE, as for NTFS), and this user
+ * may not empty that disk's cache. A read then proves something only after an unplugging. */
+bool sl_file_system_needs_unplugging(const struct sl_os *os, int folder);
+
+/* Call this after a write in `folder` has failed. If the disk is read-only or faulty, the first line
+ * of *err gets the cause and the advice, because many reports keep only that line. Returns `rc`. */
+sl_rc sl_file_system_explain_write_error(const struct sl_os *os, int folder, sl_rc rc,
+                                         struct sl_err *err);
+
+/* Returns whether *err is one that the kernel gives for a damaged or disconnected disk. */
+bool sl_file_system_is_disk_error(const struct sl_err *err);

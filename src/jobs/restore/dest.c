@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/file_system.h"
 #include "base/message.h"
 #include "restore/internal.h"
 
@@ -99,8 +100,10 @@ sl_rc sl_restore_create_and_prepare_dest(struct restore *r, struct sl_err *err)
             sl_restore_probe_case_folding(r);
             return sl_restore_probe_dest_limits(r, err);
         }
-    return sl_fail_errno(err, _("cannot write to '%s'"),
-                         sl_restore_display_path(r->args->dest, name));
+    return sl_file_system_explain_write_error(
+        os, r->dest.fd,
+        sl_fail_errno(err, _("cannot write to '%s'"), sl_restore_display_path(r->args->dest, name)),
+        err);
 }
 
 void sl_restore_remove_temp_dir(struct restore *r)

@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/file_system.h"
 #include "base/message.h"
 #include "keeper/internal.h"
 
@@ -98,7 +99,9 @@ static sl_rc open_at_configured_path(const struct sl_keeper_config *config,
     sl_id_text(config->folder, name);
     SL_TRY(open_root(config->os, config->url, display_name, &root.fd, err));
     if (config->create)
-        SL_TRY(create_and_sync_folder(config->os, root.fd, name, display_name, err));
+        SL_TRY(sl_file_system_explain_write_error(
+            config->os, root.fd,
+            create_and_sync_folder(config->os, root.fd, name, display_name, err), err));
     SL_AUTO_FD folder = { config->os, -1 };
     SL_TRY(open_folder(config->os, root.fd, name, display_name, &folder.fd, err));
     SL_TRY(
@@ -160,6 +163,7 @@ static sl_rc dir_find_and_open(struct sl_keeper *keeper, const struct sl_keeper_
     k->in_memory = space.in_memory;
     k->has_lower_cache = space.has_lower_cache || config->os->cannot_bypass_cache;
     k->zfs = space.zfs;
+    sl_keeper_dir_note_device(k, &space);
     k->in_browser = space.in_browser;
     SL_TRY(sl_filestore_new(config->os, folder.fd, &k->store, err));
     folder.fd = -1; /* The file store now owns the descriptor. */
@@ -396,6 +400,8 @@ void sl_keeper_dir_get_location(struct sl_keeper *k, struct sl_keeper_location *
         ret->disk[0] = '\0';
     add_disks_of_copies(as_dir_keeper(k), ret->disk);
     record_ancestor_folders(os, folder, ret);
+    ret->needs_unplugging =
+        as_dir_keeper(k)->has_lower_cache && sl_file_system_needs_unplugging(os, folder);
     ret->found_in = as_dir_keeper(k)->found_in;
     ret->declared_uncached = as_dir_keeper(k)->zfs && k->declared_uncached;
     ret->zfs = as_dir_keeper(k)->zfs && !k->declared_uncached;
@@ -461,7 +467,8 @@ static sl_rc dir_measure_speed(struct sl_keeper *keeper, struct sl_view bytes, u
 
     sl_keeper_random_temp_name(path);
     uint64_t start_ns = k->os->monotonic_ns(k->os->self);
-    SL_TRY(sl_filestore_put_if_absent(k->store, path, &bytes, 1, err));
+    SL_TRY(sl_keeper_dir_explain_write_error(
+        k, sl_filestore_put_if_absent(k->store, path, &bytes, 1, err), err));
     uint64_t written_ns = k->os->monotonic_ns(k->os->self);
     sl_rc rc = drop_cache_and_read(k, path, read_buffer, err);
     ret->write_ns = written_ns - start_ns;

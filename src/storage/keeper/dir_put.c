@@ -48,8 +48,12 @@ static sl_rc precreate_folders_if_due(struct dir_keeper *k, const struct sl_obje
 sl_rc sl_keeper_dir_create_folders(struct sl_keeper *k, const struct sl_object *names, size_t count,
                                    struct sl_err *err)
 {
-    SL_TRY(make_prefix_folders((struct dir_keeper *)k, SL_OBJECT_ENTRY, names, count, err));
-    return make_prefix_folders((struct dir_keeper *)k, SL_OBJECT_SHARD, names, count, err);
+    struct dir_keeper *dir = (struct dir_keeper *)k;
+    sl_rc rc = make_prefix_folders(dir, SL_OBJECT_ENTRY, names, count, err);
+
+    if (rc == SL_OK)
+        rc = make_prefix_folders(dir, SL_OBJECT_SHARD, names, count, err);
+    return sl_keeper_dir_explain_write_error(dir, rc, err);
 }
 
 /* SHOOT-10: no shard may use the reserve for entries. Asking for the free space is slow, so a
@@ -94,7 +98,7 @@ static sl_rc put_object(struct dir_keeper *k, const struct sl_object *name,
     if (rc == SL_E_MISSING)
         rc = sl_fail(err, SL_E_RETRY,
                      _("the keeper's folder has disappeared: is the disk still plugged in?"));
-    return rc;
+    return sl_keeper_dir_explain_write_error(k, rc, err);
 }
 
 sl_rc sl_keeper_dir_put(struct sl_keeper *k, const struct sl_object *name,
@@ -161,6 +165,7 @@ sl_rc sl_keeper_sync_deferred(struct sl_keeper *k, struct sl_err *err)
 {
     if (k->kind != &sl_keeper_dir)
         return SL_OK;
-    return sl_keeper_add_name_to_error(
-        k, sl_filestore_sync_all(((struct dir_keeper *)k)->store, err), err);
+    struct dir_keeper *dir = (struct dir_keeper *)k;
+    const sl_rc rc = sl_filestore_sync_all(dir->store, err);
+    return sl_keeper_add_name_to_error(k, sl_keeper_dir_explain_write_error(dir, rc, err), err);
 }

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/file_system.h"
 #include "base/message.h"
 #include "keeper/internal.h"
 
@@ -49,9 +50,11 @@ sl_rc sl_keeper_dir_write_test(const struct sl_os *os, const char *folder, struc
     sl_id_generate(&id);
     sl_id_text(&id, name + strlen(TEST_PREFIX));
     if (os->mkdirat(os->self, top.fd, name, 0700) != 0)
-        return sl_fail_errno(err, _("cannot create a test folder at the keeper's location"));
+        return sl_file_system_explain_write_error(
+            os, top.fd,
+            sl_fail_errno(err, _("cannot create a test folder at the keeper's location")), err);
     sl_rc rc = write_and_remove_test_file(os, top.fd, name, err);
     if (os->unlinkat(os->self, top.fd, name, AT_REMOVEDIR) != 0 && rc == SL_OK)
         return sl_fail_errno(err, _("the test folder '%s' cannot be removed"), name);
-    return rc;
+    return sl_file_system_explain_write_error(os, top.fd, rc, err);
 }

@@ -46,9 +46,10 @@ struct dir_keeper { /* a keeper in a folder that is mounted on this machine */
     bool zfs;                              /* the cache is that of ZFS */
     bool in_browser;                       /* a rename costs as much as hashing the file */
     bool syncfs_examined, syncfs_reliable; /* see sl_keeper_can_defer_sync() */
-    unsigned shards_stored;                /* shards stored through this handle */
-    uint64_t shards_that_fit;              /* before the free space must be asked for again */
-    struct sl_folder_id found_in;          /* as in struct sl_keeper_location */
+    char device[64];          /* the node of its removable disk, which goes with that disk; or "" */
+    unsigned shards_stored;   /* shards stored through this handle */
+    uint64_t shards_that_fit; /* before the free space must be asked for again */
+    struct sl_folder_id found_in; /* as in struct sl_keeper_location */
 
     /* the first has `store`; the others are only read */
     struct dir_open_copy copies[DIR_COPIES_MAX];
@@ -161,3 +162,11 @@ size_t sl_keeper_labels_offset(const char *url);
 
 sl_rc sl_keeper_dir_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_object_fn each,
                          void *ctx, uint64_t *foreign_count, struct sl_err *err);
+
+/* ---- dir_errors.c ---- */
+
+void sl_keeper_dir_note_device(struct dir_keeper *k, const struct sl_os_space *space);
+/* Replaces an error of the system if the keeper's disk was unplugged. Returns the new result. */
+sl_rc sl_keeper_dir_explain_if_unplugged(const struct dir_keeper *k, sl_rc rc, struct sl_err *err);
+/* The same after a write, which may also have failed on a read-only or damaged disk. */
+sl_rc sl_keeper_dir_explain_write_error(const struct dir_keeper *k, sl_rc rc, struct sl_err *err);

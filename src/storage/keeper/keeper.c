@@ -99,6 +99,8 @@ void sl_keeper_disconnect(struct sl_keeper *k)
 
 sl_rc sl_keeper_add_name_to_error(const struct sl_keeper *k, sl_rc rc, struct sl_err *err)
 {
+    if (k->kind == &sl_keeper_dir)
+        rc = sl_keeper_dir_explain_if_unplugged((const struct dir_keeper *)k, rc, err);
     return sl_note(err, rc, _("accessing keeper '%s'"), k->display_name);
 }
 

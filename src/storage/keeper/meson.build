@@ -4,6 +4,7 @@ sources = files(
   'credentials.c',
   'credentials_parse.c',
   'dir.c',
+  'dir_errors.c',
   'dir_find.c',
   'dir_list.c',
   'dir_misplaced.c',
