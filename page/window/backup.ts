@@ -59,9 +59,12 @@ async function startCard(path: string, to: RollChoice, key: Key) {
         pathOf(one, "disk") !== path))
         card.problem = () =>
             _("Another card has this name. Check the name on the card's tape again.");
-    const status = card.problem ? undefined : (await within(
-        beginOffload(world.guided ? "guided-offload" : "offload", path, to, key))).status;
-    if (status !== undefined && (status !== 409 || world.guided)) // 409: another window was faster
+    const begun = card.problem ? undefined
+        : await within(beginOffload(world.guided ? "guided-offload" : "offload", path, to, key));
+    if (begun?.status === 409 && begun.job === "guided-offload")
+        card.problem = () =>
+            _("Safelight is already working on this. Try again when it has finished.");
+    else if (begun?.status !== undefined && begun.status !== 409) // 409: another window was faster
         card.problem = () => _("The backup could not start. Is the card still plugged in?");
     if (card.problem)
         reveal(".waiting .wrong");

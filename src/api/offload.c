@@ -183,6 +183,7 @@ sl_rc sl_offload_card(struct sl *sl, const struct sl_offload *job, struct sl_ver
         return sl_fail(err, SL_E_USAGE, _("an offload needs a card and the name of a roll"));
     SL_TRY(sl_alias_check(sl_view_of(job->roll), _("roll"), err));
     SL_TRY(open_production_for_offload(sl, job, &prod, &args, err));
+    SL_TRY(sl_offload_offer_unplugging(&args, &card, 1, NULL, err));
     SL_TRY(sl_clear_ask_to_overwrite_cards(sl, job, &card, 1, &consent, err));
     args.card = job->card;
     args.roll = job->roll;
@@ -519,6 +520,9 @@ sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct
     for (size_t i = 0; i < count; i++)
         SL_TRY(sl_report_check_destination(sl, &args, cards[i].card, err));
     SL_TRY(report_interrupted_rolls(&args, job, cards, count, ctx, err));
+    const bool can_guide = count == 1 && !job->dry_run && !job->clear && !job->proxies;
+    SL_TRY(sl_offload_offer_unplugging(&args, cards, count, can_guide ? job->unplug_offer : NULL,
+                                       err));
     /* Do not offer to clear a card, because the question would delay the cards after it. */
     if (count > 1)
         args.clear_ask = NULL;

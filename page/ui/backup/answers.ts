@@ -31,6 +31,7 @@ export interface Verdict extends Answer {
 
 export interface BackupAnswers {
     "offload": Verdict;
+    "try-offload": Verdict;
     "guided-offload": Verdict;
 }
 

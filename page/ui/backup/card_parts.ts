@@ -8,7 +8,7 @@ import { _ } from "../../common/language";
 import { field, typed } from "../core/controls";
 import { diskOf } from "../core/disks";
 import { host } from "../core/host";
-import { begin } from "../core/jobs";
+import { begin, type JobFields, run } from "../core/jobs";
 import { type Key, offloadLockers } from "../core/keys";
 import { hasKind, type Message } from "../core/messages";
 import { heading, pageHead, pill, stepBar } from "../core/parts";
@@ -91,13 +91,23 @@ export function typedRoll(id: string, key: Key): RollChoice {
         locker: lockers.length > 1 ? typed(id + "-locker") : lockers[0] };
 }
 
+/** Only the command knows whether enough other keepers can be verified without unplugging. */
+async function needsUnplugging(fields: JobFields, key: Key) {
+    if (!world.disks.some((disk) => disk.needs_unplugging && !disk.built_in))
+        return false;
+    const { warning_messages: warnings = [] } = await run("try-offload", fields, key);
+    return warnings.some((message) => hasKind(message, "unplugging-needed"));
+}
+
 export async function beginOffload(job: "offload" | "guided-offload", disk: string, to: RollChoice,
     open: Key) {
     const key = await within(keyForNextCard(open));
     await within(stopUpdateForBackup());
     if (key !== open)
         useKey(key);
-    return begin(job, { disk, roll: bytesOf(to.roll), locker: bytesOf(to.locker) }, key);
+    const fields = { disk, roll: bytesOf(to.roll), locker: bytesOf(to.locker) };
+    return begin(job === "offload" && await needsUnplugging(fields, key) ? "guided-offload" : job,
+        fields, key);
 }
 
 /** A box that asks for a card. */

@@ -28,6 +28,8 @@ export interface Disk {
     built_in?: boolean;
     /** It is on the same physical device as the running system. */
     system_disk?: boolean;
+    /** Its cache cannot be bypassed, as with NTFS on Linux. */
+    needs_unplugging?: boolean;
     half_cleared?: boolean;
     trouble?: string;
     trouble_message?: Message;

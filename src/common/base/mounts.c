@@ -22,6 +22,7 @@ struct mount {
     char folder[PATH_MAX];
     struct sl_view device, root, source; /* for example "8:17", "/", "/dev/sdb1" */
     struct sl_view id;                   /* all fields before the mount point */
+    struct sl_view type;
     bool remote_or_fuse, read_only;
 };
 
@@ -89,7 +90,8 @@ static bool has_read_only_option(struct sl_view options)
 /* Parses the fields after the "-" of a line: the file system's type, device and options. */
 static void parse_file_system_fields(struct sl_view line, struct mount *ret)
 {
-    ret->remote_or_fuse = is_remote_or_fuse_type(sl_view_until(&line, ' '));
+    ret->type = sl_view_until(&line, ' ');
+    ret->remote_or_fuse = is_remote_or_fuse_type(ret->type);
     ret->source = sl_view_until(&line, ' ');
     ret->read_only |= has_read_only_option(line);
 }
@@ -178,6 +180,20 @@ bool sl_mounts_has_device(const struct sl_mounts *m, const char *device)
     while (parse_next_mount(&rest, &mount))
         if (sl_view_is(mount.source, device))
             return true;
+    return false;
+}
+
+bool sl_mounts_has_fuse_disk(const struct sl_mounts *m)
+{
+    struct sl_view rest = sl_buf_view(&m->text);
+    struct mount mount;
+
+    while (parse_next_mount(&rest, &mount)) {
+        const struct sl_view type = sl_view_until(&mount.type, '.');
+        if ((sl_view_is(type, "fuseblk") || sl_view_is(type, "fuse")) && mount.source.len > 0 &&
+            mount.source.at[0] == '/')
+            return true;
+    }
     return false;
 }
 

@@ -416,6 +416,12 @@ static sl_rc copy_all_data_to_new_keeper(struct audit *audit, struct sl_err *err
         audit->args->reporter->report(audit->args->reporter->ctx, SL_SAY_WARNING, text);
         return SL_OK;
     }
+    if (f->weak > 0 && audit->locations[audit->fill_index].needs_unplugging)
+        return sl_fail(err, SL_E_UNSAFE,
+                       _("everything was sent, but Safelight cannot confirm that it is on a disk, "
+                         "because the keeper is on NTFS, or mounted through FUSE\n"
+                         "  eject the disk before you unplug it; to prove its copy, run 'safelight "
+                         "check' as root"));
     if (f->weak > 0)
         return sl_fail(err, SL_E_UNSAFE,
                        _("everything was sent, but Safelight cannot confirm that it is on a disk, "

@@ -220,6 +220,10 @@ void sl_credentials_warn_file_system(struct sl *sl, const struct sl_keeper_info 
     const struct sl_disk_warning warning = sl_file_system_warning(os, &space);
     if (warning.kind[0] != '\0')
         sl_log(sl, SL_SAY_WARNING, _("keeper '%s': %s"), k->alias, warning.text);
+    if (!space.read_only && sl_file_system_needs_unplugging(os, dir.fd))
+        sl_log(sl, SL_SAY_WARNING, _("keeper '%s': %s"), k->alias,
+               _("on Linux, a copy on this disk counts only after you have unplugged it once; the "
+                 "offload guides you (in a script: --unplug)"));
     if (sl_disk_kind_never_counts(os, k->url))
         sl_log(sl, SL_SAY_WARNING, _("keeper '%s': %s"), k->alias,
                sl_disk_kind_never_counts_text());

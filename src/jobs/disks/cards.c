@@ -224,6 +224,7 @@ static sl_rc inspect_and_report_mounted_disk(void *ctx, const char *folder, stru
             kind = sl_disk_kind_of(os, root_fd);
         disk.built_in = kind.built_in;
         disk.system_disk = kind.system;
+        disk.needs_unplugging = space.fuse && sl_file_system_needs_unplugging(os, root_fd);
         disk.keepers = count_keeper_folders(os, card, ".", true);
         if (disk.keepers == 0 && !kind.system)
             rc = detect_camera_and_roll_name(list->sl, card, &notices, &disk, &cause);

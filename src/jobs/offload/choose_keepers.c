@@ -6,6 +6,7 @@
  */
 #include "offload/choose_keepers.h"
 
+#include "base/file_system.h"
 #include "base/message.h"
 #include "keeper/room.h"
 #include "keeper/sets.h"
@@ -49,6 +50,8 @@ struct disk_survey sl_offload_survey_disks(const struct sl_offload_args *args)
         const sl_rc rc = sl_vault_open_keeper(args->os, args->vault, i, false, &k, NULL);
         disks.connected |= rc == SL_OK ? 1u << i : 0;
         disks.elsewhere |= rc == SL_E_RETRY || rc == SL_E_MISSING ? 1u << i : 0;
+        if (rc == SL_OK && sl_file_system_needs_unplugging(args->os, sl_keeper_folder_fd(k)))
+            disks.cached |= 1u << i;
         disks.free_bytes[i] = rc == SL_OK ? sl_room_for_footage(args->os, k) : 0;
     }
     return disks;

@@ -21,6 +21,7 @@ struct keeper_choice {
 struct disk_survey { /* covers the keepers that the user has not left out */
     uint32_t servers, connected;
     uint32_t elsewhere; /* a disk that fails in another way is neither connected nor elsewhere */
+    uint32_t cached;    /* connected, but verifiable only by unplugging */
     uint64_t free_bytes[SL_KEEPERS_MAX];
 };
 

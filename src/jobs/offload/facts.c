@@ -95,8 +95,8 @@ static void mark_unsafe_if_read_was_cached(const struct offload *o, struct sl_ve
             f, SL_UNSAFE_CACHED,
             is_local_disk
                 ? _("the second read of the card may have come from a cache, because the card is "
-                    "mounted by a program (FUSE). Unmount it, mount it with the kernel's driver "
-                    "(exFAT: udisksctl mount -t exfat -b DEVICE), and run the same offload again")
+                    "mounted by a program (FUSE). Run the same offload with --unplug, or mount the "
+                    "card with the kernel's driver (exFAT: udisksctl mount -t exfat -b DEVICE)")
                 : _("the second read of the card may have come from a cache, which cannot be "
                     "bypassed when a program serves the files: put the card itself into a card "
                     "reader, and offload it from there"));

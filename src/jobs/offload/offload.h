@@ -102,6 +102,7 @@ struct sl_offload_args {
     void *clear_ctx;
     sl_unplug_ask *unplug; /* makes this a guided offload (offload/unplug.h); or NULL */
     void *unplug_ctx;
+    bool needs_unplugging; /* only a guided offload, now or later, can make the card safe */
     /* receives the details of a guided offload's verdict; may be NULL */
     struct sl_unplugged *unplugged;
     struct sl_proxy_roll *guided_proxies;         /* what a guided offload stores first; or NULL */
@@ -135,3 +136,9 @@ bool sl_offload_identify_card_disk(const struct sl_os *os, const char *path,
  * report the reason. */
 void sl_offload_find_interrupted_roll_name(const struct sl_offload_args *args,
                                            char ret[SL_ALIAS_MAX + 1]);
+
+/* Sets args->needs_unplugging if one of the cards, or too many of the connected disks, have a cache
+ * that this user cannot empty. It then warns, and asks `offer` unless that is NULL. After a yes,
+ * `offer` becomes args->unplug. */
+sl_rc sl_offload_offer_unplugging(struct sl_offload_args *args, const struct sl_queued *cards,
+                                  size_t count, sl_unplug_ask *offer, struct sl_err *err);

@@ -75,7 +75,7 @@ static struct checksum make_session_mark(const struct sl_name_key *name_key, enu
  * the next run then reads the whole roll from it. */
 bool sl_unplug_records_checksums(const struct offload *o)
 {
-    return sl_unplug_is_guided_or_required(o) || o->resumes_unverified;
+    return sl_unplug_is_guided_or_required(o) || o->args->needs_unplugging || o->resumes_unverified;
 }
 
 static sl_rc queue_checksum_for_ledger(struct offload *o, const struct checksum *c,

@@ -5,11 +5,14 @@
  */
 #include "offload/unplug.h"
 
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/file_system.h"
 #include "base/message.h"
+#include "base/mounts.h"
 #include "offload/internal.h"
 #include "offload/proxies.h"
 
@@ -60,6 +63,61 @@ static sl_rc fail_not_started(struct sl_err *err)
     return sl_set_error_kind(
         err, sl_fail(err, SL_E_CANCELLED, _("stopped before copying: do not format the card")),
         "not-started");
+}
+
+/* ---- offering a guided offload in place of an ordinary one ---- */
+
+static bool card_needs_unplugging(const struct sl_os *os, const char *card)
+{
+    SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, card, O_RDONLY | O_DIRECTORY, 0, 0) };
+
+    return dir.fd >= 0 && sl_file_system_needs_unplugging(os, dir.fd);
+}
+
+/* Opening a folder on a dead share can block, so no disk is opened for this without a reason. */
+static bool is_any_disk_mounted_by_fuse(const struct sl_os *os)
+{
+    SL_AUTO_CLEAR(mounts) mounts = { 0 };
+
+    return sl_mounts_read(os, &mounts, NULL) == SL_OK && sl_mounts_has_fuse_disk(&mounts);
+}
+
+sl_rc sl_offload_offer_unplugging(struct sl_offload_args *args, const struct sl_queued *cards,
+                                  size_t count, sl_unplug_ask *offer, struct sl_err *err)
+{
+    if (args->unplug != NULL || !is_any_disk_mounted_by_fuse(args->os))
+        return SL_OK;
+    const struct disk_survey disks = sl_offload_survey_disks(args);
+    const uint32_t keepers =
+        sl_offload_keepers_of_set(args, sl_offload_choose_set(args, &disks, SL_SHARD_BYTES));
+    const uint32_t cached = keepers & disks.cached,
+                   verifiable = keepers & (disks.connected | disks.servers) & ~cached;
+    bool needed = cached != 0 && !sl_offload_are_enough_keepers(args, verifiable);
+
+    for (size_t i = 0; i < count; i++)
+        needed |= card_needs_unplugging(args->os, cards[i].card);
+    if (!needed)
+        return SL_OK;
+    args->needs_unplugging = sl_offload_are_enough_keepers(args, keepers & ~disks.servers);
+    if (!args->needs_unplugging || offer == NULL) {
+        args->reporter->report(
+            args->reporter->ctx, SL_SAY_WARNING,
+            args->needs_unplugging
+                ? _("a disk or card is NTFS, or mounted through FUSE, so only unplugging can prove "
+                    "the copy\n"
+                    "  to make a card safe to format, offload it alone, with --unplug")
+                : _("a disk or card is NTFS, or mounted through FUSE, and there are too few disks "
+                    "to prove the copy by unplugging\n"
+                    "  add a disk formatted as exFAT"));
+        return SL_OK;
+    }
+    struct sl_offload_args guided = *args;
+    guided.unplug = offer;
+    const struct sl_unplug_request request = { .step = SL_UNPLUG_OFFER, .card = true };
+    const enum sl_unplug_reply reply = prompt_user(&guided, request, cached).reply;
+    if (reply == SL_UNPLUG_YES)
+        args->unplug = offer;
+    return reply == SL_UNPLUG_STOP ? fail_not_started(err) : SL_OK;
 }
 
 /* ---- asking the user about the keepers and the card before copying ---- */

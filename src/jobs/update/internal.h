@@ -44,7 +44,7 @@ struct update {
     struct sl_indexed_roll *roll;
     size_t target;
     uint32_t sources;
-    bool reads_are_cached; /* on Windows and in a browser, where reading back proves nothing yet */
+    bool reads_are_cached; /* Windows, a browser or FUSE: reading back proves nothing yet */
 
     /* The current part. */
     struct sl_packing_list list;

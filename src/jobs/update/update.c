@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/file_system.h"
 #include "keeper/room.h"
 #include "update/internal.h"
 
@@ -223,9 +224,11 @@ static sl_rc update_roll(struct update *u, struct sl_updated *summary, struct sl
     const struct sl_os *os = u->args->os;
     struct sl_os_space space = { 0 };
 
-    (void)os->space(os->self, sl_keeper_folder_fd(u->disks.at[u->target]), &space);
-    u->reads_are_cached =
-        (os->cannot_bypass_cache || space.in_browser) && copy->state != SL_HOLDING_DAMAGED;
+    const int folder = sl_keeper_folder_fd(u->disks.at[u->target]);
+    (void)os->space(os->self, folder, &space);
+    u->reads_are_cached = (os->cannot_bypass_cache || space.in_browser ||
+                           (space.fuse && sl_file_system_needs_unplugging(os, folder))) &&
+                          copy->state != SL_HOLDING_DAMAGED;
     u->sources = find_sources(u, u->roll);
     if (!sl_holding_is_whole(copy->state)) {
         copy->state = SL_HOLDING_PARTIAL;

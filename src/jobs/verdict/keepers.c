@@ -317,6 +317,20 @@ static void explain_copy_state(const struct sl_verdict_facts *f, const struct sl
     }
 }
 
+static void explain_fuse_cache(const struct sl_verdict_facts *f, const struct sl_keeper_facts *k,
+                               const char *code, struct sl_verdict *v)
+{
+    sl_verdict_add_reason_or_remark(
+        v, code,
+        f->basis == SL_BASIS_OFFLOAD && code != NULL
+            ? _("keeper '%s' is on NTFS, or mounted through FUSE, so only unplugging can prove its "
+                "copy: run the same offload with --unplug, or use disks formatted as exFAT")
+            : _("keeper '%s' is on NTFS, or mounted through FUSE: its copy matches, but may have "
+                "come from a cache. An offload with --unplug proves a copy, and so does 'safelight "
+                "check' as root"),
+        k->keeper.info->alias);
+}
+
 static void explain_spooled_objects(const struct sl_verdict_facts *f,
                                     const struct sl_keeper_facts *k, const char *code,
                                     struct sl_verdict *v)
@@ -359,6 +373,8 @@ static void explain_keeper_problems(const struct sl_verdict_facts *f,
             _("the copy at keeper '%s' was read back and matches, but Windows may have "
               "read it from its cache"),
             alias);
+    else if (k->state == SL_COPY_CACHED && k->keeper.location->needs_unplugging)
+        explain_fuse_cache(f, k, blocking_reason_code(f, k, k->state, enough), v);
     else if (k->spooled == 0 || k->state != SL_COPY_UNREACHABLE)
         explain_copy_state(f, k, blocking_reason_code(f, k, k->state, enough), v);
     if (k->reused_state != SL_COPY_VERIFIED)

@@ -84,6 +84,7 @@ static void write_plugged_disk_json(struct sl_json_writer *writer, const struct 
     sl_cli_json_message(writer, "disk", p->disk);
     sl_json_put_bool(writer, "built_in", p->built_in);
     sl_json_put_bool(writer, "system_disk", p->system_disk);
+    sl_json_put_bool(writer, "needs_unplugging", p->needs_unplugging);
     sl_json_put_bool(writer, "half_cleared", p->half_cleared);
     if (p->trouble[0] != '\0') {
         sl_cli_json_message(writer, "trouble", p->trouble);

@@ -420,6 +420,8 @@ static sl_rc offload_cards(struct sl_cli *c, const struct sl_offload *job,
                 _("on Windows, offload one card at a time: each must be unplugged and read again"));
         full_job.unplug = sl_cli_unplug_ask_step;
     }
+    if (sl_cli_can_ask(&c->out))
+        full_job.unplug_offer = sl_cli_unplug_ask_step;
     SL_TRY(confirm_storing_trash(c, &full_job, args, err));
     full_job.unplugged = &q.unplugged;
     full_job.slow = &q.slow;

@@ -115,8 +115,10 @@ static void print_repair_warnings(struct sl_cli *c, const struct sl_repaired *r)
                 c->out.os->cannot_bypass_cache
                     ? _("Windows may have read the data of keeper '%s' from its cache, so the copy "
                         "on its disk is not proved: to prove it, run 'safelight check' on Linux")
-                    : _("keeper '%s' is on a RAM disk, or its cache cannot be bypassed, so "
-                        "damage on its disk may go unnoticed"),
+                    : _("keeper '%s' was read through a cache, as on NTFS or a RAM disk, so damage "
+                        "on its disk may go unnoticed\n"
+                        "  if it is a USB disk, eject it and plug it in again just before a "
+                        "repair"),
                 sl_cli_escape(k->alias).text);
     }
     if (r->waiting_packs + r->waiting_entries > 0)

@@ -42,6 +42,8 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_keepers[] = {
     { "keeper-unverified", "keeper '{keeper}' seems to have been updated from other keepers" },
     { "keeper-unverified", "keeper '{keeper}' received {} that no spare keeper could confirm" },
     { "keeper-cached", "keeper '{keeper}' is on ZFS" },
+    { "keeper-cached", "keeper '{keeper}' is on NTFS, or mounted through FUSE" },
+    { "keeper-cached", "keeper '{keeper}' was read through a cache" },
     { "keeper-cached", "keeper '{keeper}' is on a RAM disk" },
     { "keeper-cached", "the copy at keeper '{keeper}' was read back and matches" },
     { "keeper-cached", "Windows may have read the data of keeper '{keeper}' from its cache" },

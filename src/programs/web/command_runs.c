@@ -178,7 +178,8 @@ static bool start_child_process(struct web_server *server, struct web_run *run, 
 static bool try_clear_conflicting_runs(struct web_server *server, const struct web_run *new_run)
 {
     for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++) {
-        if (run->id == 0 || run == new_run || run->job != new_run->job)
+        if (run->id == 0 || run == new_run ||
+            (run->job != new_run->job && (run->job->flags & new_run->job->flags & WEB_CARD) == 0))
             continue;
         if ((run->job->flags & (WEB_MOUNT | WEB_PAGE)) != 0 && run->window == new_run->window)
             web_run_detach_window(run);
@@ -186,9 +187,8 @@ static bool try_clear_conflicting_runs(struct web_server *server, const struct w
             web_run_clear(server, run);
             continue;
         }
-        /* Only one `offload --unplug` can run at a time, because it makes the user unplug the
-         * disks. */
-        if ((run->job->flags & WEB_GUIDED) != 0 && !run->ended)
+        /* `offload --unplug` runs alone, because it makes the user unplug the disks. */
+        if (((run->job->flags | new_run->job->flags) & WEB_GUIDED) != 0 && !run->ended)
             return false;
         if ((run->job->flags & WEB_CARD) == 0 || run->disk_removed ||
             strcmp(run->disk, new_run->disk) != 0)

@@ -298,6 +298,10 @@ void sl_uploader_report_warnings(struct sl_uploader *up)
             up->args.os->cannot_bypass_cache
                 ? _("Windows may have read the data of keeper '%s' from its cache, so the copy on "
                     "its disk is not proved: to prove it, run 'safelight check' on Linux")
+            : queue->status.location.needs_unplugging
+                ? _("keeper '%s' is on NTFS, or mounted through FUSE: its copy matches, but may "
+                    "have come from a cache. An offload with --unplug proves a copy, and so does "
+                    "'safelight check' as root")
                 : _("keeper '%s' is on a RAM disk, or its cache cannot be bypassed: it received "
                     "the "
                     "waiting data, but does not count until a check has verified it"),
