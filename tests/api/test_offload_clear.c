@@ -22,6 +22,7 @@ static struct sl *running; /* somebody stops it as soon as the first clip goes; 
 static bool was_busy;      /* something on it was open when it was to be unmounted */
 static bool one_disk;      /* keepers are apart by labels alone */
 static unsigned asked;
+static bool has_twin;           /* another card with the same clips has taken the path "card" */
 static void (*meanwhile)(void); /* somebody thinks about it, and this happens */
 static void (*unmounted)(void); /* and this while the card is mounted anew */
 
@@ -88,8 +89,8 @@ static int card_space(void *self, int fd, struct sl_os_space *ret)
 static int card_medium(void *self, int fd, struct sl_os_medium *ret)
 {
     (void)self;
-    (void)fd;
     *ret = (struct sl_os_medium){ .fs_type = SL_OS_FS_FAT, .number = number, .card = true };
+    ret->number += has_twin && strstr(world_os_path(fd), "/card-moved") == NULL ? 1 : 0;
     return 0;
 }
 
@@ -151,7 +152,7 @@ static void begin(void)
     os.fault.os.run = card_run;
     number = 7;
     steps_left = asked = 0;
-    one_disk = was_busy = false;
+    one_disk = was_busy = has_twin = false;
     meanwhile = NULL;
 }
 
@@ -440,10 +441,56 @@ static void offload__says_what_is_left_when_it_is_stopped(void)
     world_end(&world);
 }
 
+static void mount_device_at(const char *folder)
+{
+    char line[FOLDER_TEXT + 100];
+
+    (void)snprintf(line, sizeof line, "36 35 8:17 / %s rw - vfat /dev/sdb1 rw\n",
+                   world_path(&world, folder));
+    world_must(unlink(mounts) == 0 && folder_write(mounts, line, strlen(line)) == 0, mounts);
+}
+
+static void card_moves(void)
+{
+    world_must(rename(world_path(&world, "card"), world_path(&world, "card-moved")) == 0, "card");
+    mount_device_at("card-moved");
+}
+
+static void twin_takes_the_path(void)
+{
+    card_moves();
+    world_copy(world_path(&world, "copy"), world_path(&world, "card"));
+    has_twin = true;
+}
+
+static void twin_takes_the_reader(void)
+{
+    twin_takes_the_path();
+    mount_device_at("card");
+}
+
+static void offload__follows_the_card_to_its_new_path_and_clears_no_other(void)
+{
+    static void (*const events[])(void) = { card_moves, twin_takes_the_path,
+                                            twin_takes_the_reader };
+
+    for (size_t i = 0; i < sizeof events / sizeof *events; i++) {
+        const bool is_in_reader = events[i] != twin_takes_the_reader;
+        begin();
+        unmounted = events[i];
+        CHECK_EQ(offload_to("A001", true, NULL) == SL_OK, is_in_reader);
+        CHECK_EQ(v.cleared.end == SL_CLEARED_ALL, is_in_reader);
+        CHECK_EQ(folder_names(world_path(&world, "card-moved")) == 0, is_in_reader);
+        CHECK(!has_twin || is_untouched());
+        world_end(&world);
+    }
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
         CASE(offload__clears_a_card_whose_film_is_safe),
+        CASE(offload__follows_the_card_to_its_new_path_and_clears_no_other),
         CASE(offload__leaves_a_card_that_nobody_wants_cleared),
         CASE(offload__clears_nothing_on_a_persons_word),
         CASE(offload__clears_nothing_where_a_clip_is_missed),

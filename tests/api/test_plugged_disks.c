@@ -207,6 +207,9 @@ static void plugged__warns_of_a_disk_that_is_ntfs_or_read_only(void)
     CHECK(strcmp(shown.is[0].warning_kind, "read-only") == 0);
     ntfs = true;
     CHECK_EQ(list(), SL_OK);
+    CHECK(strcmp(shown.is[0].warning_kind, "read-only") == 0);
+    read_only = false;
+    CHECK_EQ(list(), SL_OK);
     CHECK(strcmp(shown.is[0].warning_kind, "ntfs") == 0);
     CHECK(strstr(shown.is[0].warning, "formatted as exFAT") != NULL);
     CHECK(strcmp(shown.is[1].warning_kind, "") == 0);

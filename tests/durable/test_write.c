@@ -273,6 +273,59 @@ static void put__empties_what_dead_writers_left_and_nothing_else(void)
     filestore_take_down(&a);
 }
 
+#define LEFTOVER "t/00112233445566778899aabbccddeeff"
+
+static char leftover[FOLDER_TEXT];
+static int other_cleaner = -1;
+
+static int mkdir_after_cleanup(void *self, int dir, const char *path, mode_t mode)
+{
+    CHECK_EQ(access(leftover, F_OK), -1);
+    CHECK_EQ(other_cleaner, -1);
+    return sl_os_real()->mkdirat(self, dir, path, mode);
+}
+
+static int exfat_space(void *, int, struct sl_os_space *ret)
+{
+    *ret = (struct sl_os_space){ .cluster_bytes = 128u << 10 };
+    return 0;
+}
+
+static void let_other_cleaner_finish(void *, unsigned)
+{
+    (void)close(other_cleaner);
+    other_cleaner = -1;
+}
+
+static void folders__are_created_only_after_leftovers_are_gone(void)
+{
+    enum { PUT, SUBFOLDERS, NESTED, SECOND_WRITER, WAYS };
+
+    for (int way = PUT; way < WAYS; way++) {
+        struct a_filestore a = filestore_set_up();
+        struct sl_os os = *sl_os_real();
+        os.mkdirat = mkdir_after_cleanup;
+        os.space = way >= NESTED ? exfat_space : os.space;
+        os.sleep_ms = let_other_cleaner_finish;
+        CHECK_EQ(sl_filestore_make_folder(a.filestore, way == NESTED ? "a/b/t" : "t", NULL), SL_OK);
+        (void)snprintf(leftover, sizeof leftover, "%s",
+                       folder_path(a.folder, way == NESTED ? "a/b/" LEFTOVER : LEFTOVER));
+        CHECK_EQ(folder_write(leftover, "x", 1), 0);
+        if (way == SECOND_WRITER) {
+            other_cleaner = open(folder_path(a.folder, "t"), O_RDONLY | O_CLOEXEC);
+            CHECK_EQ(flock(other_cleaner, LOCK_EX), 0);
+        }
+        struct sl_filestore *s = filestore_in(&os, a.folder);
+        sl_filestore_set_nested_depth(s, 2);
+        CHECK_EQ(way == SUBFOLDERS
+                     ? sl_filestore_make_subfolders(s, "f", (const char *[]){ "ab" }, 1, NULL)
+                     : sl_filestore_put_if_absent(s, "f/ab/x", ABC, 3, NULL),
+                 SL_OK);
+        sl_filestore_free(s);
+        filestore_take_down(&a);
+    }
+}
+
 static void put__removes_what_a_closed_browser_tab_left(void)
 {
     static const struct {
@@ -485,6 +538,7 @@ int main(void)
         CASE(put__links_where_the_rename_is_not_offered),
         CASE(put__says_so_where_neither_link_nor_rename_is_offered),
         CASE(put__empties_what_dead_writers_left_and_nothing_else),
+        CASE(folders__are_created_only_after_leftovers_are_gone),
         CASE(put__removes_what_a_closed_browser_tab_left),
         CASE(put__serves_writers_at_once_while_each_empties_the_temporary_folder),
         CASE(replace__changes_the_whole_file_in_one_step),

@@ -181,6 +181,70 @@ static void put__says_that_the_disk_is_full_or_gone(void)
     }
 }
 
+static char device[64];
+static int write_errno;
+
+static int usb_space(void *self, int fd, struct sl_os_space *ret)
+{
+    const int rc = sl_os_real()->space(self, fd, ret);
+
+    ret->removable = true;
+    memcpy(ret->device, device, sizeof device);
+    return rc;
+}
+
+static ssize_t failing_write(void *, int, const struct iovec *, int, off_t)
+{
+    errno = write_errno;
+    return -1;
+}
+
+static void device_stays(void *, unsigned)
+{
+}
+
+static void device_goes(void *, unsigned)
+{
+    CHECK_EQ(unlink(device), 0);
+}
+
+static void put__names_the_cause_of_a_disks_error_in_its_first_line(void)
+{
+    static const struct {
+        int error;
+        bool pulled;
+        const char *signature, *said;
+    } rows[] = {
+        { EIO, true, "--", "was unplugged" }, { EROFS, true, "--", "was unplugged" },
+        { EIO, false, "--", "fsck" },         { EUCLEAN, false, "--", "fsck" },
+        { EROFS, false, "H+", "HFS+" },       { EROFS, false, "--", "write-protect switch" },
+    };
+    struct sl_object o = object_named(SL_OBJECT_ENTRY, 1);
+
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        char folder[FOLDER_TEXT], sectors[2048] = { 0 };
+        struct sl_os os = *sl_os_real();
+        struct sl_err err = { 0 };
+        folder_new(NULL, folder);
+        /* The folder's own path may be too long for a device. */
+        const int dir = open(folder, O_RDONLY | O_CLOEXEC);
+        (void)snprintf(device, sizeof device, "/proc/self/fd/%d/sdb1", dir);
+        memcpy(sectors + 1024, rows[i].signature, 2);
+        CHECK_EQ(folder_write(device, sectors, sizeof sectors), 0);
+        write_errno = rows[i].error;
+        os.space = usb_space;
+        os.pwritev = failing_write;
+        os.sleep_ms = rows[i].pulled ? device_goes : device_stays;
+        struct sl_keeper *k = reach(&os, folder);
+        CHECK_EQ(object_put(k, &o, 0, &err), rows[i].pulled ? SL_E_RETRY : SL_E_SYSTEM);
+        err.text[strcspn(err.text, "\n")] = '\0';
+        CHECK(strstr(err.text, rows[i].said) != NULL && strlen(err.text) < 256);
+        sl_keeper_free(k);
+        (void)close(dir);
+        folder_remove(folder);
+    }
+}
+
 static void put__says_when_the_folder_was_wiped_under_it(void)
 {
     char folder[FOLDER_TEXT];
@@ -379,6 +443,7 @@ int main(void)
         CASE(put__lays_objects_out_as_the_format_says),
         CASE(put__makes_all_folders_for_whoever_brings_many_shards),
         CASE(put__says_that_the_disk_is_full_or_gone),
+        CASE(put__names_the_cause_of_a_disks_error_in_its_first_line),
         CASE(put__says_when_the_folder_was_wiped_under_it),
         CASE(get__refuses_an_object_of_another_length),
         CASE(get__opens_nothing_but_plain_files_in_its_own_folder),

@@ -61,6 +61,7 @@ class Laptop:
         self.mounted: list[str] = []
         self.started: list[subprocess.Popen[str]] = []
         self.loops: dict[str, str] = {}
+        self.command = [SAFELIGHT]
         self.mount("-t", "tmpfs", "none", "/sys/class/block")  # hides other tests' loop devices
         self.mount("-t", "tmpfs", "-o", "mode=755", "none", str(self.memory))
         self.env = {"HOME": str(self.person), "XDG_RUNTIME_DIR": str(self.memory), "DISPLAY": ":77",
@@ -116,6 +117,13 @@ class Laptop:
         self.mounted.append(where)
         return where
 
+    def plug_ntfs(self, name: str) -> str:
+        """An NTFS disk. From here on the command may not empty its cache, like an ordinary user."""
+        self.command = ["setpriv", "--bounding-set", "-sys_admin", SAFELIGHT]
+        if name not in self.loops:
+            self.attach(name, *NTFS)
+        return self.plug_through("ntfs-3g", name)
+
     def plug_on_bus(self, name: str, disk: str) -> str:
         """Mount a volume that /sys shows on that disk. The system's disk is "ata1/sda"."""
         def show_in_sys(number: int, path: str) -> None:
@@ -145,9 +153,10 @@ class Laptop:
 
     def say(self, who: str, *words: Any, exits: int = 0) -> dict[str, Any]:
         """The command, in somebody's home; "" is this laptop's own."""
-        done = subprocess.run([SAFELIGHT, "--json", "--home", self.top / who if who else self.home,
-                               *words], env=self.env, cwd=self.top, capture_output=True, text=True,
-                              stdin=subprocess.DEVNULL, check=False)
+        done = subprocess.run(
+            [*self.command, "--json", "--home", self.top / who if who else self.home, *words],
+            env=self.env, cwd=self.top, capture_output=True, text=True, stdin=subprocess.DEVNULL,
+            check=False)
         assert done.returncode == exits, done.stdout + done.stderr
         told: dict[str, Any] = json.loads(done.stdout)
         return told
@@ -178,8 +187,8 @@ class Laptop:
     def start(self, *words: Any, **env: str) -> subprocess.Popen[str]:
         """The command, beside the test."""
         self.started.append(subprocess.Popen(
-            [SAFELIGHT, *words], env={**self.env, **env}, cwd=self.top, stdin=subprocess.DEVNULL,
-            stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
+            [*self.command, *words], env={**self.env, **env}, cwd=self.top,
+            stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
         return self.started[-1]
 
     def close(self) -> None:

@@ -8,13 +8,14 @@ usage: test_web_disks.py [CASE...]     as root, with SAFELIGHT and SL_SOURCE
 from __future__ import annotations
 
 import contextlib
+import glob
 import os
 import pathlib
 import pty
 import subprocess
 import sys
 
-from laptop import NTFS, PATIENCE, SAFELIGHT, Laptop, Skip, run_cases
+from laptop import NTFS, PATIENCE, Laptop, Skip, run_cases
 
 
 def warnings(laptop: Laptop, *words: str) -> str:
@@ -25,11 +26,12 @@ def warnings(laptop: Laptop, *words: str) -> str:
     return said
 
 
-def guided_init(laptop: Laptop, *answers: str) -> str:
-    """All that the terminal shows, as one line."""
+def at_a_terminal(laptop: Laptop, arguments: list[str], answers: list[str]) -> str:
+    """All that the terminal shows of a command that does not succeed, as one line."""
     ours, theirs = pty.openpty()
-    run = subprocess.Popen([SAFELIGHT, "init", "--no-passphrase"], env=laptop.env, stdin=theirs,
-                           stdout=theirs, stderr=theirs, start_new_session=True, text=True)
+    run = subprocess.Popen([*laptop.command, *arguments], env=laptop.env, cwd=laptop.top,
+                           stdin=theirs, stdout=theirs, stderr=theirs, start_new_session=True,
+                           text=True)
     laptop.started.append(run)
     os.close(theirs)
     shown, left = b"", list(answers)
@@ -42,6 +44,10 @@ def guided_init(laptop: Laptop, *answers: str) -> str:
     os.close(ours)
     assert run.wait(PATIENCE) != 0
     return " ".join(shown.decode().split())
+
+
+def guided_init(laptop: Laptop, *answers: str) -> str:
+    return at_a_terminal(laptop, ["init", "--no-passphrase"], list(answers))
 
 
 def ntfs_is_warned_against(laptop: Laptop) -> None:
@@ -58,6 +64,57 @@ def ntfs_is_warned_against(laptop: Laptop) -> None:
     assert "keeper 'win': the disk is formatted as NTFS" in said and "as exFAT" in said
     assert "keeper 'red'" not in said
     assert "formatted as NTFS" in warnings(laptop, "keeper", "add", f"more={disk}/more")
+
+
+def warning_kinds(answer: dict) -> list[str]:
+    return [one.get("kind") for one in answer.get("warning_messages", [])]
+
+
+def offload_at_a_terminal(laptop: Laptop, offer: str) -> str:
+    """Answers the offer, and declines to pull the card. Returns all that was shown."""
+    return at_a_terminal(laptop, ["--home", "maker", "offload", "/media/mina/CARD", "--to=camera",
+                                  "--roll=A001"], [offer, "yes", "yes", "yes", "no"])
+
+
+def ntfs_disks_get_a_guided_offload(laptop: Laptop) -> None:
+    """A script is warned, a person is asked, and the card is not copied twice."""
+    keepers = [f"--keeper={name}={laptop.plug_ntfs(name)}" for name in "ab"]
+    assert "--unplug" in warnings(laptop, "init", "film", *keepers, "--need=1", "--locker=camera",
+                                  "--no-passphrase")
+    laptop.card("CARD", "A001")
+    offload = ["offload", laptop.plug("CARD"), "--to=camera", "--roll=A001"]
+    assert [one["needs_unplugging"] for one in laptop.say("", "cards")["plugged"]] \
+        == [True, True, False]
+    assert "unplugging-needed" in warning_kinds(laptop.say("maker", *offload, exits=7))
+    shards = sorted(glob.glob("/media/mina/a/*/f/*/*"))
+    assert "pull it out" not in offload_at_a_terminal(laptop, "no")
+    assert "pull it out" in offload_at_a_terminal(laptop, "yes")
+    assert shards and shards == sorted(glob.glob("/media/mina/a/*/f/*/*"))
+
+
+def unplugging_is_asked_for_only_where_it_helps(laptop: Laptop) -> None:
+    """One NTFS disk among enough others does not need it, but an NTFS card does."""
+    laptop.found("maker", "--keeper", f"win={laptop.plug_ntfs('WIN')},device=win")
+    laptop.card("CARD", "A001")
+    answer = laptop.say("maker", "offload", laptop.plug("CARD"), "--to=camera", "--roll=A001")
+    assert "unplugging-needed" not in warning_kinds(answer)
+    for said in map(str, (answer, laptop.say("maker", "check", "A001"))):
+        assert "'win' is on NTFS" in said and "losetup" not in said, said
+    laptop.card(card := laptop.plug_ntfs("SSD"), "B001")
+    answer = laptop.say("maker", "offload", card, "--to=camera", "--roll=B001", exits=7)
+    assert "unplugging-needed" in warning_kinds(answer) and "--unplug" in str(answer["reasons"])
+
+
+def a_read_only_disk_gets_its_cause(laptop: Laptop) -> None:
+    """Only a device that refuses writes can have a switch."""
+    laptop.mount("--mkdir", "-t", "ntfs-3g", "-o", "ro", laptop.attach("WIN", *NTFS), "/media/WIN")
+    device = laptop.attach("EXT", "mkfs.ext4", "-q", "-O", "^has_journal")
+    laptop.mount("--mkdir", "-o", "ro", device, "/media/EXT")
+    for one, kind in zip(laptop.say("", "cards")["plugged"], ("read-only-ntfs", "read-only-errors"),
+                         strict=True):
+        assert (one["warning_kind"], one["warning_message"]["kind"]) == ("read-only", kind), one
+        answer = laptop.say("", "cards", "--test", one["folder"], exits=1)
+        assert answer["error_message"]["kind"] == kind, answer
 
 
 def a_disk_that_is_not_mounted_is_listed(laptop: Laptop) -> None:
@@ -111,5 +168,7 @@ def built_in_disks_are_reported_and_never_suggested(laptop: Laptop) -> None:
 
 if __name__ == "__main__":
     sys.exit(run_cases("disks", [ntfs_is_warned_against, a_disk_that_is_not_mounted_is_listed,
+                                 ntfs_disks_get_a_guided_offload, a_read_only_disk_gets_its_cause,
+                                 unplugging_is_asked_for_only_where_it_helps,
                                  built_in_disks_are_reported_and_never_suggested,
                                  guided_init_refuses_a_disk_that_stores_nothing]))

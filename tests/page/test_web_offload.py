@@ -279,7 +279,7 @@ def a_disk_that_stores_nothing_is_not_out_of_reach(laptop: Laptop) -> None:
     window = Window(laptop)
     window.click(GO)
     window.reads("Cannot store footage: red, blue.", ".verdict")
-    assert "write-protect" in window.text("#tasks") and "reach" not in window.text("#top")
+    assert "repair" in window.text("#tasks").lower() and "reach" not in window.text("#top")
     assert "Read-only file system" in window.run("part('top').textContent")
     window.look("read-only")
     for name in ("RED", "BLUE"):
@@ -464,7 +464,7 @@ def a_laptop_that_is_left_alone_is_locked(laptop: Laptop) -> None:
 
 
 def a_guided_offload_survives_the_lock(laptop: Laptop) -> None:
-    """Only the server on Windows asks for one; tests/windows/test_window.py has every step."""
+    """The server on Windows always asks for one; tests/windows/test_window.py has every step."""
     laptop.found()
     laptop.kit("lantern oboe quiver")
     laptop.card("CARD", "A001")
@@ -488,6 +488,27 @@ def a_guided_offload_survives_the_lock(laptop: Laptop) -> None:
     window.click("give-up")
     window.reads("The card was copied, but the copy is not proved.")
     assert not window.filled()
+
+
+def ntfs_disks_get_a_guided_offload(laptop: Laptop) -> None:
+    """Also after an ordinary one, which began before they were plugged in."""
+    laptop.say("maker", "init", "film", "--need=1", "--locker=camera", "--no-passphrase",
+               *[f"--keeper={name}={laptop.plug_ntfs(name)},device={name}" for name in "ab"])
+    laptop.kit()
+    laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    laptop.pull("a")
+    laptop.pull("b")
+    window = Window(laptop)
+    window.click(GO)
+    window.reads("Do not format A001", ".verdict")
+    laptop.plug_ntfs("a")
+    laptop.plug_ntfs("b")
+    until(lambda: window.run("world.disks.length === 3"))
+    window.click("again")
+    window.click("#at-step-source [data-does=yes]")
+    window.has("#at-step-pull-card")
+    assert window.run("world.runs.filter((one) => one.name === 'A001').length") == 1
 
 
 def names_from_a_card_are_text(laptop: Laptop) -> None:
@@ -571,7 +592,7 @@ if __name__ == "__main__":
         a_keeper_sleeps, the_screen_stays_on_during_a_backup,
         the_window_is_closed_in_the_middle_of_a_card,
         a_card_is_stopped_and_pulled, a_laptop_that_is_left_alone_is_locked,
-        a_guided_offload_survives_the_lock,
+        a_guided_offload_survives_the_lock, ntfs_disks_get_a_guided_offload,
         names_from_a_card_are_text, of_two_kits_and_two_lockers_one_is_chosen,
         a_revoked_key_is_told, every_screen_fits_and_speaks_every_language,
         axe_finds_nothing_on_any_screen

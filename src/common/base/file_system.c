@@ -202,6 +202,6 @@ sl_rc sl_file_system_explain_write_error(const struct sl_os *os, int folder, sl_
                          "or with fsck or chkdsk); %s"),
                        cause.text);
     const char *why = why_read_only(os, &space), *advice = why + strcspn(why, "\n");
-    return sl_fail(err, rc, "%.*s; %s (%s)", (int)(advice - why), why,
+    return sl_fail(err, rc, _("%.*s; %s (%s)"), (int)(advice - why), why,
                    advice + strspn(advice, "\n "), strerrordesc_np(EROFS));
 }

@@ -33,8 +33,8 @@ struct sl_disk_warning sl_file_system_warning(const struct sl_os *os,
  * may not empty that disk's cache. A read then proves something only after an unplugging. */
 bool sl_file_system_needs_unplugging(const struct sl_os *os, int folder);
 
-/* Call this after a write in `folder` has failed. If the disk is read-only or faulty, the first line
- * of *err gets the cause and the advice, because many reports keep only that line. Returns `rc`. */
+/* Call this after a write in `folder` has failed. If the disk is read-only or faulty, the first
+ * line of *err gets the cause and the advice, because many reports keep only that line. */
 sl_rc sl_file_system_explain_write_error(const struct sl_os *os, int folder, sl_rc rc,
                                          struct sl_err *err);
 

@@ -65,8 +65,8 @@ bool sl_clear_is_same_card(const struct sl_clear_snapshot *one,
 /* Clears the card if it still matches the snapshot `approved`. No process, including the caller,
  * may have a file on the card open, because the card is unmounted and mounted again, perhaps at
  * another place. Stops at the first error, because by then another card may be in the reader. If
- * *modified is set after a failure, footage may remain recoverable from the card until a later run
- * succeeds. */
+ * *modified is set after a failure, footage may remain recoverable from the card until a later
+ * run succeeds. */
 sl_rc sl_clear_erase_card(const struct sl_clear_args *args,
                           const struct sl_clear_snapshot *approved, bool *modified,
                           struct sl_err *err);

@@ -105,7 +105,7 @@ sl_rc sl_offload_offer_unplugging(struct sl_offload_args *args, const struct sl_
             args->needs_unplugging
                 ? _("a disk or card is NTFS, or mounted through FUSE, so only unplugging can prove "
                     "the copy\n"
-                    "  to make a card safe to format, offload it alone, with --unplug")
+                    "  before you format a card, offload it alone, with --unplug")
                 : _("a disk or card is NTFS, or mounted through FUSE, and there are too few disks "
                     "to prove the copy by unplugging\n"
                     "  add a disk formatted as exFAT"));

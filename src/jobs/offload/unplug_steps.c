@@ -164,8 +164,7 @@ static void guide_card_removal(struct offload *o)
         /* If another drive holds a copy of the card, do not search the drives later: the copy could
          * be read instead of the card. */
         char copy[SL_PATH_MAX + 1];
-        u->seeks_card = (o->os->cannot_bypass_cache || o->args->needs_unplugging) &&
-                        !sl_unplug_find_card(o, copy);
+        u->seeks_card = o->os->cannot_bypass_cache && !sl_unplug_find_card(o, copy);
         for (size_t i = 0; i < o->slot_count; i++)
             if ((gone.slots >> i & 1) != 0)
                 u->slots[i].overlap = SL_DOMAIN_ON_CARD;

@@ -65,9 +65,9 @@ static const char *question_for_step(enum sl_unplug_step step)
 {
     switch (step) {
     case SL_UNPLUG_OFFER:
-        return _("A disk or the card is NTFS, or mounted through FUSE. The card becomes safe to "
-                 "format only if you unplug it and each disk once after the copy. Type yes to do "
-                 "that, or no to only copy the card");
+        return _("A disk or the card is NTFS, or mounted through FUSE. The copy is proved only if "
+                 "you unplug the card and each disk once afterwards. Type yes to do that, or no to "
+                 "only copy the card");
     case SL_UNPLUG_CONNECT:
         return _("These keepers are not connected, or are servers. Plug their disks in and type "
                  "yes, or type no to continue without them");
