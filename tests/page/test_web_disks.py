@@ -117,6 +117,26 @@ def a_read_only_disk_gets_its_cause(laptop: Laptop) -> None:
         assert answer["error_message"]["kind"] == kind, answer
 
 
+def repair_names_an_overwritten_entry(laptop: Laptop) -> None:
+    """Also while its other copy is away; and no longer once it is replaced."""
+    keepers = [f"--keeper={name}={laptop.plug(name)},device={name}" for name in "ab"]
+    laptop.say("maker", "init", "film", *keepers, "--need=1", "--locker=camera", "--no-passphrase")
+    laptop.kit()
+    before = set(laptop.top.glob("a/*/s/*/*"))
+    laptop.card("CARD", "A001")
+    laptop.say("", "offload", "CARD", "--to=camera", "--roll=A001", f"--kit={laptop.home}/film.kit")
+    for entry in set(laptop.top.glob("a/*/s/*/*")) - before:
+        entry.write_bytes(bytes(512) + entry.read_bytes()[512:])
+    laptop.pull("b")
+    said = laptop.start("--home=maker", "repair").communicate(timeout=PATIENCE)[1]
+    assert "keeper 'a' has journal files that cannot be decrypted" in said, said
+    laptop.plug("b")
+    for is_damaged in (True, False):
+        answer = laptop.say("maker", "repair")
+        assert (answer["written_bytes"] > 0) == is_damaged, answer
+        assert "keeper-unknown-files" not in warning_kinds(answer)
+
+
 def a_disk_that_is_not_mounted_is_listed(laptop: Laptop) -> None:
     """By its signature; and by udev's database, which is all that an ordinary user can read."""
     device = laptop.attach("WIN", *NTFS)
@@ -170,5 +190,6 @@ if __name__ == "__main__":
     sys.exit(run_cases("disks", [ntfs_is_warned_against, a_disk_that_is_not_mounted_is_listed,
                                  ntfs_disks_get_a_guided_offload, a_read_only_disk_gets_its_cause,
                                  unplugging_is_asked_for_only_where_it_helps,
+                                 repair_names_an_overwritten_entry,
                                  built_in_disks_are_reported_and_never_suggested,
                                  guided_init_refuses_a_disk_that_stores_nothing]))

@@ -20,6 +20,8 @@ export const KEEPERS_SENTENCES: Sentences = {
         [_("%s needs repair, but this key may not write there. Ask the administrator."), "keeper"],
     "keeper-unverified": () =>
         [_("The copy at %s is not fully verified. A member can verify it under Keepers."), "keeper"],
+    "keeper-unknown-files": () =>
+        [_("Some files at %s cannot be read, and may be damaged. If a disk is away, repair again with it."), "keeper"],
     "keeper-cached": () =>
         [_("The copy at %s is not proved: it may have been read from memory instead of the disk."), "keeper"],
     "copy-cached": () => [_("This computer cannot prove that the data has reached the disk.")],

@@ -10,9 +10,11 @@
 #include <stdlib.h>
 
 #include "audit/repair_run.h"
+#include "base/message.h"
 #include "home/lost_keepers.h"
 #include "journal/disk_sets.h"
 #include "journal/second_copy.h"
+#include "journal/unknown_files.h"
 
 static void mark_unreachable_or_blocked_keepers(struct repair *r)
 {
@@ -187,6 +189,23 @@ static sl_rc repair_and_verify(struct repair *r, struct sl_err *err)
     return sl_journal_io_status(r->audit.args->journal, err);
 }
 
+static void warn_of_unknown_files(const struct sl_audit_args *args)
+{
+    for (size_t i = 0; i < args->vault->keeper_count; i++) {
+        const uint64_t count = sl_unknown_files_count(args->journal, i);
+        struct sl_err warning;
+        if (count == 0 || sl_vault_keeper_is_lost(args->vault, i))
+            continue;
+        (void)sl_fail(&warning, SL_E_BROKEN,
+                      _("keeper '%s' has journal files that cannot be decrypted, and that no "
+                        "connected keeper can replace: %llu\n"
+                        "  they are damaged, or not this production's; if a keeper is away, repair "
+                        "again with it"),
+                      args->vault->keepers[i].alias, (unsigned long long)count);
+        args->reporter->report(args->reporter->ctx, SL_SAY_WARNING, warning.text);
+    }
+}
+
 sl_rc sl_audit_repair(const struct sl_audit_args *args, const struct sl_repair *request,
                       struct sl_repaired *ret, struct sl_err *err)
 {
@@ -198,6 +217,7 @@ sl_rc sl_audit_repair(const struct sl_audit_args *args, const struct sl_repair *
     r->dry_run = request->dry_run;
     r->budget = request->limited ? request->budget : UINT64_MAX;
     r->audit.uncached = true;
+    warn_of_unknown_files(args);
     sl_rc rc = sl_audit_init_and_connect(&r->audit, args, err);
     if (rc == SL_OK)
         rc = repair_and_verify(r, err);

@@ -28,6 +28,7 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_keepers[] = {
     { "keeper-damaged", "keeper '{keeper}' lied: it returned altered data" },
     { "keeper-damaged", "keeper '{keeper}' has damaged entries" },
     { "keeper-damaged", "keeper '{keeper}' has damaged or missing data" },
+    { "keeper-unknown-files", "keeper '{keeper}' has journal files that cannot be decrypted" },
     { "keeper-worn-out", "keeper '{keeper}' has damaged the same file four times" },
     { "keeper-not-repaired", "keeper '{keeper}' could not be repaired" },
     { "keeper-not-writable", "keeper '{keeper}' needs repair, but this key folder may not write" },

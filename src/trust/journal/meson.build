@@ -57,6 +57,7 @@ sources = files(
   'rollback_check.c',
   'rolls.c',
   'second_copy.c',
+  'unknown_files.c',
   'session_by_key.c',
   'sessions.c',
   'spare_choice.c',
