@@ -16,7 +16,7 @@ import { bytesOf, nameOf, pathOf } from "../core/paths";
 import { within } from "../core/screen";
 import { alias, amount, facts, listed, named, plain, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
-import { type Disk, type Run } from "../core/world";
+import { type Disk, type Run, world } from "../core/world";
 import { stopUpdateForBackup } from "../rotation/update";
 import { useKey } from "../shell/open";
 import { guidedRun, isGuided, redCards, rollOf, stepOf, verdictOf } from "./cards";
