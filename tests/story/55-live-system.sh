@@ -23,6 +23,10 @@ set_up() {
         --keeper "a=$work/$1/a,device=a" --keeper "b=$work/$1/b,device=b"
 }
 shoot() { "$SAFELIGHT" --home "$work/$1/root/home" --json offload card --to camera --roll A001; }
+shoot_new_card() { # NAME: the card is on that overlay, and its pages are not yet written
+    cp -r card "$1/root/card" && "$SAFELIGHT" --home "$work/container/root/home" --json \
+        offload "$1/root/card" --to camera --roll "$1"
+}
 withheld() { leaves 7 shoot "$1" && heard '"key-memory"'; }
 
 overlay live tmpfs 2>/dev/null || no_story "no overlay can be mounted here"
@@ -42,6 +46,9 @@ if overlay container disk 2>/dev/null; then
     mv container/cow container/hidden
     that "init__works_in_a_container" set_up container
     that "a_hidden_disk__withholds_nothing" shoot container
+    that "a_new_card_on_a_hidden_disk__is_read_past_the_cache" shoot_new_card container
+    that "a_card_on_a_hidden_tmpfs__is_not_safe" leaves 7 shoot_new_card live
+    that "that_card__was_read_from_memory" heard '"memory"'
 else
     skip "a_hidden_disk__withholds_nothing" "this disk cannot be an upper layer"
 fi

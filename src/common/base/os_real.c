@@ -32,12 +32,13 @@
 #include "base/os_storage.h"
 #include "base/os_volumes.h"
 
-#define FS_TYPE_FAT   0x4d44 /* values of statfs's f_type, as in linux/magic.h */
-#define FS_TYPE_EXFAT 0x2011bab0
-#define FS_TYPE_BTRFS 0x9123683e
-#define FS_TYPE_UDF   0x15013346
-#define FS_TYPE_NTFS  0x5346544e
-#define FS_TYPE_NTFS3 0x7366746e
+#define FS_TYPE_FAT     0x4d44 /* values of statfs's f_type, as in linux/magic.h */
+#define FS_TYPE_EXFAT   0x2011bab0
+#define FS_TYPE_BTRFS   0x9123683e
+#define FS_TYPE_UDF     0x15013346
+#define FS_TYPE_NTFS    0x5346544e
+#define FS_TYPE_NTFS3   0x7366746e
+#define FS_TYPE_OVERLAY 0x794c7630
 
 #define OPEN_RACES_MAX      100u
 #define DIRENT_BUFFER_BYTES 4096u /* bytes of directory entries that are read in one call */
@@ -354,6 +355,13 @@ static bool is_known_uncached(int fd, off_t at, size_t count)
     return true;
 }
 
+static bool is_on_overlay(int fd)
+{
+    struct statfs s;
+
+    return fstatfs(fd, &s) == 0 && s.f_type == FS_TYPE_OVERLAY;
+}
+
 /* Returns 1 if a page of [at, at + count) is in memory, 0 if none is, or -1 with errno. If
  * mincore() cannot decide, each page is read with RWF_NOWAIT. That starts to load an absent page,
  * which a fast disk may deliver before the call returns. The wrong result is then "in memory",
@@ -368,7 +376,9 @@ static int probe_page_cache(int fd, off_t at, size_t count)
         return 0;
     for (size_t left = (count + page - 1) / page; left > 0; left--) {
         ssize_t got = preadv2(fd, &iov, 1, at + (off_t)((left - 1) * page), RWF_NOWAIT);
-        if (got > 0)
+        /* An overlay has no RWF_NOWAIT. Then mincore()'s "in memory" counts, so that the caller
+         * syncs the file and tries again. */
+        if (got > 0 || (got < 0 && errno == EOPNOTSUPP && is_on_overlay(fd)))
             return 1;
         if (got < 0 && errno != EAGAIN)
             return -1;
