@@ -70,7 +70,7 @@ def checker(name: str, *arguments: str | pathlib.Path) -> Job:
 
 def download_settings() -> dict[str, str]:
     return {name: value for name, value in os.environ.items()
-            if name.endswith("_proxy") or name == "SL_SOURCE_FILES"}
+            if name.endswith("_proxy") or name in ("SL_SOURCE_FILES", "SL_SOURCE_ARCHIVE")}
 
 
 def cross_compile(runner: Runner, folder: str) -> bool:

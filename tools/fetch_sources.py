@@ -8,9 +8,14 @@ usage: fetch_sources.py FOLDER PACKAGE...               unpack them, or verify w
 
 The files come from this machine's Debian mirror, or from the folder that SL_SOURCE_FILES names.
 With --update, PACKAGE/RELEASE (zlib/trixie) moves the pin to that release of Debian.
+
+If the mirror fails, the addresses in SL_SOURCE_ARCHIVE (separated by spaces) are tried in order.
+In an address, {name} is a file's name, {sha1} and {sha256} are its hashes, and {pool} is its folder
+in a Debian pool (z/zlib). For Debian's snapshot archive, use https://HOST/file/{sha1}.
 """
 import getpass
 import hashlib
+import http.client
 import json
 import os
 import pathlib
@@ -19,15 +24,19 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import urllib.parse
+import urllib.request
 from typing import NotRequired, TypedDict
 
 PINS = pathlib.Path(__file__).resolve().with_name("sources.json")
+SILENT_SECONDS_MAX = 120
 
 
 class Pin(TypedDict):
     """`unpacked` is the hash of `folder`, which is what the compiler reads from a cache."""
     version: str
     files: dict[str, str]
+    sha1: dict[str, str]  # only to find the files in an archive, never to accept them
     folder: str
     unpacked: str
     release: NotRequired[str]
@@ -45,8 +54,8 @@ def run(*command: str, cwd: pathlib.Path) -> str:
     return done.stdout
 
 
-def file_hash(file: pathlib.Path) -> str:
-    return hashlib.sha256(file.read_bytes()).hexdigest()
+def file_hash(file: pathlib.Path, algorithm: str = "sha256") -> str:
+    return hashlib.new(algorithm, file.read_bytes()).hexdigest()
 
 
 def folder_hash(folder: pathlib.Path) -> str:
@@ -133,20 +142,62 @@ class Mirror:
         raise Failure("\n".join(sorted(errors)))
 
 
+def archive_addresses(package: str, pin: Pin, name: str) -> list[str]:
+    """Where the user's archives may have one pinned file."""
+    fields = {"name": urllib.parse.quote(name), "sha1": pin["sha1"][name],
+              "sha256": pin["files"][name],
+              "pool": f"{package[:4 if package.startswith('lib') else 1]}/{package}"}
+    addresses = []
+    for pattern in os.environ.get("SL_SOURCE_ARCHIVE", "").split():
+        address = re.sub(r"{(\w+)}", lambda field: fields.get(field[1], field[0]), pattern)
+        if not (re.search(r"{(name|sha1|sha256)}", pattern) and
+                re.fullmatch(r"https?://[^{}]+", address)):
+            raise Failure(f"cannot use '{pattern}' in SL_SOURCE_ARCHIVE\n"
+                          "  give an http or https address with {name}, {sha1} or {sha256} in it")
+        addresses.append(address)
+    return addresses
+
+
+def archived_file(package: str, pin: Pin, name: str) -> bytes:
+    """The file from the first archive that answers with one. Other bytes stop the build."""
+    for address in archive_addresses(package, pin, name):
+        print(f"fetching {name} from {address} ...", file=sys.stderr)
+        try:
+            with urllib.request.urlopen(address, timeout=SILENT_SECONDS_MAX) as response:
+                content: bytes = response.read()
+        except (OSError, ValueError, http.client.HTTPException) as error:
+            print(f"  failed: {error}", file=sys.stderr)
+            continue
+        if hashlib.sha256(content).hexdigest() != pin["files"][name]:
+            raise Failure(f"'{address}' does not match the pin of {name} in tools/sources.json\n"
+                          "  correct this address in SL_SOURCE_ARCHIVE, or use another archive")
+        return content
+    raise Failure(
+        f"cannot fetch {package} {pin['version']}\n"
+        "  if the network works, Debian no longer serves this version\n"
+        f"  to use a newer one: run 'tools/fetch_sources.py --update {package}', and commit\n"
+        "  to build this commit as it is, set one of these:\n"
+        "    SL_SOURCE_ARCHIVE='https://HOST/file/{sha1}', with the host of Debian's snapshot "
+        "archive\n"
+        "    SL_SOURCE_FILES=PATH/library-sources, unpacked from a release's library-sources.tar")
+
+
 def get_files(package: str, pin: Pin, mirror: Mirror, out: pathlib.Path) -> None:
     """Copies the pinned files into `out`. No other version is ever used in their place."""
-    given = os.environ.get("SL_SOURCE_FILES")
-    try:
-        origin = (pathlib.Path(given) if given else
-                  mirror.download(package, pin.get("release", ""), pin["version"]))
-    except Failure as error:
-        raise Failure(
-            f"cannot fetch {package} {pin['version']}: {error}\n"
-            "  if the network works, Debian no longer serves this version\n"
-            f"  to use a newer one: run 'tools/fetch_sources.py --update {package}', and commit\n"
-            "  to build this commit as it is: set SL_SOURCE_FILES to a folder with the files that\n"
-            "  tools/sources.json names, from a release's library-sources.tar or from Debian's\n"
-            "  snapshot archive") from None
+    if given := os.environ.get("SL_SOURCE_FILES"):
+        print(f"taking the source of {package} {pin['version']} from '{given}'", file=sys.stderr)
+        origin = pathlib.Path(given)
+    else:
+        try:
+            origin = mirror.download(package, pin.get("release", ""), pin["version"])
+        except Failure as error:
+            print(error, file=sys.stderr)
+            origin = pathlib.Path(tempfile.mkdtemp(dir=mirror.work))
+            for name in pin["files"]:
+                (origin / name).write_bytes(archived_file(package, pin, name))
+            # ./check repeats a line that begins in this way.
+            print(f"note: {package} {pin['version']} came from an archive, not from the mirror: "
+                  "it may lack a security fix", file=sys.stderr)
     for name, pinned in pin["files"].items():
         verify(origin / name, pinned)
         shutil.copyfile(origin / name, out / name)
@@ -199,7 +250,9 @@ def update(pins: dict[str, Pin], requests: list[str], mirror: Mirror) -> None:
             continue
         hashes = {file.name: file_hash(file) for file in sorted(files.iterdir())}
         folder = unpack(files)
-        pin = Pin(version=version, files=hashes, folder=folder.name, unpacked=folder_hash(folder))
+        pin = Pin(version=version, files=hashes,
+                  sha1={name: file_hash(files / name, "sha1") for name in hashes},
+                  folder=folder.name, unpacked=folder_hash(folder))
         if release:
             pin["release"] = release
         print(f"{package} {version}: {'unchanged' if pins.get(package) == pin else 'new pin'}")

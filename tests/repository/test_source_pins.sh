@@ -1,10 +1,10 @@
 #!/bin/sh
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Goal of this test: only pinned bytes are accepted, from a mirror, a folder or the cache.
+# Goal of this test: only pinned bytes are accepted, from a mirror, archive, folder or cache.
 # apt reads a mirror in a local folder. usage: test_source_pins.sh SOURCE-FOLDER        Prints TAP.
 export SAFELIGHT=/bin/true SL_SOURCE="$1"
 . "$SL_SOURCE/tests/story/tap.sh"
-unset SL_SOURCE_FILES
+unset SL_SOURCE_FILES SL_SOURCE_ARCHIVE http_proxy HTTP_PROXY
 mkdir -p tools lists/partial empty mirror/dists/test/main/source \
     mirror/dists/test/main/binary-amd64
 cp "$SL_SOURCE/tools/fetch_sources.py" tools/
@@ -63,12 +63,48 @@ that "withdrawn_version__stops_with_advice" stops "--update demo" fetch new demo
 that "failures__leave_no_source" is "$(ls -A new)" ""
 that "cache__needs_no_mirror" provides cache first
 that "saved_files__replace_the_mirror" with_saved_files provides new first
+
+# An archive that has the withdrawn files by hash and by date.
+mkdir -p archive/file archive/2020/d
+cp -r saved archive/2020/d/demo
+for file in saved/*; do
+    for sum in sha1sum sha256sum; do
+        cp "$file" "archive/file/$($sum <"$file" | cut -d' ' -f1)"
+    done
+done
+cp -r saved archive/changed && flip archive/changed/demo_1.tar.gz 20
+python3 -u -m http.server --bind 127.0.0.1 --directory archive 0 >served 2>&1 &
+server=$!
+trap 'kill $server; rm -rf "$work"' EXIT
+that "archive__is_served" wait_until $server grep -q "port [0-9]* " served
+host=http://127.0.0.1:$(sed -n 's/.* port \([0-9]*\) .*/\1/p' served)
+with_archive() (export SL_SOURCE_ARCHIVE="$1" && shift && rm -rf old && "$@") # ADDRESSES COMMAND...
+falls_back() {
+    provides old first >output 2>&1
+    status=$?
+    cat output
+    [ "$status" = 0 ] && grep "^note: demo 1 came from an archive" output
+}
+that "archive_by_sha1__is_used_with_a_note" with_archive "$host/file/{sha1}" falls_back
+that "archive_by_sha256__too" with_archive "$host/file/{sha256}" falls_back
+that "archives_by_date__are_tried_in_order" \
+    with_archive "$host/2019/{pool}/{name} $host/2020/{pool}/{name}" falls_back
+that "archive_without_the_file__stops_with_advice" \
+    with_archive "$host/{name}" stops "--update demo" fetch old demo
+that "other_bytes_in_an_archive__stop" with_archive "$host/changed/{name} $host/file/{sha1}" \
+    stops "does not match the pin of demo_1.tar.gz" fetch --download old
+that "other_bytes_in_an_archive__are_not_kept" is "$(ls -A old)" ""
+that "address_without_a_field__is_refused" with_archive "$host/" stops "cannot use" fetch old demo
+that "address_with_an_unknown_field__is_refused" \
+    with_archive "$host/{md5}/{name}" stops "cannot use" fetch old demo
+
 flip saved/demo_1.tar.gz 20
 that "changed_saved_files__stop" with_saved_files stops "does not match its pin" fetch d demo
 
 publish 10 third
 that "update__works_for_all_packages" fetch --update
 that "cache__then_has_only_the_newest_version" provides cache third
+that "mirror__is_preferred_to_an_archive" with_archive "$host/?{name}" provides old third
 cp tools/sources.json before && rm mirror/demo_10.*
 that "update__never_falls_back" stops "not updated" fetch --update
 that "failed_update__keeps_the_pin" cmp before tools/sources.json

@@ -26,8 +26,9 @@ TOP = pathlib.Path(__file__).resolve().parents[2]
 FILES = ["safelight_*_amd64.deb", "safelight_*_amd64.buildinfo", "safelight-portable.tar.gz",
          "safelight_*_windows.zip", "safelight_*_source.tar.gz", "safelight_*_library-sources.tar",
          "app.html", "letter.html", "safelight.html", "tell.html", "voice.html"]
-# Proxies, and datefudge's variables: tests/package/reproducible.sh moves the build's clock.
-INHERITED = re.compile(r"(?i:\w+_proxy)|LD_PRELOAD|DATEFUDGE")
+# Where downloads come from, and datefudge's variables:
+# tests/package/reproducible.sh moves the build's clock.
+INHERITED = re.compile(r"SL_SOURCE_ARCHIVE|(?i:\w+_proxy)|LD_PRELOAD|DATEFUDGE")
 
 
 class Failure(Exception):
