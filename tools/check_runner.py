@@ -19,6 +19,7 @@ Command = Sequence[str | int | pathlib.Path]
 
 NOBODY = 65534  # the user nobody and the group nogroup, on every Debian
 NINJA_STATUS = re.compile(r"^\[(\d+)/(\d+)\] .*\n", re.M)
+NOTE = re.compile(r"^note: .*", re.M)  # shown even if the step succeeds
 # Under ASan, gold prints thousands of these, which would hide the error of a failed build.
 LINKER_NOISE = re.compile(r"^\S+: warning: Cannot export local symbol '__asan_\w+'\n", re.M)
 
@@ -59,10 +60,12 @@ class Process:
                 log.truncate(0)
                 if prefix:  # or the test could not open /dev/stderr
                     os.fchown(log.fileno(), NOBODY, NOBODY)
-            # With `env`, a missing program is one failed job and not the end of the run.
+            # With `env`, a missing program is one failed job and not the end of the run. It also
+            # restores the signals that `nohup` or `&` ignore, because tests send them.
             self.child = subprocess.Popen(
-                [*prefix, "env", *map(str, job.command)], stdin=subprocess.DEVNULL, stdout=out,
-                stderr=err, cwd=job.cwd, env={**env, **job.env}, start_new_session=True)
+                [*prefix, "env", "--default-signal", *map(str, job.command)],
+                stdin=subprocess.DEVNULL, stdout=out, stderr=err, cwd=job.cwd,
+                env={**env, **job.env}, start_new_session=True)
 
     def has_ended(self) -> bool:
         """Also ends a job that has passed its deadline."""
@@ -174,6 +177,8 @@ class Runner:
             forbidden = job.forbidden_output and job.forbidden_output.search(text)
             outcomes = ["pass" if good and not forbidden else "fail"]
             self.tally.add("check", job.name, "check", outcomes[0], text)
+            for note in NOTE.findall(err):
+                progress.say(note)
         self.times.append(f"{seconds:.1f}\t{processor:.1f}\t{job.name}\t{job.build}\n")
         if "fail" in outcomes:
             # The name has the time, so that a second attempt does not replace the evidence.

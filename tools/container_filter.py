@@ -7,7 +7,7 @@ It refuses the calls that Docker's default profile refuses and that need no capa
 import errno
 import sys
 
-import seccomp  # type: ignore[import]
+import seccomp
 
 REFUSED = """unshare setns mount umount2 pivot_root open_tree keyctl add_key request_key bpf
     perf_event_open userfaultfd io_uring_setup fanotify_init kcmp pidfd_getfd process_madvise

@@ -97,6 +97,10 @@ static void offload__killed_all_over_a_run_goes_on(void)
         check_skip("the program is not built");
         return;
     }
+    if (folder_fast_parent() == NULL) {
+        check_skip("this case needs 1 GiB in /dev/shm");
+        return;
+    }
     (void)fflush(stdout);
     for (uint64_t first = 0; first < HELPERS; first++) {
         if (fork() != 0)

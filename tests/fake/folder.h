@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 #define FOLDER_TEXT 256u
@@ -27,6 +28,17 @@ static inline int folder_remove_one(const char *path, const struct stat *st, int
 static inline void folder_remove(const char *path)
 {
     (void)nftw(path, folder_remove_one, 16, FTW_DEPTH | FTW_PHYS);
+}
+
+/* The `beneath` for a test that writes much: a tmpfs, or NULL if that is smaller than 1 GiB. A
+ * container's has 64 MiB. */
+static inline const char *folder_fast_parent(void)
+{
+    struct statvfs s;
+
+    if (access("/dev/shm", W_OK) != 0 || statvfs("/dev/shm", &s) != 0)
+        return NULL;
+    return s.f_blocks * s.f_frsize >= 1u << 30 ? "/dev/shm" : NULL;
 }
 
 /* Make one under `beneath` (NULL: $TMPDIR, else /tmp) and write its path to `ret`. A test that

@@ -13,7 +13,7 @@
  *     CHECK(world_same(&w, "card", "back"));
  *     world_end(&w);
  *
- * It lies on a tmpfs where there is one: these tests write much. By default the journeys run
+ * It is on a large tmpfs if there is one: these tests write much. By default the journeys run
  * on a filling that says of it what would be true of a disk (world_os.h).
  */
 #pragma once
@@ -413,7 +413,7 @@ static inline sl_rc world_home(struct world *w, const struct sl_os *os, enum sl_
 static inline void world_bare(struct world *w, unsigned keepers, unsigned need)
 {
     *w = (struct world){ .keepers = keepers, .need = need };
-    folder_new(access("/dev/shm", W_OK) == 0 ? "/dev/shm" : NULL, w->dir);
+    folder_new(folder_fast_parent(), w->dir);
     for (unsigned i = 1; i <= keepers; i++) {
         char name[32];
         (void)snprintf(name, sizeof name, "keepers/%u", i);

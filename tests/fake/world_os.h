@@ -139,9 +139,11 @@ static inline int world_os_space(void *self, int fd, struct sl_os_space *ret)
 
     WORLD_STEP(CALL_SPACE);
     int rc = fault_space(self, fd, ret);
-    if (rc == 0)
-        ret->in_memory = w->in_memory != NULL && strstr(world_os_path(fd), w->in_memory) != NULL;
-    return rc;
+    if (rc != 0)
+        return rc;
+    ret->in_memory = w->in_memory != NULL && strstr(world_os_path(fd), w->in_memory) != NULL;
+    ret->has_lower_cache = false; /* The simulated disk is the same on an overlay. */
+    return 0;
 }
 
 static inline int world_os_forget(void *self, int fd, off_t at, size_t count)

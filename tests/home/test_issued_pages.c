@@ -83,6 +83,5 @@ int main(void)
 
     vault = fake_vault("/d", 3, 2);
     fake_quorum(vault, SL_ROLE_ADMIN);
-    return home_run(access("/dev/shm", W_OK) == 0 ? "/dev/shm" : NULL, cases,
-                    sizeof cases / sizeof *cases);
+    return home_run(folder_fast_parent(), cases, sizeof cases / sizeof *cases);
 }

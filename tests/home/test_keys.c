@@ -485,7 +485,7 @@ int main(void)
 
     if (sl_crypto_init(sl_os_real(), NULL) != SL_OK)
         return EXIT_FAILURE;
-    folder_new(access("/dev/shm", W_OK) == 0 ? "/dev/shm" : NULL, dir);
+    folder_new(folder_fast_parent(), dir);
     int rc = check_run(cases, sizeof cases / sizeof *cases);
     folder_remove(dir);
     return rc;

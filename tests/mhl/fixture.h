@@ -32,7 +32,7 @@ static inline void scene_must(bool done, const char *what)
 
 static inline void scene_new(void)
 {
-    folder_new(access("/dev/shm", W_OK) == 0 ? "/dev/shm" : NULL, scene_root);
+    folder_new(folder_fast_parent(), scene_root);
 }
 
 static inline int scene_run(const char *const *argv)

@@ -6,6 +6,7 @@ import io
 import itertools
 import os
 import pathlib
+import signal
 import tempfile
 
 from cases import run_cases
@@ -86,6 +87,22 @@ def story_that_is_stopped__shows_the_case_that_hung():
         assert not runner.step(story)
         [log] = runner.failures.iterdir()
         assert "# 41\n" in log.read_text() and "after: waits" in log.read_text()
+
+
+def signals_that_the_caller_ignores__reach_a_test():
+    for number in (signal.SIGHUP, signal.SIGINT):
+        before = signal.signal(number, signal.SIG_IGN)
+        with runner_in_a_folder() as runner:
+            caught = runner.step(shell("a", f"trap 'exit 0' {number}; kill -{number} $$; exit 1"))
+        signal.signal(number, before)
+        assert caught
+
+
+def note_of_a_successful_build__is_shown():
+    screen = io.StringIO()
+    with runner_in_a_folder(screen) as runner:
+        assert runner.step(shell("build", "echo noise >&2; echo note: from an archive >&2"))
+    assert "note: from an archive" in screen.getvalue() and "noise" not in screen.getvalue()
 
 
 def progress__appears_while_a_build_runs():

@@ -43,8 +43,9 @@ more_shards() { [ "$(shards)" -gt "$before" ]; }
 interrupted() { # SIGNAL: sent at the first shard of a new clip, while most of it is still unread
     clip "card-$1/XDROOT/Clip/A001C009.MXF" 180
     before=$(shards)
-    "$SAFELIGHT" --home "$work/on-set" offload "card-$1" --to camera --roll "I$1" \
-        >.heard 2>&1 </dev/null &
+    # The program keeps ignoring SIGHUP if this story runs under nohup.
+    env --default-signal=HUP "$SAFELIGHT" --home "$work/on-set" offload "card-$1" --to camera \
+        --roll "I$1" >.heard 2>&1 </dev/null &
     child=$!
     wait_until $child more_shards
     kill "-$1" $child

@@ -426,7 +426,7 @@ int main(void)
         CASE(ledger__stands_when_the_disk_fills_up_or_fails_at_any_call),
     };
 
-    const char *fast = access("/dev/shm", W_OK) == 0 ? "/dev/shm" : NULL;
+    const char *fast = folder_fast_parent();
 
     return home_run(fast, cases, sizeof cases / sizeof *cases);
 }

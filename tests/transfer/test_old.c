@@ -177,7 +177,7 @@ int main(void)
         CASE(home__of_release_0_1_says_the_same),
         CASE(home__of_release_0_1_is_taken_over_whole_after_a_kill),
     };
-    const char *fast = access("/dev/shm", W_OK) == 0 ? "/dev/shm" : NULL;
+    const char *fast = folder_fast_parent();
 
     sent.kind = took.kind = kept.kind = SL_OBJECT_ENTRY;
     sent.name[0] = 1;
