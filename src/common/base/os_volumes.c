@@ -217,7 +217,7 @@ ssize_t sl_os_volumes_list_disk_partitions(const struct sl_os_storage_removable 
             !read_sysfs_line(folder, "partition", text, sizeof text))
             continue;
         ret[count] = (struct sl_os_volume){ 0 };
-        (void)snprintf(ret[count].name, sizeof ret->name, "%s", d->d_name);
+        (void)snprintf(ret[count].name, sizeof ret->name, "%.31s", d->d_name);
         describe_partition(removable, udev, folder, &ret[count++]);
     }
     (void)closedir(dir);

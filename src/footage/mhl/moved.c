@@ -308,7 +308,7 @@ sl_rc sl_mhl_moved_search_and_report(struct sl_mhl_moved *m, const struct sl_mhl
 {
     if (m->missing_count == 0)
         return SL_OK;
-    uint8_t *piece = malloc(PIECE_BYTES);
+    uint8_t *piece = calloc(1, PIECE_BYTES);
     SL_TRY(sl_check_alloc(piece, err));
     sl_rc rc = search_card_for_missing_files(m, env, piece, err);
     sl_wipe(piece, PIECE_BYTES); /* The buffer holds plaintext from the card. */

@@ -181,7 +181,7 @@ static sl_rc copy_keeper_labels_from_journal(struct sl_journal *j, struct sl_kee
                                              struct sl_err *err)
 {
     /* A setup entry has about 60 KiB, which is too large for the stack. */
-    struct sl_setup_entry *setup = malloc(sizeof *setup);
+    struct sl_setup_entry *setup = calloc(1, sizeof *setup);
     struct sl_keeper_body keeper_body;
 
     SL_TRY(sl_check_alloc(setup, err));

@@ -150,7 +150,7 @@ static sl_rc write_letter_files(struct sl *sl, const struct sl_letter_builder *b
 /* Files are embedded in the HTML page as base64, because a letter may contain "</script>". */
 static sl_rc append_base64_line(struct sl_buf *out, struct sl_view file, struct sl_err *err)
 {
-    char *text = malloc(SL_BASE64_PADDED_LEN(file.len) + 1);
+    char *text = calloc(1, SL_BASE64_PADDED_LEN(file.len) + 1);
 
     SL_TRY(sl_check_alloc(text, err));
     size_t len = sl_base64_encode_padded(file, text);

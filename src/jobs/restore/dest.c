@@ -282,7 +282,7 @@ sl_rc sl_restore_fail_path_occupied(const char *path, struct sl_err *err)
 
 static sl_rc hash_existing_file(struct restore *r, uint64_t until, struct sl_err *err)
 {
-    uint8_t *block = malloc(HASH_BLOCK_BYTES);
+    uint8_t *block = calloc(1, HASH_BLOCK_BYTES);
     sl_rc rc = sl_check_alloc(block, err);
 
     while (rc == SL_OK && r->existing_offset < until) {

@@ -174,7 +174,7 @@ static struct progress_fields format_progress_fields(const struct sl_cli_bar *ba
                                                      const struct sl_progress *p, uint64_t now_ns)
 {
     uint64_t done = p->all_bytes > 0 && p->done_bytes > p->all_bytes ? p->all_bytes : p->done_bytes;
-    char total_text[FIELD_BYTES] = "";
+    char total_text[FIELD_BYTES - sizeof(struct sl_amount) - 1] = "";
     struct progress_fields fields = { 0 };
 
     if (p->all_bytes > 0) {

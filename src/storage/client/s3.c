@@ -89,7 +89,8 @@ static sl_rc parse_style_region_and_lock_labels(struct s3_keeper *k, const char 
     if (strlen(region) > SL_S3_REGION_MAX || strpbrk(region, "/ ") != NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("an S3 keeper's label 'region' must be one word, such as eu-central-1"));
-    (void)snprintf(k->region, sizeof k->region, "%s", region[0] != '\0' ? region : "us-east-1");
+    (void)snprintf(k->region, sizeof k->region, "%.*s", (int)SL_S3_REGION_MAX,
+                   region[0] != '\0' ? region : "us-east-1");
     k->lock_days = days[0] != '\0' ? (unsigned)count : 0;
     k->bucket_in_host = strcmp(style, "virtual") == 0;
     return SL_OK;

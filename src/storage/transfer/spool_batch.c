@@ -334,7 +334,7 @@ static sl_rc delete_finished_file(struct sl_spool *s, struct batch_file *f, stru
 static sl_rc queue_unsent_and_delete_batch(struct sl_spool *s, struct sl_spool_batch *batch,
                                            struct sl_err *err)
 {
-    uint8_t *buffer = malloc(SL_STORED_ENTRY_BYTES);
+    uint8_t *buffer = calloc(1, SL_STORED_ENTRY_BYTES);
     sl_rc worst = SL_OK;
 
     SL_TRY(sl_check_alloc(buffer, err));
@@ -370,7 +370,7 @@ static sl_rc collect_batch_path(void *ctx, const struct sl_os_entry *entry, stru
 
     (void)err;
     if (p->count < FILES_PER_CALL && strlen(entry->name) == SL_ID_TEXT - 1)
-        (void)snprintf(p->paths[p->count++], BATCH_PATH_BYTES, BATCH_DIR "/%s", entry->name);
+        (void)snprintf(p->paths[p->count++], BATCH_PATH_BYTES, BATCH_DIR "/%.32s", entry->name);
     return SL_OK;
 }
 

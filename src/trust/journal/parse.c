@@ -33,7 +33,7 @@ static sl_rc parse_and_flag_own_setup_entry(struct entry_parser *p, struct sl_er
 {
     uint8_t hash[SL_PRODUCTION_BYTES];
     /* A setup entry has about 60 KiB, which is too large for the stack. */
-    struct sl_setup_entry *setup = malloc(sizeof *setup);
+    struct sl_setup_entry *setup = calloc(1, sizeof *setup);
 
     SL_TRY(sl_check_alloc(setup, err));
     sl_rc rc = sl_setup_entry_read(p->journal_body, setup, err);
@@ -349,7 +349,7 @@ static sl_rc record_trusted_ranges(struct journal_tables *t, const struct sl_rev
 static sl_rc parse_revocation_or_trusted_roll(struct entry_parser *p, struct sl_err *err)
 {
     /* A revocation's body has about 56 KiB, which is too large for the stack. */
-    struct sl_revocation_body *body = malloc(sizeof *body);
+    struct sl_revocation_body *body = calloc(1, sizeof *body);
 
     SL_TRY(sl_check_alloc(body, err));
     bool is_revocation = p->entry->kind == SL_ENTRY_REVOKED;
