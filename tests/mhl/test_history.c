@@ -223,7 +223,7 @@ static void write_nested(struct sl_mhl_chain *inner, struct sl_mhl_chain *outer)
     char kept[sizeof scene_root];
 
     memcpy(kept, scene_root, sizeof kept);
-    (void)snprintf(scene_root, sizeof scene_root, "%.40s/Clips", kept);
+    (void)snprintf(scene_root, sizeof scene_root, "%.240s/Clips", kept);
     CHECK_EQ(scene_write(inner, how.hashes, SL_MHL_ORIGINAL, NULL), SL_OK);
     roots = scene_roots;
     memcpy(scene_root, kept, sizeof kept);
