@@ -8,11 +8,19 @@ import sys
 from toolchain import TOP, run
 
 
+def extension_options() -> list[str]:
+    """Defines the program's lists of extensions for ui/footage/extensions.ts."""
+    header = (TOP / "src/common/base/extensions.h").read_text("utf-8").replace("\\\n", "")
+    lists = re.findall(r'#define (\w+) +("[^"]*")', re.sub(r'" +"', "", header))
+    return [f"--define:{name}={text}" for name, text in lists]
+
+
 @functools.cache
 def bundle(entry: str, *options: str) -> str:
     """`entry` is a path below page/. The text is safe inside <script> or <style>."""
     if entry.endswith(".ts"):
-        options = ("--format=iife", "--target=es2020", "--loader:.mp4=binary", *options)
+        options = ("--format=iife", "--target=es2020", "--loader:.mp4=binary",
+                   *extension_options(), *options)
     text = run("esbuild", entry, "--bundle", "--charset=utf8", *options, cwd=TOP / "page")
     if re.search(r"</script|</style|<!--", text, re.I):
         sys.exit(f"{entry}: its text would end its element")

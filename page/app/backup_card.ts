@@ -10,6 +10,7 @@ import { _ } from "../common/language";
 import { small, wrong } from "../ui/core/parts";
 import { within } from "../ui/core/screen";
 import { amount, named, say } from "../ui/core/text";
+import { FRAME_FILE, SOUND_FILE, VIDEO_FILE } from "../ui/footage/extensions";
 import { dropFolder, type Folder, folders } from "./folders";
 import { isWorking } from "./jobs";
 import { setFolder } from "./runner";
@@ -17,7 +18,6 @@ import { setFolder } from "./runner";
 export type Unlisted = {folders: string[], unreadable: string[], closed: string[]};
 
 const NAMES_SHOWN = 500;
-const CLIP_ENDING = /\.(mp4|mov|mxf|mts|m2ts|braw|r3d|crm|ari|arx|nev|insv|avi|mkv|wav|mp3|m4a)$/i;
 // A handle of the same card shows at least these. Windows reserves the excluded names.
 const NEVER_HIDDEN =
     /^(?!(.*\x2f)?(con|prn|aux|nul|com\d|lpt\d)\b)[\w\x2f]+\.(mp4|mov|mxf|mts|wav|jpg|xml)$/i;
@@ -105,7 +105,8 @@ export function mountCard(card: Folder) {
 /** The names of the clips, after those of the files that cannot be read. */
 export function cardListing() {
     const [card] = chosenCards(), files = card?.files ?? [];
-    const clips = files.filter((file) => CLIP_ENDING.test(file.name));
+    const clips = files.filter((file) =>
+        [VIDEO_FILE, SOUND_FILE, FRAME_FILE].some((kind) => kind.test(file.name)));
     const shown = (clips.length > 0 ? clips : files).map((file) =>
         ({ path: pathOnCard(file), file })).sort((a, b) => a.path < b.path ? -1 : 1);
     const missing = card?.unlisted?.unreadable ?? [];

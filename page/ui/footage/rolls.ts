@@ -5,13 +5,11 @@
 import { type Answer } from "../core/answers";
 import { nameOf, pathOf } from "../core/paths";
 import { type ListedRoll } from "./answers";
+import { FRAME_FILE, PROXY_FILE, SOUND_FILE, VIDEO_FILE } from "./extensions";
 import { folderOf, type StoredFile } from "./reader";
 
-const SOUND = /\.(wav|bwf|mp3|m4a|aac|flac|ogg|opus)$/i;
-const VIDEO = /\.(mp4|mov|mxf|mts|m2ts?|m4v|mkv|webm|avi|r3d|braw|crm|nev|insv|lr[vf])$/i;
 const STILL = /\.(jpe?g|png|webp|hei[cf]|hif|tiff?|dng|cr[23]|nef|arw|raf|rw2|orf|ar[ix]|dpx)$/i;
-const FRAME = /\d{5}\.(dng|ar[ix]|dpx)$/i;
-const PROXY = /\/(proxy|sub)\/[^/]*$|\.lr[vf]$|_proxy\.\w+$/i;
+const PROXY = new RegExp(`/(proxy|sub)/[^/]*$|_proxy\\.\\w+$|${PROXY_FILE.source}`, "i");
 const THUMBNAIL = /\/thmbnl\/[^/]*\.jpg$|\.thm$/i;
 const REPORT = /^[^/]+\/[^/]+\/safelight-report~*\/[^/]+$/;
 const CHECKSUMS = /\/ascmhl\/[^/]+$/;
@@ -92,8 +90,8 @@ function companions(files: StoredFile[], suffix: RegExp, clips: StoredFile[]) {
 function kindOf({ path, name }: StoredFile): Clip["kind"] {
     if (THUMBNAIL.test(path) || name.startsWith("._"))
         return "other";
-    return VIDEO.test(name) ? "video" : SOUND.test(name) ? "sound"
-        : STILL.test(name) ? "still" : "other";
+    return VIDEO_FILE.test(name) || PROXY_FILE.test(name) ? "video"
+        : SOUND_FILE.test(name) ? "sound" : STILL.test(name) ? "still" : "other";
 }
 
 /** A camera names the frames of a sequence after their folder. */
@@ -101,7 +99,7 @@ function joinSequences(files: StoredFile[], roll: string): Clip[] {
     const clips = new Map<string, Clip>();
     for (const file of files) {
         const path = folderOf(file.path);
-        if (FRAME.test(file.name) && file.name.startsWith(nameOf(path)))
+        if (FRAME_FILE.test(file.name) && file.name.startsWith(nameOf(path)))
             clips.set(path, { ...file, path, name: nameOf(path), roll, kind: "video",
                 isSequence: true, bytes: file.bytes + (clips.get(path)?.bytes ?? 0) });
         else

@@ -9,6 +9,7 @@ sources = files(
   'edit_distance.c',
   'disk_kind.c',
   'err.c',
+  'extensions.c',
   'external_sort.c',
   'fields.c',
   'file_system.c',

@@ -11,6 +11,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "base/extensions.h"
 #include "card/camera_patterns.h"
 
 #define STARS_MAX        3u
@@ -40,29 +41,12 @@ struct captures {
 
 /* ---- collecting media files during the walk ---- */
 
-/* These clip formats may have a proxy clip from the camera. Only the manufacturer's software can
- * decode some of them. */
-static const char *const CLIP_EXTENSIONS[] = { "MP4", "MOV", "MXF", "MTS",  "M2TS", "M2T", "AVI",
-                                               "M4V", "MKV", "MPG", "INSV", "360",  "R3D", "BRAW",
-                                               "CRM", "NEV", "3GP", "WEBM", "CINE" };
-static const char *const PROXY_EXTENSIONS[] = { "LRV", "LRF" };
-static const char *const AUDIO_EXTENSIONS[] = { "WAV", "BWF" };
-
-static bool is_extension_in(const char *extension, const char *const *all, size_t count)
-{
-    for (size_t i = 0; i < count; i++)
-        if (strcasecmp(extension, all[i]) == 0)
-            return true;
-    return false;
-}
-
 bool sl_proxy_pairs_is_recording(const char *path)
 {
     const char *dot = strrchr(path, '.');
 
-    return dot != NULL && (sl_proxy_pairs_is_audio(path) ||
-                           is_extension_in(dot + 1, CLIP_EXTENSIONS,
-                                           sizeof CLIP_EXTENSIONS / sizeof *CLIP_EXTENSIONS));
+    return dot != NULL &&
+           (sl_proxy_pairs_is_audio(path) || sl_extensions_include(SL_EXTENSIONS_VIDEO, dot + 1));
 }
 
 void sl_proxy_scan_add_if_media(void *ctx, const struct sl_card_item *item)
@@ -74,14 +58,10 @@ void sl_proxy_scan_add_if_media(void *ctx, const struct sl_card_item *item)
     if (item->type != SL_CARD_FILE || item->is_os_file || dot == NULL || dot == name ||
         item->stamp.size == 0 || scan->cause.rc != SL_OK)
         return;
-    bool clip =
-        is_extension_in(dot + 1, CLIP_EXTENSIONS, sizeof CLIP_EXTENSIONS / sizeof *CLIP_EXTENSIONS);
-    bool audio =
-        scan->with_audio && is_extension_in(dot + 1, AUDIO_EXTENSIONS,
-                                            sizeof AUDIO_EXTENSIONS / sizeof *AUDIO_EXTENSIONS);
-    if (!clip && !audio &&
-        !is_extension_in(dot + 1, PROXY_EXTENSIONS,
-                         sizeof PROXY_EXTENSIONS / sizeof *PROXY_EXTENSIONS))
+    bool clip = sl_extensions_include(SL_EXTENSIONS_VIDEO, dot + 1);
+    /* Of sound files, only these have a recorder's timecode for the report. */
+    bool audio = scan->with_audio && sl_extensions_include("wav|bwf|rf64", dot + 1);
+    if (!clip && !audio && !sl_extensions_include(SL_EXTENSIONS_PROXY, dot + 1))
         return;
     if (scan->with_audio && (scan->count >= scan->max_files ||
                              scan->path_bytes >= scan->max_files * AVERAGE_PATH_MAX)) {
@@ -284,13 +264,9 @@ bool sl_proxy_pairs_is_proxy(const char *path)
 
 bool sl_proxy_pairs_is_audio(const char *path)
 {
-    static const char *const others[] = { "RF64", "W64", "AIF", "AIFF", "FLAC", "MP3",
-                                          "M4A",  "AAC", "OGG", "OPUS", "WMA",  "CAF" };
     const char *dot = strrchr(path, '.');
 
-    return dot != NULL && (is_extension_in(dot + 1, AUDIO_EXTENSIONS,
-                                           sizeof AUDIO_EXTENSIONS / sizeof *AUDIO_EXTENSIONS) ||
-                           is_extension_in(dot + 1, others, sizeof others / sizeof *others));
+    return dot != NULL && sl_extensions_include(SL_EXTENSIONS_SOUND, dot + 1);
 }
 
 /* ---- choosing each proxy clip's path in the proxy roll ---- */

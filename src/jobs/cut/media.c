@@ -6,21 +6,18 @@
  */
 #include <string.h>
 
+#include "base/extensions.h"
 #include "base/hex.h"
 #include "cut/internal.h"
 #include "xml/xml.h"
 
-static const char AUDIO_EXTENSIONS[] =
-    "wav|wave|bwf|w64|rf64|aif|aiff|aifc|mp3|mp2|m4a|aac|ac3|flac|ogg|oga|"
-    "opus|caf|wma|amr|mka";
 static const char STILL_EXTENSIONS[] =
     "jpg|jpeg|png|tif|tiff|gif|bmp|tga|psd|psb|ai|eps|pdf|svg|webp|heic|"
     "heif|avif|jxl|pct|pict|cr2|cr3|nef|arw|raf|rw2|orf";
 /* Extensions of raw frames count as video, because a cut often names a sequence of frames by its
- * first file. MXF is not listed, because it may hold only sound. */
+ * first file. */
 static const char VIDEO_EXTENSIONS[] =
-    "mov|mp4|m4v|mts|m2ts|m2t|avi|mkv|webm|mpg|mpeg|3gp|dv|wmv|r3d|braw|crm|"
-    "nev|insv|lrv|lrf|ari|arx|dng|dpx|exr";
+    SL_EXTENSIONS_VIDEO "|" SL_EXTENSIONS_PROXY "|" SL_EXTENSIONS_FRAME;
 static const char GENERATOR_NAMES[] =
     "bl|blk|black|black video|slug|bars|color bars|colour bars|bars and tone|hd bars and tone|"
     "smpte color bar|ebu color bar|color matte|colour matte|solid color|transparent video|"
@@ -39,8 +36,7 @@ bool sl_cut_has_media_extension(struct sl_view name)
     const struct sl_view extension = text_after_last(name, '.');
 
     return sl_cut_is_one_of_nocase(extension, VIDEO_EXTENSIONS) ||
-           sl_cut_is_one_of_nocase(extension, "mxf") ||
-           sl_cut_is_one_of_nocase(extension, AUDIO_EXTENSIONS) ||
+           sl_cut_is_one_of_nocase(extension, SL_EXTENSIONS_SOUND) ||
            sl_cut_is_one_of_nocase(extension, STILL_EXTENSIONS);
 }
 
@@ -84,9 +80,11 @@ static enum sl_cut_kind guess_media_kind(const struct sl_cut_media *media, bool 
 
     for (size_t i = 0; i < sizeof clues / sizeof *clues; i++) {
         const struct sl_view clue = sl_view_of(clues[i]), extension = text_after_last(clue, '.');
+        if (sl_cut_is_one_of_nocase(extension, "mxf")) /* It may hold only sound. */
+            continue;
         if (sl_cut_is_one_of_nocase(extension, VIDEO_EXTENSIONS))
             return SL_CUT_VIDEO;
-        if (sl_cut_is_one_of_nocase(extension, AUDIO_EXTENSIONS))
+        if (sl_cut_is_one_of_nocase(extension, SL_EXTENSIONS_SOUND))
             return SL_CUT_SOUND;
         if (sl_cut_is_one_of_nocase(extension, STILL_EXTENSIONS))
             return is_image_sequence(sl_cut_first_nonempty(text_after_last(clue, '/'), clue))

@@ -8,18 +8,14 @@
 
 #include <string.h>
 
+#include "base/extensions.h"
 #include "select/camera_names.h"
 #include "text/text.h"
 
 #define NUMBER_DIGITS_MAX 18u /* a number with this many digits fits in 64 bits */
 
-static const char *const FOOTAGE_EXTS[] = {
-    "360", "3gp", "aif", "aiff", "ari",  "arx",  "avi", "braw", "braw2", "bwf",  "cine",
-    "crm", "dng", "dpx", "exr",  "flac", "insv", "m2t", "m2ts", "m4a",   "m4v",  "mkv",
-    "mov", "mp3", "mp4", "mpg",  "mts",  "mxf",  "nev", "r3d",  "wav",   "webm",
-};
-static const char *const FRAME_EXTS[] = { "ari", "arx", "dng", "dpx", "exr" };
-static const char *const PROXY_EXTS[] = { "lrf", "lrv" };
+/* A .braw2 file is no clip by itself: it is the half of one that went to a second card. */
+#define VIDEO_EXTS SL_EXTENSIONS_VIDEO "|braw2"
 
 static bool is_one_of(const char *text, const char *const *list, size_t count)
 {
@@ -31,15 +27,14 @@ static bool is_one_of(const char *text, const char *const *list, size_t count)
 
 bool sl_clip_name_is_footage_ext(const char *extension)
 {
-    return is_one_of(extension, FOOTAGE_EXTS, sizeof FOOTAGE_EXTS / sizeof *FOOTAGE_EXTS);
+    return sl_extensions_include(VIDEO_EXTS "|" SL_EXTENSIONS_SOUND "|" SL_EXTENSIONS_FRAME,
+                                 extension);
 }
 
 /* ---- normalising clip names, and classifying their extensions ---- */
 
 #define IS_IN(word, list) is_one_of(word, list, sizeof(list) / sizeof *(list))
 
-static const char *const AUDIO_EXTS[] = { "aac", "aif", "aiff", "bwf",  "flac",
-                                          "m4a", "mp3", "ogg",  "opus", "wav" };
 static const char *const RAW_VIDEO_EXTS[] = { "braw", "braw2", "crm", "nev", "r3d" };
 static const char *const RENDERED_EXTS[] = {
     "bmp", "cin", "j2c", "jp2", "png", "tga", "tif", "tiff"
@@ -49,14 +44,14 @@ static const char *const PHOTO_EXTS[] = { "arw",  "cr2", "cr3", "gif", "gpr", "h
 
 static enum sl_clip_role role_of_extension(const char *extension)
 {
-    if (IS_IN(extension, FRAME_EXTS) || IS_IN(extension, RENDERED_EXTS) ||
+    if (sl_extensions_include(SL_EXTENSIONS_FRAME, extension) || IS_IN(extension, RENDERED_EXTS) ||
         IS_IN(extension, PHOTO_EXTS))
         return SL_CLIP_STILL;
-    if (IS_IN(extension, AUDIO_EXTS))
+    if (sl_extensions_include(SL_EXTENSIONS_SOUND, extension))
         return SL_CLIP_SOUND;
-    if (IS_IN(extension, PROXY_EXTS))
+    if (sl_extensions_include(SL_EXTENSIONS_PROXY, extension))
         return SL_CLIP_PROXY;
-    return IS_IN(extension, FOOTAGE_EXTS) ? SL_CLIP_VIDEO : SL_CLIP_OTHER;
+    return sl_extensions_include(VIDEO_EXTS, extension) ? SL_CLIP_VIDEO : SL_CLIP_OTHER;
 }
 
 bool sl_clip_name_is_video_ext(const char *extension)
@@ -211,7 +206,7 @@ static bool is_sequence_frame(const char *folder, const char *stem, size_t at,
 
     if (strlen(stem + at) < 4)
         return false;
-    if (IS_IN(extension, FRAME_EXTS) && !dng)
+    if (sl_extensions_include(SL_EXTENSIONS_FRAME, extension) && !dng)
         return true;
     if (sl_camera_name_is_photo(folder, stem))
         return false;
@@ -444,6 +439,6 @@ bool sl_clip_name_key_matches(const struct sl_clip_key *key, const struct sl_cli
         return same_extension && (written->codec == 0 || written->codec == 'p');
     /* Footage is often converted for editing, so a different extension does not rule out a
      * match. */
-    return same_extension || IS_IN(written->extension, FRAME_EXTS) ||
+    return same_extension || sl_extensions_include(SL_EXTENSIONS_FRAME, written->extension) ||
            (written->role != SL_CLIP_OTHER && written->role != SL_CLIP_STILL);
 }

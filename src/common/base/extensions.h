@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The extensions of footage, for cards, cuts and searches. page/bundler.py gives the same lists to
+ * the screens.
+ */
+#pragma once
+
+#include <stdbool.h>
+
+#define SL_EXTENSIONS_VIDEO                                                                        \
+    "360|3g2|3gp|avi|braw|cine|crm|dv|insv|m2t|m2ts|m4v|mkv|mov|mp4|mpeg|mpg|mts|mxf|nev|r3d|"     \
+    "webm|wmv"
+#define SL_EXTENSIONS_SOUND                                                                        \
+    "aac|ac3|aif|aifc|aiff|amr|bwf|caf|flac|m4a|mka|mp2|mp3|oga|ogg|opus|rf64|w64|wav|wave|wma"
+#define SL_EXTENSIONS_PROXY "lrf|lrv"
+#define SL_EXTENSIONS_FRAME "ari|arx|dng|dpx|exr" /* a clip has one such file for each frame */
+
+/* Ignores letter case. The extension has no dot. */
+bool sl_extensions_include(const char *list, const char *extension);
