@@ -31,6 +31,7 @@ ROLLS = {
              "DCIM/100GOPRO/GH020007.MP4", "A021C001_260514_R1AB.mov", "D850/Old town 2.mov"],
     "P001-proxies": ["DCIM/100CANON/Proxy/MVI_0007.mp4"],
     "SR001": ["12AT01.WAV", "14-2.WAV"],
+    "extra": ["S-T001_Tr1.WAV", "S-T001_Tr2.WAV", "wall.jpg", "gate 2.mov", "gate (2).mov"],
     "recorder": ["SR002/20T01.WAV", "ZOOM0001_LR.WAV", "ZOOM0001_Tr1.WAV"],
 }
 TIMES = "01:00:00:00 01:00:04:00 00:00:00:00 00:00:04:00"
@@ -165,6 +166,36 @@ def one_file_for_two_is_ambiguous() -> None:
                  "/C0100.MP4", "/C0100S03.MP4", "/Proxy/C0100.mov"]), 0, [""] * 7, 5)
 
 
+def a_suffix_marks_another_file() -> None:
+    pairs = [("C0001.MP4", "C0001 copy.MP4"), ("C0002.MP4", "C0002.MP4.new.01")]
+    for write in WRITERS.values():
+        expect(write([f"/x/A001/{name}" for pair in pairs for name in pair]), 0, ["shared"] * 4, 2)
+    pairs = [("C0001 - Copy.MP4", "C0001 - Copy (2).MP4"), ("wall.jpg", "wall copy.jpg"),
+             ("door_Proxy.mov", "door_Proxy_1.mov"), ("C0100S03.MP4", "C0100S03 copy.MP4"),
+             ("C0500.MP4", "C0500 (fcp1)_Proxy.mov"), ("Old town 2.mov", "Old town (2).mov"),
+             ("S-T001_Tr2.WAV", "S-T001_Tr2 copy.WAV"), ("IMG_0102.MOV", "IMG_0102.sub.01.MOV")]
+    expect(fcp7([f"/x/{name}" for pair in pairs for name in pair]), 0, ["shared"] * 16, 9)
+    suffixes = " (1)", " 2", "_1", "-1", "_01", " - Kopie", " копия", "のコピー"
+    for extension in ".MOV", "":
+        answer = restore("".join(event(n, "MVI_0007", f"MVI_0007{suffix}{extension}")
+                                 for n, suffix in enumerate(("", *suffixes), 1)))
+        doubts = [one for one in answer["media"] if one["result"] != "restored"]
+        assert len(doubts) >= len(suffixes), answer["media"]
+    expect("C0001.MP4\nC0001 copy.MP4\n", 0, ["shared"], 1)
+    expect(fcp7(["/C0100.MP4", "/C0100 copy.MP4"]), 0, ["shared"] * 2, 1, "--proxies")
+
+
+def one_file_with_a_suffix_raises_no_doubt() -> None:
+    names = ["C0001 copy.MP4", "C0001 copy_Proxy.mov", "door.mov", "door_Proxy_1.mov",
+             "S-T001_Tr1.WAV", "S-T001_Tr2 copy.WAV", "GH010007.MP4", "GH020007 copy.MP4",
+             "gate 2.mov", "gate (2).mov"]
+    expect(fcp7([f"/x/{name}" for name in names * 2]), 0, [""] * 10, 8)
+    expect("".join(event(n, "AX", name) for n, name in enumerate(
+        ["C0001", "C0001.MP4", "C0001.Sub.01", "C0001.MP4.Subclip 2"], 1)), 0, [""] * 4, 1)
+    expect(avid("SR001", "A", "C0001.new.01", "C0001"), 0, ["whole-roll", ""], 3)
+    expect("C0001 copy 2.MP4\n", 0, [""], 1)
+
+
 def a_folder_like_a_roll_withholds_nothing() -> None:
     for write in WRITERS.values():
         expect(write(["/x/C300/C0001.MP4"]), 3, ["unknown-card"], 1)
@@ -279,6 +310,7 @@ def a_bad_cut_is_refused_with_advice() -> None:
 def main() -> int:
     cases = [random_cuts_lose_no_clip, two_cards_with_one_name_lose_nothing,
              another_camera_folder_is_ambiguous, one_file_for_two_is_ambiguous,
+             a_suffix_marks_another_file, one_file_with_a_suffix_raises_no_doubt,
              a_folder_like_a_roll_withholds_nothing, an_odd_line_hides_no_clip,
              a_plain_cut_has_no_incoming_clip, the_reel_of_a_sound_track_is_followed,
              the_sound_of_a_camera_needs_no_sound_roll,

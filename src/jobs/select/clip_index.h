@@ -28,7 +28,8 @@ struct sl_clip_index_entry {
     bool several_names;      /* files with different names in the cuts have led to it */
     uint32_t clip;           /* once selected: its clip's index in the report, plus 1 */
     uint64_t referring_cuts; /* a bit for each cut that has referred to it */
-    uint64_t name_in_cut;    /* hash of the latest of those file names, or 0 */
+    /* hashes of the latest of those names, and of its two suffixes (sl_clip_suffix); or 0 */
+    uint64_t name_in_cut, copy_suffix, proxy_suffix;
 };
 
 struct sl_clip_index {

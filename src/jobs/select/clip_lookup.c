@@ -48,7 +48,7 @@ static sl_rc add_candidate(struct sl_clip_match *m, enum sl_used_kind kind,
     struct sl_clip_candidate c = { .file = sl_clip_index_get(m->index, row),
                                    .row = row,
                                    .key_row = key_row,
-                                   .derived = key->derived };
+                                   .by_proxy_name = key->traits.role == SL_CLIP_PROXY };
 
     c.same_extension = !key->derived && key->traits.extension[0] != '\0' &&
                        strcmp(key->traits.extension, c.file.traits.extension) == 0;
@@ -254,15 +254,26 @@ static void record_referring_cuts(struct sl_clip_match *m, const struct sl_cut_r
     }
 }
 
-/* Finds the chosen file that fits the cut's file best: by its name, else by its part of the clip,
- * and then by its extension. */
-static sl_rc find_closest_chosen_file(struct sl_clip_match *m, const char *stem,
-                                      struct sl_clip_candidate **ret, bool *same_stem,
+/* Normalising removes brackets, but "door (2).mov" and "door 2.mov" are two files. */
+static bool has_bracket(const char *path)
+{
+    return strchr(sl_card_hints_basename(path), '(') != NULL;
+}
+
+struct closest_file {
+    struct sl_clip_candidate *candidate; /* NULL if none was chosen */
+    char stem[SL_CLIP_KEY_BYTES];
+};
+
+/* Finds the chosen file that fits the cut's file best: by the start of its name, else by its part
+ * of the clip, and then by its extension. */
+static sl_rc find_closest_chosen_file(struct sl_clip_match *m, const char *written,
+                                      const struct sl_clip_file *file, struct closest_file *ret,
                                       struct sl_err *err)
 {
     char path[SL_PATH_MAX + 1];
     struct sl_clip_file stored;
-    unsigned best = 0;
+    size_t best = 0;
     uint64_t size = 0;
 
     for (size_t i = 0; i < m->count; i++) {
@@ -272,44 +283,84 @@ static sl_rc find_closest_chosen_file(struct sl_clip_match *m, const char *stem,
             !sl_clip_index_next_file(m->index, &files, path, &size))
             continue;
         SL_TRY(sl_clip_name_get_key_and_traits(path, &stored, err));
-        const bool same = strcmp(stored.stem, stem) == 0;
-        const unsigned score = (same ? 3u : 1u) + (c->same_extension ? 1u : 0u);
+        size_t score = has_bracket(path) == has_bracket(written) ? 2 : 1;
+        score += strcmp(stored.traits.extension, file->traits.extension) == 0 ? 2 : 0;
+        score += sl_clip_name_starts_with(file->stem, stored.stem) ? 4 * strlen(stored.stem) : 0;
         if (score > best) {
             best = score;
-            *ret = c;
-            *same_stem = same;
+            ret->candidate = c;
+            memcpy(ret->stem, stored.stem, sizeof ret->stem);
         }
     }
     return SL_OK;
 }
 
-/* Records which stored file stands for the cut's file, to notice if C0001.MOV and C0001.MXF both
- * lead to it. A proxy clip is expected to lead to its original, and frames to their sequence. */
-static sl_rc record_name_in_cut(struct sl_clip_match *m, const char *written, struct sl_err *err)
+/* `latest` is one of the hashes in `stored`. */
+static void note_if_different(struct sl_clip_index_entry *stored, uint64_t *latest,
+                              const char *text)
 {
-    char name[SL_CLIP_KEY_BYTES + SL_CLIP_EXTENSION_BYTES];
-    struct sl_clip_candidate *c = NULL;
-    struct sl_clip_file file;
-    bool same_stem = false;
+    const uint64_t hash = sl_clip_index_hash_name(text);
 
+    stored->several_names |= *latest != 0 && *latest != hash;
+    *latest = hash;
+}
+
+static sl_rc get_identifying_name(const struct sl_clip_match *m, const struct sl_cut_reference *ref,
+                                  const char **ret, struct sl_err *err)
+{
+    bool generated = false;
+
+    if (m->found_by != SL_BY_FILE_NAME)
+        SL_TRY(is_editor_generated_copy(ref->path, &generated, err));
+    if (ref->path[0] != '\0' && !generated)
+        *ret = ref->path;
+    else
+        *ret = ref->name[0] != '\0' ? ref->name : ref->reel;
+    return SL_OK;
+}
+
+/* Records which stored file stands for the cut's file, to notice if C0001.MOV leads to the same one
+ * as C0001.MXF or "C0001 copy.MOV". A proxy clip is expected to lead to its original, and frames to
+ * their sequence, so only their suffixes are compared. */
+static sl_rc record_name_in_cut(struct sl_clip_match *m, const struct sl_cut_reference *ref,
+                                struct sl_err *err)
+{
+    char name[SL_CLIP_KEY_BYTES + SL_CLIP_EXTENSION_BYTES + 1];
+    const char *written = "";
+    struct closest_file closest = { 0 };
+    struct sl_clip_file file;
+    struct sl_clip_suffix suffix;
+
+    SL_TRY(get_identifying_name(m, ref, &written, err));
     SL_TRY(sl_clip_name_get_key_and_traits(written, &file, err));
-    SL_TRY(find_closest_chosen_file(m, file.stem, &c, &same_stem, err));
-    m->names_original = c != NULL && !c->derived && file.traits.role != SL_CLIP_PROXY;
-    if (!m->names_original)
+    SL_TRY(find_closest_chosen_file(m, written, &file, &closest, err));
+    struct sl_clip_candidate *c = closest.candidate;
+    if (c == NULL || (ref->seeks_take && c->file.traits.role != SL_CLIP_SOUND))
         return SL_OK;
-    if (file.traits.role != SL_CLIP_VIDEO && file.traits.role != SL_CLIP_SOUND &&
-        (file.traits.role != SL_CLIP_STILL || !same_stem))
-        return SL_OK;
-    /* Only other tracks of this take are stored. */
-    if (file.traits.role == SL_CLIP_SOUND && !same_stem && strcmp(file.stem, file.key) != 0 &&
-        !m->proxies)
-        m->reason = SL_USED_SIMILAR;
-    (void)snprintf(name, sizeof name, "%s.%s", file.stem, file.traits.extension);
-    const uint64_t hash = sl_clip_index_hash_name(name);
-    c->file.several_names |= c->file.name_in_cut != 0 && c->file.name_in_cut != hash;
-    c->file.name_in_cut = hash;
-    sl_name_index_set_value(&m->index->rows, c->row, &c->file);
+    /* A camera's mark for a proxy clip is no suffix, nor is an extension that is unknown here. */
+    const bool only_known = c->by_proxy_name || c->file.traits.role == SL_CLIP_OTHER;
+    SL_TRY(sl_clip_name_find_suffix(written, only_known ? NULL : closest.stem, &suffix, err));
+    const enum sl_clip_role role = file.traits.role;
+    const bool is_proxy = suffix.names_proxy || c->by_proxy_name || role == SL_CLIP_PROXY;
+    const bool same_stem = strcmp(closest.stem, file.stem) == 0;
+    m->names_original = !is_proxy && m->found_by == SL_BY_FILE_NAME;
     m->file_row = c->row + 1;
+    /* A scan of "C0001 copy.MP4" also finds its first word. */
+    if (ref->source != SL_FROM_PARSER && file.traits.extension[0] == '\0')
+        return SL_OK;
+    note_if_different(&c->file, &c->file.copy_suffix, suffix.of_copy);
+    if (is_proxy)
+        note_if_different(&c->file, &c->file.proxy_suffix, suffix.of_proxy);
+    if (m->names_original &&
+        (role == SL_CLIP_VIDEO || role == SL_CLIP_SOUND || (role == SL_CLIP_STILL && same_stem))) {
+        (void)snprintf(name, sizeof name, "%s%s.%s", has_bracket(written) ? "(" : "", file.stem,
+                       file.traits.extension);
+        note_if_different(&c->file, &c->file.name_in_cut, name);
+        /* Only other tracks of this take are stored. */
+        if (role == SL_CLIP_SOUND && !same_stem && strcmp(file.stem, file.key) != 0 && !m->proxies)
+            m->reason = SL_USED_SIMILAR;
+    }
+    sl_name_index_set_value(&m->index->rows, c->row, &c->file);
     return SL_OK;
 }
 
@@ -336,8 +387,7 @@ sl_rc sl_clip_match_resolve_reference(struct sl_clip_match *m, const struct sl_c
     /* A clip that only the extra scan finds may be unused, so it must not cause a failure. */
     if (ref->source == SL_FROM_EXTRA_SCAN && m->reason == SL_USED_UNKNOWN_CARD)
         m->reason = SL_USED_SIMILAR;
-    if (ref->source == SL_FROM_EXTRA_SCAN || m->reason != SL_USED_CERTAIN ||
-        m->found_by != SL_BY_FILE_NAME)
+    if (ref->source == SL_FROM_EXTRA_SCAN || m->reason != SL_USED_CERTAIN)
         return SL_OK;
-    return record_name_in_cut(m, ref->path[0] != '\0' ? ref->path : ref->name, err);
+    return record_name_in_cut(m, ref, err);
 }

@@ -13,7 +13,7 @@ struct sl_clip_candidate {
     unsigned rank;       /* how well it serves as the media; 0: not at all, as a thumbnail */
     unsigned card_score, folder_score;
     bool same_extension; /* it has the extension that the cut gives */
-    bool derived;        /* the cut names a proxy clip or another copy of it */
+    bool by_proxy_name;  /* the cut gives the name of its camera's proxy clip */
     bool doubtful_card;  /* the cut's folder or reel looks like the name of another card */
     size_t primary;      /* the position of its clip's main candidate, plus 1; 0: not chosen */
     uint64_t hash_sum;   /* in a clip's main candidate: the `hash_sum` of all the clip's files */

@@ -139,6 +139,8 @@ static struct sl_clip_traits split_off_extension(char *name)
     return traits;
 }
 
+static const char *const PROXY_WORDS[] = { "proxy", "proxies", "prox", "prx", "pxy", "lowres" };
+
 /* Removes one suffix that an editing program added, such as "_proxy" or ".new.01". Returns false if
  * there is none. */
 static bool strip_editor_suffix(char *name)
@@ -147,8 +149,7 @@ static bool strip_editor_suffix(char *name)
      * not "car". */
     static const char *const after_dot[] = { "new", "old",      "sub",        "sync",
                                              "grp", "exported", "transcoded", "consolidated" };
-    static const char *const anywhere[] = { "proxy",  "proxies", "prox",    "prx",    "pxy",
-                                            "lowres", "copy",    "subclip", "merged", "fcp" };
+    static const char *const anywhere[] = { "copy", "subclip", "merged", "fcp" };
     char word[16];
     const size_t end = skip_back_over(name, skip_back_over(name, strlen(name), DIGITS), SEPARATORS);
     const size_t start = skip_back_over(name, end, "abcdefghijklmnopqrstuvwxyz");
@@ -158,7 +159,8 @@ static bool strip_editor_suffix(char *name)
         return false;
     memcpy(word, name + start, end - start);
     word[end - start] = '\0';
-    if (!IS_IN(word, anywhere) && !(name[start - 1] == '.' && IS_IN(word, after_dot)))
+    if (!IS_IN(word, anywhere) && !IS_IN(word, PROXY_WORDS) &&
+        !(name[start - 1] == '.' && IS_IN(word, after_dot)))
         return false;
     name[kept] = '\0';
     return true;
@@ -413,6 +415,64 @@ sl_rc sl_clip_name_make_lookup_keys(const char *written, struct sl_clip_keys *re
     while (ret->count < SL_CLIP_KEYS_MAX &&
            (strip_media_extension(&key) || strip_editor_suffix(key.key)))
         add_keys_for_name(ret, folder, &key);
+    return SL_OK;
+}
+
+/* ---- finding what was added to a stored file's name ---- */
+
+bool sl_clip_name_starts_with(const char *name, const char *stem)
+{
+    const size_t len = strlen(stem);
+
+    return strncmp(name, stem, len) == 0 && strchr(SEPARATORS, name[len]) != NULL;
+}
+
+/* Any word counts as the mark of another file, unless it is known to be harmless. A number belongs
+ * to the word before it. */
+static void classify_suffix_words(const char *rest, bool is_file, struct sl_clip_suffix *ret)
+{
+    /* An editing program gives these names to further clips of one file. */
+    static const char *const same_file[] = { "sub", "subclip", "sync", "grp", "merged" };
+    char word[SL_CLIP_KEY_BYTES], *to = ret->of_copy;
+
+    for (size_t len = 0; *rest != '\0'; rest += len) {
+        const size_t gap = strspn(rest, SEPARATORS);
+        len = gap + strcspn(rest + gap, SEPARATORS);
+        memcpy(word, rest + gap, len - gap);
+        word[len - gap] = '\0';
+        if (*rest == '.' && role_of_extension(word) != SL_CLIP_OTHER)
+            continue;
+        const size_t letters = skip_back_over(word, len - gap, DIGITS);
+        size_t skipped = 0;
+        word[letters] = '\0';
+        if (IS_IN(word, PROXY_WORDS)) {
+            ret->names_proxy = true;
+            to = ret->of_proxy;
+            skipped = gap + letters;
+        } else if (letters > 0) {
+            to = !is_file && IS_IN(word, same_file) ? NULL : ret->of_copy;
+        }
+        if (to != NULL)
+            memcpy(to + strlen(to), rest + skipped, len - skipped);
+    }
+}
+
+sl_rc sl_clip_name_find_suffix(const char *written, const char *stem, struct sl_clip_suffix *ret,
+                               struct sl_err *err)
+{
+    char folder[SL_SCANNED_NAME_BYTES], name[SL_CLIP_KEY_BYTES];
+    struct sl_clip_key bare = { .scope = SL_CLIP_ANY };
+
+    SL_TRY(normalise_and_split_path(written, folder, name, err));
+    copy_key(bare.key, name);
+    const bool is_file = strip_media_extension(&bare) || folder[1] != '\0';
+    if (stem == NULL || !sl_clip_name_starts_with(name, stem)) {
+        while (strip_media_extension(&bare) || strip_editor_suffix(bare.key))
+            continue;
+        stem = bare.key;
+    }
+    *ret = (struct sl_clip_suffix){ 0 };
+    classify_suffix_words(name + strlen(stem), is_file, ret);
     return SL_OK;
 }
 

@@ -65,6 +65,19 @@ sl_rc sl_clip_name_make_lookup_keys(const char *written, struct sl_clip_keys *re
 /* Returns whether `key` can mean a stored file that has the same text as its `key` or `series`. */
 bool sl_clip_name_key_matches(const struct sl_clip_key *key, const struct sl_clip_traits *file);
 
+/* Returns whether a normalised name is `stem`, or `stem` with further words. */
+bool sl_clip_name_starts_with(const char *name, const char *stem);
+
+struct sl_clip_suffix {               /* the examples are for "C0001 copy_Proxy_2.mov" */
+    char of_copy[SL_CLIP_KEY_BYTES];  /* " copy" */
+    char of_proxy[SL_CLIP_KEY_BYTES]; /* "_2" */
+    bool names_proxy;
+};
+/* Finds what a name or path adds to a stored file's stem. If `stem` is NULL or is not the start of
+ * the name, only the suffixes that a lookup removes are found. Fails only if out of memory. */
+sl_rc sl_clip_name_find_suffix(const char *written, const char *stem, struct sl_clip_suffix *ret,
+                               struct sl_err *err);
+
 /* Returns whether files with this extension can hold video. */
 bool sl_clip_name_is_video_ext(const char *extension);
 

@@ -307,7 +307,7 @@ bool sl_cut_references_next(const struct sl_name_index *list, size_t *row,
     ret->kind = first.kind;
     ret->cuts = first.cuts;
     ret->sound_track_only = first.sound_track_only;
-    ret->is_sound_reel = false;
+    ret->is_sound_reel = ret->seeks_take = false;
     ret->text[first.path_bytes] = ret->text[first.path_bytes + 1 + first.reel_bytes] = '\0';
     ret->path = ret->text;
     ret->reel = ret->path + first.path_bytes + 1;

@@ -23,6 +23,7 @@ struct sl_cut_reference { /* must not be moved */
     uint64_t cuts;         /* a bit for each cut that has it */
     bool sound_track_only; /* it is used only on sound tracks of EDLs */
     bool is_sound_reel;    /* it was made by sound_reels.c: a camera's roll does not fit */
+    bool seeks_take;       /* sound_reels.c only tries whether a recorder's file has this name */
     const char *path, *reel, *name;
     char text[SL_NAME_INDEX_NAME_MAX + 1];
 };

@@ -105,6 +105,7 @@ static sl_rc report_take_or_sound_roll(struct sl_sound_reels *s, const struct sl
     struct sl_cut_reference sound = { .source = ref->source,
                                       .kind = SL_USED_SOUND,
                                       .cuts = ref->cuts,
+                                      .seeks_take = true,
                                       .path = "",
                                       .reel = ref->reel,
                                       .name = ref->name };
