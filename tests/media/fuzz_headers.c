@@ -1,18 +1,21 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Fuzz target: any bytes as the headers of a picture, an MP4 or a Matroska file. The results stay
- * within the bounds that their users rely on.
+ * Fuzz target: any bytes as the headers of a picture, an MP4, WAV or Matroska file. The results
+ * stay within the bounds that their users rely on.
  */
 #include <stdlib.h>
 
 #include "fuzz/fuzz.h"
 #include "media/headers.h"
+#include "media/wave.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     const struct sl_view in = { data, size };
     struct media_headers headers = { 0 };
+    char start[SL_MEDIA_NAME_BYTES];
 
+    sl_wave_format_start(&(struct sl_wave_chunks){ in, in, in }, start);
     media_headers_parse_moov(in, &headers);
     media_headers_parse_matroska(0x1654ae6b, in, &headers); /* Tracks */
     media_headers_parse_matroska(0x1043a770, in, &headers); /* Chapters */

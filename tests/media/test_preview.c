@@ -6,6 +6,7 @@
 #include "base/own.h"
 #include "check.h"
 #include "media/preview.h"
+#include "media/wave.h"
 
 #define V(text) ((struct sl_view){ (const uint8_t *)(text), sizeof(text) - 1 })
 
@@ -49,19 +50,17 @@ static void still__refuses_all_else(void)
     CHECK_EQ(out.len, 0);
 }
 
-static void sound__begins_by_the_recorders_clock(void)
+static void sound__begins_at_the_recorders_timecode(void)
 {
-    struct sl_media_info l;
+    struct sl_wave_chunks take = { .ixml = V("<TIMECODE_RATE>24000/1001</TIMECODE_RATE>"
+                                             "<TIMESTAMP_SAMPLES_SINCE_MIDNIGHT_LO>2190940753<") };
+    char start[SL_MEDIA_NAME_BYTES];
 
-    sl_media_parse_probe_output(
-        V("index=0\ncodec_name=pcm_s24le\ncodec_type=audio\nsample_rate=48000\n"
-          "duration=5.004979\nTAG:time_reference=2190940753\n"),
-        &l);
-    CHECK(!l.has_video && strcmp(l.audio_codec, "pcm_s24le") == 0);
-    CHECK(strcmp(l.audio_start, "12:40:44") == 0);
-    sl_media_parse_probe_output(
-        V("index=0\ncodec_type=audio\nsample_rate=0\nTAG:time_reference=1\n"), &l);
-    CHECK(l.audio_start[0] == '\0');
+    sl_wave_format_start(&take, start);
+    CHECK(start[0] == '\0');
+    take.format = (struct sl_view){ (const uint8_t *)"\1\0\1\0\x80\xbb\0\0", 8 }; /* 48000 Hz */
+    sl_wave_format_start(&take, start);
+    CHECK(strcmp(start, "12:39:59") == 0);
 }
 
 /* A raw format in a container that ffmpeg knows is no "sound only". */
@@ -81,7 +80,7 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(still__keeps_the_picture_and_no_notes),
         CASE(still__refuses_all_else),
-        CASE(sound__begins_by_the_recorders_clock),
+        CASE(sound__begins_at_the_recorders_timecode),
         CASE(film__that_nothing_knows_is_told),
     };
 

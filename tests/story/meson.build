@@ -147,6 +147,8 @@ test('story scrub-hidden', find_program('scrub_hidden.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600)
 test('story proxy-relink', find_program('proxy_relink.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600)
+test('story timecodes', find_program('timecodes.py'), args: [safelight],
+  suite: 'long', protocol: 'tap', timeout: 600)
 test('story cut-results', find_program('cut_results.py'), args: [safelight],
   suite: 'asan', protocol: 'tap', timeout: 600, env: { 'PYTHONDONTWRITEBYTECODE': '1' })
 test('story provider-refusals', find_program('provider_refusals.py'), args: [safelight],

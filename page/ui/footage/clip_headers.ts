@@ -5,8 +5,10 @@
 // is. A damaged file throws a RangeError.
 
 import { type ReadBytes } from "./reader";
+import { canDropFrames, timecodeOf, twoDigits } from "./timecode";
+import { readWaveFacts } from "./wave_headers";
 
-const BOXES_MAX = 32; // in one parent
+const BOXES_MAX = 128; // in one parent
 const HEAD_BYTES = 4096;
 
 export interface ClipFacts {
@@ -69,20 +71,16 @@ function headOf(read: ReadBytes, box: Box) {
     return viewOf(read, box.from, Math.min(box.end - box.from, HEAD_BYTES));
 }
 
-function twoDigits(...numbers: number[]) {
-    return numbers.map((one) => String(Math.floor(one)).padStart(2, "0")).join(":");
-}
-
-function timeOfDay(seconds: number) {
-    return twoDigits(seconds / 3600 % 24, seconds / 60 % 60, seconds % 60);
-}
-
-/** Drop-frame timecode skips the first numbers of each minute, except of every tenth. */
-function timecodeOf(frame: number, rate: number, drops: boolean) {
-    const skipped = drops ? Math.round(rate / 15) : 0, tenMinutes = 600 * rate - 9 * skipped;
-    const number = frame + skipped * (9 * Math.floor(frame / tenMinutes) +
-        Math.floor(Math.max(0, frame % tenMinutes - skipped) / (60 * rate - skipped)));
-    return timeOfDay(number / rate) + (drops ? ";" : ":") + twoDigits(number % rate);
+/** @param format the box "stsd" of a timecode track, whose first sample is `count` */
+function trackTimecode(format: DataView, count: number) {
+    const stated = format.getUint8(40), drops = (format.getUint32(28) & 1) === 1;
+    const exact = format.getUint32(32) / format.getUint32(36), rate = Math.round(exact);
+    // Some phones claim to drop frames at 24 frames a second, which no standard defines.
+    if (stated === 0 || rate === 0 || !Number.isFinite(rate) || (drops && !canDropFrames(rate)))
+        return undefined;
+    // A GoPro states 29 for 29.97, and counts 30. Other cameras state and count 30 for 60.
+    const counted = stated === Math.floor(exact) ? rate : stated;
+    return timecodeOf(Math.round(count * rate / counted), rate, drops);
 }
 
 async function codecOf(read: ReadBytes, entry: Box) {
@@ -113,9 +111,8 @@ async function readTrack(read: ReadBytes, track: Box, headers: ClipHeaders) {
         return;
     const from = chunks.type === "co64" ? Number(offsets.getBigUint64(8)) : offsets.getUint32(8);
     const { facts } = headers;
-    if (entry.type === "tmcd" && format.getUint8(40) > 0)
-        facts.timecode = timecodeOf((await viewOf(read, from, 4)).getUint32(0),
-            format.getUint8(40), (format.getUint32(28) & 1) === 1);
+    if (entry.type === "tmcd")
+        facts.timecode ??= trackTimecode(format, (await viewOf(read, from, 4)).getUint32(0));
     else if (entry.type === "rtmd") { // Sony's metadata
         const [hours, minutes, seconds, drops, frames] = await read(from + 13, 5);
         facts.timecode ??=
@@ -142,26 +139,7 @@ async function movieHeaders(read: ReadBytes, bytes: number) {
     return headers;
 }
 
-/** A recorder notes the start as samples since midnight, in the chunk "bext". */
-async function waveHeaders(read: ReadBytes, bytes: number): Promise<ClipHeaders> {
-    let rate = 0, bytesPerSecond = 0, soundBytes = 0, start = -1;
-    for (let at = 12, count = 0; at + 8 <= bytes && count < BOXES_MAX; count++) {
-        const chunk = await viewOf(read, at, 354), type = tagAt(chunk, 0);
-        const stated = chunk.getUint32(4, true), left = bytes - at - 8;
-        const size = stated === 0xffffffff ? left : Math.min(stated, left);
-        if (type === "fmt ")
-            [rate, bytesPerSecond] = [chunk.getUint32(12, true), chunk.getUint32(16, true)];
-        else if (type === "bext")
-            start = Number(chunk.getBigUint64(346, true));
-        else if (type === "data")
-            soundBytes = size;
-        at += 8 + size + size % 2;
-    }
-    return { facts: { seconds: soundBytes / bytesPerSecond,
-        timecode: start >= 0 && rate > 0 ? timeOfDay(start / rate) : undefined } };
-}
-
 export async function readClipHeaders(read: ReadBytes, bytes: number): Promise<ClipHeaders> {
     const isWave = tagAt(await viewOf(read, 0, 12), 8) === "WAVE";
-    return (isWave ? waveHeaders : movieHeaders)(read, bytes);
+    return isWave ? { facts: await readWaveFacts(read, bytes) } : movieHeaders(read, bytes);
 }

@@ -94,13 +94,15 @@ async function examine(previews: Previews, clip: Clip, withPicture: boolean) {
     if (withPicture)
         picture = (reported && await attempt(previews, report.picture(reported))) ||
             await still(clip.thumbnail);
+    // A stored report may give a take's time by the clock, instead of its timecode.
+    const needsFacts = !reported?.facts.seconds || clip.kind === "sound";
     for (const file of clip.proxy ? [clip.proxy, clip] : [clip]) {
         const needsFrame = withPicture && !picture && clip.kind === "video";
-        if (reported?.facts.seconds && !needsFrame)
+        if (!needsFacts && !needsFrame)
             break;
         const read = reader.buffered(file);
         const headers = await attempt(previews, readClipHeaders(read, file.bytes));
-        if (headers && !reported?.facts.seconds) // A proxy clip has another size.
+        if (headers && needsFacts) // A proxy clip has another size.
             facts = file === clip ? headers.facts : { ...headers.facts, width: undefined };
         if (needsFrame)
             picture = await attempt(previews, frameThumbnail(read, headers?.frame));

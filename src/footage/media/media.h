@@ -22,9 +22,10 @@ struct sl_media_info {
     uint64_t duration_ms; /* 0: the file does not say */
     unsigned audio_tracks;
     char timecode[SL_MEDIA_NAME_BYTES]; /* "01:02:03:04", with ';' for drop-frame timecode; or "" */
+    bool declares_timecode;             /* it has one, even if ffprobe cannot read it */
     bool has_unknown_video;             /* it has video in an unknown codec */
     char audio_codec[SL_MEDIA_NAME_BYTES]; /* of the first track */
-    /* start time by the recorder's clock, "12:40:44"; or "" */
+    /* a recorder's timecode without the frames, "12:39:59"; or "" */
     char audio_start[SL_MEDIA_NAME_BYTES];
 
     uint32_t frame_rate;                         /* frames per second, rounded; 0: unknown */

@@ -20,4 +20,5 @@ sources = files(
   'scrub_tracks.c',
   'scrub_verify.c',
   'shown_frames.c',
+  'wave.c',
 )

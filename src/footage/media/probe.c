@@ -3,7 +3,6 @@
  * Gets a clip's properties from ffprobe, whose output is "name=value" lines for each stream and
  * then for the file.
  */
-#include <stdio.h>
 #include <string.h>
 
 #include "base/message.h"
@@ -12,6 +11,7 @@
 #include "media/media.h"
 #include "media/preview.h"
 #include "media/sandbox.h"
+#include "media/wave.h"
 
 #define POLL_MS           200u
 /* The longest wait for output. ffprobe prints nothing while it reads a whole file to count
@@ -25,7 +25,7 @@ struct stream {
     bool is_duplicate; /* ffprobe lists the streams of a transport stream twice */
     struct sl_view codec, rate, time_base;
     uint64_t width, height, frames, ticks;
-    uint64_t sample_rate, channels;
+    uint64_t channels;
 };
 
 /* ---- parsing ffprobe's output ---- */
@@ -109,17 +109,6 @@ static uint32_t parse_frame_rate(struct sl_view rate)
     return seconds > 0 && frames <= UINT32_MAX ? (uint32_t)((frames + seconds / 2) / seconds) : 0;
 }
 
-/* A sound recorder stores its start time as samples since midnight. That field has no frame rate,
- * so the result is "hh:mm:ss" without frames. */
-static void format_audio_start(uint64_t samples, uint64_t sample_rate,
-                               char ret[SL_MEDIA_NAME_BYTES])
-{
-    if (samples == UINT64_MAX || sample_rate == 0)
-        return;
-    unsigned s = (unsigned)(samples / sample_rate % 86400);
-    (void)snprintf(ret, SL_MEDIA_NAME_BYTES, "%02u:%02u:%02u", s / 3600, s / 60 % 60, s % 60);
-}
-
 /* Adds a parsed stream to the clip's properties. Only the first usable video stream is recorded. */
 static void add_stream_to_info(const struct stream *s, struct sl_media_info *ret)
 {
@@ -148,6 +137,9 @@ static void add_stream_to_info(const struct stream *s, struct sl_media_info *ret
 static void parse_probe_field(struct sl_view name, struct sl_view value, struct stream *s,
                               struct sl_media_info *ret)
 {
+    ret->declares_timecode |= sl_view_is(name, "TAG:timecode") ||
+                              (sl_view_is(name, "codec_tag_string") &&
+                               (sl_view_is(value, "tmcd") || sl_view_is(value, "rtmd")));
     if (sl_view_is(name, "codec_name") && !sl_view_is(value, "unknown"))
         s->codec = value;
     else if (sl_view_is(name, "codec_type"))
@@ -175,11 +167,6 @@ static void parse_probe_field(struct sl_view name, struct sl_view value, struct 
         keep_first_reel_name(value, ret->reel);
     else if (sl_view_is(name, "channels"))
         s->channels = parse_number_or_zero(value);
-    else if (sl_view_is(name, "sample_rate"))
-        s->sample_rate = parse_number_or_zero(value);
-    else if (sl_view_is(name, "TAG:time_reference"))
-        /* This tag belongs to the file, and follows its last stream, whose sample rate is used. */
-        format_audio_start(sl_view_number(value), s->sample_rate, ret->audio_start);
     else if (sl_view_is(name, "duration"))
         ret->duration_ms = parse_duration_ms(value);
 }
@@ -246,9 +233,9 @@ static sl_rc run_ffprobe(const struct sl_os *os, const struct sl_reporter *repor
 {
     static const char entries[] =
         "stream=index,codec_name,codec_type,width,height,r_frame_rate,time_base,duration_ts,"
-        "nb_frames,sample_rate,channels:stream_tags=timecode,reel_name:"
+        "nb_frames,codec_tag_string,channels:stream_tags=timecode,reel_name:"
         "stream_disposition=attached_pic:"
-        "format=duration:format_tags=timecode,time_reference,reel_name,com.apple.proapps.reel";
+        "format=duration:format_tags=timecode,reel_name,com.apple.proapps.reel";
     const char *const args[] = { "-v",
                                  "quiet",
                                  "-protocol_whitelist",
@@ -270,10 +257,49 @@ static sl_rc run_ffprobe(const struct sl_os *os, const struct sl_reporter *repor
     return SL_OK;
 }
 
+/* An MPEG stream, which states no number of frames, has its timecode in the video. An encoder that
+ * has none counts from zero. */
+static sl_rc find_timecode_in_video(const struct sl_os *os, const struct sl_reporter *reporter,
+                                    int clip, struct sl_media_info *info, struct sl_err *err)
+{
+    static const char *const args[] = { "-v",
+                                        "quiet",
+                                        "-protocol_whitelist",
+                                        "file",
+                                        SL_MEDIA_FORMAT_ARGS,
+                                        "-select_streams",
+                                        "v:0",
+                                        "-read_intervals",
+                                        "%+#2",
+                                        "-show_entries",
+                                        "frame_tags=timecode",
+                                        "-of",
+                                        "default=nw=1",
+                                        SL_MEDIA_SANDBOX_CLIP,
+                                        NULL };
+    SL_AUTO_CLEAR(buf) output = sl_buf_upto(SL_MEDIA_OUTPUT_MAX);
+    struct sl_media_info found;
+
+    if (!info->has_video || info->frames > 0 || info->declares_timecode)
+        return SL_OK;
+    SL_TRY(sl_media_run_sandboxed(os, reporter, "ffprobe", clip, args, &output, err));
+    sl_media_parse_probe_output(sl_buf_view(&output), &found);
+    if (strpbrk(found.timecode, "123456789") != NULL)
+        memcpy(info->timecode, found.timecode, sizeof info->timecode);
+    return SL_OK;
+}
+
 sl_rc sl_preview_probe_clip_info(const struct sl_os *os, const struct sl_reporter *reporter,
                                  int clip, struct sl_media_info *ret, struct sl_err *err)
 {
-    return run_ffprobe(os, reporter, clip, SL_MEDIA_CAMERA_FORMATS ",wav", NULL, ret, err);
+    struct sl_media_info info;
+
+    SL_TRY(run_ffprobe(os, reporter, clip, SL_MEDIA_CAMERA_FORMATS ",wav", NULL, &info, err));
+    SL_TRY(find_timecode_in_video(os, reporter, clip, &info, err));
+    if (!info.has_video)
+        SL_TRY(sl_wave_read_start(os, clip, info.audio_start, err));
+    *ret = info;
+    return SL_OK;
 }
 
 sl_rc sl_media_probe_stream(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
@@ -299,6 +325,8 @@ sl_rc sl_media_probe_stream(const struct sl_os *os, const struct sl_reporter *re
     struct sl_media_info info, counted;
 
     SL_TRY(run_ffprobe(os, reporter, clip, SL_MEDIA_CAMERA_FORMATS, stream, &info, err));
+    if (stream == NULL)
+        SL_TRY(find_timecode_in_video(os, reporter, clip, &info, err));
     if (info.has_video && info.frames == 0) {
         SL_TRY(sl_media_run_sandboxed(os, reporter, "ffprobe", clip, count_args, &output, err));
         sl_media_parse_probe_output(sl_buf_view(&output), &counted);

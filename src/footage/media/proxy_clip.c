@@ -87,7 +87,12 @@ static bool has_timecode_or_reel_name(const struct sl_media_info *info)
 static bool can_store_timecode(const struct sl_media_info *info)
 {
     const bool drop_frame = strchr(info->timecode, ';') != NULL;
+    const size_t frames_at = strlen("hh:mm:ss:");
 
+    /* The original's timecode may count faster than its video. The proxy clip's cannot. */
+    if (strlen(info->timecode) > frames_at && info->frame_rate > 0 &&
+        sl_view_number(sl_view_of(info->timecode + frames_at)) >= info->frame_rate)
+        return false;
     return info->frame_rate <= TIMECODE_RATE_MAX && (!drop_frame || info->frame_rate % 30 == 0);
 }
 
@@ -95,6 +100,9 @@ const char *sl_media_proxy_omission_text(const struct sl_media_info *info)
 {
     if (has_timecode_or_reel_name(info) && !can_store_timecode(info))
         return _("MP4 cannot store its timecode and reel name at this frame rate");
+    if (info->declares_timecode && info->timecode[0] == '\0')
+        return _(
+            "ffmpeg cannot read the timecode of the original, so relink this clip by its name");
     for (unsigned i = 0; i < info->audio_tracks && i < SL_MEDIA_AUDIO_TRACKS_MAX; i++)
         if (info->channels[i] == 0)
             return _("ffmpeg does not support the format of a sound track");
