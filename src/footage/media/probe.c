@@ -134,12 +134,19 @@ static void add_stream_to_info(const struct stream *s, struct sl_media_info *ret
     ret->interlaced = s->interlaced;
 }
 
+/* An AVCHD camera ("HDMV") puts its timecode into private data, which FFmpeg does not read. */
+static bool carries_timecode(struct sl_view codec, struct sl_view tag)
+{
+    return sl_view_is(tag, "tmcd") || sl_view_is(tag, "rtmd") ||
+           (sl_view_is(tag, "HDMV") && sl_view_is(codec, "h264"));
+}
+
 static void parse_probe_field(struct sl_view name, struct sl_view value, struct stream *s,
                               struct sl_media_info *ret)
 {
-    ret->declares_timecode |= sl_view_is(name, "TAG:timecode") ||
-                              (sl_view_is(name, "codec_tag_string") &&
-                               (sl_view_is(value, "tmcd") || sl_view_is(value, "rtmd")));
+    ret->declares_timecode |=
+        sl_view_is(name, "TAG:timecode") ||
+        (sl_view_is(name, "codec_tag_string") && carries_timecode(s->codec, value));
     if (sl_view_is(name, "codec_name") && !sl_view_is(value, "unknown"))
         s->codec = value;
     else if (sl_view_is(name, "codec_type"))
