@@ -74,6 +74,15 @@ static void told__nothing_is_no_film(void)
     CHECK(!read_it("index=0\ncodec_name=h264\ncodec_type=video\nwidth=0\nheight=9\n").has_video);
 }
 
+static void avchd__gets_a_warning_about_its_timecode(void)
+{
+    struct sl_media_info l = read_it("index=0\ncodec_name=h264\ncodec_tag_string=HDMV\n");
+
+    CHECK(sl_media_proxy_omission_text(&l) != NULL);
+    l = read_it("index=0\ncodec_name=h264\ncodec_tag_string=avc1\n");
+    CHECK(sl_media_proxy_omission_text(&l) == NULL);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -82,6 +91,7 @@ int main(void)
         CASE(told__twice_counts_once),
         CASE(told__has_no_word_that_ffmpeg_would_obey),
         CASE(told__nothing_is_no_film),
+        CASE(avchd__gets_a_warning_about_its_timecode),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

@@ -181,7 +181,7 @@ def a_suffix_marks_another_file() -> None:
                                  for n, suffix in enumerate(("", *suffixes), 1)))
         doubts = [one for one in answer["media"] if one["result"] != "restored"]
         assert len(doubts) >= len(suffixes), answer["media"]
-    expect("C0001.MP4\nC0001 copy.MP4\n", 0, ["shared"], 1)
+    expect("C0001.MP4\nC0001 copy.MP4\n", 0, ["shared"] * 3, 1)  # also the word C0001
     expect(fcp7(["/C0100.MP4", "/C0100 copy.MP4"]), 0, ["shared"] * 2, 1, "--proxies")
 
 
@@ -193,7 +193,7 @@ def one_file_with_a_suffix_raises_no_doubt() -> None:
     expect("".join(event(n, "AX", name) for n, name in enumerate(
         ["C0001", "C0001.MP4", "C0001.Sub.01", "C0001.MP4.Subclip 2"], 1)), 0, [""] * 4, 1)
     expect(avid("SR001", "A", "C0001.new.01", "C0001"), 0, ["whole-roll", ""], 3)
-    expect("C0001 copy 2.MP4\n", 0, [""], 1)
+    expect("C0001 copy 2.MP4\n", 0, [""] * 3, 1)
 
 
 def a_folder_like_a_roll_withholds_nothing() -> None:

@@ -33,9 +33,9 @@ def run(*args: str | Path) -> str:
     return subprocess.check_output(args, stdin=subprocess.DEVNULL, encoding="utf-8")
 
 
-def clip(rate: str, timecode: str, patch: dict[int, int], output: str = "mov") -> bytes:
+def clip(rate: str, timecode: str, patch: dict[int, int], container: str = "mov") -> bytes:
     run("ffmpeg", "-v", "error", "-f", "lavfi", "-i", f"testsrc2=s=64x48:r={rate}:d=0.2",
-        "-timecode", timecode, "-f", *output.split(), "-y", "clip")
+        "-r", rate, "-timecode", timecode, "-f", container, "-y", "clip")
     content = bytearray(Path("clip").read_bytes())
     for at, value in patch.items():
         content[content.rfind(b"stsd") + 4 + at] = value
@@ -81,7 +81,6 @@ def recordings() -> dict[str, tuple[bytes, str]]:
         "fast.mov": (clip("120000/1001", "15:41:00;008", {FRAMES: 119}), "15:41:00;008"),
         "half-rate.mov": (clip("50", "05:00:00:10", {FRAMES: 25}), "10:00:00:20"),
         "undefined.mov": (clip("24", "19:36:00:00", {FLAGS: 1}), ""),
-        "avchd.mts": (clip("25", "03:04:05:06", {}, "mpegts -mpegts_m2ts_mode 1 -c:v h264"), ""),
         "hdv.m2t": (clip("25", "03:04:05:06", {}, "mpegts"), "03:04:05:06"),
         **{f"{name}.WAV": (content, "18:31:07") for name, content in takes.items()},
     }
@@ -104,14 +103,14 @@ def main(program: str) -> int:
         [*safelight, "offload", "card", "--to=cam", "--roll=A001", "--proxies", "--report=report",
          "--report-all-clips"], capture_output=True, encoding="utf-8").stderr
     run(*safelight, "--quiet", "restore", "cam/A001-proxies", "out")
-    report = {row["path"]: row["timecode"] for table in Path("report").glob("*.csv")
+    report = {row["name"]: row["timecode"] for table in Path("report").glob("*.csv")
               for row in csv.DictReader(table.read_text("utf-8-sig").splitlines())}
     library = json.loads(
         run("node", "-e", run("esbuild", "--bundle", "--global-name=reader", READER) + READ_CARD))
     failed = False
     print(f"1..{len(files)}")
     for number, (name, (_, timecode)) in enumerate(files.items(), 1):
-        found = {"report": report[name]}
+        found = {"report": report["./" + name]}
         if not name.endswith(".m2t"):
             found["library"] = library[name]
         if not name.endswith(".WAV"):
