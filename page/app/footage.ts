@@ -148,9 +148,9 @@ async function askDestination(request: SaveRequest, key: Key) {
 export const footageHost: FootageHost = {
     open: async () => {},
     close: dropFetched,
-    // When memory is short, Chromium writes Blobs to its profile, except in a private window. A
-    // page cannot see what kind of window it is in. Only Chromium has `userAgentData`.
-    isPrivate: !("userAgentData" in navigator),
+    // Outside a private window, Safari writes Blobs to temporary files, and Chromium does so when
+    // memory is short. A page cannot see what kind of window it is in. Both name AppleWebKit.
+    isPrivate: !navigator.userAgent.includes("AppleWebKit"),
     fetch: fetchForPlayer,
     fetching: () => fetchProgress(playerState().fetch?.begun),
     isReachable: async () => true,

@@ -4,6 +4,7 @@
 // folders that the user has chosen appear to every run as /media/NAME.
 
 import { keeperSpace, noteShardAdded } from "./disk_space";
+import { readForWorker } from "./engine/blob_read";
 import { type Ending, type Handlers, type InputFiles, type ToPage } from "./engine/messages";
 import { type Chosen } from "./engine/volume";
 import { CommandListings, dropListings } from "./kept_journal";
@@ -303,6 +304,7 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
         simulated: answerSimulatedCall,
         readAdded: ({ folder, path, at, count }) =>
             engine.folders.get(folder)?.added?.get(path)?.slice(at, at + count),
+        readBlob: readForWorker,
         keptListing: (question) => listings.find(question),
         newListing: (made) => listings.keep(made),
         changesKeeper: () => listings.noteChange(),

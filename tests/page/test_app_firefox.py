@@ -7,7 +7,6 @@ usage: test_app_firefox.py     with SAFELIGHT and SL_SOURCE; it needs ffmpeg
 """
 from __future__ import annotations
 
-import json
 import os
 import pathlib
 import shutil
@@ -19,39 +18,11 @@ from app_film import VIDEO, Production
 from app_screens import run_cases
 from firefox import Firefox
 from laptop import until
-
-# Firefox's driver gives no folder to <input webkitdirectory>. So its files are chosen one by one in
-# another field, and get the paths that the dialog would have given them.
-AS_FOLDER = """((paths) => {
-    const files = [...document.getElementById("test-files").files].map((file, i) =>
-        Object.defineProperty(file, "webkitRelativePath", {value: paths[i]}));
-    document.getElementById("test-files").remove();
-    document.getElementById("folder-list").onchange({target: {files}});
-})"""
+from listing_screens import ListingScreens
 
 
-class User(Firefox):
-    """The page's screens."""
-
-    def has(self, what: str) -> None:
-        """Waits for such an element."""
-        until(lambda: self.run(f"document.querySelector({json.dumps(what)}) !== null"),
-              lambda: (what, self.run("document.body.innerText")))
-
-    def click(self, does: str) -> None:
-        """A button, by what it does or by a selector."""
-        self.has(what := does if does[0] in "#[" else f'[data-does="{does}"]')
-        self.run(f"document.querySelector({json.dumps(what)}).click()")
-
-    def list_folder(self, folder: pathlib.Path) -> None:
-        """On a screen that asks for one."""
-        self.has("#folder-list")
-        files = [path for path in folder.rglob("*") if path.is_file()]
-        self.run("document.body.append(Object.assign(document.createElement('input'), "
-                 "{id: 'test-files', type: 'file', multiple: true}))")
-        self.choose("#test-files", files)
-        paths = [str(path.relative_to(folder.parent)) for path in files]
-        self.run(f"{AS_FOLDER}({json.dumps(paths)})")
+class User(ListingScreens, Firefox):
+    """The app in Firefox."""
 
 
 def a_clip_plays_and_is_downloaded_whole_and_in_pieces(film: Production) -> None:
@@ -61,18 +32,7 @@ def a_clip_plays_and_is_downloaded_whole_and_in_pieces(film: Production) -> None
     film.offload("card", "A001")
     out = film.folder("downloads")
     with User(**{"browser.download.dir": str(out), "media.autoplay.default": 0}) as user:
-        user.open(app.PAGE)
-        user.click("open-film")
-        user.list_folder(film.stick)
-        user.has("#passphrase")
-        user.write("#passphrase", film.passphrase)
-        user.click("[type=submit]")
-        user.has("#at-choose-keepers")
-        for folder in (film.keepers[0], film.disks[2]):
-            user.list_folder(folder)
-            user.has(f'[data-does="remove-{folder.name}"]')
-        user.click("continue")
-        user.click("place-footage")
+        user.open_footage(film)
         user.click("[data-does=clip]:nth-child(1)")
         until(lambda: user.run(f"{VIDEO}?.currentTime > 0 && {VIDEO}.videoWidth === 320"))
         user.click("save-roll-A001")

@@ -4,9 +4,10 @@
 // the first when its stream is closed. Closing is slow, and a stream cannot be read. So small
 // changes are collected in memory, large ones go to a stream, and sync() finishes either.
 
+import { readBlob } from "./blobs";
 import { ERRNO, errnoOf, fail, isNamed } from "./errors";
 import { FileStream } from "./file_stream";
-import { Bytes, CHUNK_BYTES, readBlob } from "./memory_volume";
+import { Bytes, CHUNK_BYTES } from "./memory_volume";
 import { tellPage } from "./page_link";
 import { mayBeHeld, Retrier } from "./retry";
 import { writeGate } from "./write_gate";

@@ -4,25 +4,14 @@
 // and every browser has it. The list stays in the page (runner.ts), because it may hold 250,000
 // files. volume.ts describes the methods.
 
+import { readBlob, readFirstPiece } from "./blobs";
 import { ERRNO, errnoOf, fail } from "./errors";
-import { readBlob } from "./memory_volume";
 import { type PageAnswers } from "./messages";
 import { askPage } from "./page_link";
 import { Retrier } from "./retry";
 import { isEntryFolder } from "./volume";
 
 const PROBED_FILES = 8;
-
-async function readFirstPiece(file: File) {
-    const reader = file.stream().getReader();
-    // A stream does not say why it has failed, but a plain read does.
-    const { value } = await reader.read().catch(async (error) => {
-        await file.arrayBuffer();
-        throw error;
-    });
-    await reader.cancel();
-    return value;
-}
 
 /** @implements {OpenFile} */
 class ListedFile {
@@ -33,7 +22,7 @@ class ListedFile {
         if (this.file.size === 0) {
             const value = await this.volume.retrier.run(() => readFirstPiece(this.file))
                 .catch(() => this.failAsMissing());
-            if (value && value.length > 0)
+            if (value.length > 0)
                 fail(ERRNO.EIO);
         }
         return { folder: false, size: this.file.size, modified: this.file.lastModified };

@@ -3,6 +3,7 @@
 // Files in the worker's memory: everything outside /media, and the copy of a folder that is only
 // read. They end with the command. volume.ts describes the methods.
 
+import { readBlob } from "./blobs";
 import { ERRNO, fail } from "./errors";
 import { Retrier } from "./retry";
 import { type OpenMode } from "./volume";
@@ -13,10 +14,6 @@ export const memoryUse = { bytes: 0, limit: 5 << 28 }; // a clip of 1 GiB, and s
 /** Frees a buffer now, where the browser can. The garbage collector lets many pile up. */
 function release(bytes: Uint8Array) {
     (bytes.buffer as ArrayBuffer).transfer?.(0);
-}
-
-export async function readBlob(blob: Blob, at: number, count: number) {
-    return new Uint8Array(await blob.slice(at, at + count).arrayBuffer());
 }
 
 /** Content that is not in the worker. */

@@ -2,6 +2,7 @@
 //
 // The messages between the page (runner.ts) and a worker.
 
+import { type BlobRead, type ReadFailure } from "./blob_read";
 import { type Chosen, type EntryListing, type SimulatedCalls } from "./volume";
 
 /** By absolute path outside /media. A path that ends with "/" is a folder. */
@@ -39,6 +40,7 @@ export interface ToPage {
     simulated: { call: keyof SimulatedCalls, values: unknown[] };
     scrypt: { request: Uint8Array };
     readAdded: { folder: string, path: string, at: number, count: number };
+    readBlob: BlobRead;
     keptListing: { folder: string };
     /** `generation` is from the answer to keptListing. `listing` is absent after an error. */
     newListing: { folder: string, generation: number, listing?: EntryListing };
@@ -56,6 +58,7 @@ export interface PageAnswers {
     lock: boolean;
     scrypt: Uint8Array | undefined;
     readAdded: Uint8Array | undefined;
+    readBlob: Uint8Array | ReadFailure;
     keptListing: { kept?: EntryListing, generation: number };
     keeperSpace: { total: number, free: number } | undefined;
     simulated: { errno?: number, result?: unknown };

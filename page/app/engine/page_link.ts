@@ -9,7 +9,7 @@ let questionCount = 0;
 
 export function tellPage<T extends keyof ToPage>(type: T, fields: ToPage[T],
     transfer: Transferable[] = []) {
-    postMessage({ type, ...fields }, transfer);
+    postMessage({ type, ...fields }, { transfer });
 }
 
 export function askPage<T extends keyof PageAnswers>(type: T, fields: ToPage[T]) {

@@ -99,8 +99,10 @@ function mediaView(library: Library, playing: Playing, address: string) {
     return mediaElement("video", id, address, {
         controls: true, autoplay: true, controlslist: "nodownload", disableremoteplayback: true,
         disablepictureinpicture: true, onerror,
+        // WebKitGTK never starts a Blob by itself. If a browser refuses, its play button remains.
         onloadedmetadata: ({ target }: { target: HTMLVideoElement }) =>
-            target.videoWidth === 0 && clip.kind === "video" && unplayable(),
+            target.videoWidth === 0 && clip.kind === "video" ? unplayable()
+                : target.isConnected && target.play().catch(() => {}),
     });
 }
 

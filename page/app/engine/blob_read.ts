@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// One read of a Blob, in the worker or in the page. blobs.ts chooses between them.
+
+export interface BlobRead {
+    blob: Blob;
+    /** Without it, the first piece is read, whatever size the Blob claims to have. */
+    range?: [start: number, end: number];
+}
+
+/** The fields of a DOMException, which not every browser can send to a worker. */
+export interface ReadFailure {
+    name: string;
+    message: string;
+}
+
+export async function readHere({ blob, range }: BlobRead): Promise<Uint8Array> {
+    if (range)
+        return new Uint8Array(await blob.slice(...range).arrayBuffer());
+    const reader = blob.stream().getReader();
+    // A stream does not say why it has failed, but a plain read does.
+    const { value } = await reader.read().catch(async (error) => {
+        await blob.arrayBuffer();
+        throw error;
+    });
+    await reader.cancel();
+    return value ?? new Uint8Array(0);
+}
+
+export function readForWorker(wanted: BlobRead) {
+    return readHere(wanted).catch(({ name, message }): ReadFailure => ({ name, message }));
+}
