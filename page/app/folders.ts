@@ -8,6 +8,7 @@ import { bytesOf } from "../ui/core/paths";
 import { draw } from "../ui/core/screen";
 import { type Disk, world } from "../ui/core/world";
 import { type DiskUse } from "../ui/setup/disks";
+import { isAndroid } from "./android";
 import { type Unlisted } from "./backup_card";
 import { measureDisk } from "./disk_watch";
 import { type Findings, type Found, handleTree, listedTree, scanTree } from "./folder_scan";
@@ -38,7 +39,7 @@ export interface Folder extends Omit<Disk, "files">, FolderSource {
     keeperName?: string;
 }
 
-export const canWriteFolders = isPractice || "showDirectoryPicker" in window;
+export const canWriteFolders = isPractice || ("showDirectoryPicker" in window && !isAndroid);
 
 /** In the app, every disk is a chosen folder. */
 export function folders() {

@@ -76,7 +76,7 @@ async function downloadPieces(clip: StoredFile, key: Key): Promise<FetchedClip |
         const next = numbers.find((n) => !saved.has(n));
         const chosen = await question<number | File[] | Back>("pieces", (done) => [
             heading(say(_("Save %1$s in %2$s pieces"), clip.name, count)),
-            big(_("This browser cannot save so large a clip at once. Chrome and Edge can.")),
+            big(_("This browser cannot save so large a clip at once. On a computer, Chrome and Edge can.")),
             soft(say(_("This needs %s of free space."), amount(2 * clip.bytes))),
             heading(_("First, save each piece")), numbers.map((n) => button("piece-" + n,
                 say(saved.has(n) ? _("Piece %s: saved") : _("Piece %s"), n), () => done(n),

@@ -15,6 +15,7 @@ import { world } from "../ui/core/world";
 import { answerText } from "../ui/people/sign_text";
 import { goHome } from "../ui/shell/places";
 import { onActivity, startShell } from "../ui/shell/shell";
+import { isAndroid } from "./android";
 import { backupHost } from "./backup";
 import { findUnlisted } from "./backup_card";
 import { watchKeeperDisks } from "./disk_watch";
@@ -48,6 +49,7 @@ const appHost: Host = {
     lookAround: async () => draw(), // folders.ts keeps the disks and keys up to date.
     isKnown: () => true,
     canWrite: canWriteFolders,
+    isAndroid,
     banner: isPractice ? practiceBar : onlineBanner,
     openPractice: enterPractice,
     chooseKey: askKey,

@@ -152,6 +152,7 @@ async function begin() {
     letter = readLetter();
     part("bare").hidden = true;
     part("page").hidden = false;
+    part("hosted").hidden = !location.protocol.startsWith("http");
     if (letter.has("wrong")) {
         for (const id of ["read", "sign", "locked"])
             part(id).remove();

@@ -101,6 +101,7 @@ function complain(sentence: () => string) {
 }
 
 function listFiles() {
+    part("re-encoded").hidden = !files.some((file) => file.type.startsWith("video/"));
     part("files").replaceChildren(...files.map((file) => {
         const line = document.createElement("li"), remove = document.createElement("button");
         const name = document.createElement("bdi");
@@ -210,6 +211,7 @@ async function begin() {
     }, "fa");
     part("bare").hidden = true;
     part("page").hidden = false;
+    part("hosted").hidden = !location.protocol.startsWith("http");
     if (!isRecipient(recipient())) {
         part("page").textContent =
             _("Do not use this page. It was altered or is incomplete. Ask for a new copy.");

@@ -2,7 +2,7 @@
 # Pages for browsers, in a browser. They are skipped where page/build made none.
 if 'cli' in module_dep
   foreach page : ['signatures', 'trustee', 'hand_over', 'trustee_seizure', 'testimony',
-                  'testimony_seizure', 'testimony_year', 'joint_letter', 'trustee_setup']
+                  'testimony_seizure', 'testimony_year', 'joint_letter', 'trustee_setup', 'webkit']
     test('page ' + page, find_program('test_' + page + '.py'), suite: ['long', 'browser'],
       protocol: 'tap', timeout: 1200, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
@@ -12,7 +12,8 @@ if 'cli' in module_dep
                          'keepers': 'long', 'messages': 'long', 'scanner': 'long',
                          'engine': 'long', 'network': 'root', 'people': 'long', 'parcels': 'long',
                          'team': 'long', 'answers': 'long', 'join': 'long', 'setup': 'long',
-                         'abroad': 'long', 'clicks': 'long', 'sets': 'long', 'shoot': 'long'}
+                         'abroad': 'long', 'clicks': 'long', 'sets': 'long', 'shoot': 'long',
+                         'webkit': 'long'}
     test('app ' + part, find_program('test_app_' + part + '.py'), suite: [suite, 'browser'],
       protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})

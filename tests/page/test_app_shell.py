@@ -64,6 +64,30 @@ def opening_a_kit_forgets_the_passphrase_of_a_member(world):
         assert page.screen() == "passphrase"
 
 
+def android_is_sent_to_a_computer_and_gets_no_folder_to_write(world):
+    """Also with "Desktop site". A laptop with an ARM processor is not taken for a phone."""
+    with AppUser() as page:
+        def start_film(system, platform, script=""):
+            page.call("Emulation.setUserAgentOverride", platform=platform,
+                      userAgent=f"Mozilla/5.0 ({system}) AppleWebKit/537.36 Chrome/140.0.0.0")
+            page.again(script)
+            page.click("new-film")
+            return page.screen()
+
+        assert start_film("X11; Linux aarch64", "Linux aarch64") != "use-chrome"
+        for device in (("Linux; Android 10; K", "Linux armv81"),
+                       ("X11; Linux x86_64", "Linux armv81"),
+                       ("X11; Linux x86_64", "Linux x86_64", "window.ContactsManager = class {}")):
+            assert start_film(*device) == "use-chrome", device
+            page.reads("does not write to disks on Android", "main")
+        page.look("use-computer")
+        page.again(device[2])
+        page.click("open-film")
+        page.drop_folders(world.top / "out")
+        page.reads("Dropping does not work here", ".wrong")
+        assert page.count("#folder-list") == 1
+
+
 def main():
     if why := app.missing():
         print(f"1..0 # SKIP {why}")
@@ -72,6 +96,7 @@ def main():
         return run_cases("app_shell", [
             a_kit_opens_two_places_and_the_lock_forgets_it,
             opening_a_kit_forgets_the_passphrase_of_a_member,
+            android_is_sent_to_a_computer_and_gets_no_folder_to_write,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,
         ], World(pathlib.Path(top), FILM))
 

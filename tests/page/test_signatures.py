@@ -674,4 +674,5 @@ def main() -> int:
     return failed != 0
 
 
-sys.exit(main())
+if __name__ == "__main__":
+    sys.exit(main())

@@ -25,6 +25,8 @@ export interface Host {
     isKnown(): boolean;
     /** False in browsers that cannot write into a folder. */
     canWrite: boolean;
+    /** There, another browser would not help. */
+    isAndroid?: boolean;
     /** Appears above every screen. */
     banner: View;
     /** Opens a throwaway production on simulated disks. */

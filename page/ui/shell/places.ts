@@ -81,6 +81,10 @@ export function goHome() {
 }
 
 export function useChrome() {
+    if (host.isAndroid)
+        return [heading(_("Use a computer for this task")),
+            big(_("Safelight does not write to disks on Android. The browser first copies each file to this device, so unencrypted footage could remain here, and an interruption could damage a backup.")),
+            big(_("Open this page in a recent Chrome or Edge, on a computer."))];
     return [heading(_("Open this page in Chrome or Edge")),
         big(_("This browser cannot write into a folder on a disk, and this task needs that.")),
         big(_("Right-click on this page's file, choose “Open with”, and choose Chrome or Edge."))];
