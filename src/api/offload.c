@@ -21,6 +21,7 @@
 #include "offload/proxies.h"
 #include "reporting/report.h"
 #include "status/rotation_report.h"
+#include "transfer/samples.h"
 #include "transfer/spool.h"
 
 /* ---- Choosing the production, locker and keepers of an offload ---- */
@@ -461,6 +462,10 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
     }
     args->named_slow_keepers = NULL;
     generate_and_finish_proxy_rolls(proxy_rolls, results, count);
+    /* Generated proxy clips are written after the verdicts, and may have overwritten a card. */
+    if (rc == SL_OK && job->proxies &&
+        sl_samples_verify(args->vault, UINT32_MAX, args->reporter, NULL) == SL_E_UNSAFE)
+        rc = sl_samples_refuse_counterfeit(args->vault, ~args->without, err);
     for (size_t i = 0; i < count && !job->remember; i++)
         if (proxy_rolls[i] != NULL)
             sl_proxy_roll_drop_progress_if_complete(proxy_rolls[i], false);

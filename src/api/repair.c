@@ -16,6 +16,7 @@
 #include "journal/second_copy.h"
 #include "status/health.h"
 #include "transfer/findings.h"
+#include "transfer/samples.h"
 #include "transfer/upload.h"
 #include "update/update.h"
 
@@ -180,6 +181,7 @@ static bool keeper_has_faults(const struct sl_repaired_keeper *keeper)
 static sl_rc fail_if_unhealthy_after_repair(const struct sl_journal *j,
                                             const struct sl_repaired *result, struct sl_err *err)
 {
+    SL_TRY(sl_samples_refuse_counterfeit(j->vault, ~j->vault->lost, err));
     if (result->health.level != SL_HEALTH_GOOD)
         return sl_fail(err, sl_health_rc(&result->health),
                        _("the production's health is not good: some stored data is not verified, "

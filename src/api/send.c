@@ -12,6 +12,7 @@
 #include "context/production.h"
 #include "home/lost_keepers.h"
 #include "status/rotation_report.h"
+#include "transfer/samples.h"
 #include "transfer/upload.h"
 #include "update/update.h"
 
@@ -162,7 +163,10 @@ static sl_rc upload_spool(struct sl *sl, const struct sl_send *job, struct sl_pr
     SL_TRY(sl_upload_spooled_objects(&args, ret, err));
     ret->objects += prod->sent;
     ret->bytes += prod->sent * SL_STORED_ENTRY_BYTES;
-    return ret->waiting == 0 ? SL_OK : fail_data_still_waiting(prod, err);
+    const sl_rc sampled =
+        ret->objects > 0 ? sl_samples_verify(prod->vault, UINT32_MAX, &prod->reporter, err) : SL_OK;
+    return ret->waiting == 0 || sampled == SL_E_UNSAFE ? sampled
+                                                       : fail_data_still_waiting(prod, err);
 }
 
 static sl_rc update_disks(struct sl *sl, const struct sl_send *job, struct sl_production *prod,
@@ -220,7 +224,7 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
         return sent;
     if (sent != SL_OK && err != NULL)
         sl_log(sl, SL_SAY_WARNING, "%s", err->text);
-    return sl_fail(err, updated, "%s", failure.text);
+    return SL_FAIL_AS(failure.kind, err, updated, "%s", failure.text);
 }
 
 sl_rc sl_send_to_disk(struct sl *sl, const struct sl_send_disk *job, struct sl_disk_loaded *ret,

@@ -32,8 +32,8 @@ unfilled = ['receive_faults', 'parcels_power_cuts',
   'offload_guided_simulator', 'windows', 'windows_power_cuts', 'separated_keepers_faults',
   'offload_guided_proxies', 'packing_journal', 'offload_batches']
 
-fault_tests += ['send_parcels', 'update']
-unfilled += ['offload_absent', 'send_parcels', 'update']
+fault_tests += ['counterfeit', 'send_parcels', 'update']
+unfilled += ['counterfeit', 'offload_absent', 'send_parcels', 'update']
 
 paged_table_faults = executable('test_api_paged_table_faults', 'test_paged_table_faults.c',
   include_directories: '..', dependencies: module_dep[module], c_args: unoptimised,

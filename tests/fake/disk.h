@@ -66,6 +66,7 @@ struct disk {
     const char *hides; /* a name that is counted, and not listed, as UDF does; or NULL */
     bool parted;       /* it has another partition, with who knows what */
     unsigned bad_node, bad_until; /* no read gives byte bad_until - 1 of that file; 0: it is good */
+    void (*on_flush)(struct disk *d, struct disk_node *n); /* see counterfeit.h; may be NULL */
 };
 
 static inline void disk_must(bool so)
@@ -287,6 +288,8 @@ static inline void disk_flush(struct disk *d, struct disk_node *n)
         return;
     n->dirty = false;
     disk_bytes_set(&n->medium, n->seen);
+    if (d->on_flush != NULL)
+        d->on_flush(d, n);
     if (d->torn && n->medium->len > 0) {
         d->torn = false;
         disk_bytes_own(&n->medium, n->medium->len);

@@ -27,6 +27,7 @@ foreach story, suites : {
   '50-media': ['long'],
   '51-cards': ['main'],
   '52-exfat': ['root'],
+  '54-counterfeit-disk': ['long'],
   '54-full-disk': ['root'],
   '55-dying-card': ['root'],
   '55-key-in-memory': ['long'],

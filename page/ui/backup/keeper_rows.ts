@@ -39,7 +39,8 @@ export function refusalOf(one: Run, keeper: KeeperProgress): Message | undefined
             .filter((warning) => !hasKind(warning, "keeper-disk-slow"))];
     const known = messages.find((message) =>
         hasKind(message, ...FULL, "read-only", ...READ_ONLY_CAUSES, "no-hard-links",
-            "no-permission"));
+            "no-permission",
+            "keeper-counterfeit"));
     return keeper.refuses ? known ?? messages[0] ?? { text: "" } : keeper.away ? known : undefined;
 }
 

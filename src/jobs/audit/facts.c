@@ -8,6 +8,7 @@
 #include "base/message.h"
 #include "home/lost_keepers.h"
 #include "journal/disk_sets.h"
+#include "transfer/samples.h"
 
 static enum sl_copy_state keeper_copy_state(const struct sl_check_keeper *k)
 {
@@ -23,6 +24,8 @@ static enum sl_copy_state keeper_copy_state(const struct sl_check_keeper *k)
 static void add_keeper_facts(const struct audit *audit, const struct sl_roll *roll,
                              const struct sl_checked *checked, struct sl_verdict_facts *f)
 {
+    const uint32_t counterfeit = sl_samples_counterfeit_disks(audit->args->vault);
+
     f->basis = audit->uses_past_results ? SL_BASIS_PAST_RESULTS : SL_BASIS_CHECK;
     for (size_t i = 0; i < checked->keeper_count; i++) {
         const struct sl_check_keeper *k = &checked->keepers[i];
@@ -41,6 +44,7 @@ static void add_keeper_facts(const struct audit *audit, const struct sl_roll *ro
                                       .reused_state = SL_COPY_VERIFIED,
                                       .shards = lied ? k->lied_shards : k->lacks_shards,
                                       .entries = lied ? k->lied_slips : k->lacks_slips,
+                                      .counterfeit = (counterfeit >> i & 1) != 0,
                                       .unreachable = k->away };
     }
 }

@@ -24,6 +24,7 @@
 #include "transfer/ledger_seen.h"
 #include "transfer/ledger_verified.h"
 #include "transfer/put.h"
+#include "transfer/samples.h"
 
 /* ---- Rebuilding shards and storing them at the new keeper ---- */
 
@@ -72,7 +73,7 @@ static sl_rc put_and_verify_at_new_keeper(struct audit *audit, struct audit_work
     sl_object_derive_name(p.name_key, kind, &info->id, number, shard, 0, &p.name);
     const struct sl_object first_name = p.name;
     *ret = SL_COPY_ACCEPTED;
-    sl_rc rc = sl_put_and_verify(keeper, &p, ret, err);
+    sl_rc rc = sl_put_sampled(audit->args->vault, audit->fill_index, keeper, &p, ret, err);
     const enum sl_repair_obstacle obstacle =
         rc == SL_E_REFUSED ? SL_OBSTACLE_CREDENTIALS : SL_OBSTACLE_STORAGE;
     /* The upload was refused or is not verified yet, but reading the object back may still verify
@@ -388,6 +389,7 @@ static sl_rc copy_all_data_to_new_keeper(struct audit *audit, struct sl_err *err
     SL_TRY(copy_missing_entries(audit, err));
     if (audit->args->entries_only)
         return fail_if_not_all_copied(audit, err);
+    SL_TRY(sl_samples_refuse_counterfeit(audit->args->vault, 1u << audit->fill_index, err));
     /* A disk is asked for single shards. At a server, one listing is cheaper (SHOOT-11). */
     if (sl_fill_plan_trusts_records(audit) && !audit->locations[audit->fill_index].is_remote)
         audit->inventory = NULL;
@@ -401,6 +403,8 @@ static sl_rc copy_all_data_to_new_keeper(struct audit *audit, struct sl_err *err
     SL_TRY(sl_fill_plan_queue_missing_first(audit, &skipped, err));
     f->had_shards += skipped;
     SL_TRY(sl_audit_run_workers_on_packs(audit, err));
+    SL_TRY(
+        sl_samples_verify(audit->args->vault, 1u << audit->fill_index, audit->args->reporter, err));
     SL_TRY(record_rolls_read_at_new_keeper(audit, err));
     warn_given_up_rolls(audit);
     warn_unconfirmed_shards(audit);

@@ -15,6 +15,7 @@
 #include "journal/disk_sets.h"
 #include "journal/second_copy.h"
 #include "journal/unknown_files.h"
+#include "transfer/samples.h"
 
 static void mark_unreachable_or_blocked_keepers(struct repair *r)
 {
@@ -36,6 +37,9 @@ static void mark_unreachable_or_blocked_keepers(struct repair *r)
                                      from->first_error);
         } else if (sl_journal_keeper_has_duplicate_folder(args->journal, i)) {
             r->blocked |= 1u << i;
+        } else if (sl_keeper_in_set(sl_samples_counterfeit_disks(args->vault), i)) {
+            r->blocked |= 1u << i;
+            k->obstacle = SL_OBSTACLE_STORAGE;
         } else if (from->handle->read_only) {
             r->blocked |= 1u << i;
             k->obstacle = SL_OBSTACLE_CREDENTIALS;
@@ -178,6 +182,9 @@ static sl_rc repair_and_verify(struct repair *r, struct sl_err *err)
     } else {
         SL_TRY(sl_repair_verify_and_fix_entries(r, err));
         const sl_rc rc = sl_repair_verify_and_fix_packs(r, err);
+        if (rc == SL_OK)
+            r->unreachable |= sl_samples_reread(r->audit.args->vault, r->active, SL_SAMPLES_ALL,
+                                                true, r->audit.args->reporter);
         /* Record the verified rolls even if the run was interrupted. */
         SL_TRY(sl_repair_record_rolls_read_back(r, err));
         SL_TRY(rc);

@@ -6,6 +6,7 @@
  */
 #include "audit/repair_run.h"
 #include "base/message.h"
+#include "transfer/samples.h"
 
 /* Returns SL_E_BROKEN if the name holds something else, so that the next one must be tried. */
 static sl_rc store_under_name(struct sl_keeper *k, const struct sl_object *name,
@@ -54,7 +55,11 @@ sl_rc sl_repair_store_under_free_name(struct audit *audit, struct audit_worker *
         sl_object_derive_name_wrapped(o->name_key, o->kind,
                                       &audit->args->vault->keepers[keeper_index].id, o->number,
                                       o->shard, (o->first_attempt + i) % SL_ATTEMPTS_MAX, &name);
+        SL_TRY(sl_samples_prepare_write(audit->args->vault, keeper_index,
+                                        worker->keepers[keeper_index], &name, err));
         rc = store_under_name(worker->keepers[keeper_index], &name, bytes, scratch, ret, err);
+        if (rc == SL_OK && *ret == SL_COPY_VERIFIED)
+            sl_samples_add_written(audit->args->vault, keeper_index, &name, &bytes, 1);
     }
     return rc;
 }

@@ -33,6 +33,7 @@
 #include "journal/remembered.h"
 #include "journal/roles.h"
 #include "journal/rollback_check.h"
+#include "transfer/samples.h"
 
 #define PATH_SIZE 4096u
 
@@ -196,6 +197,7 @@ sl_rc sl_production_open_with_passphrase(struct sl *sl, const struct sl_home_at 
         sl_library_cache_passphrase(sl, ret->passphrase);
     SL_TRY(sl_keeper_tracker_new(&ret->keeper_tracker, err));
     ret->vault->keeper_tracker = ret->keeper_tracker;
+    SL_TRY(sl_samples_start(ret->home, ret->vault, err));
     sl_warn_unlocked(sl);
     ret->low_memory = at->low_memory;
     sl_production_set_net_options(sl, at, ret->vault);

@@ -5,6 +5,7 @@
 #include "base/message.h"
 #include "context/follow_keepers.h"
 #include "home/lost_keepers.h"
+#include "transfer/samples.h"
 
 /* The user may have typed the wrong name. This is only a warning, because a seized keeper may still
  * answer. */
@@ -43,6 +44,7 @@ sl_rc sl_keeper_lost_one(struct sl *sl, const struct sl_home_at *at, const char 
                          "  add another first: safelight keeper add NAME=PLACE"),
                        prod.vault->keepers[keeper_index].alias);
     SL_TRY(sl_lost_keepers_mark(prod.home, prod.vault, keeper_index, true, err));
-    warn_if_still_reachable(sl, prod.vault, keeper_index);
+    if ((sl_samples_counterfeit_disks(prod.vault) >> keeper_index & 1) == 0)
+        warn_if_still_reachable(sl, prod.vault, keeper_index);
     return SL_OK;
 }

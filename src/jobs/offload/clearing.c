@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "offload/counterfeit.h"
 #include "offload/internal.h"
 
 static struct sl_clear_args make_clear_args(const struct offload *o)
@@ -42,6 +43,7 @@ static sl_rc recheck_keepers_and_verdict(struct offload *o, struct sl_verdict *v
         o->not_reverified = UINT32_MAX;
     SL_TRY(sl_offload_check_earlier_uploads(o, err));
     SL_TRY(sl_offload_reverify_reused(o, err));
+    o->unsampled = sl_counterfeit_reread_samples(o, o->choice.used, SL_SAMPLES_ALL);
     sl_offload_recount_spool_and_copies(o);
     sl_offload_make_verdict(o, v);
     return SL_OK;

@@ -10,12 +10,18 @@
 #include "base/amount.h"
 #include "base/message.h"
 #include "offload/internal.h"
+#include "transfer/samples.h"
 
 /* This is the start of 2024, before this program existed. An earlier time means that the clock is
  * wrong, perhaps because its battery is empty. */
 #define CLOCK_EARLIEST_S 1704067200
 
 /* ---- facts about the keepers ---- */
+
+static bool is_counterfeit(const struct offload *o, size_t keeper_index)
+{
+    return (sl_samples_counterfeit_disks(o->args->vault) >> keeper_index & 1) != 0;
+}
 
 static struct sl_keeper_facts get_keeper_facts(const struct offload *o,
                                                const struct keeper_slot *slot)
@@ -38,6 +44,7 @@ static struct sl_keeper_facts get_keeper_facts(const struct offload *o,
             slot->copy_state == SL_COPY_ACCEPTED ||
             (queue->waiting > 0 && slot->copy_state != SL_COPY_MISSING && !from_cache),
         .unreachable = queue->state == SL_UPLOAD_UNREACHABLE,
+        .counterfeit = is_counterfeit(o, queue->keeper_index),
         .from_earlier_run =
             from_cache && queue->worst_result != SL_COPY_CACHED && !queue->read_from_cache,
     };
@@ -61,8 +68,9 @@ static void add_keeper_facts(const struct offload *o, struct sl_verdict_facts *f
         f->keepers[f->keeper_count++] = get_keeper_facts(o, &o->slots[i]);
     for (size_t i = 0; i < v->keeper_count; i++)
         if (((o->args->without & o->choice.members) >> i & 1) != 0)
-            f->keepers[f->keeper_count++] =
-                (struct sl_keeper_facts){ .keeper.info = &v->keepers[i], .left_out = true };
+            f->keepers[f->keeper_count++] = (struct sl_keeper_facts){
+                .keeper.info = &v->keepers[i], .left_out = true, .counterfeit = is_counterfeit(o, i)
+            };
     if (o->home_unavailable)
         sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_HOME_UNAVAILABLE);
 }

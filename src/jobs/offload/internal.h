@@ -244,6 +244,7 @@ struct offload {
     uint32_t spooled_unverified;
     /* bit per keeper index: its copy of the packs that earlier runs reused is not verified again */
     uint32_t not_reverified;
+    uint32_t unsampled; /* bit per keeper index: its samples could not be read again (SAFE-34) */
     /* Progress counters (progress.c), guarded by `mutex`: */
     uint64_t read_bytes, checked_bytes, done_bytes, done_files, shown_bytes, shown_ns;
     struct {

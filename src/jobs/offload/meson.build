@@ -5,6 +5,7 @@ sources = files(
   'check.c',
   'choose_keepers.c',
   'clearing.c',
+  'counterfeit.c',
   'delivery.c',
   'encrypt.c',
   'facts.c',

@@ -27,6 +27,7 @@
 #include "base/message.h"
 #include "keeper/failure_domains.h"
 #include "mhl/index.h"
+#include "offload/counterfeit.h"
 #include "offload/internal.h"
 #include "offload/proxies.h"
 
@@ -132,7 +133,8 @@ static enum sl_copy_state worst_copy_state_at_keeper(const struct offload *o, si
         state = sl_copy_worse_state(state, SL_COPY_CACHED);
     if (((o->state.accepted_unverified | o->spooled_unverified) & keeper_bit) != 0)
         state = sl_copy_worse_state(state, SL_COPY_ACCEPTED);
-    if (sl_offload_is_recheck_pending(o, slot))
+    if (sl_offload_is_recheck_pending(o, slot) ||
+        ((o->unsampled & keeper_bit) != 0 && queue->waiting == 0))
         state = sl_copy_worse_state(state, SL_COPY_UNREACHABLE);
     return (o->state.held_or_spooled & keeper_bit) == 0
                ? sl_copy_worse_state(state, SL_COPY_MISSING)
@@ -309,6 +311,9 @@ static sl_rc finish_and_record_verdict(struct offload *o, struct sl_err *err)
         SL_TRY(finish_uploads(o, true, err));
         SL_TRY(sl_offload_check_earlier_uploads(o, err));
         SL_TRY(sl_offload_reverify_reused(o, err));
+        SL_TRY(sl_counterfeit_sample_earlier_runs(o, err));
+        if (o->unplug == NULL)
+            o->unsampled = sl_counterfeit_reread_samples(o, o->choice.used, SL_SAMPLES_ALL);
         /* Check again, because the uploads may have taken hours. */
         unchanged_rc = check_card_unchanged(o, err);
     }
@@ -326,6 +331,9 @@ static sl_rc finish_and_record_verdict(struct offload *o, struct sl_err *err)
     if (o->args->proxy_run == NULL)
         SL_TRY(finish_uploads(o, false, err));
     sl_uploader_stop(o->uploader);
+    /* The verdict's entry had to wait for the samples, but its own write may overwrite one. */
+    if (o->args->proxy_run == NULL)
+        (void)sl_counterfeit_reread_samples(o, o->choice.used, SL_SAMPLES_ENDS);
     /* A failure here leaves only harmless leftovers in the spool. */
     (void)sl_spool_prune_and_compact_ledger(o->spool, NULL);
     sl_offload_recount_spool_and_copies(o);
@@ -502,6 +510,7 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
     SL_TRY(sl_unplug_fail_if_keeper_gone(o, err));
     sl_unplug_warn_if_home_on_keeper_disk(o);
     sl_offload_warn_of_memory_use(o);
+    sl_counterfeit_suggest_samples(o);
     sl_offload_open_packing_lists(o);
     SL_TRY(start_upload_queues(o, err));
     SL_TRY(create_session_writer(o, err));
@@ -641,17 +650,19 @@ static sl_rc set_up_and_run_offload(const struct sl_offload_args *args, struct s
 sl_rc sl_offload_run(const struct sl_offload_args *args, struct sl_verdict *verdict,
                      struct sl_err *err)
 {
+    struct sl_offload_args run = *args;
+
     *verdict = (struct sl_verdict){ 0 };
+    SL_TRY(sl_counterfeit_leave_out_disks(&run, err));
     if ((args->unplug == NULL && !args->os->cannot_bypass_cache) || args->dry_run)
-        return set_up_and_run_offload(args, verdict, err);
-    struct sl_offload_args guided = *args;
+        return set_up_and_run_offload(&run, verdict, err);
     /* PAGE-6: nothing is reused, because the packs of earlier rolls have no recorded checksums to
      * compare the disks with. */
-    guided.send_all = true;
-    guided.clear_ask = NULL;
+    run.send_all = true;
+    run.clear_ask = NULL;
     /* Without this callback, the run only copies, and a later guided offload verifies the copy
      * (SAFE-26). */
     if (args->unplug != NULL)
-        SL_TRY(sl_unplug_ask_to_connect_keepers(&guided, err));
-    return set_up_and_run_offload(&guided, verdict, err);
+        SL_TRY(sl_unplug_ask_to_connect_keepers(&run, err));
+    return set_up_and_run_offload(&run, verdict, err);
 }

@@ -9,6 +9,7 @@
 #include "base/message.h"
 #include "crypto/secret.h"
 #include "offload/internal.h"
+#include "transfer/samples.h"
 
 static uint64_t min_u64(uint64_t a, uint64_t b)
 {
@@ -126,6 +127,8 @@ static void fill_progress(const struct offload *o, struct sl_progress *p,
         /* PAGE-6: after the steps of a guided offload, only its read-back counts. */
         if (o->unplug != NULL && o->unplug->finished)
             keepers[i].unproved = o->unplug->slots[i].read_back != SL_COPY_VERIFIED;
+        keepers[i].unproved |=
+            (sl_samples_counterfeit_disks(o->args->vault) >> queue->keeper_index & 1) != 0;
         p->refusing |= queue->refuses ? 1u << i : 0;
     }
     p->held_bytes = bytes_verified_at_enough(keepers, o->slot_count, o->args->vault->need + 1u);

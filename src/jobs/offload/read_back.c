@@ -11,6 +11,7 @@
 #include "base/aligned_memory.h"
 #include "base/message.h"
 #include "card/digests.h"
+#include "offload/counterfeit.h"
 #include "offload/internal.h"
 
 #define READERS     4u /* number of reader threads, each with a buffer for one shard */
@@ -332,9 +333,16 @@ void sl_unplug_read_back_card_and_keepers(struct offload *o, uint32_t slots)
     struct read_back_job job = { .o = o, .card = o->unplug->card == CARD_PULLED, .slots = slots };
 
     read_back_in_parallel(&job);
-    for (size_t i = 0; i < o->slot_count; i++)
-        if ((slots >> i & 1) != 0)
-            o->unplug->slots[i].read_back = job.results[i];
+    for (size_t i = 0; i < o->slot_count; i++) {
+        if ((slots >> i & 1) == 0)
+            continue;
+        /* SAFE-34: the roll may be whole at the cost of an earlier one. */
+        if (job.results[i] != SL_COPY_UNREACHABLE &&
+            sl_counterfeit_reread_samples(o, 1u << o->slots[i].queue.keeper_index,
+                                          SL_SAMPLES_ALL) != 0)
+            job.results[i] = sl_copy_worse_state(job.results[i], SL_COPY_UNREACHABLE);
+        o->unplug->slots[i].read_back = job.results[i];
+    }
 }
 
 /* A roll of proxy clips is excluded, because its state does not list the sessions of all its

@@ -11,6 +11,7 @@
 #include "keepers/list.h"
 #include "keepers/raids.h"
 #include "status/holdings.h"
+#include "transfer/samples.h"
 #include "update/update.h"
 
 /* A damaged copy is lacking. Nothing is known of a keeper that fails or lies. */
@@ -65,7 +66,7 @@ static void fill_keeper_facts(struct sl_holdings *h, const struct sl_journal *j,
     f->keepers = j->vault->keepers;
     f->keeper_count = j->keeper_count;
     f->need = j->vault->need;
-    f->lost = j->vault->lost;
+    f->lost = j->vault->lost | sl_samples_counterfeit_disks(j->vault);
     f->closed_sets = j->vault->full_sets;
     f->incomplete |= status->missing_entries > sl_findings_given_up_entry_count(j->findings);
     for (size_t k = 0; k < j->keeper_count; k++) {

@@ -87,7 +87,8 @@ static sl_rc store_and_verify(const struct update *u, struct update_worker *w,
                                .skip_verify = u->reads_are_cached };
     enum sl_copy_state state = SL_COPY_UNKNOWN;
 
-    const sl_rc rc = sl_put_and_verify(w->disks.at[u->target], &put, &state, err);
+    const sl_rc rc =
+        sl_put_sampled(u->args->vault, u->target, w->disks.at[u->target], &put, &state, err);
     /* A file that came back wrong must not pass the next spot check. */
     if (rc == SL_E_BROKEN)
         (void)move_damaged_file(u, w, name, NULL);

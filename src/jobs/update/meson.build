@@ -2,6 +2,7 @@
 sources = files(
   'copy_object.c',
   'copy_roll.c',
+  'listed_samples.c',
   'report.c',
   'roll_index.c',
   'roll_index_format.c',

@@ -8,6 +8,7 @@
 #include "format/field_writer.h"
 #include "keeper/room.h"
 #include "rotation/rotation.h"
+#include "transfer/samples.h"
 #include "update/spot_check.h"
 #include "update/update.h"
 
@@ -163,7 +164,7 @@ sl_rc sl_update_report_rotation(const struct sl_os *os, struct sl_home *h, const
     struct sl_rotation_facts facts = { .keepers = v->keepers,
                                        .keeper_count = v->keeper_count,
                                        .need = v->need,
-                                       .lost = v->lost,
+                                       .lost = v->lost | sl_samples_counterfeit_disks(v),
                                        .closed_sets = v->full_sets,
                                        .own_rolls_only = true };
 

@@ -9,7 +9,9 @@
 
 #include "base/file_system.h"
 #include "keeper/room.h"
+#include "transfer/samples.h"
 #include "update/internal.h"
+#include "update/listed_samples.h"
 
 static const char *get_alias(const struct update *u, size_t keeper)
 {
@@ -44,6 +46,8 @@ static bool has_work(const struct update *u, const struct sl_indexed_roll *roll)
 
     if (k == NULL || !sl_roll_index_counts(roll) || !copy->is_pending || !roll->is_finished ||
         roll->has_gaps)
+        return false;
+    if ((sl_samples_counterfeit_disks(u->args->vault) >> u->target & 1) != 0)
         return false;
     /* With two copies of the keeper's folder connected, a read verifies nothing. */
     if (u->is_read_back)
@@ -271,6 +275,18 @@ static sl_rc update_disk(struct update *u, struct sl_updated *summary, struct sl
     return SL_OK;
 }
 
+static sl_rc verify_samples(const struct update *u, struct sl_updated *summary, struct sl_err *err)
+{
+    const struct sl_vault *v = u->args->vault;
+    const sl_rc rc = sl_samples_verify(v, u->disks.connected, u->args->reporter, err);
+
+    for (size_t i = 0; i < v->keeper_count; i++)
+        for (unsigned d = 0; d < summary->count; d++)
+            if (strcmp(summary->disks[d].name, get_alias(u, i)) == 0)
+                summary->disks[d].verified &= (sl_samples_counterfeit_disks(v) >> i & 1) == 0;
+    return rc;
+}
+
 static sl_rc start_workers(struct update *u, struct sl_err *err)
 {
     const struct sl_update_args *args = u->args;
@@ -312,6 +328,7 @@ static sl_rc run_update(struct update *u, uint32_t disks, struct sl_updated *sum
         return SL_OK;
     sl_open_disks_open(args->os, args->vault, disks & ~args->vault->lost, &u->disks);
     sl_spot_check_rolls(args->home, &u->index, &u->disks);
+    sl_listed_samples_suggest(&u->index);
     count_work(u);
     if (u->progress.all_files == 0)
         return SL_OK;
@@ -325,6 +342,11 @@ static sl_rc run_update(struct update *u, uint32_t disks, struct sl_updated *sum
     for (u->target = 0; u->target < args->vault->keeper_count; u->target++)
         if (update_disk(u, summary, &failure) != SL_OK)
             break;
+    if (!u->is_read_back && failure.rc != SL_E_CANCELLED) {
+        const sl_rc rc = verify_samples(u, summary, err);
+        if (rc == SL_E_UNSAFE || failure.rc == SL_OK)
+            return rc;
+    }
     return failure.rc == SL_OK ? SL_OK : sl_fail(err, failure.rc, "%s", failure.text);
 }
 
@@ -333,7 +355,9 @@ sl_rc sl_update_disks(const struct sl_update_args *args, struct sl_updated *ret,
     __attribute__((cleanup(update_clear))) struct update u = { .args = args,
                                                                .progress.task = "update" };
 
-    return run_update(&u, UINT32_MAX, ret, err);
+    SL_TRY(run_update(&u, UINT32_MAX, ret, err));
+    return args->dry_run ? SL_OK
+                         : sl_samples_refuse_counterfeit(args->vault, u.disks.connected, err);
 }
 
 sl_rc sl_update_read_back(const struct sl_update_args *args, uint32_t unplugged, struct sl_err *err)

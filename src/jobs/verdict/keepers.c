@@ -16,7 +16,7 @@ static const struct sl_keeper_info unlabelled_keeper;
 
 static bool counts_as_verified(const struct sl_verdict_facts *f, const struct sl_keeper_facts *k)
 {
-    return (f->reasons >> SL_UNSAFE_HOME_UNAVAILABLE & 1) == 0 && !k->left_out &&
+    return (f->reasons >> SL_UNSAFE_HOME_UNAVAILABLE & 1) == 0 && !k->left_out && !k->counterfeit &&
            k->card_relation != SL_DOMAIN_ON_CARD && k->state == SL_COPY_VERIFIED &&
            k->spooled == 0 && k->reused_state == SL_COPY_VERIFIED &&
            (!f->guided || k->pull == SL_PULL_RETURNED);
@@ -354,6 +354,15 @@ static void explain_keeper_problems(const struct sl_verdict_facts *f,
 {
     const char *alias = k->keeper.info->alias;
 
+    if (k->counterfeit) {
+        sl_verdict_add_reason_or_remark(
+            v, enough ? NULL : "keeper-counterfeit",
+            _("disk '%s' is counterfeit or broken: new data overwrites older data; keep earlier "
+              "cards too; the administrator replaces the disk with: safelight keeper add "
+              "NAME=PLACE --replaces %s"),
+            alias, sl_shell_quoted(alias).text);
+        return;
+    }
     if (k->left_out || k->card_relation == SL_DOMAIN_ON_CARD) {
         sl_verdict_add_reason_or_remark(
             v, NULL,

@@ -83,6 +83,7 @@ struct sl_keeper_facts {                  /* one keeper's status for this roll *
     uint64_t shards, entries;        /* missing or altered objects; 0 if not counted */
     bool has_local_copy;     /* all of its unverified data is also on this machine, encrypted */
     bool unreachable;        /* unreachable, or accepted nothing */
+    bool counterfeit;        /* its disk was seen to overwrite its own data (SAFE-34) */
     bool from_earlier_run;   /* `state` was found by an earlier run, not by this one */
     enum sl_pull_state pull; /* this and the next: only in a guided offload */
     uint32_t unplugged_with; /* bit i: keeper i of these facts disappeared together with it */

@@ -168,6 +168,10 @@ struct card_result {
     bool clear_refused; /* The user asked to overwrite the card, but it was not overwritten. */
     unsigned labelled_disks;
     struct sl_unplugged unplugged;
+    /* The JSON is written at the end, because a verdict can be withdrawn. */
+    struct sl_verdict verdict;
+    struct sl_slow_devices slow;
+    struct sl_err outcome;
 };
 
 struct card_queue {
@@ -225,24 +229,47 @@ static void print_card_verdict(const struct card_queue *q, size_t i)
     sl_cli_print(&q->cli->out, "%s\n", sl_verdict_line_build_text(&line, true).text);
 }
 
+/* SAFE-34: the earlier cards of the queue relied on the same disks. */
+static void withdraw_verdicts_if_counterfeit(struct card_queue *q, const char *reason)
+{
+    if (strcmp(reason, "keeper-counterfeit") != 0)
+        return;
+    for (size_t i = 0; i < q->reported; i++) {
+        struct card_result *result = &q->results[i];
+        if (!result->safe)
+            continue;
+        *result = (struct card_result){ .kept = result->kept,
+                                        .verdict.cleared = result->verdict.cleared };
+        (void)SL_FAIL_AS(reason, &result->outcome, SL_E_UNSAFE,
+                         _("roll %s is no longer safe: a counterfeit disk may have overwritten it"),
+                         q->cards[i].roll);
+        sl_cli_report_error(&q->cli->out, &result->outcome);
+    }
+    update_verdict_line(q);
+}
+
 /* Records and prints the result of one card. If the queue has only one card, main() prints its
  * error. */
-static sl_rc record_and_print_card_result(void *ctx, const struct sl_queued *card,
+static sl_rc record_and_print_card_result(void *ctx, const struct sl_queued *,
                                           const struct sl_verdict *v, const struct sl_err *outcome,
                                           struct sl_err *err)
 {
     struct card_queue *q = ctx;
     struct sl_cli_out *o = &q->cli->out;
-    struct sl_json_writer *writer = sl_cli_json_begin(o, "offload");
     /* A verdict can exist even if the user interrupted the command afterwards. */
     bool has_verdict = v->sentence[0] != '\0';
 
     /* Output errors are ignored: a closed pipe must not stop the backup of the remaining cards. */
     (void)err;
     sl_cli_erase_progress(o);
-    q->results[q->reported++] =
-        (struct card_result){ v->safe && outcome->rc == SL_OK, v->kept,
-                              v->cleared.end == SL_CLEARED_REFUSED, v->said_disks, q->unplugged };
+    q->results[q->reported++] = (struct card_result){ v->safe && outcome->rc == SL_OK,
+                                                      v->kept,
+                                                      v->cleared.end == SL_CLEARED_REFUSED,
+                                                      v->said_disks,
+                                                      q->unplugged,
+                                                      *v,
+                                                      q->slow,
+                                                      *outcome };
     update_verdict_line(q);
     if (q->count > 1)
         print_card_verdict(q, q->reported - 1);
@@ -250,10 +277,8 @@ static sl_rc record_and_print_card_result(void *ctx, const struct sl_queued *car
         print_offload_result(o, v);
     sl_cli_print_rotation(q->cli, &q->rotation);
     sl_cli_print_card_overwrite_result(o, &v->cleared);
-    if (q->count > 1)
-        sl_cli_offload_json_card(writer, card, v, &q->unplugged, &q->slow, outcome);
-    else
-        sl_cli_offload_json_result(writer, v, &q->unplugged, &q->slow, outcome);
+    for (unsigned i = 0; i < v->reason_count; i++)
+        withdraw_verdicts_if_counterfeit(q, v->reason_kinds[i]);
     if (q->count > 1 && !has_verdict)
         sl_cli_report_error(o, outcome);
     /* Flush now, so that the user sees this card's verdict without waiting for the next card. */
@@ -353,19 +378,34 @@ static sl_rc fail_if_card_not_overwritten(const struct card_queue *q, struct sl_
     return SL_OK;
 }
 
+static void write_results_as_json(const struct card_queue *q, struct sl_json_writer *writer)
+{
+    if (q->count > 1)
+        sl_json_begin_array(writer, "cards");
+    for (size_t i = 0; i < q->reported; i++) {
+        const struct card_result *r = &q->results[i];
+        if (q->count > 1)
+            sl_cli_offload_json_card(writer, &q->cards[i], &r->verdict, &r->unplugged, &r->slow,
+                                     &r->outcome);
+        else
+            sl_cli_offload_json_result(writer, &r->verdict, &r->unplugged, &r->slow, &r->outcome);
+    }
+    if (q->count > 1)
+        sl_json_end(writer);
+}
+
 static sl_rc run_offload_queue(struct card_queue *q, const struct sl_offload *job,
                                struct sl_err *err)
 {
     struct sl_json_writer *writer = sl_cli_json_begin(&q->cli->out, "offload");
 
     update_verdict_line(q);
-    if (q->count > 1)
-        sl_json_begin_array(writer, "cards");
     sl_rc rc =
         sl_offload_queue(q->cli->sl, job, q->cards, q->count, record_and_print_card_result, q, err);
     sl_cli_erase_progress(&q->cli->out);
-    if (q->count > 1)
-        sl_json_end(writer);
+    if (rc != SL_OK)
+        withdraw_verdicts_if_counterfeit(q, err->kind);
+    write_results_as_json(q, writer);
     sl_cli_json_rotation(writer, &q->rotation);
     if (!job->dry_run)
         print_restore_hint(q, job);

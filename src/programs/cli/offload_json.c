@@ -81,8 +81,11 @@ void sl_cli_offload_json_result(struct sl_json_writer *writer, const struct sl_v
     }
     /* An empty sentence means no verdict. A verdict is reported even if the user interrupted the
      * run afterwards. */
-    if (v->sentence[0] == '\0')
+    if (v->sentence[0] == '\0') {
+        /* The card may have been overwritten before its verdict was withdrawn. */
+        sl_cli_offload_json_card_overwrite(writer, &v->cleared);
         return;
+    }
     sl_cli_verdict_json(writer, v, unplugged);
     sl_json_put_bool(writer, "dry_run", v->left_out);
     write_offload_counts(writer, v);

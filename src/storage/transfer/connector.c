@@ -11,6 +11,7 @@
 #include "base/message.h"
 #include "home/lost_keepers.h"
 #include "transfer/internal.h"
+#include "transfer/samples.h"
 
 sl_rc sl_keeper_tracker_new(struct sl_keeper_tracker **ret, struct sl_err *err)
 {
@@ -27,6 +28,7 @@ void sl_keeper_tracker_free(struct sl_keeper_tracker *tracker)
     if (tracker == NULL)
         return;
     sl_ledger_free(tracker->ledger);
+    sl_samples_free(tracker->samples);
     sl_mutex_free(tracker->mutex);
     free(tracker);
 }

@@ -22,6 +22,7 @@ struct received_state { /* of one keeper (received_reads.c) */
 };
 
 struct sl_keeper_tracker {
+    struct sl_samples *samples; /* see samples.h; may be NULL */
     struct sl_mutex *mutex;
     struct keeper_outage outages[SL_KEEPERS_MAX];
     struct sl_ledger *ledger; /* NULL until first opened */

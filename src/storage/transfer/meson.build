@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
   'connector.c',
+  'disk_samples.c',
   'fetch.c',
   'fetch_salvage.c',
   'fetch_spool.c',
@@ -17,6 +18,7 @@ sources = files(
   'parcel_entries.c',
   'put.c',
   'received_reads.c',
+  'samples.c',
   'spool.c',
   'spool_batch.c',
   'spool_export.c',

@@ -4,6 +4,7 @@
  * occupied by wrong data.
  */
 #include "transfer/put.h"
+#include "transfer/samples.h"
 
 #include <stdlib.h>
 
@@ -42,6 +43,16 @@ sl_rc sl_put_and_verify(struct sl_keeper *k, struct sl_put_args *args, enum sl_c
         if (rc == SL_E_SYSTEM)
             return rc;
     }
+}
+
+sl_rc sl_put_sampled(const struct sl_vault *v, size_t keeper_index, struct sl_keeper *k,
+                     struct sl_put_args *args, enum sl_copy_state *ret, struct sl_err *err)
+{
+    SL_TRY(sl_samples_prepare_write(v, keeper_index, k, &args->name, err));
+    SL_TRY(sl_put_and_verify(k, args, ret, err));
+    if (*ret == SL_COPY_VERIFIED)
+        sl_samples_add_written(v, keeper_index, &args->name, args->pieces, args->count);
+    return SL_OK;
 }
 
 struct sl_put_buffer *sl_put_buffer_new(void)

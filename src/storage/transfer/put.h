@@ -35,6 +35,10 @@ struct sl_put_args {
 sl_rc sl_put_and_verify(struct sl_keeper *k, struct sl_put_args *args, enum sl_copy_state *ret,
                         struct sl_err *err);
 
+/* The same for one of the vault's keepers, in a command that rereads its samples (samples.h). */
+sl_rc sl_put_sampled(const struct sl_vault *v, size_t keeper_index, struct sl_keeper *k,
+                     struct sl_put_args *args, enum sl_copy_state *ret, struct sl_err *err);
+
 /* Sends one spooled object: stores it, verifies it, and removes it from the queue. *ret is as for
  * sl_put_and_verify(), or SL_COPY_SPOOLED with SL_OK if another command has sent it meanwhile.
  * After a failure the object stays in the spool. */

@@ -90,7 +90,8 @@ static sl_rc upload_and_verify_item(struct sl_uploader *up, struct upload_item *
 
     if (up->args.write_meters != NULL)
         sl_keeper_set_write_meter(item->queue->keeper, &up->args.write_meters[item->queue->index]);
-    return sl_put_and_verify(item->queue->keeper, &args, &item->result, err);
+    return sl_put_sampled(up->args.vault, item->queue->status.keeper_index, item->queue->keeper,
+                          &args, &item->result, err);
 }
 
 /* If the number of connections is limited, a queue waits for a free one before each upload, and
