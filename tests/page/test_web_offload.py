@@ -90,6 +90,23 @@ def trash_and_placeholders_are_named_before_the_click(laptop: Laptop) -> None:
     window.look("placeholders")
 
 
+def a_counterfeit_disk_is_named(laptop: Laptop) -> None:
+    """SAFE-34"""
+    laptop.found(need=4)
+    laptop.kit()
+    laptop.card("CARD", "A001", 17_000_000)
+    laptop.plug("CARD")
+    library = str(laptop.top / "bin/counterfeit.so")
+    subprocess.run(["cc", "-D_GNU_SOURCE", "-shared", "-fPIC", "-o", library,
+                    os.environ["SL_SOURCE"] + "/tests/story/counterfeit_disk.c"], check=True)
+    laptop.env.update(LD_PRELOAD=library, COUNTERFEIT="/Oslo/")
+    window = Window(laptop)
+    window.click(GO)
+    window.reads("A disk is counterfeit", ".verdict")
+    assert "Oslo" in window.text("#reasons")
+    window.look("counterfeit")
+
+
 def red_with_two_keepers_away(laptop: Laptop) -> None:
     """Never green, until they are back."""
     laptop.found()
@@ -594,6 +611,7 @@ if __name__ == "__main__":
         a_card_is_stopped_and_pulled, a_laptop_that_is_left_alone_is_locked,
         a_guided_offload_survives_the_lock, ntfs_disks_get_a_guided_offload,
         names_from_a_card_are_text, of_two_kits_and_two_lockers_one_is_chosen,
+        a_counterfeit_disk_is_named,
         a_revoked_key_is_told, every_screen_fits_and_speaks_every_language,
         axe_finds_nothing_on_any_screen
     ], short=[
