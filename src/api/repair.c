@@ -238,6 +238,7 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
     sl_health_advise_repair_if_new_keeper(&prod, &ret->health);
     if (!ret->health.restorable)
         sl_received_warn_copy_may_have_lost_data(sl, &prod);
+    sl_samples_warn_of_counterfeits(prod.vault, &prod.reporter);
     ret->ran = true;
     return fail_if_unhealthy_after_repair(j, ret, err);
 }

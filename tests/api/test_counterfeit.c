@@ -18,6 +18,8 @@ static enum system current;
 /* Only the first two disks are connected. */
 static void begin(enum system system)
 {
+    windows_boot(&desk.m, false);
+    browser_boot(&desk.m, false);
     current = system;
     desk.windows = system == WINDOWS;
     desk_reset();

@@ -39,7 +39,6 @@ static void mark_unreachable_or_blocked_keepers(struct repair *r)
             r->blocked |= 1u << i;
         } else if (sl_keeper_in_set(sl_samples_counterfeit_disks(args->vault), i)) {
             r->blocked |= 1u << i;
-            k->obstacle = SL_OBSTACLE_STORAGE;
         } else if (from->handle->read_only) {
             r->blocked |= 1u << i;
             k->obstacle = SL_OBSTACLE_CREDENTIALS;

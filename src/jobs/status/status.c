@@ -401,15 +401,6 @@ static void fill_journal_counts(const struct sl_journal *j, struct sl_status *st
         status->foreign_slips += j->keepers[i].unrecognised;
 }
 
-static void warn_of_counterfeit_disks(struct sl *sl, const struct sl_vault *v)
-{
-    struct sl_err advice = { 0 };
-
-    for (size_t i = 0; i < v->keeper_count; i++)
-        if (sl_samples_refuse_counterfeit(v, 1u << i & ~v->lost, &advice) != SL_OK)
-            sl_log(sl, SL_SAY_WARNING, "%s", advice.text);
-}
-
 static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool list_all,
                                  struct sl_status *status, struct sl_status_rolls *rolls,
                                  struct sl_err *err)
@@ -417,7 +408,7 @@ static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool
     SL_TRY(sl_production_load_and_sync_journal(sl, prod, list_all, &rolls->journal, err));
     /* Read the settings again, because the journal may have added or moved keepers. */
     fill_production_settings(prod, status);
-    warn_of_counterfeit_disks(sl, prod->vault);
+    sl_samples_warn_of_counterfeits(prod->vault, &prod->reporter);
     fill_journal_counts(rolls->journal, status);
     SL_TRY(sl_duplicate_names_count(rolls->journal, &status->namesakes, err));
     SL_TRY(fill_trustee_status(prod, rolls->journal, status, err));

@@ -95,6 +95,15 @@ sl_rc sl_samples_refuse_counterfeit(const struct sl_vault *v, uint32_t keepers, 
                       alias, sl_shell_quoted(alias).text);
 }
 
+void sl_samples_warn_of_counterfeits(const struct sl_vault *v, const struct sl_reporter *reporter)
+{
+    struct sl_err advice = { 0 };
+
+    for (size_t i = 0; i < v->keeper_count; i++)
+        if (sl_samples_refuse_counterfeit(v, 1u << i & ~v->lost, &advice) != SL_OK)
+            reporter->report(reporter->ctx, SL_SAY_WARNING, advice.text);
+}
+
 sl_rc sl_samples_start(struct sl_home *h, const struct sl_vault *v, struct sl_err *err)
 {
     SL_AUTO_FREE(filestore) *marks = NULL;

@@ -50,3 +50,5 @@ sl_rc sl_samples_verify(const struct sl_vault *v, uint32_t keepers,
 uint32_t sl_samples_counterfeit_disks(const struct sl_vault *v);
 /* Returns SL_E_UNSAFE, with advice, if one of `keepers` is such a disk. */
 sl_rc sl_samples_refuse_counterfeit(const struct sl_vault *v, uint32_t keepers, struct sl_err *err);
+/* Gives that advice as a warning, for each such disk that is not marked as lost. */
+void sl_samples_warn_of_counterfeits(const struct sl_vault *v, const struct sl_reporter *reporter);
