@@ -66,6 +66,11 @@ def ntfs_is_warned_against(laptop: Laptop) -> None:
     assert "formatted as NTFS" in warnings(laptop, "keeper", "add", f"more={disk}/more")
 
 
+def run_job(laptop: Laptop, *arguments: str, exits: int = 0) -> dict:
+    """As the window runs it, so that the answer has the warnings."""
+    return laptop.say("maker", "--progress=json", *arguments, exits=exits)
+
+
 def warning_kinds(answer: dict) -> list[str]:
     return [one.get("kind") for one in answer.get("warning_messages", [])]
 
@@ -85,7 +90,7 @@ def ntfs_disks_get_a_guided_offload(laptop: Laptop) -> None:
     offload = ["offload", laptop.plug("CARD"), "--to=camera", "--roll=A001"]
     assert [one["needs_unplugging"] for one in laptop.say("", "cards")["plugged"]] \
         == [True, True, False]
-    assert "unplugging-needed" in warning_kinds(laptop.say("maker", *offload, exits=7))
+    assert "unplugging-needed" in warning_kinds(run_job(laptop, *offload, exits=7))
     shards = sorted(glob.glob("/media/mina/a/*/f/*/*"))
     assert "pull it out" not in offload_at_a_terminal(laptop, "no")
     assert "pull it out" in offload_at_a_terminal(laptop, "yes")
@@ -96,12 +101,12 @@ def unplugging_is_asked_for_only_where_it_helps(laptop: Laptop) -> None:
     """One NTFS disk among enough others does not need it, but an NTFS card does."""
     laptop.found("maker", "--keeper", f"win={laptop.plug_ntfs('WIN')},device=win")
     laptop.card("CARD", "A001")
-    answer = laptop.say("maker", "offload", laptop.plug("CARD"), "--to=camera", "--roll=A001")
+    answer = run_job(laptop, "offload", laptop.plug("CARD"), "--to=camera", "--roll=A001")
     assert "unplugging-needed" not in warning_kinds(answer)
     for said in map(str, (answer, laptop.say("maker", "check", "A001"))):
         assert "'win' is on NTFS" in said and "losetup" not in said, said
     laptop.card(card := laptop.plug_ntfs("SSD"), "B001")
-    answer = laptop.say("maker", "offload", card, "--to=camera", "--roll=B001", exits=7)
+    answer = run_job(laptop, "offload", card, "--to=camera", "--roll=B001", exits=7)
     assert "unplugging-needed" in warning_kinds(answer) and "--unplug" in str(answer["reasons"])
 
 
@@ -132,7 +137,7 @@ def repair_names_an_overwritten_entry(laptop: Laptop) -> None:
     assert "keeper 'a' has journal files that cannot be decrypted" in said, said
     laptop.plug("b")
     for is_damaged in (True, False):
-        answer = laptop.say("maker", "repair")
+        answer = run_job(laptop, "repair")
         assert (answer["written_bytes"] > 0) == is_damaged, answer
         assert "keeper-unknown-files" not in warning_kinds(answer)
 
