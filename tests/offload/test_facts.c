@@ -319,7 +319,7 @@ static void cache__is_got_past_in_the_way_of_the_card(void)
         const char *disk, *advice;
     } rows[] = {
         { false, "sdx", "losetup --direct-io=on" },
-        { true, "sdx", "Unmount it, mount it with the kernel's driver" },
+        { true, "sdx", "with --unplug, or mount the card with the kernel's driver" },
         { true, "", "put the card itself into a card reader" },
         { true, "net:nas", "put the card itself into a card reader" },
     };
