@@ -9,6 +9,8 @@ import subprocess
 from console import log
 from emulator import USB_PORTS, Emulator
 
+PAUSE = "read -t 0.5 || true"  # Starting `sleep` again and again would keep the emulator busy.
+
 
 def partition_at(port):
     return f"/dev/disk/by-path/*-usb-0:{port}:1.0-scsi-0:0:0:0-part1"
@@ -64,8 +66,8 @@ class Laptop:
             partition = partition_at(self.ports[disk])
             # udisks learns of a file system some time after udev has named it.
             said = self.desktop.run(
-                f"until [ -e {partition} ] && udisksctl info -b {partition} 2>&1 | "
-                f"grep -q MountPoints; do sleep 1; done; udisksctl mount -b {partition}")
+                f"until [ -e {partition} ]; do {PAUSE}; done; for _ in {{1..60}}; do {PAUSE}; "
+                f"udisksctl mount -b {partition} && exit; done")
             disk.folder = re.search(r"/media/ana/\w+", said)[0]
             log(f"({disk.folder} is plugged in)")
 
@@ -74,8 +76,8 @@ class Laptop:
         for disk in disks:
             port = self.ports.pop(disk)
             self.emulator.detach(port)
-            self.desktop.run(f"while [ -L {partition_at(port)} ] || "
-                             f"grep -q ' {disk.folder} ' /proc/mounts; do sleep 1; done")
+            self.desktop.run(f"while [ -L {partition_at(port)} ] || [[ $(</proc/mounts) = "
+                             f"*' {disk.folder} '* ]]; do {PAUSE}; done")
             self.emulator.release(port)
             log(f"({disk.folder} is pulled out)")
 
