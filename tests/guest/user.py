@@ -15,7 +15,8 @@ class Card(Disk):
     """A card that a Canon camera has recorded on. It is plugged in."""
 
     def __init__(self, laptop, roll, clips=2, clip_bytes=300 * KIB):
-        super().__init__("EOS_DIGITAL", size=48 * MIB)
+        # Small clusters leave fewer directory entries for --clear to overwrite.
+        super().__init__("EOS_DIGITAL", ["mkfs.exfat", "--cluster-size=4K"], 48 * MIB)
         self.roll = roll
         laptop.plug(self)
         self.checksums = laptop.desktop.run(
