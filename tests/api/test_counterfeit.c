@@ -9,7 +9,7 @@
 #include "fake/counterfeit.h"
 
 #define PACK_BYTES 4000000u
-#define REASON     "keeper-counterfeit"
+#define REASON     "counterfeit"
 
 enum system { PLAIN, GUIDED_ON_LINUX, BROWSER, WINDOWS, SYSTEMS };
 
@@ -48,7 +48,7 @@ static sl_rc offload(const char *roll, unsigned packs)
 
 static bool is_refusal(sl_rc rc)
 {
-    return rc == SL_E_UNSAFE && world_said(&desk.w, "is counterfeit");
+    return rc == SL_E_UNSAFE && strcmp(desk.w.err.kind, REASON) == 0;
 }
 
 static sl_rc repair(void)

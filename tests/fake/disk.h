@@ -284,7 +284,7 @@ static inline unsigned disk_above(const struct disk *d, unsigned node)
 /* What programs have written goes to the medium; it may come to harm on the way. */
 static inline void disk_flush(struct disk *d, struct disk_node *n)
 {
-    if (n->folder || !n->dirty)
+    if (n->folder || (!n->dirty && n->medium != NULL))
         return;
     n->dirty = false;
     disk_bytes_set(&n->medium, n->seen);

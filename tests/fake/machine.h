@@ -568,6 +568,7 @@ static inline int machine_forget(void *self, int fd, off_t at, size_t count)
     struct disk_node *n = &f->disk->nodes[f->node];
     if (f->disk->sticky || n->dirty)
         return 1;
+    disk_flush(f->disk, n); /* An empty file has nothing on the medium yet. */
     disk_bytes_set(&n->seen, n->medium);
     return 0;
 }

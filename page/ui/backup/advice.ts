@@ -36,7 +36,7 @@ function adviceByReason(one: Run, answer: Verdict): [string[], Advice | false][]
     const onStick = world.choosesDisks || session.key?.disk !== undefined && !session.key.kit;
     const makeSpace = _("Plug in the disk, or free space there. Delete nothing from the card.");
     return [
-        [["keeper-counterfeit"], [_("A disk is counterfeit or broken. It overwrites older footage."),
+        [["counterfeit"], [_("A disk is counterfeit or broken. It overwrites older footage."),
             _("Keep the earlier cards too."),
             _("Replace that disk, then back up these cards again.")]],
         [["card-differs", "card-read"], [_("The card cannot be read."),

@@ -83,7 +83,7 @@ export function remedyFor(message: Message | undefined) {
     if (hasKind(message, "no-hard-links"))
         return _("The disk's file system cannot store footage. If it is exFAT:") + " " +
             useKernelExfat();
-    if (hasKind(message, "keeper-counterfeit"))
+    if (hasKind(message, "counterfeit"))
         return _("Replace that disk, then back up these cards again.");
     if (isFull(message))
         return _("Delete nothing from this disk. If enough others have room, unplug it and try again.");

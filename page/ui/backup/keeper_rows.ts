@@ -40,7 +40,7 @@ export function refusalOf(one: Run, keeper: KeeperProgress): Message | undefined
     const known = messages.find((message) =>
         hasKind(message, ...FULL, "read-only", ...READ_ONLY_CAUSES, "no-hard-links",
             "no-permission",
-            "keeper-counterfeit"));
+            "counterfeit"));
     return keeper.refuses ? known ?? messages[0] ?? { text: "" } : keeper.away ? known : undefined;
 }
 

@@ -138,7 +138,7 @@ function cures(one: Run, key: Key) {
     const copies = hasReason(one, "key-memory") && !key.kit;
     return [copies && button("copy-key", _("Copy the key"), () => go(copyFirst), "main"),
         !one.pulled && button("again", _("Try again"), () => host.backup.retry(one, key),
-            copies || hasReason(one, "disks-full", "keeper-counterfeit") ? "" : "main")];
+            copies || hasReason(one, "disks-full", "counterfeit") ? "" : "main")];
 }
 
 function messagePanel(id: string, title: string, content: Content) {
@@ -173,7 +173,7 @@ function otherWarnings(one: Run) {
 function redView(one: Run, answer: Verdict, key: Key) {
     const [cause, ...steps] = adviceFor(one, answer), keepers = keepersOfRun(one);
     const needsDisk = keepers.some((to) => refusalOf(one, to)) ||
-        hasReason(one, "keeper-lies", "keeper-lacks", "keeper-counterfeit") ||
+        hasReason(one, "keeper-lies", "keeper-lacks", "counterfeit") ||
         answer.reason_kinds?.[0] === "too-few";
     const full = hasReason(one, "disks-full") || keepers.some((to) => isFull(refusalOf(one, to)));
     const forDisks = (tasksForDisks(one, key) ?? [])

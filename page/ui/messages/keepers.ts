@@ -105,7 +105,7 @@ export const KEEPERS_SENTENCES: Sentences = {
         [_("%s still lacks some of roll %s, which is damaged on the connected disks. Update it from another disk."), "keeper", "roll"],
     "update-copy-damaged": () =>
         [_("Roll %s is damaged or incomplete on %s. Update that disk again."), "roll", "keeper"],
-    "keeper-counterfeit": () =>
+    "counterfeit": () =>
         [_("Disk %s is counterfeit or broken: it overwrites older footage. Replace it."), "keeper"],
     "update-no-room": () =>
         [_("%s is too full to be updated. Delete nothing from it. The administrator can replace it with a larger disk."), "keeper"],

@@ -356,7 +356,7 @@ static void explain_keeper_problems(const struct sl_verdict_facts *f,
 
     if (k->counterfeit) {
         sl_verdict_add_reason_or_remark(
-            v, enough ? NULL : "keeper-counterfeit",
+            v, enough ? NULL : "counterfeit",
             _("disk '%s' is counterfeit or broken: new data overwrites older data; keep earlier "
               "cards too; the administrator replaces the disk with: safelight keeper add "
               "NAME=PLACE --replaces %s"),

@@ -232,7 +232,7 @@ static void print_card_verdict(const struct card_queue *q, size_t i)
 /* SAFE-34: the earlier cards of the queue relied on the same disks. */
 static void withdraw_verdicts_if_counterfeit(struct card_queue *q, const char *reason)
 {
-    if (strcmp(reason, "keeper-counterfeit") != 0)
+    if (strcmp(reason, "counterfeit") != 0)
         return;
     for (size_t i = 0; i < q->reported; i++) {
         struct card_result *result = &q->results[i];

@@ -233,7 +233,7 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_keepers[] = {
       "disk '{keeper}' still lacks some of roll {roll}, which is damaged on the other" },
     { "update-copy-damaged",
       "the copy of roll {roll} on disk '{keeper}' is damaged or incomplete" },
-    { "keeper-counterfeit", "disk '{keeper}' is counterfeit or broken" },
+    { "counterfeit", "disk '{keeper}' is counterfeit or broken" },
     { "update-no-room", "disk '{keeper}' is too full to be updated" },
     { "no-set-to-close", "there is nothing to close: the connected keepers show no later set" },
     { "set-still-open", "an older set of disks is not closed yet" },

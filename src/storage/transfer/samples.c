@@ -88,7 +88,7 @@ sl_rc sl_samples_refuse_counterfeit(const struct sl_vault *v, uint32_t keepers, 
     if (disks == 0)
         return SL_OK;
     const char *alias = v->keepers[__builtin_ctz(disks)].alias;
-    return SL_FAIL_AS("keeper-counterfeit", err, SL_E_UNSAFE,
+    return SL_FAIL_AS("counterfeit", err, SL_E_UNSAFE,
                       _("disk '%s' is counterfeit or broken: new data overwrites older data\n"
                         "  keep earlier cards too; the administrator replaces the disk with: "
                         "safelight keeper add NAME=PLACE --replaces %s"),
