@@ -107,6 +107,10 @@ def at_terminal():
     check("check pull: skipped" in Path("sys/disk-test.txt").read_text(),
           "a yes from a pipe starts no pull test", piped)
 
+    filled = run(STICK, "--capacity", "--dir", "sys")
+    check(filled["disks"][0]["checks"]["capacity"] == "passed" and
+          os.listdir(STICK) == ["lost+found"], "the whole capacity is tested and freed", filled)
+
     t = Terminal(STICK)
     t.expect("press Enter to skip", "\n")
     t.expect("disk-test-2.txt")

@@ -35,6 +35,8 @@ enum fault {
     CONTAINER,
     HOLDS_WINDOWS,
     FULL,
+    WRAPS_AROUND,
+    LOSES_ONE_SECTOR,
     USER_REFUSES,
     USER_ADDS_KEY,
 };
@@ -78,9 +80,26 @@ static int fake_lock(void *self, int fd)
     return world.fault == NO_LOCKS ? 0 : sl_os_real()->lock(self, fd);
 }
 
+/* Once the file `later` is written, its data also appears in the file `earlier`. */
+static void share_memory(const char *later, const char *earlier, off_t offset)
+{
+    char path[FOLDER_TEXT * 2], sector[512];
+
+    (void)snprintf(path, sizeof path, "%s" STICK "/%s", world.top, world.work);
+    SL_AUTO_FD dir = { sl_os_real(), open(path, O_RDONLY | O_CLOEXEC) };
+    SL_AUTO_FD from = { dir.os, openat(dir.fd, later, O_RDONLY | O_CLOEXEC) };
+    SL_AUTO_FD to = { dir.os, openat(dir.fd, earlier, O_WRONLY | O_CLOEXEC) };
+    if (from.fd >= 0 && pread(from.fd, sector, sizeof sector, offset) == sizeof sector)
+        CHECK_EQ(pwrite(to.fd, sector, sizeof sector, offset), sizeof sector);
+}
+
 static int fake_fsync(void *self, int fd)
 {
     (void)self, (void)fd;
+    if (world.fault == WRAPS_AROUND)
+        share_memory("000002", "000000", 0);
+    if (world.fault == LOSES_ONE_SECTOR)
+        share_memory("000004", "000003", (2 << 20) - 512);
     if (++world.flushes == world.stop_at)
         sl_stop(world.sl);
     if (world.flushes != world.pull_at && world.fault != FLUSH_FAILS)
@@ -245,7 +264,8 @@ static void honest_stick__passes_and_is_found_under_another_name(void)
     begin(HONEST);
     CHECK_EQ(run(), SL_OK);
     for (unsigned check = 0; check < SL_DISK_CHECK_COUNT; check++)
-        CHECK_EQ(world.disk.facts.results[check], SL_DISK_PASSED);
+        CHECK_EQ(world.disk.facts.results[check],
+                 check == SL_DISK_CAPACITY ? SL_DISK_SKIPPED : SL_DISK_PASSED);
     CHECK_EQ(world.disk.facts.flushed_files, 10);
     CHECK_EQ(sl_disktest_require_checks_passed(&world.test, NULL), SL_OK);
     CHECK_EQ(rmdir(plugged_path(RENAMED)), 0);
@@ -283,6 +303,50 @@ static void each_fault__is_found_and_never_passes(void)
         CHECK_EQ(run(), SL_OK);
         CHECK_EQ(world.disk.facts.results[rows[i].check], rows[i].result);
         CHECK_EQ(sl_disktest_require_checks_passed(&world.test, NULL), SL_E_SYSTEM);
+        end();
+    }
+}
+
+static void capacity__passes_only_if_everything_comes_back_from_the_disk(void)
+{
+    static const struct {
+        enum fault fault;
+        enum sl_disktest_result result;
+    } rows[] = {
+        { HONEST, SL_DISK_PASSED },           { WRAPS_AROUND, SL_DISK_FAILED },
+        { LOSES_ONE_SECTOR, SL_DISK_FAILED }, { IGNORES_UNBUFFERED, SL_DISK_UNKNOWN },
+        { NO_COUNT, SL_DISK_UNKNOWN },
+    };
+    unsigned flushes[sizeof rows / sizeof *rows];
+
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        begin(rows[i].fault);
+        world.test.capacity = true;
+        CHECK_EQ(run(), SL_OK);
+        CHECK_EQ(world.disk.facts.results[SL_DISK_READ_BACK], SL_DISK_PASSED);
+        CHECK_EQ(world.disk.facts.results[SL_DISK_CAPACITY], rows[i].result);
+        CHECK_EQ(sl_disktest_require_checks_passed(&world.test, NULL) == SL_OK, i == 0);
+        CHECK_EQ(rmdir(plugged_path(STICK)), 0);
+        flushes[i] = world.flushes;
+        end();
+    }
+    CHECK(flushes[1] < flushes[0]); /* The disk that wraps around was not filled to its end. */
+}
+
+static void capacity__never_fills_a_disk_that_may_hold_something(void)
+{
+    static const enum fault faults[] = { HONEST, TWO_PARTITIONS, PARTITIONS_UNKNOWN };
+
+    for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
+        begin(faults[i]);
+        world.test.capacity = true;
+        world.disk.folder = STICK "/empty";
+        plugged_make(world.disk.folder);
+        if (faults[i] == HONEST)
+            CHECK_EQ(folder_write(plugged_path(STICK "/key"), "k", 1), 0);
+        CHECK_EQ(run(), SL_E_USAGE);
+        CHECK(strcmp(world.err.kind, "disk-not-empty") == 0);
+        CHECK_EQ(world.folders_made, 0);
         end();
     }
 }
@@ -388,6 +452,8 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(honest_stick__passes_and_is_found_under_another_name),
         CASE(each_fault__is_found_and_never_passes),
+        CASE(capacity__passes_only_if_everything_comes_back_from_the_disk),
+        CASE(capacity__never_fills_a_disk_that_may_hold_something),
         CASE(pull__needs_a_yes_and_a_spare_stick),
         CASE(pull__is_not_offered_for_a_stick_with_any_file),
         CASE(card__is_only_read_whichever_folder_is_named),

@@ -27,7 +27,7 @@ const char *sl_cmd_rehearse_help(void)
     return _("simulate a production and three raids on this machine\n"
              "\n"
              "usage: safelight rehearse [--card DIR] [--dir DIR] [--keep] [-v]\n"
-             "       safelight rehearse --disks [FOLDER...] [--dir DIR] [--dry-run]\n"
+             "       safelight rehearse --disks [FOLDER...] [--capacity] [--dir DIR] [--dry-run]\n"
              "\n"
              "Creates a production with five folders as keepers (any three can restore it), an\n"
              "administrator, three trustees (any two can unlock a locker), an editor and a\n"
@@ -46,6 +46,8 @@ const char *sl_cmd_rehearse_help(void)
              "camera card. It saves a report without names in the current folder, or in DIR.\n"
              "\n"
              "      --disks      test each FOLDER's disk (default: ask which disks)\n"
+             "      --capacity   with --disks: fill each disk and read it back, to find a\n"
+             "                   counterfeit; the disks must be empty, and it takes hours\n"
              "      --dry-run    with --disks: show what would be tested; write nothing\n");
 }
 
@@ -93,24 +95,23 @@ sl_rc sl_cmd_rehearse(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_rehearse job = { .tmp = c->tmp_dir };
     struct sl_verdict_line verdict_line = { 0 };
-    bool disks = false, dry_run = false;
+    bool disks = false, capacity = false, dry_run = false;
     const struct sl_cli_option options[] = {
-        { "card", .text = &job.card },
-        { "dir", .text = &job.dir },
-        { "keep", .flag = &job.keep },
-        { "clip-mb", .number = &job.clip_mb, .max = CLIP_MB_MAX },
-        { "disks", .flag = &disks },
-        { "dry-run", .flag = &dry_run },
-        { 0 },
+        { "card", .text = &job.card },   { "dir", .text = &job.dir },
+        { "keep", .flag = &job.keep },   { "clip-mb", .number = &job.clip_mb, .max = CLIP_MB_MAX },
+        { "disks", .flag = &disks },     { "capacity", .flag = &capacity },
+        { "dry-run", .flag = &dry_run }, { 0 },
     };
 
     SL_TRY(sl_cli_parse_options(c, options, err));
     SL_TRY(sl_cli_check_option_allowed(job.card != NULL, !disks, "--card", "--disks", err));
     SL_TRY(sl_cli_check_option_allowed(job.keep, !disks, "--keep", "--disks", err));
     if (disks)
-        return sl_cli_rehearse_disks(c, job.dir != NULL ? job.dir : ".", job.clip_mb, dry_run, err);
-    if (dry_run)
-        return sl_fail(err, SL_E_USAGE, _("--dry-run needs --disks"));
+        return sl_cli_rehearse_disks(c, job.dir != NULL ? job.dir : ".", job.clip_mb, capacity,
+                                     dry_run, err);
+    if (dry_run || capacity)
+        return sl_fail(err, SL_E_USAGE, _("%s needs --disks"),
+                       dry_run ? "--dry-run" : "--capacity");
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     /* The rehearsal keeps no backup of the user's real card, so the last line says "do not
      * format". */

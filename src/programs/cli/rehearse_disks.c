@@ -124,6 +124,7 @@ static void print_check_result(struct sl_cli_out *o, const struct sl_disktest_fa
         [SL_DISK_UNALIGNED] = _("a direct read of part of a sector is refused"),
         [SL_DISK_UNBUFFERED] = _("direct reads come from the disk"),
         [SL_DISK_BUFFERED] = _("ordinary repeated reads come from memory"),
+        [SL_DISK_CAPACITY] = _("the disk holds as much as it claims"),
         [SL_DISK_PULL] = _("flushed files survive when the disk is pulled out"),
         [SL_DISK_REMOVE] = _("remove the test folder"),
     };
@@ -152,16 +153,24 @@ static void print_disk_results(struct sl_cli_out *o, const struct sl_disktest *t
             o,
             _("  It is only read, because it looks like a camera card or is write-protected.\n"));
     else if (test->dry_run)
-        sl_cli_print_wrapped(o,
-                             _("  The test would write %s to a new folder, and then remove it.\n"),
-                             sl_amount_format_bytes(test->bytes).text);
+        sl_cli_print_wrapped(
+            o, _("  The test would write %s to a new folder, and then remove it.\n"),
+            sl_amount_format_bytes(test->capacity ? disk->capacity_bytes : test->bytes).text);
     for (enum sl_disktest_check check = 0; check < SL_DISK_CHECK_COUNT; check++)
         if (!test->dry_run || facts->results[check] != SL_DISK_SKIPPED)
             print_check_result(o, facts, check);
     if (facts->results[SL_DISK_PULL] == SL_DISK_PASSED || facts->lost_files > 0)
         sl_cli_print_wrapped(o, _("  Files flushed before the pull: %u. Lost or damaged: %u.\n"),
                              facts->flushed_files, facts->lost_files);
-    if (!facts->read_only && (!facts->spare || test->may_pull == NULL))
+    if (facts->results[SL_DISK_CAPACITY] == SL_DISK_FAILED)
+        sl_cli_print_wrapped(o,
+                             _("  This disk lost data or stopped working while it was filled. It "
+                               "may be counterfeit. Do not use it for footage or keys.\n"));
+    if (!facts->read_only && !test->capacity)
+        sl_cli_print_wrapped(
+            o, _("  To find out whether a new, empty disk is counterfeit, add "
+                 "--capacity. That fills the whole disk, and can take many hours.\n"));
+    if (!facts->read_only && !test->capacity && (!facts->spare || test->may_pull == NULL))
         sl_cli_print_wrapped(o, _("  The pull test is offered only at a terminal, for an empty USB "
                                   "stick with one partition.\n"));
     sl_cli_print(o, "\n");
@@ -187,7 +196,7 @@ static void write_disk_json(struct sl_json_writer *writer, const struct sl_diskt
 }
 
 sl_rc sl_cli_rehearse_disks(struct sl_cli *c, const char *report_folder, unsigned megabytes,
-                            bool dry_run, struct sl_err *err)
+                            bool capacity, bool dry_run, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) storage = sl_buf_upto((size_t)SL_DISK_TEST_MAX * (SL_PATH_MAX + 1));
     const char *folders[SL_DISK_TEST_MAX + 1] = { 0 };
@@ -197,6 +206,7 @@ sl_rc sl_cli_rehearse_disks(struct sl_cli *c, const char *report_folder, unsigne
         .disks = disks,
         .bytes = megabytes > 0 ? megabytes * UINT64_C(1000000) : SL_DISK_TEST_BYTES,
         .dry_run = dry_run,
+        .capacity = capacity,
         .may_pull = sl_cli_can_ask(&c->out) ? ask_to_run_unplug_test : NULL,
         .instruct = print_unplug_or_replug_prompt,
         .ctx = c,

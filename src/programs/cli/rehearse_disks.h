@@ -8,4 +8,4 @@
 
 /* Tests the folders that the positional arguments name. `megabytes` is 0 for the default size. */
 sl_rc sl_cli_rehearse_disks(struct sl_cli *c, const char *report_folder, unsigned megabytes,
-                            bool dry_run, struct sl_err *err);
+                            bool capacity, bool dry_run, struct sl_err *err);

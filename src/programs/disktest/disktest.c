@@ -44,9 +44,35 @@ static bool is_virtual_device(const char *device)
     return false;
 }
 
+static bool has_other_data_partition(const struct sl_os_volume *volumes, ssize_t count)
+{
+    for (ssize_t i = 0; i < count && i < (ssize_t)SL_OS_VOLUMES_MAX; i++)
+        if (count > 1 && !volumes[i].holds_file && !volumes[i].reserved)
+            return true;
+    return count < 0;
+}
+
+/* Filling a counterfeit disk destroys whatever it holds, on any of its partitions. */
+static sl_rc plan_capacity_test(struct sl_disktest_work *work, bool empty, uint64_t free_bytes,
+                                struct sl_err *err)
+{
+    /* The file system needs some space for its own records of the files. */
+    const uint64_t usable = free_bytes - free_bytes / 1000 - MARGIN_BYTES / 2;
+
+    if (!empty || work->facts->read_only)
+        return SL_FAIL_AS(
+            "disk-not-empty", err, SL_E_USAGE,
+            _("the capacity test needs an empty, writable disk with one partition, "
+              "and '%s' is not one\n"
+              "  filling a counterfeit disk destroys its files: test new disks before "
+              "you use them, and first remove the files that they came with"),
+            sl_printable(work->folder).text);
+    work->disk->capacity_bytes = usable - usable % SL_DISK_CHUNK;
+    return SL_OK;
+}
+
 /* Opens the disk and records its file system, partitions and contents. Nothing is written. */
 static sl_rc open_disk_and_collect_facts(struct sl_disktest_work *work,
-                                         char devices[SL_OS_DISK_TEXT],
                                          struct sl_disktest_contents *contents, struct sl_err *err)
 {
     const struct sl_os *os = work->os;
@@ -55,7 +81,7 @@ static sl_rc open_disk_and_collect_facts(struct sl_disktest_work *work,
     struct sl_os_volume volumes[SL_OS_VOLUMES_MAX];
     struct sl_os_space space = { 0 };
     struct sl_os_medium medium = { 0 };
-    char type[SL_DISK_PROBE_TEXT];
+    char type[SL_DISK_PROBE_TEXT], *devices = work->disk->devices;
 
     SL_TRY(sl_disktest_open_folder(os, work->folder, &work->parent, err));
     const int fd = work->parent.fd;
@@ -88,7 +114,9 @@ static sl_rc open_disk_and_collect_facts(struct sl_disktest_work *work,
                           sl_printable(work->folder).text,
                           sl_amount_format_bytes(space.free_bytes).text,
                           sl_amount_format_bytes(needed).text);
-    return SL_OK;
+    const bool empty =
+        contents->plugged && contents->empty && !has_other_data_partition(volumes, partitions);
+    return work->test->capacity ? plan_capacity_test(work, empty, space.free_bytes, err) : SL_OK;
 }
 
 static sl_rc test_cache_bypass_on_largest_file(struct sl_disktest_work *work,
@@ -107,8 +135,7 @@ static sl_rc test_cache_bypass_on_largest_file(struct sl_disktest_work *work,
 
 /* The disk is inspected again after the question, because the user may swap the USB stick or copy
  * files to it before answering. */
-static sl_rc offer_and_run_unplug_test(struct sl_disktest_work *work, char devices[SL_OS_DISK_TEXT],
-                                       struct sl_err *err)
+static sl_rc offer_and_run_unplug_test(struct sl_disktest_work *work, struct sl_err *err)
 {
     struct sl_disktest_contents contents;
     bool agreed = false;
@@ -118,7 +145,7 @@ static sl_rc offer_and_run_unplug_test(struct sl_disktest_work *work, char devic
     if (!agreed)
         return SL_OK;
     work->facts->results[SL_DISK_PULL] = SL_DISK_UNKNOWN;
-    SL_TRY(open_disk_and_collect_facts(work, devices, &contents, err));
+    SL_TRY(open_disk_and_collect_facts(work, &contents, err));
     if (!work->facts->spare || !sl_disktest_create_work_dir(work))
         return SL_OK;
     const sl_rc rc = work->os->fsync(work->os->self, work->parent.fd) == 0
@@ -135,7 +162,13 @@ static sl_rc test_disk_by_writing(struct sl_disktest_work *work, struct sl_err *
     SL_TRY(sl_disktest_test_file_operations(work, get_test_file_size(work->test), err));
     if (work->facts->results[SL_DISK_READ_BACK] == SL_DISK_PASSED)
         file.fd = work->os->open(work->os->self, work->dir.fd, SL_DISK_TEST_FILE, O_RDONLY, 0, 0);
-    return sl_disktest_check_cache_bypass(work, file.fd, get_test_file_size(work->test), err);
+    SL_TRY(sl_disktest_check_cache_bypass(work, file.fd, get_test_file_size(work->test), err));
+    if (!work->test->capacity)
+        return SL_OK;
+    sl_fd_clear(&file);
+    /* If the file stays, the disk is full too early, and the result is unknown. */
+    (void)work->os->unlinkat(work->os->self, work->dir.fd, SL_DISK_TEST_FILE, 0);
+    return sl_disktest_test_capacity(work, get_test_file_size(work->test), err);
 }
 
 /* `buffers` has space for two chunks of SL_DISK_CHUNK bytes. If it is NULL, the disk is only
@@ -147,13 +180,14 @@ static sl_rc inspect_and_test_disk(struct sl *sl, const struct sl_disktest *test
     SL_AUTO_CLEAR(disktest_work) work = { .sl = sl,
                                           .os = sl->os,
                                           .test = test,
+                                          .disk = disk,
                                           .folder = disk->folder,
                                           .facts = &disk->facts,
                                           .parent = { sl->os, -1 },
                                           .dir = { sl->os, -1 } };
     struct sl_disktest_contents contents = { 0 };
 
-    SL_TRY(open_disk_and_collect_facts(&work, disk->devices, &contents, err));
+    SL_TRY(open_disk_and_collect_facts(&work, &contents, err));
     if (buffers == NULL)
         return SL_OK;
     work.pattern = buffers;
@@ -165,10 +199,10 @@ static sl_rc inspect_and_test_disk(struct sl *sl, const struct sl_disktest *test
     const sl_rc rc = test_disk_by_writing(&work, err);
     sl_disktest_remove_work_dir(&work);
     SL_TRY(rc);
-    if (!disk->facts.spare || test->may_pull == NULL ||
+    if (!disk->facts.spare || test->may_pull == NULL || test->capacity ||
         disk->facts.results[SL_DISK_REMOVE] != SL_DISK_PASSED)
         return SL_OK;
-    return offer_and_run_unplug_test(&work, disk->devices, err);
+    return offer_and_run_unplug_test(&work, err);
 }
 
 /* Each argument is a list of device names, such as "sda+sdb". */

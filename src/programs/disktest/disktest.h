@@ -24,6 +24,7 @@ enum sl_disktest_check {
     SL_DISK_UNALIGNED,
     SL_DISK_UNBUFFERED,
     SL_DISK_BUFFERED,
+    SL_DISK_CAPACITY,
     SL_DISK_PULL,
     SL_DISK_REMOVE,
     SL_DISK_CHECK_COUNT,
@@ -50,6 +51,7 @@ struct sl_disktest_facts {
 struct sl_disktest_disk {
     const char *folder; /* set by the caller, who zeroes the rest */
     char devices[SL_OS_DISK_TEXT];
+    uint64_t capacity_bytes; /* what the capacity test writes */
     struct sl_disktest_facts facts;
 };
 
@@ -61,6 +63,7 @@ struct sl_disktest {
     size_t count;
     uint64_t bytes; /* size of the test file, rounded up to whole MiB */
     bool dry_run;
+    bool capacity; /* also fill each disk, which must be empty */
     /* Asks whether this spare stick may be pulled. NULL: nobody can answer, so none is pulled. */
     sl_rc (*may_pull)(void *ctx, const char *folder, bool *ret, struct sl_err *err);
     void (*instruct)(void *ctx, enum sl_disktest_step step);
@@ -68,7 +71,7 @@ struct sl_disktest {
 };
 
 /* Tests each disk and fills in its facts. A failed check is a result, not an error. A missing
- * folder or a full disk is refused before anything is written. */
+ * folder, a full disk, or a disk that must not be filled is refused before anything is written. */
 sl_rc sl_disktest_run(struct sl *sl, const struct sl_disktest *test, struct sl_err *err);
 /* Returns SL_OK only if no check failed and none is unknown. */
 sl_rc sl_disktest_require_checks_passed(const struct sl_disktest *test, struct sl_err *err);

@@ -4,7 +4,6 @@
  */
 #include <errno.h>
 #include <fcntl.h>
-#include <string.h>
 
 #include "disktest/internal.h"
 
@@ -84,16 +83,7 @@ static sl_rc read_back_test_file(struct sl_disktest_work *work, uint64_t bytes, 
 
     for (uint64_t offset = 0; same && offset < bytes; offset += SL_DISK_CHUNK) {
         SL_TRY(sl_disktest_report_progress(work, "read-back", offset + SL_DISK_CHUNK, bytes, err));
-        ssize_t got = work->test->probes->read_unbuffered(os, file.fd, work->buffer, SL_DISK_CHUNK,
-                                                          (off_t)offset);
-        /* Fall back to a buffered read. The test in cache.c reports that unbuffered reads are not
-         * supported. */
-        if (got < 0 && errno == ENOTSUP)
-            got = sl_os_pread_all(os, file.fd, work->buffer, SL_DISK_CHUNK, (off_t)offset);
-        if (got >= 0)
-            errno = 0;
-        same = got == SL_DISK_CHUNK &&
-               memcmp(work->buffer, sl_disktest_make_pattern(work, offset), SL_DISK_CHUNK) == 0;
+        same = sl_disktest_chunk_matches(work, file.fd, offset, offset);
     }
     (void)sl_disktest_record_result(work, SL_DISK_READ_BACK, same);
     return SL_OK;

@@ -36,6 +36,7 @@ struct sl_disktest_work { /* one disk while it is tested */
     struct sl *sl;
     const struct sl_os *os;
     const struct sl_disktest *test;
+    struct sl_disktest_disk *disk;
     const char *folder;
     struct sl_disktest_facts *facts;
     uint8_t *pattern, *buffer; /* SL_DISK_CHUNK aligned bytes each */
@@ -52,6 +53,10 @@ void sl_disktest_remove_work_dir(struct sl_disktest_work *work);
 int sl_disktest_create_file(const struct sl_disktest_work *work, const char *name);
 /* Returns the test data of chunk `number`. No two sectors of a run are alike. */
 const uint8_t *sl_disktest_make_pattern(struct sl_disktest_work *work, uint64_t number);
+/* Compares the chunk at `offset` of a file with the test data of chunk `number`. If they differ,
+ * errno is that of the read, or 0. */
+bool sl_disktest_chunk_matches(struct sl_disktest_work *work, int fd, uint64_t offset,
+                               uint64_t number);
 /* Records a check as passed, or as failed with the current errno. Returns `passed`. */
 bool sl_disktest_record_result(struct sl_disktest_work *work, enum sl_disktest_check check,
                                bool passed);
@@ -59,7 +64,7 @@ bool sl_disktest_record_result(struct sl_disktest_work *work, enum sl_disktest_c
 sl_rc sl_disktest_report_progress(const struct sl_disktest_work *work, const char *task,
                                   uint64_t done, uint64_t total, struct sl_err *err);
 
-/* ---- the checks: file_calls.c, cache.c, pull.c ---- */
+/* ---- the checks: file_calls.c, cache.c, capacity.c, pull.c ---- */
 
 /* Leaves SL_DISK_TEST_FILE in the work folder if SL_DISK_READ_BACK passes. */
 sl_rc sl_disktest_test_file_operations(struct sl_disktest_work *work, uint64_t bytes,
@@ -68,4 +73,7 @@ sl_rc sl_disktest_test_file_operations(struct sl_disktest_work *work, uint64_t b
  * writes nothing. `fd` is -1 if there is no file to read. */
 sl_rc sl_disktest_check_cache_bypass(struct sl_disktest_work *work, int fd, uint64_t bytes,
                                      struct sl_err *err);
+/* Fills the work folder with files of `file_bytes`, and leaves them there. */
+sl_rc sl_disktest_test_capacity(struct sl_disktest_work *work, uint64_t file_bytes,
+                                struct sl_err *err);
 sl_rc sl_disktest_test_unplug_during_write(struct sl_disktest_work *work, struct sl_err *err);

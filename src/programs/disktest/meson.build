@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
   'cache.c',
+  'capacity.c',
   'contents.c',
   'disktest.c',
   'file_calls.c',

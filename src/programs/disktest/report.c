@@ -14,10 +14,10 @@
 
 const char *sl_disktest_check_name(enum sl_disktest_check check)
 {
-    static const char *const names[SL_DISK_CHECK_COUNT] = { "identity",  "partitions", "create",
-                                                            "flush",     "rename",     "lock",
-                                                            "read-back", "unaligned",  "unbuffered",
-                                                            "buffered",  "pull",       "remove" };
+    static const char *const names[SL_DISK_CHECK_COUNT] = {
+        "identity",  "partitions", "create",   "flush",    "rename", "lock",  "read-back",
+        "unaligned", "unbuffered", "buffered", "capacity", "pull",   "remove"
+    };
 
     return names[check];
 }

@@ -74,6 +74,22 @@ const uint8_t *sl_disktest_make_pattern(struct sl_disktest_work *work, uint64_t 
     return work->pattern;
 }
 
+bool sl_disktest_chunk_matches(struct sl_disktest_work *work, int fd, uint64_t offset,
+                               uint64_t number)
+{
+    const struct sl_os *os = work->os;
+    ssize_t got =
+        work->test->probes->read_unbuffered(os, fd, work->buffer, SL_DISK_CHUNK, (off_t)offset);
+
+    /* The test in cache.c reports that unbuffered reads are not supported. */
+    if (got < 0 && errno == ENOTSUP)
+        got = sl_os_pread_all(os, fd, work->buffer, SL_DISK_CHUNK, (off_t)offset);
+    if (got >= 0)
+        errno = 0;
+    return got == SL_DISK_CHUNK &&
+           memcmp(work->buffer, sl_disktest_make_pattern(work, number), SL_DISK_CHUNK) == 0;
+}
+
 bool sl_disktest_record_result(struct sl_disktest_work *work, enum sl_disktest_check check,
                                bool passed)
 {
