@@ -115,6 +115,7 @@ foreach story, suites : {
   '91-brim-full-set': ['root'],
   '91-disks': ['long'],
   '91-any-keeper': ['long'],
+  '91-misplaced-files': ['long'],
   '91-received-copies': ['long'],
   '91-plugged-in': ['root'],
   '97-once-as-root': ['root'],

@@ -13,6 +13,7 @@
 #include "base/refusal_text.h"
 #include "home/lost_keepers.h"
 #include "journal/disk_sets.h"
+#include "journal/entry_copy.h"
 #include "journal/roles.h"
 #include "transfer/ledger_verified.h"
 
@@ -118,7 +119,7 @@ static void count_entry_result(struct audit *audit, size_t i, const struct sl_jo
 {
     struct sl_check_keeper *k = &audit->checked->keepers[keeper_index];
 
-    if (sl_copy_matches(state))
+    if (sl_copy_matches(state) || sl_entry_copy_is_misplaced(audit->args->journal, e, keeper_index))
         sl_table_set_number(&audit->entry_found, i, true);
     switch (state) {
     case SL_COPY_VERIFIED: k->proved_slips++; break;

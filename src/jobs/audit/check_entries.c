@@ -44,7 +44,8 @@ static void set_or_clear_entry_damage(const struct sl_journal *j, const struct s
                                       size_t keeper_index, enum sl_copy_state state)
 {
     const bool damaged = state == SL_COPY_ALTERED ||
-                         (state == SL_COPY_MISSING && (e->held_by >> keeper_index & 1) != 0);
+                         (state == SL_COPY_MISSING && (e->held_by >> keeper_index & 1) != 0 &&
+                          !sl_entry_copy_is_misplaced(j, e, keeper_index));
 
     if (damaged || sl_copy_matches(state))
         sl_findings_set_damaged(j->findings, SL_FOUND_DAMAGED_ENTRY, keeper_index,

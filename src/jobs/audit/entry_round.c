@@ -142,8 +142,9 @@ static void classify_entry_copies(struct batch *b, size_t i)
             copies->unfilled |= bit;
         }
     }
+    copies->misplaced = sl_entry_copy_misplaced_at(args->journal, &copies->entry);
     if (copies->good == 0)
-        copies->good = at_lost_keeper;
+        copies->good = at_lost_keeper != 0 ? at_lost_keeper : copies->misplaced;
     copies->entry.held_by = copies->good;
     const struct sl_item_id item = sl_survey_entry_item_id(args->journal, &copies->entry);
     /* An earlier dispute does not end while a keeper that may disagree is unreachable. */

@@ -24,6 +24,8 @@ struct sl_entry_copies {
     uint32_t unreachable; /* the keeper did not answer */
     bool disputed;        /* the good copies have different bodies, so none may be copied */
     bool trusted;         /* false: for example, written after its author's key was revoked */
+    /* keepers that have only a misplaced file; they are in `good` if there is no other source */
+    uint32_t misplaced;
 };
 
 /* Called for every visited entry, in the caller's thread, while no keeper is being read. It may

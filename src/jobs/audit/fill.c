@@ -19,6 +19,7 @@
 #include "base/message.h"
 #include "base/refusal_text.h"
 #include "journal/disk_sets.h"
+#include "journal/entry_copy.h"
 #include "transfer/findings.h"
 #include "transfer/inventory.h"
 #include "transfer/ledger_seen.h"
@@ -192,7 +193,8 @@ static bool can_skip_listed_entry(const struct audit *audit, const struct sl_jou
                                                           sl_survey_entry_item_id(j, e));
 
     return e->kind == SL_ENTRY_PART && sl_fill_plan_trusts_records(audit) &&
-           ((e->held_by & ~damaged) >> audit->fill_index & 1) != 0;
+           ((e->held_by & ~damaged) >> audit->fill_index & 1) != 0 &&
+           !sl_entry_copy_is_misplaced(j, e, audit->fill_index);
 }
 
 static sl_rc put_entry_at_new_keeper(struct audit *audit, const struct sl_journal_entry *e,

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "journal/disk_sets.h"
+#include "journal/entry_copy.h"
 #include "journal/remembered.h"
 #include "journal/second_copy.h"
 #include "transfer/fetch.h"
@@ -233,13 +234,14 @@ static void grade_session_entries(struct grade_counter *c, size_t index)
         const struct sl_item_id item = sl_item_id_make(first.session, e.number);
         if (session.role == 0 || (e.trust != SL_TRUST_YES && e.trust != SL_TRUST_UNKNOWN_KIND))
             continue;
-        copies.listed = e.held_by;
+        const uint32_t misplaced = sl_entry_copy_misplaced_at(j, &e);
+        copies.listed = e.held_by & ~misplaced;
         copies.damaged = e.altered_by & ~e.held_by;
         if (damage)
             copies.damaged |=
                 sl_findings_affected_keepers(j->findings, SL_FOUND_DAMAGED_ENTRY, item);
-        copies.has_other_source =
-            (e.held_by & ~copies.damaged) == 0 && sl_remembered_has_entry(j, &e);
+        copies.has_other_source = (copies.listed & ~copies.damaged) == 0 &&
+                                  (misplaced != 0 || sl_remembered_has_entry(j, &e));
         copies.disputed = sl_findings_is_entry_disputed(j->findings, item);
         grade_copies_and_add_to_tally(c, &copies, 1);
     }

@@ -11,6 +11,7 @@
 #include "audit/internal.h"
 #include "base/message.h"
 #include "journal/answered.h"
+#include "journal/entry_copy.h"
 
 static enum sl_copy_state copy_state_from_listing(const struct audit *audit,
                                                   const struct sl_journal_entry *e,
@@ -19,6 +20,8 @@ static enum sl_copy_state copy_state_from_listing(const struct audit *audit,
     if (audit->unreachable[keeper_index])
         return (audit->args->incomplete_keepers >> keeper_index & 1) != 0 ? SL_COPY_UNREACHABLE
                                                                           : SL_COPY_VERIFIED;
+    if (sl_entry_copy_is_misplaced(audit->args->journal, e, keeper_index))
+        return SL_COPY_MISSING;
     return (e->altered_by >> keeper_index & 1) != 0 ? SL_COPY_ALTERED
            : (e->held_by >> keeper_index & 1) != 0  ? SL_COPY_VERIFIED
                                                     : SL_COPY_MISSING;

@@ -28,7 +28,7 @@ static sl_rc replace_faulty_copies(struct repair *r, const struct sl_entry_copie
     for (size_t i = 0; i < j->keeper_count; i++) {
         /* Leave the entry's first name free if the author's own copy may still arrive from a spool.
          * That copy has other bytes, and can use no other name. */
-        const uint32_t attempt = sl_keeper_in_set(copies->unfilled, i) ? 0 : 1;
+        const uint32_t attempt = sl_keeper_in_set(copies->unfilled | copies->misplaced, i) ? 0 : 1;
         const struct repair_object o = { &name_key, SL_OBJECT_ENTRY, .number = e->number,
                                          .first_attempt = attempt, .untrusted = !copies->trusted };
         enum sl_copy_state state = SL_COPY_MISSING;
@@ -127,7 +127,8 @@ static void tally_keepers_needing_entry(struct repair *r, const struct sl_journa
         r->findings, SL_FOUND_DAMAGED_ENTRY, sl_survey_entry_item_id(r->audit.args->journal, e));
     const struct sl_journal *j = r->audit.args->journal;
     const struct sl_session_summary session = sl_journal_session_at(j, e->session).summary;
-    uint32_t needed = sl_repair_reachable_mask(r) & (~e->held_by | damaged);
+    uint32_t needed =
+        sl_repair_reachable_mask(r) & (~e->held_by | damaged | sl_entry_copy_misplaced_at(j, e));
 
     for (size_t i = 0; i < j->keeper_count; i++)
         needed &=

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "audit/repair_run.h"
+#include "keeper/other_copies.h"
 #include "keeper/sets.h"
 #include "transfer/inventory.h"
 
@@ -182,12 +183,16 @@ static sl_rc add_pack_row_from_listings(struct repair *r, const struct listings 
             sl_object_derive_name_wrapped(&s->name_key, SL_OBJECT_SHARD, &v->keepers[i].id, number,
                                           shard, attempt, &name);
             SL_TRY(sl_inventory_find(l->inventories[i], &name, &presence, err));
+            /* A misplaced shard is missing, but the pack can be rebuilt from it. */
+            if (sl_keeper_is_misplaced(r->audit.args->journal->keepers[i].handle, &name))
+                row.listed |= 1u << i;
         }
         row.listed |= presence == SL_INVENTORY_PRESENT ? 1u << i : 0;
         row.needed |=
             presence != SL_INVENTORY_PRESENT || sl_keeper_in_set(damaged, i) ? 1u << i : 0;
         r->ret->keepers[i].missing_shards += presence != SL_INVENTORY_PRESENT ? 1 : 0;
-        r->ret->keepers[i].damaged_shards += sl_keeper_in_set(row.listed & damaged, i) ? 1 : 0;
+        r->ret->keepers[i].damaged_shards +=
+            presence == SL_INVENTORY_PRESENT && sl_keeper_in_set(damaged, i) ? 1 : 0;
     }
     row.put_away = (row.members & r->ret->other_sets) != 0;
     row.read = row.put_away && (row.members & r->active) == 0;

@@ -14,7 +14,8 @@ static void warn_of_misplaced_files(struct sl *sl, const char *alias,
     if (found->readable.count > 0)
         sl_log(sl, SL_SAY_WARNING,
                _("keeper '%s' has renamed or moved files (%ju), such as '%s'\n"
-                 "  Safelight reads them there: do not delete them as duplicates"),
+                 "  they do not count as copies: keep them until 'safelight repair' finds nothing "
+                 "to repair"),
                alias, (uintmax_t)found->readable.count, found->readable.example);
     if (found->placeholders.count > 0)
         sl_log(sl, SL_SAY_WARNING,

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "journal/disk_sets.h"
+#include "keeper/other_copies.h"
 #include "restore/restore.h"
 #include "transfer/fetch.h"
 
@@ -54,8 +55,8 @@ static sl_rc query_object_presence(struct shard_lookup *lookup, const struct sl_
 
     lookup->queries_left--;
     SL_TRY(sl_keeper_has_object(lookup->keeper, o, &complete, err));
-    *ret = SL_INVENTORY_PRESENT;
-    if (complete)
+    *ret = complete ? SL_INVENTORY_PRESENT : SL_INVENTORY_ABSENT;
+    if (complete || sl_keeper_is_misplaced(lookup->keeper, o))
         return SL_OK;
     sl_rc rc = sl_keeper_get(lookup->keeper, o, 0, 1, &byte, &cause);
     if (rc != SL_OK && rc != SL_E_BROKEN && rc != SL_E_MISSING && rc != SL_E_REFUSED)

@@ -138,7 +138,7 @@ static bool fails_probe(const struct check *c)
            lacks_shard(c, c->copy->names.unlisted);
 }
 
-/* A new handle is asked, because the disk may have been pulled, or the file merely misplaced. */
+/* A new handle is asked, because the disk may have been pulled. */
 static void confirm_loss(const struct check *c)
 {
     SL_AUTO_CLEAR(open_disks) now = { 0 };

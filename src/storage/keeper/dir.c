@@ -196,21 +196,29 @@ static sl_rc open_and_check_length(struct dir_keeper *k, const struct dir_file *
     return SL_OK;
 }
 
+static sl_rc open_at_standard_path(struct dir_keeper *k, const struct sl_object *name, bool *direct,
+                                   int *ret, struct sl_err *err)
+{
+    struct dir_file file = { .store = k->store };
+
+    sl_object_name_text(name, file.standard_path);
+    file.path = file.standard_path;
+    return open_and_check_length(k, &file, name->kind, direct, ret, err);
+}
+
 /* Opens the object at its standard path, or else a misplaced copy of it (other_copies.h). An error
  * always describes the standard path. */
 static sl_rc open_object_or_other_copy(struct dir_keeper *k, const struct sl_object *name,
                                        bool *direct, int *ret, struct sl_err *err)
 {
     const unsigned rejected = sl_keeper_dir_count_rejected_copies(k, name);
-    struct dir_file file = { .store = k->store }, other;
+    struct dir_file other;
     struct sl_err cause = { 0 };
 
     if (rejected > 0 && sl_keeper_dir_find_nth_other_object_copy(k, name, rejected - 1, &other) &&
         open_and_check_length(k, &other, name->kind, direct, ret, NULL) == SL_OK)
         return SL_OK;
-    sl_object_name_text(name, file.standard_path);
-    file.path = file.standard_path;
-    const sl_rc rc = open_and_check_length(k, &file, name->kind, direct, ret, &cause);
+    const sl_rc rc = open_at_standard_path(k, name, direct, ret, &cause);
     if (rc == SL_OK || (sl_keeper_dir_find_nth_other_object_copy(k, name, 0, &other) &&
                         open_and_check_length(k, &other, name->kind, direct, ret, NULL) == SL_OK))
         return SL_OK;
@@ -219,16 +227,13 @@ static sl_rc open_object_or_other_copy(struct dir_keeper *k, const struct sl_obj
     return rc;
 }
 
-static sl_rc dir_get(struct sl_keeper *k, const struct sl_object *name, uint64_t from, size_t count,
-                     uint8_t *to, struct sl_err *err)
+static sl_rc read_range(const struct sl_os *os, int fd, const struct sl_object *name, uint64_t from,
+                        size_t count, uint8_t *to, struct sl_err *err)
 {
-    SL_AUTO_FD f = { as_dir_keeper(k)->os, -1 };
     char text[SL_OBJECT_TEXT];
-    bool direct = false;
 
-    SL_TRY(open_object_or_other_copy(as_dir_keeper(k), name, &direct, &f.fd, err));
     sl_object_name_text(name, text);
-    ssize_t got = sl_os_pread_all(f.os, f.fd, to, count, (off_t)from);
+    ssize_t got = sl_os_pread_all(os, fd, to, count, (off_t)from);
     if (got < 0)
         return sl_fail_errno(err, _("the stored file %s cannot be read at the keeper"), text);
     if ((size_t)got != count)
@@ -238,8 +243,17 @@ static sl_rc dir_get(struct sl_keeper *k, const struct sl_object *name, uint64_t
     return SL_OK;
 }
 
-/* Reads a whole object with O_DIRECT. If *direct is false afterwards, nothing was read, and the
- * caller must use dir_get(). */
+static sl_rc dir_get(struct sl_keeper *k, const struct sl_object *name, uint64_t from, size_t count,
+                     uint8_t *to, struct sl_err *err)
+{
+    SL_AUTO_FD f = { as_dir_keeper(k)->os, -1 };
+    bool direct = false;
+
+    SL_TRY(open_object_or_other_copy(as_dir_keeper(k), name, &direct, &f.fd, err));
+    return read_range(f.os, f.fd, name, from, count, to, err);
+}
+
+/* Reads the whole file at the object's standard path. *direct says whether O_DIRECT worked. */
 static sl_rc dir_get_with_direct_io(struct sl_keeper *keeper, const struct sl_object *name,
                                     uint8_t *to, bool *direct, struct sl_err *err)
 {
@@ -248,16 +262,19 @@ static sl_rc dir_get_with_direct_io(struct sl_keeper *keeper, const struct sl_ob
     const size_t bytes = sl_object_bytes(name->kind);
 
     *direct = !k->in_memory && !k->has_lower_cache;
-    if (*direct)
-        SL_TRY(open_object_or_other_copy(k, name, direct, &f.fd, err));
+    SL_TRY(open_at_standard_path(k, name, direct, &f.fd, err));
     if (!*direct)
-        return SL_OK;
+        return read_range(f.os, f.fd, name, 0, bytes, to, err);
     const ssize_t got = sl_os_pread_all(f.os, f.fd, to, bytes, 0);
-    *direct = got == (ssize_t)bytes;
-    /* EINVAL means that the file system accepted O_DIRECT in open(), but refuses it for reading. */
-    if (got >= 0 || errno == EINVAL)
+    if (got == (ssize_t)bytes)
         return SL_OK;
-    return sl_fail_errno(err, _("a stored file cannot be read from the keeper's disk"));
+    /* EINVAL means that the file system accepted O_DIRECT in open(), but refuses it for reading. */
+    if (got < 0 && errno != EINVAL)
+        return sl_fail_errno(err, _("a stored file cannot be read from the keeper's disk"));
+    SL_AUTO_FD cached = { k->os, -1 };
+    *direct = false;
+    SL_TRY(open_at_standard_path(k, name, direct, &cached.fd, err));
+    return read_range(cached.os, cached.fd, name, 0, bytes, to, err);
 }
 
 /* Reads the whole object and compares it with `pieces`. *direct_refused is set if the file system
@@ -294,7 +311,7 @@ static sl_rc drop_cache_and_verify(struct dir_keeper *k, const struct sl_object 
     bool direct = false;
     size_t bytes = sl_object_bytes(name->kind);
 
-    SL_TRY(open_object_or_other_copy(k, name, &direct, &f.fd, err));
+    SL_TRY(open_at_standard_path(k, name, &direct, &f.fd, err));
     if (k->os->fsync(k->os->self, f.fd) != 0)
         return sl_fail_errno(err, _("cannot flush a stored file to the keeper's disk"));
     /* ZFS cannot drop its cache, so a read from ZFS counts only if the user declared that it caches
@@ -315,7 +332,7 @@ static sl_rc dir_verify_bypassing_cache(struct sl_keeper *keeper, const struct s
     SL_AUTO_FD f = { k->os, -1 };
     bool direct = !k->in_memory && !k->has_lower_cache, direct_refused = false;
 
-    SL_TRY(open_object_or_other_copy(k, name, &direct, &f.fd, err));
+    SL_TRY(open_at_standard_path(k, name, &direct, &f.fd, err));
     if (direct) {
         SL_TRY(read_and_compare(k, f.fd, name, pieces, count, scratch, &direct_refused, err));
         if (!direct_refused) {

@@ -284,18 +284,25 @@ static size_t lower_bound(const struct misplaced_list *list, const uint8_t name[
     return low;
 }
 
-bool sl_keeper_dir_find_nth_other_object_copy(struct dir_keeper *k, const struct sl_object *name,
-                                              unsigned number, struct dir_file *ret)
+static bool is_complete_at_standard_path(const struct sl_filestore *store,
+                                         const struct sl_object *name)
 {
+    char path[SL_OBJECT_TEXT];
     uint64_t bytes = 0;
 
-    sl_keeper_dir_find_misplaced_in_prefix(k, name->kind, name->name[0]);
+    sl_object_name_text(name, path);
+    return sl_filestore_file_size(store, path, &bytes, NULL) == SL_OK &&
+           bytes == sl_object_bytes(name->kind);
+}
+
+static bool get_nth_known_copy(struct dir_keeper *k, const struct sl_object *name, unsigned number,
+                               struct dir_file *ret)
+{
     sl_object_name_text(name, ret->standard_path);
     ret->path = ret->standard_path;
     for (unsigned i = 1; i < k->copy_count; i++) {
         ret->store = k->copies[i].store;
-        if (sl_filestore_file_size(ret->store, ret->path, &bytes, NULL) == SL_OK &&
-            bytes == sl_object_bytes(name->kind) && number-- == 0)
+        if (is_complete_at_standard_path(ret->store, name) && number-- == 0)
             return true;
     }
     const struct misplaced_list *list = sorted_misplaced_list(k, name->kind);
@@ -306,6 +313,39 @@ bool sl_keeper_dir_find_nth_other_object_copy(struct dir_keeper *k, const struct
     ret->store = k->copies[list->files[i].copy].store;
     ret->path = list->files[i].path;
     return true;
+}
+
+bool sl_keeper_dir_find_nth_other_object_copy(struct dir_keeper *k, const struct sl_object *name,
+                                              unsigned number, struct dir_file *ret)
+{
+    sl_keeper_dir_find_misplaced_in_prefix(k, name->kind, name->name[0]);
+    return get_nth_known_copy(k, name, number, ret);
+}
+
+bool sl_keeper_has_other_copy(struct sl_keeper *k, const struct sl_object *name)
+{
+    struct dir_file file;
+
+    return k->kind == &sl_keeper_dir &&
+           sl_keeper_dir_find_nth_other_object_copy((struct dir_keeper *)k, name, 0, &file);
+}
+
+bool sl_keeper_has_seen_other_copies(struct sl_keeper *keeper, enum sl_object_kind kind)
+{
+    struct dir_keeper *k = (struct dir_keeper *)keeper;
+
+    return keeper->kind == &sl_keeper_dir && !keeper->is_received &&
+           keeper->duplicate_path[0] == '\0' &&
+           (k->copy_count > 1 || misplaced_list_for(k, kind)->count > 0);
+}
+
+bool sl_keeper_is_misplaced(struct sl_keeper *keeper, const struct sl_object *name)
+{
+    struct dir_keeper *k = (struct dir_keeper *)keeper;
+    struct dir_file file;
+
+    return sl_keeper_has_seen_other_copies(keeper, name->kind) &&
+           get_nth_known_copy(k, name, 0, &file) && !is_complete_at_standard_path(k->store, name);
 }
 
 bool sl_keeper_dir_is_in_first_folder_copies(const struct dir_keeper *k, unsigned copy_count,
@@ -322,15 +362,12 @@ bool sl_keeper_dir_is_in_first_folder_copies(const struct dir_keeper *k, unsigne
     return false;
 }
 
-/* Returns true if misplaced file `i` is the best file of an object that no copy of the folder has
- * at its standard path. Sets *name to that object. */
-static bool is_best_file_for_missing_object(const struct dir_keeper *k,
-                                            const struct misplaced_list *list, size_t i,
-                                            struct sl_object *name)
+/* Returns true if misplaced file `i` is the best file of its object. Sets *name to that object. */
+static bool is_best_file_of_object(const struct misplaced_list *list, size_t i,
+                                   struct sl_object *name)
 {
     memcpy(name->name, list->files[i].name, sizeof name->name);
-    return (i == 0 || memcmp(list->files[i - 1].name, name->name, sizeof name->name) != 0) &&
-           !sl_keeper_dir_is_in_first_folder_copies(k, k->copy_count, name);
+    return i == 0 || memcmp(list->files[i - 1].name, name->name, sizeof name->name) != 0;
 }
 
 sl_rc sl_keeper_dir_list_misplaced(struct dir_keeper *k, enum sl_object_kind kind,
@@ -340,7 +377,8 @@ sl_rc sl_keeper_dir_list_misplaced(struct dir_keeper *k, enum sl_object_kind kin
     struct sl_object name = { .kind = kind };
 
     for (size_t i = 0; i < list->count; i++)
-        if (list->files[i].complete && is_best_file_for_missing_object(k, list, i, &name))
+        if (list->files[i].complete && is_best_file_of_object(list, i, &name) &&
+            !sl_keeper_dir_is_in_first_folder_copies(k, k->copy_count, &name))
             SL_TRY(each(ctx, &name, sl_object_bytes(kind), err));
     return SL_OK;
 }
@@ -390,7 +428,8 @@ static void count_misplaced(struct dir_keeper *k, enum sl_object_kind kind,
         (void)sl_filestore_list(k->copies[i].store, all.path, scan_if_prefix_folder, &all, NULL);
     const struct misplaced_list *list = sorted_misplaced_list(k, kind);
     for (size_t i = 0; i < list->count; i++)
-        if (is_best_file_for_missing_object(k, list, i, &name))
+        if (is_best_file_of_object(list, i, &name) &&
+            !is_complete_at_standard_path(k->store, &name))
             count_path_and_keep_first_as_example(
                 list->files[i].complete ? &ret->readable : &ret->placeholders,
                 k->copies[list->files[i].copy].name, list->files[i].path);

@@ -200,7 +200,7 @@ sl_rc sl_keeper_get_uncached_if_possible(struct sl_keeper *k, const struct sl_ob
     /* With two copies of the folder connected, a read from one of them verifies nothing. */
     if (k->kind->get_direct != NULL && k->duplicate_path[0] == '\0')
         SL_TRY(sl_keeper_add_name_to_error(k, k->kind->get_direct(k, name, to, &direct, err), err));
-    if (!direct)
+    else
         SL_TRY(sl_keeper_get(k, name, 0, sl_object_bytes(name->kind), to, err));
     *ret = direct ? SL_PROOF_DISK : sl_keeper_is_remote(k) ? SL_PROOF_REMOTE : SL_PROOF_MEMORY;
     return SL_OK;
@@ -218,7 +218,7 @@ sl_rc sl_keeper_has_object(struct sl_keeper *k, const struct sl_object *name, bo
     if (k->kind->has_object != NULL)
         return sl_keeper_add_name_to_error(k, k->kind->has_object(k, name, ret, err), err);
     sl_rc rc = sl_keeper_get(k, name, 0, 0, &unused, &cause);
-    *ret = rc == SL_OK;
+    *ret = rc == SL_OK && !sl_keeper_is_misplaced(k, name);
     return rc == SL_OK || rc == SL_E_MISSING || rc == SL_E_BROKEN
                ? SL_OK
                : sl_fail(err, rc, "%s", cause.text);

@@ -83,7 +83,8 @@ sl_rc sl_fetch_verify_object(struct sl_keeper *k, const struct sl_object *name,
     enum sl_proof proof = SL_PROOF_NONE;
     sl_rc rc = sl_keeper_verify(k, name, &expected, 1, scratch, &proof, err);
 
-    if (rc == SL_E_REFUSED || (rc == SL_OK && proof == SL_PROOF_NONE))
+    if ((rc == SL_E_REFUSED && !sl_keeper_has_other_copy(k, name)) ||
+        (rc == SL_OK && proof == SL_PROOF_NONE))
         rc = read_back_and_compare(k, name, expected, scratch, &proof, err);
     if (rc == SL_OK)
         *ret = sl_proof_is_sufficient(proof) ? SL_COPY_VERIFIED : SL_COPY_CACHED;
@@ -175,8 +176,13 @@ static sl_rc fetch_uncached_and_verify_shard(struct fetch_worker *worker,
     enum sl_proof proof = SL_PROOF_NONE;
 
     sl_keyring_unwrap(&request->pack.tag_key, sl_secret_fill(worker->tag_key.bytes));
-    SL_TRY(sl_keeper_get_uncached_if_possible(worker->keeper, name, to, &proof, err));
-    SL_TRY(sl_shard_verify(worker->aead, &id, (struct sl_view){ to, SL_SHARD_BYTES }, NULL, err));
+    sl_rc rc = sl_keeper_get_uncached_if_possible(worker->keeper, name, to, &proof, err);
+    if (rc == SL_OK)
+        rc = sl_shard_verify(worker->aead, &id, (struct sl_view){ to, SL_SHARD_BYTES }, NULL, err);
+    /* A misplaced file can supply the bytes, but verifies nothing. */
+    if (rc != SL_OK && sl_keeper_has_other_copy(worker->keeper, name))
+        return fetch_verified_shard_or_leaves(worker, request, name, to, ret, err);
+    SL_TRY(rc);
     *ret = sl_proof_is_sufficient(proof) ? SL_COPY_VERIFIED : SL_COPY_CACHED;
     return SL_OK;
 }

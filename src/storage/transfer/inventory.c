@@ -16,6 +16,7 @@
 #include "crypto/digest.h"
 #include "home/scratch.h"
 #include "keeper/object_names.h"
+#include "keeper/other_copies.h"
 
 #define HASH_BYTES      SL_NAME_BYTES
 #define BYTE_VALUES     256u
@@ -226,17 +227,27 @@ sl_rc sl_inventory_sort_for_lookup(struct sl_inventory *inv, struct sl_err *err)
     return rc;
 }
 
+struct keeper_listing {
+    struct sl_inventory *inventory;
+    struct sl_keeper *keeper;
+};
+
 static sl_rc add_listed_object_to_inventory(void *ctx, const struct sl_object *name,
                                             bool has_right_size, struct sl_err *err)
 {
-    return sl_inventory_add(ctx, name, has_right_size, err);
+    const struct keeper_listing *listing = ctx;
+
+    if (sl_keeper_is_misplaced(listing->keeper, name))
+        return SL_OK;
+    return sl_inventory_add(listing->inventory, name, has_right_size, err);
 }
 
 sl_rc sl_inventory_fill_from_keeper(struct sl_inventory *inv, struct sl_keeper *k,
                                     enum sl_object_kind kind, struct sl_err *err)
 {
-    sl_rc rc =
-        sl_object_names_list_and_check_sizes(k, kind, add_listed_object_to_inventory, inv, err);
+    struct keeper_listing listing = { inv, k };
+    sl_rc rc = sl_object_names_list_and_check_sizes(k, kind, add_listed_object_to_inventory,
+                                                    &listing, err);
     sl_rc finish_rc = sl_inventory_sort_for_lookup(inv, rc == SL_OK ? err : NULL);
 
     return rc != SL_OK ? rc : finish_rc;

@@ -33,7 +33,7 @@ void sl_inventory_free(struct sl_inventory *inv);
 SL_OWNED(inventory)
 
 /* Fills a new inventory with all of a keeper's objects of one kind. Fails like sl_keeper_list();
- * the names listed before the failure can still be queried. */
+ * the names listed before the failure can still be queried. Misplaced objects are left out. */
 sl_rc sl_inventory_fill_from_keeper(struct sl_inventory *inv, struct sl_keeper *k,
                                     enum sl_object_kind kind, struct sl_err *err);
 /* Fills it from the caller's names instead: add them all, then finish it once. SL_E_SYSTEM: out of

@@ -19,7 +19,13 @@ struct sl_entry_copy {
  * was, so the new copy cannot be fetched until the journal is loaded again. */
 void sl_entry_copy_mark_stored(struct sl_journal *j, size_t entry, size_t keeper_index);
 
-/* Works like sl_journal_fetch_from_keeper(). */
+/* A keeper in `held_by` may have the entry only in a misplaced file (keeper/other_copies.h), which
+ * does not count as a copy. The second function returns one bit for each such keeper. */
+bool sl_entry_copy_is_misplaced(const struct sl_journal *j, const struct sl_journal_entry *e,
+                                size_t keeper_index);
+uint32_t sl_entry_copy_misplaced_at(const struct sl_journal *j, const struct sl_journal_entry *e);
+
+/* Works like sl_journal_fetch_from_keeper(). Neither reads a misplaced file. */
 sl_rc sl_entry_copy_fetch(struct sl_journal *j, size_t keeper_index,
                           const struct sl_journal_entry *e, struct sl_journal_buffers *buffers,
                           struct sl_entry_copy *ret, struct sl_err *err);

@@ -9,12 +9,15 @@
 #include "base/refusal_text.h"
 #include "journal/entry_copy.h"
 #include "journal/internal.h"
+#include "keeper/other_copies.h"
 
 /* Fetches the entry from one keeper. A retried upload has another name, so this tries each listed
  * name until one has the right content, and stores that name in *name. */
+enum misplaced_use { READ_MISPLACED, SKIP_MISPLACED };
+
 static sl_rc fetch_entry_from_keeper(struct sl_journal *j, struct sl_journal_keeper *k,
-                                     const struct sl_journal_entry *e, struct sl_object *name,
-                                     uint8_t *stored, struct sl_buf *plain,
+                                     const struct sl_journal_entry *e, enum misplaced_use misplaced,
+                                     struct sl_object *name, uint8_t *stored, struct sl_buf *plain,
                                      struct decrypted_entry *ret, struct sl_err *err)
 {
     struct entry_request request;
@@ -31,6 +34,10 @@ static sl_rc fetch_entry_from_keeper(struct sl_journal *j, struct sl_journal_kee
          first = false) {
         *name = (struct sl_object){ .kind = SL_OBJECT_ENTRY };
         memcpy(name->name, request.listed.name, SL_NAME_BYTES);
+        if (misplaced == SKIP_MISPLACED && sl_keeper_is_misplaced(k->handle, name)) {
+            rc = sl_fail(err, SL_E_MISSING, _("the file of a journal entry was renamed or moved"));
+            continue;
+        }
         rc = sl_journal_fetch_and_decrypt(j, k, name, stored, plain, ret, err);
         if (rc == SL_OK && memcmp(ret->hash, hash, sizeof hash) != 0)
             rc = sl_fail(err, SL_E_BROKEN,
@@ -75,7 +82,8 @@ static sl_rc get_entry_from_any_source(struct sl_journal *j, const struct sl_jou
         if (!keeper_may_hold_entry(j, i, e) || k->handle == NULL ||
             k->unreachable != (step >= j->keeper_count))
             continue;
-        sl_rc rc = fetch_entry_from_keeper(j, k, e, &name, j->buffers.stored, plain, ret, &cause);
+        sl_rc rc = fetch_entry_from_keeper(j, k, e, READ_MISPLACED, &name, j->buffers.stored, plain,
+                                           ret, &cause);
         if (rc == SL_OK)
             return SL_OK;
         if (rc == SL_E_SYSTEM) /* This is a local error, so no keeper is blamed. */
@@ -239,8 +247,8 @@ sl_rc sl_entry_copy_fetch(struct sl_journal *j, size_t keeper_index,
 
     if (k->handle == NULL)
         return sl_fail(err, SL_E_RETRY, "%s", k->first_error);
-    sl_rc rc = fetch_entry_from_keeper(j, k, e, &ret->name, buffers->stored, &buffers->plain,
-                                       &decrypted, err);
+    sl_rc rc = fetch_entry_from_keeper(j, k, e, SKIP_MISPLACED, &ret->name, buffers->stored,
+                                       &buffers->plain, &decrypted, err);
     if (rc == SL_OK)
         sl_sha256_of(decrypted.stored.body, ret->body_hash);
     sl_journal_wipe_plaintext(buffers);
@@ -249,6 +257,35 @@ sl_rc sl_entry_copy_fetch(struct sl_journal *j, size_t keeper_index,
         return sl_note(err, SL_E_BROKEN, _("reading a journal entry"));
     ret->bytes = (struct sl_view){ buffers->stored, SL_STORED_ENTRY_BYTES };
     return rc;
+}
+
+bool sl_entry_copy_is_misplaced(const struct sl_journal *j, const struct sl_journal_entry *e,
+                                size_t keeper_index)
+{
+    const struct sl_journal_keeper *k = &j->keepers[keeper_index];
+    bool misplaced = false, in_place = false;
+
+    if ((e->held_by >> keeper_index & 1) == 0 || k->handle == NULL ||
+        !sl_keeper_has_seen_other_copies(k->handle, SL_OBJECT_ENTRY))
+        return false;
+    const struct sl_wrapped_key name_key = sl_journal_session_at(j, e->session).name_key;
+    for (uint32_t attempt = 0; attempt < SL_ATTEMPTS_MAX && !in_place; attempt++) {
+        struct sl_object name;
+        sl_object_derive_name_wrapped(&name_key, SL_OBJECT_ENTRY, &k->info->id, e->number, 0,
+                                      attempt, &name);
+        (void)sl_keeper_has_object(k->handle, &name, &in_place, NULL);
+        misplaced |= sl_keeper_is_misplaced(k->handle, &name);
+    }
+    return misplaced && !in_place;
+}
+
+uint32_t sl_entry_copy_misplaced_at(const struct sl_journal *j, const struct sl_journal_entry *e)
+{
+    uint32_t keepers = 0;
+
+    for (size_t i = 0; i < j->keeper_count; i++)
+        keepers |= sl_entry_copy_is_misplaced(j, e, i) ? 1u << i : 0;
+    return keepers;
 }
 
 sl_rc sl_journal_fetch_from_keeper(struct sl_journal *j, size_t keeper_index,
