@@ -88,7 +88,8 @@ export async function scanTree(top: Tree): Promise<Findings> {
         const { tree, path } = queue[i];
         const children = await (i === 0 ? tree.children() : tree.children().catch(() => []));
         const has = (name: RegExp) => children.some((one) => name.test(one.name));
-        if (/^[0-9a-f]{32}$/.test(tree.name) && has(/^[sf]$/)) {
+        if (/^[0-9a-f]{32}$/.test(tree.name) &&
+            children.some((one) => one.folder && /^[sf]$/.test(one.name))) {
             if (!found.keepers.some((one) => one.id === tree.name)) // else a copy, further down
                 found.keepers.push({ tree, path, id: tree.name, handle: tree.source().handle,
                     received: has(/^RECEIVED\.txt$/) });

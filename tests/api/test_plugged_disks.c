@@ -193,6 +193,23 @@ static void plugged__a_disk_of_a_keeper_is_no_card(void)
     folder_remove(top);
 }
 
+static void plugged__names_like_md5_sums_make_no_keeper(void)
+{
+    begin();
+    plugged_add("/media/ana/SD", "exfat");
+    put("/media/ana/SD/DCIM/100CANON", "MVI_0001.MP4");
+    put("/media/ana/SD/.cache", "00112233445566778899aabbccddeeff");
+    put("/media/ana/SD/.cache/10112233445566778899aabbccddeeff", "f");
+    plugged_make("/media/ana/SD/20112233445566778899aabbccddeeff");
+    plugged_make("/media/ana/SD/30112233445566778899aabbccddeeff/files");
+    plugged_add("/media/ana/RED", "ext4");
+    plugged_make("/media/ana/RED/00112233445566778899aabbccddeeff/s (1)");
+    CHECK_EQ(list(), SL_OK);
+    CHECK(shown.is[0].card && shown.is[0].keepers == 0);
+    CHECK_EQ(shown.is[1].keepers, 1);
+    folder_remove(top);
+}
+
 /* As the kernel's NTFS drivers report it. A card is never a keeper, so it gets no warning. */
 static void plugged__warns_of_a_disk_that_is_ntfs_or_read_only(void)
 {
@@ -251,6 +268,7 @@ int main(void)
         CASE(plugged__no_two_cards_are_proposed_one_name),
         CASE(plugged__a_card_without_clips_is_still_a_card),
         CASE(plugged__a_disk_of_a_keeper_is_no_card),
+        CASE(plugged__names_like_md5_sums_make_no_keeper),
         CASE(plugged__warns_of_a_disk_that_is_ntfs_or_read_only),
         CASE(plugged__shows_once_what_is_mounted_twice_and_says_what_is_shut),
         CASE(plugged__memory_is_no_disk),

@@ -17,6 +17,7 @@ sources = files(
   'identity_legacy.c',
   'leave_out.c',
   'links.c',
+  'keeper_folder.c',
   'notices.c',
   'os_files.c',
   'placeholders.c',

@@ -10,8 +10,8 @@
 
 #include "base/message.h"
 #include "base/mounts.h"
+#include "card/keeper_folder.h"
 #include "clear/internal.h"
-#include "format/object_name.h"
 
 #define KEY_FILE_BYTES_MAX (2u << 20) /* twice the largest size of a key folder's own file */
 #define KEY_PREFIX_BYTES   1024u
@@ -108,14 +108,6 @@ static bool file_may_hold_key(const struct card_scan *scan, const struct sl_card
     return key;
 }
 
-static bool is_named_like_keeper_folder(const struct sl_card_item *item)
-{
-    const char *slash = strrchr(item->path, '/');
-    struct sl_id id;
-
-    return sl_id_parse(sl_view_of(slash != NULL ? slash + 1 : item->path), &id, NULL) == SL_OK;
-}
-
 /* Cameras put small files beside their clips, and no list of these is complete, so small unknown
  * files are accepted. A large file or folder without any camera's names is taken for the user's own
  * data. */
@@ -151,7 +143,7 @@ static void update_clear_facts_from_item(struct card_scan *scan, const struct sl
         !item->listing_failed && (item->type == SL_CARD_FILE || item->type == SL_CARD_FOLDER ||
                                   item->type == SL_CARD_FILLER);
     if (item->type == SL_CARD_FOLDER)
-        f->no_key_or_keeper &= !is_named_like_keeper_folder(item);
+        f->no_key_or_keeper &= !sl_card_is_keeper_folder(scan->args->os, scan->card, item->path);
     if (item->type == SL_CARD_FILE) {
         f->files++;
         f->no_key_or_keeper &= !file_may_hold_key(scan, item);

@@ -17,9 +17,9 @@
 #include "base/mounts.h"
 #include "card/camera.h"
 #include "card/card.h"
+#include "card/keeper_folder.h"
 #include "card/notices.h"
 #include "context/context.h"
-#include "format/object_name.h"
 
 #define DISKS_MAX             64u
 #define DIR_BATCH_SIZE        64u
@@ -60,7 +60,7 @@ static bool remember_disk_if_new(struct disk_list *list, int fd)
 
 /* ---- Finding keepers' folders ---- */
 
-/* Counts the keepers' folders in `path`, and optionally one level below it. Their names are ids. */
+/* Counts the keepers' folders in `path`, and optionally one level below it. */
 static unsigned count_keeper_folders(const struct sl_os *os, struct sl_card *card, const char *path,
                                      bool search_subfolders)
 {
@@ -72,11 +72,13 @@ static unsigned count_keeper_folders(const struct sl_os *os, struct sl_card *car
 
     while (dir.fd >= 0 && (got = os->list(os->self, dir.fd, names, DIR_BATCH_SIZE)) > 0) {
         for (ssize_t i = 0; i < got; i++) {
-            struct sl_view name = sl_view_of(names[i].name);
-            struct sl_id id;
-            if (sl_id_parse(name, &id, NULL) == SL_OK)
+            char child[2 * sizeof names[i].name];
+            if (names[i].type != DT_DIR && names[i].type != DT_UNKNOWN)
+                continue;
+            if (snprintf(child, sizeof child, "%s/%s", path, names[i].name) < (int)sizeof child &&
+                sl_card_is_keeper_folder(os, card, search_subfolders ? names[i].name : child))
                 count++;
-            else if (search_subfolders && (names[i].type == DT_DIR || names[i].type == DT_UNKNOWN))
+            else if (search_subfolders)
                 count += count_keeper_folders(os, card, names[i].name, false);
         }
     }
