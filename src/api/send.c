@@ -11,6 +11,7 @@
 #include "base/message.h"
 #include "context/production.h"
 #include "home/lost_keepers.h"
+#include "keeper/login_guard.h"
 #include "status/rotation_report.h"
 #include "transfer/samples.h"
 #include "transfer/upload.h"
@@ -99,6 +100,25 @@ static sl_rc use_keepers_of_new_kit(struct sl *sl, const struct sl_home_at *at, 
                                  sl_printable(new_kit).text);
 }
 
+static void advise_new_credentials(struct sl *sl, const struct sl_production *prod)
+{
+    for (size_t i = 0; i < prod->vault->keeper_count; i++) {
+        const struct sl_keeper_info *k = &prod->vault->keepers[i];
+        if (!sl_login_guard_blocks_uploads(prod->login_guard, &k->id))
+            continue;
+        if (prod->is_kit)
+            sl_log(sl, SL_SAY_WARNING,
+                   _("keeper '%s' rejects the password or key, so sending to it has stopped\n"
+                     "  get a new kit from the administrator and add: --new-kit FILE"),
+                   k->alias);
+        else
+            sl_log(sl, SL_SAY_WARNING,
+                   _("keeper '%s' rejects the password or key, so sending to it has stopped\n"
+                     "  give the new one: safelight keeper move %s --access FILE"),
+                   k->alias, sl_shell_quoted(k->alias).text);
+    }
+}
+
 /* A kit cannot read the journal and never learns that a keeper has moved, so its message also
  * suggests --new-kit. */
 static sl_rc fail_data_still_waiting(const struct sl_production *prod, struct sl_err *err)
@@ -161,6 +181,7 @@ static sl_rc upload_spool(struct sl *sl, const struct sl_send *job, struct sl_pr
                                            .wait_for_all = job->stay };
 
     SL_TRY(sl_upload_spooled_objects(&args, ret, err));
+    advise_new_credentials(sl, prod);
     ret->objects += prod->sent;
     ret->bytes += prod->sent * SL_STORED_ENTRY_BYTES;
     const sl_rc sampled =
@@ -196,6 +217,8 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
     if (job->updated != NULL)
         job->updated->count = 0;
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
+    if (!job->dry_run)
+        sl_login_guard_allow_retry(prod.login_guard);
     if (job->newer != NULL)
         SL_TRY(use_keepers_of_new_kit(sl, &job->at, job->newer, &prod, err));
     /* Loading the journal sends the waiting entries, so that they arrive before the footage. */

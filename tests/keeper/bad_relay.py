@@ -19,6 +19,7 @@ cuts      of every list that names objects half comes, as if that were all of it
 welcome   200 and a page, whatever is asked
 refuses COUNT PATTERN STATUS TEXT    of the requests whose "METHOD PATH" matches, all but the first
           COUNT get this response
+count     prints how many requests have matched
 """
 import hashlib
 import http.client
@@ -153,6 +154,9 @@ def serve(conn, port, mine, theirs):
 def listen_to_the_test():
     global now, matches
     for line in sys.stdin:
+        if line == "count\n":
+            print(next(matches), flush=True)
+            continue
         now, matches = line.strip(), itertools.count()
         print("now", now, flush=True)
     os._exit(0)

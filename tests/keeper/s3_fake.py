@@ -24,6 +24,7 @@ FATES = {  # what becomes of an object, as AWS says it
 REFUSALS = {  # bucket: status, code, more, headers
     "signature": (403, "SignatureDoesNotMatch", "", {}),
     "unknown-key": (403, "InvalidAccessKeyId", "", {}),
+    "unauthorized": (401, "Unauthorized", "", {}),
     "skewed": (403, "RequestTimeTooSkewed", "", {"Date": "Sat, 01 Jan 2000 00:00:00 GMT"}),
     "skewed-not": (403, "RequestTimeTooSkewed", "", {}),
     "no-bucket": (404, "NoSuchBucket", "", {}),
@@ -140,6 +141,8 @@ class Store(http.server.BaseHTTPRequestHandler):
         wants = self.headers.get("If-None-Match") == "*"
         if wants and self.bucket.startswith(("knows-no-condition", "locks-by-md5")):
             return self.refuse(501, "NotImplemented")
+        if self.bucket == "limits-rewrites" and name in OBJECTS:
+            return self.refuse(429, "TooManyRequests")
         if self.bucket == "retains" and name in OBJECTS:  # for some time, whatever is asked
             return self.refuse(403, "RetentionPolicyNotMet")
         if self.bucket != "ignores" and wants and name in OBJECTS:

@@ -40,6 +40,7 @@ static void s3__says_what_is_wrong_and_what_to_do(void)
     } rows[] = {
         { "signature", SL_E_REFUSED, "the secret-key is wrong" },
         { "unknown-key", SL_E_REFUSED, "does not recognise the access-key" },
+        { "unauthorized", SL_E_REFUSED, "give access-key and secret-key again" },
         { "skewed", SL_E_REFUSED, "minutes ahead of the keeper's" },
         { "skewed-not", SL_E_RETRY, "took too long" },
         { "no-bucket", SL_E_RETRY, "no bucket 'no-bucket'" },
@@ -331,6 +332,7 @@ static void s3__tries_what_the_keys_can_do(void)
         { "good", SL_OK, { 2, 2, 2, 2, 2, 2 } },
         { "ignores", SL_OK, { 2, 2, 2, 2, 2, 2 } },
         { "knows-no-condition", SL_OK, { 2, 2, 2, 2, 2, 2 } },
+        { "limits-rewrites", SL_OK, { 2, 2, 2, 2, 0, 2 } },
         { "denied", SL_OK, { 1, 0, 1, 0, 1, 0 } },
         { "blind", SL_OK, { 2, 1, 2, 1, 2, 2 } },
         { "all200", SL_E_BROKEN, { 0, 0, 0, 0, 0, 0 } },

@@ -261,6 +261,31 @@ def fill_replaces_forbidden_entries(w):
     forbidden_files_are_replaced_once(w, "keeper", "fill", "cloud")
 
 
+def a_rejected_login_is_not_repeated(w):
+    def sends_at_most(limit, *command, code=None):
+        w.behave(f"refuses 0 . {w.response}")
+        said = run(*command, code=code)
+        print("count", file=w.relay.stdin, flush=True)
+        count = int(w.relay.stdout.readline())
+        assert count <= limit, (command, count)
+        return said
+
+    once = 5 if w.address.startswith("s3") else 1  # S3 rejects each kind of request separately
+    for card in ("one", "two"):
+        os.mkdir(card)
+        pathlib.Path(card, "clip").write_bytes(os.urandom(1000))
+        sends_at_most(once, "offload", card, "--to", "camera", "--roll", card)
+    for _ in range(3):
+        assert "keeper move cloud --access" in sends_at_most(once, "send", "--stay", code=6)
+    for command in (["status"], ["repair"], ["keeper", "list"]):
+        sends_at_most(0, *command)
+    w.behave("honest")
+    assert "keeper test" in run("check", "A001", code=7)
+    run("keeper", "test")
+    run("send")
+    run("check", "A001")
+
+
 def the_mount_blames_nobody(w):
     if not os.access("/dev/fuse", os.W_OK):
         raise Skip("FUSE is not available")
@@ -296,6 +321,9 @@ CASES = [(name, a_check_leaves_no_mark if name in RETRIED else reads_leave_no_ma
     ("sftp_denied", repair_replaces_forbidden_entries),
     ("sftp_denied", fill_replaces_forbidden_entries),
     ("dav_denied", one_forbidden_file_is_rebuilt),
+    ("dav_expired", a_rejected_login_is_not_repeated),
+    ("s3_expired", a_rejected_login_is_not_repeated),
+    ("keep_revoked", a_rejected_login_is_not_repeated),
     ("dav_expired", the_mount_blames_nobody)]
 if os.environ.get("SL_SHORT") == "1":
     CASES = [row for row in CASES if row[0] in ("s3_cap", "dav_expired", "sftp_quota")]

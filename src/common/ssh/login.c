@@ -173,11 +173,11 @@ sl_rc sl_ssh_login(struct sl_ssh *ssh, const struct sl_ssh_args *args, struct sl
         return SL_FAIL_AS("wrong-login", err, SL_E_REFUSED,
                           _("the server rejected this password for account '%s'"), user);
     if (too_many_failures)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return SL_FAIL_AS(
+            "wrong-login", err, SL_E_REFUSED,
             _("the ssh agent has more keys than the server will try for account '%s'\n"
               "  add only the correct key to the keeper's credentials (--access): key=@FILE"),
             user);
-    return sl_fail(err, SL_E_REFUSED,
-                   _("the server rejected all of the ssh agent's keys for account '%s'"), user);
+    return SL_FAIL_AS("wrong-login", err, SL_E_REFUSED,
+                      _("the server rejected all of the ssh agent's keys for account '%s'"), user);
 }

@@ -27,6 +27,7 @@
 #include "home/later_lockers.h"
 #include "home/locker_keys.h"
 #include "home/lost_keepers.h"
+#include "home/rejected_logins.h"
 #include "home/request_notes.h"
 #include "home/swap.h"
 #include "journal/disk_sets.h"
@@ -198,6 +199,8 @@ sl_rc sl_production_open_with_passphrase(struct sl *sl, const struct sl_home_at 
     SL_TRY(sl_keeper_tracker_new(&ret->keeper_tracker, err));
     ret->vault->keeper_tracker = ret->keeper_tracker;
     SL_TRY(sl_samples_start(ret->home, ret->vault, err));
+    SL_TRY(sl_home_new_login_guard(ret->home, ret->vault, &ret->login_guard, err));
+    ret->vault->net.login_guard = ret->login_guard;
     sl_warn_unlocked(sl);
     ret->low_memory = at->low_memory;
     sl_production_set_net_options(sl, at, ret->vault);
@@ -271,6 +274,7 @@ void sl_production_clear(struct sl_production *prod)
     sl_secret_free(prod->passphrase);
     sl_vault_free(prod->vault);
     sl_keeper_tracker_free(prod->keeper_tracker);
+    sl_login_guard_free(prod->login_guard);
     sl_home_free(prod->home);
     *prod = (struct sl_production){ 0 };
 }

@@ -9,6 +9,7 @@
 #include "context/credentials.h"
 #include "format/keep_protocol.h"
 #include "keeper/credentials.h"
+#include "keeper/login_guard.h"
 #include "keepers/credentials.h"
 #include "members/stale_credentials.h"
 #include "transfer/connector.h"
@@ -90,6 +91,7 @@ sl_rc sl_keepers_credentials_test(struct sl *sl, const struct sl_vault *v, size_
     sl_connector_init(&connector, sl_context_os(sl), v, SL_TIMEOUT_INTERACTIVE);
     /* Try the keeper even if it has already failed with the old credentials. */
     connector.retry_unreachable = true;
+    connector.net.login_guard = NULL;
     sl_rc rc = sl_connector_open_keeper(&connector, keeper_index, &k, &cause);
     if (rc == SL_OK)
         rc = test_access_for_role(v, k, &cause);
@@ -100,8 +102,10 @@ sl_rc sl_keepers_credentials_test(struct sl *sl, const struct sl_vault *v, size_
                cause.text);
         rc = SL_OK;
     }
-    if (rc == SL_OK)
+    if (rc == SL_OK) {
         sl_connector_record_reachability(&connector, keeper_index, SL_OK, NULL);
+        sl_login_guard_allow_retry(v->net.login_guard);
+    }
     /* Free the keeper handle first, because it points into the connector. */
     sl_keeper_free(SL_TAKE(k));
     sl_connector_clear(&connector);

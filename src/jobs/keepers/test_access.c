@@ -11,6 +11,7 @@
 #include "context/follow_keepers.h"
 #include "context/set_state.h"
 #include "home/lost_keepers.h"
+#include "keeper/login_guard.h"
 #include "keepers/list.h"
 
 #define LATENCY_SAMPLES 5u /* small requests whose median is the latency */
@@ -202,6 +203,7 @@ sl_rc sl_keeper_test_all(struct sl *sl, const struct sl_home_at *at, const char 
     size_t selected = 0;
 
     SL_TRY(sl_production_open(sl, at, &prod, err));
+    sl_login_guard_allow_retry(prod.login_guard);
     if (alias != NULL)
         SL_TRY(sl_keepers_find_by_name(sl, &prod, alias, &selected, err));
     sl_connector_init(&connector, sl_context_os(sl), prod.vault, SL_TIMEOUT_INTERACTIVE);

@@ -290,6 +290,7 @@ static sl_rc load_home_for_copy(struct sl_home_held *h, const struct sl_home_at 
     h->original = SL_TAKE(prod.vault);
     /* The keepers' reachability state is freed when this function closes the production. */
     h->original->keeper_tracker = NULL;
+    h->original->net.login_guard = NULL;
     return SL_OK;
 }
 

@@ -9,6 +9,7 @@
 #include "base/amount.h"
 #include "base/message.h"
 #include "keeper/failure_domains.h"
+#include "keeper/login_guard.h"
 #include "keeper/room.h"
 #include "offload/internal.h"
 
@@ -19,6 +20,16 @@ struct precheck {
     struct sl_connector connector;
     uint64_t free_bytes[SL_KEEPERS_MAX]; /* indexed by keeper slot */
 };
+
+/* A server that has rejected the login is not asked, which is then the reason to show. */
+static sl_rc fail_no_response(const struct offload *o, size_t keeper_index, struct sl_err *err)
+{
+    struct sl_keeper_config config;
+
+    sl_vault_keeper_config(o->os, o->args->vault, keeper_index, &config);
+    SL_TRY(sl_login_guard_admit(config.net->login_guard, &config, SL_LOGIN_LIST, err));
+    return sl_fail(err, SL_E_RETRY, _("the server does not respond"));
+}
 
 static sl_rc get_keeper_location_and_space(void *ctx, size_t keeper_index, unsigned worker,
                                            struct sl_err *err)
@@ -35,7 +46,7 @@ static sl_rc get_keeper_location_and_space(void *ctx, size_t keeper_index, unsig
     sl_keeper_get_location(k, &o->slots[slot].queue.location);
     /* Opening an S3 keeper sends no request, so it succeeds even if the server is down. */
     if (o->slots[slot].queue.location.no_response)
-        return sl_fail(err, SL_E_RETRY, _("the server does not respond"));
+        return fail_no_response(o, keeper_index, err);
     precheck->free_bytes[slot] = sl_room_for_footage(o->os, k);
     return SL_OK;
 }

@@ -63,6 +63,7 @@ const struct sl_cli_message_pattern sl_cli_message_patterns_keepers[] = {
     { "copy-differs", "a journal entry is stored under the wrong name at the keeper" },
     { "keeper-stalled", "keeper '{keeper}': no data has been transferred for {#} s" },
     { "keeper-login-failed", "keeper '{keeper}' refuses access" },
+    { "keeper-login-failed", "keeper '{keeper}' rejects the password or key" },
     { "keeper-login-failed", "the credentials that came with keeper '{keeper}' are damaged" },
     { "keeper-login-failed", "the login credentials for keeper '{keeper}' in this invitation are" },
     { "credentials-unchanged", "testing keeper '{keeper}' with the new credentials: {cause}" },

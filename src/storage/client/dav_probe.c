@@ -154,6 +154,8 @@ sl_rc sl_dav_test_permissions(struct sl_keeper *k, struct sl_keeper_permissions 
     SL_TRY(remote_file_equals_bytes(d, probe, &CONTENT_ONE, &same, err));
     p->read = p->verify = permission_from_bool(same);
     SL_TRY(sl_dav_write_file(d, probe, &CONTENT_TWO, 1, &response, err));
+    if (is_temporary_refusal(d, &response))
+        return sl_dav_fail_response(d, &response, err);
     if (same)
         SL_TRY(remote_file_equals_bytes(d, probe, &CONTENT_TWO, &same, err));
     p->overwrite =

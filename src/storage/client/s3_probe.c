@@ -14,6 +14,7 @@
 #include "xml/xml.h"
 
 #define PROBE_BUFFER_BYTES 4096u
+#define REWRITE_PAUSE_MS   1100u
 
 struct probe {
     struct s3_keeper *keeper;
@@ -59,6 +60,16 @@ static sl_rc permission_from_response(const struct s3_keeper *k, const struct s3
     return SL_OK;
 }
 
+/* A busy server has not refused. Cloudflare R2 answers 429 to a second write within a second. */
+static enum sl_keeper_permission permission_unless_busy(const struct s3_response *response)
+{
+    if (s3_is_success(response))
+        return SL_PERMISSION_YES;
+    return sl_net_is_retryable_status(response->http.status) || response->reason.is_limit
+               ? SL_PERMISSION_UNKNOWN
+               : SL_PERMISSION_NO;
+}
+
 static sl_rc test_write_and_overwrite(struct probe *p, struct sl_keeper_permissions *ret,
                                       struct sl_err *err)
 {
@@ -80,8 +91,12 @@ static sl_rc test_write_and_overwrite(struct probe *p, struct sl_keeper_permissi
     else if (s3_is_success(&response))
         k->if_none_match = S3_CONDITION_IGNORED;
     SL_TRY(upload_test_object(p, body_from_text("three"), S3_ROLE_WRITER, false, &response, err));
-    if (s3_is_success(&response))
-        ret->overwrite = SL_PERMISSION_YES;
+    if (permission_unless_busy(&response) == SL_PERMISSION_UNKNOWN) {
+        k->os->sleep_ms(k->os->self, REWRITE_PAUSE_MS);
+        SL_TRY(
+            upload_test_object(p, body_from_text("three"), S3_ROLE_WRITER, false, &response, err));
+    }
+    ret->overwrite = permission_unless_busy(&response);
     return SL_OK;
 }
 
@@ -184,7 +199,6 @@ static sl_rc try_delete_as_role(struct probe *p, enum s3_role role, enum sl_keep
     struct s3_response response = { 0 };
     struct s3_call call = { .method = "DELETE", .role = role, .key = p->key };
 
-    *ret = SL_PERMISSION_NO;
     SL_TRY(sl_s3_send_request(p->keeper, &call, &response, err));
     bool deleted = s3_is_success(&response);
     SL_TRY(find_probe_version(p, &v, err));
@@ -192,10 +206,9 @@ static sl_rc try_delete_as_role(struct probe *p, enum s3_role role, enum sl_keep
         call.query[0] = (struct sl_s3_pair){ "versionId", v.id };
         call.query_count = 1;
         SL_TRY(sl_s3_send_request(p->keeper, &call, &response, err));
-        deleted = s3_is_success(&response);
     }
-    if (deleted)
-        *ret = SL_PERMISSION_YES;
+    if (permission_unless_busy(&response) != SL_PERMISSION_NO)
+        *ret = permission_unless_busy(&response);
     return SL_OK;
 }
 

@@ -173,7 +173,9 @@ static sl_rc fail_error_code(const struct s3_keeper *k, const struct s3_response
         return SL_FAIL_AS("wrong-login", err, SL_E_REFUSED,
                           _("the server rejects the signature: the secret-key is wrong\n"
                             "  give access-key and secret-key again"));
-    if (strcmp(code, "InvalidAccessKeyId") == 0)
+    /* Cloudflare R2 answers 401 for a key that is unknown or revoked. */
+    if (strcmp(code, "InvalidAccessKeyId") == 0 ||
+        (response->http.status == 401 && !is_session_token_error(response)))
         return SL_FAIL_AS(
             "wrong-login", err, SL_E_REFUSED,
             _("the server does not recognise the access-key\n"

@@ -4,7 +4,9 @@
  * this one place, so that no operation can omit the network proxy.
  */
 #include "home/home.h"
+#include "home/internal.h"
 #include "home/lost_keepers.h"
+#include "home/rejected_logins.h"
 #include "keeper/keeper.h"
 
 void sl_vault_keeper_config(const struct sl_os *os, const struct sl_vault *v, size_t keeper_index,
@@ -32,4 +34,14 @@ sl_rc sl_vault_open_keeper(const struct sl_os *os, const struct sl_vault *v, siz
     const sl_rc rc = sl_keeper_open(&config, ret, err);
     sl_lost_keepers_reword_error(v, keeper_index, rc, err);
     return rc;
+}
+
+sl_rc sl_home_new_login_guard(struct sl_home *h, const struct sl_vault *v,
+                              struct sl_login_guard **ret, struct sl_err *err)
+{
+    char folder[SL_HOME_SUBPATH_MAX];
+
+    sl_home_production_path(v, "logins", folder);
+    return sl_login_guard_new(h->os, sl_filestore_dir_fd(h->store), folder, v->state_key.bytes, ret,
+                              err);
 }

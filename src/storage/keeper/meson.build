@@ -14,6 +14,7 @@ sources = files(
   'keeper.c',
   'kind_support.c',
   'labels.c',
+  'login_guard.c',
   'normalise_url.c',
   'object_names.c',
   'pasted_address.c',

@@ -11,6 +11,7 @@
 #include "base/message.h"
 #include "keeper/credentials.h"
 #include "keeper/internal.h"
+#include "keeper/login_guard.h"
 #include "keeper/refusal.h"
 #include "sandbox/untrusted_text.h"
 
@@ -49,6 +50,29 @@ static void record_server_address_and_keys(struct remote_keeper *k,
 
 /* ---- forwarding keeper operations to the network process ---- */
 
+static sl_rc call_unless_login_rejected(struct remote_keeper *k,
+                                        const struct sl_remote_request *request,
+                                        struct sl_remote_result *ret, struct sl_err *cause)
+{
+    struct sl_login_guard *guard = k->remote.settings->login_guard;
+    enum sl_login_use use = SL_LOGIN_QUERY;
+
+    switch (request->call.operation) {
+    case SL_OP_OPEN: use = SL_LOGIN_CONNECT; break;
+    case SL_OP_PUT: use = SL_LOGIN_WRITE; break;
+    case SL_OP_GET: use = SL_LOGIN_READ; break;
+    case SL_OP_PING:
+    case SL_OP_LIST: use = SL_LOGIN_LIST; break;
+    default: break;
+    }
+    *ret = (struct sl_remote_result){ 0 };
+    SL_TRY(sl_login_guard_admit(guard, &k->config, use, cause));
+    const sl_rc rc = sl_remote_call(&k->remote, request, ret, cause);
+    if (request->call.operation != SL_OP_PING) /* A ping succeeds whatever the server answers. */
+        sl_login_guard_record(guard, &k->config, use, rc, cause);
+    return rc;
+}
+
 static sl_rc call_network_process(struct remote_keeper *k, struct sl_remote_request request,
                                   struct sl_remote_result *ret, struct sl_err *err)
 {
@@ -57,7 +81,7 @@ static sl_rc call_network_process(struct remote_keeper *k, struct sl_remote_requ
     request.call.may_use_entry_token = k->keeper.may_use_entry_token;
     request.call.etag_is_md5 = k->keeper.etag_is_md5;
     request.repeatable = !k->remote.settings->optional;
-    sl_rc rc = sl_remote_call(&k->remote, &request, ret, &cause);
+    sl_rc rc = call_unless_login_rejected(k, &request, ret, &cause);
 
     record_server_address_and_keys(k, &ret->reply);
     k->remote.is_open |= request.call.operation == SL_OP_OPEN && rc == SL_OK;

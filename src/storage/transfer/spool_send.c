@@ -282,7 +282,8 @@ void sl_uploader_report_warnings(struct sl_uploader *up)
         report_keeper_already_had_entries(up, queue);
         sl_mutex_lock(up->args.mutex);
         /* Our own connection is down, so do not blame this keeper. */
-        if (!queue->status.error_reported && sl_uploader_is_network_down(up))
+        if (!queue->status.error_reported && sl_uploader_is_network_down(up) &&
+            !sl_upload_queue_is_login_rejected(queue))
             queue->status.first_error[0] = '\0';
         bool should_warn = queue->status.first_error[0] != '\0' && !queue->status.error_reported,
              warn_cached = queue->status.read_from_cache && !queue->reported_cached;
@@ -364,7 +365,7 @@ static bool has_active_uploads(const struct sl_uploader *up)
         const struct upload_queue *queue = &up->queues[i];
         active |= (up->args.wait_for_all ||
                    (queue->status.state != SL_UPLOAD_UNREACHABLE && !queue->stalled)) &&
-                  sl_upload_queue_has_work(queue);
+                  sl_upload_queue_has_work(queue) && !sl_upload_queue_is_login_rejected(queue);
     }
     return active && !up->failed;
 }
@@ -450,7 +451,7 @@ static bool requeue_if_spool_not_empty(struct sl_uploader *up)
     for (size_t i = 0; i < up->args.queue_count; i++) {
         struct upload_queue *queue = &up->queues[i];
         queue->backlog = queue->status.waiting > 0 ? BACKLOG_NEW : queue->backlog;
-        waiting += queue->status.waiting;
+        waiting += sl_upload_queue_is_login_rejected(queue) ? 0 : queue->status.waiting;
     }
     /* Pause to avoid a busy loop, because the remaining objects may be impossible to send. */
     if (waiting > 0)

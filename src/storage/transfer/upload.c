@@ -8,6 +8,7 @@
 
 #include "base/aligned_memory.h"
 #include "base/message.h"
+#include "keeper/login_guard.h"
 #include "transfer/fetch.h"
 #include "transfer/upload_queue.h"
 
@@ -252,6 +253,7 @@ static void resume_queue_if_keeper_is_back(struct sl_uploader *up, struct upload
     struct sl_keeper_location location;
 
     if (queue->status.state != SL_UPLOAD_UNREACHABLE || finishing ||
+        sl_upload_queue_is_login_rejected(queue) ||
         now - queue->unreachable_ns < probe_interval_ms(up, queue) * UINT64_C(1000000))
         return;
     sl_keeper_free(SL_TAKE(queue->keeper));
@@ -442,6 +444,12 @@ bool sl_upload_queue_has_work(const struct upload_queue *queue)
 {
     return queue->current != NULL || queue->items.head != NULL || queue->batch_count > 0 ||
            queue->backlog != BACKLOG_NONE;
+}
+
+bool sl_upload_queue_is_login_rejected(const struct upload_queue *queue)
+{
+    return queue->status.state == SL_UPLOAD_UNREACHABLE &&
+           sl_login_guard_blocks_uploads(queue->connector.net.login_guard, &queue->info->id);
 }
 
 void sl_upload_queue_set_error(struct upload_queue *queue, const struct sl_err *cause)

@@ -155,6 +155,8 @@ bool sl_uploader_is_stopped(const struct sl_uploader *up); /* by the submitter o
  * the mutex held. */
 bool sl_uploader_submitter_waits_for_memory(const struct sl_uploader *up);
 bool sl_upload_queue_has_work(const struct upload_queue *queue);
+/* Waiting does not help such a queue, because only a new command gets new credentials. */
+bool sl_upload_queue_is_login_rejected(const struct upload_queue *queue);
 void sl_upload_queue_set_error(struct upload_queue *queue, const struct sl_err *cause);
 
 /* upload_object.c: call these without the mutex */

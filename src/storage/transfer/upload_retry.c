@@ -29,7 +29,7 @@ uint32_t sl_upload_queues_to_retry(const struct sl_uploader *up)
 
     for (size_t i = 0; i < up->args.queue_count && !up->failed; i++) {
         const struct upload_queue *queue = &up->queues[i];
-        if (!sl_upload_queue_has_work(queue) ||
+        if (!sl_upload_queue_has_work(queue) || sl_upload_queue_is_login_rejected(queue) ||
             (queue->status.state != SL_UPLOAD_UNREACHABLE && !queue->stalled))
             continue;
         if (sl_net_has_just_woken(up->args.os, &up->args.vault->net) ||
