@@ -49,12 +49,13 @@ survives_tidying() { # ROLL COMMAND...
 that reusing_offload__stores_the_clip_again \
     survives_tidying A002 abroad offload card --to camera --roll A002
 misplace renamed '2/.*/f'
-that send__updates_the_disk survives_tidying A001 on_set send
+that send__finds_the_disk_behind says "keeper fill k2 --quick" on_set send
+that "  and_its_advice_works" survives_tidying A001 abroad keeper fill k2 --quick
 
 unfinished() {
-    echo more >card/CLIP/B.MXF && mv keepers/1 away && leaves 6 offload card A003 &&
+    echo more >card/CLIP/B.MXF && mv keepers/1 away && leaves 7 offload card A003 &&
         mv away keepers/1 && for file in keepers/2/*/f/*/*; do renamed "$file"; done
 }
 that the_story__has_an_unfinished_offload unfinished
-that repeated_offload__stores_the_clip_again survives_tidying A003 offload card A003
+that repeated_offload__stores_the_clip_again survives_tidying A003~2 offload card A003
 the_end
