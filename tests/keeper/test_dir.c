@@ -199,6 +199,12 @@ static ssize_t failing_write(void *, int, const struct iovec *, int, off_t)
     return -1;
 }
 
+static int failing_lookup(void *self, int dir, const char *path, struct stat *ret)
+{
+    errno = write_errno;
+    return dir == SL_OS_CWD ? sl_os_real()->fstatat(self, dir, path, ret) : -1;
+}
+
 static void device_stays(void *, unsigned)
 {
 }
@@ -240,6 +246,9 @@ static void put__names_the_cause_of_a_disks_error_in_its_first_line(void)
         err.text[strcspn(err.text, "\n")] = '\0';
         CHECK(strstr(err.text, rows[i].said) != NULL && strlen(err.text) < 256);
         sl_keeper_free(k);
+        os.fstatat = failing_lookup; /* Another worker opens the disk, which is still mounted. */
+        CHECK(fake_reach(&os, folder, &OBJECTS_FOLDER, false, &k, &err) != SL_OK);
+        CHECK(strstr(err.text, rows[i].said) != NULL);
         (void)close(dir);
         folder_remove(folder);
     }

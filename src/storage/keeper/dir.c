@@ -98,14 +98,15 @@ static sl_rc open_at_configured_path(const struct sl_keeper_config *config,
 
     sl_id_text(config->folder, name);
     SL_TRY(open_root(config->os, config->url, display_name, &root.fd, err));
-    if (config->create)
-        SL_TRY(sl_file_system_explain_write_error(
-            config->os, root.fd,
-            create_and_sync_folder(config->os, root.fd, name, display_name, err), err));
     SL_AUTO_FD folder = { config->os, -1 };
-    SL_TRY(open_folder(config->os, root.fd, name, display_name, &folder.fd, err));
-    SL_TRY(
-        sl_keeper_dir_check_not_received(config->os, root.fd, folder.fd, name, display_name, err));
+    sl_rc rc = config->create ? create_and_sync_folder(config->os, root.fd, name, display_name, err)
+                              : SL_OK;
+    if (rc == SL_OK)
+        rc = open_folder(config->os, root.fd, name, display_name, &folder.fd, err);
+    if (rc == SL_OK)
+        rc = sl_keeper_dir_check_not_received(config->os, root.fd, folder.fd, name, display_name,
+                                              err);
+    SL_TRY(sl_keeper_dir_explain_open_error(config->os, config->url, root.fd, rc, err));
     *ret = folder.fd;
     folder.fd = -1;
     return SL_OK;

@@ -168,5 +168,8 @@ sl_rc sl_keeper_dir_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keepe
 void sl_keeper_dir_note_device(struct dir_keeper *k, const struct sl_os_space *space);
 /* Replaces an error of the system if the keeper's disk was unplugged. Returns the new result. */
 sl_rc sl_keeper_dir_explain_if_unplugged(const struct dir_keeper *k, sl_rc rc, struct sl_err *err);
+/* The same for an error below the open folder `root` at `path`, before there is a handle. */
+sl_rc sl_keeper_dir_explain_open_error(const struct sl_os *os, const char *path, int root, sl_rc rc,
+                                       struct sl_err *err);
 /* The same after a write, which may also have failed on a read-only or damaged disk. */
 sl_rc sl_keeper_dir_explain_write_error(const struct dir_keeper *k, sl_rc rc, struct sl_err *err);
