@@ -13,7 +13,7 @@ KERNEL_ARGUMENTS = [
     "root=/dev/vda", "rw", "console=ttyS0", "quiet",
     # These only save time. With random addresses, QEMU translates the libraries for each process.
     "norandmaps", "mitigations=off", "init_on_alloc=0", "cryptomgr.notests",
-    # On a busy host the emulated timer ticks late. The kernel would take it for broken, and panic.
+    # On a busy host the emulated timer ticks late. The kernel could take it for broken, and panic.
     "no_timer_check",
     # With -no-reboot, a panic ends QEMU, so that nobody waits for a dead guest.
     "panic=-1",

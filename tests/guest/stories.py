@@ -86,7 +86,8 @@ def pulled_disk__is_sound_after_the_same_offload(laptop):
     laptop.pull(red)
     result = laptop.terminal.finish(LEAVE_THE_CARD)
     assert_not_safe(result)
-    assert "the disk was unplugged" in result.text
+    # Whether the message says "unplugged" depends on how soon the kernel removes the device.
+    assert "keeper 'red'" in result.text
     laptop.plug(red)
     repeat_interrupted_offload(laptop, card, [red, blue])
 
