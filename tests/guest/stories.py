@@ -86,8 +86,8 @@ def pulled_disk__is_sound_after_the_same_offload(laptop):
     laptop.pull(red)
     result = laptop.terminal.finish(LEAVE_THE_CARD)
     assert_not_safe(result)
-    # Whether the message says "unplugged" depends on how soon the kernel removes the device.
-    assert "keeper 'red'" in result.text
+    # Which of them appears depends on how soon the system removes the mount point.
+    assert re.search(r"the disk was unplugged|is the disk (still )?plugged in", result.text)
     laptop.plug(red)
     repeat_interrupted_offload(laptop, card, [red, blue])
 

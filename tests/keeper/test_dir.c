@@ -254,6 +254,40 @@ static void put__names_the_cause_of_a_disks_error_in_its_first_line(void)
     }
 }
 
+static int denied_open(void *, int, const char *, int, mode_t, uint64_t)
+{
+    errno = EACCES;
+    return -1;
+}
+
+static int folders_of_root(void *, int, const char *path, struct stat *ret)
+{
+    *ret = (struct stat){ .st_mode = S_IFDIR | 0700, .st_dev = strstr(path, "MOUNTED") != NULL };
+    errno = EACCES;
+    return strstr(path, "film") != NULL ? -1 : 0;
+}
+
+static void open__takes_an_abandoned_mount_point_for_an_absent_disk(void)
+{
+    static const struct {
+        const char *path;
+        sl_rc rc;
+    } rows[] = {
+        { "/media/ana/RED", SL_E_RETRY },
+        { "/run/media/ana/RED/film", SL_E_RETRY },
+        { "/media/ana/MOUNTED", SL_E_SYSTEM },
+        { "/srv/ana/RED", SL_E_SYSTEM },
+    };
+    struct sl_os os = *sl_os_real();
+    struct sl_keeper *k = NULL;
+    struct sl_err err = { 0 };
+
+    os.open = denied_open;
+    os.fstatat = folders_of_root;
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+        CHECK_EQ(fake_reach(&os, rows[i].path, &OBJECTS_FOLDER, false, &k, &err), rows[i].rc);
+}
+
 static void put__says_when_the_folder_was_wiped_under_it(void)
 {
     char folder[FOLDER_TEXT];
@@ -453,6 +487,7 @@ int main(void)
         CASE(put__makes_all_folders_for_whoever_brings_many_shards),
         CASE(put__says_that_the_disk_is_full_or_gone),
         CASE(put__names_the_cause_of_a_disks_error_in_its_first_line),
+        CASE(open__takes_an_abandoned_mount_point_for_an_absent_disk),
         CASE(put__says_when_the_folder_was_wiped_under_it),
         CASE(get__refuses_an_object_of_another_length),
         CASE(get__opens_nothing_but_plain_files_in_its_own_folder),

@@ -21,12 +21,35 @@ static struct dir_keeper *as_dir_keeper(struct sl_keeper *k)
     return (struct dir_keeper *)k;
 }
 
+/* After a pulled cable or a power cut, udisks may leave its mount point behind: a folder that only
+ * root can enter, on the computer's own disk. Keeps errno. */
+static bool is_below_abandoned_mount_point(const struct sl_os *os, const char *url)
+{
+    const char *media = strncmp(url, "/run/", 5) == 0 ? "/run/media/" : "/media/";
+    const int saved_errno = errno;
+    char point[SL_PATH_MAX + 1];
+    struct stat own, st;
+
+    const char *label =
+        strncmp(url, media, strlen(media)) == 0 ? strchr(url + strlen(media), '/') : NULL;
+    if (label == NULL)
+        return false;
+    (void)snprintf(point, sizeof point, "%.*s", (int)(label + 1 + strcspn(label + 1, "/") - url),
+                   url);
+    const bool abandoned = os->fstatat(os->self, SL_OS_CWD, media, &own) == 0 &&
+                           os->fstatat(os->self, SL_OS_CWD, point, &st) == 0 &&
+                           st.st_dev == own.st_dev && st.st_uid == 0 &&
+                           st.st_mode == (S_IFDIR | 0700);
+    errno = saved_errno;
+    return abandoned;
+}
+
 static sl_rc open_root(const struct sl_os *os, const char *url, const char *display_name, int *ret,
                        struct sl_err *err)
 {
     int fd = os->open(os->self, SL_OS_CWD, url, DIR_FLAGS, 0, 0);
 
-    if (fd < 0 && errno == ENOENT)
+    if (fd < 0 && (errno == ENOENT || (errno == EACCES && is_below_abandoned_mount_point(os, url))))
         return sl_fail(err, SL_E_RETRY,
                        _("the keeper's folder '%s' does not exist: is the disk plugged in?"),
                        display_name);
