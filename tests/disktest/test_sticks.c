@@ -315,7 +315,7 @@ static void capacity__passes_only_if_everything_comes_back_from_the_disk(void)
     } rows[] = {
         { HONEST, SL_DISK_PASSED },           { WRAPS_AROUND, SL_DISK_FAILED },
         { LOSES_ONE_SECTOR, SL_DISK_FAILED }, { IGNORES_UNBUFFERED, SL_DISK_UNKNOWN },
-        { NO_COUNT, SL_DISK_UNKNOWN },
+        { NO_COUNT, SL_DISK_UNKNOWN },        { LOWER_CACHE, SL_DISK_PASSED },
     };
     unsigned flushes[sizeof rows / sizeof *rows];
 
@@ -325,7 +325,8 @@ static void capacity__passes_only_if_everything_comes_back_from_the_disk(void)
         CHECK_EQ(run(), SL_OK);
         CHECK_EQ(world.disk.facts.results[SL_DISK_READ_BACK], SL_DISK_PASSED);
         CHECK_EQ(world.disk.facts.results[SL_DISK_CAPACITY], rows[i].result);
-        CHECK_EQ(sl_disktest_require_checks_passed(&world.test, NULL) == SL_OK, i == 0);
+        CHECK_EQ(sl_disktest_require_checks_passed(&world.test, NULL) == SL_OK,
+                 rows[i].result == SL_DISK_PASSED);
         CHECK_EQ(rmdir(plugged_path(STICK)), 0);
         flushes[i] = world.flushes;
         end();

@@ -160,15 +160,16 @@ static sl_rc test_disk_by_writing(struct sl_disktest_work *work, struct sl_err *
     SL_AUTO_FD file = { work->os, -1 };
 
     SL_TRY(sl_disktest_test_file_operations(work, get_test_file_size(work->test), err));
+    /* The capacity test counts the disk's reads itself. The check of direct reads would fail every
+     * honest NTFS disk. */
+    if (work->test->capacity) {
+        /* If the file stays, the disk is full too early, and the result is unknown. */
+        (void)work->os->unlinkat(work->os->self, work->dir.fd, SL_DISK_TEST_FILE, 0);
+        return sl_disktest_test_capacity(work, get_test_file_size(work->test), err);
+    }
     if (work->facts->results[SL_DISK_READ_BACK] == SL_DISK_PASSED)
         file.fd = work->os->open(work->os->self, work->dir.fd, SL_DISK_TEST_FILE, O_RDONLY, 0, 0);
-    SL_TRY(sl_disktest_check_cache_bypass(work, file.fd, get_test_file_size(work->test), err));
-    if (!work->test->capacity)
-        return SL_OK;
-    sl_fd_clear(&file);
-    /* If the file stays, the disk is full too early, and the result is unknown. */
-    (void)work->os->unlinkat(work->os->self, work->dir.fd, SL_DISK_TEST_FILE, 0);
-    return sl_disktest_test_capacity(work, get_test_file_size(work->test), err);
+    return sl_disktest_check_cache_bypass(work, file.fd, get_test_file_size(work->test), err);
 }
 
 /* `buffers` has space for two chunks of SL_DISK_CHUNK bytes. If it is NULL, the disk is only
