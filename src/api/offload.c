@@ -431,6 +431,18 @@ static void generate_and_finish_proxy_rolls(struct sl_proxy_roll **proxy_rolls,
     }
 }
 
+/* SAFE-34: neither generated proxy clips nor a card that ends without a verdict reread the samples,
+ * but their writes may have overwritten a safe card. */
+static bool has_unsampled_writes(const struct sl_offload *job, const struct sl_card_result *results,
+                                 size_t count)
+{
+    bool any_safe = false;
+
+    for (size_t i = 0; i < count; i++)
+        any_safe |= results[i].verdict.safe;
+    return job->proxies || (any_safe && results[count - 1].verdict.sentence[0] == '\0');
+}
+
 static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
                                struct sl_offload_args *args, struct sl_card_result *results,
                                struct sl_offload_cleanup *pending, sl_queue_each *callback,
@@ -441,6 +453,7 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
     sl_rc rc = SL_OK;
     size_t reported_count = 0;
     uint32_t named_slow_keepers = 0;
+    uint32_t known_counterfeits = sl_samples_counterfeit_disks(args->vault);
 
     args->named_slow_keepers = &named_slow_keepers;
     for (size_t i = 0; i < count && rc == SL_OK; i++) {
@@ -455,6 +468,8 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
         if (rc == SL_OK) {
             offload_queued_card(sl, args, results[i].card, &results[i].verdict,
                                 &results[i].outcome);
+            if (results[i].verdict.sentence[0] != '\0') /* A verdict has allowed for them. */
+                known_counterfeits = sl_samples_counterfeit_disks(args->vault);
             report_rotation(sl, job, &pending->prod, &results[i].verdict, &results[i].outcome);
             rc = report_ready_verdicts(job, results, count, i + 1, &reported_count, callback, ctx,
                                        err);
@@ -462,10 +477,10 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
     }
     args->named_slow_keepers = NULL;
     generate_and_finish_proxy_rolls(proxy_rolls, results, count);
-    /* Generated proxy clips are written after the verdicts, and may have overwritten a card. */
-    if (rc == SL_OK && job->proxies &&
-        sl_samples_verify(args->vault, UINT32_MAX, args->reporter, NULL) == SL_E_UNSAFE)
-        rc = sl_samples_refuse_counterfeit(args->vault, ~args->without, err);
+    if (rc == SL_OK && has_unsampled_writes(job, results, count)) {
+        (void)sl_samples_reread(args->vault, UINT32_MAX, SL_SAMPLES_ALL, true, args->reporter);
+        rc = sl_samples_refuse_counterfeit(args->vault, ~known_counterfeits, err);
+    }
     for (size_t i = 0; i < count && !job->remember; i++)
         if (proxy_rolls[i] != NULL)
             sl_proxy_roll_drop_progress_if_complete(proxy_rolls[i], false);
