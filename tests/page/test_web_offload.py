@@ -91,10 +91,11 @@ def trash_and_placeholders_are_named_before_the_click(laptop: Laptop) -> None:
 
 
 def a_counterfeit_disk_is_named(laptop: Laptop) -> None:
-    """SAFE-34"""
+    """SAFE-34. The earlier card is no longer safe."""
     laptop.found(need=4)
     laptop.kit()
-    laptop.card("CARD", "A001", 17_000_000)
+    laptop.card("CARD", "A001")
+    laptop.card("CARD1", "B001", 17_000_000)
     laptop.plug("CARD")
     library = str(laptop.top / "bin/counterfeit.so")
     subprocess.run(["cc", "-D_GNU_SOURCE", "-shared", "-fPIC", "-o", library,
@@ -102,7 +103,11 @@ def a_counterfeit_disk_is_named(laptop: Laptop) -> None:
     laptop.env.update(LD_PRELOAD=library, COUNTERFEIT="/Oslo/")
     window = Window(laptop)
     window.click(GO)
+    window.reads("A001 is safe to format", ".verdict")
+    laptop.plug("CARD1")
+    window.click(GO)
     window.reads("A disk is counterfeit", ".verdict")
+    assert "safe to format" not in window.text(), window.text()
     assert "Oslo" in window.text("#reasons")
     window.look("counterfeit")
 

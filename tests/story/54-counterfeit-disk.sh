@@ -34,6 +34,6 @@ that "first_card__comes_back" comes_back one back
 
 rm -r abroad on-set keepers && found 2 1 >/dev/null 2>&1
 export VANISHES="$work/two/b.mov"
-that "second_card__fails_without_a_verdict" says "while offloading 'two'" both_cards abroad A001 B001
+that "second_card__gets_no_verdict" says "while offloading 'two'" both_cards abroad A001 B001
 that "  and_the_first_verdict_is_withdrawn" heard "do not format: A001, B001"
 the_end

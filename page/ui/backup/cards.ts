@@ -6,14 +6,30 @@
 import { _ } from "../../common/language";
 import { type KeeperProgress } from "../core/answers";
 import { resultOf } from "../core/jobs";
+import { hasKind } from "../core/messages";
 import { sessionState } from "../core/session";
 import { clockTime, say } from "../core/text";
 import { type Run, world } from "../core/world";
 import { type Rotation } from "../rotation/answers";
 import { type Step, type StepReply, type Verdict } from "./answers";
 
+function laterCounterfeitVerdict(one: Run) {
+    return world.runs.filter((other) => other.run > one.run || other.ended_s > one.ended_s)
+        .map((other) => resultOf<"offload">(other))
+        .find((later) => later?.reason_kinds?.includes("counterfeit"));
+}
+
+/** A safe verdict is withdrawn when a later card finds a counterfeit disk (SAFE-34). */
 export function verdictOf(one: Run): Verdict | undefined {
-    return resultOf<"offload">(one);
+    const answer = resultOf<"offload">(one);
+    if (!answer?.safe)
+        return answer;
+    const notes = notesOf(one), later = notes.withdrawnBy ?? laterCounterfeitVerdict(one);
+    if (later !== notes.withdrawnBy)
+        Object.assign(notes, { withdrawnBy: later, rotation: undefined });
+    return later === undefined ? answer : { ...answer, safe: false, exit: later.exit,
+        proved: later.proved, rotation: later.rotation, reason_kinds: ["counterfeit"],
+        reason_messages: later.reason_messages?.filter((why) => hasKind(why, "counterfeit")) };
 }
 
 export function hasReason(one: Run, ...kinds: string[]) {
@@ -103,6 +119,8 @@ class RunNotes {
     confirmed = false;
     /** The advice that has replaced that of the verdict. */
     rotation?: Rotation;
+    /** It is kept here, because trying that card again replaces its run. */
+    withdrawnBy?: Verdict;
 }
 
 const runNotes = sessionState(() => new Map<number, RunNotes>());
