@@ -426,8 +426,8 @@ static sl_rc copy_all_data_to_new_keeper(struct audit *audit, struct sl_err *err
         return sl_fail(err, SL_E_UNSAFE,
                        _("everything was sent, but Safelight cannot confirm that it is on a disk, "
                          "because the keeper is on NTFS, or mounted through FUSE\n"
-                         "  eject the disk before you unplug it; to prove its copy, run 'safelight "
-                         "check' as root"));
+                         "  to read the copy from the disk itself, eject it, plug it in again, and "
+                         "run: safelight repair"));
     if (f->weak > 0)
         return sl_fail(err, SL_E_UNSAFE,
                        _("everything was sent, but Safelight cannot confirm that it is on a disk, "
