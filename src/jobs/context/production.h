@@ -19,7 +19,7 @@ struct sl_production { /* an unlocked production in its home */
     struct sl_vault *vault;
     struct sl_keeper_tracker *keeper_tracker; /* tracks which keepers were unreachable */
     struct sl_login_guard *login_guard;
-    struct sl_secret *passphrase;             /* the passphrase; NULL if there is none */
+    struct sl_secret *passphrase; /* the passphrase; NULL if there is none */
     struct sl_reporter reporter;
     bool low_memory;   /* the user's setting; applies when encrypting under the passphrase again */
     bool is_kit;       /* opened from a kit, not from a production in the home */
