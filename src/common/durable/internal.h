@@ -64,6 +64,8 @@ struct sl_durable_temp {
     char name[TEMP_NAME_BYTES]; /* "" once it has been renamed or removed */
 };
 
+/* Like sl_filestore_remove_leftovers(). If it fails, nothing may be created. */
+sl_rc sl_durable_remove_leftovers(struct sl_filestore *store, struct sl_err *err);
 /* Creates a temporary file. `flags` is 0 or O_DIRECT, which some file systems reject. */
 sl_rc sl_durable_temp_new(struct sl_filestore *store, int flags, struct sl_durable_temp *ret,
                           struct sl_err *err);

@@ -199,7 +199,7 @@ static sl_rc enter_or_create_subfolder(struct sl_filestore *store, struct sl_dur
 static sl_rc create_folder_path(struct sl_filestore *store, struct sl_durable_parent *parent,
                                 const char *path, size_t len, struct sl_err *err)
 {
-    sl_filestore_remove_leftovers(store);
+    SL_TRY(sl_durable_remove_leftovers(store, err));
     for (size_t from = 0; from < len;) {
         size_t to = from + strcspn(path + from, "/");
         SL_TRY(enter_or_create_subfolder(store, parent, path, from, to, err));

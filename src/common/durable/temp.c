@@ -81,18 +81,22 @@ static void remove_abandoned_temp_files(const struct sl_os *os, int temp_dir)
 
 /* On FAT, a writer must not skip a leftover that another writer is still removing, so they take
  * turns. */
-static void clean_temp_folder(const struct sl_os *os, int dir, bool is_fat)
+static sl_rc clean_temp_folder(const struct sl_os *os, int dir, bool is_fat, struct sl_err *err)
 {
     SL_AUTO_FD temp = { os, os->open(os->self, dir, TEMP_FOLDER, FOLDER_FLAGS, 0,
                                      FILESTORE_RESOLVE_FLAGS) };
 
+    /* Nothing can be removed from such a folder later either. A write explains what is wrong. */
+    if (temp.fd < 0 && (errno == ENOENT || errno == ELOOP || errno == ENOTDIR || errno == EACCES))
+        return SL_OK;
     if (temp.fd < 0)
-        return;
+        return sl_fail_errno(err, _("cannot use folder '%s' for temporary files"), TEMP_FOLDER);
     for (unsigned ms = 0;
          is_fat && ms < LOCK_WAIT_MS && os->lock(os->self, temp.fd) != 0 && errno == EWOULDBLOCK;
          ms += LOCK_PAUSE_MS)
         os->sleep_ms(os->self, LOCK_PAUSE_MS);
     remove_abandoned_temp_files(os, temp.fd);
+    return SL_OK;
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): `depth` bounds it. */
@@ -105,7 +109,7 @@ static void clean_nested_stores(const struct sl_os *os, int parent, const char *
 
     if (dir.fd < 0)
         return;
-    clean_temp_folder(os, dir.fd, true);
+    (void)clean_temp_folder(os, dir.fd, true, NULL);
     while (depth > 0 && os->list(os->self, dir.fd, &entry, 1) == 1)
         if (entry.type == DT_DIR)
             clean_nested_stores(os, dir.fd, entry.name, depth - 1);
@@ -116,18 +120,26 @@ void sl_filestore_set_nested_depth(struct sl_filestore *store, unsigned depth)
     store->nested_depth = depth;
 }
 
-void sl_filestore_remove_leftovers(struct sl_filestore *store)
+sl_rc sl_durable_remove_leftovers(struct sl_filestore *store, struct sl_err *err)
 {
     const struct sl_os *os = store->os;
     struct sl_os_space space = { 0 };
 
     if (__atomic_load_n(&store->leftovers_removed, __ATOMIC_ACQUIRE))
-        return;
-    if (os->space(os->self, store->dir, &space) == 0 && space.cluster_bytes > 0 && !space.windows)
+        return SL_OK;
+    const bool is_fat =
+        os->space(os->self, store->dir, &space) == 0 && space.cluster_bytes > 0 && !space.windows;
+    SL_TRY(clean_temp_folder(os, store->dir, is_fat, err));
+    if (is_fat && store->nested_depth > 0)
         clean_nested_stores(os, store->dir, ".", store->nested_depth);
-    else
-        clean_temp_folder(os, store->dir, false);
     __atomic_store_n(&store->leftovers_removed, true, __ATOMIC_RELEASE);
+    return SL_OK;
+}
+
+/* After a failure, the next write tries again and reports it. */
+void sl_filestore_remove_leftovers(struct sl_filestore *store)
+{
+    (void)sl_durable_remove_leftovers(store, NULL);
 }
 
 static sl_rc open_temp_folder(struct sl_filestore *store, struct sl_err *err)
@@ -136,7 +148,7 @@ static sl_rc open_temp_folder(struct sl_filestore *store, struct sl_err *err)
 
     if (store->temp_dir >= 0)
         return SL_OK;
-    sl_filestore_remove_leftovers(store);
+    SL_TRY(sl_durable_remove_leftovers(store, err));
     if (os->mkdirat(os->self, store->dir, TEMP_FOLDER, 0700) != 0 && errno != EEXIST)
         return sl_durable_explain_eacces(
             store,
