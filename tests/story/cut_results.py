@@ -181,6 +181,7 @@ def a_suffix_marks_another_file() -> None:
                                  for n, suffix in enumerate(("", *suffixes), 1)))
         doubts = [one for one in answer["media"] if one["result"] != "restored"]
         assert len(doubts) >= len(suffixes), answer["media"]
+    expect(event(1, "MVI_0007", "Sara") + event(2, "MVI_0007_copy", "Omid"), 0, ["shared"] * 2, 1)
     expect("C0001.MP4\nC0001 copy.MP4\n", 0, ["shared"] * 3, 1)  # also the word C0001
     expect(fcp7(["/C0100.MP4", "/C0100 copy.MP4"]), 0, ["shared"] * 2, 1, "--proxies")
 
@@ -193,6 +194,8 @@ def one_file_with_a_suffix_raises_no_doubt() -> None:
     expect("".join(event(n, "AX", name) for n, name in enumerate(
         ["C0001", "C0001.MP4", "C0001.Sub.01", "C0001.MP4.Subclip 2"], 1)), 0, [""] * 4, 1)
     expect(avid("SR001", "A", "C0001.new.01", "C0001"), 0, ["whole-roll", ""], 3)
+    expect("".join(event(n, CAMERA_CLIP, name) for n, name in enumerate(
+        ["12A-3", "12A-3.new.02", "12A-3.new.01", "Sara copy"], 1)), 0, [""] * 4, 1)
     expect("C0001 copy 2.MP4\n", 0, [""] * 3, 1)
 
 

@@ -337,6 +337,10 @@ static sl_rc record_name_in_cut(struct sl_clip_match *m, const struct sl_cut_ref
     struct sl_clip_candidate *c = closest.candidate;
     if (c == NULL || (ref->seeks_take && c->file.traits.role != SL_CLIP_SOUND))
         return SL_OK;
+    /* An editor's own name for a clip, such as "12A-3.new.01", says nothing about its file. */
+    if (m->found_by == SL_BY_REEL && written == ref->name &&
+        !sl_clip_name_starts_with(file.stem, closest.stem))
+        written = ref->reel;
     /* A camera's mark for a proxy clip is no suffix, nor is an extension that is unknown here. */
     const bool only_known = c->by_proxy_name || c->file.traits.role == SL_CLIP_OTHER;
     SL_TRY(sl_clip_name_find_suffix(written, only_known ? NULL : closest.stem, &suffix, err));
