@@ -280,7 +280,7 @@ def a_rejected_login_is_not_repeated(w):
     for command in (["status"], ["repair"], ["keeper", "list"]):
         sends_at_most(0, *command)
     w.behave("honest")
-    assert "keeper test" in run("check", "A001", code=7)
+    assert "keeper test, or safelight send --kit FILE" in run("check", "A001", code=7)
     run("keeper", "test")
     run("send")
     run("check", "A001")

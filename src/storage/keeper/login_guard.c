@@ -98,7 +98,7 @@ static void load_rejections(const struct sl_login_guard *guard, struct login *lo
     if (login->rejections >= REJECTIONS_BEFORE_PAUSE)
         (void)SL_FAIL_AS("wrong-login", &login->rejection, SL_E_REFUSED,
                          _("the password or key was rejected, so logins pause for %u minutes; to "
-                           "try now: safelight keeper test"),
+                           "try now: safelight keeper test, or safelight send --kit FILE"),
                          SL_LOGIN_PAUSE_MINUTES);
 }
 
