@@ -122,6 +122,11 @@ def clear__overwrites_each_of_two_cards_with_one_label(laptop):
     assert_each_disk_restores(laptop, [red], cards)
 
 
+def assert_counterfeit_is_named(result):
+    assert_not_safe(result)
+    assert "disk 'cheap' is counterfeit" in result.text
+
+
 @story
 def counterfeits__do_not_make_a_card_safe(laptop):
     """The roll is larger than their memory, so its end overwrites its middle."""
@@ -129,7 +134,7 @@ def counterfeits__do_not_make_a_card_safe(laptop):
     set_up(laptop, cheap=Counterfeit("SSD"), cheaper=Counterfeit("SSD"), red=red, blue=blue)
     laptop.eject(red, blue)
     card = Card(laptop, "A001", clips=3, clip_bytes=10 * MIB)
-    assert_not_safe(offload(laptop, card))
+    assert_counterfeit_is_named(offload(laptop, card))
     laptop.connect_only(red, blue, card)
     assert_safe(offload(laptop, card), card)
     assert_each_disk_restores(laptop, [red], [card])
@@ -144,7 +149,7 @@ def counterfeit__is_noticed_when_it_overwrites_an_earlier_roll(laptop):
     laptop.eject(blue)
     assert_safe(offload(laptop, first), first)
     second = Card(laptop, "A002", clip_bytes=5 * MIB)
-    assert_not_safe(offload(laptop, second))
+    assert_counterfeit_is_named(offload(laptop, second))
     laptop.plug(blue)
     assert_safe(offload(laptop, second), second)
     assert_each_disk_restores(laptop, [red], [first, second])
