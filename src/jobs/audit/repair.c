@@ -35,9 +35,8 @@ static void mark_unreachable_or_blocked_keepers(struct repair *r)
             r->unreachable |= 1u << i;
             sl_keep_first_error_line(r->audit.first_error[i], sizeof r->audit.first_error[i],
                                      from->first_error);
-        } else if (sl_journal_keeper_has_duplicate_folder(args->journal, i)) {
-            r->blocked |= 1u << i;
-        } else if (sl_keeper_in_set(sl_samples_counterfeit_disks(args->vault), i)) {
+        } else if (sl_journal_keeper_has_duplicate_folder(args->journal, i) ||
+                   sl_keeper_in_set(sl_samples_counterfeit_disks(args->vault), i)) {
             r->blocked |= 1u << i;
         } else if (from->handle->read_only) {
             r->blocked |= 1u << i;
