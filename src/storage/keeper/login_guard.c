@@ -150,7 +150,7 @@ static void derive_path(const struct sl_login_guard *guard, const struct sl_keep
         config->credentials != NULL ? sl_secret_expose(config->credentials) : sl_view_of(""),
     };
     uint8_t mac[SL_SHA256_BYTES];
-    char tag[2 * TAG_BYTES + 1];
+    char tag[2 * TAG_BYTES + 1] = "";
 
     sl_hmac_sha256_of_pieces(sl_secret_expose(guard->key), sl_view_of("safelight/1 login"), pieces,
                              sizeof pieces / sizeof *pieces, mac);
