@@ -25,6 +25,7 @@ sources = files(
   'os_storage.c',
   'os_volumes.c',
   'paged.c',
+  'path_probe.c',
   'raid_plan.c',
   'refusal_text.c',
   'system_files.c',
