@@ -224,7 +224,7 @@ sl_rc sl_record_tell(struct sl *sl, const struct sl_record_add *job, sl_record_e
                          "  add the others afterwards with --about and the testimony's id"),
                        SL_ATTACHMENTS_MAX);
     for (size_t i = 0; i < job->file_count; i++) {
-        encrypted[i] = sl_testimony_is_encrypted_file(sl, job->files[i]);
+        SL_TRY(sl_testimony_is_encrypted_file(sl, job->files[i], &encrypted[i], err));
         any_plain |= !encrypted[i] && !sl_stream_is_stdio_path(job->files[i]);
     }
     SL_TRY(open_and_choose_reader_and_locker(&run, any_plain, err));

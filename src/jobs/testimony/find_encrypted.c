@@ -117,20 +117,35 @@ bool sl_testimony_begins_with_age_file(struct sl_view start)
     return sl_field_has_prefix(start, AGE_MAGIC) || sl_field_has_prefix(start, AGE_ARMOR_BEGIN);
 }
 
+static sl_rc read_start(const struct sl_stream_in *in, uint8_t *to, size_t len, struct sl_view *ret,
+                        struct sl_err *err)
+{
+    const ssize_t got = sl_os_pread_all(in->os, in->fd, to, len, 0);
+
+    if (got < 0)
+        return sl_fail_errno(err, _("cannot read '%s'"), in->display_name.text);
+    *ret = (struct sl_view){ to, (size_t)got };
+    return SL_OK;
+}
+
 /* Most recordings have zero bytes near their start. So has UTF-16, after its byte order mark. */
-bool sl_testimony_may_be_message(const struct sl_stream_in *in)
+sl_rc sl_testimony_may_be_message(const struct sl_stream_in *in, bool *ret, struct sl_err *err)
 {
     uint8_t bytes[64];
-    const struct sl_view start = { bytes, sizeof bytes };
+    struct sl_view start = { bytes, 0 };
 
-    if (in->bytes <= SL_TESTIMONY_SMALL_FILE_MAX)
-        return true;
-    if (sl_os_pread_all(in->os, in->fd, bytes, sizeof bytes, 0) != (ssize_t)sizeof bytes ||
+    if (in->bytes <= SL_TESTIMONY_SMALL_FILE_MAX || in->fd < 0) {
+        *ret = in->bytes <= SL_TESTIMONY_SMALL_FILE_MAX;
+        return SL_OK;
+    }
+    SL_TRY(read_start(in, bytes, sizeof bytes, &start, err));
+    const bool is_streamed =
         sl_field_has_prefix(start, AGE_MAGIC) ||
-        (in->bytes > SL_ARMOR_TEXT_INPUT_MAX && sl_testimony_begins_with_age_file(start)))
-        return false;
-    return memchr(bytes, '\0', sizeof bytes) == NULL || sl_field_has_prefix(start, "\xff\xfe") ||
-           sl_field_has_prefix(start, "\xfe\xff");
+        (in->bytes > SL_ARMOR_TEXT_INPUT_MAX && sl_testimony_begins_with_age_file(start));
+    *ret = !is_streamed &&
+           (memchr(start.at, '\0', start.len) == NULL || sl_field_has_prefix(start, "\xff\xfe") ||
+            sl_field_has_prefix(start, "\xfe\xff"));
+    return SL_OK;
 }
 
 /* Such a file must be refused with advice. Other documents are ordinary attachments. */
@@ -141,21 +156,26 @@ static bool is_testimony_saved_as_rich_text(struct sl_view text)
 }
 
 /* A message over the size limit is judged by its start, and refused when it is decrypted. */
-bool sl_testimony_is_encrypted_file(struct sl *sl, const char *path)
+sl_rc sl_testimony_is_encrypted_file(struct sl *sl, const char *path, bool *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
     SL_AUTO_WIPED text = { 0 };
+    bool may_be_message = false;
 
-    if (sl_stream_is_stdio_path(path) || sl_stream_in_open(sl, path, &in, NULL) != SL_OK ||
-        in.may_block || in.bytes == 0)
-        return false;
-    const size_t limit =
-        sl_testimony_may_be_message(&in) ? SL_ARMOR_TEXT_INPUT_MAX : sizeof AGE_ARMOR_BEGIN;
+    if (!sl_stream_is_stdio_path(path))
+        SL_TRY(sl_stream_in_open(sl, path, &in, err));
+    /* Input from a pipe or from memory is examined when the draft reads it. */
+    if (in.fd < 0 || in.bytes == 0) {
+        *ret = false;
+        return SL_OK;
+    }
+    SL_TRY(sl_testimony_may_be_message(&in, &may_be_message, err));
+    const size_t limit = may_be_message ? SL_ARMOR_TEXT_INPUT_MAX : sizeof AGE_ARMOR_BEGIN;
     const size_t len = in.bytes < limit ? (size_t)in.bytes : limit;
-    if (sl_testimony_wiped_buf_new(len, &text, NULL) != SL_OK ||
-        sl_os_pread_all(in.os, in.fd, text.at, len, 0) != (ssize_t)len)
-        return false;
-    const struct sl_view start = { text.at, len };
-    return sl_testimony_begins_with_age_file(start) || sl_testimony_has_age_file(start) ||
+    struct sl_view start = { 0 };
+    SL_TRY(sl_testimony_wiped_buf_new(len, &text, err));
+    SL_TRY(read_start(&in, text.at, len, &start, err));
+    *ret = sl_testimony_begins_with_age_file(start) || sl_testimony_has_age_file(start) ||
            is_testimony_saved_as_rich_text(start);
+    return SL_OK;
 }

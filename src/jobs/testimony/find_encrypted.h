@@ -11,7 +11,7 @@
 #define SL_TESTIMONY_SMALL_FILE_MAX (1u << 20)
 
 /* Whether the file is searched as a message. A large age file is streamed instead. */
-bool sl_testimony_may_be_message(const struct sl_stream_in *in);
+sl_rc sl_testimony_may_be_message(const struct sl_stream_in *in, bool *ret, struct sl_err *err);
 bool sl_testimony_begins_with_age_file(struct sl_view start);
 
 /* Binary age files are counted first, then armored ones. SL_E_MISSING: there is no such file. */

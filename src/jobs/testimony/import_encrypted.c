@@ -215,7 +215,9 @@ sl_rc sl_testimony_decrypt_file_into_draft(struct sl_testimony_draft *draft, con
 
     SL_TRY(sl_stream_in_open(draft->sl, path, &in, err));
     sl_rc rc = SL_OK;
-    if (sl_testimony_may_be_message(&in)) {
+    bool may_be_message = false;
+    SL_TRY(sl_testimony_may_be_message(&in, &may_be_message, err));
+    if (may_be_message) {
         rc = sl_incoming_read_stream(draft->sl, &in, SL_INCOMING_ANY, 0, &text, err);
         if (rc == SL_E_BROKEN)
             return sl_note(err, rc,

@@ -82,7 +82,8 @@ sl_rc sl_testimony_hash_attachment(struct sl_testimony_draft *draft,
 
 /* Whether the input is encrypted testimony from tell.html, either as an age file or as armored text
  * in a message. */
-bool sl_testimony_is_encrypted_file(struct sl *sl, const char *path);
+sl_rc sl_testimony_is_encrypted_file(struct sl *sl, const char *path, bool *ret,
+                                     struct sl_err *err);
 bool sl_testimony_has_age_file(struct sl_view text);
 /* Decrypt such input into the testimony, whose locker becomes the one that decrypted it.
  * SL_E_REFUSED: no locker that is unlocked in this home can decrypt it. */
