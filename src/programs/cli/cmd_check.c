@@ -14,20 +14,16 @@ const char *sl_cmd_check_help(void)
 {
     return _("verify a roll, and say whether its card is safe to format\n"
              "\n"
+             "Verifies every keeper's copy of a roll, without the card and without decrypting\n"
+             "footage. Exit 0: safe to format; 7: not yet; 4: some data cannot be rebuilt.\n"
+             "\n"
+             "example: safelight check camera/A001\n"
+             "\n"
              "usage: safelight check [ROLL]\n"
              "\n"
-             "Uses only the journal key: no locker is unlocked. For every pack, reads enough\n"
-             "shards to rebuild the others, and then verifies each keeper's shard. For every\n"
-             "journal entry, reads each keeper's copy. The verdict combines these results with\n"
-             "what the offloading machine recorded about the card. Nothing is written to the\n"
-             "keepers. Exit 0: safe to format; 7: not yet; 4: some data cannot be rebuilt.\n"
-             "\n"
              "ROLL is camera/A001, A001, or the roll number that offload, ls and status show,\n"
-             "such as 148-149-523. The person with the card can read the number to you by\n"
-             "telephone. Persian and Arabic digits are accepted. A name selects every card\n"
-             "with that name; a number selects one card. Without ROLL, all rolls are checked,\n"
-             "except those written with a revoked key, which status lists. All other\n"
-             "journal entries are verified first: the setup, people, grants and testimony.\n");
+             "such as 148-149-523. A name selects every card with that name; a number selects\n"
+             "one card. Without ROLL, the journal and all trusted rolls are checked.\n");
 }
 
 struct check_output {
