@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Readers that know nothing of sets restore rolls from two sets, and from disks that a kit updated.
 
-The reader is the script of docs/editor/recover.md or, with an option, the release fe8bb14. A shoot
+The reader is the script of docs/editor/recover.md or, with an option, an earlier release. A shoot
 which that release began must also go on with this program (SHOOT-2, SHOOT-7, SHOOT-9). Prints TAP.
 """
 import argparse
