@@ -15,12 +15,19 @@ def extension_options() -> list[str]:
     return [f"--define:{name}={text}" for name, text in lists]
 
 
+def version_option() -> str:
+    """Defines the program's version for ui/shell/start.ts."""
+    header = (TOP / "include/safelight.h").read_text("utf-8")
+    text, = re.findall(r'#define SL_VERSION_TEXT +("[^"]*")', header)
+    return f"--define:SL_VERSION_TEXT={text}"
+
+
 @functools.cache
 def bundle(entry: str, *options: str) -> str:
     """`entry` is a path below page/. The text is safe inside <script> or <style>."""
     if entry.endswith(".ts"):
         options = ("--format=iife", "--target=es2020", "--loader:.mp4=binary",
-                   *extension_options(), *options)
+                   *extension_options(), version_option(), *options)
     text = run("esbuild", entry, "--bundle", "--charset=utf8", *options, cwd=TOP / "page")
     if re.search(r"</script|</style|<!--", text, re.I):
         sys.exit(f"{entry}: its text would end its element")

@@ -18,7 +18,7 @@ import { warningNotes } from "../core/warnings";
 import { type Disk } from "../core/world";
 import { newPassphrase } from "../setup/passphrase";
 import { type KitJob } from "./answers";
-import { explainFailure, tell } from "./parts";
+import { explainFailure, neededVersion, tell } from "./parts";
 
 /** The fields for {each}. */
 export function eachField(names: string[]) {
@@ -104,7 +104,7 @@ function kitMadeView(name: string, disk: Disk | undefined, made: MadeKit) {
             : big(disk ? say(_("It is on the USB stick %s."), disk.name)
                 : say(_("From now on, back up cards with %s."), name + ".kit")),
         warning(_("Give the passphrase by telephone or in person. Never send it with the kit.")),
-        warningNotes(made),
+        neededVersion(made), warningNotes(made),
         made.saveAgain && button("save", _("Save the file again"), made.saveAgain)];
 }
 

@@ -15,10 +15,11 @@ import { host } from "../core/host";
 import { begin, ending, type JobFields, type JobKey, run, UPLOAD_BYTES } from "../core/jobs";
 import { type Key, keyOf } from "../core/keys";
 import { problemOf } from "../core/messages";
-import { big, heading, sixNumbers, warning } from "../core/parts";
+import { big, heading, sixNumbers, soft, warning } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { type Back, BACK, moment, never, question, stage, type View, within } from "../core/screen";
 import { session } from "../core/session";
+import { say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
 import { goOutside } from "../shell/places";
@@ -147,6 +148,13 @@ export function failureBox(answer: Answer) {
 export function explainFailure(title: View, answer: Answer) {
     return question<undefined>("people-failed", (done) => [heading(title()), failureBox(answer),
         button("continue", _("Back"), () => done(undefined), "main"), journalNotes(answer)]);
+}
+
+/** For whoever has made a kit or an invitation. */
+export function neededVersion({ needs_version: version }: Partial<Answer>) {
+    return version !== undefined && soft(
+        say(_("Use new kits and invitations with Safelight %s or newer. An older version may refuse them."),
+            version));
 }
 
 /** An answer, with the file that the job has written if it succeeded. */

@@ -23,7 +23,7 @@ import { eachField } from "./kit";
 import { motionEffects, motionPeople, motionTitle } from "./motions";
 import {
     askFiles, codeCheck, compareCode, dateOf, decisionColumns, explainFailure, journalNotes,
-    runForFile, sendFile, tell,
+    neededVersion, runForFile, sendFile, tell,
 } from "./parts";
 import { afterSeizure } from "./seizure";
 import { askGrants, lockersToGrant } from "./team_changes";
@@ -189,7 +189,7 @@ export async function invitePerson(team: Team, file?: Blob) {
     else
         await sendFile("invited", made.blob, ".invite", () => [
             heading(say(_("Send this invitation to %s"), made.alias)),
-            big(_("If they have no keeper, send them a journal file too."))],
+            big(_("If they have no keeper, send them a journal file too.")), neededVersion(made)],
         () => [big(_("Then call them, and read them this code:")), sixNumbers(made),
             inviterCode(made), warningNotes(made)]);
 }

@@ -136,7 +136,7 @@ async function showSteps(answer: Seizure, holders: Holders, key: Key) {
     const replaced = answer.lockers.filter((one) => one.state === "replaced");
     const footage = replaced.find((one) => one.kit_name === "camera");
     const { keepers = [] } = await loadStatus(key), { newKitHere } = host.team;
-    let kit: Key | undefined;
+    let kit: Key & { needs_version?: string } | undefined;
     const renew = footage && newKitHere && (async () => {
         kit = await newKitHere(footage, [...holders.people, ...holders.kits], key);
     });
@@ -150,7 +150,7 @@ async function showSteps(answer: Seizure, holders: Holders, key: Key) {
                 kit ? big(say(_("From now on, back up cards with %s."), kit.name)) : renew &&
                     button("new-kit", _("Make a new kit for this laptop"), () => done(renew),
                         "main"),
-                stepList(answer, holders, keepers, key, done),
+                stepList(answer, holders, keepers, key, done), kit && neededVersion(kit),
                 small(say(_("You find these buttons again under “%s”."), _("Lost or taken?"))),
                 button("read", _("OK"), () => done(BACK))])]);
         if (task === BACK)

@@ -21,7 +21,7 @@ import { unlock } from "../core/unlock";
 import { warningNotes } from "../core/warnings";
 import { type Disk, world } from "../core/world";
 import { eachField, footageLockers, tellNoLockerForKit } from "../people/kit";
-import { tell } from "../people/parts";
+import { neededVersion, tell } from "../people/parts";
 import { writePhrase } from "../people/recovery_phrase";
 import { useKey } from "../shell/open";
 import { goHome, goTo } from "../shell/places";
@@ -151,7 +151,7 @@ function showReady(kit: Key, keySticks: Disk[], made: Answer) {
         soft(kit.disk ? _("A kit backs up cards, but cannot read the film.")
             : _("This laptop can now back up cards, but cannot read the backups.")),
         button("on", _("Back up your first card"), () => goTo("backup"), "main large"),
-        warningNotes(made)]);
+        warningNotes(made), neededVersion(made)]);
 }
 
 /** Ends with the new kit open, and every other key closed. */

@@ -19,6 +19,8 @@ import { openFilm } from "./open";
 import { goOutside, useChrome } from "./places";
 import { brand, chooseLanguage, languageName, themeSwitch } from "./shell";
 
+declare const SL_VERSION_TEXT: string; // page/bundler.py fills it in
+
 function ridge(level: number, height: number, phase: number, opacity: number) {
     let outline = "M0 180";
     for (let x = 0; x <= 160; x++) {
@@ -70,7 +72,8 @@ export function startView() {
             button("lost-or-taken", _("Lost or taken?"), () => goOutside(showLostOrTaken), "link")),
         make("div start-notes", {}, world.choosesDisks &&
             small(_("Use a private window, so that the browser's history does not show this page.")),
-        small(_("Not independently audited. Keep another copy of your footage.")))];
+        small(make("bdi", {}, "Safelight " + SL_VERSION_TEXT), ". ",
+            _("Not independently audited. Keep another copy of your footage.")))];
 }
 
 export function showStart() {

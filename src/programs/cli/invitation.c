@@ -1,12 +1,28 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Prints invitations and their verification codes for `init` and `invite`, and the one-sentence
- * description of the quorum for `init` and `status`.
+ * Prints invitations and their verification codes for `init` and `invite`, the version that
+ * invitations and kits need, and the description of the quorum for `init` and `status`.
  */
 #include <stdio.h>
 
 #include "base/message.h"
 #include "cli/cmd.h"
+
+/* Raise this with each new format of vault or invitation. Some builds of 0.1.0 read today's, but
+ * users cannot distinguish them by their version (docs/reference/compatibility.md). */
+#define NEEDED_VERSION "0.2.0"
+
+void sl_cli_print_needed_version(struct sl_cli_out *o)
+{
+    sl_cli_print_wrapped(o,
+                         _("  use it with Safelight %s or newer: an older version may refuse it\n"),
+                         NEEDED_VERSION);
+}
+
+void sl_cli_needed_version_json(struct sl_json_writer *writer)
+{
+    sl_json_put_string(writer, "needs_version", NEEDED_VERSION);
+}
 
 void sl_cli_print_quorum(struct sl_cli_out *o, unsigned quorum, unsigned trustees)
 {
@@ -31,6 +47,7 @@ void sl_cli_print_invitation(struct sl_cli_out *o, const struct sl_cli_invitatio
                  invitation->trustee ? _("invitation for trustee '%s': '%s'\n")
                                      : _("invitation for '%s': '%s'\n"),
                  alias.text, out.text);
+    sl_cli_print_needed_version(o);
     sl_cli_print_verification_code(o, _("verification code (contact file): "),
                                    invitation->contact_code);
     sl_cli_print_verification_code(o, _("verification code (invitation):   "),
@@ -72,6 +89,7 @@ void sl_cli_invitation_json(struct sl_json_writer *writer,
     sl_cli_json_name(writer, "alias", "alias64", invitation->alias);
     sl_json_put_bool(writer, "trustee", invitation->trustee);
     sl_cli_json_name(writer, "out", "out64", invitation->out);
+    sl_cli_needed_version_json(writer);
     sl_cli_json_verification_code(writer, "card_words", invitation->contact_code);
     sl_cli_json_verification_code(writer, "words", invitation->invitation_code);
     sl_cli_json_verification_code(writer, "maker_words", invitation->inviter_code);

@@ -50,6 +50,7 @@ static void write_report(struct sl_cli *c, const char *subcommand, const struct 
     sl_json_put_u64(writer, "bytes", r->bytes);
     sl_cli_json_name(writer, "kit", "kit64", r->kit_name);
     sl_cli_json_name(writer, "out", "out64", r->kit_path);
+    sl_cli_needed_version_json(writer);
     sl_json_put_bool(writer, "closed", r->closed);
     write_names(writer, "plug_in", r, r->plug_in);
     write_names(writer, "no_room", r, r->no_room);
@@ -131,12 +132,14 @@ sl_rc sl_cli_add_set(struct sl_cli *c, struct sl_set_add *job, struct sl_err *er
                     list_names(&r, r.smaller).text);
     if (rc == SL_OK)
         print_new_set(&c->out, job, &r);
-    if (r.kit_path[0] != '\0')
-        sl_cli_print_wrapped(&c->out,
-                             _("Back up the next cards with the new kit: %s\n"
-                               "Keep the old kit until its disks are updated and its parcels are "
-                               "packed. Each other crew needs a new kit too (safelight kit).\n"),
+    if (r.kit_path[0] != '\0') {
+        sl_cli_print_wrapped(&c->out, _("Back up the next cards with the new kit: %s\n"),
                              sl_cli_escape(r.kit_path).text);
+        sl_cli_print_needed_version(&c->out);
+        sl_cli_print_wrapped(&c->out, "%s",
+                             _("Keep the old kit until its disks are updated and its parcels are "
+                               "packed. Each other crew needs a new kit too (safelight kit).\n"));
+    }
     if (rc == SL_OK)
         print_closing(c, &r);
     write_report(c, "add", job, &r);

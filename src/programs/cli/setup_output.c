@@ -96,6 +96,8 @@ void sl_cli_setup_print_checklist(struct sl_cli_out *o, const struct sl_checklis
         const struct sl_checklist_person_row *p = &report->people[i];
         sl_cli_print_wrapped(o, "%s %s: %s\n", p->role, p->name,
                              describe_checklist_step(p->next_step));
+        if (strcmp(p->file_to_send, "invitation") == 0)
+            sl_cli_print_needed_version(o);
         if (p->invitation_code[0] != '\0' && !p->confirmed && strcmp(p->next_step, "restart") != 0)
             sl_cli_print_verification_code(o, _("code of the invitation:"), p->invitation_code);
         if (p->request_code[0] != '\0')
@@ -181,6 +183,7 @@ void sl_cli_setup_checklist_json(struct sl_json_writer *writer,
     sl_json_put_string(writer, "previous", report->previous);
     sl_json_put_string(writer, "situation", report->situation);
     sl_json_put_string(writer, "stage", report->stage);
+    sl_cli_needed_version_json(writer);
     sl_json_put_u64(writer, "need", report->need);
     sl_json_put_u64(writer, "quorum", report->quorum);
     sl_json_put_bool(writer, "need_chosen", report->need_chosen);
