@@ -8,7 +8,7 @@ import { type AnswerOf } from "../ui/core/answers";
 import { actions, back, button, field, fileButton, form, submit, typed } from "../ui/core/controls";
 import { run, UPLOAD_BYTES } from "../ui/core/jobs";
 import { type Key, type KeyFile, keyOf, type KeyRequest } from "../ui/core/keys";
-import { details } from "../ui/core/messages";
+import { details, failedWith, problemText } from "../ui/core/messages";
 import { big, heading, sixNumbers, soft, wrong } from "../ui/core/parts";
 import { pathOf } from "../ui/core/paths";
 import { type Back, BACK, draw, moment, never, question, type View } from "../ui/core/screen";
@@ -59,8 +59,9 @@ async function askInvitation(home: string, noRecord: boolean, parcels?: string):
             heading(_("Choose your invitation")),
             noRecord && big(_("These keepers have no recovery record for that recovery phrase.")),
             big(_("An invitation is a file that a member of the production made for you.")),
-            refused && [wrong(_("That file is not an invitation for this recovery phrase.")),
-                details([refused.error?.split("\n")[0]])],
+            refused && [wrong(failedWith(refused, "newer-version") ? problemText(refused)
+                : _("That file is not an invitation for this recovery phrase.")),
+            details([refused.error?.split("\n")[0]])],
             fileButton("invitation", _("Choose the invitation"), ([chosen]) => done(chosen)),
             soft(_("If you have none, ask a member of the production to invite you again.")),
             back(done)]);
