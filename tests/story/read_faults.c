@@ -46,10 +46,11 @@ static bool is_within(const char *path, const char *folder)
 static void log_call(const char *call, const char *path)
 {
     const unsigned long base = getauxval(AT_PHDR) & ~0xfffUL;
-    char line[4 * PATH_MAX];
+    char line[4 * PATH_MAX], program[PATH_MAX];
     void *frames[FRAMES_MAX];
     const int depth = backtrace(frames, FRAMES_MAX);
-    int len = snprintf(line, sizeof line, "%s\t%s\t%s\t", call, path, program_invocation_name);
+    int len = snprintf(line, sizeof line, "%s\t%s\t%s\t", call, path,
+                       realpath("/proc/self/exe", program));
 
     for (int i = 0; i < depth; i++) {
         const unsigned long offset = (unsigned long)frames[i] - base - 1;
@@ -136,4 +137,11 @@ int fstat64(int fd, struct stat64 *buf)
 int fstatat64(int fd, const char *file, struct stat64 *buf, int flag)
 {
     return fails("stat", fd, file) ? -1 : REAL(fstatat64)(fd, file, buf, flag);
+}
+
+/* What a run writes is thrown away, so waiting for the disk would only cost time. */
+int fsync(int fd)
+{
+    (void)fd;
+    return 0;
 }

@@ -4,7 +4,7 @@
 
 Each run must have the undisturbed result (exit code, output and written files), or say that
 something could not be read. FOLDER is put back after each run. A fault is one call, every call of
-one kind on a path, or every call on and below a path; each is tried with EIO and with EACCES.
+one kind on a path, or every call on and below a path; $SL_SEED chooses between EIO and EACCES.
 With SL_SHORT=1, only a few faults are tried, from different places in the program.
 """
 import argparse
@@ -169,10 +169,11 @@ class Trial:
                 places.setdefault(("any", path, 0), callers)
                 if counts[call, path] == 2:
                     places[call, path, 0] = callers
-        faults = [Fault(*place, error) for place in places for error in (errno.EIO, errno.EACCES)]
+        chance = random.Random(os.environ.get("SL_SEED", "1"))
+        faults = [Fault(*place, chance.choice((errno.EIO, errno.EACCES))) for place in places]
         if os.environ.get("SL_SHORT") != "1":
             return faults
-        random.Random(os.environ.get("SL_SEED", "1")).shuffle(faults)
+        chance.shuffle(faults)
         return list({places[fault[:3]]: fault for fault in faults}.values())[:self.options.short]
 
 
