@@ -50,6 +50,8 @@ struct sl_passphrase_from {
 
 sl_rc sl_start(const struct sl_talk *talk, struct sl **ret, struct sl_err *err);
 void sl_end(struct sl *sl);
+/* Returns the meaning of the message that `say` is receiving. Call it only from `say`. */
+const struct sl_meaning *sl_message_meaning(const struct sl *sl);
 /* Warn, once per run, if the system could not lock a key's memory, so that the key may be swapped
  * to disk. Call this when the program has finished its work. Long operations give the warning when
  * they start. */
@@ -218,6 +220,7 @@ struct sl_cleared { /* result of clearing */
     enum sl_clear_end end;
     char kind[24];  /* stable reason code if it was not cleared (docs/reference/json.md) */
     char text[480]; /* the reason as a sentence */
+    struct sl_meaning text_meaning;
 };
 
 /* Reports that card number `which` of a queue has an unfinished offload on this machine, under the
@@ -374,6 +377,8 @@ struct sl_verdict { /* whether the card may be formatted (docs/crew/safe-to-form
      * sets this only if nothing is missing. */
     bool kept;
     struct sl_cleared cleared;
+    struct sl_meaning reason_meanings[SL_REASON_MAX], remark_meanings[SL_REASON_MAX];
+    struct sl_meaning sentence_meaning;
 };
 /* Offload one card. SL_OK: it is safe to format. SL_E_UNSAFE: everything possible was done, and the
  * verdict says what is missing. *verdict is complete in both cases, and filled as far as possible
@@ -494,6 +499,7 @@ struct sl_keeper_report { /* what one keeper did in this run */
     uint64_t gave_shards;
     char first_trouble[256]; /* description of the first problem, or "" */
     bool lost;               /* marked in this home as permanently lost: nothing waits for it */
+    struct sl_meaning first_trouble_meaning;
 };
 struct sl_restored {
     uint64_t files, folders, bytes; /* written, or found intact */
@@ -530,6 +536,7 @@ struct sl_keeper_line {
     char trouble[256];
     int64_t counted; /* when these shards were listed or spot-checked, as claimed */
     bool lost;       /* marked in this home as permanently lost: not waited for, not counted */
+    struct sl_meaning note_meaning, trouble_meaning;
 };
 #define SL_RAIDS_MAX 96u
 struct sl_status_raid {

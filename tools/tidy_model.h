@@ -7,11 +7,11 @@
 
 #include "base/err.h"
 
-#define sl_fail(err, rc, ...)   ((void)(sl_fail)((err), (rc), __VA_ARGS__), (rc))
-#define sl_note(err, rc, ...)   ((void)(sl_note)((err), (rc), __VA_ARGS__), (rc))
-#define sl_fail_errno(err, ...) ((void)(sl_fail_errno)((err), __VA_ARGS__), SL_E_SYSTEM)
-#define sl_fail_memory(err)     ((void)(sl_fail_memory)(err), SL_E_SYSTEM)
-#undef SL_FAIL_AS
-#define SL_FAIL_AS(kind, err, rc, ...) ((void)(kind), sl_fail(err, rc, __VA_ARGS__))
+#define sl_fail(err, rc, ...)        ((void)(sl_fail)((err), (rc), __VA_ARGS__), (rc))
+#define sl_note(err, rc, ...)        ((void)(sl_note)((err), (rc), __VA_ARGS__), (rc))
+#define sl_fail_errno(err, ...)      ((void)(sl_fail_errno)((err), __VA_ARGS__), SL_E_SYSTEM)
+#define sl_fail_memory(err)          ((void)(sl_fail_memory)(err), SL_E_SYSTEM)
+#define sl_fail_as(err, rc, ...)     ((void)(sl_fail_as)((err), (rc), __VA_ARGS__), (rc))
+#define sl_fail_from(err, rc, cause) ((void)(sl_fail_from)((err), (rc), (cause)), (rc))
 #define sl_check_alloc(given, err)                                                                 \
     ((given) != NULL ? SL_OK : ((void)(sl_check_alloc)((given), (err)), SL_E_SYSTEM))

@@ -16,7 +16,7 @@
 
 static sl_rc fail_not_on_windows(const char *sentence, struct sl_err *err)
 {
-    return sl_set_error_kind(err, sl_fail(err, SL_E_REFUSED, "%s", sentence), "not-on-windows");
+    return sl_fail_as(err, SL_E_REFUSED, SL_CODE("not-on-windows"), "%s", sentence);
 }
 
 /* ---- commands that do not work on Windows ---- */

@@ -43,6 +43,7 @@ struct sl_check_keeper { /* the result of one keeper for one roll */
     char first_trouble[256];
     bool on_card; /* stored on the roll's own card, so never counted as verified */
     bool lost;    /* marked in this home as permanently lost: the verdict does not mention it */
+    struct sl_meaning first_trouble_meaning;
 };
 struct sl_checked {
     char locker[65], roll[80], author[65]; /* locker "": this home cannot read it */
@@ -157,6 +158,7 @@ struct sl_keeper_tested {
     bool empties; /* this machine could delete everything there */
     bool account_empties;
     char note[160], trouble[256];
+    struct sl_meaning note_meaning, trouble_meaning;
 };
 typedef sl_rc sl_keeper_each_tested(void *who, const struct sl_keeper_tested *t,
                                     struct sl_err *err);

@@ -38,6 +38,7 @@ struct sl_order_shown {
     unsigned newcomer_count;
     struct sl_order_newcomer newcomers[16];
     bool revoked; /* the proposer's key has been revoked */
+    struct sl_meaning why_not_meaning;
 };
 
 /* Propose a new administrator, who replaces all existing ones. Any member or trustee may do this.
@@ -85,6 +86,7 @@ struct sl_order_run {
     int64_t claimed; /* claimed time of the run's first change */
     bool unseen;
     char text[1200]; /* its changes, one per line; each line ends with a newline */
+    const struct sl_meaning *meanings; /* one for each line of `text` */
 };
 typedef sl_rc sl_order_run_each(void *who, const struct sl_order_run *run, struct sl_err *err);
 struct sl_order_settle {

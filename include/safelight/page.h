@@ -27,6 +27,7 @@ struct sl_tell_page_made {
     char digits[SL_DIGITS_TEXT]; /* the file's fingerprint, to be read aloud */
     char sha256[65];
     char doubt[256]; /* why the testimony might never be decryptable; "": no such risk is known */
+    struct sl_meaning doubt_meaning;
 };
 /* Write the page with which a witness submits testimony, encrypted to a locker. SL_E_MISSING: there
  * is no such locker, or this program was built without the page. */

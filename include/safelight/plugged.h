@@ -35,6 +35,8 @@ struct sl_plugged {
     bool built_in;         /* on the system's disk, or on a bus that does not unplug */
     bool system_disk;      /* on the same physical disk as the running system */
     bool needs_unplugging; /* mounted through FUSE, with a cache that this user cannot empty */
+    struct sl_meaning trouble_meaning, warning_meaning;
+    const struct sl_meaning *notice_meanings; /* one for each line of `notices` */
 };
 typedef sl_rc sl_plugged_each(void *who, const struct sl_plugged *one, struct sl_err *err);
 /* List everything mounted under /media, /run/media and /mnt, except network file systems and RAM
@@ -49,6 +51,7 @@ struct sl_unmounted {
     uint64_t bytes;
     const char *reason_kind; /* stable: "ntfs", "encrypted" or "other" */
     const char *reason;      /* the likely cause, and on a second line what to do */
+    struct sl_meaning reason_meaning;
 };
 typedef sl_rc sl_unmounted_each(void *who, const struct sl_unmounted *one, struct sl_err *err);
 /* List every volume of a removable disk that is connected but not mounted. */

@@ -36,6 +36,7 @@ struct sl_repaired_keeper {
     uint64_t missing_shards, damaged_shards, rebuilt_shards;
     uint64_t missing_entries, damaged_entries, copied_entries;
     char trouble[256]; /* the error behind `away` or `obstacle`, or "" */
+    struct sl_meaning trouble_meaning;
 };
 
 struct sl_repaired {

@@ -56,6 +56,7 @@ struct sl_text_line {
     /* it is the signers file of this trustee's successors: signing it tells everyone with the
      * previous signers file to trust them */
     bool hands_on;
+    struct sl_meaning why_not_meaning;
 };
 
 /* Check in: write a journal entry that only says that this person is present. SL_E_RETRY: it has

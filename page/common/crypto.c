@@ -42,7 +42,8 @@ sl_rc sl_sha256_new(struct sl_sha256 **ret, struct sl_err *err)
     struct sl_sha256 *hash = malloc(sizeof *hash);
 
     if (hash == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot start a hash"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot start a hash"));
     sl_sha256_restart(hash);
     *ret = hash;
     return SL_OK;
@@ -138,7 +139,8 @@ sl_rc sl_aead_new(struct sl_aead **ret, struct sl_err *err)
     struct sl_aead *aead = calloc(1, sizeof *aead);
 
     if (aead == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a cipher"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate a cipher"));
     *ret = aead;
     return SL_OK;
 }

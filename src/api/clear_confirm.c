@@ -37,8 +37,9 @@ static sl_rc check_and_ask_to_overwrite_card(struct sl *sl, const struct sl_offl
         return sl_check_cancelled(sl, err);
     ret->refusal = sl_clear_check_card_conditions(&ret->snapshot.facts);
     if (ret->refusal != SL_CLEAR_ALLOWED)
-        sl_log(sl, SL_SAY_WARNING, _("card '%s' will not be overwritten with zeros: %s"),
-               sl_printable(card->card).text, sl_clear_refusal_message(ret->refusal));
+        sl_warn(sl, SL_TAG("card-not-cleared"),
+                _("card '%s' will not be overwritten with zeros: %s"),
+                sl_printable(card->card).text, sl_clear_refusal_message(ret->refusal));
     else if (job->dry_run)
         sl_log(sl, SL_SAY_INFO,
                _("card '%s' can be overwritten with zeros once it is safe to format"),
@@ -100,9 +101,9 @@ static sl_rc confirm_and_overwrite_empty_card(const struct sl_clear_args *args,
     enum sl_clear_refusal refusal = sl_clear_check_all_conditions(&facts);
     if (refusal != SL_CLEAR_ALLOWED) {
         sl_clear_record_refusal(ret, refusal);
-        return sl_fail(err, refusal == SL_CLEAR_UNCONFIRMED ? SL_E_CANCELLED : SL_E_REFUSED,
-                       _("'%s' was not overwritten with zeros: %s"), sl_printable(args->card).text,
-                       ret->text);
+        return sl_fail_as(err, refusal == SL_CLEAR_UNCONFIRMED ? SL_E_CANCELLED : SL_E_REFUSED,
+                          SL_TAG("card-not-cleared"), _("'%s' was not overwritten with zeros: %s"),
+                          sl_printable(args->card).text, ret->text);
     }
     struct sl_err cause = { 0 };
     sl_rc rc = sl_clear_erase_card(args, &snapshots->after, &started, &cause);
@@ -111,7 +112,7 @@ static sl_rc confirm_and_overwrite_empty_card(const struct sl_clear_args *args,
         return SL_OK;
     }
     sl_clear_record_failure(ret, started, &cause);
-    return sl_set_error_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
+    return sl_fail_from(err, rc, &cause);
 }
 
 /* Finishes an interrupted clearing: overwrites a card that has no files left. */

@@ -110,15 +110,15 @@ sl_rc sl_identify_file(struct sl *sl, const char *path, sl_identified *callback,
         report_identified_kind(&scan, "keeper-invitation", NULL);
     if (scan.damaged || rc == SL_E_USAGE) {
         SL_TRY(sl_incoming_refuse_container(sl_printable(path).text, scan.file, err));
-        (void)sl_fail(err, SL_E_USAGE,
-                      _("the text was changed in transit: characters are missing or altered\n"
-                        "  ask the sender to send it again as an attached file"));
+        (void)sl_fail_as(err, SL_E_USAGE, SL_TAG("file-damaged"),
+                         _("the text was changed in transit: characters are missing or altered\n"
+                           "  ask the sender to send it again as an attached file"));
         return sl_set_error_kind(err, SL_E_USAGE, "damaged");
     }
     sl_incoming_warn_of_container(sl, path, scan.file);
     if (scan.found)
         return SL_OK;
-    (void)sl_fail(err, SL_E_USAGE, _("Safelight recognises nothing in '%s'"),
-                  sl_printable(path).text);
+    (void)sl_fail_as(err, SL_E_USAGE, SL_TAG("wrong-file"),
+                     _("Safelight recognises nothing in '%s'"), sl_printable(path).text);
     return sl_set_error_kind(err, SL_E_USAGE, "unknown-file");
 }

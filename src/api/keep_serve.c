@@ -31,12 +31,12 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
               state.objects),
            state.address, (unsigned long long)state.objects);
     if (state.as_root)
-        sl_log(
-            sl, SL_SAY_WARNING,
+        sl_warn(
+            sl, NULL,
             _("the server is running as root and does not need to: an ordinary account is safer"));
     if (state.in_memory)
-        sl_log(sl, SL_SAY_WARNING,
-               _("the keeper's folder is on a RAM disk: a power cut will erase everything in it"));
+        sl_warn(sl, NULL,
+                _("the keeper's folder is on a RAM disk: a power cut will erase everything in it"));
 
     /* A service's output goes to the system log, which must not contain the secret address. In that
      * case, print only the command that shows the address. */
@@ -61,9 +61,9 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
         sl_keepd_run_periodic_checks(server);
         sl_keepd_get_usage_and_health(server, &state);
         if (state.disk_errors > reported_errors)
-            sl_log(sl, SL_SAY_WARNING,
-                   _("a read or write failed on the keeper's disk (failures so far: %llu)"),
-                   (unsigned long long)state.disk_errors);
+            sl_warn(sl, NULL,
+                    _("a read or write failed on the keeper's disk (failures so far: %llu)"),
+                    (unsigned long long)state.disk_errors);
         reported_errors = state.disk_errors;
     }
     *ret = (struct sl_kept){ .objects = state.objects,

@@ -80,14 +80,14 @@ static sl_rc read_journal_and_choose_locker(struct sl *sl, struct sl_production 
     const sl_rc rc =
         sl_production_state_read(sl, prod, choose_journal_read_mode(prod), &state, &cause);
     if (rc != SL_OK && rc != SL_E_CANCELLED)
-        sl_log(sl, SL_SAY_WARNING, _("cannot check whether the locker was replaced: %s"),
-               cause.text);
+        sl_warn(sl, SL_TAG("news-may-be-missing", .cause = &cause),
+                _("cannot check whether the locker was replaced: %s"), cause.text);
     SL_TRY(sl_recipient_locker_for_card(
         sl, &state, name != NULL ? name : sl_recipient_only_locker_name(prod->vault), &ret->locker,
         &warning, err));
     ret->locker_exposed = warning.rc != SL_OK;
     if (ret->locker_exposed)
-        sl_log(sl, SL_SAY_WARNING, "%s", warning.text);
+        sl_warn(sl, SL_CAUSE(&warning), "%s", warning.text);
     ret->locker_problem = why_footage_may_be_unusable(&state, ret->locker);
     if (state.journal != NULL && !state.journal->control_only) {
         sl_forward_to_lagging_keepers(sl, state.journal);
@@ -129,9 +129,10 @@ static sl_rc open_production_for_offload(struct sl *sl, const struct sl_offload 
         return sl_fail(err, SL_E_USAGE, _("--unplug cannot be used with --clear or --proxies"));
     SL_TRY(sl_production_open(sl, &job->at, prod, err));
     if (prod->vault->role == SL_ROLE_TRUSTEE)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("a trustee's key folder cannot offload: its footage would not be trusted\n"
-                         "  use a kit, or a member's key folder"));
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("member-needed"),
+            _("a trustee's key folder cannot offload: its footage would not be trusted\n"
+              "  use a kit, or a member's key folder"));
     SL_TRY(read_journal_and_choose_locker(sl, prod, job->locker, ret, err));
     SL_TRY(get_excluded_keepers(prod->vault, job, &ret->without, err));
     ret->key_in_memory = sl_copies_is_only_key_in_ram(prod->home, prod->vault);
@@ -165,8 +166,8 @@ static void report_rotation(struct sl *sl, const struct sl_offload *job, struct 
     if (job->dry_run || (verdict->sentence[0] == '\0' && !is_full))
         return;
     if (sl_status_report_rotation(sl, prod, job->rotation, &cause) != SL_OK)
-        sl_log(sl, SL_SAY_WARNING, _("cannot find out which rolls each disk holds: %s"),
-               cause.text);
+        sl_warn(sl, SL_TAG("holdings-unknown", .cause = &cause),
+                _("cannot find out which rolls each disk holds: %s"), cause.text);
     if (is_full)
         job->rotation->cards_left = 0;
 }
@@ -230,7 +231,8 @@ static sl_rc refuse_duplicate_card_or_roll(const struct sl_os *os, const struct 
     struct stat stat_a, stat_b;
 
     if (strcmp(a->roll, b->roll) == 0)
-        return sl_fail(err, SL_E_USAGE, _("two cards cannot both become roll '%s'"), a->roll);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("roll-name-used", .roll = a->roll),
+                          _("two cards cannot both become roll '%s'"), a->roll);
     if (stat_folder(os, a->card, &stat_a) && stat_folder(os, b->card, &stat_b) &&
         stat_a.st_dev == stat_b.st_dev && stat_a.st_ino == stat_b.st_ino)
         return sl_fail(err, SL_E_USAGE, _("'%s' and '%s' are the same card"),
@@ -275,8 +277,8 @@ static void offload_queued_card(struct sl *sl, struct sl_offload_args *args,
     *verdict = (struct sl_verdict){ 0 };
     *outcome = (struct sl_err){ 0 };
     if (sl_check_cancelled(sl, NULL) != SL_OK) {
-        (void)sl_fail(outcome, SL_E_CANCELLED, _("the offload of '%s' was not started"),
-                      sl_printable(card->card).text);
+        (void)sl_fail_as(outcome, SL_E_CANCELLED, SL_TAG("backup-unfinished"),
+                         _("the offload of '%s' was not started"), sl_printable(card->card).text);
         return;
     }
     sl_rc rc = sl_report_offload_with_local_report(sl, args, verdict, outcome);
@@ -502,9 +504,10 @@ static sl_rc fail_with_worst_card_result(const struct sl_card_result *results, s
     if (worst->rc == SL_OK)
         return SL_OK;
     if (count == 1)
-        return sl_fail(err, worst->rc, "%s", worst->text);
-    return sl_fail(err, worst->rc, _("do not format yet: cards that are not safe: %zu of %zu"),
-                   failed_count, count);
+        return sl_fail_from(err, worst->rc, worst);
+    return sl_fail_as(err, worst->rc, SL_TAG("not-safe"),
+                      _("do not format yet: cards that are not safe: %zu of %zu"), failed_count,
+                      count);
 }
 
 /* One verdict line covers the whole queue. The user will then format every card, so data stored on

@@ -29,13 +29,10 @@ static sl_rc lock_or_fail_if_repair_running(const struct sl_production *prod,
     if (sl_seen_folder_open(lock, prod->home, prod->vault, true, NULL) != SL_OK ||
         !sl_seen_folder_lock_or_is_busy(lock, "repairing"))
         return SL_OK;
-    return sl_set_error_kind(
-        err,
-        sl_fail(err, SL_E_RETRY,
-                _("another repair is running with this key folder, so this one "
-                  "did nothing\n"
-                  "  wait until the other one has finished")),
-        "repair-running");
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("busy", .code = "repair-running"),
+                      _("another repair is running with this key folder, so this one "
+                        "did nothing\n"
+                        "  wait until the other one has finished"));
 }
 
 /* A roll that was given up as lost may become complete again, for example when an old disk is
@@ -121,8 +118,8 @@ static sl_rc send_spool_and_reload_journal(struct sl *sl, const struct sl_repair
     SL_TRY(sl_check_cancelled(sl, err));
     /* A failure at one keeper must not stop the repair of the others (REPAIR-9). */
     if (rc != SL_OK)
-        sl_log(sl, SL_SAY_WARNING,
-               _("the data that waits in this key folder could not be sent: %s"), cause.text);
+        sl_warn(sl, SL_TAG("data-waiting", .cause = &cause),
+                _("the data that waits in this key folder could not be sent: %s"), cause.text);
     ret->sent_objects = sent.objects;
     return sl_production_load_journal_with_timeout(sl, prod, false, SL_TIMEOUT_INTERACTIVE, j, err);
 }
@@ -183,18 +180,20 @@ static sl_rc fail_if_unhealthy_after_repair(const struct sl_journal *j,
 {
     SL_TRY(sl_samples_refuse_counterfeit(j->vault, ~j->vault->lost, err));
     if (result->health.level != SL_HEALTH_GOOD)
-        return sl_fail(err, sl_health_rc(&result->health),
-                       _("the production's health is not good: some stored data is not verified, "
-                         "at risk, damaged or possibly forged"));
+        return sl_fail_as(
+            err, sl_health_rc(&result->health), SL_TAG("health-not-good"),
+            _("the production's health is not good: some stored data is not verified, "
+              "at risk, damaged or possibly forged"));
     for (unsigned i = 0; i < result->keeper_count; i++)
         if (result->keepers[i].obstacle != SL_OBSTACLE_NONE ||
             (sl_journal_keeper_has_duplicate_folder(j, i) &&
              keeper_has_faults(&result->keepers[i])))
-            return sl_set_error_kind(err,
-                                     sl_fail(err, SL_E_UNSAFE,
-                                             _("keeper '%s' could not be repaired"),
-                                             sl_printable(result->keepers[i].alias).text),
-                                     "not-repaired");
+            return sl_fail_as(err, SL_E_UNSAFE,
+                              SL_TAG("keeper-not-repaired",
+                                     .keeper = sl_printable(result->keepers[i].alias).text,
+                                     .code = "not-repaired"),
+                              _("keeper '%s' could not be repaired"),
+                              sl_printable(result->keepers[i].alias).text);
     return SL_OK;
 }
 

@@ -49,18 +49,17 @@ static sl_rc find_unrepairable_roll(const struct sl_survey *survey, const char *
         all_given_up &= health.given_up;
     }
     if (match_count == 0)
-        return sl_set_error_kind(err,
-                                 sl_fail(err, SL_E_MISSING,
-                                         _("this key folder knows of no trusted roll '%s'\n"
-                                           "  to list the rolls: safelight status"),
-                                         sl_printable(roll_name).text),
-                                 "no-roll");
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found", .code = "no-roll"),
+                          _("this key folder knows of no trusted roll '%s'\n"
+                            "  to list the rolls: safelight status"),
+                          sl_printable(roll_name).text);
     if (damaged_count == 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("roll '%s' was not given up as lost: it is not known to be beyond repair\n"
-                         "  connect all keepers, or mark those that are gone as lost, then run: "
-                         "safelight repair"),
-                       sl_printable(roll_name).text);
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("not-beyond-repair"),
+            _("roll '%s' was not given up as lost: it is not known to be beyond repair\n"
+              "  connect all keepers, or mark those that are gone as lost, then run: "
+              "safelight repair"),
+            sl_printable(roll_name).text);
     return SL_OK;
 }
 
@@ -68,10 +67,10 @@ static sl_rc fail_unless_entries_are_lost(const struct sl_survey *survey, struct
 {
     if (survey->lost_entries > 0 && survey->lost_entries == survey->unreadable_entries)
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("no journal entries were given up: they are not known to be beyond repair\n"
-                     "  connect all keepers, or mark those that are gone as lost, then run: "
-                     "safelight repair"));
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("not-beyond-repair"),
+                      _("no journal entries were given up: they are not known to be beyond repair\n"
+                        "  connect all keepers, or mark those that are gone as lost, then run: "
+                        "safelight repair"));
 }
 
 sl_rc sl_repair_give_up(struct sl *sl, const struct sl_give_up *job, struct sl_given_up *ret,

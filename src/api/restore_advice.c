@@ -89,18 +89,18 @@ static void explain_missing_shards(const struct sl_production *prod, const struc
     const uint32_t maybe_uploaded =
         verified | local.pending | sl_journal_roll_part(j, roll, roll->part_count - 1).held_by;
     if (unreachable != 0 || count_keepers(verified) >= need || (incomplete & maybe_uploaded) != 0)
-        (void)sl_fail(failure, original.rc,
-                      _("%s\n"
-                        "  the keepers lack data of roll '%s'; if the machine that offloaded it "
-                        "still has data in its spool, run there: safelight send"),
-                      original.text, roll->name);
+        (void)sl_fail_as(failure, original.rc, SL_CAUSE(&original),
+                         _("%s\n"
+                           "  the keepers lack data of roll '%s'; if the machine that offloaded it "
+                           "still has data in its spool, run there: safelight send"),
+                         original.text, roll->name);
     else
-        (void)sl_fail(failure, original.rc,
-                      _("roll '%s' is not fully uploaded yet: %u %% has arrived\n"
-                        "  run 'safelight send' on the machine that offloaded it, and restore "
-                        "again; if nothing waits there, offload the card again"),
-                      roll->name,
-                      (unsigned)(count_restorable_packs(shard_counts, need) * 100 / roll->packs));
+        (void)sl_fail_as(
+            failure, original.rc, SL_TAG("not-uploaded"),
+            _("roll '%s' is not fully uploaded yet: %u %% has arrived\n"
+              "  run 'safelight send' on the machine that offloaded it, and restore "
+              "again; if nothing waits there, offload the card again"),
+            roll->name, (unsigned)(count_restorable_packs(shard_counts, need) * 100 / roll->packs));
 }
 
 /* Returns a keeper whose server refused, unless too many others have real faults for it to help. */
@@ -130,17 +130,17 @@ void sl_restore_advice_explain_failed_roll(const struct sl_production *prod,
     const struct sl_err original = *failure;
 
     if (sl_received_keepers_replaced_by_copy(prod->vault) != 0) {
-        (void)sl_fail(failure, original.rc,
-                      _("%s\n"
-                        "  the copy from parcels does not have all of roll '%s': `safelight "
-                        "receive` says which parcels are missing"),
-                      original.text, roll->name);
+        (void)sl_fail_as(failure, original.rc, SL_CAUSE(&original),
+                         _("%s\n"
+                           "  the copy from parcels does not have all of roll '%s': `safelight "
+                           "receive` says which parcels are missing"),
+                         original.text, roll->name);
         return;
     }
     const struct sl_keeper_report *refusing = find_refusing_keeper(result, prod->vault->need);
     if (refusing != NULL && roll->complete && !sl_given_up_has_roll(j, roll)) {
-        (void)sl_fail(
-            failure, SL_E_RETRY,
+        (void)sl_fail_as(
+            failure, SL_E_RETRY, SL_CAUSE(&original),
             _("%s\n"
               "  %s\n"
               "  restore again when keeper '%s' allows it: restored files are not fetched again"),
@@ -148,15 +148,15 @@ void sl_restore_advice_explain_failed_roll(const struct sl_production *prod,
         return;
     }
     if (format_keepers_to_connect(prod, j, roll, result, names, sizeof names))
-        (void)sl_fail(
-            failure, original.rc,
+        (void)sl_fail_as(
+            failure, original.rc, SL_CAUSE(&original),
             _("%s\n"
               "  connect the keepers that may have the missing data, and restore again: %s"),
             original.text, names);
     const struct sl_err previous = *failure;
     if (sl_given_up_has_roll(j, roll))
-        (void)sl_fail(
-            failure, original.rc,
+        (void)sl_fail_as(
+            failure, original.rc, SL_CAUSE(&previous),
             _("%s\n"
               "  roll '%s' was given up as lost: use a later roll of its card, or offload "
               "the card again"),
@@ -173,10 +173,10 @@ void sl_restore_advice_warn_unsent(struct sl *sl, const struct sl_production *pr
 
     if (j != NULL && sl_spool_open(prod->home, prod->vault, &spool, NULL) == SL_OK &&
         sl_journal_has_unsent_entries(j, spool, &unsent, NULL) == SL_OK && unsent)
-        sl_log(sl, SL_SAY_WARNING,
-               _("this key folder's spool has journal entries that no reachable keeper has, and "
-                 "the missing footage may be among them\n"
-                 "  run 'safelight send', and restore again"));
+        sl_warn(sl, SL_TAG("data-waiting"),
+                _("this key folder's spool has journal entries that no reachable keeper has, and "
+                  "the missing footage may be among them\n"
+                  "  run 'safelight send', and restore again"));
 }
 
 void sl_restore_advice_explain_not_found(struct sl *sl, const struct sl_production *prod,
@@ -186,7 +186,7 @@ void sl_restore_advice_explain_not_found(struct sl *sl, const struct sl_producti
 
     sl_restore_advice_warn_unsent(sl, prod, j);
     if (j != NULL && sl_plug_in_require_newest_set(j, &cause) != SL_OK)
-        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
 }
 
 /* A cut names its clips, and reports those that it misses. */

@@ -56,11 +56,11 @@ static sl_rc warn_of_old_locker_key(struct sl *sl, const struct sl_production *p
         const struct sl_locker_info *old = &prod->vault->lockers[i];
         const int new_index = sl_vault_find_locker(new_kit, old->alias);
         if (new_index >= 0 && !sl_id_equal(&new_kit->lockers[new_index].id, &old->id))
-            sl_log(sl, SL_SAY_WARNING,
-                   _("the new kit has a new key for locker '%s', but the data that is waiting "
-                     "stays encrypted to the old key: whoever has that key can read it\n"
-                     "  use the new kit for every new card"),
-                   sl_printable(old->alias).text);
+            sl_warn(sl, SL_TAG("locker-exposed"),
+                    _("the new kit has a new key for locker '%s', but the data that is waiting "
+                      "stays encrypted to the old key: whoever has that key can read it\n"
+                      "  use the new kit for every new card"),
+                    sl_printable(old->alias).text);
     }
     return SL_OK;
 }
@@ -95,9 +95,10 @@ static sl_rc use_keepers_of_new_kit(struct sl *sl, const struct sl_home_at *at, 
             matched++;
         }
     }
-    return matched > 0 ? warn_of_old_locker_key(sl, prod, other.vault, err)
-                       : sl_fail(err, SL_E_USAGE, _("'%s' is a kit of another production"),
-                                 sl_printable(new_kit).text);
+    return matched > 0
+               ? warn_of_old_locker_key(sl, prod, other.vault, err)
+               : sl_fail_as(err, SL_E_USAGE, SL_TAG("file-for-other"),
+                            _("'%s' is a kit of another production"), sl_printable(new_kit).text);
 }
 
 static void advise_new_credentials(struct sl *sl, const struct sl_production *prod)
@@ -107,15 +108,15 @@ static void advise_new_credentials(struct sl *sl, const struct sl_production *pr
         if (!sl_login_guard_blocks_uploads(prod->login_guard, &k->id))
             continue;
         if (prod->is_kit)
-            sl_log(sl, SL_SAY_WARNING,
-                   _("keeper '%s' rejects the password or key, so sending to it has stopped\n"
-                     "  get a new kit from the administrator and add: --new-kit FILE"),
-                   k->alias);
+            sl_warn(sl, SL_TAG("keeper-login-failed", .keeper = k->alias),
+                    _("keeper '%s' rejects the password or key, so sending to it has stopped\n"
+                      "  get a new kit from the administrator and add: --new-kit FILE"),
+                    k->alias);
         else
-            sl_log(sl, SL_SAY_WARNING,
-                   _("keeper '%s' rejects the password or key, so sending to it has stopped\n"
-                     "  give the new one: safelight keeper move %s --access FILE"),
-                   k->alias, sl_shell_quoted(k->alias).text);
+            sl_warn(sl, SL_TAG("keeper-login-failed", .keeper = k->alias),
+                    _("keeper '%s' rejects the password or key, so sending to it has stopped\n"
+                      "  give the new one: safelight keeper move %s --access FILE"),
+                    k->alias, sl_shell_quoted(k->alias).text);
     }
 }
 
@@ -128,12 +129,12 @@ static sl_rc fail_data_still_waiting(const struct sl_production *prod, struct sl
     sl_spool_warn_if_in_memory(prod->home, prod->vault, &prod->reporter);
     SL_TRY(format_spool_counts(prod, names, sizeof names, err));
     if (prod->vault->journal_identity != NULL)
-        return sl_fail(err, SL_E_RETRY,
-                       _("encrypted data is still waiting to be sent to these keepers: %s\n"
-                         "  run the command again when they are reachable"),
-                       names);
-    return sl_fail(
-        err, SL_E_RETRY,
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("data-waiting"),
+                          _("encrypted data is still waiting to be sent to these keepers: %s\n"
+                            "  run the command again when they are reachable"),
+                          names);
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("data-waiting"),
         _("encrypted data is still waiting to be sent to these keepers: %s\n"
           "  run the command again when they are reachable\n"
           "  if one has moved, get a new kit from the administrator and add: --new-kit FILE"),
@@ -226,7 +227,7 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
         (void)sl_production_load_and_sync_journal(sl, &prod, false, &j, NULL);
     sl_rc updated = update_disks(sl, job, &prod, &failure);
     if (updated == SL_E_CANCELLED)
-        return sl_fail(err, updated, "%s", failure.text);
+        return sl_fail_from(err, updated, &failure);
     const sl_rc sent =
         job->dry_run ? count_spool(&prod, ret, err) : upload_spool(sl, job, &prod, ret, err);
     if (sent != SL_E_CANCELLED && ret->objects > 0) {
@@ -246,8 +247,8 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
     if (updated == SL_OK)
         return sent;
     if (sent != SL_OK && err != NULL)
-        sl_log(sl, SL_SAY_WARNING, "%s", err->text);
-    return SL_FAIL_AS(failure.kind, err, updated, "%s", failure.text);
+        sl_warn(sl, SL_CAUSE(err), "%s", err->text);
+    return sl_fail_from(err, updated, &failure);
 }
 
 sl_rc sl_send_to_disk(struct sl *sl, const struct sl_send_disk *job, struct sl_disk_loaded *ret,

@@ -23,8 +23,8 @@ sl_rc sl_share_verify(struct sl *sl, const struct sl_home_at *at, struct sl_acce
     if (sl_quorum_own_trustee_number(prod.vault) == 0)
         SL_TRY(sl_production_load_journal_or_mail(sl, &prod, &j, err));
     if (prod.vault->successors.quorum_bytes == 0 && sl_quorum_own_trustee_number(prod.vault) == 0)
-        return sl_fail(
-            err, SL_E_RETRY,
+        return sl_fail_as(
+            err, SL_E_RETRY, SL_TAG("waiting-for-trustees"),
             _("the previous trustees have not handed over the key to the new trustees yet\n"
               "  to see the motion that replaces them: safelight motion"));
     SL_TRY(sl_quorum_load_current(prod.vault, &quorum, err));

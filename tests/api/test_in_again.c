@@ -219,7 +219,7 @@ static size_t found_within(struct insider *in, size_t extents, uint64_t *bytes)
     SL_AUTO_FREE(card) *card = NULL;
     SL_AUTO_FREE(reuse) *e = NULL;
     static struct world_os os;
-    struct sl_reporter voice = { .ctx = in->w, .report = world_hear };
+    struct sl_reporter voice = { .ctx = in->w, .report = world_report };
     struct sl_reuse_args job = { .os = world_os_start(&os),
                                  .reporter = &voice,
                                  .home = in->home,

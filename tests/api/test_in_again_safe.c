@@ -223,7 +223,7 @@ static void check__proves_it_without_a_key_that_reads(void)
     struct world w;
     struct insider in;
     struct sl_verdict first, v;
-    struct sl_reporter voice = { .ctx = &w, .report = world_hear };
+    struct sl_reporter voice = { .ctx = &w, .report = world_report };
 
     first_roll(&w, 3, &first);
     again_offload(&w, "A001", &v);
@@ -266,7 +266,7 @@ static void restore__needs_no_belief_in_who_sent_it_first(void)
     struct world w;
     struct insider in;
     struct sl_verdict v;
-    struct sl_reporter voice = { .ctx = &w, .report = world_hear };
+    struct sl_reporter voice = { .ctx = &w, .report = world_report };
 
     again_new(&w, 3, 2);
     w.home = "on-set";
@@ -314,7 +314,7 @@ static void roll__is_checked_and_comes_back_with_its_parts_put_aside(void)
     struct world w;
     struct insider in;
     struct sl_verdict v;
-    struct sl_reporter voice = { .ctx = &w, .report = world_hear };
+    struct sl_reporter voice = { .ctx = &w, .report = world_report };
 
     again_new(&w, 3, 2);
     for (unsigned i = 0; i < 3; i++)

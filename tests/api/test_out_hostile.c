@@ -463,7 +463,7 @@ static bool judge_folder(int dir, const char *manifest, unsigned depth)
 
 /* ---- the run ---- */
 
-static void be_quiet(void *who, enum sl_level level, const char *text)
+static void be_quiet(void *who, enum sl_level level, const char *text, const struct sl_meaning *)
 {
     (void)who;
     (void)level;

@@ -80,7 +80,7 @@ static void scene_new(struct scene *s)
 {
     s->bytes = out_bytes(FILE_BYTES, 1);
     world_new(&s->w, 4, 3);
-    s->voice = (struct sl_reporter){ .ctx = &s->w, .report = world_hear };
+    s->voice = (struct sl_reporter){ .ctx = &s->w, .report = world_report };
     hostile_begin(&s->h, &s->w, 0);
     write_roll(&s->h, s->bytes);
     write_empty_rolls(&s->h, 0, ROLLS_SPILLED);

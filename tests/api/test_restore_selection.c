@@ -237,7 +237,7 @@ static void used_in__says_where_it_cannot_tell_two_clips_apart(void)
 static void restore__fails_where_the_list_of_its_paths_is_lost(void)
 {
     SL_AUTO_CLEAR(pager) pager = { .spill = &SPILL, .max_cached = 1 };
-    const struct sl_reporter voice = { .ctx = &w, .report = world_hear };
+    const struct sl_reporter voice = { .ctx = &w, .report = world_report };
     struct insider in;
     sl_rc rc = SL_E_SYSTEM;
     unsigned n = 0;

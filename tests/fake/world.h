@@ -319,6 +319,12 @@ static inline void world_hear(void *who, enum sl_level level, const char *text)
     (void)snprintf(w->heard + used, sizeof w->heard - used, "%s\n", text);
 }
 
+static inline void world_report(void *who, enum sl_level level, const char *text,
+                                const struct sl_meaning *)
+{
+    world_hear(who, level, text);
+}
+
 /* Whether the last journey said so: in its error or on the way. */
 static inline bool world_said(const struct world *w, const char *text)
 {

@@ -18,7 +18,7 @@ struct scene {
 
 static struct os_fault disk; /* journals outlive their scene */
 
-static void note(void *who, enum sl_level level, const char *text)
+static void note(void *who, enum sl_level level, const char *text, const struct sl_meaning *)
 {
     struct scene *s = who;
     size_t at = strlen(s->said);

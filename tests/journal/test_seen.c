@@ -15,7 +15,7 @@ struct scene {
     char said[2048];
 };
 
-static void note(void *who, enum sl_level level, const char *text)
+static void note(void *who, enum sl_level level, const char *text, const struct sl_meaning *)
 {
     struct scene *s = who;
     size_t at = strlen(s->said);

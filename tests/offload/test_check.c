@@ -25,7 +25,7 @@ struct scene {
     struct sl_content_hash *alone;                           /* hashes by turns, for comparison */
 };
 
-static void say(void *who, enum sl_level level, const char *text)
+static void say(void *who, enum sl_level level, const char *text, const struct sl_meaning *)
 {
     (void)who;
     (void)level;

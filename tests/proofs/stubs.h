@@ -18,6 +18,11 @@ sl_rc sl_fail(struct sl_err *err, sl_rc rc, const char *fmt, ...)
     return rc;
 }
 
+sl_rc sl_fail_as(struct sl_err *err, sl_rc rc, const struct sl_tag *tag, const char *fmt, ...)
+{
+    return rc;
+}
+
 void sl_wipe(void *at, size_t len)
 {
     memset(at, 0, len);

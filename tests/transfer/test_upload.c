@@ -163,7 +163,7 @@ static void queue__owes_no_less_for_a_late_proof(void)
 
 static char heard[512];
 
-static void hear(void *who, enum sl_level level, const char *text)
+static void hear(void *who, enum sl_level level, const char *text, const struct sl_meaning *)
 {
     (void)who;
     (void)level;
@@ -264,7 +264,8 @@ static bool is_needed(void *who)
     return *(bool *)who;
 }
 
-static void pass_a_while(void *who, enum sl_level level, const char *text)
+static void pass_a_while(void *who, enum sl_level level, const char *text,
+                         const struct sl_meaning *)
 {
     struct upload_queue *l = who;
 

@@ -146,7 +146,8 @@ static sl_rc grow_buffer(struct sl_buf *b, size_t needed, struct sl_err *err)
         cap = b->limit;
     uint8_t *grown = malloc(cap); /* realloc() would free the old content without wiping it. */
     if (grown == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), cap);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate %zu bytes"), cap);
     if (b->len > 0)
         memcpy(grown, b->at, b->len);
     wipe_buffer(b);
@@ -194,8 +195,8 @@ sl_rc sl_array_grow(void **array, size_t count, size_t *capacity, size_t size, s
                 !__builtin_mul_overflow(new_capacity, size, &bytes);
     void *grown = fits ? realloc(*array, bytes) : NULL;
     if (grown == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu items"),
-                       new_capacity);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate %zu items"), new_capacity);
     *array = grown;
     *capacity = new_capacity;
     return SL_OK;

@@ -10,6 +10,8 @@
 #include <safelight/err.h>
 #include <stddef.h>
 
+#include "base/meaning.h"
+
 #define SL_PRINTF(fmt, args) __attribute__((format(printf, fmt, args)))
 
 /* `err` may be NULL if the caller needs no message. Text that does not fit is truncated at a
@@ -19,6 +21,12 @@
 sl_rc sl_fail(struct sl_err *err, sl_rc rc, const char *fmt, ...) SL_PRINTF(3, 4);
 sl_rc sl_fail_errno(struct sl_err *err, const char *fmt, ...) SL_PRINTF(2, 3);
 sl_rc sl_note(struct sl_err *err, sl_rc rc, const char *fmt, ...) SL_PRINTF(3, 4);
+/* sl_fail() with a tag, which every error needs that reaches a screen or quotes another error. An
+ * error without a kind or a reason code of its own keeps those of its cause. */
+sl_rc sl_fail_as(struct sl_err *err, sl_rc rc, const struct sl_tag *tag, const char *fmt, ...)
+    SL_PRINTF(4, 5);
+/* Passes on all of `cause`, with the result code `rc`. */
+sl_rc sl_fail_from(struct sl_err *err, sl_rc rc, const struct sl_err *cause);
 /* Fails with SL_E_SYSTEM and "out of memory". */
 sl_rc sl_fail_memory(struct sl_err *err);
 /* Returns SL_OK if an allocation succeeded, and sl_fail_memory() if `pointer` is NULL. */
@@ -28,8 +36,19 @@ static inline sl_rc sl_check_alloc(const void *pointer, struct sl_err *err)
 }
 /* Sets the stable reason code of the failure in *err, which sl_note() preserves. Returns `rc`. */
 sl_rc sl_set_error_kind(struct sl_err *err, sl_rc rc, const char *kind);
-/* sl_fail() with a reason code. */
-#define SL_FAIL_AS(kind, err, ...) sl_set_error_kind(err, sl_fail(err, __VA_ARGS__), kind)
+
+/* A public result holds a message in two members, such as `note` and `note_meaning`.
+ * SL_SET_MESSAGE(line->note, tag, fmt, ...) sets both, and SL_SET_FIRST_LINE() sets them from an
+ * error. SL_MESSAGE_AS_ERROR(line->note) makes them usable as a cause. */
+void sl_set_message(char *text, size_t capacity, struct sl_meaning *meaning,
+                    const struct sl_tag *tag, const char *fmt, ...) SL_PRINTF(5, 6);
+void sl_set_first_line(char *text, size_t capacity, struct sl_meaning *meaning,
+                       const struct sl_err *cause);
+const struct sl_err *sl_message_as_error(const char *text, const struct sl_meaning *meaning,
+                                         struct sl_err *ret);
+#define SL_SET_MESSAGE(x, ...)      sl_set_message(x, sizeof(x), &(x##_meaning), __VA_ARGS__)
+#define SL_SET_FIRST_LINE(x, cause) sl_set_first_line(x, sizeof(x), &(x##_meaning), cause)
+#define SL_MESSAGE_AS_ERROR(x)      sl_message_as_error(x, &(x##_meaning), &(struct sl_err){ 0 })
 
 /* Returns from the calling function if `call` fails. This is the only macro with control flow. */
 #define SL_TRY(call)                                                                               \

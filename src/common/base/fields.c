@@ -44,7 +44,7 @@ static sl_rc check_field_is_plain_text(const char *name, const char *value, size
     assert(max_len <= VALUE_MAX);
     SL_TRY(sl_utf8_check_length(v, max_len, name, err));
     if (v.len == 0)
-        return sl_fail(err, SL_E_USAGE, _("'%s' is empty"), name);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("empty"), _("'%s' is empty"), name);
     (void)sl_message_escape(v, escaped, sizeof escaped);
     if (strcmp(escaped, value) == 0 && value[0] != ' ' && value[v.len - 1] != ' ')
         return SL_OK;

@@ -197,10 +197,11 @@ sl_rc sl_file_system_explain_write_error(const struct sl_os *os, int folder, sl_
         return rc;
     const struct sl_err cause = *err;
     if (!ends_with_errno(err, EROFS))
-        return sl_fail(err, rc,
-                       _("the disk failed: check its cable, and repair its file system (in Disks, "
-                         "or with fsck or chkdsk); %s"),
-                       cause.text);
+        return sl_fail_as(
+            err, rc, SL_TAG("io-error", .cause = &cause),
+            _("the disk failed: check its cable, and repair its file system (in Disks, "
+              "or with fsck or chkdsk); %s"),
+            cause.text);
     const char *why = why_read_only(os, &space), *advice = why + strcspn(why, "\n");
     return sl_fail(err, rc, _("%.*s; %s (%s)"), (int)(advice - why), why,
                    advice + strspn(advice, "\n "), strerrordesc_np(EROFS));

@@ -110,10 +110,11 @@ sl_rc sl_alias_check(struct sl_view name, const char *what, struct sl_err *err)
                    strpbrk(escaped, "/ ~=,") != NULL || escaped[0] == '.' || escaped[0] == '-';
     if (!invalid)
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE,
-                   _("'%s' is not a valid %s name: use plain text without spaces, '/', '~', '=' or "
-                     "',', and do not start with '.' or '-'"),
-                   escaped, what);
+    return sl_fail_as(
+        err, SL_E_USAGE, SL_TAG("bad-name"),
+        _("'%s' is not a valid %s name: use plain text without spaces, '/', '~', '=' or "
+          "',', and do not start with '.' or '-'"),
+        escaped, what);
 }
 
 locale_t sl_message_pause_translation(void)

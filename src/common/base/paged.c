@@ -63,7 +63,7 @@ sl_rc sl_pager_status(const struct sl_pager *p, struct sl_err *err)
     lock_pager(p);
     const sl_rc rc = p->error.rc;
     unlock_pager(p);
-    return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", p->error.text);
+    return rc == SL_OK ? SL_OK : sl_fail_from(err, rc, &p->error);
 }
 
 /* ---- evicting pages ---- */

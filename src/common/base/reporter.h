@@ -13,10 +13,17 @@
 
 struct sl_reporter {
     void *ctx;
-    bool (*is_cancelled)(void *ctx);                                  /* any thread */
-    void (*report)(void *ctx, enum sl_level level, const char *text); /* one thread at a time */
-    void (*progress)(void *ctx, const struct sl_progress *p);         /* one thread at a time */
+    bool (*is_cancelled)(void *ctx); /* any thread */
+    /* one thread at a time; NULL: messages are discarded */
+    void (*report)(void *ctx, enum sl_level level, const char *text,
+                   const struct sl_meaning *meaning);
+    void (*progress)(void *ctx, const struct sl_progress *p); /* one thread at a time */
 };
+
+/* Reports one message, unless `reporter` is NULL. Names in it must already be escaped. */
+void sl_reporter_say(const struct sl_reporter *reporter, enum sl_level level,
+                     const struct sl_tag *tag, const char *fmt, ...) SL_PRINTF(4, 5);
+#define sl_reporter_warn(reporter, ...) sl_reporter_say(reporter, SL_SAY_WARNING, __VA_ARGS__)
 
 /* Returns SL_E_CANCELLED once a stop has been requested. */
 static inline sl_rc sl_reporter_check_cancelled(const struct sl_reporter *reporter,

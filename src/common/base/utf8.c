@@ -54,8 +54,8 @@ sl_rc sl_utf8_check_length(struct sl_view text, size_t max_bytes, const char *wh
     }
     if (excess == 0)
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE,
-                   N_("%s is %zu character too long: only the first %zu fit",
-                      "%s is %zu characters too long: only the first %zu fit", excess),
-                   what, excess, fit);
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("text-too-long"),
+                      N_("%s is %zu character too long: only the first %zu fit",
+                         "%s is %zu characters too long: only the first %zu fit", excess),
+                      what, excess, fit);
 }

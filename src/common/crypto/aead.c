@@ -25,7 +25,8 @@ sl_rc sl_aead_new_with_library(const struct sl_aead_library *library, struct sl_
     if (aead != NULL)
         *aead = (struct sl_aead){ library, library->create() };
     if (aead == NULL || aead->context == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a cipher"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate a cipher"));
     *ret = SL_TAKE(aead);
     return SL_OK;
 }

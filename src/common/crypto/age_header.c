@@ -103,8 +103,8 @@ sl_rc sl_age_header_create_scrypt(struct sl_view passphrase, unsigned work_facto
 
     assert(work_factor >= 1 && work_factor <= SL_AGE_WORK_MAX);
     if (passphrase.len == 0 || passphrase.len > SL_AGE_PASSPHRASE_MAX)
-        return sl_fail(err, SL_E_USAGE, _("a passphrase must be 1 to %u bytes long"),
-                       SL_AGE_PASSPHRASE_MAX);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("passphrase-needed"),
+                          _("a passphrase must be 1 to %u bytes long"), SL_AGE_PASSPHRASE_MAX);
     SL_TRY(sl_aead_new(&aead, err));
     SL_TRY(sl_secret_new_random(SL_AGE_FILE_KEY_BYTES, &file_key, err));
     SL_TRY(sl_buf_put(header, sl_view_of(SL_AGE_VERSION_LINE "\n"), err));
@@ -132,13 +132,13 @@ static sl_rc parse_complete_header(struct sl_view header, struct sl_age_header *
     sl_rc rc = sl_age_header_parse(header, &parsed, err);
 
     if (rc == SL_E_RETRY)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file is incomplete: its header ends too early"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                          _("the encrypted file is incomplete: its header ends too early"));
     if (rc != SL_OK)
         return rc;
     if (parsed.bytes != header.len)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file is damaged: unexpected data follows its header"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                          _("the encrypted file is damaged: unexpected data follows its header"));
     *ret = parsed;
     return SL_OK;
 }
@@ -176,8 +176,9 @@ static sl_rc verify_mac_and_return_key(const struct sl_age_header *parsed,
         return rc;
     compute_header_mac(sl_secret_expose(file_key), parsed->mac_input, mac);
     if (!sl_constant_time_equal(mac, parsed->mac, sizeof mac))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file was altered: its header fails the integrity check"));
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("file-damaged"),
+            _("the encrypted file was altered: its header fails the integrity check"));
     key->bytes = SL_TAKE(file_key);
     return SL_OK;
 }
@@ -202,8 +203,8 @@ sl_rc sl_age_header_unwrap_key(struct sl_view header, struct sl_age_identity *co
 
     SL_TRY(parse_complete_header(header, &parsed, err));
     if (parsed.has_scrypt)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the file is encrypted with a passphrase, not to a key"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("wrong-file"),
+                          _("the file is encrypted with a passphrase, not to a key"));
     SL_TRY(sl_aead_new(&aead, err));
     struct sl_cur c = sl_cur_over(parsed.stanzas);
     while (c.left > 0 && !matched) {
@@ -214,8 +215,8 @@ sl_rc sl_age_header_unwrap_key(struct sl_view header, struct sl_age_identity *co
                                             err));
     }
     if (!matched)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("file-for-other"),
             _("the file is encrypted to somebody else: none of the available keys can decrypt it"));
     return verify_mac_and_return_key(&parsed, key_bytes, key, err);
 }
@@ -229,9 +230,10 @@ sl_rc sl_age_header_check_key(struct sl_view header, const struct sl_age_key *ke
     SL_TRY(parse_complete_header(header, &parsed, err));
     compute_header_mac(sl_secret_expose(key->bytes), parsed.mac_input, mac);
     if (!sl_constant_time_equal(mac, parsed.mac, sizeof mac))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the file cannot be decrypted: it was encrypted with a different key than "
-                         "the one given"));
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("file-for-other"),
+            _("the file cannot be decrypted: it was encrypted with a different key than "
+              "the one given"));
     return SL_OK;
 }
 
@@ -248,14 +250,14 @@ sl_rc sl_age_header_unwrap_scrypt(struct sl_view header, struct sl_view passphra
     assert(max_work_factor <= SL_AGE_WORK_MAX);
     SL_TRY(parse_complete_header(header, &parsed, err));
     if (!parsed.has_scrypt)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the file is encrypted to a key, not with a passphrase"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("wrong-file"),
+                          _("the file is encrypted to a key, not with a passphrase"));
     SL_TRY(sl_aead_new(&aead, err));
     struct sl_cur c = sl_cur_over(parsed.stanzas);
     SL_TRY(sl_age_stanza_parse(&c, &stanza, err));
     SL_TRY(
         sl_age_scrypt_unwrap(aead, passphrase, max_work_factor, &stanza, key_bytes, &matched, err));
     if (!matched)
-        return sl_fail(err, SL_E_REFUSED, _("wrong passphrase"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("wrong-passphrase"), _("wrong passphrase"));
     return verify_mac_and_return_key(&parsed, key_bytes, key, err);
 }

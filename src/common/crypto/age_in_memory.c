@@ -18,8 +18,9 @@ static sl_rc encrypt_chunks(struct sl_age_payload *p, struct sl_view plain, stru
     sl_rc rc = SL_OK;
 
     if (chunk == NULL)
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("out of memory: cannot allocate a buffer to encrypt or decrypt a file"));
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+            _("out of memory: cannot allocate a buffer to encrypt or decrypt a file"));
     while (rc == SL_OK && !last) {
         size_t len = c.left < SL_AGE_CHUNK_BYTES ? c.left : SL_AGE_CHUNK_BYTES;
         struct sl_view piece = sl_cur_take(&c, len);
@@ -81,20 +82,20 @@ static sl_rc split_age_file_into_sections(struct sl_view file, struct file_layou
     sl_rc rc = sl_age_header_length(file, &header_bytes, err);
 
     if (rc == SL_E_RETRY)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file is incomplete: it ends within its header"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                          _("the encrypted file is incomplete: it ends within its header"));
     if (rc != SL_OK)
         return rc;
     struct sl_cur c = sl_cur_over(file);
     struct file_layout layout = { .header = sl_cur_take(&c, header_bytes) };
     layout.nonce = sl_cur_take(&c, SL_AGE_NONCE_BYTES).at;
     if (c.failed)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file is incomplete: it ends just after its header"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                          _("the encrypted file is incomplete: it ends just after its header"));
     layout.payload = sl_cur_take(&c, c.left);
     if (!sl_age_plaintext_size(layout.payload.len, &layout.plain_bytes))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file is damaged: it was cut off or extended"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                          _("the encrypted file is damaged: it was cut off or extended"));
     *ret = layout;
     return SL_OK;
 }
@@ -126,9 +127,9 @@ sl_rc sl_age_decrypt(struct sl_view file, struct sl_age_identity *const *identit
 
     SL_TRY(split_age_file_into_sections(file, &layout, err));
     if (layout.plain_bytes > out->limit - out->len || layout.plain_bytes > SL_SECRET_BYTES_MAX)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file is too large: it holds more than %zu bytes"),
-                       out->limit < SL_SECRET_BYTES_MAX ? out->limit : SL_SECRET_BYTES_MAX);
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("wrong-file"),
+                          _("the encrypted file is too large: it holds more than %zu bytes"),
+                          out->limit < SL_SECRET_BYTES_MAX ? out->limit : SL_SECRET_BYTES_MAX);
     SL_TRY(sl_age_header_unwrap_key(layout.header, identities, count, &key, err));
     size_t len = (size_t)layout.plain_bytes;
     /* The plaintext goes to a separate buffer first, so that `out` receives all of it or nothing.

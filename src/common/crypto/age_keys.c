@@ -21,7 +21,8 @@ static sl_rc create_identity_from_scalar(struct sl_secret **scalar, struct sl_ag
     SL_AUTO_FREE(age_identity) *identity = calloc(1, sizeof *identity);
 
     if (identity == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a key"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate a key"));
     identity->scalar = SL_TAKE(*scalar);
     (void)crypto_scalarmult_base(identity->recipient.point, sl_secret_expose(identity->scalar).at);
     *ret = SL_TAKE(identity);

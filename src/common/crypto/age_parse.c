@@ -49,12 +49,12 @@ static sl_rc read_age_header_line(struct sl_cur *c, struct sl_view *ret, struct 
     struct sl_view line = { .at = c->at, .len = count };
 
     if (!all_bytes_in_range(line, ' ', '~'))
-        return sl_fail(
-            err, SL_E_BROKEN,
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("file-damaged"),
             _("the encrypted file is damaged: its header contains an invalid character"));
     if (end == NULL)
-        return sl_fail(err, SL_E_RETRY,
-                       _("the encrypted file is incomplete: its header ends too early"));
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("file-damaged"),
+                          _("the encrypted file is incomplete: its header ends too early"));
     (void)sl_cur_take(c, count + 1);
     *ret = line;
     return SL_OK;
@@ -69,15 +69,16 @@ static sl_rc check_age_version_line(struct sl_cur *c, struct sl_err *err)
 
     /* A file of another format is rejected at once, without waiting for a complete line. */
     if (available > 0 && memcmp(c->at, prefix, available) != 0)
-        return sl_fail(err, SL_E_BROKEN, _("this is not an encrypted file in the age format"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("wrong-file"),
+                          _("this is not an encrypted file in the age format"));
     SL_TRY(read_age_header_line(c, &line, err));
     if (sl_view_is(line, SL_AGE_VERSION_LINE))
         return SL_OK;
     line.at += strlen(prefix);
     line.len -= strlen(prefix);
     if (line.len == 0 || !all_bytes_in_range(line, '!', '~'))
-        return sl_fail(
-            err, SL_E_BROKEN,
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("file-damaged"),
             _("the encrypted file is damaged: the version line of its header is malformed"));
     line.len = line.len < SHOWN_BYTES ? line.len : SHOWN_BYTES;
     return sl_fail(
@@ -92,9 +93,9 @@ static sl_rc parse_stanza_args(struct sl_view line, struct sl_age_stanza *ret, s
     struct sl_cur c = sl_cur_over(line);
 
     if (!has_prefix(line, "-> "))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file is damaged: a line of its header should begin with "
-                         "'->' and a type"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                          _("the encrypted file is damaged: a line of its header should begin with "
+                            "'->' and a type"));
     (void)sl_cur_take(&c, strlen("-> "));
     for (bool more = true; more;) {
         const uint8_t *end = c.left > 0 ? memchr(c.at, ' ', c.left) : NULL;
@@ -102,9 +103,10 @@ static sl_rc parse_stanza_args(struct sl_view line, struct sl_age_stanza *ret, s
         struct sl_view arg = sl_cur_take(&c, count);
 
         if (arg.len == 0)
-            return sl_fail(err, SL_E_BROKEN,
-                           _("the encrypted file is damaged: a recipient's line in its header has "
-                             "an empty field"));
+            return sl_fail_as(
+                err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                _("the encrypted file is damaged: a recipient's line in its header has "
+                  "an empty field"));
         if (ret->arg_count < SL_AGE_STANZA_ARGS)
             ret->args[ret->arg_count] = arg;
         ret->arg_count++;
@@ -125,13 +127,13 @@ static sl_rc parse_stanza_body(struct sl_cur *c, struct sl_age_stanza *ret, stru
 
         SL_TRY(read_age_header_line(c, &line, err));
         if (line.len > SL_AGE_LINE_COLUMNS)
-            return sl_fail(
-                err, SL_E_BROKEN,
+            return sl_fail_as(
+                err, SL_E_BROKEN, SL_TAG("file-damaged"),
                 _("the encrypted file is damaged: a line of its header is longer than %u columns"),
                 SL_AGE_LINE_COLUMNS);
         if (!sl_base64_decode(line, bytes, &decoded))
-            return sl_fail(
-                err, SL_E_BROKEN,
+            return sl_fail_as(
+                err, SL_E_BROKEN, SL_TAG("file-damaged"),
                 _("the encrypted file is damaged: a recipient's data in its header is not base64"));
         if (ret->body_bytes == 0 && decoded > 0)
             memcpy(ret->body, bytes, decoded);
@@ -169,9 +171,9 @@ static sl_rc parse_and_check_stanza(struct sl_cur *c, struct sl_age_header *head
         header->has_scrypt = true;
     }
     if (header->has_scrypt && header->stanza_count > 1)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file is invalid: it is encrypted both with a passphrase "
-                         "and for another recipient, which the age format does not allow"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                          _("the encrypted file is invalid: it is encrypted both with a passphrase "
+                            "and for another recipient, which the age format does not allow"));
     return SL_OK;
 }
 
@@ -181,15 +183,15 @@ static sl_rc parse_mac_line(struct sl_cur *c, struct sl_age_header *header, stru
 
     SL_TRY(read_age_header_line(c, &line, err));
     if (header->stanza_count == 0)
-        return sl_fail(
-            err, SL_E_BROKEN,
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("file-damaged"),
             _("the encrypted file is invalid: its header names no recipient who could decrypt it"));
     if (!has_prefix(line, "--- ") ||
         !sl_age_decode_base64(
             (struct sl_view){ line.at + strlen("--- "), line.len - strlen("--- ") }, header->mac,
             sizeof header->mac))
-        return sl_fail(
-            err, SL_E_BROKEN,
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("file-damaged"),
             _("the encrypted file is damaged: the last line of its header is malformed"));
     return SL_OK;
 }
@@ -211,9 +213,9 @@ sl_rc sl_age_header_parse(struct sl_view in, struct sl_age_header *ret, struct s
         header.mac_input = (struct sl_view){ in.at, (size_t)(end - in.at) + strlen("---") };
     }
     if (rc == SL_E_RETRY && at_limit)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file is invalid: its header is longer than %u bytes"),
-                       SL_AGE_HEADER_MAX);
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                          _("the encrypted file is invalid: its header is longer than %u bytes"),
+                          SL_AGE_HEADER_MAX);
     if (rc != SL_OK)
         return rc;
     header.bytes = (size_t)(c.at - in.at);

@@ -22,7 +22,8 @@ sl_rc sl_age_payload_new(const struct sl_age_key *key, const uint8_t nonce[SL_AG
     uint8_t payload_key[SL_AEAD_KEY_BYTES];
 
     if (p == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a cipher"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate a cipher"));
     SL_TRY(sl_aead_new_for_chunks(&p->aead, err));
     sl_hkdf_sha256(sl_secret_expose(key->bytes), (struct sl_view){ nonce, SL_AGE_NONCE_BYTES },
                    (struct sl_view){ info, sizeof info }, payload_key, sizeof payload_key);
@@ -68,9 +69,9 @@ sl_rc sl_age_chunk_decrypt(struct sl_age_payload *p, uint64_t index, bool last, 
 
     if (in.len < SL_AGE_TAG_BYTES || in.len > SL_AGE_ENCRYPTED_CHUNK_BYTES ||
         (!last && in.len != SL_AGE_ENCRYPTED_CHUNK_BYTES))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted data is damaged: piece %llu has an invalid length"),
-                       (unsigned long long)index);
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                          _("the encrypted data is damaged: piece %llu has an invalid length"),
+                          (unsigned long long)index);
     size_t len = in.len - SL_AGE_TAG_BYTES;
     if (len == 0 && index > 0)
         return sl_fail(err, SL_E_BROKEN,
@@ -78,9 +79,10 @@ sl_rc sl_age_chunk_decrypt(struct sl_age_payload *p, uint64_t index, bool last, 
                          "only in an empty file"));
     build_chunk_nonce(index, last, nonce);
     if (!sl_aead_open(p->aead, nonce, (struct sl_view){ 0 }, in.at, len, in.at + len, out))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted data is damaged: piece %llu was altered, moved or cut off"),
-                       (unsigned long long)index);
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("file-damaged"),
+            _("the encrypted data is damaged: piece %llu was altered, moved or cut off"),
+            (unsigned long long)index);
     return SL_OK;
 }
 

@@ -39,8 +39,9 @@ sl_rc sl_age_reader_new(const struct sl_age_key_provider *key_provider, struct s
     struct sl_age_reader *r = calloc(1, sizeof *r);
 
     if (r == NULL)
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("out of memory: cannot allocate a buffer to encrypt or decrypt a file"));
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+            _("out of memory: cannot allocate a buffer to encrypt or decrypt a file"));
     r->key_provider = *key_provider;
     r->pending = sl_buf_upto(PENDING_MAX);
     *ret = r;
@@ -78,11 +79,12 @@ static sl_rc decrypt_buffered_chunk(struct sl_age_reader *r, bool last, struct s
         return rc;
     SL_TRY(sl_buf_put(out, (struct sl_view){ r->plain, in.len - SL_AGE_TAG_BYTES }, err));
     if (wrong_last_flag)
-        return sl_fail(err, SL_E_BROKEN,
-                       last ? _("the encrypted file is incomplete: it was cut off after piece %llu")
-                            : _("the encrypted file is damaged: unexpected data follows its last "
-                                "piece (piece %llu)"),
-                       (unsigned long long)r->chunk_index);
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("file-damaged"),
+            last ? _("the encrypted file is incomplete: it was cut off after piece %llu")
+                 : _("the encrypted file is damaged: unexpected data follows its last "
+                     "piece (piece %llu)"),
+            (unsigned long long)r->chunk_index);
     r->chunk_index++;
     r->ciphertext_bytes = 0;
     r->ended = last;
@@ -250,8 +252,8 @@ static sl_rc fail_incomplete_header(const struct sl_age_reader *r, struct sl_err
 
     if (rc == SL_E_BROKEN)
         return rc; /* The header is malformed, which is a more precise error than "incomplete". */
-    return sl_fail(err, SL_E_BROKEN,
-                   _("the encrypted file is incomplete: it ends within its header"));
+    return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                      _("the encrypted file is incomplete: it ends within its header"));
 }
 
 static sl_rc finish_decryption(struct sl_age_reader *r, struct sl_buf *out, struct sl_err *err)
@@ -261,15 +263,15 @@ static sl_rc finish_decryption(struct sl_age_reader *r, struct sl_buf *out, stru
     if (r->armor != NULL)
         SL_TRY(sl_armor_read_finish(r->armor, err));
     if (r->state == IN_HEADER && r->pending.len == 0)
-        return sl_fail(err, SL_E_BROKEN, _("the encrypted file is empty"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("wrong-file"), _("the encrypted file is empty"));
     if (r->state == IN_HEADER)
         return fail_incomplete_header(r, err);
     if (r->state == IN_NONCE)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file is incomplete: it ends just after its header"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                          _("the encrypted file is incomplete: it ends just after its header"));
     if (r->ciphertext_bytes == 0)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file is incomplete: it was cut off before its content"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                          _("the encrypted file is incomplete: it was cut off before its content"));
     return decrypt_buffered_chunk(r, true, out, err);
 }
 

@@ -28,7 +28,7 @@ sl_rc sl_scrypt(struct sl_view passphrase, struct sl_view salt, struct sl_scrypt
     if (crypto_pwhash_scryptsalsa208sha256_ll(passphrase_bytes, passphrase.len, salt_bytes,
                                               salt.len, cost.n, cost.r, cost.p, ret, count) == 0)
         return SL_OK;
-    return SL_FAIL_AS("unlock-memory", err, SL_E_SYSTEM,
+    return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory", .code = "unlock-memory"),
                       _("out of memory: processing the passphrase briefly needs %llu MiB\n"
                         "  close other programs, or use a computer with more memory"),
                       (unsigned long long)(cost.n * cost.r * 128u >> 20));
@@ -102,21 +102,23 @@ sl_rc sl_age_scrypt_check_stanza(const struct sl_age_stanza *stanza, struct sl_e
     uint8_t salt[SL_AGE_SALT_BYTES];
 
     if (stanza->arg_count != 3)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file is damaged: the passphrase line in its header has the "
-                         "wrong number of fields (%zu)"),
-                       stanza->arg_count);
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("file-damaged"),
+            _("the encrypted file is damaged: the passphrase line in its header has the "
+              "wrong number of fields (%zu)"),
+            stanza->arg_count);
     if (!sl_age_decode_base64(stanza->args[1], salt, sizeof salt))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file is damaged: its header has an invalid salt (the "
-                         "random value that is mixed with the passphrase)"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                          _("the encrypted file is damaged: its header has an invalid salt (the "
+                            "random value that is mixed with the passphrase)"));
     if (parse_work_factor(stanza->args[2]) == 0)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file is damaged: the setting in its header for how slowly "
-                         "the passphrase is checked (work factor) is not a plain number"));
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("file-damaged"),
+            _("the encrypted file is damaged: the setting in its header for how slowly "
+              "the passphrase is checked (work factor) is not a plain number"));
     if (stanza->body_bytes != SL_AGE_WRAPPED_BYTES)
-        return sl_fail(
-            err, SL_E_BROKEN,
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("file-damaged"),
             _("the encrypted file is damaged: the key in its header has the wrong length"));
     return SL_OK;
 }
@@ -130,8 +132,8 @@ sl_rc sl_age_scrypt_unwrap(struct sl_aead *aead, struct sl_view passphrase,
     unsigned work_factor = parse_work_factor(stanza->args[2]);
 
     if (work_factor == 0 || !sl_age_decode_base64(stanza->args[1], salt, sizeof salt))
-        return sl_fail(
-            err, SL_E_BROKEN,
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("file-damaged"),
             _("the encrypted file is damaged: the passphrase line in its header is malformed"));
     if (work_factor > max_work_factor)
         return sl_fail(err, SL_E_BROKEN,

@@ -29,8 +29,9 @@ sl_rc sl_age_writer_new(struct sl_view header, const struct sl_age_key *key, boo
     uint8_t nonce[SL_AGE_NONCE_BYTES];
 
     if (w == NULL)
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("out of memory: cannot allocate a buffer to encrypt or decrypt a file"));
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+            _("out of memory: cannot allocate a buffer to encrypt or decrypt a file"));
     w->armored = armored;
     w->preamble = sl_buf_upto(SL_AGE_HEADER_MAX + SL_AGE_NONCE_BYTES);
     sl_random_bytes(nonce, sizeof nonce);

@@ -66,19 +66,20 @@ sl_rc sl_age_x25519_check_stanza(const struct sl_age_stanza *stanza, struct sl_e
     uint8_t ephemeral_share[SL_AGE_X25519_BYTES];
 
     if (stanza->arg_count != 2)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file is damaged: a recipient's line (X25519) in its header "
-                         "has the wrong number of fields (%zu)"),
-                       stanza->arg_count);
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("file-damaged"),
+            _("the encrypted file is damaged: a recipient's line (X25519) in its header "
+              "has the wrong number of fields (%zu)"),
+            stanza->arg_count);
     if (!sl_age_decode_base64(stanza->args[1], ephemeral_share, sizeof ephemeral_share))
-        return sl_fail(
-            err, SL_E_BROKEN,
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("file-damaged"),
             _("the encrypted file is damaged: an X25519 public key in its header is malformed"));
     /* Checking the length before decryption prevents partitioning oracle attacks, in which one long
      * ciphertext tests many keys. */
     if (stanza->body_bytes != SL_AGE_WRAPPED_BYTES)
-        return sl_fail(
-            err, SL_E_BROKEN,
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("file-damaged"),
             _("the encrypted file is damaged: the key in its header has the wrong length"));
     return SL_OK;
 }
@@ -93,9 +94,9 @@ sl_rc sl_age_x25519_unwrap(struct sl_aead *aead, const struct sl_age_identity *i
 
     if (!sl_age_decode_base64(stanza->args[1], ephemeral_share, sizeof ephemeral_share) ||
         !sl_x25519(shared, sl_secret_expose(identity->scalar).at, ephemeral_share))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file is invalid: an X25519 public key in its header is "
-                         "unsafe (low-order point), so anyone could decrypt the file"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                          _("the encrypted file is invalid: an X25519 public key in its header is "
+                            "unsafe (low-order point), so anyone could decrypt the file"));
     derive_and_set_wrap_key(shared, ephemeral_share, &identity->recipient, aead);
     sl_wipe(shared, sizeof shared);
     *matched = sl_age_stanza_unwrap_key(aead, stanza, file_key);

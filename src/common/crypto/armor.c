@@ -114,8 +114,8 @@ sl_rc sl_armor_reader_new(struct sl_armor_reader **ret, struct sl_err *err)
     struct sl_armor_reader *r = calloc(1, sizeof *r);
 
     if (r == NULL)
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("out of memory while reading an encrypted file in text form"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory while reading an encrypted file in text form"));
     r->line_number = 1;
     *ret = r;
     return SL_OK;

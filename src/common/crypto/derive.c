@@ -34,7 +34,8 @@ sl_rc sl_sha256_new(struct sl_sha256 **ret, struct sl_err *err)
     }
     if (h == NULL || h->running == NULL || h->copy == NULL ||
         EVP_DigestInit_ex2(h->running, sl_crypto_get_algorithms()->sha256, NULL) != 1)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot start a hash"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot start a hash"));
     *ret = SL_TAKE(h);
     return SL_OK;
 }

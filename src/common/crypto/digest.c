@@ -26,7 +26,8 @@ sl_rc sl_digest_new(enum sl_digest_algorithm algorithm, struct sl_digest **ret, 
     SL_AUTO_FREE(digest) *d = calloc(1, sizeof *d);
 
     if (d == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot start a hash"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot start a hash"));
     d->md = EVP_MD_fetch(NULL, OPENSSL_NAMES[algorithm], NULL);
     if (d->md == NULL)
         return sl_fail(
@@ -35,7 +36,8 @@ sl_rc sl_digest_new(enum sl_digest_algorithm algorithm, struct sl_digest **ret, 
             OPENSSL_NAMES[algorithm]);
     d->running = EVP_MD_CTX_new();
     if (d->running == NULL || EVP_DigestInit_ex2(d->running, d->md, NULL) != 1)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot start a hash"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot start a hash"));
     *ret = SL_TAKE(d);
     return SL_OK;
 }

@@ -75,9 +75,9 @@ sl_rc sl_secret_new_zeroed(size_t len, struct sl_secret **ret, struct sl_err *er
     if (s != NULL)
         s->at = sodium_malloc(len);
     if (s == NULL || s->at == NULL)
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("out of locked memory: cannot allocate %zu bytes for a key or passphrase"),
-                       len);
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+            _("out of locked memory: cannot allocate %zu bytes for a key or passphrase"), len);
     /* sodium_malloc() silently ignores a failure to lock the memory, so it is locked again here. */
     if (sodium_mlock(s->at, len) != 0)
         atomic_store(&mlock_failed, true);

@@ -71,14 +71,16 @@ sl_rc sl_filestore_open_file(const struct sl_filestore *store, const char *path,
                      os->open(os->self, store->dir, path, open_flags, 0, FILESTORE_RESOLVE_FLAGS) };
 
     if (f.fd < 0 && (errno == ELOOP || errno == ENOTDIR || errno == EXDEV || errno == ENXIO))
-        return sl_fail(err, SL_E_REFUSED, _("'%s' is not a regular file"), path);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("wrong-file"), _("'%s' is not a regular file"),
+                          path);
     if (f.fd < 0)
         return sl_durable_explain_eacces(store, sl_fail_errno(err, _("cannot open '%s'"), path),
                                          err);
     if (os->fstat(os->self, f.fd, &st) != 0)
         return sl_fail_errno(err, _("cannot get information about '%s'"), path);
     if (!S_ISREG(st.st_mode))
-        return sl_fail(err, SL_E_REFUSED, _("'%s' is not a regular file"), path);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("wrong-file"), _("'%s' is not a regular file"),
+                          path);
     *bytes = (uint64_t)st.st_size;
     *ret = f.fd;
     f.fd = -1;
@@ -127,15 +129,15 @@ sl_rc sl_filestore_read(const struct sl_filestore *store, const char *path, stru
 
     SL_TRY(sl_filestore_open_file(store, path, 0, &bytes, &f.fd, err));
     if (bytes > ret->limit - ret->len)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the file '%s' is too large: %llu bytes, more than the limit of %zu"),
-                       path, (unsigned long long)bytes, ret->limit - ret->len);
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("wrong-file"),
+                          _("the file '%s' is too large: %llu bytes, more than the limit of %zu"),
+                          path, (unsigned long long)bytes, ret->limit - ret->len);
     if (bytes == 0)
         return SL_OK;
     content.at = malloc((size_t)bytes);
     if (content.at == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
-                       (size_t)bytes);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate %zu bytes"), (size_t)bytes);
     content.cap = (size_t)bytes; /* sl_buf_clear() wipes `cap` bytes, so it must be set. */
     SL_TRY(read_exactly(store, f.fd, path, content.at, (size_t)bytes, err));
     return sl_buf_put(ret, (struct sl_view){ content.at, (size_t)bytes }, err);

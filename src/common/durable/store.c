@@ -26,8 +26,8 @@ sl_rc sl_filestore_new(const struct sl_os *os, int dir, struct sl_filestore **re
     struct sl_filestore *store = calloc(1, sizeof *store);
 
     if (store == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
-                       sizeof *store);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate %zu bytes"), sizeof *store);
     store->os = os;
     store->dir = dir;
     store->temp_dir = -1;
@@ -62,14 +62,14 @@ void sl_filestore_set_write_meter(struct sl_filestore *store, struct sl_meter *m
 sl_rc sl_filestore_fail_access_denied(struct sl_err *err, const char *path)
 {
     if (sl_on_windows)
-        return sl_fail(
-            err, SL_E_SYSTEM,
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("no-permission"),
             _("Windows denies access to part of '%s'\n"
               "  right-click the folder, and allow your account in Properties, Security"),
             path);
-    return sl_fail(err, SL_E_SYSTEM,
-                   _("another user owns part of the folder; to fix this, run: %s '%s'"),
-                   "sudo chown -R \"$USER\"", path);
+    return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("no-permission"),
+                      _("another user owns part of the folder; to fix this, run: %s '%s'"),
+                      "sudo chown -R \"$USER\"", path);
 }
 
 sl_rc sl_durable_explain_eacces(const struct sl_filestore *store, sl_rc rc, struct sl_err *err)
@@ -294,14 +294,15 @@ sl_rc sl_filestore_put_with_flags(struct sl_filestore *store, const char *path,
         rc = verify_and_sync_existing_file(store, &parent, path, pieces, count, err);
         if (rc != SL_E_MISSING)
             return rc;
-        return sl_fail(err, SL_E_RETRY,
-                       _("the file '%s' disappeared while it was being stored: another program may "
-                         "be deleting files there"),
-                       path);
+        return sl_fail_as(
+            err, SL_E_RETRY, SL_TAG("file-in-use"),
+            _("the file '%s' disappeared while it was being stored: another program may "
+              "be deleting files there"),
+            path);
     }
     if (is_unsupported_errno(errno))
-        return sl_fail(
-            err, SL_E_SYSTEM,
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("no-hard-links"),
             sl_on_windows
                 ? _("this file system cannot store files safely\n"
                     "  use a disk formatted as exFAT or NTFS")

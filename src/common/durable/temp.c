@@ -225,9 +225,10 @@ sl_rc sl_durable_temp_new(struct sl_filestore *store, int flags, struct sl_durab
         }
         sl_durable_temp_clear(&t);
     }
-    return sl_fail(err, SL_E_RETRY,
-                   _("temporary files disappear as soon as they are created: another program may "
-                     "be deleting them"));
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("file-in-use"),
+        _("temporary files disappear as soon as they are created: another program may "
+          "be deleting them"));
 }
 
 void sl_durable_temp_clear(struct sl_durable_temp *t)

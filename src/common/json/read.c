@@ -65,8 +65,8 @@ sl_rc sl_json_parse(struct sl_view in, struct sl_json **ret, struct sl_err *err)
     json_object_seed(HASH_SEED);
     json_t *root = json_loadb((const char *)in.at, in.len, JSON_REJECT_DUPLICATES, &parse_error);
     if (root == NULL && json_error_code(&parse_error) == json_error_out_of_memory)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory while reading %zu bytes of JSON"),
-                       in.len);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory while reading %zu bytes of JSON"), in.len);
     if (root == NULL) {
         char escaped[ESCAPED_BYTES];
         struct sl_view text = { (const uint8_t *)parse_error.text,

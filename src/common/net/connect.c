@@ -32,7 +32,8 @@ static sl_rc try_connect_once(struct sl_net *net, const char *url, int *fd, stru
         !SET(CURLOPT_CONNECT_ONLY, 1L) || !SET(CURLOPT_FORBID_REUSE, 0L) ||
         !SET(CURLOPT_CLOSESOCKETFUNCTION, close_socket_unless_detached) ||
         !SET(CURLOPT_CLOSESOCKETDATA, net))
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a connection"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate a connection"));
     CURLcode code = curl_easy_perform(curl);
     /* If the computer slept, the attempt may have ended before the progress callback could notice
      * the sleep. */

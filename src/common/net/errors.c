@@ -31,20 +31,21 @@ static sl_rc fail_aborted_attempt(struct sl_net *net, struct sl_err *err)
         return sl_fail(err, SL_E_CANCELLED, _("stopped while communicating with '%s'"),
                        net->host_port);
     case SL_NET_STALLED:
-        return sl_fail(err, SL_E_RETRY, _("no data was sent to or received from '%s' for %u s"),
-                       net->host_port, stall_s);
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-connection"),
+                          _("no data was sent to or received from '%s' for %u s"), net->host_port,
+                          stall_s);
     case SL_NET_STALE:
-        return sl_fail(err, SL_E_RETRY,
-                       _("the connection to '%s' was lost while this computer was asleep"),
-                       net->host_port);
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-connection"),
+                          _("the connection to '%s' was lost while this computer was asleep"),
+                          net->host_port);
     case SL_NET_TOO_SLOW:
-        return sl_fail(err, SL_E_RETRY,
-                       _("the connection to '%s' is too slow: less than %u KiB in %u s"),
-                       net->host_port, SL_NET_SLOW_BYTES / 1024, stall_s * 5 / 2);
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-connection"),
+                          _("the connection to '%s' is too slow: less than %u KiB in %u s"),
+                          net->host_port, SL_NET_SLOW_BYTES / 1024, stall_s * 5 / 2);
     case SL_NET_HEADERS_TOO_SLOW:
-        return sl_fail(err, SL_E_RETRY,
-                       _("'%s' did not finish sending its HTTP headers within %u s"),
-                       net->host_port, stall_s);
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-connection"),
+                          _("'%s' did not finish sending its HTTP headers within %u s"),
+                          net->host_port, stall_s);
     case SL_NET_HEADERS_TOO_LONG:
         return sl_fail(err, SL_E_BROKEN, _("'%s' sent more than %u bytes of HTTP headers"),
                        net->host_port, SL_NET_HEADER_MAX);
@@ -52,9 +53,9 @@ static sl_rc fail_aborted_attempt(struct sl_net *net, struct sl_err *err)
         return sl_fail(err, SL_E_BROKEN, _("the server '%s' sent more data than was requested"),
                        net->host_port);
     case SL_NET_UNSAFE_REPEAT:
-        return sl_fail(err, SL_E_RETRY,
-                       _("'%s' closed the connection, possibly after it received the request"),
-                       net->host_port);
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-connection"),
+                          _("'%s' closed the connection, possibly after it received the request"),
+                          net->host_port);
     case SL_NET_PROXY_BYPASS:
         return sl_fail(
             err, SL_E_REFUSED,
@@ -64,8 +65,8 @@ static sl_rc fail_aborted_attempt(struct sl_net *net, struct sl_err *err)
     case SL_NET_ERROR_PAGE_CUT:
     case SL_NET_NO_MEMORY: break;
     }
-    return sl_fail(err, SL_E_SYSTEM, _("out of memory while reading the response from '%s'"),
-                   net->host_port);
+    return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                      _("out of memory while reading the response from '%s'"), net->host_port);
 }
 
 /* ---- error messages for TLS handshakes and certificates ---- */
@@ -77,30 +78,30 @@ static sl_rc fail_untrusted_certificate(struct sl_net *net, CURL *curl, struct s
     (void)curl_easy_getinfo(curl, CURLINFO_SSL_VERIFYRESULT, &reason);
     switch (reason) {
     case X509_EXPIRED:
-        return SL_FAIL_AS("bad-cert", err, SL_E_REFUSED, _("the certificate of '%s' has expired"),
-                          net->host_port);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("server-untrusted", .code = "bad-cert"),
+                          _("the certificate of '%s' has expired"), net->host_port);
     case X509_NOT_YET_VALID:
-        return SL_FAIL_AS(
-            "bad-cert", err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("clock-wrong", .code = "bad-cert"),
             _("the certificate of '%s' is not valid yet: is this computer's clock correct?"),
             net->host_port);
     case X509_SELF_SIGNED:
     case X509_SELF_SIGNED_ROOT:
     case X509_NO_ISSUER:
     case X509_UNVERIFIED_LEAF:
-        return SL_FAIL_AS(
-            "unknown-cert", err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("server-untrusted", .code = "unknown-cert"),
             _("the certificate of '%s' is from an untrusted certificate authority\n"
               "  if it is the correct certificate, add its authority to the keeper's credentials "
               "(ca=@FILE.pem), or trust only this certificate (PLACE,pin=...)"),
             net->host_port);
     case 0: /* The certificate chain is valid, so only the host name can be wrong. */
     case X509_UNSPECIFIED:
-        return SL_FAIL_AS("bad-cert", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("server-untrusted", .code = "bad-cert"),
                           _("the certificate of '%s' is for a different host name"),
                           net->host_port);
     default:
-        return SL_FAIL_AS("bad-cert", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("server-untrusted", .code = "bad-cert"),
                           _("the certificate of '%s' is not accepted: %s"), net->host_port,
                           net->curl_error);
     }
@@ -114,10 +115,11 @@ static sl_rc fail_tls_handshake(struct sl_net *net, CURL *curl, struct sl_err *e
     if (os_errno == ECONNRESET || os_errno == EPIPE ||
         strstr(net->curl_error, "SSL_ERROR_SYSCALL") != NULL ||
         strstr(net->curl_error, "unexpected eof") != NULL)
-        return sl_fail(err, SL_E_RETRY, _("'%s' closed the connection during the TLS handshake"),
-                       net->host_port);
-    return sl_fail(err, SL_E_REFUSED, _("cannot make a secure (TLS) connection to '%s': %s"),
-                   net->host_port, net->curl_error);
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-connection"),
+                          _("'%s' closed the connection during the TLS handshake"), net->host_port);
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("no-connection"),
+                      _("cannot make a secure (TLS) connection to '%s': %s"), net->host_port,
+                      net->curl_error);
 }
 
 static sl_rc fail_bad_ca_file(struct sl_net *net, struct sl_err *err)
@@ -142,17 +144,19 @@ static sl_rc fail_cannot_connect(struct sl_net *net, CURL *curl, struct sl_err *
     if (os_errno == 0)
         (void)curl_easy_getinfo(curl, CURLINFO_OS_ERRNO, &os_errno);
     if (net->proxied)
-        return sl_fail(err, SL_E_RETRY,
-                       _("the network proxy is unreachable, so '%s' was not contacted: Safelight "
-                         "never bypasses the proxy"),
-                       net->host_port);
+        return sl_fail_as(
+            err, SL_E_RETRY, SL_TAG("no-connection"),
+            _("the network proxy is unreachable, so '%s' was not contacted: Safelight "
+              "never bypasses the proxy"),
+            net->host_port);
     if (os_errno == ECONNREFUSED)
-        return sl_fail(err, SL_E_RETRY, _("cannot connect to '%s': connection refused"),
-                       net->host_port);
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-connection"),
+                          _("cannot connect to '%s': connection refused"), net->host_port);
     if (os_errno == ENETUNREACH || os_errno == EHOSTUNREACH || os_errno == ENETDOWN)
-        return sl_fail(err, SL_E_RETRY, _("cannot connect to '%s': no network route"),
-                       net->host_port);
-    return sl_fail(err, SL_E_RETRY, _("cannot connect to '%s'"), net->host_port);
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-connection"),
+                          _("cannot connect to '%s': no network route"), net->host_port);
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-connection"), _("cannot connect to '%s'"),
+                      net->host_port);
 }
 
 static sl_rc fail_proxy_error(struct sl_net *net, CURL *curl, struct sl_err *err)
@@ -174,7 +178,8 @@ static sl_rc fail_proxy_error(struct sl_net *net, CURL *curl, struct sl_err *err
     case CURLPX_REPLY_CONNECTION_REFUSED:
     case CURLPX_REPLY_TTL_EXPIRED:
     case CURLPX_REPLY_UNASSIGNED:
-        return sl_fail(err, SL_E_RETRY, _("the network proxy cannot reach '%s'"), net->host_port);
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-connection"),
+                          _("the network proxy cannot reach '%s'"), net->host_port);
     case CURLPX_CLOSED:
     case CURLPX_RECV_ADDRESS:
     case CURLPX_RECV_AUTH:
@@ -183,8 +188,8 @@ static sl_rc fail_proxy_error(struct sl_net *net, CURL *curl, struct sl_err *err
     case CURLPX_SEND_AUTH:
     case CURLPX_SEND_CONNECT:
     case CURLPX_SEND_REQUEST:
-        return sl_fail(err, SL_E_RETRY, _("the network proxy closed the connection to '%s'"),
-                       net->host_port);
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-connection"),
+                          _("the network proxy closed the connection to '%s'"), net->host_port);
     default:
         return sl_fail(err, SL_E_REFUSED,
                        _("the server at the network proxy's address is not a SOCKS5 proxy"));
@@ -193,8 +198,9 @@ static sl_rc fail_proxy_error(struct sl_net *net, CURL *curl, struct sl_err *err
 
 static sl_rc fail_connect_timeout(struct sl_net *net, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_RETRY, _("cannot connect to '%s': timed out after %u s"),
-                   net->host_port, (sl_net_connect_timeout_ms(net) + 999) / 1000);
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-connection"),
+                      _("cannot connect to '%s': timed out after %u s"), net->host_port,
+                      (sl_net_connect_timeout_ms(net) + 999) / 1000);
 }
 
 static CURLcode dial_error_to_curl_code(int error)
@@ -209,8 +215,8 @@ sl_rc sl_net_fail_from_curl(struct sl_net *net, CURL *curl, CURLcode code, struc
     if (net->attempt.abort_reason != SL_NET_NOT_ABORTED)
         return fail_aborted_attempt(net, err);
     if (net->pin.mismatch && net->trust.has_pin)
-        return SL_FAIL_AS(
-            "wrong-server", err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("server-untrusted", .code = "wrong-server"),
             _("the certificate of '%s' is not the pinned certificate, which was saved "
               "for this server\n"
               "  ask the server's operator; only if it was renewed, the administrator "
@@ -220,8 +226,8 @@ sl_rc sl_net_fail_from_curl(struct sl_net *net, CURL *curl, CURLcode code, struc
     switch (net->attempt.dial_error != 0 ? dial_error_to_curl_code(net->attempt.dial_error)
                                          : code) {
     case CURLE_COULDNT_RESOLVE_HOST:
-        return sl_fail(
-            err, SL_E_RETRY,
+        return sl_fail_as(
+            err, SL_E_RETRY, SL_TAG("no-connection"),
             _("cannot look up '%s': the host name is unknown, or no DNS server responds"),
             net->host_port);
     case CURLE_COULDNT_RESOLVE_PROXY:
@@ -230,8 +236,8 @@ sl_rc sl_net_fail_from_curl(struct sl_net *net, CURL *curl, CURLcode code, struc
     case CURLE_OPERATION_TIMEDOUT: return fail_connect_timeout(net, err);
     case CURLE_PEER_FAILED_VERIFICATION: return fail_untrusted_certificate(net, curl, err);
     case CURLE_SSL_PINNEDPUBKEYNOTMATCH:
-        return SL_FAIL_AS(
-            "wrong-server", err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("server-untrusted", .code = "wrong-server"),
             _("the key of '%s' is not the pinned key, which was saved for this server\n"
               "  ask the server's operator; only if it was renewed, the administrator "
               "accepts it with the same address:\n"
@@ -243,15 +249,16 @@ sl_rc sl_net_fail_from_curl(struct sl_net *net, CURL *curl, CURLcode code, struc
     case CURLE_PARTIAL_FILE:
     case CURLE_SEND_ERROR:
     case CURLE_RECV_ERROR:
-        return sl_fail(err, SL_E_RETRY, _("'%s' closed the connection during a transfer"),
-                       net->host_port);
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-connection"),
+                          _("'%s' closed the connection during a transfer"), net->host_port);
     case CURLE_OUT_OF_MEMORY:
         /* libcurl also returns this code for a single header of more than 100 KiB. */
         if (net->attempt.request_sent)
             return sl_fail(err, SL_E_BROKEN,
                            _("'%s' sent an HTTP header that is too long, or memory ran out"),
                            net->host_port);
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a request"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate a request"));
     case CURLE_UNSUPPORTED_PROTOCOL:
     case CURLE_WEIRD_SERVER_REPLY:
     case CURLE_BAD_CONTENT_ENCODING:
@@ -259,7 +266,8 @@ sl_rc sl_net_fail_from_curl(struct sl_net *net, CURL *curl, CURLcode code, struc
         return sl_fail(err, SL_E_BROKEN, _("the response from '%s' is not valid HTTP"),
                        net->host_port);
     default:
-        return sl_fail(err, SL_E_SYSTEM, _("communication with '%s' failed: %s"), net->host_port,
-                       curl_easy_strerror(code));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("no-connection"),
+                          _("communication with '%s' failed: %s"), net->host_port,
+                          curl_easy_strerror(code));
     }
 }

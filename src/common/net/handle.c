@@ -195,7 +195,8 @@ sl_rc sl_net_new(const struct sl_os *os, const struct sl_net_settings *settings,
     SL_TRY(sl_net_init_libraries(err));
     SL_AUTO_FREE(net) *net = calloc(1, sizeof *net);
     if (net == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a connection"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate a connection"));
     net->os = os;
     net->socket = -1;
     net->settings = settings != NULL ? settings : &net->default_settings;

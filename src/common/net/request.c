@@ -64,7 +64,8 @@ static sl_rc parse_request_url(struct sl_net *net, struct prepared_request *prep
 
     prepared->url = curl_url();
     if (prepared->url == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate an address"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate an address"));
     bool is_valid =
         strlen(prepared->request->url) <= SL_NET_URL_MAX &&
         has_explicit_host(prepared->request->url) &&
@@ -95,7 +96,8 @@ static sl_rc add_header(struct prepared_request *prepared, const char *text, str
     struct curl_slist *headers = curl_slist_append(prepared->headers, text);
 
     if (headers == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a request"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate a request"));
     prepared->headers = headers;
     return SL_OK;
 }
@@ -148,7 +150,8 @@ static sl_rc set_secret_option(CURL *curl, CURLoption option, const struct sl_se
     if (in.len > 0)
         memcpy(sl_secret_fill(text), in.at, in.len);
     if (curl_easy_setopt(curl, option, (const char *)sl_secret_expose(text).at) != CURLE_OK)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot store the credentials"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot store the credentials"));
     return SL_OK;
 }
 
@@ -243,7 +246,8 @@ static sl_rc try_request_once(struct sl_net *net, struct prepared_request *prepa
     if (!set_request_options(net, prepared) ||
         !sl_net_init_attempt_and_callbacks(net, curl, prepared->request)) {
         clear_request_options(curl);
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a request"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate a request"));
     }
     sl_rc rc = set_credentials(net, prepared, err);
     if (rc == SL_OK) {

@@ -30,13 +30,13 @@ sl_rc sl_hello_check_build_and_sandbox(const struct sl_hello *answer, const char
                                        struct sl_err *err)
 {
     if (memcmp(answer->build_id, sl_build_id, sizeof answer->build_id) != 0)
-        return SL_FAIL_AS("no-helper", err, SL_E_RETRY,
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-helper", .code = "no-helper"),
                           _("the program %s is from another version of Safelight\n"
                             "  after an upgrade, run this command again; otherwise install "
                             "Safelight again"),
                           program);
     if (answer->confined != 1)
-        return SL_FAIL_AS("no-sandbox", err, SL_E_RETRY,
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-sandbox", .code = "no-sandbox"),
                           _("this system cannot run %s in a sandbox (seccomp), so it was not used\n"
                             "  use a standard Linux kernel, without an emulator"),
                           program);

@@ -87,12 +87,12 @@ void sl_program_build_command(const char *program, struct sl_program_command *re
 sl_rc sl_program_fail_not_started(const char *program, int errnum, struct sl_err *err)
 {
     if (errnum == ENOENT)
-        return SL_FAIL_AS("no-helper", err, SL_E_RETRY,
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-helper", .code = "no-helper"),
                           _("the program %s, which is part of Safelight, is missing\n"
                             "  install Safelight again"),
                           program);
     const char *reason = strerrordesc_np(errnum);
-    return SL_FAIL_AS("no-helper", err, SL_E_RETRY,
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-helper", .code = "no-helper"),
                       _("the program %s, which is part of Safelight, cannot be started: %s"),
                       program, reason != NULL ? reason : "?");
 }
@@ -136,5 +136,5 @@ sl_rc sl_program_exec_helper(const char *program, int argc, char *const *argv, s
         (void)execv(command.argv[0], command.paths.loader[0] != '\0' ? loader_argv : argv);
     (void)sl_program_fail_not_started(program, errno, &cause);
     free(loader_argv);
-    return SL_FAIL_AS(cause.kind, err, SL_E_SYSTEM, "%s", cause.text);
+    return sl_fail_from(err, SL_E_SYSTEM, &cause);
 }

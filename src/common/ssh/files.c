@@ -413,7 +413,7 @@ static sl_rc stat_and_open_file(struct sl_ssh *ssh, const char *path, struct sl_
             *st = sl_ssh_stat_from_attrs(&attrs);
             if (st->type == SL_SSH_OTHER) {
                 ssh->lost = true;
-                return SL_FAIL_AS("not-a-file", err, SL_E_REFUSED,
+                return sl_fail_as(err, SL_E_REFUSED, SL_CODE("not-a-file"),
                                   _("'%s' on the server is not a regular file"), path);
             }
         } else if (response.id == open_id && response.type == SFTP_RESPONSE_HANDLE &&
@@ -445,7 +445,7 @@ sl_rc sl_ssh_read_range_if_size_matches(struct sl_ssh *ssh, const char *path,
     sl_rc rc = stat_and_open_file(ssh, path, &st, &handle, &opened, err);
     state.handle = &handle;
     if (rc == SL_OK && st.type != SL_SSH_FILE)
-        rc = SL_FAIL_AS("not-a-file", err, SL_E_REFUSED,
+        rc = sl_fail_as(err, SL_E_REFUSED, SL_CODE("not-a-file"),
                         _("'%s' on the server is not a regular file"), path);
     if (rc == SL_OK && st.bytes == expected_size)
         rc = read_blocks_pipelined(ssh, &state, err);

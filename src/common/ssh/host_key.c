@@ -233,8 +233,8 @@ static const char *format_short_key_or_fingerprint(const struct host_key *key,
 
 static sl_rc fail_host_key_changed(const struct host_key *key, struct sl_err *err)
 {
-    return SL_FAIL_AS(
-        "wrong-server", err, SL_E_REFUSED,
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_CODE("wrong-server"),
         _("THE SERVER'S KEY HAS CHANGED: somebody may be intercepting the connection. "
           "Nothing was sent\n"
           "  its fingerprint is %s; ask the server's operator\n"

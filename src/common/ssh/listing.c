@@ -148,8 +148,8 @@ sl_rc sl_ssh_list_folders(struct sl_ssh *ssh, const char *const *paths, size_t c
                        SL_SSH_FOLDERS_MAX);
     listing = calloc(1, sizeof *listing);
     if (listing == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
-                       sizeof *listing);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate %zu bytes"), sizeof *listing);
     listing->paths = paths;
     listing->count = count;
     listing->names = sl_buf_upto((size_t)SL_SSH_NAMES_MAX * (NAME_MAX_BYTES + 1));

@@ -165,19 +165,19 @@ sl_rc sl_ssh_login(struct sl_ssh *ssh, const struct sl_ssh_args *args, struct sl
     ssh->lost = true;
     (void)sl_message_escape(sl_view_of(args->user), user, sizeof user);
     if (args->key.len > 0)
-        return SL_FAIL_AS("wrong-login", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_CODE("wrong-login"),
                           _("the server rejected this key for account '%s'\n"
                             "  add the public key to that account's authorized_keys"),
                           user);
     if (args->password.len > 0)
-        return SL_FAIL_AS("wrong-login", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_CODE("wrong-login"),
                           _("the server rejected this password for account '%s'"), user);
     if (too_many_failures)
-        return SL_FAIL_AS(
-            "wrong-login", err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_CODE("wrong-login"),
             _("the ssh agent has more keys than the server will try for account '%s'\n"
               "  add only the correct key to the keeper's credentials (--access): key=@FILE"),
             user);
-    return SL_FAIL_AS("wrong-login", err, SL_E_REFUSED,
+    return sl_fail_as(err, SL_E_REFUSED, SL_CODE("wrong-login"),
                       _("the server rejected all of the ssh agent's keys for account '%s'"), user);
 }

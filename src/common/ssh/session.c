@@ -149,8 +149,8 @@ static sl_rc create_libssh_session(struct sl_ssh *ssh, const struct sl_ssh_args 
 
     ssh->session = ssh_new();
     if (ssh->session == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
-                       sizeof *ssh);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate %zu bytes"), sizeof *ssh);
     bool ok = ssh_options_set(ssh->session, SSH_OPTIONS_PROCESS_CONFIG, &disabled) == 0 &&
               ssh_options_set(ssh->session, SSH_OPTIONS_SSH_DIR, "/dev/null") == 0 &&
               ssh_options_set(ssh->session, SSH_OPTIONS_USER, args->user) == 0 &&
@@ -217,8 +217,8 @@ static sl_rc open_sftp_channel(struct sl_ssh *ssh, struct sl_err *err)
     ssh->input = malloc(INPUT_BYTES);
     ssh->channel = ssh_channel_new(ssh->session);
     if (ssh->input == NULL || ssh->channel == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
-                       INPUT_BYTES);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate %zu bytes"), INPUT_BYTES);
     while ((rc = ssh_channel_open_session(ssh->channel)) == SSH_AGAIN)
         SL_TRY(sl_ssh_wait_for_socket(ssh, err));
     if (rc != SSH_OK)
@@ -243,8 +243,8 @@ sl_rc sl_ssh_connect_without_login(const struct sl_ssh_args *args, struct sl_ssh
     int fd = -1;
 
     if (ssh == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
-                       sizeof *ssh);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate %zu bytes"), sizeof *ssh);
     ssh->os = args->os;
     ssh->settings = args->net;
     ssh->fd = -1;

@@ -73,8 +73,9 @@ static sl_rc rebuild_invitation_line(struct invitation_search *search, struct sl
     const struct sl_view first = sl_secret_expose(search->line);
     if (first.len == line.len && sl_constant_time_equal(first.at, line.at, line.len))
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("the file has several keepers' invitations: save each in a file of its own"));
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("file-has-several"),
+        _("the file has several keepers' invitations: save each in a file of its own"));
 }
 
 static bool contains_scheme(struct sl_view part)
@@ -121,11 +122,12 @@ sl_rc sl_text_find_keeper_invitation(struct sl_view file, struct sl_secret **ret
 
     SL_TRY(rc);
     if (line == NULL && search.damaged)
-        return sl_fail(err, SL_E_USAGE,
-                       _("the text was changed in transit: characters are missing or altered\n"
-                         "  ask the sender to send it again as an attached file"));
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("file-damaged"),
+                          _("the text was changed in transit: characters are missing or altered\n"
+                            "  ask the sender to send it again as an attached file"));
     if (line == NULL)
-        return sl_fail(err, SL_E_MISSING, _("the file has no keeper's invitation in it"));
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("wrong-file"),
+                          _("the file has no keeper's invitation in it"));
     *ret = SL_TAKE(line);
     return SL_OK;
 }

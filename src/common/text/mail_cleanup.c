@@ -88,9 +88,9 @@ static sl_rc next_armor_body(struct sl_view *stripped, struct sl_view *body, str
     size_t left = stripped->len - (size_t)(from - stripped->at);
     const uint8_t *to = left > 0 ? memmem(from, left, END, sizeof END - 1) : NULL;
     if (to == NULL || to == from)
-        return sl_fail(err, SL_E_USAGE,
-                       _("the text is incomplete: its last line is missing\n"
-                         "  copy all of it, from BEGIN to END"));
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("file-damaged"),
+                          _("the text is incomplete: its last line is missing\n"
+                            "  copy all of it, from BEGIN to END"));
     *body = (struct sl_view){ from, (size_t)(to - from) };
     *stripped = (struct sl_view){ to, left - body->len };
     return SL_OK;
@@ -108,15 +108,16 @@ sl_rc sl_text_extract_nth_age_file(struct sl_view message, size_t index, struct 
     for (size_t i = 0; i <= index; i++) {
         SL_TRY(next_armor_body(&rest, &body, err));
         if (body.len == 0)
-            return sl_fail(err, SL_E_MISSING, _("this text does not contain an encrypted file"));
+            return sl_fail_as(err, SL_E_MISSING, SL_TAG("wrong-file"),
+                              _("this text does not contain an encrypted file"));
     }
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(body.len + 2);
     /* This only reserves space: the decoded bytes are fewer than the Base64 characters. */
     SL_TRY(sl_buf_put(&bytes, body, err));
     if (!sl_base64_decode(body, bytes.at, &decoded_len))
-        return sl_fail(err, SL_E_USAGE,
-                       _("the text was changed in transit: characters are missing or altered\n"
-                         "  ask the sender to send it again as an attached file"));
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("file-damaged"),
+                          _("the text was changed in transit: characters are missing or altered\n"
+                            "  ask the sender to send it again as an attached file"));
     return sl_buf_put(ret, (struct sl_view){ bytes.at, decoded_len }, err);
 }
 
@@ -128,5 +129,5 @@ sl_rc sl_text_dearmor_age_file_or_copy(struct sl_view message, struct sl_buf *re
 
     if (rc == SL_E_MISSING)
         return sl_buf_put(ret, message, err);
-    return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", cause.text);
+    return rc == SL_OK ? SL_OK : sl_fail_from(err, rc, &cause);
 }

@@ -76,6 +76,7 @@ sl_rc sl_text_normalise_passphrase(const struct sl_secret *typed, enum sl_text_f
     }
     size_t len = encode_utf8_in_place(points, (size_t)count);
     if (len == 0)
-        return sl_fail(err, SL_E_USAGE, _("the passphrase contains only spaces"));
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("passphrase-needed"),
+                          _("the passphrase contains only spaces"));
     return sl_secret_copy((struct sl_view){ sl_secret_expose(buffer).at, len }, ret, err);
 }

@@ -155,8 +155,8 @@ sl_rc sl_phrase_parse_words(struct sl_view text, size_t capacity, struct sl_phra
     utf8proc_ssize_t point_count =
         utf8proc_decompose(text.at, (utf8proc_ssize_t)text.len, NULL, 0, options);
     if (point_count < 0)
-        return sl_fail(
-            err, SL_E_USAGE,
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_TAG("phrase-wrong"),
             _("cannot read the recovery phrase: the text that you entered is not valid UTF-8"));
     if (point_count == 0)
         return SL_OK;

@@ -264,7 +264,8 @@ static bool is_within_xml_size_limits(struct sl_xml_reader *r, struct sl_view in
 
 static sl_rc fail_out_of_memory(struct sl_err *err)
 {
-    return sl_fail(err, SL_E_SYSTEM, _("out of memory while reading XML"));
+    return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                      _("out of memory while reading XML"));
 }
 
 sl_rc sl_xml_reader_new(const struct sl_xml_callbacks *callbacks, uint64_t bytes_max,

@@ -14,7 +14,7 @@
 
 sl_rc sl_xml_fail_helper(struct sl_err *err)
 {
-    return SL_FAIL_AS("helper-failed", err, SL_E_SYSTEM,
+    return sl_fail_as(err, SL_E_SYSTEM, SL_CODE("helper-failed"),
                       _("the program %s, which reads XML files for Safelight, stopped working\n"
                         "  run this command again"),
                       SL_XML_PROGRAM);
@@ -116,7 +116,8 @@ sl_rc sl_xml_dispatch_reply_to_callbacks(struct sl_xml_document *d, struct sl_vi
     if (event == SL_XML_RESULT_INVALID)
         return fail_with_sanitised_parser_error(d, &c, err);
     if (event == SL_XML_RESULT_NO_MEMORY) {
-        (void)SL_FAIL_AS("helper-failed", &d->parser->failure, SL_E_SYSTEM,
+        (void)sl_fail_as(&d->parser->failure, SL_E_SYSTEM,
+                         SL_TAG("out-of-memory", .code = "helper-failed"),
                          _("out of memory while reading XML"));
         return sl_xml_parser_status(d->parser, err);
     }

@@ -267,7 +267,8 @@ sl_rc sl_camera_scan_new(struct sl_camera_scan **ret, struct sl_err *err)
     struct sl_camera_scan *scan = calloc(1, sizeof *scan);
 
     if (scan == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for listing the card"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for listing the card"));
     scan->locale = newlocale(LC_CTYPE_MASK, "C.UTF-8", (locale_t)0);
     *ret = scan;
     return SL_OK;

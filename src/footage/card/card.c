@@ -41,8 +41,8 @@ sl_rc sl_card_fail_changed(struct sl_view path, const char *reason, struct sl_er
 {
     char shown[SL_CARD_SHOWN_BYTES];
 
-    sl_rc rc = sl_fail(
-        err, SL_E_BROKEN,
+    sl_rc rc = sl_fail_as(
+        err, SL_E_BROKEN, SL_TAG("card-changed"),
         _("'%s' changed while the card was being read: %s\n"
           "  do not format the card; offload it again, and let nothing change it meanwhile"),
         sl_card_display_path(path, shown), reason);
@@ -58,32 +58,33 @@ sl_rc sl_card_fail_read(struct sl_view path, struct sl_err *err)
     switch (errnum) {
     case EACCES:
     case EPERM:
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("cannot read '%s' on the card: permission denied\n"
-                         "  mount the card so that you can read all of it, or run the command as "
-                         "the owner of its files"),
-                       shown);
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("card-file-forbidden", .file = shown),
+            _("cannot read '%s' on the card: permission denied\n"
+              "  mount the card so that you can read all of it, or run the command as "
+              "the owner of its files"),
+            shown);
     case EBUSY:
-        (void)sl_fail(err, SL_E_SYSTEM,
-                      _("cannot read '%s' on the card: another program has this file open\n"
-                        "  close that program, then run the offload again"),
-                      shown);
+        (void)sl_fail_as(err, SL_E_SYSTEM, SL_TAG("file-in-use"),
+                         _("cannot read '%s' on the card: another program has this file open\n"
+                           "  close that program, then run the offload again"),
+                         shown);
         return sl_set_error_kind(err, SL_E_SYSTEM, "file-in-use");
     case ENOENT:
     case ENOTDIR:
     case ELOOP:
     case ESTALE: return sl_card_fail_changed(path, _("the file or folder has disappeared"), err);
     case EXDEV:
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("cannot read '%s' on the card: another file system is mounted over it\n"
-                         "  unmount that file system, then run the offload again"),
-                       shown);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("card-file-unreadable", .file = shown),
+                          _("cannot read '%s' on the card: another file system is mounted over it\n"
+                            "  unmount that file system, then run the offload again"),
+                          shown);
     case ENXIO:
     case ENODEV:
     case ENOMEDIUM:
     case ENOTCONN: /* The program that served the file system (FUSE) has exited. */
-        (void)sl_fail(
-            err, SL_E_SYSTEM,
+        (void)sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("card-gone"),
             _("the card was disconnected while '%s' was being read\n"
               "  do not format the card; insert it again and run the same offload to continue"),
             shown);
@@ -92,15 +93,17 @@ sl_rc sl_card_fail_read(struct sl_view path, struct sl_err *err)
     }
     const char *description = strerrordesc_np(errnum);
     if (!sl_card_is_media_errno(errnum))
-        return sl_fail(err, SL_E_SYSTEM, _("cannot read '%s' on the card: %s"), shown,
-                       description != NULL ? description : "?");
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("card-file-unreadable", .file = shown),
+                          _("cannot read '%s' on the card: %s"), shown,
+                          description != NULL ? description : "?");
     /* A card that was pulled out gives the same errors as a bad sector. */
-    (void)sl_fail(err, SL_E_SYSTEM,
-                  _("cannot read '%s' on the card: %s\n"
-                    "  do not format the card; it was removed, or the card, reader or cable is "
-                    "faulty: insert it again, or try another reader\n"
-                    "  if this persists, offload with --leave-out and this name to save the rest"),
-                  shown, description != NULL ? description : "?");
+    (void)sl_fail_as(
+        err, SL_E_SYSTEM, SL_TAG("card-file-unreadable", .file = shown),
+        _("cannot read '%s' on the card: %s\n"
+          "  do not format the card; it was removed, or the card, reader or cable is "
+          "faulty: insert it again, or try another reader\n"
+          "  if this persists, offload with --leave-out and this name to save the rest"),
+        shown, description != NULL ? description : "?");
     return sl_set_error_kind(err, SL_E_SYSTEM, SL_CARD_BAD_AREA);
 }
 
@@ -239,10 +242,10 @@ static sl_rc open_root_and_query_file_system(struct sl_card *card, const char *p
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' is not a folder: give the folder where the card is mounted"), shown);
     if (card->root.fd < 0 && errno == ENOENT)
-        return sl_fail(err, SL_E_MISSING,
-                       _("there is no card at '%s'\n"
-                         "  check where the card is mounted, then try again"),
-                       shown);
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("card-gone"),
+                          _("there is no card at '%s'\n"
+                            "  check where the card is mounted, then try again"),
+                          shown);
     if (card->root.fd < 0)
         return sl_fail_errno(err, _("cannot open the card '%s'"), shown);
     if (card->os->space(card->os->self, card->root.fd, &space) != 0)
@@ -265,7 +268,8 @@ sl_rc sl_card_open(const struct sl_os *os, const char *path, struct sl_card **re
     SL_AUTO_FREE(card) *card = calloc(1, sizeof *card);
 
     if (card == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for the card"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for the card"));
     card->os = os;
     card->request_bytes = SL_CARD_REQUEST_BYTES;
     card->root = (struct sl_fd){ .os = os, .fd = -1 };

@@ -22,10 +22,12 @@ sl_rc sl_content_hash_new(struct sl_content_hash **ret, struct sl_err *err)
     SL_AUTO_FREE(content_hash) *h = calloc(1, sizeof *h);
 
     if (h == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for hashing"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for hashing"));
     h->xxh = XXH3_createState();
     if (h->xxh == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for hashing"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for hashing"));
     SL_TRY(sl_sha256_new(&h->sha256, err));
     sl_content_hash_restart(h);
     *ret = SL_TAKE(h);

@@ -44,11 +44,13 @@ sl_rc sl_digest_set_new(struct sl_digest_set **ret, struct sl_err *err)
     SL_AUTO_FREE(digest_set) *s = calloc(1, sizeof *s);
 
     if (s == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for hashing"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for hashing"));
     s->xxh128 = XXH3_createState();
     s->xxh3 = XXH3_createState();
     if (s->xxh128 == NULL || s->xxh3 == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for hashing"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for hashing"));
     *ret = SL_TAKE(s);
     return SL_OK;
 }

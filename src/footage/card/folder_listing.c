@@ -15,11 +15,11 @@ static sl_rc fail_too_many_names(struct sl_card_walk *w, struct sl_err *err)
 {
     char shown[SL_CARD_SHOWN_BYTES];
 
-    return sl_fail(err, SL_E_USAGE,
-                   _("too many names in folder '%s': they take more than %u MiB\n"
-                     "  offload its parts as separate cards"),
-                   sl_card_display_path(sl_card_walk_path(w), shown),
-                   SL_CARD_NAMES_BYTES_MAX >> 20);
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("card-too-large"),
+                      _("too many names in folder '%s': they take more than %u MiB\n"
+                        "  offload its parts as separate cards"),
+                      sl_card_display_path(sl_card_walk_path(w), shown),
+                      SL_CARD_NAMES_BYTES_MAX >> 20);
 }
 
 /* An intact file system never lists an invalid name, but a damaged or unusual card may. */

@@ -28,7 +28,8 @@ sl_rc sl_card_largest_new(struct sl_card_largest **ret, struct sl_err *err)
     struct sl_card_largest *largest = calloc(1, sizeof *largest);
 
     if (largest == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for listing the card"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for listing the card"));
     *ret = largest;
     return SL_OK;
 }
@@ -201,12 +202,13 @@ static sl_rc fail_if_any_denied(const struct denied_items *denied, struct sl_err
         return SL_OK;
     if (denied->count > 1)
         (void)snprintf(more, sizeof more, _(" and %ju more"), (uintmax_t)(denied->count - 1));
-    return sl_fail(err, SL_E_SYSTEM,
-                   _("cannot read '%s'%s on the card: permission denied\n"
-                     "  mount the card so that you can read all of it, or run the command as the "
-                     "owner of its files\n"
-                     "  to save the rest, offload with --leave-out for each of these names"),
-                   denied->first, more);
+    return sl_fail_as(
+        err, SL_E_SYSTEM, SL_TAG("card-file-forbidden", .file = denied->first),
+        _("cannot read '%s'%s on the card: permission denied\n"
+          "  mount the card so that you can read all of it, or run the command as the "
+          "owner of its files\n"
+          "  to save the rest, offload with --leave-out for each of these names"),
+        denied->first, more);
 }
 
 static sl_rc walk_and_hash_card_listing(struct sl_card *card, struct identity_hasher *hasher,

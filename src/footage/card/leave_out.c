@@ -44,12 +44,14 @@ sl_rc sl_card_exclude_paths(struct sl_card *card, const char *const *paths, size
         return SL_OK;
     card->exclusions = calloc(count, sizeof *card->exclusions);
     if (card->exclusions == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for the card"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for the card"));
     for (size_t i = 0; i < count; i++) {
         char *path = card->exclusions[i].path = malloc(strlen(paths[i]) + 1);
         card->exclusion_count = i + 1;
         if (path == NULL)
-            return sl_fail(err, SL_E_SYSTEM, _("out of memory for the card"));
+            return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                              _("out of memory for the card"));
         if (normalize_path(paths[i], path) &&
             (card->os->fstatat(card->os->self, card->root.fd, path, &st) == 0 ||
              (errno != ENOENT && errno != ENOTDIR))) /* A path that cannot be read still exists. */

@@ -110,6 +110,6 @@ void sl_notices_warn(const struct sl_notices *notices, const struct sl_reporter 
 
     for (unsigned kind = 0; kind < SL_NOTICE_KINDS; kind++)
         for (unsigned i = 0; sl_notices_format_line(notices, kind, i, line); i++)
-            reporter->report(reporter->ctx, SL_SAY_WARNING, line);
+            sl_reporter_warn(reporter, NULL, "%s", line);
     sl_wipe(line, sizeof line);
 }

@@ -353,7 +353,7 @@ sl_rc sl_proxy_pairs_find(const struct sl_proxy_scan *scan, struct sl_proxy_pair
     *ret = (struct sl_proxy_pairs){ .at = calloc(scan->count + 1, sizeof *ret->at),
                                     .omitted = scan->omitted };
     if (rc != SL_OK)
-        rc = sl_fail(err, rc, "%s", scan->cause.text);
+        rc = sl_fail_from(err, rc, &scan->cause);
     else if (p.sorted == NULL || p.proxy == NULL || is_proxy == NULL || ret->at == NULL)
         rc = sl_fail_memory(err);
     for (size_t i = 0; rc == SL_OK && i < scan->count; i++)

@@ -72,7 +72,8 @@ sl_rc sl_first_read_open(struct sl_card *card, struct sl_view path,
     SL_AUTO_FREE(first_read) *r = calloc(1, sizeof *r);
 
     if (r == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for reading the card"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for reading the card"));
     r->card = card;
     r->file = (struct sl_fd){ .os = card->os, .fd = -1 };
     r->stamp = *stamp;
@@ -199,9 +200,10 @@ sl_rc sl_first_read_next(struct sl_first_read *r, const struct iovec *to, int co
 sl_rc sl_first_read_seek(struct sl_first_read *r, uint64_t to, struct sl_err *err)
 {
     if (to > r->stamp.size)
-        return sl_fail(err, SL_E_USAGE,
-                       _("cannot continue the offload: a file on the card is shorter than the data "
-                         "already sent from it"));
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_TAG("card-changed"),
+            _("cannot continue the offload: a file on the card is shorter than the data "
+              "already sent from it"));
     r->offset = to;
     return SL_OK;
 }

@@ -39,12 +39,14 @@ sl_rc sl_second_read_new(struct sl_card *card, struct sl_second_read **ret, stru
     SL_AUTO_FREE(second_read) *s = calloc(1, sizeof *s);
 
     if (s == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for reading the card"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for reading the card"));
     s->card = card;
     s->file = (struct sl_fd){ .os = card->os, .fd = -1 };
     s->buffer = sl_aligned_alloc(card->request_bytes);
     if (s->buffer == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for reading the card"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for reading the card"));
     *ret = SL_TAKE(s);
     return SL_OK;
 }
@@ -93,9 +95,9 @@ static sl_rc open_file_direct_if_possible(struct sl_second_read *s, struct sl_vi
                                           const struct sl_card_stamp *stamp, struct sl_err *err)
 {
     if (path.len > SL_PATH_MAX)
-        return sl_fail(err, SL_E_USAGE,
-                       _("a file's path on the card is too long: %zu bytes, more than %u"),
-                       path.len, SL_PATH_MAX);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("card-too-large"),
+                          _("a file's path on the card is too long: %zu bytes, more than %u"),
+                          path.len, SL_PATH_MAX);
     sl_fd_clear(&s->file);
     s->filled = 0;
     s->stamp = *stamp;

@@ -57,7 +57,8 @@ sl_rc sl_card_walk_new(struct sl_card *card, struct sl_card_walk **ret, struct s
     SL_AUTO_FREE(card_walk) *w = calloc(1, sizeof *w);
 
     if (w == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for listing the card"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for listing the card"));
     w->card = card;
     w->current_dir = (struct sl_fd){ .os = card->os, .fd = -1 };
     SL_TRY(sl_sha256_new(&w->hash, err));
@@ -214,16 +215,16 @@ static sl_rc count_and_hash_item(struct sl_card_walk *w, const struct sl_card_it
     char shown[SL_CARD_SHOWN_BYTES];
 
     if (++w->items > SL_ROLL_FILES_MAX)
-        return sl_fail(err, SL_E_USAGE,
-                       _("the card has more than %ju files and folders\n"
-                         "  offload its folders as separate cards"),
-                       (uintmax_t)SL_ROLL_FILES_MAX);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("card-too-large"),
+                          _("the card has more than %ju files and folders\n"
+                            "  offload its folders as separate cards"),
+                          (uintmax_t)SL_ROLL_FILES_MAX);
     if (item->stamp.size > SL_FILE_BYTES_MAX ||
         __builtin_add_overflow(t->bytes, is_omitted_os_file(w, item) ? 0 : item->stamp.size,
                                &t->bytes))
-        return sl_fail(err, SL_E_USAGE, _("'%s' is too large: more than %ju bytes"),
-                       sl_card_display_path(sl_card_item_path(item), shown),
-                       (uintmax_t)SL_FILE_BYTES_MAX);
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_TAG("card-too-large"), _("'%s' is too large: more than %ju bytes"),
+            sl_card_display_path(sl_card_item_path(item), shown), (uintmax_t)SL_FILE_BYTES_MAX);
     t->allocated_bytes += item->allocated_bytes;
     t->names++;
     t->fillers += item->type == SL_CARD_FILLER;
@@ -314,10 +315,10 @@ static sl_rc fail_path_too_long(const char *name, size_t bytes, struct sl_err *e
 {
     char shown[SL_CARD_SHOWN_BYTES];
 
-    return sl_fail(err, SL_E_USAGE,
-                   _("the path of '%s' is %zu bytes long, more than %u\n"
-                     "  offload the folder that contains it as a separate card"),
-                   sl_card_display_path(sl_view_of(name), shown), bytes, SL_PATH_MAX);
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("card-too-large"),
+                      _("the path of '%s' is %zu bytes long, more than %u\n"
+                        "  offload the folder that contains it as a separate card"),
+                      sl_card_display_path(sl_view_of(name), shown), bytes, SL_PATH_MAX);
 }
 
 /* Appends `name` to the path of the current folder. */

@@ -99,7 +99,7 @@ static sl_rc sample_manifest_paths(struct folder_search *s, int fd, bool needs_d
             break;
     }
     SL_TRY(sl_xml_parser_status(s->env->xml, err));
-    return parse_err.rc == SL_E_SYSTEM ? sl_fail(err, parse_err.rc, "%s", parse_err.text) : SL_OK;
+    return parse_err.rc == SL_E_SYSTEM ? sl_fail_from(err, parse_err.rc, &parse_err) : SL_OK;
 }
 
 /* ---- trying the folders next to the manifest ---- */

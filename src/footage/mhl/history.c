@@ -375,7 +375,7 @@ static sl_rc verify_and_index_manifest(struct history_loader *loader, int fd,
         return report_history_defect(loader, SL_MHL_MANIFEST_BROKEN, loader->manifest,
                                      parse_err.text, err);
     if (parse_err.rc != SL_OK)
-        return sl_fail(err, parse_err.rc, "%s", parse_err.text);
+        return sl_fail_from(err, parse_err.rc, &parse_err);
     loader->findings->counts.standalone += loader->standalone;
     loader->findings->counts.generations += !loader->standalone;
     return SL_OK;
@@ -466,7 +466,7 @@ static sl_rc read_chain_file(struct history_loader *loader, struct sl_view path,
     if (rc == SL_E_BROKEN)
         return report_history_defect(loader, SL_MHL_CHAIN_BROKEN, path, parse_err.text, err);
     if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", parse_err.text);
+        return sl_fail_from(err, rc, &parse_err);
     loader->history->has_chain = true;
     return report_chain_gaps_and_duplicates(loader, path, err);
 }

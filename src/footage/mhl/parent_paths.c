@@ -77,7 +77,7 @@ static sl_rc max_leading_dot_dots_in_manifest(const struct sl_mhl_check_env *env
     }
     SL_TRY(sl_xml_parser_status(env->xml, err));
     *ret = c.levels;
-    return parse_err.rc == SL_E_SYSTEM ? sl_fail(err, parse_err.rc, "%s", parse_err.text) : SL_OK;
+    return parse_err.rc == SL_E_SYSTEM ? sl_fail_from(err, parse_err.rc, &parse_err) : SL_OK;
 }
 
 sl_rc sl_mhl_raise_roots_for_dot_dot_paths(const struct sl_mhl_check_env *env,

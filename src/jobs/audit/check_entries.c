@@ -28,7 +28,7 @@ enum sl_copy_state sl_audit_verify_object(struct audit *audit, struct audit_work
     if (audit->scratch[keeper_index] == NULL)
         audit->scratch[keeper_index] = sl_aligned_alloc(SL_STORED_ENTRY_BYTES);
     if (rc == SL_OK && audit->scratch[keeper_index] == NULL)
-        rc = sl_fail(cause, SL_E_RETRY, _("out of memory"));
+        rc = sl_fail_as(cause, SL_E_RETRY, SL_TAG("out-of-memory"), _("out of memory"));
     if (rc == SL_OK) {
         struct sl_aligned_memory scratch = { audit->scratch[keeper_index], SL_STORED_ENTRY_BYTES };
         rc = sl_fetch_verify_object(worker->keepers[keeper_index], name, bytes, scratch, &state,

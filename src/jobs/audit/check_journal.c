@@ -88,35 +88,37 @@ static sl_rc verify_non_roll_entries(struct audit *audit, struct sl_checked_jour
 static sl_rc fail_if_entries_at_risk(const struct sl_checked_journal *found, struct sl_err *err)
 {
     if (found->disputed > 0)
-        return sl_fail(err, SL_E_BROKEN,
-                       N_("the keepers disagree about the content of %ju journal entry: somebody "
-                          "who has the journal key has altered a copy\n"
-                          "  keep every keeper as it is, and run: safelight repair",
-                          "the keepers disagree about the content of %ju journal entries: somebody "
-                          "who has the journal key has altered copies\n"
-                          "  keep every keeper as it is, and run: safelight repair",
-                          found->disputed),
-                       (uintmax_t)found->disputed);
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("copy-forged"),
+            N_("the keepers disagree about the content of %ju journal entry: somebody "
+               "who has the journal key has altered a copy\n"
+               "  keep every keeper as it is, and run: safelight repair",
+               "the keepers disagree about the content of %ju journal entries: somebody "
+               "who has the journal key has altered copies\n"
+               "  keep every keeper as it is, and run: safelight repair",
+               found->disputed),
+            (uintmax_t)found->disputed);
     if (found->lost > 0)
-        return sl_fail(err, SL_E_BROKEN,
-                       N_("%ju journal entry is damaged or missing at every keeper\n"
-                          "  if you have an older copy of a keeper, connect it and run: safelight "
-                          "repair\n"
-                          "  if not, stop counting the loss: safelight repair --lost-entries",
-                          "%ju journal entries are damaged or missing at every keeper\n"
-                          "  if you have an older copy of a keeper, connect it and run: safelight "
-                          "repair\n"
-                          "  if not, stop counting the loss: safelight repair --lost-entries",
-                          found->lost),
-                       (uintmax_t)found->lost);
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("journal-incomplete"),
+            N_("%ju journal entry is damaged or missing at every keeper\n"
+               "  if you have an older copy of a keeper, connect it and run: safelight "
+               "repair\n"
+               "  if not, stop counting the loss: safelight repair --lost-entries",
+               "%ju journal entries are damaged or missing at every keeper\n"
+               "  if you have an older copy of a keeper, connect it and run: safelight "
+               "repair\n"
+               "  if not, stop counting the loss: safelight repair --lost-entries",
+               found->lost),
+            (uintmax_t)found->lost);
     if (found->weak > 0)
-        return sl_fail(err, SL_E_UNSAFE,
-                       N_("%ju journal entry has too few good copies left\n"
-                          "  to replace the damaged and missing copies, run: safelight repair",
-                          "%ju journal entries have too few good copies left\n"
-                          "  to replace the damaged and missing copies, run: safelight repair",
-                          found->weak),
-                       (uintmax_t)found->weak);
+        return sl_fail_as(err, SL_E_UNSAFE, SL_TAG("journal-incomplete"),
+                          N_("%ju journal entry has too few good copies left\n"
+                             "  to replace the damaged and missing copies, run: safelight repair",
+                             "%ju journal entries have too few good copies left\n"
+                             "  to replace the damaged and missing copies, run: safelight repair",
+                             found->weak),
+                          (uintmax_t)found->weak);
     return SL_OK;
 }
 

@@ -234,8 +234,12 @@ static sl_rc mark_entry_if_new_keeper_lacks_it(struct audit *audit,
                                                          &name, &bytes, &cause);
     /* The keeper may already have the entry, so sending it now could store it twice. */
     if (lookup_rc == SL_E_RETRY || lookup_rc == SL_E_SYSTEM)
-        return sl_fail(err, lookup_rc, _("cannot find out what keeper '%s' already has: %s"),
-                       audit->args->vault->keepers[audit->fill_index].alias, cause.text);
+        return sl_fail_as(err, lookup_rc,
+                          SL_TAG("keeper-failed",
+                                 .keeper = audit->args->vault->keepers[audit->fill_index].alias,
+                                 .cause = &cause),
+                          _("cannot find out what keeper '%s' already has: %s"),
+                          audit->args->vault->keepers[audit->fill_index].alias, cause.text);
     if (lookup_rc == SL_OK) {
         audit->filled->had_slips++;
     } else if (audit->dry_run) {
@@ -298,17 +302,16 @@ static sl_rc copy_missing_entries(struct audit *audit, struct sl_err *err)
 
 static void warn_unconfirmed_shards(const struct audit *audit)
 {
-    char text[400];
-
     if (audit->unconfirmed == 0 || audit->args->reporter->report == NULL)
         return;
-    (void)snprintf(text, sizeof text,
-                   _("keeper '%s' received %s that no spare keeper could confirm: the data was "
-                     "rebuilt from other keepers, and a forged shard would not have been noticed\n"
-                     "  when more keepers are reachable, run: safelight repair"),
-                   audit->args->vault->keepers[audit->fill_index].alias,
-                   sl_amount_format_shards_and_entries(audit->unconfirmed, 0).text);
-    audit->args->reporter->report(audit->args->reporter->ctx, SL_SAY_WARNING, text);
+    sl_reporter_warn(
+        audit->args->reporter,
+        SL_TAG("keeper-unverified", .keeper = audit->args->vault->keepers[audit->fill_index].alias),
+        _("keeper '%s' received %s that no spare keeper could confirm: the data was "
+          "rebuilt from other keepers, and a forged shard would not have been noticed\n"
+          "  when more keepers are reachable, run: safelight repair"),
+        audit->args->vault->keepers[audit->fill_index].alias,
+        sl_amount_format_shards_and_entries(audit->unconfirmed, 0).text);
 }
 
 /* Each shard at the keeper has been read back, now or earlier, unless its pack was not rebuilt. */
@@ -348,9 +351,8 @@ static sl_rc record_rolls_read_at_new_keeper(struct audit *audit, struct sl_err 
 static void warn_given_up_rolls(const struct audit *audit)
 {
     if (audit->given_up_unbuilt > 0 && audit->args->reporter->report != NULL)
-        audit->args->reporter->report(
-            audit->args->reporter->ctx, SL_SAY_WARNING,
-            _("rolls that were given up as lost could not be copied in full"));
+        sl_reporter_warn(audit->args->reporter, SL_TAG("roll-given-up"),
+                         _("rolls that were given up as lost could not be copied in full"));
 }
 
 static sl_rc fail_if_not_all_copied(const struct audit *audit, struct sl_err *err)
@@ -358,11 +360,11 @@ static sl_rc fail_if_not_all_copied(const struct audit *audit, struct sl_err *er
     const struct sl_filled *f = audit->filled;
 
     if (f->disputed + f->disputed_slips > 0)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the keepers disagree about %s, so a copy is forged; only the rest was "
-                         "sent\n"
-                         "  to find the roll and the next step, run: safelight repair"),
-                       sl_amount_format_packs_and_entries(f->disputed, f->disputed_slips).text);
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("copy-forged"),
+                          _("the keepers disagree about %s, so a copy is forged; only the rest was "
+                            "sent\n"
+                            "  to find the roll and the next step, run: safelight repair"),
+                          sl_amount_format_packs_and_entries(f->disputed, f->disputed_slips).text);
     for (size_t i = 0; f->unbuilt + f->lost > 0 && i < audit->args->vault->keeper_count; i++)
         if (sl_refusal_text_matches(audit->first_error[i]) &&
             (audit->args->vault->lost >> i & 1) == 0)
@@ -373,11 +375,11 @@ static sl_rc fail_if_not_all_copied(const struct audit *audit, struct sl_err *er
                 audit->args->vault->keepers[i].alias, audit->first_error[i],
                 sl_shell_quoted(audit->args->vault->keepers[audit->fill_index].alias).text);
     if (f->unbuilt + f->lost > 0)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("%s cannot be rebuilt from the reachable keepers; the rest was sent\n"
-                         "  run the command again when more keepers are reachable\n"
-                         "  if no keeper has the data, see the next step in: safelight status"),
-                       sl_amount_format_packs_and_entries(f->unbuilt, f->lost).text);
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("cannot-rebuild"),
+                          _("%s cannot be rebuilt from the reachable keepers; the rest was sent\n"
+                            "  run the command again when more keepers are reachable\n"
+                            "  if no keeper has the data, see the next step in: safelight status"),
+                          sl_amount_format_packs_and_entries(f->unbuilt, f->lost).text);
     return SL_OK;
 }
 
@@ -413,27 +415,28 @@ static sl_rc copy_all_data_to_new_keeper(struct audit *audit, struct sl_err *err
     SL_TRY(fail_if_not_all_copied(audit, err));
     /* On Windows no read bypasses the cache, so another run would not help. Only warn. */
     if (f->weak > 0 && audit->args->os->cannot_bypass_cache) {
-        char text[600];
-        (void)snprintf(
-            text, sizeof text,
+        sl_reporter_warn(
+            audit->args->reporter,
+            SL_TAG("keeper-cached", .keeper = audit->args->vault->keepers[audit->fill_index].alias),
             _("Windows may have read the data of keeper '%s' from its cache, so the copy on its "
               "disk is not proved: to prove it, run 'safelight check' on Linux"),
             audit->args->vault->keepers[audit->fill_index].alias);
-        audit->args->reporter->report(audit->args->reporter->ctx, SL_SAY_WARNING, text);
         return SL_OK;
     }
     if (f->weak > 0 && audit->locations[audit->fill_index].needs_unplugging)
-        return sl_fail(err, SL_E_UNSAFE,
-                       _("everything was sent, but Safelight cannot confirm that it is on a disk, "
-                         "because the keeper is on NTFS, or mounted through FUSE\n"
-                         "  to read the copy from the disk itself, eject it, plug it in again, and "
-                         "run: safelight repair"));
+        return sl_fail_as(
+            err, SL_E_UNSAFE, SL_TAG("copy-cached"),
+            _("everything was sent, but Safelight cannot confirm that it is on a disk, "
+              "because the keeper is on NTFS, or mounted through FUSE\n"
+              "  to read the copy from the disk itself, eject it, plug it in again, and "
+              "run: safelight repair"));
     if (f->weak > 0)
-        return sl_fail(err, SL_E_UNSAFE,
-                       _("everything was sent, but Safelight cannot confirm that it is on a disk, "
-                         "because the keeper is on a RAM disk or its cache cannot be bypassed; "
-                         "stored files not verified: %llu"),
-                       (unsigned long long)f->weak);
+        return sl_fail_as(
+            err, SL_E_UNSAFE, SL_TAG("copy-cached"),
+            _("everything was sent, but Safelight cannot confirm that it is on a disk, "
+              "because the keeper is on a RAM disk or its cache cannot be bypassed; "
+              "stored files not verified: %llu"),
+            (unsigned long long)f->weak);
     if (!audit->dry_run && skipped == 0)
         sl_ledger_mark_keeper_verified(audit->args->home, audit->args->vault,
                                        &audit->args->vault->keepers[audit->fill_index].id);

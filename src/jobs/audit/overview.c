@@ -102,7 +102,6 @@ sl_rc sl_audit_summarize_roll(struct sl_audit_overview *overview, const struct s
     ret->declared_disks = ret->passed ? overview->checked.verdict.said_disks : 0;
     if (ret->passed)
         ret->unplugged = overview->checked.unplugged;
-    return rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN
-               ? SL_OK
-               : sl_fail(err, rc, "%s", cause.text);
+    return rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN ? SL_OK
+                                                                 : sl_fail_from(err, rc, &cause);
 }

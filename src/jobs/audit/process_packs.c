@@ -20,10 +20,10 @@ sl_rc sl_audit_connect_worker_to_keeper(struct audit *audit, struct audit_worker
                                         size_t keeper_index, struct sl_err *err)
 {
     if (audit->unreachable[keeper_index])
-        return sl_fail(err, SL_E_RETRY, "%s",
-                       audit->first_error[keeper_index][0] != '\0'
-                           ? audit->first_error[keeper_index]
-                           : _("the keeper is unreachable"));
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("unreachable"), "%s",
+                          audit->first_error[keeper_index][0] != '\0'
+                              ? audit->first_error[keeper_index]
+                              : _("the keeper is unreachable"));
     if (worker->keepers[keeper_index] != NULL)
         return SL_OK;
     return sl_handle_pool_acquire(audit->pool, keeper_index, &worker->keepers[keeper_index], err);
@@ -103,7 +103,8 @@ static sl_rc init_worker(const struct audit *audit, struct audit_worker *worker,
     worker->shard_buffer =
         sl_aligned_alloc(audit->buffers_per_worker * SL_SHARD_BYTES + SL_KEEPER_SCRATCH_BYTES);
     if (worker->shard_buffer == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory while transferring shards"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory while transferring shards"));
     return sl_aead_new(&worker->aead, err);
 }
 
@@ -434,5 +435,5 @@ sl_rc sl_audit_run_workers_on_packs(struct audit *audit, struct sl_err *err)
 
     sl_threads_parallel_for(audit->worker_count, audit->worker_count, run_pack_worker, audit);
 
-    return audit->rc == SL_OK ? SL_OK : sl_fail(err, audit->rc, "%s", audit->cause.text);
+    return audit->rc == SL_OK ? SL_OK : sl_fail_from(err, audit->rc, &audit->cause);
 }

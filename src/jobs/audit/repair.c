@@ -201,13 +201,15 @@ static void warn_of_unknown_files(const struct sl_audit_args *args)
         struct sl_err warning;
         if (count == 0 || sl_vault_keeper_is_lost(args->vault, i))
             continue;
-        (void)sl_fail(&warning, SL_E_BROKEN,
-                      _("keeper '%s' has journal files that cannot be decrypted, and that no "
-                        "connected keeper can replace: %llu\n"
-                        "  they are damaged, or not this production's; if a keeper is away, repair "
-                        "again with it"),
-                      args->vault->keepers[i].alias, (unsigned long long)count);
-        args->reporter->report(args->reporter->ctx, SL_SAY_WARNING, warning.text);
+        (void)sl_fail_as(
+            &warning, SL_E_BROKEN,
+            SL_TAG("keeper-unknown-files", .keeper = args->vault->keepers[i].alias),
+            _("keeper '%s' has journal files that cannot be decrypted, and that no "
+              "connected keeper can replace: %llu\n"
+              "  they are damaged, or not this production's; if a keeper is away, repair "
+              "again with it"),
+            args->vault->keepers[i].alias, (unsigned long long)count);
+        sl_reporter_warn(args->reporter, SL_CAUSE(&warning), "%s", warning.text);
     }
 }
 

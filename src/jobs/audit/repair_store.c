@@ -31,11 +31,12 @@ static sl_rc store_under_name(struct sl_keeper *k, const struct sl_object *name,
     if (rc == SL_OK || (rc == SL_E_MISSING && put_rc == SL_E_REFUSED))
         return rc == SL_OK ? SL_OK : put_rc;
     if (rc == SL_E_MISSING)
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("the keeper accepted a file, but does not have it when asked for it, so "
-                         "the file does not count as stored"));
-    return sl_fail(err, sl_copy_state_from_error(rc) == SL_COPY_UNREACHABLE ? rc : SL_E_BROKEN,
-                   "%s", cause.text);
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("copy-differs"),
+            _("the keeper accepted a file, but does not have it when asked for it, so "
+              "the file does not count as stored"));
+    return sl_fail_from(err, sl_copy_state_from_error(rc) == SL_COPY_UNREACHABLE ? rc : SL_E_BROKEN,
+                        &cause);
 }
 
 sl_rc sl_repair_store_under_free_name(struct audit *audit, struct audit_worker *worker,

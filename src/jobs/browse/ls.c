@@ -134,9 +134,9 @@ static sl_rc list_roll(struct sl *sl, struct listing_state *listing, struct sl_j
      * roll to hide all later rolls from the listing. */
     sl_rc rc = list_roll_files(sl, listing, j, &cause);
     if (rc != SL_E_BROKEN && rc != SL_E_MISSING && rc != SL_OK)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc != SL_OK)
-        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     return SL_OK;
 }
 
@@ -265,7 +265,7 @@ static sl_rc list_path_or_name(struct sl *sl, struct listing_state *listing, str
     if (rc == SL_E_MISSING)
         return list_by_name(sl, listing, j, NULL, query, &cause, err);
     if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (path.locker < 0)
         return list_all_lockers(sl, listing, j, err);
     sl_revoked_roll_warn(sl, path.roll);
@@ -280,7 +280,7 @@ static sl_rc list_path_or_name(struct sl *sl, struct listing_state *listing, str
     rc = list_roll_files(sl, listing, j, &cause);
     if (rc == SL_E_MISSING && path.subpath.len > 0)
         return list_by_name(sl, listing, j, path.roll, (const char *)path.subpath.at, &cause, err);
-    return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", cause.text);
+    return rc == SL_OK ? SL_OK : sl_fail_from(err, rc, &cause);
 }
 
 static sl_rc list_proxy_clips(struct sl *sl, struct listing_state *listing, struct sl_journal *j,
@@ -306,7 +306,7 @@ static sl_rc list_paths_and_names(struct sl *sl, const struct sl_home_at *at,
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
     if (sl_plug_in_require_newest_set(j, &unlisted) != SL_OK)
-        sl_log(sl, SL_SAY_WARNING, "%s", unlisted.text);
+        sl_warn(sl, SL_CAUSE(&unlisted), "%s", unlisted.text);
     if (options->proxies)
         SL_TRY(sl_proxies_keep_and_rename_proxy_rolls(j, err));
     for (size_t i = 0; i < count; i++) {
@@ -318,16 +318,16 @@ static sl_rc list_paths_and_names(struct sl *sl, const struct sl_home_at *at,
         sl_later_lockers_warn_replaced(sl, j, queries[i], false);
         SL_TRY(sl_journal_io_status(j, err));
         if (rc != SL_OK && rc != SL_E_MISSING)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         if (rc == SL_OK)
             continue;
         /* If several arguments are not found, the last is returned as the error, and the earlier
          * ones become warnings. */
         if (missing.rc != SL_OK)
-            sl_log(sl, SL_SAY_WARNING, "%s", missing.text);
+            sl_warn(sl, SL_CAUSE(&missing), "%s", missing.text);
         missing = cause;
     }
-    return missing.rc == SL_OK ? SL_OK : sl_fail(err, missing.rc, "%s", missing.text);
+    return missing.rc == SL_OK ? SL_OK : sl_fail_from(err, missing.rc, &missing);
 }
 
 sl_rc sl_list_all(struct sl *sl, const struct sl_home_at *at, const char *const *queries,

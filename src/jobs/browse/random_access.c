@@ -103,8 +103,9 @@ static void warn_of_read_failure(struct sl_look *handle, uint64_t file, const st
                                      __ATOMIC_RELAXED, __ATOMIC_RELAXED) ||
         sl_reader_stat(handle->reader, file, &info, NULL) != SL_OK)
         return;
-    sl_log(handle->sl, SL_SAY_WARNING, _("a part of '%s' cannot be read now: %s"),
-           sl_printable(info.name).text, cause->text);
+    sl_warn(handle->sl,
+            SL_TAG("file-unreadable", .file = sl_printable(info.name).text, .cause = cause),
+            _("a part of '%s' cannot be read now: %s"), sl_printable(info.name).text, cause->text);
 }
 
 /* Reads `count` bytes of a file at the offset `from`, like pread(). */
@@ -118,5 +119,5 @@ sl_rc sl_look_read(struct sl_look *handle, uint64_t file, struct sl_look_pace *r
         return SL_OK;
     if (rc == SL_E_BROKEN || rc == SL_E_RETRY)
         warn_of_read_failure(handle, file, &cause);
-    return sl_fail(err, rc, "%s", cause.text);
+    return sl_fail_from(err, rc, &cause);
 }

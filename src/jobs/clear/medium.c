@@ -26,9 +26,8 @@ sl_rc sl_clear_fail_io(struct sl_err *err)
 
 sl_rc sl_clear_fail_card_changed(struct sl_err *err)
 {
-    return sl_set_error_kind(
-        err, sl_fail(err, SL_E_BROKEN, "%s", sl_clear_refusal_message(SL_CLEAR_CHANGED)),
-        "card-changed");
+    return sl_fail_as(err, SL_E_BROKEN, SL_CODE("card-changed"), "%s",
+                      sl_clear_refusal_message(SL_CLEAR_CHANGED));
 }
 
 sl_rc sl_clear_check_same_card(const struct clear_state *c, struct sl_err *err)
@@ -87,7 +86,7 @@ static const char *find_remounted_card(struct clear_state *c)
 {
     const char *before = c->moved_to[0] != '\0' ? c->moved_to : c->args->card;
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
-    char folder[sizeof c->moved_to], text[600];
+    char folder[sizeof c->moved_to];
 
     if (holds_approved_card(c, before) || sl_mounts_read(c->os, &mounts, NULL) != SL_OK ||
         !sl_mounts_find_folder(&mounts, c->approved->device, folder, sizeof folder) ||
@@ -95,10 +94,9 @@ static const char *find_remounted_card(struct clear_state *c)
         return before;
     memcpy(c->moved_to, folder, strlen(folder) + 1);
     char shown[300];
-    (void)snprintf(text, sizeof text,
-                   _("the card is now at '%s': use this path if you repeat the command"),
-                   sl_message_escape(sl_view_of(folder), shown, sizeof shown));
-    c->args->reporter->report(c->args->reporter->ctx, SL_SAY_INFO, text);
+    sl_reporter_say(c->args->reporter, SL_SAY_INFO, NULL,
+                    _("the card is now at '%s': use this path if you repeat the command"),
+                    sl_message_escape(sl_view_of(folder), shown, sizeof shown));
     return c->moved_to;
 }
 

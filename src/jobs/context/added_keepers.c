@@ -123,11 +123,11 @@ static void drop_keepers(struct sl *sl, struct chosen_keepers *c, uint32_t keepe
         if ((keeper_mask >> i & 1) == 0)
             c->at[count++] = c->at[i];
         else if (!c->quiet)
-            sl_log(sl, SL_SAY_WARNING,
-                   _("this key folder can use only a limited number of keepers, and replaces "
-                     "keeper '%s' with another: %s\n"
-                     "  nothing is deleted there"),
-                   c->at[i]->info.alias, sl_printable(c->at[i]->info.url).text);
+            sl_warn(sl, SL_TAG("keeper-unused", .keeper = c->at[i]->info.alias),
+                    _("this key folder can use only a limited number of keepers, and replaces "
+                      "keeper '%s' with another: %s\n"
+                      "  nothing is deleted there"),
+                    c->at[i]->info.alias, sl_printable(c->at[i]->info.url).text);
     c->count = count;
 }
 
@@ -155,15 +155,15 @@ static void report_omitted_keeper(struct sl *sl, struct chosen_keepers *c,
     if (c->quiet || (!k->use.has_verified_footage && c->reported >= REPORTED_MAX))
         return;
     c->reported++;
-    sl_log(sl, SL_SAY_WARNING,
-           k->use.has_verified_footage
-               ? _("keeper '%s' holds footage but is not used: %s\n"
-                   "  another keeper has the same id or name or holds the same "
-                   "shard number of each pack, or there are already %u keepers")
-               : _("keeper '%s' is not used: %s\n"
-                   "  another keeper has the same id, name or shard number, or "
-                   "there are already %u keepers"),
-           k->info.alias, sl_printable(k->info.url).text, SL_KEEPERS_MAX);
+    sl_warn(sl, SL_TAG("keeper-unused", .keeper = k->info.alias),
+            k->use.has_verified_footage
+                ? _("keeper '%s' holds footage but is not used: %s\n"
+                    "  another keeper has the same id or name or holds the same "
+                    "shard number of each pack, or there are already %u keepers")
+                : _("keeper '%s' is not used: %s\n"
+                    "  another keeper has the same id, name or shard number, or "
+                    "there are already %u keepers"),
+            k->info.alias, sl_printable(k->info.url).text, SL_KEEPERS_MAX);
 }
 
 static void add_keeper_evicting_weaker_rivals(struct sl *sl, struct chosen_keepers *c,
@@ -243,10 +243,10 @@ static sl_rc read_entry_credentials(struct sl *sl, struct sl_journal *j,
         return sl_secret_copy(body.credentials, ret, err);
     /* Credentials that are malformed or allow writing must be ignored (DEED-14). */
     if (body.credentials.len > 0)
-        sl_log(sl, SL_SAY_WARNING,
-               _("the credentials that came with keeper '%s' are damaged, so this key folder "
-                 "cannot log in to the keeper with them"),
-               k->info.alias);
+        sl_warn(sl, SL_TAG("keeper-login-failed", .keeper = k->info.alias),
+                _("the credentials that came with keeper '%s' are damaged, so this key folder "
+                  "cannot log in to the keeper with them"),
+                k->info.alias);
     return SL_OK;
 }
 
@@ -316,11 +316,11 @@ static bool can_use_keeper_in_this_command(const struct sl_vault *v, const struc
 static void defer_to_next_command(struct sl *sl, struct sl_production *prod,
                                   const struct sl_keeper_info *k)
 {
-    sl_log(sl, SL_SAY_WARNING,
-           _("the administrator added keeper '%s': %s\n"
-             "  the next command will connect to it; if you did not expect this, speak "
-             "with the administrator first"),
-           k->alias, sl_printable(k->url).text);
+    sl_warn(sl, SL_TAG("keeper-added", .keeper = k->alias, .address = sl_printable(k->url).text),
+            _("the administrator added keeper '%s': %s\n"
+              "  the next command will connect to it; if you did not expect this, speak "
+              "with the administrator first"),
+            k->alias, sl_printable(k->url).text);
     if (prod->deferred_count < SL_KEEPERS_MAX)
         prod->deferred[prod->deferred_count++] = k->id;
     prod->has_deferred_keepers = true;
@@ -345,8 +345,9 @@ static sl_rc adopt_chosen_keepers(struct sl *sl, struct sl_production *prod, str
             defer_to_next_command(sl, prod, k);
             continue;
         }
-        sl_log(sl, SL_SAY_WARNING, _("the administrator added keeper '%s': %s"), k->alias,
-               sl_printable(k->url).text);
+        sl_warn(sl,
+                SL_TAG("keeper-added", .keeper = k->alias, .address = sl_printable(k->url).text),
+                _("the administrator added keeper '%s': %s"), k->alias, sl_printable(k->url).text);
         if (next->credentials[i] != NULL)
             SL_TRY(sl_secret_copy(sl_secret_expose(next->credentials[i]),
                                   &v->credentials[v->keeper_count], err));
@@ -354,8 +355,8 @@ static sl_rc adopt_chosen_keepers(struct sl *sl, struct sl_production *prod, str
     }
     swap_keeper_lists(v, next);
     if (sl_home_overwrite_vault(prod->home, v, prod->passphrase, &cause) != SL_OK)
-        sl_log(sl, SL_SAY_WARNING, _("cannot save the added keepers in this key folder: %s"),
-               cause.text);
+        sl_warn(sl, SL_TAG("key-not-updated", .cause = &cause),
+                _("cannot save the added keepers in this key folder: %s"), cause.text);
     swap_keeper_lists(v, next);
     return SL_OK;
 }
@@ -384,8 +385,8 @@ sl_rc sl_added_keepers_adopt(struct sl *sl, struct sl_production *prod, struct s
     c = merge_own_and_added_keepers(sl, claims, false);
     prod->omitted_count = c.omitted;
     if (c.omitted > 0)
-        sl_log(
-            sl, SL_SAY_WARNING,
+        sl_warn(
+            sl, SL_TAG("keepers-unused"),
             N_("in total, %zu added keeper is not used; if the administrator's key was stolen, "
                "the trustees can replace the administrator: safelight motion maker CONTACT",
                "in total, %zu added keepers are not used; if the administrator's key was "

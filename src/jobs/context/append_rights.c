@@ -123,10 +123,10 @@ static void save_tokens_in_home(struct sl *sl, struct sl_production *prod)
     if (rc == SL_OK)
         rc = sl_home_overwrite_vault(prod->home, saved, prod->passphrase, &cause);
     if (rc != SL_OK)
-        sl_log(sl, SL_SAY_WARNING,
-               _("a keeper gave this key folder an access token for writing to its journal, but "
-                 "the token cannot be saved: %s"),
-               cause.text);
+        sl_warn(sl, SL_TAG("key-not-updated", .cause = &cause),
+                _("a keeper gave this key folder an access token for writing to its journal, but "
+                  "the token cannot be saved: %s"),
+                cause.text);
 }
 
 sl_rc sl_append_rights_adopt_tokens(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
@@ -141,9 +141,9 @@ sl_rc sl_append_rights_adopt_tokens(struct sl *sl, struct sl_production *prod, s
             continue;
         sl_rc rc = adopt_token_from_entry(prod->vault, j, e, &any, &cause);
         if (rc == SL_E_SYSTEM)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         if (rc != SL_OK)
-            sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+            sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     }
     if (any)
         save_tokens_in_home(sl, prod);
@@ -200,5 +200,5 @@ void sl_append_rights_obtain_and_publish(struct sl *sl, struct sl_production *pr
     if (rc == SL_OK || rc == SL_E_RETRY)
         save_tokens_in_home(sl, prod);
     else
-        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
 }

@@ -102,18 +102,18 @@ void sl_chosen_paths_reset_from_journal(struct sl *sl, const struct sl_productio
         const bool has_moved = sl_moved_keeper_usable_address(prod, j, &k->id, &moved);
         const struct sl_keeper_info *recorded = has_moved ? &moved : &r.first;
         if (!has_moved && r.ambiguous && !r.from_setup) {
-            sl_log(sl, SL_SAY_WARNING,
-                   _("the journal has several addresses for keeper '%s', so this key folder's own "
-                     "path is passed on: %s"),
-                   k->alias, sl_printable(k->url).text);
+            sl_warn(sl, SL_TAG("keeper-address-differs", .keeper = k->alias),
+                    _("the journal has several addresses for keeper '%s', so this key folder's own "
+                      "path is passed on: %s"),
+                    k->alias, sl_printable(k->url).text);
             continue;
         }
-        sl_log(sl, SL_SAY_WARNING,
-               _("keeper '%s' is passed on with its recorded address: %s\n"
-                 "  if everybody should use this key folder's path, the administrator first runs: "
-                 "safelight keeper move %s %s"),
-               k->alias, sl_printable(recorded->url).text, sl_shell_quoted(k->alias).text,
-               sl_shell_quoted(sl_printable(k->url).text).text);
+        sl_warn(sl, SL_TAG("keeper-address-differs", .keeper = k->alias),
+                _("keeper '%s' is passed on with its recorded address: %s\n"
+                  "  if everybody should use this key folder's path, the administrator first runs: "
+                  "safelight keeper move %s %s"),
+                k->alias, sl_printable(recorded->url).text, sl_shell_quoted(k->alias).text,
+                sl_shell_quoted(sl_printable(k->url).text).text);
         memcpy(k->url, recorded->url, sizeof k->url);
         sl_sets_replace_other_labels(k, recorded->labels);
     }

@@ -19,7 +19,13 @@ sl_rc sl_check_cancelled(const struct sl *sl, struct sl_err *err);
 
 /* Passes one message to the calling program. The format must be translated with _(), and names in
  * the message must already be escaped. */
-void sl_log(const struct sl *sl, enum sl_level level, const char *fmt, ...) SL_PRINTF(3, 4);
+void sl_log_as(const struct sl *sl, enum sl_level level, const struct sl_tag *tag, const char *fmt,
+               ...) SL_PRINTF(4, 5);
+#define sl_log(sl, level, ...) sl_log_as(sl, level, NULL, __VA_ARGS__)
+#define sl_warn(sl, ...)       sl_log_as(sl, SL_SAY_WARNING, __VA_ARGS__)
+/* Passes on a message that is already formatted. */
+void sl_log_message(const struct sl *sl, enum sl_level level, const char *text,
+                    const struct sl_meaning *meaning);
 void sl_log_progress(const struct sl *sl, const struct sl_progress *p);
 
 /* A path or name prepared for a message: escaped, and truncated if very long. */

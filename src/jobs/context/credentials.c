@@ -117,7 +117,7 @@ static sl_rc read_invitation_or_whole_file(struct sl *sl, const char *path, bool
         *ret = SL_TAKE(line);
         return SL_OK;
     }
-    return sl_fail(err, rc == SL_E_REFUSED && may_be_edited ? SL_E_USAGE : rc, "%s", cause.text);
+    return sl_fail_from(err, rc == SL_E_REFUSED && may_be_edited ? SL_E_USAGE : rc, &cause);
 }
 
 sl_rc sl_credentials_read_keeper_invitation(struct sl *sl, const char *path, struct sl_secret **ret,
@@ -199,10 +199,10 @@ sl_rc sl_credentials_reject_keeper_in_home(struct sl *sl, const struct sl_home_a
     if (at->home == NULL || sl_keeper_is_server_url(k->url) ||
         !sl_file_is_within_folder(sl_context_os(sl), k->url, at->home))
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE,
-                   _("keeper '%s' is inside the key folder: anyone who takes one has both\n"
-                     "  choose another folder, preferably on another disk"),
-                   k->alias);
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("place-taken"),
+                      _("keeper '%s' is inside the key folder: anyone who takes one has both\n"
+                        "  choose another folder, preferably on another disk"),
+                      k->alias);
 }
 
 void sl_credentials_warn_file_system(struct sl *sl, const struct sl_keeper_info *k)
@@ -219,16 +219,15 @@ void sl_credentials_warn_file_system(struct sl *sl, const struct sl_keeper_info 
         return;
     const struct sl_disk_warning warning = sl_file_system_warning(os, &space);
     if (warning.kind[0] != '\0')
-        sl_log(sl, SL_SAY_WARNING, _("keeper '%s': %s"), k->alias, warning.text);
+        sl_warn(sl, NULL, _("keeper '%s': %s"), k->alias, warning.text);
     if (!space.read_only && sl_file_system_needs_unplugging(os, dir.fd))
-        sl_log(sl, SL_SAY_WARNING, _("keeper '%s': %s"), k->alias,
-               _("on Linux, a copy on this disk counts only after you have unplugged it once; the "
-                 "offload guides you (in a script: --unplug)"));
+        sl_warn(sl, NULL, _("keeper '%s': %s"), k->alias,
+                _("on Linux, a copy on this disk counts only after you have unplugged it once; the "
+                  "offload guides you (in a script: --unplug)"));
     if (sl_disk_kind_never_counts(os, k->url))
-        sl_log(sl, SL_SAY_WARNING, _("keeper '%s': %s"), k->alias,
-               sl_disk_kind_never_counts_text());
+        sl_warn(sl, NULL, _("keeper '%s': %s"), k->alias, sl_disk_kind_never_counts_text());
     if (sl_windows_has_no_disk(os, k->url))
-        sl_log(sl, SL_SAY_WARNING, _("keeper '%s': %s"), k->alias, sl_disk_kind_no_disk_text());
+        sl_warn(sl, NULL, _("keeper '%s': %s"), k->alias, sl_disk_kind_no_disk_text());
 }
 
 /* ---- Passing credentials on to kits and other homes ---- */
@@ -261,8 +260,8 @@ void sl_credentials_warn_if_same_for_all_roles(struct sl *sl, const struct sl_va
                                     NULL) != SL_OK ||
             narrower)
             continue;
-        sl_log(
-            sl, SL_SAY_WARNING,
+        sl_warn(
+            sl, SL_TAG("credentials-shared", .keeper = v->keepers[i].alias),
             _("everyone uses the same credentials for keeper '%s': anyone who takes a machine on "
               "set can read, and perhaps delete, the data there\n"
               "  add a write-only account: use credentials that begin with 'write.' and 'read.'"),

@@ -43,15 +43,15 @@ void sl_duplicate_names_warn(struct sl *sl, const struct sl_journal *j)
     size_t count = 0;
 
     if (sl_journal_list_authors_sharing_alias(j, &all, &count, &cause) != SL_OK)
-        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     for (size_t from = 0, to = 0; from < count; from = to) {
         char list[LIST_SIZE] = "";
         for (to = from; to < count && strcmp(all[to].normalised, all[from].normalised) == 0; to++)
             append_key_description(&all[to], list);
-        sl_log(sl, SL_SAY_WARNING,
-               _("MORE THAN ONE KEY HAS THE NAME '%s': ONE MAY BELONG TO A STRANGER%s\n"
-                 "  speak with the person before you decide anything about that name"),
-               sl_printable(all[from].alias).text, list);
+        sl_warn(sl, SL_TAG("duplicate-name", .name = sl_printable(all[from].alias).text),
+                _("MORE THAN ONE KEY HAS THE NAME '%s': ONE MAY BELONG TO A STRANGER%s\n"
+                  "  speak with the person before you decide anything about that name"),
+                sl_printable(all[from].alias).text, list);
     }
     free(all);
 }
@@ -74,9 +74,9 @@ sl_rc sl_duplicate_names_fail(const char *name, const struct sl_journal_author *
 
     for (size_t i = 0; i < count && i < LISTED_KEYS_MAX; i++)
         append_key_description(&all[i], list);
-    return sl_fail(err, SL_E_USAGE,
-                   _("more than one key is called '%s': give the key instead of the name%.300s"),
-                   sl_printable(name).text, list);
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("duplicate-name", .name = sl_printable(name).text),
+                      _("more than one key is called '%s': give the key instead of the name%.300s"),
+                      sl_printable(name).text, list);
 }
 
 sl_rc sl_duplicate_names_find_unique_key(const struct sl_journal *j, const char *name,

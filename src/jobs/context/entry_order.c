@@ -26,7 +26,7 @@ sl_rc sl_entry_order_read_heads_and_time(struct sl_journal *j, const struct sl_j
         sl_journal_fetch_full_entry(j, e, &plain, &stored_entry, &record, &session, &cause);
     sl_wipe(&session, sizeof session);
     if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     return rc == SL_OK && stored_entry.heads.len > 0
                ? sl_session_heads_read(stored_entry.heads, ret->heads, &ret->head_count, err)
                : SL_OK;

@@ -122,9 +122,9 @@ static sl_rc create_entry_writer(struct sl *sl, struct sl_home *home, const stru
 
     SL_TRY(sl_check_alloc(writer, err));
     if (j != NULL && v->role == SL_ROLE_ADMIN && sl_production_is_own_key_revoked(v, j))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the trustees have appointed a new administrator, who revoked this key "
-                         "folder's key: nobody would trust its entries"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("key-revoked"),
+                          _("the trustees have appointed a new administrator, who revoked this key "
+                            "folder's key: nobody would trust its entries"));
     writer->sl = sl;
     writer->home = home;
     writer->vault = v;
@@ -346,8 +346,8 @@ static sl_rc send_entries_to_keeper(void *ctx, size_t slot, unsigned worker, str
 
     (void)worker;
     if (buffer == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
-                       sizeof *buffer);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate %zu bytes"), sizeof *buffer);
     sl_rc rc = sl_connector_open_keeper(&writer->connector, slot, &k, err);
     if (rc == SL_OK)
         rc = sl_spool_clone_handle(writer->spool, &spool, err);
@@ -368,10 +368,11 @@ static sl_rc send_entries_to_keeper(void *ctx, size_t slot, unsigned worker, str
 static void report_unreachable(const struct sl *sl, bool is_normal, const char *alias,
                                const struct sl_err *cause)
 {
-    sl_log(sl, is_normal ? SL_SAY_INFO : SL_SAY_WARNING,
-           _("keeper '%s': %s\n"
-             "  its data is waiting in the spool; send it later with: safelight send"),
-           alias, cause->text);
+    sl_log_as(sl, is_normal ? SL_SAY_INFO : SL_SAY_WARNING,
+              SL_TAG("keeper-spooled", .keeper = alias, .cause = cause),
+              _("keeper '%s': %s\n"
+                "  its data is waiting in the spool; send it later with: safelight send"),
+              alias, cause->text);
 }
 
 void sl_entry_writer_warn_unreachable(const struct sl *sl, const struct sl_vault *v,
@@ -454,11 +455,11 @@ sl_rc sl_entry_writer_send(struct sl_entry_writer *writer, struct sl_err *err)
     struct sl_err cause = { 0 };
     /* A warning is enough, because the entries remain in the spool as a batch. */
     if (sl_spool_queue_unsent_batch_rows(writer->spool, &cause) != SL_OK)
-        sl_log(writer->sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(writer->sl, SL_CAUSE(&cause), "%s", cause.text);
     unspool_for_resting_disks(writer);
     SL_TRY(sl_check_cancelled(writer->sl, err));
     if (sl_spool_prune_and_compact_ledger(writer->spool, &cause) != SL_OK)
-        sl_log(writer->sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(writer->sl, SL_CAUSE(&cause), "%s", cause.text);
     return SL_OK;
 }
 
@@ -485,20 +486,21 @@ static bool unspool_refused_if_delivered(struct sl_entry_writer *writer,
 
 sl_rc sl_entry_writer_fail_unsent(const char *reason, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_RETRY,
-                   _("this has not reached any keeper yet%s%.*s\n"
-                     "  the journal entry is saved here, and the next command will send it; or "
-                     "run: safelight send"),
-                   reason[0] != '\0' ? ": " : "", (int)strcspn(reason, "\n"), reason);
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("data-waiting"),
+                      _("this has not reached any keeper yet%s%.*s\n"
+                        "  the journal entry is saved here, and the next command will send it; or "
+                        "run: safelight send"),
+                      reason[0] != '\0' ? ": " : "", (int)strcspn(reason, "\n"), reason);
 }
 
 sl_rc sl_entry_writer_check_delivered(struct sl_entry_writer *writer, struct sl_err *err)
 {
     if (writer->by_mail) {
-        (void)sl_fail(err, SL_E_RETRY,
-                      _("this is saved in your key folder, but nobody else has it yet\n"
-                        "  when you have finished, write a reply file and send it back: safelight "
-                        "mail reply --out FILE"));
+        (void)sl_fail_as(
+            err, SL_E_RETRY, SL_TAG("only-saved-here"),
+            _("this is saved in your key folder, but nobody else has it yet\n"
+              "  when you have finished, write a reply file and send it back: safelight "
+              "mail reply --out FILE"));
         return sl_set_error_kind(err, SL_E_RETRY, "mail-reply-due");
     }
     for (size_t i = 0; i < writer->count; i++) {
@@ -506,8 +508,8 @@ sl_rc sl_entry_writer_check_delivered(struct sl_entry_writer *writer, struct sl_
             continue;
         if (writer->in_received == 0)
             return sl_entry_writer_fail_unsent(writer->refusal.text, err);
-        sl_log(
-            writer->sl, SL_SAY_WARNING, "%s",
+        sl_warn(
+            writer->sl, SL_TAG("only-saved-here"), "%s",
             _("this is stored only in the copy from parcels: it does not travel back, and only "
               "people who read that folder see it\n"
               "  to reach the others, send them a journal file: safelight mail make --out FILE"));

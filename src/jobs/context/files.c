@@ -38,9 +38,9 @@ sl_rc sl_file_read(struct sl *sl, const char *path, const char *file_description
     while (rc == SL_OK && got > 0) {
         rc = sl_stream_in_read(sl, &in, chunk, sizeof chunk, &got, err);
         if (rc == SL_OK && got > ret->limit - ret->len)
-            rc =
-                sl_fail(err, SL_E_BROKEN, _("'%s' is too large: %zu bytes is the limit for any %s"),
-                        in.display_name.text, ret->limit, file_description);
+            rc = sl_fail_as(err, SL_E_BROKEN, SL_TAG("wrong-file"),
+                            _("'%s' is too large: %zu bytes is the limit for any %s"),
+                            in.display_name.text, ret->limit, file_description);
         else if (rc == SL_OK)
             rc = sl_buf_put(ret, (struct sl_view){ chunk, got }, err);
     }
@@ -57,7 +57,8 @@ sl_rc sl_file_read_secret(struct sl *sl, const char *path, size_t max, struct sl
     struct sl_buf content = sl_buf_fixed(sl_secret_fill(buffer), max);
     SL_TRY(sl_file_read(sl, path, _("file of this kind"), &content, err));
     if (content.len == 0)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' is empty"), sl_printable(path).text);
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("empty"), _("'%s' is empty"),
+                          sl_printable(path).text);
     return sl_secret_copy(sl_buf_view(&content), ret, err);
 }
 
@@ -71,10 +72,10 @@ static sl_rc init_output_or_fail_if_exists(struct sl *sl, const char *path,
     sl_rc rc = sl_stream_out_init_and_check_path(sl, path, false, out, err);
 
     if (rc == SL_E_USAGE && out->exists)
-        return sl_fail(err, rc,
-                       _("'%s' already exists and will not be overwritten\n"
-                         "  choose another file name"),
-                       out->display_name.text);
+        return sl_fail_as(err, rc, SL_TAG("file-exists", .file = out->display_name.text),
+                          _("'%s' already exists and will not be overwritten\n"
+                            "  choose another file name"),
+                          out->display_name.text);
     return rc;
 }
 
@@ -129,12 +130,12 @@ static sl_rc check_only_contact(const char *path, struct sl_view message, struct
         if (rc == SL_E_MISSING)
             return SL_OK;
         if (rc != SL_OK)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         if (!sl_field_equal(first, sl_buf_view(&other)))
-            return sl_fail(err, SL_E_USAGE,
-                           _("'%s' has several different contact files in it\n"
-                             "  save the one that you mean as a file of its own"),
-                           sl_printable(path).text);
+            return sl_fail_as(err, SL_E_USAGE, SL_TAG("file-has-several"),
+                              _("'%s' has several different contact files in it\n"
+                                "  save the one that you mean as a file of its own"),
+                              sl_printable(path).text);
     }
 }
 
@@ -327,7 +328,8 @@ sl_rc sl_file_read_and_decrypt(struct sl *sl, const char *path, struct sl_incomi
     if (file->bytes.len == 0)
         SL_TRY(sl_incoming_read(sl, path, SL_INCOMING_ARMORED_AGE, 0, file, err));
     if (file->bytes.len == 0)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' is empty"), sl_printable(path).text);
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("empty"), _("'%s' is empty"),
+                          sl_printable(path).text);
     SL_TRY(decrypt_first_matching_age_file(file->bytes, identity, ret, err));
     if (sl_secret_expose(*ret).len > max)
         return sl_fail(err, SL_E_BROKEN, _("the content of '%s' is too large"),

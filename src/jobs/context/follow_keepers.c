@@ -42,7 +42,7 @@ sl_rc sl_keepers_find_and_adopt_new_locations(struct sl *sl, struct sl_productio
         sl_moved_keepers_adopt_or_report(sl, prod, remembered, policy != SL_TIMEOUT_SKIP_SLOW,
                                          found);
     else
-        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     if (*found || policy == SL_TIMEOUT_SKIP_SLOW)
         return SL_OK;
     SL_TRY(sl_named_folder_adopt_new_keepers_on_disks(sl, prod, err));
@@ -59,7 +59,7 @@ sl_rc sl_keepers_update_from_journal(struct sl *sl, struct sl_production *prod,
         const sl_rc rc = sl_journal_load_control_entries(prod->home, prod->vault, policy,
                                                          &prod->reporter, &j, &cause);
         if (rc != SL_OK)
-            return rc == SL_E_RETRY ? SL_OK : sl_fail(err, rc, "%s", cause.text);
+            return rc == SL_E_RETRY ? SL_OK : sl_fail_from(err, rc, &cause);
         SL_TRY(sl_keepers_adopt_added_and_moved(sl, prod, j, policy, &changed, err));
     }
     return SL_OK;
@@ -79,8 +79,8 @@ sl_rc sl_keepers_check_none_deferred(const struct sl_production *prod, struct sl
 {
     if (!prod->has_deferred_keepers && !prod->has_deferred_move)
         return SL_OK;
-    return sl_fail(
-        err, SL_E_RETRY,
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("keepers-changed"),
         _("keepers were added or moved from another key folder, and this one has just learnt of "
           "them\n"
           "  check their addresses above; if you expected them, run this command again"));

@@ -170,10 +170,10 @@ bool sl_forward_spooled_entries(struct sl *sl, struct sl_production *prod, struc
     if (sl_spool_open(prod->home, prod->vault, &spool, NULL) != SL_OK)
         return false;
     if (sl_spool_queue_leftover_batches(spool, &cause) != SL_OK)
-        sl_log(sl, SL_SAY_WARNING,
-               _("journal entries that were written on this machine earlier cannot be sent to the "
-                 "keepers yet: %s"),
-               cause.text);
+        sl_warn(sl, SL_TAG("data-waiting", .cause = &cause),
+                _("journal entries that were written on this machine earlier cannot be sent to the "
+                  "keepers yet: %s"),
+                cause.text);
     if (!has_spooled_objects(prod->vault, spool))
         return false;
     fwd.spool = spool;
@@ -241,5 +241,5 @@ sl_rc sl_forward_append_advice_to_retry_error(sl_rc rc, const char *advice, stru
     if (rc != SL_E_RETRY || err == NULL || strcmp(err->kind, "mail-reply-due") == 0)
         return rc;
     struct sl_err original = *err;
-    return sl_fail(err, rc, _("%s\n  %s"), original.text, advice);
+    return sl_fail_as(err, rc, SL_CAUSE(&original), _("%s\n  %s"), original.text, advice);
 }

@@ -44,8 +44,8 @@ static sl_rc copy_part_if_wanted(void *ctx, struct sl_view part, struct sl_err *
         return sl_buf_put(search->found, part, err);
     if (sl_field_equal(part, sl_buf_view(search->found)))
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE,
-                   _("this mail has several encrypted attachments: save each as a file"));
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("file-has-several"),
+                      _("this mail has several encrypted attachments: save each as a file"));
 }
 
 sl_rc sl_incoming_extract_attachment(struct sl_view mail, enum sl_incoming_item wanted,
@@ -104,15 +104,15 @@ static sl_rc fail_container(const char *name, enum sl_container container, bool 
                             struct sl_err *err)
 {
     if (container == SL_CONTAINER_ARCHIVE)
-        (void)sl_fail(err, SL_E_USAGE,
-                      attached ? _("'%s' has an attachment that is an archive (zip or similar)\n"
-                                   "  save the attachment, extract it, and use the file inside")
-                               : _("'%s' is an archive (zip or similar)\n"
-                                   "  extract it, and use the file inside"),
-                      name);
+        (void)sl_fail_as(err, SL_E_USAGE, SL_TAG("archive"),
+                         attached ? _("'%s' has an attachment that is an archive (zip or similar)\n"
+                                      "  save the attachment, extract it, and use the file inside")
+                                  : _("'%s' is an archive (zip or similar)\n"
+                                      "  extract it, and use the file inside"),
+                         name);
     else
-        (void)sl_fail(
-            err, SL_E_USAGE,
+        (void)sl_fail_as(
+            err, SL_E_USAGE, SL_TAG("rich-text"),
             attached ? _("'%s' has an attachment that is rich text (RTF, Word, Pages or similar)\n"
                          "  open the attachment, save it as plain text (.txt), and use that file")
                      : _("'%s' is rich text (RTF, Word, Pages or similar)\n"
@@ -137,7 +137,7 @@ void sl_incoming_warn_of_container(struct sl *sl, const char *path, struct sl_vi
 
     if (sl_container_detect(file) != SL_CONTAINER_RICH_TEXT &&
         sl_incoming_refuse_container(sl_printable(path).text, file, &cause) != SL_OK)
-        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
 }
 
 static bool has_extension(const char *path, const char *extension)
@@ -170,8 +170,9 @@ sl_rc sl_incoming_open(const struct sl *sl, const char *path, struct sl_stream_i
 
 static sl_rc fail_too_large(const char *name, size_t max, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_BROKEN, _("'%s' is too large: %zu bytes is the limit for any %s"),
-                   name, max, _("file of this kind"));
+    return sl_fail_as(err, SL_E_BROKEN, SL_TAG("wrong-file"),
+                      _("'%s' is too large: %zu bytes is the limit for any %s"), name, max,
+                      _("file of this kind"));
 }
 
 /* Stops after `max` + 1 bytes. The buffer grows in steps, because little memory can be locked. */
@@ -246,7 +247,8 @@ sl_rc sl_incoming_copy_secret(const char *path, struct sl_view file, size_t max,
                               struct sl_secret **ret, struct sl_err *err)
 {
     if (file.len == 0)
-        return sl_fail(err, SL_E_BROKEN, _("'%s' is empty"), sl_printable(path).text);
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("empty"), _("'%s' is empty"),
+                          sl_printable(path).text);
     return file.len > max ? fail_too_large(sl_printable(path).text, max, err)
                           : sl_secret_copy(file, ret, err);
 }

@@ -94,7 +94,7 @@ sl_rc sl_keeper_claims_read(struct sl *sl, struct sl_journal *j, struct sl_keepe
         struct sl_err cause = { 0 };
         if (e->kind == SL_ENTRY_KEEPER && (trusted || cancelled) &&
             add_claim_from_entry(j, e, c, &cause) != SL_OK && trusted)
-            sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+            sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     }
     *ret = SL_TAKE(c);
     return SL_OK;

@@ -81,8 +81,8 @@ sl_rc sl_later_lockers_decrypt_grant(struct sl_journal *j, const struct sl_journ
     SL_TRY(sl_grant_body_read(sl_buf_view(&body), &grant, err));
     if (!sl_id_equal(&grant.locker, &e->fields->locker) ||
         sl_vault_find_locker_by_id(j->vault, &grant.locker, grant.epoch) != e->locker)
-        return sl_fail(
-            err, SL_E_BROKEN,
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("may-be-forged"),
             _("a grant of access is invalid: it names one locker but contains the key of another"));
     return sl_age_identity_parse(grant.identity, ret, err);
 }
@@ -135,17 +135,17 @@ static sl_rc accept_new_grants(struct sl *sl, struct sl_production *prod, struct
         }
         const sl_rc rc = verify_and_save_granted_key(prod, j, e, l, &cause);
         if (rc == SL_E_SYSTEM)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         if (rc != SL_OK)
-            sl_log(sl, SL_SAY_WARNING, _("a grant of locker '%s' cannot be used: %s"),
-                   l->local_name, cause.text);
+            sl_warn(sl, SL_TAG("grant-failed", .locker = l->local_name, .cause = &cause),
+                    _("a grant of locker '%s' cannot be used: %s"), l->local_name, cause.text);
         *changed |= rc == SL_OK;
     }
     if (omitted != NULL)
-        sl_log(sl, SL_SAY_WARNING,
-               _("too many lockers were granted to you, so some stay locked, such as '%s'\n"
-                 "  to use one of them: safelight unlock LOCKER"),
-               omitted);
+        sl_warn(sl, SL_TAG("grant-failed", .locker = omitted),
+                _("too many lockers were granted to you, so some stay locked, such as '%s'\n"
+                  "  to use one of them: safelight unlock LOCKER"),
+                omitted);
     return SL_OK;
 }
 
@@ -278,20 +278,22 @@ static void warn_of_replacement_locker(struct sl *sl, const struct sl_journal *j
     if (locker < 0 || j->vault->locker_identities[locker] == NULL) {
         struct sl_err locked = { 0 };
         (void)sl_production_fail_locker_locked(j->vault, l->local_name, &locked);
-        sl_log(sl, SL_SAY_WARNING, _("newer rolls of '%s' are in its replacement '%s': %s"), old,
-               l->local_name, locked.text);
+        sl_warn(sl,
+                SL_TAG("locker-replaced", .locker = old, .name = l->local_name, .cause = &locked),
+                _("newer rolls of '%s' are in its replacement '%s': %s"), old, l->local_name,
+                locked.text);
         return;
     }
     for (size_t i = 0; i < j->roll_count; i++)
         rolls += sl_journal_roll_at(j, i).locker == locker ? 1 : 0;
     if (readable_too)
-        sl_log(sl, SL_SAY_WARNING,
-               N_("locker '%s' was replaced by '%s', which has %zu roll\n"
-                  "  to include it, use the name '%s*'",
-                  "locker '%s' was replaced by '%s', which has %zu rolls\n"
-                  "  to include them, use the name '%s*'",
-                  rolls),
-               old, l->local_name, rolls, old);
+        sl_warn(sl, SL_TAG("locker-replaced", .locker = old, .name = l->local_name),
+                N_("locker '%s' was replaced by '%s', which has %zu roll\n"
+                   "  to include it, use the name '%s*'",
+                   "locker '%s' was replaced by '%s', which has %zu rolls\n"
+                   "  to include them, use the name '%s*'",
+                   rolls),
+                old, l->local_name, rolls, old);
 }
 
 static void warn_of_replacement_lockers(struct sl *sl, const struct sl_journal *j, int old,

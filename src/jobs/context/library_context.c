@@ -27,8 +27,8 @@ sl_rc sl_library_start_with_os(const struct sl_os *os, const struct sl_talk *cal
         return sl_fail_errno(err, _("cannot disable core dumps, which could contain keys"));
     struct sl *sl = calloc(1, sizeof *sl);
     SL_TRY(sl_check_alloc(sl, err));
-    sl->callback_lock = calloc(1, sizeof *sl->callback_lock);
-    if (sl->callback_lock == NULL) {
+    sl->callback = calloc(1, sizeof *sl->callback);
+    if (sl->callback == NULL) {
         free(sl);
         return sl_check_alloc(NULL, err);
     }
@@ -53,7 +53,7 @@ void sl_end(struct sl *sl)
     sl_deferred_removal_clear(&sl->held_files);
     sl_secret_free(sl->passphrase);
     sl_scrypt_cache_wipe();
-    free(sl->callback_lock);
+    free(sl->callback);
     free(sl);
 }
 
@@ -103,23 +103,38 @@ sl_rc sl_check_cancelled(const struct sl *sl, struct sl_err *err)
  * enough. */
 static void acquire_callback_lock(const struct sl *sl)
 {
-    while (atomic_flag_test_and_set(sl->callback_lock))
+    while (atomic_flag_test_and_set(&sl->callback->lock))
         sl->os->sleep_ms(sl->os->self, 1);
 }
 
-void sl_log(const struct sl *sl, enum sl_level level, const char *fmt, ...)
+void sl_log_message(const struct sl *sl, enum sl_level level, const char *text,
+                    const struct sl_meaning *meaning)
 {
+    if (sl->callbacks.say == NULL)
+        return;
+    acquire_callback_lock(sl);
+    sl->callback->meaning = meaning;
+    sl->callbacks.say(sl->callbacks.who, level, text);
+    sl->callback->meaning = NULL;
+    atomic_flag_clear(&sl->callback->lock);
+}
+
+const struct sl_meaning *sl_message_meaning(const struct sl *sl)
+{
+    return sl->callback->meaning;
+}
+
+void sl_log_as(const struct sl *sl, enum sl_level level, const struct sl_tag *tag, const char *fmt,
+               ...)
+{
+    const struct sl_meaning meaning = sl_meaning_of(tag);
     char text[1024];
     va_list ap;
 
-    if (sl->callbacks.say == NULL)
-        return;
     va_start(ap, fmt);
     (void)vsnprintf(text, sizeof text, fmt, ap);
     va_end(ap);
-    acquire_callback_lock(sl);
-    sl->callbacks.say(sl->callbacks.who, level, text);
-    atomic_flag_clear(sl->callback_lock);
+    sl_log_message(sl, level, text, &meaning);
 }
 
 void sl_log_progress(const struct sl *sl, const struct sl_progress *p)
@@ -128,7 +143,7 @@ void sl_log_progress(const struct sl *sl, const struct sl_progress *p)
         return;
     acquire_callback_lock(sl);
     sl->callbacks.progress(sl->callbacks.who, p);
-    atomic_flag_clear(sl->callback_lock);
+    atomic_flag_clear(&sl->callback->lock);
 }
 
 struct sl_printable_name sl_printable(const char *name)

@@ -21,7 +21,10 @@ struct sl {
     const struct sl_os *os;
     struct sl_talk callbacks;
     atomic_bool stop; /* set by sl_stop(), never cleared; lock-free, so a signal may set it */
-    atomic_flag *callback_lock; /* serialises messages from several threads */
+    struct sl_running_callback {
+        atomic_flag lock; /* serialises messages from several threads */
+        const struct sl_meaning *meaning;
+    } * callback;
     struct {
         _Atomic uint64_t since_ns, warned_ns;
     } stalls[SL_KEEPERS_MAX + 1]; /* stalled keepers: stall_warning.c */

@@ -69,21 +69,22 @@ sl_rc sl_later_locker_fail_not_ready(struct sl_production *prod, struct sl_journ
         SL_TRY(sl_later_locker_verify_mark_ready(prod, j, locker, &copies, err));
     const int to_connect = needed - (int)copies.verified;
     if (to_add > 0)
-        (void)sl_fail(err, SL_E_RETRY,
-                      _("locker '%s' cannot be used yet: %d keepers must have its encrypted key, "
-                        "and too few are left\n"
-                        "  add %d more: safelight keeper add NAME=PLACE\n"
-                        "  then, with all keepers connected, run: safelight %s"),
-                      name, needed, to_add, next_command);
+        (void)sl_fail_as(
+            err, SL_E_RETRY, SL_TAG("too-few-keepers"),
+            _("locker '%s' cannot be used yet: %d keepers must have its encrypted key, "
+              "and too few are left\n"
+              "  add %d more: safelight keeper add NAME=PLACE\n"
+              "  then, with all keepers connected, run: safelight %s"),
+            name, needed, to_add, next_command);
     else
-        (void)sl_fail(err, SL_E_RETRY,
-                      _("locker '%s' cannot be used yet: too few keepers have its encrypted key\n"
-                        "  connect %d of these keepers: %s\n"
-                        "  or add as many new ones: safelight keeper add NAME=PLACE\n"
-                        "  then run: safelight %s"),
-                      name, to_connect > 0 ? to_connect : 1,
-                      sl_production_list_keeper_names(v, remaining & ~copies.holders).text,
-                      next_command);
+        (void)sl_fail_as(
+            err, SL_E_RETRY, SL_TAG("too-few-reachable"),
+            _("locker '%s' cannot be used yet: too few keepers have its encrypted key\n"
+              "  connect %d of these keepers: %s\n"
+              "  or add as many new ones: safelight keeper add NAME=PLACE\n"
+              "  then run: safelight %s"),
+            name, to_connect > 0 ? to_connect : 1,
+            sl_production_list_keeper_names(v, remaining & ~copies.holders).text, next_command);
     return sl_set_error_kind(err, SL_E_RETRY, "locker-unproved");
 }
 
@@ -91,11 +92,11 @@ sl_rc sl_later_locker_fail_not_ready(struct sl_production *prod, struct sl_journ
 
 static sl_rc fail_locker_not_writable(const char *name, struct sl_err *err)
 {
-    (void)sl_fail(err, SL_E_REFUSED,
-                  _("only the key folder that created locker '%s' can write to it\n"
-                    "  use a kit that was made there; or the administrator replaces it:\n"
-                    "  safelight locker new --instead-of %s"),
-                  name, sl_shell_quoted(name).text);
+    (void)sl_fail_as(err, SL_E_REFUSED, SL_TAG("locker-not-writable"),
+                     _("only the key folder that created locker '%s' can write to it\n"
+                       "  use a kit that was made there; or the administrator replaces it:\n"
+                       "  safelight locker new --instead-of %s"),
+                     name, sl_shell_quoted(name).text);
     return sl_set_error_kind(err, SL_E_REFUSED, "not-writable");
 }
 
@@ -211,11 +212,11 @@ sl_rc sl_recipient_newest_locker_for_testimony(struct sl *sl, const struct sl_pr
     SL_TRY(find_newest_replacement(s, locker, false, ret, err));
     SL_TRY(require_locker_ready_unexposed(sl, s, *ret, err));
     if (*ret != locker)
-        sl_log(sl, SL_SAY_WARNING,
-               _("this testimony came from an old page, and is encrypted anew to locker '%s'\n"
-                 "  the old key still decrypts the file that was sent: delete it, and give the "
-                 "witness a new page"),
-               v->lockers[*ret].alias);
+        sl_warn(sl, NULL,
+                _("this testimony came from an old page, and is encrypted anew to locker '%s'\n"
+                  "  the old key still decrypts the file that was sent: delete it, and give the "
+                  "witness a new page"),
+                v->lockers[*ret].alias);
     return SL_OK;
 }
 
@@ -238,10 +239,11 @@ sl_rc sl_recipient_locker_for_card(struct sl *sl, const struct sl_production_sta
         is_waiting_for_copies(v, *ret))
         return sl_later_locker_fail_not_ready(s->prod, s->known, newest, NULL, err);
     (void)sl_later_locker_fail_not_ready(s->prod, s->known, newest, NULL, &cause);
-    (void)sl_fail(warning, SL_E_RETRY,
-                  _("the replacement locker is not ready, so Safelight is still writing to '%s', "
-                    "whose key may be stolen: %s"),
-                  v->lockers[*ret].alias, cause.text);
+    (void)sl_fail_as(
+        warning, SL_E_RETRY, SL_TAG("locker-exposed", .cause = &cause),
+        _("the replacement locker is not ready, so Safelight is still writing to '%s', "
+          "whose key may be stolen: %s"),
+        v->lockers[*ret].alias, cause.text);
     return SL_OK;
 }
 

@@ -24,31 +24,32 @@
 
 static sl_rc fail_damaged_file(const char *path, struct sl_err *err)
 {
-    (void)sl_fail(err, SL_E_USAGE,
-                  _("'%s' is not a journal file or a reply file, or it was damaged on the way\n"
-                    "  ask for it to be sent again, as an attachment"),
-                  sl_printable(path).text);
+    (void)sl_fail_as(err, SL_E_USAGE, SL_TAG("wrong-file"),
+                     _("'%s' is not a journal file or a reply file, or it was damaged on the way\n"
+                       "  ask for it to be sent again, as an attachment"),
+                     sl_printable(path).text);
     return sl_set_error_kind(err, SL_E_USAGE, "mail-damaged");
 }
 
 static sl_rc fail_other_production(const char *path, const struct sl_vault *v, struct sl_err *err)
 {
-    (void)sl_fail(err, SL_E_REFUSED,
-                  _("'%s' is not a mail file of production '%s': it is encrypted to another key\n"
-                    "  check that you chose the right file and the right production"),
-                  sl_printable(path).text, v->alias);
+    (void)sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("file-for-other"),
+        _("'%s' is not a mail file of production '%s': it is encrypted to another key\n"
+          "  check that you chose the right file and the right production"),
+        sl_printable(path).text, v->alias);
     return sl_set_error_kind(err, SL_E_REFUSED, "mail-foreign");
 }
 
 static sl_rc fail_wrong_mail_kind(const char *path, enum sl_mail_kind actual, struct sl_err *err)
 {
-    (void)sl_fail(err, SL_E_USAGE,
-                  actual == SL_MAIL_REPLY
-                      ? _("'%s' is a reply file\n"
-                          "  carry it to the keepers with: safelight mail carry")
-                      : _("'%s' is a journal file, not a reply\n"
-                          "  open it with: safelight mail open"),
-                  sl_printable(path).text);
+    (void)sl_fail_as(err, SL_E_USAGE, SL_TAG("wrong-file"),
+                     actual == SL_MAIL_REPLY
+                         ? _("'%s' is a reply file\n"
+                             "  carry it to the keepers with: safelight mail carry")
+                         : _("'%s' is a journal file, not a reply\n"
+                             "  open it with: safelight mail open"),
+                     sl_printable(path).text);
     return sl_set_error_kind(err, SL_E_USAGE,
                              actual == SL_MAIL_REPLY ? "mail-is-reply" : "mail-is-journal");
 }
@@ -106,18 +107,20 @@ sl_rc sl_mail_check_sender(const struct sl_journal *j, const struct sl_mail *fil
     const enum sl_role role = sl_journal_role_of(j, file->sender, alias);
 
     if (role == 0 || role == SL_ROLE_CAPTURE) {
-        (void)sl_fail(err, SL_E_REFUSED,
-                      _("the sender of this file is not a member or trustee, as far as the journal "
-                        "shows: nothing was saved\n"
-                        "  call the person who should have sent it"));
+        (void)sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("may-be-forged"),
+            _("the sender of this file is not a member or trustee, as far as the journal "
+              "shows: nothing was saved\n"
+              "  call the person who should have sent it"));
         return sl_set_error_kind(err, SL_E_REFUSED, "mail-stranger");
     }
     if (!sl_journal_is_key_revoked(j, file->sender))
         return SL_OK;
-    (void)sl_fail(err, SL_E_REFUSED,
-                  _("this file was made with the key of '%s', which is revoked: nothing was saved\n"
-                    "  somebody else may have that key: warn the others"),
-                  sl_printable(alias).text);
+    (void)sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("sender-revoked"),
+        _("this file was made with the key of '%s', which is revoked: nothing was saved\n"
+          "  somebody else may have that key: warn the others"),
+        sl_printable(alias).text);
     return sl_set_error_kind(err, SL_E_REFUSED, "mail-revoked");
 }
 
@@ -139,9 +142,10 @@ static sl_rc read_saved_journal_copy(const struct sl_seen_folder *f, struct sl_m
     if (rc == SL_E_SYSTEM || rc == SL_E_RETRY)
         return rc;
     if (rc != SL_OK || !sl_constant_time_equal(copy.sender, own_key, sizeof own_key)) {
-        (void)sl_fail(err, SL_E_BROKEN,
-                      _("the copy of the journal in this key folder is damaged\n"
-                        "  delete it with `safelight mail forget`, and open a new journal file"));
+        (void)sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("journal-copy-damaged"),
+            _("the copy of the journal in this key folder is damaged\n"
+              "  delete it with `safelight mail forget`, and open a new journal file"));
         return sl_set_error_kind(err, SL_E_BROKEN, "mail-bad-copy");
     }
     *ret = copy;
@@ -247,15 +251,16 @@ sl_rc sl_mail_load_saved_journal_as_fallback(struct sl *sl, const struct sl_prod
     if (rc == SL_OK)
         rc = sl_mail_load_journal(prod, &copy, &j, &cause);
     if (rc != SL_OK) {
-        (void)sl_fail(err, rc, "%s", cause.text);
+        (void)sl_fail_from(err, rc, &cause);
         return sl_set_error_kind(err, rc, cause.kind);
     }
     /* The copy is out of date once more entries are missing than the user accepted (MAIL-8). */
     if (j->missing > copy.header.missing) {
-        (void)sl_fail(err, SL_E_RETRY,
-                      _("no keeper is reachable, and the journal that came by mail is out of date: "
-                        "this key folder has seen newer entries\n"
-                        "  connect a keeper, or ask for a new journal file: safelight mail open"));
+        (void)sl_fail_as(
+            err, SL_E_RETRY, SL_TAG("journal-file-outdated"),
+            _("no keeper is reachable, and the journal that came by mail is out of date: "
+              "this key folder has seen newer entries\n"
+              "  connect a keeper, or ask for a new journal file: safelight mail open"));
         return sl_set_error_kind(err, SL_E_RETRY, "mail-outdated");
     }
     report_using_mailed_journal(sl, j);

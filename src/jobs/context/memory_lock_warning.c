@@ -13,9 +13,10 @@ void sl_warn_unlocked(struct sl *sl)
     if (sl->warned_of_memory_lock || sl_secret_memory_is_locked())
         return;
     sl->warned_of_memory_lock = true;
-    sl_log(sl, SL_SAY_WARNING,
-           sl_on_windows ? _("Windows refused to lock memory: keys may reach its page file\n"
-                             "  turn on BitLocker or device encryption")
-                         : _("the limit on locked memory was reached: keys may be swapped to disk\n"
-                             "  raise the limit (ulimit -l), or turn off swap (swapoff -a)"));
+    sl_warn(sl, SL_TAG("swap-unencrypted"),
+            sl_on_windows
+                ? _("Windows refused to lock memory: keys may reach its page file\n"
+                    "  turn on BitLocker or device encryption")
+                : _("the limit on locked memory was reached: keys may be swapped to disk\n"
+                    "  raise the limit (ulimit -l), or turn off swap (swapoff -a)"));
 }

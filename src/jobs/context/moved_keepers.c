@@ -93,9 +93,9 @@ sl_rc sl_moved_keeper_probe_address(struct sl *sl, const struct sl_vault *v, siz
     if (any)
         rc = SL_OK;
     else if (rc == SL_OK)
-        rc = sl_fail(err, SL_E_MISSING,
-                     _("the keeper's folder exists but contains no journal entries, so the "
-                       "keeper's data is not at this location"));
+        rc = sl_fail_as(err, SL_E_MISSING, SL_TAG("wrong-keeper-folder"),
+                        _("the keeper's folder exists but contains no journal entries, so the "
+                          "keeper's data is not at this location"));
     if (any) /* Mark the keeper as reachable, even if it failed at its old address. */
         sl_connector_record_reachability(&connector, keeper_index, SL_OK, NULL);
     sl_keeper_free(SL_TAKE(k)); /* Free the keeper first, because it borrows from the connector. */
@@ -135,10 +135,11 @@ sl_rc sl_moved_keeper_reject_shared_folder(struct sl *sl, const struct sl_vault 
         if (i != keeper_index && may_coincide &&
             sl_moved_keeper_probe_address(sl, v, same_url ? i : keeper_index, &other->id, NULL) ==
                 SL_OK)
-            return sl_fail(err, SL_E_USAGE,
-                           _("keeper '%s' is already in '%s': both keepers would be lost together\n"
-                             "  choose another location, preferably on another disk"),
-                           other->alias, sl_printable(k->url).text);
+            return sl_fail_as(
+                err, SL_E_USAGE, SL_TAG("place-taken"),
+                _("keeper '%s' is already in '%s': both keepers would be lost together\n"
+                  "  choose another location, preferably on another disk"),
+                other->alias, sl_printable(k->url).text);
     }
     return SL_OK;
 }
@@ -187,8 +188,8 @@ sl_rc sl_moved_keeper_save_address(struct sl_production *prod, size_t keeper_ind
                                         &saved_vault, err));
     const size_t saved_index = sl_keepers_index_of(saved_vault, &to->id);
     if (saved_index == saved_vault->keeper_count)
-        return sl_fail(err, SL_E_SYSTEM, _("keeper '%s' could not be saved in this key folder"),
-                       to->alias);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("key-not-updated"),
+                          _("keeper '%s' could not be saved in this key folder"), to->alias);
     set_keeper_address(&saved_vault->keepers[saved_index], to);
     return sl_home_overwrite_vault(prod->home, saved_vault, prod->passphrase, err);
 }
@@ -234,23 +235,25 @@ static void report_and_record_move(struct sl *sl, struct sl_production *prod, co
     struct sl_view hash = { move->fields->hash, sizeof move->fields->hash };
 
     if (same_url)
-        sl_log(sl, SL_SAY_WARNING,
-               _("the administrator says that keeper '%s' has new settings (labels) or a new "
-                 "server key: %s\n"
-                 "  later commands will try the new settings if the old ones stop working\n"
-                 "  if you did not expect this, speak with the administrator first"),
-               to->alias, sl_printable(to->labels).text);
+        sl_warn(
+            sl,
+            SL_TAG("keeper-moved", .keeper = to->alias, .address = sl_printable(to->labels).text),
+            _("the administrator says that keeper '%s' has new settings (labels) or a new "
+              "server key: %s\n"
+              "  later commands will try the new settings if the old ones stop working\n"
+              "  if you did not expect this, speak with the administrator first"),
+            to->alias, sl_printable(to->labels).text);
     else
-        sl_log(sl, SL_SAY_WARNING,
-               _("the administrator says that keeper '%s' has moved: %s%s%s\n"
-                 "  later commands will try the new address if the old one stops answering\n"
-                 "  if you did not expect this, speak with the administrator first"),
-               to->alias, sl_printable(to->url).text, to->labels[0] != '\0' ? "," : "",
-               sl_printable(to->labels).text);
+        sl_warn(sl, NULL,
+                _("the administrator says that keeper '%s' has moved: %s%s%s\n"
+                  "  later commands will try the new address if the old one stops answering\n"
+                  "  if you did not expect this, speak with the administrator first"),
+                to->alias, sl_printable(to->url).text, to->labels[0] != '\0' ? "," : "",
+                sl_printable(to->labels).text);
     if (sl_secret_file_store(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name, hash, &cause) !=
         SL_OK)
-        sl_log(sl, SL_SAY_WARNING, _("cannot record a keeper's new address in this key folder: %s"),
-               cause.text);
+        sl_warn(sl, SL_TAG("key-not-updated", .cause = &cause),
+                _("cannot record a keeper's new address in this key folder: %s"), cause.text);
 }
 
 static bool adopt_address_if_keeper_answers(struct sl *sl, struct sl_production *prod,
@@ -263,8 +266,8 @@ static bool adopt_address_if_keeper_answers(struct sl *sl, struct sl_production 
     /* The new address is adopted only after the keeper has answered there (DEED-22). */
     if (sl_moved_keeper_probe_address(sl, prod->vault, keeper_index, &k->id, &cause) == SL_OK) {
         if (sl_moved_keeper_save_address(prod, keeper_index, &cause) != SL_OK)
-            sl_log(sl, SL_SAY_WARNING,
-                   _("cannot record a keeper's new address in this key folder: %s"), cause.text);
+            sl_warn(sl, SL_TAG("key-not-updated", .cause = &cause),
+                    _("cannot record a keeper's new address in this key folder: %s"), cause.text);
         sl_log(sl, SL_SAY_INFO, _("keeper '%s' answers at its new address: %s"), k->alias,
                sl_printable(k->url).text);
         return true;

@@ -252,16 +252,17 @@ static sl_rc fail_unknown_keeper(const struct sl_production *prod,
                                  const struct sl_keeper_info *named, struct sl_err *err)
 {
     if (sl_added_keepers_is_deferred(prod, &named->id))
-        return sl_fail(err, SL_E_RETRY,
-                       _("'%s' is a copy of a keeper that this key folder has just learnt of\n"
-                         "  check the address above; if the keeper no longer answers there, run: "
-                         "safelight keeper choose NAME FOLDER"),
-                       sl_printable(named->url).text);
-    return sl_fail(err, SL_E_MISSING,
-                   _("the keeper in '%s' is not used: no trusted journal entry adds it, or it "
-                     "conflicts with another keeper\n"
-                     "  connect more keepers, or ask the administrator for a new invitation"),
-                   sl_printable(named->url).text);
+        return sl_fail_as(
+            err, SL_E_RETRY, SL_TAG("keepers-changed"),
+            _("'%s' is a copy of a keeper that this key folder has just learnt of\n"
+              "  check the address above; if the keeper no longer answers there, run: "
+              "safelight keeper choose NAME FOLDER"),
+            sl_printable(named->url).text);
+    return sl_fail_as(err, SL_E_MISSING, SL_TAG("keepers-unused"),
+                      _("the keeper in '%s' is not used: no trusted journal entry adds it, or it "
+                        "conflicts with another keeper\n"
+                        "  connect more keepers, or ask the administrator for a new invitation"),
+                      sl_printable(named->url).text);
 }
 
 sl_rc sl_named_folder_save_as_keeper_path(struct sl *sl, struct sl_production *prod,
@@ -309,9 +310,9 @@ sl_rc sl_named_folder_adopt_all_keepers(struct sl *sl, struct sl_production *pro
         const sl_rc rc =
             sl_named_folder_save_as_keeper_path(sl, prod, f->root, &f->ids[i], false, &cause);
         if (rc == SL_E_MISSING || rc == SL_E_RETRY)
-            sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+            sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
         else if (rc != SL_OK)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
     }
     return SL_OK;
 }

@@ -13,7 +13,6 @@ sl_rc sl_private_path_check(const struct sl *sl, const char *path, struct sl_err
 {
     SL_TRY(sl_windows_check_not_cloud_synced(sl_context_os(sl), path, err));
     if (sl_windows_has_no_disk(sl_context_os(sl), path))
-        sl_log(sl, SL_SAY_WARNING, "'%s': %s", sl_printable(path).text,
-               sl_disk_kind_no_disk_text());
+        sl_warn(sl, NULL, "'%s': %s", sl_printable(path).text, sl_disk_kind_no_disk_text());
     return SL_OK;
 }

@@ -57,9 +57,10 @@ static bool is_cancelled(void *ctx)
     return sl_check_cancelled(ctx, NULL) != SL_OK;
 }
 
-static void forward_message_to_log(void *ctx, enum sl_level level, const char *text)
+static void forward_message_to_log(void *ctx, enum sl_level level, const char *text,
+                                   const struct sl_meaning *meaning)
 {
-    sl_log(ctx, level, "%s", text);
+    sl_log_message(ctx, level, text, meaning);
 }
 
 static void forward_progress(void *ctx, const struct sl_progress *p)
@@ -114,15 +115,15 @@ static void load_saved_locker_keys(struct sl *sl, struct sl_production *prod)
     struct sl_err cause = { 0 };
 
     if (sl_locker_keys_migrate_legacy(prod->home, v, prod->passphrase, &cause) != SL_OK)
-        sl_log(sl, SL_SAY_WARNING,
-               _("cannot remove locker keys from this key folder's production file, where an "
-                 "earlier version of Safelight stored them: %s"),
-               cause.text);
+        sl_warn(sl, SL_TAG("key-not-updated", .cause = &cause),
+                _("cannot remove locker keys from this key folder's production file, where an "
+                  "earlier version of Safelight stored them: %s"),
+                cause.text);
     if (sl_later_locker_load_all(prod->home, v, &cause) != SL_OK)
-        sl_log(sl, SL_SAY_WARNING,
-               _("this key folder's record of a locker cannot be used, so new footage may go to "
-                 "an older locker that it replaced: %s"),
-               cause.text);
+        sl_warn(sl, SL_TAG("locker-exposed", .cause = &cause),
+                _("this key folder's record of a locker cannot be used, so new footage may go to "
+                  "an older locker that it replaced: %s"),
+                cause.text);
     /* Converting the old request notes may fail: a read-only home is used as it is. */
     (void)sl_request_notes_migrate_legacy(prod->home, v, NULL);
     for (size_t i = 0; i < v->locker_count && v->person != NULL; i++) {
@@ -130,9 +131,9 @@ static void load_saved_locker_keys(struct sl *sl, struct sl_production *prod)
             continue;
         sl_rc rc = sl_locker_keys_load(prod->home, v, (int)i, &v->locker_identities[i], &cause);
         if (rc != SL_OK && rc != SL_E_MISSING)
-            sl_log(sl, SL_SAY_WARNING,
-                   _("the saved key of locker '%s' in this key folder is damaged: %s"),
-                   v->lockers[i].alias, cause.text);
+            sl_warn(sl, SL_TAG("key-damaged", .cause = &cause),
+                    _("the saved key of locker '%s' in this key folder is damaged: %s"),
+                    v->lockers[i].alias, cause.text);
     }
 }
 
@@ -151,9 +152,9 @@ static void warn_once_of_unencrypted_swap(struct sl *sl)
     if (sl->warned_of_swap || !sl_swap_may_be_unencrypted(sl_context_os(sl)))
         return;
     sl->warned_of_swap = true;
-    sl_log(sl, SL_SAY_WARNING,
-           _("this machine uses unencrypted swap: data that you work on may be left on its disk\n"
-             "  turn off swap (swapoff -a), or encrypt it"));
+    sl_warn(sl, SL_TAG("swap-unencrypted"),
+            _("this machine uses unencrypted swap: data that you work on may be left on its disk\n"
+              "  turn off swap (swapoff -a), or encrypt it"));
 }
 
 /* First tries the passphrase that unlocked another production of this home, and otherwise asks for
@@ -215,14 +216,14 @@ sl_rc sl_production_require_admin(const struct sl_vault *v, struct sl_err *err)
     if (v->role == SL_ROLE_ADMIN)
         return SL_OK;
     if (v->quorum_bytes == 0)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("administrator-needed"),
             _("only the administrator of a production can do this\n"
               "  use their key folder, or a copy that they made with: safelight home abroad\n"
               "  if both are lost, kits and key folders on set can still write, and you\n"
               "  can create a new production: safelight init"));
-    return sl_fail(
-        err, SL_E_REFUSED,
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("administrator-needed"),
         _("only the administrator of a production can do this\n"
           "  use their key folder, or a copy that they made with: safelight home abroad\n"
           "  if both are lost, kits can still write, and the trustees can unlock lockers for "
@@ -242,9 +243,9 @@ static sl_rc adopt_admin_role_if_appointed(struct sl *sl, struct sl_production *
         return SL_OK;
     sl_rc rc = sl_production_load_and_sync_journal(sl, prod, false, &j, &cause);
     if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc != SL_OK)
-        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     return SL_OK;
 }
 
@@ -258,10 +259,11 @@ sl_rc sl_production_open_requiring_role(struct sl *sl, const struct sl_home_at *
         SL_TRY(sl_production_require_admin(ret->vault, err));
     }
     if (role == SL_ROLE_TRUSTEE && ret->vault->role != role)
-        return sl_fail(err, SL_E_REFUSED, _("only a trustee can do this"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("trustee-needed"),
+                          _("only a trustee can do this"));
     if (ret->vault->person == NULL)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("member-needed"),
             _("this command needs a person's own key, and this key folder has no personal key: it "
               "is a kit, a key folder on set, or from an older version\n"
               "  run this command with a person's own key folder: --home DIR"));
@@ -308,10 +310,13 @@ static sl_rc accept_new_grants(struct sl *sl, struct sl_production *prod, struct
             continue;
         sl_rc rc = save_granted_locker_key(prod, j, e, &cause);
         if (rc == SL_E_SYSTEM)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         if (rc != SL_OK)
-            sl_log(sl, SL_SAY_WARNING, _("a grant of locker '%s' cannot be used: %s"),
-                   prod->vault->lockers[e->locker].alias, cause.text);
+            sl_warn(sl,
+                    SL_TAG("grant-failed", .locker = prod->vault->lockers[e->locker].alias,
+                           .cause = &cause),
+                    _("a grant of locker '%s' cannot be used: %s"),
+                    prod->vault->lockers[e->locker].alias, cause.text);
         *changed |= rc == SL_OK;
     }
     return SL_OK;
@@ -326,15 +331,15 @@ static void warn_of_unstored_entries(struct sl *sl, const struct sl_journal *j)
     if (answering != 0 && (answering & ~sl_disk_sets_uncounted(j)) == 0)
         return;
     if (j->missing > 0)
-        sl_log(
-            sl, SL_SAY_WARNING,
+        sl_warn(
+            sl, SL_TAG("journal-incomplete"),
             N_("%ju journal entry is known to exist, but no reachable keeper returns it: %s",
                "%ju journal entries are known to exist, but no reachable keeper returns them: %s",
                j->missing),
             (uintmax_t)j->missing, j->missing_text);
     if (count > 0)
-        sl_log(
-            sl, SL_SAY_WARNING,
+        sl_warn(
+            sl, SL_TAG("journal-incomplete"),
             N_("%ju journal entry is known to exist, but no reachable keeper returns it: %s",
                "%ju journal entries are known to exist, but no reachable keeper returns them: %s",
                count),
@@ -348,39 +353,39 @@ static void warn_of_unstored_entries(struct sl *sl, const struct sl_journal *j)
 static void warn_of_journal_anomalies(struct sl *sl, const struct sl_journal *j)
 {
     if (j->untrusted > 0)
-        sl_log(sl, SL_SAY_WARNING,
-               N_("%ju journal entry is untrusted and ignored: its author is not authorised to "
-                  "write it",
-                  "%ju journal entries are untrusted and ignored: their authors are not "
-                  "authorised to write them",
-                  j->untrusted),
-               (uintmax_t)j->untrusted);
+        sl_warn(sl, SL_TAG("journal-untrusted"),
+                N_("%ju journal entry is untrusted and ignored: its author is not authorised to "
+                   "write it",
+                   "%ju journal entries are untrusted and ignored: their authors are not "
+                   "authorised to write them",
+                   j->untrusted),
+                (uintmax_t)j->untrusted);
     if (j->convicted > 0)
-        sl_log(sl, SL_SAY_WARNING,
-               N_("the journal entries of %ju run of Safelight are untrusted: it signed two "
-                  "different entries with the same number",
-                  "the journal entries of %ju runs of Safelight are untrusted: each signed two "
-                  "different entries with the same number",
-                  j->convicted),
-               (uintmax_t)j->convicted);
+        sl_warn(sl, SL_TAG("journal-untrusted"),
+                N_("the journal entries of %ju run of Safelight are untrusted: it signed two "
+                   "different entries with the same number",
+                   "the journal entries of %ju runs of Safelight are untrusted: each signed two "
+                   "different entries with the same number",
+                   j->convicted),
+                (uintmax_t)j->convicted);
     if (j->dropped_sessions > 0)
-        sl_log(sl, SL_SAY_WARNING,
-               N_("the journal has too many entries: those of %ju run of Safelight are ignored, "
-                  "because they exceed the limit per author; the main source is %s",
-                  "the journal has too many entries: those of %ju runs of Safelight are ignored, "
-                  "because they exceed the limit per author; the main source is %s",
-                  j->dropped_sessions),
-               (uintmax_t)j->dropped_sessions, j->flood_author);
+        sl_warn(sl, SL_TAG("journal-too-large"),
+                N_("the journal has too many entries: those of %ju run of Safelight are ignored, "
+                   "because they exceed the limit per author; the main source is %s",
+                   "the journal has too many entries: those of %ju runs of Safelight are ignored, "
+                   "because they exceed the limit per author; the main source is %s",
+                   j->dropped_sessions),
+                (uintmax_t)j->dropped_sessions, j->flood_author);
     if (j->heads_skipped > 0)
-        sl_log(sl, SL_SAY_WARNING,
-               _("the journal is too large to check that the keepers return every entry: if a "
-                 "keeper hides entries, this may go unnoticed"));
+        sl_warn(sl, SL_TAG("journal-too-large"),
+                _("the journal is too large to check that the keepers return every entry: if a "
+                  "keeper hides entries, this may go unnoticed"));
     if (j->disagreements > 0)
-        sl_log(sl, SL_SAY_WARNING,
-               N_("in %ju case, two authors saw different versions of a journal entry: %s",
-                  "in %ju cases, two authors saw different versions of a journal entry: %s",
-                  j->disagreements),
-               (uintmax_t)j->disagreements, j->disagreement_text);
+        sl_warn(sl, SL_TAG("journal-untrusted"),
+                N_("in %ju case, two authors saw different versions of a journal entry: %s",
+                   "in %ju cases, two authors saw different versions of a journal entry: %s",
+                   j->disagreements),
+                (uintmax_t)j->disagreements, j->disagreement_text);
     if (j->unknown_kinds > 0)
         sl_log(sl, SL_SAY_INFO,
                N_("%ju journal entry is of a kind that this version of Safelight does not know",
@@ -440,7 +445,7 @@ static sl_rc load_journal_with_fallbacks(struct sl *sl, struct sl_production *pr
         return rc;
     sl_received_warn_why_copy_unused(sl, prod);
     const struct sl_err cause = *err;
-    return SL_FAIL_AS(cause.kind, err, rc,
+    return sl_fail_as(err, rc, SL_CAUSE(&cause),
                       _("%s\n"
                         "  if a keeper is in another folder: safelight keeper choose NAME FOLDER"),
                       cause.text);

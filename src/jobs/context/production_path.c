@@ -29,12 +29,12 @@ sl_rc sl_production_fail_locker_locked(const struct sl_vault *v, const char *ali
                                        struct sl_err *err)
 {
     if (v->quorum_bytes == 0)
-        return sl_fail(err, SL_E_REFUSED, _("this key folder does not have the key of locker '%s'"),
-                       alias);
-    return sl_fail(err, SL_E_REFUSED,
-                   _("locker '%s' is locked on this machine\n"
-                     "  ask the trustees to unlock it: safelight unlock %s --reason TEXT"),
-                   alias, sl_shell_quoted(alias).text);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("locker-locked"),
+                          _("this key folder does not have the key of locker '%s'"), alias);
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("locker-locked"),
+                      _("locker '%s' is locked on this machine\n"
+                        "  ask the trustees to unlock it: safelight unlock %s --reason TEXT"),
+                      alias, sl_shell_quoted(alias).text);
 }
 
 sl_rc sl_production_require_unlocked(const struct sl_production *prod, int locker,
@@ -86,8 +86,9 @@ static sl_rc fail_if_replacement_locked(const struct sl_journal *j, int locker, 
     name.len = name.len > SL_ALIAS_MAX ? SL_ALIAS_MAX : name.len;
     (void)sl_message_escape(name, printable, sizeof printable);
     (void)sl_production_fail_locker_locked(v, l->local_name, &cause);
-    return sl_fail(err, SL_E_MISSING, _("'%s' has no roll '%s', but its replacement may: %s"),
-                   v->lockers[locker].alias, printable, cause.text);
+    return sl_fail_as(err, SL_E_MISSING, SL_CAUSE(&cause),
+                      _("'%s' has no roll '%s', but its replacement may: %s"),
+                      v->lockers[locker].alias, printable, cause.text);
 }
 
 /* Finds the roll that a mistyped name such as "a001" most likely means. A `locker` of -1 searches
@@ -129,13 +130,13 @@ static sl_rc find_roll_in_any_locker(const struct sl_journal *j, struct sl_view 
     if (name.len > SL_ALIAS_MAX)
         name.len = SL_ALIAS_MAX;
     (void)sl_message_escape(name, printable, sizeof printable);
-    return has_suggestion
-               ? sl_fail(err, SL_E_MISSING, _("there is no roll '%s': did you mean '%s'?"),
-                         printable, suggestion.name)
-               : sl_fail(err, SL_E_MISSING,
-                         _("there is no locker or roll called '%s'\n"
-                           "  to list them: safelight ls"),
-                         printable);
+    return has_suggestion ? sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
+                                       _("there is no roll '%s': did you mean '%s'?"), printable,
+                                       suggestion.name)
+                          : sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
+                                       _("there is no locker or roll called '%s'\n"
+                                         "  to list them: safelight ls"),
+                                       printable);
 }
 
 static void set_subpath(const char *at, struct sl_production_path *ret)
@@ -184,12 +185,13 @@ static sl_rc resolve_locker_roll_and_subpath(const struct sl_production *prod,
         struct sl_roll suggestion;
         SL_TRY(fail_if_replacement_locked(j, ret->locker, roll, err));
         return find_roll_ignoring_case(j, ret->locker, roll, &suggestion)
-                   ? sl_fail(err, SL_E_MISSING, _("there is no roll '%s': did you mean '%s'?"),
-                             sl_printable(path).text, suggestion.name)
-                   : sl_fail(err, SL_E_MISSING,
-                             _("there is no roll '%s'\n"
-                               "  to list the rolls: safelight ls"),
-                             sl_printable(path).text);
+                   ? sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
+                                _("there is no roll '%s': did you mean '%s'?"),
+                                sl_printable(path).text, suggestion.name)
+                   : sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
+                                _("there is no roll '%s'\n"
+                                  "  to list the rolls: safelight ls"),
+                                sl_printable(path).text);
     }
     set_subpath(at, ret);
     return SL_OK;

@@ -18,10 +18,6 @@
 
 /* ---- Checking the journal for changes ---- */
 
-static void discard_message(void *, enum sl_level, const char *)
-{
-}
-
 /* Marks the server keepers as unreachable so that they are not contacted, and returns whether there
  * are any. */
 static bool mark_servers_unreachable(const struct sl_os *os, const struct sl_vault *v)
@@ -75,8 +71,8 @@ static sl_rc load_journal_if_same_lockers_keepers(struct sl *sl, struct sl_produ
 {
     SL_AUTO_FREE(keeper_tracker) *without_servers = NULL;
     SL_AUTO_FREE(journal) *j = NULL;
-    const struct sl_reporter quiet = { prod->reporter.ctx, prod->reporter.is_cancelled,
-                                       discard_message, NULL };
+    const struct sl_reporter quiet = { prod->reporter.ctx, prod->reporter.is_cancelled, NULL,
+                                       NULL };
     bool skipped = false;
 
     if (local_only) {
@@ -171,7 +167,7 @@ sl_rc sl_production_state_read(struct sl *sl, struct sl_production *prod,
         SL_TRY(sl_remembered_load_journal(prod->home, prod->vault, &ret->remembered, err));
     ret->known = ret->remembered;
     if (required || rc != SL_E_RETRY)
-        return sl_set_error_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
+        return sl_fail_from(err, rc, &cause);
     return SL_OK;
 }
 
@@ -210,8 +206,8 @@ void sl_production_warn_unreachable(struct sl *sl, const struct sl_production_st
     const uint32_t unreachable = s->unreachable & ~(v->lost | sl_set_state_resting_disks(v));
 
     if ((unsigned)__builtin_popcount(unreachable) > v->need)
-        sl_log(sl, SL_SAY_WARNING,
-               _("this key folder may not know of a recent seizure, because these keepers did "
-                 "not answer: %s"),
-               sl_production_list_keeper_names(v, unreachable).text);
+        sl_warn(sl, SL_TAG("news-may-be-missing"),
+                _("this key folder may not know of a recent seizure, because these keepers did "
+                  "not answer: %s"),
+                sl_production_list_keeper_names(v, unreachable).text);
 }

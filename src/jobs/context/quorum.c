@@ -20,8 +20,8 @@
 sl_rc sl_quorum_load_initial(const struct sl_vault *v, struct sl_quorum *ret, struct sl_err *err)
 {
     if (v->quorum_bytes == 0)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("no-trustees"),
             _("this production has no trustees: anyone who has its keys can decrypt it"));
     return sl_quorum_read((struct sl_view){ v->quorum, v->quorum_bytes }, v->production, ret, err);
 }
@@ -94,9 +94,9 @@ static sl_rc find_locker_key_in_journal(struct sl_journal *j, const struct sl_id
     if (best != NULL)
         return SL_OK;
     SL_TRY(sl_journal_io_status(j, err));
-    return sl_fail(err, SL_E_MISSING,
-                   _("the trustees cannot unlock the requested locker: its encrypted key is "
-                     "neither in this key folder nor in the journal"));
+    return sl_fail_as(err, SL_E_MISSING, SL_TAG("request-unusable"),
+                      _("the trustees cannot unlock the requested locker: its encrypted key is "
+                        "neither in this key folder nor in the journal"));
 }
 
 sl_rc sl_quorum_find_encrypted_locker_key(const struct sl_vault *v, struct sl_journal *j,
@@ -113,7 +113,8 @@ sl_rc sl_quorum_find_encrypted_locker_key(const struct sl_vault *v, struct sl_jo
         return SL_OK;
     if (j != NULL)
         return find_locker_key_in_journal(j, locker, epoch, ret, err);
-    return sl_fail(err, SL_E_MISSING, _("this key folder does not know the requested locker"));
+    return sl_fail_as(err, SL_E_MISSING, SL_TAG("request-unusable"),
+                      _("this key folder does not know the requested locker"));
 }
 
 /* ---- Verifying the trustees' acceptances against the test locker ---- */
@@ -140,17 +141,17 @@ sl_rc sl_quorum_load_test_locker(const struct sl_vault *v, struct sl_locker_key 
     SL_TRY(sl_locker_key_read(sl_buf_view(&v->test_locker), locker, err));
     SL_TRY(sl_request_read_and_verify(sl_buf_view(&v->test_request), request, err));
     if (!sl_constant_time_equal(request->requester, v->admin, sizeof v->admin))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the trustees' shares cannot be tested: the request to unlock the "
-                         "trustees' test locker is not from the administrator"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("may-be-forged"),
+                          _("the trustees' shares cannot be tested: the request to unlock the "
+                            "trustees' test locker is not from the administrator"));
     for (size_t i = 0; i < v->locker_count; i++) {
         /* A locker that was created after setup cannot be the test locker. */
         if (v->later[i].is_later)
             continue;
         SL_TRY(sl_locker_key_read(sl_buf_view(&v->encrypted_keys[i]), &real, err));
         if (lockers_share_id_or_key(locker, &real))
-            return sl_fail(
-                err, SL_E_REFUSED,
+            return sl_fail_as(
+                err, SL_E_REFUSED, SL_TAG("may-be-forged"),
                 _("the trustees' test locker is really locker '%s': nobody should answer the test "
                   "request, because the answers would unlock that real locker"),
                 v->lockers[i].alias);
@@ -274,8 +275,8 @@ sl_rc sl_quorum_load_own_share(const struct sl_production *prod, struct sl_share
     SL_AUTO_FREE(secret) *bytes = NULL;
 
     if (prod->vault->successors.quorum_bytes > 0 && sl_quorum_own_trustee_number(prod->vault) == 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this production has new trustees, and you no longer have a share"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("trustee-needed"),
+                          _("this production has new trustees, and you no longer have a share"));
     SL_TRY(sl_home_share_load(prod->home, prod->vault, prod->passphrase, &bytes, err));
     return sl_quorum_share_read(sl_secret_expose(bytes), ret, err);
 }

@@ -45,8 +45,8 @@ static void append_remembered_folders(struct sl *sl, const struct sl_production 
     const sl_rc rc = sl_secret_file_load(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS,
                                          FOLDERS_FILE, &file, &cause);
     if (rc != SL_OK && rc != SL_E_MISSING)
-        sl_log(sl, SL_SAY_WARNING, _("cannot read where this key folder has received parcels: %s"),
-               cause.text);
+        sl_warn(sl, SL_TAG("parcels-record-damaged", .cause = &cause),
+                _("cannot read where this key folder has received parcels: %s"), cause.text);
     if (rc != SL_OK)
         return;
     const struct sl_view text = sl_secret_expose(file);
@@ -54,10 +54,10 @@ static void append_remembered_folders(struct sl *sl, const struct sl_production 
         if (text.at[end] != '\n')
             continue;
         if (!append_received_folder_once(folders, (struct sl_view){ text.at + start, end - start }))
-            sl_log(sl, SL_SAY_WARNING,
-                   _("a key folder reads at most %u folders of received parcels, so the oldest is "
-                     "no longer read"),
-                   SL_RECEIVED_FOLDERS_MAX);
+            sl_warn(sl, SL_TAG("received-too-many"),
+                    _("a key folder reads at most %u folders of received parcels, so the oldest is "
+                      "no longer read"),
+                    SL_RECEIVED_FOLDERS_MAX);
         start = end + 1;
     }
 }
@@ -227,10 +227,10 @@ bool sl_received_is_any_copy_available(struct sl *sl, const struct sl_production
 void sl_received_warn_copy_may_have_lost_data(struct sl *sl, const struct sl_production *prod)
 {
     if (sl_received_is_any_copy_available(sl, prod))
-        sl_log(sl, SL_SAY_WARNING, "%s",
-               _("the copy from parcels may have the data that the keepers lack\n"
-                 "  before you give anything up, run this for each keeper: safelight keeper fill "
-                 "NAME"));
+        sl_warn(sl, SL_TAG("received-may-help"), "%s",
+                _("the copy from parcels may have the data that the keepers lack\n"
+                  "  before you give anything up, run this for each keeper: safelight keeper fill "
+                  "NAME"));
 }
 
 void sl_received_warn_why_copy_unused(struct sl *sl, const struct sl_production *prod)
@@ -241,12 +241,12 @@ void sl_received_warn_why_copy_unused(struct sl *sl, const struct sl_production 
     append_remembered_folders(sl, prod, &folders);
     if (folders.count == 0 || use == SL_RECEIVED_ONLY)
         return;
-    sl_log(sl, SL_SAY_WARNING,
-           use == SL_RECEIVED_NEVER
-               ? _("this command needs a keeper, and the copy from parcels in '%s' does not count "
-                   "as one\n"
-                   "  the administrator can fill a new keeper from it: safelight keeper add "
-                   "NAME=PLACE")
-               : _("the copy from parcels is no longer in '%s': is the disk plugged in?"),
-           sl_printable(folders.at[0]).text);
+    sl_warn(sl, SL_TAG(use == SL_RECEIVED_NEVER ? "received-is-no-keeper" : "received-gone"),
+            use == SL_RECEIVED_NEVER
+                ? _("this command needs a keeper, and the copy from parcels in '%s' does not count "
+                    "as one\n"
+                    "  the administrator can fill a new keeper from it: safelight keeper add "
+                    "NAME=PLACE")
+                : _("the copy from parcels is no longer in '%s': is the disk plugged in?"),
+            sl_printable(folders.at[0]).text);
 }

@@ -13,28 +13,31 @@ static void describe_revoked_reader(const struct sl_journal *j, const char *lock
     char alias[SL_ALIAS_MAX + 1] = "";
 
     (void)sl_journal_role_of(j, key, alias);
-    (void)sl_fail(ret, SL_E_REFUSED,
-                  _("the revoked key of '%s' can read locker '%s', including new footage\n"
-                    "  the administrator replaces the locker with: safelight seized %s"),
-                  sl_printable(alias).text, locker, sl_shell_quoted(alias).text);
+    (void)sl_fail_as(ret, SL_E_REFUSED,
+                     SL_TAG("revoked-key-reads", .name = sl_printable(alias).text),
+                     _("the revoked key of '%s' can read locker '%s', including new footage\n"
+                       "  the administrator replaces the locker with: safelight seized %s"),
+                     sl_printable(alias).text, locker, sl_shell_quoted(alias).text);
 }
 
 static sl_rc fail_locker_replaced(const struct sl_vault *v, const char *old, const char *successor,
                                   struct sl_err *err)
 {
     if (v->role == SL_ROLE_ADMIN)
-        (void)sl_fail(err, SL_E_REFUSED,
-                      _("the key of locker '%s' may be stolen, and this key folder cannot write to "
-                        "its replacement '%s'\n"
-                        "  first run: safelight locker new --instead-of %s"),
-                      old, successor, sl_shell_quoted(old).text);
+        (void)sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("locker-exposed"),
+            _("the key of locker '%s' may be stolen, and this key folder cannot write to "
+              "its replacement '%s'\n"
+              "  first run: safelight locker new --instead-of %s"),
+            old, successor, sl_shell_quoted(old).text);
     else
-        (void)sl_fail(err, SL_E_REFUSED,
-                      _("the key of locker '%s' may be stolen, and this key folder cannot write to "
-                        "its replacement '%s'\n"
-                        "  ask the administrator for a new kit or page, or to add a witness's "
-                        "file for you"),
-                      old, successor);
+        (void)sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("locker-exposed"),
+            _("the key of locker '%s' may be stolen, and this key folder cannot write to "
+              "its replacement '%s'\n"
+              "  ask the administrator for a new kit or page, or to add a witness's "
+              "file for you"),
+            old, successor);
     return sl_set_error_kind(err, SL_E_REFUSED, "locker-replaced");
 }
 
@@ -49,15 +52,15 @@ sl_rc sl_recipient_format_exposure_warning(const struct sl_production_state *s, 
     SL_TRY(sl_exposure_find_replacement(s->known, &l->id, &successor, err));
     const uint8_t *reader = sl_exposure_find_revoked_reader(s->known, &l->id);
     if (successor != NULL && s->prod->vault->role == SL_ROLE_ADMIN)
-        (void)sl_fail(
-            ret, SL_E_REFUSED,
+        (void)sl_fail_as(
+            ret, SL_E_REFUSED, SL_TAG("locker-exposed"),
             _("locker '%s' was replaced by '%s', but this computer still writes to the old one\n"
               "  the old key may be stolen; before the next card, run: safelight locker new "
               "--instead-of %s"),
             l->alias, successor->local_name, sl_shell_quoted(l->alias).text);
     else if (successor != NULL)
-        (void)sl_fail(
-            ret, SL_E_REFUSED,
+        (void)sl_fail_as(
+            ret, SL_E_REFUSED, SL_TAG("locker-exposed"),
             _("locker '%s' was replaced by '%s', but this computer still writes to the old one\n"
               "  the old key may be stolen; go on, and ask the administrator for a new kit"),
             l->alias, successor->local_name);
@@ -87,7 +90,7 @@ sl_rc sl_recipient_check_not_exposed(struct sl *sl, const struct sl_production_s
     reader = sl_exposure_find_revoked_reader(s->known, &l->id);
     if (reader != NULL) {
         describe_revoked_reader(s->known, l->alias, reader, &warning);
-        sl_log(sl, SL_SAY_WARNING, "%s", warning.text);
+        sl_warn(sl, SL_CAUSE(&warning), "%s", warning.text);
     }
     return sl_journal_io_status(s->known, err);
 }
@@ -102,9 +105,9 @@ sl_rc sl_recipient_check_not_revoked(struct sl *sl, const struct sl_production_s
         return s->known != NULL ? sl_journal_io_status(s->known, err) : SL_OK;
     }
     (void)sl_journal_role_of(s->known, key, alias);
-    (void)sl_fail(err, SL_E_REFUSED,
-                  _("the key in this contact file was revoked, so nothing is encrypted to '%s'\n"
-                    "  ask the person for a new contact file, made with a new key"),
-                  sl_printable(alias).text);
+    (void)sl_fail_as(err, SL_E_REFUSED, SL_TAG("contact-revoked"),
+                     _("the key in this contact file was revoked, so nothing is encrypted to '%s'\n"
+                       "  ask the person for a new contact file, made with a new key"),
+                     sl_printable(alias).text);
     return sl_set_error_kind(err, SL_E_REFUSED, "contact-revoked");
 }

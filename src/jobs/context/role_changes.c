@@ -25,9 +25,9 @@ static void save_own_role_as_admin(struct sl *sl, struct sl_production *prod)
 
     prod->vault->role = SL_ROLE_ADMIN;
     if (sl_home_overwrite_vault(prod->home, prod->vault, prod->passphrase, &cause) != SL_OK) {
-        sl_log(sl, SL_SAY_WARNING,
-               _("cannot save your new role as administrator in this key folder yet: %s"),
-               cause.text);
+        sl_warn(sl, SL_TAG("key-not-updated", .cause = &cause),
+                _("cannot save your new role as administrator in this key folder yet: %s"),
+                cause.text);
         return;
     }
     sl_log(sl, SL_SAY_INFO,
@@ -55,8 +55,8 @@ static void save_new_trustees(struct sl *sl, struct sl_production *prod,
         successors->trustees[i].recipient = q->motion->parsed.trustees[i].contact.recipient;
     }
     if (sl_home_overwrite_vault(prod->home, prod->vault, prod->passphrase, &cause) != SL_OK)
-        sl_log(sl, SL_SAY_WARNING, _("cannot save the new trustees in this key folder yet: %s"),
-               cause.text);
+        sl_warn(sl, SL_TAG("key-not-updated", .cause = &cause),
+                _("cannot save the new trustees in this key folder yet: %s"), cause.text);
     else
         sl_log(sl, SL_SAY_INFO, _("'%s' has new trustees: any %u of the %u can unlock its lockers"),
                prod->vault->alias, q->block.need, q->block.count);
@@ -176,18 +176,18 @@ static bool wipe_share_if_obsolete(struct sl *sl, struct sl_production *prod,
         return false;
     if (republish_quorum_decisions(sl, prod, j, &share, &cause) != SL_OK ||
         sl_home_share_delete(prod->home, prod->vault, &cause) != SL_OK) {
-        sl_log(sl, SL_SAY_WARNING,
-               _("the trustees were replaced, but your old share could not be erased: %s"),
-               cause.text);
+        sl_warn(sl, SL_TAG("old-share-remains", .cause = &cause),
+                _("the trustees were replaced, but your old share could not be erased: %s"),
+                cause.text);
         return false;
     }
-    sl_log(sl, SL_SAY_WARNING,
-           _("the trustees were replaced, and your share was erased here. It still exists in "
-             "copies of this key folder and of every invitation that contained it. Any %u such "
-             "shares can unlock everything, for ever\n"
-             "  delete these copies; and if a film is already released, protect it from a forced "
-             "withdrawal now: safelight release object DIR"),
-           share.need);
+    sl_warn(sl, SL_TAG("old-share-erased"),
+            _("the trustees were replaced, and your share was erased here. It still exists in "
+              "copies of this key folder and of every invitation that contained it. Any %u such "
+              "shares can unlock everything, for ever\n"
+              "  delete these copies; and if a film is already released, protect it from a forced "
+              "withdrawal now: safelight release object DIR"),
+            share.need);
     return true;
 }
 
@@ -236,13 +236,13 @@ static void wipe_contact_private_key(struct sl *sl, struct sl_production *prod)
     if (rc == SL_OK)
         rc = replace_personal_identity(prod, &cause);
     if (rc != SL_OK)
-        sl_log(sl, SL_SAY_WARNING,
-               _("the private key of your contact file could not be erased, so anyone who takes "
-                 "this key folder may recover your old share: %s"),
-               cause.text);
+        sl_warn(sl, SL_TAG("old-share-remains", .cause = &cause),
+                _("the private key of your contact file could not be erased, so anyone who takes "
+                  "this key folder may recover your old share: %s"),
+                cause.text);
     else if (production_count > 1)
-        sl_log(
-            sl, SL_SAY_WARNING,
+        sl_warn(
+            sl, SL_TAG("old-share-remains"),
             _("the private key of your contact file was not erased, because other productions in "
               "this key folder need it: anyone who takes that key can recover your old share\n"
               "  create a new key folder for these productions, and delete this one"));
@@ -287,9 +287,9 @@ void sl_role_changes_adopt_and_wipe_old_share(struct sl *sl, struct sl_productio
     sl_sign_get_public_key(&prod->vault->sign_key, own_key);
     bool is_admin = sl_journal_role_of(j, own_key, alias) == SL_ROLE_ADMIN;
     if (is_admin && sl_journal_is_key_revoked(j, own_key))
-        sl_log(sl, SL_SAY_WARNING,
-               _("the trustees have appointed a new administrator, who revoked your key: changes "
-                 "to people and keepers from this key folder have no effect"));
+        sl_warn(sl, SL_TAG("key-revoked"),
+                _("the trustees have appointed a new administrator, who revoked your key: changes "
+                  "to people and keepers from this key folder have no effect"));
     else if (is_admin && prod->vault->role == SL_ROLE_MEMBER)
         save_own_role_as_admin(sl, prod);
 }

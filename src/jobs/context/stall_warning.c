@@ -90,8 +90,12 @@ void sl_production_warn_stalled(void *ctx, const char *host, unsigned seconds)
 
     if (waited == 0)
         return;
-    sl_log(
-        sl, SL_SAY_WARNING,
+    sl_warn(
+        sl,
+        SL_TAG("keeper-stalled", .keeper = sl_printable(keeper_index < v->keeper_count
+                                                            ? v->keepers[keeper_index].alias
+                                                            : host)
+                                               .text),
         _("keeper '%s': no data has been transferred for %u s; still trying\n"
           "  some networks allow small requests but block large ones"),
         sl_printable(keeper_index < v->keeper_count ? v->keepers[keeper_index].alias : host).text,

@@ -64,10 +64,10 @@ sl_rc sl_stream_in_open(const struct sl *sl, const char *path, struct sl_stream_
     if (in.os->fstat(in.os->self, in.fd, &st) != 0)
         return sl_fail_errno(err, _("cannot examine '%s'"), in.display_name.text);
     if (S_ISDIR(st.st_mode))
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is a folder, not a file\n"
-                         "  pack it into one file first, for example with tar"),
-                       in.display_name.text);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("wrong-file"),
+                          _("'%s' is a folder, not a file\n"
+                            "  pack it into one file first, for example with tar"),
+                          in.display_name.text);
     in.may_block = !S_ISREG(st.st_mode);
     in.bytes = S_ISREG(st.st_mode) ? (uint64_t)st.st_size : 0;
     in.dev = st.st_dev;
@@ -134,10 +134,10 @@ static sl_rc check_may_overwrite(const struct sl_stream_out *out, const struct s
         return sl_fail(err, SL_E_USAGE, _("'%s' is a folder: give a file name"),
                        out->display_name.text);
     if (!out->force)
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' already exists and will not be overwritten\n"
-                         "  choose another name, or move that file away"),
-                       out->display_name.text);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("file-exists", .file = out->display_name.text),
+                          _("'%s' already exists and will not be overwritten\n"
+                            "  choose another name, or move that file away"),
+                          out->display_name.text);
     return SL_OK;
 }
 
@@ -219,10 +219,10 @@ static sl_rc open_and_lock_part_file(const struct sl *sl, struct sl_stream_out *
                          "  move it away, or choose another output file"),
                        out->display_name.text);
     if (os->lock(os->self, out->fd) != 0 || !is_still_part_file(out, &st))
-        return sl_fail(err, SL_E_RETRY,
-                       _("another command is writing '%s.part'\n"
-                         "  wait until that command ends, or choose another output file"),
-                       out->display_name.text);
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("busy"),
+                          _("another command is writing '%s.part'\n"
+                            "  wait until that command ends, or choose another output file"),
+                          out->display_name.text);
     if (st.st_size > 0)
         sl_log(sl, SL_SAY_INFO,
                _("replacing the unfinished output '%s.part', left by an earlier run"),

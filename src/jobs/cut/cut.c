@@ -28,15 +28,16 @@ static sl_rc append_export_advice(sl_rc rc, struct sl_err *err)
 
 sl_rc sl_cut_fail_truncated(const struct cut_parser *p, struct sl_err *err)
 {
-    return append_export_advice(SL_FAIL_AS("cut-truncated", err, SL_E_MISSING,
-                                           _("the cut '%s' is incomplete: the file ends too early"),
-                                           p->display_name),
-                                err);
+    return append_export_advice(
+        sl_fail_as(err, SL_E_MISSING, SL_TAG("cut-unusable", .code = "cut-truncated"),
+                   _("the cut '%s' is incomplete: the file ends too early"), p->display_name),
+        err);
 }
 
 sl_rc sl_cut_fail_too_deep(const struct cut_parser *p, struct sl_err *err)
 {
-    return append_export_advice(SL_FAIL_AS("cut-too-deep", err, SL_E_MISSING,
+    return append_export_advice(sl_fail_as(err, SL_E_MISSING,
+                                           SL_TAG("cut-unusable", .code = "cut-too-deep"),
                                            _("the cut '%s' is nested more than %u levels deep"),
                                            p->display_name, SL_XML_PROJECT_DEPTH_MAX),
                                 err);
@@ -129,12 +130,13 @@ sl_rc sl_cut_parse_and_report_media(struct sl_xml_parser *xml, struct sl_view fi
     }
     file = trim_bom_and_white_space(file);
     if (file.len == 0)
-        return append_export_advice(
-            SL_FAIL_AS("cut-empty", err, SL_E_MISSING, _("the cut '%s' is empty"), display_name),
-            err);
+        return append_export_advice(sl_fail_as(err, SL_E_MISSING,
+                                               SL_TAG("cut-unusable", .code = "cut-empty"),
+                                               _("the cut '%s' is empty"), display_name),
+                                    err);
     if (is_binary(file))
         return append_export_advice(
-            SL_FAIL_AS("cut-binary", err, SL_E_MISSING,
+            sl_fail_as(err, SL_E_MISSING, SL_TAG("cut-unusable", .code = "cut-binary"),
                        _("cannot read the cut '%s': it is a binary or compressed file"),
                        display_name),
             err);

@@ -118,8 +118,8 @@ sl_rc sl_kit_find(struct sl *sl, const struct sl_home_at *at, const char *card,
     if (count_productions(sl_context_os(sl), home) == 0) {
         SL_TRY(sl_kit_list_near(sl, at, card, collect_kit_path, &kits, err));
         if (kits.count == 0)
-            return sl_fail(
-                err, SL_E_MISSING,
+            return sl_fail_as(
+                err, SL_E_MISSING, SL_TAG("key-not-found"),
                 _("this machine has no production, and no kit was found on a connected disk\n"
                   "  create a production with: safelight init"));
         if (kits.count > 1)

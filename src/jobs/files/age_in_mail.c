@@ -19,9 +19,9 @@
 
 static sl_rc fail_several_files(struct sl_err *err)
 {
-    return sl_fail(err, SL_E_USAGE,
-                   _("this file has several encrypted texts or attachments\n"
-                     "  save each as a separate file, and decrypt them one by one"));
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("file-has-several"),
+                      _("this file has several encrypted texts or attachments\n"
+                        "  save each as a separate file, and decrypt them one by one"));
 }
 
 static bool is_archive(struct sl_view file)
@@ -92,7 +92,7 @@ static sl_rc compare_armored_copies(void *best, struct sl_view part, struct sl_e
         if (rc == SL_E_MISSING || rc == SL_E_USAGE)
             break;
         if (rc != SL_OK)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         /* A sentence may mention the BEGIN and END lines. */
         if (header_text_len(sl_buf_view(&next)) >= FIRST_LINE_BYTES)
             SL_TRY(keep_better_copy(best, sl_buf_view(&next), err));

@@ -269,9 +269,9 @@ static sl_rc decrypt_and_add_identities(const struct sl *sl, const struct sl_uns
     file = sl_buf_view(&binary);
     sl_rc rc = sl_age_header_length(file, &header_len, err);
     if (rc == SL_E_RETRY)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the encrypted file is incomplete: it ends within its header\n"
-                         "  use another copy of it"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                          _("the encrypted file is incomplete: it ends within its header\n"
+                            "  use another copy of it"));
     SL_TRY(rc);
     SL_TRY(sl_age_header_needs_passphrase((struct sl_view){ file.at, header_len }, &has_passphrase,
                                           err));

@@ -33,10 +33,10 @@ static sl_rc init_output_or_suggest_force(const struct sl *sl, const char *path,
 
     if (rc != SL_E_USAGE || force || !out->exists)
         return rc;
-    return sl_fail(err, rc,
-                   _("'%s' already exists and will not be overwritten\n"
-                     "  choose another file with -o, or use --force"),
-                   out->display_name.text);
+    return sl_fail_as(err, rc, SL_TAG("file-exists", .file = out->display_name.text),
+                      _("'%s' already exists and will not be overwritten\n"
+                        "  choose another file with -o, or use --force"),
+                      out->display_name.text);
 }
 
 /* Standard input can supply only one of the data, a key list and the passphrase. */

@@ -103,8 +103,8 @@ static sl_rc hash_file_or_warn(struct verifier *v, const struct sl_card_item *it
     if (rc == SL_OK)
         return SL_OK;
     if (rc != SL_E_SYSTEM || v->adder != NULL)
-        return sl_fail(err, rc, "%s", cause.text);
-    sl_log(v->sl, SL_SAY_WARNING, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
+    sl_warn(v->sl, SL_CAUSE(&cause), "%s", cause.text);
     *digests = (struct sl_digests){ 0 };
     return SL_OK;
 }
@@ -157,8 +157,9 @@ static sl_rc verify_item_against_mhl(struct verifier *v, const struct sl_card_it
     if (!sl_card_type_is_skipped(item->type))
         return verify_file_against_mhl(v, item, err);
     v->result->skipped++;
-    sl_log(v->sl, SL_SAY_WARNING, _("'%s' was left out: %s"), sl_printable(item->path).text,
-           sl_card_type_text(item->type));
+    sl_warn(v->sl, SL_TAG("file-left-out", .file = sl_printable(item->path).text),
+            _("'%s' was left out: %s"), sl_printable(item->path).text,
+            sl_card_type_text(item->type));
     return item->type == SL_CARD_DENIED || item->type == SL_CARD_MOUNT
                ? sl_mhl_check_note_unreadable_folder(v->check, sl_card_item_path(item), err)
                : SL_OK;
@@ -253,10 +254,10 @@ static sl_rc fail_unless_mhl_check_passed(const struct verifier *v, const struct
         return sl_fail(err, SL_E_MISSING,
                        _("there is no checksum manifest (ASC MHL or MHL) in '%s'"), dir.text);
     if (no_history)
-        sl_log(v->sl, SL_SAY_WARNING,
-               _("nothing was written: '%s' has no checksum manifests (ASC MHL) to add the result "
-                 "of this check to"),
-               dir.text);
+        sl_warn(v->sl, NULL,
+                _("nothing was written: '%s' has no checksum manifests (ASC MHL) to add the result "
+                  "of this check to"),
+                dir.text);
     if (!result->agrees)
         return fail_with_mismatch(result, job->dir, err);
     if (no_history)
@@ -278,9 +279,9 @@ static void warn_history_not_written(void *ctx, struct sl_view root, const char 
     char *name = malloc(SL_ESCAPED_BYTES(root.len));
 
     v->result->unwritten++;
-    sl_log(v->sl, SL_SAY_WARNING,
-           _("the result of this check was not added to the checksum manifests (MHL) in '%s': %s"),
-           name != NULL ? sl_message_escape(root, name, SL_ESCAPED_BYTES(root.len)) : "?", reason);
+    sl_warn(v->sl, NULL,
+            _("the result of this check was not added to the checksum manifests (MHL) in '%s': %s"),
+            name != NULL ? sl_message_escape(root, name, SL_ESCAPED_BYTES(root.len)) : "?", reason);
     free(name);
 }
 

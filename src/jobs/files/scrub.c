@@ -207,8 +207,8 @@ static sl_rc require_empty_output_folder(struct scrubber *s, struct sl_err *err)
         return sl_fail_errno(err, _("cannot use '%s' as the folder for the copies"),
                              sl_printable(s->job->out).text);
     if (count > 0)
-        return sl_fail(
-            err, SL_E_USAGE,
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_TAG("folder-not-empty"),
             _("'%s' is not empty\n"
               "  choose a new folder, so that no other files get mixed up with the copies"),
             sl_printable(s->job->out).text);

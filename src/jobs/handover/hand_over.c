@@ -78,11 +78,11 @@ sl_rc sl_hand_over_output_open(struct sl_hand_over_output *output, uint64_t need
     if (!output->file->uses_part_file || os->space(os->self, output->file->fd, &space) != 0 ||
         needed_bytes <= space.free_bytes)
         return SL_OK;
-    return sl_fail(err, SL_E_SYSTEM,
-                   _("only %s is free at '%s', but the encrypted clip needs %s\n"
-                     "  free some space, or choose a file on another disk"),
-                   sl_amount_format_bytes(space.free_bytes).text, output->file->display_name.text,
-                   sl_amount_format_bytes(needed_bytes).text);
+    return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("disk-full"),
+                      _("only %s is free at '%s', but the encrypted clip needs %s\n"
+                        "  free some space, or choose a file on another disk"),
+                      sl_amount_format_bytes(space.free_bytes).text,
+                      output->file->display_name.text, sl_amount_format_bytes(needed_bytes).text);
 }
 
 sl_rc sl_hand_over_output_encrypt_and_write(struct sl_hand_over_output *output,
@@ -154,11 +154,12 @@ static sl_rc refuse_locker_arguments(const struct sl_production *prod,
         const char *arg = restore_job->words[i];
         struct sl_production_path path;
         if (sl_production_resolve_path(prod, j, arg, &path, NULL) == SL_OK && path.roll == NULL)
-            return sl_fail(err, SL_E_USAGE,
-                           _("'%s' is a locker, which can hold more than one roll: name the rolls "
-                             "or clips to hand over\n"
-                             "  to list the rolls: safelight ls %s"),
-                           sl_printable(arg).text, sl_shell_quoted(arg).text);
+            return sl_fail_as(
+                err, SL_E_USAGE, SL_TAG("too-much-to-encrypt"),
+                _("'%s' is a locker, which can hold more than one roll: name the rolls "
+                  "or clips to hand over\n"
+                  "  to list the rolls: safelight ls %s"),
+                sl_printable(arg).text, sl_shell_quoted(arg).text);
     }
     return SL_OK;
 }
@@ -170,12 +171,12 @@ static sl_rc fail_with_ls_hint(const struct sl_production *prod, const struct sl
     struct sl_production_path path;
 
     if (sl_production_resolve_path(prod, j, arg, &path, NULL) != SL_OK || path.roll == NULL)
-        return sl_fail(err, cause->rc, "%s", cause->text);
-    return sl_fail(err, cause->rc,
-                   _("%s\n"
-                     "  to list the roll's files: safelight ls -r %s/%s"),
-                   cause->text, sl_shell_quoted(prod->vault->lockers[path.locker].alias).text,
-                   sl_shell_quoted(path.roll->name).text);
+        return sl_fail_from(err, cause->rc, cause);
+    return sl_fail_as(err, cause->rc, SL_CAUSE(cause),
+                      _("%s\n"
+                        "  to list the roll's files: safelight ls -r %s/%s"),
+                      cause->text, sl_shell_quoted(prod->vault->lockers[path.locker].alias).text,
+                      sl_shell_quoted(path.roll->name).text);
 }
 
 static sl_rc select_files_to_hand_over(struct sl *sl, struct sl_production *prod,
@@ -203,7 +204,7 @@ static sl_rc select_files_to_hand_over(struct sl *sl, struct sl_production *prod
     if (selection->journal != NULL && rc == SL_E_MISSING && restore_job.word_count == 1)
         return fail_with_ls_hint(prod, selection->journal, restore_job.words[0], &cause, err);
     if (rc != SL_OK)
-        return SL_FAIL_AS(cause.kind, err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     SL_TRY(sl_selection_dedupe_and_total(sl, prod, selection, err));
     if (job->used_in_count == 0)
         return SL_OK;
@@ -232,7 +233,7 @@ static sl_rc encrypt_selection(struct sl_hand_over_output *output, const struct 
     roll_restore.args.one_thread = output->job->one_thread;
     const sl_rc rc = encrypt_single_clip(output, &roll_restore.args, &cause);
     if (rc != SL_E_USAGE)
-        return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", cause.text);
+        return rc == SL_OK ? SL_OK : sl_fail_from(err, rc, &cause);
     output->ret->restored = (struct sl_restored){ 0 };
     return sl_hand_over_write_archives(output, prod, selection, err);
 }
@@ -306,8 +307,8 @@ sl_rc sl_hand_over_cut(struct sl *sl, const struct sl_hand_over *job, struct sl_
     SL_TRY(sl_used_in_fail_if_video_missing(
         report, encrypt_footage_for_recipient(sl, job, ret, report, err), err));
     return ret->written ? SL_OK
-                        : sl_fail(err, SL_E_MISSING,
-                                  _("nothing was encrypted: the cut uses no stored file"));
+                        : sl_fail_as(err, SL_E_MISSING, SL_TAG("cut-unusable"),
+                                     _("nothing was encrypted: the cut uses no stored file"));
 }
 
 sl_rc sl_hand_over_clip(struct sl *sl, const struct sl_hand_over *job, struct sl_handed_over *ret,

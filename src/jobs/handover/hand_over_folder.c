@@ -182,12 +182,13 @@ static sl_rc fail_item_too_large(const struct archive *archive, const struct tar
 {
     char name[300];
 
-    return sl_fail(err, SL_E_USAGE,
-                   _("'%s' is %s, but the browser page can decrypt at most %s\n"
-                     "  if the recipient has the program age, write a single file: --out - >FILE"),
-                   sl_message_escape(sl_buf_view(&archive->path), name, sizeof name),
-                   sl_amount_format_bytes(item->bytes).text,
-                   sl_amount_format_bytes(archive->tar_bytes_max).text);
+    return sl_fail_as(
+        err, SL_E_USAGE, SL_TAG("too-much-to-encrypt"),
+        _("'%s' is %s, but the browser page can decrypt at most %s\n"
+          "  if the recipient has the program age, write a single file: --out - >FILE"),
+        sl_message_escape(sl_buf_view(&archive->path), name, sizeof name),
+        sl_amount_format_bytes(item->bytes).text,
+        sl_amount_format_bytes(archive->tar_bytes_max).text);
 }
 
 /* Returns a number that identifies the files of one roll in one tar. Neither index ever decreases
@@ -207,10 +208,10 @@ static sl_rc assign_item_to_volume(struct archive *archive, struct tar_item *ite
         return fail_item_too_large(archive, item, err);
     if (archive->volume_bytes[archive->volume_count - 1] > archive->tar_bytes_max - bytes) {
         if (archive->volume_count == SL_HANDED_FILES_MAX)
-            return sl_fail(err, SL_E_USAGE,
-                           _("the encrypted clips would need more than %u files, which is too "
-                             "many: hand over one folder at a time"),
-                           SL_HANDED_FILES_MAX);
+            return sl_fail_as(err, SL_E_USAGE, SL_TAG("too-much-to-encrypt"),
+                              _("the encrypted clips would need more than %u files, which is too "
+                                "many: hand over one folder at a time"),
+                              SL_HANDED_FILES_MAX);
         archive->volume_bytes[archive->volume_count++] = SL_TAR_END_BYTES;
     }
     item->volume = archive->volume_count - 1;

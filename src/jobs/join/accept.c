@@ -86,7 +86,7 @@ static sl_rc unlock_identity(struct acceptance *a, struct sl_incoming *file, str
         return sl_home_identity_decrypt(sl_context_os(a->sl), sl_buf_view(&a->encrypted_identity),
                                         &at->from, &a->me.passphrase, &a->me.person, err);
     if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     return sl_home_identity_load(a->home, &at->from, &a->me.passphrase, &a->me.person, err);
 }
 
@@ -111,8 +111,8 @@ static sl_rc decrypt_invitation_file(struct acceptance *a, struct sl_err *err)
     sl_rc rc = sl_file_read_and_decrypt(a->sl, a->job->invitation, &file, a->me.person,
                                         SL_INVITATION_MAX, &a->plain, err);
     if (rc == SL_E_REFUSED && a->job->trustee)
-        (void)sl_fail(
-            err, rc,
+        (void)sl_fail_as(
+            err, rc, SL_TAG("file-for-other"),
             _("'%s' is encrypted for somebody else: the key in this key folder cannot decrypt it\n"
               "  if you lost your key with another machine, restore it from your recovery phrase: "
               "safelight person restore\n"
@@ -120,8 +120,8 @@ static sl_rc decrypt_invitation_file(struct acceptance *a, struct sl_err *err)
               "safelight motion trustees"),
             sl_printable(a->job->invitation).text);
     else if (rc == SL_E_REFUSED)
-        (void)sl_fail(
-            err, rc,
+        (void)sl_fail_as(
+            err, rc, SL_TAG("file-for-other"),
             _("'%s' is encrypted for somebody else: the key in this key folder cannot decrypt it\n"
               "  ask the administrator for an invitation made for your contact file"),
             sl_printable(a->job->invitation).text);
@@ -145,9 +145,9 @@ static sl_rc read_and_check_invitation(struct acceptance *a, struct sl_accepted 
     SL_TRY(sl_invitation_read(sl_secret_expose(a->plain), &a->invitation, &a->setup, err));
     SL_TRY(sl_contact_derive_sign_public(a->me.person, own_key, err));
     if (!sl_constant_time_equal(own_key, a->invitation.invitee, sizeof own_key))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this invitation is not for the owner of this key folder\n"
-                         "  ask the administrator for your own invitation"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("file-for-other"),
+                          _("this invitation is not for the owner of this key folder\n"
+                            "  ask the administrator for your own invitation"));
     sl_verification_code_compute("invitation", sl_secret_expose(a->plain), ret->words);
     sl_verification_code_compute(
         "key", (struct sl_view){ a->invitation.signer, sizeof a->invitation.signer },
@@ -157,11 +157,11 @@ static sl_rc read_and_check_invitation(struct acceptance *a, struct sl_accepted 
                       sl_constant_time_equal(own_key, a->invitation.signer, sizeof own_key);
     if (a->record != NULL || a->job->trustee == (a->invitation.role == SL_INVITED_TRUSTEE))
         return SL_OK;
-    (void)sl_fail(err, SL_E_USAGE,
-                  a->job->trustee ? _("this invitation is for a member, not for a trustee\n"
-                                      "  accept it with: safelight person accept")
-                                  : _("this invitation is for a trustee\n"
-                                      "  accept it with: safelight trustee accept"));
+    (void)sl_fail_as(err, SL_E_USAGE, SL_TAG("wrong-file"),
+                     a->job->trustee ? _("this invitation is for a member, not for a trustee\n"
+                                         "  accept it with: safelight person accept")
+                                     : _("this invitation is for a trustee\n"
+                                         "  accept it with: safelight trustee accept"));
     return sl_set_error_kind(err, SL_E_USAGE, "other-role");
 }
 
@@ -205,8 +205,8 @@ static sl_rc build_vault_from_invitation(struct acceptance *a, struct sl_err *er
         if (k->credentials.len == 0)
             continue;
         if (!are_credentials_allowed(a, k->credentials))
-            return sl_fail(
-                err, SL_E_BROKEN,
+            return sl_fail_as(
+                err, SL_E_BROKEN, SL_TAG("keeper-login-failed", .keeper = k->info.alias),
                 _("the login credentials for keeper '%s' in this invitation are damaged"),
                 k->info.alias);
         SL_TRY(sl_secret_copy(k->credentials, &v->credentials[i], err));
@@ -229,7 +229,7 @@ static sl_rc check_first_admin_invitation(struct acceptance *a, struct sl_err *e
     sl_rc rc = sl_invitation_get_evidence_from_keepers(a->sl, &a->invitation, &a->setup, a->vault,
                                                        &evidence, &cause);
     if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     return rc == SL_OK ? sl_invitation_check_from_admin(a->sl, &a->invitation, &evidence, err)
                        : SL_OK;
 }
@@ -341,7 +341,7 @@ static sl_rc accept_dealt_share_if_new_trustee(struct acceptance *a, struct sl_p
     sl_rc rc = sl_trustee_share_accept_from_dealers(a->sl, prod, ret, &cause);
     if (rc == SL_OK || rc == SL_E_MISSING)
         return SL_OK;
-    return sl_set_error_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
+    return sl_fail_from(err, rc, &cause);
 }
 
 /* ---- Saving the invitation's production in the home ---- */
@@ -380,10 +380,10 @@ static sl_rc choose_production_alias(struct acceptance *a, struct sl_err *err)
         SL_TRY(sl_alias_check(sl_view_of(requested), _("production"), err));
         SL_TRY(sl_windows_check_name(sl_context_os(a->sl), sl_view_of(requested), err));
         if (sl_home_has_production(a->home, requested))
-            return sl_fail(err, SL_E_REFUSED,
-                           _("this key folder already has another production called '%s'\n"
-                             "  choose a name with --production NAME"),
-                           requested);
+            return sl_fail_as(err, SL_E_REFUSED, SL_TAG("name-taken", .name = requested),
+                              _("this key folder already has another production called '%s'\n"
+                                "  choose a name with --production NAME"),
+                              requested);
         (void)snprintf(v->alias, sizeof v->alias, "%s", requested);
         return SL_OK;
     }
@@ -406,9 +406,9 @@ static sl_rc save_granted_lockers(struct acceptance *a, struct sl_production *pr
         const struct sl_invitation_grant *g = &a->invitation.grants[i];
         int locker = sl_vault_find_locker_by_id(prod->vault, &g->locker, g->epoch);
         if (locker < 0)
-            return sl_fail(err, SL_E_REFUSED,
-                           _("this invitation grants a locker that does not exist\n"
-                             "  ask the administrator for a new invitation"));
+            return sl_fail_as(err, SL_E_REFUSED, SL_TAG("not-invited"),
+                              _("this invitation grants a locker that does not exist\n"
+                                "  ask the administrator for a new invitation"));
         SL_TRY(sl_age_identity_parse(g->identity, &identity, err));
         SL_TRY(sl_production_save_locker_key(prod, locker, identity, err));
         ret->granted++;
@@ -510,11 +510,12 @@ static sl_rc find_production_and_check_role(struct acceptance *a,
         a->vault->role = existing->role;
         return SL_OK;
     }
-    return sl_fail(err, SL_E_REFUSED,
-                   _("you already have another role in production '%s' than this invitation gives, "
-                     "and a key folder holds only one role in each production\n"
-                     "  use another key folder for the other role: --home DIR"),
-                   existing->alias);
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("key-has-role"),
+        _("you already have another role in production '%s' than this invitation gives, "
+          "and a key folder holds only one role in each production\n"
+          "  use another key folder for the other role: --home DIR"),
+        existing->alias);
 }
 
 /* A home that already has the production may know that the inviter's key is revoked, and must then
@@ -543,11 +544,11 @@ static sl_rc save_journal_file_if_complete(struct acceptance *a, struct sl_produ
         a->share.number > 0 ? publish_trustee_ack_or_write_to_file(a, prod, err) : SL_OK;
     if (rc != SL_OK && rc != SL_E_RETRY)
         return rc;
-    (void)sl_fail(err, SL_E_RETRY,
-                  _("the invitation is saved, but the journal file is incomplete and was not "
-                    "opened\n"
-                    "  open one with `safelight mail open`; a new trustee then runs: "
-                    "safelight trustee accept"));
+    (void)sl_fail_as(err, SL_E_RETRY, SL_TAG("journal-file-outdated"),
+                     _("the invitation is saved, but the journal file is incomplete and was not "
+                       "opened\n"
+                       "  open one with `safelight mail open`; a new trustee then runs: "
+                       "safelight trustee accept"));
     return sl_set_error_kind(err, SL_E_RETRY, "mail-incomplete");
 }
 

@@ -53,9 +53,9 @@ static sl_rc check_home_is_own(struct recovery *recovery, struct sl_err *err)
     /* Compare signing keys, because the age recipient ignores some bits of the phrase (WORDS-4). */
     if (sl_constant_time_equal(owner_key, own_key, sizeof own_key))
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("this key folder belongs to another person: nothing was changed\n"
-                     "  name a new key folder: --home FOLDER"));
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("folder-not-empty"),
+                      _("this key folder belongs to another person: nothing was changed\n"
+                        "  name a new key folder: --home FOLDER"));
 }
 
 static sl_rc save_identity_or_check_owner(struct recovery *recovery, struct sl_err *err)

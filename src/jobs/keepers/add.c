@@ -38,11 +38,11 @@ static void warn_if_half_unreachable(struct sl *sl, const struct sl_journal *j)
         unreachable_count += sl_journal_keeper_answered(&j->keepers[i]) ? 0 : 1;
     }
     if (unreachable_count > 0 && 2 * unreachable_count >= total)
-        sl_log(sl, SL_SAY_WARNING,
-               _("unreachable keepers: %u of %u, so this key folder may not know of recent rolls "
-                 "or keepers\n"
-                 "  if they come back, run: safelight repair"),
-               unreachable_count, total);
+        sl_warn(sl, SL_TAG("news-may-be-missing"),
+                _("unreachable keepers: %u of %u, so this key folder may not know of recent rolls "
+                  "or keepers\n"
+                  "  if they come back, run: safelight repair"),
+                unreachable_count, total);
 }
 
 /* A disk can only be filled from its own set, so by default it joins the set that is connected. */
@@ -123,8 +123,8 @@ static sl_rc report_room_and_confirm(struct sl *sl, const struct sl_keeper_add *
     const uint64_t used = bytes + sl_room_reserve_bytes(space.total_bytes);
     const uint64_t left = space.free_bytes > used ? space.free_bytes - used : 0;
     if (used > space.free_bytes)
-        sl_log(
-            sl, SL_SAY_WARNING,
+        sl_warn(
+            sl, SL_TAG("new-keeper-too-small", .keeper = k->alias),
             _("keeper '%s' is too small for the earlier rolls: they need %s, and it has %s free"),
             k->alias, sl_amount_format_bytes(used).text,
             sl_amount_format_bytes(space.free_bytes).text);
@@ -134,11 +134,11 @@ static sl_rc report_room_and_confirm(struct sl *sl, const struct sl_keeper_add *
                sl_amount_format_bytes(bytes).text, sl_amount_format_bytes(left).text);
     if (left >= card_bytes || job->replaces != NULL || (v->full_sets >> set & 1) != 0)
         return SL_OK;
-    sl_log(sl, SL_SAY_WARNING,
-           _("no further card would fit on keeper '%s'\n"
-             "  if your disks are full, add the new ones together, and they stay empty: "
-             "safelight keeper add --new-set NAME=PLACE NAME=PLACE ... --out NEW.kit"),
-           k->alias);
+    sl_warn(sl, SL_TAG("fill-leaves-no-room", .keeper = k->alias),
+            _("no further card would fit on keeper '%s'\n"
+              "  if your disks are full, add the new ones together, and they stay empty: "
+              "safelight keeper add --new-set NAME=PLACE NAME=PLACE ... --out NEW.kit"),
+            k->alias);
     if (job->dry_run || job->confirm == NULL ||
         (v->lost & sl_sets_members(v->keepers, v->keeper_count, set)) != 0)
         return SL_OK;
@@ -167,14 +167,15 @@ static sl_rc check_not_reusing_lost_name(struct sl *sl, const struct sl_journal 
     if (address[0] != '/') /* Do not print a server's address, which may contain a password. */
         address = "PLACE";
     if (sl_vault_keeper_is_lost(v, keeper_index))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("keeper '%s' is marked as lost, and its replacement needs another name\n"
-                         "  run: safelight keeper add %s=%s"),
-                       alias, sl_shell_quoted(name).text, sl_shell_quoted(address).text);
-    sl_log(sl, SL_SAY_WARNING,
-           _("keeper '%s' already exists, but is unreachable\n"
-             "  a replacement needs another name: safelight keeper add %s=%s"),
-           alias, sl_shell_quoted(name).text, sl_shell_quoted(address).text);
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("name-taken", .name = alias),
+            _("keeper '%s' is marked as lost, and its replacement needs another name\n"
+              "  run: safelight keeper add %s=%s"),
+            alias, sl_shell_quoted(name).text, sl_shell_quoted(address).text);
+    sl_warn(sl, SL_TAG("name-taken", .name = alias),
+            _("keeper '%s' already exists, but is unreachable\n"
+              "  a replacement needs another name: safelight keeper add %s=%s"),
+            alias, sl_shell_quoted(name).text, sl_shell_quoted(address).text);
     return SL_OK;
 }
 
@@ -204,10 +205,10 @@ static void warn_if_replaced_keeper_counts(struct sl *sl, const struct sl_vault 
 
     if (alias != NULL && sl_production_find_keeper(v, alias, &old, NULL) == SL_OK &&
         !sl_vault_keeper_is_lost(v, old))
-        sl_log(sl, SL_SAY_WARNING,
-               _("the replaced keeper '%s' still counts as a copy\n"
-                 "  before you make new kits, run: safelight keeper lost %s"),
-               alias, sl_shell_quoted(alias).text);
+        sl_warn(sl, NULL,
+                _("the replaced keeper '%s' still counts as a copy\n"
+                  "  before you make new kits, run: safelight keeper lost %s"),
+                alias, sl_shell_quoted(alias).text);
 }
 
 static sl_rc publish_and_fill_keeper(struct sl *sl, const struct sl_keeper_add *job,
@@ -230,12 +231,13 @@ static sl_rc publish_and_fill_keeper(struct sl *sl, const struct sl_keeper_add *
     const sl_rc rc = sl_keepers_fill(sl, prod, j, keeper_index, false, ret, err);
     list_disks_with_unseen_rolls(j, keeper_index, job->replaces, absent);
     for (unsigned i = 0; i < absent->count; i++)
-        sl_log(sl, SL_SAY_WARNING,
-               _("disk '%s' is elsewhere, and may hold the only copy of some rolls, whatever an "
-                 "old kit says\n"
-                 "  before it returns to the set, take the new disk and this key folder to it, and "
-                 "run: safelight keeper fill %s --quick"),
-               absent->names[i], sl_shell_quoted(name).text);
+        sl_warn(
+            sl, SL_TAG("only-copy-elsewhere", .keeper = absent->names[i]),
+            _("disk '%s' is elsewhere, and may hold the only copy of some rolls, whatever an "
+              "old kit says\n"
+              "  before it returns to the set, take the new disk and this key folder to it, and "
+              "run: safelight keeper fill %s --quick"),
+            absent->names[i], sl_shell_quoted(name).text);
     warn_if_replaced_keeper_counts(sl, prod->vault, job->replaces);
     return rc;
 }

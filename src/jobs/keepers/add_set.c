@@ -64,7 +64,8 @@ static sl_rc find_known_disks(const struct sl_vault *v, const struct sl_set_add 
         for (size_t other = 0; other < i; other++) {
             SL_TRY(parse_disk(job, other, &earlier, err));
             if (strcmp(earlier.alias, spec.alias) == 0)
-                return sl_fail(err, SL_E_USAGE, _("keeper '%s' is named twice"), spec.alias);
+                return sl_fail_as(err, SL_E_USAGE, SL_TAG("name-taken", .name = spec.alias),
+                                  _("keeper '%s' is named twice"), spec.alias);
         }
         if (sl_sets_skip_label(spec.labels) != spec.labels)
             return sl_fail(err, SL_E_USAGE,
@@ -77,10 +78,10 @@ static sl_rc find_known_disks(const struct sl_vault *v, const struct sl_set_add 
 
 static sl_rc fail_name_in_use(const char *alias, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_REFUSED,
-                   _("keeper '%s' already belongs to a set of disks\n"
-                     "  give each new disk a new name"),
-                   alias);
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("name-taken", .name = alias),
+                      _("keeper '%s' already belongs to a set of disks\n"
+                        "  give each new disk a new name"),
+                      alias);
 }
 
 static sl_rc choose_set_number(struct sl_set_run *run, const struct sl_set_add *job,
@@ -93,10 +94,11 @@ static sl_rc choose_set_number(struct sl_set_run *run, const struct sl_set_add *
 
     SL_TRY(find_known_disks(v, job, &known, err));
     if (count_disks(job) <= v->need)
-        return sl_fail(err, SL_E_USAGE,
-                       _("a new set needs at least %u disks, and more if one is always elsewhere\n"
-                         "  name all of them, even if you cannot connect them together"),
-                       v->need + 1u);
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_TAG("set-too-small", .count = SL_NUMBER(v->need + 1u)),
+            _("a new set needs at least %u disks, and more if one is always elsewhere\n"
+              "  name all of them, even if you cannot connect them together"),
+            v->need + 1u);
     const size_t new_count = count_disks(job) - (size_t)__builtin_popcount(known);
     if (known != 0)
         run->set = sl_sets_number_of(&v->keepers[__builtin_ctz(known)]);
@@ -110,11 +112,11 @@ static sl_rc choose_set_number(struct sl_set_run *run, const struct sl_set_add *
         if ((known >> i & 1) != 0 && (!resumes || sl_sets_number_of(&v->keepers[i]) != run->set))
             return fail_name_in_use(v->keepers[i].alias, err);
     if (run->set > SL_SETS_MAX || v->keeper_count + new_count > SL_KEEPERS_MAX)
-        return sl_fail(err, SL_E_USAGE, _("a production can have at most %u keepers"),
-                       SL_KEEPERS_MAX);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("limit-reached"),
+                          _("a production can have at most %u keepers"), SL_KEEPERS_MAX);
     if (!job->in_advance && run->set > current + 1 && has_enough_disks(v, run->set - 1))
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("set-prepared"),
             _("set %u of disks is prepared, and the connected keepers show no card on it\n"
               "  plug in its disks and back up the next card, or add --in-advance"),
             run->set - 1);
@@ -129,10 +131,11 @@ static sl_rc reject_same_place(const struct sl_vault *v, size_t first_new, struc
 
     for (const struct sl_keeper_info *k = &v->keepers[first_new]; k < last; k++)
         if (strcmp(k->url, last->url) == 0)
-            return sl_fail(err, SL_E_USAGE,
-                           _("keeper '%s' is already in '%s': both keepers would be lost together\n"
-                             "  choose another location, preferably on another disk"),
-                           k->alias, sl_printable(k->url).text);
+            return sl_fail_as(
+                err, SL_E_USAGE, SL_TAG("place-taken"),
+                _("keeper '%s' is already in '%s': both keepers would be lost together\n"
+                  "  choose another location, preferably on another disk"),
+                k->alias, sl_printable(k->url).text);
     return SL_OK;
 }
 
@@ -307,7 +310,7 @@ static sl_rc copy_entries_and_make_kit(struct sl_set_run *run, bool in_advance,
 
     if (kit->out != NULL && rc != SL_E_CANCELLED)
         SL_TRY(make_kit(run, kit, err));
-    return rc == SL_OK ? SL_OK : SL_FAIL_AS(cause.kind, err, rc, "%s", cause.text);
+    return rc == SL_OK ? SL_OK : sl_fail_from(err, rc, &cause);
 }
 
 sl_rc sl_set_add(struct sl *sl, const struct sl_set_add *job, struct sl_set_report *ret,
@@ -336,8 +339,10 @@ sl_rc sl_set_add(struct sl *sl, const struct sl_set_add *job, struct sl_set_repo
     if (ret->waiting == 0)
         return copy_entries_and_make_kit(&run, job->in_advance, &kit, err);
     SL_TRY(sl_close_set_copy_entries(&run, err));
-    return SL_FAIL_AS(
-        "set-disks-waiting", err, SL_E_RETRY,
+    return sl_fail_as(
+        err, SL_E_RETRY,
+        SL_TAG("set-disks-waiting", .keeper = ret->names[__builtin_ctz(ret->waiting)],
+               .code = "set-disks-waiting"),
         _("the new set is not complete yet: disk '%s' is not connected, or its folder does not "
           "exist\n"
           "  plug it in, leave one of the other disks connected, and run the same command again"),

@@ -32,29 +32,30 @@ static sl_rc fail_keeper_not_in_folder(const struct sl_named_folder *folder,
     char id[SL_ID_TEXT];
 
     if (keeper_index < v->keeper_count)
-        return sl_fail(err, SL_E_MISSING,
-                       _("this folder contains keeper '%s', not '%s'\n"
-                         "  to use it: safelight keeper choose %s %s"),
-                       v->keepers[keeper_index].alias, sl_printable(alias).text,
-                       sl_shell_quoted(v->keepers[keeper_index].alias).text,
-                       sl_shell_quoted(folder->root).text);
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("wrong-keeper-folder"),
+                          _("this folder contains keeper '%s', not '%s'\n"
+                            "  to use it: safelight keeper choose %s %s"),
+                          v->keepers[keeper_index].alias, sl_printable(alias).text,
+                          sl_shell_quoted(v->keepers[keeper_index].alias).text,
+                          sl_shell_quoted(folder->root).text);
     if (folder->read_error.rc != SL_OK)
-        return sl_fail(err, folder->read_error.rc, "%s", folder->read_error.text);
+        return sl_fail_from(err, folder->read_error.rc, &folder->read_error);
     if (folder->others > 0)
-        return sl_fail(err, SL_E_MISSING,
-                       _("the keeper in '%s' is empty, damaged or of another production: nothing "
-                         "was changed"),
-                       sl_printable(folder->root).text);
+        return sl_fail_as(
+            err, SL_E_MISSING, SL_TAG("wrong-keeper-folder"),
+            _("the keeper in '%s' is empty, damaged or of another production: nothing "
+              "was changed"),
+            sl_printable(folder->root).text);
     if (sl_production_find_keeper(v, alias, &keeper_index, NULL) != SL_OK)
-        return sl_fail(err, SL_E_MISSING,
-                       _("there is no keeper's folder in '%s': such a folder has a name of 32 "
-                         "letters and digits"),
-                       sl_printable(folder->root).text);
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("wrong-keeper-folder"),
+                          _("there is no keeper's folder in '%s': such a folder has a name of 32 "
+                            "letters and digits"),
+                          sl_printable(folder->root).text);
     sl_id_text(&v->keepers[keeper_index].id, id);
-    return sl_fail(err, SL_E_MISSING,
-                   _("'%s' does not contain this keeper's data\n"
-                     "  look for a folder named %s; if it was renamed, give it that name again"),
-                   sl_printable(folder->root).text, id);
+    return sl_fail_as(err, SL_E_MISSING, SL_TAG("wrong-keeper-folder"),
+                      _("'%s' does not contain this keeper's data\n"
+                        "  look for a folder named %s; if it was renamed, give it that name again"),
+                      sl_printable(folder->root).text, id);
 }
 
 struct copy_merge {
@@ -152,7 +153,7 @@ static sl_rc choose_keeper_folder(struct sl *sl, struct sl_production *prod, siz
         if (rc == SL_OK && *other_copies > 0)
             return merge_and_retire_keeper_copies(sl, prod, keeper_index, root, other_copies, err);
         if (rc != SL_E_MISSING)
-            return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", cause.text);
+            return rc == SL_OK ? SL_OK : sl_fail_from(err, rc, &cause);
     } else if (prod->vault->journal_identity == NULL ||
                sl_moved_keeper_is_reachable_with_entries(sl, prod->vault, keeper_index)) {
         return sl_fail(err, SL_E_USAGE,
@@ -161,8 +162,8 @@ static sl_rc choose_keeper_folder(struct sl *sl, struct sl_production *prod, siz
                        k.alias);
     }
     if (prod->is_kit)
-        return sl_fail(
-            err, SL_E_MISSING,
+        return sl_fail_as(
+            err, SL_E_MISSING, SL_TAG("administrator-needed"),
             _("a kit does not look for its keepers in '%s', and cannot be changed\n"
               "  ask the administrator to run `safelight keeper move`, and for a new kit"),
             sl_printable(root).text);

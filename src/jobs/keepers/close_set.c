@@ -239,14 +239,14 @@ sl_rc sl_set_close(struct sl *sl, const struct sl_home_at *at, struct sl_set_rep
     SL_TRY(sl_close_set_reload(&run, err));
     run.set = sl_disk_sets_read(run.journal).current;
     if (run.set == 1)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("no-set-to-close"),
             _("there is nothing to close: the connected keepers show no later set of disks in use\n"
               "  if cards were backed up to a later set, plug in one of its disks too"));
     sl_close_set_begin_report(&run);
     SL_TRY(sl_close_set_advance(&run, err));
     if (ret->closed)
         return SL_OK;
-    return SL_FAIL_AS("set-still-open", err, SL_E_RETRY,
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("set-still-open", .code = "set-still-open"),
                       _("the older set of disks is not closed yet"));
 }

@@ -97,9 +97,9 @@ sl_rc sl_keepers_credentials_test(struct sl *sl, const struct sl_vault *v, size_
         rc = test_access_for_role(v, k, &cause);
     /* The keeper is full or has a size limit, which is no fault of the credentials. */
     if (rc == SL_E_SYSTEM && k != NULL) {
-        sl_log(sl, SL_SAY_WARNING,
-               _("keeper '%s' accepts the credentials, but cannot store footage: %s"), alias,
-               cause.text);
+        sl_warn(sl, SL_TAG("keeper-refuses", .keeper = alias, .cause = &cause),
+                _("keeper '%s' accepts the credentials, but cannot store footage: %s"), alias,
+                cause.text);
         rc = SL_OK;
     }
     if (rc == SL_OK) {
@@ -111,10 +111,11 @@ sl_rc sl_keepers_credentials_test(struct sl *sl, const struct sl_vault *v, size_
     sl_connector_clear(&connector);
     return rc == SL_OK
                ? SL_OK
-               : sl_fail(err, rc,
-                         _("testing keeper '%s' with the new credentials: %s\n"
-                           "  nothing was changed: this key folder still has the old credentials"),
-                         alias, cause.text);
+               : sl_fail_as(
+                     err, rc, SL_TAG("credentials-unchanged", .keeper = alias, .cause = &cause),
+                     _("testing keeper '%s' with the new credentials: %s\n"
+                       "  nothing was changed: this key folder still has the old credentials"),
+                     alias, cause.text);
 }
 
 /* ---- Saving the credentials ---- */

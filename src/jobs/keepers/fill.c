@@ -39,22 +39,22 @@ static sl_rc copy_missing_data_to_keeper(struct sl *sl, struct sl_production *pr
 
     SL_TRY(sl_decision_count_undecided_rolls(j, &undecided, &first, err));
     if (sl_vault_keeper_is_lost(prod->vault, keeper_index) && j->keepers[keeper_index].unreachable)
-        sl_log(sl, SL_SAY_WARNING,
-               _("a replacement for the lost keeper '%s' needs another name\n"
-                 "  the administrator adds it with: safelight keeper add NAME=PLACE"),
-               prod->vault->keepers[keeper_index].alias);
+        sl_warn(sl, SL_TAG("name-taken", .name = prod->vault->keepers[keeper_index].alias),
+                _("a replacement for the lost keeper '%s' needs another name\n"
+                  "  the administrator adds it with: safelight keeper add NAME=PLACE"),
+                prod->vault->keepers[keeper_index].alias);
     /* Untrusted rolls are not copied, because a thief with a stolen key could write any amount of
      * them. */
     if (undecided > 0)
-        sl_log(sl, SL_SAY_WARNING,
-               N_("%zu roll was written with a revoked key and is not copied\n"
-                  "  to copy it, mark it as trusted (see: safelight status), then copy them with: "
-                  "safelight keeper fill NAME",
-                  "%zu rolls were written with a revoked key and are not copied\n"
-                  "  mark your own crew's rolls as trusted (see: safelight status), then copy "
-                  "them with: safelight keeper fill NAME",
-                  undecided),
-               (size_t)undecided);
+        sl_warn(sl, SL_TAG("untrusted-rolls-skipped", .count = SL_NUMBER((size_t)undecided)),
+                N_("%zu roll was written with a revoked key and is not copied\n"
+                   "  to copy it, mark it as trusted (see: safelight status), then copy them with: "
+                   "safelight keeper fill NAME",
+                   "%zu rolls were written with a revoked key and are not copied\n"
+                   "  mark your own crew's rolls as trusted (see: safelight status), then copy "
+                   "them with: safelight keeper fill NAME",
+                   undecided),
+                (size_t)undecided);
     sl_rc rc = sl_audit_fill_keeper(&args, keeper_index, options.dry_run, ret, err);
     bool reached = rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN;
     if (options.dry_run || !reached || !sl_vault_keeper_is_lost(prod->vault, keeper_index))
@@ -89,8 +89,8 @@ static sl_rc check_other_keeper_answered(const struct sl_vault *v, const struct 
     }
     if (!others_expected)
         return SL_OK;
-    return sl_fail(
-        err, SL_E_RETRY,
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("too-few-reachable"),
         _("keeper '%s' may still be out of date: no other keeper is reachable\n"
           "  connect the keepers that hold the newest rolls, then run the command again"),
         v->keepers[keeper_index].alias);

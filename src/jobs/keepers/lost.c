@@ -17,10 +17,10 @@ static void warn_if_still_reachable(struct sl *sl, const struct sl_vault *v, siz
 
     sl_connector_init(&connector, sl_context_os(sl), v, SL_TIMEOUT_INTERACTIVE);
     if (sl_connector_open_keeper(&connector, keeper_index, &k, NULL) == SL_OK)
-        sl_log(sl, SL_SAY_WARNING,
-               _("keeper '%s' is marked as lost, but it still answers: is it the right keeper?\n"
-                 "  if not, undo this with: safelight keeper fill %s"),
-               alias, sl_shell_quoted(alias).text);
+        sl_warn(sl, SL_TAG("keeper-still-answers", .keeper = alias),
+                _("keeper '%s' is marked as lost, but it still answers: is it the right keeper?\n"
+                  "  if not, undo this with: safelight keeper fill %s"),
+                alias, sl_shell_quoted(alias).text);
     /* Free the keeper handle first, because it points into the connector. */
     sl_keeper_free(SL_TAKE(k));
     sl_connector_clear(&connector);
@@ -39,10 +39,10 @@ sl_rc sl_keeper_lost_one(struct sl *sl, const struct sl_home_at *at, const char 
     for (size_t i = 0; i < prod.vault->keeper_count; i++)
         remaining += i != keeper_index && !sl_vault_keeper_is_lost(prod.vault, i);
     if (remaining == 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("'%s' is the only remaining keeper\n"
-                         "  add another first: safelight keeper add NAME=PLACE"),
-                       prod.vault->keepers[keeper_index].alias);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("too-few-keepers"),
+                          _("'%s' is the only remaining keeper\n"
+                            "  add another first: safelight keeper add NAME=PLACE"),
+                          prod.vault->keepers[keeper_index].alias);
     SL_TRY(sl_lost_keepers_mark(prod.home, prod.vault, keeper_index, true, err));
     if ((sl_samples_counterfeit_disks(prod.vault) >> keeper_index & 1) == 0)
         warn_if_still_reachable(sl, prod.vault, keeper_index);

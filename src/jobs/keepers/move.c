@@ -42,7 +42,7 @@ static sl_rc pin_host_key(struct sl *sl, const struct sl_home_at *at, struct sl_
     /* Restore the original order of the labels, so that they do not look changed and cause a
      * journal entry. */
     *k = original;
-    return rc != SL_OK && sl_keeper_is_sftp_without_host_key(k) ? sl_fail(err, rc, "%s", cause.text)
+    return rc != SL_OK && sl_keeper_is_sftp_without_host_key(k) ? sl_fail_from(err, rc, &cause)
                                                                 : SL_OK;
 }
 
@@ -123,15 +123,15 @@ static sl_rc fail_keeper_not_found(struct sl *sl, const struct sl_vault *v, size
     for (size_t i = 0; i < v->keeper_count; i++)
         if (i != keeper_index &&
             sl_moved_keeper_probe_address(sl, v, keeper_index, &v->keepers[i].id, NULL) == SL_OK)
-            return sl_fail(
-                err, SL_E_MISSING,
+            return sl_fail_as(
+                err, SL_E_MISSING, SL_TAG("wrong-keeper-folder"),
                 _("found keeper '%s' in '%s' instead of keeper '%s'; nothing was changed"),
                 v->keepers[i].alias, sl_printable(k->url).text, k->alias);
     sl_id_text(&k->id, name);
-    return sl_fail(err, SL_E_MISSING,
-                   _("found no data of keeper '%s' in '%s'; nothing was changed\n"
-                     "  move its folder there, with all its contents: %s"),
-                   k->alias, sl_printable(k->url).text, name);
+    return sl_fail_as(err, SL_E_MISSING, SL_TAG("wrong-keeper-folder"),
+                      _("found no data of keeper '%s' in '%s'; nothing was changed\n"
+                        "  move its folder there, with all its contents: %s"),
+                      k->alias, sl_printable(k->url).text, name);
 }
 
 static sl_rc check_keeper_at_new_address(struct sl *sl, const struct sl_vault *v,
@@ -165,11 +165,11 @@ static sl_rc wait_for_clock_to_pass_entry(struct sl *sl, const struct sl_journal
     }
     if (now.tv_sec > last->claimed_time)
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("the last address change of keeper '%s' is dated later than this machine's "
-                     "clock, so other key folders would ignore this change\n"
-                     "  set the clock, then run this command again"),
-                   alias);
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("clock-wrong"),
+                      _("the last address change of keeper '%s' is dated later than this machine's "
+                        "clock, so other key folders would ignore this change\n"
+                        "  set the clock, then run this command again"),
+                      alias);
 }
 
 static sl_rc publish_moved_entry(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
@@ -213,9 +213,9 @@ static sl_rc change_credentials(struct sl *sl, const struct sl_keeper_move *job,
     unsigned affected = 0;
 
     if (prod->is_kit)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the credentials in a kit cannot be changed\n"
-                         "  ask the administrator to make a new kit with: safelight kit"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("administrator-needed"),
+                          _("the credentials in a kit cannot be changed\n"
+                            "  ask the administrator to make a new kit with: safelight kit"));
     SL_TRY(sl_keepers_credentials_replace_from_file(sl, prod->vault, keeper_index, job->access,
                                                     NULL, 0, &affected, err));
     SL_TRY(sl_keepers_credentials_test(sl, prod->vault, keeper_index, err));
@@ -254,14 +254,14 @@ static sl_rc change_and_publish_address(struct sl *sl, const struct sl_keeper_mo
     sl_rc publish_rc = publish_moved_entry(sl, prod, j, keeper_index, &cause);
     /* After SL_E_RETRY the entry waits in the spool and is sent later, so the move continues. */
     if (publish_rc != SL_OK && publish_rc != SL_E_RETRY)
-        return sl_fail(err, publish_rc, "%s", cause.text);
+        return sl_fail_from(err, publish_rc, &cause);
     SL_TRY(sl_moved_keeper_save_address(prod, keeper_index, err));
     sl_journal_free(SL_TAKE(j));
     SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &j, err));
     SL_TRY(sl_person_list_outdated_kits(j, keeper_index, job->kit, job->who, err));
     if (has_credentials)
         SL_TRY(sl_stale_credentials_list_users(prod, j, keeper_index, job->due, job->who, err));
-    return publish_rc == SL_OK ? SL_OK : sl_fail(err, publish_rc, "%s", cause.text);
+    return publish_rc == SL_OK ? SL_OK : sl_fail_from(err, publish_rc, &cause);
 }
 
 sl_rc sl_keeper_move_one(struct sl *sl, const struct sl_keeper_move *job, struct sl_err *err)

@@ -88,8 +88,8 @@ sl_rc sl_new_keeper_append(struct sl *sl, const struct sl_keeper_add *job, struc
     size_t keeper_index = v->keeper_count;
 
     if (keeper_index == SL_KEEPERS_MAX)
-        return sl_fail(err, SL_E_USAGE, _("a production can have at most %u keepers"),
-                       SL_KEEPERS_MAX);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("limit-reached"),
+                          _("a production can have at most %u keepers"), SL_KEEPERS_MAX);
     v->keepers[keeper_index] = *spec;
     SL_TRY(read_credentials(sl, job, v, keeper_index, err));
     SL_TRY(sl_keeper_kind_of(v->keepers[keeper_index].url, &kind, err));
@@ -186,11 +186,12 @@ sl_rc sl_new_keeper_check_same_address(const struct sl_vault *v, size_t keeper_i
 {
     if (spec->url[0] == '@' || strcmp(v->keepers[keeper_index].url, spec->url) == 0)
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("a keeper named '%s' already exists at another address\n"
-                     "  choose another NAME, or copy the footage to the existing keeper: safelight "
-                     "keeper fill %s"),
-                   spec->alias, sl_shell_quoted(spec->alias).text);
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("name-taken", .name = spec->alias),
+        _("a keeper named '%s' already exists at another address\n"
+          "  choose another NAME, or copy the footage to the existing keeper: safelight "
+          "keeper fill %s"),
+        spec->alias, sl_shell_quoted(spec->alias).text);
 }
 
 bool sl_new_keeper_measure_disk(const struct sl_os *os, const struct sl_keeper_info *k,

@@ -164,13 +164,14 @@ static void warn_access_refused(struct sl *sl, const struct sl_keeper_info *k, c
     const char *advice = strchr(reason, '\n');
 
     if (sl_keeper_is_server_url(k->url))
-        sl_log(sl, SL_SAY_WARNING,
-               _("keeper '%s' refuses access%s%s\n"
-                 "  if its password or key was changed: safelight keeper move %s --access FILE"),
-               k->alias, advice != NULL ? ":" : "", advice != NULL ? advice : "",
-               sl_shell_quoted(k->alias).text);
+        sl_warn(sl, SL_TAG("keeper-login-failed", .keeper = k->alias),
+                _("keeper '%s' refuses access%s%s\n"
+                  "  if its password or key was changed: safelight keeper move %s --access FILE"),
+                k->alias, advice != NULL ? ":" : "", advice != NULL ? advice : "",
+                sl_shell_quoted(k->alias).text);
     else if (advice != NULL)
-        sl_log(sl, SL_SAY_WARNING, _("keeper '%s' refuses access:%s"), k->alias, advice);
+        sl_warn(sl, SL_TAG("keeper-login-failed", .keeper = k->alias),
+                _("keeper '%s' refuses access:%s"), k->alias, advice);
 }
 
 static sl_rc connect_and_test(struct sl *sl, const struct sl_connector *connector,
@@ -230,5 +231,7 @@ sl_rc sl_keeper_test_all(struct sl *sl, const struct sl_home_at *at, const char 
     }
     sl_connector_clear(&connector);
     SL_TRY(rc);
-    return any_unreachable ? sl_fail(err, SL_E_RETRY, _("a keeper is unreachable")) : SL_OK;
+    return any_unreachable
+               ? sl_fail_as(err, SL_E_RETRY, SL_TAG("unreachable"), _("a keeper is unreachable"))
+               : SL_OK;
 }

@@ -154,7 +154,7 @@ sl_rc sl_keeper_try_address(struct sl *sl, const struct sl_keeper_trial *job,
     SL_TRY(sl_set_error_kind(err, parse_server_address(sl, job, &address, err), "bad-address"));
     /* The message does not repeat the link, because a link gives access. */
     if (address.url.scheme[0] == '\0' && sl_cloud_link_is_file_sharing_url(&address.url))
-        return SL_FAIL_AS("cloud-link", err, SL_E_USAGE,
+        return sl_fail_as(err, SL_E_USAGE, SL_CODE("cloud-link"),
                           _("a link to a cloud drive cannot be a keeper, but it can carry parcels\n"
                             "  offload to disks, run '%s', and upload the files of that folder"),
                           "safelight send --parcels DIR");
@@ -169,7 +169,7 @@ sl_rc sl_keeper_try_address(struct sl *sl, const struct sl_keeper_trial *job,
                              "bad-credentials"));
     SL_TRY(find_kind_and_missing_fields(&address, v->credentials[0], ret, err));
     if (ret->missing_count > 0)
-        return SL_FAIL_AS("incomplete", err, SL_E_USAGE,
+        return sl_fail_as(err, SL_E_USAGE, SL_CODE("incomplete"),
                           _("the server was not tested, because this is missing: %s"),
                           ret->missing[0]);
     return test_server(sl, job, v, &address, ret, err);

@@ -39,10 +39,10 @@ static void sl_mail_carrier_clear(struct sl_mail_carrier *carrier)
 
 static sl_rc fail_invalid_reply(struct sl_err *err)
 {
-    (void)sl_fail(err, SL_E_REFUSED,
-                  _("this reply file contains an entry that Safelight would not put in one: "
-                    "nothing was stored\n"
-                    "  call the person who should have sent it"));
+    (void)sl_fail_as(err, SL_E_REFUSED, SL_TAG("may-be-forged"),
+                     _("this reply file contains an entry that Safelight would not put in one: "
+                       "nothing was stored\n"
+                       "  call the person who should have sent it"));
     return sl_set_error_kind(err, SL_E_REFUSED, "mail-invalid");
 }
 
@@ -142,9 +142,9 @@ static sl_rc verify_and_store_reply_entry(struct sl_mail_carrier *carrier, size_
     sl_secret_free(name_key.bytes);
     SL_TRY(rc);
     if ((size_t)__builtin_popcount(absent_keepers) == out.count)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this reply file was made for other keepers than this key folder has\n"
-                         "  give it to somebody who has the production's earlier keepers"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("file-for-other"),
+                          _("this reply file was made for other keepers than this key folder has\n"
+                            "  give it to somebody who has the production's earlier keepers"));
     return sl_entry_writer_queue_forwarded(carrier->writer, &out, absent_keepers, err);
 }
 

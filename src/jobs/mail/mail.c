@@ -39,8 +39,9 @@ static sl_rc write_mail_file(struct sl *sl, const struct sl_vault *v, const char
                                            err));
     set_verification_code(digest, ret);
     if (ret->bytes > ATTACHMENT_BYTES_MAX)
-        sl_log(sl, SL_SAY_WARNING, _("the file has %s, which some mail servers do not accept"),
-               sl_amount_format_bytes(ret->bytes).text);
+        sl_warn(sl, SL_TAG("mail-too-large"),
+                _("the file has %s, which some mail servers do not accept"),
+                sl_amount_format_bytes(ret->bytes).text);
     return SL_OK;
 }
 
@@ -55,10 +56,10 @@ static void count_reachable_keepers(struct sl *sl, const struct sl_journal *j,
     ret->keepers = (unsigned)__builtin_popcount(counted);
     ret->answered = (unsigned)__builtin_popcount(counted & sl_disk_sets_answering_keepers(j));
     if (ret->answered < ret->keepers)
-        sl_log(sl, SL_SAY_WARNING,
-               _("only %u of %u keepers answered: the file lacks any entries that only the others "
-                 "have"),
-               ret->answered, ret->keepers);
+        sl_warn(sl, SL_TAG("news-may-be-missing"),
+                _("only %u of %u keepers answered: the file lacks any entries that only the others "
+                  "have"),
+                ret->answered, ret->keepers);
 }
 
 sl_rc sl_mail_make(struct sl *sl, const struct sl_home_at *at, const char *out,
@@ -77,8 +78,8 @@ sl_rc sl_mail_make(struct sl *sl, const struct sl_home_at *at, const char *out,
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
     if (sl_production_is_own_key_revoked(prod.vault, j)) {
-        (void)sl_fail(err, SL_E_REFUSED,
-                      _("the key of this key folder is revoked, so nobody would open its file"));
+        (void)sl_fail_as(err, SL_E_REFUSED, SL_TAG("key-revoked"),
+                         _("the key of this key folder is revoked, so nobody would open its file"));
         return sl_set_error_kind(err, SL_E_REFUSED, "mail-revoked");
     }
     memcpy(header.production, prod.vault->production, sizeof header.production);
@@ -89,9 +90,9 @@ sl_rc sl_mail_make(struct sl *sl, const struct sl_home_at *at, const char *out,
     SL_TRY(sl_journal_export_to_mail(j, &prod.reporter, &w, &counts, err));
     report.entries = counts.entries;
     if (counts.omitted > 0)
-        sl_log(sl, SL_SAY_WARNING,
-               _("untrusted entries that were left out to keep the file small: %ju"),
-               (uintmax_t)counts.omitted);
+        sl_warn(sl, SL_TAG("journal-untrusted"),
+                _("untrusted entries that were left out to keep the file small: %ju"),
+                (uintmax_t)counts.omitted);
     SL_TRY(write_mail_file(sl, prod.vault, out, &w.content, &report, err));
     *ret = report;
     return SL_OK;
@@ -133,12 +134,13 @@ sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail
     *ret = report;
     /* MAIL-8: a file is refused if known entries would be missing, unless the user accepts that. */
     if (report.missing > 0 && !job->incomplete) {
-        (void)sl_fail(err, SL_E_REFUSED,
-                      _("this file lacks journal entries that are known to exist (%ju), and they "
-                        "may revoke a key or pass a motion: nothing was saved\n"
-                        "  ask another person for a new file, made with all keepers connected\n"
-                        "  if the others confirm that these entries are lost, add --incomplete"),
-                      (uintmax_t)report.missing);
+        (void)sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("journal-file-outdated"),
+            _("this file lacks journal entries that are known to exist (%ju), and they "
+              "may revoke a key or pass a motion: nothing was saved\n"
+              "  ask another person for a new file, made with all keepers connected\n"
+              "  if the others confirm that these entries are lost, add --incomplete"),
+            (uintmax_t)report.missing);
         return sl_set_error_kind(err, SL_E_REFUSED, "mail-incomplete");
     }
     if (job->dry_run)
@@ -166,13 +168,13 @@ sl_rc sl_mail_reply(struct sl *sl, const struct sl_home_at *at, const char *out,
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     SL_TRY(sl_mail_build_reply_from_spool(&prod, report.made, &reply, &has_unsent_rolls, err));
     if (has_unsent_rolls)
-        sl_log(sl, SL_SAY_WARNING,
-               _("footage is waiting in this key folder, and a reply file does not contain it\n"
-                 "  connect the keepers, and run: safelight send"));
+        sl_warn(sl, SL_TAG("data-waiting"),
+                _("footage is waiting in this key folder, and a reply file does not contain it\n"
+                  "  connect the keepers, and run: safelight send"));
     if (reply.count == 0) {
-        (void)sl_fail(err, SL_E_MISSING,
-                      _("there is nothing to reply: no answer or request is waiting in this key "
-                        "folder"));
+        (void)sl_fail_as(err, SL_E_MISSING, SL_TAG("nothing-to-send"),
+                         _("there is nothing to reply: no answer or request is waiting in this key "
+                           "folder"));
         return sl_set_error_kind(err, SL_E_MISSING, "mail-nothing");
     }
     report.entries = reply.count;
@@ -223,7 +225,7 @@ static sl_rc detect_keepers_or_mail_source(struct sl *sl, struct sl_production *
         return SL_OK;
     }
     if (rc != SL_OK) {
-        (void)sl_fail(err, rc, "%s", cause.text);
+        (void)sl_fail_from(err, rc, &cause);
         return sl_set_error_kind(err, rc, cause.kind);
     }
     sl_sign_get_public_key(&prod->vault->sign_key, own_key);

@@ -42,8 +42,8 @@ static sl_rc find_entry_by_id(const struct sl_journal *j, const char *id, sl_kin
         return SL_OK;
     }
     SL_TRY(sl_journal_io_status(j, err));
-    return sl_fail(
-        err, SL_E_MISSING,
+    return sl_fail_as(
+        err, SL_E_MISSING, SL_TAG("footage-not-found"),
         _("no reachable keeper has a roll with the id '%s', or such a withdrawal of consent\n"
           "  see: safelight status"),
         id);

@@ -152,11 +152,11 @@ bool sl_copies_is_only_key_in_ram(struct sl_home *h, const struct sl_vault *v)
 void sl_copies_warn_if_key_in_ram(const struct sl *sl, struct sl_home *h, const struct sl_vault *v)
 {
     if (sl_copies_is_only_key_in_ram(h, v))
-        sl_log(sl, SL_SAY_WARNING,
-               _("the only key to this film is in memory, and is lost when this computer is "
-                 "switched off\n"
-                 "  before you format any card, copy it to a disk: safelight home abroad --out "
-                 "DIR"));
+        sl_warn(sl, SL_TAG("key-in-memory"),
+                _("the only key to this film is in memory, and is lost when this computer is "
+                  "switched off\n"
+                  "  before you format any card, copy it to a disk: safelight home abroad --out "
+                  "DIR"));
 }
 
 bool sl_copies_is_on_disk_or_warn(const struct sl *sl, struct sl_home *copy,
@@ -164,9 +164,9 @@ bool sl_copies_is_on_disk_or_warn(const struct sl *sl, struct sl_home *copy,
 {
     if (!sl_home_is_on_ram_disk(copy, v, "."))
         return true;
-    sl_log(sl, SL_SAY_WARNING,
-           _("the new key folder is in memory, and is lost when this computer is switched off: it "
-             "does not count as a copy of the key"));
+    sl_warn(sl, SL_TAG("folder-in-memory"),
+            _("the new key folder is in memory, and is lost when this computer is switched off: it "
+              "does not count as a copy of the key"));
     return false;
 }
 
@@ -324,9 +324,10 @@ static sl_rc detect_existing_copy(const struct sl_home_held *h, struct sl_home *
         return SL_OK;
     *ret = !sl_secret_equal(existing->state_key.bytes, h->original->state_key.bytes);
     return *ret ? SL_OK
-                : sl_fail(err, SL_E_USAGE,
-                          _("the original key folder is on that disk: choose another disk for the "
-                            "copy"));
+                : sl_fail_as(
+                      err, SL_E_USAGE, SL_TAG("place-taken"),
+                      _("the original key folder is on that disk: choose another disk for the "
+                        "copy"));
 }
 
 /* Finds the existing copy on `disk`, or else an unused folder for it. */

@@ -91,8 +91,8 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
                          "a key folder\n"
                          "  make one with: safelight kit LOCKER... --out FILE"));
     if (prod.vault->role == SL_ROLE_TRUSTEE)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("a trustee's key folder cannot be copied, because it holds a share"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("member-needed"),
+                          _("a trustee's key folder cannot be copied, because it holds a share"));
     if (on_set) {
         SL_TRY(sl_vault_new(&to, err));
         SL_TRY(build_on_set_vault(sl, job, &prod, to, err));
@@ -171,7 +171,8 @@ sl_rc sl_home_forget(struct sl *sl, const struct sl_home_at *at, struct sl_home_
     struct cache_deletion deletion = { home, at->production, ret };
     SL_TRY(sl_home_list_productions(home, delete_journal_cache, &deletion, err));
     if (at->production != NULL && ret->productions == 0)
-        return sl_fail(err, SL_E_MISSING, _("this key folder has no production '%s'"),
-                       sl_printable(at->production).text);
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("key-not-found"),
+                          _("this key folder has no production '%s'"),
+                          sl_printable(at->production).text);
     return SL_OK;
 }

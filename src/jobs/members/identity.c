@@ -62,7 +62,8 @@ static sl_rc prompt_for_strong_passphrase(const struct sl *sl, const char *promp
         format_passphrase_prompt(weakness, prompt, full_prompt);
     }
     sl_wipe(full_prompt, sizeof full_prompt);
-    return sl_fail(err, SL_E_USAGE, _("this passphrase is too weak: %s"), weakness);
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("passphrase-weak"),
+                      _("this passphrase is too weak: %s"), weakness);
 }
 
 static sl_rc read_new_passphrase(const struct sl *sl, const struct sl_passphrase_from *from,
@@ -74,11 +75,11 @@ static sl_rc read_new_passphrase(const struct sl *sl, const struct sl_passphrase
     SL_TRY(sl_passphrase_read(sl_context_os(sl), from, prompt, true, ret, err));
     const char *weakness = sl_passphrase_describe_weakness(sl_secret_expose(*ret));
     if (weakness != NULL)
-        sl_log(sl, SL_SAY_WARNING,
-               _("the new passphrase is weak, and a thief could guess it: %s\n"
-                 "  six random words are better; Safelight suggests some if you type the "
-                 "passphrase at a terminal"),
-               weakness);
+        sl_warn(sl, SL_TAG("passphrase-weak"),
+                _("the new passphrase is weak, and a thief could guess it: %s\n"
+                  "  six random words are better; Safelight suggests some if you type the "
+                  "passphrase at a terminal"),
+                weakness);
     return SL_OK;
 }
 
@@ -106,9 +107,9 @@ void sl_identity_warn_weak_kdf(struct sl *sl, const struct sl_secret *passphrase
     if (passphrase == NULL || work_factor > SL_WORK_FACTOR_LOW_MEMORY || sl->warned_of_work_factor)
         return;
     sl->warned_of_work_factor = true;
-    sl_log(sl, SL_SAY_WARNING,
-           _("with --low-memory, a thief can guess this passphrase 8 times faster than usual\n"
-             "  use six random words, or change the passphrase later without --low-memory"));
+    sl_warn(sl, SL_TAG("passphrase-weak"),
+            _("with --low-memory, a thief can guess this passphrase 8 times faster than usual\n"
+              "  use six random words, or change the passphrase later without --low-memory"));
 }
 
 void sl_identity_warn_weak_home_kdf(struct sl *sl, const struct sl_secret *passphrase,

@@ -83,10 +83,11 @@ sl_rc sl_invitation_check_lockers(const struct sl_vault *v, const struct sl_quor
         sl_age_recipient_to_text(&v->lockers[i].recipient, recipient);
         if (!sl_id_equal(&l.locker, &v->lockers[i].id) || l.epoch != v->lockers[i].epoch ||
             strcmp(l.recipient, recipient) != 0)
-            return sl_fail(err, SL_E_REFUSED,
-                           _("this invitation is not valid: its locker '%s' does not match the one "
-                             "that the production was created with"),
-                           v->lockers[i].alias);
+            return sl_fail_as(
+                err, SL_E_REFUSED, SL_TAG("may-be-forged"),
+                _("this invitation is not valid: its locker '%s' does not match the one "
+                  "that the production was created with"),
+                v->lockers[i].alias);
         SL_TRY(sl_locker_key_verify(q, &l, err));
     }
     return sl_quorum_load_test_locker(v, &test, &request, err);
@@ -102,25 +103,25 @@ sl_rc sl_invitation_parse_and_verify_share(const struct sl_invitation *invitatio
     struct sl_err cause = { 0 };
 
     if (number == 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this invitation contains a trustee's share, but the owner of this key "
-                         "folder is not one of the original trustees"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("may-be-forged"),
+                          _("this invitation contains a trustee's share, but the owner of this key "
+                            "folder is not one of the original trustees"));
     sl_rc rc = sl_quorum_share_read(invitation->share, ret, &cause);
     if (rc == SL_OK && ret->number != number)
-        rc = sl_fail(&cause, SL_E_REFUSED,
-                     _("the key share in this invitation is not yours: it belongs to trustee "
-                       "number %u, not number %u"),
-                     ret->number, number);
+        rc = sl_fail_as(&cause, SL_E_REFUSED, SL_TAG("may-be-forged"),
+                        _("the key share in this invitation is not yours: it belongs to trustee "
+                          "number %u, not number %u"),
+                        ret->number, number);
     if (rc == SL_OK)
         rc = sl_quorum_verify_share(q, ret, &cause);
     if (rc == SL_OK)
         return SL_OK;
     if (rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     sl_verification_code_compute("key", (struct sl_view){ setup->admin, sizeof setup->admin },
                                  admin_code);
-    return sl_fail(
-        err, SL_E_REFUSED,
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("may-be-forged", .cause = &cause),
         _("the share that the administrator gave you does not match what the administrator "
           "published: %s\n"
           "  nothing was accepted; tell the other trustees (the administrator's key: %s)"),

@@ -206,7 +206,7 @@ sl_rc sl_invitation_get_evidence_from_keepers(struct sl *sl, const struct sl_inv
         return current_rc;
     sl_rc original_rc = get_evidence_at_setup_keepers(&check, &cause);
     if (original_rc != SL_OK && original_rc != SL_E_RETRY)
-        return sl_fail(err, original_rc, "%s", cause.text);
+        return sl_fail_from(err, original_rc, &cause);
     ret->answered = (unsigned)__builtin_popcount(check.answered);
     ret->inviter_trusted &= !check.inviter_revoked;
     return current_rc == SL_OK || check.answered != 0 ? SL_OK : current_rc;
@@ -226,10 +226,10 @@ sl_rc sl_invitation_get_evidence_from_mail(struct sl *sl, const struct sl_invita
     /* One key must have signed both files, because the user has verified only the inviter's key
      * (MAIL-11). */
     if (!sl_constant_time_equal(file->sender, invitation->signer, sizeof invitation->signer)) {
-        (void)sl_fail(err, SL_E_REFUSED,
-                      _("the invitation and the journal file were made by different people: "
-                        "nothing was saved\n"
-                        "  ask the person who invited you for a journal file"));
+        (void)sl_fail_as(err, SL_E_REFUSED, SL_TAG("may-be-forged"),
+                         _("the invitation and the journal file were made by different people: "
+                           "nothing was saved\n"
+                           "  ask the person who invited you for a journal file"));
         return sl_set_error_kind(err, SL_E_REFUSED, "mail-inviter");
     }
     SL_TRY(sl_mail_merge(file, &(struct sl_mail){ 0 }, &entries, NULL, err));
@@ -246,15 +246,15 @@ static sl_rc require_known_unrevoked_invitee(const struct sl_invitation_evidence
                                              struct sl_err *err)
 {
     if (evidence->revoked)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("key-revoked"),
             _("the administrator of this production revoked your key: nothing was saved\n"
               "  make a new key on a clean machine (safelight person new), and ask the "
               "administrator for an invitation"));
     if (evidence->in_journal)
         return SL_OK;
-    return sl_fail(
-        err, SL_E_REFUSED,
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("not-invited"),
         _("your key is not in the journal of this production, so nothing shows that you were "
           "invited: nothing was saved (%u of the production's %u original keepers answered)"),
         evidence->answered, evidence->keepers);
@@ -265,11 +265,11 @@ sl_rc sl_invitation_require_both_people_trusted(const struct sl_invitation_evide
 {
     SL_TRY(require_known_unrevoked_invitee(evidence, err));
     if (!evidence->inviter_trusted)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the author of this invitation is not, or is no longer, part of this "
-                         "production: nothing was saved\n"
-                         "  call the others in the production and warn them; make sure that you "
-                         "recognise who answers"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("may-be-forged"),
+                          _("the author of this invitation is not, or is no longer, part of this "
+                            "production: nothing was saved\n"
+                            "  call the others in the production and warn them; make sure that you "
+                            "recognise who answers"));
     return SL_OK;
 }
 
@@ -287,12 +287,12 @@ sl_rc sl_invitation_check_from_admin(struct sl *sl, const struct sl_invitation *
     if (evidence->inviter_trusted)
         return SL_OK;
     if (invitation->share.len == 0)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("not-invited"),
             _("the author of this invitation is no longer the administrator: nothing was saved\n"
               "  anybody in the production can write you a new one: safelight invite CONTACT"));
-    sl_log(sl, SL_SAY_WARNING,
-           _("the author of this invitation is no longer the administrator, but the share in it "
-             "is valid"));
+    sl_warn(sl, SL_TAG("inviter-replaced"),
+            _("the author of this invitation is no longer the administrator, but the share in it "
+              "is valid"));
     return SL_OK;
 }

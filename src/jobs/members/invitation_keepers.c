@@ -50,11 +50,11 @@ static bool resolve_new_keeper_conflicts(struct sl *sl, const struct sl_vault *v
     for (size_t i = 0; i < v->keeper_count; i++)
         ret &= v->keepers[i].shard != k->shard && strcmp(v->keepers[i].alias, k->alias) != 0;
     if (!ret)
-        sl_log(sl, SL_SAY_WARNING,
-               _("keeper '%s' is not used: %s\n"
-                 "  another keeper has the same id, name or shard number, or "
-                 "there are already %u keepers"),
-               k->alias, sl_printable(k->url).text, SL_KEEPERS_MAX);
+        sl_warn(sl, SL_TAG("keeper-unused", .keeper = k->alias),
+                _("keeper '%s' is not used: %s\n"
+                  "  another keeper has the same id, name or shard number, or "
+                  "there are already %u keepers"),
+                k->alias, sl_printable(k->url).text, SL_KEEPERS_MAX);
     return ret;
 }
 
@@ -91,10 +91,10 @@ static sl_rc merge_keepers(struct sl *sl, struct sl_vault *v, const struct sl_va
             memcpy(k.alias, v->keepers[keeper_index].alias, sizeof k.alias);
             k.shard = v->keepers[keeper_index].shard;
         } else if (check == SL_INVITER_UNCHECKED) {
-            sl_log(sl, SL_SAY_WARNING,
-                   _("keeper '%s' of this invitation was not added: the journal was not read\n"
-                     "  to add it, accept the invitation without --out"),
-                   k.alias);
+            sl_warn(sl, SL_TAG("keeper-unused", .keeper = k.alias),
+                    _("keeper '%s' of this invitation was not added: the journal was not read\n"
+                      "  to add it, accept the invitation without --out"),
+                    k.alias);
             continue;
         } else if (resolve_new_keeper_conflicts(sl, v, &k)) {
             v->keeper_count++;
@@ -122,9 +122,10 @@ static sl_rc check_inviter_not_revoked(struct sl_production *prod,
     SL_TRY(sl_note(err, rc, _("checking the invitation before its keepers are added")));
     if (!sl_invitation_is_author_revoked(j, key))
         return sl_journal_io_status(j, err);
-    return sl_fail(err, SL_E_REFUSED,
-                   _("the key that wrote this invitation is revoked: its keepers were not added\n"
-                     "  warn the others in the production, and ask one of them for an invitation"));
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("sender-revoked"),
+        _("the key that wrote this invitation is revoked: its keepers were not added\n"
+          "  warn the others in the production, and ask one of them for an invitation"));
 }
 
 sl_rc sl_invitation_keepers_merge_and_save(struct sl *sl, struct sl_production *existing,

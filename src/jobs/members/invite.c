@@ -205,36 +205,36 @@ static sl_rc check_invitee_alias_and_key(const struct sl_journal *j, const struc
 
     for (size_t i = 0; i < count; i++)
         if (strcmp(trustees[i].alias, contact->alias) == 0)
-            return sl_fail(err, SL_E_REFUSED, _("'%s' is already the name of a trustee"),
-                           contact->alias);
+            return sl_fail_as(err, SL_E_REFUSED, SL_TAG("name-taken", .name = contact->alias),
+                              _("'%s' is already the name of a trustee"), contact->alias);
     if (is_own_key(v, contact->contact.sign_key))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this is the administrator's own contact file\n"
-                         "  give the contact file of the person whom you want to invite"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("key-has-role"),
+                          _("this is the administrator's own contact file\n"
+                            "  give the contact file of the person whom you want to invite"));
     enum sl_role role = sl_journal_role_of(j, contact->contact.sign_key, known_alias);
     *is_member = role == SL_ROLE_MEMBER;
     if (role == SL_ROLE_TRUSTEE)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this contact file has the key of trustee '%s', and a trustee's key "
-                         "cannot read footage\n"
-                         "  ask for a contact file from another key folder"),
-                       known_alias);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("key-has-role"),
+                          _("this contact file has the key of trustee '%s', and a trustee's key "
+                            "cannot read footage\n"
+                            "  ask for a contact file from another key folder"),
+                          known_alias);
     if (*is_member && sl_journal_is_key_revoked(j, contact->contact.sign_key))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the key in this contact file was revoked\n"
-                         "  ask the person for a new contact file, made with a new key"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("contact-revoked"),
+                          _("the key in this contact file was revoked\n"
+                            "  ask the person for a new contact file, made with a new key"));
     if (*is_member && strcmp(known_alias, contact->alias) != 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the key in this contact file is already invited, as '%s'\n"
-                         "  a key can have only one name; invite it again with: %s=%s"),
-                       known_alias, known_alias, sl_printable(contact->path).text);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("key-has-role"),
+                          _("the key in this contact file is already invited, as '%s'\n"
+                            "  a key can have only one name; invite it again with: %s=%s"),
+                          known_alias, known_alias, sl_printable(contact->path).text);
     bool taken = false;
     SL_TRY(is_alias_taken(j, contact->alias, &taken, err));
     if (!*is_member && taken)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("somebody else is called '%s', or has a very similar name\n"
-                         "  choose another name: ALIAS=%s"),
-                       contact->alias, sl_printable(contact->path).text);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("name-taken", .name = contact->alias),
+                          _("somebody else is called '%s', or has a very similar name\n"
+                            "  choose another name: ALIAS=%s"),
+                          contact->alias, sl_printable(contact->path).text);
     return SL_OK;
 }
 
@@ -248,10 +248,10 @@ static sl_rc find_lockers_to_grant(const struct sl_journal *j, const struct sl_i
             SL_TRY(sl_later_lockers_fail_if_locked(v, j, job->grants[i], err));
         SL_TRY(sl_production_find_locker(v, job->grants[i], &indexes[i], err));
         if (v->locker_identities[indexes[i]] == NULL)
-            return sl_fail(err, SL_E_REFUSED,
-                           _("locker '%s' is locked on this machine, so it cannot be granted\n"
-                             "  ask the trustees first: safelight unlock %s --reason ..."),
-                           job->grants[i], sl_shell_quoted(job->grants[i]).text);
+            return sl_fail_as(err, SL_E_REFUSED, SL_TAG("locker-locked"),
+                              _("locker '%s' is locked on this machine, so it cannot be granted\n"
+                                "  ask the trustees first: safelight unlock %s --reason ..."),
+                              job->grants[i], sl_shell_quoted(job->grants[i]).text);
         for (size_t k = 0; k < i; k++)
             if (indexes[k] == indexes[i])
                 return sl_fail(err, SL_E_USAGE, _("locker '%s' is named twice"), job->grants[i]);
@@ -268,8 +268,8 @@ sl_rc sl_invite_read_setup_body(struct sl_journal *j, struct sl_buf *plain, stru
     struct sl_session session;
 
     if (e == NULL)
-        return sl_fail(
-            err, SL_E_MISSING,
+        return sl_fail_as(
+            err, SL_E_MISSING, SL_TAG("too-few-reachable"),
             _("no keeper returned the journal's first entry, which describes the production"));
     sl_rc rc = sl_journal_fetch_full_entry(j, e, plain, &stored, &record, &session, err);
     sl_wipe(&session, sizeof session);
@@ -421,21 +421,23 @@ static sl_rc decide_if_reinvitation(struct invite_run *run, struct sl_err *err)
         return sl_note(err, rc, _("inviting somebody who is not yet part of this production"));
     }
     if (run->job->grant_count > 0)
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is already part of this production, so this invitation only "
-                         "restores their membership and cannot grant lockers\n"
-                         "  grant a locker separately: safelight locker grant"),
-                       known_alias);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("key-has-role"),
+                          _("'%s' is already part of this production, so this invitation only "
+                            "restores their membership and cannot grant lockers\n"
+                            "  grant a locker separately: safelight locker grant"),
+                          known_alias);
     if (sl_production_is_own_key_revoked(v, run->journal))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the administrator revoked the key of this key folder, so nothing that it "
-                         "writes is trusted"));
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("key-revoked"),
+            _("the administrator revoked the key of this key folder, so nothing that it "
+              "writes is trusted"));
     if (sl_journal_is_key_revoked(run->journal, run->contact.contact.sign_key))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the administrator revoked the key in this contact file: '%s' needs a new "
-                         "key, made on a clean machine (safelight person new), and an invitation "
-                         "from the administrator"),
-                       known_alias);
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("contact-revoked"),
+            _("the administrator revoked the key in this contact file: '%s' needs a new "
+              "key, made on a clean machine (safelight person new), and an invitation "
+              "from the administrator"),
+            known_alias);
     run->rejoin_role = sl_invite_kind_for_role(role);
     (void)snprintf(run->contact.alias, sizeof run->contact.alias, "%s", known_alias);
     return SL_OK;
@@ -573,19 +575,19 @@ sl_rc sl_grant_locker(struct sl *sl, const struct sl_grant *job, struct sl_grant
     SL_TRY(sl_file_read_contact(sl, job->card, &contact, err));
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &prod, err));
     if (prod.vault->role == SL_ROLE_TRUSTEE)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("a trustee cannot grant lockers, only approve or refuse requests"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("member-needed"),
+                          _("a trustee cannot grant lockers, only approve or refuse requests"));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_IF_AWAY);
     SL_TRY(sl_production_state_read(sl, &prod, SL_READ_KEEPERS, &state, err));
     struct sl_journal *j = state.journal;
     SL_TRY(find_lockers_to_grant(j, &lockers, &locker, err));
     enum sl_role role = sl_journal_role_of(j, contact.contact.sign_key, known_alias);
     if (role != SL_ROLE_MEMBER && role != SL_ROLE_ADMIN)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the key in this contact file has not been invited\n"
-                         "  the administrator can invite it: safelight invite %s --grant %s"),
-                       sl_shell_quoted(sl_printable(contact.path).text).text,
-                       sl_shell_quoted(job->locker).text);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("not-invited"),
+                          _("the key in this contact file has not been invited\n"
+                            "  the administrator can invite it: safelight invite %s --grant %s"),
+                          sl_shell_quoted(sl_printable(contact.path).text).text,
+                          sl_shell_quoted(job->locker).text);
     SL_TRY(sl_recipient_check_not_revoked(sl, &state, contact.contact.sign_key, err));
     (void)snprintf(contact.alias, sizeof contact.alias, "%s", known_alias);
     (void)snprintf(ret->alias, sizeof ret->alias, "%s", known_alias);

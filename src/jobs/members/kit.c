@@ -85,11 +85,11 @@ sl_rc sl_members_build_capture_vault(const struct sl_vault *from, const char *al
         if ((unused >> i & 1) == 0)
             to->keepers[to->keeper_count++] = from->keepers[i];
     if (to->keeper_count <= to->need)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("too few keepers for a kit: %zu remain, but restoring needs %u, so at "
-                         "least %u are required\n"
-                         "  add one first: safelight keeper add NAME=PLACE"),
-                       to->keeper_count, to->need, to->need + 1u);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("too-few-keepers"),
+                          _("too few keepers for a kit: %zu remain, but restoring needs %u, so at "
+                            "least %u are required\n"
+                            "  add one first: safelight keeper add NAME=PLACE"),
+                          to->keeper_count, to->need, to->need + 1u);
     for (size_t i = 0; i < count; i++) {
         int index = -1;
         SL_TRY(sl_production_find_locker(from, lockers[i], &index, err));
@@ -126,32 +126,33 @@ static sl_rc check_trustees_accepted(struct sl *sl, const struct sl_production *
     if (prod->vault->successors.quorum_bytes > 0)
         return job->before_acceptance
                    ? SL_OK
-                   : sl_fail(err, SL_E_REFUSED,
-                             _("the keepers show that only %u new trustees have accepted, but %u "
-                               "are needed to unlock a locker: try again when more keepers answer\n"
-                               "  to make the kit anyway, add --before-acceptance"),
-                             acceptances.count, acceptances.quorum.need);
+                   : sl_fail_as(
+                         err, SL_E_REFUSED, SL_TAG("too-few-reachable"),
+                         _("the keepers show that only %u new trustees have accepted, but %u "
+                           "are needed to unlock a locker: try again when more keepers answer\n"
+                           "  to make the kit anyway, add --before-acceptance"),
+                         acceptances.count, acceptances.quorum.need);
     /* Enough trustees accepted and the test still fails, so neither waiting nor --before-acceptance
      * can help. */
     if (acceptances.count >= acceptances.quorum.need)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("film-compromised"),
             _("%u trustees have accepted (%u needed), but the test locker does not unlock: the "
               "shares were made incorrectly, and nobody could ever decrypt what a kit encrypts\n"
               "  create the production again, on another machine: safelight init"),
             acceptances.count, acceptances.quorum.need);
     if (!job->before_acceptance)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("too-few-accepted"),
             _("only %u of the %u trustees needed have accepted and tested their shares: it may "
               "never be possible to decrypt what this kit encrypts\n"
               "  wait until they run: safelight trustee accept; status shows who is missing\n"
               "  to accept this risk and make the kit anyway, add --before-acceptance"),
             acceptances.count, acceptances.quorum.need);
-    sl_log(sl, SL_SAY_WARNING,
-           _("only %u of the %u trustees needed have tested their shares: if a share is wrong or "
-             "lost, nobody will ever decrypt what this kit encrypts"),
-           acceptances.count, acceptances.quorum.need);
+    sl_warn(sl, SL_TAG("too-few-accepted"),
+            _("only %u of the %u trustees needed have tested their shares: if a share is wrong or "
+              "lost, nobody will ever decrypt what this kit encrypts"),
+            acceptances.count, acceptances.quorum.need);
     return SL_OK;
 }
 
@@ -251,10 +252,10 @@ static sl_rc check_kit_alias_free(const struct kit_run *run, struct sl_err *err)
                       !sl_journal_is_key_revoked(run->journal, key);
     if (registered || !sl_journal_is_alias_taken(run->journal, run->ret->alias, SL_ROLE_CAPTURE))
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("the name '%s' is already in use\n"
-                     "  choose another with --name NAME"),
-                   run->ret->alias);
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("name-taken", .name = run->ret->alias),
+                      _("the name '%s' is already in use\n"
+                        "  choose another with --name NAME"),
+                      run->ret->alias);
 }
 
 static sl_rc register_and_write_kit(struct kit_run *run, struct sl_err *err)
@@ -365,7 +366,7 @@ static sl_rc find_earlier_set_kit(struct kit_run *run, bool *written, struct sl_
     SL_TRY(sl_resume_load_note(resume, err));
     *written = resume->output_error.rc != SL_OK;
     if (*written && !sl_resume_wrote_file(resume, run->job->out, text))
-        return sl_fail(err, resume->output_error.rc, "%s", resume->output_error.text);
+        return sl_fail_from(err, resume->output_error.rc, &resume->output_error);
     return SL_OK;
 }
 
@@ -511,11 +512,13 @@ static void warn_of_unreachable_keepers(struct sl *sl, const struct sl_journal *
 
     for (size_t i = 0; i < j->keeper_count; i++)
         if (j->keepers[i].unreachable && (ignored >> i & 1) == 0)
-            sl_log(sl, SL_SAY_WARNING,
-                   _("keeper '%s' is unreachable: anything from '%s' that only this keeper has "
-                     "will be untrusted\n"
-                     "  when it is back, safelight status shows how to trust a single roll"),
-                   j->keepers[i].info->alias, name);
+            sl_warn(sl,
+                    SL_TAG("keeper-away-at-revocation", .keeper = j->keepers[i].info->alias,
+                           .name = name),
+                    _("keeper '%s' is unreachable: anything from '%s' that only this keeper has "
+                      "will be untrusted\n"
+                      "  when it is back, safelight status shows how to trust a single roll"),
+                    j->keepers[i].info->alias, name);
 }
 
 sl_rc sl_revoke_key(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
@@ -541,18 +544,20 @@ sl_rc sl_revoke_by_name(struct sl *sl, struct sl_production *prod, struct sl_jou
     SL_TRY(sl_duplicate_names_find_unique_key(j, name, role, ret_key, err));
     /* The trustees have appointed this member administrator. */
     if (sl_journal_role_of(j, ret_key, alias) == SL_ROLE_ADMIN)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("'%s' was appointed administrator, and only the trustees can replace an "
-                         "administrator\n"
-                         "  see: safelight help motion"),
-                       alias);
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("vote-needed"),
+            _("'%s' was appointed administrator, and only the trustees can replace an "
+              "administrator\n"
+              "  see: safelight help motion"),
+            alias);
     bool revoked = sl_journal_is_key_revoked(j, ret_key);
     if (revoked && !revoke_again)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("'%s' is already revoked\n"
-                         "  to trust one roll that was written since then, see: safelight status\n"
-                         "  to trust everything written until now, even by a thief, add --again"),
-                       name);
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("already-revoked", .name = name),
+            _("'%s' is already revoked\n"
+              "  to trust one roll that was written since then, see: safelight status\n"
+              "  to trust everything written until now, even by a thief, add --again"),
+            name);
     if (!revoked && revoke_again)
         return sl_fail(err, SL_E_USAGE,
                        _("'%s' is not revoked yet, and --again is only for a revoked key: run this "

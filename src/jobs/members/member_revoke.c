@@ -18,15 +18,16 @@ static sl_rc refuse_revoking_admin_or_trustee(const struct sl_vault *v, const ch
                                               struct sl_err *err)
 {
     if (strcmp(name, _("maker")) == 0)
-        return sl_fail(err, SL_E_REFUSED, _("the administrator's key cannot be revoked"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("vote-needed"),
+                          _("the administrator's key cannot be revoked"));
     for (size_t i = 0; i < v->trustee_count; i++)
         if (strcmp(v->trustees[i].alias, name) == 0)
-            return sl_fail(err, SL_E_REFUSED,
-                           _("'%s' is a trustee: their share and key were fixed at setup, and "
-                             "cannot be revoked\n"
-                             "  tell the other trustees: a thief who has that share needs one "
-                             "approval fewer to unlock a locker"),
-                           v->trustees[i].alias);
+            return sl_fail_as(err, SL_E_REFUSED, SL_TAG("vote-needed"),
+                              _("'%s' is a trustee: their share and key were fixed at setup, and "
+                                "cannot be revoked\n"
+                                "  tell the other trustees: a thief who has that share needs one "
+                                "approval fewer to unlock a locker"),
+                              v->trustees[i].alias);
     return SL_OK;
 }
 
@@ -38,10 +39,10 @@ static sl_rc refuse_revoking_later_trustee(const struct sl_vault *v, const struc
     for (size_t i = 0; i < v->successors.count; i++)
         if (strcmp(v->successors.trustees[i].alias, name) == 0 &&
             sl_journal_find_authors_by_name(j, name, SL_ROLE_MEMBER, &member, 1) == 0)
-            return sl_fail(err, SL_E_REFUSED,
-                           _("'%s' is a trustee, and only the trustees can replace one\n"
-                             "  see: safelight help motion"),
-                           v->successors.trustees[i].alias);
+            return sl_fail_as(err, SL_E_REFUSED, SL_TAG("vote-needed"),
+                              _("'%s' is a trustee, and only the trustees can replace one\n"
+                                "  see: safelight help motion"),
+                              v->successors.trustees[i].alias);
     return SL_OK;
 }
 
@@ -58,10 +59,10 @@ static sl_rc list_accessible_lockers(struct sl *sl, const struct sl_journal *j,
         (void)snprintf(ret->lockers[ret->locker_count++], sizeof ret->lockers[0], "%s",
                        all.at[i].name);
     if (all.count > SL_LOCKERS_MAX)
-        sl_log(sl, SL_SAY_WARNING,
-               _("only %u of this person's %zu lockers are listed, because the list is full: the "
-                 "person had access to the others too"),
-               SL_LOCKERS_MAX, all.count);
+        sl_warn(sl, SL_TAG("lockers-not-listed"),
+                _("only %u of this person's %zu lockers are listed, because the list is full: the "
+                  "person had access to the others too"),
+                SL_LOCKERS_MAX, all.count);
     return SL_OK;
 }
 

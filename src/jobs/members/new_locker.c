@@ -102,11 +102,11 @@ static void name_replacement_locker(const struct sl_journal *j, struct sl_later_
 
 static sl_rc fail_name_taken(const char *name, struct sl_err *err)
 {
-    (void)sl_fail(err, SL_E_REFUSED,
-                  _("there is already a locker called '%s'\n"
-                    "  choose another name, or replace that locker:\n"
-                    "  safelight locker new --instead-of %s"),
-                  name, sl_shell_quoted(name).text);
+    (void)sl_fail_as(err, SL_E_REFUSED, SL_TAG("name-taken", .name = name),
+                     _("there is already a locker called '%s'\n"
+                       "  choose another name, or replace that locker:\n"
+                       "  safelight locker new --instead-of %s"),
+                     name, sl_shell_quoted(name).text);
     return sl_set_error_kind(err, SL_E_REFUSED, "name-taken");
 }
 
@@ -125,8 +125,8 @@ static sl_rc generate_locker_key_for_quorum(const struct sl_vault *v, struct sl_
     struct sl_setup_entry setup;
 
     if (setup_entry == NULL)
-        return sl_fail(
-            err, SL_E_MISSING,
+        return sl_fail_as(
+            err, SL_E_MISSING, SL_TAG("too-few-reachable"),
             _("no keeper returned the journal's first entry, which describes the production"));
     SL_TRY(sl_journal_read_journal_body(j, setup_entry, &body, err));
     SL_TRY(sl_setup_entry_read(sl_buf_view(&body), &setup, err));
@@ -162,9 +162,9 @@ static sl_rc create_locker(struct sl *sl, struct sl_production *prod, struct sl_
     struct sl_vault *v = prod->vault;
 
     if (sl_production_is_own_key_revoked(v, j))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the trustees have appointed a new administrator, who revoked this key "
-                         "folder's key: nobody would trust its entries"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("key-revoked"),
+                          _("the trustees have appointed a new administrator, who revoked this key "
+                            "folder's key: nobody would trust its entries"));
     SL_TRY(v->quorum_bytes > 0
                ? generate_locker_key_for_quorum(v, j, &l.announced, &encrypted_key, err)
                : generate_local_locker_key(v, &l.announced, &identity, err));
@@ -249,9 +249,9 @@ static sl_rc publish_and_verify_locker(struct sl *sl, struct sl_production *prod
     ret->missing = copies.missing;
     ret->keepers = copies.verified + copies.missing;
     if (l->ready && sl_context_os(sl)->cannot_bypass_cache)
-        sl_log(sl, SL_SAY_WARNING,
-               _("Windows may have read the locker's encrypted key from its cache: eject each "
-                 "keeper's disk before you unplug it"));
+        sl_warn(sl, SL_TAG("eject-disks"),
+                _("Windows may have read the locker's encrypted key from its cache: eject each "
+                  "keeper's disk before you unplug it"));
     return l->ready ? SL_OK : sl_later_locker_fail_not_ready(prod, *j, locker, NULL, err);
 }
 
@@ -267,9 +267,9 @@ sl_rc sl_new_locker_lock_home(struct sl *sl, const struct sl_home_at *at, struct
     *ret =
         (struct sl_fd){ os, os->open(os->self, SL_OS_CWD, at->home, O_RDONLY | O_DIRECTORY, 0, 0) };
     if (ret->fd >= 0 && os->lock(os->self, ret->fd) != 0 && errno == EWOULDBLOCK)
-        return sl_fail(err, SL_E_RETRY,
-                       _("another command is creating a locker in this key folder\n"
-                         "  wait until it has finished, then run this again"));
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("busy"),
+                          _("another command is creating a locker in this key folder\n"
+                            "  wait until it has finished, then run this again"));
     return SL_OK;
 }
 
@@ -284,7 +284,8 @@ sl_rc sl_new_locker_replace(struct sl *sl, struct sl_production *prod, struct sl
     if (ret->again)
         return publish_and_verify_locker(sl, prod, j, locker, ret, err);
     if (!find_locker_chain_root_and_depth(*j, old, &old_locker))
-        return sl_fail(err, SL_E_MISSING, _("this key folder does not know the requested locker"));
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("request-unusable"),
+                          _("this key folder does not know the requested locker"));
     const int exposed = sl_later_lockers_newest_writable(prod->vault, &old_locker.chain_root,
                                                          old_locker.depth, false);
     if (exposed >= 0)
@@ -326,9 +327,10 @@ static sl_rc check_new_locker_arguments(const struct sl_locker_new *job, struct 
     if (job->name == NULL)
         return SL_OK;
     if (strncmp(job->name, "text-", strlen("text-")) == 0)
-        return sl_fail(err, SL_E_USAGE,
-                       _("a new locker's name cannot begin with 'text-': such names are reserved "
-                         "for testimonies"));
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_TAG("bad-name"),
+            _("a new locker's name cannot begin with 'text-': such names are reserved "
+              "for testimonies"));
     /* A name with '~' can only mean an existing, unfinished locker. */
     return strchr(job->name, '~') != NULL ? SL_OK
                                           : sl_alias_check(sl_view_of(job->name), _("locker"), err);

@@ -43,8 +43,9 @@ static sl_rc add_accessible_lockers(struct sl *sl, const struct sl_journal *j, c
         line->lockers[line->locker_count++].granted = lockers.at[i].granted;
     }
     if (lockers.count > SL_LOCKERS_MAX)
-        sl_log(sl, SL_SAY_WARNING, _("only %u of the %zu lockers of '%s' are listed"),
-               SL_LOCKERS_MAX, lockers.count, line->alias);
+        sl_warn(sl, SL_TAG("lockers-not-listed"),
+                _("only %u of the %zu lockers of '%s' are listed"), SL_LOCKERS_MAX, lockers.count,
+                line->alias);
     return SL_OK;
 }
 

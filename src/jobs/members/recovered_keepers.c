@@ -45,10 +45,10 @@ static sl_rc adopt_keepers_from_parcels(struct sl *sl, struct sl_production *pro
 {
     sl_received_allow_reading_folder(prod->vault, record->root, true);
     SL_TRY(sl_received_adopt_unknown_keepers(sl, prod, record->root, &record->keeper, 1, err));
-    sl_log(sl, SL_SAY_WARNING,
-           _("the footage is still in the parcels\n"
-             "  run this next: safelight receive %s FOLDER"),
-           sl_shell_quoted(sl_printable(record->root).text).text);
+    sl_warn(sl, SL_TAG("parcels-not-received"),
+            _("the footage is still in the parcels\n"
+              "  run this next: safelight receive %s FOLDER"),
+            sl_shell_quoted(sl_printable(record->root).text).text);
     return SL_OK;
 }
 

@@ -87,16 +87,20 @@ static sl_rc parse_phrase_line(struct phrase_input *input, size_t len, struct sl
     if (phrase->problem == SL_PHRASE_OK)
         return SL_OK;
     if (phrase->problem == SL_PHRASE_TOO_MANY)
-        return sl_fail(err, SL_E_USAGE,
-                       _("you entered more than %u words, which is too many for a recovery phrase"),
-                       SL_RECOVERY_PHRASE_LENGTH);
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_TAG("phrase-wrong"),
+            _("you entered more than %u words, which is too many for a recovery phrase"),
+            SL_RECOVERY_PHRASE_LENGTH);
     if (phrase->problem == SL_PHRASE_POSITION_TWICE)
-        return sl_fail(err, SL_E_USAGE, _("you entered word %u of the recovery phrase twice"),
-                       phrase->problem_position);
+        return sl_fail_as(err, SL_E_USAGE,
+                          SL_TAG("phrase-word-wrong", .word = SL_NUMBER(phrase->problem_position)),
+                          _("you entered word %u of the recovery phrase twice"),
+                          phrase->problem_position);
     if (phrase->problem == SL_PHRASE_NUMBER_DIFFERS)
-        return sl_fail(err, SL_E_USAGE,
-                       _("word %u of the recovery phrase does not match the number beside it"),
-                       phrase->problem_position);
+        return sl_fail_as(err, SL_E_USAGE,
+                          SL_TAG("phrase-word-wrong", .word = SL_NUMBER(phrase->problem_position)),
+                          _("word %u of the recovery phrase does not match the number beside it"),
+                          phrase->problem_position);
     describe_wrong_word(&phrase->problem_word, phrase->problem_position, sentence);
     return sl_fail(err, SL_E_USAGE, "%s", sentence);
 }
@@ -126,17 +130,17 @@ static sl_rc read_phrase_from_fd(const struct sl_os *os, int fd, struct phrase_i
         SL_TRY(sl_incoming_refuse_container(
             "--words-fd", (struct sl_view){ (const uint8_t *)input->line, len }, err));
         if (len == LINE_MAX)
-            return sl_fail(
-                err, SL_E_USAGE,
+            return sl_fail_as(
+                err, SL_E_USAGE, SL_TAG("phrase-wrong"),
                 _("you entered more than %u words, which is too many for a recovery phrase"),
                 SL_RECOVERY_PHRASE_LENGTH);
         more = more && memchr(input->line, CTRL_D, len) == NULL;
         SL_TRY(parse_phrase_line(input, len, err));
     }
     if (input->phrase.count < SL_RECOVERY_PHRASE_LENGTH)
-        return sl_fail(err, SL_E_USAGE,
-                       _("you entered %u words, but %u are needed for a recovery phrase"),
-                       input->phrase.count, SL_RECOVERY_PHRASE_LENGTH);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("phrase-wrong"),
+                          _("you entered %u words, but %u are needed for a recovery phrase"),
+                          input->phrase.count, SL_RECOVERY_PHRASE_LENGTH);
     return SL_OK;
 }
 
@@ -164,7 +168,7 @@ static sl_rc prompt_for_phrase(const struct sl_os *os, struct phrase_input *inpu
                   "  pass it through a file descriptor: --words-fd N"));
         sl_rc rc = len < 0 ? SL_OK : parse_phrase_line(input, (size_t)len, &cause);
         if (rc == SL_E_SYSTEM)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         (void)snprintf(prompt, sizeof prompt, _("%s%sword %u: "), rc == SL_OK ? "" : cause.text,
                        rc == SL_OK ? "" : "\n", sl_phrase_first_empty_position(&input->phrase));
     }
@@ -322,8 +326,8 @@ static sl_rc fail_invalid_phrase(struct phrase_input *input, struct sl_err *err)
           "  Safelight can find the mistake with your contact file: --card CONTACT");
 
     if (order == SL_PHRASE_NO_ORDER)
-        return SL_FAIL_AS("phrase-wrong", err, SL_E_REFUSED, "%s", mistake);
-    return SL_FAIL_AS(sl_phrase_order_reason_code(order), err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_CODE("phrase-wrong"), "%s", mistake);
+    return sl_fail_as(err, SL_E_REFUSED, SL_CODE(sl_phrase_order_reason_code(order)),
                       _("%s\n  if you are sure of the order, then %s"), describe_word_order(order),
                       mistake);
 }
@@ -346,8 +350,8 @@ sl_rc sl_recovery_phrase_read_and_derive_identity(struct sl *sl, const struct sl
     if (from->card != NULL && !input_matches_contact(input, &contact.contact) &&
         !correct_word_order(&check, phrase_matches_contact) &&
         !correct_single_mistake(sl, input, &contact.contact))
-        return SL_FAIL_AS(
-            "phrase-wrong", err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("phrase-wrong", .code = "phrase-wrong"),
             _("this recovery phrase does not match the contact file '%s': more than one "
               "word is wrong, or it is another person's phrase"),
             sl_printable(contact.path).text);
@@ -383,10 +387,10 @@ void sl_recovery_phrase_warn_trustee(struct sl *sl)
     if (sl->warned_of_share)
         return;
     sl->warned_of_share = true;
-    sl_log(sl, SL_SAY_WARNING,
-           _("if a vote makes or made you a trustee (motion trustees), your share can be rebuilt "
-             "from your recovery phrase and any one keeper, even after you are replaced\n"
-             "  guard the phrase like the share itself, and destroy it when you are replaced"));
+    sl_warn(sl, SL_TAG("phrase-holds-share"),
+            _("if a vote makes or made you a trustee (motion trustees), your share can be rebuilt "
+              "from your recovery phrase and any one keeper, even after you are replaced\n"
+              "  guard the phrase like the share itself, and destroy it when you are replaced"));
 }
 
 /* The roles that a home's owner has in its productions. */
@@ -445,20 +449,22 @@ static sl_rc fail_if_words_differ(const unsigned *expected, const struct phrase_
     if (count == 0)
         return SL_OK;
     if (count == 1)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("word %u is wrong in the recovery phrase that you typed"), wrong[0] + 1);
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("phrase-word-wrong", .word = SL_NUMBER(wrong[0] + 1)),
+            _("word %u is wrong in the recovery phrase that you typed"), wrong[0] + 1);
     if (count == 2 && expected[wrong[0]] == input->phrase.numbers[wrong[1]] &&
         expected[wrong[1]] == input->phrase.numbers[wrong[0]])
-        return sl_fail(err, SL_E_REFUSED,
-                       _("words %u and %u are swapped in the recovery phrase that you typed"),
-                       wrong[0] + 1, wrong[1] + 1);
+        return sl_fail_as(err, SL_E_REFUSED,
+                          SL_TAG("phrase-word-wrong", .word = SL_NUMBER(wrong[0] + 1)),
+                          _("words %u and %u are swapped in the recovery phrase that you typed"),
+                          wrong[0] + 1, wrong[1] + 1);
     if (count < SL_RECOVERY_PHRASE_LENGTH / 2)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("phrase-word-wrong", .word = SL_NUMBER(wrong[0] + 1)),
             _("%u words are wrong; the first is word %u of the recovery phrase that you typed"),
             count, wrong[0] + 1);
-    return sl_fail(err, SL_E_REFUSED,
-                   _("this recovery phrase belongs to another person or another key folder"));
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("phrase-wrong"),
+                      _("this recovery phrase belongs to another person or another key folder"));
 }
 
 static bool is_same_phrase(void *ctx, const unsigned numbers[SL_RECOVERY_PHRASE_LENGTH])

@@ -70,10 +70,10 @@ static sl_rc encode_record_body(struct sl_recovery_invitation *invitation, struc
     SL_TRY(sl_invite_encode(&invitation->args, plain, err));
     if (plain->len <= BODY_MAX)
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("this production has too many keepers and lockers to fit in a recovery "
-                     "record, so your recovery phrase alone cannot restore your access\n"
-                     "  keep a copy of this key folder instead"));
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("recovery-too-large"),
+                      _("this production has too many keepers and lockers to fit in a recovery "
+                        "record, so your recovery phrase alone cannot restore your access\n"
+                        "  keep a copy of this key folder instead"));
 }
 
 /* ---- Choosing the number and keys of a person's next recovery record ---- */
@@ -105,10 +105,11 @@ static sl_rc derive_next_record_keys(const struct sl_journal *j, const struct sl
         if (!used)
             continue;
         if (n == SL_RECOVERY_RECORDS_MAX)
-            return sl_fail(err, SL_E_REFUSED,
-                           _("you have stored the maximum of %u records for recovering your keys "
-                             "at these keepers; the last one remains valid"),
-                           SL_RECOVERY_RECORDS_MAX);
+            return sl_fail_as(
+                err, SL_E_REFUSED, SL_TAG("limit-reached"),
+                _("you have stored the maximum of %u records for recovering your keys "
+                  "at these keepers; the last one remains valid"),
+                SL_RECOVERY_RECORDS_MAX);
         *number = n;
         return sl_recovery_keys_derive(v->person, (uint8_t)n, ret, err);
     }

@@ -64,9 +64,10 @@ static sl_rc verify_recovery_record(struct record_search *search,
     sl_wipe(&session, sizeof session);
     SL_TRY(rc);
     if (!is_own)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the record for recovering keys at this keeper was made by somebody else, "
-                         "so it cannot restore your key folder"));
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("no-recovery-record"),
+            _("the record for recovering keys at this keeper was made by somebody else, "
+              "so it cannot restore your key folder"));
     SL_TRY(sl_stored_entry_decrypt_body(stored, &record, me, 1, body, err));
     /* A parsed setup entry takes about 60 KiB, too much for the stack. */
     setup = malloc(sizeof *setup);
@@ -79,9 +80,10 @@ static sl_rc verify_recovery_record(struct record_search *search,
         memcmp(invitation.signer, search->own_key, sizeof search->own_key) != 0 ||
         memcmp(invitation.invitee, search->own_key, sizeof search->own_key) != 0 ||
         memcmp(production, record.production, sizeof production) != 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the record for recovering keys at this keeper was made by somebody else, "
-                         "so it cannot restore your key folder"));
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("no-recovery-record"),
+            _("the record for recovering keys at this keeper was made by somebody else, "
+              "so it cannot restore your key folder"));
     memcpy(search->record.production, production, sizeof production);
     search->record.number = (unsigned)(keys - search->keys);
     return SL_OK;
@@ -245,12 +247,12 @@ sl_rc sl_recovery_record_find(struct sl *sl, const char *path, struct sl_age_ide
     if (search.record_count > 0)
         return SL_OK;
     if (search.folder_count == 0)
-        return sl_fail(err, SL_E_MISSING,
-                       _("there is no keeper's folder in '%s': such a folder has a name of 32 "
-                         "letters and digits"),
-                       sl_printable(path).text);
-    return sl_fail(
-        err, SL_E_MISSING,
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("wrong-keeper-folder"),
+                          _("there is no keeper's folder in '%s': such a folder has a name of 32 "
+                            "letters and digits"),
+                          sl_printable(path).text);
+    return sl_fail_as(
+        err, SL_E_MISSING, SL_TAG("no-recovery-record", .cause = &search.last_error),
         _("no recovery record of yours was found in '%s'%s%s\n"
           "  this may be another person's recovery phrase, or you never stored a record there\n"
           "  you can also recover through your contact file: safelight person restore --out "

@@ -221,8 +221,7 @@ sl_rc sl_resume_check_path_defer_exists_error(struct sl_resume *resume, const ch
 
     if (rc == SL_OK)
         resume->output_error.rc = SL_OK;
-    return rc == SL_OK || rc == SL_E_USAGE ? SL_OK
-                                           : sl_fail(err, rc, "%s", resume->output_error.text);
+    return rc == SL_OK || rc == SL_E_USAGE ? SL_OK : sl_fail_from(err, rc, &resume->output_error);
 }
 
 sl_rc sl_resume_accept_own_old_output(const struct sl_resume *resume, const char *path,
@@ -236,7 +235,7 @@ sl_rc sl_resume_accept_own_old_output(const struct sl_resume *resume, const char
         return SL_OK;
     if (*written)
         sl_resume_log_already_written(resume, path, code);
-    return sl_fail(err, resume->output_error.rc, "%s", resume->output_error.text);
+    return sl_fail_from(err, resume->output_error.rc, &resume->output_error);
 }
 
 sl_rc sl_resume_remove_own_output_file(const struct sl_resume *resume, const char *path,

@@ -34,31 +34,32 @@ sl_rc sl_revoked_roll_refuse(const struct sl_journal *j, const struct sl_roll *r
 
     format_roll_id(roll, id);
     if (id[0] == '\0')
-        return sl_fail(err, SL_E_MISSING,
-                       _("roll '%s' was written with a revoked key, and no reachable keeper has "
-                         "its beginning, so the roll cannot be marked as trusted"),
-                       roll->name);
-    return sl_fail(err, SL_E_MISSING,
-                   roll->author[0] == '\0'
-                       ? _("roll '%s' was written with an unknown key: no reachable keeper has a "
-                           "valid record of its kit or member\n"
-                           "  to restore it anyway: safelight restore %s/%s DEST --revoked\n"
-                           "  to trust it, the administrator runs: safelight kit believe %.*s")
-                       : _("roll '%s' was written with a revoked key, by its owner or by a thief\n"
-                           "  to restore it anyway: safelight restore %s/%s DEST --revoked\n"
-                           "  to trust it, the administrator runs: safelight kit believe %.*s"),
-                   roll->name, sl_shell_quoted(locker).text, sl_shell_quoted(roll->name).text,
-                   (int)SL_DECISION_ID_DIGITS, id);
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("too-few-reachable"),
+                          _("roll '%s' was written with a revoked key, and no reachable keeper has "
+                            "its beginning, so the roll cannot be marked as trusted"),
+                          roll->name);
+    return sl_fail_as(
+        err, SL_E_MISSING, SL_TAG("roll-untrusted", .roll = roll->name),
+        roll->author[0] == '\0'
+            ? _("roll '%s' was written with an unknown key: no reachable keeper has a "
+                "valid record of its kit or member\n"
+                "  to restore it anyway: safelight restore %s/%s DEST --revoked\n"
+                "  to trust it, the administrator runs: safelight kit believe %.*s")
+            : _("roll '%s' was written with a revoked key, by its owner or by a thief\n"
+                "  to restore it anyway: safelight restore %s/%s DEST --revoked\n"
+                "  to trust it, the administrator runs: safelight kit believe %.*s"),
+        roll->name, sl_shell_quoted(locker).text, sl_shell_quoted(roll->name).text,
+        (int)SL_DECISION_ID_DIGITS, id);
 }
 
 void sl_revoked_roll_warn(struct sl *sl, const struct sl_roll *roll)
 {
     if (roll != NULL && roll->revoked)
-        sl_log(sl, SL_SAY_WARNING,
-               roll->author[0] == '\0'
-                   ? _("roll '%s' was written with an unknown key, by your crew or by a thief")
-                   : _("roll '%s' was written with a revoked key, by its owner or by a thief"),
-               roll->name);
+        sl_warn(sl, SL_TAG("roll-untrusted", .roll = roll->name),
+                roll->author[0] == '\0'
+                    ? _("roll '%s' was written with an unknown key, by your crew or by a thief")
+                    : _("roll '%s' was written with a revoked key, by its owner or by a thief"),
+                roll->name);
 }
 
 void sl_revoked_rolls_warn_skipped(struct sl *sl, const struct sl_journal *j, int locker)
@@ -68,13 +69,13 @@ void sl_revoked_rolls_warn_skipped(struct sl *sl, const struct sl_journal *j, in
     for (size_t i = sl_journal_trusted_roll_count(j); i < sl_journal_total_roll_count(j); i++)
         count += sl_journal_roll_at(j, i).locker == locker ? 1 : 0;
     if (count > 0)
-        sl_log(sl, SL_SAY_WARNING,
-               N_("%ju roll of this locker was written with a revoked key and is left out\n"
-                  "  to restore it too: --revoked",
-                  "%ju rolls of this locker were written with a revoked key and are left out\n"
-                  "  to restore them too: --revoked",
-                  count),
-               (uintmax_t)count);
+        sl_warn(sl, SL_TAG("untrusted-rolls-skipped", .count = SL_NUMBER((uintmax_t)count)),
+                N_("%ju roll of this locker was written with a revoked key and is left out\n"
+                   "  to restore it too: --revoked",
+                   "%ju rolls of this locker were written with a revoked key and are left out\n"
+                   "  to restore them too: --revoked",
+                   count),
+                (uintmax_t)count);
 }
 
 void sl_revoked_roll_describe(struct sl_revoked_roll *ret, const struct sl_journal *j,

@@ -157,7 +157,7 @@ static sl_rc replace_locker_and_list_old_kits(struct seizure *s, size_t index, s
     else
         rc = sl_new_locker_replace(s->sl, &s->prod, &s->journal, &e->id, &made, &cause);
     if (rc != SL_OK && (rc != SL_E_RETRY || made.name[0] == '\0'))
-        return sl_set_error_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind);
+        return sl_fail_from(err, rc, &cause);
     if (made.name[0] != '\0')
         mark_locker_chain_replaced(s, &e->chain_root, &made);
     SL_TRY(sl_old_kits_collect_for_locker(s->journal, name,

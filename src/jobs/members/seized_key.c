@@ -85,8 +85,8 @@ sl_rc sl_seized_find_key_and_role_by_name(const struct sl_journal *j, const char
 sl_rc sl_seized_check_revocable(const struct sl_seized_done *done, struct sl_err *err)
 {
     if (done->role == SL_SEIZED_TRUSTEE)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("vote-needed"),
             _("'%s' is a trustee, and only the trustees can replace one\n"
               "  tell them now: the thief needs one approval fewer to unlock a locker\n"
               "  to propose new trustees: safelight motion trustees CONTACT... --quorum T"),
@@ -94,15 +94,15 @@ sl_rc sl_seized_check_revocable(const struct sl_seized_done *done, struct sl_err
     if (done->role != SL_SEIZED_MAKER)
         return SL_OK;
     if (!done->trustees)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("'%s' is the administrator of a production without trustees: that key "
-                         "folder can read every locker, even a new one\n"
-                         "  create a new production for future cards: safelight init"),
-                       sl_printable(done->alias).text);
-    return sl_fail(err, SL_E_REFUSED,
-                   _("'%s' is an administrator, and only the trustees can replace one\n"
-                     "  any member proposes a new one: safelight motion maker CONTACT\n"
-                     "  after the vote, the new one runs: safelight motion settle\n"
-                     "  and then: safelight seized %s"),
-                   sl_printable(done->alias).text, sl_shell_quoted(done->alias).text);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("film-compromised"),
+                          _("'%s' is the administrator of a production without trustees: that key "
+                            "folder can read every locker, even a new one\n"
+                            "  create a new production for future cards: safelight init"),
+                          sl_printable(done->alias).text);
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("vote-needed"),
+                      _("'%s' is an administrator, and only the trustees can replace one\n"
+                        "  any member proposes a new one: safelight motion maker CONTACT\n"
+                        "  after the vote, the new one runs: safelight motion settle\n"
+                        "  and then: safelight seized %s"),
+                      sl_printable(done->alias).text, sl_shell_quoted(done->alias).text);
 }

@@ -30,8 +30,8 @@ static sl_rc generate_locker(struct sl_vault *v, const char *alias, struct sl_er
     struct sl_locker_info *l = &v->lockers[v->locker_count];
 
     if (sl_vault_find_locker(v, alias) >= 0)
-        return sl_fail(err, SL_E_USAGE,
-                       _("two lockers are called '%s': give each locker its own name"), alias);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("name-taken", .name = alias),
+                          _("two lockers are called '%s': give each locker its own name"), alias);
     sl_id_generate(&l->id);
     (void)snprintf(l->alias, sizeof l->alias, "%s", alias);
     SL_TRY(sl_age_identity_new(&v->locker_identities[v->locker_count], err));
@@ -68,14 +68,14 @@ static sl_rc add_keeper(struct sl *sl, const struct sl_home_at *at, struct sl_va
     SL_TRY(sl_credentials_reject_keeper_in_home(sl, at, k, err));
     for (size_t i = 0; i < v->keeper_count; i++) {
         if (strcmp(v->keepers[i].alias, k->alias) == 0)
-            return sl_fail(err, SL_E_USAGE,
-                           _("two keepers are called '%s': give each keeper its own name"),
-                           k->alias);
+            return sl_fail_as(err, SL_E_USAGE, SL_TAG("name-taken", .name = k->alias),
+                              _("two keepers are called '%s': give each keeper its own name"),
+                              k->alias);
         if (strcmp(v->keepers[i].url, k->url) == 0)
-            return sl_fail(err, SL_E_USAGE,
-                           _("keepers '%s' and '%s' have the same location: choose another "
-                             "location for one of them"),
-                           v->keepers[i].alias, k->alias);
+            return sl_fail_as(err, SL_E_USAGE, SL_TAG("place-taken"),
+                              _("keepers '%s' and '%s' have the same location: choose another "
+                                "location for one of them"),
+                              v->keepers[i].alias, k->alias);
     }
     sl_credentials_warn_file_system(sl, k);
     sl_id_generate(&k->id);
@@ -205,10 +205,10 @@ void sl_setup_warn_if_test_uploads_fail(struct sl *sl, struct sl_vault *v)
     for (size_t i = 0; i < v->keeper_count; i++) {
         struct sl_err cause = { 0 };
         if (sl_connector_test_upload(sl_context_os(sl), v, i, &cause) != SL_OK)
-            sl_log(sl, SL_SAY_WARNING,
-                   _("keeper '%s' failed a test write and cannot store footage: %s\n"
-                     "  fix this before you rely on it, then run: safelight keeper test %s"),
-                   v->keepers[i].alias, cause.text, sl_shell_quoted(v->keepers[i].alias).text);
+            sl_warn(sl, SL_TAG("keeper-refuses", .keeper = v->keepers[i].alias, .cause = &cause),
+                    _("keeper '%s' failed a test write and cannot store footage: %s\n"
+                      "  fix this before you rely on it, then run: safelight keeper test %s"),
+                    v->keepers[i].alias, cause.text, sl_shell_quoted(v->keepers[i].alias).text);
     }
 }
 
@@ -290,8 +290,9 @@ static sl_rc store_production_and_invite(struct setup_run *run, struct sl_home *
     run->resume.vault = run->vault;
     SL_TRY(sl_home_open_or_create_subfolder(home, run->vault, "begun", &lock.fd, err));
     if (os->lock(os->self, lock.fd) != 0 && errno == EWOULDBLOCK)
-        return sl_fail(err, SL_E_RETRY, _("another command is creating '%s' at this moment"),
-                       run->job->at.production);
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("busy"),
+                          _("another command is creating '%s' at this moment"),
+                          run->job->at.production);
     /* Another command may have created the production before this one got the lock. */
     if (sl_home_has_production(home, run->vault->alias))
         return sl_setup_fail_name_taken(run, err);
@@ -413,22 +414,22 @@ sl_rc sl_init_production(struct sl *sl, const struct sl_init *job, struct sl_ini
 
     /* Warn about the risks of the chosen settings. */
     if (job->trustee_count == 0)
-        sl_log(sl, SL_SAY_WARNING,
-               _("no trustees: this key folder holds every key of the production, and anyone who "
-                 "takes it can read everything\n"
-                 "  keep it abroad, not on set; or create the production with --trustee and "
-                 "--quorum"));
+        sl_warn(sl, SL_TAG("only-key"),
+                _("no trustees: this key folder holds every key of the production, and anyone who "
+                  "takes it can read everything\n"
+                  "  keep it abroad, not on set; or create the production with --trustee and "
+                  "--quorum"));
     unsigned signatures_needed = sl_signers_threshold(job->quorum, result->trustees);
     if (result->trustees > 1 && sl_withdrawal_is_impossible(signatures_needed, result->trustees, 1))
-        sl_log(sl, SL_SAY_WARNING,
-               _("with %u trustees, one stolen trustee key can permanently block the withdrawal "
-                 "of a released film, by signing an objection\n"
-                 "  with five trustees and a quorum of three, a thief would need two keys"),
-               result->trustees);
+        sl_warn(sl, SL_TAG("one-trustee-blocks"),
+                _("with %u trustees, one stolen trustee key can permanently block the withdrawal "
+                  "of a released film, by signing an objection\n"
+                  "  with five trustees and a quorum of three, a thief would need two keys"),
+                result->trustees);
     sl_credentials_warn_if_same_for_all_roles(sl, run.vault);
     if (job->need == 1)
-        sl_log(sl, SL_SAY_WARNING,
-               _("with --need 1 every keeper holds a full encrypted copy, so two keepers that "
-                 "compare their data can tell that they store the same production"));
+        sl_warn(sl, SL_TAG("keepers-linkable"),
+                _("with --need 1 every keeper holds a full encrypted copy, so two keepers that "
+                  "compare their data can tell that they store the same production"));
     return SL_OK;
 }

@@ -44,16 +44,17 @@ static sl_rc check_quorum_options(const struct sl_init *job, struct sl_err *err)
             _("specify how many of the %u trustees must agree to unlock a locker: --quorum T"), m);
     SL_TRY(sl_quorum_check_threshold(t, m, err));
     if (t == 1 && !job->one_trustee_opens)
-        return sl_fail(
-            err, SL_E_USAGE,
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_TAG("bad-quorum"),
             _("--quorum 1: a single trustee who is arrested or bribed can unlock every locker\n"
               "  if you accept this risk, add --one-trustee-opens"));
     if (t == m && !job->one_arrest_blocks)
-        return sl_fail(err, SL_E_USAGE,
-                       _("--quorum %u of %u: if a single trustee is arrested, dies or loses their "
-                         "share, every locker stays locked for ever\n"
-                         "  if you accept this risk, add --one-arrest-blocks"),
-                       t, m);
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_TAG("bad-quorum"),
+            _("--quorum %u of %u: if a single trustee is arrested, dies or loses their "
+              "share, every locker stays locked for ever\n"
+              "  if you accept this risk, add --one-arrest-blocks"),
+            t, m);
     return SL_OK;
 }
 
@@ -65,18 +66,19 @@ static sl_rc check_distinct_people(const struct sl_contact_file *a, const struct
     sl_confusables_skeleton(a->alias, skeleton_a);
     sl_confusables_skeleton(b->alias, skeleton_b);
     if (strcmp(skeleton_a, skeleton_b) == 0)
-        return sl_fail(err, SL_E_USAGE,
-                       _("two people are called '%s', or have very similar names\n"
-                         "  give one another name with ALIAS=FILE"),
-                       a->alias);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("name-taken", .name = a->alias),
+                          _("two people are called '%s', or have very similar names\n"
+                            "  give one another name with ALIAS=FILE"),
+                          a->alias);
     if (sl_constant_time_equal(a->contact.sign_key, b->contact.sign_key,
                                sizeof a->contact.sign_key) ||
         sl_constant_time_equal(a->contact.recipient.point, b->contact.recipient.point,
                                sizeof a->contact.recipient.point))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("'%s' and '%s' have the same key: two people share a contact file, or one "
-                         "person is named twice"),
-                       a->alias, b->alias);
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("key-has-role"),
+            _("'%s' and '%s' have the same key: two people share a contact file, or one "
+              "person is named twice"),
+            a->alias, b->alias);
     return SL_OK;
 }
 
@@ -197,8 +199,8 @@ static sl_rc check_not_admin_key(const struct setup_run *run, const struct sl_co
     if (!sl_constant_time_equal(contact->contact.sign_key, run->vault->admin,
                                 sizeof contact->contact.sign_key))
         return SL_OK;
-    return sl_fail(
-        err, SL_E_REFUSED,
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("key-has-role"),
         _("the contact file of '%s' has this key folder's own key, and a key cannot have two "
           "roles\n"
           "  an administrator who is also a trustee needs a second key folder for the share"),

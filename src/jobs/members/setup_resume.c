@@ -50,10 +50,10 @@ void sl_setup_hash_args(struct setup_run *run)
 
 sl_rc sl_setup_fail_name_taken(const struct setup_run *run, struct sl_err *err)
 {
-    return sl_fail(err, SL_E_REFUSED,
-                   _("this key folder already has a production '%s'\n"
-                     "  choose another name for the new production"),
-                   run->job->at.production);
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("name-taken", .name = run->job->at.production),
+                      _("this key folder already has a production '%s'\n"
+                        "  choose another name for the new production"),
+                      run->job->at.production);
 }
 
 /* Adds an invitation to the result if its file is still where the first run wrote it. One that was

@@ -131,16 +131,18 @@ static sl_rc read_trusted_signers_file(struct sl *sl, struct sl_production *prod
     if (rc == SL_OK && sl_signers_is_own_key_announced(state, prod->vault, j) &&
         sl_signers_omits_own_key(state, prod->vault, &signers_file)) {
         state->without_me = signers_file;
-        rc = sl_fail(&cause, SL_E_REFUSED,
-                     _("the signers file does not include your signing key, although you announced "
-                       "it in the journal, so your signatures would not count\n"
-                       "  call the administrator, make sure that you recognise them, and ask who "
-                       "wrote the file"));
+        rc = sl_fail_as(
+            &cause, SL_E_REFUSED, SL_TAG("signers-doubtful"),
+            _("the signers file does not include your signing key, although you announced "
+              "it in the journal, so your signatures would not count\n"
+              "  call the administrator, make sure that you recognise them, and ask who "
+              "wrote the file"));
     }
     if (rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc != SL_OK)
-        sl_log(sl, SL_SAY_WARNING, _("a signers file in the journal is ignored: %s"), cause.text);
+        sl_warn(sl, SL_TAG("signers-doubtful", .cause = &cause),
+                _("a signers file in the journal is ignored: %s"), cause.text);
     else if (is_signers_file_authorised(j, e, state, &signers_file, text.signers_file))
         return sl_buf_put(ret, text.signers_file, err);
     return SL_OK;
@@ -168,12 +170,12 @@ static sl_rc adopt_signers_from_journal(struct sl *sl, struct sl_production *pro
     }
     if (state->ambiguous.count == 0)
         return first.len > 0 ? sl_signers_save_file(state, prod, sl_buf_view(&first), err) : SL_OK;
-    sl_log(sl, SL_SAY_WARNING,
-           _("the journal has several signers files, and this key folder cannot tell which one is "
-             "genuine, so it trusts none\n"
-             "  get the right signers file (VOICE.txt), compare its fingerprint aloud with "
-             "another trustee, then import it:\n"
-             "  safelight signers --in VOICE.txt"));
+    sl_warn(sl, SL_TAG("signers-doubtful"),
+            _("the journal has several signers files, and this key folder cannot tell which one is "
+              "genuine, so it trusts none\n"
+              "  get the right signers file (VOICE.txt), compare its fingerprint aloud with "
+              "another trustee, then import it:\n"
+              "  safelight signers --in VOICE.txt"));
     return SL_OK;
 }
 
@@ -197,8 +199,8 @@ static void warn_of_other_signers_files(struct sl *sl, const struct sl_vault *v,
             read_signers_entry(j, e, &body, &text, &signers_file, NULL) == SL_OK &&
             belongs_to_other_quorum(v, j, state, &signers_file))
             continue;
-        sl_log(
-            sl, SL_SAY_WARNING,
+        sl_warn(
+            sl, SL_TAG("signers-doubtful"),
             _("the journal has a signers file that differs from the first one that this key folder "
               "saw: it is ignored\n"
               "  call the administrator, make sure that you recognise them, and ask who wrote it"));
@@ -222,9 +224,9 @@ static sl_rc load_saved_signers_file(struct sl *sl, const struct sl_production *
     if (rc == SL_OK)
         return sl_buf_put(&state->file, sl_secret_expose(saved), err);
     if (rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", cause.text);
-    sl_log(sl, SL_SAY_WARNING, _("the signers file stored in this key folder is damaged: %s"),
-           cause.text);
+        return sl_fail_from(err, rc, &cause);
+    sl_warn(sl, SL_TAG("key-damaged", .cause = &cause),
+            _("the signers file stored in this key folder is damaged: %s"), cause.text);
     return SL_OK;
 }
 
@@ -260,9 +262,10 @@ sl_rc sl_signers_load_for_current_quorum(struct sl *sl, struct sl_production *pr
 {
     *ret = (struct sl_signers_state){ 0 };
     if (prod->vault->quorum_bytes == 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this production has no trustees, so only this machine could sign for it: "
-                         "signing for the film-makers needs trustees"));
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("no-trustees"),
+            _("this production has no trustees, so only this machine could sign for it: "
+              "signing for the film-makers needs trustees"));
     return load_signers_state(sl, prod, j, ANY_EPOCH, ret, err);
 }
 

@@ -148,8 +148,8 @@ sl_rc sl_signers_validate_file(const struct sl_signers_state *state, const struc
     /* The number of signatures needed follows from the quorum (VOICE-2). */
     if (signers_file->count != state->quorum.count ||
         signers_file->need != sl_signers_threshold(state->quorum.need, state->quorum.count))
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("signers-doubtful"),
             _("this signers file is rejected: it requires signatures from %u of %u keys, but this "
               "production has a different number of trustees or of required signatures"),
             signers_file->need, signers_file->count);
@@ -157,10 +157,11 @@ sl_rc sl_signers_validate_file(const struct sl_signers_state *state, const struc
     for (unsigned i = 1; j != NULL && i <= signers_file->count; i++)
         if ((signers_file->present >> i & 1) != 0 &&
             !sl_signers_has_announced(j, &state->quorum, i, signers_file->keys[i - 1]))
-            return sl_fail(err, SL_E_REFUSED,
-                           _("this signers file may be forged: line %u has a key that trustee '%s' "
-                             "never announced as their signing key"),
-                           i, state->trustees[i - 1].alias);
+            return sl_fail_as(
+                err, SL_E_REFUSED, SL_TAG("may-be-forged"),
+                _("this signers file may be forged: line %u has a key that trustee '%s' "
+                  "never announced as their signing key"),
+                i, state->trustees[i - 1].alias);
     return SL_OK;
 }
 
@@ -185,7 +186,8 @@ sl_rc sl_signers_get_own_private_key_if_listed(const struct sl_signers_state *st
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
     if (state->own_number == 0)
-        return sl_fail(err, SL_E_REFUSED, _("only a trustee can sign for the film-makers"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("trustee-needed"),
+                          _("only a trustee can sign for the film-makers"));
     SL_TRY(sl_signers_get_own_private_key(v, &key, err));
     sl_sign_get_public_key(&key, own_key);
     bool is_listed = (signers_file->present >> state->own_number & 1) != 0;
@@ -196,13 +198,13 @@ sl_rc sl_signers_get_own_private_key_if_listed(const struct sl_signers_state *st
     }
     sl_secret_free(key.bytes);
     /* A trustee signs only if the signers file has their own key (VOICE-4). */
-    return sl_fail(err, SL_E_REFUSED,
-                   is_listed ? _("line %u of the signers file should have your key, but has a "
-                                 "different one: nothing was signed\n"
-                                 "  tell the other trustees")
-                             : _("your key (line %u) is missing from the signers file, so your "
-                                 "signature would not count"),
-                   state->own_number);
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG(is_listed ? "may-be-forged" : "signers-doubtful"),
+                      is_listed ? _("line %u of the signers file should have your key, but has a "
+                                    "different one: nothing was signed\n"
+                                    "  tell the other trustees")
+                                : _("your key (line %u) is missing from the signers file, so your "
+                                    "signature would not count"),
+                      state->own_number);
 }
 
 /* ---- Verifying and counting the trustees' signatures on a text ---- */
@@ -253,7 +255,7 @@ sl_rc sl_signers_collect_signatures(struct sl_journal *j, const struct sl_quorum
             continue;
         if (verify_and_tally_signature(j, e, signers_file, text, ret, &counted[number], &cause) ==
             SL_E_SYSTEM)
-            return sl_fail(err, SL_E_SYSTEM, "%s", cause.text);
+            return sl_fail_from(err, SL_E_SYSTEM, &cause);
     }
     ret->refused_mask &= ~ret->signed_mask;
     return SL_OK;

@@ -149,8 +149,8 @@ sl_rc sl_signers_verify_announcement(const struct sl_vault *v, const struct sl_j
     struct sl_signing_key_body announcement;
 
     if (sl_signing_key_body_read(body, &announcement, NULL) != SL_OK)
-        return sl_fail(err, SL_E_MISSING,
-                       _("this file does not contain a trustee's public signing key"));
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("wrong-file"),
+                          _("this file does not contain a trustee's public signing key"));
     /* The trustee must have signed the announcement together with this production's id
      * (VOICE-9). */
     if (sl_setup_entry_trustee_key(v->quorum, v->quorum_bytes, announcement.number, key, NULL) !=

@@ -82,12 +82,12 @@ static sl_rc fail_reads_differ(const struct pack_range *range, const struct pack
     char shown[300];
     struct sl_view path = { buffer->ranges.paths.at + range->path_at, range->path_bytes };
 
-    (void)sl_fail(err, SL_E_BROKEN,
-                  _("two reads of '%s' differ at byte %" PRIu64
-                    ": the card, the card reader or this computer's memory is faulty\n"
-                    "  do not format the card; try another reader or computer"),
-                  sl_message_escape(path, shown, sizeof shown),
-                  range->file_offset + at - range->offset);
+    (void)sl_fail_as(err, SL_E_BROKEN, SL_TAG("card-reads-differ"),
+                     _("two reads of '%s' differ at byte %" PRIu64
+                       ": the card, the card reader or this computer's memory is faulty\n"
+                       "  do not format the card; try another reader or computer"),
+                     sl_message_escape(path, shown, sizeof shown),
+                     range->file_offset + at - range->offset);
     return sl_set_error_kind(err, SL_E_BROKEN, "card-read");
 }
 
@@ -159,9 +159,10 @@ static sl_rc compare_pack_to_generated_file(struct sl_pack_decryptor *decryptor,
     sl_wipe(piece, sizeof piece);
     c->expected = NULL;
     if (rc == SL_OK && c->differs)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("a checksum manifest or report of the roll differs when it is read back: "
-                         "this computer's memory is faulty"));
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("computer-faulty"),
+            _("a checksum manifest or report of the roll differs when it is read back: "
+              "this computer's memory is faulty"));
     return rc;
 }
 
@@ -173,9 +174,9 @@ static sl_rc compare_pack_to_manifest_bytes(struct sl_pack_decryptor *decryptor,
     c->expected_offset = range->offset;
     SL_TRY(sl_pack_decrypt_range(decryptor, range->offset, range->bytes,
                                  record_first_plaintext_mismatch, c, err));
-    return c->differs ? sl_fail(err, SL_E_BROKEN,
-                                _("the roll's manifest differs when it is read back: this "
-                                  "computer's memory is faulty"))
+    return c->differs ? sl_fail_as(err, SL_E_BROKEN, SL_TAG("computer-faulty"),
+                                   _("the roll's manifest differs when it is read back: this "
+                                     "computer's memory is faulty"))
                       : SL_OK;
 }
 

@@ -206,9 +206,10 @@ sl_rc sl_offload_choose_keepers(struct offload *o, struct sl_err *err)
     choice->used = keepers & ~find_disks_to_skip(args, &disks, keepers);
     assign_keeper_slots(o);
     if (o->slot_count <= v->need)
-        return sl_fail(err, SL_E_USAGE,
-                       _("too few keepers remain: %zu; this production needs any %u to restore, so "
-                         "an offload needs at least %u"),
-                       o->slot_count, v->need, v->need + 1u);
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_TAG("too-few-keepers"),
+            _("too few keepers remain: %zu; this production needs any %u to restore, so "
+              "an offload needs at least %u"),
+            o->slot_count, v->need, v->need + 1u);
     return SL_OK;
 }

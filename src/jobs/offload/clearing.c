@@ -113,10 +113,9 @@ static sl_rc recheck_and_overwrite_card(struct offload *o, struct sl_verdict *v,
     *refusal = sl_clear_check_all_conditions(&f);
     if (*refusal != SL_CLEAR_ALLOWED)
         return SL_OK;
-    o->args->reporter->report(
-        o->args->reporter->ctx, SL_SAY_INFO,
-        _("the footage is safe, and the card is being overwritten with zeros: leave "
-          "it in the reader"));
+    sl_reporter_say(o->args->reporter, SL_SAY_INFO, NULL,
+                    _("the footage is safe, and the card is being overwritten with zeros: leave "
+                      "it in the reader"));
     /* The resume state cannot be decrypted once the card is cleared. Retire it first, so that a
      * crash does not leave the roll listed as unfinished. */
     (void)sl_state_rename_file_as_retired(o->state_file, NULL);
@@ -174,6 +173,5 @@ sl_rc sl_offload_overwrite_card_if_wanted(struct offload *o, struct sl_verdict *
     withdraw_verdict_if_needed(half_cleared, changed || strcmp(cause.kind, "card-changed") == 0, v);
     o->stopped |= half_cleared && rc == SL_E_CANCELLED;
     free(attempt);
-    return half_cleared ? sl_set_error_kind(err, sl_fail(err, rc, "%s", cause.text), cause.kind)
-                        : SL_OK;
+    return half_cleared ? sl_fail_from(err, rc, &cause) : SL_OK;
 }

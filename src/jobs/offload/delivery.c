@@ -20,8 +20,8 @@ static sl_rc fail_cannot_store(const struct offload *o, unsigned slot, struct sl
 {
     const char *alias = o->slots[slot].info->alias;
 
-    return sl_fail(
-        err, SL_E_SYSTEM,
+    return sl_fail_as(
+        err, SL_E_SYSTEM, SL_TAG("keeper-refuses", .keeper = alias),
         _("the data for keeper '%s' can be stored neither at the keeper nor in the spool\n"
           "  do not format the card, and delete nothing at the keeper; make room on this computer, "
           "or leave the keeper out with --without %s\n"

@@ -38,15 +38,20 @@ sl_rc sl_offload_fail_too_few_disks(const struct sl_offload_args *args, uint32_t
     const uint32_t disks = disks_of_set(args->vault, set);
 
     if ((connected & ~disks) != 0)
-        return SL_FAIL_AS("too-few", err, SL_E_RETRY,
-                          _("a card needs %u keepers of one set of disks, and these disks belong "
-                            "to another set: %s\n"
-                            "  do not format the card; plug in more of these: %s"),
-                          args->vault->need + 1u,
-                          list_disk_names(args->vault, connected & ~disks).text,
-                          list_disk_names(args->vault, disks).text);
-    return SL_FAIL_AS(
-        "too-few", err, SL_E_RETRY,
+        return sl_fail_as(
+            err, SL_E_RETRY,
+            SL_TAG("disks-of-two-sets",
+                   .others = list_disk_names(args->vault, connected & ~disks).text,
+                   .wanted = list_disk_names(args->vault, disks).text, .code = "too-few"),
+            _("a card needs %u keepers of one set of disks, and these disks belong "
+              "to another set: %s\n"
+              "  do not format the card; plug in more of these: %s"),
+            args->vault->need + 1u, list_disk_names(args->vault, connected & ~disks).text,
+            list_disk_names(args->vault, disks).text);
+    return sl_fail_as(
+        err, SL_E_RETRY,
+        SL_TAG("too-few-connected", .count = SL_NUMBER(__builtin_popcount(connected)),
+               .needed = SL_NUMBER(args->vault->need + 1u), .code = "too-few"),
         _("too few keepers are connected: %u of the %u that an offload needs\n"
           "  do not format the card; connect more disks, and run the same offload again"),
         (unsigned)__builtin_popcount(connected), args->vault->need + 1u);
@@ -56,9 +61,9 @@ sl_rc sl_offload_fail_too_few_disks(const struct sl_offload_args *args, uint32_t
 void sl_offload_warn_if_kit_may_be_old(const struct sl_offload_args *args)
 {
     if (args->kit && !args->date_only)
-        args->reporter->report(args->reporter->ctx, SL_SAY_WARNING,
-                               _("none of this kit's disks is plugged in: if you have a new set of "
-                                 "disks, use the new kit that was made with it"));
+        sl_reporter_warn(args->reporter, SL_TAG("kit-disks-absent"),
+                         _("none of this kit's disks is plugged in: if you have a new set of "
+                           "disks, use the new kit that was made with it"));
 }
 
 static uint32_t find_disks_of_next_set(const struct sl_vault *v, unsigned set)
@@ -80,17 +85,18 @@ sl_rc sl_offload_fail_no_room(const struct offload *o, size_t slot, uint64_t fre
                            needs = sl_amount_format_bytes(needed);
 
     if (others_suffice)
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("keeper '%s' has %s free, but this card needs %s on its disk\n"
-                         "  delete nothing on it; leave it out with --without, and replace it with "
-                         "a larger disk"),
-                       alias, has.text, needs.text);
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("keeper-too-small", .keeper = alias),
+            _("keeper '%s' has %s free, but this card needs %s on its disk\n"
+              "  delete nothing on it; leave it out with --without, and replace it with "
+              "a larger disk"),
+            alias, has.text, needs.text);
     if (next != 0)
-        return SL_FAIL_AS("disks-full", err, SL_E_SYSTEM,
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("disks-full", .code = "disks-full"),
                           _("the disks are full: keeper '%s' has %s free, but this card needs %s\n"
                             "  delete nothing on them; plug in the next set of disks instead: %s"),
                           alias, has.text, needs.text, list_disk_names(v, next).text);
-    return SL_FAIL_AS("disks-full", err, SL_E_SYSTEM,
+    return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("disks-full", .code = "disks-full"),
                       _("the disks are full: keeper '%s' has %s free, but this card needs %s\n"
                         "  delete nothing on them; the administrator adds new disks with: "
                         "safelight keeper add --new-set NAME=PLACE NAME=PLACE ...%s%s"),

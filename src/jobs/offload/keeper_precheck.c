@@ -28,7 +28,7 @@ static sl_rc fail_no_response(const struct offload *o, size_t keeper_index, stru
 
     sl_vault_keeper_config(o->os, o->args->vault, keeper_index, &config);
     SL_TRY(sl_login_guard_admit(config.net->login_guard, &config, SL_LOGIN_LIST, err));
-    return sl_fail(err, SL_E_RETRY, _("the server does not respond"));
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-connection"), _("the server does not respond"));
 }
 
 static sl_rc get_keeper_location_and_space(void *ctx, size_t keeper_index, unsigned worker,
@@ -71,8 +71,8 @@ static void set_keeper_reachable_or_warn(struct offload *o, struct keeper_slot *
     else
         (void)snprintf(text, sizeof text, _("keeper '%s': %s"), slot->info->alias,
                        queue->first_error);
-    o->args->reporter->report(o->args->reporter->ctx, is_elsewhere ? SL_SAY_INFO : SL_SAY_WARNING,
-                              text);
+    sl_reporter_say(o->args->reporter, is_elsewhere ? SL_SAY_INFO : SL_SAY_WARNING, NULL, "%s",
+                    text);
     queue->error_reported = true;
 }
 
@@ -247,10 +247,11 @@ sl_rc sl_offload_check_keepers_and_space(struct offload *o, struct sl_err *err)
         if (!use_spool)
             return sl_offload_fail_no_room(o, i, precheck.free_bytes[i], needed[i], others_suffice,
                                            err);
-        (void)sl_fail(&cause, SL_E_SYSTEM,
-                      _("the keeper has %s free, but this card needs %s on its disk: its data will "
-                        "wait in the spool"),
-                      free_space.text, sl_amount_format_bytes(needed[i]).text);
+        (void)sl_fail_as(
+            &cause, SL_E_SYSTEM, SL_TAG("disk-full"),
+            _("the keeper has %s free, but this card needs %s on its disk: its data will "
+              "wait in the spool"),
+            free_space.text, sl_amount_format_bytes(needed[i]).text);
         set_keeper_reachable_or_warn(o, &o->slots[i], SL_E_SYSTEM, &cause, false);
     }
     return SL_OK;

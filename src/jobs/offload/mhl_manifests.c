@@ -131,13 +131,12 @@ static sl_rc tolerate_xml_parser_failure(struct offload_mhl *mhl, const struct s
                                          struct sl_err *err)
 {
     if (!sl_xml_is_helper_failure(cause))
-        return SL_FAIL_AS(cause->kind, err, cause->rc, "%s", cause->text);
+        return sl_fail_from(err, cause->rc, cause);
     mhl->parser_failure = *cause;
     /* A new checksum manifest (MHL generation) is still completed if it was begun, but none is
      * started now. */
     mhl->writes_generation = mhl->writer != NULL;
-    mhl->offload->args->reporter->report(mhl->offload->args->reporter->ctx, SL_SAY_WARNING,
-                                         cause->text);
+    sl_reporter_warn(mhl->offload->args->reporter, SL_CAUSE(cause), "%s", cause->text);
     return SL_OK;
 }
 
@@ -160,7 +159,7 @@ sl_rc sl_offload_mhl_begin(struct offload *o, bool writes_generation, struct sl_
         return SL_OK;
     }
     if (mhl->scan_error.rc != SL_OK)
-        return sl_fail(err, mhl->scan_error.rc, "%s", mhl->scan_error.text);
+        return sl_fail_from(err, mhl->scan_error.rc, &mhl->scan_error);
     mhl->offload = o;
     mhl->writes_generation =
         writes_generation && !mhl->folder_name_taken && o->args->proxy_run == NULL;

@@ -88,7 +88,8 @@ static sl_rc alloc_pack_buffer(struct offload *o, struct pack_buffer *buffer, st
     if (o->unplug != NULL)
         SL_TRY(sl_digest_set_new(&buffer->card_hash, err));
     if (buffer->shard_headers == NULL || buffer->parity == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for pack buffers"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for pack buffers"));
     return SL_OK;
 }
 
@@ -239,15 +240,15 @@ static sl_rc finish_uploads(struct offload *o, bool should_warn, struct sl_err *
     sl_rc rc = sl_uploader_wait_for_uploads(o->uploader, &cause);
 
     if (rc != SL_OK && rc != SL_E_CANCELLED)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     o->stopped |= rc != SL_OK && should_warn;
     if (rc != SL_OK && should_warn)
-        o->args->reporter->report(
-            o->args->reporter->ctx, SL_SAY_WARNING,
-            o->args->kit ? _("stopped before all data reached every keeper: the rest waits in "
-                             "the spool; to send it, run 'safelight send --kit FILE'")
-                         : _("stopped before all data reached every keeper: the rest waits in "
-                             "the spool; to send it, run 'safelight send'"));
+        sl_reporter_warn(o->args->reporter, SL_TAG("data-waiting"),
+                         o->args->kit
+                             ? _("stopped before all data reached every keeper: the rest waits in "
+                                 "the spool; to send it, run 'safelight send --kit FILE'")
+                             : _("stopped before all data reached every keeper: the rest waits in "
+                                 "the spool; to send it, run 'safelight send'"));
     return SL_OK;
 }
 
@@ -276,10 +277,10 @@ static sl_rc check_card_unchanged(struct offload *o, struct sl_err *err)
     SL_TRY(sl_card_hash_listing(o->card, hash, NULL, err));
     if (memcmp(hash, o->identity.walk_hash, sizeof hash) == 0 || only_windows_files_changed(o))
         return SL_OK;
-    (void)sl_fail(err, SL_E_BROKEN,
-                  _("the card changed during the offload\n"
-                    "  do not format it; check that no keeper and no key folder is on the card, "
-                    "and run the same offload again"));
+    (void)sl_fail_as(err, SL_E_BROKEN, SL_TAG("card-written-to"),
+                     _("the card changed during the offload\n"
+                       "  do not format it; check that no keeper and no key folder is on the card, "
+                       "and run the same offload again"));
     return sl_set_error_kind(err, SL_E_BROKEN, "card-changed");
 }
 
@@ -388,15 +389,13 @@ static void record_verified_keepers(const struct offload *o)
 static void delete_resume_state(struct offload *o)
 {
     struct sl_err cause = { 0 };
-    char text[600];
 
     if (sl_state_delete(o->state_file, &cause) == SL_OK) {
         (void)sl_spool_prune_and_compact_ledger(o->spool, NULL);
         return;
     }
-    (void)snprintf(text, sizeof text, _("the key folder still lists this roll as unfinished: %s"),
-                   cause.text);
-    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
+    sl_reporter_warn(o->args->reporter, SL_TAG("key-not-updated", .cause = &cause),
+                     _("the key folder still lists this roll as unfinished: %s"), cause.text);
 }
 
 /* The context of pass_item_to_scanners(). */
@@ -407,11 +406,14 @@ struct card_scan {
 
 static void warn_permission_denied(const struct offload *o, const struct sl_card_item *item)
 {
-    char shown[300], text[360];
+    char shown[300];
 
-    (void)snprintf(text, sizeof text, _("cannot read '%s' on the card: permission denied"),
-                   sl_message_escape(sl_card_item_path(item), shown, sizeof shown));
-    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
+    sl_reporter_warn(
+        o->args->reporter,
+        SL_TAG("card-file-forbidden",
+               .file = sl_message_escape(sl_card_item_path(item), shown, sizeof shown)),
+        _("cannot read '%s' on the card: permission denied"),
+        sl_message_escape(sl_card_item_path(item), shown, sizeof shown));
 }
 
 static void pass_item_to_scanners(void *ctx, const struct sl_card_item *item)
@@ -461,7 +463,6 @@ static sl_rc scan_and_identify_card(struct offload *o, struct sl_err *err)
 {
     SL_AUTO_FREE(camera_scan) *camera_scan = NULL;
     const struct sl_card_totals *t = &o->identity.totals;
-    char text[300];
 
     SL_TRY(identify_disk_of_card(o->os, o->card, &o->card_location, err));
     SL_TRY(sl_camera_scan_new(&camera_scan, err));
@@ -471,20 +472,21 @@ static sl_rc scan_and_identify_card(struct offload *o, struct sl_err *err)
                             &(struct sl_card_observer){ pass_item_to_scanners, &card_scan },
                             &o->identity, err));
     if (t->files == 0 && t->fillers > 0)
-        return sl_fail(err, SL_E_MISSING,
-                       _("the card has no clips left, but footage can still be recovered from it, "
-                         "because overwriting it was interrupted\n"
-                         "  to finish, run: safelight offload CARD --clear"));
+        return sl_fail_as(
+            err, SL_E_MISSING, SL_TAG("card-half-cleared"),
+            _("the card has no clips left, but footage can still be recovered from it, "
+              "because overwriting it was interrupted\n"
+              "  to finish, run: safelight offload CARD --clear"));
     /* If the reader is asleep or the card was removed, the mount point is an empty folder. */
     if (t->files == 0 && o->args->proxy_run == NULL)
-        return sl_fail(err, SL_E_MISSING,
-                       _("the folder has no files: is the card in the reader, and mounted there?"));
+        return sl_fail_as(
+            err, SL_E_MISSING, SL_TAG("card-empty"),
+            _("the folder has no files: is the card in the reader, and mounted there?"));
     sl_camera_make_report(camera_scan, &o->camera);
     sl_reports_set_camera(o, camera_scan);
-    (void)snprintf(text, sizeof text, _("card: %s; clips %" PRIu64 ", files %" PRIu64 ", %s"),
-                   o->camera.display_name, o->camera.clips, t->files,
-                   sl_amount_format_bytes(t->bytes).text);
-    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_INFO, text);
+    sl_reporter_say(o->args->reporter, SL_SAY_INFO, NULL,
+                    _("card: %s; clips %" PRIu64 ", files %" PRIu64 ", %s"), o->camera.display_name,
+                    o->camera.clips, t->files, sl_amount_format_bytes(t->bytes).text);
     sl_notices_warn(&o->notices, o->args->reporter);
     return SL_OK;
 }

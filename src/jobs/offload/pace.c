@@ -216,7 +216,7 @@ static unsigned megabytes_per_second(const struct device_pace *device)
 
 static void report_text(const struct offload *o, const char *text)
 {
-    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
+    sl_reporter_warn(o->args->reporter, NULL, "%s", text);
 }
 
 static void warn_if_card_is_slow(struct offload *o)

@@ -16,18 +16,15 @@
 
 void sl_offload_warn_packing_list_not_saved(struct offload *o, const char *cause)
 {
-    char text[1200];
-
     if (o->packing.has_warned)
         return;
     o->packing.has_warned = true;
-    (void)snprintf(
-        text, sizeof text,
+    sl_reporter_warn(
+        o->args->reporter, NULL,
         _("cannot save this roll's packing list: %.400s\n"
           "  the keepers' copies are not affected, but updating a disk with this roll, or "
           "sending it in parcels, needs a member's key folder"),
         cause);
-    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
 }
 
 void sl_offload_open_packing_lists(struct offload *o)

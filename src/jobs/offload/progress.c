@@ -192,18 +192,18 @@ sl_rc sl_offload_fail_cancelled(const struct offload *o, struct sl_err *err)
     uint64_t read_bytes = min_u64(o->read_bytes, total);
 
     if (o->saved_bytes == 0 && o->parts_before == 0)
-        return sl_fail(
-            err, SL_E_CANCELLED,
+        return sl_fail_as(
+            err, SL_E_CANCELLED, SL_TAG("backup-unfinished"),
             _("stopped; nothing from the card has been saved yet\n"
               "  do not format the card; run the same offload again to start from the beginning"));
     if (o->saved_bytes == 0)
-        return sl_fail(err, SL_E_CANCELLED,
-                       _("stopped; the data saved by earlier runs is kept\n"
-                         "  do not format the card; run the same offload again to continue"));
-    return sl_fail(err, SL_E_CANCELLED,
-                   _("stopped; %s of %s is saved at the keepers or in the spool; %s of the "
-                     "unfinished part must be read again\n"
-                     "  do not format the card; run the same offload again to continue"),
-                   sl_amount_format_bytes(saved).text, sl_amount_format_bytes(total).text,
-                   sl_amount_format_bytes(read_bytes > saved ? read_bytes - saved : 0).text);
+        return sl_fail_as(err, SL_E_CANCELLED, SL_TAG("backup-unfinished"),
+                          _("stopped; the data saved by earlier runs is kept\n"
+                            "  do not format the card; run the same offload again to continue"));
+    return sl_fail_as(err, SL_E_CANCELLED, SL_TAG("backup-unfinished"),
+                      _("stopped; %s of %s is saved at the keepers or in the spool; %s of the "
+                        "unfinished part must be read again\n"
+                        "  do not format the card; run the same offload again to continue"),
+                      sl_amount_format_bytes(saved).text, sl_amount_format_bytes(total).text,
+                      sl_amount_format_bytes(read_bytes > saved ? read_bytes - saved : 0).text);
 }

@@ -172,7 +172,7 @@ static void count_found_and_missing_proxies(struct sl_proxy_roll *proxies)
 static void report_message(const struct sl_proxy_roll *proxies, enum sl_level level,
                            const char *text)
 {
-    proxies->reporter->report(proxies->reporter->ctx, level, text);
+    sl_reporter_say(proxies->reporter, level, NULL, "%s", text);
 }
 
 static void report_proxy_counts(const struct sl_proxy_roll *proxies)
@@ -204,13 +204,6 @@ static bool is_stop_requested(void *ctx)
            proxies->reporter->is_cancelled(proxies->reporter->ctx);
 }
 
-static void discard_message(void *ctx, enum sl_level level, const char *text)
-{
-    (void)ctx;
-    (void)level;
-    (void)text;
-}
-
 static void forward_progress(void *ctx, const struct sl_progress *p)
 {
     const struct sl_proxy_roll *proxies = ctx;
@@ -228,10 +221,11 @@ static sl_rc make_proxy_roll_name(struct sl_proxy_roll *proxies, const struct sl
 
     return len > 0 && (size_t)len < sizeof proxies->roll
                ? SL_OK
-               : sl_fail(err, SL_E_USAGE,
-                         _("the roll name '%s' is too long for proxy clips: they are stored in a "
-                           "roll whose name adds '%s' to it, and the limit is %u bytes"),
-                         args->roll, SL_PROXIES_SUFFIX, SL_ALIAS_MAX);
+               : sl_fail_as(
+                     err, SL_E_USAGE, SL_TAG("proxies-incomplete"),
+                     _("the roll name '%s' is too long for proxy clips: they are stored in a "
+                       "roll whose name adds '%s' to it, and the limit is %u bytes"),
+                     args->roll, SL_PROXIES_SUFFIX, SL_ALIAS_MAX);
 }
 
 /* Copies the card's offload settings, except those that do not apply to a roll of proxy clips. */
@@ -240,8 +234,7 @@ static void derive_proxy_offload_args(struct sl_proxy_roll *proxies,
 {
     proxies->args = *args;
     proxies->reporter = args->reporter;
-    proxies->quiet =
-        (struct sl_reporter){ proxies, is_stop_requested, discard_message, forward_progress };
+    proxies->quiet = (struct sl_reporter){ proxies, is_stop_requested, NULL, forward_progress };
     proxies->card_roll = args->roll;
     proxies->args.reporter = &proxies->quiet;
     proxies->args.roll = proxies->roll;
@@ -281,7 +274,7 @@ sl_rc sl_proxy_roll_new_if_needed(const struct sl_offload_args *args, bool gener
     proxies->generate = generate;
     sl_rc name_rc = make_proxy_roll_name(proxies, args, &cause);
     if (name_rc != SL_OK && generate)
-        return sl_fail(err, name_rc, "%s", cause.text);
+        return sl_fail_from(err, name_rc, &cause);
     derive_proxy_offload_args(proxies, args);
     /* The card's own offload reports the error if it persists. */
     if (scan_card_for_clips(proxies, args, NULL) != SL_OK)

@@ -66,7 +66,7 @@ static void report_message(const struct generator *gen, enum sl_level level, con
 {
     const struct sl_reporter *reporter = gen->proxies->reporter;
 
-    reporter->report(reporter->ctx, level, text);
+    sl_reporter_say(reporter, level, NULL, "%s", text);
 }
 
 static void warn_card_removed(const struct generator *gen)

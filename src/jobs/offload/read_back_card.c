@@ -82,9 +82,9 @@ static sl_rc open_card_if_same(const struct offload *o, const char *path, struct
         card, (int64_t)((uint64_t)o->state.clock_s - (uint64_t)now.first_mtime_s), false);
     sl_wipe(&now, sizeof now);
     if (!same)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("this is another card, or the card was changed after it was copied: "
-                         "offload it again"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("card-changed"),
+                          _("this is another card, or the card was changed after it was copied: "
+                            "offload it again"));
     *ret = SL_TAKE(card);
     return SL_OK;
 }
@@ -180,10 +180,11 @@ static sl_rc compare_card_with_roll(struct offload *o, struct sl_card *card,
     o->unplug->content_differs = memcmp(copied, read_again, sizeof copied) != 0;
     if (!o->unplug->content_differs)
         return SL_OK;
-    return sl_fail(err, SL_E_BROKEN,
-                   _("the card gave different data when it was read again: it is another card, or "
-                     "the card or its reader is faulty; try another reader, and run the same "
-                     "offload again"));
+    return sl_fail_as(
+        err, SL_E_BROKEN, SL_TAG("card-reads-differ"),
+        _("the card gave different data when it was read again: it is another card, or "
+          "the card or its reader is faulty; try another reader, and run the same "
+          "offload again"));
 }
 
 void sl_unplug_reread_and_verify_card(struct offload *o)

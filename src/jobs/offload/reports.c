@@ -320,7 +320,6 @@ void sl_reports_write_local_copy(const struct offload *o, const struct sl_verdic
                                          .facts = &facts,
                                          .unplugged = *unplugged };
     struct sl_err cause = { 0 };
-    char text[600];
 
     if (o->reports.deferred_items != NULL && o->reports.report != NULL)
         sl_reports_explain_missing_thumbnails(o);
@@ -337,8 +336,8 @@ void sl_reports_write_local_copy(const struct offload *o, const struct sl_verdic
         rc = copy_report_with_verdict(o, k, &verdict, &cause);
     if (rc == SL_OK)
         return;
-    (void)snprintf(text, sizeof text, _("the report could not be written: %s"), cause.text);
-    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
+    sl_reporter_warn(o->args->reporter, SL_TAG("report-incomplete", .cause = &cause),
+                     _("the report could not be written: %s"), cause.text);
 }
 
 void sl_reports_remark_if_folder_names_taken(const struct offload *o,

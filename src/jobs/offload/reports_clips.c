@@ -94,7 +94,7 @@ bool sl_reports_omitted_thumbnails_text(const struct offload *o, char ret[SL_REA
 
 static void report_message(const struct offload *o, enum sl_level level, const char *text)
 {
-    o->args->reporter->report(o->args->reporter->ctx, level, text);
+    sl_reporter_say(o->args->reporter, level, NULL, "%s", text);
 }
 
 /* Clips that may be damaged are named individually, while the scene can still be shot again. Every

@@ -87,7 +87,7 @@ static sl_rc try_read_range(struct rescue *r, uint64_t at, size_t bytes, bool *r
             sl_second_read_range(o->second_reads[CHECK_WORKERS], sl_view_of(r->path),
                                  &r->item.stamp, at + done, bytes - done, &piece, &got, &cause);
         if (rc != SL_OK && !sl_card_is_bad_sector_error(&cause))
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         if (rc != SL_OK) {
             r->failed_reads++;
             r->lost_ns += o->os->monotonic_ns(o->os->self) - start_ns;
@@ -140,8 +140,8 @@ static sl_rc read_around_bad_sectors(struct rescue *r, uint64_t at, struct sl_er
         return SL_OK;
     }
     if (sl_card_is_gone(r->offload->card))
-        return sl_fail(
-            err, SL_E_SYSTEM,
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("card-gone"),
             _("the card was disconnected while its unreadable areas were being retried\n"
               "  do not format the card; insert it again and run the same offload to continue"));
     r->skip_to = at + ((uint64_t)SL_RESCUE_WINDOW_BYTES << r->bad_windows);
@@ -246,7 +246,6 @@ static sl_rc probe_for_readable_data(struct rescue *r, bool *ret, struct sl_err 
 static sl_rc begin_damaged_file_rescue(struct offload *o, struct sl_err *err)
 {
     struct rescue *r = &o->rescue;
-    char text[300];
 
     r->started = true;
     r->offload = o;
@@ -258,11 +257,10 @@ static sl_rc begin_damaged_file_rescue(struct offload *o, struct sl_err *err)
     if (o->second_reads[CHECK_WORKERS] == NULL)
         SL_TRY(sl_second_read_new(o->card, &o->second_reads[CHECK_WORKERS], err));
     SL_TRY(sl_scratch_new(o->args->home, o->args->vault, &r->gap_list.content, err));
-    (void)snprintf(text, sizeof text,
-                   _("retrying the unreadable areas of the card (files: %zu); this stops after %u "
-                     "minutes of failed reads, or when you press Ctrl-C"),
-                   sl_unreadable_count(o), (unsigned)(GIVE_UP_NS / MINUTE_NS));
-    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_INFO, text);
+    sl_reporter_say(o->args->reporter, SL_SAY_INFO, NULL,
+                    _("retrying the unreadable areas of the card (files: %zu); this stops after %u "
+                      "minutes of failed reads, or when you press Ctrl-C"),
+                    sl_unreadable_count(o), (unsigned)(GIVE_UP_NS / MINUTE_NS));
     return append_to_gap_list(
         r,
         "What the card did not give when it was offloaded.\n"
@@ -289,7 +287,7 @@ static sl_rc report_gaps_of_recovered_file(struct offload *o, struct sl_err *err
         sl_unreadable_mark_recovered(o, r->next - 1);
         return append_to_gap_list(r, "    nothing is missing\n\n", err);
     }
-    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_INFO, text);
+    sl_reporter_say(o->args->reporter, SL_SAY_INFO, NULL, "%s", text);
     return append_to_gap_list(r, "\n", err);
 }
 

@@ -66,17 +66,14 @@ static sl_rc find_legacy_resume_state(struct offload *o, struct saved_run *ret, 
  * or the card would be sent twice. */
 static sl_rc warn_of_other_roll_name(struct offload *o, struct sl_err *err)
 {
-    char text[300];
-
     SL_TRY(sl_state_find_other_roll_name(o->args->home, o->args->vault, o->identity.card,
                                          o->args->roll, o->other_name, err));
     if (o->other_name[0] == '\0')
         return SL_OK;
-    (void)snprintf(text, sizeof text,
-                   _("an offload of this card was already started here as '%s', and is not safe "
-                     "yet: to continue it, use --roll %s"),
-                   o->other_name, o->other_name);
-    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
+    sl_reporter_warn(o->args->reporter, SL_TAG("card-has-other-roll", .roll = o->other_name),
+                     _("an offload of this card was already started here as '%s', and is not safe "
+                       "yet: to continue it, use --roll %s"),
+                     o->other_name, o->other_name);
     return SL_OK;
 }
 

@@ -292,8 +292,6 @@ static void check_earlier_data_if_needed(void *ctx, size_t slot)
 static void record_recheck_result(struct offload *o, size_t slot, sl_rc rc,
                                   const struct sl_err *cause)
 {
-    char text[600];
-
     if (rc == SL_E_MISSING)
         o->state.held_or_spooled &= ~(1u << o->slots[slot].queue.keeper_index);
     if (rc == SL_E_MISSING || rc == SL_OK)
@@ -302,11 +300,11 @@ static void record_recheck_result(struct offload *o, size_t slot, sl_rc rc,
         o->stopped = true;
     else if (rc != SL_E_RETRY) {
         /* SL_E_RETRY means that the keeper is unreachable, which is reported elsewhere. */
-        (void)snprintf(
-            text, sizeof text,
+        sl_reporter_warn(
+            o->args->reporter,
+            SL_TAG("keeper-unverified", .keeper = o->slots[slot].info->alias, .cause = cause),
             _("cannot check whether keeper '%s' still has the data that was sent to it: %s"),
             o->slots[slot].info->alias, cause->text);
-        o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
     }
 }
 
@@ -328,9 +326,8 @@ sl_rc sl_offload_check_earlier_uploads(struct offload *o, struct sl_err *err)
 {
     if (o->parts_before == 0 || !any_keeper_needs_recheck(o))
         return SL_OK;
-    o->args->reporter->report(
-        o->args->reporter->ctx, SL_SAY_INFO,
-        _("checking that the keepers still have the data from an earlier run"));
+    sl_reporter_say(o->args->reporter, SL_SAY_INFO, NULL,
+                    _("checking that the keepers still have the data from an earlier run"));
     struct recheck *recheck = calloc(1, sizeof *recheck);
     struct sl_vault *vault = calloc(1, sizeof *vault);
     if (recheck == NULL || vault == NULL) {

@@ -58,12 +58,12 @@ static sl_rc reverify_reused_packs(struct offload *o, struct sl_err *err)
     /* A keeper that was unreachable when the packs were first reused may be back now. */
     o->state.reused_unverified &= ~verified;
     if (rc == SL_E_CANCELLED)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     (void)snprintf(text, sizeof text,
                    _("cannot verify the files of this card that are stored in earlier rolls: %s"),
                    cause.text);
     if (rc != SL_OK)
-        o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
+        sl_reporter_warn(o->args->reporter, NULL, "%s", text);
     return SL_OK;
 }
 
@@ -216,11 +216,11 @@ sl_rc sl_offload_verify_and_count_reused_file(struct offload *o, const struct sl
     if (r->reused_file == NULL)
         return SL_OK;
     if (memcmp(d->sha256, r->reused_file->sha256, sizeof d->sha256) != 0) {
-        (void)sl_fail(err, SL_E_BROKEN,
-                      _("two reads of '%s' differ: the card, the card reader or this computer's "
-                        "memory is faulty\n"
-                        "  do not format the card; try another reader or computer"),
-                      sl_message_escape(sl_card_item_path(r->item), shown, sizeof shown));
+        (void)sl_fail_as(err, SL_E_BROKEN, SL_TAG("card-reads-differ"),
+                         _("two reads of '%s' differ: the card, the card reader or this computer's "
+                           "memory is faulty\n"
+                           "  do not format the card; try another reader or computer"),
+                         sl_message_escape(sl_card_item_path(r->item), shown, sizeof shown));
         return sl_set_error_kind(err, SL_E_BROKEN, "card-read");
     }
     sl_second_read_close_file_and_wipe(o->second_reads[CHECK_WORKERS]);

@@ -108,8 +108,9 @@ sl_rc sl_offload_load_spooled_list(struct offload *o, struct sl_err *err)
                                                &o->spooled, err);
     }
     if (!sl_ledger_has_all_rows(o->ledger, &range))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the key folder's record of which data was waiting in the spool is lost"));
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("backup-restarted"),
+            _("the key folder's record of which data was waiting in the spool is lost"));
     if (range.from != range.to)
         SL_TRY(load_spooled_of_all_sessions(o, err));
     o->spooled_saved = o->spooled.len;

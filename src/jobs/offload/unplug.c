@@ -60,9 +60,8 @@ struct sl_unplug_answer sl_unplug_prompt_step(const struct offload *o, enum sl_u
 
 static sl_rc fail_not_started(struct sl_err *err)
 {
-    return sl_set_error_kind(
-        err, sl_fail(err, SL_E_CANCELLED, _("stopped before copying: do not format the card")),
-        "not-started");
+    return sl_fail_as(err, SL_E_CANCELLED, SL_TAG("backup-unfinished", .code = "not-started"),
+                      _("stopped before copying: do not format the card"));
 }
 
 /* ---- offering a guided offload in place of an ordinary one ---- */
@@ -100,8 +99,8 @@ sl_rc sl_offload_offer_unplugging(struct sl_offload_args *args, const struct sl_
         return SL_OK;
     args->needs_unplugging = sl_offload_are_enough_keepers(args, keepers & ~disks.servers);
     if (!args->needs_unplugging || offer == NULL) {
-        args->reporter->report(
-            args->reporter->ctx, SL_SAY_WARNING,
+        sl_reporter_warn(
+            args->reporter, SL_TAG(args->needs_unplugging ? "unplugging-needed" : "copy-cached"),
             args->needs_unplugging
                 ? _("a disk or card is NTFS, or mounted through FUSE, so only unplugging can prove "
                     "the copy\n"
@@ -132,7 +131,7 @@ static void explain_too_few_disks(const struct sl_offload_args *args, uint32_t c
     if ((connected & ~sl_offload_keepers_of_set(args, set)) == 0)
         return;
     (void)sl_offload_fail_too_few_disks(args, connected, set, &cause);
-    args->reporter->report(args->reporter->ctx, SL_SAY_WARNING, cause.text);
+    sl_reporter_warn(args->reporter, SL_CAUSE(&cause), "%s", cause.text);
 }
 
 sl_rc sl_unplug_ask_to_connect_keepers(struct sl_offload_args *args, struct sl_err *err)
@@ -231,8 +230,8 @@ void sl_unplug_store_proxies(struct offload *o)
         sl_proxy_roll_send_to_set(proxies, o->choice.set,
                                   ~(o->choice.used | o->choice.entries_only));
     else
-        o->args->reporter->report(
-            o->args->reporter->ctx, SL_SAY_WARNING,
+        sl_reporter_warn(
+            o->args->reporter, SL_TAG("proxies-incomplete"),
             _("the proxy clips get no separate roll, because a disk is nearly full: they are "
               "copied only with the rest of the card"));
 }
@@ -240,7 +239,7 @@ void sl_unplug_store_proxies(struct offload *o)
 void sl_unplug_warn_if_home_on_keeper_disk(const struct offload *o)
 {
     SL_AUTO_FD home = { o->os, -1 };
-    char disk[SL_OS_DISK_TEXT] = "", text[600];
+    char disk[SL_OS_DISK_TEXT] = "";
 
     if (o->unplug == NULL || !o->os->cannot_bypass_cache ||
         sl_home_open_or_create_subfolder(o->args->home, o->args->vault, "state", &home.fd, NULL) !=
@@ -250,12 +249,11 @@ void sl_unplug_warn_if_home_on_keeper_disk(const struct offload *o)
     for (size_t i = 0; i < o->slot_count; i++) {
         if (strcmp(o->slots[i].queue.location.disk, disk) != 0)
             continue;
-        (void)snprintf(
-            text, sizeof text,
+        sl_reporter_warn(
+            o->args->reporter, SL_TAG("keeper-holds-key", .keeper = o->slots[i].info->alias),
             _("do not unplug the disk of keeper '%s': the key folder is on it. For this keeper to "
               "count, move Safelight and its key folder to a separate USB stick"),
             o->slots[i].info->alias);
-        o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
     }
 }
 

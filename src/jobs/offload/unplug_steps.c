@@ -293,7 +293,7 @@ void sl_unplug_read_back_updates(const struct offload *o)
         return;
     const sl_rc rc = sl_update_read_back(&args, keepers, &cause);
     if (rc != SL_OK && rc != SL_E_CANCELLED)
-        o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, cause.text);
+        sl_reporter_warn(o->args->reporter, SL_CAUSE(&cause), "%s", cause.text);
 }
 
 void sl_unplug_prompt_to_eject(struct offload *o)

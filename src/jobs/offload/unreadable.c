@@ -110,7 +110,7 @@ static sl_rc record_unreadable_and_warn(struct offload *o, struct sl_view path,
     sl_mutex_unlock(o->mutex);
     describe_unreadable_item(record->kind, path, text);
     if (is_new)
-        o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, text);
+        sl_reporter_warn(o->args->reporter, NULL, "%s", text);
     return rc;
 }
 
@@ -134,7 +134,7 @@ void sl_unreadable_mark_recovered(struct offload *o, size_t number)
     item->kind = SL_UNREADABLE_AT_FIRST;
     describe_unreadable_item(item->kind, item_path(&o->unreadable, item), text);
     sl_mutex_unlock(o->mutex);
-    o->args->reporter->report(o->args->reporter->ctx, SL_SAY_INFO, text);
+    sl_reporter_say(o->args->reporter, SL_SAY_INFO, NULL, "%s", text);
 }
 
 static bool is_bad_sector_on_present_card(struct offload *o, const struct sl_err *cause)

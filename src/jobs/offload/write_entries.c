@@ -165,7 +165,7 @@ void sl_offload_write_verdict_entry(struct offload *o)
     if (rc == SL_OK)
         rc = write_entry_with_journal_body(o, SL_ENTRY_VERDICT, &body, &cause);
     if (rc != SL_OK)
-        o->args->reporter->report(o->args->reporter->ctx, SL_SAY_WARNING, cause.text);
+        sl_reporter_warn(o->args->reporter, SL_CAUSE(&cause), "%s", cause.text);
 }
 
 /* Writes the last entry of the session. A failure is ignored, because nothing depends on this

@@ -24,14 +24,14 @@ static sl_rc fail_unknown_parcel_number(const struct sl_packing *run, uint64_t n
     char series[SL_PARCEL_SERIES_TEXT];
 
     if (run->first == 1)
-        return sl_fail(err, SL_E_MISSING,
-                       _("no parcels were made here\n"
-                         "  use the computer and the kit or key folder that made them"));
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("parcel-unknown"),
+                          _("no parcels were made here\n"
+                            "  use the computer and the kit or key folder that made them"));
     sl_parcel_series_text(&run->record.series, series);
-    return sl_fail(err, SL_E_MISSING,
-                   _("there is no parcel %llu: series %s ends with number %u\n"
-                     "  ask the receiver for the series and the numbers again"),
-                   (unsigned long long)number, series, run->first - 1);
+    return sl_fail_as(err, SL_E_MISSING, SL_TAG("parcel-unknown"),
+                      _("there is no parcel %llu: series %s ends with number %u\n"
+                        "  ask the receiver for the series and the numbers again"),
+                      (unsigned long long)number, series, run->first - 1);
 }
 
 sl_rc sl_packing_queue_parcels_to_remake(struct sl_packing *run, struct sl_err *err)
@@ -43,8 +43,8 @@ sl_rc sl_packing_queue_parcels_to_remake(struct sl_packing *run, struct sl_err *
         const struct sl_view range = { (const uint8_t *)text, strcspn(text, SEPARATORS) };
         uint64_t first = 0, last = 0;
         if (!parse_range(range, &first, &last))
-            return sl_fail(err, SL_E_USAGE,
-                           _("--again needs the numbers of parcels: --again 3,4,6-9"));
+            return sl_fail_as(err, SL_E_USAGE, SL_TAG("parcel-unknown"),
+                              _("--again needs the numbers of parcels: --again 3,4,6-9"));
         if (last >= run->first)
             return fail_unknown_parcel_number(run, last, err);
         for (uint64_t number = first; number <= last; number++)

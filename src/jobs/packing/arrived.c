@@ -15,14 +15,15 @@ static sl_rc set_roll_as_arrived(struct sl_packing *run, const char *typed, stru
     run->rolls[roll].is_named = true;
     if (!run->source->rolls[roll].is_finished && !run->source->rolls[roll].has_gaps &&
         !recorded->is_packed)
-        return sl_fail(err, SL_E_USAGE, _("roll %s cannot have arrived: its offload is unfinished"),
-                       recorded->number);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("roll-incomplete", .roll = recorded->number),
+                          _("roll %s cannot have arrived: its offload is unfinished"),
+                          recorded->number);
     /* This is no error, because another computer may have sent the roll. */
     if (!recorded->is_packed)
-        sl_log(run->sl, SL_SAY_WARNING,
-               _("roll %s was not completely packed here, and will now be skipped\n"
-                 "  if nobody else has sent it: safelight send --parcels DIR %s"),
-               recorded->number, recorded->number);
+        sl_warn(run->sl, SL_TAG("roll-skipped", .roll = recorded->number),
+                _("roll %s was not completely packed here, and will now be skipped\n"
+                  "  if nobody else has sent it: safelight send --parcels DIR %s"),
+                recorded->number, recorded->number);
     recorded->has_arrived = true;
     sl_packing_set_roll_packed_status(run, roll);
     return SL_OK;

@@ -99,8 +99,9 @@ static sl_rc list_and_record_entries_at_keeper(struct sl_packing *run, size_t in
     if (rc != SL_OK)
         sl_packing_warn_and_count_omission(run, &cause);
     else if (names.damaged > 0)
-        sl_log(run->sl, SL_SAY_WARNING, _("keeper '%s' has damaged entries, which cannot be sent"),
-               sl_printable(info->alias).text);
+        sl_warn(run->sl, SL_TAG("keeper-damaged", .keeper = sl_printable(info->alias).text),
+                _("keeper '%s' has damaged entries, which cannot be sent"),
+                sl_printable(info->alias).text);
     else if (names.count > 0)
         listing->keepers |= 1u << index;
     return SL_OK;
@@ -122,7 +123,7 @@ sl_rc sl_entry_listing_scan_keepers(struct sl_packing *run, struct sl_entry_list
         connected++;
     }
     if (connected == 0)
-        return SL_FAIL_AS("no-keeper", err, SL_E_RETRY,
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-keeper-reachable", .code = "no-keeper"),
                           _("no keeper's disk is connected: parcels are made from the disks\n"
                             "  plug them in, and run the command again"));
     struct sl_listed_entry *all =

@@ -45,7 +45,7 @@ static bool is_same_file(const struct stat *a, const struct stat *b)
 static sl_rc fail_unsuitable_parcel_folder(const struct sl_packing *run, const char *reason,
                                            struct sl_err *err)
 {
-    return SL_FAIL_AS("parcels-folder", err, SL_E_USAGE,
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("parcels-folder", .code = "parcels-folder"),
                       _("parcels cannot go into '%s': %s\n"
                         "  choose an empty folder somewhere else"),
                       sl_printable(run->job->folder).text, reason);
@@ -68,10 +68,12 @@ static sl_rc reject_ancestor_if_keeper_or_card(const struct sl_packing *run, int
             return fail_unsuitable_parcel_folder(run, _("it is inside a keeper's folder"), err);
         may_be_card = false;
         if (run->job->courier)
-            sl_log(run->sl, SL_SAY_WARNING,
-                   _("the parcels go onto the disk of keeper '%s', and may leave no space for the "
-                     "next card"),
-                   sl_printable(run->prod.vault->keepers[i].alias).text);
+            sl_warn(run->sl,
+                    SL_TAG("parcels-on-keeper",
+                           .keeper = sl_printable(run->prod.vault->keepers[i].alias).text),
+                    _("the parcels go onto the disk of keeper '%s', and may leave no space for the "
+                      "next card"),
+                    sl_printable(run->prod.vault->keepers[i].alias).text);
     }
     for (size_t i = 0; i < sizeof CARD_FOLDERS / sizeof *CARD_FOLDERS; i++)
         if (os->fstatat(os->self, dir, CARD_FOLDERS[i], &st) == 0 &&
@@ -119,9 +121,9 @@ static sl_rc warn_if_disk_has_unencrypted_clips(void *ctx, const struct sl_plugg
 
     (void)err;
     if (disk->card && sl_file_is_within_folder(search->run->os, search->path, disk->folder))
-        sl_log(search->run->sl, SL_SAY_WARNING,
-               _("the disk for the parcels also holds clips that are not encrypted\n"
-                 "  if it is a camera card, or if somebody will carry it, use another disk"));
+        sl_warn(search->run->sl, SL_TAG("parcels-beside-clips"),
+                _("the disk for the parcels also holds clips that are not encrypted\n"
+                  "  if it is a camera card, or if somebody will carry it, use another disk"));
     return SL_OK;
 }
 
@@ -212,9 +214,9 @@ sl_rc sl_packing_scan_and_tidy_output_folder(struct sl_packing *run, struct sl_e
     if (!run->job->dry_run)
         sl_parcel_remove_unfinished(run->os, run->folder.fd, &run->record.series);
     if (has_later_number && run->job->again == NULL) {
-        sl_log(run->sl, SL_SAY_WARNING,
-               _("the folder has parcels from another copy of this key folder: a new series "
-                 "begins, so that no number is used twice"));
+        sl_warn(run->sl, SL_TAG("parcels-new-series"),
+                _("the folder has parcels from another copy of this key folder: a new series "
+                  "begins, so that no number is used twice"));
         sl_parcel_record_start_new_series(&run->record);
         run->first = 1;
     }

@@ -61,9 +61,11 @@ static void warn_once_of_download_from_server(struct sl_journal_shards *reader, 
     if ((reader->announced_servers >> keeper_index & 1) != 0)
         return;
     reader->announced_servers |= 1u << keeper_index;
-    sl_log(reader->source->sl, SL_SAY_WARNING,
-           _("downloading from keeper '%s': the connected disks have too few good shards"),
-           reader->journal->vault->keepers[keeper_index].alias);
+    sl_warn(reader->source->sl,
+            SL_TAG("parcels-downloading",
+                   .keeper = reader->journal->vault->keepers[keeper_index].alias),
+            _("downloading from keeper '%s': the connected disks have too few good shards"),
+            reader->journal->vault->keepers[keeper_index].alias);
 }
 
 static void warn_of_dispute(struct sl_journal_shards *reader, size_t roll)
@@ -71,10 +73,10 @@ static void warn_of_dispute(struct sl_journal_shards *reader, size_t roll)
     if (reader->warned_of_dispute)
         return;
     reader->warned_of_dispute = true;
-    sl_log(reader->source->sl, SL_SAY_WARNING,
-           _("the keepers disagree about roll %s, so its parcels may hold a forged shard\n"
-             "  ask the receiver to restore the roll: only a restore detects a forgery"),
-           reader->source->rolls[roll].number);
+    sl_warn(reader->source->sl, SL_TAG("copy-forged"),
+            _("the keepers disagree about roll %s, so its parcels may hold a forged shard\n"
+              "  ask the receiver to restore the roll: only a restore detects a forgery"),
+            reader->source->rolls[roll].number);
 }
 
 static void warn_once_of_refusal(struct sl_journal_shards *reader, size_t keeper_index,
@@ -83,8 +85,8 @@ static void warn_once_of_refusal(struct sl_journal_shards *reader, size_t keeper
     if (!sl_refusal_text_matches(error) || (reader->refusing_servers >> keeper_index & 1) != 0)
         return;
     reader->refusing_servers |= 1u << keeper_index;
-    sl_log(reader->source->sl, SL_SAY_WARNING, _("keeper '%s' is unreachable: %s"),
-           reader->journal->vault->keepers[keeper_index].alias, error);
+    sl_warn(reader->source->sl, NULL, _("keeper '%s' is unreachable: %s"),
+            reader->journal->vault->keepers[keeper_index].alias, error);
 }
 
 /* Passes on one keeper's shard if it is valid. *ret says what was found. */
@@ -125,11 +127,11 @@ static sl_rc fail_too_few_shards(const struct sl_source *source, size_t roll, un
     if (rc != SL_E_BROKEN ||
         valid_shards + (unsigned)__builtin_popcount(unreachable_keepers) < v->need)
         return rc;
-    return sl_fail(err, SL_E_RETRY,
-                   _("the reachable keepers hold too little of roll %s\n"
-                     "  run the command again when more of these can be reached: %s"),
-                   source->rolls[roll].number,
-                   sl_production_list_keeper_names(v, unreachable_keepers).text);
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("roll-needs-disks", .roll = source->rolls[roll].number),
+        _("the reachable keepers hold too little of roll %s\n"
+          "  run the command again when more of these can be reached: %s"),
+        source->rolls[roll].number, sl_production_list_keeper_names(v, unreachable_keepers).text);
 }
 
 sl_rc sl_journal_shards_read(struct sl_journal_shards *reader, size_t roll, struct sl_pack_ref pack,
@@ -145,8 +147,8 @@ sl_rc sl_journal_shards_read(struct sl_journal_shards *reader, size_t roll, stru
     unsigned good = 0;
 
     if (pack.session.need != j->vault->need)
-        return sl_fail(
-            err, SL_E_BROKEN,
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("not-all-packed"),
             _("roll %s cannot be packed: it needs %u keepers, but the production needs %u"),
             reader->source->rolls[roll].number, pack.session.need, j->vault->need);
     if (reader->fetcher == NULL)

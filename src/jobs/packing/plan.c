@@ -12,7 +12,7 @@ static unsigned megabytes_rounded_up(uint64_t bytes)
 
 static sl_rc fail_small_budget(uint64_t needed, struct sl_err *err)
 {
-    return SL_FAIL_AS("small-budget", err, SL_E_USAGE,
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("small-budget", .code = "small-budget"),
                       _("the budget is too small for the next parcel\n"
                         "  use at least: --budget %uM"),
                       megabytes_rounded_up(needed));
@@ -74,10 +74,10 @@ static void continue_or_start_courier_trip(struct sl_packing *run)
         highest = number;
     }
     if (highest != 0)
-        sl_log(run->sl, SL_SAY_WARNING,
-               _("this disk continues the courier's earlier disks, which must arrive too\n"
-                 "  if they are lost, make their parcels again with: --again %u-%u"),
-               lowest, highest);
+        sl_warn(run->sl, SL_TAG("parcels-continue"),
+                _("this disk continues the courier's earlier disks, which must arrive too\n"
+                  "  if they are lost, make their parcels again with: --again %u-%u"),
+                lowest, highest);
 }
 
 /* Returns whether the courier will have every pack of earlier parcels that has not arrived. */
@@ -124,10 +124,10 @@ static void report_absent_rolls(struct sl_packing *run)
         if (roll->has_arrived || (roll->is_packed && !run->job->courier) ||
             sl_packing_count_rolls_sharing_number(run, i) > 0)
             continue;
-        (void)sl_fail(&cause, SL_E_RETRY,
-                      _("roll %s cannot be found here, and is not sent\n"
-                        "  plug in the disks that hold it"),
-                      roll->number);
+        (void)sl_fail_as(&cause, SL_E_RETRY, SL_TAG("roll-needs-disks", .roll = roll->number),
+                         _("roll %s cannot be found here, and is not sent\n"
+                           "  plug in the disks that hold it"),
+                         roll->number);
         sl_packing_warn_and_count_omission(run, &cause);
     }
 }
@@ -141,19 +141,20 @@ static sl_rc warn_of_unlisted_or_absent_rolls(struct sl_packing *run, struct sl_
     if (run->prod.vault->journal_identity != NULL)
         report_absent_rolls(run);
     if (run->source->lacks_entries) {
-        (void)sl_fail(&cause, SL_E_RETRY,
-                      _("the connected disks lack part of the journal, so rolls may be missing\n"
-                        "  plug in the other disks, and run the command again"));
+        (void)sl_fail_as(&cause, SL_E_RETRY, SL_TAG("journal-incomplete"),
+                         _("the connected disks lack part of the journal, so rolls may be missing\n"
+                           "  plug in the other disks, and run the command again"));
         sl_packing_warn_and_count_omission(run, &cause);
     }
     /* Two kits may share the disks, and each uploads its own rolls. But a courier is expected to
      * carry everything. */
     if (run->source->unreadable_rolls > 0 ||
         (run->result->unknown_packs > 0 && (run->job->courier || run->source->roll_count == 0))) {
-        (void)sl_fail(&cause, SL_E_MISSING,
-                      _("this computer has no usable packing list for some of the footage\n"
-                        "  send it from the computer and kit that offloaded it, or with a member's "
-                        "key folder"));
+        (void)sl_fail_as(
+            &cause, SL_E_MISSING, SL_TAG("no-packing-list"),
+            _("this computer has no usable packing list for some of the footage\n"
+              "  send it from the computer and kit that offloaded it, or with a member's "
+              "key folder"));
         sl_packing_warn_and_count_omission(run, &cause);
     }
     return SL_OK;

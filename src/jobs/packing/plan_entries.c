@@ -205,10 +205,10 @@ static void report_rolls_without_entries(struct sl_packing *run, uint32_t listed
             (!run->job->courier &&
              sl_packing_roll_state(&run->record, roll->number) != SL_PARCELS_ONLY_HERE))
             continue;
-        (void)sl_fail(&cause, SL_E_RETRY,
-                      _("the connected disks may lack entries of roll %s\n"
-                        "  plug in another disk that holds it, and run the command again"),
-                      roll->number);
+        (void)sl_fail_as(&cause, SL_E_RETRY, SL_TAG("roll-needs-disks", .roll = roll->number),
+                         _("the connected disks may lack entries of roll %s\n"
+                           "  plug in another disk that holds it, and run the command again"),
+                         roll->number);
         sl_packing_report_roll_omission_once(run, run->order.at[i], &cause);
     }
 }

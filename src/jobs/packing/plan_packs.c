@@ -102,21 +102,21 @@ static void report_incomplete_roll(struct sl_packing *run, size_t index)
     if (!run->job->courier && run->record.rolls[run->rolls[index].recorded].is_packed)
         return;
     if (roll->has_gaps) {
-        (void)sl_fail(&cause, SL_E_RETRY,
-                      _("this computer does not know all of roll %s\n"
-                        "  send it with a member's key folder, with all its disks plugged in"),
-                      roll->number);
+        (void)sl_fail_as(&cause, SL_E_RETRY, SL_TAG("no-packing-list"),
+                         _("this computer does not know all of roll %s\n"
+                           "  send it with a member's key folder, with all its disks plugged in"),
+                         roll->number);
         sl_packing_report_roll_omission_once(run, index, &cause);
     } else if (!roll->is_finished) {
-        (void)sl_fail(&cause, SL_E_RETRY,
-                      _("roll %s is unfinished, so only its beginning can be sent\n"
-                        "  finish its offload, then run this command again"),
-                      roll->number);
+        (void)sl_fail_as(&cause, SL_E_RETRY, SL_TAG("roll-incomplete", .roll = roll->number),
+                         _("roll %s is unfinished, so only its beginning can be sent\n"
+                           "  finish its offload, then run this command again"),
+                         roll->number);
         /* An abandoned offload must not make every later run fail. */
         if (run->rolls[index].is_named)
             sl_packing_report_roll_omission_once(run, index, &cause);
         else
-            sl_log(run->sl, SL_SAY_WARNING, "%s", cause.text);
+            sl_warn(run->sl, SL_CAUSE(&cause), "%s", cause.text);
     }
 }
 
@@ -133,9 +133,9 @@ sl_rc sl_packing_order_rolls_and_find_unsent_packs(struct sl_packing *run, struc
         struct sl_recorded_roll *recorded = &run->record.rolls[run->rolls[roll].recorded];
         if (recorded->has_arrived && run->rolls[roll].waiting.count > 0) {
             recorded->has_arrived = false;
-            sl_log(run->sl, SL_SAY_WARNING,
-                   _("roll %s no longer counts as arrived, because you are sending it"),
-                   recorded->number);
+            sl_warn(run->sl, SL_TAG("roll-sent-again", .roll = recorded->number),
+                    _("roll %s no longer counts as arrived, because you are sending it"),
+                    recorded->number);
         }
     }
     return SL_OK;

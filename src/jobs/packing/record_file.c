@@ -84,7 +84,7 @@ sl_rc sl_parcel_record_lock(struct sl_home *home, const struct sl_vault *v, stru
     if (os->lock(os->self, lock.fd) != 0)
         return errno != EWOULDBLOCK
                    ? sl_fail_errno(err, _("cannot lock a file in the key folder"))
-                   : SL_FAIL_AS("parcels-busy", err, SL_E_RETRY,
+                   : sl_fail_as(err, SL_E_RETRY, SL_TAG("busy", .code = "parcels-busy"),
                                 _("another command is making parcels on this computer\n"
                                   "  run this one again when it has finished"));
     *ret = lock;

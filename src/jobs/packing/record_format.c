@@ -59,7 +59,8 @@ sl_rc sl_parcel_record_encode(const struct sl_parcel_record *r, struct sl_buf *o
 
 static sl_rc fail_invalid_parcel_record(struct sl_err *err)
 {
-    return sl_fail(err, SL_E_BROKEN, _("the record of parcels is invalid"));
+    return sl_fail_as(err, SL_E_BROKEN, SL_TAG("parcels-record-damaged"),
+                      _("the record of parcels is invalid"));
 }
 
 static sl_rc decode_roll(struct sl_cur *c, struct sl_parcel_record *r, struct sl_err *err)

@@ -33,10 +33,10 @@ sl_rc sl_packing_open_production_and_record(struct sl *sl, const struct sl_parce
         SL_TRY(sl_parcel_record_lock(run->prod.home, run->prod.vault, &run->lock, err));
     SL_TRY(sl_parcel_record_load(run->prod.home, run->prod.vault, &run->record, err));
     if (run->record.was_damaged)
-        sl_log(sl, SL_SAY_WARNING,
-               _("the record of earlier parcels is damaged: a new series begins, and every roll "
-                 "is packed again\n"
-                 "  to skip a roll that has arrived: safelight send --arrived ROLL"));
+        sl_warn(sl, SL_TAG("parcels-new-series"),
+                _("the record of earlier parcels is damaged: a new series begins, and every roll "
+                  "is packed again\n"
+                  "  to skip a roll that has arrived: safelight send --arrived ROLL"));
     SL_TRY(sl_source_open_sendable_rolls(sl, &run->prod, &run->source, err));
     result->rolls = calloc(run->source->roll_count + 1, sizeof *result->rolls);
     SL_TRY(sl_check_alloc(result->rolls, err));
@@ -108,7 +108,7 @@ sl_rc sl_packing_queue_old_parcel_if_fits(struct sl_packing *run, uint32_t numbe
 
 void sl_packing_warn_and_count_omission(struct sl_packing *run, const struct sl_err *cause)
 {
-    sl_log(run->sl, SL_SAY_WARNING, "%s", cause->text);
+    sl_warn(run->sl, SL_CAUSE(cause), "%s", cause->text);
     run->result->left_out++;
     /* The run ends with a cause that the user can remove, if there is one. */
     if (run->left_out_cause.rc != SL_E_RETRY)

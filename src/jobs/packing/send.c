@@ -65,7 +65,7 @@ static sl_rc fail_if_incomplete(const struct sl_packing *run, struct sl_err *err
     const sl_rc cause = run->left_out_cause.rc;
 
     if (run->result->full)
-        return SL_FAIL_AS(SL_PARCEL_DISK_FULL, err, SL_E_RETRY,
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("disk-full", .code = SL_PARCEL_DISK_FULL),
                           run->job->again != NULL
                               ? _("the disk has no space for the remaining %s\n"
                                   "  use --again for the remaining numbers, with another disk")
@@ -75,8 +75,8 @@ static sl_rc fail_if_incomplete(const struct sl_packing *run, struct sl_err *err
                           sl_amount_format_bytes(run->result->left_bytes).text);
     if (run->result->left_out == 0)
         return SL_OK;
-    return SL_FAIL_AS("left-out", err,
-                      cause == SL_E_BROKEN || cause == SL_E_MISSING ? cause : SL_E_RETRY,
+    return sl_fail_as(err, cause == SL_E_BROKEN || cause == SL_E_MISSING ? cause : SL_E_RETRY,
+                      SL_TAG("not-all-packed", .cause = &run->left_out_cause, .code = "left-out"),
                       _("not everything could be packed: %s"), run->left_out_cause.text);
 }
 

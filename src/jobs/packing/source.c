@@ -50,10 +50,11 @@ sl_rc sl_source_find_roll(struct sl_source *s, const char *typed, size_t *ret, s
         return sl_fail(err, SL_E_USAGE,
                        _("this computer does not keep the names of rolls\n"
                          "  give the roll's nine-digit number, which 'safelight status' shows"));
-    return sl_fail(err, SL_E_MISSING,
-                   _("there is no packing list for roll %s here\n"
-                     "  use the kit and the computer that offloaded it, or a member's key folder"),
-                   number);
+    return sl_fail_as(
+        err, SL_E_MISSING, SL_TAG("no-packing-list"),
+        _("there is no packing list for roll %s here\n"
+          "  use the kit and the computer that offloaded it, or a member's key folder"),
+        number);
 }
 
 static sl_rc check_pack_exists(const struct sl_source *s, size_t roll, uint64_t pack,
@@ -61,8 +62,8 @@ static sl_rc check_pack_exists(const struct sl_source *s, size_t roll, uint64_t 
 {
     if (pack < s->rolls[roll].packs)
         return SL_OK;
-    return sl_fail(err, SL_E_BROKEN, _("a part of roll %s is no longer known here"),
-                   s->rolls[roll].number);
+    return sl_fail_as(err, SL_E_BROKEN, SL_TAG("not-all-packed"),
+                      _("a part of roll %s is no longer known here"), s->rolls[roll].number);
 }
 
 sl_rc sl_source_get_pack_id(struct sl_source *s, size_t roll, uint64_t pack, struct sl_id *ret,
@@ -93,14 +94,14 @@ sl_rc sl_source_warn_of_footage_left_out(struct sl_source *s, uint64_t *unknown_
     if (s->kind->count_unknown_packs != NULL)
         SL_TRY(s->kind->count_unknown_packs(s, &count, err));
     if (count > 0)
-        sl_log(s->sl, SL_SAY_WARNING,
-               _("about %s on the disks has no packing list here, and does NOT go into these "
-                 "parcels\n"
-                 "  it may be from another kit or computer, an earlier version, or an interrupted "
-                 "offload\n"
-                 "  send it with the kit and the computer that offloaded it, or with a member's "
-                 "key folder"),
-               sl_amount_format_bytes(count * s->prod->vault->need * SL_SHARD_BYTES).text);
+        sl_warn(s->sl, SL_TAG("no-packing-list"),
+                _("about %s on the disks has no packing list here, and does NOT go into these "
+                  "parcels\n"
+                  "  it may be from another kit or computer, an earlier version, or an interrupted "
+                  "offload\n"
+                  "  send it with the kit and the computer that offloaded it, or with a member's "
+                  "key folder"),
+                sl_amount_format_bytes(count * s->prod->vault->need * SL_SHARD_BYTES).text);
     *unknown_packs = count;
     return SL_OK;
 }
@@ -121,10 +122,12 @@ struct sl_keeper *sl_source_get_or_open_disk_keeper(struct sl_source *s, size_t 
 void sl_source_warn_of_damaged_keeper(struct sl_source *s, size_t keeper_index)
 {
     if ((s->damaged >> keeper_index & 1) == 0)
-        sl_log(s->sl, SL_SAY_WARNING,
-               _("keeper '%s' has damaged or missing data: trying the other keepers\n"
-                 "  its disk may be failing; a member should run 'safelight repair'"),
-               sl_printable(s->prod->vault->keepers[keeper_index].alias).text);
+        sl_warn(s->sl,
+                SL_TAG("keeper-damaged",
+                       .keeper = sl_printable(s->prod->vault->keepers[keeper_index].alias).text),
+                _("keeper '%s' has damaged or missing data: trying the other keepers\n"
+                  "  its disk may be failing; a member should run 'safelight repair'"),
+                sl_printable(s->prod->vault->keepers[keeper_index].alias).text);
     s->damaged |= 1u << keeper_index;
 }
 
@@ -146,12 +149,13 @@ sl_rc sl_source_fail_too_few_shards(const struct sl_source *s, size_t roll, unsi
         disks++;
     }
     if (disks >= lacking)
-        return sl_fail(err, SL_E_RETRY,
-                       _("the connected disks hold too little of roll %s\n"
-                         "  plug in %u of these disks, and run the command again: %s"),
-                       s->rolls[roll].number, lacking, names);
-    return sl_fail(err, SL_E_BROKEN,
-                   _("too few disks hold an intact copy of roll %s\n"
-                     "  keep its card, if you have it; a member should run 'safelight check'"),
-                   s->rolls[roll].number);
+        return sl_fail_as(err, SL_E_RETRY,
+                          SL_TAG("roll-needs-disks", .roll = s->rolls[roll].number),
+                          _("the connected disks hold too little of roll %s\n"
+                            "  plug in %u of these disks, and run the command again: %s"),
+                          s->rolls[roll].number, lacking, names);
+    return sl_fail_as(err, SL_E_BROKEN, SL_TAG("cannot-rebuild"),
+                      _("too few disks hold an intact copy of roll %s\n"
+                        "  keep its card, if you have it; a member should run 'safelight check'"),
+                      s->rolls[roll].number);
 }

@@ -154,10 +154,12 @@ static void warn_of_unseen_rolls(struct sl_source *base, const struct sl_journal
         if (j->keepers[i].lied > 0 || (may_hide_roll && (unreadable >> i & 1) != 0))
             sl_source_warn_of_damaged_keeper(base, i);
     if (may_hide_roll && absent != 0)
-        sl_log(base->sl, SL_SAY_WARNING,
-               _("rolls that only these keepers hold do NOT go into the parcels: %s\n"
-                 "  connect them, and run the command again"),
-               sl_production_list_keeper_names(j->vault, absent).text);
+        sl_warn(base->sl,
+                SL_TAG("keepers-not-packed",
+                       .keepers = sl_production_list_keeper_names(j->vault, absent).text),
+                _("rolls that only these keepers hold do NOT go into the parcels: %s\n"
+                  "  connect them, and run the command again"),
+                sl_production_list_keeper_names(j->vault, absent).text);
 }
 
 /* The journal knows every pack of its rolls, so this only explains which rolls are not sent. */
@@ -171,12 +173,11 @@ static sl_rc report_skipped_rolls(struct sl_source *base, uint64_t *unknown_pack
         if (!base->rolls[i].only_on_request)
             continue;
         const struct sl_roll roll = get_journal_roll(s, i);
-        sl_log(base->sl, SL_SAY_WARNING, _("roll %s is packed only if you name it: %s"),
-               roll.number,
-               is_misread_with_good_successor(s->journal, &roll)
-                   ? _("it is misread, and its card has a later roll")
-               : roll.revoked ? _("the administrator rejected it")
-                              : _("it was given up as lost"));
+        sl_warn(base->sl, NULL, _("roll %s is packed only if you name it: %s"), roll.number,
+                is_misread_with_good_successor(s->journal, &roll)
+                    ? _("it is misread, and its card has a later roll")
+                : roll.revoked ? _("the administrator rejected it")
+                               : _("it was given up as lost"));
     }
     /* A full set's entries were copied to the next set, and a spare set has no rolls. */
     for (unsigned set = 1; set <= sl_sets_newest(v->keepers, v->keeper_count); set++)
@@ -231,14 +232,14 @@ static sl_rc find_roll(struct sl_source *base, const char *typed, size_t *ret, s
         *ret = found.last;
         return SL_OK;
     }
-    (void)sl_fail(err, SL_E_MISSING,
-                  s->journal->locked_count > 0
-                      ? _("this key folder knows of no roll '%s'\n"
-                          "  if its locker is locked, give its number; to list the rolls: "
-                          "safelight status")
-                      : _("this key folder knows of no roll '%s'\n"
-                          "  to list the rolls: safelight status"),
-                  sl_printable(typed).text);
+    (void)sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
+                     s->journal->locked_count > 0
+                         ? _("this key folder knows of no roll '%s'\n"
+                             "  if its locker is locked, give its number; to list the rolls: "
+                             "safelight status")
+                         : _("this key folder knows of no roll '%s'\n"
+                             "  to list the rolls: safelight status"),
+                     sl_printable(typed).text);
     return sl_set_error_kind(err, SL_E_MISSING, "no-roll");
 }
 

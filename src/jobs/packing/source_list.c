@@ -74,16 +74,16 @@ static sl_rc take_rolls_from_index(struct list_source *s, struct sl_err *err)
 static void warn_of_incomplete_packing_lists(const struct sl_source *s)
 {
     if (s->unreadable_rolls > 0)
-        sl_log(s->sl, SL_SAY_WARNING,
-               _("some footage cannot be sent from here: %s\n"
-                 "  a member's key folder can send it"),
-               _("a packing list in the key folder is damaged"));
+        sl_warn(s->sl, SL_TAG("no-packing-list"),
+                _("some footage cannot be sent from here: %s\n"
+                  "  a member's key folder can send it"),
+                _("a packing list in the key folder is damaged"));
     for (size_t i = 0; i < s->roll_count; i++)
         if (s->rolls[i].has_gaps)
-            sl_log(s->sl, SL_SAY_WARNING,
-                   _("the packing list of roll %s is incomplete\n"
-                     "  a member's key folder can send the whole roll"),
-                   s->rolls[i].number);
+            sl_warn(s->sl, SL_TAG("no-packing-list"),
+                    _("the packing list of roll %s is incomplete\n"
+                      "  a member's key folder can send the whole roll"),
+                    s->rolls[i].number);
 }
 
 /* ---- reading a pack ---- */
@@ -106,10 +106,10 @@ static sl_rc find_listed_shards_of_pack(struct list_source *s, size_t roll, uint
 {
     SL_TRY(select_roll(s, s->indexed[roll], err));
     if (pack >= s->parts.packs) { /* A list was damaged after the roll was indexed. */
-        (void)sl_fail(err, SL_E_MISSING,
-                      _("the packing list of roll %s is incomplete\n"
-                        "  a member's key folder can send the whole roll"),
-                      s->current->number);
+        (void)sl_fail_as(err, SL_E_MISSING, SL_TAG("no-packing-list"),
+                         _("the packing list of roll %s is incomplete\n"
+                           "  a member's key folder can send the whole roll"),
+                         s->current->number);
         return SL_E_MISSING;
     }
     const struct sl_listed_part *part = sl_roll_parts_find_pack(&s->parts, pack);

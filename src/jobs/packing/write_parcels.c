@@ -46,13 +46,15 @@ sl_rc sl_packing_read_entry(struct sl_packing *run, const struct sl_recorded_ent
         struct sl_keeper *keeper = sl_source_get_or_open_disk_keeper(run->source, i);
         if (keeper != NULL)
             return sl_keeper_get(keeper, &name, 0, SL_STORED_ENTRY_BYTES, run->entry_buffer, err);
-        return sl_fail(err, SL_E_RETRY,
-                       _("the entries of keeper '%s' cannot be packed\n"
-                         "  plug in its disk, and run the command again"),
-                       sl_printable(v->keepers[i].alias).text);
+        return sl_fail_as(
+            err, SL_E_RETRY,
+            SL_TAG("keepers-not-packed", .keepers = sl_printable(v->keepers[i].alias).text),
+            _("the entries of keeper '%s' cannot be packed\n"
+              "  plug in its disk, and run the command again"),
+            sl_printable(v->keepers[i].alias).text);
     }
-    return sl_fail(err, SL_E_MISSING,
-                   _("some entries are at a keeper that is no longer known here"));
+    return sl_fail_as(err, SL_E_MISSING, SL_TAG("not-all-packed"),
+                      _("some entries are at a keeper that is no longer known here"));
 }
 
 static sl_rc copy_entries_into_parcel(struct open_parcel *parcel, struct sl_err *err)
@@ -105,16 +107,19 @@ static sl_rc copy_packs_into_parcel(struct open_parcel *parcel, struct sl_err *e
         const size_t roll = pack != NULL ? sl_packing_roll_of_pack(run, pack, &index) : 0;
         struct sl_err cause = { 0 };
         parcel->pack_shards = 0;
-        const sl_rc rc = pack != NULL
-                             ? sl_source_read_shards_of_pack(run->source, roll, index,
-                                                             write_shard_to_parcel, parcel, &cause)
-                             : sl_fail(&cause, SL_E_RETRY,
-                                       _("roll %s cannot be found here, and is not sent\n"
-                                         "  plug in the disks that hold it"),
-                                       run->record.rolls[parcel->recorded->roll].number);
+        const sl_rc rc =
+            pack != NULL
+                ? sl_source_read_shards_of_pack(run->source, roll, index, write_shard_to_parcel,
+                                                parcel, &cause)
+                : sl_fail_as(&cause, SL_E_RETRY,
+                             SL_TAG("roll-needs-disks",
+                                    .roll = run->record.rolls[parcel->recorded->roll].number),
+                             _("roll %s cannot be found here, and is not sent\n"
+                               "  plug in the disks that hold it"),
+                             run->record.rolls[parcel->recorded->roll].number);
         SL_TRY(sl_check_cancelled(run->sl, err));
         if (parcel->write_failed)
-            return SL_FAIL_AS(cause.kind, err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         run->progress.done_bytes += (uint64_t)run->prod.vault->need * SL_SHARD_BYTES;
         sl_log_progress(run->sl, &run->progress);
         if (rc == SL_OK)
@@ -205,7 +210,7 @@ sl_rc sl_packing_write_parcels(struct sl_packing *run, struct sl_err *err)
             run->packed_keepers = 0;
     }
     if (rc != SL_OK && strcmp(cause.kind, SL_PARCEL_DISK_FULL) != 0)
-        return SL_FAIL_AS(cause.kind, err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     run->result->full |= rc != SL_OK;
     return SL_OK;
 }

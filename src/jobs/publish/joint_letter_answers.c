@@ -59,7 +59,7 @@ static sl_rc read_answer_file(const struct sl_joint_signers *signers, unsigned i
     if (rc == SL_E_MISSING)
         return SL_OK;
     if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     struct sl_view bytes = sl_secret_expose(stored);
     bool valid = bytes.len % ROW_BYTES == 0;
     for (size_t at = SL_SIGNER_ID_BYTES; valid && at < bytes.len; at += ROW_BYTES)
@@ -194,8 +194,8 @@ static sl_rc decrypt_name_and_add_signer(const struct decryptor *decryptor,
         return sl_fail_memory(err);
     const char *reason = parse_name_or_explain(decryptor, rc, sl_buf_view(&plain), &n);
     if (reason != NULL) {
-        sl_log(decryptor->sl, SL_SAY_WARNING, _("a signer's encrypted name in '%s' is skipped: %s"),
-               sl_printable(encrypted->path).text, reason);
+        sl_warn(decryptor->sl, NULL, _("a signer's encrypted name in '%s' is skipped: %s"),
+                sl_printable(encrypted->path).text, reason);
         decryptor->result->strange++;
         return SL_OK;
     }

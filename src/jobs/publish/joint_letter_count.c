@@ -153,7 +153,7 @@ static sl_rc collect_encrypted_names_in_file(void *ctx, const char *path, const 
     /* An unreadable file causes only a warning, so that the other files are still counted. */
     if (read_scanned_file(scan, st, &file, &cause) != SL_OK) {
         SL_TRY(sl_check_cancelled(sl, err));
-        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
         scan->counted->others++;
         return SL_OK;
     }
@@ -164,8 +164,8 @@ static sl_rc collect_encrypted_names_in_file(void *ctx, const char *path, const 
                                      count_and_collect_encrypted_name, scan, err));
     scan->counted->damaged += scan->damaged;
     if (scan->damaged > 0)
-        sl_log(
-            sl, SL_SAY_WARNING,
+        sl_warn(
+            sl, NULL,
             N_("'%s' contains %u encrypted text that is not a complete name, and does not count\n"
                "  it was cut off or changed in transit: ask for it again, as a file",
                "'%s' contains %u encrypted texts that are not complete names, and do not count\n"
@@ -175,10 +175,10 @@ static sl_rc collect_encrypted_names_in_file(void *ctx, const char *path, const 
     if (scan->found > 0 || is_letter_or_signature_filename(path))
         return SL_OK;
     scan->counted->others++;
-    sl_log(sl, SL_SAY_WARNING,
-           _("there is no encrypted name in '%s', so it adds no signer to the joint letter\n"
-             "  if it is an archive, unpack it; if it is a picture, ask for the text"),
-           sl_printable(scan->path).text);
+    sl_warn(sl, NULL,
+            _("there is no encrypted name in '%s', so it adds no signer to the joint letter\n"
+              "  if it is an archive, unpack it; if it is a picture, ask for the text"),
+            sl_printable(scan->path).text);
     return SL_OK;
 }
 
@@ -272,7 +272,7 @@ static sl_rc verify_letter_signatures(struct sl *sl, const char *path, const cha
     struct sl_err cause = { 0 };
     sl_rc rc = sl_check_letter(sl, &job, &result, &cause);
     if (rc != SL_OK && (rc != SL_E_UNSAFE || result.filed)) {
-        (void)sl_fail(err, rc, "%s", cause.text);
+        (void)sl_fail_from(err, rc, &cause);
         return sl_note(err, rc, _("reading '%s'"), sl_printable(path).text);
     }
     memcpy(fingerprint, result.digits, SL_DIGITS_TEXT);

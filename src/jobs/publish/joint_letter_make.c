@@ -231,9 +231,10 @@ static void warn_if_too_few_trustees_accepted(struct sl *sl,
         sl_quorum_format_too_few_accepted_warning(collector->prod.vault, collector->journal,
                                                   reason);
     if (reason[0] != '\0')
-        sl_log(sl, SL_SAY_WARNING,
-               _("it may never be possible to decrypt the names of the joint letter's signers: %s"),
-               reason);
+        sl_warn(
+            sl, NULL,
+            _("it may never be possible to decrypt the names of the joint letter's signers: %s"),
+            reason);
 }
 
 sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,

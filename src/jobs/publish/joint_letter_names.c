@@ -200,12 +200,12 @@ static sl_rc write_name_list(struct sl *sl, const struct sl_joint_signers *signe
                                  : sl_letter_create_file_unless_identical(
                                        sl, out, sl_buf_view(&text), &existed, err));
     if (text.len > SL_LETTER_MAX)
-        sl_log(sl, SL_SAY_WARNING,
-               _("the joint letter's list of signers is longer than the %u bytes that trustees "
-                 "can sign\n"
-                 "  ask them to sign its checksum instead: the line that sha256sum prints for the "
-                 "list"),
-               SL_LETTER_MAX);
+        sl_warn(sl, NULL,
+                _("the joint letter's list of signers is longer than the %u bytes that trustees "
+                  "can sign\n"
+                  "  ask them to sign its checksum instead: the line that sha256sum prints for the "
+                  "list"),
+                SL_LETTER_MAX);
     return SL_OK;
 }
 

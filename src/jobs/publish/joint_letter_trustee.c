@@ -43,8 +43,8 @@ sl_rc sl_joint_check_letter_locker_key(const struct sl_vault *v,
 {
     /* LETTER-4: the key in the letter must be that of this production's locker. */
     if (sl_joint_find_locker(v, &promise->recipient) < 0)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("may-be-forged"),
             _("the signers' names will be encrypted with the key in the letter's last line, which "
               "is not your locker's key, so somebody else could read every name\n"
               "  tell the other trustees"));
@@ -59,8 +59,8 @@ sl_rc sl_joint_check_list_keeps_promise(const struct sl_vault *v, const struct s
     /* LETTER-11: the list must state the same minimum number of signers as its letter. */
     if (list->promised == promise->min_names)
         return SL_OK;
-    return sl_fail(
-        err, SL_E_REFUSED,
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("may-be-forged"),
         _("this list of signers gives a minimum of %u names, but its joint letter promises %u"),
         list->promised, promise->min_names);
 }
@@ -87,7 +87,7 @@ static sl_rc raise_min_names_from_home(const struct sl_production *prod, int loc
                                    &stored, &cause);
     if (rc == SL_OK)
         raise_min_names_from_text(prod->vault, sl_secret_expose(stored), locker, min_names);
-    return rc == SL_OK || rc == SL_E_MISSING ? SL_OK : sl_fail(err, rc, "%s", cause.text);
+    return rc == SL_OK || rc == SL_E_MISSING ? SL_OK : sl_fail_from(err, rc, &cause);
 }
 
 static sl_rc promise_file_name(const struct sl_vault *v, const uint8_t letter_hash[SL_SHA256_BYTES],
@@ -211,15 +211,15 @@ sl_rc sl_joint_check_list_against_letter(const struct sl_production *prod, struc
         rc = find_promise_in_journal(j, signers_state, list->letter_hash, &promise, &cause);
     /* LETTER-11: a list is signed only if this trustee, or enough others, signed its letter. */
     if (rc == SL_E_MISSING)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("too-early-to-sign"),
             _("you cannot sign this list of signers yet: neither you nor enough other trustees are "
               "known to have signed the joint letter that this list belongs to\n"
               "  if the letter is yours, sign it first: safelight approve --in LETTER.txt --out "
               "LETTER.%u.sig"),
             signers_state->own_number);
     if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     SL_TRY(sl_joint_check_list_keeps_promise(prod->vault, list, &promise, err));
     SL_TRY(raise_min_names_from_home(prod, 0, &highest, err));
     /* LETTER-9: the list must also reach the highest minimum in any letter that this trustee
@@ -235,12 +235,13 @@ sl_rc sl_joint_check_name_count(unsigned collected, unsigned promised, sl_rc too
     /* LETTER-3: no name is decrypted before the promised number has been collected. */
     if (collected >= promised)
         return SL_OK;
-    return sl_fail(err, too_few_rc,
-                   _("too few people have signed the joint letter for their names to be decrypted: "
-                     "%u signed, and it promises at least %u\n"
-                     "  keep collecting. If there are never enough, every trustee must delete "
-                     "their key folder"),
-                   collected, promised);
+    return sl_fail_as(
+        err, too_few_rc, SL_TAG("too-early-to-sign"),
+        _("too few people have signed the joint letter for their names to be decrypted: "
+          "%u signed, and it promises at least %u\n"
+          "  keep collecting. If there are never enough, every trustee must delete "
+          "their key folder"),
+        collected, promised);
 }
 
 sl_rc sl_joint_require_enough_names_to_unlock(struct sl *sl, struct sl_production *prod,
@@ -263,8 +264,8 @@ sl_rc sl_joint_require_enough_names_to_unlock(struct sl *sl, struct sl_productio
     if (folder == NULL && promised == 0)
         return SL_OK;
     if (folder == NULL)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("too-early-to-sign"),
             _("this locker holds the encrypted names of a joint letter's signers, and may be "
               "unlocked only when there are %u signers\n"
               "  get a copy of the folder with the encrypted names, and add: --names DIR"),

@@ -87,7 +87,7 @@ static void warn_if_misleading_text(struct sl *sl, struct sl_view letter)
     sl_rc rc = sl_classify_text(letter, &class, NULL);
     const char *caveat = sl_classify_imitation_warning(&class, rc);
     if (caveat != NULL)
-        sl_log(sl, SL_SAY_WARNING, "%s", caveat);
+        sl_warn(sl, NULL, "%s", caveat);
 }
 
 static sl_rc verify_letter(struct sl *sl, const struct sl_letter_check *job,

@@ -175,7 +175,7 @@ static sl_rc verify_listed_file(struct release_verifier *verifier, const struct 
     /* A read error says nothing about whether the film is genuine, so the check fails without a
      * result. */
     if (rc != SL_OK && rc != SL_E_MISSING)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc == SL_E_MISSING)
         SL_TRY(find_renamed_file(verifier, f, &renamed, err));
     if (renamed)

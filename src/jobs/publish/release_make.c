@@ -122,11 +122,11 @@ static sl_rc add_file_to_release_list(void *ctx, const char *path, const struct 
     if (sl_release_is_metadata_path(path) || is_leftover_part_file(path))
         return SL_OK;
     if (!S_ISREG(st->st_mode))
-        return sl_fail(err, SL_E_USAGE,
-                       S_ISLNK(st->st_mode)
-                           ? _("'%s' is a link: replace it with the file itself, or remove it")
-                           : _("'%s' is not a regular file: remove it"),
-                       sl_printable(path).text);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG(S_ISLNK(st->st_mode) ? NULL : "wrong-file"),
+                          S_ISLNK(st->st_mode)
+                              ? _("'%s' is a link: replace it with the file itself, or remove it")
+                              : _("'%s' is not a regular file: remove it"),
+                          sl_printable(path).text);
     SL_TRY(sl_release_check_portable_path(sl_view_of(path), err));
     if (r->file_count == SL_RELEASE_FILES_MAX)
         return sl_fail(err, SL_E_USAGE,
@@ -243,10 +243,10 @@ static sl_rc write_handover_signatures(struct release_builder *builder, struct s
     SL_TRY(sl_sign_collect_old_trustees_signatures(&builder->collector, path, builder->job->dry_run,
                                                    &handover, err));
     if (handover.signers < handover.need)
-        sl_log(builder->folder.sl, SL_SAY_WARNING,
-               _("only %u of the %u previous trustees needed have signed the new signers file: "
-                 "people who have the old one cannot verify this film yet"),
-               handover.signers, handover.need);
+        sl_warn(builder->folder.sl, NULL,
+                _("only %u of the %u previous trustees needed have signed the new signers file: "
+                  "people who have the old one cannot verify this film yet"),
+                handover.signers, handover.need);
     return SL_OK;
 }
 
@@ -296,10 +296,10 @@ static sl_rc fail_or_warn_of_private_name(const struct release_builder *builder,
                          "without it, or add --although to continue anyway"),
                        path, sl_printable(search->found->name).text,
                        (unsigned long long)search->offset, search->found->description);
-    sl_log(builder->folder.sl, SL_SAY_WARNING,
-           _("'%s' contains '%s' at byte %llu: %s; publishing the file reveals this name"), path,
-           sl_printable(search->found->name).text, (unsigned long long)search->offset,
-           search->found->description);
+    sl_warn(builder->folder.sl, NULL,
+            _("'%s' contains '%s' at byte %llu: %s; publishing the file reveals this name"), path,
+            sl_printable(search->found->name).text, (unsigned long long)search->offset,
+            search->found->description);
     return SL_OK;
 }
 
@@ -319,9 +319,9 @@ static sl_rc check_path_for_private_names(const struct release_builder *builder,
                          "  publishing the file would reveal this name: rename the file, or add "
                          "--although to continue anyway"),
                        path, sl_printable(found->name).text, found->description);
-    sl_log(builder->folder.sl, SL_SAY_WARNING,
-           _("the file name '%s' contains '%s': %s; publishing the file reveals this name"), path,
-           sl_printable(found->name).text, found->description);
+    sl_warn(builder->folder.sl, NULL,
+            _("the file name '%s' contains '%s': %s; publishing the file reveals this name"), path,
+            sl_printable(found->name).text, found->description);
     return SL_OK;
 }
 
@@ -336,10 +336,10 @@ static void round_mtime_or_warn(struct release_builder *builder, const char *pat
         builder->warned_about_mtime)
         return;
     builder->warned_about_mtime = true;
-    sl_log(builder->folder.sl, SL_SAY_WARNING,
-           _("%s\n"
-             "  anyone who gets the folder can see when its files were made"),
-           cause.text);
+    sl_warn(builder->folder.sl, SL_CAUSE(&cause),
+            _("%s\n"
+              "  anyone who gets the folder can see when its files were made"),
+            cause.text);
 }
 
 static bool is_generated_release_file(const struct release_builder *builder, const char *path)

@@ -90,7 +90,7 @@ static sl_rc find_text_signers(const struct sl_release_folder *folder, const cha
         rc = sl_withdrawal_verify_and_get_signers(signers_file, sl_buf_view(&file), signatures.view,
                                                   expected, ret, &cause);
     sl_signature_files_clear(&signatures);
-    return rc == SL_OK ? SL_OK : sl_fail(err, rc, "%s", cause.text);
+    return rc == SL_OK ? SL_OK : sl_fail_from(err, rc, &cause);
 }
 
 sl_rc sl_release_withdrawal_find_votes(struct sl_release_folder *folder,

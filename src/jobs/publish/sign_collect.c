@@ -82,7 +82,7 @@ static sl_rc verify_and_tally_signature_file(struct sl_sign_collector *collector
     if (rc == SL_E_MISSING)
         return SL_OK;
     if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc == SL_OK && sl_ssh_signature_parse(sl_buf_view(&file), &signature) &&
         (signers_file->present >> number & 1) != 0 &&
         sl_constant_time_equal(signature.key, signers_file->keys[number - 1],
@@ -92,10 +92,10 @@ static sl_rc verify_and_tally_signature_file(struct sl_sign_collector *collector
         signatures->refused_mask &= ~(1u << number);
         return SL_OK;
     }
-    sl_log(collector->sl, SL_SAY_WARNING,
-           _("'%s' is not a signature of this text by trustee '%s': it is left unchanged, and "
-             "does not count"),
-           sl_printable(path).text, collector->signers_state.trustees[number - 1].alias);
+    sl_warn(collector->sl, NULL,
+            _("'%s' is not a signature of this text by trustee '%s': it is left unchanged, and "
+              "does not count"),
+            sl_printable(path).text, collector->signers_state.trustees[number - 1].alias);
     signatures->signed_mask &= ~(1u << number);
     return SL_OK;
 }
@@ -152,10 +152,10 @@ sl_rc sl_sign_collector_open(struct sl *sl, const struct sl_home_at *at,
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &ret->prod, err));
     sl_rc rc = sl_production_load_and_sync_journal(sl, &ret->prod, false, &ret->journal, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     /* The command continues without the journal, because signatures may have arrived as files. */
     if (rc != SL_OK)
-        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     SL_TRY(
         sl_signers_load_newest_available(sl, &ret->prod, ret->journal, &ret->signers_state, err));
     if (ret->signers_state.parsed.count > 0)

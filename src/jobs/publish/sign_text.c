@@ -126,19 +126,19 @@ sl_rc sl_sign_get_verification_page(struct sl *sl, const struct sl_voice_get *jo
     if (rc == SL_OK)
         return SL_OK;
     if (rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc != SL_E_MISSING)
-        sl_log(sl, SL_SAY_WARNING,
-               _("your saved page for verifying signatures (voice.html) is damaged, so a new page "
-                 "is written; compare its fingerprint again with the people who use the page to "
-                 "verify your signatures: %s"),
-               cause.text);
+        sl_warn(sl, SL_CAUSE(&cause),
+                _("your saved page for verifying signatures (voice.html) is damaged, so a new page "
+                  "is written; compare its fingerprint again with the people who use the page to "
+                  "verify your signatures: %s"),
+                cause.text);
     rc = sl_browser_page_write_verifier(signers_text, page, &cause);
     /* This program was built without the page. The calling command reports that. */
     if (rc == SL_E_MISSING)
         return SL_OK;
     if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     return job->dry_run ? SL_OK
                         : sl_issued_page_store(home, person, signers_text, sl_buf_view(page), err);
 }

@@ -47,7 +47,7 @@ sl_rc sl_signature_files_load_signers(struct sl *sl, const char *text_path,
     /* A damaged signers file is a usage error, because the user can get a new copy. */
     if (rc == SL_E_BROKEN)
         rc = SL_E_USAGE;
-    (void)sl_fail(err, rc, "%s", cause.text);
+    (void)sl_fail_from(err, rc, &cause);
     return sl_note(err, rc, _("reading the signers file '%s'"), sl_printable(path).text);
 }
 
@@ -97,7 +97,7 @@ static sl_rc find_signatures_by_name(struct sl *sl, const char *text_path,
         if (rc == SL_E_MISSING)
             continue;
         if (rc != SL_OK && rc != SL_E_BROKEN)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         /* The part that was read of an oversized file is not accepted as a signature. */
         file->len = rc == SL_OK ? file->len : 0;
         ret->count++;

@@ -215,9 +215,9 @@ sl_rc sl_sign_load_or_create_signers_file(struct sl_sign_collector *collector,
     sl_rc rc = sl_production_load_and_sync_journal(collector->sl, &collector->prod, false,
                                                    &collector->journal, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc != SL_OK)
-        sl_log(collector->sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(collector->sl, SL_CAUSE(&cause), "%s", cause.text);
     rc = ensure_signers_file(collector, job, ret, err);
     struct sl_view signers_text = sl_buf_view(&collector->signers_state.file);
     if (rc == SL_OK)

@@ -229,5 +229,6 @@ sl_rc sl_text_request_from_file(struct sl *sl, struct sl_journal *j, const char 
     request->ignored_wait_days = in_journal.ignored_wait_days;
     request->has_unread_entry = in_journal.has_unread_entry;
     sl_buf_clear(&in_journal.body);
-    return rc == SL_E_SYSTEM ? sl_fail(err, rc, _("out of memory")) : SL_OK;
+    return rc == SL_E_SYSTEM ? sl_fail_as(err, rc, SL_TAG("out-of-memory"), _("out of memory"))
+                             : SL_OK;
 }

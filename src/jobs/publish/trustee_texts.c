@@ -34,10 +34,10 @@ static sl_rc check_rules_for_kind_of_text(const struct sl_production *prod, stru
     const struct sl_withdrawal *withdrawal = &request->class.withdrawal;
 
     if (request->text.purpose != sl_text_request_purpose(&request->class))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this version of Safelight cannot sign this kind of text"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("newer-version"),
+                          _("this version of Safelight cannot sign this kind of text"));
     if (request->refusal.rc != SL_OK)
-        return sl_fail(err, request->refusal.rc, "%s", request->refusal.text);
+        return sl_fail_from(err, request->refusal.rc, &request->refusal);
     switch (request->class.kind) {
     case SL_KIND_JOINT_LETTER:
         return sl_joint_check_letter_locker_key(prod->vault, &request->class.promise, err);
@@ -48,9 +48,9 @@ static sl_rc check_rules_for_kind_of_text(const struct sl_production *prod, stru
         if (withdrawal->is_objection || !sl_release_did_i_object_to_withdrawal(prod, withdrawal))
             return SL_OK;
         /* WITHDRAW-1: a trustee who has objected must not sign a withdrawal. */
-        return sl_fail(err, SL_E_REFUSED,
-                       _("you once signed an objection to withdrawing this film; it applies to "
-                         "every withdrawal, so your signature on this one would not count"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("objected-before"),
+                          _("you once signed an objection to withdrawing this film; it applies to "
+                            "every withdrawal, so your signature on this one would not count"));
     default: return SL_OK;
     }
 }
@@ -73,25 +73,25 @@ static sl_rc select_signers_file(const struct sl_production *prod, struct sl_tex
      * they released (WITHDRAW-2). */
     if (was_replaced && current->parsed.count > 0 &&
         (request->text.purpose == SL_TEXT_LETTER || request->text.purpose == SL_TEXT_RELEASE))
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("trustee-needed"),
             _("new trustees sign for the film-makers now, so your signature would not count"));
     if (is_signers_file && !was_replaced) {
         SL_TRY(sl_signers_file_read(request->text.text, &request->signers, err));
         return signers_state->parsed.count == 0 ||
                        sl_field_equal(request->text.text, sl_buf_view(&signers_state->file))
                    ? SL_OK
-                   : sl_fail(err, SL_E_REFUSED,
-                             _("the film-makers already have a signers file, and it cannot be "
-                               "replaced"));
+                   : sl_fail_as(err, SL_E_REFUSED, SL_TAG("signers-doubtful"),
+                                _("the film-makers already have a signers file, and it cannot be "
+                                  "replaced"));
     }
     request->signers = signers_state->parsed.count > 0      ? signers_state->parsed
                        : signers_state->ambiguous.count > 0 ? signers_state->ambiguous
                                                             : signers_state->without_me;
     if (request->signers.count > 0)
         return SL_OK;
-    return sl_fail(
-        err, SL_E_USAGE,
+    return sl_fail_as(
+        err, SL_E_USAGE, SL_TAG("signers-doubtful"),
         _("this key folder does not have the signers file, which it needs in order to sign\n"
           "  import it: safelight signers --in VOICE.txt"));
 }
@@ -124,8 +124,8 @@ static void record_shown_and_load_answer(struct sl *sl, const struct sl_producti
     struct sl_err cause = { 0 };
 
     if (sl_history_get_answer_or_mark_shown(prod, &request->history_key, &earlier, &cause) != SL_OK)
-        sl_log(
-            sl, SL_SAY_WARNING,
+        sl_warn(
+            sl, SL_TAG("key-not-updated", .cause = &cause),
             _("cannot record in the key folder that you have seen this request to sign a text: %s"),
             cause.text);
     line->said_yes = earlier == SL_HISTORY_APPROVED;
@@ -187,7 +187,7 @@ static sl_rc describe_text_and_record_shown(struct sl *sl, const struct sl_produ
     line->early |= request->has_unread_entry;
     sl_rc rc = check_can_sign(prod, j, request, &cause);
     if (rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     (void)snprintf(line->why_not, sizeof line->why_not, "%s", cause.text);
     line->hands_on = request->is_successor_file;
     if (rc == SL_OK)
@@ -253,15 +253,15 @@ static sl_rc list_text_request(struct sl *sl, struct sl_production *prod,
     sl_rc rc = sl_text_request_from_journal(requesters->journal, row->entry->fields->subject_hash,
                                             request, &cause);
     if (rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if ((rc != SL_OK || row->entry->fields->is_signers_file) &&
         is_for_other_trustees(prod->vault, requesters->journal, row->entry, request))
         return SL_OK;
     /* An invalid request may be deliberate. It is reported and skipped, so that it hides no
      * other. */
     if (rc != SL_OK) {
-        sl_log(sl, SL_SAY_WARNING, _("a text that you are asked to sign cannot be shown: %s"),
-               cause.text);
+        sl_warn(sl, SL_TAG("request-unusable", .cause = &cause),
+                _("a text that you are asked to sign cannot be shown: %s"), cause.text);
         return SL_OK;
     }
     SL_TRY(describe_text_and_record_shown(sl, prod, requesters, request, &line, err));
@@ -403,8 +403,8 @@ static sl_rc check_requester_not_revoked(const struct sl_text_line *line, bool v
 {
     if (!line->revoked || vouch)
         return SL_OK;
-    return sl_fail(
-        err, SL_E_REFUSED,
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("sender-revoked"),
         _("'%s' asked for this signature, but the administrator has since revoked their key\n"
           "  if you know that the request is theirs, and that they still want it, add --vouch"),
         line->who);
@@ -428,8 +428,8 @@ static sl_rc check_and_confirm_text(struct sl *sl, struct sl_production *prod,
         SL_TRY(sl_release_compare_with_folder(sl, job->watched, request->text.text,
                                               sl_buf_view(&request->handover->own.file), err));
     if (line.said_yes && !job->yes)
-        sl_log(sl, SL_SAY_WARNING,
-               _("you have already signed this text, and a signature cannot be revoked"));
+        sl_warn(sl, SL_TAG("already-approved"),
+                _("you have already signed this text, and a signature cannot be revoked"));
     return job->yes && job->confirm_text != NULL ? job->confirm_text(job->who, &line, err) : SL_OK;
 }
 

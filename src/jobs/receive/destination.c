@@ -178,10 +178,10 @@ static void load_receipt(struct sl_receive_run *run)
         sl_sha256_of(sl_buf_view(&content), run->receipt_hash);
     if (rc == SL_OK || rc == SL_E_MISSING)
         return;
-    sl_log(run->sl, SL_SAY_WARNING,
-           _("%s\n"
-             "  everything in '%s' is verified again, and earlier parcels may be asked for"),
-           cause.text, sl_printable(run->job->to).text);
+    sl_warn(run->sl, SL_CAUSE(&cause),
+            _("%s\n"
+              "  everything in '%s' is verified again, and earlier parcels may be asked for"),
+            cause.text, sl_printable(run->job->to).text);
     sl_catalogue_clear(&run->catalogue);
     sl_catalogue_init(&run->catalogue);
 }
@@ -219,13 +219,13 @@ static sl_rc open_destination_folder(struct sl_receive_run *run, struct sl_err *
         return sl_fail_errno(err, _("cannot open folder '%s'"), name.text);
     (void)os->space(os->self, dir.fd, &space);
     if (space.cloud_synced)
-        sl_log(run->sl, SL_SAY_WARNING,
-               _("a cloud service syncs '%s', so anybody with that account can delete it"),
-               name.text);
+        sl_warn(run->sl, SL_TAG("folder-in-cloud"),
+                _("a cloud service syncs '%s', so anybody with that account can delete it"),
+                name.text);
     if (space.in_memory)
-        sl_log(run->sl, SL_SAY_WARNING,
-               _("'%s' is on a RAM disk, and is lost when this computer is switched off"),
-               name.text);
+        sl_warn(run->sl, SL_TAG("folder-in-memory"),
+                _("'%s' is on a RAM disk, and is lost when this computer is switched off"),
+                name.text);
     SL_TRY(sl_filestore_new(os, dir.fd, &run->destination, err));
     dir.fd = -1;
     return SL_OK;
@@ -273,10 +273,10 @@ sl_rc sl_receive_open_and_scan_destination(struct sl_receive_run *run, struct sl
     const bool exists =
         run->os->fstatat(run->os->self, SL_OS_CWD, job->to, &st) == 0 || errno != ENOENT;
     if (sl_file_is_within_folder(run->os, exists ? job->to : parent.text, job->from))
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is inside the folder of the parcels, where others may delete it\n"
-                         "  choose a folder that is not shared"),
-                       sl_printable(job->to).text);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("inside-parcels"),
+                          _("'%s' is inside the folder of the parcels, where others may delete it\n"
+                            "  choose a folder that is not shared"),
+                          sl_printable(job->to).text);
     SL_TRY(sl_received_reject_keeper_folder(run->sl, &run->prod, job->to, err));
     if (!exists)
         return SL_OK;

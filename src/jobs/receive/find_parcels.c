@@ -50,7 +50,7 @@ static bool take_number_from_name(const char *path, struct sl_parcel_head *head)
 static void warn_unreadable(struct sl_receive_run *run, const struct sl_err *cause)
 {
     run->result->unreadable++;
-    sl_log(run->sl, SL_SAY_WARNING, "%s", cause->text);
+    sl_warn(run->sl, SL_CAUSE(cause), "%s", cause->text);
 }
 
 /* A zip file ends with the uncompressed names of its files. They show whether it has new parcels,
@@ -102,14 +102,14 @@ static sl_rc add_file_to_catalogue_if_parcel(struct sl_receive_run *run, const c
     if (reader.type == SL_PARCEL_FILE_ARCHIVE) {
         run->result->archives++;
         SL_TRY(note_zipped_parcels(run, &reader, err));
-        sl_log(run->sl, SL_SAY_WARNING,
-               _("'%s' is a zip or similar archive, and was not read\n"
-                 "  if it contains parcels, extract it into the same folder, and run this again"),
-               sl_printable(path).text);
+        sl_warn(run->sl, SL_TAG("parcels-in-archive", .file = sl_printable(path).text),
+                _("'%s' is a zip or similar archive, and was not read\n"
+                  "  if it contains parcels, extract it into the same folder, and run this again"),
+                sl_printable(path).text);
     } else if (reader.type == SL_PARCEL_FILE_NEWER) {
         run->result->newer++;
-        sl_log(run->sl, SL_SAY_WARNING, _("parcel '%s' needs a newer version of Safelight"),
-               sl_printable(path).text);
+        sl_warn(run->sl, SL_TAG("newer-version"),
+                _("parcel '%s' needs a newer version of Safelight"), sl_printable(path).text);
     } else if (take_number_from_name(path, &reader.label.head) ||
                reader.type == SL_PARCEL_FILE_PARCEL) {
         return add_parcel(&run->catalogue, path, &reader, err);
@@ -210,14 +210,14 @@ static void mark_own_parcels_in_series(struct sl_receive_run *run,
     run->result->foreign += foreign;
     sl_parcel_series_text(&parcels[0].head.series, name);
     if (foreign > 0 && series_owner == OWNER_UNKNOWN)
-        sl_log(run->sl, SL_SAY_WARNING,
-               _("series %s is skipped: it belongs to another production, or its first parcels "
-                 "have not come\n"
-                 "  keep its parcels, and ask the sender for the lower numbers"),
-               name);
+        sl_warn(run->sl, SL_TAG("series-skipped", .name = name),
+                _("series %s is skipped: it belongs to another production, or its first parcels "
+                  "have not come\n"
+                  "  keep its parcels, and ask the sender for the lower numbers"),
+                name);
     else if (foreign > 0)
-        sl_log(run->sl, SL_SAY_WARNING,
-               _("parcels of series %s are skipped: they belong to another production"), name);
+        sl_warn(run->sl, SL_TAG("series-skipped", .name = name),
+                _("parcels of series %s are skipped: they belong to another production"), name);
 }
 
 void sl_receive_mark_own_parcels(struct sl_receive_run *run)

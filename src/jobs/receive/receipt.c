@@ -129,7 +129,8 @@ sl_rc sl_receipt_encode(const struct sl_catalogue *c, const uint8_t production[S
 
 static sl_rc fail_damaged(struct sl_err *err)
 {
-    return sl_fail(err, SL_E_BROKEN, _("the list of received parcels is damaged"));
+    return sl_fail_as(err, SL_E_BROKEN, SL_TAG("parcels-record-damaged"),
+                      _("the list of received parcels is damaged"));
 }
 
 static sl_rc read_object(struct sl_cur *in, struct sl_catalogue *c, struct sl_err *err)

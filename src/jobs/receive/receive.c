@@ -22,9 +22,9 @@ static sl_rc open_production_and_alloc_buffers(struct sl_receive_run *run, struc
     sl_catalogue_init(&run->catalogue);
     SL_TRY(sl_production_open(run->sl, &run->job->at, &run->prod, err));
     if (run->prod.vault->journal_identity == NULL)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this key folder is write-only: it has no key for reading the journal\n"
-                         "  use a key folder that can decrypt, such as the one kept abroad"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("member-needed"),
+                          _("this key folder is write-only: it has no key for reading the journal\n"
+                            "  use a key folder that can decrypt, such as the one kept abroad"));
     SL_TRY(sl_secret_new_zeroed(SL_SESSION_KEY_BYTES, &run->name_key.bytes, err));
     SL_TRY(sl_secret_new_zeroed(SL_SESSION_KEY_BYTES, &run->tag_key.bytes, err));
     SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &run->plaintext, err));
@@ -116,11 +116,14 @@ static void count_and_report_parcels(struct sl_receive_run *run)
         if (!p->damaged && !p->badly_packed)
             continue;
         result->damaged++;
-        sl_log(run->sl, result->damaged > DAMAGE_WARNINGS_MAX ? SL_SAY_DETAIL : SL_SAY_WARNING,
-               p->damaged ? _("parcel '%s' is damaged, cut short, or still being synced")
-                          : _("parcel '%s' has data that does not verify: a disk of the sender is "
-                              "failing, or somebody altered the parcel"),
-               sl_printable(p->path).text);
+        sl_log_as(run->sl, result->damaged > DAMAGE_WARNINGS_MAX ? SL_SAY_DETAIL : SL_SAY_WARNING,
+                  SL_TAG(p->damaged ? "parcel-damaged" : "parcel-altered",
+                         .file = sl_printable(p->path).text),
+                  p->damaged
+                      ? _("parcel '%s' is damaged, cut short, or still being synced")
+                      : _("parcel '%s' has data that does not verify: a disk of the sender is "
+                          "failing, or somebody altered the parcel"),
+                  sl_printable(p->path).text);
     }
     for (size_t i = 0; run->job->dry_run && i < c->object_count; i++) {
         if (c->objects[i].in_source) {
@@ -129,10 +132,10 @@ static void count_and_report_parcels(struct sl_receive_run *run)
         }
     }
     if (result->lost_objects > 0)
-        sl_log(run->sl, SL_SAY_WARNING,
-               _("files that were received earlier were lost or damaged in '%s': %ju\n"
-                 "  check that disk"),
-               sl_printable(run->job->to).text, (uintmax_t)result->lost_objects);
+        sl_warn(run->sl, SL_TAG("received-damaged"),
+                _("files that were received earlier were lost or damaged in '%s': %ju\n"
+                  "  check that disk"),
+                sl_printable(run->job->to).text, (uintmax_t)result->lost_objects);
 }
 
 static sl_rc fail_if_anything_missing(const struct sl_receive_run *run, struct sl_err *err)
@@ -141,35 +144,38 @@ static sl_rc fail_if_anything_missing(const struct sl_receive_run *run, struct s
 
     for (size_t i = 0; i < result->series_count; i++)
         if (result->series[i].again_count > 0)
-            return sl_fail(err, SL_E_RETRY,
-                           _("parcels are missing: wait for the upload to finish, or read these "
-                             "numbers to the sender"));
+            return sl_fail_as(err, SL_E_RETRY, SL_TAG("parcels-missing"),
+                              _("parcels are missing: wait for the upload to finish, or read these "
+                                "numbers to the sender"));
     if (result->waiting > 0 && run->prod.has_deferred_keepers)
-        return sl_fail(err, SL_E_RETRY,
-                       _("some parcels come from a new keeper\n"
-                         "  check its address above, then run this command again"));
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("keepers-changed"),
+                          _("some parcels come from a new keeper\n"
+                            "  check its address above, then run this command again"));
     if (result->waiting > 0)
-        return sl_fail(
-            err, SL_E_RETRY,
+        return sl_fail_as(
+            err, SL_E_RETRY, SL_TAG("parcels-unverified"),
             _("some parcels cannot be verified, because their journal entries have not "
               "come\n"
               "  keep them, and ask the sender to send again with all disks plugged in"));
     if (result->newer > 0 || run->has_unread_parcels)
-        return sl_fail(err, SL_E_RETRY, _("some parcels could not be read"));
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("parcels-unreadable"),
+                          _("some parcels could not be read"));
     const bool only_skipped_files = result->parcels == 0 && result->archives + result->foreign > 0;
     if (only_skipped_files || (result->series_count == 0 && run->journal == NULL))
-        return sl_fail(err, SL_E_MISSING, _("'%s' contains no parcels of this production"),
-                       sl_printable(run->job->from).text);
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("no-parcels"),
+                          _("'%s' contains no parcels of this production"),
+                          sl_printable(run->job->from).text);
     if (sl_receive_has_parcels_only_in_zip_files(run))
-        return sl_fail(err, SL_E_RETRY, _("some parcels could not be read"));
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("parcels-unreadable"),
+                          _("some parcels could not be read"));
     /* Only the labels show that an absent roll was not sent. */
     const bool labels_unknown = result->series_count == 0;
     const bool expects_more = run->missing_rolls > 0 || (run->absent_rolls > 0 && labels_unknown);
     /* A dry run does not know which rolls the new parcels would complete. */
     if (expects_more && !(run->job->dry_run && result->stored_objects > 0))
-        return sl_fail(err, SL_E_RETRY,
-                       _("no parcel is known to be lost, but some rolls are not all here yet\n"
-                         "  ask the sender for the next parcels"));
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("parcels-missing"),
+                          _("no parcel is known to be lost, but some rolls are not all here yet\n"
+                            "  ask the sender for the next parcels"));
     return SL_OK;
 }
 

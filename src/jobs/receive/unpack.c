@@ -48,7 +48,7 @@ static sl_rc unpack_object(struct sl_receive_run *run, struct sl_catalogue_parce
 
     if (sl_parcel_reader_read_object(reader, index, run->buffer, &cause) != SL_OK) {
         if (cause.rc != SL_E_BROKEN && !p->damaged)
-            sl_log(run->sl, SL_SAY_WARNING, "%s", cause.text);
+            sl_warn(run->sl, SL_CAUSE(&cause), "%s", cause.text);
         p->damaged = true;
     } else if (!sl_receive_verify_object(run, o)) {
         flag_why_object_did_not_verify(
@@ -69,7 +69,7 @@ static sl_rc unpack_parcel(struct sl_receive_run *run, struct sl_catalogue_parce
     struct sl_err cause = { 0 };
 
     if (sl_parcel_reader_open(run->os, SL_OS_CWD, p->path, &reader, &cause) != SL_OK) {
-        sl_log(run->sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(run->sl, SL_CAUSE(&cause), "%s", cause.text);
         p->damaged = true;
     }
     for (size_t i = 0; i < reader.label.object_count; i++) {

@@ -156,8 +156,8 @@ static sl_rc create_numbered_files(struct report_files *files, const char *dir, 
     struct stat st;
 
     if (sl_windows_escape_name(os, roll, name))
-        sl_log(files->sl, SL_SAY_WARNING,
-               _("Windows cannot use '%s' in a file name, so '%s' is used instead"), roll, name);
+        sl_warn(files->sl, NULL,
+                _("Windows cannot use '%s' in a file name, so '%s' is used instead"), roll, name);
     for (bool exists = true; exists;) {
         exists = false;
         number++;
@@ -257,9 +257,8 @@ static sl_rc get_known_verdict(const struct sl_audit_args *args, const struct sl
     struct sl_err cause = { 0 };
     sl_rc rc = sl_roll_lookup_known_verdict(args, roll, ret, &cause);
 
-    return rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN
-               ? SL_OK
-               : sl_fail(err, rc, "%s", cause.text);
+    return rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN ? SL_OK
+                                                                 : sl_fail_from(err, rc, &cause);
 }
 
 /* A card that was offloaded again has another roll, perhaps with more files. The card is safe to

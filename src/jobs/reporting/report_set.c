@@ -97,7 +97,7 @@ static sl_rc select_rolls_by_name(struct set_report *r, const char *name, struct
     }
     if (found || locker >= 0 || rc == SL_E_REFUSED)
         return SL_OK;
-    return SL_FAIL_AS("no-roll", err, rc, "%s", cause.text);
+    return sl_fail_as(err, rc, SL_CAUSE(&cause, .code = "no-roll"), "%s", cause.text);
 }
 
 static int compare_rolls_by_time(const void *a, const void *b, void *journal)
@@ -140,11 +140,11 @@ static sl_rc fail_empty_selection(const struct set_report *r, struct sl_err *err
 {
     for (size_t i = 0; i < r->job->name_count; i++)
         if (r->locked[i].rc != SL_OK)
-            return sl_fail(err, r->locked[i].rc, "%s", r->locked[i].text);
+            return sl_fail_from(err, r->locked[i].rc, &r->locked[i]);
     if (r->job->day == NULL)
-        return SL_FAIL_AS("no-roll", err, SL_E_MISSING,
+        return sl_fail_as(err, SL_E_MISSING, SL_CODE("no-roll"),
                           _("this locker has no roll that this key folder can read"));
-    return SL_FAIL_AS("no-roll", err, SL_E_MISSING,
+    return sl_fail_as(err, SL_E_MISSING, SL_CODE("no-roll"),
                       _("found no roll that was stored on %s (time zone %s)\n"
                         "  to list the rolls: safelight ls"),
                       r->result->day, r->result->zone);
@@ -172,7 +172,7 @@ static void warn_if_rolls_might_be_missing(struct set_report *r)
     else
         (void)snprintf(r->warning, sizeof r->warning, "%s",
                        _("the journal lacks entries, so rolls may be missing from the report"));
-    sl_log(r->sl, SL_SAY_WARNING, "%s", r->warning);
+    sl_warn(r->sl, NULL, "%s", r->warning);
     r->heading.complete = unreachable < v->need && r->journal->missing == 0;
 }
 
@@ -235,8 +235,7 @@ static sl_rc add_unreadable_roll(struct set_report *r, struct sl_report_set_memb
     member.roll.problem = problem;
     member.roll.why = reason;
     r->heading.complete = false;
-    sl_log(r->sl, SL_SAY_WARNING, _("the report lacks the files of '%s': %s"), member.roll.path,
-           reason);
+    sl_warn(r->sl, NULL, _("the report lacks the files of '%s': %s"), member.roll.path, reason);
     return append_to_report_set(r, &member, err);
 }
 
@@ -289,7 +288,7 @@ static sl_rc add_roll_to_report(struct set_report *r, const struct sl_roll *roll
     if (rc == SL_OK)
         return SL_OK;
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM || rc == SL_E_USAGE)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     /* Omit a safe verdict: it is based on earlier checks, and reading the roll has just failed
      * (P4). */
     if (member.verdict_info != NULL && member.roll.verdict->safe)
@@ -335,7 +334,7 @@ static sl_rc report_if_one_roll(struct set_report *r, struct sl_err *err)
         sl_find_has_wildcards(name))
         return SL_OK;
     if (rc != SL_OK)
-        return SL_FAIL_AS(cause.kind, err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (path.roll == NULL)
         return SL_OK;
     r->result->single = true;
@@ -377,7 +376,7 @@ static sl_rc select_rolls_and_write_report(struct set_report *r, struct sl_err *
     r->result->written = true;
     if (r->heading.complete)
         return SL_OK;
-    return SL_FAIL_AS("report-partial", err, SL_E_MISSING,
+    return sl_fail_as(err, SL_E_MISSING, SL_CODE("report-partial"),
                       _("the report was written, but is incomplete: it says what is missing"));
 }
 

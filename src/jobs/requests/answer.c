@@ -130,8 +130,8 @@ static sl_rc find_request_by_id(struct trustee_context *trustee, const char *id,
                          "  use the id shown by: safelight requests"),
                        id);
     if (matches->entry == NULL)
-        return sl_fail(
-            err, SL_E_MISSING,
+        return sl_fail_as(
+            err, SL_E_MISSING, SL_TAG("request-outdated"),
             _("no request that can be answered begins with '%s'\n  see: safelight requests"), id);
     loaded->entry = matches->entry;
     loaded->is_text_to_sign = matches->entry->kind == SL_ENTRY_TEXT;
@@ -165,11 +165,11 @@ static sl_rc read_request_and_check_requester(struct trustee_context *trustee,
         job->vouch || !job->yes)
         return SL_OK;
     sl_verification_code_compute("request", sl_buf_view(&loaded->bytes), code);
-    return sl_fail(err, SL_E_REFUSED,
-                   _("this request is signed with a key that this key folder does not know\n"
-                     "  compare this verification code aloud with the requester: %s\n"
-                     "  if it matches, add --vouch"),
-                   code);
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("sender-unconfirmed"),
+                      _("this request is signed with a key that this key folder does not know\n"
+                        "  compare this verification code aloud with the requester: %s\n"
+                        "  if it matches, add --vouch"),
+                      code);
 }
 
 /* ---- approving or refusing ---- */
@@ -260,14 +260,14 @@ static sl_rc find_and_answer_request(struct trustee_context *trustee,
     ret->line.locker = ret->locker;
     ret->line.reason = ret->reason;
     if (ret->line.expired && job->yes)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("request-outdated"),
             _("this request has expired, by this machine's clock\n"
               "  the requester can ask again: safelight unlock %s --again --reason TEXT"),
             ret->locker);
     if (ret->line.revoked && job->yes && !(job->vouch && job->in != NULL))
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("sender-revoked"),
             _("this request cannot be approved: the administrator revoked the key that signed it"));
     if (job->yes) {
         SL_TRY(sl_requester_check_not_voted_out(trustee->sl, &trustee->state, &loaded->request,
@@ -281,8 +281,8 @@ static sl_rc find_and_answer_request(struct trustee_context *trustee,
     else if (job->yes && job->confirm != NULL)
         SL_TRY(job->confirm(job->who, &ret->line, err));
     if (ret->line.said_yes && !job->yes)
-        sl_log(trustee->sl, SL_SAY_WARNING,
-               _("you have already given your approval, and an approval cannot be revoked"));
+        sl_warn(trustee->sl, SL_TAG("already-approved"),
+                _("you have already given your approval, and an approval cannot be revoked"));
     SL_TRY(create_approval_or_refusal(trustee, loaded, job->yes, &answer, err));
     sl_rc rc = write_answer_to_journal_or_file(trustee, loaded, &answer, job->out, err);
     /* With SL_E_RETRY, the answer waits in the spool, so it is recorded as given. */

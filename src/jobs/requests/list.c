@@ -90,11 +90,11 @@ static sl_rc list_unlock_request(struct trustee_context *trustee,
     } else if (rc != SL_E_SYSTEM) {
         /* An invalid request may be deliberate. It is reported and skipped, so that it hides no
          * other. */
-        sl_log(trustee->sl, SL_SAY_WARNING, _("a request to the trustees cannot be answered: %s"),
-               cause.text);
+        sl_warn(trustee->sl, SL_TAG("request-unusable", .cause = &cause),
+                _("a request to the trustees cannot be answered: %s"), cause.text);
         rc = SL_OK;
     } else {
-        (void)sl_fail(err, rc, "%s", cause.text);
+        (void)sl_fail_from(err, rc, &cause);
     }
     sl_buf_clear(&loaded.bytes);
     return rc;
@@ -185,12 +185,12 @@ static sl_rc try_list_requests_in_production(void *ctx, const char *alias, struc
         return SL_OK;
     (void)sl_note(&cause, rc, _("looking for requests in production '%s'"), alias);
     if (rc != SL_E_RETRY && rc != SL_E_MISSING && rc != SL_E_BROKEN)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (lister->first_error.rc == SL_OK)
         lister->first_error = cause;
     else if (is_listing_requests(lister))
         /* The error is printed in the first pass only, and not again for texts and motions. */
-        sl_log(lister->sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(lister->sl, SL_CAUSE(&cause), "%s", cause.text);
     return SL_OK;
 }
 
@@ -201,20 +201,20 @@ static sl_rc list_requests_in_all_productions(struct request_lister *lister, str
     lister->on_request = NULL;
     lister->on_subject = NULL;
     if ((lister->on_text != NULL || lister->on_motion != NULL) && lister->has_new_keepers)
-        sl_log(lister->sl, SL_SAY_WARNING,
-               _("somebody has added keepers that are new to this key folder: check them "
-                 "(safelight keeper list); the next command contacts them, and shows the texts "
-                 "that are waiting for your signature"));
+        sl_warn(lister->sl, SL_TAG("keepers-changed"),
+                _("somebody has added keepers that are new to this key folder: check them "
+                  "(safelight keeper list); the next command contacts them, and shows the texts "
+                  "that are waiting for your signature"));
     else if (lister->on_text != NULL)
         SL_TRY(sl_home_list_productions(home, try_list_requests_in_production, lister, err));
     lister->on_text = NULL;
     if (lister->on_motion != NULL && !lister->has_new_keepers)
         SL_TRY(sl_home_list_productions(home, try_list_requests_in_production, lister, err));
     if (lister->first_error.rc != SL_OK)
-        return sl_fail(err, lister->first_error.rc, "%s", lister->first_error.text);
-    return lister->trustee_of_count > 0
-               ? SL_OK
-               : sl_fail(err, SL_E_REFUSED, _("only a trustee can do this"));
+        return sl_fail_from(err, lister->first_error.rc, &lister->first_error);
+    return lister->trustee_of_count > 0 ? SL_OK
+                                        : sl_fail_as(err, SL_E_REFUSED, SL_TAG("trustee-needed"),
+                                                     _("only a trustee can do this"));
 }
 
 static sl_rc count_production(void *ctx, const char *alias, struct sl_err *err)

@@ -32,11 +32,11 @@ sl_rc sl_requests_load_journal(struct trustee_context *trustee, bool offline, st
                                               &trustee->state, &read_error);
     trustee->journal = trustee->state.journal;
     if (rc != SL_OK && trustee->state.known == NULL)
-        return sl_set_error_kind(err, sl_fail(err, rc, "%s", read_error.text), read_error.kind);
+        return sl_fail_from(err, rc, &read_error);
     if (trustee->journal == NULL && !offline)
-        return sl_set_error_kind(err, sl_fail(err, cause->rc, "%s", cause->text), cause->kind);
+        return sl_fail_from(err, cause->rc, cause);
     if (trustee->journal == NULL)
-        sl_log(trustee->sl, SL_SAY_WARNING, "%s", cause->text);
+        sl_warn(trustee->sl, SL_CAUSE(cause), "%s", cause->text);
     /* The quorum is read after the journal, which may have shown that the trustees were
      * replaced. */
     SL_TRY(sl_quorum_load_current(trustee->prod.vault, &trustee->quorum, err));
@@ -66,11 +66,8 @@ sl_rc sl_requests_verify_and_find_locker(struct trustee_context *trustee,
 
     SL_TRY(sl_request_read_and_verify(sl_buf_view(&loaded->bytes), &loaded->request, err));
     if (!sl_constant_time_equal(loaded->request.production, v->production, sizeof v->production))
-        return sl_set_error_kind(
-            err,
-            sl_fail(err, SL_E_REFUSED,
-                    _("this request to the trustees belongs to another production")),
-            "not-for-me");
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("file-for-other", .code = "not-for-me"),
+                          _("this request to the trustees belongs to another production"));
     SL_TRY(sl_subject_find_locker_or_statement(&trustee->sources, &loaded->request, file_text,
                                                &loaded->subject, err));
     return sl_request_check_matches_locker(&trustee->quorum, &loaded->subject.key, &loaded->request,
@@ -88,9 +85,10 @@ sl_rc sl_requests_decrypt_and_verify_entry(struct trustee_context *trustee,
     SL_TRY(sl_requests_verify_and_find_locker(trustee, loaded, (struct sl_view){ 0 }, err));
     if (!sl_constant_time_equal(loaded->request.requester, e->fields->author.key,
                                 sizeof e->fields->author.key))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this request to the trustees is not valid and may be forged: the request "
-                         "and its journal entry are signed with different keys"));
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("may-be-forged"),
+            _("this request to the trustees is not valid and may be forged: the request "
+              "and its journal entry are signed with different keys"));
     return SL_OK;
 }
 
@@ -107,9 +105,9 @@ static void record_shown_and_load_answer(struct trustee_context *trustee,
 
     if (sl_history_get_answer_or_mark_shown(&trustee->prod, &loaded->request, &earlier, &cause) !=
         SL_OK)
-        sl_log(trustee->sl, SL_SAY_WARNING,
-               _("cannot record in the key folder that you have seen this request: %s"),
-               cause.text);
+        sl_warn(trustee->sl, SL_TAG("key-not-updated", .cause = &cause),
+                _("cannot record in the key folder that you have seen this request: %s"),
+                cause.text);
     line->said_yes = earlier == SL_HISTORY_APPROVED;
     line->said_no = earlier == SL_HISTORY_REFUSED;
     line->answered = earlier != SL_HISTORY_UNANSWERED ||

@@ -121,7 +121,7 @@ void sl_restore_remove_temp_dir(struct restore *r)
      * the next run removes it. */
     struct sl_err cause;
     (void)sl_fail_errno(&cause, _("cannot remove the temporary folder '%s'"), r->temp_dir_name);
-    r->args->reporter->report(r->args->reporter->ctx, SL_SAY_WARNING, cause.text);
+    sl_reporter_warn(r->args->reporter, SL_CAUSE(&cause), "%s", cause.text);
 }
 
 void sl_restore_dest_close(struct restore *r)
@@ -274,10 +274,11 @@ sl_rc sl_restore_fail_path_occupied(const char *path, struct sl_err *err)
 {
     char text[DISPLAY_PATH_TEXT];
 
-    return sl_fail(err, SL_E_SYSTEM,
-                   _("'%s': a different file or folder is in the way; nothing is overwritten\n"
-                     "  move it away, or restore to another folder"),
-                   sl_restore_display_path(path, text));
+    return sl_fail_as(err, SL_E_SYSTEM,
+                      SL_TAG("file-exists", .file = sl_restore_display_path(path, text)),
+                      _("'%s': a different file or folder is in the way; nothing is overwritten\n"
+                        "  move it away, or restore to another folder"),
+                      sl_restore_display_path(path, text));
 }
 
 static sl_rc hash_existing_file(struct restore *r, uint64_t until, struct sl_err *err)
@@ -294,9 +295,9 @@ static sl_rc hash_existing_file(struct restore *r, uint64_t until, struct sl_err
         if (got < 0)
             rc = sl_fail_errno(err, _("cannot read a file at the destination"));
         else if (got == 0)
-            rc = sl_fail(err, SL_E_SYSTEM,
-                         _("a restored file became shorter while it was being checked: another "
-                           "program may be changing it"));
+            rc = sl_fail_as(err, SL_E_SYSTEM, SL_TAG("file-in-use"),
+                            _("a restored file became shorter while it was being checked: another "
+                              "program may be changing it"));
         else
             sl_sha256_update(r->existing_hash, (struct sl_view){ block, (size_t)got });
         r->existing_offset += got > 0 ? (uint64_t)got : 0;
@@ -349,9 +350,9 @@ sl_rc sl_restore_existing_file_matches(struct restore *r, const struct plan_line
         r->existing_fd = (struct sl_fd){ r->os, r->os->open(r->os->self, parent_fd, name,
                                                             O_RDONLY | O_NOFOLLOW, 0, 0) };
         if (r->existing_fd.fd < 0 && errno == EBUSY)
-            return sl_fail(err, SL_E_SYSTEM,
-                           _("another program has this file open\n"
-                             "  close that program, then run the same command again"));
+            return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("file-in-use"),
+                              _("another program has this file open\n"
+                                "  close that program, then run the same command again"));
         if (r->existing_fd.fd < 0)
             return sl_restore_fail_path_occupied(path, err);
         r->existing_offset = 0;

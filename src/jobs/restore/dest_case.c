@@ -99,9 +99,10 @@ sl_rc sl_restore_fail_case_collision(const struct restore *r, const char *path, 
      * from elsewhere. The advice to use ext4 would not help either. */
     if (r->windows)
         return sl_restore_fail_path_occupied(path, err);
-    return sl_fail(err, SL_E_SYSTEM,
-                   _("'%s': a name that differs only in upper or lower case already exists, and "
-                     "this disk treats both as the same; nothing is overwritten\n"
-                     "  restore to a case-sensitive disk (ext4)"),
-                   sl_restore_display_path(path, text));
+    return sl_fail_as(err, SL_E_SYSTEM,
+                      SL_TAG("name-not-storable", .file = sl_restore_display_path(path, text)),
+                      _("'%s': a name that differs only in upper or lower case already exists, and "
+                        "this disk treats both as the same; nothing is overwritten\n"
+                        "  restore to a case-sensitive disk (ext4)"),
+                      sl_restore_display_path(path, text));
 }

@@ -71,8 +71,9 @@ sl_rc sl_restore_check_fat_size_limit(const struct restore *r, const struct plan
                                       struct sl_err *err)
 {
     if (r->is_fat && l->type == SL_MANIFEST_FILE && l->size > UINT32_MAX)
-        return sl_fail(err, SL_E_SYSTEM, _("the file is %s, but FAT allows at most 4 GiB per file"),
-                       sl_amount_format_bytes(l->size).text);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("file-too-large"),
+                          _("the file is %s, but FAT allows at most 4 GiB per file"),
+                          sl_amount_format_bytes(l->size).text);
     return SL_OK;
 }
 
@@ -150,10 +151,9 @@ static sl_rc count_case_collisions(struct unstorable_files *f, struct sl_err *er
 
 static void warn_of_unstorable_files(const struct restore *r, const struct unstorable_files *f)
 {
-    char text[DISPLAY_PATH_TEXT + 300];
-
-    (void)snprintf(
-        text, sizeof text,
+    sl_reporter_warn(
+        r->args->reporter,
+        SL_TAG(r->windows ? "file-too-large" : "name-not-storable", .file = f->first_path),
         r->windows ? _("%ju files of roll '%s', such as '%s', are too large for this disk: they "
                        "are skipped, and the rest is restored\n"
                        "  a disk formatted as exFAT or NTFS can store all of them")
@@ -161,7 +161,6 @@ static void warn_of_unstorable_files(const struct restore *r, const struct unsto
                        "are skipped, and the rest is restored\n"
                        "  a disk formatted as ext4 can store all of them"),
         (uintmax_t)f->count, r->args->roll->name, f->first_path);
-    r->args->reporter->report(r->args->reporter->ctx, SL_SAY_WARNING, text);
 }
 
 sl_rc sl_restore_warn_of_unstorable(struct restore *r, struct sl_err *err)

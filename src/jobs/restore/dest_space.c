@@ -58,9 +58,9 @@ sl_rc sl_restore_dest_check_space(struct restore *r, struct sl_err *err)
     SL_TRY(count_bytes_to_write(r, &bytes, err));
     if (bytes <= space.free_bytes)
         return SL_OK;
-    return sl_fail(err, SL_E_SYSTEM,
-                   _("the destination has only %s free, but the restore needs %s\n"
-                     "  free some space, or restore to another disk"),
-                   sl_amount_format_bytes(space.free_bytes).text,
-                   sl_amount_format_bytes(bytes).text);
+    return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("disk-full"),
+                      _("the destination has only %s free, but the restore needs %s\n"
+                        "  free some space, or restore to another disk"),
+                      sl_amount_format_bytes(space.free_bytes).text,
+                      sl_amount_format_bytes(bytes).text);
 }

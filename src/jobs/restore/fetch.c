@@ -52,8 +52,8 @@ sl_rc sl_restore_new_decryptor(const struct sl_restore_pack *p, sl_pack_payload_
     struct sl_age_key key = { 0 };
 
     if (locker < 0 || v->locker_identities[locker] == NULL)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this key folder does not have the key of that locker"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("locker-locked"),
+                          _("this key folder does not have the key of that locker"));
     memcpy(header.production, v->production, sizeof header.production);
     memcpy(header.session, p->session->session, sizeof header.session);
     SL_TRY(sl_age_header_unwrap_key(p->pack->header, &v->locker_identities[locker], 1, &key, err));
@@ -183,10 +183,11 @@ static sl_rc find_shards_that_decrypt(struct pack_fetch *fetch, struct sl_err *e
     sl_fetcher_get_remaining_shards(fetch->r->fetcher, &fetch->pack, &fetch->pack_job->fetched);
     if (!sl_restore_find_valid_shards(&fetch->pack_job->fetched, fetch->plan->need,
                                       try_decrypt_with_shards, fetch, chosen))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("pack %" PRIu64 " of the footage is damaged: it cannot be decrypted from "
-                         "any combination of its shards; run: safelight repair"),
-                       fetch->pack.number);
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("cannot-rebuild"),
+                          _("pack %" PRIu64
+                            " of the footage is damaged: it cannot be decrypted from "
+                            "any combination of its shards; run: safelight repair"),
+                          fetch->pack.number);
     identify_forged_shards(fetch, chosen);
     return SL_OK;
 }
@@ -246,7 +247,7 @@ static sl_rc salvage_damaged_pack(struct pack_fetch *fetch, struct sl_err *err)
 
 void sl_restore_warn_if_salvaged(const struct restore *r)
 {
-    char keepers[SL_KEEPERS_MAX * (SL_ALIAS_MAX + 4) + 1] = "", text[sizeof keepers + 600];
+    char keepers[SL_KEEPERS_MAX * (SL_ALIAS_MAX + 4) + 1] = "";
 
     if (r->salvaged_mask == 0)
         return;
@@ -254,13 +255,12 @@ void sl_restore_warn_if_salvaged(const struct restore *r)
         if ((r->salvaged_mask >> i & 1) != 0)
             at += (size_t)snprintf(keepers + at, sizeof keepers - at, "%s'%s'", at > 0 ? ", " : "",
                                    r->args->vault->keepers[i].alias);
-    (void)snprintf(text, sizeof text,
-                   _("roll '%s' is damaged at %s: too few intact shards were found\n"
-                     "  data was recovered from the damaged shards and verified, but safelight "
-                     "repair cannot use them\n"
-                     "  restore the whole roll now, and offload the restored folder again"),
-                   r->args->roll->name, keepers);
-    r->args->reporter->report(r->args->reporter->ctx, SL_SAY_WARNING, text);
+    sl_reporter_warn(r->args->reporter, SL_TAG("roll-salvaged", .roll = r->args->roll->name),
+                     _("roll '%s' is damaged at %s: too few intact shards were found\n"
+                       "  data was recovered from the damaged shards and verified, but safelight "
+                       "repair cannot use them\n"
+                       "  restore the whole roll now, and offload the restored folder again"),
+                     r->args->roll->name, keepers);
 }
 
 /* ---- fetching only the needed leaves ---- */
@@ -356,10 +356,11 @@ static sl_rc decrypt_fetched_shards(struct pack_fetch *fetch, struct sl_err *err
     unsigned count = fetch->pack_job->fetched.count;
 
     if (count < fetch->plan->need && is_pack_refused(fetch))
-        return sl_fail(err, SL_E_BROKEN, _("a server refuses to return this data for now"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("data-refused"),
+                          _("a server refuses to return this data for now"));
     if (count < fetch->plan->need)
-        return sl_fail(
-            err, SL_E_BROKEN,
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("cannot-rebuild"),
             N_("pack %" PRIu64
                " of the footage cannot be restored: only %u shard is intact, but %u are needed",
                "pack %" PRIu64
@@ -500,7 +501,7 @@ sl_rc sl_restore_fetch_and_decrypt_stage(void *ctx, void *item, struct sl_pipeli
     /* A local error or a cancellation stops the restore. A keeper's failure affects only this
      * pack. */
     if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     pack_job->failed = rc != SL_OK;
     if (pack_job->failed)
         (void)snprintf(pack_job->failure_reason, sizeof pack_job->failure_reason, "%.*s",

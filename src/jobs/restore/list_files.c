@@ -88,8 +88,8 @@ static sl_rc walk_roll_manifest_lines(const struct sl_restore_args *args, struct
     }
     free(walk->line);
     if (rc == SL_OK && !r->found)
-        rc =
-            sl_fail(err, SL_E_MISSING, _("roll '%s' has no such file or folder"), args->roll->name);
+        rc = sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
+                        _("roll '%s' has no such file or folder"), args->roll->name);
     return rc;
 }
 

@@ -90,7 +90,8 @@ sl_rc sl_restore_alloc_pack_buffers(struct restore *r, struct sl_err *err)
     r->pack_buffers = r->tight_memory ? sl_aligned_alloc_small_pages(buffer_bytes)
                                       : sl_aligned_alloc(r->pack_buffer_count * buffer_bytes);
     return r->pack_buffers != NULL ? SL_OK
-                                   : sl_fail(err, SL_E_SYSTEM, _("out of memory for pack buffers"));
+                                   : sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                                                _("out of memory for pack buffers"));
 }
 
 void sl_restore_wipe_pack_buffers(struct restore *r)

@@ -63,11 +63,11 @@ static sl_rc fail_mhl_conflict(const struct restore *r, struct sl_err *err)
 {
     char shown[DISPLAY_PATH_TEXT];
 
-    return sl_fail(err, SL_E_SYSTEM,
-                   _("'%s' already has the checksum manifests (ascmhl) of other footage, and a "
-                     "folder can have only one set; nothing was written\n"
-                     "  restore roll '%s' to a separate folder"),
-                   sl_restore_display_path(r->args->dest, shown), r->args->roll->name);
+    return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("folder-not-empty"),
+                      _("'%s' already has the checksum manifests (ascmhl) of other footage, and a "
+                        "folder can have only one set; nothing was written\n"
+                        "  restore roll '%s' to a separate folder"),
+                      sl_restore_display_path(r->args->dest, shown), r->args->roll->name);
 }
 
 /* Generated files follow the card's own files, so the parts are read from the last one backwards

@@ -60,7 +60,7 @@ static sl_rc query_object_presence(struct shard_lookup *lookup, const struct sl_
         return SL_OK;
     sl_rc rc = sl_keeper_get(lookup->keeper, o, 0, 1, &byte, &cause);
     if (rc != SL_OK && rc != SL_E_BROKEN && rc != SL_E_MISSING && rc != SL_E_REFUSED)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     /* The object also counts as absent if the keeper refuses to read it. */
     *ret = rc == SL_OK || rc == SL_E_BROKEN ? SL_INVENTORY_WRONG_SIZE : SL_INVENTORY_ABSENT;
     return SL_OK;

@@ -47,7 +47,7 @@ static sl_rc add_pack_of_extent(struct restore *r, const struct plan_extent *x, 
     const sl_rc rc = sl_restore_find_extent_pack(r, x, &step, &cause);
 
     if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     const struct needed_pack pack =
         rc == SL_OK ? pack_of_step(&step) : (struct needed_pack){ .number = x->pack, .lost = true };
     if (r->needed_count > first && is_same_pack(&pack, &r->needed[r->needed_count - 1]))

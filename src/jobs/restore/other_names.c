@@ -207,7 +207,6 @@ void sl_restore_warn_if_renamed(struct restore *r, const struct plan_line *l, co
 {
     char original[SL_PATH_MAX + SL_ALIAS_MAX + 32], old_text[DISPLAY_PATH_TEXT],
         new_text[DISPLAY_PATH_TEXT];
-    char text[2 * DISPLAY_PATH_TEXT + 200];
 
     if (l->from > 0 ||
         !sl_restore_dest_path_with_original_names(r, sl_restore_line_path(r->plan, l), original,
@@ -219,24 +218,23 @@ void sl_restore_warn_if_renamed(struct restore *r, const struct plan_line *l, co
     const bool name_changed = strcmp(last_component(original), last_component(path)) != 0;
     if ((!name_changed && r->renamed > 0) || r->renamed++ >= REPORTED_MAX)
         return;
-    (void)snprintf(text, sizeof text,
-                   fits_name_length_limit(r, last_component(original))
-                       ? _("the name of '%s' cannot be written here: it is restored as '%s'")
-                       : _("the name of '%s' is too long for this disk: it is restored as '%s'"),
-                   sl_restore_display_path(original, old_text),
-                   sl_restore_display_path(name_changed ? last_component(path) : path, new_text));
-    r->args->reporter->report(r->args->reporter->ctx, SL_SAY_WARNING, text);
+    sl_reporter_warn(r->args->reporter,
+                     SL_TAG("restored-as", .file = sl_restore_display_path(original, old_text),
+                            .name = sl_restore_display_path(
+                                name_changed ? last_component(path) : path, new_text)),
+                     fits_name_length_limit(r, last_component(original))
+                         ? _("the name of '%s' cannot be written here: it is restored as '%s'")
+                         : _("the name of '%s' is too long for this disk: it is restored as '%s'"),
+                     sl_restore_display_path(original, old_text),
+                     sl_restore_display_path(name_changed ? last_component(path) : path, new_text));
 }
 
 void sl_restore_report_rename_total(const struct restore *r)
 {
-    char text[200];
-
     if (r->renamed <= REPORTED_MAX)
         return;
-    (void)snprintf(text, sizeof text,
-                   _("files and folders that were restored under another name: %u; each new name "
-                     "has '~' and 16 letters or digits before its extension"),
-                   r->renamed);
-    r->args->reporter->report(r->args->reporter->ctx, SL_SAY_WARNING, text);
+    sl_reporter_warn(r->args->reporter, SL_TAG("files-renamed", .count = SL_NUMBER(r->renamed)),
+                     _("files and folders that were restored under another name: %u; each new name "
+                       "has '~' and 16 letters or digits before its extension"),
+                     r->renamed);
 }

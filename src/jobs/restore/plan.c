@@ -199,9 +199,10 @@ static sl_rc verify_and_parse_manifest(struct plan *p, struct sl_view manifest, 
 
     sl_sha256_of(manifest, hash);
     if (memcmp(hash, p->part.manifest_hash, sizeof hash) != 0)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the roll's file list is damaged: it does not match the checksum in its "
-                         "journal entry"));
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("cannot-rebuild"),
+            _("the roll's file list is damaged: it does not match the checksum in its "
+              "journal entry"));
     return sl_manifest_walk(manifest, &p->part, p->need, add_manifest_line, p, err);
 }
 

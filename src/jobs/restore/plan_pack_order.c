@@ -27,9 +27,10 @@ static void load_referenced_part(struct restore *r, struct plan_other_part *othe
                                      &other->cause) != SL_OK)
         return;
     if (!found) {
-        (void)sl_fail(&other->cause, SL_E_BROKEN,
-                      _("this footage was stored with an earlier roll, but no keeper returns that "
-                        "roll's journal entry, so the footage cannot be located"));
+        (void)sl_fail_as(
+            &other->cause, SL_E_BROKEN, SL_TAG("cannot-rebuild"),
+            _("this footage was stored with an earlier roll, but no keeper returns that "
+              "roll's journal entry, so the footage cannot be located"));
         return;
     }
     if (sl_restore_plan_from_entry(r, &entry, &other->plan, &other->cause) != SL_OK)
@@ -65,7 +66,7 @@ sl_rc sl_restore_find_extent_pack(struct restore *r, const struct plan_extent *x
     if (other != NULL) {
         load_referenced_part(r, other);
         if (other->cause.rc != SL_OK)
-            return sl_fail(err, other->cause.rc, "%s", other->cause.text);
+            return sl_fail_from(err, other->cause.rc, &other->cause);
         step.owner = other->plan;
     }
     const struct sl_part *part = &step.owner->part;
@@ -152,7 +153,7 @@ static sl_rc add_fetch_steps_for_file(struct restore *r, struct plan_line *l, st
         struct sl_err cause = { 0 };
         sl_rc rc = sl_restore_find_extent_pack(r, x, &step, &cause);
         if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         if (rc != SL_OK) {
             sl_restore_report_failed_file(r, l, &cause);
             l->wanted = false;

@@ -160,9 +160,10 @@ static sl_rc copy_from_leaf_or_wait(struct sl_reader *reader, struct reader_pack
     *len = 0;
     if (slot != NULL && has_failed_recently(reader, slot))
         return slot->error == SL_E_RETRY
-                   ? sl_fail(err, SL_E_RETRY, _("too few keepers are reachable"))
-                   : sl_fail(err, SL_E_BROKEN,
-                             _("too few keepers have an intact copy of this data"));
+                   ? sl_fail_as(err, SL_E_RETRY, SL_TAG("too-few-reachable"),
+                                _("too few keepers are reachable"))
+                   : sl_fail_as(err, SL_E_BROKEN, SL_TAG("cannot-rebuild"),
+                                _("too few keepers have an intact copy of this data"));
     if (slot != NULL && slot->state == LEAF_LOADING)
         sl_reader_ask_other_keepers_if_late(reader, slot->load);
     else

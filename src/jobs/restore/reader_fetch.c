@@ -201,19 +201,18 @@ static void avoid_and_warn_of_lying_keeper(struct sl_reader *reader, unsigned ke
     struct request_queue *queue = &reader->queues[keeper_index];
     uint64_t now = sl_reader_now_ns(reader),
              interval_ns = LIE_WARNING_INTERVAL_MS * UINT64_C(1000000);
-    char text[400];
 
     queue->backoff_until_ns = now + interval_ns;
     if (queue->last_warning_ns != 0 && now - queue->last_warning_ns < interval_ns)
         return;
     queue->last_warning_ns = now;
-    (void)snprintf(text, sizeof text,
-                   _("keeper '%s' lied: it returned altered data, which was discarded\n"
-                     "  %.*s\n"
-                     "  to rebuild the data, run: safelight repair"),
-                   reader->args.vault->keepers[keeper_index].alias, (int)strcspn(reason, "\n"),
-                   reason);
-    reader->args.reporter->report(reader->args.reporter->ctx, SL_SAY_WARNING, text);
+    sl_reporter_warn(
+        reader->args.reporter,
+        SL_TAG("keeper-damaged", .keeper = reader->args.vault->keepers[keeper_index].alias),
+        _("keeper '%s' lied: it returned altered data, which was discarded\n"
+          "  %.*s\n"
+          "  to rebuild the data, run: safelight repair"),
+        reader->args.vault->keepers[keeper_index].alias, (int)strcspn(reason, "\n"), reason);
 }
 
 void sl_reader_avoid_and_warn_of_forging_keeper(struct sl_reader *reader, unsigned keeper_index)
@@ -293,14 +292,15 @@ static void deliver_fetched_leaves(struct sl_reader *reader, struct leaf_request
 static void warn_of_refusing_keeper(struct sl_reader *reader, unsigned keeper_index,
                                     const struct sl_err *cause)
 {
-    char text[700];
-
     if (!sl_refusal_text_matches(cause->text) || reader->queues[keeper_index].refusal_reported)
         return;
     reader->queues[keeper_index].refusal_reported = true;
-    (void)snprintf(text, sizeof text, _("keeper '%s' is unreachable: %s"),
-                   reader->args.vault->keepers[keeper_index].alias, cause->text);
-    reader->args.reporter->report(reader->args.reporter->ctx, SL_SAY_WARNING, text);
+    sl_reporter_warn(reader->args.reporter,
+                     SL_TAG("keeper-unreachable",
+                            .keeper = reader->args.vault->keepers[keeper_index].alias,
+                            .cause = cause),
+                     _("keeper '%s' is unreachable: %s"),
+                     reader->args.vault->keepers[keeper_index].alias, cause->text);
 }
 
 static void note_failure_and_try_others(struct sl_reader *reader, struct leaf_request *request,
@@ -405,7 +405,7 @@ static sl_rc read_leaves_under_any_shard_name(struct sl_reader *reader, struct w
         /* A refused name may hold the repaired copy, so an earlier name's damage does not count. */
         if (worst == SL_E_MISSING || sl_copy_state_from_error(rc) == SL_COPY_ALTERED ||
             sl_refusal_text_matches(cause.text))
-            worst = sl_fail(err, rc, "%s", cause.text);
+            worst = sl_fail_from(err, rc, &cause);
         if (sl_copy_state_from_error(rc) == SL_COPY_UNREACHABLE)
             return worst;
     }

@@ -28,7 +28,8 @@ static uint64_t make_node_id(const struct sl_roll *roll, size_t node)
 
 static sl_rc fail_not_found(struct sl_err *err)
 {
-    return sl_fail(err, SL_E_MISSING, _("there is no such file or folder"));
+    return sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
+                      _("there is no such file or folder"));
 }
 
 /* ---- attributes of lockers, rolls and files ---- */
@@ -389,9 +390,9 @@ static sl_rc fail_incomplete_file(struct sl_reader *reader, const struct reader_
 
     SL_TRY(stat_node(reader, t, node, &info, err));
     (void)sl_message_escape(sl_view_of(info.name), shown, sizeof shown);
-    return sl_fail(err, SL_E_BROKEN,
-                   _("roll '%s' lacks a part of the file '%s', so it cannot be read completely"),
-                   t->roll.name, shown);
+    return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-unreadable", .file = shown),
+                      _("roll '%s' lacks a part of the file '%s', so it cannot be read completely"),
+                      t->roll.name, shown);
 }
 
 /* Starts to fetch the file's bytes from `from` to `until`, beginning with extent `i`. Errors are

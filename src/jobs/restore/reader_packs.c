@@ -55,9 +55,10 @@ static sl_rc fetch_part_entry(struct sl_reader *reader, struct reader_part *p, s
 
     SL_TRY(sl_journal_find_part_by_hash(reader->args.journal, p->entry, &e, &found, err));
     if (!found)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("this footage was stored with an earlier roll, but no keeper returns that "
-                         "roll's journal entry, so the footage cannot be located"));
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("cannot-rebuild"),
+            _("this footage was stored with an earlier roll, but no keeper returns that "
+              "roll's journal entry, so the footage cannot be located"));
     p->session = sl_journal_session_at(reader->args.journal, e.session);
     p->body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     SL_TRY(sl_journal_decrypt_part(reader->args.journal, &e, &p->body, err));
@@ -304,10 +305,10 @@ static sl_rc retry_decrypt_excluding_keepers(struct sl_reader *reader, struct re
     }
     exclude_keepers_and_evict_leaves(reader, p, 0);
     p->undecryptable = true;
-    return sl_fail(err, SL_E_BROKEN,
-                   _("pack %ju of the footage is damaged: it cannot be decrypted from any "
-                     "combination of its shards; run: safelight repair"),
-                   (uintmax_t)p->ref.number);
+    return sl_fail_as(err, SL_E_BROKEN, SL_TAG("cannot-rebuild"),
+                      _("pack %ju of the footage is damaged: it cannot be decrypted from any "
+                        "combination of its shards; run: safelight repair"),
+                      (uintmax_t)p->ref.number);
 }
 
 sl_rc sl_reader_read_and_decrypt_pack_range(struct sl_reader *reader, struct reader_pack *p,

@@ -52,13 +52,11 @@ static sl_rc restore_next_parts(struct restore *r, size_t *part, struct sl_err *
 /* If a part cannot be read, only its own files fail. The other parts are still restored. */
 static void report_failed_part(struct restore *r, const struct sl_err *cause)
 {
-    char text[700];
-
     r->result->failed_files++;
     r->rebuild_failed = true;
-    (void)snprintf(text, sizeof text, _("a part of roll '%s' could not be restored: %s"),
-                   r->args->roll->name, cause->text);
-    r->args->reporter->report(r->args->reporter->ctx, SL_SAY_WARNING, text);
+    sl_reporter_warn(
+        r->args->reporter, SL_TAG("roll-unreadable", .roll = r->args->roll->name, .cause = cause),
+        _("a part of roll '%s' could not be restored: %s"), r->args->roll->name, cause->text);
 }
 
 static sl_rc restore_all_parts(struct restore *r, struct sl_err *err)
@@ -72,7 +70,7 @@ static sl_rc restore_all_parts(struct restore *r, struct sl_err *err)
         if (rc == SL_OK)
             continue;
         if (rc != SL_E_BROKEN && rc != SL_E_REFUSED)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         report_failed_part(r, &cause);
     }
     return SL_OK;
@@ -102,24 +100,26 @@ static sl_rc decide_restore_result(const struct restore *r, struct sl_err *err)
     if (sl_restore_wants_whole_roll(r))
         sl_restore_report_same_name_rolls(r, r->rebuild_failed || !roll->complete);
     if (!r->found && roll->complete && !sl_restore_wants_whole_roll(r) && !r->rebuild_failed)
-        return sl_fail(err, SL_E_MISSING, _("roll '%s' has no such file or folder"), roll->name);
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
+                          _("roll '%s' has no such file or folder"), roll->name);
     if (r->rebuild_failed)
-        return sl_fail(
-            err, SL_E_BROKEN,
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("files-failed", .count = SL_NUMBER(r->result->failed_files)),
             _("requested files that were not restored: %" PRIu64 "; all others were restored"),
             r->result->failed_files);
     if (r->write_failed)
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("requested files that were not restored: %" PRIu64
-                         "; all others were restored\n"
-                         "  fix the problems above (such as a full disk) and run the same command "
-                         "again: restored files are kept and are not fetched again"),
-                       r->result->failed_files);
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("files-failed", .count = SL_NUMBER(r->result->failed_files)),
+            _("requested files that were not restored: %" PRIu64 "; all others were restored\n"
+              "  fix the problems above (such as a full disk) and run the same command "
+              "again: restored files are kept and are not fetched again"),
+            r->result->failed_files);
     if (!roll->complete && r->found_files < (r->args->paths != NULL ? r->args->path_count : 1))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("roll '%s' is incomplete: its offload was interrupted, or parts of it are "
-                         "missing; the available files were restored"),
-                       roll->name);
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("roll-incomplete", .roll = roll->name),
+            _("roll '%s' is incomplete: its offload was interrupted, or parts of it are "
+              "missing; the available files were restored"),
+            roll->name);
     return SL_OK;
 }
 

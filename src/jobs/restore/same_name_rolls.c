@@ -14,20 +14,19 @@ static void report_same_name_roll(const struct restore *r, const struct sl_roll 
                                   bool files_missing)
 {
     const bool in_other_locker = other->locker != r->args->roll->locker;
-    char name[SL_ALIAS_MAX + 1 + sizeof other->name], text[500];
+    char name[SL_ALIAS_MAX + 1 + sizeof other->name];
 
     (void)snprintf(name, sizeof name, "%s%s%s",
                    in_other_locker ? r->args->vault->lockers[other->locker].alias : "",
                    in_other_locker ? "/" : "", other->name);
-    (void)snprintf(text, sizeof text,
-                   files_missing
-                       ? _("roll '%s' is another offload with the same name as the one being "
-                           "restored, and may contain the missing files")
-                       : _("roll '%s' is another offload with the same name as the one being "
-                           "restored: the card may have had more files at that time"),
-                   name);
-    r->args->reporter->report(r->args->reporter->ctx, files_missing ? SL_SAY_WARNING : SL_SAY_INFO,
-                              text);
+    sl_reporter_say(r->args->reporter, files_missing ? SL_SAY_WARNING : SL_SAY_INFO,
+                    SL_TAG("roll-same-name", .roll = name),
+                    files_missing
+                        ? _("roll '%s' is another offload with the same name as the one being "
+                            "restored, and may contain the missing files")
+                        : _("roll '%s' is another offload with the same name as the one being "
+                            "restored: the card may have had more files at that time"),
+                    name);
 }
 
 static void report_same_name_in_locker(const struct restore *r, int locker, bool files_missing)

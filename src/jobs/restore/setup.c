@@ -45,11 +45,10 @@ void sl_restore_save_findings_and_free(struct restore **owner)
     if (r->fetches_content)
         sl_restore_warn_if_salvaged(r);
     if (r->fetches_content && r->used_spool)
-        r->args->reporter->report(
-            r->args->reporter->ctx, SL_SAY_WARNING,
-            _("some data was read from this key folder's spool: the reachable "
-              "keepers do not have enough of it\n"
-              "  connect the keepers, and run: safelight send"));
+        sl_reporter_warn(r->args->reporter, SL_TAG("data-waiting"),
+                         _("some data was read from this key folder's spool: the reachable "
+                           "keepers do not have enough of it\n"
+                           "  connect the keepers, and run: safelight send"));
 
     sl_findings_save_or_warn(r->args->journal->findings);
     sl_restore_discard_open_files(r);

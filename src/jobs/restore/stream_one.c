@@ -64,7 +64,7 @@ static sl_rc stream_one_file_from_all_parts(struct restore *r, struct sl_err *er
         else if (rc == SL_E_BROKEN || rc == SL_E_REFUSED)
             part_error = cause;
         else
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
     }
     if (finished)
         return SL_OK;
@@ -78,7 +78,8 @@ static sl_rc stream_one_file_from_all_parts(struct restore *r, struct sl_err *er
             _("this file is not in the roll: the roll is incomplete, and the file "
               "may be in the part that is missing"),
             err);
-    return sl_fail(err, SL_E_MISSING, _("roll '%s' has no such file or folder"), roll->name);
+    return sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
+                      _("roll '%s' has no such file or folder"), roll->name);
 }
 
 sl_rc sl_restore_stream_file(const struct sl_restore_args *args, const struct sl_restore_sink *sink,

@@ -34,7 +34,7 @@ static sl_rc stream_wanted_files_of_roll(struct restore *r, struct sl_err *err)
         if (rc == SL_E_BROKEN || rc == SL_E_REFUSED)
             return sl_restore_fail_missing_data(r, cause.text, err);
         if (rc != SL_OK)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         SL_TRY(stream_files_from_part(r, err));
     }
     if (r->write_cursor.offset > 0 || r->result->files - files_before < r->args->path_count)

@@ -13,7 +13,7 @@ void sl_restore_record_failure_and_warn(struct restore *r, const struct sl_err *
     r->write_failed |= cause->rc == SL_E_SYSTEM;
     r->rebuild_failed |= cause->rc != SL_E_SYSTEM;
     if (r->reported_failures++ < REPORTED_FAILURES_MAX)
-        r->args->reporter->report(r->args->reporter->ctx, SL_SAY_WARNING, cause->text);
+        sl_reporter_warn(r->args->reporter, SL_CAUSE(cause), "%s", cause->text);
 }
 
 /* Returns true if this file already failed in the previous part, and remembers its path for the
@@ -44,9 +44,13 @@ void sl_restore_report_failed_file(struct restore *r, struct plan_line *l,
     if (!l->failed)
         r->result->failed_files++;
     l->failed = true;
-    (void)sl_fail(&message, cause->rc, _("'%s' was not restored: %s"),
-                  sl_message_escape(sl_restore_line_path(r->plan, l), name, sizeof name),
-                  cause->text);
+    (void)sl_fail_as(
+        &message, cause->rc,
+        SL_TAG("file-failed",
+               .file = sl_message_escape(sl_restore_line_path(r->plan, l), name, sizeof name),
+               .cause = cause),
+        _("'%s' was not restored: %s"),
+        sl_message_escape(sl_restore_line_path(r->plan, l), name, sizeof name), cause->text);
     sl_restore_record_failure_and_warn(r, &message);
 }
 

@@ -246,7 +246,7 @@ static sl_rc collect_candidates_from_roll(struct reuse_search *search, const str
     sl_rc rc = sl_restore_list_lines_with_extents(&args, collect_reuse_candidate, &b, &cause);
     if (b.open)
         search->extent_count = b.file.first;
-    return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail(err, rc, "%s", cause.text) : SL_OK;
+    return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail_from(err, rc, &cause) : SL_OK;
 }
 
 /* Returns whether the whole roll is smaller than the smallest file that is searched for. */

@@ -48,10 +48,6 @@ struct reuse_search {
     uint64_t done_bytes, all_bytes; /* progress, in bytes */
 };
 
-/* Discards a message. Problems during the search need no attention, because the files are simply
- * sent. */
-void sl_reuse_discard_message(void *ctx, enum sl_level level, const char *text);
-
 /* candidates.c */
 /* Called for each file of the card that could be in an earlier roll, with its index in the walk. */
 typedef sl_rc sl_reuse_file_callback(struct reuse_search *search, void *ctx, uint64_t number,

@@ -44,7 +44,8 @@ static sl_rc hash_next_range(struct matcher *m, struct sl_first_read *first_read
         SL_TRY(sl_reporter_check_cancelled(m->search->args->reporter, err));
         SL_TRY(sl_first_read_next(first_read, &to, 1, &got, err));
         if (got == 0) /* This should not happen, because the extents add up to the file's size. */
-            return sl_fail(err, SL_E_BROKEN, _("a file on the card is shorter than expected"));
+            return sl_fail_as(err, SL_E_BROKEN, SL_TAG("card-changed"),
+                              _("a file on the card is shorter than expected"));
         sl_sha256_update(m->file_hash, (struct sl_view){ m->piece, got });
         sl_sha256_update(m->range_hash, (struct sl_view){ m->piece, got });
         report_progress(m->search, got);

@@ -80,13 +80,6 @@ static bool is_cancelled_or_timed_out(void *ctx)
            search->args->os->monotonic_ns(search->args->os->self) > search->deadline_ns;
 }
 
-void sl_reuse_discard_message(void *ctx, enum sl_level level, const char *text)
-{
-    (void)ctx;
-    (void)level;
-    (void)text;
-}
-
 static void set_search_deadline(struct reuse_search *search)
 {
     uint64_t bytes = 0;
@@ -96,9 +89,9 @@ static void set_search_deadline(struct reuse_search *search)
     search->deadline_ns =
         search->args->os->monotonic_ns(search->args->os->self) +
         (SL_REUSE_TIMEOUT_MIN_S + bytes / SL_REUSE_UPLOAD_RATE) * UINT64_C(1000000000);
-    search->reporter = (struct sl_reporter){ .ctx = search,
-                                             .is_cancelled = is_cancelled_or_timed_out,
-                                             .report = sl_reuse_discard_message };
+    /* Problems during the search are not reported, because the files are simply sent. */
+    search->reporter =
+        (struct sl_reporter){ .ctx = search, .is_cancelled = is_cancelled_or_timed_out };
 }
 
 /* ---- searching earlier rolls for the card's files ---- */
@@ -122,16 +115,13 @@ static sl_rc load_journal_and_candidates(struct reuse_search *search, struct sl_
 static sl_rc report_search_failure(const struct reuse_search *search, struct sl_err *cause,
                                    struct sl_err *err)
 {
-    char text[600];
-
     SL_TRY(sl_reporter_check_cancelled(search->args->reporter, err));
     if (cause->rc == SL_E_CANCELLED)
         (void)sl_fail(cause, SL_E_RETRY,
                       _("reading the earlier rolls could take longer than sending the card"));
-    (void)snprintf(text, sizeof text,
-                   _("cannot search the earlier rolls, so the whole card will be sent: %s"),
-                   cause->text);
-    search->args->reporter->report(search->args->reporter->ctx, SL_SAY_INFO, text);
+    sl_reporter_say(
+        search->args->reporter, SL_SAY_INFO, SL_TAG("earlier-files-unverified", .cause = cause),
+        _("cannot search the earlier rolls, so the whole card will be sent: %s"), cause->text);
     return SL_OK;
 }
 
@@ -214,8 +204,8 @@ static sl_rc find_reusable_files(struct reuse_search *search, struct sl_reuse *r
     SL_TRY(sl_reuse_collect_file_sizes(search, err));
     if (search->size_count == 0)
         return SL_OK;
-    search->args->reporter->report(search->args->reporter->ctx, SL_SAY_INFO,
-                                   _("looking for files of this card in earlier rolls"));
+    sl_reporter_say(search->args->reporter, SL_SAY_INFO, NULL,
+                    _("looking for files of this card in earlier rolls"));
     if (load_journal_and_candidates(search, &cause) != SL_OK)
         return report_search_failure(search, &cause, err);
     if (search->candidate_count > 0)

@@ -100,8 +100,7 @@ sl_rc sl_reuse_reverify_packs_reused_by_roll(const struct sl_reuse_args *args,
                                              uint32_t *verified_keepers, struct sl_err *err)
 {
     const struct sl_reporter quiet = { .ctx = args->reporter->ctx,
-                                       .is_cancelled = args->reporter->is_cancelled,
-                                       .report = sl_reuse_discard_message };
+                                       .is_cancelled = args->reporter->is_cancelled };
     SL_AUTO_FREE(journal) *j = NULL;
 
     *verified_keepers = 0;

@@ -184,11 +184,11 @@ sl_rc sl_clip_index_build(struct sl *sl, const struct sl_production *prod,
         SL_TRY(set_current_roll(&b, i, item.roll.name, err));
         sl_rc rc = sl_restore_list_files(&item.args, index_manifest_line, &b, &cause);
         if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         /* An unreadable roll only causes a warning, because the readable files may include every
          * clip that is needed. */
         if (rc != SL_OK)
-            sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+            sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
         ret->may_be_incomplete |=
             rc != SL_OK && (unsigned)__builtin_popcount(item.roll.verified_keepers |
                                                         item.roll.read_back) >= prod->vault->need;

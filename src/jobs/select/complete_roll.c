@@ -58,7 +58,7 @@ static sl_rc collect_file_hashes(struct sl *sl, const struct sl_production *prod
 
     sl_rc rc = sl_restore_list_files(&args, add_file_hash, ret, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     ret->incomplete |= rc != SL_OK || !roll->complete;
     if (ret->count > 0)
         qsort(ret->files, ret->count, sizeof *ret->files, compare_u64);

@@ -208,8 +208,8 @@ sl_rc sl_cut_references_check_readable(struct sl *sl, const struct sl_restore *j
         const char *path = resolve_fcpxml_bundle(os, job->used_in[i], inner);
         const bool exists = os->fstatat(os->self, SL_OS_CWD, path, &st) == 0;
         if (exists && S_ISDIR(st.st_mode))
-            return sl_fail(
-                err, SL_E_USAGE,
+            return sl_fail_as(
+                err, SL_E_USAGE, SL_TAG("cut-unusable"),
                 _("'%s' is a folder without a file Info.fcpxml\n"
                   "  save the video edit as XML or EDL, and give that file to --used-in"),
                 sl_printable(path).text);
@@ -218,7 +218,7 @@ sl_rc sl_cut_references_check_readable(struct sl *sl, const struct sl_restore *j
             continue;
         SL_TRY(sl_stream_in_open(sl, path, &in, err));
         if (in.bytes > CUT_BYTES_MAX)
-            return SL_FAIL_AS("cut-too-large", err, SL_E_BROKEN,
+            return sl_fail_as(err, SL_E_BROKEN, SL_TAG("wrong-file", .code = "cut-too-large"),
                               _("'%s' is too large: %zu bytes is the limit for any %s"),
                               in.display_name.text, (size_t)CUT_BYTES_MAX, _("edit file"));
     }
@@ -250,12 +250,12 @@ static sl_rc read_references_from_cut(struct cut_reader *r, struct sl_err *err)
     if (!parsed && r->file->references > 0)
         r->file->format = NULL;
     if (r->file->format == NULL)
-        sl_log(r->sl, SL_SAY_WARNING,
-               _("'%s' could only be scanned for names, which can miss clips\n"
-                 "  save the video edit as XML or EDL, and give that file to --used-in"),
-               shown.text);
+        sl_warn(r->sl, SL_TAG("cut-scanned"),
+                _("'%s' could only be scanned for names, which can miss clips\n"
+                  "  save the video edit as XML or EDL, and give that file to --used-in"),
+                shown.text);
     if (r->file->references == 0)
-        sl_log(r->sl, SL_SAY_WARNING, _("no clip was found in '%s'"), shown.text);
+        sl_warn(r->sl, SL_TAG("cut-unusable"), _("no clip was found in '%s'"), shown.text);
     return SL_OK;
 }
 

@@ -316,7 +316,7 @@ static sl_rc match_terms_in_each_roll(struct sl *sl, const struct sl_production 
         struct sl_restore_args args = sl_restore_setup_args(sl, prod, j, search->roll);
         sl_rc rc = sl_restore_list_files(&args, match_line_against_terms, search, &cause);
         if (rc != SL_OK && rc != SL_E_MISSING && rc != SL_E_BROKEN && rc != SL_E_REFUSED)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         if (rc == SL_E_BROKEN)
             search->unreadable_roll = *search->roll;
         if (!search->second_pass && (rc != SL_OK || !search->roll->complete))
@@ -355,9 +355,9 @@ static sl_rc search_rolls(struct sl *sl, const struct sl_production *prod, struc
     search->second_pass = true;
     SL_TRY(match_terms_in_each_roll(sl, prod, j, search, err));
     if (search->found_anywhere && search->unreadable_roll.name[0] != '\0')
-        sl_log(sl, SL_SAY_WARNING,
-               _("roll '%s' could not be searched: it may have another clip with this name"),
-               search->unreadable_roll.name);
+        sl_warn(sl, SL_TAG("roll-unreadable", .roll = search->unreadable_roll.name),
+                _("roll '%s' could not be searched: it may have another clip with this name"),
+                search->unreadable_roll.name);
     return SL_OK;
 }
 
@@ -482,22 +482,22 @@ sl_rc sl_find_fail_with_suggestions(struct sl *sl, const struct sl_production *p
     SL_TRY(sl_find_files_by_name(sl, prod, j, &named, 1, suggest_if_similar, &suggestions, err));
     format_suggestions(&suggestions, list, sizeof list);
     if (suggestions.count > 0)
-        return sl_fail(err, SL_E_MISSING,
-                       _("%s\n"
-                         "  files with that name:%s"),
-                       cause->text, list);
+        return sl_fail_as(err, SL_E_MISSING, SL_CAUSE(cause),
+                          _("%s\n"
+                            "  files with that name:%s"),
+                          cause->text, list);
     suggestions.name = query;
     if (!sl_find_has_wildcards(query))
         SL_TRY(sl_find_files_by_name(sl, prod, j, &any, 1, suggest_if_similar, &suggestions, err));
     format_suggestions(&suggestions, list, sizeof list);
     if (suggestions.count > 0)
-        return sl_fail(err, SL_E_MISSING,
-                       _("%s\n"
-                         "  to search by part of a name: safelight ls '*0002*'\n"
-                         "  files with a similar name:%s"),
-                       cause->text, list);
-    return sl_fail(err, SL_E_MISSING,
-                   _("%s\n"
-                     "  to search by part of a name: safelight ls '*0002*'"),
-                   cause->text);
+        return sl_fail_as(err, SL_E_MISSING, SL_CAUSE(cause),
+                          _("%s\n"
+                            "  to search by part of a name: safelight ls '*0002*'\n"
+                            "  files with a similar name:%s"),
+                          cause->text, list);
+    return sl_fail_as(err, SL_E_MISSING, SL_CAUSE(cause),
+                      _("%s\n"
+                        "  to search by part of a name: safelight ls '*0002*'"),
+                      cause->text);
 }

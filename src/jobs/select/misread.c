@@ -81,7 +81,7 @@ static sl_rc list_file_summaries(struct sl_restore_args args, const struct sl_ro
     args.roll = roll;
     const sl_rc rc = sl_restore_list_files(&args, add_file_summary, ret, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc != SL_OK)
         sl_table_truncate(ret, 0);
     return sl_table_sort(ret, compare_path_hashes, NULL, err);
@@ -236,14 +236,14 @@ static struct sl_err describe_misread_roll(const struct sl_roll *roll, const str
     struct sl_err text = { 0 };
 
     if (m->good_index == SIZE_MAX)
-        (void)sl_fail(
-            &text, SL_E_BROKEN,
+        (void)sl_fail_as(
+            &text, SL_E_BROKEN, SL_TAG("roll-misread", .roll = roll->name),
             _("roll '%s' is misread: its card gave different data when it was read again\n"
               "  offload the card with another reader, or look for a later roll: safelight ls"),
             roll->name);
     else
-        (void)sl_fail(
-            &text, SL_E_BROKEN,
+        (void)sl_fail_as(
+            &text, SL_E_BROKEN, SL_TAG("roll-misread", .roll = roll->name),
             roll->misread
                 ? _("roll '%s' is misread: its card gave different data when it was read again\n"
                     "  the good roll is: %s")
@@ -256,7 +256,7 @@ static struct sl_err describe_misread_roll(const struct sl_roll *roll, const str
 
 void sl_misread_warn(struct sl *sl, const struct sl_roll *roll, const struct sl_misread *m)
 {
-    sl_log(sl, SL_SAY_WARNING, "%s", describe_misread_roll(roll, m).text);
+    sl_warn(sl, NULL, "%s", describe_misread_roll(roll, m).text);
 }
 
 sl_rc sl_misread_fail_with_advice(struct sl *sl, const struct sl_production *prod,
@@ -269,7 +269,7 @@ sl_rc sl_misread_fail_with_advice(struct sl *sl, const struct sl_production *pro
     SL_TRY(sl_misread_detect_and_find_good(sl, prod, j, roll, &m, err));
     (void)snprintf(path, sizeof path, "%s/%s%s", prod->vault->lockers[roll->locker].alias,
                    roll->name, strchr(roll->name, '~') == NULL ? "~1" : "");
-    return SL_FAIL_AS("misread", err, SL_E_BROKEN,
+    return sl_fail_as(err, SL_E_BROKEN, SL_CODE("misread"),
                       _("%s\n"
                         "  to get the misread copy anyway, name it as: %s"),
                       describe_misread_roll(roll, &m).text, sl_shell_quoted(path).text);

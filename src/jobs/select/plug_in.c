@@ -53,8 +53,9 @@ sl_rc sl_plug_in_require_newest_set(const struct sl_journal *j, struct sl_err *e
     }
     if (current == 1 || members == 0)
         return SL_OK;
-    return sl_fail(err, SL_E_RETRY,
-                   _("later rolls are left out, because only the newest set of disks lists them\n"
-                     "  connect one of these disks, and repeat the command: %s"),
-                   names);
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("later-rolls-unlisted", .keepers = names),
+        _("later rolls are left out, because only the newest set of disks lists them\n"
+          "  connect one of these disks, and repeat the command: %s"),
+        names);
 }

@@ -107,8 +107,7 @@ static sl_rc collect_roll_files(struct proxy_search *s, const struct sl_roll *ro
 
     s->listed_roll = roll->index;
     const sl_rc rc = sl_restore_list_files(&args, index_original_or_proxy_file, s, list_error);
-    return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail(err, rc, "%s", list_error->text)
-                                                     : SL_OK;
+    return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail_from(err, rc, list_error) : SL_OK;
 }
 
 static sl_rc collect_originals_and_proxies(struct proxy_search *s, struct sl_err *err)
@@ -131,9 +130,10 @@ static sl_rc collect_originals_and_proxies(struct proxy_search *s, struct sl_err
     /* An unreadable original is not reported if it has a proxy roll, because originals are often
      * uploaded much later. */
     if (list_error.rc != SL_OK && !has_proxy_roll) {
-        (void)sl_fail(&s->result->list_error, list_error.rc, _("cannot list roll '%s': %s"),
-                      s->roll.name, list_error.text);
-        sl_log(s->sl, SL_SAY_WARNING, "%s", s->result->list_error.text);
+        (void)sl_fail_as(&s->result->list_error, list_error.rc,
+                         SL_TAG("roll-unreadable", .roll = s->roll.name, .cause = &list_error),
+                         _("cannot list roll '%s': %s"), s->roll.name, list_error.text);
+        sl_warn(s->sl, SL_CAUSE(&s->result->list_error), "%s", s->result->list_error.text);
     }
     return sl_name_index_build(&s->files, err);
 }
@@ -256,16 +256,16 @@ static sl_rc warn_of_missing_proxies(struct proxy_search *s, struct sl_err *err)
 
     SL_TRY(sl_name_index_build(&s->without_proxy, err));
     if (!s->found && (s->selected.all_files || s->without_proxy.count == 0)) {
-        sl_log(s->sl, SL_SAY_WARNING,
-               s->selected.all_files ? _("roll '%s' has no proxy clips")
-                                     : _("the chosen files of roll '%s' have no proxy clips"),
-               s->roll.name);
+        sl_warn(s->sl, SL_TAG("no-proxy", .file = s->roll.name),
+                s->selected.all_files ? _("roll '%s' has no proxy clips")
+                                      : _("the chosen files of roll '%s' have no proxy clips"),
+                s->roll.name);
         return SL_OK;
     }
     for (size_t row = 0; row < s->without_proxy.count; row++) {
         (void)sl_name_index_get_name(&s->without_proxy, row, path);
-        sl_log(s->sl, SL_SAY_WARNING, _("roll '%s' has no proxy clip for '%s'"), s->roll.name,
-               sl_printable(path).text);
+        sl_warn(s->sl, SL_TAG("no-proxy", .file = sl_printable(path).text),
+                _("roll '%s' has no proxy clip for '%s'"), s->roll.name, sl_printable(path).text);
     }
     return sl_name_index_check_io_error(&s->without_proxy, err);
 }
@@ -331,11 +331,11 @@ sl_rc sl_proxy_selection_swap_in_proxies(struct sl *sl, const struct sl_producti
     }
     SL_TRY(sl_name_index_build(&ret->renames.stored, err));
     if (proxies.rolls.count == 0 && ret->list_error.rc != SL_OK)
-        return sl_fail(err, ret->list_error.rc, "%s", ret->list_error.text);
+        return sl_fail_from(err, ret->list_error.rc, &ret->list_error);
     if (proxies.rolls.count == 0)
-        return sl_fail(err, SL_E_MISSING,
-                       _("there are no proxy clips of this footage\n"
-                         "  to restore the originals, leave out --proxies"));
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("no-proxies"),
+                          _("there are no proxy clips of this footage\n"
+                            "  to restore the originals, leave out --proxies"));
     proxies.proxies = proxies.in_folders = true;
     proxies.renames = &ret->renames;
     proxies.journal = SL_TAKE(selection->journal);

@@ -21,38 +21,38 @@ void sl_restore_warn_of_faulty_keepers(struct sl *sl, const struct sl_vault *v,
         const struct sl_keeper_report *k = &r->keepers[i];
         if ((replaced >> i & 1) != 0) {
             if (k->lied_shards + k->lied_slips > 0)
-                sl_log(sl, SL_SAY_WARNING,
-                       _("the copy from parcels of keeper '%s' is damaged: %s\n"
-                         "  to find the parcels that are needed again, run: safelight receive FROM "
-                         "TO --read-all"),
-                       k->alias,
-                       sl_amount_format_shards_and_entries(k->lied_shards, k->lied_slips).text);
+                sl_warn(
+                    sl, SL_TAG("received-damaged"),
+                    _("the copy from parcels of keeper '%s' is damaged: %s\n"
+                      "  to find the parcels that are needed again, run: safelight receive FROM "
+                      "TO --read-all"),
+                    k->alias,
+                    sl_amount_format_shards_and_entries(k->lied_shards, k->lied_slips).text);
             continue;
         }
         if ((sl_received_keepers_with_copy_in_use(v) >> i & 1) != 0)
-            sl_log(sl, SL_SAY_WARNING,
-                   _("keeper '%s' lacks data that came in parcels\n"
-                     "  to copy it there, run: safelight keeper fill %s"),
-                   k->alias, sl_shell_quoted(k->alias).text);
+            sl_warn(sl, SL_TAG("keeper-missing", .keeper = k->alias),
+                    _("keeper '%s' lacks data that came in parcels\n"
+                      "  to copy it there, run: safelight keeper fill %s"),
+                    k->alias, sl_shell_quoted(k->alias).text);
         /* With a received copy, sl_received_report_copy_in_use() has named the keeper. */
         if (k->away && replaced == 0 && (unplugged >> i & 1) == 0)
-            sl_log(sl, SL_SAY_WARNING, _("keeper '%s' is unreachable: %s"), k->alias,
-                   k->first_trouble);
+            sl_warn(sl, NULL, _("keeper '%s' is unreachable: %s"), k->alias, k->first_trouble);
         if (k->lied_shards + k->lied_slips > 0)
-            sl_log(sl, SL_SAY_WARNING,
-                   _("keeper '%s' lied: it returned altered data for %s\n"
-                     "  %s\n"
-                     "  to rebuild the data, run: safelight repair"),
-                   k->alias,
-                   sl_amount_format_shards_and_entries(k->lied_shards, k->lied_slips).text,
-                   k->first_trouble);
+            sl_warn(sl, SL_TAG("keeper-damaged", .keeper = k->alias),
+                    _("keeper '%s' lied: it returned altered data for %s\n"
+                      "  %s\n"
+                      "  to rebuild the data, run: safelight repair"),
+                    k->alias,
+                    sl_amount_format_shards_and_entries(k->lied_shards, k->lied_slips).text,
+                    k->first_trouble);
         if (!k->away && k->lacks_shards + k->lacks_slips > unrepairable[i])
-            sl_log(sl, SL_SAY_WARNING,
-                   _("keeper '%s' lacks %s%s%s\n"
-                     "  to rebuild the data, run: safelight repair"),
-                   k->alias,
-                   sl_amount_format_shards_and_entries(k->lacks_shards, k->lacks_slips).text,
-                   k->first_trouble[0] != '\0' ? ": " : "", k->first_trouble);
+            sl_warn(sl, SL_TAG("keeper-missing", .keeper = k->alias),
+                    _("keeper '%s' lacks %s%s%s\n"
+                      "  to rebuild the data, run: safelight repair"),
+                    k->alias,
+                    sl_amount_format_shards_and_entries(k->lacks_shards, k->lacks_slips).text,
+                    k->first_trouble[0] != '\0' ? ": " : "", k->first_trouble);
     }
 }
 

@@ -169,10 +169,11 @@ static sl_rc select_all_rolls_of_locker(struct resolver *resolver, int locker, s
     resolver->selection->in_folders = true;
     return rolls > 0 || resolver->job->used_in_count > 0
                ? SL_OK
-               : sl_fail(err, SL_E_MISSING,
-                         resolver->selection->proxies
-                             ? _("this locker has no proxy clips")
-                             : _("this locker has no roll that this key folder can read"));
+               : sl_fail_as(err, SL_E_MISSING,
+                            SL_TAG(resolver->selection->proxies ? "no-proxies" : NULL),
+                            resolver->selection->proxies
+                                ? _("this locker has no proxy clips")
+                                : _("this locker has no roll that this key folder can read"));
 }
 
 /* Selects the rolls that match a pattern such as "camera/A00?". With `without_locker`, "A00?" alone
@@ -219,8 +220,8 @@ static sl_rc select_roll_with_proxies(struct resolver *resolver, const char *arg
 {
     struct sl_err cause = { 0 };
 
-    (void)sl_fail(&cause, SL_E_MISSING, _("roll '%s' has no such file or folder"),
-                  path->roll->name);
+    (void)sl_fail_as(&cause, SL_E_MISSING, SL_TAG("footage-not-found"),
+                     _("roll '%s' has no such file or folder"), path->roll->name);
     if (path->subpath.len > 0 &&
         (resolver->prod->vault->later[path->locker].depth > 0 || strstr(arg, "~1/") != NULL)) {
         /* Rebuild the path from the roll's real locker and name, because `arg` may name a locker
@@ -285,7 +286,7 @@ static sl_rc select_path_or_add_search_term(struct resolver *resolver, const cha
 
     sl_rc rc = sl_production_resolve_path(resolver->prod, resolver->journal, arg, &path, &cause);
     if (rc != SL_OK && rc != SL_E_MISSING)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc == SL_OK && path.locker < 0)
         return sl_fail(err, SL_E_USAGE,
                        _("missing arguments: what to restore, and the destination folder"));
@@ -307,7 +308,8 @@ static sl_rc select_path_or_add_search_term(struct resolver *resolver, const cha
         return select_roll_with_proxies(resolver, arg, &path, err);
     if (path.subpath.len == 0)
         return select_whole_roll(resolver->selection, path.roll, true, err);
-    (void)sl_fail(&cause, SL_E_MISSING, _("roll '%s' has no such file or folder"), path.roll->name);
+    (void)sl_fail_as(&cause, SL_E_MISSING, SL_TAG("footage-not-found"),
+                     _("roll '%s' has no such file or folder"), path.roll->name);
     return add_search_term(resolver, path.subpath, path.roll, &cause, err);
 }
 
@@ -476,14 +478,14 @@ static sl_rc select_unmatched_as_rolls_or_fail(struct resolver *resolver, struct
         if (any)
             continue;
         if (missing.rc != SL_OK)
-            sl_log(resolver->sl, SL_SAY_WARNING, "%s", missing.text);
+            sl_warn(resolver->sl, SL_CAUSE(&missing), "%s", missing.text);
         sl_rc rc = sl_find_fail_with_suggestions(resolver->sl, resolver->prod,
                                                  resolver->selection->journal, term->roll,
                                                  term->text, &resolver->path_errors[i], &missing);
         if (rc != SL_E_MISSING)
             break; /* The search for similar names was cancelled, or failed. */
     }
-    return missing.rc == SL_OK ? SL_OK : sl_fail(err, missing.rc, "%s", missing.text);
+    return missing.rc == SL_OK ? SL_OK : sl_fail_from(err, missing.rc, &missing);
 }
 
 static sl_rc search_and_select_terms(struct resolver *resolver, struct sl_err *err)
@@ -524,7 +526,8 @@ static sl_rc select_all_rolls(struct resolver *resolver, struct sl_err *err)
     resolver->selection->in_folders = true;
     return resolver->journal->roll_count > 0 || resolver->job->used_in_count > 0
                ? SL_OK
-               : sl_fail(err, SL_E_MISSING, _("there is no roll that this key folder can read"));
+               : sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
+                            _("there is no roll that this key folder can read"));
 }
 
 static sl_rc build_selection_from_arguments(struct sl *sl, struct sl_production *prod,
@@ -600,8 +603,8 @@ static sl_rc offer_complete_roll(struct sl *sl, const struct sl_production *prod
         return SL_OK;
     }
     (void)snprintf(name, sizeof name, "%s/%s", locker, complete.name);
-    sl_log(
-        sl, SL_SAY_WARNING,
+    sl_warn(
+        sl, SL_TAG("roll-incomplete", .roll = roll.name),
         _("roll '%s' lacks files that could not be read from its card; the complete roll is: %s"),
         roll.name, sl_shell_quoted(name).text);
     return SL_OK;
@@ -618,9 +621,9 @@ static sl_rc load_journal_and_rename_proxy_rolls(struct sl *sl, struct sl_produc
     SL_TRY(sl_proxies_rename_rolls_as_originals(ret->journal, &ret->proxy_rolls, err));
     return ret->journal->roll_count + ret->journal->revoked_count > 0 || job->used_in_count > 0
                ? SL_OK
-               : sl_fail(err, SL_E_MISSING,
-                         _("there are no proxy clips that this key folder can read\n"
-                           "  to restore the originals, leave out --proxies"));
+               : sl_fail_as(err, SL_E_MISSING, SL_TAG("no-proxies"),
+                            _("there are no proxy clips that this key folder can read\n"
+                              "  to restore the originals, leave out --proxies"));
 }
 
 sl_rc sl_selection_load_journal_and_select(struct sl *sl, struct sl_production *prod,

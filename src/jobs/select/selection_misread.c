@@ -57,8 +57,9 @@ sl_rc sl_selection_withhold_or_swap_misread(struct sl *sl, const struct sl_produ
         r.all_files = false;
         r.count = 0;
         sl_table_set(&selection->rolls, i, &r);
-        sl_log(sl, SL_SAY_WARNING, _("roll '%s' is misread: the good roll '%s' is used instead"),
-               roll.name, m.good_path);
+        sl_warn(sl, SL_TAG("good-roll-used", .roll = roll.name, .name = m.good_path),
+                _("roll '%s' is misread: the good roll '%s' is used instead"), roll.name,
+                m.good_path);
     }
     return sl_selection_io_status(selection, err);
 }

@@ -123,7 +123,7 @@ static sl_rc compute_roll_totals(struct sl *sl, const struct sl_production *prod
     SL_TRY(sl_selection_get_restore_args(sl, prod, selection, index, &item, err));
     sl_rc rc = sl_restore_list_files(&item.args, add_file_to_totals, &r, &cause);
     sl_table_set(&selection->rolls, index, &r);
-    return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail(err, rc, "%s", cause.text) : SL_OK;
+    return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail_from(err, rc, &cause) : SL_OK;
 }
 
 /* ---- detecting cards offloaded twice, and roll names used in several lockers ---- */

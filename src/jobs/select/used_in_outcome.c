@@ -85,28 +85,28 @@ sl_rc sl_used_in_fail_if_video_missing(struct sl_cut_report *report, sl_rc resto
     }
     if (missing.count > 0) {
         missing.count += waiting.count;
-        return SL_FAIL_AS("clips-missing", err, SL_E_MISSING,
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("clips-missing", .code = "clips-missing"),
                           _("video of the cut is missing: %s\n"
                             "  check for renamed clips, and send the list to the production team"),
                           format_first_and_count(missing, text, sizeof text));
     }
     if (doubtful.count > 0)
-        return SL_FAIL_AS(
-            "clips-missing", err, SL_E_MISSING,
+        return sl_fail_as(
+            err, SL_E_MISSING, SL_TAG("clips-doubtful", .code = "clips-missing"),
             _("video of the cut may be from a card that is not stored: %s\n"
               "  a clip with the same name was found: check its picture when you relink"),
             format_first_and_count(doubtful, text, sizeof text));
     for (size_t i = 0; i < report->file_count; i++)
         if (report->files[i].references == 0)
-            return SL_FAIL_AS(
-                "cut-no-clips", err, SL_E_MISSING,
+            return sl_fail_as(
+                err, SL_E_MISSING, SL_TAG("cut-unusable", .code = "cut-no-clips"),
                 _("'%s' does not name any clip in these rolls\n"
                   "  save the video edit as XML or EDL, and give that file to --used-in"),
                 sl_printable(report->files[i].path).text);
     if (waiting.count == 0)
         return SL_OK;
-    return SL_FAIL_AS(
-        "not-uploaded", err, SL_E_BROKEN,
+    return sl_fail_as(
+        err, SL_E_BROKEN, SL_TAG("not-uploaded", .code = "not-uploaded"),
         _("not uploaded yet: the originals of %s\n"
           "  work with the proxy clips for now, and run the same command again later"),
         format_first_and_count(waiting, text, sizeof text));

@@ -168,7 +168,7 @@ static sl_rc verify_roll_and_set_verdict(struct check_run *run, const struct sl_
     const sl_rc rc = (run->use_known_results ? sl_roll_lookup_known_verdict : sl_audit_check_roll)(
         run->args, roll, run->result, &cause);
     if (rc != SL_OK && rc != SL_E_UNSAFE && rc != SL_E_BROKEN)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (!run->use_known_results && roll->part_count > 0)
         record_which_keepers_hold_roll(run, roll);
     if (rc == SL_E_BROKEN && sl_given_up_has_roll(run->args->journal, roll))
@@ -320,7 +320,7 @@ static sl_rc check_journal_and_rolls(struct check_run *run,
     if (run->query == NULL && !run->use_known_results) {
         run->journal_err.rc = sl_audit_check_journal(run->args, journal_result, &run->journal_err);
         if (run->journal_err.rc != SL_OK && !journal_result->checked)
-            return sl_fail(err, run->journal_err.rc, "%s", run->journal_err.text);
+            return sl_fail_from(err, run->journal_err.rc, &run->journal_err);
     }
     /* Untrusted rolls are checked only if the user names them. Otherwise the thief of a kit could
      * make every check fail. */
@@ -328,34 +328,33 @@ static sl_rc check_journal_and_rolls(struct check_run *run,
         run, run->query != NULL ? sl_journal_total_roll_count(j) : sl_journal_trusted_roll_count(j),
         err));
     if (run->put_away_count > 0)
-        sl_log(run->sl, SL_SAY_WARNING,
-               _("rolls that were not checked, because their set of disks is not connected: %zu"),
-               run->put_away_count);
+        sl_warn(run->sl, SL_TAG("set-not-checked", .count = SL_NUMBER(run->put_away_count)),
+                _("rolls that were not checked, because their set of disks is not connected: %zu"),
+                run->put_away_count);
     if (run->journal_err.rc != SL_OK && run->worst != SL_E_BROKEN)
-        return sl_fail(err, run->journal_err.rc, "%s", run->journal_err.text);
+        return sl_fail_from(err, run->journal_err.rc, &run->journal_err);
     if (run->journal_err.rc != SL_OK)
-        run->args->reporter->report(run->args->reporter->ctx, SL_SAY_WARNING,
-                                    run->journal_err.text);
+        sl_reporter_warn(run->args->reporter, SL_CAUSE(&run->journal_err), "%s",
+                         run->journal_err.text);
     if (run->found_count == 0 && run->query != NULL)
-        return sl_set_error_kind(err,
-                                 sl_fail(err, SL_E_MISSING,
-                                         _("this key folder knows of no roll '%s'\n"
-                                           "  to list the rolls: safelight status"),
-                                         sl_printable(run->query).text),
-                                 "no-roll");
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found", .code = "no-roll"),
+                          _("this key folder knows of no roll '%s'\n"
+                            "  to list the rolls: safelight status"),
+                          sl_printable(run->query).text);
     /* A check of no rolls must fail, because success means "safe to format". */
     if (run->found_count == 0)
-        return sl_fail(err, SL_E_MISSING, _("there are no rolls to check yet"));
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("no-rolls"),
+                          _("there are no rolls to check yet"));
     /* The verdict says "this card", so add which of the cards is meant. */
     if (run->worst != SL_OK && run->found_count > 1)
-        return sl_fail(err, run->worst,
-                       _("%s\n"
-                         "  this is about the card of roll '%s'; rolls that are not safe to "
-                         "format: %zu of %zu"),
-                       run->worst_err.text, sl_printable(run->worst_path).text, run->unsafe_count,
-                       run->found_count);
+        return sl_fail_as(err, run->worst, SL_CAUSE(&run->worst_err),
+                          _("%s\n"
+                            "  this is about the card of roll '%s'; rolls that are not safe to "
+                            "format: %zu of %zu"),
+                          run->worst_err.text, sl_printable(run->worst_path).text,
+                          run->unsafe_count, run->found_count);
     if (run->worst != SL_OK)
-        return sl_fail(err, run->worst, "%s", run->worst_err.text);
+        return sl_fail_from(err, run->worst, &run->worst_err);
     return SL_OK;
 }
 
@@ -426,13 +425,13 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *c
     if (!job->recall)
         sl_misplaced_files_warn(sl, j);
     if (job->roll == NULL && j->revoked_count > 0)
-        sl_log(sl, SL_SAY_WARNING,
-               N_("%zu roll was written with a revoked key and is not checked\n"
-                  "  for details: safelight status",
-                  "%zu rolls were written with a revoked key and are not checked\n"
-                  "  for details: safelight status",
-                  j->revoked_count),
-               j->revoked_count);
+        sl_warn(sl, SL_TAG("untrusted-rolls-skipped", .count = SL_NUMBER(j->revoked_count)),
+                N_("%zu roll was written with a revoked key and is not checked\n"
+                   "  for details: safelight status",
+                   "%zu rolls were written with a revoked key and are not checked\n"
+                   "  for details: safelight status",
+                   j->revoked_count),
+                j->revoked_count);
     struct sl_audit_args args = { .os = sl_context_os(sl),
                                   .unlock_problem = unlock_problem,
                                   .key_in_memory =

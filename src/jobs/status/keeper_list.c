@@ -21,7 +21,7 @@ static sl_rc describe_keepers(struct sl *sl, struct sl_production *prod, struct 
     SL_TRY(sl_check_cancelled(sl, err));
     if (rc != SL_OK) {
         if (rc != SL_E_RETRY && prod->vault->journal_identity != NULL)
-            sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+            sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
         sl_keepers_inspect_all(sl, prod, true, status->lines, survey.locations);
         return sl_check_cancelled(sl, err);
     }

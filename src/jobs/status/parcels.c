@@ -25,8 +25,9 @@ void sl_parcels_overview_load(struct sl *sl, struct sl_production *prod,
         rc = sl_parcel_record_load(prod->home, prod->vault, &ret->record, &cause);
     }
     if (rc != SL_OK || ret->record.was_damaged)
-        sl_log(sl, SL_SAY_WARNING, _("cannot show which rolls were packed into parcels: %s"),
-               rc != SL_OK ? cause.text : _("the record of parcels is damaged"));
+        sl_warn(sl, SL_TAG("parcels-record-damaged"),
+                _("cannot show which rolls were packed into parcels: %s"),
+                rc != SL_OK ? cause.text : _("the record of parcels is damaged"));
 }
 
 void sl_parcels_overview_clear(struct sl_parcels_overview *overview)

@@ -145,7 +145,7 @@ static sl_rc group_rolls_by_card(struct roll_groups *groups, const struct sl_aud
             sl_journal_roll_at(args->journal, groups->rolls[groups->current_roll].roll);
         sl_rc rc = collect_card_files_of_roll(groups, args, &roll, &cause);
         if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         if (rc != SL_OK || strcmp(roll.number, number) == 0)
             merge_groups(groups, target_index, groups->current_roll);
     }

@@ -499,9 +499,9 @@ static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at,
     /* A replaced administrator was warned while the journal was loaded. */
     if (rolls.journal != NULL && !status->maker &&
         sl_production_is_own_key_revoked(prod.vault, rolls.journal))
-        sl_log(sl, SL_SAY_WARNING,
-               _("the administrator revoked the key of this key folder, so nothing that it "
-                 "writes is trusted"));
+        sl_warn(sl, SL_TAG("key-revoked"),
+                _("the administrator revoked the key of this key folder, so nothing that it "
+                  "writes is trusted"));
     SL_TRY(count_spooled_and_unfinished(&prod, status, err));
     if (status->waiting_objects > 0)
         sl_spool_warn_if_in_memory(prod.home, prod.vault, &prod.reporter);
@@ -509,9 +509,9 @@ static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at,
         sl_parcels_overview_load(sl, &prod, rolls.journal, &rolls.parcels);
     rolls.has_received_copy = rolls.journal != NULL && sl_received_is_any_copy_available(sl, &prod);
     if (rolls.has_received_copy)
-        sl_log(sl, SL_SAY_WARNING, "%s",
-               _("this status counts only the keepers; `safelight restore` also reads the rolls "
-                 "that arrived in parcels"));
+        sl_warn(sl, SL_TAG("received-is-no-keeper"), "%s",
+                _("this status counts only the keepers; `safelight restore` also reads the rolls "
+                  "that arrived in parcels"));
     return show(ctx, status, &rolls, err);
 }
 

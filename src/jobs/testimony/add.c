@@ -172,10 +172,11 @@ static sl_rc submit_each_testimony_in_message(struct add_run *run, struct sl_tes
         if (rc == SL_E_MISSING)
             break;
         if (rc != SL_OK)
-            return sl_fail(err, rc,
-                           _("the first %zu testimonies in the input were submitted, but the next "
-                             "one failed: %s"),
-                           index, cause.text);
+            return sl_fail_as(
+                err, rc, SL_CAUSE(&cause),
+                _("the first %zu testimonies in the input were submitted, but the next "
+                  "one failed: %s"),
+                index, cause.text);
         SL_TRY(submit_draft(run, &next, err));
     }
     return SL_OK;

@@ -289,17 +289,14 @@ sl_rc sl_consent_fail_if_withdrawal_undecided(const struct sl_testimony_entries 
     if (item == NULL)
         return SL_OK;
     sl_decision_format_id(item->entry->fields->hash, id);
-    return sl_set_error_kind(
-        err,
-        sl_fail(err, SL_E_REFUSED,
-                _("testimony %.12s is held back: '%s' withdrew consent, with a key that is "
-                  "no longer trusted\n"
-                  "  ask the witness; if the withdrawal is true, the administrator runs: safelight "
-                  "kit believe %s\n"
-                  "  if a thief wrote it, add --reject, or --reject-all for all work of that key"),
-                (const char *)testimony->submission->id.at,
-                sl_printable(get_author_name(item)).text, id),
-        "undecided");
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_CODE("undecided"),
+        _("testimony %.12s is held back: '%s' withdrew consent, with a key that is "
+          "no longer trusted\n"
+          "  ask the witness; if the withdrawal is true, the administrator runs: safelight "
+          "kit believe %s\n"
+          "  if a thief wrote it, add --reject, or --reject-all for all work of that key"),
+        (const char *)testimony->submission->id.at, sl_printable(get_author_name(item)).text, id);
 }
 
 void sl_consent_warn_of_rejected_withdrawal(struct sl *sl,
@@ -310,10 +307,10 @@ void sl_consent_warn_of_rejected_withdrawal(struct sl *sl,
         find_untrusted_withdrawal(entries, testimony, SL_CONSENT_ALL, SL_REJECTED);
 
     if (item != NULL)
-        sl_log(sl, SL_SAY_WARNING,
-               _("'%s' withdrew consent for testimony %.12s, but this does not count because "
-                 "their key is revoked\n"
-                 "  ask the author before you pass this testimony on"),
-               sl_printable(get_author_name(item)).text,
-               (const char *)testimony->submission->id.at);
+        sl_warn(sl, NULL,
+                _("'%s' withdrew consent for testimony %.12s, but this does not count because "
+                  "their key is revoked\n"
+                  "  ask the author before you pass this testimony on"),
+                sl_printable(get_author_name(item)).text,
+                (const char *)testimony->submission->id.at);
 }

@@ -142,7 +142,8 @@ sl_rc sl_testimony_hash_attachment(struct sl_testimony_draft *draft,
     SL_TRY(sl_testimony_wiped_buf_new(CHUNK_BYTES, &chunk, err));
     SL_TRY(sl_stream_in_open(draft->sl, file->path, &in, err));
     if (in.may_block)
-        return sl_fail(err, SL_E_USAGE, _("'%s' is not a regular file"), in.display_name.text);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("wrong-file"), _("'%s' is not a regular file"),
+                          in.display_name.text);
     file->bytes = 0;
     SL_TRY(check_space_for_encryption(draft, &in, err));
     while (got > 0) {
@@ -155,7 +156,8 @@ sl_rc sl_testimony_hash_attachment(struct sl_testimony_draft *draft,
         sl_log_progress(draft->sl, &progress);
     }
     if (file->bytes == 0)
-        return sl_fail(err, SL_E_USAGE, _("'%s' is empty"), in.display_name.text);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("empty"), _("'%s' is empty"),
+                          in.display_name.text);
     sl_sha256_get_digest(hash, file->sha256);
     return SL_OK;
 }
@@ -247,8 +249,9 @@ static sl_rc clean_and_append_text(struct sl_testimony_draft *draft, struct sl_v
 static void report_attached_as_file(struct sl_testimony_draft *draft, const char *name,
                                     const struct sl_err *cause)
 {
-    sl_log(draft->sl, SL_SAY_INFO, _("'%s' is attached unchanged as a file: %.*s"), name,
-           (int)strcspn(cause->text, "\n"), cause->text);
+    sl_log_as(draft->sl, SL_SAY_INFO, SL_CAUSE(cause),
+              _("'%s' is attached unchanged as a file: %.*s"), name,
+              (int)strcspn(cause->text, "\n"), cause->text);
 }
 
 sl_rc sl_testimony_draft_add_text(struct sl_testimony_draft *draft, struct sl_view text,
@@ -260,7 +263,7 @@ sl_rc sl_testimony_draft_add_text(struct sl_testimony_draft *draft, struct sl_vi
 
     sl_rc rc = clean_and_append_text(draft, text, name, &cause);
     if (rc != SL_E_USAGE)
-        return rc == SL_OK ? rc : sl_fail(err, rc, "%s", cause.text);
+        return rc == SL_OK ? rc : sl_fail_from(err, rc, &cause);
     SL_TRY(sl_testimony_new_ram_attachment(draft, "x.txt", &fd, err));
     SL_AUTO_FD file = { os, fd };
     if (sl_os_pwrite_all(os, file.fd, text.at, text.len, 0) != 0)
@@ -289,10 +292,10 @@ static void warn_of_truncated_lines(struct sl_testimony_draft *draft, struct sl_
 {
     for (unsigned long line = 1; input.len > 0; line++)
         if (sl_view_until(&input, '\n').len >= TERMINAL_LINE_MAX)
-            sl_log(draft->sl, SL_SAY_WARNING,
-                   _("line %lu was too long for the terminal, and its end is missing\n"
-                     "  save that line in a file, and add it with --about %s"),
-                   line, draft->id);
+            sl_warn(draft->sl, NULL,
+                    _("line %lu was too long for the terminal, and its end is missing\n"
+                      "  save that line in a file, and add it with --about %s"),
+                    line, draft->id);
 }
 
 /* Reads to the end of the input, which is Ctrl-D on a terminal. */
@@ -324,7 +327,7 @@ sl_rc sl_testimony_draft_add_input(struct sl_testimony_draft *draft, const char 
     if (rc == SL_OK)
         rc = clean_and_append_text(draft, sl_buf_view(&text), sl_printable(path).text, &cause);
     if (rc != SL_E_USAGE && rc != SL_E_BROKEN)
-        return rc == SL_OK ? rc : sl_fail(err, rc, "%s", cause.text);
+        return rc == SL_OK ? rc : sl_fail_from(err, rc, &cause);
     SL_TRY(attach_file(draft, path, err));
     report_attached_as_file(draft, sl_printable(path).text, &cause);
     return SL_OK;

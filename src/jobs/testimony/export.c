@@ -124,15 +124,14 @@ static sl_rc select_all_with_consent(struct exporter *e, struct sl_err *err)
         else if (first_blocked == NULL)
             first_blocked = testimony;
         else
-            sl_log(e->sl, SL_SAY_WARNING, "%s", cause.text);
+            sl_warn(e->sl, SL_CAUSE(&cause), "%s", cause.text);
     }
     if (first_blocked == NULL || check_undecided_withdrawal(e, first_blocked, &cause) == SL_OK)
         return SL_OK;
     if (e->count == 0)
-        return sl_set_error_kind(
-            err, sl_fail(err, SL_E_REFUSED, _("nothing can be exported yet: %s"), cause.text),
-            "undecided");
-    sl_log(e->sl, SL_SAY_WARNING, "%s", cause.text);
+        return sl_fail_as(err, SL_E_REFUSED, SL_CAUSE(&cause, .code = "undecided"),
+                          _("nothing can be exported yet: %s"), cause.text);
+    sl_warn(e->sl, SL_CAUSE(&cause), "%s", cause.text);
     return SL_OK;
 }
 
@@ -145,9 +144,9 @@ static sl_rc select_testimonies_with_consent(struct exporter *e, struct sl_err *
     if (e->job->id_count > 0)
         return select_by_ids_requiring_consent(e, err);
     if (e->record.entries.locked_count > 0)
-        sl_log(e->sl, SL_SAY_WARNING,
-               _("some testimonies cannot be read in this key folder, and are not exported\n"
-                 "  to see which lockers are locked: safelight locker list"));
+        sl_warn(e->sl, NULL,
+                _("some testimonies cannot be read in this key folder, and are not exported\n"
+                  "  to see which lockers are locked: safelight locker list"));
     SL_TRY(select_all_with_consent(e, err));
     e->result->left_out = (unsigned)(list->count - e->count);
     if (e->count > 0)
@@ -176,15 +175,15 @@ static bool warn_of_additions_and_find_unreviewed(const struct exporter *e,
             memcmp(item->about.at, id.at, id.len) != 0 || is_selected(e, testimony))
             continue;
         found |= testimony->review == NULL;
-        sl_log(e->sl, SL_SAY_WARNING,
-               testimony->review == NULL
-                   ? _("testimony %.12s adds to testimony %.12s, and may correct it, but is not "
-                       "reviewed yet\n"
-                       "  read it before you pass the export on: safelight testimony show %.12s")
-                   : _("testimony %.12s adds to testimony %.12s, and may correct it, but is not "
-                       "in this export\n"
-                       "  read it before you pass the export on: safelight testimony show %.12s"),
-               (const char *)item->id.at, (const char *)id.at, (const char *)item->id.at);
+        sl_warn(e->sl, NULL,
+                testimony->review == NULL
+                    ? _("testimony %.12s adds to testimony %.12s, and may correct it, but is not "
+                        "reviewed yet\n"
+                        "  read it before you pass the export on: safelight testimony show %.12s")
+                    : _("testimony %.12s adds to testimony %.12s, and may correct it, but is not "
+                        "in this export\n"
+                        "  read it before you pass the export on: safelight testimony show %.12s"),
+                (const char *)item->id.at, (const char *)id.at, (const char *)item->id.at);
     }
     return found;
 }
@@ -289,11 +288,11 @@ static sl_rc write_scrubbed_attachments(struct exporter *e, struct sl_export_out
     if (!e->job->files || testimony->file_count == 0)
         return SL_OK;
     if ((testimony->consent & SL_CONSENT_FILES) == 0) {
-        sl_log(e->sl, SL_SAY_WARNING,
-               _("the files of %.12s are not exported: that testimony's author has not allowed a "
-                 "funder, a festival or the press to have them\n"
-                 "  ask the author, then record the answer: safelight testimony sort %.12s"),
-               item->view.line.id, item->view.line.id);
+        sl_warn(e->sl, NULL,
+                _("the files of %.12s are not exported: that testimony's author has not allowed a "
+                  "funder, a festival or the press to have them\n"
+                  "  ask the author, then record the answer: safelight testimony sort %.12s"),
+                item->view.line.id, item->view.line.id);
         return SL_OK;
     }
     item->copies = calloc(testimony->file_count, sizeof *item->copies);

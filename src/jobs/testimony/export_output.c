@@ -33,10 +33,10 @@ static sl_rc make_folder(struct sl *sl, const char *path, bool must_be_new, stru
     if (os->mkdirat(os->self, SL_OS_CWD, path, 0700) == 0 || (errno == EEXIST && !must_be_new))
         return SL_OK;
     if (errno == EEXIST)
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' already exists and will not be overwritten\n"
-                         "  choose a new folder"),
-                       sl_printable(path).text);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("file-exists", .file = sl_printable(path).text),
+                          _("'%s' already exists and will not be overwritten\n"
+                            "  choose a new folder"),
+                          sl_printable(path).text);
     return sl_fail_errno(err, _("cannot create the folder '%s'"), sl_printable(path).text);
 }
 

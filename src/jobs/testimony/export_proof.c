@@ -141,10 +141,10 @@ static void drop_unusable_timestamp(struct sl *sl, struct sl_export_proof_item *
         sl_timestamp_page_has_line(&page->data, needs_entry_proof(proof) ? proof->hashes.entry
                                                                          : proof->hashes.text))
         return;
-    sl_log(sl, SL_SAY_WARNING,
-           _("testimony '%s' is exported with only its verified timestamp: its other, unverified "
-             "timestamp from %s is left out"),
-           proof->name, sl_timestamps_format_day(page->unverified_time).text);
+    sl_warn(sl, NULL,
+            _("testimony '%s' is exported with only its verified timestamp: its other, unverified "
+              "timestamp from %s is left out"),
+            proof->name, sl_timestamps_format_day(page->unverified_time).text);
     proof->date.unverified = NULL;
 }
 
@@ -185,14 +185,15 @@ static void warn_of_unverified_replies(struct sl *sl, const struct sl_timestamps
         const struct sl_timestamps_reply *reply = &page->replies[i];
         written += reply->state != SL_REPLY_NONE ? 1 : 0;
         if (reply->state == SL_REPLY_UNVERIFIED)
-            sl_log(sl, SL_SAY_WARNING,
-                   _("the timestamp file dates/%zu/%zu.tsr is exported but not verified: it claims "
-                     "the date %s and the signer '%s', whose root certificate is not trusted here"),
-                   number, written, sl_timestamps_format_day(reply->stamp.time).text,
-                   sl_printable(reply->stamp.signer).text);
+            sl_warn(
+                sl, NULL,
+                _("the timestamp file dates/%zu/%zu.tsr is exported but not verified: it claims "
+                  "the date %s and the signer '%s', whose root certificate is not trusted here"),
+                number, written, sl_timestamps_format_day(reply->stamp.time).text,
+                sl_printable(reply->stamp.signer).text);
         else if (reply->state == SL_REPLY_NONE && page->data.proofs[i].kind == SL_TIMESTAMP_RFC3161)
-            sl_log(sl, SL_SAY_WARNING,
-                   _("a damaged timestamp is left out of the export's folder dates/%zu"), number);
+            sl_warn(sl, NULL, _("a damaged timestamp is left out of the export's folder dates/%zu"),
+                    number);
     }
 }
 

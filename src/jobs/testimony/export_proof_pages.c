@@ -167,11 +167,11 @@ sl_rc sl_export_proofs_choose_timestamps(struct sl *sl, struct sl_export_proofs 
     }
     SL_TRY(count_unexported_repeated_hashes(proofs, &shared, err));
     if (shared > 0)
-        sl_log(sl, SL_SAY_WARNING,
-               _("this export reveals roughly how many other testimonies exist: its recipient can "
-                 "estimate their number, because two of its timestamps cover %zu of the same "
-                 "checksums\n"
-                 "  before you hand it over, read DATES in: man safelight-testimony"),
-               shared);
+        sl_warn(sl, NULL,
+                _("this export reveals roughly how many other testimonies exist: its recipient can "
+                  "estimate their number, because two of its timestamps cover %zu of the same "
+                  "checksums\n"
+                  "  before you hand it over, read DATES in: man safelight-testimony"),
+                shared);
     return SL_OK;
 }

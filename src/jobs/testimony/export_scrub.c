@@ -128,18 +128,18 @@ sl_rc sl_testimony_export_scrubbed_attachment(struct sl_testimony_record *record
     sl_rc rc = make_scrubbed_copy(&s, &record->prod.reporter, &plan, &cause);
     struct sl_view name = sl_testimony_get_field(&file->content, "name");
     if (rc == SL_E_USAGE || rc == SL_E_BROKEN) {
-        sl_log(sl, SL_SAY_WARNING,
-               _("the file '%.*s' of testimony %.12s is not exported, because it cannot be copied "
-                 "without metadata: %s"),
-               (int)name.len, (const char *)name.at, (const char *)file->about.at, cause.text);
+        sl_warn(sl, SL_CAUSE(&cause),
+                _("the file '%.*s' of testimony %.12s is not exported, because it cannot be copied "
+                  "without metadata: %s"),
+                (int)name.len, (const char *)name.at, (const char *)file->about.at, cause.text);
         *ret = result;
         return SL_OK;
     }
     if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     for (size_t i = 0; i < plan.note_count; i++)
-        sl_log(sl, SL_SAY_WARNING, _("file '%.*s' of testimony %.12s: %s"), (int)name.len,
-               (const char *)name.at, (const char *)file->about.at, plan.notes[i]);
+        sl_warn(sl, NULL, _("file '%.*s' of testimony %.12s: %s"), (int)name.len,
+                (const char *)name.at, (const char *)file->about.at, plan.notes[i]);
     result.bytes = s.copy_bytes;
     (void)snprintf(result.name, sizeof result.name, "%u.%s", args->number,
                    sl_media_scrub_output_extension(plan.kind));

@@ -58,14 +58,14 @@ static void print_matching_testimonies(struct sl *sl, const struct sl_testimony_
          testimony++) {
         const struct sl_testimony_entry *item = testimony->submission;
         if (matches_id_query(query, item))
-            sl_log(sl, SL_SAY_WARNING,
-                   is_trusted(testimony)
-                       ? _("the id '%s' matches testimony %.*s~%s, by '%s' on %s")
-                       : _("the id '%s' matches testimony %.*s~%s, by '%s' on %s, which "
-                           "is not trusted"),
-                   query->text, (int)item->id.len, (const char *)item->id.at, item->fingerprint,
-                   sl_printable(item->entry->fields->author.alias).text,
-                   sl_timestamps_format_day(item->entry->claimed_time).text);
+            sl_warn(sl, NULL,
+                    is_trusted(testimony)
+                        ? _("the id '%s' matches testimony %.*s~%s, by '%s' on %s")
+                        : _("the id '%s' matches testimony %.*s~%s, by '%s' on %s, which "
+                            "is not trusted"),
+                    query->text, (int)item->id.len, (const char *)item->id.at, item->fingerprint,
+                    sl_printable(item->entry->fields->author.alias).text,
+                    sl_timestamps_format_day(item->entry->claimed_time).text);
     }
 }
 

@@ -89,9 +89,9 @@ sl_rc sl_testimony_refuse_lone_end_line(struct sl_view text, struct sl_err *err)
         const struct sl_view before = { stripped.at + at, (size_t)(end - stripped.at) - at };
         at += before.len;
         if (has_ciphertext(before))
-            return sl_fail(err, SL_E_USAGE,
-                           _("the text is incomplete: its first line is missing\n"
-                             "  copy all of it, from BEGIN to END"));
+            return sl_fail_as(err, SL_E_USAGE, SL_TAG("file-damaged"),
+                              _("the text is incomplete: its first line is missing\n"
+                                "  copy all of it, from BEGIN to END"));
     }
     return SL_OK;
 }

@@ -55,7 +55,7 @@ static sl_rc report_testimony(struct sl *sl, const struct sl_testimony_record *r
 
     if (sl_consent_fail_if_withdrawal_undecided(&record->entries, testimony, SL_CONSENT_ALL,
                                                 &cause) != SL_OK)
-        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     SL_TRY(sl_testimony_convert_to_api_struct(record, testimony, &view, err));
     return callback(ctx, &view.line, err);
 }

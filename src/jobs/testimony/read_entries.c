@@ -138,9 +138,9 @@ sl_rc sl_testimony_entries_read(struct sl *sl, struct sl_production *prod, struc
         else if (rc == SL_E_REFUSED)
             SL_TRY(add_locked_entry(ret, e, err));
         else if (rc == SL_E_BROKEN || rc == SL_E_RETRY || rc == SL_E_MISSING)
-            sl_log(sl, SL_SAY_WARNING, _("a testimony cannot be read: %s"), cause.text);
+            sl_warn(sl, SL_CAUSE(&cause), _("a testimony cannot be read: %s"), cause.text);
         else
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
     }
     if (ret->count > 0)
         qsort(ret->at, ret->count, sizeof *ret->at, compare_by_claimed_day);

@@ -136,10 +136,10 @@ static void drop_long_fields(struct sl *sl, const struct sl_record_sorted *previ
     for (size_t i = 0; i < sizeof old / sizeof *old; i++) {
         if (strlen(old[i]) <= FIELD_BYTES_MAX || strcmp(*fields[i], old[i]) != 0)
             continue;
-        sl_log(sl, SL_SAY_WARNING,
-               _("'%.40s...', from the testimony's earlier review, is too long, and is not copied "
-                 "into the record that withdraws its author's consent"),
-               sl_printable(old[i]).text);
+        sl_warn(sl, NULL,
+                _("'%.40s...', from the testimony's earlier review, is too long, and is not copied "
+                  "into the record that withdraws its author's consent"),
+                sl_printable(old[i]).text);
         *fields[i] = "";
     }
 }
@@ -167,7 +167,7 @@ static sl_rc withdraw_consent(struct sl *sl, struct sl_testimony_record *record,
                                    item->locker == target->locker ? review : &empty_review,
                                    written.ids[written.count++], &cause);
         if (rc != SL_OK && rc != SL_E_RETRY)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
     }
     return sl_majority_check_consent_withdrawal_stored(sl, &record->prod, &written, err);
 }
@@ -216,13 +216,14 @@ static sl_rc withdraw_by_id_prefix(struct sl *sl, struct sl_production *prod,
 
     SL_TRY(sl_testimony_parse_id_prefix(job->id, &prefix, err));
     SL_TRY(sl_review_write_consent_limit(sl, prod, prefix, job->may, err));
-    return sl_fail(err, SL_E_RETRY,
-                   _("%.*s\n"
-                     "  the id could not be checked; all consent for it is withdrawn, except what "
-                     "--may names\n"
-                     "  tell your colleagues not to export this testimony; run the same command "
-                     "again when more keepers answer"),
-                   (int)strcspn(cause->text, "\n"), cause->text);
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_CAUSE(cause),
+        _("%.*s\n"
+          "  the id could not be checked; all consent for it is withdrawn, except what "
+          "--may names\n"
+          "  tell your colleagues not to export this testimony; run the same command "
+          "again when more keepers answer"),
+        (int)strcspn(cause->text, "\n"), cause->text);
 }
 
 /* ---- Running `testimony sort`, which records a review ---- */

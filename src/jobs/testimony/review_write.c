@@ -70,10 +70,10 @@ static sl_rc warn_if_locker_key_stolen(struct sl *sl, struct sl_testimony_record
     if (locker >= 0)
         SL_TRY(sl_recipient_format_exposure_warning(&state, locker, &exposed, err));
     if (exposed.rc != SL_OK)
-        sl_log(sl, SL_SAY_WARNING,
-               _("this review is stored with its testimony in locker '%s', whose key may be "
-                 "stolen: the thief can read both"),
-               record->prod.vault->lockers[locker].alias);
+        sl_warn(sl, NULL,
+                _("this review is stored with its testimony in locker '%s', whose key may be "
+                  "stolen: the thief can read both"),
+                record->prod.vault->lockers[locker].alias);
     return SL_OK;
 }
 
@@ -122,7 +122,7 @@ static sl_rc publish_consent_limit(struct sl *sl, struct sl_production *prod, in
     sl_rc rc = sl_testimony_encrypt_and_send_entry(sl, prod, NULL, locker, fields,
                                                    sizeof fields / sizeof *fields,
                                                    (struct sl_view){ 0 }, &cause);
-    return rc == SL_OK || rc == SL_E_RETRY ? SL_OK : sl_fail(err, rc, "%s", cause.text);
+    return rc == SL_OK || rc == SL_E_RETRY ? SL_OK : sl_fail_from(err, rc, &cause);
 }
 
 /* The limit on consent is written for every key of this key folder. The testimony may be in any

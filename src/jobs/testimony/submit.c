@@ -135,12 +135,13 @@ struct report_filter {
     const struct sl_reporter *target;
 };
 
-static void forward_unless_info(void *ctx, enum sl_level level, const char *text)
+static void forward_unless_info(void *ctx, enum sl_level level, const char *text,
+                                const struct sl_meaning *meaning)
 {
     const struct report_filter *filter = ctx;
 
     if (level != SL_SAY_INFO)
-        filter->target->report(filter->target->ctx, level, text);
+        filter->target->report(filter->target->ctx, level, text, meaning);
 }
 
 static bool is_cancelled(void *ctx)
@@ -312,8 +313,8 @@ sl_rc sl_testimony_draft_submit(struct sl_testimony_draft *draft, struct sl_prod
         ret->files = (unsigned)draft->file_count;
         return SL_OK;
     }
-    return sl_fail(err, rc,
-                   _("the text is safe, but the upload of its files failed: %.*s\n"
-                     "  add them again with: --about %s"),
-                   (int)strcspn(cause.text, "\n"), cause.text, draft->id);
+    return sl_fail_as(err, rc, SL_CAUSE(&cause),
+                      _("the text is safe, but the upload of its files failed: %.*s\n"
+                        "  add them again with: --about %s"),
+                      (int)strcspn(cause.text, "\n"), cause.text, draft->id);
 }

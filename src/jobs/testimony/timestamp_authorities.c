@@ -61,8 +61,9 @@ static sl_rc load_root_certificate(struct sl *sl, const char *name, const char *
             SL_OK &&
         sl_timestamp_copy_pem_certificates(sl_buf_view(&file), &pem, &cause) == SL_OK)
         return sl_buf_put(roots, sl_buf_view(&pem), err);
-    sl_log(sl, SL_SAY_WARNING,
-           _("the root certificate of timestamp authority '%s' is not used: %s"), name, cause.text);
+    sl_warn(sl, SL_CAUSE(&cause),
+            _("the root certificate of timestamp authority '%s' is not used: %s"), name,
+            cause.text);
     return SL_OK;
 }
 

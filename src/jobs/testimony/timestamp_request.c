@@ -179,13 +179,13 @@ static sl_rc request_from_all_authorities(struct timestamp_run *run, struct sl_e
             rc = sl_timestamp_export_root_certificate(sl_buf_view(&run->replies[i]), trusted, true,
                                                       &run->roots[i], &cause);
         if (rc == SL_E_CANCELLED)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         if (rc == SL_OK)
             run->times[i] = stamp.time;
         else
-            sl_log(run->sl, SL_SAY_WARNING,
-                   _("timestamp authority '%s' did not sign a timestamp for the testimonies: %s"),
-                   authority->name, cause.text);
+            sl_warn(run->sl, SL_CAUSE(&cause),
+                    _("timestamp authority '%s' did not sign a timestamp for the testimonies: %s"),
+                    authority->name, cause.text);
     }
     return SL_OK;
 }
@@ -224,10 +224,10 @@ static void add_replies_and_roots(struct timestamp_run *run, const bool valid[SL
             continue;
         if (!proofs_fit_on_page(page, count + 2,
                                 reserved + run->replies[i].len + run->roots[i].len)) {
-            sl_log(run->sl, SL_SAY_WARNING,
-                   _("the timestamp from authority '%s' is not stored: it does not fit into the "
-                     "journal entry, so it cannot serve as proof of the testimonies' date"),
-                   name);
+            sl_warn(run->sl, NULL,
+                    _("the timestamp from authority '%s' is not stored: it does not fit into the "
+                      "journal entry, so it cannot serve as proof of the testimonies' date"),
+                    name);
             continue;
         }
         (void)snprintf(run->result->by, sizeof run->result->by, "%s", name);
@@ -273,10 +273,10 @@ static void keep_replies_with_confirmed_time(struct timestamp_run *run)
         if (run->times[i] == 0)
             continue;
         if (!is_time_confirmed(run, i, now.tv_sec)) {
-            sl_log(run->sl, SL_SAY_WARNING,
-                   _("timestamp authority '%s' is ignored: it signed the date %s, which no other "
-                     "clock agrees with"),
-                   name, sl_timestamps_format_day(run->times[i]).text);
+            sl_warn(run->sl, NULL,
+                    _("timestamp authority '%s' is ignored: it signed the date %s, which no other "
+                      "clock agrees with"),
+                    name, sl_timestamps_format_day(run->times[i]).text);
             continue;
         }
         local_clock_agrees |= clocks_agree(run->times[i], now.tv_sec);
@@ -284,10 +284,10 @@ static void keep_replies_with_confirmed_time(struct timestamp_run *run)
     }
     add_replies_and_roots(run, valid);
     if (run->page.data.proof_count > 0 && !local_clock_agrees)
-        sl_log(run->sl, SL_SAY_WARNING,
-               _("this machine's date, %s, differs from the timestamp authorities' date, which is "
-                 "used instead; set the clock"),
-               sl_timestamps_format_day(now.tv_sec).text);
+        sl_warn(run->sl, NULL,
+                _("this machine's date, %s, differs from the timestamp authorities' date, which is "
+                  "used instead; set the clock"),
+                sl_timestamps_format_day(now.tv_sec).text);
 }
 
 /* ---- Writing the timestamps to the journal ---- */
@@ -377,11 +377,11 @@ sl_rc sl_record_date(struct sl *sl, const struct sl_home_at *at, struct sl_recor
     if (ret->texts == 0)
         return SL_OK;
     if (run->unverified_count > 0)
-        sl_log(sl, SL_SAY_WARNING,
-               _("testimonies with an unverified timestamp, because the timestamp authority's "
-                 "root certificate is not trusted here: %u; the earliest is %s\n"
-                 "  they keep that timestamp, and a second one is being requested"),
-               run->unverified_count, sl_timestamps_format_day(run->earliest_unverified).text);
+        sl_warn(sl, NULL,
+                _("testimonies with an unverified timestamp, because the timestamp authority's "
+                  "root certificate is not trusted here: %u; the earliest is %s\n"
+                  "  they keep that timestamp, and a second one is being requested"),
+                run->unverified_count, sl_timestamps_format_day(run->earliest_unverified).text);
     SL_TRY(request_from_all_authorities(run, err));
     keep_replies_with_confirmed_time(run);
     return verify_and_publish_timestamps(run, err);

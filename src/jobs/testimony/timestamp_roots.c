@@ -87,7 +87,7 @@ void sl_timestamp_roots_save(struct sl_timestamp_roots *store, struct sl_view re
     if (save_encrypted_root_certificate(store, reply, root, &cause) == SL_OK || store->warned)
         return;
     store->warned = true;
-    sl_log(store->sl, SL_SAY_WARNING,
-           _("cannot save the root certificate of a timestamp authority in this key folder: %s"),
-           cause.text);
+    sl_warn(store->sl, SL_CAUSE(&cause),
+            _("cannot save the root certificate of a timestamp authority in this key folder: %s"),
+            cause.text);
 }

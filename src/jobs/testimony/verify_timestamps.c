@@ -50,7 +50,7 @@ static sl_rc verify_timestamp_reply(struct sl_verify_state *v, struct sl_verify_
     if (rc == SL_E_REFUSED || rc == SL_E_BROKEN)
         return sl_verify_report_wrong(v, path, invalid, err);
     if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
 
     bool counted = false;
     for (size_t i = 0; i < seen->count; i++)

@@ -24,10 +24,10 @@ static uint32_t get_counted_keepers(const struct sl_vault *v, uint32_t sets)
 static void advise_closing_if_several_sets(struct sl *sl, uint32_t sets)
 {
     if (__builtin_popcount(sets) > 1)
-        sl_log(sl, SL_SAY_WARNING,
-               _("an older set of disks is not closed yet, so enough disks of each set must be "
-                 "connected\n"
-                 "  the administrator closes it with: safelight keeper fill --close-set"));
+        sl_warn(sl, SL_TAG("set-still-open"),
+                _("an older set of disks is not closed yet, so enough disks of each set must be "
+                  "connected\n"
+                  "  the administrator closes it with: safelight keeper fill --close-set"));
 }
 
 /* ---- Checking that an export has read enough keepers ---- */
@@ -39,8 +39,8 @@ static void warn_of_unreachable_keepers(struct sl *sl, const struct sl_journal *
 
     for (size_t i = 0; i < j->keeper_count; i++)
         if ((unreachable >> i & 1) != 0)
-            sl_log(sl, SL_SAY_WARNING, _("keeper '%s' does not answer: %s"),
-                   j->keepers[i].info->alias, j->keepers[i].first_error);
+            sl_warn(sl, NULL, _("keeper '%s' does not answer: %s"), j->keepers[i].info->alias,
+                    j->keepers[i].first_error);
 }
 
 /* The journal never counts untrusted entries as missing. But the administrator's decision to accept
@@ -132,8 +132,8 @@ sl_rc sl_majority_require_keepers_read(struct sl *sl, struct sl_testimony_record
             _("no testimony is exported, because an author may have withdrawn consent: %s\n"
               "  or ask each author again, and add --incomplete"),
             reason);
-    sl_log(
-        sl, SL_SAY_WARNING,
+    sl_warn(
+        sl, NULL,
         _("the export of testimonies is incomplete, and an author may have withdrawn consent: %s"),
         reason);
     return SL_OK;
@@ -180,10 +180,11 @@ sl_rc sl_majority_check_consent_withdrawal_stored(struct sl *sl, struct sl_produ
 
     sl_rc rc = find_keepers_with_withdrawal(sl, prod, withdrawal, &holders, &sets, &cause);
     if (rc != SL_OK && rc != SL_E_RETRY)
-        return sl_fail(err, rc,
-                       _("the withdrawal of consent to share this testimony is written, but cannot "
-                         "be confirmed at the keepers, so colleagues may not see it: %s"),
-                       cause.text);
+        return sl_fail_as(
+            err, rc, SL_CAUSE(&cause),
+            _("the withdrawal of consent to share this testimony is written, but cannot "
+              "be confirmed at the keepers, so colleagues may not see it: %s"),
+            cause.text);
     if (prod->has_deferred_keepers)
         return sl_fail(err, SL_E_RETRY,
                        _("the withdrawal of consent to share this testimony is written, but a "
@@ -195,9 +196,10 @@ sl_rc sl_majority_check_consent_withdrawal_stored(struct sl *sl, struct sl_produ
     advise_closing_if_several_sets(sl, sets);
     for (size_t i = 0; i < prod->vault->keeper_count; i++)
         if (((get_counted_keepers(v, sets) & ~holders) >> i & 1) != 0)
-            sl_log(sl, SL_SAY_WARNING,
-                   _("keeper '%s' does not have the withdrawal of consent to share this testimony"),
-                   prod->vault->keepers[i].alias);
+            sl_warn(
+                sl, NULL,
+                _("keeper '%s' does not have the withdrawal of consent to share this testimony"),
+                prod->vault->keepers[i].alias);
     return sl_fail(err, SL_E_RETRY,
                    _("the withdrawal of consent is written, but only %u of %u keepers have it, and "
                      "%u are needed\n"

@@ -111,9 +111,10 @@ static sl_rc import_ack_file(struct ack_import *import, const char *path, struct
     }
     if (ret->accepted || ret->voice)
         return SL_OK;
-    sl_rc rc = sl_fail(err, SL_E_REFUSED,
-                       _("this trustee's answer is addressed to somebody else, so this key folder "
-                         "cannot import it"));
+    sl_rc rc =
+        sl_fail_as(err, SL_E_REFUSED, SL_TAG("file-for-other"),
+                   _("this trustee's answer is addressed to somebody else, so this key folder "
+                     "cannot import it"));
     return sl_note(err, rc, _("reading '%s'"), sl_printable(path).text);
 }
 

@@ -20,11 +20,12 @@ sl_rc sl_say_alive(struct sl *sl, const struct sl_home_at *at, struct sl_err *er
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     sl_rc rc = sl_production_load_and_sync_journal(sl, &prod, false, &j, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc == SL_OK && sl_production_is_own_key_revoked(prod.vault, j))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the administrator revoked the key of this key folder, so your check-in "
-                         "would be ignored"));
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("key-revoked"),
+            _("the administrator revoked the key of this key folder, so your check-in "
+              "would be ignored"));
     sl_random_bytes(check_in.duress_field, sizeof check_in.duress_field);
     SL_TRY(sl_check_in_body_write(&check_in, &journal_body, err));
     content.journal_body = sl_buf_view(&journal_body);

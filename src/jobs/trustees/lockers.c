@@ -101,7 +101,7 @@ sl_rc sl_locker_list(struct sl *sl, const struct sl_home_at *at, sl_locker_each 
      * were granted. */
     if (prod.vault->journal_identity != NULL &&
         sl_production_load_journal_or_mail(sl, &prod, &j, &cause) != SL_OK)
-        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     for (int i = 0; i < (int)prod.vault->locker_count; i++)
         SL_TRY(list_vault_locker(prod.vault, j, i, each, ctx, err));
     for (size_t i = 0; j != NULL && i < j->later_lockers.count; i++)
@@ -148,10 +148,10 @@ sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *lo
         SL_TRY(sl_later_lockers_find_or_load_by_name(&prod, j, locker, false, &index, err));
     }
     if (sl_vault_is_admin_without_trustees(prod.vault))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("locker '%s' cannot be locked: the production has no trustees, so this "
-                         "key folder holds its key"),
-                       locker);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("no-trustees"),
+                          _("locker '%s' cannot be locked: the production has no trustees, so this "
+                            "key folder holds its key"),
+                          locker);
     ret->was_open = prod.vault->locker_identities[index] != NULL;
     sl_rc rc = sl_locker_keys_replace_with_lock_mark(prod.home, prod.vault, index, err);
     if (rc == SL_OK)

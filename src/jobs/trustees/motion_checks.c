@@ -68,21 +68,22 @@ static sl_rc check_new_admin_key(const struct sl_journal *j, const struct sl_mot
     if (has_trustee_support && !has_role_from_quorum(j, admin->key, role))
         return SL_OK;
     if (role == SL_ROLE_TRUSTEE)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this key belongs to trustee '%s', and a trustee's key cannot also be the "
-                         "administrator's"),
-                       alias);
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("key-has-role"),
+            _("this key belongs to trustee '%s', and a trustee's key cannot also be the "
+              "administrator's"),
+            alias);
     if (role == SL_ROLE_ADMIN)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("key-has-role"),
             _("the proposed administrator's key has already been an administrator's, and cannot be "
               "appointed again: the person needs a new key, from a new key folder"));
     if (role != 0 && sl_journal_is_key_revoked(j, admin->key))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the key of '%s' was revoked\n"
-                         "  if a thief revoked it, make a new key, and ask a trustee to run: "
-                         "safelight motion maker"),
-                       alias);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("contact-revoked"),
+                          _("the key of '%s' was revoked\n"
+                            "  if a thief revoked it, make a new key, and ask a trustee to run: "
+                            "safelight motion maker"),
+                          alias);
     return SL_OK;
 }
 
@@ -96,8 +97,8 @@ static sl_rc check_new_trustee_keys(const struct sl_journal *j, const struct sl_
         const uint8_t *key = motion->trustees[i].contact.sign_key;
         const enum sl_role role = sl_journal_role_of(j, key, alias);
         if (has_trustee_support ? has_role_from_quorum(j, key, role) : role != 0)
-            return sl_fail(
-                err, SL_E_REFUSED,
+            return sl_fail_as(
+                err, SL_E_REFUSED, SL_TAG("key-has-role"),
                 _("the key in the contact file of '%s' is already in this production, as '%s'\n"
                   "  each new trustee, even one who stays, needs a contact file from a new key "
                   "folder: safelight --home NEW trustee new"),
@@ -120,11 +121,12 @@ sl_rc sl_motion_check_approvable(const struct sl_journal *j, const struct sl_mot
     const struct sl_journal_quorum *q = sl_journal_current_quorum(j);
 
     if (q == NULL)
-        return sl_fail(err, SL_E_REFUSED, _("this production has no trustees to vote on a motion"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("no-trustees"),
+                          _("this production has no trustees to vote on a motion"));
     SL_TRY(sl_motion_text_check_fits_quorum(motion, &q->block, err));
     if (!sl_motion_matches_admins(j, motion))
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("motion-outdated"),
             _("the administrators have changed since this motion was proposed: propose it again"));
     return check_appointed_keys(j, motion, has_trustee_support, err);
 }
@@ -137,16 +139,16 @@ void sl_motion_warn_of_suspect_keys(struct sl *sl, const struct sl_journal *j,
 
     if (motion->proposer_revoked) {
         (void)sl_journal_role_of(j, motion->proposer, alias);
-        sl_log(sl, SL_SAY_WARNING,
-               _("the key of '%s', which proposed this motion, has been revoked: the motion may "
-                 "come from a thief"),
-               sl_printable(alias).text);
+        sl_warn(sl, SL_TAG("sender-revoked"),
+                _("the key of '%s', which proposed this motion, has been revoked: the motion may "
+                  "come from a thief"),
+                sl_printable(alias).text);
     }
     if (check_appointed_keys(j, &motion->parsed, false, &cause) != SL_OK)
-        sl_log(sl, SL_SAY_WARNING,
-               _("%.*s. Approve this motion only if the key's owner confirms, in a call, that "
-                 "nobody else has that key"),
-               (int)strcspn(cause.text, "\n"), cause.text);
+        sl_warn(sl, SL_TAG("candidate-revoked", .cause = &cause),
+                _("%.*s. Approve this motion only if the key's owner confirms, in a call, that "
+                  "nobody else has that key"),
+                (int)strcspn(cause.text, "\n"), cause.text);
 }
 
 /* ---- limits of the journal's fixed-size tables ---- */
@@ -187,9 +189,10 @@ sl_rc sl_motion_check_journal_tables_not_full(const struct sl_vault *v, const st
                           : chain->admin_count + pending.admin_motions >= SL_ADMINS_MAX;
     if (!full && chain->approved.motion_count + pending.admin_motions < SL_MOTIONS_MAX)
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("nothing was approved: a production can have at most %u administrators and %u "
-                     "sets of trustees in total, and this motion could exceed that\n"
-                     "  continue in a new production: safelight init"),
-                   SL_ADMINS_MAX, SL_QUORUMS_MAX);
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("limit-reached"),
+        _("nothing was approved: a production can have at most %u administrators and %u "
+          "sets of trustees in total, and this motion could exceed that\n"
+          "  continue in a new production: safelight init"),
+        SL_ADMINS_MAX, SL_QUORUMS_MAX);
 }

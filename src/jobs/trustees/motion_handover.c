@@ -79,7 +79,7 @@ static sl_rc add_dealing_from_entry(struct sl_motion_handover *handover, struct 
     if (rc == SL_OK)
         rc = sl_reshare_add_dealing(&handover->reshare, dealer, sl_buf_view(&journal_body), &cause);
     if (rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (handover->reshare.cheaters != invalid_before && handover->dealing_error[0] == '\0')
         (void)snprintf(handover->dealing_error, sizeof handover->dealing_error,
                        _("trustee '%s' sent invalid data for making the new trustees' shares: %s"),
@@ -264,9 +264,9 @@ static sl_rc record_only_allowed_handover(const struct sl_production *prod,
     struct sl_view stored_hash = sl_secret_expose(stored);
     if (stored_hash.len == sizeof hash && sl_constant_time_equal(stored_hash.at, hash, sizeof hash))
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("you cannot approve this motion: you have already handed over your role as "
-                     "trustee to different new trustees, and cannot hand over twice"));
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("trustee-needed"),
+                      _("you cannot approve this motion: you have already handed over your role as "
+                        "trustee to different new trustees, and cannot hand over twice"));
 }
 
 static uint32_t other_handovers_mask(const struct sl_journal *j,
@@ -305,11 +305,11 @@ static sl_rc warn_if_admin_omitted(void *ctx, const struct sl_journal_motion *ot
             sl_constant_time_equal(check->proposal->admins[k].key, other->parsed.new_admin.key,
                                    sizeof other->parsed.new_admin.key);
     if (!no_warning)
-        sl_log(check->sl, SL_SAY_WARNING,
-               _("you voted for '%s' as administrator, but this motion leaves them out of its "
-                 "list of administrators: continue only if the other trustees tell you that they "
-                 "will not vote for '%s'"),
-               other->parsed.new_admin.alias, other->parsed.new_admin.alias);
+        sl_warn(check->sl, SL_TAG("motion-omits-candidate", .name = other->parsed.new_admin.alias),
+                _("you voted for '%s' as administrator, but this motion leaves them out of its "
+                  "list of administrators: continue only if the other trustees tell you that they "
+                  "will not vote for '%s'"),
+                other->parsed.new_admin.alias, other->parsed.new_admin.alias);
     return SL_OK;
 }
 
@@ -339,20 +339,21 @@ static sl_rc check_can_hand_over(struct sl *sl, const struct sl_vault *v, struct
     uint32_t others = other_handovers_mask(j, handover->old_quorum, &handover->new_quorum);
 
     if ((others >> own_trustee_number(handover->old_quorum, v) & 1) != 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("you cannot approve this motion: you have already handed over your role "
-                         "as trustee to different new trustees, and cannot hand over twice"));
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("trustee-needed"),
+            _("you cannot approve this motion: you have already handed over your role "
+              "as trustee to different new trustees, and cannot hand over twice"));
     if (sl_motion_omits_an_admin(j, &handover->motion->parsed))
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("motion-outdated"),
             _("this motion to replace the trustees is out of date: it does not list every current "
               "administrator: propose the new trustees again with: safelight motion trustees"));
     SL_TRY(sl_motion_warn_omitted_admins(sl, v, j, &handover->motion->parsed, err));
     if (others != 0)
-        sl_log(sl, SL_SAY_WARNING,
-               _("%u of the trustees have begun to hand over to different new trustees than this "
-                 "motion names: speak with all of them before you approve"),
-               count_trustees(others));
+        sl_warn(sl, SL_TAG("motions-conflict"),
+                _("%u of the trustees have begun to hand over to different new trustees than this "
+                  "motion names: speak with all of them before you approve"),
+                count_trustees(others));
     return SL_OK;
 }
 
@@ -386,12 +387,12 @@ static sl_rc fail_nothing_to_do(const struct sl_motion_handover *handover,
                          "  propose the new trustees again, and choose other trustees to pass "
                          "their shares on, with --dealers"),
                        handover->dealing_error);
-    return sl_fail(err, SL_E_RETRY,
-                   handover->next_step == SL_HANDOVER_STEP_ACCEPT
-                       ? _("there is nothing for you to do yet: these people must still run "
-                           "`safelight trustee accept`: %s")
-                       : _("there is nothing for you to do: the motion is waiting for %s"),
-                   line->waits_for);
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("waiting-for-trustees"),
+                      handover->next_step == SL_HANDOVER_STEP_ACCEPT
+                          ? _("there is nothing for you to do yet: these people must still run "
+                              "`safelight trustee accept`: %s")
+                          : _("there is nothing for you to do: the motion is waiting for %s"),
+                      line->waits_for);
 }
 
 sl_rc sl_motion_handover_do_next_step(struct sl *sl, struct sl_production *prod,

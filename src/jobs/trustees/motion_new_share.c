@@ -27,16 +27,18 @@ static sl_rc find_appointing_motion(const struct sl_journal *j, const struct sl_
     const bool named = sl_journal_find_elected_trustee(j, own_key, &t);
     /* DEAL-8: once other trustees are in force, the shares for this motion are obsolete. */
     if (named && current->block.epoch >= t.epoch && !sl_journal_is_current_trustee(j, own_key))
-        return sl_fail(err, SL_E_MISSING,
-                       _("other people are the trustees now: there is no longer a share for this "
-                         "key folder to accept"));
+        return sl_fail_as(
+            err, SL_E_MISSING, SL_TAG("trustee-needed"),
+            _("other people are the trustees now: there is no longer a share for this "
+              "key folder to accept"));
     if (named)
         SL_TRY(sl_motions_find_by_hash(j, t.motion, ret, err));
     if (*ret == NULL)
-        return sl_fail(err, SL_E_MISSING,
-                       _("you cannot accept the role of trustee: no motion that the trustees have "
-                         "passed names this key folder's contact file as a new trustee\n"
-                         "  see: safelight motion"));
+        return sl_fail_as(
+            err, SL_E_MISSING, SL_TAG("trustee-needed"),
+            _("you cannot accept the role of trustee: no motion that the trustees have "
+              "passed names this key folder's contact file as a new trustee\n"
+              "  see: safelight motion"));
     return SL_OK;
 }
 
@@ -118,11 +120,12 @@ sl_rc sl_motion_accept_new_share(struct sl *sl, struct sl_production *prod, stru
     sl_rc rc = load_or_combine_share(prod, &handover, &new_quorum, &share, err);
     if (rc == SL_E_MISSING) {
         SL_TRY(sl_motion_handover_describe(prod->vault, j, motion, &line, err));
-        return sl_fail(err, SL_E_RETRY,
-                       _("your share as a new trustee is incomplete: waiting for %s\n"
-                         "  when these old trustees have sent their pieces of your share, run this "
-                         "again: safelight trustee accept"),
-                       line.waits_for);
+        return sl_fail_as(
+            err, SL_E_RETRY, SL_TAG("waiting-for-trustees"),
+            _("your share as a new trustee is incomplete: waiting for %s\n"
+              "  when these old trustees have sent their pieces of your share, run this "
+              "again: safelight trustee accept"),
+            line.waits_for);
     }
     SL_TRY(rc);
     rc = store_share_and_accept(sl, prod, j, &handover, &new_quorum, &share, err);

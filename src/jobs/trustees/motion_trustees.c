@@ -99,10 +99,11 @@ static sl_rc read_new_trustee_contacts(struct sl *sl, const struct sl_order_trus
         return sl_fail(err, SL_E_USAGE, _("name the contact files of 1 to %u new trustees"),
                        SL_TRUSTEES_MAX);
     if (job->quorum < 2 || job->quorum > job->card_count)
-        return sl_fail(err, SL_E_USAGE,
-                       _("specify how many of these %zu trustees (at least 2) are needed to unlock "
-                         "a locker: --quorum T"),
-                       job->card_count);
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_TAG("bad-quorum"),
+            _("specify how many of these %zu trustees (at least 2) are needed to unlock "
+              "a locker: --quorum T"),
+            job->card_count);
     motion->replaces_trustees = true;
     motion->need = (uint8_t)job->quorum;
     motion->count = (uint8_t)job->card_count;
@@ -176,13 +177,14 @@ static sl_rc fail_unless_motion_carried_out(const struct sl_order_shown *line, s
     if (strcmp(line->next, "done") == 0)
         return SL_OK;
     if (!line->holds)
-        return sl_fail(err, SL_E_RETRY,
-                       _("the motion needs more votes from the trustees: %u of %u have voted for "
-                         "it, %u are needed\n"
-                         "  call them; each runs: safelight approve %.*s"),
-                       line->yes, line->trustees, line->need, SL_REQUEST_ID_SHOW, line->id);
-    return sl_fail(err, SL_E_RETRY, _("the motion has passed, and is waiting for %s"),
-                   line->waits_for);
+        return sl_fail_as(
+            err, SL_E_RETRY, SL_TAG("waiting-for-trustees"),
+            _("the motion needs more votes from the trustees: %u of %u have voted for "
+              "it, %u are needed\n"
+              "  call them; each runs: safelight approve %.*s"),
+            line->yes, line->trustees, line->need, SL_REQUEST_ID_SHOW, line->id);
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("waiting-for-trustees"),
+                      _("the motion has passed, and is waiting for %s"), line->waits_for);
 }
 
 static sl_rc propose_new_trustees(struct sl *sl, struct trustee_proposal *proposal,
@@ -192,7 +194,8 @@ static sl_rc propose_new_trustees(struct sl *sl, struct trustee_proposal *propos
     SL_TRY(sl_production_load_journal_or_mail(sl, &proposal->prod, &proposal->journal, err));
     const struct sl_journal_quorum *q = sl_journal_current_quorum(proposal->journal);
     if (q == NULL)
-        return sl_fail(err, SL_E_REFUSED, _("this production has no trustees to vote on a motion"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("no-trustees"),
+                          _("this production has no trustees to vote on a motion"));
     memcpy(proposal->motion.production, proposal->prod.vault->production,
            sizeof proposal->motion.production);
     proposal->motion.epoch = q->block.epoch;

@@ -160,10 +160,10 @@ sl_rc sl_order_write(struct sl *sl, const struct sl_home_at *at, const char *id,
     if (strlen(id) >= ID_PREFIX_MIN)
         SL_TRY(sl_motions_find_by_prefix(j, id, &motion, err));
     if (motion == NULL)
-        return sl_fail(err, SL_E_MISSING,
-                       _("no motion has an id that begins with '%s'\n"
-                         "  see: safelight motion"),
-                       sl_printable(id).text);
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("motion-outdated"),
+                          _("no motion has an id that begins with '%s'\n"
+                            "  see: safelight motion"),
+                          sl_printable(id).text);
     SL_TRY(sl_motion_describe(&prod, j, motion, ret, err));
     return out != NULL ? write_motion_file(sl, motion, out, err) : SL_OK;
 }
@@ -179,13 +179,14 @@ static sl_rc publish_motion(struct sl *sl, struct sl_production *prod, struct sl
     sl_sign_get_public_key(&prod->vault->sign_key, own_key);
     /* AUTH-6: a proposal by a replaced trustee is not trusted. */
     if (sl_journal_is_former_trustee(j, own_key))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("other trustees have replaced you, and they would not see a motion from "
-                         "this key folder\n"
-                         "  call one of them, or anybody else in the production"));
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("trustee-needed"),
+            _("other trustees have replaced you, and they would not see a motion from "
+              "this key folder\n"
+              "  call one of them, or anybody else in the production"));
     if (sl_production_is_own_key_revoked(prod->vault, j))
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("key-revoked"),
             _("the key of this key folder was revoked, so the trustees would not see its motion\n"
               "  call one of them, or anybody else in the production"));
     return sl_signers_publish_entry_and_announce_key(sl, prod, j, &content, err);
@@ -297,11 +298,12 @@ sl_rc sl_order_maker(struct sl *sl, const struct sl_order_maker *job, struct sl_
     SL_TRY(sl_motion_propose(sl, &prod, j, &proposal, job->dry_run, ret, err));
     if (ret->holds || job->dry_run)
         return SL_OK;
-    return sl_fail(err, SL_E_RETRY,
-                   _("the motion needs more votes from the trustees: %u of %u have voted for it, "
-                     "%u are needed\n"
-                     "  call them; each runs: safelight approve %.*s"),
-                   ret->yes, ret->trustees, ret->need, SL_REQUEST_ID_SHOW, ret->id);
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("waiting-for-trustees"),
+        _("the motion needs more votes from the trustees: %u of %u have voted for it, "
+          "%u are needed\n"
+          "  call them; each runs: safelight approve %.*s"),
+        ret->yes, ret->trustees, ret->need, SL_REQUEST_ID_SHOW, ret->id);
 }
 
 /* ---- voting for a motion ---- */
@@ -330,9 +332,9 @@ static sl_rc check_can_vote(struct sl *sl, const struct sl_vault *v, const struc
                             const struct sl_journal_motion *motion, struct sl_err *err)
 {
     if (!motion->parsed.replaces_trustees && sl_motion_has_own_handover_vote(v, j))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("you cannot vote on this motion, because you have handed over to new "
-                         "trustees: only they can appoint an administrator"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("trustee-needed"),
+                          _("you cannot vote on this motion, because you have handed over to new "
+                            "trustees: only they can appoint an administrator"));
     if (motion->passed)
         return SL_OK;
     SL_TRY(sl_motion_check_journal_tables_not_full(v, j, &motion->parsed, err));
@@ -359,8 +361,8 @@ sl_rc sl_motion_vote_or_continue_handover(struct sl *sl, struct sl_production *p
                        _("a vote on a motion must go through the journal, not through a file\n"
                          "  run the command again without --in and --out"));
     if (!job->yes)
-        return sl_fail(
-            err, SL_E_USAGE,
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_TAG(line.said_yes ? "already-approved" : NULL),
             line.said_yes
                 ? _("you have already given your approval, and an approval cannot be revoked")
                 : _("to oppose a motion, do nothing: only votes in favour are counted"));

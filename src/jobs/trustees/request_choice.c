@@ -28,8 +28,8 @@ sl_rc sl_request_choose_in_file(struct sl *sl, const char *prefix, struct sl_vie
             break;
         if (rc != SL_OK || sl_request_read_and_verify(sl_buf_view(&bytes), &r, NULL) != SL_OK) {
             if (i > 0 || prefix != NULL)
-                sl_log(sl, SL_SAY_WARNING,
-                       _("the file also contains a damaged request: ask for it again"));
+                sl_warn(sl, SL_TAG("file-damaged"),
+                        _("the file also contains a damaged request: ask for it again"));
             continue;
         }
         sl_history_request_hash_hex(&r, id);
@@ -40,10 +40,10 @@ sl_rc sl_request_choose_in_file(struct sl *sl, const char *prefix, struct sl_vie
             memcpy(chosen, id, sizeof chosen);
             *ret = i;
         } else if (prefix == NULL) {
-            sl_log(sl, SL_SAY_WARNING,
-                   _("the file contains another request; to answer it, run: safelight approve "
-                     "%.*s --in FILE --out FILE"),
-                   SL_REQUEST_ID_SHOW, id);
+            sl_warn(sl, SL_TAG("file-has-several"),
+                    _("the file contains another request; to answer it, run: safelight approve "
+                      "%.*s --in FILE --out FILE"),
+                    SL_REQUEST_ID_SHOW, id);
         }
     }
     if (prefix != NULL && (strlen(prefix) < SL_REQUEST_ID_MIN || chosen[0] == '\0' || ambiguous))

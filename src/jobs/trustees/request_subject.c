@@ -93,7 +93,7 @@ static sl_rc find_request_subject(struct sl_subject_sources *sources, const stru
             ? sl_locker_text_find_and_verify(file_text, sources->quorum, r, &text, &cause)
             : SL_E_MISSING;
     if (attachment_rc == SL_E_REFUSED || attachment_rc == SL_E_SYSTEM)
-        return sl_fail(err, attachment_rc, "%s", cause.text);
+        return sl_fail_from(err, attachment_rc, &cause);
     const struct sl_journal_later_locker *later = sl_journal_later_locker_by_id(j, &r->locker);
     if (later != NULL) {
         (void)snprintf(ret->name, sizeof ret->name, "%s", later->local_name);
@@ -117,7 +117,7 @@ static sl_rc find_request_subject(struct sl_subject_sources *sources, const stru
     }
     sl_rc rc =
         sl_quorum_find_encrypted_locker_key(v, j, &r->locker, r->locker_epoch, &ret->key, err);
-    return rc == SL_E_MISSING && file_text.len > 0 ? sl_fail(err, rc, "%s", cause.text) : rc;
+    return rc == SL_E_MISSING && file_text.len > 0 ? sl_fail_from(err, rc, &cause) : rc;
 }
 
 sl_rc sl_subject_find_locker_or_statement(struct sl_subject_sources *sources,

@@ -82,13 +82,14 @@ static sl_rc refuse_possibly_replaced_admin(const struct sl_production_state *st
         return SL_OK;
     sl_verification_code_compute("key", (struct sl_view){ r->requester, sizeof r->requester },
                                  code);
-    return sl_fail(err, SL_E_REFUSED,
-                   _("no keeper is reachable, and a motion may have replaced the administrator who "
-                     "sent this request\n"
-                     "  connect a keeper; or ask the other trustees, call the requester, and "
-                     "compare the verification code of their key: %s\n"
-                     "  if they are still the administrator, add --vouch"),
-                   code);
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("sender-unconfirmed"),
+        _("no keeper is reachable, and a motion may have replaced the administrator who "
+          "sent this request\n"
+          "  connect a keeper; or ask the other trustees, call the requester, and "
+          "compare the verification code of their key: %s\n"
+          "  if they are still the administrator, add --vouch"),
+        code);
 }
 
 /* A known key that is not a member's, such as that of a seized kit, is refused even with --vouch. A
@@ -108,17 +109,18 @@ sl_rc sl_requester_check_allowed(const struct sl_production_state *state,
     sl_verification_code_compute("key", (struct sl_view){ r->requester, sizeof r->requester },
                                  code);
     if (role == SL_ROLE_MEMBER)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("sender-revoked"),
             _("the administrator revoked the key of '%s', who sent this request\n"
               "  that key, or the administrator's, may be stolen: call the requester on a number "
               "that you know, and compare the verification code of their key: %s\n"
               "  if it matches, and you would approve without the administrator, add --vouch"),
             alias, code);
-    return sl_fail(err, SL_E_REFUSED,
-                   _("this request is signed by '%s', who may not make requests: the key belongs "
-                     "to a kit or a trustee, or was revoked"),
-                   alias);
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("may-be-forged"),
+        _("this request is signed by '%s', who may not make requests: the key belongs "
+          "to a kit or a trustee, or was revoked"),
+        alias);
 }
 
 /* ---- refusing requests from an administrator who is being replaced ---- */
@@ -168,21 +170,22 @@ sl_rc sl_requester_check_not_voted_out(struct sl *sl, const struct sl_production
     votes.own_number = sl_journal_trustee_number(state->known, own_key, &epoch);
     SL_TRY(sl_motions_each_newest_first(state->known, note_votes_to_replace_admin, &votes, err));
     if (votes.passed)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the trustees have voted out the administrator '%s', who sent this "
-                         "request: that key may be stolen\n"
-                         "  the person can ask again with a new key"),
-                       alias);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("sender-revoked"),
+                          _("the trustees have voted out the administrator '%s', who sent this "
+                            "request: that key may be stolen\n"
+                            "  the person can ask again with a new key"),
+                          alias);
     if (!votes.has_own_vote || state->complete)
         return SL_OK;
     if (!vouch)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("you voted to replace the administrator '%s', who sent this request, and "
-                         "the reachable keepers may lack the other votes\n"
-                         "  ask the other trustees; if the motion has failed, add --vouch"),
-                       alias);
-    sl_log(sl, SL_SAY_WARNING,
-           _("you voted to replace the administrator '%s': that key may be stolen"), alias);
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("voted-to-replace", .name = alias),
+            _("you voted to replace the administrator '%s', who sent this request, and "
+              "the reachable keepers may lack the other votes\n"
+              "  ask the other trustees; if the motion has failed, add --vouch"),
+            alias);
+    sl_warn(sl, SL_TAG("voted-to-replace", .name = alias),
+            _("you voted to replace the administrator '%s': that key may be stolen"), alias);
     return SL_OK;
 }
 

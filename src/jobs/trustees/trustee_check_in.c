@@ -27,14 +27,14 @@ static sl_rc read_check_in_timer(struct sl *sl, const struct sl_production *prod
     if (rc == SL_E_MISSING)
         return SL_OK;
     if (rc == SL_E_SYSTEM)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc == SL_OK)
         rc = sl_check_in_timer_read(sl_secret_expose(text), ret, &cause);
     if (rc != SL_OK) {
-        sl_log(sl, SL_SAY_WARNING,
-               _("the saved number of days without a check-in cannot be read, so counting starts "
-                 "again today, and you must wait longer before you may sign: %s"),
-               cause.text);
+        sl_warn(sl, SL_TAG("days-not-counted", .cause = &cause),
+                _("the saved number of days without a check-in cannot be read, so counting starts "
+                  "again today, and you must wait longer before you may sign: %s"),
+                cause.text);
         ret->wait_days = 1;
     }
     return SL_OK;
@@ -52,10 +52,10 @@ static void save_check_in_timer(struct sl *sl, const struct sl_production *prod,
         rc = sl_request_note_store(prod->home, prod->vault, SL_REQUEST_NOTE_SILENCE, hash,
                                    sl_buf_view(&out), &cause);
     if (rc != SL_OK)
-        sl_log(sl, SL_SAY_WARNING,
-               _("cannot save today's count of days without a check-in, so today does not count "
-                 "towards the wait before you may sign: %s"),
-               cause.text);
+        sl_warn(sl, SL_TAG("days-not-counted", .cause = &cause),
+                _("cannot save today's count of days without a check-in, so today does not count "
+                  "towards the wait before you may sign: %s"),
+                cause.text);
 }
 
 static void describe_check_in_timer(const struct sl_check_in_timer *timer,
@@ -128,13 +128,15 @@ sl_rc sl_trustee_check_in_require_wait_over(const struct sl_text_line *line, boo
     if (!line->early || skip_wait)
         return SL_OK;
     if (line->silent_days >= line->wait_days)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("a journal entry that requests this signature cannot be read now, and it "
-                         "may ask you to sign only after missed check-ins\n"
-                         "  try again later, or add --now if you know that it does not"));
-    return sl_fail(err, SL_E_REFUSED,
-                   _("this text should be signed only after %u days without a check-in, and this "
-                     "key folder has counted %u\n"
-                     "  if you know more than the journal, for example about an arrest, add --now"),
-                   line->wait_days, line->silent_days);
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("too-early-to-sign"),
+            _("a journal entry that requests this signature cannot be read now, and it "
+              "may ask you to sign only after missed check-ins\n"
+              "  try again later, or add --now if you know that it does not"));
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("too-early-to-sign"),
+        _("this text should be signed only after %u days without a check-in, and this "
+          "key folder has counted %u\n"
+          "  if you know more than the journal, for example about an arrest, add --now"),
+        line->wait_days, line->silent_days);
 }

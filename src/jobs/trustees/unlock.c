@@ -78,36 +78,36 @@ static sl_rc fail_waiting_for_trustees(const struct sl_unlock_state *unlock,
         if (!t->yes && !t->no)
             (void)snprintf(names + used, sizeof names - used, " %s", t->alias);
     }
-    return sl_fail(err, SL_E_RETRY,
-                   _("locker '%s' is waiting for its trustees: %u of the %u needed have approved, "
-                     "%u refused; no answer from:%s\n"
-                     "  run this again when they have answered"),
-                   unlock->prod->vault->lockers[unlock->locker].alias, ret->yes, ret->need, ret->no,
-                   names);
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("waiting-for-trustees"),
+        _("locker '%s' is waiting for its trustees: %u of the %u needed have approved, "
+          "%u refused; no answer from:%s\n"
+          "  run this again when they have answered"),
+        unlock->prod->vault->lockers[unlock->locker].alias, ret->yes, ret->need, ret->no, names);
 }
 
 static sl_rc fail_no_pending_request(const struct sl_unlock_state *unlock,
                                      const struct sl_open *job, int64_t now, struct sl_err *err)
 {
     if (sl_unlock_is_answer_key_lost(unlock, now))
-        (void)sl_fail(err, SL_E_USAGE,
-                      _("the answers to the request for locker '%s' cannot be read here: the "
-                        "locker has been locked since, or another machine sent the request\n"
-                        "  ask again with: safelight unlock %s --reason TEXT"),
-                      job->locker, sl_shell_quoted(job->locker).text);
+        (void)sl_fail_as(err, SL_E_USAGE, SL_TAG("reason-needed"),
+                         _("the answers to the request for locker '%s' cannot be read here: the "
+                           "locker has been locked since, or another machine sent the request\n"
+                           "  ask again with: safelight unlock %s --reason TEXT"),
+                         job->locker, sl_shell_quoted(job->locker).text);
     else if (unlock->journal != NULL && sl_journal_current_quorum(unlock->journal) != NULL &&
              sl_journal_current_quorum(unlock->journal)->block.epoch > 0)
-        (void)sl_fail(err, SL_E_USAGE,
-                      _("there is no current request for locker '%s'; requests to the previous "
-                        "trustees ended when they were replaced\n"
-                        "  ask with: safelight unlock %s --reason TEXT"),
-                      job->locker, sl_shell_quoted(job->locker).text);
+        (void)sl_fail_as(err, SL_E_USAGE, SL_TAG("reason-needed"),
+                         _("there is no current request for locker '%s'; requests to the previous "
+                           "trustees ended when they were replaced\n"
+                           "  ask with: safelight unlock %s --reason TEXT"),
+                         job->locker, sl_shell_quoted(job->locker).text);
     else
-        (void)sl_fail(err, SL_E_USAGE,
-                      _("there is no request for locker '%s' yet (or it has expired, by this "
-                        "machine's clock)\n"
-                        "  ask with: safelight unlock %s --reason TEXT"),
-                      job->locker, sl_shell_quoted(job->locker).text);
+        (void)sl_fail_as(err, SL_E_USAGE, SL_TAG("reason-needed"),
+                         _("there is no request for locker '%s' yet (or it has expired, by this "
+                           "machine's clock)\n"
+                           "  ask with: safelight unlock %s --reason TEXT"),
+                         job->locker, sl_shell_quoted(job->locker).text);
     return sl_set_error_kind(err, SL_E_USAGE, "no-reason");
 }
 
@@ -120,8 +120,8 @@ static sl_rc send_request_or_report_pending(struct sl_unlock_state *unlock,
 
     if (unlock->journal != NULL && job->out == NULL &&
         sl_production_is_own_key_revoked(unlock->prod->vault, unlock->journal))
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("key-revoked"),
             _("the administrator revoked the key of this key folder, so no trustee will approve "
               "its requests\n"
               "  make a new key folder and contact file, and speak with the administrator\n"
@@ -159,15 +159,15 @@ static sl_rc unlock_or_request(struct sl_unlock_state *unlock, const struct sl_o
         if (rc == SL_OK)
             continue;
         if (first_rc == SL_OK)
-            first_rc = SL_FAIL_AS(cause.kind, err, rc, "%s", cause.text);
+            first_rc = sl_fail_from(err, rc, &cause);
         else
-            sl_log(unlock->sl, SL_SAY_WARNING, "%s", cause.text);
+            sl_warn(unlock->sl, SL_CAUSE(&cause), "%s", cause.text);
     }
     describe_trustee_answers(unlock, ret);
     if (sl_combiner_count_missing_approvals(&unlock->answers) > 0)
         return first_rc == SL_OK ? send_request_or_report_pending(unlock, job, ret, err) : first_rc;
     if (first_rc != SL_OK)
-        sl_log(unlock->sl, SL_SAY_WARNING, "%s", err->text);
+        sl_warn(unlock->sl, SL_CAUSE(err), "%s", err->text);
     if (job->in_count > 0)
         SL_TRY(sl_locker_keys_remove_lock_mark(unlock->prod->home, unlock->prod->vault,
                                                unlock->locker, err));
@@ -189,9 +189,9 @@ static sl_rc read_reason_file(struct sl *sl, const char *path, struct sl_buf *re
     while (ret->len > 0 && ret->at[ret->len - 1] == '\n')
         ret->len--;
     if (ret->len == 0)
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is empty: it must contain your reason for unlocking the locker"),
-                       sl_printable(path).text);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("reason-needed"),
+                          _("'%s' is empty: it must contain your reason for unlocking the locker"),
+                          sl_printable(path).text);
     if (!sl_utf8_is_valid(sl_buf_view(ret)))
         return sl_fail(err, SL_E_USAGE,
                        _("the text in '%s' is in an old character encoding\n"
@@ -219,7 +219,7 @@ static sl_rc find_locker_in_vault_or_journal(struct sl_unlock_state *unlock, con
                                               NULL) == SL_OK)
         return SL_OK;
     if (*j == NULL && sl_production_load_journal_or_mail(unlock->sl, prod, j, &cause) != SL_OK)
-        sl_log(unlock->sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(unlock->sl, SL_CAUSE(&cause), "%s", cause.text);
     SL_TRY(
         sl_later_lockers_find_or_load_by_name(prod, *j, name, may_request, &unlock->locker, err));
     /* The caller must load the journal again, so that any grant of the newly found locker is
@@ -259,8 +259,8 @@ sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening
     if (ret->was_open)
         return SL_OK;
     if (prod.vault->role == SL_ROLE_TRUSTEE)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("a trustee cannot unlock lockers, only approve or refuse requests"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("member-needed"),
+                          _("a trustee cannot unlock lockers, only approve or refuse requests"));
     /* With answer files, the locked mark is not removed yet, because answers for another locker
      * must not unlock one that the user has locked. */
     if (job->in_count == 0)
@@ -270,9 +270,9 @@ sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening
     bool offline = job->in_count > 0 || job->out != NULL;
     sl_rc rc = j != NULL ? SL_OK : sl_production_load_journal_or_mail(sl, &prod, &j, &cause);
     if (rc != SL_OK && !offline)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc != SL_OK)
-        sl_log(sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     /* Loading the journal may have imported a grant of this locker. */
     if (prod.vault->locker_identities[unlock.locker] != NULL) {
         ret->open = ret->was_open = true;

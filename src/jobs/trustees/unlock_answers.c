@@ -133,18 +133,22 @@ static sl_rc verify_and_count_answer(struct sl_unlock_state *unlock, struct sl_v
     SL_TRY(sl_answer_read(bytes, answer, err));
     const struct sl_unlock_request *r = find_request_by_hash(unlock, answer->request);
     if (r == NULL)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the trustee's answer cannot be used: it does not match any request that "
-                         "this key folder made to unlock locker '%s'"),
-                       unlock->prod->vault->lockers[unlock->locker].alias);
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("answer-for-other"),
+            _("the trustee's answer cannot be used: it does not match any request that "
+              "this key folder made to unlock locker '%s'"),
+            unlock->prod->vault->lockers[unlock->locker].alias);
     size_t count = 0;
     uint32_t bit = 1u << answer->number, invalid_before = unlock->answers.cheaters;
     sl_rc rc = sl_combiner_verify_and_add_answer(&unlock->answers, &r->request, answer, err);
     if (rc == SL_E_REFUSED && (unlock->answers.cheaters & ~invalid_before) != 0)
-        sl_log(unlock->sl, SL_SAY_WARNING,
-               _("trustee '%s' signed a false answer (its cryptographic proof is invalid); it is "
-                 "not counted as an approval"),
-               sl_vault_current_trustees(unlock->prod->vault, &count)[answer->number - 1].alias);
+        sl_warn(unlock->sl,
+                SL_TAG("answer-false", .name = sl_vault_current_trustees(unlock->prod->vault,
+                                                                         &count)[answer->number - 1]
+                                                   .alias),
+                _("trustee '%s' signed a false answer (its cryptographic proof is invalid); it is "
+                  "not counted as an approval"),
+                sl_vault_current_trustees(unlock->prod->vault, &count)[answer->number - 1].alias);
     else if (rc == SL_E_REFUSED && (unlock->answers.approved & bit) != 0)
         return SL_OK; /* This trustee's approval is already counted. */
     return rc;
@@ -166,7 +170,7 @@ static sl_rc load_and_count_journal_answers(struct sl_unlock_state *unlock, stru
         if (rc == SL_OK)
             rc = verify_and_count_answer(unlock, sl_buf_view(&body), &answer, &cause);
         if (rc == SL_E_SYSTEM)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
     }
     return SL_OK;
 }
@@ -241,11 +245,12 @@ static sl_rc import_encrypted_answer(struct sl_unlock_state *unlock, struct sl_v
     *unrelated = rc == SL_E_REFUSED ||
                  (rc == SL_OK && is_unrelated_answer_or_signing_key(unlock, sl_buf_view(&bytes)));
     if (rc == SL_E_REFUSED)
-        return sl_fail(err, rc,
-                       _("this trustee's answer is encrypted for somebody else, or does not match "
-                         "any request of this key folder for locker '%s'\n"
-                         "  locking a locker deletes its earlier requests: ask again"),
-                       unlock->prod->vault->lockers[unlock->locker].alias);
+        return sl_fail_as(
+            err, rc, SL_TAG("answer-for-other"),
+            _("this trustee's answer is encrypted for somebody else, or does not match "
+              "any request of this key folder for locker '%s'\n"
+              "  locking a locker deletes its earlier requests: ask again"),
+            unlock->prod->vault->lockers[unlock->locker].alias);
     SL_TRY(rc);
     SL_TRY(verify_and_count_answer(unlock, sl_buf_view(&bytes), &answer, err));
     const struct sl_unlock_request *r = find_request_by_hash(unlock, answer.request);
@@ -290,7 +295,7 @@ sl_rc sl_unlock_import_answers(struct sl_unlock_state *unlock, const char *path,
             continue;
         all_unrelated = false;
         if (rc != SL_OK && first_rc == SL_OK)
-            first_rc = sl_fail(err, rc, "%s", cause.text);
+            first_rc = sl_fail_from(err, rc, &cause);
         if (rc == SL_E_SYSTEM)
             break;
     }

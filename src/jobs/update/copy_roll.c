@@ -84,7 +84,7 @@ static sl_rc copy_part(struct update *u, const struct sl_listed_part *part,
     sl_threads_parallel_for(u->worker_count, u->worker_count, copy_shards_of_part, u);
     const bool has_shards = collect_results(u, total);
     if (u->shard_failure.rc != SL_OK)
-        return sl_fail(err, u->shard_failure.rc, "%s", u->shard_failure.text);
+        return sl_fail_from(err, u->shard_failure.rc, &u->shard_failure);
     if (!u->was_verified && sl_keeper_can_defer_sync(target))
         SL_TRY(sl_keeper_sync_deferred(target, err));
 

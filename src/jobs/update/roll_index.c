@@ -205,7 +205,7 @@ static sl_rc read_file(struct sl_roll_index *index, struct sl_buf *file, struct 
     sl_sha256_of(*plain, hash);
     if (rc == SL_OK || rc == SL_E_MISSING || rc == SL_E_BROKEN)
         return SL_OK;
-    return sl_fail(err, rc, "%s", cause.text);
+    return sl_fail_from(err, rc, &cause);
 }
 
 sl_rc sl_roll_index_open(struct sl_home *h, const struct sl_vault *v, bool lock,
@@ -218,7 +218,7 @@ sl_rc sl_roll_index_open(struct sl_home *h, const struct sl_vault *v, bool lock,
     *ret = (struct sl_roll_index){ .vault = v };
     const sl_rc rc = sl_packing_lists_open(h, v, lock, &ret->lists, &cause);
     if (rc != SL_OK)
-        return rc == SL_E_MISSING && !lock ? SL_OK : sl_fail(err, rc, "%s", cause.text);
+        return rc == SL_E_MISSING && !lock ? SL_OK : sl_fail_from(err, rc, &cause);
     if (lock)
         SL_TRY(sl_packing_lists_lock(ret->lists, LOCK_NAME, LOCK_WAIT_MS, &ret->lock, err));
     SL_TRY(read_file(ret, &file, &plain, ret->hash, err));

@@ -123,7 +123,8 @@ sl_rc sl_roll_index_parse(struct sl_view plain, struct sl_roll_index *index, str
         is_valid = read_roll(&c, index->vault, &index->rolls[i]);
     }
     if (!is_valid || !sl_cur_done(&c))
-        return sl_fail(err, SL_E_BROKEN, _("a packing list in the key folder is damaged"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("no-packing-list"),
+                          _("a packing list in the key folder is damaged"));
     index->top_lists = top_lists;
     index->top_damaged = top_damaged;
     index->count = count;

@@ -20,7 +20,7 @@ static const char *get_alias(const struct update *u, size_t keeper)
 
 static void warn(const struct update *u, const struct sl_err *message)
 {
-    u->args->reporter->report(u->args->reporter->ctx, SL_SAY_WARNING, message->text);
+    sl_reporter_warn(u->args->reporter, SL_CAUSE(message), "%s", message->text);
 }
 
 /* ---- choosing the work ---- */
@@ -88,8 +88,8 @@ static void save_copy(struct update *u, size_t keeper)
         if (sl_roll_index_save(&index, &cause) == SL_OK)
             return;
     }
-    (void)sl_fail(&message, cause.rc, _("cannot remember which disks were updated: %s"),
-                  cause.text);
+    (void)sl_fail_as(&message, cause.rc, SL_TAG("update-unrecorded", .cause = &cause),
+                     _("cannot remember which disks were updated: %s"), cause.text);
     if (!u->has_warned_of_index)
         warn(u, &message);
     u->has_warned_of_index = true;
@@ -99,10 +99,11 @@ static void warn_of_damage(struct update *u, size_t keeper)
 {
     struct sl_err message;
 
-    (void)sl_fail(&message, SL_E_BROKEN,
-                  _("keeper '%s' has damaged or missing data: trying the other keepers\n"
-                    "  its disk may be failing; a member should run 'safelight repair'"),
-                  get_alias(u, keeper));
+    (void)sl_fail_as(&message, SL_E_BROKEN,
+                     SL_TAG("keeper-damaged", .keeper = get_alias(u, keeper)),
+                     _("keeper '%s' has damaged or missing data: trying the other keepers\n"
+                       "  its disk may be failing; a member should run 'safelight repair'"),
+                     get_alias(u, keeper));
     if ((u->named_disks >> keeper & 1) == 0)
         warn(u, &message);
     u->named_disks |= 1u << keeper;
@@ -112,10 +113,10 @@ static sl_rc fail_unplugged(struct update *u, size_t keeper, struct sl_err *err)
 {
     u->disks.connected &= ~(1u << keeper);
     sl_keeper_free(SL_TAKE(u->disks.at[keeper]));
-    return sl_fail(err, SL_E_RETRY,
-                   _("disk '%s' was unplugged during the update\n"
-                     "  plug it in, and run the command again"),
-                   get_alias(u, keeper));
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("update-unplugged", .keeper = get_alias(u, keeper)),
+                      _("disk '%s' was unplugged during the update\n"
+                        "  plug it in, and run the command again"),
+                      get_alias(u, keeper));
 }
 
 /* Fails if a source was unplugged, rather than damaged. */
@@ -185,18 +186,20 @@ static sl_rc fail_gaps(const struct update *u, const struct copy_result *result,
     const char *alias = get_alias(u, u->target);
 
     if (result->needs_member)
-        return sl_fail(
+        return sl_fail_as(
             err, SL_E_MISSING,
+            SL_TAG("update-needs-member", .keeper = alias, .roll = u->roll->number),
             _("disk '%s' still lacks some of roll %s, which the records here do not cover\n"
               "  a member should run 'safelight keeper fill' for that disk"),
             alias, u->roll->number);
     if (u->is_read_back)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the copy of roll %s on disk '%s' is damaged or incomplete\n"
-                         "  update the disk again with 'safelight send'"),
-                       u->roll->number, alias);
-    return sl_fail(
-        err, SL_E_BROKEN,
+        return sl_fail_as(err, SL_E_BROKEN,
+                          SL_TAG("update-copy-damaged", .roll = u->roll->number, .keeper = alias),
+                          _("the copy of roll %s on disk '%s' is damaged or incomplete\n"
+                            "  update the disk again with 'safelight send'"),
+                          u->roll->number, alias);
+    return sl_fail_as(
+        err, SL_E_BROKEN, SL_TAG("update-source-damaged", .keeper = alias, .roll = u->roll->number),
         _("disk '%s' still lacks some of roll %s, which is damaged on the other connected disks\n"
           "  run the command again with another disk that holds the roll"),
         alias, u->roll->number);
@@ -207,16 +210,18 @@ static sl_rc fail_target(struct update *u, const struct sl_err *cause, struct sl
     const char *alias = get_alias(u, u->target);
 
     if (cause->rc == SL_E_CANCELLED)
-        return sl_fail(err, cause->rc, "%s", cause->text);
+        return sl_fail_from(err, cause->rc, cause);
     if (sl_room_for_footage(u->args->os, u->disks.at[u->target]) <
             (uint64_t)UPDATE_WORKERS * SL_SHARD_BYTES &&
         cause->rc == SL_E_SYSTEM)
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("disk '%s' is too full to be updated\n"
-                         "  delete nothing on it; the administrator can replace it with a larger "
-                         "disk: safelight keeper add NAME=PLACE --replaces %s"),
-                       alias, alias);
-    return sl_fail(err, cause->rc, _("cannot update disk '%s': %s"), alias, cause->text);
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("update-no-room", .keeper = alias),
+            _("disk '%s' is too full to be updated\n"
+              "  delete nothing on it; the administrator can replace it with a larger "
+              "disk: safelight keeper add NAME=PLACE --replaces %s"),
+            alias, alias);
+    return sl_fail_as(err, cause->rc, SL_TAG("keeper-failed", .keeper = alias, .cause = cause),
+                      _("cannot update disk '%s': %s"), alias, cause->text);
 }
 
 /* ---- the run ---- */
@@ -336,7 +341,7 @@ static sl_rc run_update(struct update *u, uint32_t disks, struct sl_updated *sum
         /* A read-only key folder goes without the lock. A later unplugging reads back what another
          * command is writing now. */
         if (sl_packing_lists_lock(u->index.lists, "update.lock", 0, &lock, &busy) == SL_E_RETRY)
-            return u->is_read_back ? SL_OK : sl_fail(err, busy.rc, "%s", busy.text);
+            return u->is_read_back ? SL_OK : sl_fail_from(err, busy.rc, &busy);
         SL_TRY(start_workers(u, err));
     }
     for (u->target = 0; u->target < args->vault->keeper_count; u->target++)
@@ -347,7 +352,7 @@ static sl_rc run_update(struct update *u, uint32_t disks, struct sl_updated *sum
         if (rc == SL_E_UNSAFE || failure.rc == SL_OK)
             return rc;
     }
-    return failure.rc == SL_OK ? SL_OK : sl_fail(err, failure.rc, "%s", failure.text);
+    return failure.rc == SL_OK ? SL_OK : sl_fail_from(err, failure.rc, &failure);
 }
 
 sl_rc sl_update_disks(const struct sl_update_args *args, struct sl_updated *ret, struct sl_err *err)

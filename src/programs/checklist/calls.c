@@ -20,7 +20,7 @@ static sl_rc find_invited_person(struct sl_checklist_cmd *cmd, struct sl_checkli
         return sl_checklist_fail_no_person_or_keeper(cmd->job->subject, err);
     if ((*ret)->progress.invitation_code[0] != '\0')
         return SL_OK;
-    return SL_FAIL_AS("not-ready", err, SL_E_REFUSED,
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("setup-not-ready", .code = "not-ready"),
                       _("'%s' has no invitation yet, so there is no code to compare"),
                       (*ret)->name);
 }
@@ -36,10 +36,11 @@ static sl_rc check_verification_code(const char *typed, const struct sl_checklis
     SL_TRY(
         sl_phrase_parse_words(sl_view_of(typed), SL_VERIFICATION_CODE_WORDS, heard, &count, err));
     if (count != SL_VERIFICATION_CODE_WORDS)
-        return sl_fail(err, SL_E_USAGE, _("a verification code is six words or six numbers"));
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("code-differs"),
+                          _("a verification code is six words or six numbers"));
     for (size_t i = 0; i < SL_VERIFICATION_CODE_WORDS; i++)
         if (heard[i].number != expected[i].number)
-            return SL_FAIL_AS("code-differs", err, SL_E_REFUSED,
+            return sl_fail_as(err, SL_E_REFUSED, SL_TAG("code-differs", .code = "code-differs"),
                               _("that is not the code of the invitation for '%s'\n"
                                 "  have it read again; if it still differs, run: safelight "
                                 "setup differ %s"),
@@ -51,7 +52,7 @@ sl_rc sl_checklist_check_not_compromised(const struct sl_checklist *list, struct
 {
     if (!list->compromised)
         return SL_OK;
-    return SL_FAIL_AS("not-ready", err, SL_E_REFUSED,
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("film-compromised", .code = "not-ready"),
                       _("two verification codes differed, so this setup cannot go on\n"
                         "  begin again with new keys: safelight setup restart"));
 }
@@ -109,10 +110,10 @@ static void keep_old_and_name_new_production(struct sl_checklist_cmd *cmd)
     memcpy(list->previous, list->production, sizeof list->previous);
     for (unsigned n = 2; sl_home_has_production(cmd->home, list->production); n++)
         sl_checklist_numbered_name(list->previous, n, list->production);
-    sl_log(cmd->sl, SL_SAY_WARNING,
-           _("production '%s' is kept, because it may have footage; the new one is called '%s'\n"
-             "  old kits still write to the old production: give every crew a new kit"),
-           list->previous, list->production);
+    sl_warn(cmd->sl, SL_TAG("old-film-kept"),
+            _("production '%s' is kept, because it may have footage; the new one is called '%s'\n"
+              "  old kits still write to the old production: give every crew a new kit"),
+            list->previous, list->production);
 }
 
 sl_rc sl_checklist_restart_with_new_production(struct sl_checklist_cmd *cmd, struct sl_err *)

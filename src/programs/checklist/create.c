@@ -158,13 +158,14 @@ static sl_rc check_ready_to_create(struct sl_checklist_cmd *cmd, struct sl_err *
 {
     SL_TRY(sl_checklist_fill_report(cmd, err));
     if (cmd->report->create_missing[0] != NULL)
-        return SL_FAIL_AS("not-ready", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("setup-not-ready", .code = "not-ready"),
                           _("the production cannot be created yet: it needs at least %u keepers "
                             "with their addresses, and all trustees with their contact files\n"
                             "  to see what is missing, run: safelight setup"),
                           cmd->report->need + 1 + cmd->report->never_counted);
     if (sl_home_has_production(cmd->home, cmd->list->production))
-        return SL_FAIL_AS("name-taken", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED,
+                          SL_TAG("name-taken", .name = cmd->list->production, .code = "name-taken"),
                           _("this key folder has meanwhile got another production '%s'\n"
                             "  close this checklist, and start one with another name"),
                           cmd->list->production);

@@ -64,7 +64,7 @@ sl_rc sl_checklist_update_from_journal(struct sl_checklist_cmd *cmd, struct sl_e
     list->unreachable = rc != SL_OK;
     if (list->unreachable) {
         sl_journal_free(SL_TAKE(cmd->journal));
-        sl_log(cmd->sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(cmd->sl, SL_CAUSE(&cause), "%s", cause.text);
         return sl_check_cancelled(cmd->sl, err);
     }
     for (size_t i = 0; i < list->person_count; i++) {
@@ -90,7 +90,7 @@ static sl_rc fail_if_no_keeper_reachable(const struct sl_checklist_cmd *cmd,
 {
     if (cmd->journal != NULL)
         return SL_OK;
-    return SL_FAIL_AS("no-keeper", err, SL_E_RETRY,
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-keeper-reachable", .code = "no-keeper"),
                       _("the access of '%s' cannot be changed: no keeper is reachable\n"
                         "  connect a keeper, and try again"),
                       person->name);
@@ -135,10 +135,10 @@ static sl_rc grant_camera_and_sound_lockers(struct sl_checklist_cmd *cmd,
         if (strcmp(job.locker, "camera") == 0 || strcmp(job.locker, "sound") == 0)
             SL_TRY(sl_grant_locker(cmd->sl, &job, &granted, err));
         else
-            sl_log(cmd->sl, SL_SAY_WARNING,
-                   _("locker '%s' was not granted to '%s'; to grant it, use: safelight locker "
-                     "grant"),
-                   job.locker, person->name);
+            sl_warn(cmd->sl, SL_TAG("grant-failed", .locker = job.locker),
+                    _("locker '%s' was not granted to '%s'; to grant it, use: safelight locker "
+                      "grant"),
+                    job.locker, person->name);
     }
     person->progress.equipped = true;
     return SL_OK;
@@ -198,9 +198,9 @@ sl_rc sl_checklist_revoke_editor(struct sl_checklist_cmd *cmd, struct sl_checkli
                   key);
     SL_TRY(sl_member_revoke(cmd->sl, &cmd->at, key, false, &revoked, err));
     if (revoked.locker_count > 0 || person->progress.request_bytes > 0)
-        sl_log(cmd->sl, SL_SAY_WARNING,
-               _("the key of '%s' is revoked, but can still read what it has unlocked\n"
-                 "  if somebody else may have it, see: safelight help seized"),
-               name);
+        sl_warn(cmd->sl, SL_TAG("revoked-key-reads", .name = name),
+                _("the key of '%s' is revoked, but can still read what it has unlocked\n"
+                  "  if somebody else may have it, see: safelight help seized"),
+                name);
     return SL_OK;
 }

@@ -26,8 +26,8 @@ static sl_rc find_or_add_keeper(struct sl_checklist *list, const char *name,
     SL_TRY(sl_alias_check(sl_view_of(name), _("keeper"), err));
     SL_TRY(sl_checklist_check_new_name(list, name, err));
     if (list->keeper_count == SL_KEEPERS_MAX)
-        return SL_FAIL_AS("too-many", err, SL_E_USAGE, _("a production has at most %u keepers"),
-                          SL_KEEPERS_MAX);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("limit-reached", .code = "too-many"),
+                          _("a production has at most %u keepers"), SL_KEEPERS_MAX);
     *ret = &list->keepers[list->keeper_count++];
     **ret = (struct sl_checklist_keeper){ 0 };
     (void)snprintf((*ret)->info.alias, sizeof(*ret)->info.alias, "%s", name);
@@ -79,7 +79,7 @@ static sl_rc set_address_and_credentials(struct sl_checklist_cmd *cmd,
     SL_TRY(sl_credentials_pin_host_key(cmd->sl, &cmd->at, v, 0, err));
     const struct sl_checklist_keeper *other = find_keeper_by_url(cmd->list, k->url);
     if (other != NULL && other != row)
-        return SL_FAIL_AS("place-taken", err, SL_E_USAGE,
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("place-taken", .code = "place-taken"),
                           _("keepers '%s' and '%s' have the same location: choose another "
                             "location for one of them"),
                           other->info.alias, k->alias);
@@ -92,8 +92,7 @@ static sl_rc set_address_and_credentials(struct sl_checklist_cmd *cmd,
     row->info = *k;
     if (!sl_keeper_is_server_url(k->url) &&
         sl_disk_kind_never_counts(sl_context_os(cmd->sl), k->url))
-        sl_log(cmd->sl, SL_SAY_WARNING, _("keeper '%s': %s"), k->alias,
-               sl_disk_kind_never_counts_text());
+        sl_warn(cmd->sl, NULL, _("keeper '%s': %s"), k->alias, sl_disk_kind_never_counts_text());
     return SL_OK;
 }
 
@@ -134,7 +133,8 @@ static sl_rc find_keeper_for_invitation(struct sl_checklist_cmd *cmd,
         SL_TRY(find_or_add_keeper(list, cmd->job->owner, ret, err));
         if ((*ret)->info.url[0] == '\0' || cmd->job->replace)
             return SL_OK;
-        return SL_FAIL_AS("name-taken", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED,
+                          SL_TAG("name-taken", .name = cmd->job->owner, .code = "name-taken"),
                           _("keeper '%s' already has another address\n"
                             "  choose another name, or add --replace"),
                           cmd->job->owner);

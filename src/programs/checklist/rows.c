@@ -39,7 +39,7 @@ struct sl_checklist_person *sl_checklist_find_key_owner(struct sl_checklist *lis
 
 sl_rc sl_checklist_fail_no_person_or_keeper(const char *name, struct sl_err *err)
 {
-    return SL_FAIL_AS("no-such-row", err, SL_E_MISSING,
+    return sl_fail_as(err, SL_E_MISSING, SL_CODE("no-such-row"),
                       _("the checklist has no row '%s' to which this applies\n"
                         "  to see the rows, run: safelight setup"),
                       sl_printable(name).text);
@@ -86,7 +86,7 @@ sl_rc sl_checklist_check_new_name(struct sl_checklist *list, const char *name, s
         taken |= sl_checklist_names_alike(list->people[i].name, name);
     if (!taken)
         return SL_OK;
-    return SL_FAIL_AS("name-taken", err, SL_E_USAGE,
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("name-taken", .name = name, .code = "name-taken"),
                       _("the checklist already has '%s', or a very similar name\n"
                         "  choose another name"),
                       name);
@@ -96,7 +96,7 @@ sl_rc sl_checklist_check_not_created(const struct sl_checklist *list, struct sl_
 {
     if (!list->created)
         return SL_OK;
-    return SL_FAIL_AS("already-created", err, SL_E_REFUSED,
+    return sl_fail_as(err, SL_E_REFUSED, SL_CODE("already-created"),
                       _("the production exists, so the checklist cannot change this any more\n"
                         "  to add a keeper, use: safelight keeper add\n"
                         "  to begin again with new keys, use: safelight setup restart"));
@@ -178,12 +178,12 @@ sl_rc sl_checklist_change_settings(struct sl_checklist_cmd *cmd, struct sl_err *
     if (job->quorum != NULL)
         list->quorum = (uint8_t)*job->quorum;
     if (list->situation == SL_SITUATION_TRUSTEES && list->quorum == 1)
-        return SL_FAIL_AS("bad-quorum", err, SL_E_USAGE,
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("bad-quorum", .code = "bad-quorum"),
                           _("with a quorum of 1, one arrested trustee could unlock everything\n"
                             "  choose 2 or more"));
     if (list->situation != SL_SITUATION_TRUSTEES &&
         list->quorum > (list->situation == SL_SITUATION_ABROAD ? 1 : 0))
-        return SL_FAIL_AS("bad-quorum", err, SL_E_USAGE,
+        return sl_fail_as(err, SL_E_USAGE, SL_CODE("bad-quorum"),
                           _("a quorum can be chosen only in the situation 'trustees'"));
     return job->lockers != NULL ? set_lockers(list, job->lockers, err) : SL_OK;
 }
@@ -197,7 +197,7 @@ static sl_rc check_can_add_trustee(const struct sl_checklist *list, struct sl_er
     SL_TRY(sl_checklist_check_not_created(list, err));
     if (sl_checklist_count_trustees(list).total < max_trustees[list->situation])
         return SL_OK;
-    return SL_FAIL_AS("too-many", err, SL_E_USAGE,
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("limit-reached", .code = "too-many"),
                       _("too many trustees: the situation '%s' allows %u"),
                       sl_situation_names[list->situation], max_trustees[list->situation]);
 }
@@ -218,7 +218,7 @@ sl_rc sl_checklist_add_person(struct sl_checklist_cmd *cmd, struct sl_err *err)
     if (role == SL_CHECKLIST_TRUSTEE)
         SL_TRY(check_can_add_trustee(list, err));
     if (list->person_count == SL_CHECKLIST_PEOPLE_MAX)
-        return SL_FAIL_AS("too-many", err, SL_E_USAGE,
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("limit-reached", .code = "too-many"),
                           _("a checklist has at most %u people: invite the others afterwards"),
                           SL_CHECKLIST_PEOPLE_MAX);
     person = &list->people[list->person_count++];
@@ -247,9 +247,9 @@ sl_rc sl_checklist_remove_person_or_keeper(struct sl_checklist_cmd *cmd, struct 
     if (person->role == SL_CHECKLIST_EDITOR)
         SL_TRY(sl_checklist_revoke_editor(cmd, person, err));
     if (person->role == SL_CHECKLIST_KIT_USER && person->progress.equipped)
-        sl_log(cmd->sl, SL_SAY_WARNING,
-               _("the kit of '%s' still works; to revoke it, use: safelight kit revoke"),
-               person->name);
+        sl_warn(cmd->sl, SL_TAG("kit-still-works", .name = person->name),
+                _("the kit of '%s' still works; to revoke it, use: safelight kit revoke"),
+                person->name);
     memmove(person, person + 1,
             (--list->person_count - (size_t)(person - list->people)) * sizeof *person);
     return SL_OK;

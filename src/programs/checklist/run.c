@@ -30,12 +30,13 @@ static sl_rc create_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
     SL_TRY(sl_identity_load_or_create(cmd->sl, cmd->home, &cmd->at, "maker", &cmd->me, err));
     SL_TRY(sl_setup_files_lock(cmd->home, &cmd->lock, err));
     if (sl_setup_checklist_file_exists(cmd->home))
-        return SL_FAIL_AS("has-checklist", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("setup-not-ready", .code = "has-checklist"),
                           _("this key folder already has a checklist\n"
                             "  continue it with `safelight setup`, or end it with `safelight "
                             "setup close`"));
     if (sl_home_has_production(cmd->home, cmd->list->production))
-        return SL_FAIL_AS("name-taken", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED,
+                          SL_TAG("name-taken", .name = cmd->list->production, .code = "name-taken"),
                           _("this key folder already has a production '%s'\n"
                             "  choose another name for the new production"),
                           cmd->list->production);
@@ -47,7 +48,7 @@ static sl_rc open_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
     const sl_rc rc = sl_identity_open_home(cmd->sl, &cmd->at, false, &cmd->home, err);
 
     if (rc == SL_E_MISSING || (rc == SL_OK && !sl_setup_checklist_file_exists(cmd->home)))
-        return SL_FAIL_AS("no-checklist", err, SL_E_MISSING,
+        return sl_fail_as(err, SL_E_MISSING, SL_CODE("no-checklist"),
                           _("the key folder '%s' has no checklist\n"
                             "  begin one: safelight setup start NAME --situation trustees"),
                           sl_printable(cmd->at.home).text);
@@ -56,7 +57,7 @@ static sl_rc open_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
     SL_TRY(sl_setup_files_lock(cmd->home, &cmd->lock, err));
     SL_TRY(sl_checklist_load(cmd, err));
     if (cmd->at.production != NULL && strcmp(cmd->at.production, cmd->list->production) != 0)
-        return SL_FAIL_AS("no-checklist", err, SL_E_MISSING,
+        return sl_fail_as(err, SL_E_MISSING, SL_CODE("no-checklist"),
                           _("the checklist in this key folder is for '%s', not for '%s'"),
                           cmd->list->production, sl_printable(cmd->at.production).text);
     cmd->at.production = cmd->list->production;
@@ -86,7 +87,7 @@ static sl_rc admit_editors_or_warn(struct sl_checklist_cmd *cmd, struct sl_err *
     if (cmd->job->action == SL_CHECKLIST_CREATE)
         return sl_checklist_invite_or_grant_editors(cmd, err);
     if (action_needs_journal(cmd) && sl_checklist_invite_or_grant_editors(cmd, &cause) != SL_OK)
-        sl_log(cmd->sl, SL_SAY_WARNING, "%s", cause.text);
+        sl_warn(cmd->sl, SL_CAUSE(&cause), "%s", cause.text);
     return sl_check_cancelled(cmd->sl, err);
 }
 

@@ -34,7 +34,7 @@ static sl_rc find_recipient_and_file_to_send(struct sl_checklist_cmd *cmd, struc
         ret->outgoing = sl_checklist_file_to_send(cmd, ret->person);
     if (ret->person != NULL ? ret->outgoing != SL_OUTGOING_NONE : ret->keeper->info.url[0] == '\0')
         return SL_OK;
-    return SL_FAIL_AS("not-ready", err, SL_E_REFUSED,
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("nothing-to-send", .code = "not-ready"),
                       _("there is nothing to send to '%s' now\n"
                         "  to see what is missing, run: safelight setup"),
                       name);

@@ -31,7 +31,7 @@ static sl_rc compute_auth_tag(const struct sl_checklist_cmd *cmd, struct sl_view
 
 static sl_rc fail_not_authentic(const struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
-    return SL_FAIL_AS("bad-checklist", err, SL_E_BROKEN,
+    return sl_fail_as(err, SL_E_BROKEN, SL_CODE("bad-checklist"),
                       _("the checklist is damaged, or was not written with this key\n"
                         "  delete the folder '%s/" SL_SETUP_FOLDER "', and start a new setup"),
                       sl_printable(cmd->at.home).text);
@@ -144,15 +144,15 @@ sl_rc sl_checklist_delete(struct sl_checklist_cmd *cmd, struct sl_err *err)
     const struct sl_checklist *list = cmd->list;
 
     if (list->created && cmd->report->kit_missing[0] != NULL)
-        return SL_FAIL_AS("not-ready", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("setup-not-ready", .code = "not-ready"),
                           _("the production cannot be finished without its checklist\n"
                             "  to give it up, first run: safelight setup restart"));
     SL_TRY(sl_setup_files_prune(cmd->home, is_not_checklist_file, NULL, err));
     SL_TRY(sl_setup_files_prune(cmd->home, NULL, NULL, err));
     for (size_t i = 0; list->created && i < list->person_count; i++)
         if (list->people[i].role == SL_CHECKLIST_TRUSTEE && !list->people[i].progress.accepted)
-            sl_log(cmd->sl, SL_SAY_WARNING,
-                   _("trustee '%s' has not accepted, and the invitation cannot be sent again"),
-                   list->people[i].name);
+            sl_warn(cmd->sl, SL_TAG("trustee-not-accepted", .name = list->people[i].name),
+                    _("trustee '%s' has not accepted, and the invitation cannot be sent again"),
+                    list->people[i].name);
     return SL_OK;
 }

@@ -36,21 +36,21 @@ sl_rc sl_checklist_fail_unknown_sender(struct sl_checklist_cmd *cmd, const char 
 {
     if (cmd->report->file_kind == NULL)
         cmd->report->file_kind = kind;
-    return SL_FAIL_AS("whose-file", err, SL_E_USAGE,
+    return sl_fail_as(err, SL_E_USAGE, SL_CODE("whose-file"),
                       _("the file does not show to which row of the checklist it belongs\n"
                         "  say who sent it, with --for NAME"));
 }
 
 sl_rc sl_checklist_fail_damaged_file(struct sl_err *err)
 {
-    return SL_FAIL_AS("damaged", err, SL_E_USAGE,
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("file-damaged", .code = "damaged"),
                       _("the file was cut off or altered on the way\n"
                         "  ask for it again, as an attachment"));
 }
 
 sl_rc sl_checklist_fail_foreign_file(struct sl_err *err)
 {
-    return SL_FAIL_AS("foreign", err, SL_E_REFUSED,
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("file-for-other", .code = "foreign"),
                       _("the file belongs to another production or person, or to this setup "
                         "before a restart\n"
                         "  ask the sender to use the newest invitation"));
@@ -69,7 +69,7 @@ static void keep_first_error_warn_of_rest(struct file_import *import, sl_rc rc,
         (import->first_error.rc != SL_OK && strcmp(cause->text, import->first_error.text) == 0))
         return;
     if (import->first_error.rc != SL_OK) {
-        sl_log(import->cmd->sl, SL_SAY_WARNING, "%s", cause->text);
+        sl_warn(import->cmd->sl, SL_CAUSE(cause), "%s", cause->text);
         return;
     }
     import->first_error = *cause;
@@ -165,8 +165,7 @@ static sl_rc import_all_texts_and_save_checklist(struct sl_checklist_cmd *cmd, s
         &cause);
     SL_TRY(sl_checklist_save_set_hold_and_prune(cmd, err));
     if (import.first_error.rc != SL_OK)
-        return SL_FAIL_AS(import.first_error.kind, err, import.first_error.rc, "%s",
-                          import.first_error.text);
+        return sl_fail_from(err, import.first_error.rc, &import.first_error);
     return SL_OK;
 }
 
@@ -187,7 +186,7 @@ sl_rc sl_checklist_import_file(struct sl_checklist_cmd *cmd, struct sl_err *err)
     sl_incoming_warn_of_container(cmd->sl, cmd->job->subject, file.bytes);
     if (rc != SL_OK || cmd->report->imported_count > 0)
         return rc;
-    return SL_FAIL_AS("unknown-file", err, SL_E_USAGE,
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("wrong-file", .code = "unknown-file"),
                       _("the file has no contact file, acceptance, request, answer or keeper's "
                         "invitation in it\n"
                         "  if somebody sent you their key file, they must make a new key"));

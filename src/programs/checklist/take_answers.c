@@ -20,7 +20,7 @@ void sl_checklist_reset_trustee_answers(struct sl_checklist *list)
 
 static sl_rc fail_cannot_forward(const struct sl_checklist_person *person, struct sl_err *err)
 {
-    return SL_FAIL_AS("other-request", err, SL_E_REFUSED,
+    return sl_fail_as(err, SL_E_REFUSED, SL_CODE("other-request"),
                       _("the checklist forwards one request for each editor, for a locker from "
                         "the setup\n"
                         "  '%s' can send this request to the trustees directly"),
@@ -42,7 +42,7 @@ sl_rc sl_checklist_import_request(struct sl_checklist_cmd *cmd, struct sl_view b
         return sl_checklist_fail_foreign_file(err);
     struct sl_checklist_progress *progress = &person->progress;
     if (progress->revoked)
-        return SL_FAIL_AS("rejected-key", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("sender-revoked", .code = "rejected-key"),
                           _("this request is signed with the revoked key of '%s'"), person->name);
     const bool has_earlier =
         sl_request_read_and_verify((struct sl_view){ progress->request, progress->request_bytes },
@@ -146,7 +146,7 @@ static sl_rc store_trustee_answer(struct sl_checklist_cmd *cmd, struct sl_view t
         return sl_checklist_fail_no_person_or_keeper(from != NULL ? from->name : cmd->job->owner,
                                                      err);
     if (list->answer_count == SL_CHECKLIST_ANSWERS_MAX)
-        return SL_FAIL_AS("too-many", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("limit-reached", .code = "too-many"),
                           _("a checklist holds at most %u answers: send this one to the editor "
                             "yourself"),
                           SL_CHECKLIST_ANSWERS_MAX);

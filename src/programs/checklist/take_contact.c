@@ -30,7 +30,7 @@ static struct sl_checklist_person *find_person_by_similar_name(struct sl_checkli
 
 static sl_rc fail_key_in_use(const char *name, struct sl_err *err)
 {
-    return SL_FAIL_AS("key-in-use", err, SL_E_REFUSED,
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("key-has-role", .code = "key-in-use"),
                       _("this contact file has the key of '%s', and a key has only one role\n"
                         "  ask for a contact file with a new key"),
                       name);
@@ -51,7 +51,7 @@ static sl_rc check_contact_key_allowed(const struct sl_checklist_cmd *cmd,
                                            sizeof contact->sign_key);
     if (!rejected)
         return SL_OK;
-    return SL_FAIL_AS("rejected-key", err, SL_E_REFUSED,
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("contact-revoked", .code = "rejected-key"),
                       _("the key in this contact file was revoked, or its code differed on a "
                         "call\n"
                         "  ask for a contact file with a new key, by another route"));
@@ -65,8 +65,8 @@ static sl_rc revoke_old_key_or_restart_setup(struct sl_checklist_cmd *cmd,
     if (!cmd->job->replace || cmd->job->owner == NULL) {
         if (cmd->report->name[0] == '\0')
             memcpy(cmd->report->name, person->name, sizeof person->name);
-        return SL_FAIL_AS(
-            "second-key", err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("second-key", .name = person->name, .code = "second-key"),
             restarts ? _("'%s' was invited with another key: ask whether they still have that one\n"
                          "  if not, go on without them, or restart the whole setup with: --replace "
                          "--for %s")
@@ -76,10 +76,10 @@ static sl_rc revoke_old_key_or_restart_setup(struct sl_checklist_cmd *cmd,
             person->name, sl_shell_quoted(person->name).text);
     }
     if (person->progress.sent && !person->progress.confirmed)
-        sl_log(cmd->sl, SL_SAY_WARNING,
-               _("the first key of '%s' was never confirmed: if it was a stranger's, change the "
-                 "keepers' credentials, which were in the invitation"),
-               person->name);
+        sl_warn(cmd->sl, SL_TAG("first-key-unconfirmed", .name = person->name),
+                _("the first key of '%s' was never confirmed: if it was a stranger's, change the "
+                  "keepers' credentials, which were in the invitation"),
+                person->name);
     return restarts ? sl_checklist_restart_with_new_production(cmd, err)
                     : sl_checklist_revoke_editor(cmd, person, err);
 }

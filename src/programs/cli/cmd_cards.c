@@ -88,15 +88,16 @@ static void write_plugged_disk_json(struct sl_json_writer *writer, const struct 
     sl_json_put_bool(writer, "half_cleared", p->half_cleared);
     if (p->trouble[0] != '\0') {
         sl_cli_json_message(writer, "trouble", p->trouble);
-        sl_cli_message_put(writer, "trouble_message", p->trouble);
+        sl_cli_message_put(writer, "trouble_message", p->trouble, &p->trouble_meaning);
     }
     if (p->warning[0] != '\0') {
         sl_json_put_string(writer, "warning_kind", p->warning_kind);
         sl_cli_json_message(writer, "warning", p->warning);
-        sl_cli_message_put(writer, "warning_message", p->warning);
+        sl_cli_message_put(writer, "warning_message", p->warning, &p->warning_meaning);
     }
     if (p->notices[0] != '\0')
-        sl_cli_message_put_list(writer, "notice_messages", sl_view_of(p->notices), '\n');
+        sl_cli_message_put_list(writer, "notice_messages", sl_view_of(p->notices), '\n',
+                                p->notice_meanings);
     sl_json_end(writer);
 }
 
@@ -124,7 +125,7 @@ static sl_rc show_unmounted_disk(void *ctx, const struct sl_unmounted *u, struct
     sl_json_put_u64(rows->writer, "bytes", u->bytes);
     sl_json_put_string(rows->writer, "reason_kind", u->reason_kind);
     sl_cli_json_message(rows->writer, "reason", u->reason);
-    sl_cli_message_put(rows->writer, "reason_message", u->reason);
+    sl_cli_message_put(rows->writer, "reason_message", u->reason, &u->reason_meaning);
     sl_json_end(rows->writer);
     return sl_cli_flush_if_full(rows->out, err);
 }

@@ -147,7 +147,8 @@ static void write_keepers_json(struct sl_json_writer *writer, const struct sl_ch
         sl_json_put_u64(writer, "unfilled", k->unfilled);
         sl_json_put_bool(writer, "unasked", k->unasked);
         sl_cli_json_message(writer, "first_trouble", k->first_trouble);
-        sl_cli_message_put(writer, "first_trouble_message", k->first_trouble);
+        sl_cli_message_put(writer, "first_trouble_message", k->first_trouble,
+                           &k->first_trouble_meaning);
         sl_json_end(writer);
     }
     sl_json_end(writer);

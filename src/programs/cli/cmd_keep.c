@@ -130,7 +130,8 @@ static sl_rc create_and_print_credentials(struct sl_cli *c, const struct keep_ar
         &c->out, SL_SAY_INFO,
         _("anyone with this line of credentials can write and read at this keeper: pass it "
           "on through a private channel;\n"
-          "  it cannot be shown again"));
+          "  it cannot be shown again"),
+        &(struct sl_meaning){ 0 });
     return SL_OK;
 }
 
@@ -152,7 +153,8 @@ static sl_rc renew_and_print_credentials(struct sl_cli *c, const struct keep_arg
           "be shown again\n"
           "  start the server, and pass the lines on through a private channel\n"
           "  the production's members save them in a file, and run: safelight keeper move "
-          "NAME --access FILE"));
+          "NAME --access FILE"),
+        &(struct sl_meaning){ 0 });
     return SL_OK;
 }
 

@@ -198,7 +198,7 @@ void sl_cli_keeper_details_json(struct sl_json_writer *writer, const struct sl_k
     sl_json_put_u64(writer, "behind", l->behind);
     sl_json_put_i64(writer, "proved", l->proved);
     sl_cli_json_message(writer, "note", l->note);
-    sl_cli_message_put(writer, "note_message", l->note);
+    sl_cli_message_put(writer, "note_message", l->note, &l->note_meaning);
 }
 
 static sl_rc show_listed_keeper(void *ctx, const struct sl_keeper_line *l, struct sl_err *err)
@@ -214,7 +214,7 @@ static sl_rc show_listed_keeper(void *ctx, const struct sl_keeper_line *l, struc
     sl_json_put_bool(rows->writer, "lost", l->lost);
     sl_cli_keeper_details_json(rows->writer, l);
     sl_cli_json_message(rows->writer, "trouble", l->trouble);
-    sl_cli_message_put(rows->writer, "trouble_message", l->trouble);
+    sl_cli_message_put(rows->writer, "trouble_message", l->trouble, &l->trouble_meaning);
     sl_json_end(rows->writer);
     return sl_cli_flush_if_full(rows->out, err);
 }
@@ -290,9 +290,9 @@ static sl_rc show_keeper_test(void *ctx, const struct sl_keeper_tested *t, struc
     sl_json_put_bool(writer, "empties", t->empties);
     sl_json_put_bool(writer, "account_empties", t->account_empties);
     sl_cli_json_message(writer, "note", t->note);
-    sl_cli_message_put(writer, "note_message", t->note);
+    sl_cli_message_put(writer, "note_message", t->note, &t->note_meaning);
     sl_cli_json_message(writer, "trouble", t->trouble);
-    sl_cli_message_put(writer, "trouble_message", t->trouble);
+    sl_cli_message_put(writer, "trouble_message", t->trouble, &t->trouble_meaning);
     sl_json_end(writer);
     return sl_cli_flush_if_full(rows->out, err);
 }

@@ -191,7 +191,7 @@ void sl_cli_motion_json(struct sl_json_writer *writer, const struct sl_order_sho
     sl_json_put_bool(writer, "holds", motion->holds);
     sl_json_put_bool(writer, "revoked", motion->revoked);
     sl_cli_json_name(writer, "why_not", "why_not64", motion->why_not);
-    sl_cli_message_put(writer, "why_not_message", motion->why_not);
+    sl_cli_message_put(writer, "why_not_message", motion->why_not, &motion->why_not_meaning);
     if (motion->next == NULL)
         return;
     sl_json_put_string(writer, "next", motion->next);
@@ -317,7 +317,8 @@ static sl_rc show_previous_admin_changes(void *ctx, const struct sl_order_run *s
     sl_json_put_i64(s->writer, "claimed", session->claimed);
     sl_json_put_bool(s->writer, "unseen", session->unseen);
     sl_cli_json_name(s->writer, "said", "said64", session->text);
-    sl_cli_message_put_list(s->writer, "said_messages", sl_view_of(session->text), '\n');
+    sl_cli_message_put_list(s->writer, "said_messages", sl_view_of(session->text), '\n',
+                            session->meanings);
     sl_json_end(s->writer);
     return sl_cli_flush_if_full(&s->c->out, err);
 }

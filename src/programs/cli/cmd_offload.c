@@ -216,7 +216,7 @@ static void withdraw_verdicts_if_counterfeit(struct card_queue *q, const char *r
             continue;
         *result = (struct card_result){ .kept = result->kept,
                                         .verdict.cleared = result->verdict.cleared };
-        (void)SL_FAIL_AS(reason, &result->outcome, SL_E_UNSAFE,
+        (void)sl_fail_as(&result->outcome, SL_E_UNSAFE, SL_CODE(reason),
                          _("roll %s is no longer safe: a counterfeit disk may have overwritten it"),
                          q->cards[i].roll);
         sl_cli_report_error(&q->cli->out, &result->outcome);
@@ -295,11 +295,11 @@ static sl_rc adopt_resumed_roll_name(void *ctx, size_t card_index, const char *r
         return SL_OK;
     for (size_t i = 0; i < q->count; i++)
         if (i != card_index && strcmp(q->cards[i].roll, roll) == 0)
-            return sl_fail(err, SL_E_USAGE,
-                           _("the cards '%s' and '%s' are both roll '%s' on this machine\n"
-                             "  unplug one of them, and offload them one at a time"),
-                           sl_cli_escape(q->cards[i].card).text, sl_cli_escape(card->folder).text,
-                           roll);
+            return sl_fail_as(err, SL_E_USAGE, SL_TAG("roll-name-used", .roll = roll),
+                              _("the cards '%s' and '%s' are both roll '%s' on this machine\n"
+                                "  unplug one of them, and offload them one at a time"),
+                              sl_cli_escape(q->cards[i].card).text,
+                              sl_cli_escape(card->folder).text, roll);
     /* The queue points to this buffer, so it gets the new name too. */
     (void)snprintf(card->roll, sizeof card->roll, "%s", roll);
     sl_cli_print_wrapped_stderr(
@@ -343,13 +343,10 @@ static sl_rc fail_if_card_not_overwritten(const struct card_queue *q, struct sl_
     for (size_t i = 0; i < q->reported; i++)
         if (q->results[i].clear_refused) {
             q->cli->out.verdict_remains_valid = true;
-            return sl_set_error_kind(
-                err,
-                sl_fail(err, SL_E_REFUSED,
-                        _("footage can still be recovered from the card of roll "
-                          "'%s': it was not overwritten"),
-                        q->cards[i].roll),
-                "not-cleared");
+            return sl_fail_as(err, SL_E_REFUSED, SL_TAG("card-half-cleared", .code = "not-cleared"),
+                              _("footage can still be recovered from the card of roll "
+                                "'%s': it was not overwritten"),
+                              q->cards[i].roll);
         }
     return SL_OK;
 }

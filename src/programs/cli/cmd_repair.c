@@ -45,7 +45,7 @@ static void warn_keeper_unreachable(struct sl_cli_out *o, const struct sl_repair
     char first_line[sizeof name.text + 300];
 
     if (sl_refusal_text_matches(k->trouble)) {
-        sl_cli_warn(o, _("keeper '%s' is unreachable: %s"), name.text, k->trouble);
+        sl_cli_warn(o, NULL, _("keeper '%s' is unreachable: %s"), name.text, k->trouble);
         return;
     }
     if (k->reached != 0)
@@ -54,7 +54,7 @@ static void warn_keeper_unreachable(struct sl_cli_out *o, const struct sl_repair
                        sl_cli_format_local_time(k->reached).text);
     else
         (void)snprintf(first_line, sizeof first_line, _("keeper '%s' is unreachable"), name.text);
-    sl_cli_warn(o,
+    sl_cli_warn(o, NULL,
                 _("%s%s%s\n"
                   "  connect it and run repair again; if it is gone for good, replace it:\n"
                   "    safelight keeper lost %s\n"
@@ -68,19 +68,19 @@ static void warn_if_keeper_not_repairable(struct sl_cli_out *o, const struct sl_
     const struct sl_cli_safe_text name = sl_cli_escape(k->alias);
 
     if (k->obstacle == SL_OBSTACLE_CREDENTIALS)
-        sl_cli_warn(o,
+        sl_cli_warn(o, SL_TAG("keeper-not-writable", .keeper = name.text),
                     _("keeper '%s' needs repair, but this key folder may not write there%s%s\n"
                       "  ask the administrator to run: safelight repair"),
                     name.text, k->trouble[0] != '\0' ? "\n  " : "", k->trouble);
     else if (k->obstacle == SL_OBSTACLE_STORAGE)
-        sl_cli_warn(o,
+        sl_cli_warn(o, SL_TAG("keeper-refuses", .keeper = name.text),
                     _("keeper '%s' needs repair, but cannot store anything\n"
                       "  %s\n"
                       "  check its write access; if it is full, delete nothing, and replace it "
                       "with a larger disk"),
                     name.text, k->trouble);
     else if (k->obstacle == SL_OBSTACLE_NAMES)
-        sl_cli_warn(o,
+        sl_cli_warn(o, SL_TAG("keeper-worn-out", .keeper = name.text),
                     _("keeper '%s' has damaged the same file four times, and cannot be repaired\n"
                       "  replace it:\n"
                       "    safelight keeper add NAME=PLACE\n"
@@ -112,7 +112,7 @@ static void print_repair_warnings(struct sl_cli *c, const struct sl_repaired *r)
         warn_if_keeper_not_repairable(o, k);
         if (k->cached)
             sl_cli_warn(
-                o,
+                o, SL_TAG("keeper-cached", .keeper = sl_cli_escape(k->alias).text),
                 c->out.os->cannot_bypass_cache
                     ? _("Windows may have read the data of keeper '%s' from its cache, so the copy "
                         "on its disk is not proved: to prove it, run 'safelight check' on Linux")
@@ -124,7 +124,7 @@ static void print_repair_warnings(struct sl_cli *c, const struct sl_repaired *r)
     }
     if (r->waiting_packs + r->waiting_entries > 0)
         sl_cli_warn(
-            o,
+            o, SL_TAG("too-few-reachable"),
             _("not rebuilt yet: %s, because too few keepers answer to rule out a forgery of the "
               "remaining copies\n"
               "  connect the unreachable keepers or mark them as lost, then run repair again\n"
@@ -134,23 +134,25 @@ static void print_repair_warnings(struct sl_cli *c, const struct sl_repaired *r)
     /* If the health is good, any data that cannot be rebuilt belongs to rolls that the user gave
      * up, and needs no warning. */
     if (r->unbuilt_packs + r->lost_entries > 0 && r->health.level != SL_HEALTH_GOOD)
-        sl_cli_warn(o, _("%s cannot be rebuilt from the reachable keepers"),
+        sl_cli_warn(o, SL_TAG("cannot-rebuild"),
+                    _("%s cannot be rebuilt from the reachable keepers"),
                     sl_amount_format_packs_and_entries(r->unbuilt_packs, r->lost_entries).text);
     if (can_rebuild_only_from_lost_keeper(r))
-        sl_cli_warn(o, "%s",
+        sl_cli_warn(o, SL_TAG("lost-keeper-needed"), "%s",
                     _("some shards can be rebuilt only from a keeper that is marked as lost, and "
                       "repair does not read such a keeper\n"
                       "  leave it connected, and run for each keeper that lacks shards: safelight "
                       "keeper fill NAME"));
     if (r->disputed_packs + r->disputed_entries > 0)
         sl_cli_warn(
-            o,
+            o, SL_TAG("copy-forged"),
             _("not copied: %s, because the keepers disagree about the content; somebody "
               "who has the journal key has altered a copy"),
             sl_amount_format_packs_and_entries(r->disputed_packs, r->disputed_entries).text);
     if (r->detail.undecided > 0)
         sl_cli_warn(
             o,
+            SL_TAG("untrusted-rolls-skipped", .count = SL_NUMBER((uintmax_t)r->detail.undecided)),
             N_("%ju roll was written with a revoked or unknown key and is not repaired\n"
                "  see 'safelight status'; the administrator decides with: safelight kit believe",
                "%ju rolls were written with a revoked or unknown key and are not repaired\n"
@@ -219,7 +221,7 @@ static void write_keeper_json(struct sl_json_writer *writer, const struct sl_rep
     sl_json_put_u64(writer, "damaged_entries", k->damaged_entries);
     sl_json_put_u64(writer, "copied_entries", k->copied_entries);
     sl_cli_json_message(writer, "trouble", k->trouble);
-    sl_cli_message_put(writer, "trouble_message", k->trouble);
+    sl_cli_message_put(writer, "trouble_message", k->trouble, &k->trouble_meaning);
     sl_json_end(writer);
 }
 

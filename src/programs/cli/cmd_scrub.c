@@ -50,14 +50,14 @@ static void print_scrubbed_file(struct sl_cli_out *o, const struct sl_scrubbed_f
     struct sl_cli_safe_text file = sl_cli_escape(f->file);
 
     if (f->why_not[0] != '\0')
-        sl_cli_warn(o, _("'%s' was not copied: %s"), file.text, f->why_not);
+        sl_cli_warn(o, NULL, _("'%s' was not copied: %s"), file.text, f->why_not);
     else if (dry_run)
         sl_cli_print(o, _("would copy '%s': %s\n"), file.text, f->name);
     else
         sl_cli_print(o, _("'%s': %s (%s)\n"), file.text, f->name,
                      sl_amount_format_bytes(f->bytes).text);
     for (size_t i = 0; i < sizeof f->notes / sizeof *f->notes && f->notes[i][0] != '\0'; i++)
-        sl_cli_warn(o, "'%s': %s", file.text, f->notes[i]);
+        sl_cli_warn(o, NULL, "'%s': %s", file.text, f->notes[i]);
 }
 
 static sl_rc show_scrubbed_file(void *ctx, const struct sl_scrubbed_file *f, struct sl_err *err)

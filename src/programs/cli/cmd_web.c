@@ -51,7 +51,7 @@ static sl_rc print_url(void *ctx, const char *address, struct sl_err *err)
 
 static sl_rc print_one_time_window_url(void *ctx, const char *address, struct sl_err *err)
 {
-    sl_cli_warn(ctx, "%s",
+    sl_cli_warn(ctx, NULL, "%s",
                 _("the address below opens the window only once; your browser keeps it in its "
                   "history, and may store played footage on the disk"));
     return print_url(ctx, address, err);

@@ -201,7 +201,7 @@ static sl_rc copy_home_to_second_disk(struct sl_cli *c, const struct sl_cli_init
         if (rc == SL_OK)
             break;
         if (rc == SL_E_CANCELLED)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         sl_cli_report_error(&c->out, &cause);
         use_planned = false;
     }
@@ -237,7 +237,7 @@ static sl_rc show_and_test_recovery_phrase(struct sl_cli *c, struct sl_err *err)
         if (rc == SL_OK)
             break;
         if (rc != SL_E_REFUSED)
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         sl_cli_report_error(&c->out, &cause);
     }
     sl_cli_print(&c->out, "%s", _("the recovery phrase on your paper is correct\n"));

@@ -487,9 +487,9 @@ static sl_rc validate_keeper_names(void *ctx, const char *typed, struct sl_err *
         SL_TRY(sl_alias_check(sl_view_of(name), _("keeper"), err));
         while (read_next_name(&later_names, other))
             if (strcmp(name, other) == 0)
-                return sl_fail(err, SL_E_USAGE,
-                               _("two keepers are called '%s': give each keeper its own name"),
-                               name);
+                return sl_fail_as(err, SL_E_USAGE, SL_TAG("name-taken", .name = name),
+                                  _("two keepers are called '%s': give each keeper its own name"),
+                                  name);
         count++;
     }
     if (count == p->keeper_count)

@@ -23,10 +23,11 @@ void sl_cli_warn_about_keeper(struct sl_cli_out *o, const struct sl_keeper_repor
     if (report->lost) /* The user marked this keeper as lost, and needs no warning about it. */
         return;
     if (report->away)
-        sl_cli_warn(o, _("keeper '%s' is unreachable%s%s"), name.text, separator, first_problem);
+        sl_cli_warn(o, SL_TAG("keeper-unreachable", .keeper = name.text),
+                    _("keeper '%s' is unreachable%s%s"), name.text, separator, first_problem);
     if (report->lied_shards + report->lied_slips > 0)
         sl_cli_warn(
-            o,
+            o, SL_TAG("keeper-damaged", .keeper = name.text),
             _("keeper '%s' lied: it returned altered data for %s%s%s\n"
               "  to rebuild the data, run: safelight repair"),
             name.text,
@@ -34,7 +35,7 @@ void sl_cli_warn_about_keeper(struct sl_cli_out *o, const struct sl_keeper_repor
             separator, first_problem);
     if (report->lacks_shards + report->lacks_slips > 0)
         sl_cli_warn(
-            o,
+            o, SL_TAG("keeper-missing", .keeper = name.text),
             _("keeper '%s' is missing %s%s%s\n"
               "  to rebuild the data, run: safelight repair"),
             name.text,
@@ -54,7 +55,8 @@ void sl_cli_keeper_report_json(struct sl_json_writer *writer, const struct sl_ke
     sl_json_put_u64(writer, "lacks_slips", report->lacks_slips);
     sl_json_put_u64(writer, "gave_shards", report->gave_shards);
     sl_cli_json_message(writer, "first_trouble", report->first_trouble);
-    sl_cli_message_put(writer, "first_trouble_message", report->first_trouble);
+    sl_cli_message_put(writer, "first_trouble_message", report->first_trouble,
+                       &report->first_trouble_meaning);
 }
 
 void sl_cli_keeper_report_array_json(struct sl_json_writer *writer,

@@ -126,7 +126,7 @@ sl_rc sl_cli_add_set(struct sl_cli *c, struct sl_set_add *job, struct sl_err *er
         return rc;
     sl_cli_erase_progress(&c->out);
     if (r.smaller != 0)
-        sl_cli_warn(&c->out,
+        sl_cli_warn(&c->out, SL_TAG("set-disks-smaller", .keepers = list_names(&r, r.smaller).text),
                     _("smaller than your other disks: %s; a set is full as soon as its smallest "
                       "disk is full"),
                     list_names(&r, r.smaller).text);

@@ -147,17 +147,21 @@ static sl_rc dispatch_command_line(struct sl_cli *c, struct sl_err *err)
 
 static void print_library_message(void *ctx, enum sl_level level, const char *text)
 {
-    sl_cli_report_message(ctx, level, text);
+    struct sl_cli *c = ctx;
+
+    sl_cli_report_message(&c->out, level, text, sl_message_meaning(c->sl));
 }
 
 static void show_library_progress(void *ctx, const struct sl_progress *p)
 {
-    sl_cli_report_progress(ctx, p);
+    struct sl_cli *c = ctx;
+
+    sl_cli_report_progress(&c->out, p);
 }
 
 static sl_rc start_library_and_run(struct sl_cli *c, struct sl_err *err)
 {
-    struct sl_talk callbacks = { .who = &c->out,
+    struct sl_talk callbacks = { .who = c,
                                  .say = print_library_message,
                                  .progress = show_library_progress };
 

@@ -1,115 +1,104 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Writes a message as JSON, with the kind and the values that message_kinds.c finds in it.
+ * Writes a message as JSON, with its kind, values and causes.
  */
 #include "cli/message_json.h"
 
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/message.h"
 #include "base/user_paths.h"
 #include "base/utf8.h"
-#include "cli/message_kinds.h"
 
-#define CAUSES_MAX 3u
+#define TEXT_BYTES 4096u /* more than any message */
 
-/* Writes "C1 to C3, C7 and 2 more" as "C1 .. C3, C7 ...", which suits every language. */
-static void put_clip_list(struct sl_json_writer *writer, const char *key, struct sl_view clips)
+/* The writer refuses invalid UTF-8, and one bad name in a warning must not spoil the result. */
+static void put_text(struct sl_json_writer *writer, const char *key, struct sl_view text)
 {
-    char text[512];
+    char shown[TEXT_BYTES], *at = shown;
 
-    (void)snprintf(text, sizeof text, "%.*s", (int)clips.len, (const char *)clips.at);
-    for (char *range = strstr(text, " to "); range != NULL; range = strstr(range, " to "))
-        range[1] = range[2] = '.';
-    char *more = strstr(text, " and ");
-    if (more != NULL)
-        memcpy(more, " ...", sizeof " ...");
-    sl_json_put_view(writer, key, sl_utf8_trim_partial_char(text));
+    (void)snprintf(shown, sizeof shown, "%.*s", (int)text.len, (const char *)text.at);
+    sl_user_paths_convert_message(shown);
+    for (size_t left = strlen(shown), len = 0; left > 0; at += len, left -= len) {
+        (void)sl_utf8_decode_char((struct sl_view){ (const uint8_t *)at, left }, &len);
+        if (len == 0)
+            at[len++] = '?';
+    }
+    sl_json_put_string(writer, key, shown);
 }
 
-static void put_kind_and_values(struct sl_json_writer *writer, const struct sl_cli_message *message)
+static void put_kind(struct sl_json_writer *writer, const struct sl_meaning *meaning,
+                     unsigned depth)
 {
-    if (message->kind == NULL)
+    struct sl_meaning_value value;
+
+    if (meaning->kinds[depth][0] == '\0')
         return;
-    sl_json_put_string(writer, "kind", message->kind);
+    sl_json_put_string(writer, "kind", meaning->kinds[depth]);
     sl_json_begin_object(writer, "values");
-    for (size_t i = 0; i < message->value_count; i++) {
-        const struct sl_cli_message_value *value = &message->values[i];
-        char key[16];
-        (void)snprintf(key, sizeof key, "%.*s", (int)value->name.len, (const char *)value->name.at);
-        if (value->is_number)
-            sl_json_put_u64(writer, key, sl_view_number(value->text));
-        else if (strcmp(key, "clips") == 0)
-            put_clip_list(writer, key, value->text);
+    for (size_t offset = 0; sl_meaning_next_value(meaning, &offset, &value);) {
+        if (value.depth != depth || strcmp(value.name, "text") == 0)
+            continue;
+        if (value.is_number)
+            sl_json_put_u64(writer, value.name, sl_view_number(sl_view_of(value.text)));
         else
-            sl_json_put_view(writer, key, value->text);
+            put_text(writer, value.name, sl_view_of(value.text));
     }
     sl_json_end(writer);
 }
 
-static void put_fields_and_causes(struct sl_json_writer *writer, struct sl_view text)
+/* Returns NULL if there is no cause at this depth. */
+static const char *find_cause_text(const struct sl_meaning *meaning, unsigned depth)
 {
-    unsigned depth = 0;
+    struct sl_meaning_value value;
 
-    for (;; depth++) {
-        const struct sl_cli_message message = sl_cli_message_identify(text);
-        sl_json_put_view(writer, "text", text);
-        put_kind_and_values(writer, &message);
-        if (message.cause.len == 0 || depth == CAUSES_MAX)
+    for (size_t offset = 0; sl_meaning_next_value(meaning, &offset, &value);)
+        if (value.depth == depth && strcmp(value.name, "text") == 0)
+            return value.text;
+    return meaning->kinds[depth][0] != '\0' ? "" : NULL;
+}
+
+void sl_cli_message_put_fields(struct sl_json_writer *writer, struct sl_view text,
+                               const struct sl_meaning *meaning)
+{
+    unsigned depth = 1;
+
+    put_text(writer, "text", text);
+    put_kind(writer, meaning, 0);
+    for (; depth < SL_MEANING_DEPTH; depth++) {
+        const char *cause = find_cause_text(meaning, depth);
+        if (cause == NULL)
             break;
         sl_json_begin_object(writer, "cause");
-        text = message.cause;
+        put_text(writer, "text", sl_view_of(cause));
+        put_kind(writer, meaning, depth);
     }
-    for (; depth > 0; depth--)
+    for (; depth > 1; depth--)
         sl_json_end(writer);
 }
 
-/* The writer refuses invalid UTF-8, and one bad name in a warning must not spoil the result. */
-static void replace_invalid_utf8(char *text)
-{
-    for (size_t left = strlen(text), len = 0; left > 0; text += len, left -= len) {
-        (void)sl_utf8_decode_char((struct sl_view){ (const uint8_t *)text, left }, &len);
-        if (len == 0)
-            text[len++] = '?';
-    }
-}
-
-void sl_cli_message_put_fields(struct sl_json_writer *writer, struct sl_view text)
-{
-    char *shown = calloc(text.len + 1, 1);
-
-    if (shown == NULL) {
-        put_fields_and_causes(writer, sl_utf8_is_valid(text) ? text : sl_view_of("?"));
-        return;
-    }
-    memcpy(shown, text.at, text.len);
-    sl_user_paths_convert_message(shown);
-    replace_invalid_utf8(shown);
-    put_fields_and_causes(writer, sl_view_of(shown));
-    free(shown);
-}
-
-static void put_object(struct sl_json_writer *writer, const char *key, struct sl_view text)
+static void put_object(struct sl_json_writer *writer, const char *key, struct sl_view text,
+                       const struct sl_meaning *meaning)
 {
     if (text.len == 0 || writer->rc != SL_OK)
         return;
     sl_json_begin_object(writer, key);
-    sl_cli_message_put_fields(writer, text);
+    sl_cli_message_put_fields(writer, text, meaning);
     sl_json_end(writer);
 }
 
-void sl_cli_message_put(struct sl_json_writer *writer, const char *key, const char *text)
+void sl_cli_message_put(struct sl_json_writer *writer, const char *key, const char *text,
+                        const struct sl_meaning *meaning)
 {
-    put_object(writer, key, sl_utf8_trim_partial_char(text));
+    put_object(writer, key, sl_utf8_trim_partial_char(text), meaning);
 }
 
 void sl_cli_message_put_list(struct sl_json_writer *writer, const char *key, struct sl_view texts,
-                             uint8_t separator)
+                             uint8_t separator, const struct sl_meaning *meanings)
 {
     sl_json_begin_array(writer, key);
     while (texts.len > 0)
-        put_object(writer, NULL, sl_view_until(&texts, separator));
+        put_object(writer, NULL, sl_view_until(&texts, separator), meanings++);
     sl_json_end(writer);
 }

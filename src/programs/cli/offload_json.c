@@ -66,7 +66,7 @@ void sl_cli_offload_json_card_overwrite(struct sl_json_writer *writer,
         return;
     sl_json_put_string(writer, "clear_kind", cleared->kind);
     sl_cli_json_message(writer, "clear_error", cleared->text);
-    sl_cli_message_put(writer, "clear_error_message", cleared->text);
+    sl_cli_message_put(writer, "clear_error_message", cleared->text, &cleared->text_meaning);
 }
 
 /* If the offload reached no verdict, writes only the error's reason code, if it has one. */
@@ -106,7 +106,7 @@ void sl_cli_offload_json_card(struct sl_json_writer *writer, const struct sl_que
     sl_json_put_string(writer, "code", sl_cli_rc_name(outcome->rc));
     if (outcome->rc != SL_OK) {
         sl_cli_json_message(writer, "error", outcome->text);
-        sl_cli_message_put(writer, "error_message", outcome->text);
+        sl_cli_message_put(writer, "error_message", outcome->text, &outcome->meaning);
     }
     sl_json_end(writer);
 }

@@ -25,6 +25,7 @@
 #define FLUSH_THRESHOLD      (64u << 10)
 /* Warnings beyond this many bytes are not remembered, so they may be printed repeatedly. */
 #define PRINTED_WARNINGS_MAX (256u << 10)
+#define WARNING_MEANINGS_MAX (8u << 20)
 #define DEFAULT_COLUMNS      80u
 #define DEFAULT_ROWS         24u
 
@@ -35,6 +36,7 @@ void sl_cli_out_init(struct sl_cli_out *o, const struct sl_os *os, bool colour)
     *o = (struct sl_cli_out){ .os = os, .columns = DEFAULT_COLUMNS, .rows = DEFAULT_ROWS };
     o->stdout_buffer = sl_buf_upto(STDOUT_BUFFER_MAX);
     o->printed_warnings = sl_buf_upto(PRINTED_WARNINGS_MAX);
+    o->warning_meanings = sl_buf_upto(WARNING_MEANINGS_MAX);
     o->stderr_is_tty = isatty(2) == 1;
     o->dumb_terminal = term == NULL || term[0] == '\0' || strcmp(term, "dumb") == 0;
     o->stdout_is_tty = isatty(1) == 1;
@@ -66,6 +68,7 @@ void sl_cli_out_clear(struct sl_cli_out *o)
 {
     sl_buf_clear(&o->stdout_buffer);
     sl_buf_clear(&o->printed_warnings);
+    sl_buf_clear(&o->warning_meanings);
 }
 
 /* ---- writing results to standard output ---- */
@@ -248,12 +251,12 @@ void sl_cli_json_finish(struct sl_cli_out *o, sl_rc rc, const struct sl_err *err
         return;
     if (o->progress == SL_CLI_PROGRESS_JSON && o->printed_warnings.len > 0)
         sl_cli_message_put_list(&o->writer, "warning_messages", sl_buf_view(&o->printed_warnings),
-                                '\0');
+                                '\0', (const struct sl_meaning *)o->warning_meanings.at);
     sl_json_put_i64(&o->writer, "exit", sl_cli_exit_code(rc));
     sl_json_put_string(&o->writer, "code", sl_cli_rc_name(rc));
     if (rc != SL_OK && err->text[0] != '\0') {
         sl_cli_json_message(&o->writer, "error", err->text);
-        sl_cli_message_put(&o->writer, "error_message", err->text);
+        sl_cli_message_put(&o->writer, "error_message", err->text, &err->meaning);
     }
     if (rc != SL_OK && err->kind[0] != '\0')
         sl_json_put_string(&o->writer, "error_kind", err->kind);

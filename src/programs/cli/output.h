@@ -48,6 +48,7 @@ struct sl_cli_out {
     struct sl_err stdout_error; /* first error writing to stdout; rc 0: none */
     char printed_verdict[512];
     struct sl_buf printed_warnings; /* this run's warnings, each NUL-terminated */
+    struct sl_buf warning_meanings; /* a struct sl_meaning for each of them */
     bool ends_with_verdict;         /* this run concerns cards, and ends with a verdict */
     bool verdict_is_optional;       /* no verdict was requested: omit it on failure */
     struct sl_verdict_line verdict_line;
@@ -109,8 +110,10 @@ void sl_cli_json_finish(struct sl_cli_out *o, sl_rc rc, const struct sl_err *err
 void sl_cli_write_stderr(struct sl_cli_out *o, const char *text, size_t len);
 /* Prints text that the user needs before answering a question. It always goes to standard error. */
 void sl_cli_print_stderr(struct sl_cli_out *o, const char *fmt, ...) SL_PRINTF(2, 3);
-void sl_cli_report_message(struct sl_cli_out *o, enum sl_level level, const char *text);
-void sl_cli_warn(struct sl_cli_out *o, const char *fmt, ...) SL_PRINTF(2, 3);
+void sl_cli_report_message(struct sl_cli_out *o, enum sl_level level, const char *text,
+                           const struct sl_meaning *meaning);
+void sl_cli_warn(struct sl_cli_out *o, const struct sl_tag *tag, const char *fmt, ...)
+    SL_PRINTF(3, 4);
 void sl_cli_report_error(struct sl_cli_out *o, const struct sl_err *err);
 /* Prints the error that ended the run. A verdict other than "safe" is both a result and an error:
  * scripts find it on standard output, and error logs on standard error. If both streams go to the

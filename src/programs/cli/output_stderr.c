@@ -48,7 +48,8 @@ void sl_cli_print_stderr(struct sl_cli_out *o, const char *fmt, ...)
     free(text);
 }
 
-static void print_json_message_to_stderr(struct sl_cli_out *o, const char *level, const char *text)
+static void print_json_message_to_stderr(struct sl_cli_out *o, const char *level, const char *text,
+                                         const struct sl_meaning *meaning)
 {
     SL_AUTO_CLEAR(buf) line = sl_buf_upto(LINE_MAX_BYTES);
     struct sl_err err = { 0 };
@@ -56,7 +57,7 @@ static void print_json_message_to_stderr(struct sl_cli_out *o, const char *level
 
     sl_json_begin_object(&writer, NULL);
     sl_json_put_string(&writer, "say", level);
-    sl_cli_message_put_fields(&writer, sl_utf8_trim_partial_char(text));
+    sl_cli_message_put_fields(&writer, sl_utf8_trim_partial_char(text), meaning);
     sl_json_end(&writer);
     if (sl_json_finish(&writer) == SL_OK)
         sl_cli_write_stderr(o, (const char *)line.at, line.len);
@@ -84,7 +85,8 @@ static void print_wrapped_message_to_stderr(struct sl_cli_out *o, const char *pr
 
 /* Returns whether this warning was already printed, and remembers it if not. Without this, a run
  * over many rolls would warn about the same unreachable keeper for each roll. */
-static bool test_and_mark_warning_printed(struct sl_cli_out *o, const char *text)
+static bool test_and_mark_warning_printed(struct sl_cli_out *o, const char *text,
+                                          const struct sl_meaning *meaning)
 {
     struct sl_view warning = { (const uint8_t *)text, strlen(text) + 1 };
 
@@ -94,41 +96,46 @@ static bool test_and_mark_warning_printed(struct sl_cli_out *o, const char *text
             return true;
         rest = (struct sl_view){ rest.at + len, rest.len - len };
     }
-    (void)sl_buf_put(&o->printed_warnings, warning, NULL);
+    const struct sl_view stored = { (const uint8_t *)meaning, sizeof *meaning };
+    if (sl_buf_put(&o->printed_warnings, warning, NULL) == SL_OK &&
+        sl_buf_put(&o->warning_meanings, stored, NULL) != SL_OK)
+        o->printed_warnings.len -= warning.len;
     return false;
 }
 
-void sl_cli_report_message(struct sl_cli_out *o, enum sl_level level, const char *text)
+void sl_cli_report_message(struct sl_cli_out *o, enum sl_level level, const char *text,
+                           const struct sl_meaning *meaning)
 {
     static const char *const level_names[] = { "detail", "info", "warning" };
     bool highlight = o->stderr_colours && level == SL_SAY_WARNING;
 
     if ((level == SL_SAY_DETAIL && !o->verbose) || (level != SL_SAY_WARNING && o->quiet))
         return;
-    if (level == SL_SAY_WARNING && test_and_mark_warning_printed(o, text))
+    if (level == SL_SAY_WARNING && test_and_mark_warning_printed(o, text, meaning))
         return;
     if (o->progress == SL_CLI_PROGRESS_JSON)
-        print_json_message_to_stderr(o, level_names[level], text);
+        print_json_message_to_stderr(o, level_names[level], text, meaning);
     else
         print_wrapped_message_to_stderr(o, highlight ? "\033[33m" : "", text,
                                         highlight ? "\033[0m" : "");
 }
 
-void sl_cli_warn(struct sl_cli_out *o, const char *fmt, ...)
+void sl_cli_warn(struct sl_cli_out *o, const struct sl_tag *tag, const char *fmt, ...)
 {
+    const struct sl_meaning meaning = sl_meaning_of(tag);
     char text[1024];
     va_list ap;
 
     va_start(ap, fmt);
     (void)vsnprintf(text, sizeof text, fmt, ap);
     va_end(ap);
-    sl_cli_report_message(o, SL_SAY_WARNING, text);
+    sl_cli_report_message(o, SL_SAY_WARNING, text, &meaning);
 }
 
 void sl_cli_report_error(struct sl_cli_out *o, const struct sl_err *err)
 {
     if (o->progress == SL_CLI_PROGRESS_JSON)
-        print_json_message_to_stderr(o, "error", err->text);
+        print_json_message_to_stderr(o, "error", err->text, &err->meaning);
     else
         print_wrapped_message_to_stderr(o, o->stderr_colours ? "\033[31m" : "", err->text,
                                         o->stderr_colours ? "\033[0m" : "");

@@ -98,7 +98,7 @@ static sl_rc reply_to_request(struct sl_cli *c, struct sl_look *reader, const ch
     sl_json_put_i64(&writer, "exit", sl_cli_exit_code(rc));
     if (rc != SL_OK) {
         sl_cli_json_message(&writer, "error", cause.text);
-        sl_cli_message_put(&writer, "error_message", cause.text);
+        sl_cli_message_put(&writer, "error_message", cause.text, &cause.meaning);
     }
     sl_json_end(&writer);
     SL_TRY(sl_json_finish(&writer));

@@ -24,7 +24,7 @@ static void print_witness_page_instructions(struct sl_cli *c, const char *out,
           "Import the files that witnesses send with `safelight testimony add FILE`.\n"),
         sl_cli_escape(out).text, locker.text, result->digits);
     if (result->doubt[0] != '\0')
-        sl_cli_warn(&c->out, _("it may never be possible to unlock this locker: %s\n"),
+        sl_cli_warn(&c->out, NULL, _("it may never be possible to unlock this locker: %s\n"),
                     result->doubt);
 }
 
@@ -40,6 +40,7 @@ sl_rc sl_cli_testimony_write_page(struct sl_cli *c, struct sl_json_writer *write
     print_witness_page_instructions(c, args->out, &result);
     if (args->locker == NULL && strcmp(result.locker, "notes") != 0)
         sl_cli_warn(&c->out,
+                    SL_TAG("testimony-shares-locker", .locker = sl_cli_escape(result.locker).text),
                     _("'%s' is the only locker: everyone who can unlock it, including an editor, "
                       "can read the testimony\n"),
                     sl_cli_escape(result.locker).text);
@@ -48,6 +49,6 @@ sl_rc sl_cli_testimony_write_page(struct sl_cli *c, struct sl_json_writer *write
     sl_json_put_string(writer, "digits", result.digits);
     sl_json_put_string(writer, "sha256", result.sha256);
     sl_json_put_string(writer, "doubt", result.doubt);
-    sl_cli_message_put(writer, "doubt_message", result.doubt);
+    sl_cli_message_put(writer, "doubt_message", result.doubt, &result.doubt_meaning);
     return SL_OK;
 }

@@ -90,7 +90,7 @@ static sl_rc confirm_if_future_date(struct review_form *form, const char *typed,
     if (ahead <= 0)
         return SL_OK;
     sl_cli_warn(
-        &form->cli->out,
+        &form->cli->out, NULL,
         _("'%s' is read as %s, which is in the future by this machine's clock\n"
           "  years from 1300 to 1499 are read as Solar Hijri: convert a lunar date first\n"),
         typed, first);

@@ -151,7 +151,7 @@ void sl_cli_text_to_sign_json(struct sl_json_writer *writer, const struct sl_tex
     if (request->text != NULL)
         sl_json_put_string(writer, "content", request->text);
     sl_cli_json_message(writer, "why_not", request->why_not);
-    sl_cli_message_put(writer, "why_not_message", request->why_not);
+    sl_cli_message_put(writer, "why_not_message", request->why_not, &request->why_not_meaning);
     sl_json_put_i64(writer, "claimed", request->claimed);
     sl_json_put_bool(writer, "answered", request->answered);
     sl_json_put_bool(writer, "said_yes", request->said_yes);

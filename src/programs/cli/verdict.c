@@ -50,7 +50,8 @@ static void print_verdict_to_stderr(struct sl_cli_out *o, bool succeeded)
         return;
     if (o->progress == SL_CLI_PROGRESS_JSON)
         sl_cli_report_message(o, SL_SAY_WARNING,
-                              sl_verdict_line_build_text(&o->verdict_line, succeeded).text);
+                              sl_verdict_line_build_text(&o->verdict_line, succeeded).text,
+                              &(struct sl_meaning){ 0 });
     else
         sl_cli_print_stderr(o, "%s\n", sl_cli_format_verdict_line(o, succeeded, true).text);
 }
@@ -114,11 +115,12 @@ static void write_string_array(struct sl_json_writer *writer, const char *key, c
 }
 
 static void write_message_array(struct sl_json_writer *writer, const char *key,
-                                const char texts[SL_REASON_MAX][SL_REASON_TEXT], unsigned count)
+                                const char texts[SL_REASON_MAX][SL_REASON_TEXT],
+                                const struct sl_meaning *meanings, unsigned count)
 {
     sl_json_begin_array(writer, key);
     for (unsigned i = 0; i < count; i++)
-        sl_cli_message_put(writer, NULL, texts[i]);
+        sl_cli_message_put(writer, NULL, texts[i], &meanings[i]);
     sl_json_end(writer);
 }
 
@@ -150,6 +152,6 @@ void sl_cli_verdict_json(struct sl_json_writer *writer, const struct sl_verdict 
     sl_json_put_u64(writer, "move_disks", count_disks_to_move_off_site(v));
     sl_json_put_u64(writer, "said_disks", v->said_disks);
     sl_cli_unplugged_json(writer, unplugged);
-    write_message_array(writer, "reason_messages", v->reasons, v->reason_count);
-    write_message_array(writer, "remark_messages", v->remarks, v->remark_count);
+    write_message_array(writer, "reason_messages", v->reasons, v->reason_meanings, v->reason_count);
+    write_message_array(writer, "remark_messages", v->remarks, v->remark_meanings, v->remark_count);
 }

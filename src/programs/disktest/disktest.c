@@ -60,8 +60,8 @@ static sl_rc plan_capacity_test(struct sl_disktest_work *work, bool empty, uint6
     const uint64_t usable = free_bytes - free_bytes / 1000 - MARGIN_BYTES / 2;
 
     if (!empty || work->facts->read_only)
-        return SL_FAIL_AS(
-            "disk-not-empty", err, SL_E_USAGE,
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_CODE("disk-not-empty"),
             _("the capacity test needs an empty, writable disk with one partition, "
               "and '%s' is not one\n"
               "  filling a counterfeit disk destroys its files: test new disks before "
@@ -108,7 +108,7 @@ static sl_rc open_disk_and_collect_facts(struct sl_disktest_work *work,
     f->spare = f->removable && !f->read_only && !is_virtual_device(space.device) &&
                contents->is_root && contents->empty && single_volume;
     if (!f->read_only && space.free_bytes < needed)
-        return SL_FAIL_AS("disk-full", err, SL_E_SYSTEM,
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("disk-full", .code = "disk-full"),
                           _("'%s' has %s free, but the test needs %s\n"
                             "  free some space, or choose a smaller test file with --clip-mb"),
                           sl_printable(work->folder).text,
@@ -261,12 +261,12 @@ static bool any_disk_check_has_result(const struct sl_disktest *test,
 sl_rc sl_disktest_require_checks_passed(const struct sl_disktest *test, struct sl_err *err)
 {
     if (any_disk_check_has_result(test, SL_DISK_FAILED))
-        return SL_FAIL_AS(
-            "disk-failed", err, SL_E_SYSTEM,
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("disk-test-failed", .code = "disk-failed"),
             _("the disk test did not pass: a check failed\n"
               "  close other programs and test again, or try another disk or reader"));
     if (any_disk_check_has_result(test, SL_DISK_UNKNOWN))
-        return SL_FAIL_AS("disk-unknown", err, SL_E_SYSTEM,
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("disk-test-unknown", .code = "disk-unknown"),
                           _("the disk test did not pass: the result of a check is unknown\n"
                             "  this does not mean that the disk is faulty"));
     return SL_OK;

@@ -132,16 +132,16 @@ sl_rc sl_disktest_test_unplug_during_write(struct sl_disktest_work *work, struct
     if (interrupted)
         SL_TRY(wait_for_stick_plugged_or_pulled(work, false, UNPLUG_TIMEOUT_MS, err));
     if (work->dir.fd >= 0) {
-        sl_log(work->sl, SL_SAY_WARNING,
-               _("the USB stick was not seen to be pulled out: leave it plugged in now"));
+        sl_warn(work->sl, SL_TAG("disk-test-unknown"),
+                _("the USB stick was not seen to be pulled out: leave it plugged in now"));
         return SL_OK;
     }
     work->test->instruct(work->test->ctx, SL_DISK_PLUG_IN);
     SL_TRY(wait_for_stick_plugged_or_pulled(work, true, REPLUG_TIMEOUT_MS, err));
     if (work->dir.fd < 0) {
-        sl_log(work->sl, SL_SAY_WARNING,
-               _("the USB stick was not found again: if it is plugged in and open, it has lost "
-                 "the test files"));
+        sl_warn(work->sl, SL_TAG("disk-test-unknown"),
+                _("the USB stick was not found again: if it is plugged in and open, it has lost "
+                  "the test files"));
         return SL_OK;
     }
     for (unsigned number = 1; number <= f->flushed_files; number++) {

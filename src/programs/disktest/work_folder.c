@@ -57,9 +57,9 @@ void sl_disktest_remove_work_dir(struct sl_disktest_work *work)
             sl_tree_remove(work->os, work->parent.fd, work->name, false, NULL) == SL_OK &&
                 work->os->fsync(work->os->self, work->parent.fd) == 0);
     if (work->facts->results[SL_DISK_REMOVE] != SL_DISK_PASSED)
-        sl_log(work->sl, SL_SAY_WARNING,
-               _("the test folder '%s' may still be on '%s': you can delete it"), work->name,
-               sl_printable(work->folder).text);
+        sl_warn(work->sl, SL_TAG("test-folder-left", .file = work->name),
+                _("the test folder '%s' may still be on '%s': you can delete it"), work->name,
+                sl_printable(work->folder).text);
 }
 
 int sl_disktest_create_file(const struct sl_disktest_work *work, const char *name)

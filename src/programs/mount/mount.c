@@ -57,9 +57,10 @@ static sl_rc check_fuse_device_exists(const struct sl_os *os, struct sl_err *err
 
     if (os->fstatat(os->self, SL_OS_CWD, "/dev/fuse", &st) == 0 || errno != ENOENT)
         return SL_OK;
-    return sl_fail(err, SL_E_SYSTEM,
-                   _("this system cannot mount FUSE file systems: /dev/fuse is missing\n"
-                     "  as root, run: modprobe fuse; in a container, allow access to /dev/fuse"));
+    return sl_fail_as(
+        err, SL_E_SYSTEM, SL_TAG("no-fuse"),
+        _("this system cannot mount FUSE file systems: /dev/fuse is missing\n"
+          "  as root, run: modprobe fuse; in a container, allow access to /dev/fuse"));
 }
 
 static sl_rc mount_fuse_session(struct mount_state *m, struct sl_err *err)
@@ -73,16 +74,17 @@ static sl_rc mount_fuse_session(struct mount_state *m, struct sl_err *err)
     m->session = fuse_session_new(&args, &sl_mount_fuse_ops, sizeof sl_mount_fuse_ops, m->reader);
     fuse_opt_free_args(&args);
     if (m->session == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("cannot start libfuse: %s"), last_fuse_message);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("no-fuse"), _("cannot start libfuse: %s"),
+                          last_fuse_message);
     if (fuse_session_mount(m->session, m->job->dir) == 0) {
         fuse_set_log_func(discard_fuse_log_message);
         return SL_OK;
     }
     fuse_session_destroy(SL_TAKE(m->session));
-    return sl_fail(err, SL_E_SYSTEM,
-                   _("cannot mount at %s: %s\n"
-                     "  users other than root need the program fusermount3: apt install fuse3"),
-                   sl_shell_quoted(m->job->dir).text, last_fuse_message);
+    return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("no-fuse"),
+                      _("cannot mount at %s: %s\n"
+                        "  users other than root need the program fusermount3: apt install fuse3"),
+                      sl_shell_quoted(m->job->dir).text, last_fuse_message);
 }
 
 /* ---- serving requests ---- */

@@ -87,13 +87,13 @@ static sl_rc copy_user_card(struct sl_rehearsal *r, int dir, struct sl_err *err)
     sl_rehearse_start_progress(r, "card", totals.bytes, totals.files);
     SL_TRY(sl_card_copy(r->os, card, dir, sl_rehearse_report_bytes_read, r, &copied, err));
     if (sl_card_atime_remark(card) != NULL)
-        sl_log(r->sl, SL_SAY_WARNING, "%s", sl_card_atime_remark(card));
+        sl_warn(r->sl, NULL, "%s", sl_card_atime_remark(card));
     if (copied.left_out > 0)
-        sl_log(r->sl, SL_SAY_WARNING,
-               N_("%llu link or special file on your card is left out of the rehearsal",
-                  "%llu links and special files on your card are left out of the rehearsal",
-                  copied.left_out),
-               (unsigned long long)copied.left_out);
+        sl_warn(r->sl, NULL,
+                N_("%llu link or special file on your card is left out of the rehearsal",
+                   "%llu links and special files on your card are left out of the rehearsal",
+                   copied.left_out),
+                (unsigned long long)copied.left_out);
     return SL_OK;
 }
 
@@ -138,10 +138,10 @@ static sl_rc expect_safe_and_complete_offload(struct sl_rehearsal *r, sl_rc rc, 
         /* Hold these warnings back, because the rehearsal's summary has its own row for this
          * verdict. */
         r->log.expects_warnings = true;
-        sl_log(r->sl, SL_SAY_WARNING,
-               _("for a real card, the verdict would be: do not format. Safelight cannot verify "
-                 "that data in '%s' is on a disk and not only in memory:"),
-               sl_printable(r->work_dir.path).text);
+        sl_warn(r->sl, NULL,
+                _("for a real card, the verdict would be: do not format. Safelight cannot verify "
+                  "that data in '%s' is on a disk and not only in memory:"),
+                sl_printable(r->work_dir.path).text);
         report_verdict_reasons(r, SL_SAY_WARNING);
         r->log.expects_warnings = false;
         rc = SL_OK;

@@ -112,9 +112,9 @@ static void report_unlock(struct sl_rehearsal *r, const struct sl_raid *raid)
                SL_CAMERA_LOCKER, sl_rehearse_alias(raid->approvers[0]),
                sl_rehearse_alias(raid->approvers[1]));
     else if (!raid->false_answer_caught)
-        sl_log(r->sl, SL_SAY_WARNING,
-               _("the rehearsal did not detect the simulated false answer of trustee '%s'"),
-               sl_rehearse_alias(raid->false_trustee));
+        sl_warn(r->sl, NULL,
+                _("the rehearsal did not detect the simulated false answer of trustee '%s'"),
+                sl_rehearse_alias(raid->false_trustee));
     else
         sl_log(r->sl, SL_SAY_INFO,
                _("the editor asks the trustees to unlock '%s', this time by exchanging files: %s "

@@ -63,7 +63,7 @@ static sl_rc remove_or_keep_work_dir(struct sl_rehearsal *r, sl_rc rc, struct sl
     if (remove_rc == SL_OK)
         return rc;
     if (rc != SL_OK) {
-        sl_log(r->sl, SL_SAY_WARNING, "%s", remove_err.text);
+        sl_warn(r->sl, SL_CAUSE(&remove_err), "%s", remove_err.text);
         return rc;
     }
     if (err != NULL)

@@ -115,7 +115,7 @@ static sl_rc expect_too_few_signatures(sl_rc rc, const struct sl_said_letter *te
                                        struct sl_err *err)
 {
     if (rc != SL_OK && rc != SL_E_RETRY)
-        return sl_fail(err, rc, "%s", cause->text);
+        return sl_fail_from(err, rc, cause);
     if (rc == SL_OK || text->signers != signers || text->need != SL_REHEARSE_QUORUM)
         return sl_fail(err, SL_E_BROKEN,
                        _("the rehearsal failed: a text with %u of the %u required signatures was "

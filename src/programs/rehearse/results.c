@@ -111,7 +111,7 @@ static void collect_raid_faults(const struct sl_rehearsal *r, const struct sl_ra
                           (unsigned long long)raid->diff.different,
                           (unsigned long long)raid->diff.extra);
         for (unsigned i = 0; i < raid->diff.message_count; i++)
-            sl_log(r->sl, SL_SAY_WARNING, "  %s", raid->diff.messages[i]);
+            sl_warn(r->sl, NULL, "  %s", raid->diff.messages[i]);
     }
     if (restored->files != r->card.files || restored->bytes != r->card.bytes ||
         restored->failed_files != 0)

@@ -193,7 +193,7 @@ static sl_rc expect_kit_refused(struct sl_rehearsal *r, unsigned accepted, struc
 
     sl_rc rc = make_kit(r, &made, &cause);
     if (rc != SL_OK && rc != SL_E_REFUSED)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc == SL_OK || r->os->fstatat(r->os->self, r->work_dir.fd, SL_WORK_KIT, &st) == 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("in the rehearsal, a kit was made although only %u of the %u required "

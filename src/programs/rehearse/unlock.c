@@ -30,7 +30,7 @@ sl_rc sl_rehearse_expect_restore_refused(struct sl_rehearsal *r, enum sl_actor p
     const struct sl_restore job = { .at = r->at[person], .what = roll, .dest = restored.path };
     sl_rc rc = sl_restore_tree(r->quiet, &job, &result, &cause);
     if (rc != SL_OK && rc != SL_E_REFUSED)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc == SL_OK || r->os->fstatat(r->os->self, r->work_dir.fd, SL_WORK_RESTORED, &st) == 0)
         return sl_fail(err, SL_E_BROKEN,
                        _("'%s' restored '%s', although its locker was not unlocked for them"),
@@ -141,7 +141,7 @@ static sl_rc expect_too_few_approvals(struct sl_rehearsal *r, struct sl_raid *ra
 
     sl_rc rc = run_unlock_as_editor(r, &job, answer_files, &state, &cause);
     if (rc != SL_OK && rc != SL_E_RETRY && rc != SL_E_REFUSED)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc == SL_OK || state.open)
         return sl_fail(err, SL_E_BROKEN,
                        _("the rehearsal failed: locker '%s' was unlocked with only one of the %u "
@@ -242,7 +242,7 @@ sl_rc sl_rehearse_expect_audio_locked(struct sl_rehearsal *r, struct sl_err *err
     SL_TRY(run_unlock_as_editor(r, &job, NULL, &state, err));
     sl_rc rc = state.open ? SL_OK : run_unlock_as_editor(r, &collect, NULL, &state, &cause);
     if (rc != SL_OK && rc != SL_E_RETRY)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc == SL_OK || state.open || state.yes > 0)
         return sl_fail(
             err, SL_E_BROKEN,

@@ -74,8 +74,8 @@ static sl_rc require_empty_work_dir(struct sl_rehearsal *r, struct sl_err *err)
         return sl_fail_errno(err, _("the contents of folder '%s' cannot be listed"),
                              sl_printable(r->work_dir.path).text);
     if (count > 0)
-        return sl_fail(
-            err, SL_E_USAGE,
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_TAG("folder-not-empty"),
             _("'%s' is not empty\n"
               "  choose a new folder, because the rehearsal erases the folder that it uses"),
             sl_printable(r->work_dir.path).text);

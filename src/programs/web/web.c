@@ -161,8 +161,8 @@ static bool close_browser_and_test_if_connected(struct web_process *process)
 
 static void warn_of_next_attempt(const struct web_process *process, const char *failed_program)
 {
-    sl_log(process->server.sl, SL_SAY_WARNING,
-           _("the browser '%s' did not show the window: trying another way"), failed_program);
+    sl_warn(process->server.sl, NULL,
+            _("the browser '%s' did not show the window: trying another way"), failed_program);
 }
 
 /* The caller holds the start/stop lock, and at least one launch is untried. */
@@ -194,9 +194,9 @@ static sl_rc ensure_server_and_open_window(struct web_process *process, struct s
     if (port == 0)
         SL_TRY(start_server(process, err));
     else if (options->port != 0 || options->alone_s != 0)
-        sl_log(process->server.sl, SL_SAY_WARNING,
-               _("safelight web is already running on port %u: --port and --alone are ignored"),
-               port);
+        sl_warn(process->server.sl, NULL,
+                _("safelight web is already running on port %u: --port and --alone are ignored"),
+                port);
     if (options->print == NULL)
         return start_next_browser(process, err);
     generate_token_and_address(process);

@@ -134,7 +134,7 @@ static sl_rc fail_http_status(const struct dav_keeper *d, const struct sl_net_re
         return fail_redirect(response, err);
     switch (response->status) {
     case 401:
-        return has_login ? SL_FAIL_AS("wrong-login", err, SL_E_REFUSED,
+        return has_login ? sl_fail_as(err, SL_E_REFUSED, SL_CODE("wrong-login"),
                                       _("wrong account or password\n"
                                         "  if the account uses two-factor authentication, as in "
                                         "Nextcloud, use an app password"))
@@ -142,7 +142,7 @@ static sl_rc fail_http_status(const struct dav_keeper *d, const struct sl_net_re
                                    _("the server requires an account and a password\n"
                                      "  put both in a separate file: --access NAME=FILE"));
     case 403:
-        return SL_FAIL_AS("no-permission", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_CODE("no-permission"),
                           _("the server denies permission to this account"));
     case 404:
     case 410: return sl_fail(err, SL_E_MISSING, _("the server has no such file or folder"));
@@ -153,10 +153,10 @@ static sl_rc fail_http_status(const struct dav_keeper *d, const struct sl_net_re
             _("the server does not support this request (HTTP %u): is it a WebDAV server?"),
             response->status);
     case 413:
-        return SL_FAIL_AS("cannot-write", err, SL_E_SYSTEM,
+        return sl_fail_as(err, SL_E_SYSTEM, SL_CODE("cannot-write"),
                           _("the server rejects files of 4 MiB as too large\n"
                             "  raise its upload size limit; for nginx: client_max_body_size 8m"));
-    case 507: return SL_FAIL_AS("cannot-write", err, SL_E_SYSTEM, _("the server is full"));
+    case 507: return sl_fail_as(err, SL_E_SYSTEM, SL_CODE("cannot-write"), _("the server is full"));
     case 423: return sl_fail(err, SL_E_RETRY, _("the file or folder is locked on the server"));
     default: break;
     }
@@ -175,9 +175,10 @@ sl_rc sl_dav_fail_response(const struct dav_keeper *d, const struct sl_net_respo
         d->net, response->status,
         password != NULL ? sl_secret_expose(password) : (struct sl_view){ 0 });
     /* Waiting does not help against a full disk, or a limit on the size of files. */
-    const sl_rc rc = reason.is_limit && response->status != 413 && response->status != 507
-                         ? SL_FAIL_AS("server-limit", err, SL_E_RETRY, "HTTP %u", response->status)
-                         : fail_http_status(d, response, err);
+    const sl_rc rc =
+        reason.is_limit && response->status != 413 && response->status != 507
+            ? sl_fail_as(err, SL_E_RETRY, SL_CODE("server-limit"), "HTTP %u", response->status)
+            : fail_http_status(d, response, err);
 
     return sl_server_reason_add_to_error(&reason, rc, err);
 }
@@ -300,7 +301,7 @@ sl_rc sl_dav_make_folder(struct dav_keeper *d, const char *path, bool *existed, 
     if (response.status != 401 && response.status / 100 != 3 &&
         sl_dav_stat(d, SL_ACCESS_WRITE, path, &resource, NULL) == SL_OK && resource.is_folder)
         return SL_OK;
-    return SL_FAIL_AS(cause.kind, err, rc, "%s", cause.text);
+    return sl_fail_from(err, rc, &cause);
 }
 
 static sl_rc send_move(struct dav_keeper *d, const char *from, const char *to, bool retry,
@@ -493,8 +494,8 @@ static sl_rc check_root_exists(struct dav_keeper *d, struct sl_err *err)
 
     sl_rc rc = sl_dav_stat(d, SL_ACCESS_WRITE, "/", &root, err);
     if (rc == SL_E_MISSING)
-        return SL_FAIL_AS(
-            "no-folder", err, SL_E_RETRY,
+        return sl_fail_as(
+            err, SL_E_RETRY, SL_CODE("no-folder"),
             _("the folder does not exist on the server\n"
               "  check the path in the address, or create the folder: Safelight never creates it"));
     /* A plain web server may answer every request with a page. SL_E_BROKEN would wrongly suggest a
@@ -503,7 +504,7 @@ static sl_rc check_root_exists(struct dav_keeper *d, struct sl_err *err)
         return sl_note(err, SL_E_REFUSED, _("checking that the server supports WebDAV"));
     SL_TRY(rc);
     if (!root.is_folder)
-        return SL_FAIL_AS("no-folder", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_CODE("no-folder"),
                           _("the path in the address is a file, not a folder"));
     return SL_OK;
 }

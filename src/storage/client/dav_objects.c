@@ -68,7 +68,7 @@ static sl_rc check_stored_length(struct dav_keeper *d, const struct sl_object *o
         return fail_missing(o, err);
     SL_TRY(rc);
     if (resource.is_folder)
-        return SL_FAIL_AS("not-a-file", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_CODE("not-a-file"),
                           _("the keeper has a folder where a stored file should be"));
     return resource.bytes == sl_object_bytes(o->kind) ? SL_OK
                                                       : fail_wrong_length(o, resource.bytes, err);

@@ -95,7 +95,7 @@ static sl_rc fail_http_status(unsigned status, struct sl_err *err)
 {
     switch (status) {
     case 401:
-        return SL_FAIL_AS("wrong-login", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_CODE("wrong-login"),
                           _("the keeper server does not recognise this access token: did its owner "
                             "revoke the invitation?"));
     case 403:
@@ -114,7 +114,7 @@ static sl_rc fail_http_status(unsigned status, struct sl_err *err)
         return sl_fail(err, SL_E_SYSTEM,
                        _("the keeper is full: its owner must give it more space"));
     case 429:
-    case 503: return SL_FAIL_AS("server-limit", err, SL_E_RETRY, _("the keeper is busy"));
+    case 503: return sl_fail_as(err, SL_E_RETRY, SL_CODE("server-limit"), _("the keeper is busy"));
     default: break;
     }
     if (status >= 500)
@@ -233,8 +233,8 @@ static sl_rc create_keeper_folder(struct keep_keeper *k, struct sl_err *err)
     request.target = (struct sl_keep_target){ .kind = SL_KEEP_FOLDER, .folder = k->folder };
     SL_TRY(send_request_with_bearer_token(k, &request, &response, err));
     if (response.status == 409)
-        return SL_FAIL_AS(
-            "invitation-used", err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_CODE("invitation-used"),
             _("another production already uses this invitation: ask the keeper's owner "
               "for a new one"));
     return response.status == 200 ? SL_OK : fail_http_status(response.status, err);

@@ -267,7 +267,8 @@ sl_rc sl_s3_list(struct sl_keeper *keeper, enum sl_object_kind kind, sl_keeper_o
     struct listing *l = calloc(1, sizeof *l);
 
     if (l == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), sizeof *l);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate %zu bytes"), sizeof *l);
     l->keeper = k;
     l->kind = kind;
     l->each = each;

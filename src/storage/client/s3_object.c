@@ -344,7 +344,8 @@ static sl_rc check_stored_object_is_identical(struct s3_keeper *k, const struct 
     enum match_result match = MATCH_DIFFERENT;
 
     if (scratch == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for %u bytes"), SL_KEEPER_SCRATCH_BYTES);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for %u bytes"), SL_KEEPER_SCRATCH_BYTES);
     sl_object_name_text(name, text);
     sl_rc rc = compare_stored_object(k, name, pieces, count,
                                      (struct sl_aligned_memory){ scratch, SL_KEEPER_SCRATCH_BYTES },

@@ -115,7 +115,7 @@ static sl_rc fail_wrong_endpoint(const struct s3_keeper *k, const struct s3_resp
 
 static sl_rc fail_keeper_full(struct sl_err *err)
 {
-    return SL_FAIL_AS("cannot-write", err, SL_E_SYSTEM,
+    return sl_fail_as(err, SL_E_SYSTEM, SL_CODE("cannot-write"),
                       _("the keeper is full: its quota or its disk space is used up"));
 }
 
@@ -170,25 +170,25 @@ static sl_rc fail_error_code(const struct s3_keeper *k, const struct s3_response
     const char *code = response->code;
 
     if (strcmp(code, "SignatureDoesNotMatch") == 0)
-        return SL_FAIL_AS("wrong-login", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_CODE("wrong-login"),
                           _("the server rejects the signature: the secret-key is wrong\n"
                             "  give access-key and secret-key again"));
     /* Cloudflare R2 answers 401 for a key that is unknown or revoked. */
     if (strcmp(code, "InvalidAccessKeyId") == 0 ||
         (response->http.status == 401 && !is_session_token_error(response)))
-        return SL_FAIL_AS(
-            "wrong-login", err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_CODE("wrong-login"),
             _("the server does not recognise the access-key\n"
               "  give access-key and secret-key again; temporary keys also need a session-token"));
     if (is_session_token_error(response))
-        return SL_FAIL_AS(
-            "wrong-login", err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_CODE("wrong-login"),
             _("the server rejects the session-token: temporary keys expire after some hours\n"
               "  give a new access-key, secret-key and session-token, or use permanent keys"));
     if (strcmp(code, "RequestTimeTooSkewed") == 0 || strcmp(code, "RequestExpired") == 0)
         return fail_clock_skew(k, response, err);
     if (strcmp(code, "NoSuchBucket") == 0)
-        return SL_FAIL_AS("no-folder", err, SL_E_RETRY,
+        return sl_fail_as(err, SL_E_RETRY, SL_CODE("no-folder"),
                           _("there is no bucket '%s'\n"
                             "  create it on the server, or correct the address"),
                           k->bucket);
@@ -200,7 +200,8 @@ static sl_rc fail_error_code(const struct s3_keeper *k, const struct s3_response
         response->http.status == 507)
         return fail_keeper_full(err);
     if (response->reason.is_limit)
-        return SL_FAIL_AS("server-limit", err, SL_E_RETRY, "%u %s", response->http.status, code);
+        return sl_fail_as(err, SL_E_RETRY, SL_CODE("server-limit"), "%u %s", response->http.status,
+                          code);
     if ((response->http.status >= 300 && response->http.status <= 399) ||
         response->endpoint[0] != '\0' || strcmp(code, "AuthorizationHeaderMalformed") == 0)
         return fail_wrong_endpoint(k, response, err);
@@ -215,7 +216,7 @@ static sl_rc fail_error_code(const struct s3_keeper *k, const struct s3_response
               "  create a bucket with object lock, or leave out lock-days"),
             action, code, k->bucket);
     if (sl_s3_is_denied(response))
-        return SL_FAIL_AS("no-permission", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_CODE("no-permission"),
                           _("these S3 keys do not have permission to %s (%u %s)"), action,
                           response->http.status, code);
     return fail_http_status(response, action, err);
@@ -347,7 +348,8 @@ static sl_rc sign_and_send(struct s3_keeper *k, const struct s3_call *call, stru
     sl_rc rc = SL_OK;
 
     if (s == NULL || lines == NULL)
-        rc = sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a request"));
+        rc = sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                        _("out of memory: cannot allocate a request"));
     if (rc == SL_OK)
         rc = sign_request(k, call, s, err);
     if (rc == SL_OK)

@@ -87,6 +87,6 @@ sl_rc sl_server_reason_add_to_error(const struct sl_server_reason *reason, sl_rc
         return rc;
     const struct sl_err original = *err;
     const int len = (int)strcspn(original.text, "\n");
-    return SL_FAIL_AS(original.kind, err, rc, "%.*s: \"%s\"%s", len, original.text, reason->text,
-                      original.text + len);
+    return sl_fail_as(err, rc, SL_CAUSE(&original), "%.*s: \"%s\"%s", len, original.text,
+                      reason->text, original.text + len);
 }

@@ -147,14 +147,14 @@ static sl_rc check_root_exists(struct sftp_keeper *k, struct sl_err *err)
     sl_rc rc = sl_ssh_stat_follow_links(k->ssh, k->root, &st, err);
 
     if (rc == SL_E_MISSING)
-        return SL_FAIL_AS(
-            "no-folder", err, SL_E_RETRY,
+        return sl_fail_as(
+            err, SL_E_RETRY, SL_CODE("no-folder"),
             _("the keeper's folder '%s' does not exist: is its disk plugged in?\n"
               "  Safelight never creates this folder: the server's owner must create it once"),
             k->keeper.display_name);
     SL_TRY(rc);
     if (st.type != SL_SSH_FOLDER)
-        return SL_FAIL_AS("no-folder", err, SL_E_USAGE, _("keeper '%s' is not a folder"),
+        return sl_fail_as(err, SL_E_USAGE, SL_CODE("no-folder"), _("keeper '%s' is not a folder"),
                           k->keeper.display_name);
     return SL_OK;
 }
@@ -300,8 +300,8 @@ static sl_rc classify_read_error(const struct sftp_keeper *k, sl_rc rc, struct s
         return rc;
     const struct sl_server_reason reason = sl_server_reason_from_text(
         sl_view_of(text), sl_sftp_get_credential(k->credentials, SFTP_READER, "password"));
-    rc = SL_FAIL_AS(reason.is_limit ? "server-limit" : "no-permission", err,
-                    denied && !reason.is_limit ? SL_E_SYSTEM : SL_E_RETRY,
+    rc = sl_fail_as(err, denied && !reason.is_limit ? SL_E_SYSTEM : SL_E_RETRY,
+                    SL_CODE(reason.is_limit ? "server-limit" : "no-permission"),
                     _("this account may not read a stored file"));
     return sl_server_reason_add_to_error(&reason, rc, err);
 }

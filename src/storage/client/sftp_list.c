@@ -86,7 +86,8 @@ static sl_rc collect_objects_of_selected_folders(struct sftp_keeper *k, void *ar
     char(*text)[SFTP_PATH_TEXT] = calloc(SL_SSH_FOLDERS_MAX, sizeof *text);
 
     if (text == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for the names of folders"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for the names of folders"));
     for (size_t i = 0; i < listing->group_count; i++) {
         char rest[8];
         (void)snprintf(rest, sizeof rest, "%c/%02x", (char)listing->kind, listing->group[i]);

@@ -135,8 +135,8 @@ sl_rc sl_contact_file_parse(struct sl_view in, struct sl_contact_info *ret, stru
     SL_TRY(sl_recipient_read(recipient, what, &contact.recipient, err));
     /* A contact file must be signed with the signing key that it contains (PEOPLE-7). */
     if (!sl_sign_verify(contact.sign_key, PURPOSE, signed_bytes, signature.at))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the contact file was altered: its signature does not match its key"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("file-damaged"),
+                          _("the contact file was altered: its signature does not match its key"));
     *ret = contact;
     return SL_OK;
 }

@@ -313,7 +313,8 @@ sl_rc sl_manifest_walk(struct sl_view compressed, const struct sl_part *part, un
     if (w != NULL)
         w->zstd = ZSTD_createDCtx();
     if (w == NULL || w->zstd == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a roll's file list"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for a roll's file list"));
     w->part = part;
     w->pack_content_bytes = sl_pack_content_bytes(need);
     w->each = each;

@@ -60,7 +60,8 @@ sl_rc sl_manifest_writer_new(struct sl_manifest_writer **ret, struct sl_err *err
     struct sl_manifest_writer *w = calloc(1, sizeof *w);
 
     if (w == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a roll's file list"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for a roll's file list"));
     w->raw = sl_buf_upto(SL_MANIFEST_RAW_MAX);
     *ret = w;
     return SL_OK;
@@ -134,7 +135,8 @@ sl_rc sl_manifest_compress(struct sl_manifest_writer *w, struct sl_buf *out, str
         ZSTD_createCCtx_advanced((ZSTD_customMem){ alloc_for_zstd, wipe_and_free_for_zstd, NULL });
 
     if (zstd == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory for a roll's file list"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory for a roll's file list"));
     sl_rc rc = compress_manifest(zstd, sl_buf_view(&w->raw), out, err);
     (void)ZSTD_freeCCtx(zstd);
     if (rc != SL_OK) {

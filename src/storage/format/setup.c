@@ -47,8 +47,8 @@ sl_rc sl_recipient_read(struct sl_view text, const char *what, struct sl_age_rec
     struct sl_err cause = { 0 };
 
     if (sl_age_recipient_parse(text, ret, &cause) != SL_OK)
-        return sl_fail(err, SL_E_BROKEN, _("%s contains an unrecognised public key: %s"), what,
-                       cause.text);
+        return sl_fail_as(err, SL_E_BROKEN, SL_CAUSE(&cause),
+                          _("%s contains an unrecognised public key: %s"), what, cause.text);
     return SL_OK;
 }
 

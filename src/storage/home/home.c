@@ -91,10 +91,10 @@ sl_rc sl_home_open(const struct sl_os *os, const char *path, bool create, struct
         SL_TRY(make_missing_folders(os, path, h->display_path, err));
     int dir = os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_DIRECTORY, 0, 0);
     if (dir < 0 && errno == ENOENT) {
-        (void)sl_fail(err, SL_E_MISSING,
-                      _("there is no key folder at '%s'\n"
-                        "  to create one, run: safelight init"),
-                      h->display_path);
+        (void)sl_fail_as(err, SL_E_MISSING, SL_TAG("key-not-found"),
+                         _("there is no key folder at '%s'\n"
+                           "  to create one, run: safelight init"),
+                         h->display_path);
         return sl_set_error_kind(err, SL_E_MISSING, "no-home");
     }
     if (dir < 0 && errno == EACCES)
@@ -208,8 +208,8 @@ static sl_rc fail_no_production(struct sl_home *h, struct sl_err *err)
     bool has_kit = false;
 
     (void)sl_filestore_list(h->store, "", detect_kit_file, &has_kit, NULL);
-    (void)sl_fail(
-        err, SL_E_MISSING,
+    (void)sl_fail_as(
+        err, SL_E_MISSING, SL_TAG(has_kit ? "member-needed" : "key-not-found"),
         has_kit ? _("the key folder '%s' has only a kit, which cannot decrypt anything\n"
                     "  to read, plug in the disk that holds the decryption key, or add: --home DIR")
                 : _("the key folder '%s' has no production\n"
@@ -254,15 +254,15 @@ sl_rc sl_home_check_empty(struct sl_home *h, struct sl_err *err)
     SL_TRY(sl_home_list_productions(h, append_alias_to_list, &a, err));
     /* The folder also has a production if an earlier command was killed just after creating it. */
     if (a.count > 0)
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is already a key folder of production '%s'\n"
-                         "  choose a new or empty folder"),
-                       h->display_path, a.first);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("folder-not-empty"),
+                          _("'%s' is already a key folder of production '%s'\n"
+                            "  choose a new or empty folder"),
+                          h->display_path, a.first);
     if (has_foreign_file)
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is not empty\n"
-                         "  a new key folder must be a new or empty folder"),
-                       h->display_path);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("folder-not-empty"),
+                          _("'%s' is not empty\n"
+                            "  a new key folder must be a new or empty folder"),
+                          h->display_path);
     return SL_OK;
 }
 
@@ -298,7 +298,8 @@ sl_rc sl_home_read_plaintext(struct sl_home *h, const char *path, struct sl_secr
 
     SL_TRY(sl_filestore_file_size(h->store, path, &bytes, err));
     if (bytes == 0 || bytes > SL_VAULT_TEXT_MAX)
-        return sl_fail(err, SL_E_BROKEN, _("a file in the key folder is empty or too large"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("key-damaged"),
+                          _("a file in the key folder is empty or too large"));
     SL_TRY(sl_secret_new_zeroed((size_t)bytes, &text, err));
     SL_TRY(sl_filestore_read_into(h->store, path, sl_secret_fill(text), (size_t)bytes, err));
     *ret = SL_TAKE(text);
@@ -337,8 +338,9 @@ sl_rc sl_home_load_vault(struct sl_home *h, const char *alias,
         build_production_path(path, name, "vault.age");
         sl_rc rc = sl_filestore_file_size(h->store, path, &bytes, err);
         if (rc == SL_E_MISSING)
-            return sl_fail(err, SL_E_MISSING, _("the key folder '%s' has no production '%s'"),
-                           h->display_path, name);
+            return sl_fail_as(err, SL_E_MISSING, SL_TAG("key-not-found"),
+                              _("the key folder '%s' has no production '%s'"), h->display_path,
+                              name);
         SL_TRY(rc);
         rc = sl_home_prompt_and_decrypt_file(h, path, from, &typed, &text, err);
         SL_TRY(sl_note(err, rc, _("unlocking production '%s'"), name));
@@ -375,8 +377,9 @@ sl_rc sl_home_store_new_vault(struct sl_home *h, const struct sl_vault *v,
 
     SL_TRY(sl_windows_check_name(h->os, sl_view_of(v->alias), err));
     if (sl_home_has_production(h, v->alias))
-        return sl_fail(err, SL_E_REFUSED, _("the key folder '%s' already has a production '%s'"),
-                       h->display_path, v->alias);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("name-taken", .name = v->alias),
+                          _("the key folder '%s' already has a production '%s'"), h->display_path,
+                          v->alias);
     unsigned work_factor = 0;
     if (passphrase != NULL)
         SL_TRY(sl_home_choose_work_factor(h, low_memory, &work_factor, err));
@@ -407,9 +410,9 @@ sl_rc sl_home_verify_stored_vault(struct sl_home *h, const struct sl_vault *v,
     SL_TRY(sl_vault_encode(v, &expected, err));
     return sl_secret_equal(actual, expected)
                ? SL_OK
-               : sl_fail(err, SL_E_BROKEN,
-                         _("the data read back from '%s' differs from what was written"),
-                         h->display_path);
+               : sl_fail_as(err, SL_E_BROKEN, SL_TAG("copy-differs"),
+                            _("the data read back from '%s' differs from what was written"),
+                            h->display_path);
 }
 
 sl_rc sl_home_overwrite_vault(struct sl_home *h, const struct sl_vault *v,
@@ -444,8 +447,8 @@ sl_rc sl_home_open_subfolder(struct sl_home *h, const struct sl_vault *v, const 
     int fd =
         h->os->open(h->os->self, sl_filestore_dir_fd(h->store), path, O_RDONLY | O_DIRECTORY, 0, 0);
     if (fd < 0 && errno == ENOENT)
-        return sl_fail(err, SL_E_MISSING, _("'%s' is not in the key folder '%s'"), path,
-                       h->display_path);
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("key-not-found"),
+                          _("'%s' is not in the key folder '%s'"), path, h->display_path);
     if (fd < 0)
         return sl_fail_errno(err, _("cannot open '%s' in the key folder '%s'"), path,
                              h->display_path);
@@ -478,7 +481,7 @@ sl_rc sl_home_open_or_create_subfolder(struct sl_home *h, const struct sl_vault 
     if (rc == SL_E_MISSING)
         rc = make_standard_subfolders(h, v, name, err);
     else if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     /* The parent is synced even if the folder existed, because the process that created it may not
      * have synced it. */
     if (rc == SL_OK)

@@ -28,7 +28,8 @@ sl_rc sl_home_parse_identity(struct sl_view text, struct sl_age_identity **ret, 
             return SL_OK;
         break;
     }
-    return sl_fail(err, SL_E_BROKEN, _("the personal key in this key folder is damaged"));
+    return sl_fail_as(err, SL_E_BROKEN, SL_TAG("key-damaged"),
+                      _("the personal key in this key folder is damaged"));
 }
 
 sl_rc sl_home_identity_load(struct sl_home *h, const struct sl_passphrase_from *from,
@@ -43,10 +44,10 @@ sl_rc sl_home_identity_load(struct sl_home *h, const struct sl_passphrase_from *
         return sl_home_parse_identity(sl_secret_expose(text), ret, err);
     }
     if (!sl_home_has_file(h, SL_HOME_IDENTITY_ENCRYPTED))
-        return sl_fail(err, SL_E_MISSING,
-                       _("the key folder '%s' has no personal key\n"
-                         "  create one with: safelight person new, or: safelight trustee new"),
-                       h->display_path);
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("key-not-found"),
+                          _("the key folder '%s' has no personal key\n"
+                            "  create one with: safelight person new, or: safelight trustee new"),
+                          h->display_path);
     sl_rc rc =
         sl_home_prompt_and_decrypt_file(h, SL_HOME_IDENTITY_ENCRYPTED, from, &typed, &text, err);
     SL_TRY(sl_note(err, rc, _("unlocking the personal key in this key folder")));
@@ -80,8 +81,8 @@ static sl_rc write_identity_file(struct sl_home *h, const char *name, struct sl_
                                  struct sl_err *err)
 {
     if (sl_home_has_identity(h))
-        return sl_fail(err, SL_E_REFUSED, _("the key folder '%s' already has a personal key"),
-                       h->display_path);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("folder-not-empty"),
+                          _("the key folder '%s' already has a personal key"), h->display_path);
     return sl_note(err, sl_filestore_put_if_absent(h->store, name, &bytes, 1, err),
                    _("writing to the key folder '%s'"), h->display_path);
 }

@@ -78,12 +78,13 @@ sl_rc sl_home_decrypt_and_parse_kit(const struct sl_os *os, struct sl_view file,
         file = sl_secret_expose(text);
     }
     if (!starts_with(file, VAULT_PREFIX))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("this file is not a kit\n"
-                         "  the production's administrator can create one with: safelight kit"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("wrong-file"),
+                          _("this file is not a kit\n"
+                            "  the production's administrator can create one with: safelight kit"));
     SL_TRY(sl_vault_parse(file, &v, err));
     if (v->role != SL_ROLE_CAPTURE || v->journal_identity != NULL)
-        return sl_fail(err, SL_E_BROKEN, _("this file is not a kit: it contains decryption keys"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("wrong-file"),
+                          _("this file is not a kit: it contains decryption keys"));
     derive_kit_folder_name(v);
     if (passphrase != NULL)
         *passphrase = SL_TAKE(typed);

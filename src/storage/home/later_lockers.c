@@ -62,7 +62,8 @@ sl_rc sl_later_locker_parse_record(struct sl_view in, struct sl_later_locker *re
     const struct sl_view key = sl_cur_take(&c, sl_cur_u16(&c));
     SL_TRY(sl_cur_end(&c, what, err));
     if (flags > (FLAG_CREATED_HERE | FLAG_READY | FLAG_REQUESTED))
-        return sl_fail(err, SL_E_BROKEN, _("%s is from a newer version of Safelight"), what);
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("newer-version"),
+                          _("%s is from a newer version of Safelight"), what);
     SL_TRY(sl_locker_name_read(announced, &l.announced, err));
     *ret = l;
     *encrypted_key = key;
@@ -97,9 +98,9 @@ static sl_rc decrypt_and_verify_locker_file(struct sl_home *h, const struct sl_v
     SL_TRY(compute_authentication_tag(v, bytes, tag, err));
     if (bytes.len == 0 ||
         !sl_constant_time_equal(content.at + bytes.len, (const uint8_t *)tag, TAG_BYTES))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("a file in the key folder's subfolder 'lockers' is damaged, or was not "
-                         "written by this key folder"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("key-damaged"),
+                          _("a file in the key folder's subfolder 'lockers' is damaged, or was not "
+                            "written by this key folder"));
     return sl_later_locker_parse_record(bytes, ret, encrypted_key, err);
 }
 
@@ -175,10 +176,10 @@ sl_rc sl_later_locker_add_to_vault(struct sl_vault *v, const struct sl_later_loc
     const size_t at = v->locker_count;
 
     if (at == SL_LOCKERS_MAX) {
-        (void)sl_fail(err, SL_E_REFUSED,
-                      _("a key folder cannot use more than %u lockers\n"
-                        "  for more, create another production: safelight init"),
-                      SL_LOCKERS_MAX);
+        (void)sl_fail_as(err, SL_E_REFUSED, SL_TAG("limit-reached"),
+                         _("a key folder cannot use more than %u lockers\n"
+                           "  for more, create another production: safelight init"),
+                         SL_LOCKERS_MAX);
         return sl_set_error_kind(err, SL_E_REFUSED, "locker-limit");
     }
     v->encrypted_keys[at] = sl_buf_upto(SL_EMBEDDED_BYTES_MAX);
@@ -278,7 +279,6 @@ sl_rc sl_later_locker_load_all(struct sl_home *h, struct sl_vault *v, struct sl_
              sl_locker_keys_has_key(h, v, &l->announced.id, 0)))
             (void)sl_later_locker_load(h, v, &l->announced.id, &index, &scan.last_error);
     }
-    return scan.last_error.rc == SL_OK
-               ? SL_OK
-               : sl_fail(err, scan.last_error.rc, "%s", scan.last_error.text);
+    return scan.last_error.rc == SL_OK ? SL_OK
+                                       : sl_fail_from(err, scan.last_error.rc, &scan.last_error);
 }

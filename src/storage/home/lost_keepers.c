@@ -59,6 +59,6 @@ void sl_lost_keepers_reword_error(const struct sl_vault *v, size_t keeper_index,
         (rc != SL_E_MISSING && (rc != SL_E_RETRY || sl_keeper_is_server_url(url))))
         return;
     (void)sl_message_escape(sl_view_of(url), display_url, sizeof display_url);
-    (void)sl_fail(err, rc, _("the keeper is marked as lost, and its data is not in '%s'"),
-                  display_url);
+    (void)sl_fail_as(err, rc, SL_TAG("wrong-keeper-folder"),
+                     _("the keeper is marked as lost, and its data is not in '%s'"), display_url);
 }

@@ -90,7 +90,8 @@ static sl_rc encode_supplement(const struct sl_supplement *s, struct sl_buf *out
 
 static sl_rc fail_damaged(struct sl_err *err)
 {
-    return sl_fail(err, SL_E_BROKEN, _("a packing list in the key folder is damaged"));
+    return sl_fail_as(err, SL_E_BROKEN, SL_TAG("no-packing-list"),
+                      _("a packing list in the key folder is damaged"));
 }
 
 sl_rc sl_packing_list_parse(struct sl_view plain, struct sl_packing_list *ret, struct sl_err *err)
@@ -299,9 +300,9 @@ sl_rc sl_packing_lists_lock(struct sl_packing_lists *lists, const char *name, un
         if (errno != EWOULDBLOCK)
             return sl_fail_errno(err, _("cannot lock a file in the key folder"));
         if (waited >= wait_ms)
-            return sl_fail(err, SL_E_RETRY,
-                           _("another Safelight command is updating the disks\n"
-                             "  wait until the other one has finished"));
+            return sl_fail_as(err, SL_E_RETRY, SL_TAG("busy"),
+                              _("another Safelight command is updating the disks\n"
+                                "  wait until the other one has finished"));
         os->sleep_ms(os->self, LOCK_PAUSE_MS);
     }
     return SL_OK;
@@ -396,10 +397,11 @@ static sl_rc check_may_store(const struct sl_packing_lists *lists, struct sl_err
     struct sl_os_space space = { 0 };
 
     if (lists->failure.rc != SL_OK)
-        return sl_fail(err, lists->failure.rc, "%s", lists->failure.text);
+        return sl_fail_from(err, lists->failure.rc, &lists->failure);
     if (lists->os->space(lists->os->self, sl_filestore_dir_fd(lists->store), &space) == 0 &&
         space.free_bytes < RESERVED_BYTES)
-        return sl_fail(err, SL_E_SYSTEM, _("the key folder's disk is almost full"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("disk-full"),
+                          _("the key folder's disk is almost full"));
     return SL_OK;
 }
 
@@ -417,7 +419,7 @@ sl_rc sl_packing_lists_store_supplement(struct sl_packing_lists *lists,
         store_file(lists, name_supplement(lists, &id, keeper), &body, &cause) == SL_OK)
         return SL_OK;
     lists->failure = cause;
-    return sl_fail(err, cause.rc, "%s", cause.text);
+    return sl_fail_from(err, cause.rc, &cause);
 }
 
 sl_rc sl_packing_lists_remove_supplement(struct sl_packing_lists *lists, const struct sl_id *id,

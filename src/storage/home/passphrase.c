@@ -66,10 +66,12 @@ static sl_rc extract_one_line_passphrase(const struct sl_secret *raw, size_t len
                          "  a passphrase is a single line: remove the others"),
                        source_name);
     if (line.len == 0)
-        return sl_fail(err, SL_E_USAGE, _("the passphrase is empty: %s"), source_name);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("passphrase-needed"),
+                          _("the passphrase is empty: %s"), source_name);
     if (line.len > SL_AGE_PASSPHRASE_MAX)
-        return sl_fail(err, SL_E_USAGE, _("the passphrase is over %u bytes long: %s"),
-                       SL_AGE_PASSPHRASE_MAX, source_name);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("passphrase-too-long"),
+                          _("the passphrase is over %u bytes long: %s"), SL_AGE_PASSPHRASE_MAX,
+                          source_name);
     /* A UTF-16 file without a newline is passed on unconverted, because files from release 0.1 are
      * encrypted with those raw bytes. */
     if (text != NULL && memchr(sl_secret_expose(raw).at, '\n', len) == NULL)
@@ -161,12 +163,13 @@ static sl_rc prompt_for_passphrase(const struct sl_os *os, const char *prompt,
     if (len < 0 && errno == EINTR)
         return sl_fail(err, SL_E_CANCELLED, _("interrupted"));
     if (len < 0 && errno == EMSGSIZE)
-        return sl_fail(err, SL_E_USAGE, _("the passphrase is over %u bytes long"),
-                       SL_AGE_PASSPHRASE_MAX);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("passphrase-too-long"),
+                          _("the passphrase is over %u bytes long"), SL_AGE_PASSPHRASE_MAX);
     if (len < 0)
-        return sl_fail(err, SL_E_USAGE,
-                       _("a passphrase is needed, but there is no terminal to type it at\n"
-                         "  use one of: --passphrase-file, --passphrase-fd, --passphrase-command"));
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_TAG("passphrase-needed"),
+            _("a passphrase is needed, but there is no terminal to type it at\n"
+              "  use one of: --passphrase-file, --passphrase-fd, --passphrase-command"));
     return extract_one_line_passphrase(raw, (size_t)len, _("nothing was typed"), ret, err);
 }
 

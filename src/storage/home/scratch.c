@@ -180,9 +180,10 @@ static sl_rc read_and_decrypt_chunk(const struct sl_scratch *s, uint64_t chunk,
     if (got != (ssize_t)len ||
         !sl_aead_open_oneshot(sl_secret_expose(s->key).at, nonce, (struct sl_view){ ret, bytes },
                               ret + bytes, ret))
-        return sl_fail(err, SL_E_SYSTEM,
-                       _("temporary data in the key folder is damaged: its disk or this computer's "
-                         "memory is failing"));
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("computer-faulty"),
+            _("temporary data in the key folder is damaged: its disk or this computer's "
+              "memory is failing"));
     return SL_OK;
 }
 

@@ -68,9 +68,10 @@ sl_rc sl_seen_folder_lock(struct sl_seen_folder *f, struct sl_err *err)
             return sl_fail_errno(err, _("cannot lock a file in the key folder"));
         f->os->sleep_ms(f->os->self, LOCK_WAIT_MS);
     }
-    return sl_fail(err, SL_E_RETRY,
-                   _("another Safelight command is updating this key folder's list of the journal "
-                     "entries that it has seen"));
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("busy"),
+        _("another Safelight command is updating this key folder's list of the journal "
+          "entries that it has seen"));
 }
 
 sl_rc sl_seen_folder_read_and_decrypt(const struct sl_seen_folder *f, const char *name,

@@ -27,7 +27,7 @@ sl_rc sl_setup_hold_get(struct sl_home *h, const char *production, enum sl_setup
     build_hold_file_path(production, path);
     const sl_rc rc = sl_filestore_read(h->store, path, &text, &cause);
     if (rc != SL_OK && rc != SL_E_MISSING)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     *ret = rc == SL_E_MISSING                            ? SL_SETUP_HOLD_NONE
            : sl_view_is(sl_buf_view(&text), UNCONFIRMED) ? SL_SETUP_HOLD_UNCONFIRMED
                                                          : SL_SETUP_HOLD_COMPROMISED;
@@ -58,14 +58,16 @@ sl_rc sl_setup_hold_refuse_if_set(struct sl_home *h, const struct sl_vault *v, s
         SL_TRY(sl_setup_hold_get(h, v->alias, &hold, err));
     if (hold == SL_SETUP_HOLD_NONE)
         return SL_OK;
-    (void)sl_fail(err, SL_E_REFUSED,
-                  hold == SL_SETUP_HOLD_UNCONFIRMED
-                      ? _("production '%s' is not ready: too few trustees have both compared their "
-                          "code with you and accepted\n"
-                          "  to see who is missing, run: safelight setup")
-                      : _("production '%s' must not be used: two verification codes differed, so a "
-                          "stranger may have some of its keys\n"
-                          "  use the production that replaces it; see: safelight setup"),
-                  v->alias);
+    (void)sl_fail_as(
+        err, SL_E_REFUSED,
+        SL_TAG(hold == SL_SETUP_HOLD_UNCONFIRMED ? "too-few-accepted" : "film-compromised"),
+        hold == SL_SETUP_HOLD_UNCONFIRMED
+            ? _("production '%s' is not ready: too few trustees have both compared their "
+                "code with you and accepted\n"
+                "  to see who is missing, run: safelight setup")
+            : _("production '%s' must not be used: two verification codes differed, so a "
+                "stranger may have some of its keys\n"
+                "  use the production that replaces it; see: safelight setup"),
+        v->alias);
     return sl_set_error_kind(err, SL_E_REFUSED, "setup-hold");
 }

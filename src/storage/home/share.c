@@ -91,10 +91,10 @@ sl_rc sl_home_share_load(struct sl_home *h, const struct sl_vault *v,
         missing += rc == SL_E_MISSING ? 1 : 0;
     }
     if (missing == SHARE_FILES)
-        return sl_fail(err, SL_E_MISSING,
-                       _("this key folder holds no share: it does not belong to a trustee"));
-    return sl_fail(
-        err, SL_E_BROKEN,
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("trustee-needed"),
+                          _("this key folder holds no share: it does not belong to a trustee"));
+    return sl_fail_as(
+        err, SL_E_BROKEN, SL_TAG("key-damaged"),
         _("the share in this key folder cannot be decrypted\n"
           "  use a copy of the key folder, or accept the invitation again in another key folder"));
 }

@@ -134,7 +134,7 @@ sl_rc sl_state_read_header(const struct sl_state_slot *slot, uint8_t ret[HEADER_
     if (rc == SL_E_MISSING)
         return SL_OK;
     if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     ssize_t got = sl_os_pread_all(slot->os, file.fd, ret, HEADER_BYTES, 0);
     rc = got < 0 ? sl_fail_errno(err, _("cannot read the key folder")) : SL_OK;
     sl_fd_clear(&file);
@@ -150,8 +150,8 @@ static sl_rc check_state_not_replaced(const struct sl_state_slot *slot, struct s
 
     SL_TRY(sl_state_read_header(slot, header, err));
     if (memcmp(header, slot->header, sizeof header) != 0)
-        return sl_fail(
-            err, SL_E_SYSTEM,
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("key-gone"),
             _("the key folder has changed during this offload: was it replaced by an older copy?\n"
               "  do not format the card; run the same offload again"));
     return SL_OK;
@@ -360,8 +360,9 @@ sl_rc sl_state_lock_slot_and_load(struct sl_home *h, const struct sl_vault *v,
     if (!acquired)
         SL_TRY(lock_first_free_slot(slot, locker, roll, false, &acquired, err));
     if (!acquired)
-        return sl_fail(err, SL_E_RETRY, _("%u offloads of this card as '%s' are already running"),
-                       SL_STATE_SLOTS_MAX, roll);
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("busy"),
+                          _("%u offloads of this card as '%s' are already running"),
+                          SL_STATE_SLOTS_MAX, roll);
     *pending_bytes = sl_buf_upto(FILE_BYTES_MAX);
     *pending_count = 0;
     sl_rc rc = sl_state_load(slot, state, pending_bytes, pending, pending_count, err);

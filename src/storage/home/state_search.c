@@ -51,8 +51,8 @@ static sl_rc lock_and_delete_state(struct sl_state_slot *slot, const char *name,
     (void)snprintf(slot->lock_file, sizeof slot->lock_file, "%s.lock", name);
     SL_TRY(sl_state_slot_try_lock(slot, &acquired, err));
     if (!acquired)
-        return sl_fail(err, SL_E_RETRY,
-                       _("an offload of this roll is running in another Safelight command"));
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("busy"),
+                          _("an offload of this roll is running in another Safelight command"));
     sl_rc rc = dry_run ? SL_OK : sl_state_delete(slot, err);
     *deleted += rc == SL_OK ? 1 : 0;
     sl_state_slot_unlock(slot);

@@ -551,28 +551,29 @@ sl_rc sl_vault_parse(struct sl_view text, struct sl_vault **ret, struct sl_err *
     bool is_version_2 = sl_view_is(header, HEADER_V2_SUCCESSORS);
     const bool is_version_3 = sl_view_is(header, HEADER_V3_BUNDLE);
     if (!is_version_2 && !is_version_3 && !sl_view_is(header, HEADER_V1))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("this key folder is damaged, or from a newer Safelight: it is not in "
-                         "format version 1, 2 or 3"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("key-damaged"),
+                          _("this key folder is damaged, or from a newer Safelight: it is not in "
+                            "format version 1, 2 or 3"));
     SL_TRY(sl_vault_new(&v, err));
     while (text.len > 0) {
         line_number++;
         if (!parse_vault_line(sl_view_until(&text, '\n'), v, &seen))
-            return sl_fail(err, SL_E_BROKEN,
-                           _("line %u of the production's file in the key folder is damaged or not "
-                             "recognised"),
-                           line_number);
+            return sl_fail_as(
+                err, SL_E_BROKEN, SL_TAG("key-damaged"),
+                _("line %u of the production's file in the key folder is damaged or not "
+                  "recognised"),
+                line_number);
     }
     /* A file has a bundle if, and only if, its version is 3 (VAULT-10). */
     if ((seen & ((1u << REQUIRED_COUNT) - 1)) != (1u << REQUIRED_COUNT) - 1 ||
         v->keeper_count <= v->need || v->locker_count == 0 ||
         !has_all_or_no_quorum_fields(v, seen) || !successors_match_vault_version(v, is_version_2) ||
         is_version_3 != (v->bundle.len > 0))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the production's file in the key folder is incomplete"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("key-damaged"),
+                          _("the production's file in the key folder is incomplete"));
     if (!are_keepers_and_lockers_unique(v))
-        return sl_fail(
-            err, SL_E_BROKEN,
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("key-damaged"),
             _("the production's file in the key folder lists a keeper or a locker twice"));
     *ret = SL_TAKE(v);
     return SL_OK;

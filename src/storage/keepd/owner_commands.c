@@ -216,7 +216,7 @@ static sl_rc remove_if_exists(const struct keepd_root *r, const char *id, const 
 
     sl_keepd_invitation_path(path, id, file_name);
     const sl_rc rc = sl_filestore_remove(r->store, path, &cause);
-    return rc == SL_OK || rc == SL_E_MISSING ? SL_OK : sl_fail(err, rc, "%s", cause.text);
+    return rc == SL_OK || rc == SL_E_MISSING ? SL_OK : sl_fail_from(err, rc, &cause);
 }
 
 /* The daemon must be stopped: it reads an invitation once, so it would go on accepting the old

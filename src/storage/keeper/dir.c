@@ -50,9 +50,9 @@ static sl_rc open_root(const struct sl_os *os, const char *url, const char *disp
     int fd = os->open(os->self, SL_OS_CWD, url, DIR_FLAGS, 0, 0);
 
     if (fd < 0 && (errno == ENOENT || (errno == EACCES && is_below_abandoned_mount_point(os, url))))
-        return sl_fail(err, SL_E_RETRY,
-                       _("the keeper's folder '%s' does not exist: is the disk plugged in?"),
-                       display_name);
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("disk-gone"),
+                          _("the keeper's folder '%s' does not exist: is the disk plugged in?"),
+                          display_name);
     if (fd < 0 && errno == ENOTDIR)
         return sl_fail(err, SL_E_USAGE, _("keeper '%s' is not a folder"), display_name);
     if (fd < 0)
@@ -261,9 +261,9 @@ static sl_rc read_range(const struct sl_os *os, int fd, const struct sl_object *
     if (got < 0)
         return sl_fail_errno(err, _("the stored file %s cannot be read at the keeper"), text);
     if ((size_t)got != count)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the stored file %s became shorter while it was read from the keeper"),
-                       text);
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("copy-differs"),
+                          _("the stored file %s became shorter while it was read from the keeper"),
+                          text);
     return SL_OK;
 }
 
@@ -483,7 +483,8 @@ sl_rc sl_keeper_dir_test_round_trip(struct sl_keeper *k, struct sl_err *err)
     /* A failure is harmless, because old temporary files are removed later. */
     (void)sl_filestore_remove_without_sync(as_dir_keeper(k)->store, path, NULL);
     if (rc == SL_OK && memcmp(read_buffer, path, bytes.len) != 0)
-        return sl_fail(err, SL_E_BROKEN, _("cannot read back the data that was just written"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("copy-differs"),
+                          _("cannot read back the data that was just written"));
     return rc;
 }
 

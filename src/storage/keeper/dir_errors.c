@@ -29,8 +29,8 @@ static void wait_for_removal(const struct sl_os *os, const char *device)
 
 static sl_rc fail_unplugged(struct sl_err *err)
 {
-    return sl_fail(
-        err, SL_E_RETRY,
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("disk-gone"),
         _("the disk was unplugged while it was in use: check its cable, and plug it in again"));
 }
 

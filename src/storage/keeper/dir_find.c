@@ -203,8 +203,8 @@ static sl_rc count_or_rename_other_copies(const struct sl_keeper_config *config,
     };
     SL_TRY(sl_keeper_dir_find_copies(config, count_or_rename_unchosen_copy, &c, err));
     if (c.chosen == 0)
-        return sl_fail(err, SL_E_MISSING, _("'%s' does not contain this keeper's data"),
-                       display_name);
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("wrong-keeper-folder"),
+                          _("'%s' does not contain this keeper's data"), display_name);
     *ret = c.others;
     return SL_OK;
 }

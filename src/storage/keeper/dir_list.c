@@ -113,7 +113,7 @@ static sl_rc list_other_copy(struct listing *listing, const char *top, struct sl
     const sl_rc rc = sl_filestore_list(listing->keeper->copies[listing->copy].store, top,
                                        list_prefix_folder, listing, &cause);
     if (rc != SL_OK && listing->stopped)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc != SL_OK)
         (void)snprintf(k->list_error, sizeof k->list_error,
                        _("a second copy cannot be read: %.200s"), cause.text);

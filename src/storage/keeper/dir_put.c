@@ -96,8 +96,8 @@ static sl_rc put_object(struct dir_keeper *k, const struct sl_object *name,
                       : sl_filestore_put_with_flags(k->store, text, pieces, count, flags, err);
     /* The open folder is gone: its disk was unplugged, or somebody deleted it. */
     if (rc == SL_E_MISSING)
-        rc = sl_fail(err, SL_E_RETRY,
-                     _("the keeper's folder has disappeared: is the disk still plugged in?"));
+        rc = sl_fail_as(err, SL_E_RETRY, SL_TAG("disk-gone"),
+                        _("the keeper's folder has disappeared: is the disk still plugged in?"));
     return sl_keeper_dir_explain_write_error(k, rc, err);
 }
 

@@ -58,8 +58,8 @@ sl_rc sl_keeper_open(const struct sl_keeper_config *config, struct sl_keeper **r
     SL_TRY(sl_keeper_kind_of(config->url, &kind, err));
     SL_AUTO_FREE(keeper) *k = calloc(1, kind->handle_size);
     if (k == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"),
-                       kind->handle_size);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate %zu bytes"), kind->handle_size);
     k->kind = kind;
     k->can_verify = true;
     k->declared_uncached = sl_keeper_is_declared_uncached(config->labels);
@@ -110,8 +110,8 @@ static sl_rc fail_if_keeper_has_two_copies(const struct sl_keeper *k, struct sl_
 {
     if (k->duplicate_path[0] == '\0')
         return SL_OK;
-    return sl_fail(
-        err, SL_E_RETRY,
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("keeper-duplicated"),
         _("'%s' and '%s' are copies of the same keeper, so nothing is written to either\n"
           "  unplug one disk, or run: safelight keeper choose NAME FOLDER"),
         k->display_name, k->duplicate_path);
@@ -219,9 +219,8 @@ sl_rc sl_keeper_has_object(struct sl_keeper *k, const struct sl_object *name, bo
         return sl_keeper_add_name_to_error(k, k->kind->has_object(k, name, ret, err), err);
     sl_rc rc = sl_keeper_get(k, name, 0, 0, &unused, &cause);
     *ret = rc == SL_OK && !sl_keeper_is_misplaced(k, name);
-    return rc == SL_OK || rc == SL_E_MISSING || rc == SL_E_BROKEN
-               ? SL_OK
-               : sl_fail(err, rc, "%s", cause.text);
+    return rc == SL_OK || rc == SL_E_MISSING || rc == SL_E_BROKEN ? SL_OK
+                                                                  : sl_fail_from(err, rc, &cause);
 }
 
 sl_rc sl_keeper_enable_entry_token(struct sl_keeper *k, struct sl_secret **ret, struct sl_err *err)
@@ -335,8 +334,8 @@ static sl_rc time_and_verify_test_upload(struct sl_keeper *k, uint64_t *noise, u
     SL_TRY(sl_keeper_add_name_to_error(k, k->kind->measure_speed(k, bytes, read_buffer, ret, err),
                                        err));
     if (ret->read_ns > 0 && memcmp(read_buffer, bytes.at, bytes.len) != 0)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the keeper returned data that differs from what was sent"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("copy-differs"),
+                          _("the keeper returned data that differs from what was sent"));
     return SL_OK;
 }
 
@@ -348,7 +347,8 @@ sl_rc sl_keeper_measure_speed(struct sl_keeper *k, struct sl_keeper_speed *ret, 
     sl_rc rc = SL_OK;
 
     if (noise == NULL || read_buffer == NULL)
-        rc = sl_fail(err, SL_E_SYSTEM, _("out of memory for %u bytes"), SL_SHARD_BYTES);
+        rc = sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"), _("out of memory for %u bytes"),
+                        SL_SHARD_BYTES);
     else
         rc = time_and_verify_test_upload(k, noise, read_buffer, &speed, err);
     free(noise);
@@ -364,7 +364,7 @@ sl_rc sl_keeper_check_accepts_shard(struct sl_keeper *k, struct sl_err *err)
 
     SL_TRY(sl_keeper_measure_speed(k, &speed, err));
     if (speed.write_ns == 0 && speed.refusal.text[0] != '\0')
-        return sl_fail(err, SL_E_REFUSED, "%s", speed.refusal.text);
+        return sl_fail_from(err, SL_E_REFUSED, &speed.refusal);
     if (speed.write_ns == 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("the keeper does not accept files of %u MiB, the size in which all "

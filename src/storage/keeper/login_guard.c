@@ -96,7 +96,7 @@ static void load_rejections(const struct sl_login_guard *guard, struct login *lo
     login->rejections = be64toh(saved[0]);
     login->rejected_s = be64toh(saved[1]);
     if (login->rejections >= REJECTIONS_BEFORE_PAUSE)
-        (void)SL_FAIL_AS("wrong-login", &login->rejection, SL_E_REFUSED,
+        (void)sl_fail_as(&login->rejection, SL_E_REFUSED, SL_CODE("wrong-login"),
                          _("the password or key was rejected, so logins pause for %u minutes; to "
                            "try now: safelight keeper test, or safelight send --kit FILE"),
                          SL_LOGIN_PAUSE_MINUTES);
@@ -202,7 +202,8 @@ static sl_rc admit_login(struct sl_login_guard *guard, struct login *login, stru
         sl_spinlock_lock(guard->os, &guard->lock);
     }
     if (is_paused(guard, login))
-        return SL_FAIL_AS("wrong-login", err, SL_E_REFUSED, "%s", login->rejection.text);
+        return sl_fail_as(err, SL_E_REFUSED, SL_CAUSE(&login->rejection, .code = "wrong-login"),
+                          "%s", login->rejection.text);
     login->rejection.rc = SL_OK;
     if (login->state == UNTRIED && login->use == SL_LOGIN_CONNECT)
         login->state = TRYING;

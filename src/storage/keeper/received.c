@@ -88,8 +88,8 @@ static sl_rc detect_received_or_untarred_folder(const struct sl_os *os, int root
 
 sl_rc sl_keeper_fail_only_received_copy(const char *display_name, sl_rc rc, struct sl_err *err)
 {
-    return sl_fail(err, rc, _("'%s' has only a copy from parcels, not the keeper itself"),
-                   display_name);
+    return sl_fail_as(err, rc, SL_TAG("received-is-no-keeper"),
+                      _("'%s' has only a copy from parcels, not the keeper itself"), display_name);
 }
 
 sl_rc sl_keeper_dir_check_not_received(const struct sl_os *os, int root, int folder,
@@ -122,10 +122,10 @@ sl_rc sl_keeper_require_absent_or_received_copy(const struct sl_os *os, const ch
     SL_TRY(detect_received_or_untarred_folder(os, dir.fd, folder.fd, name, &origin, err));
     if (origin == FROM_RECEIVE)
         return SL_OK;
-    return sl_fail(err, SL_E_USAGE,
-                   _("'%s' has a keeper's data that `safelight receive` did not store there\n"
-                     "  name a new folder for the parcels' contents"),
-                   sl_received_path_display(root).text);
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("place-taken"),
+                      _("'%s' has a keeper's data that `safelight receive` did not store there\n"
+                        "  name a new folder for the parcels' contents"),
+                      sl_received_path_display(root).text);
 }
 
 /* ---- Opening received copies ---- */
@@ -231,8 +231,9 @@ sl_rc sl_keeper_open_received(const struct sl_os *os, const char *root, const st
         SL_TRY(find_received_copy_in_folder(os, root, id, &k, err));
     }
     if (k == NULL)
-        return sl_fail(err, SL_E_MISSING, _("'%s' does not contain this keeper's data"),
-                       sl_received_path_display(root).text);
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("wrong-keeper-folder"),
+                          _("'%s' does not contain this keeper's data"),
+                          sl_received_path_display(root).text);
     if (create)
         SL_TRY(store_received_marker_file(k, err));
     if (dir.fd >= 0) /* An early mark that stays behind does no harm. */

@@ -26,14 +26,14 @@ sl_rc sl_refusal_convert_error(const struct sl_remote_call_header *call, sl_rc r
     /* A quota that stops a read limits the traffic, and not the space. */
     if (has_kind(cause, "server-limit") ||
         (has_kind(cause, "cannot-write") && (queries || verifies)))
-        return SL_FAIL_AS("server-limit", err, SL_E_RETRY, "%s: %s", sl_refusal_text_for_limit(),
-                          cause->text);
+        return sl_fail_as(err, SL_E_RETRY, SL_CAUSE(cause, .code = "server-limit"), "%s: %s",
+                          sl_refusal_text_for_limit(), cause->text);
     /* A query that is merely not permitted keeps its code: write-only credentials expect that. */
     const bool unanswered = downloads
                                 ? denied || (rc == SL_E_REFUSED && !has_kind(cause, "not-a-file"))
                                 : queries && has_kind(cause, "wrong-login");
     if (denied || unanswered)
-        return SL_FAIL_AS(cause->kind, err, unanswered ? SL_E_RETRY : rc, "%s: %s",
+        return sl_fail_as(err, unanswered ? SL_E_RETRY : rc, SL_CAUSE(cause), "%s: %s",
                           sl_refusal_text_for_access(), cause->text);
-    return SL_FAIL_AS(cause->kind, err, rc, "%s", cause->text);
+    return sl_fail_from(err, rc, cause);
 }

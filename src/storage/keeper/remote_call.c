@@ -300,8 +300,8 @@ sl_rc sl_remote_fail_with_reply(const struct sl_remote *r, const struct sl_remot
 
     /* This network process has no server to name in the message. */
     if (r->endpoint.host[0] == '\0')
-        return SL_FAIL_AS(reason, err, rc, "%s", result->text);
-    return SL_FAIL_AS(reason, err, rc, "%s: %s", sl_endpoint_format(&r->endpoint, server),
+        return sl_fail_as(err, rc, SL_CODE(reason), "%s", result->text);
+    return sl_fail_as(err, rc, SL_CODE(reason), "%s: %s", sl_endpoint_format(&r->endpoint, server),
                       result->text);
 }
 

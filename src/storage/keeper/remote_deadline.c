@@ -108,17 +108,17 @@ sl_rc sl_remote_deadline_fail_if_late_or_stopped(struct sl_remote_deadline *d, s
     if (d->slept && d->ends_after_sleep &&
         d->spent_ns - d->last_transfer_ns > SL_NET_STALE_MS * NS_PER_MS &&
         sl_net_has_just_woken(r->os, r->settings))
-        return sl_fail(err, SL_E_RETRY,
-                       _("the connection to '%s' was lost while this computer was asleep"),
-                       sl_endpoint_format(&r->endpoint, server));
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-connection"),
+                          _("the connection to '%s' was lost while this computer was asleep"),
+                          sl_endpoint_format(&r->endpoint, server));
     /* A login through the SSH agent gets more time, because the agent may wait for the user to
      * confirm. */
     const uint64_t grace_ms = r->endpoint.uses_agent ? SL_DIAL_LOGIN_MS : GRACE_MS;
     const uint64_t silent_ms = (d->spent_ns - d->last_reply_ns) / NS_PER_MS;
     if (time_counted_against_deadline_ns(d) > d->limit_ns ||
         silent_ms > stall_timeout_ms(r->settings) + grace_ms)
-        return sl_fail(err, SL_E_RETRY,
-                       _("Safelight's network process took too long, and was stopped"));
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-connection"),
+                          _("Safelight's network process took too long, and was stopped"));
     if (silent_ms >= SL_NET_STALL_REPORT_MS)
         warn_of_stall(d, silent_ms / 1000);
     return SL_OK;

@@ -100,9 +100,7 @@ static sl_rc reopen_if_needed(struct remote_keeper *k, struct sl_remote_result *
         return SL_OK;
     sl_rc rc =
         call_network_process(k, sl_remote_make_keeper_request(SL_OP_OPEN, &k->config), ret, &cause);
-    return rc == SL_OK ? SL_OK
-                       : SL_FAIL_AS(cause.kind, err, rc == SL_E_CANCELLED ? rc : SL_E_RETRY, "%s",
-                                    cause.text);
+    return rc == SL_OK ? SL_OK : sl_fail_from(err, rc == SL_E_CANCELLED ? rc : SL_E_RETRY, &cause);
 }
 
 sl_rc sl_remote_keeper_call_with_restart(struct sl_keeper *keeper, struct sl_remote_request request,
@@ -277,7 +275,7 @@ static sl_rc remote_get(struct sl_keeper *k, const struct sl_object *name, uint6
         if (is_forbidden(rc, &cause))
             return sl_fail(err, SL_E_SYSTEM, _("this account may not read a stored file"));
     }
-    return rc == SL_OK ? SL_OK : SL_FAIL_AS(cause.kind, err, rc, "%s", cause.text);
+    return rc == SL_OK ? SL_OK : sl_fail_from(err, rc, &cause);
 }
 
 static sl_rc remote_has_object(struct sl_keeper *k, const struct sl_object *name, bool *ret,

@@ -32,8 +32,8 @@ static sl_rc request_and_check_mac(struct sl_keeper *keeper, const struct sl_obj
         return SL_OK;
     sl_keep_compute_proof(request.call.nonce, &target, pieces, count, expected);
     if (!sl_constant_time_equal(evidence->digest, expected, sizeof expected))
-        return sl_fail(
-            err, SL_E_BROKEN,
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("copy-differs"),
             _("verification failed: the keeper's copy differs from the data that was sent"));
     k->verified_from_cache |= !evidence->independent;
     *ret = evidence->independent || keeper->declared_uncached ? SL_PROOF_REMOTE : SL_PROOF_MEMORY;

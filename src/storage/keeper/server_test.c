@@ -19,7 +19,7 @@ static sl_rc fetch_fingerprint_and_fail_untrusted(const struct sl_keeper_config 
                                                   char *fingerprint, struct sl_err *err)
 {
     SL_TRY(sl_remote_fetch_fingerprint(config, fingerprint, err));
-    return SL_FAIL_AS(reason, err, SL_E_REFUSED,
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("server-untrusted", .code = reason),
                       _("this server is unknown, so no credentials were sent\n"
                         "  compare its fingerprint with the one that its operator gives you\n"
                         "  only if they match, add this to the address: ,%s=%s"),
@@ -61,10 +61,10 @@ static sl_rc test_write_and_read(struct sl_keeper_config config, struct sl_serve
     SL_TRY(rc);
     ret->probe_remains = speed.probe_remains;
     if (speed.write_ns == 0)
-        return SL_FAIL_AS("cannot-write", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_CAUSE(&speed.refusal, .code = "cannot-write"),
                           _("the server did not store the test file: %s"), speed.refusal.text);
     if (speed.read_ns == 0)
-        return SL_FAIL_AS("cannot-read", err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_CODE("cannot-read"),
                           _("the test file was stored, but these credentials cannot read it back"));
     ret->written = true;
     return SL_OK;

@@ -63,7 +63,8 @@ sl_rc sl_sftp_decode_known_hosts(const struct sl_secret *credentials, struct sl_
     size_t capacity = text.len / 4 * 3 + 1; /* The extra byte avoids malloc(0). */
     uint8_t *bytes = malloc(capacity);
     if (bytes == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), capacity);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate %zu bytes"), capacity);
     *ret = sl_buf_upto(SL_CREDENTIALS_BYTES_MAX);
     sl_rc rc = sl_base64_decode_padded(text, bytes, capacity, &len)
                    ? sl_buf_put(ret, (struct sl_view){ bytes, len }, err)
@@ -83,8 +84,8 @@ bool sl_keeper_is_sftp_without_host_key(const struct sl_keeper_info *k)
 static sl_rc fail_unknown_host_key(const struct sl_keeper_info *k, const struct sl_net_url *u,
                                    unsigned port, struct sl_err *err)
 {
-    return sl_fail(
-        err, SL_E_REFUSED,
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("server-untrusted"),
         _("the SSH host key of '%s', the server of keeper '%s', is unknown; nothing was sent\n"
           "  on the server, run: ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub\n"
           "  here, run: ssh-keyscan -t ed25519 -p %u %s | ssh-keygen -lf -\n"

@@ -67,7 +67,8 @@ static sl_rc decode_ca_certificates(const struct sl_secret *credentials, struct 
     capacity = text.len / 4 * 3 + 1; /* The extra byte avoids malloc(0). */
     t->ca = malloc(capacity);
     if (t->ca == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate %zu bytes"), capacity);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate %zu bytes"), capacity);
     if (!sl_base64_decode_padded(text, t->ca, capacity, &len))
         return sl_fail(err, SL_E_USAGE,
                        _("the keeper's certificate authority is not given as a file or as base64: "

@@ -39,8 +39,9 @@ sl_rc sl_pack_new(unsigned need, struct sl_pack **ret, struct sl_err *err)
     p->age_header = sl_buf_upto(SL_AGE_HEADER_MAX);
     p->payload = sl_aligned_alloc(p->payload_bytes);
     if (p->payload == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory: cannot allocate a pack of %zu bytes"),
-                       (size_t)p->payload_bytes);
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory: cannot allocate a pack of %zu bytes"),
+                          (size_t)p->payload_bytes);
     *ret = SL_TAKE(p);
     return SL_OK;
 }

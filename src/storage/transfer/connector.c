@@ -92,7 +92,7 @@ static sl_rc fail_if_known_unreachable(const struct sl_connector *connector, siz
     sl_mutex_lock(tracker->mutex);
     if (tracker->outages[keeper_index].unreachable &&
         tracker->outages[keeper_index].policy <= connector->policy)
-        rc = sl_fail(err, SL_E_RETRY, "%s", tracker->outages[keeper_index].cause.text);
+        rc = sl_fail_from(err, SL_E_RETRY, &tracker->outages[keeper_index].cause);
     sl_mutex_unlock(tracker->mutex);
     return rc;
 }
@@ -141,7 +141,8 @@ void sl_connector_record_timed_reachability(const struct sl_connector *connector
         if (cause != NULL)
             outage->cause = *cause;
         else
-            (void)sl_fail(&outage->cause, SL_E_RETRY, _("the keeper is unreachable"));
+            (void)sl_fail_as(&outage->cause, SL_E_RETRY, SL_TAG("unreachable"),
+                             _("the keeper is unreachable"));
     }
     outage->timed_out |= outage->unreachable && sl_connector_counts_as_timeout(connector, ns);
     sl_mutex_unlock(tracker->mutex);
@@ -161,7 +162,7 @@ sl_rc sl_connector_open_ignoring_received(const struct sl_connector *connector, 
         return SL_OK;
     sl_lost_keepers_reword_error(connector->vault, keeper_index, rc, &cause);
     sl_connector_record_reachability(connector, keeper_index, rc, &cause);
-    return sl_fail(err, rc, "%s", cause.text);
+    return sl_fail_from(err, rc, &cause);
 }
 
 sl_rc sl_connector_test_upload(const struct sl_os *os, const struct sl_vault *v,
@@ -213,7 +214,8 @@ static void query_one_keeper(struct query_run *r, size_t task)
     if (r->mutex != NULL)
         sl_mutex_lock(r->mutex);
     if (rc == SL_E_CANCELLED && r->skip_rest)
-        rc = sl_fail(&cause, SL_E_RETRY, _("the keeper did not respond, although the others did"));
+        rc = sl_fail_as(&cause, SL_E_RETRY, SL_TAG("unreachable"),
+                        _("the keeper did not respond, although the others did"));
     r->ret->rc[keeper_index] = rc;
     r->ret->cause[keeper_index] = cause;
     r->pending--;

@@ -68,8 +68,8 @@ static sl_rc read_back_and_compare(struct sl_keeper *k, const struct sl_object *
         size_t len = bytes.len - at < scratch.bytes ? bytes.len - at : scratch.bytes;
         SL_TRY(sl_keeper_get(k, name, at, len, scratch.at, err));
         if (memcmp(scratch.at, bytes.at + at, len) != 0)
-            return sl_fail(err, SL_E_BROKEN,
-                           _("the keeper's copy does not match the data that was sent"));
+            return sl_fail_as(err, SL_E_BROKEN, SL_TAG("copy-differs"),
+                              _("the keeper's copy does not match the data that was sent"));
         at += len;
     }
     *ret = sl_keeper_is_remote(k) ? SL_PROOF_REMOTE : SL_PROOF_MEMORY;
@@ -205,7 +205,7 @@ static sl_rc compare_shard_with_expected(struct fetch_worker *worker,
     const sl_rc read_rc =
         fetch_verified_shard_or_leaves(worker, request, name, buffer, &unused, &cause);
     if (read_rc != SL_OK && sl_copy_state_from_error(read_rc) == SL_COPY_UNREACHABLE)
-        return sl_fail(err, read_rc, "%s", cause.text);
+        return sl_fail_from(err, read_rc, &cause);
     ret->contradicts |= read_rc == SL_OK && memcmp(buffer, request->expected, SL_SHARD_BYTES) != 0;
     return rc;
 }
@@ -396,7 +396,8 @@ static sl_rc allocate_buffers_start_workers(struct sl_fetcher *fetcher, struct s
                           ? sl_aligned_alloc_small_pages(buffer_count * SL_SHARD_BYTES)
                           : sl_aligned_alloc(buffer_count * SL_SHARD_BYTES);
     if (fetcher->buffers == NULL || fetcher->memory == NULL)
-        return sl_fail(err, SL_E_SYSTEM, _("out of memory while transferring shards"));
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                          _("out of memory while transferring shards"));
     for (; fetcher->free_buffers < buffer_count; fetcher->free_buffers++)
         fetcher->buffers[fetcher->free_buffers] =
             fetcher->memory + fetcher->free_buffers * SL_SHARD_BYTES;

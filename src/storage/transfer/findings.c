@@ -165,11 +165,7 @@ static sl_rc read_findings_file(const struct sl_findings *f, struct sl_finding_l
 static void warn_with_cause(const struct sl_findings *f, const char *message,
                             const struct sl_err *cause)
 {
-    char text[sizeof cause->text + 400];
-
-    (void)snprintf(text, sizeof text, "%s\n  %s", message, cause->text);
-    if (f->reporter.report != NULL)
-        f->reporter.report(f->reporter.ctx, SL_SAY_WARNING, text);
+    sl_reporter_warn(&f->reporter, SL_CAUSE(cause), "%s\n  %s", message, cause->text);
 }
 
 /* Locks the mutex, and loads the file at the first use. */
@@ -226,7 +222,7 @@ static sl_rc merge_with_file_and_save(struct sl_findings *f, struct sl_err *err)
     const sl_rc rc = read_findings_file(f, &merged, &cause);
     /* The file may be intact despite this read error, so it must not be replaced. */
     if (rc == SL_E_SYSTEM || rc == SL_E_RETRY)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     if (rc != SL_OK)
         SL_TRY(copy_list(&f->stored, &merged, err));
     apply_unsaved_changes_to_list(f, &merged);
@@ -416,7 +412,8 @@ sl_rc sl_findings_set_given_up_entry_count(struct sl_findings *f, uint64_t count
         set_finding(f, &NO_KEEPER, SL_FOUND_GIVEN_UP_ENTRIES,
                     (struct sl_item_id){ .number = count }, true);
     if (sl_findings_given_up_entry_count(f) != count)
-        return sl_fail(err, SL_E_REFUSED, _("this key folder's record of damage is full"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("key-not-updated"),
+                          _("this key folder's record of damage is full"));
     return SL_OK;
 }
 

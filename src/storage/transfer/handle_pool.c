@@ -100,11 +100,9 @@ size_t sl_handle_pool_estimate_memory(const struct sl_vault *v, unsigned handles
 
 void sl_handle_pool_warn_low_memory(const struct sl_vault *v, const struct sl_reporter *reporter)
 {
-    char text[300];
-
-    (void)snprintf(text, sizeof text,
-                   _("--low-memory may use more than 64 MiB here: one pack takes %u MiB, and each "
-                     "of the %zu keepers needs some more"),
-                   v->need * (SL_SHARD_BYTES >> 20), (size_t)v->keeper_count);
-    reporter->report(reporter->ctx, SL_SAY_WARNING, text);
+    sl_reporter_warn(
+        reporter, NULL,
+        _("--low-memory may use more than 64 MiB here: one pack takes %u MiB, and each "
+          "of the %zu keepers needs some more"),
+        v->need * (SL_SHARD_BYTES >> 20), (size_t)v->keeper_count);
 }

@@ -49,8 +49,8 @@ sl_rc sl_legacy_time_parse(struct sl_view in, int64_t *ret, struct sl_err *err)
     uint64_t when = sl_cur_u64(&c);
 
     if (!sl_cur_done(&c) || when > INT64_MAX)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("this computer's record of verified copies has an invalid time"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("key-records-damaged"),
+                          _("this computer's record of verified copies has an invalid time"));
     *ret = (int64_t)when;
     return SL_OK;
 }
@@ -65,13 +65,14 @@ sl_rc sl_legacy_roll_parse_keeper_states(struct sl_view in, struct sl_legacy_rol
         r.keepers[r.count].status = sl_cur_u8(&c);
         sl_cur_copy(&c, r.keepers[r.count].keeper.bytes, SL_ID_BYTES);
         if (r.keepers[r.count].status == 0 || r.keepers[r.count].status >= SL_LEGACY_STATUS_COUNT)
-            return sl_fail(
-                err, SL_E_BROKEN,
+            return sl_fail_as(
+                err, SL_E_BROKEN, SL_TAG("key-records-damaged"),
                 _("this computer's record of verified copies has an invalid status for a keeper"));
         r.count++;
     }
     if (!sl_cur_done(&c))
-        return sl_fail(err, SL_E_BROKEN, _("this computer's record of verified copies is damaged"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("key-records-damaged"),
+                          _("this computer's record of verified copies is damaged"));
     *ret = r;
     return SL_OK;
 }

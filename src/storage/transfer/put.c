@@ -75,7 +75,7 @@ sl_rc sl_put_from_spool_and_dequeue(struct sl_spool *s, struct sl_keeper *k,
     if (rc == SL_E_MISSING)
         return SL_OK;
     if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     struct sl_put_args args = { .name = *name,
                                 .pieces = &bytes,
                                 .count = 1,

@@ -79,7 +79,7 @@ static sl_rc open_keeper_or_flag_replaced_by_copy(const struct sl_connector *con
         rc = sl_keeper_has_object(k, &(struct sl_object){ .kind = SL_OBJECT_ENTRY }, &unused,
                                   &cause);
     if (rc == SL_E_CANCELLED)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     sl_mutex_lock(tracker->mutex);
     memcpy(state->tried_url, url, sizeof state->tried_url);
     __atomic_store_n(&state->replaced, rc != SL_OK, __ATOMIC_RELAXED);
@@ -100,8 +100,9 @@ sl_rc sl_connector_open_keeper(const struct sl_connector *connector, size_t keep
     if (use != SL_RECEIVED_NEVER && (tracker->received.excluded >> keeper_index & 1) == 0)
         SL_TRY(open_received_copies(connector, keeper_index, &received, err));
     if (received == NULL && use == SL_RECEIVED_ONLY)
-        return sl_fail(err, SL_E_MISSING, _("'%s' does not contain this keeper's data"),
-                       sl_received_path_display(tracker->received.folders.at[0]).text);
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("wrong-keeper-folder"),
+                          _("'%s' does not contain this keeper's data"),
+                          sl_received_path_display(tracker->received.folders.at[0]).text);
     if (received == NULL)
         return sl_connector_open_ignoring_received(connector, keeper_index, ret, err);
     SL_TRY(open_keeper_or_flag_replaced_by_copy(connector, keeper_index, &real, err));

@@ -88,7 +88,8 @@ sl_rc sl_samples_refuse_counterfeit(const struct sl_vault *v, uint32_t keepers, 
     if (disks == 0)
         return SL_OK;
     const char *alias = v->keepers[__builtin_ctz(disks)].alias;
-    return SL_FAIL_AS("counterfeit", err, SL_E_UNSAFE,
+    return sl_fail_as(err, SL_E_UNSAFE,
+                      SL_TAG("counterfeit", .keeper = alias, .code = "counterfeit"),
                       _("disk '%s' is counterfeit or broken: new data overwrites older data\n"
                         "  keep earlier cards too; the administrator replaces the disk with: "
                         "safelight keeper add NAME=PLACE --replaces %s"),
@@ -101,7 +102,7 @@ void sl_samples_warn_of_counterfeits(const struct sl_vault *v, const struct sl_r
 
     for (size_t i = 0; i < v->keeper_count; i++)
         if (sl_samples_refuse_counterfeit(v, 1u << i & ~v->lost, &advice) != SL_OK)
-            reporter->report(reporter->ctx, SL_SAY_WARNING, advice.text);
+            sl_reporter_warn(reporter, SL_CAUSE(&advice), "%s", advice.text);
 }
 
 sl_rc sl_samples_start(struct sl_home *h, const struct sl_vault *v, struct sl_err *err)
@@ -116,7 +117,7 @@ sl_rc sl_samples_start(struct sl_home *h, const struct sl_vault *v, struct sl_er
         SL_TRY(sl_mutex_new(&s->mutexes[i], err));
     const sl_rc rc = open_marks(h, v, false, &marks, &cause);
     if (rc != SL_OK)
-        return rc == SL_E_MISSING ? SL_OK : sl_fail(err, rc, "%s", cause.text);
+        return rc == SL_E_MISSING ? SL_OK : sl_fail_from(err, rc, &cause);
     return sl_filestore_list(marks, "", load_mark, s, err);
 }
 
@@ -224,7 +225,7 @@ uint32_t sl_samples_reread(const struct sl_vault *v, uint32_t keepers,
             continue;
         (void)sl_note(&cause, cause.rc, _("remembering that disk '%s' is counterfeit"),
                       v->keepers[i].alias);
-        reporter->report(reporter->ctx, SL_SAY_WARNING, cause.text);
+        sl_reporter_warn(reporter, SL_CAUSE(&cause), "%s", cause.text);
     }
     return unread;
 }
@@ -238,8 +239,10 @@ sl_rc sl_samples_verify(const struct sl_vault *v, uint32_t keepers,
     SL_TRY(sl_samples_refuse_counterfeit(v, ~known, err));
     if (unread == 0)
         return SL_OK;
-    return sl_fail(err, SL_E_RETRY,
-                   _("disk '%s' could not be read again after the last write\n"
-                     "  check its cable; a member can verify it with: safelight repair"),
-                   v->keepers[__builtin_ctz(unread)].alias);
+    return sl_fail_as(
+        err, SL_E_RETRY,
+        SL_TAG("keeper-unverified", .keeper = v->keepers[__builtin_ctz(unread)].alias),
+        _("disk '%s' could not be read again after the last write\n"
+          "  check its cable; a member can verify it with: safelight repair"),
+        v->keepers[__builtin_ctz(unread)].alias);
 }

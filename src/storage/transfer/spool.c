@@ -58,8 +58,8 @@ void sl_spool_warn_if_in_memory(struct sl_home *h, const struct sl_vault *v,
                                 const struct sl_reporter *reporter)
 {
     if (sl_home_is_on_ram_disk(h, v, "spool"))
-        reporter->report(
-            reporter->ctx, SL_SAY_WARNING,
+        sl_reporter_warn(
+            reporter, SL_TAG("spool-in-memory"),
             _("the spool is in memory: data that waits for a keeper can fill the memory, "
               "and is lost when this computer is switched off\n"
               "  run 'safelight send' before you switch off, or use a key folder on a disk: "
@@ -232,7 +232,7 @@ sl_rc sl_spool_record_state_and_remove(struct sl_spool *s, enum sl_copy_state st
     /* Keep the object if its loss cannot be recorded: while it waits, its keeper does not count as
      * verified. */
     if (ledger_rc != SL_OK && state == SL_COPY_MISSING)
-        return sl_fail(err, ledger_rc, "%s", cause.text);
+        return sl_fail_from(err, ledger_rc, &cause);
     if (row != NULL) {
         /* This state tells the batch to record nothing more for the entry. */
         row->state = SL_COPY_SPOOLED;
@@ -486,8 +486,9 @@ static sl_rc verify_checksum_and_read_group(struct sl_view content, const struct
     const struct sl_view hashed[] = { { content.at, len }, { name->name, sizeof name->name } };
     sl_sha256_of_pieces(hashed, 2, hash);
     if (memcmp(hash, content.at + len, sizeof hash) != 0)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("'%s' in the spool is damaged: this machine's disk is failing"), object);
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("computer-faulty"),
+                          _("'%s' in the spool is damaged: this machine's disk is failing"),
+                          object);
     if (content.len == len + TRAILER_BYTES)
         memcpy(group->bytes, content.at + len + sizeof hash, sizeof group->bytes);
     return SL_OK;

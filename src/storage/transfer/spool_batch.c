@@ -132,8 +132,9 @@ static sl_rc fail_spooled_entries_unreadable(struct sl_err *err)
 
 static sl_rc fail_spooled_entries_damaged(struct sl_err *err)
 {
-    return sl_fail(err, SL_E_BROKEN,
-                   _("journal entries in the spool are damaged: this machine's disk is failing"));
+    return sl_fail_as(
+        err, SL_E_BROKEN, SL_TAG("computer-faulty"),
+        _("journal entries in the spool are damaged: this machine's disk is failing"));
 }
 
 struct sl_spool_batch_row *sl_spool_batch_find_row(struct sl_spool_batch *batch,
@@ -205,8 +206,8 @@ static sl_rc lock_with_retries(const struct sl_os *os, int fd, unsigned tries, s
 {
     for (; os->lock(os->self, fd) != 0 && errno == EWOULDBLOCK; tries--) {
         if (tries == 0)
-            return sl_fail(err, SL_E_RETRY,
-                           _("another command is sending the waiting journal entries"));
+            return sl_fail_as(err, SL_E_RETRY, SL_TAG("busy"),
+                              _("another command is sending the waiting journal entries"));
         os->sleep_ms(os->self, LOCK_WAIT_MS);
     }
     return SL_OK;
@@ -397,7 +398,7 @@ sl_rc sl_spool_queue_leftover_batches(struct sl_spool *s, struct sl_err *err)
         sl_rc rc = queue_entries_of_leftover_batch(s, p.paths[i], &cause);
         /* SL_E_RETRY means that another command has locked the file and is sending it. */
         if (rc != SL_OK && rc != SL_E_RETRY)
-            worst = sl_fail(err, rc, "%s", cause.text);
+            worst = sl_fail_from(err, rc, &cause);
     }
     return worst;
 }

@@ -48,7 +48,7 @@ static void warn_of_other_keepers_data(const struct exporter *exporter,
                                        const struct sl_reporter *reporter, int disk)
 {
     const struct sl_vault *v = exporter->spool->vault;
-    char id[SL_ID_TEXT], folder[SL_ID_TEXT + sizeof COPY_SUFFIX], text[300];
+    char id[SL_ID_TEXT], folder[SL_ID_TEXT + sizeof COPY_SUFFIX];
     struct stat st;
 
     for (size_t i = 0; i < v->keeper_count; i++) {
@@ -57,11 +57,10 @@ static void warn_of_other_keepers_data(const struct exporter *exporter,
         if (sl_id_equal(&v->keepers[i].id, &exporter->keeper->id) ||
             exporter->os->fstatat(exporter->os->self, disk, folder, &st) != 0)
             continue;
-        (void)snprintf(text, sizeof text,
-                       _("this disk also holds shards for keeper '%s': anyone who takes it gets "
-                         "the shards of two keepers; use a separate disk for each"),
-                       v->keepers[i].alias);
-        reporter->report(reporter->ctx, SL_SAY_WARNING, text);
+        sl_reporter_warn(reporter, SL_TAG("place-taken"),
+                         _("this disk also holds shards for keeper '%s': anyone who takes it gets "
+                           "the shards of two keepers; use a separate disk for each"),
+                         v->keepers[i].alias);
     }
 }
 
@@ -124,8 +123,8 @@ static sl_rc mask_file_time_and_read_back(const struct exporter *exporter, const
     if (len == bytes->len &&
         sl_pieces_match_file(exporter->os, file.fd, bytes, 1, exporter->scratch) == 1)
         return SL_OK;
-    return sl_fail(
-        err, SL_E_BROKEN,
+    return sl_fail_as(
+        err, SL_E_BROKEN, SL_TAG("copy-differs"),
         _("this disk does not return the data that was written to it: use another disk"));
 }
 
@@ -142,7 +141,7 @@ static sl_rc copy_spooled_object_to_disk(struct exporter *exporter, const struct
     if (rc == SL_E_MISSING) /* Another run has already sent the object. */
         return SL_OK;
     if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     sl_object_name_text(name, path);
     rc = sl_filestore_put_if_absent(exporter->store, path, &bytes, 1, &cause);
     /* The disk was nearly full, or another program is writing to it. */
@@ -153,11 +152,12 @@ static sl_rc copy_spooled_object_to_disk(struct exporter *exporter, const struct
     if (rc == SL_OK)
         rc = mask_file_time_and_read_back(exporter, path, &bytes, &cause);
     if (rc != SL_OK)
-        return sl_fail(err, rc,
-                       _("%s\n"
-                         "  nothing is lost: all data still waits on this computer; plug in this "
-                         "disk or another one, and run the same command again"),
-                       cause.text);
+        return sl_fail_as(
+            err, rc, SL_CAUSE(&cause),
+            _("%s\n"
+              "  nothing is lost: all data still waits on this computer; plug in this "
+              "disk or another one, and run the same command again"),
+            cause.text);
     /* Move the object to the end of the queue, or it would still be uploaded first. */
     (void)sl_spool_set_queue_time(exporter->spool, &exporter->keeper->id, name, exporter->start_s,
                                   NULL);

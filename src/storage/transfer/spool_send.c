@@ -64,10 +64,11 @@ static bool keeper_has_conflicting_copy(struct sl_uploader *up, const struct upl
         sl_mutex_unlock(up->args.mutex);
         return true;
     }
-    (void)sl_fail(&cause, SL_E_BROKEN,
-                  _("the keeper's copy differs from the data that was sent; run: safelight keeper "
-                    "fill %s"),
-                  sl_shell_quoted(queue->info->alias).text);
+    (void)sl_fail_as(
+        &cause, SL_E_BROKEN, SL_TAG("copy-differs"),
+        _("the keeper's copy differs from the data that was sent; run: safelight keeper "
+          "fill %s"),
+        sl_shell_quoted(queue->info->alias).text);
     sl_upload_queue_record_failure(up, queue, SL_E_BROKEN, &cause);
     return true;
 }
@@ -257,19 +258,17 @@ bool sl_uploader_has_warnings(const struct sl_uploader *up)
 
 static void report_keeper_already_had_entries(struct sl_uploader *up, struct upload_queue *queue)
 {
-    char text[600];
-
     sl_mutex_lock(up->args.mutex);
     const bool should_report = queue->had_entries && !queue->reported_entries;
     queue->reported_entries |= should_report;
     sl_mutex_unlock(up->args.mutex);
     if (!should_report)
         return;
-    (void)snprintf(text, sizeof text,
-                   _("keeper '%s' seems to have been updated from other keepers; if nobody did "
-                     "that, run: safelight keeper fill %s"),
-                   queue->info->alias, sl_shell_quoted(queue->info->alias).text);
-    up->args.reporter->report(up->args.reporter->ctx, SL_SAY_INFO, text);
+    sl_reporter_say(up->args.reporter, SL_SAY_INFO,
+                    SL_TAG("keeper-unverified", .keeper = queue->info->alias),
+                    _("keeper '%s' seems to have been updated from other keepers; if nobody did "
+                      "that, run: safelight keeper fill %s"),
+                    queue->info->alias, sl_shell_quoted(queue->info->alias).text);
 }
 
 void sl_uploader_report_warnings(struct sl_uploader *up)
@@ -293,7 +292,7 @@ void sl_uploader_report_warnings(struct sl_uploader *up)
                        queue->status.first_error);
         sl_mutex_unlock(up->args.mutex);
         if (should_warn)
-            reporter->report(reporter->ctx, SL_SAY_WARNING, text);
+            sl_reporter_warn(reporter, NULL, "%s", text);
         (void)snprintf(
             text, sizeof text,
             up->args.os->cannot_bypass_cache
@@ -311,7 +310,7 @@ void sl_uploader_report_warnings(struct sl_uploader *up)
          * may come from the cache. */
         if (warn_cached && !up->args.expects_cached_reads &&
             !(up->args.os->cannot_bypass_cache && up->args.card_count > 0))
-            reporter->report(reporter->ctx, SL_SAY_WARNING, text);
+            sl_reporter_warn(reporter, NULL, "%s", text);
     }
 }
 

@@ -521,7 +521,8 @@ static sl_rc allocate_buffers(struct sl_uploader *up, struct sl_err *err)
     while (up->free_buffers < up->args.buffer_count && up->free_buffers < SL_KEEPERS_MAX) {
         up->buffers[up->free_buffers] = sl_aligned_alloc(SL_SPOOL_BUFFER_BYTES);
         if (up->buffers[up->free_buffers++] == NULL)
-            return sl_fail(err, SL_E_SYSTEM, _("out of memory while transferring shards"));
+            return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
+                              _("out of memory while transferring shards"));
     }
     if (up->args.generate_shard == NULL || up->args.one_thread)
         return SL_OK;

@@ -22,7 +22,7 @@
 static void report_info(const struct sl_uploader *up, const char *text)
 {
     if (text[0] != '\0')
-        up->args.reporter->report(up->args.reporter->ctx, SL_SAY_INFO, text);
+        sl_reporter_say(up->args.reporter, SL_SAY_INFO, NULL, "%s", text);
 }
 
 /* Adds the latest traffic to the moving average of the upload rate. The caller must hold the

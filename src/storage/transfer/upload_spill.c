@@ -118,10 +118,11 @@ static bool divert_stalled_queues_to_spool(struct sl_uploader *up, uint64_t now)
             (!is_queue_stalled(queue, wake_ns, now) || sl_uploader_is_network_down(up)))
             continue;
         if (!queue->stalled) {
-            (void)sl_fail(&cause, SL_E_RETRY,
-                          _("no data has reached the keeper for %u s; the network may be dropping "
-                            "large requests; unsent data waits on this computer"),
-                          STALL_MS / 1000);
+            (void)sl_fail_as(
+                &cause, SL_E_RETRY, SL_TAG("no-connection"),
+                _("no data has reached the keeper for %u s; the network may be dropping "
+                  "large requests; unsent data waits on this computer"),
+                STALL_MS / 1000);
             sl_upload_queue_set_error(queue, &cause);
             queue->stalled = changed = true;
             queue->stalled_ns = now;

@@ -103,8 +103,8 @@ static sl_rc write_bundle_by_session_priority(const struct sl_journal *j, const 
                 SL_TRY(add_session_if_fits(j, i, &chosen, &full[rank], err));
     SL_TRY(sl_journal_io_status(j, err));
     if (full[RANK_FIRST] || full[RANK_NEEDED] || full[RANK_USEFUL])
-        reporter->report(
-            reporter->ctx, SL_SAY_WARNING,
+        sl_reporter_warn(
+            reporter, SL_TAG("journal-incomplete"),
             _("the entries about people, lockers and keepers are too many to be stored with "
               "each roll\n"
               "  to give every keeper all of them, run: safelight repair"));
@@ -187,8 +187,8 @@ sl_rc sl_bundle_append_encrypted_for_own_key(const struct sl_bundle_args *args, 
         return sl_buf_put(out, sl_buf_view(&args->vault->bundle), err);
     SL_TRY(build_encrypted_bundle(args, &args->vault->sign_key, out, &complete, err));
     if (!complete)
-        args->reporter->report(
-            args->reporter->ctx, SL_SAY_WARNING,
+        sl_reporter_warn(
+            args->reporter, SL_TAG("journal-incomplete"),
             _("this key folder lacks the journal entries about its own key or a locker, "
               "so reading this work may need other keepers too\n"
               "  when all keepers are connected, run: safelight repair"));

@@ -23,12 +23,9 @@
 static void report_warning(const struct sl_cache *cache, const char *what,
                            const struct sl_err *cause)
 {
-    char text[sizeof cause->text + 256];
-
     if (cache->reporter == NULL || cache->reporter->report == NULL)
         return;
-    (void)snprintf(text, sizeof text, "%s: %s", what, cause->text);
-    cache->reporter->report(cache->reporter->ctx, SL_SAY_WARNING, text);
+    sl_reporter_warn(cache->reporter, SL_CAUSE(cause), "%s: %s", what, cause->text);
 }
 
 /* ---- opening and reading existing cache files ---- */

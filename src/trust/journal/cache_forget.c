@@ -62,7 +62,7 @@ sl_rc sl_cache_delete_all(struct sl_home *h, const struct sl_vault *v, struct sl
     if (rc == SL_E_MISSING)
         return SL_OK;
     if (rc != SL_OK)
-        return sl_fail(err, rc, "%s", cause.text);
+        return sl_fail_from(err, rc, &cause);
     while (deleted_any) {
         deleted_any = false;
         SL_TRY(delete_listed_cache_files(os, dir.fd, ret, &deleted_any, err));

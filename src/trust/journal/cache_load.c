@@ -57,7 +57,7 @@ static sl_rc load_heads_row(struct cache_reader *r, const struct sl_cache_row *r
     memcpy(h.hash, row->key, sizeof h.hash);
     if (sl_journal_parse_and_add_session_heads(r->j, row->bytes, &h.range, &r->file_error) ==
         SL_E_SYSTEM)
-        return sl_fail(err, SL_E_SYSTEM, "%s", r->file_error.text);
+        return sl_fail_from(err, SL_E_SYSTEM, &r->file_error);
     return sl_table_add(&r->heads, &h, err);
 }
 

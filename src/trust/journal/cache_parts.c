@@ -310,7 +310,7 @@ sl_rc sl_cache_parts_delete(struct sl_home *h, const struct sl_vault *v, int loc
 
     sl_rc rc = sl_home_open_subfolder(h, v, "seen", &dir.fd, &cause);
     if (rc != SL_OK)
-        return rc == SL_E_MISSING ? SL_OK : sl_fail(err, rc, "%s", cause.text);
+        return rc == SL_E_MISSING ? SL_OK : sl_fail_from(err, rc, &cause);
     for (unsigned i = 0; i < LOCK_TRIES && os->lock(os->self, dir.fd) != 0 && errno == EWOULDBLOCK;
          i++)
         os->sleep_ms(os->self, LOCK_WAIT_MS);

@@ -87,7 +87,7 @@ static sl_rc get_entry_from_any_source(struct sl_journal *j, const struct sl_jou
         if (rc == SL_OK)
             return SL_OK;
         if (rc == SL_E_SYSTEM) /* This is a local error, so no keeper is blamed. */
-            return sl_fail(err, rc, "%s", cause.text);
+            return sl_fail_from(err, rc, &cause);
         sl_journal_set_first_keeper_error(k, cause.text);
         if (sl_refusal_text_matches(cause.text))
             refusal = cause;
@@ -100,9 +100,9 @@ static sl_rc get_entry_from_any_source(struct sl_journal *j, const struct sl_jou
         return sl_spare_verify_copy(j->vault, sl_spare_find_copy(j, e), ret, err);
     SL_TRY(sl_journal_io_status(j, err));
     if (refusal.rc != SL_OK)
-        return SL_FAIL_AS(refusal.kind, err, SL_E_RETRY, "%s", refusal.text);
-    return sl_fail(
-        err, SL_E_BROKEN,
+        return sl_fail_from(err, SL_E_RETRY, &refusal);
+    return sl_fail_as(
+        err, SL_E_BROKEN, SL_CAUSE(&cause),
         _("a journal entry was available a moment ago, but now no keeper returns it: %s"),
         cause.text);
 }

@@ -96,7 +96,7 @@ static sl_rc mark_fetched_copy_if_wrong(struct sl_journal *j, const struct entry
         (void)matches_known_entry(j, request, &decrypted, &known, &cause);
     sl_journal_wipe_plaintext(&j->buffers);
     if (fetch_error->rc == SL_OK && cause.rc == SL_E_SYSTEM)
-        return sl_fail(err, cause.rc, "%s", cause.text);
+        return sl_fail_from(err, cause.rc, &cause);
     if (!known)
         sl_journal_mark_copy_wrong(request);
     return SL_OK;

@@ -300,16 +300,14 @@ void sl_journal_warn_if_locker_replaced(const struct sl_journal *j, int locker,
     const struct sl_locker_info *old = j != NULL ? &j->vault->lockers[locker] : NULL;
     const struct sl_journal_later_locker *l =
         j != NULL ? sl_journal_newest_replacement_locker(j, &old->id) : NULL;
-    char text[800];
 
     if (l == NULL || reporter == NULL || reporter->report == NULL)
         return;
-    (void)snprintf(
-        text, sizeof text,
+    sl_reporter_warn(
+        reporter, SL_TAG("locker-exposed"),
         _("locker '%s' was replaced by '%s', but this computer still writes to the old one\n"
           "  the old key may be stolen; go on, and ask the administrator for a new kit"),
         old->alias, l->local_name);
-    reporter->report(reporter->ctx, SL_SAY_WARNING, text);
 }
 
 /* ---- the entries that announce a locker and hold its key ---- */

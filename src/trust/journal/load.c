@@ -102,17 +102,13 @@ static sl_rc fetch_reinstated_entries(struct sl_journal *j, const struct sl_repo
  * reported as missing, and the user would not guess the reason. */
 static void warn_unlistable_folders(struct sl_journal *j, const struct sl_reporter *reporter)
 {
-    char text[400];
-
     for (size_t i = 0; i < j->keeper_count; i++) {
         struct sl_journal_keeper *k = &j->keepers[i];
         if (k->unreachable || k->handle == NULL || k->handle->list_error[0] == '\0')
             continue;
         sl_journal_set_first_keeper_error(k, k->handle->list_error);
-        (void)snprintf(text, sizeof text, _("keeper '%s': %s"), k->info->alias,
-                       k->handle->list_error);
-        if (reporter != NULL && reporter->report != NULL)
-            reporter->report(reporter->ctx, SL_SAY_WARNING, text);
+        sl_reporter_warn(reporter, NULL, _("keeper '%s': %s"), k->info->alias,
+                         k->handle->list_error);
     }
 }
 
@@ -121,12 +117,14 @@ static sl_rc fail_no_keeper_reachable(const struct sl_journal *j, struct sl_err 
 {
     for (size_t i = 0; i < j->keeper_count; i++)
         if (sl_refusal_text_matches(j->keepers[i].first_error))
-            return sl_fail(err, SL_E_RETRY,
-                           _("none of the %zu keepers is reachable\n"
-                             "  keeper '%s': %s"),
-                           j->keeper_count, j->keepers[i].info->alias, j->keepers[i].first_error);
-    return sl_fail(err, SL_E_RETRY, _("none of the %zu keepers is reachable: %s"), j->keeper_count,
-                   j->keepers[0].first_error);
+            return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-keeper-reachable"),
+                              _("none of the %zu keepers is reachable\n"
+                                "  keeper '%s': %s"),
+                              j->keeper_count, j->keepers[i].info->alias,
+                              j->keepers[i].first_error);
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-keeper-reachable"),
+                      _("none of the %zu keepers is reachable: %s"), j->keeper_count,
+                      j->keepers[0].first_error);
 }
 
 static sl_rc load_entries_from_cache_and_keepers(struct sl_journal *j,
@@ -250,9 +248,9 @@ sl_rc sl_journal_load_with_state(const struct sl_os *os, const struct sl_vault *
     SL_AUTO_FREE(journal) *j = calloc(1, sizeof *j);
 
     if (v->journal_identity == NULL)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this key folder is write-only: it has no key for reading the journal\n"
-                         "  use a key folder that can decrypt, such as the one kept abroad"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("member-needed"),
+                          _("this key folder is write-only: it has no key for reading the journal\n"
+                            "  use a key folder that can decrypt, such as the one kept abroad"));
     SL_TRY(sl_check_alloc(j, err));
     j->os = os;
     j->vault = v;

@@ -289,9 +289,8 @@ static sl_rc decrypt_and_record_newest_entry(struct sl_journal *j,
                                                                  &decrypted, &cause) == SL_OK)
         (void)record_as_newest_in_session(j, request, &decrypted, &cause);
     sl_journal_wipe_plaintext(&j->buffers);
-    return fetch_error->rc == SL_OK && cause.rc == SL_E_SYSTEM
-               ? sl_fail(err, cause.rc, "%s", cause.text)
-               : SL_OK;
+    return fetch_error->rc == SL_OK && cause.rc == SL_E_SYSTEM ? sl_fail_from(err, cause.rc, &cause)
+                                                               : SL_OK;
 }
 
 /* Fetches the newest entry of each session that sl_journal_list_heads() lists, unless it was

@@ -122,7 +122,7 @@ static sl_rc decrypt_and_import_fetched_entry(struct sl_journal *j,
                          cause.rc == SL_E_SYSTEM ? LISTED_UNREADABLE : LISTED_WRONG);
     if (cause.rc == SL_OK && sl_journal_decrypt_and_verify_entry(j, stored, &j->buffers.plain,
                                                                  &decrypted, &cause) == SL_E_SYSTEM)
-        rc = sl_fail(err, SL_E_SYSTEM, "%s", cause.text);
+        rc = sl_fail_from(err, SL_E_SYSTEM, &cause);
     else if (cause.rc == SL_OK)
         rc = import_fetched_entry(j, request, &decrypted, err);
     else

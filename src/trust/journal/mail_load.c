@@ -187,7 +187,7 @@ static sl_rc load_journal_from_mail(const struct sl_os *os, struct sl_home *home
     /* If the file of remembered entries is damaged, the entries that only it had count as missing
      * (MAIL-8). */
     if (home != NULL && sl_remembered_read(home, v, &remembered, &cause) == SL_E_SYSTEM)
-        return sl_fail(err, SL_E_SYSTEM, "%s", cause.text);
+        return sl_fail_from(err, SL_E_SYSTEM, &cause);
     return sl_journal_load_with_state(os, v, &state, false, SL_TIMEOUT_INTERACTIVE, NULL, ret, err);
 }
 

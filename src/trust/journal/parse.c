@@ -635,7 +635,7 @@ sl_rc sl_journal_store_if_motion_or_vote(struct sl_journal *j, size_t session,
     if (e.entry.kind != SL_ENTRY_MOTION && e.entry.kind != SL_ENTRY_VOTE)
         return SL_OK;
     return sl_journal_parse_entry(j, decrypted, &e, &cause) == SL_E_SYSTEM
-               ? sl_fail(err, SL_E_SYSTEM, "%s", cause.text)
+               ? sl_fail_from(err, SL_E_SYSTEM, &cause)
                : SL_OK;
 }
 

@@ -15,17 +15,18 @@
 static void report_warning(const struct sl_reporter *reporter, const struct sl_err *cause)
 {
     if (reporter != NULL && reporter->report != NULL && cause->rc != SL_E_CANCELLED)
-        reporter->report(reporter->ctx, SL_SAY_WARNING, cause->text);
+        sl_reporter_warn(reporter, SL_CAUSE(cause), "%s", cause->text);
 }
 
 static void warn_save_failed(const struct sl_reporter *reporter, const struct sl_err *cause)
 {
     struct sl_err text = { 0 };
 
-    (void)sl_fail(&text, cause->rc,
-                  _("cannot save this key folder's copy of the entries about people, lockers and "
-                    "keepers: %s"),
-                  cause->text);
+    (void)sl_fail_as(
+        &text, cause->rc, SL_CAUSE(cause),
+        _("cannot save this key folder's copy of the entries about people, lockers and "
+          "keepers: %s"),
+        cause->text);
     report_warning(reporter, &text);
 }
 
@@ -52,11 +53,12 @@ sl_rc sl_remembered_read(struct sl_home *home, const struct sl_vault *v, struct 
     if (rc == SL_OK)
         rc = read_remembered_file(&f, ret, &cause);
     if (rc != SL_OK && rc != SL_E_MISSING)
-        return sl_fail(err, rc == SL_E_SYSTEM ? rc : SL_E_BROKEN,
-                       _("cannot read this key folder's copy of the entries about people, lockers "
-                         "and keepers: %s\n"
-                         "  to make it again, connect the keepers and run: safelight status"),
-                       cause.text);
+        return sl_fail_as(
+            err, rc == SL_E_SYSTEM ? rc : SL_E_BROKEN, SL_CAUSE(&cause),
+            _("cannot read this key folder's copy of the entries about people, lockers "
+              "and keepers: %s\n"
+              "  to make it again, connect the keepers and run: safelight status"),
+            cause.text);
     for (size_t i = 0; i < ret->count; i++)
         ret->items[i]->marks = SPARE_SAVED;
     return SL_OK;
@@ -110,7 +112,7 @@ static sl_rc merge_into_remembered_file(struct sl_home *home, const struct sl_va
     SL_TRY(sl_seen_folder_lock(&f, err));
     /* Only a system error stops the update. A damaged file is replaced. */
     if (read_remembered_file(&f, &old, &cause) == SL_E_SYSTEM)
-        return sl_fail(err, SL_E_SYSTEM, "%s", cause.text);
+        return sl_fail_from(err, SL_E_SYSTEM, &cause);
     for (size_t i = 0; i < old.count; i++) {
         const struct sl_entry_set_item *e = old.items[i], *same = NULL;
         if (evaluated != NULL)

@@ -332,12 +332,9 @@ static sl_rc build_rollback_record_evicting_oldest(const struct sl_journal *j,
 static void report_warning(const struct sl_reporter *reporter, const char *what,
                            const struct sl_err *cause)
 {
-    char text[sizeof cause->text + 256];
-
     if (reporter == NULL || reporter->report == NULL)
         return;
-    (void)snprintf(text, sizeof text, "%s: %s", what, cause->text);
-    reporter->report(reporter->ctx, SL_SAY_WARNING, text);
+    sl_reporter_warn(reporter, SL_CAUSE(cause), "%s: %s", what, cause->text);
 }
 
 /* Renames a damaged record, so that a new one can be saved without overwriting it. */

@@ -136,6 +136,5 @@ sl_rc sl_spare_select_copies_to_save(struct sl_journal *j, const struct sl_repor
                     &cause);
     free(ranks);
     *full = trusted_space == 0;
-    return cause.rc == SL_OK ? sl_journal_io_status(j, err)
-                             : sl_fail(err, cause.rc, "%s", cause.text);
+    return cause.rc == SL_OK ? sl_journal_io_status(j, err) : sl_fail_from(err, cause.rc, &cause);
 }

@@ -202,8 +202,8 @@ static sl_rc read_approval_fields(struct sl_cur *c, struct sl_answer *a, struct 
     /* Points and scalars must be canonical, and no point may be the identity element
      * (QUORUM-10). */
     if (!point_valid || !proof_valid)
-        return sl_fail(
-            err, SL_E_BROKEN,
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("file-damaged"),
             _("a trustee's answer is damaged: it contains an invalid cryptographic value"));
     return SL_OK;
 }
@@ -265,17 +265,18 @@ sl_rc sl_quorum_check_answer_signature(const struct sl_quorum *q, const struct s
     SL_TRY(sl_quorum_check_trustee_number(a->number, q->count, err));
     /* An answer counts only for its own production and quorum epoch (QUORUM-24). */
     if (!sl_constant_time_equal(a->production, q->production, sizeof a->production))
-        return sl_fail(err, SL_E_REFUSED, _("a trustee's answer belongs to another production"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("file-for-other"),
+                          _("a trustee's answer belongs to another production"));
     if (a->quorum_epoch != q->epoch)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this answer does not count: it is from another set of trustees (set "
-                         "number %u, not %u)"),
-                       a->quorum_epoch, q->epoch);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("answer-for-other"),
+                          _("this answer does not count: it is from another set of trustees (set "
+                            "number %u, not %u)"),
+                          a->quorum_epoch, q->epoch);
     /* The trustee that the answer names must have signed it (QUORUM-24). */
     if (!sl_sign_verify(q->keys[a->number - 1], PURPOSE, (struct sl_view){ a->bytes, SIGNED_BYTES },
                         a->bytes + SIGNED_BYTES))
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("may-be-forged"),
             _("an answer claims to be from trustee %u, but is not signed by that trustee"),
             a->number);
     return SL_OK;
@@ -287,13 +288,14 @@ sl_rc sl_answer_check_signature_and_request(const struct sl_answer_args *args,
     SL_TRY(sl_quorum_check_answer_signature(args->quorum, a, err));
     SL_TRY(sl_request_check_matches_locker(args->quorum, args->locker, args->request, err));
     if (!sl_id_equal(&a->locker, &args->locker->locker) || a->locker_epoch != args->locker->epoch)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("trustee %u answered for another locker, or another version of its key, "
-                         "so the answer does not count"),
-                       a->number);
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("answer-for-other"),
+            _("trustee %u answered for another locker, or another version of its key, "
+              "so the answer does not count"),
+            a->number);
     if (!sl_constant_time_equal(a->request, args->request->hash, sizeof a->request))
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("answer-for-other"),
             _("trustee %u answered another request than this one, so the answer does not count"),
             a->number);
     return SL_OK;

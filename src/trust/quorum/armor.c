@@ -86,10 +86,10 @@ sl_rc sl_armor_text_write(enum sl_armor_text_kind kind, struct sl_view payload, 
     assert(payload.len > 0);
     /* An armoured text may have at most 1500 characters (QUORUM-27). */
     if (payload.len > PAYLOAD_MAX || armored_length(markers, payload.len) > SL_ARMOR_TEXT_MAX)
-        return sl_fail(err, SL_E_USAGE,
-                       _("the request or answer does not fit into a text of %u characters\n"
-                         "  shorten the request's reason, or send the request through a keeper"),
-                       SL_ARMOR_TEXT_MAX);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("text-too-long"),
+                          _("the request or answer does not fit into a text of %u characters\n"
+                            "  shorten the request's reason, or send the request through a keeper"),
+                          SL_ARMOR_TEXT_MAX);
     memcpy(data, payload.at, payload.len);
     compute_checksum(kind, payload, data + payload.len);
     SL_TRY(sl_buf_put(&text, sl_view_of(markers->begin), err));
@@ -126,9 +126,9 @@ static sl_rc decode_and_verify_checksum(enum sl_armor_text_kind kind, struct sl_
     }
     /* A wrong checksum or any character outside base64 makes the text invalid (QUORUM-28). */
     if (!valid)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("the text was changed in transit: characters are missing or altered\n"
-                         "  ask the sender to send it again as an attached file"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                          _("the text was changed in transit: characters are missing or altered\n"
+                            "  ask the sender to send it again as an attached file"));
     return sl_buf_put(ret, (struct sl_view){ data, bytes - CHECKSUM_BYTES }, err);
 }
 
@@ -149,19 +149,21 @@ static sl_rc fail_text_not_found(enum sl_armor_text_kind kind, struct sl_view st
                                  size_t index, struct sl_err *err)
 {
     if (index > 0)
-        return sl_fail(err, SL_E_MISSING,
-                       _("the text that you gave contains no further request to the trustees, "
-                         "trustee's answer or contact file"));
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("wrong-file"),
+                          _("the text that you gave contains no further request to the trustees, "
+                            "trustee's answer or contact file"));
     for (enum sl_armor_text_kind other = 0; other < SL_ARMOR_TEXT_KINDS; other++) {
         struct sl_cur c = sl_cur_over(stripped);
         struct sl_view before;
         if (other != kind && skip_past_marker(&c, MARKERS[other].stripped_begin, &before))
-            return sl_fail(err, SL_E_USAGE, _("wrong kind of text: this is %s, not %s"),
-                           describe_text_kind(other), describe_text_kind(kind));
+            return sl_fail_as(err, SL_E_USAGE, SL_TAG("wrong-file"),
+                              _("wrong kind of text: this is %s, not %s"),
+                              describe_text_kind(other), describe_text_kind(kind));
     }
-    return sl_fail(err, SL_E_MISSING,
-                   _("the text that you gave contains no request to the trustees, trustee's answer "
-                     "or contact file"));
+    return sl_fail_as(
+        err, SL_E_MISSING, SL_TAG("wrong-file"),
+        _("the text that you gave contains no request to the trustees, trustee's answer "
+          "or contact file"));
 }
 
 sl_rc sl_armor_text_find_and_decode(enum sl_armor_text_kind kind, struct sl_view message,
@@ -178,10 +180,11 @@ sl_rc sl_armor_text_find_and_decode(enum sl_armor_text_kind kind, struct sl_view
     /* The whole message is stripped and searched for marker lines (QUORUM-29), so its size is
      * limited. */
     if (message.len > SL_ARMOR_TEXT_INPUT_MAX)
-        return sl_fail(err, SL_E_USAGE,
-                       _("the text is too large to search for a request, answer or contact file: "
-                         "%zu bytes; the limit is %u"),
-                       message.len, SL_ARMOR_TEXT_INPUT_MAX);
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_TAG("wrong-file"),
+            _("the text is too large to search for a request, answer or contact file: "
+              "%zu bytes; the limit is %u"),
+            message.len, SL_ARMOR_TEXT_INPUT_MAX);
     SL_TRY(sl_text_strip_mail_formatting(message, &stripped, err));
     struct sl_cur c = sl_cur_over(sl_buf_view(&stripped));
     for (size_t i = 0; i <= index; i++) {
@@ -193,9 +196,9 @@ sl_rc sl_armor_text_find_and_decode(enum sl_armor_text_kind kind, struct sl_view
         if (!has_end && i < index)
             return fail_text_not_found(kind, sl_buf_view(&stripped), index, err);
         if (!has_end)
-            return sl_fail(err, SL_E_BROKEN,
-                           _("the text is incomplete: its last line is missing\n"
-                             "  copy all of it, from BEGIN to END"));
+            return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
+                              _("the text is incomplete: its last line is missing\n"
+                                "  copy all of it, from BEGIN to END"));
     }
     return decode_and_verify_checksum(kind, body, ret, err);
 }

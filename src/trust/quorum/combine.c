@@ -45,8 +45,8 @@ static sl_rc check_distinct_trustees(const uint8_t *numbers, size_t count, unsig
     for (size_t k = 0; k < count; k++) {
         SL_TRY(sl_quorum_check_trustee_number(numbers[k], trustee_count, err));
         if ((seen & 1u << numbers[k]) != 0)
-            return sl_fail(err, SL_E_REFUSED,
-                           _("the approval of trustee %u can be counted only once"), numbers[k]);
+            return sl_fail_as(err, SL_E_REFUSED, SL_TAG("answer-repeated"),
+                              _("the approval of trustee %u can be counted only once"), numbers[k]);
         seen |= 1u << numbers[k];
     }
     return SL_OK;
@@ -99,8 +99,9 @@ sl_rc sl_combiner_verify_and_add_answer(struct sl_combiner *combiner,
         return rc;
     }
     if ((combiner->approved & bit) != 0) /* Each trustee counts only once (QUORUM-26). */
-        return sl_fail(err, SL_E_REFUSED,
-                       _("trustee %u has already approved, and is counted only once"), a->number);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("answer-repeated"),
+                          _("trustee %u has already approved, and is counted only once"),
+                          a->number);
     if (a->decision == SL_ANSWER_REFUSAL) {
         combiner->refused |= bit;
         return SL_OK;
@@ -127,11 +128,11 @@ sl_rc sl_combiner_decrypt_locker_key(const struct sl_combiner *combiner,
     size_t count = 0;
 
     if (missing > 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       N_("%u more trustee must approve before this locker can be unlocked",
-                          "%u more trustees must approve before this locker can be unlocked",
-                          missing),
-                       missing);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("waiting-for-trustees"),
+                          N_("%u more trustee must approve before this locker can be unlocked",
+                             "%u more trustees must approve before this locker can be unlocked",
+                             missing),
+                          missing);
     for (uint8_t number = 1; number <= combiner->quorum->count && count < combiner->quorum->need;
          number++) {
         if ((combiner->approved & 1u << number) == 0)

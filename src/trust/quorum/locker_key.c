@@ -170,14 +170,14 @@ sl_rc sl_locker_key_verify(const struct sl_quorum *q, const struct sl_locker_key
     /* The key must belong to the reader's production (QUORUM-12). */
     if (!sl_constant_time_equal(locker_key->production, q->production,
                                 sizeof locker_key->production))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("an encrypted locker key belongs to another production"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("file-for-other"),
+                          _("an encrypted locker key belongs to another production"));
     struct sl_dleq_statement s = sl_quorum_locker_dleq_statement(q, locker_key, context, &base2);
     /* The proof shows that the creator knew the random scalar r, and so did not derive this key
      * from another locker's (QUORUM-13). */
     if (!sl_quorum_dleq_verify(&s, &locker_key->proof))
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("may-be-forged"),
             _("an encrypted locker key was altered, or was not made for these trustees\n"
               "  approving it could unlock a different locker: nobody should approve it"));
     return SL_OK;

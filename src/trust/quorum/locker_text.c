@@ -168,9 +168,10 @@ static sl_rc verify_locker_text(const struct sl_quorum *q, const struct sl_locke
         (t->is_statement ? is_authentic_statement(t)
                          : sl_later_locker_matches_name(&t->key, t->name)))
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("the key that comes with this request does not belong to the locker or author "
-                     "that it names\n  do not answer, and tell the other trustees"));
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("may-be-forged"),
+        _("the key that comes with this request does not belong to the locker or author "
+          "that it names\n  do not answer, and tell the other trustees"));
 }
 
 sl_rc sl_locker_text_find_and_verify(struct sl_view message, const struct sl_quorum *q,
@@ -187,7 +188,7 @@ sl_rc sl_locker_text_find_and_verify(struct sl_view message, const struct sl_quo
         if (rc == SL_E_MISSING || rc == SL_E_USAGE)
             break;
         if (rc == SL_E_SYSTEM)
-            return sl_fail(err, rc, _("out of memory"));
+            return sl_fail_as(err, rc, SL_TAG("out-of-memory"), _("out of memory"));
         if (rc != SL_OK || sl_locker_text_read(sl_buf_view(&bytes), &t, NULL) != SL_OK) {
             damaged = true;
         } else if (sl_id_equal(&t.key.locker, &r->locker)) {
@@ -196,8 +197,9 @@ sl_rc sl_locker_text_find_and_verify(struct sl_view message, const struct sl_quo
             return SL_OK;
         }
     }
-    return sl_fail(err, damaged ? SL_E_BROKEN : SL_E_MISSING,
-                   _("this key folder does not know the requested locker or testimony, and the "
-                     "second part of the request, BEGIN SAFELIGHT LOCKER, is missing or damaged\n"
-                     "  ask for the whole file again"));
+    return sl_fail_as(
+        err, damaged ? SL_E_BROKEN : SL_E_MISSING, SL_TAG("file-damaged"),
+        _("this key folder does not know the requested locker or testimony, and the "
+          "second part of the request, BEGIN SAFELIGHT LOCKER, is missing or damaged\n"
+          "  ask for the whole file again"));
 }

@@ -69,8 +69,8 @@ static sl_rc validate_admins(const struct sl_motion_text *motion, sl_rc invalid_
     if (!is_valid_alias(motion->new_admin.alias))
         return sl_fail(err, invalid_rc, _("a motion has an invalid name for an administrator"));
     if (is_current_admin(motion, motion->new_admin.key))
-        return sl_fail(err, invalid_rc, _("'%s' is already an administrator"),
-                       motion->new_admin.alias);
+        return sl_fail_as(err, invalid_rc, SL_TAG("key-has-role"),
+                          _("'%s' is already an administrator"), motion->new_admin.alias);
     return SL_OK;
 }
 
@@ -84,8 +84,8 @@ static sl_rc validate_trustee_contact(const struct sl_motion_trustee *t, sl_rc i
 
     SL_TRY(sl_contact_file_write(&t->contact, &bytes, err));
     if (sl_contact_file_parse(sl_buf_view(&bytes), &contact, err) != SL_OK)
-        return sl_fail(
-            err, invalid_rc,
+        return sl_fail_as(
+            err, invalid_rc, SL_TAG("may-be-forged"),
             _("the contact file of '%s' was altered: its signature does not match its key"),
             t->alias);
     return SL_OK;
@@ -100,17 +100,18 @@ static sl_rc validate_new_trustee(const struct sl_motion_text *motion, size_t po
         return sl_fail(err, invalid_rc, _("a motion has an invalid name for trustee %zu"),
                        position + 1);
     if (is_current_admin(motion, t->contact.sign_key))
-        return sl_fail(err, invalid_rc, _("'%s' is an administrator, and cannot also be a trustee"),
-                       t->alias);
+        return sl_fail_as(err, invalid_rc, SL_TAG("key-has-role"),
+                          _("'%s' is an administrator, and cannot also be a trustee"), t->alias);
     for (size_t i = 0; i < position; i++) {
         const struct sl_motion_trustee *other = &motion->trustees[i];
         if (strcmp(other->alias, t->alias) == 0)
-            return sl_fail(err, invalid_rc, _("two trustees are called '%s'"), t->alias);
+            return sl_fail_as(err, invalid_rc, SL_TAG("name-taken", .name = t->alias),
+                              _("two trustees are called '%s'"), t->alias);
         if (keys_equal(other->contact.sign_key, t->contact.sign_key) ||
             memcmp(&other->contact.recipient, &t->contact.recipient, sizeof t->contact.recipient) ==
                 0)
-            return sl_fail(err, invalid_rc, _("'%s' and '%s' have the same key"), other->alias,
-                           t->alias);
+            return sl_fail_as(err, invalid_rc, SL_TAG("key-has-role"),
+                              _("'%s' and '%s' have the same key"), other->alias, t->alias);
     }
     return validate_trustee_contact(t, invalid_rc, err);
 }
@@ -121,8 +122,8 @@ static sl_rc validate_new_trustees(const struct sl_motion_text *motion, sl_rc in
     uint32_t valid_mask = (2u << SL_TRUSTEES_MAX) - 2u;
 
     if (motion->need < 2 || motion->need > motion->count || motion->count > SL_TRUSTEES_MAX)
-        return sl_fail(
-            err, invalid_rc,
+        return sl_fail_as(
+            err, invalid_rc, SL_TAG("bad-quorum"),
             _("cannot require %u of %u new trustees to unlock: the number required must be from 2 "
               "to the number of trustees, and there can be at most %u trustees"),
             motion->need, motion->count, SL_TRUSTEES_MAX);
@@ -405,9 +406,9 @@ sl_rc sl_motion_text_read(struct sl_view in, struct sl_motion_text *ret, struct 
     }
     /* The text must be byte for byte what the writer produces from its values (ORDER-1). */
     if (!parsed || !sl_field_equal(sl_buf_view(&reencoded), in))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("this motion was altered, or is not a motion: it is not exactly as "
-                         "Safelight writes it"));
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("may-be-forged"),
+                          _("this motion was altered, or is not a motion: it is not exactly as "
+                            "Safelight writes it"));
     sl_sha256_of(in, motion.hash);
     *ret = motion;
     return SL_OK;
@@ -419,16 +420,17 @@ sl_rc sl_motion_text_check_fits_quorum(const struct sl_motion_text *motion,
                                        const struct sl_quorum *q, struct sl_err *err)
 {
     if (!sl_constant_time_equal(motion->production, q->production, sizeof q->production))
-        return sl_fail(err, SL_E_REFUSED, _("the motion belongs to another production"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("file-for-other"),
+                          _("the motion belongs to another production"));
     if (motion->epoch != q->epoch)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the motion is for another set of trustees (set number %u, not %u)"),
-                       motion->epoch, q->epoch);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("motion-outdated"),
+                          _("the motion is for another set of trustees (set number %u, not %u)"),
+                          motion->epoch, q->epoch);
     if (!motion->replaces_trustees) {
         if (sl_quorum_trustee_number(q, motion->new_admin.key) > 0)
-            return sl_fail(err, SL_E_REFUSED,
-                           _("'%s' is a trustee, and cannot also be an administrator"),
-                           motion->new_admin.alias);
+            return sl_fail_as(err, SL_E_REFUSED, SL_TAG("key-has-role"),
+                              _("'%s' is a trustee, and cannot also be an administrator"),
+                              motion->new_admin.alias);
         return SL_OK;
     }
     if (motion->dealers >> q->count > 1 || (unsigned)__builtin_popcount(motion->dealers) != q->need)
@@ -438,9 +440,10 @@ sl_rc sl_motion_text_check_fits_quorum(const struct sl_motion_text *motion,
                        q->need, q->count);
     for (size_t i = 0; i < motion->count; i++)
         if (sl_quorum_trustee_number(q, motion->trustees[i].contact.sign_key) > 0)
-            return sl_fail(err, SL_E_REFUSED,
-                           _("the contact file of '%s' has the key of a current trustee: everyone "
-                             "in the new set of trustees must create a new contact file"),
-                           motion->trustees[i].alias);
+            return sl_fail_as(
+                err, SL_E_REFUSED, SL_TAG("key-has-role"),
+                _("the contact file of '%s' has the key of a current trustee: everyone "
+                  "in the new set of trustees must create a new contact file"),
+                motion->trustees[i].alias);
     return SL_OK;
 }

@@ -133,7 +133,8 @@ sl_rc sl_request_read_and_verify(struct sl_view in, struct sl_request *ret, stru
     SL_TRY(sl_cur_end(&c, _("a request"), err));
     /* The requester must have signed all bytes before the signature (QUORUM-19). */
     if (!sl_sign_verify(r.requester, PURPOSE, message, signature))
-        return sl_fail(err, SL_E_REFUSED, _("a request is not signed by the person that it names"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("may-be-forged"),
+                          _("a request is not signed by the person that it names"));
     sl_sha256_of(in, r.hash);
     *ret = r;
     return SL_OK;
@@ -146,19 +147,20 @@ sl_rc sl_request_check_matches_locker(const struct sl_quorum *q,
     /* A trustee must not answer a request for another production, quorum epoch or locker
      * (QUORUM-20). */
     if (!sl_constant_time_equal(r->production, q->production, sizeof r->production))
-        return sl_fail(err, SL_E_REFUSED, _("the request belongs to another production"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("file-for-other"),
+                          _("the request belongs to another production"));
     if (r->quorum_epoch != q->epoch)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("request-outdated"),
             _("the request is for another set of trustees (set number %u; the current set is %u)\n"
               "  if the requester's disks missed the change, a trustee connects one of them and "
               "runs: safelight repair\n"
               "  then make a new request: safelight unlock"),
             r->quorum_epoch, q->epoch);
     if (!sl_id_equal(&r->locker, &locker_key->locker) || r->locker_epoch != locker_key->epoch)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the request to unlock cannot be used: it is for another locker, or "
-                         "another version of its key"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("request-outdated"),
+                          _("the request to unlock cannot be used: it is for another locker, or "
+                            "another version of its key"));
     return SL_OK;
 }
 
@@ -172,8 +174,8 @@ sl_rc sl_request_check_not_expired(const struct sl_request *r, int64_t now, stru
         return SL_OK;
     if (gmtime_r(&when, &tm) != NULL)
         (void)strftime(date, sizeof date, "%Y-%m-%d %H:%M UTC", &tm);
-    return sl_fail(err, SL_E_REFUSED,
-                   _("the request expired on %s, according to this machine's clock\n"
-                     "  make a new request: safelight unlock"),
-                   date);
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("request-outdated"),
+                      _("the request expired on %s, according to this machine's clock\n"
+                        "  make a new request: safelight unlock"),
+                      date);
 }

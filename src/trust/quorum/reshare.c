@@ -356,9 +356,9 @@ sl_rc sl_reshare_compute_quorum(const struct sl_reshare *reshare, struct sl_quor
                          "trustees make the new shares"),
                        __builtin_ctz(reshare->cheaters));
     if (missing != 0)
-        return sl_fail(err, SL_E_MISSING,
-                       _("trustee %d has not made the shares for the new trustees yet"),
-                       __builtin_ctz(missing));
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("waiting-for-trustees"),
+                          _("trustee %d has not made the shares for the new trustees yet"),
+                          __builtin_ctz(missing));
     /* No new commitment may be the identity element (DEAL-5). */
     for (size_t i = 0; i < q.need; i++)
         if (!sl_point_sum_get(&reshare->sums[i], &q.commitments[i]))
@@ -367,9 +367,10 @@ sl_rc sl_reshare_compute_quorum(const struct sl_reshare *reshare, struct sl_quor
                              "them sabotaged them"));
     /* The first commitment is the quorum's public key, which resharing must not change (DEAL-5). */
     if (!sl_point_equal(&q.commitments[0], &reshare->quorum->commitments[0]))
-        return sl_fail(err, SL_E_BROKEN,
-                       _("this machine made a calculation error while checking the new trustees' "
-                         "shares: do not use this machine"));
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("computer-faulty"),
+            _("this machine made a calculation error while checking the new trustees' "
+              "shares: do not use this machine"));
     *ret = q;
     return SL_OK;
 }

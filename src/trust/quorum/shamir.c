@@ -28,9 +28,9 @@ sl_rc sl_quorum_check_threshold(unsigned need, unsigned count, struct sl_err *er
         return sl_fail(err, SL_E_USAGE, _("there must be 1 to %u trustees, not %u"),
                        SL_TRUSTEES_MAX, count);
     if (need < 1 || need > count)
-        return sl_fail(err, SL_E_USAGE,
-                       _("it is not possible to require %u of %u trustees: choose 1 to %u"), need,
-                       count, count);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("bad-quorum"),
+                          _("it is not possible to require %u of %u trustees: choose 1 to %u"),
+                          need, count, count);
     return SL_OK;
 }
 
@@ -173,7 +173,8 @@ sl_rc sl_quorum_verify_share(const struct sl_quorum *q, const struct sl_share *s
 
     /* The share must match the quorum's production, epoch, size and commitments (QUORUM-8). */
     if (!sl_constant_time_equal(s->production, q->production, sizeof s->production))
-        return sl_fail(err, SL_E_REFUSED, _("share %u belongs to another production"), s->number);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("file-for-other"),
+                          _("share %u belongs to another production"), s->number);
     if (s->epoch != q->epoch)
         return sl_fail(err, SL_E_REFUSED,
                        _("share %u is for another set of trustees (set number %u, not %u)"),
@@ -185,8 +186,8 @@ sl_rc sl_quorum_verify_share(const struct sl_quorum *q, const struct sl_share *s
             s->number, s->need, s->count, q->need, q->count);
     SL_TRY(sl_quorum_compute_public_share(q, s->number, &expected, err));
     if (!sl_point_mul_base_secret(s->key.bytes, &actual) || !sl_point_equal(&expected, &actual))
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("may-be-forged"),
             _("share %u does not match the published values for verifying the trustees' shares\n"
               "  this trustee was given a false share: do not accept it"),
             s->number);
