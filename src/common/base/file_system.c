@@ -97,61 +97,67 @@ static bool is_device_writable(const struct sl_os *os, const char *device)
     return f.fd >= 0 && sl_os_pread_all(os, f.fd, &flag, 1, 0) == 1 && flag == '0';
 }
 
-static const char *why_read_only(const struct sl_os *os, const struct sl_os_space *space)
+static sl_rc fail_read_only(const struct sl_os *os, const struct sl_os_space *space,
+                            struct sl_err *err)
 {
     struct sl_file_system fs = { 0 };
 
     if (space->device[0] != '\0' && !space->windows)
         sl_file_system_identify(os, space->device, &fs);
     if (strcmp(fs.type, "hfsplus") == 0 || strcmp(fs.type, "apfs") == 0)
-        return _("the disk is formatted for a Mac, as Mac OS Extended (HFS+) with a journal or as "
-                 "APFS, so it is read-only on Linux\n"
-                 "  use a disk formatted as exFAT; formatting erases a disk");
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("read-only-mac", .code = "read-only"),
+            _("the disk is formatted for a Mac, as Mac OS Extended (HFS+) with a journal or as "
+              "APFS, so it is read-only on Linux\n"
+              "  use a disk formatted as exFAT; formatting erases a disk"));
     if (strcmp(fs.type, "iso9660") == 0 || strcmp(fs.type, "squashfs") == 0)
-        return _("the disk has a read-only format, like a DVD or an installer\n"
-                 "  use a disk formatted as exFAT; formatting erases a disk");
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("read-only-format", .code = "read-only"),
+                          _("the disk has a read-only format, like a DVD or an installer\n"
+                            "  use a disk formatted as exFAT; formatting erases a disk"));
     if (!fs.on_block_device || !is_device_writable(os, space->device))
-        return _("the disk is mounted read-only, so it cannot store footage\n"
-                 "  check its write-protect switch, repair it, or use another disk");
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("read-only", .code = "read-only"),
+                          _("the disk is mounted read-only, so it cannot store footage\n"
+                            "  check its write-protect switch, repair it, or use another disk"));
     if (space->ntfs || strcmp(fs.type, "ntfs") == 0)
-        return _("this NTFS disk is read-only, probably because Windows was hibernated or did not "
-                 "eject it\n"
-                 "  on Windows, repair it with chkdsk /f, and eject it; or use another disk");
-    return _(
-        "the disk is read-only because its file system has errors, or because it was mounted so\n"
-        "  repair its file system (in Disks, or with fsck), and plug it in again");
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("read-only-ntfs", .code = "read-only"),
+            _("this NTFS disk is read-only, probably because Windows was hibernated or did not "
+              "eject it\n"
+              "  on Windows, repair it with chkdsk /f, and eject it; or use another disk"));
+    return sl_fail_as(
+        err, SL_E_SYSTEM, SL_TAG("read-only-errors", .code = "read-only"),
+        _("the disk is read-only because its file system has errors, or because it was mounted so\n"
+          "  repair its file system (in Disks, or with fsck), and plug it in again"));
 }
 
-struct sl_disk_warning sl_file_system_warning(const struct sl_os *os,
-                                              const struct sl_os_space *space)
+sl_rc sl_file_system_check_for_keeper(const struct sl_os *os, const struct sl_os_space *space,
+                                      struct sl_err *err)
 {
     struct sl_file_system fuse = { 0 };
 
     if (space->read_only)
-        return (struct sl_disk_warning){ "read-only", why_read_only(os, space) };
+        return fail_read_only(os, space, err);
     if (space->fuse && space->device[0] != '\0')
         sl_file_system_identify(os, space->device, &fuse);
     if (space->ntfs || strcmp(fuse.type, "ntfs") == 0)
-        return (struct sl_disk_warning){
-            "ntfs", _("the disk is formatted as NTFS, which can stay broken after it is unplugged "
-                      "during a write\n"
-                      "  use a disk formatted as exFAT, mounted by the kernel and not by "
-                      "exfat-fuse; formatting erases a disk")
-        };
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("disk-ntfs", .code = "ntfs"),
+            _("the disk is formatted as NTFS, which can stay broken after it is unplugged "
+              "during a write\n"
+              "  use a disk formatted as exFAT, mounted by the kernel and not by "
+              "exfat-fuse; formatting erases a disk"));
     if (strcmp(fuse.type, "exfat") == 0)
-        return (struct sl_disk_warning){
-            "exfat-fuse",
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("disk-driver", .code = "exfat-fuse"),
             _("the disk is mounted by exfat-fuse, which may be unable to store footage\n"
               "  keep exFAT, remove the package exfat-fuse, and plug the disk in again: the kernel "
-              "then mounts it")
-        };
+              "then mounts it"));
     if (fuse.on_block_device && fuse.type[0] == '\0')
-        return (struct sl_disk_warning){
-            "fuse", _("the disk is mounted through FUSE, probably as NTFS or by exfat-fuse: "
-                      "neither is reliable for footage\n"
-                      "  use a disk formatted as exFAT, and remove the package exfat-fuse")
-        };
-    return (struct sl_disk_warning){ "", "" };
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("disk-driver", .code = "fuse"),
+                          _("the disk is mounted through FUSE, probably as NTFS or by exfat-fuse: "
+                            "neither is reliable for footage\n"
+                            "  use a disk formatted as exFAT, and remove the package exfat-fuse"));
+    return SL_OK;
 }
 
 bool sl_file_system_needs_unplugging(const struct sl_os *os, int folder)
@@ -164,24 +170,13 @@ bool sl_file_system_needs_unplugging(const struct sl_os *os, int folder)
            os->drop_cache(os->self, folder, 0, 0) < 0 && (errno == EACCES || errno == EPERM);
 }
 
-/* The cleanup after a failure may change errno, but sl_fail_errno() has described it. */
-static bool ends_with_errno(const struct sl_err *err, int number)
-{
-    const char *description = strerrordesc_np(number);
-    const size_t len = strlen(err->text);
-
-    return description != NULL && len >= strlen(description) &&
-           strcmp(err->text + len - strlen(description), description) == 0;
-}
-
 bool sl_file_system_is_disk_error(const struct sl_err *err)
 {
 #ifdef EUCLEAN
-    if (ends_with_errno(err, EUCLEAN))
+    if (err->system_error == EUCLEAN)
         return true;
 #endif
-    return ends_with_errno(err, EIO) || ends_with_errno(err, EBADMSG) ||
-           ends_with_errno(err, EROFS);
+    return err->system_error == EIO || err->system_error == EBADMSG || err->system_error == EROFS;
 }
 
 sl_rc sl_file_system_explain_write_error(const struct sl_os *os, int folder, sl_rc rc,
@@ -196,13 +191,16 @@ sl_rc sl_file_system_explain_write_error(const struct sl_os *os, int folder, sl_
     if (os->space(os->self, folder, &space) == 0 && space.device[0] == '\0')
         return rc;
     const struct sl_err cause = *err;
-    if (!ends_with_errno(err, EROFS))
+    if (err->system_error != EROFS)
         return sl_fail_as(
             err, rc, SL_TAG("io-error", .cause = &cause),
             _("the disk failed: check its cable, and repair its file system (in Disks, "
               "or with fsck or chkdsk); %s"),
             cause.text);
-    const char *why = why_read_only(os, &space), *advice = why + strcspn(why, "\n");
-    return sl_fail(err, rc, _("%.*s; %s (%s)"), (int)(advice - why), why,
-                   advice + strspn(advice, "\n "), strerrordesc_np(EROFS));
+    struct sl_err why = { 0 };
+    (void)fail_read_only(os, &space, &why);
+    const char *advice = why.text + strcspn(why.text, "\n");
+    return sl_fail_as(err, rc, SL_CAUSE(&why, .code = ""), _("%.*s; %s (%s)"),
+                      (int)(advice - why.text), why.text, advice + strspn(advice, "\n "),
+                      strerrordesc_np(EROFS));
 }

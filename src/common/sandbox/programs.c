@@ -92,7 +92,10 @@ sl_rc sl_program_fail_not_started(const char *program, int errnum, struct sl_err
                             "  install Safelight again"),
                           program);
     const char *reason = strerrordesc_np(errnum);
-    return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-helper", .code = "no-helper"),
+    struct sl_err cause;
+    errno = errnum;
+    (void)sl_fail_errno(&cause, "%s", program);
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-helper", .cause = &cause, .code = "no-helper"),
                       _("the program %s, which is part of Safelight, cannot be started: %s"),
                       program, reason != NULL ? reason : "?");
 }

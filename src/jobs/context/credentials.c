@@ -205,6 +205,12 @@ sl_rc sl_credentials_reject_keeper_in_home(struct sl *sl, const struct sl_home_a
                       k->alias);
 }
 
+static void warn_of_disk(const struct sl *sl, const char *keeper, struct sl_err why)
+{
+    sl_warn(sl, SL_TAG("keeper-failed", .keeper = keeper, .cause = &why), _("keeper '%s': %s"),
+            keeper, why.text);
+}
+
 void sl_credentials_warn_file_system(struct sl *sl, const struct sl_keeper_info *k)
 {
     const struct sl_os *os = sl_context_os(sl);
@@ -217,17 +223,19 @@ void sl_credentials_warn_file_system(struct sl *sl, const struct sl_keeper_info 
      * keeper. */
     if (dir.fd < 0 || os->space(os->self, dir.fd, &space) != 0)
         return;
-    const struct sl_disk_warning warning = sl_file_system_warning(os, &space);
-    if (warning.kind[0] != '\0')
-        sl_warn(sl, NULL, _("keeper '%s': %s"), k->alias, warning.text);
-    if (!space.read_only && sl_file_system_needs_unplugging(os, dir.fd))
-        sl_warn(sl, NULL, _("keeper '%s': %s"), k->alias,
-                _("on Linux, a copy on this disk counts only after you have unplugged it once; the "
-                  "offload guides you (in a script: --unplug)"));
+    struct sl_err why = { 0 };
+    if (sl_file_system_check_for_keeper(os, &space, &why) != SL_OK)
+        warn_of_disk(sl, k->alias, why);
+    if (!space.read_only && sl_file_system_needs_unplugging(os, dir.fd)) {
+        (void)sl_fail_as(&why, SL_E_UNSAFE, SL_TAG("unplugging-needed"),
+                         _("on Linux, a copy on this disk counts only after you have unplugged it "
+                           "once; the offload guides you (in a script: --unplug)"));
+        warn_of_disk(sl, k->alias, why);
+    }
     if (sl_disk_kind_never_counts(os, k->url))
-        sl_warn(sl, NULL, _("keeper '%s': %s"), k->alias, sl_disk_kind_never_counts_text());
+        warn_of_disk(sl, k->alias, sl_disk_kind_never_counts_warning());
     if (sl_windows_has_no_disk(os, k->url))
-        sl_warn(sl, NULL, _("keeper '%s': %s"), k->alias, sl_disk_kind_no_disk_text());
+        warn_of_disk(sl, k->alias, sl_disk_kind_no_disk_warning());
 }
 
 /* ---- Passing credentials on to kits and other homes ---- */

@@ -208,7 +208,7 @@ static sl_rc inspect_and_report_mounted_disk(void *ctx, const char *folder, stru
     struct sl_plugged disk = { .folder = folder, .warning_kind = "", .warning = "" };
     struct sl_os_space space = { 0 };
     struct sl_disk_kind kind = { 0 };
-    struct sl_err cause = { 0 };
+    struct sl_err cause = { 0 }, warning = { 0 };
 
     sl_rc rc = sl_card_open(os, folder, &card, &cause);
     if (rc == SL_E_MISSING) /* The disk was unplugged, or another file system is mounted over it. */
@@ -235,13 +235,14 @@ static sl_rc inspect_and_report_mounted_disk(void *ctx, const char *folder, stru
             return SL_OK;
     }
     if (rc != SL_OK)
-        (void)snprintf(disk.trouble, sizeof disk.trouble, "%s", cause.text);
+        SL_SET_MESSAGE(disk.trouble, SL_CAUSE(&cause), "%s", cause.text);
     if (rc == SL_OK && !disk.card) {
-        struct sl_disk_warning warning = sl_file_system_warning(os, &space);
+        (void)sl_file_system_check_for_keeper(os, &space, &warning);
         if (kind.no_disk && !space.read_only)
-            warning = (struct sl_disk_warning){ "no-disk", sl_disk_kind_no_disk_text() };
+            warning = sl_disk_kind_no_disk_warning();
         disk.warning_kind = warning.kind;
         disk.warning = warning.text;
+        disk.warning_meaning = warning.meaning;
     }
     make_roll_name_unique(list, disk.roll);
     SL_TRY(join_notices(&notices, &lines, err));

@@ -27,6 +27,7 @@ static void explain_why_unmounted(struct sl_unmounted *disk)
 {
     static const char *const encrypted[] = { "crypto_LUKS", "BitLocker", NULL };
 
+    disk->reason_meaning = sl_meaning_of(SL_TAG("disk-not-open"));
     if (strcmp(disk->file_system, "ntfs") == 0) {
         disk->reason_kind = "ntfs";
         disk->reason =

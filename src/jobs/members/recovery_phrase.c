@@ -21,9 +21,9 @@
 #include "members/recovery_record.h"
 #include "text/phrase_sheet.h"
 
-#define LINE_MAX     2048u
-#define SENTENCE_MAX 300u
-#define CTRL_D       '\x04' /* ends the phrase, like the end of the file */
+#define LINE_MAX    2048u
+#define SIMILAR_MAX 150u
+#define CTRL_D      '\x04' /* ends the phrase, like the end of the file */
 
 static_assert(SL_KEY_WORDS == SL_RECOVERY_PHRASE_LENGTH, "one number of words");
 
@@ -52,27 +52,28 @@ static void list_similar_words(const struct sl_phrase_word *word, char *ret, siz
 
 /* Reports a wrong word by its position (WORDS-2). The text is shown only if it resembles a listed
  * word, because anything else may be a passphrase typed by mistake. */
-static void describe_wrong_word(const struct sl_phrase_word *word, unsigned position,
-                                char ret[SENTENCE_MAX])
+static sl_rc fail_wrong_word(const struct sl_phrase_word *word, unsigned position,
+                             struct sl_err *err)
 {
-    char similar[SENTENCE_MAX / 2];
+    const struct sl_tag *tag = SL_TAG("phrase-word-wrong", .word = SL_NUMBER(position));
+    char similar[SIMILAR_MAX];
 
     list_similar_words(word, similar, sizeof similar);
     if (word->unknown)
-        (void)snprintf(ret, SENTENCE_MAX,
-                       _("word %u is missing from the recovery phrase: Safelight can find it with "
-                         "your contact file: --card CONTACT"),
-                       position);
-    else if (word->suggestion_count > 0)
-        (void)snprintf(ret, SENTENCE_MAX,
-                       _("word %u, '%s', is not in the word list. Did you mean %s? Check your "
-                         "recovery phrase."),
-                       position, word->typed, similar);
-    else
-        (void)snprintf(ret, SENTENCE_MAX,
-                       _("word %u is not in the word list for recovery phrases: use English words "
-                         "of three to eight letters, or numbers from 1 to 2048"),
-                       position);
+        return sl_fail_as(
+            err, SL_E_USAGE, tag,
+            _("word %u is missing from the recovery phrase: Safelight can find it with "
+              "your contact file: --card CONTACT"),
+            position);
+    if (word->suggestion_count > 0)
+        return sl_fail_as(err, SL_E_USAGE, tag,
+                          _("word %u, '%s', is not in the word list. Did you mean %s? Check your "
+                            "recovery phrase."),
+                          position, word->typed, similar);
+    return sl_fail_as(err, SL_E_USAGE, tag,
+                      _("word %u is not in the word list for recovery phrases: use English words "
+                        "of three to eight letters, or numbers from 1 to 2048"),
+                      position);
 }
 
 /* Adds the words of one line to the phrase. At the first mistake it stops and returns SL_E_USAGE,
@@ -80,7 +81,6 @@ static void describe_wrong_word(const struct sl_phrase_word *word, unsigned posi
 static sl_rc parse_phrase_line(struct phrase_input *input, size_t len, struct sl_err *err)
 {
     const struct sl_phrase_sheet *phrase = &input->phrase;
-    char sentence[SENTENCE_MAX];
 
     SL_TRY(sl_phrase_sheet_add_text(&input->phrase,
                                     (struct sl_view){ (const uint8_t *)input->line, len }, err));
@@ -101,8 +101,7 @@ static sl_rc parse_phrase_line(struct phrase_input *input, size_t len, struct sl
                           SL_TAG("phrase-word-wrong", .word = SL_NUMBER(phrase->problem_position)),
                           _("word %u of the recovery phrase does not match the number beside it"),
                           phrase->problem_position);
-    describe_wrong_word(&phrase->problem_word, phrase->problem_position, sentence);
-    return sl_fail(err, SL_E_USAGE, "%s", sentence);
+    return fail_wrong_word(&phrase->problem_word, phrase->problem_position, err);
 }
 
 /* ---- Reading the recovery phrase from a file descriptor or the terminal ---- */
@@ -266,8 +265,8 @@ static bool correct_word_order(struct phrase_check *check, sl_phrase_confirm_fn 
         sl_phrase_detect_and_fix_word_order(check->input->phrase.numbers, is_correct, check);
 
     if (order != SL_PHRASE_NO_ORDER)
-        sl_log(check->sl, SL_SAY_INFO, _("%s; the order has been corrected"),
-               describe_word_order(order));
+        sl_log_as(check->sl, SL_SAY_INFO, SL_TAG("phrase-wrong"),
+                  _("%s; the order has been corrected"), describe_word_order(order));
     return order != SL_PHRASE_NO_ORDER;
 }
 
@@ -326,10 +325,11 @@ static sl_rc fail_invalid_phrase(struct phrase_input *input, struct sl_err *err)
           "  Safelight can find the mistake with your contact file: --card CONTACT");
 
     if (order == SL_PHRASE_NO_ORDER)
-        return sl_fail_as(err, SL_E_REFUSED, SL_CODE("phrase-wrong"), "%s", mistake);
-    return sl_fail_as(err, SL_E_REFUSED, SL_CODE(sl_phrase_order_reason_code(order)),
-                      _("%s\n  if you are sure of the order, then %s"), describe_word_order(order),
-                      mistake);
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("phrase-wrong", .code = "phrase-wrong"), "%s",
+                          mistake);
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("phrase-wrong", .code = sl_phrase_order_reason_code(order)),
+        _("%s\n  if you are sure of the order, then %s"), describe_word_order(order), mistake);
 }
 
 sl_rc sl_recovery_phrase_read_and_derive_identity(struct sl *sl, const struct sl_words_from *from,

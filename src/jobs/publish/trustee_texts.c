@@ -188,7 +188,7 @@ static sl_rc describe_text_and_record_shown(struct sl *sl, const struct sl_produ
     sl_rc rc = check_can_sign(prod, j, request, &cause);
     if (rc == SL_E_SYSTEM)
         return sl_fail_from(err, rc, &cause);
-    (void)snprintf(line->why_not, sizeof line->why_not, "%s", cause.text);
+    SL_SET_MESSAGE(line->why_not, SL_CAUSE(&cause), "%s", cause.text);
     line->hands_on = request->is_successor_file;
     if (rc == SL_OK)
         line->text = (const char *)request->text.text.at;

@@ -80,10 +80,12 @@ static sl_rc add_dealing_from_entry(struct sl_motion_handover *handover, struct 
         rc = sl_reshare_add_dealing(&handover->reshare, dealer, sl_buf_view(&journal_body), &cause);
     if (rc == SL_E_SYSTEM)
         return sl_fail_from(err, rc, &cause);
-    if (handover->reshare.cheaters != invalid_before && handover->dealing_error[0] == '\0')
-        (void)snprintf(handover->dealing_error, sizeof handover->dealing_error,
-                       _("trustee '%s' sent invalid data for making the new trustees' shares: %s"),
-                       handover->old_quorum->aliases[dealer - 1], cause.text);
+    if (handover->reshare.cheaters != invalid_before && handover->dealing_error.rc == SL_OK)
+        (void)sl_fail_as(
+            &handover->dealing_error, SL_E_REFUSED,
+            SL_TAG("answer-false", .name = handover->old_quorum->aliases[dealer - 1]),
+            _("trustee '%s' sent invalid data for making the new trustees' shares: %s"),
+            handover->old_quorum->aliases[dealer - 1], cause.text);
     return SL_OK;
 }
 
@@ -106,7 +108,7 @@ sl_rc sl_motion_handover_load(struct sl_journal *j, const struct sl_journal_moti
     SL_TRY(sl_motions_get_new_quorum(j, motion, is_complete ? &new_quorum : NULL, &ret->new_quorum,
                                      &ret->is_final, err));
     if (ret->is_final)
-        ret->dealing_error[0] = '\0';
+        ret->dealing_error = (struct sl_err){ 0 };
     ret->next_step = find_next_step(chain, ret);
     return SL_OK;
 }
@@ -216,7 +218,8 @@ sl_rc sl_motion_handover_describe(const struct sl_vault *v, struct sl_journal *j
                               : own_trustee_number(handover.old_quorum, v);
     format_awaited_names(&handover, awaited, ret);
     ret->mine = own_number > 0 && (awaited >> own_number & 1) != 0;
-    (void)snprintf(ret->why_not, sizeof ret->why_not, "%s", handover.dealing_error);
+    SL_SET_MESSAGE(ret->why_not, SL_CAUSE(&handover.dealing_error), "%s",
+                   handover.dealing_error.text);
     return SL_OK;
 }
 
@@ -381,12 +384,12 @@ static sl_rc publish_handover_vote(struct sl *sl, struct sl_production *prod, st
 static sl_rc fail_nothing_to_do(const struct sl_motion_handover *handover,
                                 const struct sl_order_shown *line, struct sl_err *err)
 {
-    if (handover->dealing_error[0] != '\0')
-        return sl_fail(err, SL_E_REFUSED,
-                       _("%s\n"
-                         "  propose the new trustees again, and choose other trustees to pass "
-                         "their shares on, with --dealers"),
-                       handover->dealing_error);
+    if (handover->dealing_error.rc != SL_OK)
+        return sl_fail_as(err, SL_E_REFUSED, SL_CAUSE(&handover->dealing_error),
+                          _("%s\n"
+                            "  propose the new trustees again, and choose other trustees to pass "
+                            "their shares on, with --dealers"),
+                          handover->dealing_error.text);
     return sl_fail_as(err, SL_E_RETRY, SL_TAG("waiting-for-trustees"),
                       handover->next_step == SL_HANDOVER_STEP_ACCEPT
                           ? _("there is nothing for you to do yet: these people must still run "
@@ -414,7 +417,7 @@ sl_rc sl_motion_handover_do_next_step(struct sl *sl, struct sl_production *prod,
         return SL_OK;
     }
     if (!line->mine || handover.next_step == SL_HANDOVER_STEP_ACCEPT ||
-        handover.dealing_error[0] != '\0')
+        handover.dealing_error.rc != SL_OK)
         return fail_nothing_to_do(&handover, line, err);
     if (handover.next_step == SL_HANDOVER_STEP_HAND_OVER)
         SL_TRY(check_can_hand_over(sl, prod->vault, j, &handover, err));

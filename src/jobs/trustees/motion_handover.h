@@ -24,7 +24,7 @@ struct sl_motion_handover {
     bool is_final; /* somebody has handed over, so later dealings change nothing */
     struct sl_reshare reshare;
     enum sl_motion_handover_step next_step;
-    char dealing_error[400]; /* the first invalid dealing and its author; "" if none */
+    struct sl_err dealing_error; /* the first invalid dealing and its author; rc 0 if none */
 };
 
 /* Determines the motion's progress, and combines the share of `person` (may be NULL). All arguments

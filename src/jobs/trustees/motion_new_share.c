@@ -111,12 +111,13 @@ sl_rc sl_motion_accept_new_share(struct sl *sl, struct sl_production *prod, stru
     /* This warning must appear before the user is asked whether to store a recovery record. */
     sl_recovery_phrase_warn_trustee(sl);
     SL_TRY(sl_motion_handover_load(j, motion, prod->vault->person, &handover, err));
-    if (handover.dealing_error[0] != '\0')
-        return sl_fail(err, SL_E_REFUSED,
-                       _("%s\n"
-                         "  nothing was accepted, so you have no share as a new trustee: tell the "
-                         "other trustees"),
-                       handover.dealing_error);
+    if (handover.dealing_error.rc != SL_OK)
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_CAUSE(&handover.dealing_error),
+            _("%s\n"
+              "  nothing was accepted, so you have no share as a new trustee: tell the "
+              "other trustees"),
+            handover.dealing_error.text);
     sl_rc rc = load_or_combine_share(prod, &handover, &new_quorum, &share, err);
     if (rc == SL_E_MISSING) {
         SL_TRY(sl_motion_handover_describe(prod->vault, j, motion, &line, err));

@@ -84,7 +84,7 @@ sl_rc sl_motion_describe(const struct sl_production *prod, struct sl_journal *j,
     ret->said_yes = number > 0 && (motion->votes[quorum - chain->quorums] >> number & 1) != 0;
     if (!motion->passed)
         (void)sl_motion_check_approvable(j, &motion->parsed, motion->has_trustee_support, &cause);
-    (void)snprintf(ret->why_not, sizeof ret->why_not, "%s", cause.text);
+    SL_SET_MESSAGE(ret->why_not, SL_CAUSE(&cause), "%s", cause.text);
     return motion->parsed.replaces_trustees
                ? sl_motion_handover_describe(prod->vault, j, motion, ret, err)
                : SL_OK;

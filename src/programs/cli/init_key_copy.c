@@ -87,7 +87,7 @@ static sl_rc offer_disk_for_key_copy(void *ctx, const struct sl_plugged *disk, s
         if (!sl_cli_init_is_external(disk))
             sl_cli_print_wrapped_stderr(o, _("  warning: %s\n"),
                                         disk->built_in ? _("built into this computer")
-                                                       : sl_disk_kind_no_disk_text());
+                                                       : sl_disk_kind_no_disk_warning().text);
         else if (menu->suggested == 0)
             menu->suggested = menu->count;
     }

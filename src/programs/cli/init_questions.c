@@ -137,7 +137,8 @@ static sl_rc add_disk_to_menu_if_usable(void *ctx, const struct sl_plugged *disk
         if (disk->built_in)
             sl_cli_print_wrapped_stderr(o, "  %s\n", _("built into this computer"));
         if (d->never_counts)
-            sl_cli_print_wrapped_stderr(o, _("  warning: %s\n"), sl_disk_kind_never_counts_text());
+            sl_cli_print_wrapped_stderr(o, _("  warning: %s\n"),
+                                        sl_disk_kind_never_counts_warning().text);
         if (disk->warning[0] != '\0')
             sl_cli_print_wrapped_stderr(o, _("  warning: %s\n"), disk->warning);
     }

@@ -148,7 +148,7 @@ sl_rc sl_quorum_create_approval(const struct sl_quorum *q, const struct sl_answe
     a.decision = SL_ANSWER_APPROVAL;
     SL_TRY(sl_quorum_compute_public_share(q, a.number, &public_share, err));
     if (!sl_point_mul_secret(&subject->c, share->key.bytes, &a.partial))
-        return sl_fail(err, SL_E_SYSTEM, "%s", SL_QUORUM_BROKEN_RNG_TEXT);
+        return sl_quorum_fail_broken_rng(err);
     struct sl_dleq_statement s = make_dleq_statement(q, subject, &a, &public_share, context);
     SL_TRY(sl_quorum_dleq_prove(&s, share->key.bytes, &a.proof, err));
     encode_and_sign_answer(&a, key);
@@ -324,8 +324,8 @@ sl_rc sl_answer_verify_proof(const struct sl_answer_args *args, const struct sl_
     assert(a->decision == SL_ANSWER_APPROVAL);
     SL_TRY(sl_quorum_verify_approval_proof(args->quorum, &subject, a, &valid, err));
     if (!valid)
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("answer-false", .name = sl_trustee_digits(a->number).text),
             _("trustee %u sent a false answer: it was not made with their share of the key\n"
               "  it is not counted; other trustees can unlock the locker without this answer"),
             a->number);

@@ -171,7 +171,7 @@ sl_rc sl_quorum_dleq_prove(const struct sl_dleq_statement *s, const struct sl_se
 
     SL_TRY(sl_quorum_dleq_generate_nonce(s, k, &nonce, err));
     if (!sl_quorum_dleq_prove_with_nonce(s, k, nonce, ret))
-        return sl_fail(err, SL_E_SYSTEM, "%s", SL_QUORUM_BROKEN_RNG_TEXT);
+        return sl_quorum_fail_broken_rng(err);
     return SL_OK;
 }
 

@@ -6,12 +6,30 @@
  */
 #pragma once
 
+#include <stdio.h>
+
+#include "base/message.h"
 #include "quorum/answer.h"
 #include "quorum/locker_key.h"
 #include "quorum/quorum.h"
 
-#define SL_QUORUM_BROKEN_RNG_TEXT                                                                  \
-    _("the system's random number generator is broken: do not use this machine")
+static inline sl_rc sl_quorum_fail_broken_rng(struct sl_err *err)
+{
+    return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("computer-faulty"),
+                      _("the system's random number generator is broken: do not use this machine"));
+}
+
+/* This module knows trustees only by their numbers, so a message uses the number as the name. */
+struct sl_trustee_digits {
+    char text[12];
+};
+static inline struct sl_trustee_digits sl_trustee_digits(unsigned number)
+{
+    struct sl_trustee_digits digits;
+
+    (void)snprintf(digits.text, sizeof digits.text, "%u", number);
+    return digits;
+}
 
 /* ---- Secret sharing (shamir.c) ---- */
 

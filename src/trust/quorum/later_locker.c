@@ -88,7 +88,7 @@ sl_rc sl_later_locker_generate_key(const struct sl_quorum *q, const struct sl_qu
     SL_TRY(sl_age_identity_new(&identity, err));
     SL_TRY(sl_scalar_generate(&r, err));
     if (!sl_point_mul_base_secret(r, &locker_key.c))
-        return sl_fail(err, SL_E_SYSTEM, "%s", SL_QUORUM_BROKEN_RNG_TEXT);
+        return sl_quorum_fail_broken_rng(err);
     memcpy(locker_key.production, q->production, sizeof locker_key.production);
     sl_age_identity_to_recipient(identity, &recipient);
     sl_age_recipient_to_text(&recipient, locker_key.recipient);

@@ -135,7 +135,7 @@ sl_rc sl_quorum_encrypt_key_unchecked(const struct sl_quorum *q,
     if (!sl_point_mul_base_secret(r, &locker_key->c) ||
         !sl_point_mul_secret(&base2, r, &locker_key->c2) ||
         !sl_point_mul_secret(&q->commitments[0], r, &shared))
-        return sl_fail(err, SL_E_SYSTEM, "%s", SL_QUORUM_BROKEN_RNG_TEXT);
+        return sl_quorum_fail_broken_rng(err);
     sl_rc rc = encrypt_identity(q, identity, &shared, locker_key, err);
     sl_wipe(&shared, sizeof shared);
     SL_TRY(rc);

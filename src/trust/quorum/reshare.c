@@ -245,10 +245,12 @@ static sl_rc verify_dealer_commitments(const struct sl_reshare *reshare,
                            dealing->number, i + 1);
     SL_TRY(sl_quorum_compute_public_share(reshare->quorum, dealing->number, &public_share, err));
     if (!sl_point_equal(&public_share, &sub_quorum.commitments[0]))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("trustee %u made false shares for the new trustees: they are not derived "
-                         "from that trustee's own share"),
-                       dealing->number);
+        return sl_fail_as(
+            err, SL_E_REFUSED,
+            SL_TAG("answer-false", .name = sl_trustee_digits(dealing->number).text),
+            _("trustee %u made false shares for the new trustees: they are not derived "
+              "from that trustee's own share"),
+            dealing->number);
     *ret = sub_quorum;
     return SL_OK;
 }
@@ -272,10 +274,12 @@ static sl_rc decrypt_and_verify_subshare(const struct sl_reshare *reshare,
     if (rc == SL_E_SYSTEM)
         return rc; /* A local failure is not the dealer's fault. */
     if (rc != SL_OK || subshare.number != reshare->own_number)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("trustee %u sent you a false piece of your new share: it does not match "
-                         "the verification values that they published"),
-                       dealing->number);
+        return sl_fail_as(
+            err, SL_E_REFUSED,
+            SL_TAG("answer-false", .name = sl_trustee_digits(dealing->number).text),
+            _("trustee %u sent you a false piece of your new share: it does not match "
+              "the verification values that they published"),
+            dealing->number);
     *ret = SL_TAKE(subshare.key.bytes);
     return SL_OK;
 }
@@ -295,10 +299,11 @@ static sl_rc verify_and_add_dealing(struct sl_reshare *reshare,
     sl_sha256_of(dealing->commitments, hash);
     /* A dealer who publishes two different sets of commitments has cheated (DEAL-3). */
     if (!first && memcmp(known_hash, hash, sizeof hash) != 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("trustee %u made two different sets of shares for the new trustees, so "
-                         "neither can be trusted"),
-                       dealing->number);
+        return sl_fail_as(err, SL_E_REFUSED,
+                          SL_TAG("answer-false", .name = sl_trustee_digits(dealing->number).text),
+                          _("trustee %u made two different sets of shares for the new trustees, so "
+                            "neither can be trusted"),
+                          dealing->number);
     if (reshare->own_number > 0)
         SL_TRY(decrypt_and_verify_subshare(reshare, dealing, &sub_quorum, &subshare, err));
     if (!first)
@@ -351,10 +356,13 @@ sl_rc sl_reshare_compute_quorum(const struct sl_reshare *reshare, struct sl_quor
     uint32_t missing = sl_reshare_missing_dealers(reshare);
 
     if (reshare->cheaters != 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("trustee %d made false shares: a new motion is needed, in which other "
-                         "trustees make the new shares"),
-                       __builtin_ctz(reshare->cheaters));
+        return sl_fail_as(
+            err, SL_E_REFUSED,
+            SL_TAG("answer-false",
+                   .name = sl_trustee_digits((unsigned)__builtin_ctz(reshare->cheaters)).text),
+            _("trustee %d made false shares: a new motion is needed, in which other "
+              "trustees make the new shares"),
+            __builtin_ctz(reshare->cheaters));
     if (missing != 0)
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("waiting-for-trustees"),
                           _("trustee %d has not made the shares for the new trustees yet"),

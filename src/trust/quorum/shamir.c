@@ -64,7 +64,7 @@ static sl_rc compute_commitments(const struct sl_quorum_poly *p,
     /* A zero coefficient gives the identity element, which must not be published (QUORUM-3). */
     for (size_t i = 0; i < p->count; i++)
         if (!sl_point_mul_base_secret(p->coefficients[i], &ret[i]))
-            return sl_fail(err, SL_E_SYSTEM, "%s", SL_QUORUM_BROKEN_RNG_TEXT);
+            return sl_quorum_fail_broken_rng(err);
     return SL_OK;
 }
 
