@@ -10,7 +10,8 @@ import re
 import c_text
 
 # A bare string where the format of a message belongs; a format of nothing but "%s" is no sentence.
-UNSAID = re.compile(r'\bsl_(?:fail|note|fail_errno)\(\s*[^,()]+(?:,\s*[^,()"]+)?,\s*"(?!%s")')
+UNSAID = re.compile(r'\bsl_(?:fail|note|fail_errno)\(\s*[^,()]+(?:,\s*[^,()"]+)?,\s*"(?!%s")'
+                    r'|\bsl_fail_as\([^;"]*SL_\w+\([^()]*\),\s*"[a-z]')
 
 
 def banned(top):

@@ -7,95 +7,118 @@
 #include <errno.h>
 
 #include "check.h"
-#include "cli/message_kinds.h"
 
-static bool has_kind(const char *text, const char *kind)
-{
-    const char *found = sl_cli_message_identify(sl_view_of(text)).kind;
-
-    return strcmp(found != NULL ? found : "", kind) == 0;
-}
-
-static bool json_contains(const char *text, const char *part)
+static bool json_contains(const struct sl_err *message, const char *part)
 {
     SL_AUTO_CLEAR(buf) json = sl_buf_upto(65536);
     struct sl_err err = { 0 };
     struct sl_json_writer writer = sl_json_writer_new(&json, &err);
 
-    sl_cli_message_put(&writer, NULL, text);
+    sl_cli_message_put(&writer, NULL, message->text, &message->meaning);
     return sl_json_finish(&writer) == SL_OK &&
            memmem(json.at, json.len, part, strlen(part)) != NULL;
 }
 
-static void pattern__is_never_hidden_by_another_kind(void)
-{
-    const struct sl_cli_message_pattern *const tables[] = {
-        sl_cli_message_patterns_backup,  sl_cli_message_patterns_footage,
-        sl_cli_message_patterns_keepers, sl_cli_message_patterns_people,
-        sl_cli_message_patterns_system,  NULL,
-    };
-
-    for (size_t i = 0; tables[i] != NULL; i++)
-        for (const struct sl_cli_message_pattern *row = tables[i]; row->kind != NULL; row++) {
-            char text[300] = "", *end = text;
-            for (const char *at = row->pattern; *at != '\0'; at++) {
-                *end++ = (char)(*at == '{' ? '7' : *at);
-                at = *at == '{' ? strchr(at, '}') : at;
-            }
-            if (!has_kind(text, row->kind))
-                printf("# %s\n", row->pattern);
-            CHECK(has_kind(text, row->kind));
-        }
-}
-
-static void values__are_names_and_numbers(void)
-{
-    CHECK(json_contains("too few keepers are connected: 1 of the 3 that an offload needs",
-                        "\"values\":{\"count\":1,\"needed\":3}"));
-    CHECK(json_contains("'l'été/{a}.mov' was left out: a socket", "\"file\":\"l'été/{a}.mov\""));
-    CHECK(json_contains("clip numbers are missing: C1 to C3, C7 and 2 more; these clips were "
-                        "deleted in the camera, or are on another card",
-                        "\"clips\":\"C1 .. C3, C7 ...\""));
-    CHECK(has_kind("and 99999999999999999999 more", ""));
-}
-
-static void cause__is_a_system_error_or_a_later_line(void)
+static struct sl_err disk_full(void)
 {
     struct sl_err err;
 
     errno = ENOSPC;
-    (void)sl_fail_errno(&err, "keeper 'a': cannot write 'x'");
-    CHECK(has_kind(err.text, "keeper-failed"));
-    CHECK(json_contains(err.text, "\"kind\":\"disk-full\""));
-    CHECK(json_contains("something new\n  wrong passphrase",
-                        "\"cause\":{\"text\":\"wrong passphrase\",\"kind\":\"wrong-passphrase\""));
+    (void)sl_fail_errno(&err, "cannot write");
+    return err;
 }
 
-static void kind__is_that_of_the_outer_message(void)
+static void values__are_whole_names_and_numbers(void)
 {
-    CHECK(has_kind("'a' was not restored: 'b' is not a regular file", "file-failed"));
-    CHECK(has_kind("'wrong passphrase' was left out: a socket", "file-left-out"));
-    CHECK(has_kind("cannot open 'No space left on device': ?", ""));
+    struct sl_err err;
+
+    (void)sl_fail_as(&err, SL_E_USAGE,
+                     SL_TAG("k", .roll = "l'été=#1", .count = SL_NUMBER(0), .file = ""), "x");
+    CHECK(json_contains(&err, "\"values\":{\"count\":0,\"roll\":\"l'été=#1\",\"file\":\"\"}}"));
 }
 
-static void json__stays_valid_for_any_text(void)
+static void text__gives_no_kind_and_keeps_no_earlier_one(void)
 {
-    const char whole[] = "keeper 'é': keeper 'b': keeper 'c': keeper 'd': keeper '\xff': x\n  \n";
+    struct sl_err err = disk_full();
 
-    CHECK(json_contains("something new", "{\"text\":\"something new\"}"));
-    for (int len = 1; len < (int)sizeof whole; len++) {
-        char text[sizeof whole];
-        (void)snprintf(text, sizeof text, "%.*s", len, whole);
-        CHECK(json_contains(text, "\"text\""));
+    (void)sl_fail(&err, SL_E_USAGE, "wrong passphrase");
+    CHECK(json_contains(&err, "{\"text\":\"wrong passphrase\"}"));
+    CHECK(err.system_error == 0);
+}
+
+static void wrapping__keeps_kind_values_code_and_errno(void)
+{
+    struct sl_err cause = disk_full(), err;
+
+    (void)sl_fail_as(&cause, SL_E_SYSTEM, SL_TAG("k", .keeper = "a", .cause = &cause, .code = "c"),
+                     "x");
+    (void)sl_fail_from(&err, SL_E_RETRY, &cause);
+    (void)sl_fail_as(&err, err.rc, SL_CAUSE(&err), "y: %s", err.text);
+    (void)sl_note(&err, err.rc, "z");
+    CHECK(json_contains(&err, "y: x\\n  while z\",\"kind\":\"k\",\"values\":{\"keeper\":\"a\"},"));
+    CHECK(json_contains(&err, "\"cause\":{\"text\":\"cannot write: "));
+    CHECK(json_contains(&err, "\"kind\":\"disk-full\",\"values\":{}}}"));
+    CHECK(err.rc == SL_E_RETRY && err.system_error == ENOSPC && strcmp(err.kind, "c") == 0);
+}
+
+static void result_field__keeps_the_meaning_of_a_truncated_text(void)
+{
+    const struct sl_err cause = disk_full();
+    struct {
+        char note[7];
+        struct sl_meaning note_meaning;
+    } result;
+
+    SL_SET_FIRST_LINE(result.note, &cause);
+    CHECK(json_contains(SL_MESSAGE_AS_ERROR(result.note), "\"cannot\",\"kind\":\"disk-full\""));
+}
+
+static void long_names__lose_no_kind_and_give_valid_json(void)
+{
+    char name[1300] = "\xff";
+
+    for (size_t len = 1; len + 3 < sizeof name; len += 2) {
+        struct sl_err err = disk_full();
+        memcpy(name + len, "é", sizeof "é");
+        for (unsigned i = 1; i < SL_MEANING_DEPTH; i++)
+            (void)sl_fail_as(
+                &err, err.rc,
+                SL_TAG("k", .file = name, .name = name, .address = "end", .cause = &err), "%s",
+                name);
+        CHECK(json_contains(&err, "é\",\"address\":\"end\"}"));
+        CHECK(json_contains(&err, "\"kind\":\"disk-full\""));
     }
+}
+
+static void long_chain__keeps_its_first_cause(void)
+{
+    struct sl_err err = disk_full();
+
+    for (unsigned i = 0; i < 2 * SL_MEANING_DEPTH; i++)
+        (void)sl_fail_as(&err, err.rc, SL_TAG("k", .keeper = "a", .cause = &err), "x");
+    CHECK(json_contains(&err, "\"kind\":\"disk-full\",\"values\":{}}"));
+}
+
+/* A program that was written for an earlier release sets only these members in a callback. */
+static void cause__may_have_an_uninitialised_meaning(void)
+{
+    struct sl_err cause = { .rc = SL_E_USAGE, .text = "x" }, err;
+
+    memset(&cause.meaning, '=', sizeof cause.meaning);
+    (void)sl_fail_as(&err, cause.rc, SL_TAG("k", .cause = &cause), "y");
+    CHECK(json_contains(&err, "{\"text\":\"y\",\"kind\":\"k\",\"values\":{}"));
 }
 
 int main(void)
 {
     static const struct check_case cases[] = {
-        CASE(pattern__is_never_hidden_by_another_kind), CASE(values__are_names_and_numbers),
-        CASE(cause__is_a_system_error_or_a_later_line), CASE(kind__is_that_of_the_outer_message),
-        CASE(json__stays_valid_for_any_text),
+        CASE(values__are_whole_names_and_numbers),
+        CASE(text__gives_no_kind_and_keeps_no_earlier_one),
+        CASE(wrapping__keeps_kind_values_code_and_errno),
+        CASE(result_field__keeps_the_meaning_of_a_truncated_text),
+        CASE(long_names__lose_no_kind_and_give_valid_json),
+        CASE(long_chain__keeps_its_first_cause),
+        CASE(cause__may_have_an_uninitialised_meaning),
     };
 
     return check_run(cases, sizeof cases / sizeof *cases);

@@ -79,6 +79,7 @@ FAULTS = [
     ("calls", None, {"src/common/pipeline/a.c": HEAD + "pthread_create(x);\n"}),
     ("calls", "_()", {"src/a/a.c": HEAD + 'return sl_fail(err, SL_E_BROKEN, "bad");\n'}),
     ("calls", "_()", {"src/a/a.c": HEAD + 'return sl_fail_errno(err,\n    "bad");\n'}),
+    ("calls", "_()", {"src/a/a.c": HEAD + 'return sl_fail_as(err, rc, SL_TAG("k"), "bad");\n'}),
     ("calls", None, {"src/a/a.c": HEAD + 'return sl_fail(err, SL_E_BROKEN, _("bad"));\n'}),
     ("spec", None, CITED),
     ("spec", "X-2 is cited by no test", CITED | {"docs/format/x.md": "**X-1** a\n**X-2** b\n"}),

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The program's messages, their patterns and the screens' sentences agree. Prints TAP.
+"""The tags of the program's messages and the screens' sentences agree. Prints TAP.
 
 usage: test_message_kinds.py SOURCE-FOLDER
 """
@@ -16,41 +16,32 @@ STRING = r'"((?:\\.|[^"\\])*)"'
 ONLY_IN_TERMINAL = re.compile(
     r"/(testimony(?!_page)|publish(?!/trustee_texts)|rehearse|reporting|keepd|web|"
     r"files/mhl|keep_serve|cmd_scrub|cmd_web)")
-# These get no kind: each is a part of another message, or is only seen in a terminal.
-WITHOUT_KIND = ("{}\\n", "repeat this offload, or", "--kit FILE", "if you deleted it",
-                "this testimony came from an old page", "the replaced keeper")
-# The functions whose messages are warnings, reasons or remarks.
-REPORTS = re.compile(r"SL_SAY_WARNING|warn\w*\(|reason_text\(|remark\(|\[SL_UNSAFE_")
 
 
-def read_c(path):
-    """With adjacent strings joined."""
-    text = re.sub(r"\bPRI(\w)\w+", r'"\1"', path.read_text("utf-8"))
-    return re.sub(r'(?<!\\)"\s+"(?![,;)]\s*\n)', "", text)
-
-
-def outline(text):
-    """A format string or a pattern, with {} for each run of values."""
-    return re.sub(r"(%[-\d.*]*[lzj]*[sudx]|\{[#\w]*\})+", "{}", text).replace("%%", "%").strip()
-
-
-def find_messages():
-    """The file, the beginning of the statement, and the outline of each message."""
+def find_calls(name):
+    """The file and the arguments of each call, with the commas of inner calls left alone."""
     for path, text in C_FILES.items():
-        for found in re.finditer(rf"\bN?_\(\s*{STRING}(?:,\s*{STRING})?", text):
-            start = max(text.rfind(end, 0, found.start()) for end in (";\n", "{\n"))
-            for form in filter(None, found.groups()):
-                yield path, text[start:found.start()], outline(form)
+        for call in re.finditer(rf"(?<!#define )\b(?:{name})\(", text):
+            depth, start, args = 1, call.end(), []
+            for token in re.compile(rf"{STRING}|'\\?.'|[(){{}},]").finditer(text, start):
+                depth += (token[0] in "({") - (token[0] in ")}")
+                if depth == 0 or (depth == 1 and token[0] == ","):
+                    args.append(text[start:token.start()].strip())
+                    start = token.end()
+                if depth == 0:
+                    break
+            yield path, args
 
 
-C_FILES = {str(path.relative_to(TOP)): read_c(path) for path in TOP.glob("src/**/*.[ch]")}
+C_FILES = {str(path.relative_to(TOP)): path.read_text("utf-8")
+           for part in ("src", "windows", "page") for path in TOP.glob(f"{part}/**/*.[ch]")}
 SCRIPTS = {str(path.relative_to(TOP)): path.read_text("utf-8") for part in ("ui", "app", "window")
            for path in TOP.glob(f"page/{part}/**/*.ts")}
-MESSAGES = list(find_messages())
-PATTERNS = [row for path, text in C_FILES.items() if "/message_kinds_" in path
-            for row in re.findall(rf"\{{ {STRING},\s+{STRING} \}}", text)]
-KINDS = {kind for kind, _ in PATTERNS} | set(
-    re.findall(rf"\{{ {STRING}, E[A-Z]+ \}}", C_FILES["src/programs/cli/message_kinds.c"]))
+# The file, the kind, and the names of the values.
+TAGS = [(path, kind, {arg.split()[0][1:] for arg in args[1:]})
+        for path, args in find_calls("SL_TAG") for kind in re.findall(STRING, args[0])]
+KINDS = {kind for _, kind, _ in TAGS} | set(
+    re.findall(rf"\{{ {STRING}, E[A-Z]+ \}}", C_FILES["src/common/base/err.c"]))
 SENTENCES = {kind: (sentence, re.findall(STRING, names))
              for path, text in SCRIPTS.items() if "/messages/" in path
              for kind, sentence, names in re.findall(rf"{STRING}: [^_]*_\({STRING}\)(.*)", text)}
@@ -61,26 +52,30 @@ def expect_none(faults):
     assert not faults, "\n" + "\n".join(faults)
 
 
-def pattern__begins_a_line_of_a_message():
-    lines = "".join("\\n  " + text for _, _, text in MESSAGES)
-    assert PATTERNS
-    expect_none(row for row in PATTERNS if "\\n  " + outline(row[1]) not in lines)
+def warning__has_a_tag():
+    warnings = list(find_calls("sl_warn|sl_cli_warn|sl_reporter_warn"))
+    assert warnings
+    expect_none((path, args[2]) for path, args in warnings
+                if args[1] == "NULL" and not ONLY_IN_TERMINAL.search(path))
+    expect_none((path, args[2]) for path, args in find_calls("sl_log") if "WARNING" in args[1])
 
 
-def warning_reason_or_remark__has_a_kind():
-    known = (*WITHOUT_KIND, *(outline(pattern) for _, pattern in PATTERNS))
-    expect_none((path, text) for path, before, text in MESSAGES if REPORTS.search(before)
-                and not ONLY_IN_TERMINAL.search(path) and not text.startswith(known))
+def error__keeps_the_cause_that_it_quotes():
+    expect_none((path, args[2]) for path, args in find_calls("sl_fail")
+                if any(re.search(r"(cause|err|error)(\.|->)text$", arg) for arg in args))
+
+
+def kind__fits_in_its_struct():
+    expect_none(kind for kind in KINDS if len(kind) > 31)
 
 
 def kinds__are_the_same_in_program_and_page():
     expect_none(KINDS ^ SENTENCES.keys())
 
 
-def sentence__gets_its_values_from_every_pattern():
+def sentence__gets_its_values_from_every_tag():
     expect_none(kind for kind, (text, names) in SENTENCES.items() if text.count("%s") != len(names))
-    expect_none((kind, pattern) for kind, pattern in PATTERNS
-                if set(SENTENCES[kind][1]) - set(re.findall(r"\{#?(\w+)\}", pattern)))
+    expect_none((path, kind) for path, kind, values in TAGS if set(SENTENCES[kind][1]) - values)
 
 
 def sentence__names_no_command():

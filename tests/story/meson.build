@@ -160,6 +160,8 @@ test('story browser-start', find_program('browser_start.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600)
 test('story common-options', find_program('common_options.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600)
+test('story reworded-messages', find_program('reworded_messages.py'), args: [safelight],
+  suite: 'main', protocol: 'tap', timeout: 600)
 test('story setup-checklist', find_program('setup_checklist.py'), args: [safelight],
   suite: 'main', protocol: 'tap', timeout: 600)
 test('story clip-names', find_program('clip_names.py'), args: [safelight],

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The sentences about keys, people and trustees.
-// Their kinds are in src/programs/cli/message_kinds_people.c.
 
 import { _ } from "../../common/language";
 import { type Sentences } from "../core/messages";

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The sentences about disks, files and this computer.
-// Their kinds are in src/programs/cli/message_kinds_system.c.
 
 import { _ } from "../../common/language";
 import { type Sentences } from "../core/messages";

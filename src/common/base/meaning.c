@@ -50,13 +50,18 @@ static void put_number(struct writer *w, const char *name, const uint64_t *numbe
 /* The text comes last, because no screen needs it if the values fit. */
 static void put_cause(struct writer *w, const struct sl_err *cause)
 {
+    const struct sl_meaning *from = &cause->meaning;
     struct sl_meaning_value value;
+    /* A full chain loses its first link, because its last one says what to fix. */
+    const unsigned shift = from->kinds[SL_MEANING_DEPTH - 1][0] == '\0' ? 1 : 0;
 
     for (size_t i = 1; i < SL_MEANING_DEPTH; i++)
-        memcpy(w->meaning.kinds[i], cause->meaning.kinds[i - 1], sizeof *w->meaning.kinds - 1);
-    for (size_t offset = 0; sl_meaning_next_value(&cause->meaning, &offset, &value);)
-        put_value(w, value.depth + 1, value.name, value.is_number, value.text);
-    put_value(w, 1, "text", false, cause->text);
+        memcpy(w->meaning.kinds[i], from->kinds[i - shift], sizeof *from->kinds - 1);
+    for (size_t offset = 0; sl_meaning_next_value(from, &offset, &value);)
+        if (value.depth + shift > 0)
+            put_value(w, value.depth + shift, value.name, value.is_number, value.text);
+    if (shift > 0)
+        put_value(w, 1, "text", false, cause->text);
 }
 
 struct sl_meaning sl_meaning_of(const struct sl_tag *tag)

@@ -479,9 +479,10 @@ static sl_rc check_typed_phrase(unsigned *expected, struct phrase_input *input, 
     sl_rc rc =
         order == SL_PHRASE_NO_ORDER
             ? fail_if_words_differ(expected, input, err)
-            : sl_fail(err, SL_E_REFUSED,
-                      _("%s\n  number the words on your paper from 1 to 24, and type them again"),
-                      describe_word_order(order));
+            : sl_fail_as(
+                  err, SL_E_REFUSED, SL_TAG("phrase-wrong"),
+                  _("%s\n  number the words on your paper from 1 to 24, and type them again"),
+                  describe_word_order(order));
 
     return sl_set_error_kind(err, rc, sl_phrase_order_reason_code(order));
 }
