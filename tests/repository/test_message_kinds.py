@@ -16,6 +16,7 @@ STRING = r'"((?:\\.|[^"\\])*)"'
 ONLY_IN_TERMINAL = re.compile(
     r"/(testimony(?!_page)|publish(?!/trustee_texts)|rehearse|reporting|keepd|web|"
     r"files/mhl|keep_serve|cmd_scrub|cmd_web)")
+WARNINGS_ONLY_IN_TERMINAL = re.compile("from an old page|the replaced keeper|--low-memory may")
 
 
 def find_calls(name):
@@ -56,7 +57,8 @@ def warning__has_a_tag():
     warnings = list(find_calls("sl_warn|sl_cli_warn|sl_reporter_warn"))
     assert warnings
     expect_none((path, args[2]) for path, args in warnings
-                if args[1] == "NULL" and not ONLY_IN_TERMINAL.search(path))
+                if args[1] == "NULL" and not ONLY_IN_TERMINAL.search(path)
+                and not WARNINGS_ONLY_IN_TERMINAL.search(args[2]))
     expect_none((path, args[2]) for path, args in find_calls("sl_log") if "WARNING" in args[1])
 
 

@@ -234,6 +234,9 @@ static void report_and_record_move(struct sl *sl, struct sl_production *prod, co
     struct sl_err cause = { 0 };
     struct sl_view hash = { move->fields->hash, sizeof move->fields->hash };
 
+    char address[2 * sizeof(struct sl_printable_name)];
+    (void)snprintf(address, sizeof address, "%s%s%s", sl_printable(to->url).text,
+                   to->labels[0] != '\0' ? "," : "", sl_printable(to->labels).text);
     if (same_url)
         sl_warn(
             sl,
@@ -244,12 +247,11 @@ static void report_and_record_move(struct sl *sl, struct sl_production *prod, co
               "  if you did not expect this, speak with the administrator first"),
             to->alias, sl_printable(to->labels).text);
     else
-        sl_warn(sl, NULL,
-                _("the administrator says that keeper '%s' has moved: %s%s%s\n"
+        sl_warn(sl, SL_TAG("keeper-moved", .keeper = to->alias, .address = address),
+                _("the administrator says that keeper '%s' has moved: %s\n"
                   "  later commands will try the new address if the old one stops answering\n"
                   "  if you did not expect this, speak with the administrator first"),
-                to->alias, sl_printable(to->url).text, to->labels[0] != '\0' ? "," : "",
-                sl_printable(to->labels).text);
+                to->alias, address);
     if (sl_secret_file_store(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name, hash, &cause) !=
         SL_OK)
         sl_warn(sl, SL_TAG("key-not-updated", .cause = &cause),
