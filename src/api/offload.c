@@ -51,22 +51,24 @@ static enum sl_production_read_mode choose_journal_read_mode(const struct sl_pro
                                                                              : SL_READ_CHANGES;
 }
 
-/* Returns why the footage might be unusable later, or NULL or "" if there is no such risk. Footage
+/* Returns why the footage might be unusable later, with SL_OK if there is no such risk. Footage
  * is lost with its card if too few trustees can unlock the locker, and rolls from a revoked key are
  * ignored. A kit cannot check this, so the check runs when the kit is created. */
-static const char *why_footage_may_be_unusable(const struct sl_production_state *state, int locker)
+static const struct sl_err *why_footage_may_be_unusable(const struct sl_production_state *state,
+                                                        int locker)
 {
     const struct sl_vault *v = state->prod->vault;
+    struct sl_err *why = &state->prod->locker_warning;
 
+    *why = (struct sl_err){ 0 };
     if (state->known != NULL && sl_production_is_own_key_revoked(v, state->known))
-        return _("the key of this key folder is revoked: its offloads are untrusted until the "
-                 "administrator accepts them");
-    if (v->journal_identity == NULL || v->quorum_bytes == 0 || v->locker_identities[locker] != NULL)
-        return NULL;
-    if (state->journal == NULL)
-        return _("cannot check that enough trustees can unlock the locker: no keeper answers");
-    sl_quorum_format_too_few_accepted_warning(v, state->journal, state->prod->locker_warning);
-    return state->prod->locker_warning;
+        (void)sl_fail_as(
+            why, SL_E_UNSAFE, SL_TAG("key-revoked"),
+            _("the key of this key folder is revoked: its offloads are untrusted until the "
+              "administrator accepts them"));
+    else if (v->journal_identity != NULL && v->locker_identities[locker] == NULL)
+        sl_quorum_format_too_few_accepted_warning(v, state->journal, why);
+    return why;
 }
 
 static sl_rc read_journal_and_choose_locker(struct sl *sl, struct sl_production *prod,

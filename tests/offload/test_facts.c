@@ -162,7 +162,7 @@ static void is_unfinished(struct scene *s)
 static void left_one_out(struct scene *s)
 {
     s->o.skipped = 1;
-    (void)snprintf(s->o.skipped_shown[0], sizeof s->o.skipped_shown[0], "a link was left out");
+    (void)sl_fail(&s->o.skipped_shown[0], SL_E_UNSAFE, "a link was left out");
 }
 
 static void left_many_out(struct scene *s)
@@ -173,7 +173,7 @@ static void left_many_out(struct scene *s)
 static void differs_from_its_lists(struct scene *s)
 {
     s->o.mhl.differing = 1;
-    (void)snprintf(s->o.mhl.shown[0], sizeof s->o.mhl.shown[0], "C0001 is not as listed");
+    (void)sl_fail(&s->o.mhl.shown[0], SL_E_UNSAFE, "C0001 is not as listed");
 }
 
 static void has_more_on_its_disk(struct scene *s)
@@ -208,7 +208,10 @@ static void lost_its_home(struct scene *s)
 
 static void has_a_doubtful_locker(struct scene *s)
 {
-    s->in.locker_problem = "nobody may be able to open it";
+    static const struct sl_err problem = { .rc = SL_E_UNSAFE,
+                                           .text = "nobody may be able to open it" };
+
+    s->in.locker_problem = &problem;
 }
 
 /* Each alone withholds the verdict, and what is of the card goes into the word for others. */

@@ -89,7 +89,8 @@ static void verdict__is_withheld_by_each_condition_alone(void)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct sl_verdict_facts f = good;
         if (told[rows[i].why])
-            sl_verdict_set_reason_text(&f, rows[i].why, "as it was %s", "told");
+            sl_verdict_set_reason_text(&f, rows[i].why, SL_TAG("part-of-card"), "as it was %s",
+                                       "told");
         else
             sl_verdict_flag_unsafe_reason(&f, rows[i].why);
         sl_verdict_decide(&f, &v);
@@ -97,6 +98,7 @@ static void verdict__is_withheld_by_each_condition_alone(void)
         CHECK_EQ(v.reason_count, 1);
         CHECK(strcmp(v.reason_kinds[0], rows[i].kind) == 0);
         CHECK(strstr(v.reasons[0], rows[i].piece) != NULL);
+        CHECK(v.reason_meanings[0].kinds[0][0] != '\0');
     }
 }
 
@@ -111,6 +113,7 @@ static void verdict__is_withheld_where_something_cannot_be_rebuilt(void)
     f.lost_entries = 1;
     sl_verdict_decide(&f, &v);
     CHECK(!v.safe && v.reason_count == 2 && strcmp(v.reason_kinds[1], "damaged") == 0);
+    CHECK(sl_meaning_has_kind(&v.sentence_meaning, "cannot-rebuild"));
     CHECK(strcmp(v.reasons[0], "2 packs cannot be rebuilt from the reachable keepers") == 0);
     CHECK(strcmp(v.reasons[1], "1 entry cannot be read from any reachable keeper") == 0);
     CHECK(strcmp(v.sentence, "damaged: 2 packs and 1 entry cannot be rebuilt from the reachable "
@@ -146,19 +149,20 @@ static void verdict__forgets_no_reason_that_had_no_room(void)
     struct sl_verdict v;
 
     for (unsigned i = 0; i < SL_VERDICT_MESSAGES_MAX; i++)
-        sl_verdict_set_reason_text(&f, SL_REMARK, "remark %u", i);
-    sl_verdict_set_reason_text(&f, SL_UNSAFE_MHL_MISMATCH, "no room");
+        sl_verdict_set_reason_text(&f, SL_REMARK, NULL, "remark %u", i);
+    sl_verdict_set_reason_text(&f, SL_UNSAFE_MHL_MISMATCH, NULL, "no room");
     sl_verdict_decide(&f, &v);
     CHECK(!v.safe && v.reason_count > 0 && f.message_count == SL_VERDICT_MESSAGES_MAX);
     CHECK(v.remark_count == SL_REASON_MAX &&
           v.more_remarks == SL_VERDICT_MESSAGES_MAX - SL_REASON_MAX);
     f = facts_of(1, 2, 2);
     for (unsigned i = 0; i < 30; i++)
-        sl_verdict_set_reason_text(&f, SL_UNSAFE_LEFT_OUT, "thing %u", i);
+        sl_verdict_set_reason_text(&f, SL_UNSAFE_LEFT_OUT, NULL, "thing %u", i);
     sl_verdict_flag_unsafe_reason(&f, SL_UNSAFE_REVOKED);
     sl_verdict_decide(&f, &v);
     CHECK(strcmp(v.reason_kinds[0], "revoked") == 0 && strcmp(v.reasons[1], "thing 0") == 0);
     CHECK(strcmp(v.reasons[SL_REASON_MAX - 1], "and 8 more") == 0);
+    CHECK(strcmp(v.reason_meanings[SL_REASON_MAX - 1].values, "0count#8") == 0);
     CHECK(strcmp(v.reason_kinds[SL_REASON_MAX - 1], "more") == 0);
 }
 
@@ -504,7 +508,7 @@ static void advice__is_given_only_where_it_is_needed(void)
     struct sl_verdict v;
 
     f.basis = SL_BASIS_PAST_RESULTS;
-    sl_verdict_set_reason_text(&f, SL_REMARK_IF_UNSAFE, "lock the card away");
+    sl_verdict_set_reason_text(&f, SL_REMARK_IF_UNSAFE, NULL, "lock the card away");
     sl_verdict_decide(&f, &v);
     CHECK(v.safe && v.remark_count == 0 && v.reason_count == 0);
     f.keepers[0].state = SL_COPY_UNREACHABLE;
@@ -617,6 +621,8 @@ static void verdict__is_safe_only_with_more_disks_than_suffice(void)
         }
         for (unsigned i = 0; i < v.reason_count; i++)
             CHECK(v.reasons[i][0] != '\0' && v.reason_kinds[i][0] != '\0');
+        for (unsigned i = 0; i < v.remark_count; i++)
+            CHECK(v.remark_meanings[i].kinds[0][0] != '\0');
         if (check_failures != before) {
             printf("# that was seed %u: %s\n", seed, v.sentence);
             return;
@@ -633,7 +639,12 @@ static void safe__is_taken_back_with_a_reason(void)
 
     sl_verdict_decide(&f, &v);
     CHECK(v.safe);
-    sl_verdict_override_as_unsafe(&v, "half-cleared", "cleared by half", "film can still be found");
+    struct sl_err reason = { 0 };
+    (void)sl_fail_as(&reason, SL_E_UNSAFE, SL_TAG("card-half-cleared"), "film can be found");
+    sl_verdict_override_as_unsafe(&v, "half-cleared", "cleared by half", &reason);
+    CHECK(sl_meaning_has_kind(&v.reason_meanings[0], "card-half-cleared"));
+    CHECK_EQ(sl_verdict_fail(&reason, SL_E_UNSAFE, &v), SL_E_UNSAFE);
+    CHECK(sl_meaning_has_kind(&reason.meaning, "not-safe"));
     CHECK(!v.safe && v.reason_count == 1 && strcmp(v.reason_kinds[0], "half-cleared") == 0);
     CHECK(strcmp(v.sentence, "cleared by half: do not format this card") == 0);
 }

@@ -34,6 +34,7 @@ struct sl_camera_report {
     char reel[16];
     unsigned remark_count;
     char remarks[SL_CAMERA_REMARKS_MAX][SL_CAMERA_REMARK_BYTES]; /* translated sentences */
+    struct sl_meaning remark_meanings[SL_CAMERA_REMARKS_MAX];
 };
 
 /* The caller owns *ret. Fails only with SL_E_SYSTEM, when memory runs out. Uses at most about 7 MiB

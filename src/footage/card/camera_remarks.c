@@ -12,24 +12,26 @@
 #include "base/message.h"
 #include "card/camera_internal.h"
 
-/* A list for a message, such as "A004 C003 to C005, A004 C009 and 2 more". */
+#define LIST_BYTES 140u
+
 struct text_list {
-    char text[140];
-    size_t len;
+    char text[LIST_BYTES];  /* for a message: "A004 C003 to C005, A004 C009 and 2 more" */
+    char clips[LIST_BYTES]; /* for every language: "A004 C003 .. C005, A004 C009 ..." */
     uint64_t count;
 };
 
-static void list_printf(struct text_list *list, const char *fmt, ...) SL_PRINTF(2, 3);
-static void list_printf(struct text_list *list, const char *fmt, ...)
+/* Text that does not fit completely is dropped. */
+SL_PRINTF(2, 3)
+static void append_text(char text[LIST_BYTES], const char *fmt, ...)
 {
+    const size_t used = strlen(text);
     va_list ap;
 
     va_start(ap, fmt);
-    int len = vsnprintf(list->text + list->len, sizeof list->text - list->len, fmt, ap);
+    int len = vsnprintf(text + used, LIST_BYTES - used, fmt, ap);
     va_end(ap);
-    if (len > 0)
-        list->len += (size_t)len < sizeof list->text - list->len ? (size_t)len : 0;
-    list->text[list->len] = '\0'; /* Text that does not fit completely is dropped. */
+    if (len < 0 || (size_t)len >= LIST_BYTES - used)
+        text[used] = '\0';
 }
 
 /* Lists only the reel and clip number, because the rest of a name may contain the camera's serial
@@ -37,12 +39,18 @@ static void list_printf(struct text_list *list, const char *fmt, ...)
 static void list_clip_range(struct text_list *list, const char *letter, const char *reel,
                             unsigned digits, uint32_t from, uint32_t until)
 {
+    char first[LIST_BYTES] = "";
+
     if (list->count++ >= SL_CAMERA_LISTED_MAX)
         return;
-    list_printf(list, "%s%s%s%s%0*" PRIu32, list->count > 1 ? ", " : "", reel,
+    append_text(first, "%s%s%s%s%0*" PRIu32, list->count > 1 ? ", " : "", reel,
                 reel[0] != '\0' ? " " : "", letter, (int)digits, from);
-    if (until > from)
-        list_printf(list, _(" to %s%0*" PRIu32), letter, (int)digits, until);
+    append_text(list->text, "%s", first);
+    append_text(list->clips, "%s", first);
+    if (until > from) {
+        append_text(list->text, _(" to %s%0*" PRIu32), letter, (int)digits, until);
+        append_text(list->clips, " .. %s%0*" PRIu32, letter, (int)digits, until);
+    }
 }
 
 /* Returns the letter to show before a clip number: the one from the file name, or else the
@@ -56,18 +64,22 @@ static const char *clip_number_prefix(size_t vendor_index, const char *captured)
 
 static const char *end_list_with_omitted_count(struct text_list *list)
 {
-    if (list->count > SL_CAMERA_LISTED_MAX)
-        list_printf(list, _(" and %" PRIu64 " more"), list->count - SL_CAMERA_LISTED_MAX);
+    if (list->count > SL_CAMERA_LISTED_MAX) {
+        append_text(list->text, _(" and %" PRIu64 " more"), list->count - SL_CAMERA_LISTED_MAX);
+        append_text(list->clips, " ...");
+    }
     return list->text;
 }
 
-static void add_remark(struct sl_camera_report *report, const char *fmt, ...) SL_PRINTF(2, 3);
-static void add_remark(struct sl_camera_report *report, const char *fmt, ...)
+SL_PRINTF(3, 4)
+static void add_remark(struct sl_camera_report *report, const struct sl_tag *tag, const char *fmt,
+                       ...)
 {
     va_list ap;
 
     if (report->remark_count == SL_CAMERA_REMARKS_MAX)
         return; /* This is only a guard: there are fewer kinds of remark than the limit. */
+    report->remark_meanings[report->remark_count] = sl_meaning_of(tag);
     va_start(ap, fmt);
     (void)vsnprintf(report->remarks[report->remark_count++], sizeof report->remarks[0], fmt, ap);
     va_end(ap);
@@ -97,7 +109,7 @@ static void report_mixed_vendors(const struct sl_camera_scan *scan, struct sl_ca
 
     for (size_t vendor_index = 0; vendor_index < sl_camera_vendor_count; vendor_index++)
         if (count_vendor_clips(scan, vendor_index) > 0 && list.count++ < SL_CAMERA_LISTED_MAX)
-            list_printf(&list, "%s%s", list.count > 1 ? ", " : "",
+            append_text(list.text, "%s%s", list.count > 1 ? ", " : "",
                         sl_camera_vendors[vendor_index].display_name);
     report->id = "mixed";
     (void)snprintf(report->display_name, sizeof report->display_name, "%s",
@@ -222,14 +234,15 @@ static void remark_on_incomplete_split_clips(const struct sl_clip_parts *parts,
             list_clip_range(&list, name->letter, name->reel, name->digits, name->number,
                             name->number);
     }
+    const char *text = end_list_with_omitted_count(&list);
     if (list.count > 0)
         add_remark(
-            report,
+            report, SL_TAG("clip-parts-missing", .clips = list.clips),
             _("some clips are split over several files, and files are missing from: %s; look "
               "for these parts or frames on the previous and next cards"),
-            end_list_with_omitted_count(&list));
+            text);
     if (parts->overflow)
-        add_remark(report,
+        add_remark(report, SL_TAG("clips-not-all-examined"),
                    _("the card has too many clips to check them all for missing parts or frames"));
 }
 
@@ -250,7 +263,7 @@ static void remark_on_missing_or_empty_clips(const struct sl_camera_scan *scan,
 
     if (format_list_over_all_clip_series(scan, list_missing_numbers, &gaps) != NULL)
         add_remark(
-            report,
+            report, SL_TAG("clip-numbers-missing", .clips = gaps.clips),
             _("clip numbers are missing: %s; these clips were deleted in the camera, or are on "
               "another card"),
             gaps.text);
@@ -260,7 +273,7 @@ static void remark_on_missing_or_empty_clips(const struct sl_camera_scan *scan,
      * counted. */
     if (format_list_over_all_clip_series(scan, list_clips_without_sidecar, &no_sidecar) != NULL)
         add_remark(
-            report,
+            report, SL_TAG("clip-metadata-missing"),
             _("the metadata file (M01.XML) is missing beside these clips: %s; editing programs "
               "may need it"),
             no_sidecar.text);
@@ -268,7 +281,7 @@ static void remark_on_missing_or_empty_clips(const struct sl_camera_scan *scan,
         if (sl_camera_vendors[vendor_index].sidecar_counted &&
             scan->untracked_clips[vendor_index] > scan->untracked_sidecars[vendor_index])
             add_remark(
-                report,
+                report, SL_TAG("clip-metadata-missing"),
                 N_("%" PRIu64 " of %" PRIu64
                    " clips has no description file (%s); editing programs may need that file",
                    "%" PRIu64 " of %" PRIu64
@@ -284,7 +297,7 @@ static void remark_on_missing_or_empty_clips(const struct sl_camera_scan *scan,
                             match->reel, match->digits, match->number, match->number);
     }
     if (scan->empty_count > 0)
-        add_remark(report,
+        add_remark(report, SL_TAG("clips-empty", .count = SL_NUMBER(scan->empty_count)),
                    N_("%" PRIu64
                       " file of a clip is empty (0 bytes)%s%s; play it in the camera before "
                       "formatting",
@@ -294,7 +307,7 @@ static void remark_on_missing_or_empty_clips(const struct sl_camera_scan *scan,
                    scan->empty_count, empty.count > 0 ? ": " : "", empty.text);
 
     if (scan->series_overflow)
-        add_remark(report,
+        add_remark(report, SL_TAG("clips-not-all-examined"),
                    _("the card has more than %u reels (series of clips): missing clip numbers were "
                      "looked for only up to that limit"),
                    SL_CAMERA_SERIES_MAX);
@@ -306,7 +319,7 @@ static void remark_on_unportable_names(const struct sl_camera_scan *scan,
                                        struct sl_camera_report *report)
 {
     if (scan->bad_xml_names > 0)
-        add_remark(report,
+        add_remark(report, SL_TAG("mhl-incomplete"),
                    N_("%" PRIu64 " file name cannot be written in XML: it is kept as it is, but "
                       "checksum manifests (ASC MHL) will not list it",
                       "%" PRIu64
@@ -316,7 +329,7 @@ static void remark_on_unportable_names(const struct sl_camera_scan *scan,
                    scan->bad_xml_names);
     if (scan->bad_windows_names > 0)
         add_remark(
-            report,
+            report, SL_TAG("names-need-linux"),
             N_("%" PRIu64
                " file name is not allowed on Windows: restore that file to a Linux or macOS disk",
                "%" PRIu64 " file names are not allowed on Windows: restore those files to a Linux "
@@ -325,7 +338,7 @@ static void remark_on_unportable_names(const struct sl_camera_scan *scan,
             scan->bad_windows_names);
     if (scan->case_collisions > 0)
         add_remark(
-            report,
+            report, SL_TAG("names-need-linux"),
             N_("%" PRIu64 " file name differs from another by case only: restore to a disk that "
                "distinguishes upper and lower case (not exFAT, Windows, macOS)",
                "%" PRIu64 " file names differ from others by case only: restore to a disk that "
@@ -333,7 +346,7 @@ static void remark_on_unportable_names(const struct sl_camera_scan *scan,
                scan->case_collisions),
             scan->case_collisions);
     if (scan->names_unchecked > 0)
-        add_remark(report,
+        add_remark(report, SL_TAG("clips-not-all-examined"),
                    _("%" PRIu64
                      " file names were not compared by case (to find pairs such as A.MOV and "
                      "a.mov): there are too many, or this machine lacks the locale C.UTF-8"),

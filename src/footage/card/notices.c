@@ -5,7 +5,6 @@
 #include "card/notices.h"
 
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
@@ -78,38 +77,42 @@ void sl_notices_add_item(struct sl_notices *notices, const struct sl_card *card,
 }
 
 bool sl_notices_format_line(const struct sl_notices *notices, enum sl_notice_kind kind,
-                            unsigned index, char ret[SL_REASON_TEXT])
+                            unsigned index, struct sl_err *ret)
 {
     const struct sl_notice_list *list = &notices->of[kind];
 
     if (list->count == 0 || index > list->named)
         return false;
     if (index > 0)
-        (void)snprintf(ret, SL_REASON_TEXT,
-                       kind == SL_NOTICE_TRASH ? _("'%s' is in the trash")
-                                               : _("'%s' is only a placeholder"),
-                       list->names[index - 1]);
+        (void)sl_fail_as(ret, SL_E_UNSAFE,
+                         SL_TAG(kind == SL_NOTICE_TRASH ? "file-in-trash" : "file-placeholder",
+                                .file = list->names[index - 1]),
+                         kind == SL_NOTICE_TRASH ? _("'%s' is in the trash")
+                                                 : _("'%s' is only a placeholder"),
+                         list->names[index - 1]);
     else if (kind == SL_NOTICE_TRASH)
-        (void)snprintf(ret, SL_REASON_TEXT,
-                       _("deleted files that are still in the trash: %" PRIu64
-                         "; an offload stores them too, and a roll cannot be deleted: to keep them "
-                         "out, empty the trash or remove these hidden files before you start"),
-                       list->count);
+        (void)sl_fail_as(
+            ret, SL_E_UNSAFE, SL_TAG("card-trash", .count = SL_NUMBER(list->count)),
+            _("deleted files that are still in the trash: %" PRIu64
+              "; an offload stores them too, and a roll cannot be deleted: to keep them "
+              "out, empty the trash or remove these hidden files before you start"),
+            list->count);
     else
-        (void)snprintf(ret, SL_REASON_TEXT,
-                       _("files that are not downloaded, and so cannot be backed up: %" PRIu64
-                         "; download them with the cloud service's app, copy the folder again if "
-                         "this is a copy, then offload it"),
-                       list->count);
+        (void)sl_fail_as(ret, SL_E_UNSAFE,
+                         SL_TAG("card-placeholders", .count = SL_NUMBER(list->count)),
+                         _("files that are not downloaded, and so cannot be backed up: %" PRIu64
+                           "; download them with the cloud service's app, copy the folder again if "
+                           "this is a copy, then offload it"),
+                         list->count);
     return true;
 }
 
 void sl_notices_warn(const struct sl_notices *notices, const struct sl_reporter *reporter)
 {
-    char line[SL_REASON_TEXT];
+    struct sl_err line = { 0 };
 
     for (unsigned kind = 0; kind < SL_NOTICE_KINDS; kind++)
-        for (unsigned i = 0; sl_notices_format_line(notices, kind, i, line); i++)
-            sl_reporter_warn(reporter, NULL, "%s", line);
-    sl_wipe(line, sizeof line);
+        for (unsigned i = 0; sl_notices_format_line(notices, kind, i, &line); i++)
+            sl_reporter_warn(reporter, SL_CAUSE(&line), "%s", line.text);
+    sl_wipe(&line, sizeof line);
 }

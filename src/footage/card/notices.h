@@ -34,7 +34,7 @@ void sl_notices_add_item(struct sl_notices *notices, const struct sl_card *card,
 /* Writes one line of text, or returns false if `index` is past the last. Line 0 gives the number
  * of files and the advice, and each later line names a file. */
 bool sl_notices_format_line(const struct sl_notices *notices, enum sl_notice_kind kind,
-                            unsigned index, char ret[SL_REASON_TEXT]);
+                            unsigned index, struct sl_err *ret);
 
 /* Reports every line as a warning. */
 void sl_notices_warn(const struct sl_notices *notices, const struct sl_reporter *reporter);

@@ -21,8 +21,8 @@ struct sl_audit_args {
     bool one_thread, low_memory;
     /* bytes that the caller holds meanwhile, which reduces the memory for packs */
     size_t reserved_bytes;
-    /* why a locked locker may be impossible to unlock; NULL or "": no known reason */
-    const char *unlock_problem;
+    /* why a locked locker may be impossible to unlock; NULL or SL_OK: no known reason */
+    const struct sl_err *unlock_problem;
     bool key_in_memory; /* this home has the only key, and is on a RAM disk (SAFE-23) */
     /* Returns the keepers (bit i: keeper i) that are currently inside some card's folder, and
      * reports those that it could not reach to find out. NULL: none. */

@@ -290,9 +290,9 @@ sl_rc sl_audit_verify_roll_and_decide(struct audit *audit, const struct sl_roll 
     }
     memcpy(ret->verdict.number, roll->number, sizeof roll->number);
     if (ret->unbuilt + ret->lost > 0)
-        return sl_fail(err, SL_E_BROKEN, "%s", ret->verdict.sentence);
+        return sl_verdict_fail(err, SL_E_BROKEN, &ret->verdict);
     if (!ret->verdict.safe && !ret->verdict.kept)
-        return sl_fail(err, SL_E_UNSAFE, "%s", ret->verdict.sentence);
+        return sl_verdict_fail(err, SL_E_UNSAFE, &ret->verdict);
     return SL_OK;
 }
 

@@ -92,7 +92,7 @@ static void add_unsafe_reason_only_proxies(const struct sl_roll *roll, struct sl
 {
     sl_verdict_reasons_from_flags(f, roll->verdict_flags | SL_VERDICT_NOTHING_SKIPPED);
     sl_verdict_set_reason_text(
-        f, SL_UNSAFE_PARTIAL_CARD,
+        f, SL_UNSAFE_PARTIAL_CARD, SL_TAG("only-proxies"),
         _("this roll holds only proxy clips: the card's original clips are in another roll"));
 }
 
@@ -102,12 +102,12 @@ static void add_roll_caveats_to_verdict(const struct sl_roll *roll, struct sl_ve
         sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_QUALIFICATION);
     if ((roll->qualification_flags & SL_QUALIFIED_DELETED) != 0)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("mhl-deleted"),
             _("the card's checksum manifest (MHL) lists missing files: the person who "
               "offloaded it declared them deleted on purpose (--deleted)"));
     if (roll->locker < 0 && may_be_unmarked_proxies(roll))
         sl_verdict_set_reason_text(
-            f, SL_REMARK_IF_UNSAFE,
+            f, SL_REMARK_IF_UNSAFE, SL_TAG("only-proxies"),
             _("this roll may hold only low-resolution proxy clips, not the originals, if "
               "an earlier version of Safelight stored it: check it with a key folder "
               "that can unlock its locker"));
@@ -122,7 +122,7 @@ static void add_roll_unsafe_reasons(const struct audit *audit, const struct sl_r
         sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_REVOKED);
     if (roll->misread)
         sl_verdict_set_reason_text(
-            f, SL_UNSAFE_CARD_DIFFERS,
+            f, SL_UNSAFE_CARD_DIFFERS, SL_TAG("roll-misread"),
             _("this roll is misread: the card gave different data when it was read "
               "again; unless a later roll of the card is safe, offload the card with "
               "another reader"));
@@ -140,14 +140,14 @@ static void add_roll_unsafe_reasons(const struct audit *audit, const struct sl_r
         sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_UNFINISHED);
     if (roll->part_count == 0)
         sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_EMPTY);
-    if (args->unlock_problem != NULL && args->unlock_problem[0] != '\0' &&
+    if (args->unlock_problem != NULL && args->unlock_problem->rc != SL_OK &&
         !has_locker_key(args->vault, roll))
-        sl_verdict_set_reason_text(f, SL_UNSAFE_LOCKER, "%s", args->unlock_problem);
+        sl_verdict_set_reason_from(f, SL_UNSAFE_LOCKER, args->unlock_problem);
     if (args->key_in_memory)
         sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_KEY_IN_MEMORY);
     for (size_t i = 0; i < args->later_roll_count; i++)
         sl_verdict_set_reason_text(
-            f, SL_UNSAFE_LATER_ROLL,
+            f, SL_UNSAFE_LATER_ROLL, SL_TAG("card-has-other-roll", .roll = args->later_rolls[i]),
             _("the card was offloaded again, and its roll '%s' is not safe yet"),
             args->later_rolls[i]);
 }
@@ -184,7 +184,7 @@ void sl_audit_decide_verdict(const struct audit *audit, const struct sl_roll *ro
     sl_audit_add_other_offload_facts(audit, roll, &f);
     if (audit->relies_on_offload)
         sl_verdict_set_reason_text(
-            &f, SL_REMARK,
+            &f, SL_REMARK, SL_TAG("verified-earlier"),
             _("some keepers' copies were not verified from here: they count because the "
               "machine that offloaded the card reported that it verified them"));
     ret->unplugged = sl_verdict_decide(&f, &ret->verdict);

@@ -71,11 +71,11 @@ static void add_reasons_for_unsent_data(const struct audit *audit, struct sl_ver
         sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_UNSENT_ENTRIES);
     else if (audit->pending.has_objects)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("data-waiting"),
             _("some data still waits on this computer for a keeper; run: safelight send"));
     if (audit->args->journal->missing > 0)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("journal-incomplete"),
             _("some journal entries exist that no reachable keeper returns: a later "
               "offload of this card may be among them"));
 }
@@ -99,7 +99,7 @@ static void add_unfinished_offload_fact(const struct audit *audit, const struct 
     (void)snprintf(name, sizeof name, "%.*s", (int)strcspn(roll->name, "~"), roll->name);
     if (roll->locker < 0)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("other-backup-unfinished"),
             _("an offload was started here and not finished; without the locker's key, "
               "Safelight cannot tell whether it is of this card"));
     else if (has_unrecorded_offloads(audit, name))
@@ -134,7 +134,7 @@ static void add_later_roll_remark(const struct audit *audit, const struct sl_rol
         if (!is_later_complete_same_name_roll(&r, roll, len))
             continue;
         sl_verdict_set_reason_text(
-            f, SL_REMARK_IF_UNSAFE,
+            f, SL_REMARK_IF_UNSAFE, SL_TAG("roll-same-name", .roll = r.name),
             _("'%s' is a later, complete offload with the same name: if it is of the "
               "same card, 'safelight check %s' shows whether the card may be formatted"),
             r.name, sl_shell_quoted(r.name).text);

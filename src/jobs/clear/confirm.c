@@ -40,9 +40,10 @@ sl_rc sl_clear_ask_user(const struct sl_clear_args *args, const struct sl_clear_
 
 void sl_clear_record_refusal(struct sl_cleared *to, enum sl_clear_refusal refusal)
 {
-    to->end = SL_CLEARED_REFUSED;
-    (void)snprintf(to->kind, sizeof to->kind, "%s", sl_clear_refusal_code(refusal));
-    (void)snprintf(to->text, sizeof to->text, "%s", sl_clear_refusal_message(refusal));
+    struct sl_err cause = { 0 };
+
+    (void)sl_clear_fail_refused(&cause, SL_E_REFUSED, refusal);
+    sl_clear_record_failure(to, false, &cause);
 }
 
 void sl_clear_record_failure(struct sl_cleared *to, bool modified, const struct sl_err *cause)
@@ -50,5 +51,5 @@ void sl_clear_record_failure(struct sl_cleared *to, bool modified, const struct 
     to->end = modified ? SL_CLEARED_HALF : SL_CLEARED_REFUSED;
     (void)snprintf(to->kind, sizeof to->kind, "%s",
                    cause->kind[0] != '\0' ? cause->kind : "failed");
-    (void)snprintf(to->text, sizeof to->text, "%s", cause->text);
+    SL_SET_MESSAGE(to->text, SL_CAUSE(cause), "%s", cause->text);
 }

@@ -26,8 +26,7 @@ sl_rc sl_clear_fail_io(struct sl_err *err)
 
 sl_rc sl_clear_fail_card_changed(struct sl_err *err)
 {
-    return sl_fail_as(err, SL_E_BROKEN, SL_CODE("card-changed"), "%s",
-                      sl_clear_refusal_message(SL_CLEAR_CHANGED));
+    return sl_clear_fail_refused(err, SL_E_BROKEN, SL_CLEAR_CHANGED);
 }
 
 sl_rc sl_clear_check_same_card(const struct clear_state *c, struct sl_err *err)

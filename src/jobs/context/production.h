@@ -11,9 +11,6 @@
 #include "journal/load.h"
 #include "transfer/connector.h"
 
-/* size of a warning about a locker (context/quorum.h), with NUL */
-#define SL_LOCKER_WARNING_SIZE 256u
-
 struct sl_production { /* an unlocked production in its home */
     struct sl_home *home;
     struct sl_vault *vault;
@@ -30,7 +27,7 @@ struct sl_production { /* an unlocked production in its home */
     bool has_deferred_move;
     uint32_t moves_tried; /* bit i: this command has reported or tried keeper i's new address */
     /* warning about the locker that an offload writes to */
-    char locker_warning[SL_LOCKER_WARNING_SIZE];
+    struct sl_err locker_warning;
     struct sl_journal *journal; /* as loaded for that offload; reused for its first card */
     /* For added_keepers.c, which reports each fact once in a command: the keepers that
      * `has_deferred_keepers` refers to, and the number of keepers that were left out. */

@@ -247,23 +247,29 @@ sl_rc sl_quorum_count_and_test_acceptances(const struct sl_vault *v, struct sl_j
 }
 
 void sl_quorum_format_too_few_accepted_warning(const struct sl_vault *v, struct sl_journal *j,
-                                               char ret[SL_LOCKER_WARNING_SIZE])
+                                               struct sl_err *ret)
 {
     struct sl_acceptances acceptances = { 0 };
 
-    ret[0] = '\0';
+    *ret = (struct sl_err){ 0 };
     if (v->quorum_bytes == 0)
         return;
+    if (j == NULL) {
+        (void)sl_fail_as(
+            ret, SL_E_UNSAFE, SL_TAG("acceptance-unknown"),
+            _("cannot check that enough trustees can unlock the locker: no keeper answers"));
+        return;
+    }
     sl_rc rc = sl_quorum_count_and_test_acceptances(v, j, &acceptances, NULL);
     if (rc == SL_OK && acceptances.unlocked)
         return;
     if (rc != SL_OK)
-        (void)snprintf(ret, SL_LOCKER_WARNING_SIZE, "%s",
-                       _("cannot check whether enough trustees can unlock the locker: a keeper "
-                         "does not return their answers"));
+        (void)sl_fail_as(ret, SL_E_UNSAFE, SL_TAG("acceptance-unknown"),
+                         _("cannot check whether enough trustees can unlock the locker: a keeper "
+                           "does not return their answers"));
     else
-        (void)snprintf(
-            ret, SL_LOCKER_WARNING_SIZE,
+        (void)sl_fail_as(
+            ret, SL_E_UNSAFE, SL_TAG("too-few-accepted"),
             _("only %u of the %u trustees needed have shown that they can unlock the locker, so it "
               "may never be readable; wait until they run: safelight trustee accept"),
             acceptances.count, acceptances.quorum.need);

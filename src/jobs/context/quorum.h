@@ -39,10 +39,10 @@ struct sl_acceptances {
 sl_rc sl_quorum_count_and_test_acceptances(const struct sl_vault *v, struct sl_journal *j,
                                            struct sl_acceptances *ret, struct sl_err *err);
 /* Writes a warning if too few trustees have shown that they can unlock, so that a locker whose key
- * this home lacks might never be readable. Writes "" if enough have, or if there are no
- * trustees. */
+ * this home lacks might never be readable. Clears *ret if enough have, or if there are no
+ * trustees. `j` is NULL if no keeper answers. */
 void sl_quorum_format_too_few_accepted_warning(const struct sl_vault *v, struct sl_journal *j,
-                                               char ret[SL_LOCKER_WARNING_SIZE]);
+                                               struct sl_err *ret);
 /* Reads this home's copy of the test locker and of the administrator's request for it. Returns
  * SL_E_REFUSED if the test locker is a real locker under another name, or the request is not the
  * administrator's. This matters because the trustees' answers go into the journal, where any member

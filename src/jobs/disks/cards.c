@@ -163,13 +163,16 @@ static void make_roll_name_unique(struct disk_list *list, char roll[SL_PLUGGED_R
         memcpy(list->proposed_rolls[list->roll_count++], roll, SL_PLUGGED_ROLL);
 }
 
-static sl_rc join_notices(const struct sl_notices *notices, struct sl_buf *ret, struct sl_err *err)
+static sl_rc join_notices(const struct sl_notices *notices, struct sl_buf *ret,
+                          struct sl_buf *meanings, struct sl_err *err)
 {
-    char line[SL_REASON_TEXT];
+    struct sl_err line = { 0 };
 
     for (unsigned kind = 0; kind < SL_NOTICE_KINDS; kind++)
-        for (unsigned i = 0; sl_notices_format_line(notices, kind, i, line); i++) {
-            SL_TRY(sl_buf_put(ret, sl_view_of(line), err));
+        for (unsigned i = 0; sl_notices_format_line(notices, kind, i, &line); i++) {
+            const struct sl_view meaning = { (const uint8_t *)&line.meaning, sizeof line.meaning };
+            SL_TRY(sl_buf_put(meanings, meaning, err));
+            SL_TRY(sl_buf_put(ret, sl_view_of(line.text), err));
             SL_TRY(sl_buf_put(ret, sl_view_of("\n"), err));
         }
     return sl_buf_put(ret, (struct sl_view){ (const uint8_t *)"", 1 }, err);
@@ -205,6 +208,7 @@ static sl_rc inspect_and_report_mounted_disk(void *ctx, const char *folder, stru
     SL_AUTO_FREE(card) *card = NULL;
     SL_AUTO_CLEAR(notices) notices = { 0 };
     SL_AUTO_CLEAR(buf) lines = sl_buf_upto(SIZE_MAX / 2);
+    SL_AUTO_CLEAR(buf) meanings = sl_buf_upto(SIZE_MAX / 2);
     struct sl_plugged disk = { .folder = folder, .warning_kind = "", .warning = "" };
     struct sl_os_space space = { 0 };
     struct sl_disk_kind kind = { 0 };
@@ -245,8 +249,9 @@ static sl_rc inspect_and_report_mounted_disk(void *ctx, const char *folder, stru
         disk.warning_meaning = warning.meaning;
     }
     make_roll_name_unique(list, disk.roll);
-    SL_TRY(join_notices(&notices, &lines, err));
+    SL_TRY(join_notices(&notices, &lines, &meanings, err));
     disk.notices = (const char *)lines.at;
+    disk.notice_meanings = (const struct sl_meaning *)meanings.at;
     return list->callback(list->ctx, &disk, err);
 }
 

@@ -79,7 +79,7 @@ void sl_offload_save_supplements(struct offload *o, const struct sl_encrypted_en
                                  const struct pending_part *p)
 {
     if (p != NULL && p->heads_error.rc != SL_OK) {
-        sl_offload_warn_packing_list_not_saved(o, p->heads_error.text);
+        sl_offload_warn_packing_list_not_saved(o, &p->heads_error);
         return;
     }
     for (size_t i = 0; i < o->absent.count; i++) {
@@ -94,6 +94,6 @@ void sl_offload_save_supplements(struct offload *o, const struct sl_encrypted_en
         }
         if (sl_packing_lists_store_supplement(o->packing.lists, entry->hash, &entry->keepers[copy],
                                               &supplement, &cause) != SL_OK)
-            sl_offload_warn_packing_list_not_saved(o, cause.text);
+            sl_offload_warn_packing_list_not_saved(o, &cause);
     }
 }

@@ -69,7 +69,7 @@ static struct sl_clear_facts collect_clearing_facts(const struct offload *o,
 }
 
 struct clear_attempt {
-    /* the verdict before the keepers were asked again; about 25 KiB */
+    /* the verdict before the keepers were asked again; too large for the stack */
     struct sl_verdict first_verdict;
     struct sl_clear_snapshot card_now;
     bool started;
@@ -127,14 +127,17 @@ static sl_rc recheck_and_overwrite_card(struct offload *o, struct sl_verdict *v,
  * format. */
 static void withdraw_verdict_if_needed(bool half_cleared, bool changed, struct sl_verdict *v)
 {
-    if (half_cleared)
-        sl_verdict_override_as_unsafe(
-            v, "half-cleared", _("only partly overwritten"),
-            _("footage can still be recovered from this card, because overwriting "
-              "it did not finish: run the same offload with --clear again"));
-    else if (changed)
-        sl_verdict_override_as_unsafe(v, "card-changed", _("the card changed"),
-                                      sl_clear_refusal_message(SL_CLEAR_CHANGED));
+    struct sl_err reason = { 0 };
+
+    if (half_cleared) {
+        (void)sl_fail_as(&reason, SL_E_UNSAFE, SL_TAG("card-half-cleared"),
+                         _("footage can still be recovered from this card, because overwriting "
+                           "it did not finish: run the same offload with --clear again"));
+        sl_verdict_override_as_unsafe(v, "half-cleared", _("only partly overwritten"), &reason);
+    } else if (changed) {
+        (void)sl_clear_fail_refused(&reason, SL_E_UNSAFE, SL_CLEAR_CHANGED);
+        sl_verdict_override_as_unsafe(v, "card-changed", _("the card changed"), &reason);
+    }
 }
 
 /* A refusal or error fails the offload only if overwriting had already begun. */

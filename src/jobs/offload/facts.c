@@ -95,12 +95,12 @@ static void mark_unsafe_if_read_was_cached(const struct offload *o, struct sl_ve
         return;
     if (o->os->space(o->os->self, sl_card_fd(o->card), &space) != 0 || !space.fuse)
         sl_verdict_set_reason_text(
-            f, SL_UNSAFE_CACHED,
+            f, SL_UNSAFE_CACHED, SL_TAG("card-cached"),
             _("the second read of the card may have come from a cache that cannot be bypassed "
               "here. For a container file, run as root: losetup --direct-io=on /dev/loopN"));
     else
         sl_verdict_set_reason_text(
-            f, SL_UNSAFE_CACHED,
+            f, SL_UNSAFE_CACHED, SL_TAG("card-cached"),
             is_local_disk
                 ? _("the second read of the card may have come from a cache, because the card is "
                     "mounted by a program (FUSE). Run the same offload with --unplug, or mount the "
@@ -114,7 +114,7 @@ static void mark_unsafe_for_hidden_files(const struct sl_card_unread *unread,
                                          struct sl_verdict_facts *f)
 {
     sl_verdict_set_reason_text(
-        f, SL_UNSAFE_HIDDEN_DATA,
+        f, SL_UNSAFE_HIDDEN_DATA, SL_TAG("card-hidden-files"),
         _("the card may hold files marked \"hidden\", which were not read: unmount it, "
           "mount it with 'udisksctl mount -o %s -b %s', and run the same offload again"),
         unread->unhide_option, unread->device[0] != '\0' ? unread->device : "DEVICE");
@@ -130,26 +130,26 @@ static void mark_unsafe_if_data_was_unread(const struct offload *o, struct sl_ve
 
     if (unread.kind == SL_UNREAD_SIBLING)
         sl_verdict_set_reason_text(
-            f, SL_UNSAFE_PARTIAL_CARD,
+            f, SL_UNSAFE_PARTIAL_CARD, SL_TAG("part-of-card"),
             _("this folder is only part of the card, and '%s' was not read: offload the "
               "folder that contains both"),
             sl_message_escape(name, shown, sizeof shown));
     else if (unread.kind == SL_UNREAD_UNKNOWN)
         sl_verdict_set_reason_text(
-            f, SL_UNSAFE_PARTIAL_CARD,
+            f, SL_UNSAFE_PARTIAL_CARD, SL_TAG("part-of-card"),
             _("this folder may be only part of the card, because a folder above it "
               "cannot be listed: offload the card's top folder, or try another reader"));
     else if (unread.kind == SL_UNREAD_HIDDEN_FILES)
         mark_unsafe_for_hidden_files(&unread, f);
     else if (unread.kind == SL_UNREAD_BIND_MOUNT)
         sl_verdict_set_reason_text(
-            f, SL_UNSAFE_PARTIAL_CARD,
+            f, SL_UNSAFE_PARTIAL_CARD, SL_TAG("part-of-card"),
             _("only one folder of %s is mounted here, and the rest was not read: mount "
               "the whole device, and offload its top folder"),
             unread.device);
     else if (unread.kind == SL_UNREAD_FILES_OUTSIDE)
         sl_verdict_set_reason_text(
-            f, SL_UNSAFE_PARTIAL_CARD,
+            f, SL_UNSAFE_PARTIAL_CARD, SL_TAG("part-of-card"),
             _("%" PRIu64
               " files and folders outside this folder, on the same card or disk, were not read, "
               "and formatting would erase them: offload the top folder of the card or disk"),
@@ -157,6 +157,7 @@ static void mark_unsafe_if_data_was_unread(const struct offload *o, struct sl_ve
     else if (unread.kind != SL_UNREAD_NONE)
         sl_verdict_set_reason_text(
             f, SL_UNSAFE_PARTIAL_CARD,
+            SL_TAG(unread.kind == SL_UNREAD_BYTES_OUTSIDE ? "part-of-card" : "card-unlisted-data"),
             unread.kind == SL_UNREAD_BYTES_OUTSIDE
                 ? _("%s of data outside this folder, on the same card or disk, was not read, and "
                     "formatting would erase it: offload the top folder of the card or disk")
@@ -189,7 +190,7 @@ static void mark_unsafe_if_other_partitions(const struct offload *o, bool check_
     /* In a guided offload, the user is asked about partitions instead (PAGE-8). */
     if (count < 0 && !sl_unplug_is_guided_or_required(o))
         sl_verdict_set_reason_text(
-            f, SL_UNSAFE_OTHER_PARTITIONS,
+            f, SL_UNSAFE_OTHER_PARTITIONS, SL_TAG("card-gone"),
             _("cannot check whether the card has more partitions: is it still inserted?"));
     for (ssize_t i = 0; i < count; i++) {
         const struct sl_os_volume *v = &volumes[i];
@@ -199,20 +200,20 @@ static void mark_unsafe_if_other_partitions(const struct offload *o, bool check_
         /* On Windows, any other partition prevents "safe to format" (SAFE-27). */
         if (o->os->cannot_bypass_cache)
             sl_verdict_set_reason_text(
-                f, SL_UNSAFE_OTHER_PARTITIONS,
+                f, SL_UNSAFE_OTHER_PARTITIONS, SL_TAG("card-partition"),
                 _("the card has another partition (%s), which formatting would erase: "
                   "offload all partitions in one run, on Linux"),
                 sl_amount_format_bytes(v->bytes).text);
         else if (partition == NULL)
             sl_verdict_set_reason_text(
-                f, SL_UNSAFE_OTHER_PARTITIONS,
+                f, SL_UNSAFE_OTHER_PARTITIONS, SL_TAG("card-partition"),
                 _("the card has another partition, %s (%s), which was not read and which "
                   "formatting would erase: offload both in one run (if it is not "
                   "mounted: udisksctl mount -b /dev/%s)"),
                 v->name, sl_amount_format_bytes(v->bytes).text, v->name);
         else if (check_partitions && !partition->done)
             sl_verdict_set_reason_text(
-                f, SL_UNSAFE_OTHER_PARTITIONS,
+                f, SL_UNSAFE_OTHER_PARTITIONS, SL_TAG("card-partition"),
                 _("the card has another partition, '%s', which is not safe yet: the "
                   "verdict on the last line of output is for both partitions together"),
                 partition->roll);
@@ -224,11 +225,11 @@ static void mark_unsafe_if_other_partitions(const struct offload *o, bool check_
 static void add_notices(const struct offload *o, enum sl_notice_kind kind,
                         enum sl_verdict_reason reason, struct sl_verdict_facts *f)
 {
-    char line[SL_REASON_TEXT];
+    struct sl_err line = { 0 };
 
-    for (unsigned i = 0; i <= SKIPPED_SHOWN && sl_notices_format_line(&o->notices, kind, i, line);
+    for (unsigned i = 0; i <= SKIPPED_SHOWN && sl_notices_format_line(&o->notices, kind, i, &line);
          i++)
-        sl_verdict_set_reason_text(f, reason, "%s", line);
+        sl_verdict_set_reason_from(f, reason, &line);
 }
 
 static void add_card_read_problems(const struct offload *o, struct sl_verdict_facts *f)
@@ -236,7 +237,7 @@ static void add_card_read_problems(const struct offload *o, struct sl_verdict_fa
     /* A later check of a roll of proxy clips must never call the card safe to format. */
     if (o->args->proxy_run != NULL)
         sl_verdict_set_reason_text(
-            f, SL_UNSAFE_PARTIAL_CARD,
+            f, SL_UNSAFE_PARTIAL_CARD, SL_TAG("only-proxies"),
             _("this roll holds only proxy clips: the card's original clips are in another roll"));
     /* A guided offload need not bypass the cache, because it reads the card again after it was
      * unplugged (PAGE-7). */
@@ -247,11 +248,11 @@ static void add_card_read_problems(const struct offload *o, struct sl_verdict_fa
     mark_unsafe_if_data_was_unread(o, f);
     add_notices(o, SL_NOTICE_PLACEHOLDER, SL_UNSAFE_PLACEHOLDER, f); /* SAFE-33 */
     for (size_t i = 0; i < o->skipped && i < SKIPPED_SHOWN; i++)
-        sl_verdict_set_reason_text(f, SL_UNSAFE_LEFT_OUT, "%s", o->skipped_shown[i]);
+        sl_verdict_set_reason_from(f, SL_UNSAFE_LEFT_OUT, &o->skipped_shown[i]);
     if (o->skipped > SKIPPED_SHOWN)
-        sl_verdict_set_reason_text(f, SL_UNSAFE_LEFT_OUT,
-                                   _("%" PRIu64 " more items were left out of the offload"),
-                                   o->skipped - SKIPPED_SHOWN);
+        sl_verdict_set_reason_text(
+            f, SL_UNSAFE_LEFT_OUT, SL_TAG("more", .count = SL_NUMBER(o->skipped - SKIPPED_SHOWN)),
+            _("%" PRIu64 " more items were left out of the offload"), o->skipped - SKIPPED_SHOWN);
     if (!o->state.complete)
         sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_UNFINISHED);
 }
@@ -283,26 +284,26 @@ static void remark_on_roll_name_mixups(const struct offload *o, struct sl_verdic
 
     if (o->other_name[0] != '\0')
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("card-has-other-roll", .roll = o->other_name),
             _("an offload of this card was also started here as '%s', and is not safe "
               "yet: check the name on the card's label"),
             o->other_name);
     else if (o->reuse != NULL && o->reuse->other_name[0] != '\0')
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("card-seen-before", .roll = o->reuse->other_name),
             _("files on this card were offloaded before as '%s': check the name on the "
               "card's label"),
             o->reuse->other_name);
     if (o->reuse != NULL && o->reuse->name_is_taken)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("roll-name-used", .roll = o->args->roll),
             _("an earlier roll is also called '%s': check the name on the card's label"),
             o->args->roll);
     if (sl_state_count_unknown_rolls(o->args->home, o->args->vault, o->args->roll, &o->state.roll,
                                      NULL, &others, NULL) == SL_OK &&
         others > 0)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("other-card-unsafe", .roll = o->args->roll),
             _("another card was offloaded here as '%s', and is not safe yet: check the "
               "name on this card's label"),
             o->args->roll);
@@ -314,32 +315,32 @@ static void remark_on_clock_links_os_files(const struct offload *o, struct sl_ve
     struct timespec now = { 0 };
 
     if (atime_remark != NULL)
-        sl_verdict_set_reason_text(f, SL_REMARK, "%s", atime_remark);
+        sl_verdict_set_reason_text(f, SL_REMARK, SL_TAG("access-times"), "%s", atime_remark);
     if (o->os->clock(o->os->self, &now) == 0 && now.tv_sec < CLOCK_EARLIEST_S)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("clock-wrong"),
             _("this machine's clock shows a date before 2024, so the time recorded for "
               "this offload is wrong: set the clock before the next card"));
     if (o->identity.totals.fillers > 0)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("card-half-cleared"),
             _("footage can still be recovered from this card, because overwriting it was "
               "interrupted: to finish, run the same offload with --clear; formatting it "
               "in the camera first only hides the footage"));
     if (o->os_files_changed)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("system-files-skipped"),
             _("macOS or Windows added or changed its own system files on the card after "
               "this roll was started; these changes are not in the roll"));
     if (o->links > 0)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("links-skipped"),
             _("symbolic links (such as '%s') that were not copied, because what they "
               "point to is in the roll: %" PRIu64),
             o->first_link, o->links);
     if (o->os_files_denied > 0)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("system-files-skipped"),
             N_("%" PRIu64 " operating system file or folder on the card was skipped, "
                "because you have no permission to read it: %s",
                "%" PRIu64 " operating system files or folders on the card were skipped, "
@@ -360,7 +361,10 @@ static struct sl_unplugged make_verdict_from_facts(const struct offload *o,
                                                    struct sl_verdict_facts *f, struct sl_verdict *v)
 {
     for (unsigned i = 0; i < o->camera.remark_count; i++)
-        sl_verdict_set_reason_text(f, SL_REMARK_ON_CARD, "%s", o->camera.remarks[i]);
+        sl_verdict_set_reason_from(f, SL_REMARK_ON_CARD,
+                                   sl_message_as_error(o->camera.remarks[i],
+                                                       &o->camera.remark_meanings[i],
+                                                       &(struct sl_err){ 0 }));
     add_notices(o, SL_NOTICE_TRASH, SL_REMARK_ON_CARD, f);
     f->source = is_source_plain_folder(o) ? SL_SOURCE_FOLDER : SL_SOURCE_CARD;
     const struct sl_unplugged unplugged = sl_verdict_decide(f, v);
@@ -456,14 +460,9 @@ uint32_t sl_offload_verified_slots(const struct offload *o)
 bool sl_offload_has_too_few_copies(const struct offload *o)
 {
     struct sl_verdict_facts f = { 0 };
-    struct sl_verdict v = { 0 };
 
     add_keeper_facts(o, &f);
-    (void)sl_verdict_decide(&f, &v);
-    for (unsigned i = 0; i < v.reason_count; i++)
-        if (strcmp(v.reason_kinds[i], "too-few") == 0)
-            return true;
-    return false;
+    return sl_verdict_has_too_few_disks(&f);
 }
 
 struct sl_ledger_roll_record sl_offload_make_ledger_record(const struct offload *o)
@@ -497,13 +496,13 @@ static struct sl_unplugged collect_facts_and_decide(const struct offload *o, boo
 
     add_keeper_facts(o, &f);
     add_card_and_partition_facts(o, check_partitions, &f);
-    if (o->args->locker_problem != NULL && o->args->locker_problem[0] != '\0')
-        sl_verdict_set_reason_text(&f, SL_UNSAFE_LOCKER, "%s", o->args->locker_problem);
+    if (o->args->locker_problem != NULL && o->args->locker_problem->rc != SL_OK)
+        sl_verdict_set_reason_from(&f, SL_UNSAFE_LOCKER, o->args->locker_problem);
     if (o->args->key_in_memory)
         sl_verdict_flag_unsafe_reason(&f, SL_UNSAFE_KEY_IN_MEMORY);
     if (o->args->locker_exposed)
         sl_verdict_set_reason_text(
-            &f, SL_REMARK,
+            &f, SL_REMARK, SL_TAG("locker-exposed"),
             _("this card is encrypted to locker '%s', whose key may be stolen: for the next cards, "
               "ask the administrator for a kit in which that key is replaced"),
             o->args->vault->lockers[o->args->locker].alias);
@@ -536,7 +535,7 @@ void sl_offload_make_dry_run_verdict(const struct offload *o, uint64_t bytes_eac
     add_notices(o, SL_NOTICE_PLACEHOLDER, SL_UNSAFE_PLACEHOLDER, &f);
     if (f.is_upper_bound)
         sl_verdict_set_reason_text(
-            &f, SL_REMARK,
+            &f, SL_REMARK, SL_TAG("earlier-files-reused"),
             _("files that are already in earlier rolls will not be sent again, so the "
               "amount to send may be smaller than shown; their size is known only after "
               "the card has been read"));

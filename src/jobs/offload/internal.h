@@ -256,7 +256,7 @@ struct offload {
     const struct pack_buffer *newest_buffer;
     struct sl_notices notices; /* from the first walk, which a resumed run repeats */
     uint64_t skipped;
-    char skipped_shown[SKIPPED_SHOWN][200];
+    struct sl_err skipped_shown[SKIPPED_SHOWN];
     uint64_t os_files_denied; /* operating system files that we have no permission to read */
     char os_files_shown[150];
     uint64_t links; /* symbolic links whose targets are in the roll */
@@ -393,7 +393,7 @@ sl_rc sl_offload_record_shard_checksum_if_needed(struct offload *o,
 
 /* packing_list.c */
 void sl_offload_open_packing_lists(struct offload *o);
-void sl_offload_warn_packing_list_not_saved(struct offload *o, const char *cause);
+void sl_offload_warn_packing_list_not_saved(struct offload *o, const struct sl_err *cause);
 /* Returns the place of a shard in its part's list. `column` is a slot, or an absent disk. */
 struct sl_listed_shard *sl_offload_shard_in_packing_list(const struct offload *o,
                                                          struct pending_part *p, uint64_t pack,

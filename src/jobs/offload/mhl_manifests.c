@@ -17,8 +17,6 @@
 #define FOLDER "ascmhl"
 #define CHAIN  FOLDER "/ascmhl_chain.xml"
 
-#define MESSAGE_LEN_MAX (sizeof((struct offload_mhl){ 0 }).shown[0] - 1)
-
 /* ---- finding the manifests before the card is read ---- */
 
 /* On a case-insensitive file system, the name may have any case. If the card has chain files in
@@ -47,16 +45,10 @@ void sl_offload_mhl_note_if_manifest(struct offload *o, const struct sl_card_ite
 
 /* ---- findings of the MHL check ---- */
 
-/* Counts a mismatch and saves its message. A long message is truncated, but never inside a UTF-8
- * character. */
-static void record_mismatch(struct offload_mhl *mhl, const char *text)
+static void record_mismatch(struct offload_mhl *mhl, const struct sl_err *message)
 {
-    size_t len = strnlen(text, MESSAGE_LEN_MAX);
-
-    while (len > 0 && (text[len] & 0xc0) == 0x80)
-        len--;
     if (mhl->differing < SL_OFFLOAD_MHL_SHOWN)
-        (void)snprintf(mhl->shown[mhl->differing], sizeof mhl->shown[0], "%.*s", (int)len, text);
+        mhl->shown[mhl->differing] = *message;
     mhl->differing++;
 }
 
@@ -70,7 +62,8 @@ static sl_rc classify_and_record_mhl_finding(void *ctx, enum sl_mhl_finding find
     const struct sl_card_item *item = mhl->offload->reader.item;
     const bool is_index =
         finding == SL_MHL_ALTERED && sl_camera_is_index_file(path, item->stamp.size);
-    char name[90], text[sizeof mhl->older_shown[0]];
+    char name[90];
+    struct sl_err message;
 
     (void)err;
     mhl->has_new_clips |=
@@ -91,15 +84,17 @@ static sl_rc classify_and_record_mhl_finding(void *ctx, enum sl_mhl_finding find
     }
     if (finding == SL_MHL_MISSING)
         detail = _("if you deleted it, use --deleted PATH");
+    (void)sl_message_escape(path, name, sizeof name);
     /* The verdict shows this text in its list of what is missing. The prefix makes clear that a
      * check failed, not that the file is absent. */
-    (void)snprintf(text, sizeof text, _("the card's MHL check failed: '%s': %s%s%s%s"),
-                   sl_message_escape(path, name, sizeof name), sl_mhl_finding_text(finding),
-                   detail[0] != '\0' ? " (" : "", detail, detail[0] != '\0' ? ")" : "");
+    (void)sl_fail_as(&message, SL_E_UNSAFE, SL_TAG("mhl-mismatch", .file = name),
+                     _("the card's MHL check failed: '%s': %s%s%s%s"), name,
+                     sl_mhl_finding_text(finding), detail[0] != '\0' ? " (" : "", detail,
+                     detail[0] != '\0' ? ")" : "");
     if (!is_index)
-        record_mismatch(mhl, text);
+        record_mismatch(mhl, &message);
     else if (mhl->older_indexes < SL_OFFLOAD_MHL_SHOWN)
-        (void)snprintf(mhl->older_shown[mhl->older_indexes], sizeof text, "%s", text);
+        mhl->older_shown[mhl->older_indexes] = message;
     mhl->older_indexes += is_index;
     return SL_OK;
 }
@@ -110,7 +105,8 @@ static void excuse_or_report_camera_indexes(struct offload_mhl *mhl)
         mhl->rewritten += mhl->older_indexes;
     else
         for (uint64_t i = 0; i < mhl->older_indexes; i++)
-            record_mismatch(mhl, i < SL_OFFLOAD_MHL_SHOWN ? mhl->older_shown[i] : "");
+            record_mismatch(mhl, i < SL_OFFLOAD_MHL_SHOWN ? &mhl->older_shown[i]
+                                                          : &(struct sl_err){ 0 });
 }
 
 static sl_rc check_cancel(void *ctx, struct sl_err *err)
@@ -155,7 +151,7 @@ sl_rc sl_offload_mhl_begin(struct offload *o, bool writes_generation, struct sl_
     /* The card has too many manifests to check. That prevents "safe to format", but the footage is
      * still saved. */
     if (mhl->scan_error.rc == SL_E_USAGE) {
-        record_mismatch(mhl, mhl->scan_error.text);
+        record_mismatch(mhl, &mhl->scan_error);
         return SL_OK;
     }
     if (mhl->scan_error.rc != SL_OK)
@@ -475,50 +471,51 @@ void sl_offload_mhl_add_verdict_facts(const struct offload *o, struct sl_verdict
 
     if (mhl->parser_failure.rc != SL_OK)
         sl_verdict_set_reason_text(
-            f, SL_UNSAFE_MHL_UNCHECKED,
+            f, SL_UNSAFE_MHL_UNCHECKED, SL_TAG("mhl-unchecked", .cause = &mhl->parser_failure),
             _("the card was not compared with its checksum manifest (MHL): %.*s"),
             (int)strcspn(mhl->parser_failure.text, "\n"), mhl->parser_failure.text);
     for (uint64_t i = 0; i < mhl->differing && i < SL_OFFLOAD_MHL_SHOWN; i++)
-        sl_verdict_set_reason_text(f, SL_UNSAFE_MHL_MISMATCH, "%s", mhl->shown[i]);
+        sl_verdict_set_reason_from(f, SL_UNSAFE_MHL_MISMATCH, &mhl->shown[i]);
     if (mhl->differing > SL_OFFLOAD_MHL_SHOWN)
         sl_verdict_set_reason_text(
             f, SL_UNSAFE_MHL_MISMATCH,
+            SL_TAG("more", .count = SL_NUMBER(mhl->differing - SL_OFFLOAD_MHL_SHOWN)),
             _("%" PRIu64 " more items do not match the checksum manifests (MHL) on the card"),
             mhl->differing - SL_OFFLOAD_MHL_SHOWN);
     if (is_mhl_check_active(mhl) && mhl->differing == 0 && (matched > 0 || unhashed == 0))
         sl_verdict_set_reason_text(
-            f, SL_REMARK, _("files that match the checksum manifest (MHL) on the card: %" PRIu64),
-            matched);
+            f, SL_REMARK, SL_TAG("mhl-agreed", .count = SL_NUMBER(matched)),
+            _("files that match the checksum manifest (MHL) on the card: %" PRIu64), matched);
     if (mhl->folder_name_taken)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("mhl-incomplete"),
             _("no checksum manifest (MHL) was written for the roll: a file on the card "
               "is named 'ascmhl', the name that the manifest's folder needs"));
     if (moved > 0)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("mhl-moved", .count = SL_NUMBER(moved)),
             _("files in the card's checksum manifest (MHL) that were found unchanged "
               "under another path: %" PRIu64),
             moved);
     if (mhl->deleted > 0)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("mhl-deleted"),
             _("files in the card's checksum manifest (MHL) that you declared as deleted "
               "on purpose: %" PRIu64),
             mhl->deleted);
     if (mhl->rewritten > 0)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("mhl-index-changed", .count = SL_NUMBER(mhl->rewritten)),
             _("index files (not clips) that the camera rewrote after the card's checksum "
               "manifest (MHL) was written: %" PRIu64),
             mhl->rewritten);
     if (unlisted > 0)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("mhl-uncompared", .count = SL_NUMBER(unlisted)),
             _("files that are not in any checksum manifest (MHL) on the card: %" PRIu64), unlisted);
     if (unhashed > 0)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("mhl-uncompared", .count = SL_NUMBER(unhashed)),
             _("files that were not compared, because the card's checksum manifest (MHL) "
               "lists them without a checksum: %" PRIu64),
             unhashed);

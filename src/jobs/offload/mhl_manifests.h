@@ -27,7 +27,7 @@ struct offload_mhl {
     bool has_new_clips;       /* a camera's file is in no manifest */
     /* altered index files that are older than the newest manifest, and the first messages */
     uint64_t older_indexes;
-    char older_shown[SL_OFFLOAD_MHL_SHOWN][400];
+    struct sl_err older_shown[SL_OFFLOAD_MHL_SHOWN];
     bool has_history;       /* the card's root has an ascmhl folder */
     bool folder_name_taken; /* the card's root has a file named ascmhl */
     char chain_path[24];    /* "ascmhl/ascmhl_chain.xml" as spelled on the card; "" if absent */
@@ -41,7 +41,7 @@ struct offload_mhl {
     const struct offload *offload; /* the owning offload */
     uint64_t deleted, rewritten;   /* harmless findings, reported as remarks */
     uint64_t differing;            /* findings that prevent "safe to format" */
-    char shown[SL_OFFLOAD_MHL_SHOWN][230];
+    struct sl_err shown[SL_OFFLOAD_MHL_SHOWN];
     /* The generation that this offload writes. */
     bool writes_generation;
     struct sl_mhl_writer *writer; /* NULL if none is written */

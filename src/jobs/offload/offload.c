@@ -408,12 +408,9 @@ static void warn_permission_denied(const struct offload *o, const struct sl_card
 {
     char shown[300];
 
-    sl_reporter_warn(
-        o->args->reporter,
-        SL_TAG("card-file-forbidden",
-               .file = sl_message_escape(sl_card_item_path(item), shown, sizeof shown)),
-        _("cannot read '%s' on the card: permission denied"),
-        sl_message_escape(sl_card_item_path(item), shown, sizeof shown));
+    (void)sl_message_escape(sl_card_item_path(item), shown, sizeof shown);
+    sl_reporter_warn(o->args->reporter, SL_TAG("card-file-forbidden", .file = shown),
+                     _("cannot read '%s' on the card: permission denied"), shown);
 }
 
 static void pass_item_to_scanners(void *ctx, const struct sl_card_item *item)
@@ -543,7 +540,7 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
     if (!v->safe && o->args->combined_verdict != NULL && o->args->combined_verdict->safe)
         *o->args->partition_state = SL_TAKE(o->state_file);
     if (!v->safe && clear_rc == SL_OK)
-        return sl_fail(err, o->stopped ? SL_E_CANCELLED : SL_E_UNSAFE, "%s", v->sentence);
+        return sl_verdict_fail(err, o->stopped ? SL_E_CANCELLED : SL_E_UNSAFE, v);
     if (o->args->finished_state != NULL)
         *o->args->finished_state = SL_TAKE(o->state_file);
     else

@@ -77,8 +77,8 @@ struct sl_offload_args {
     struct sl_report_wish report;
     /* receives a copy of the report with the verdict; may be NULL */
     const struct sl_report_receiver *report_output;
-    /* why the locker may be impossible to unlock; NULL or "" if no problem is known */
-    const char *locker_problem;
+    /* why the locker may be impossible to unlock; NULL or SL_OK if no problem is known */
+    const struct sl_err *locker_problem;
     bool locker_exposed;          /* the locker was replaced, or a revoked key can read it */
     bool key_in_memory;           /* this home holds the only key, and is in memory (SAFE-23) */
     uint32_t without;             /* bit i: the user excluded keeper i of the production */

@@ -214,25 +214,19 @@ static unsigned megabytes_per_second(const struct device_pace *device)
     return device->named_bytes_s < MB ? 1 : (unsigned)((device->named_bytes_s + MB / 2) / MB);
 }
 
-static void report_text(const struct offload *o, const char *text)
-{
-    sl_reporter_warn(o->args->reporter, NULL, "%s", text);
-}
-
 static void warn_if_card_is_slow(struct offload *o)
 {
-    char text[800];
-
     record_card_interval(o->pace);
     if (is_network_folder(o->card_location.disk) ||
         !mark_if_slow(&o->pace->card, 2 * o->identity.totals.bytes))
         return;
-    (void)snprintf(text, sizeof text,
-                   _("the card or its reader is slow: it reads %u MB/s\n"
-                     "  leave it plugged in; for the next card, try another reader, cable or port: "
-                     "one of them may be USB 2"),
-                   megabytes_per_second(&o->pace->card));
-    report_text(o, text);
+    sl_reporter_warn(
+        o->args->reporter,
+        SL_TAG("card-slow", .speed = SL_NUMBER(megabytes_per_second(&o->pace->card))),
+        _("the card or its reader is slow: it reads %u MB/s\n"
+          "  leave it plugged in; for the next card, try another reader, cable or port: "
+          "one of them may be USB 2"),
+        megabytes_per_second(&o->pace->card));
 }
 
 static void warn_if_keeper_is_slow(struct offload *o, size_t slot)
@@ -240,7 +234,6 @@ static void warn_if_keeper_is_slow(struct offload *o, size_t slot)
     struct device_pace *keeper = &o->pace->keepers[slot];
     const uint32_t bit = 1u << o->slots[slot].queue.keeper_index;
     uint32_t *named = o->args->named_slow_keepers;
-    char text[800];
 
     sl_mutex_lock(o->mutex);
     const bool is_slow = keeper->slow_intervals > 0 && is_disk_of_keeper_slow(o, slot);
@@ -250,12 +243,13 @@ static void warn_if_keeper_is_slow(struct offload *o, size_t slot)
         return;
     if (named != NULL)
         *named |= bit;
-    (void)snprintf(text, sizeof text,
-                   _("keeper '%s' is slow: its disk writes %u MB/s\n"
-                     "  leave it plugged in; for the next card, try another cable, port or disk: "
-                     "one of them may be USB 2"),
-                   o->slots[slot].info->alias, megabytes_per_second(keeper));
-    report_text(o, text);
+    sl_reporter_warn(o->args->reporter,
+                     SL_TAG("keeper-disk-slow", .keeper = o->slots[slot].info->alias,
+                            .speed = SL_NUMBER(megabytes_per_second(keeper))),
+                     _("keeper '%s' is slow: its disk writes %u MB/s\n"
+                       "  leave it plugged in; for the next card, try another cable, port or disk: "
+                       "one of them may be USB 2"),
+                     o->slots[slot].info->alias, megabytes_per_second(keeper));
 }
 
 static void warn_if_browser_is_slow(struct offload *o)
@@ -263,7 +257,6 @@ static void warn_if_browser_is_slow(struct offload *o)
     struct device_pace *browser = &o->pace->browser;
     const uint64_t total = o->identity.totals.bytes;
     struct sl_meter interval;
-    char text[800];
 
     sl_mutex_lock(o->mutex);
     const struct sl_meter now = { o->done_bytes, o->shown_ns };
@@ -276,12 +269,12 @@ static void warn_if_browser_is_slow(struct offload *o)
     /* The intervals take half a minute, so only the rest of the card counts as work. */
     if (!mark_if_slow(browser, total > now.bytes ? total - now.bytes : 0))
         return;
-    (void)snprintf(text, sizeof text,
-                   _("copying is slow: %u MB/s\n"
-                     "  close other programs; for the next card, try another reader, cable or "
-                     "port: one of them may be USB 2"),
-                   megabytes_per_second(browser));
-    report_text(o, text);
+    sl_reporter_warn(o->args->reporter,
+                     SL_TAG("copying-slow", .speed = SL_NUMBER(megabytes_per_second(browser))),
+                     _("copying is slow: %u MB/s\n"
+                       "  close other programs; for the next card, try another reader, cable or "
+                       "port: one of them may be USB 2"),
+                     megabytes_per_second(browser));
 }
 
 void sl_pace_warn_of_slow_devices(struct offload *o)

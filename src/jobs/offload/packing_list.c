@@ -14,17 +14,17 @@
 #include "offload/internal.h"
 #include "update/update.h"
 
-void sl_offload_warn_packing_list_not_saved(struct offload *o, const char *cause)
+void sl_offload_warn_packing_list_not_saved(struct offload *o, const struct sl_err *cause)
 {
     if (o->packing.has_warned)
         return;
     o->packing.has_warned = true;
     sl_reporter_warn(
-        o->args->reporter, NULL,
+        o->args->reporter, SL_TAG("packing-list-unsaved", .cause = cause),
         _("cannot save this roll's packing list: %.400s\n"
           "  the keepers' copies are not affected, but updating a disk with this roll, or "
           "sending it in parcels, needs a member's key folder"),
-        cause);
+        cause->text);
 }
 
 void sl_offload_open_packing_lists(struct offload *o)
@@ -38,7 +38,7 @@ void sl_offload_open_packing_lists(struct offload *o)
         return;
     if (sl_packing_lists_open(o->args->home, o->args->vault, true, &lists, &cause) != SL_OK ||
         sl_packing_lists_begin_roll(lists, &o->state.roll, &o->packing.run, &cause) != SL_OK) {
-        sl_offload_warn_packing_list_not_saved(o, cause.text);
+        sl_offload_warn_packing_list_not_saved(o, &cause);
         return;
     }
     o->packing.lists = SL_TAKE(lists);
@@ -75,8 +75,9 @@ void sl_offload_save_pending_packing_list(struct offload *o, const struct pendin
     if (o->packing.lists == NULL || p->heads_error.rc != SL_OK)
         return;
     if (sl_view_is_all_zero(first)) {
-        sl_offload_warn_packing_list_not_saved(o,
-                                               _("an earlier version of Safelight began the roll"));
+        (void)sl_fail_as(&cause, SL_E_MISSING, SL_TAG("no-packing-list"),
+                         _("an earlier version of Safelight began the roll"));
+        sl_offload_warn_packing_list_not_saved(o, &cause);
         return;
     }
     sl_session_roll_number(first.at, list.number);
@@ -87,7 +88,7 @@ void sl_offload_save_pending_packing_list(struct offload *o, const struct pendin
     }
     if (sl_packing_lists_store_uncommitted(o->packing.lists, o->state.last_part, &list, &cause) !=
         SL_OK)
-        sl_offload_warn_packing_list_not_saved(o, cause.text);
+        sl_offload_warn_packing_list_not_saved(o, &cause);
 }
 
 void sl_offload_commit_packing_list(struct offload *o)
@@ -97,9 +98,11 @@ void sl_offload_commit_packing_list(struct offload *o)
     if (o->packing.lists == NULL || o->state.next_part == 0)
         return;
     const sl_rc rc = sl_packing_lists_commit(o->packing.lists, o->state.last_part, &cause);
+    if (rc == SL_E_MISSING)
+        (void)sl_fail_as(&cause, rc, SL_TAG("no-packing-list"),
+                         _("an earlier run did not list its data"));
     if (rc != SL_OK)
-        sl_offload_warn_packing_list_not_saved(
-            o, rc == SL_E_MISSING ? _("an earlier run did not list its data") : cause.text);
+        sl_offload_warn_packing_list_not_saved(o, &cause);
 }
 
 /* ---- recording which keepers hold the roll ---- */
@@ -164,7 +167,7 @@ void sl_offload_record_holders(struct offload *o)
     else if (o->reuse != NULL)
         memcpy(note.unlisted, o->reuse->last_shard, sizeof note.unlisted);
     if (sl_update_note_roll(o->args->home, o->args->vault, &note, &cause) != SL_OK)
-        sl_offload_warn_packing_list_not_saved(o, cause.text);
+        sl_offload_warn_packing_list_not_saved(o, &cause);
 }
 
 static bool can_reach_every_disk(const struct offload *o)

@@ -169,29 +169,17 @@ static void count_found_and_missing_proxies(struct sl_proxy_roll *proxies)
     }
 }
 
-static void report_message(const struct sl_proxy_roll *proxies, enum sl_level level,
-                           const char *text)
-{
-    sl_reporter_say(proxies->reporter, level, NULL, "%s", text);
-}
-
 static void report_proxy_counts(const struct sl_proxy_roll *proxies)
 {
-    char text[200];
-
-    if (proxies->camera_proxies > 0 && proxies->chain.next_part == 0) {
-        (void)snprintf(text, sizeof text,
-                       _("proxy clips: the camera wrote %zu for %zu clips; they are sent first"),
-                       proxies->camera_proxies, proxies->clips.count);
-        report_message(proxies, SL_SAY_INFO, text);
-    }
-    if (proxies->generate && proxies->missing > 0) {
-        (void)snprintf(
-            text, sizeof text,
+    if (proxies->camera_proxies > 0 && proxies->chain.next_part == 0)
+        sl_reporter_say(proxies->reporter, SL_SAY_INFO, NULL,
+                        _("proxy clips: the camera wrote %zu for %zu clips; they are sent first"),
+                        proxies->camera_proxies, proxies->clips.count);
+    if (proxies->generate && proxies->missing > 0)
+        sl_reporter_say(
+            proxies->reporter, SL_SAY_INFO, NULL,
             _("missing proxy clips: %zu; they will be generated after the card has been read"),
             proxies->missing);
-        report_message(proxies, SL_SAY_INFO, text);
-    }
 }
 
 /* ---- the quiet reporter for offloads of proxies ---- */
@@ -287,7 +275,7 @@ sl_rc sl_proxy_roll_new_if_needed(const struct sl_offload_args *args, bool gener
     if (proxies->camera_proxies == 0 && !unfinished && (!generate || proxies->clips.count == 0))
         return SL_OK;
     if (name_rc != SL_OK) {
-        report_message(proxies, SL_SAY_WARNING, cause.text);
+        sl_reporter_warn(proxies->reporter, SL_CAUSE(&cause), "%s", cause.text);
         return SL_OK;
     }
     report_proxy_counts(proxies);
@@ -378,7 +366,6 @@ static sl_rc store_camera_proxies(struct sl_proxy_roll *proxies, struct sl_err *
 void sl_proxy_roll_send_camera_proxies(struct sl_proxy_roll *proxies)
 {
     struct sl_err cause = { 0 };
-    char text[600];
 
     /* An earlier run may already have stored the proxies, before it was interrupted or ended
      * without a safe card. */
@@ -387,8 +374,8 @@ void sl_proxy_roll_send_camera_proxies(struct sl_proxy_roll *proxies)
     sl_rc rc = store_camera_proxies(proxies, &cause);
     if (rc == SL_OK || rc == SL_E_CANCELLED)
         return;
-    (void)snprintf(text, sizeof text, _("the proxy clips could not be sent first: %s"), cause.text);
-    report_message(proxies, SL_SAY_WARNING, text);
+    sl_reporter_warn(proxies->reporter, SL_TAG("proxies-incomplete", .cause = &cause),
+                     _("the proxy clips could not be sent first: %s"), cause.text);
 }
 
 void sl_proxy_roll_send_to_set(struct sl_proxy_roll *proxies, unsigned set,

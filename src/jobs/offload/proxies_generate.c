@@ -62,45 +62,39 @@ static void report_encoding_progress(void *ctx, uint64_t frames)
     report_progress(gen, gen->frames > 0 ? (uint64_t)(fraction * (double)gen->current->bytes) : 0);
 }
 
-static void report_message(const struct generator *gen, enum sl_level level, const char *text)
-{
-    const struct sl_reporter *reporter = gen->proxies->reporter;
-
-    sl_reporter_say(reporter, level, NULL, "%s", text);
-}
-
 static void warn_card_removed(const struct generator *gen)
 {
-    report_message(
-        gen, SL_SAY_WARNING,
+    sl_reporter_warn(
+        gen->proxies->reporter, SL_TAG("proxies-incomplete"),
         _("the card was removed while proxy clips were being generated: the finished ones are "
           "kept"));
 }
 
 /* Only the first few failures are reported by name. The summary at the end gives the total. */
 static void report_failed_clip(struct generator *gen, const struct sl_proxy_pair *pair,
-                               const char *reason)
+                               const struct sl_err *cause)
 {
-    char shown[300], text[600];
+    char shown[300];
 
     if (++gen->failed > FAILURES_SHOWN)
         return;
-    (void)snprintf(text, sizeof text, _("no proxy clip for '%s': %s"),
-                   sl_message_escape(sl_view_of(pair->path), shown, sizeof shown), reason);
-    report_message(gen, SL_SAY_WARNING, text);
+    sl_reporter_warn(gen->proxies->reporter, SL_TAG("proxies-incomplete", .cause = cause),
+                     _("no proxy clip for '%s': %s"),
+                     sl_message_escape(sl_view_of(pair->path), shown, sizeof shown), cause->text);
 }
 
 static void warn_if_proxy_is_incomplete(const struct generator *gen,
                                         const struct sl_media_info *info)
 {
     const char *reason = sl_media_proxy_omission_text(info);
-    char shown[300], text[700];
+    char shown[300];
 
     if (reason == NULL)
         return;
-    (void)snprintf(text, sizeof text, _("the proxy clip for '%s' is incomplete: %s"),
-                   sl_message_escape(sl_view_of(gen->current->path), shown, sizeof shown), reason);
-    report_message(gen, SL_SAY_WARNING, text);
+    sl_reporter_warn(gen->proxies->reporter, SL_TAG("proxies-incomplete"),
+                     _("the proxy clip for '%s' is incomplete: %s"),
+                     sl_message_escape(sl_view_of(gen->current->path), shown, sizeof shown),
+                     reason);
 }
 
 /* ---- storing a batch of proxies ---- */
@@ -219,7 +213,7 @@ static sl_rc generate_and_store_proxies(struct generator *gen, struct sl_err *er
             return SL_OK;
         }
         if (rc != SL_OK)
-            report_failed_clip(gen, gen->current, cause.text);
+            report_failed_clip(gen, gen->current, &cause);
         gen->done_bytes += gen->current->bytes;
         if (is_proxy_batch_full_or_old(gen))
             SL_TRY(store_proxy_batch(gen, true, err));
@@ -230,22 +224,20 @@ static sl_rc generate_and_store_proxies(struct generator *gen, struct sl_err *er
 static void report_generated_proxy_count(const struct generator *gen)
 {
     const size_t total = gen->proxies->missing;
-    char text[200];
 
     if (gen->generated == total)
-        (void)snprintf(text, sizeof text, _("proxy clips generated: %zu"), gen->generated);
+        sl_reporter_say(gen->proxies->reporter, SL_SAY_INFO, NULL, _("proxy clips generated: %zu"),
+                        gen->generated);
     else
-        (void)snprintf(text, sizeof text,
-                       _("proxy clips generated: %zu of %zu; clips without one: %zu"),
-                       gen->generated, total, total - gen->generated);
-    report_message(gen, gen->generated == total ? SL_SAY_INFO : SL_SAY_WARNING, text);
+        sl_reporter_warn(gen->proxies->reporter, SL_TAG("proxies-incomplete"),
+                         _("proxy clips generated: %zu of %zu; clips without one: %zu"),
+                         gen->generated, total, total - gen->generated);
 }
 
 void sl_proxy_roll_generate_missing(struct sl_proxy_roll *proxies)
 {
     struct generator gen = { .proxies = proxies };
     struct sl_err cause = { 0 };
-    char text[600];
 
     if (!proxies->generate || proxies->missing == 0 ||
         sl_reporter_check_cancelled(proxies->reporter, NULL) != SL_OK)
@@ -256,29 +248,28 @@ void sl_proxy_roll_generate_missing(struct sl_proxy_roll *proxies)
     }
     const char *sandbox_problem =
         sl_media_sandbox_problem_text(sl_media_sandbox_check_ffmpeg_runs(proxies->args.os));
+    if (sandbox_problem != NULL)
+        (void)sl_fail(&cause, SL_E_SYSTEM, "%s", sandbox_problem);
     for (size_t i = 0; i < proxies->clips.count; i++) {
         const struct sl_proxy_pair *pair = &proxies->clips.at[i];
         if (proxies->is_stored[i] || pair->proxy != NULL)
             continue;
         gen.all_bytes += pair->bytes;
         if (sandbox_problem != NULL)
-            report_failed_clip(&gen, pair, sandbox_problem);
+            report_failed_clip(&gen, pair, &cause);
     }
-    if (sandbox_problem == NULL) {
-        (void)snprintf(text, sizeof text,
-                       _("%s has been read. Proxy clips to generate: %zu. Leave the card in the "
-                         "reader, or press Ctrl-C"),
-                       proxies->card_roll, proxies->missing);
-        report_message(&gen, SL_SAY_INFO, text);
-    }
+    if (sandbox_problem == NULL)
+        sl_reporter_say(proxies->reporter, SL_SAY_INFO, NULL,
+                        _("%s has been read. Proxy clips to generate: %zu. Leave the card in the "
+                          "reader, or press Ctrl-C"),
+                        proxies->card_roll, proxies->missing);
     sl_rc rc = sandbox_problem != NULL ? SL_OK : generate_and_store_proxies(&gen, &cause);
     if (rc == SL_OK)
         rc = store_proxy_batch(&gen, false, &cause);
     discard_proxy_batch(&gen);
     sl_card_free(SL_TAKE(proxies->card));
-    if (rc != SL_OK) {
-        (void)snprintf(text, sizeof text, _("the proxy clips could not be stored: %s"), cause.text);
-        report_message(&gen, SL_SAY_WARNING, text);
-    }
+    if (rc != SL_OK)
+        sl_reporter_warn(proxies->reporter, SL_TAG("proxies-incomplete", .cause = &cause),
+                         _("the proxy clips could not be stored: %s"), cause.text);
     report_generated_proxy_count(&gen);
 }

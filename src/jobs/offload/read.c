@@ -52,11 +52,11 @@ sl_rc sl_offload_record_skipped_item(struct offload *o, struct sl_err *err)
             (void)sl_message_escape(sl_card_item_path(item), o->first_link, sizeof o->first_link);
         return SL_OK;
     }
+    (void)sl_message_escape(sl_card_item_path(item), shown, sizeof shown);
     if (o->skipped < SKIPPED_SHOWN)
-        (void)snprintf(o->skipped_shown[o->skipped], sizeof o->skipped_shown[0],
-                       _("'%s' was left out: %s"),
-                       sl_message_escape(sl_card_item_path(item), shown, sizeof shown),
-                       sl_card_type_text(item->type));
+        (void)sl_fail_as(&o->skipped_shown[o->skipped], SL_E_UNSAFE,
+                         SL_TAG("file-left-out", .file = shown), _("'%s' was left out: %s"), shown,
+                         sl_card_type_text(item->type));
     o->skipped++;
     return SL_OK;
 }

@@ -221,6 +221,5 @@ void sl_unplug_reread_card_in_place(struct offload *o)
     sl_wipe_stack_deep();
     sl_offload_expect_card_read_back(o, false);
     if (rc != SL_OK && rc != SL_E_CANCELLED)
-        sl_verdict_set_reason_text(&u->card_facts, SL_UNSAFE_CARD_DIFFERS, "%s",
-                                   u->card_error.text);
+        sl_verdict_set_reason_from(&u->card_facts, SL_UNSAFE_CARD_DIFFERS, &u->card_error);
 }

@@ -345,7 +345,7 @@ void sl_reports_remark_if_folder_names_taken(const struct offload *o,
 {
     if (o->reports.names_taken == UINT64_MAX)
         sl_verdict_set_reason_text(
-            facts, SL_REMARK,
+            facts, SL_REMARK, SL_TAG("report-incomplete"),
             _("the roll has no report: the report's folder needs a name, and the card "
               "already uses the name '%s' and all its alternatives"),
             FOLDER);

@@ -92,18 +92,13 @@ bool sl_reports_omitted_thumbnails_text(const struct offload *o, char ret[SL_REA
     return list.omitted > 0;
 }
 
-static void report_message(const struct offload *o, enum sl_level level, const char *text)
-{
-    sl_reporter_say(o->args->reporter, level, NULL, "%s", text);
-}
-
 /* Clips that may be damaged are named individually, while the scene can still be shot again. Every
  * other reason is reported once, with a count. Audio clips are not reported. */
 void sl_reports_explain_missing_thumbnails(const struct offload *o)
 {
     const struct sl_thumbnail_list list = sl_thumbnails_get_list(o->reports.thumbnails);
     uint64_t counts[SL_THUMBNAIL_RESULT_COUNT] = { 0 };
-    char shown[300], text[SL_REASON_TEXT + sizeof shown];
+    char shown[300], text[SL_REASON_TEXT];
     unsigned named = 0;
 
     for (size_t i = 0; i < list.count; i++) {
@@ -113,24 +108,23 @@ void sl_reports_explain_missing_thumbnails(const struct offload *o)
             counts[result]++;
             continue;
         }
-        (void)snprintf(text, sizeof text, _("the report has no picture of '%s': %s"),
-                       sl_message_escape(sl_view_of(list.at[i].path), shown, sizeof shown),
-                       missing_thumbnail_reason(result, list.sandbox));
-        report_message(o, SL_SAY_WARNING, text);
+        sl_reporter_warn(o->args->reporter, SL_TAG("report-incomplete"),
+                         _("the report has no picture of '%s': %s"),
+                         sl_message_escape(sl_view_of(list.at[i].path), shown, sizeof shown),
+                         missing_thumbnail_reason(result, list.sandbox));
     }
     counts[SL_THUMBNAIL_OK] = counts[SL_THUMBNAIL_AUDIO_ONLY] = 0;
     for (unsigned result = 0; result < SL_THUMBNAIL_RESULT_COUNT; result++) {
         if (counts[result] == 0)
             continue;
-        (void)snprintf(text, sizeof text,
-                       _("clips without a picture in the report: %" PRIu64 " of %" PRIu64 ": %s"),
-                       counts[result], list.count + list.omitted,
-                       result == SL_THUMBNAIL_LATE
-                           ? _("the offload finished first; use --report-all-clips to wait until "
-                               "every clip has its picture")
-                           : missing_thumbnail_reason(result, list.sandbox));
-        report_message(o, SL_SAY_INFO, text);
+        sl_reporter_say(o->args->reporter, SL_SAY_INFO, SL_TAG("report-incomplete"),
+                        _("clips without a picture in the report: %" PRIu64 " of %" PRIu64 ": %s"),
+                        counts[result], list.count + list.omitted,
+                        result == SL_THUMBNAIL_LATE
+                            ? _("the offload finished first; use --report-all-clips to wait until "
+                                "every clip has its picture")
+                            : missing_thumbnail_reason(result, list.sandbox));
     }
     if (sl_reports_omitted_thumbnails_text(o, text))
-        report_message(o, SL_SAY_INFO, text);
+        sl_reporter_say(o->args->reporter, SL_SAY_INFO, SL_TAG("report-incomplete"), "%s", text);
 }

@@ -271,23 +271,22 @@ static sl_rc begin_damaged_file_rescue(struct offload *o, struct sl_err *err)
 static sl_rc report_gaps_of_recovered_file(struct offload *o, struct sl_err *err)
 {
     struct rescue *r = &o->rescue;
-    char text[400], shown[200];
+    char shown[200];
 
     if (r->roll_path[0] == '\0')
         return SL_OK;
     SL_TRY(flush_gap_to_list(r, err));
     if (r->gap_count > GAPS_LISTED)
         SL_TRY(append_to_gap_list(r, "    and more\n", err));
-    (void)snprintf(text, sizeof text,
-                   _("'%s' is stored, but %s of it could not be read (gaps: %" PRIu64 ")"),
-                   sl_message_escape(sl_view_of(r->roll_path), shown, sizeof shown),
-                   sl_amount_format_bytes(r->missing_bytes).text, r->gap_count);
+    (void)sl_message_escape(sl_view_of(r->roll_path), shown, sizeof shown);
     r->roll_path[0] = '\0';
     if (r->missing_bytes == 0) {
         sl_unreadable_mark_recovered(o, r->next - 1);
         return append_to_gap_list(r, "    nothing is missing\n\n", err);
     }
-    sl_reporter_say(o->args->reporter, SL_SAY_INFO, NULL, "%s", text);
+    sl_reporter_say(o->args->reporter, SL_SAY_INFO, SL_TAG("card-file-unreadable", .file = shown),
+                    _("'%s' is stored, but %s of it could not be read (gaps: %" PRIu64 ")"), shown,
+                    sl_amount_format_bytes(r->missing_bytes).text, r->gap_count);
     return append_to_gap_list(r, "\n", err);
 }
 

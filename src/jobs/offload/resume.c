@@ -232,7 +232,7 @@ static sl_rc begin_new_roll(struct offload *o, struct sl_err *err)
 
 static sl_rc warn_and_reset_card_reader(struct offload *o, const char *reason, struct sl_err *err)
 {
-    sl_reporter_warn(o->args->reporter, NULL, "%s", reason);
+    sl_reporter_warn(o->args->reporter, SL_TAG("backup-restarted"), "%s", reason);
     sl_offload_reader_clear(o);
     o->resumed_bytes = 0;
     o->skipped = o->links = o->os_files_denied = 0;

@@ -50,7 +50,6 @@ static sl_rc reverify_reused_packs(struct offload *o, struct sl_err *err)
     const struct sl_reuse_args args = make_reuse_args(o);
     struct sl_err cause = { 0 };
     uint32_t verified = 0;
-    char text[600];
 
     sl_rc rc = sl_reuse_reverify_packs_reused_by_roll(&args, &o->state.roll, o->state.total_parts,
                                                       &verified, &cause);
@@ -59,11 +58,11 @@ static sl_rc reverify_reused_packs(struct offload *o, struct sl_err *err)
     o->state.reused_unverified &= ~verified;
     if (rc == SL_E_CANCELLED)
         return sl_fail_from(err, rc, &cause);
-    (void)snprintf(text, sizeof text,
-                   _("cannot verify the files of this card that are stored in earlier rolls: %s"),
-                   cause.text);
     if (rc != SL_OK)
-        sl_reporter_warn(o->args->reporter, NULL, "%s", text);
+        sl_reporter_warn(
+            o->args->reporter, SL_TAG("earlier-files-unverified", .cause = &cause),
+            _("cannot verify the files of this card that are stored in earlier rolls: %s"),
+            cause.text);
     return SL_OK;
 }
 

@@ -200,14 +200,14 @@ sl_rc sl_unplug_confirm_start(struct offload *o, struct sl_err *err)
     u->is_folder = reply == SL_UNPLUG_FOLDER;
     if (reply != SL_UNPLUG_YES && !u->is_folder)
         sl_verdict_set_reason_text(
-            &u->card_facts, SL_UNSAFE_PARTIAL_CARD,
+            &u->card_facts, SL_UNSAFE_PARTIAL_CARD, SL_TAG("part-of-card"),
             _("you did not confirm that this folder is the whole card, so formatting may "
               "erase more: offload the card's top folder"));
     if (reply != SL_UNPLUG_STOP && !u->is_folder) {
         reply = sl_unplug_prompt_step(o, SL_UNPLUG_ONE_DRIVE, 0, false).reply;
         if (reply != SL_UNPLUG_YES)
             sl_verdict_set_reason_text(
-                &u->card_facts, SL_UNSAFE_OTHER_PARTITIONS,
+                &u->card_facts, SL_UNSAFE_OTHER_PARTITIONS, SL_TAG("one-drive-unconfirmed"),
                 _("you did not confirm that the card is one drive, so formatting may "
                   "erase another partition: offload all partitions in one run, on "
                   "Linux"));
@@ -310,20 +310,22 @@ void sl_unplug_add_card_facts(const struct unplug *u, struct sl_verdict_facts *f
 
     f->reasons |= before->reasons;
     for (unsigned i = 0; i < before->message_count; i++)
-        sl_verdict_set_reason_text(f, before->messages[i].reason, "%s", before->messages[i].text);
+        sl_verdict_set_reason_text(f, before->messages[i].reason,
+                                   SL_CAUSE(SL_MESSAGE_AS_ERROR(before->messages[i].text)), "%s",
+                                   before->messages[i].text);
     if (u->card == CARD_NOT_PULLED && before->reasons != 0)
         sl_verdict_set_reason_text(
-            f, SL_UNSAFE_CARD_NOT_PULLED,
+            f, SL_UNSAFE_CARD_NOT_PULLED, SL_TAG("nothing-read-back"),
             _("nothing was read back, because that would not make this card safe"));
     else if (u->card == CARD_NOT_PULLED)
         sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_CARD_NOT_PULLED);
     else if (u->card == CARD_PULLED)
         sl_verdict_flag_unsafe_reason(f, SL_UNSAFE_CARD_NOT_READ);
     else if (u->card == CARD_DIFFERS)
-        sl_verdict_set_reason_text(f, SL_UNSAFE_CARD_DIFFERS, "%s", u->card_error.text);
+        sl_verdict_set_reason_from(f, SL_UNSAFE_CARD_DIFFERS, &u->card_error);
     if (u->not_ejected)
         sl_verdict_set_reason_text(
-            f, SL_REMARK,
+            f, SL_REMARK, SL_TAG("eject-disks"),
             _("the disks were written to after they were read back: eject each one "
               "before you unplug it, or it may be damaged"));
 }

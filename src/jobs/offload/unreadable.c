@@ -69,32 +69,33 @@ static sl_rc add_or_update_unreadable_path(struct unreadable_list *list, struct 
 }
 
 static void describe_unreadable_item(enum sl_unreadable_kind kind, struct sl_view path,
-                                     char to[SL_REASON_TEXT])
+                                     struct sl_err *ret)
 {
     char shown[200];
+    const struct sl_tag *tag = SL_TAG("card-file-unreadable", .file = shown);
 
     (void)sl_message_escape(path, shown, sizeof shown);
     if (kind == SL_UNREADABLE_FILE)
-        (void)snprintf(to, SL_REASON_TEXT,
-                       _("'%s' cannot be read completely: the readable data is stored with "
-                         "\".partly\" in its name"),
-                       shown);
+        (void)sl_fail_as(ret, SL_E_UNSAFE, tag,
+                         _("'%s' cannot be read completely: the readable data is stored with "
+                           "\".partly\" in its name"),
+                         shown);
     else if (kind == SL_UNREADABLE_AT_FIRST)
-        (void)snprintf(to, SL_REASON_TEXT,
-                       _("'%s' could be read completely only on a retry: it is stored with "
-                         "\".partly\" in its name"),
-                       shown);
+        (void)sl_fail_as(ret, SL_E_UNSAFE, tag,
+                         _("'%s' could be read completely only on a retry: it is stored with "
+                           "\".partly\" in its name"),
+                         shown);
     else if (kind == SL_UNREADABLE_ENTRY)
-        (void)snprintf(to, SL_REASON_TEXT, _("'%s' was left out: it cannot be read from the card"),
-                       shown);
+        (void)sl_fail_as(ret, SL_E_UNSAFE, tag,
+                         _("'%s' was left out: it cannot be read from the card"), shown);
     else if (kind == SL_UNREADABLE_FOLDER)
-        (void)snprintf(
-            to, SL_REASON_TEXT,
+        (void)sl_fail_as(
+            ret, SL_E_UNSAFE, tag,
             _("folder '%s' cannot be listed completely: the rest of its content was left out"),
             shown);
     else
-        (void)snprintf(
-            to, SL_REASON_TEXT,
+        (void)sl_fail_as(
+            ret, SL_E_UNSAFE, tag,
             _("'%s' could be read only once: it is stored, but was not confirmed by a second read"),
             shown);
 }
@@ -102,15 +103,15 @@ static void describe_unreadable_item(enum sl_unreadable_kind kind, struct sl_vie
 static sl_rc record_unreadable_and_warn(struct offload *o, struct sl_view path,
                                         const struct unreadable_item *record, struct sl_err *err)
 {
-    char text[SL_REASON_TEXT];
+    struct sl_err message = { 0 };
     bool is_new = false;
 
     sl_mutex_lock(o->mutex);
     sl_rc rc = add_or_update_unreadable_path(&o->unreadable, path, record, &is_new, err);
     sl_mutex_unlock(o->mutex);
-    describe_unreadable_item(record->kind, path, text);
+    describe_unreadable_item(record->kind, path, &message);
     if (is_new)
-        sl_reporter_warn(o->args->reporter, NULL, "%s", text);
+        sl_reporter_warn(o->args->reporter, SL_CAUSE(&message), "%s", message.text);
     return rc;
 }
 
@@ -127,14 +128,14 @@ sl_rc sl_unreadable_add_current_item(struct offload *o, enum sl_unreadable_kind 
 
 void sl_unreadable_mark_recovered(struct offload *o, size_t number)
 {
-    char text[SL_REASON_TEXT];
+    struct sl_err message = { 0 };
 
     sl_mutex_lock(o->mutex);
     struct unreadable_item *item = &o->unreadable.at[number];
     item->kind = SL_UNREADABLE_AT_FIRST;
-    describe_unreadable_item(item->kind, item_path(&o->unreadable, item), text);
+    describe_unreadable_item(item->kind, item_path(&o->unreadable, item), &message);
     sl_mutex_unlock(o->mutex);
-    sl_reporter_say(o->args->reporter, SL_SAY_INFO, NULL, "%s", text);
+    sl_reporter_say(o->args->reporter, SL_SAY_INFO, SL_CAUSE(&message), "%s", message.text);
 }
 
 static bool is_bad_sector_on_present_card(struct offload *o, const struct sl_err *cause)
@@ -199,29 +200,29 @@ bool sl_unreadable_has_any(const struct offload *o)
 void sl_unreadable_add_verdict_facts(const struct offload *o, struct sl_verdict_facts *f)
 {
     const struct unreadable_list *list = &o->unreadable;
-    char text[SL_REASON_TEXT];
+    struct sl_err message = { 0 };
     uint64_t omitted = list->omitted;
 
     for (size_t i = 0; i < list->count; i++) {
         bool in_second_read = list->at[i].kind == SL_UNREADABLE_SECOND_READ;
-        describe_unreadable_item(list->at[i].kind, item_path(list, &list->at[i]), text);
+        describe_unreadable_item(list->at[i].kind, item_path(list, &list->at[i]), &message);
         if (i < REPORTED_MAX)
-            sl_verdict_set_reason_text(
-                f, in_second_read ? SL_UNSAFE_READ_UNCONFIRMED : SL_UNSAFE_LEFT_OUT, "%s", text);
+            sl_verdict_set_reason_from(
+                f, in_second_read ? SL_UNSAFE_READ_UNCONFIRMED : SL_UNSAFE_LEFT_OUT, &message);
         else
             sl_verdict_flag_unsafe_reason(f, in_second_read ? SL_UNSAFE_READ_UNCONFIRMED
                                                             : SL_UNSAFE_LEFT_OUT);
         omitted += i < REPORTED_MAX ? 0 : 1;
     }
     if (omitted > 0)
-        sl_verdict_set_reason_text(f, SL_UNSAFE_LEFT_OUT,
-                                   _("%" PRIu64
-                                     " more items could not be read completely: they are listed in "
-                                     "partly.txt in the roll"),
-                                   omitted);
+        sl_verdict_set_reason_text(
+            f, SL_UNSAFE_LEFT_OUT, SL_TAG("more", .count = SL_NUMBER(omitted)),
+            _("%" PRIu64 " more items could not be read completely: they are listed in "
+              "partly.txt in the roll"),
+            omitted);
     if (sl_unreadable_has_any(o))
         sl_verdict_set_reason_text(
-            f, SL_REMARK_IF_UNSAFE,
+            f, SL_REMARK_IF_UNSAFE, SL_TAG("try-another-reader"),
             _("another card reader may be able to read the card: try one, and run the "
               "same offload again"));
 }

@@ -225,12 +225,12 @@ static sl_rc refuse_exposed_locker(struct sl_sign_collector *collector, struct s
 static void warn_if_too_few_trustees_accepted(struct sl *sl,
                                               const struct sl_sign_collector *collector)
 {
-    char reason[SL_LOCKER_WARNING_SIZE] = "";
+    struct sl_err reason = { 0 };
 
     if (collector->journal != NULL)
         sl_quorum_format_too_few_accepted_warning(collector->prod.vault, collector->journal,
-                                                  reason);
-    if (reason[0] != '\0')
+                                                  &reason);
+    if (reason.rc != SL_OK)
         sl_warn(
             sl, NULL,
             _("it may never be possible to decrypt the names of the joint letter's signers: %s"),

@@ -380,7 +380,7 @@ sl_rc sl_report_write_to_files_or_stdout(struct sl *sl, const struct sl_report_g
 struct sl_audit_args sl_report_make_audit_args(struct sl *sl, const struct sl_production *prod,
                                                struct sl_journal *j,
                                                const struct sl_report_get *job,
-                                               char unlock_problem[SL_LOCKER_WARNING_SIZE])
+                                               struct sl_err *unlock_problem)
 {
     sl_quorum_format_too_few_accepted_warning(prod->vault, j, unlock_problem);
     return (struct sl_audit_args){ .os = sl_context_os(sl),
@@ -416,7 +416,7 @@ sl_rc sl_report_fetch_and_write_for_roll(struct sl *sl, const struct sl_producti
                                          const struct sl_production_path *path,
                                          struct sl_report_got *ret, struct sl_err *err)
 {
-    char unlock_problem[SL_LOCKER_WARNING_SIZE];
+    struct sl_err unlock_problem = { 0 };
 
     if (path->roll == NULL || path->subpath.len > 0)
         return sl_fail(err, SL_E_USAGE,
@@ -424,7 +424,7 @@ sl_rc sl_report_fetch_and_write_for_roll(struct sl *sl, const struct sl_producti
     SL_TRY(sl_production_require_unlocked(prod, path->locker, err));
     sl_revoked_roll_warn(sl, path->roll);
     const struct sl_audit_args audit_args =
-        sl_report_make_audit_args(sl, prod, j, job, unlock_problem);
+        sl_report_make_audit_args(sl, prod, j, job, &unlock_problem);
     struct report_fetch *fetch = calloc(1, sizeof *fetch);
     SL_TRY(sl_check_alloc(fetch, err));
     fetch->args = sl_restore_setup_args(sl, prod, j, path->roll);

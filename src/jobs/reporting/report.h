@@ -35,7 +35,7 @@ struct sl_report_roll_status {
 struct sl_audit_args sl_report_make_audit_args(struct sl *sl, const struct sl_production *prod,
                                                struct sl_journal *j,
                                                const struct sl_report_get *job,
-                                               char unlock_problem[SL_LOCKER_WARNING_SIZE]);
+                                               struct sl_err *unlock_problem);
 /* Gets the verdict as `status ROLL` would give it now. */
 sl_rc sl_report_get_roll_verdict(const struct sl_audit_args *args, const struct sl_roll *roll,
                                  struct sl_report_roll_status *ret, struct sl_err *err);

@@ -38,7 +38,8 @@ struct set_report {
     struct sl_report_set_heading heading;
     struct sl_audit_args audit_args;
     struct sl_report_roll_status status;
-    char unlock_problem[SL_LOCKER_WARNING_SIZE], selection[1024], warning[512];
+    struct sl_err unlock_problem;
+    char selection[1024], warning[512];
 };
 
 /* ---- Selecting the rolls ---- */
@@ -368,7 +369,7 @@ static sl_rc select_rolls_and_write_report(struct set_report *r, struct sl_err *
     if (r->rolls.count == 0)
         return fail_empty_selection(r, err);
     r->audit_args =
-        sl_report_make_audit_args(r->sl, &r->prod, r->journal, &job->get, r->unlock_problem);
+        sl_report_make_audit_args(r->sl, &r->prod, r->journal, &job->get, &r->unlock_problem);
     SL_TRY(sl_report_set_new(r->journal->pager, wanted, job->get.pictures, &r->set, err));
     SL_TRY(sl_report_write_to_files_or_stdout(r->sl, &job->get,
                                               job->day != NULL ? r->result->day : "rolls",

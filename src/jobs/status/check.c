@@ -129,7 +129,7 @@ static void record_unsafe_roll(struct check_run *run, sl_rc rc)
     if (!is_worse_result(rc, run->worst))
         return;
     run->worst = rc;
-    (void)sl_fail(&run->worst_err, rc, "%s", result->verdict.sentence);
+    (void)sl_verdict_fail(&run->worst_err, rc, &result->verdict);
     (void)snprintf(run->worst_path, sizeof run->worst_path, "%s%s%s",
                    result->readable ? result->locker : "", result->readable ? "/" : "",
                    result->roll);
@@ -149,7 +149,7 @@ static bool is_safe_or_kept(const struct sl_checked *result)
 }
 
 static void change_safe_verdict_to_unsafe(struct sl_checked *result, const char *kind,
-                                          const char *reason)
+                                          const struct sl_err *reason)
 {
     if (!is_safe_or_kept(result))
         return;
@@ -171,16 +171,19 @@ static sl_rc verify_roll_and_set_verdict(struct check_run *run, const struct sl_
         return sl_fail_from(err, rc, &cause);
     if (!run->use_known_results && roll->part_count > 0)
         record_which_keepers_hold_roll(run, roll);
-    if (rc == SL_E_BROKEN && sl_given_up_has_roll(run->args->journal, roll))
-        sl_verdict_override_as_unsafe(
-            &run->result->verdict, "given-up", _("damaged, and given up as lost"),
-            _("this roll was given up as lost; unless a later roll of the card is "
-              "safe, offload the card again"));
-    if (run->journal_err.rc != SL_OK)
-        change_safe_verdict_to_unsafe(
-            run->result, "journal",
-            _("other journal entries are damaged, and restoring this roll may need "
-              "them; run: safelight repair"));
+    if (rc == SL_E_BROKEN && sl_given_up_has_roll(run->args->journal, roll)) {
+        (void)sl_fail_as(&cause, rc, SL_TAG("roll-given-up"),
+                         _("this roll was given up as lost; unless a later roll of the card is "
+                           "safe, offload the card again"));
+        sl_verdict_override_as_unsafe(&run->result->verdict, "given-up",
+                                      _("damaged, and given up as lost"), &cause);
+    }
+    if (run->journal_err.rc != SL_OK) {
+        (void)sl_fail_as(&cause, SL_E_UNSAFE, SL_TAG("journal-incomplete"),
+                         _("other journal entries are damaged, and restoring this roll may need "
+                           "them; run: safelight repair"));
+        change_safe_verdict_to_unsafe(run->result, "journal", &cause);
+    }
     /* The roll is safe, so its offload no longer needs to be resumed. */
     if (!run->use_known_results && is_safe_or_kept(run->result))
         (void)sl_state_delete_by_roll_id(run->args->home, run->args->vault, &roll->id, NULL);
@@ -222,18 +225,18 @@ static sl_rc mark_earlier_rolls_of_card_unsafe(struct check_run *run, struct sl_
                                                struct sl_err *err)
 {
     SL_AUTO_CLEAR(same_card) card = { 0 };
-    char reason[SL_REASON_TEXT];
+    struct sl_err reason = { 0 };
 
-    (void)snprintf(reason, sizeof reason,
-                   _("the card was offloaded again, and its roll '%s' is not safe yet"),
-                   later->name);
+    (void)sl_fail_as(&reason, SL_E_UNSAFE, SL_TAG("card-has-other-roll", .roll = later->name),
+                     _("the card was offloaded again, and its roll '%s' is not safe yet"),
+                     later->name);
     SL_TRY(sl_same_card_find_rolls(run->args, later, &card, err));
     for (size_t i = 0; i < card.count; i++) {
         if (card.rolls[i] < first || card.rolls[i] >= later->index)
             continue;
         const size_t offset = (card.rolls[i] - first) * sizeof *run->result;
         sl_paged_read(results, offset, run->result, sizeof *run->result);
-        change_safe_verdict_to_unsafe(run->result, "offered-again", reason);
+        change_safe_verdict_to_unsafe(run->result, "offered-again", &reason);
         sl_paged_write(results, offset, run->result, sizeof *run->result);
     }
     return SL_OK;
@@ -250,6 +253,8 @@ static sl_rc verify_and_report_same_name_rolls(struct check_run *run, size_t fir
     for (size_t i = first; i < end; i++) {
         const struct sl_roll roll = sl_journal_roll_at(run->args->journal, i);
         SL_TRY(verify_roll_and_set_verdict(run, &roll, err));
+        if (end - first == 1) /* A result is large, and the usual single one need not wait. */
+            return report_roll_result(run, err);
         SL_TRY(sl_paged_append(&results, run->result, sizeof *run->result, err));
         any_safe |= run->result->verdict.safe && !run->result->verdict.kept;
         if (any_safe && makes_card_unsafe(run->result))
@@ -401,7 +406,7 @@ static sl_rc report_unsafe_from_local_state(const struct sl_production *prod, co
     result->unplugged = sl_verdict_decide(&facts, &result->verdict);
     sl_rc rc = callback(ctx, result, err);
     if (rc == SL_OK)
-        rc = sl_fail(err, SL_E_UNSAFE, "%s", result->verdict.sentence);
+        rc = sl_verdict_fail(err, SL_E_UNSAFE, &result->verdict);
     free(result);
     return rc;
 }
@@ -415,13 +420,13 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *c
         .query = job->roll, .use_known_results = job->recall, .callback = callback, .ctx = ctx
     };
     struct sl_checked_journal journal_result = { 0 };
-    char unlock_problem[SL_LOCKER_WARNING_SIZE];
+    struct sl_err unlock_problem = { 0 };
 
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     if (job->recall && job->roll != NULL && prod.vault->journal_identity == NULL)
         return report_unsafe_from_local_state(&prod, job->roll, callback, ctx, err);
     SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
-    sl_quorum_format_too_few_accepted_warning(prod.vault, j, unlock_problem);
+    sl_quorum_format_too_few_accepted_warning(prod.vault, j, &unlock_problem);
     if (!job->recall)
         sl_misplaced_files_warn(sl, j);
     if (job->roll == NULL && j->revoked_count > 0)
@@ -433,7 +438,7 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *c
                    j->revoked_count),
                 j->revoked_count);
     struct sl_audit_args args = { .os = sl_context_os(sl),
-                                  .unlock_problem = unlock_problem,
+                                  .unlock_problem = &unlock_problem,
                                   .key_in_memory =
                                       sl_copies_is_only_key_in_ram(prod.home, prod.vault),
                                   .reporter = &prod.reporter,
@@ -446,7 +451,7 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *c
     run.args = &args;
     run.sl = sl;
     run.prod = &prod;
-    /* The struct takes about 20 KiB, so it is not on the stack. */
+    /* The struct is too large for the stack. */
     run.result = calloc(1, sizeof *run.result);
     SL_TRY(sl_check_alloc(run.result, err));
     sl_rc rc = run.query != NULL ? find_rolls_by_number(&args, run.query, &run.card, err) : SL_OK;

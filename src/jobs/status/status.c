@@ -92,9 +92,9 @@ static sl_rc compute_roll_sizes_and_verdicts(struct sl *sl, const struct sl_prod
                                              struct sl_status_rolls *rolls, struct sl_err *err)
 {
     struct sl_journal *j = rolls->journal;
-    char unlock_problem[SL_LOCKER_WARNING_SIZE];
+    struct sl_err unlock_problem = { 0 };
     const struct sl_audit_args args = { .os = sl_context_os(sl),
-                                        .unlock_problem = unlock_problem,
+                                        .unlock_problem = &unlock_problem,
                                         .key_in_memory =
                                             sl_copies_is_only_key_in_ram(prod->home, prod->vault),
                                         .reporter = &prod->reporter,
@@ -104,7 +104,7 @@ static sl_rc compute_roll_sizes_and_verdicts(struct sl *sl, const struct sl_prod
                                         .find_keepers_on_cards = sl_roll_lookup_keepers_on_cards };
     SL_AUTO_FREE(audit_overview) *overview = NULL;
 
-    sl_quorum_format_too_few_accepted_warning(prod->vault, j, unlock_problem);
+    sl_quorum_format_too_few_accepted_warning(prod->vault, j, &unlock_problem);
     SL_TRY(sl_audit_overview_new(&args, &overview, err));
     rolls->assessments = sl_table_new(j->pager, sizeof(struct roll_assessment));
     for (size_t i = 0; i < rolls->holdings.rolls.count; i++) {

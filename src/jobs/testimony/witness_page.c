@@ -22,18 +22,14 @@
 /* Testimony must not be encrypted to a locker that too few trustees can unlock. If that may be so,
  * `ret` receives a warning. */
 static void describe_missing_acceptances(const struct sl_production_state *state, int locker,
-                                         char ret[SL_LOCKER_WARNING_SIZE])
+                                         struct sl_tell_page_made *ret)
 {
     const struct sl_vault *v = state->prod->vault;
+    struct sl_err doubt = { 0 };
 
-    if (v->quorum_bytes == 0 || v->locker_identities[locker] != NULL)
-        return;
-    if (state->journal != NULL)
-        sl_quorum_format_too_few_accepted_warning(v, state->journal, ret);
-    else
-        (void)snprintf(
-            ret, SL_LOCKER_WARNING_SIZE, "%s",
-            _("cannot check that enough trustees can unlock the locker: no keeper answers"));
+    if (v->locker_identities[locker] == NULL)
+        sl_quorum_format_too_few_accepted_warning(v, state->journal, &doubt);
+    SL_SET_FIRST_LINE(ret->doubt, &doubt);
 }
 
 static sl_rc write_witness_page(struct sl *sl, const struct sl_age_recipient *to, const char *out,
@@ -68,7 +64,7 @@ sl_rc sl_make_tell_page(struct sl *sl, const struct sl_tell_page *job,
     SL_TRY(sl_testimony_default_locker(prod.vault, &name, err));
     SL_TRY(sl_recipient_choose_locker(sl, &state, name, &locker, err));
     sl_production_warn_unreachable(sl, &state);
-    describe_missing_acceptances(&state, locker, ret->doubt);
+    describe_missing_acceptances(&state, locker, ret);
     SL_TRY(write_witness_page(sl, &prod.vault->lockers[locker].recipient, job->out, ret, err));
     (void)snprintf(ret->locker, sizeof ret->locker, "%s", prod.vault->lockers[locker].alias);
     return SL_OK;

@@ -5,6 +5,7 @@
  */
 #include "verdict/clearing.h"
 
+#include "base/err.h"
 #include "base/message.h"
 
 /* The card must be a whole, removable FAT or exFAT card from a camera, with no keys or keepers on
@@ -103,4 +104,15 @@ const char *sl_clear_refusal_message(enum sl_clear_refusal refusal)
     case SL_CLEAR_UNCONFIRMED: return _("overwriting the card was not confirmed");
     default: return "";
     }
+}
+
+sl_rc sl_clear_fail_refused(struct sl_err *err, sl_rc rc, enum sl_clear_refusal refusal)
+{
+    return sl_fail_as(err, rc,
+                      SL_TAG(refusal == SL_CLEAR_UNACCOUNTED_DATA ? "card-unlisted-data"
+                             : refusal == SL_CLEAR_UNSAFE         ? "not-safe"
+                             : refusal == SL_CLEAR_CHANGED        ? "card-changed"
+                                                                  : "card-not-cleared",
+                             .code = sl_clear_refusal_code(refusal)),
+                      "%s", sl_clear_refusal_message(refusal));
 }

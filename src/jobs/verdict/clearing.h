@@ -59,3 +59,5 @@ enum sl_clear_refusal sl_clear_check_all_conditions(const struct sl_clear_facts 
 const char *sl_clear_refusal_code(enum sl_clear_refusal refusal); /* stable reason code */
 /* Returns the translated explanation and advice. */
 const char *sl_clear_refusal_message(enum sl_clear_refusal refusal);
+/* Fails with the refusal's message, kind and reason code. */
+sl_rc sl_clear_fail_refused(struct sl_err *err, sl_rc rc, enum sl_clear_refusal refusal);

@@ -37,7 +37,7 @@ static void add_disk_remarks(const struct sl_domain_counts *c, struct sl_verdict
 {
     if (c->declared > 0)
         sl_verdict_add_reason_or_remark(
-            v, NULL,
+            v, NULL, SL_TAG("disks-declared"),
             N_("not checked: whether %u keeper really is on the disk that you declared "
                "with device=",
                "not checked: whether %u keepers really are on the disks that you "
@@ -46,13 +46,13 @@ static void add_disk_remarks(const struct sl_domain_counts *c, struct sl_verdict
             c->declared);
     if (c->contradicted > 0)
         sl_verdict_add_reason_or_remark(
-            v, NULL,
+            v, NULL, SL_TAG("disk-seems-shared"),
             _("this machine detects that %u of these keepers share a disk: if so, "
               "losing that disk loses all of them"),
             c->contradicted);
     if (c->shared > 0)
         sl_verdict_add_reason_or_remark(
-            v, NULL,
+            v, NULL, SL_TAG("disk-shared"),
             N_("%u keeper shares a disk or server with another, so both count as one; "
                "if they are separate, declare device= for each",
                "%u keepers share a disk or server with another, so they do not count "
@@ -61,7 +61,7 @@ static void add_disk_remarks(const struct sl_domain_counts *c, struct sl_verdict
             c->shared);
     if (c->unknown > 0 && v->proved > 1)
         sl_verdict_add_reason_or_remark(
-            v, NULL,
+            v, NULL, SL_TAG("disk-unidentified", .count = SL_NUMBER(c->unknown)),
             N_("the disk of %u keeper cannot be identified: it may be shared with any "
                "other keeper, so it does not count as another disk; declare the disk "
                "with device= when you add a keeper",
@@ -102,28 +102,35 @@ static void add_shared_disk_remark(unsigned disks, struct sl_verdict *v)
 {
     if (disks < v->proved)
         sl_verdict_add_reason_or_remark(
-            v, NULL,
+            v, NULL, SL_TAG("unplugged-together"),
             _("some keepers are on one disk, or were unplugged together, so they count "
               "as one: unplug only one disk at a time"));
 }
 
 /* In a guided offload, keepers that were unplugged together count as one disk (PAGE-5). */
-static unsigned set_loss_tolerance_from_unplugged(const struct sl_verdict_facts *f,
-                                                  struct sl_verdict *v)
+static unsigned count_verified_disks(const struct sl_verdict_facts *f, struct sl_domain_counts *c)
 {
-    const unsigned disks = sl_verdict_count_unplugged_disks(f, sl_verdict_verified_keepers(f));
+    struct sl_domain_keeper verified[SL_KEEPERS_MAX];
+    size_t count = 0;
 
-    v->may_be_lost = disks > f->need ? disks - f->need : 0;
-    v->said_disks = 0;
-    add_shared_disk_remark(disks, v);
-    return disks;
+    if (f->guided)
+        return sl_verdict_count_unplugged_disks(f, sl_verdict_verified_keepers(f));
+    for (size_t i = 0; i < f->keeper_count; i++) {
+        const struct sl_keeper_facts *k = &f->keepers[i];
+        if (counts_as_verified(f, k))
+            verified[count++] =
+                f->unplugged_together
+                    ? (struct sl_domain_keeper){ &unlabelled_keeper, k->keeper.location }
+                    : k->keeper;
+    }
+    return sl_domain_count_independent(verified, count, c);
 }
 
 static unsigned count_disks_and_fill_verdict(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
-    struct sl_domain_keeper domain_keepers[SL_KEEPERS_MAX];
     unsigned declared_uncached = 0, declared_off_card = 0;
-    struct sl_domain_counts c;
+    struct sl_domain_counts c = { 0 };
+    const unsigned disks = count_verified_disks(f, &c);
 
     v->keepers = v->proved = v->far = 0;
     for (size_t i = 0; i < f->keeper_count; i++) {
@@ -131,26 +138,22 @@ static unsigned count_disks_and_fill_verdict(const struct sl_verdict_facts *f, s
         v->keepers += k->left_out ? 0 : 1;
         if (!counts_as_verified(f, k))
             continue;
-        domain_keepers[v->proved++] =
-            f->unplugged_together
-                ? (struct sl_domain_keeper){ &unlabelled_keeper, k->keeper.location }
-                : k->keeper;
+        v->proved++;
         v->far += k->keeper.location->is_remote ? 1 : 0;
         declared_uncached += k->keeper.location->declared_uncached ? 1 : 0;
         declared_off_card += k->card_relation == SL_DOMAIN_DECLARED_SEPARATE ? 1 : 0;
     }
-    if (f->guided)
-        return set_loss_tolerance_from_unplugged(f, v);
-    unsigned disks = sl_domain_count_independent(domain_keepers, v->proved, &c);
     v->may_be_lost = disks > f->need ? disks - f->need : 0;
-    v->said_disks = disks > f->need ? count_relied_on_declared_disks(f) : 0;
-    if (f->unplugged_together)
+    v->said_disks = disks > f->need && !f->guided ? count_relied_on_declared_disks(f) : 0;
+    if (f->guided || f->unplugged_together)
         add_shared_disk_remark(disks, v);
     else
         add_disk_remarks(&c, v);
+    if (f->guided)
+        return disks;
     if (declared_uncached > 0)
         sl_verdict_add_reason_or_remark(
-            v, NULL,
+            v, NULL, SL_TAG("disks-declared"),
             N_("not checked: whether ZFS really does not cache the files of %u keeper "
                "in memory, as you declared with primarycache=",
                "not checked: whether ZFS really does not cache the files of %u keepers "
@@ -159,13 +162,13 @@ static unsigned count_disks_and_fill_verdict(const struct sl_verdict_facts *f, s
             declared_uncached);
     if (declared_off_card > 0 && f->basis != SL_BASIS_OFFLOAD)
         sl_verdict_add_reason_or_remark(
-            v, NULL,
+            v, NULL, SL_TAG("keepers-seem-on-card"),
             _("the machine that offloaded the card detected keepers on the card's own "
               "disk (%u): they count only because of what was declared with device="),
             declared_off_card);
     else if (declared_off_card > 0)
         sl_verdict_add_reason_or_remark(
-            v, NULL,
+            v, NULL, SL_TAG("keepers-seem-on-card"),
             N_("this machine detects %u keeper on the card's own disk: it counts only because you "
                "declared (device=) that formatting the card does not erase it",
                "this machine detects %u keepers on the card's own disk: they count only because "
@@ -175,19 +178,18 @@ static unsigned count_disks_and_fill_verdict(const struct sl_verdict_facts *f, s
     return disks;
 }
 
-/* The copies must be on one more disk than restoring needs, so that any one disk may be lost
- * (SAFE-9). */
-static void add_reason_if_too_few_disks(unsigned disks, struct sl_verdict *v)
+static void explain_too_few_disks(unsigned disks, struct sl_verdict *v)
 {
     if (disks == 0)
         sl_verdict_add_reason_or_remark(
-            v, "too-few",
+            v, "too-few", SL_TAG("none-verified", .needed = SL_NUMBER(v->need + 1)),
             _("no keeper's copy is verified; %u keepers on different disks are needed, "
               "so that one can be lost"),
             v->need + 1);
-    else if (disks <= v->need)
+    else
         sl_verdict_add_reason_or_remark(
             v, "too-few",
+            SL_TAG("too-few-verified", .count = SL_NUMBER(disks), .needed = SL_NUMBER(v->need + 1)),
             N_("the copies are verified on only %u disk; %u keepers on different disks "
                "are needed, so that one can be lost",
                "the copies are verified on only %u different disks; %u keepers on "
@@ -228,7 +230,7 @@ static void explain_unverified_copy(const struct sl_verdict_facts *f,
 {
     if (f->basis == SL_BASIS_OFFLOAD)
         sl_verdict_add_reason_or_remark(
-            v, code,
+            v, code, SL_TAG("keeper-unverified", .keeper = k->keeper.info->alias),
             code == NULL ? _("keeper '%s' did not confirm that it still has the data from an "
                              "earlier run; to verify it, run: safelight check ROLL")
                          : _("keeper '%s' did not confirm that it still has the data from an "
@@ -238,6 +240,8 @@ static void explain_unverified_copy(const struct sl_verdict_facts *f,
         /* A write-only machine asks no keeper, so it has nothing to report. */
         sl_verdict_add_reason_or_remark(
             v, code,
+            SL_TAG(k->unreachable ? "keeper-unreachable" : "keeper-unverified",
+                   .keeper = k->keeper.info->alias),
             k->unreachable
                 ? _("keeper '%s' is unreachable, so its copy could not be verified")
                 : _("the copy at keeper '%s' has not been verified, as far as this machine knows"),
@@ -251,22 +255,23 @@ static void explain_missing_data(const struct sl_verdict_facts *f, const struct 
 
     if (f->basis == SL_BASIS_OFFLOAD)
         sl_verdict_add_reason_or_remark(
-            v, code,
+            v, code, SL_TAG("keeper-missing", .keeper = alias),
             _("keeper '%s' is missing part of this roll: it lost data, an earlier run left it out, "
               "both it and the spool were full, or data that waited in the spool is gone"),
             alias);
     else if (f->lost_packs > 0)
         /* Do not suggest `keeper fill`, which would fail for packs that cannot be rebuilt. */
-        sl_verdict_add_reason_or_remark(v, code, _("keeper '%s' is missing part of this roll"),
-                                        alias);
+        sl_verdict_add_reason_or_remark(v, code, SL_TAG("keeper-missing", .keeper = alias),
+                                        _("keeper '%s' is missing part of this roll"), alias);
     else if (k->shards + k->entries > 0)
         sl_verdict_add_reason_or_remark(
-            v, code, _("keeper '%s' is missing %s; to refill it, run: safelight keeper fill %s"),
-            alias, sl_amount_format_shards_and_entries(k->shards, k->entries).text,
+            v, code, SL_TAG("keeper-missing", .keeper = alias),
+            _("keeper '%s' is missing %s; to refill it, run: safelight keeper fill %s"), alias,
+            sl_amount_format_shards_and_entries(k->shards, k->entries).text,
             sl_shell_quoted(alias).text);
     else
         sl_verdict_add_reason_or_remark(
-            v, code,
+            v, code, SL_TAG("keeper-missing", .keeper = alias),
             _("keeper '%s' was added later and has not been filled yet; run: safelight "
               "keeper fill %s"),
             alias, sl_shell_quoted(alias).text);
@@ -286,6 +291,10 @@ static void explain_copy_state(const struct sl_verdict_facts *f, const struct sl
          * command for root. */
         sl_verdict_add_reason_or_remark(
             v, code,
+            SL_TAG(k->from_earlier_run       ? "keeper-unverified"
+                   : k->keeper.location->zfs ? "keeper-cached"
+                                             : "keeper-cached",
+                   .keeper = alias),
             k->from_earlier_run
                 ? _("an earlier run could not verify the copy at keeper '%s', because it was "
                     "on a RAM disk or was read from a cache: verify it with `safelight check "
@@ -301,7 +310,7 @@ static void explain_copy_state(const struct sl_verdict_facts *f, const struct sl
         break;
     case SL_COPY_ACCEPTED:
         sl_verdict_add_reason_or_remark(
-            v, code,
+            v, code, SL_TAG("keeper-unverified", .keeper = alias),
             _("keeper '%s' accepted the data, but this write-only machine cannot verify "
               "it: a member can verify it with `safelight check ROLL`"),
             alias);
@@ -311,7 +320,8 @@ static void explain_copy_state(const struct sl_verdict_facts *f, const struct sl
     case SL_COPY_MISSING: explain_missing_data(f, k, code, v); break;
     case SL_COPY_ALTERED:
         sl_verdict_add_reason_or_remark(
-            v, code, _("keeper '%s' holds altered data: %s"), alias,
+            v, code, SL_TAG("keeper-damaged", .keeper = alias),
+            _("keeper '%s' holds altered data: %s"), alias,
             sl_amount_format_shards_and_entries(k->shards, k->entries).text);
         break;
     }
@@ -321,7 +331,7 @@ static void explain_fuse_cache(const struct sl_verdict_facts *f, const struct sl
                                const char *code, struct sl_verdict *v)
 {
     sl_verdict_add_reason_or_remark(
-        v, code,
+        v, code, SL_TAG("keeper-cached", .keeper = k->keeper.info->alias),
         f->basis == SL_BASIS_OFFLOAD && code != NULL
             ? _("keeper '%s' is on NTFS, or mounted through FUSE, so only unplugging can prove its "
                 "copy: run the same offload with --unplug, or use disks formatted as exFAT")
@@ -338,7 +348,7 @@ static void explain_spooled_objects(const struct sl_verdict_facts *f,
     bool suggest_repeat = code != NULL && f->basis == SL_BASIS_OFFLOAD;
 
     sl_verdict_add_reason_or_remark(
-        v, code,
+        v, code, SL_TAG("keeper-spooled", .keeper = k->keeper.info->alias),
         N_("%" PRIu64 " object waits in the spool until its copy at keeper '%s' is "
            "verified; when the keeper works again,%s run: safelight send%s",
            "%" PRIu64 " objects wait in the spool until their copies at keeper '%s' are "
@@ -356,7 +366,7 @@ static void explain_keeper_problems(const struct sl_verdict_facts *f,
 
     if (k->counterfeit) {
         sl_verdict_add_reason_or_remark(
-            v, enough ? NULL : "counterfeit",
+            v, enough ? NULL : "counterfeit", SL_TAG("counterfeit", .keeper = alias),
             _("disk '%s' is counterfeit or broken: new data overwrites older data; keep earlier "
               "cards too; the administrator replaces the disk with: safelight keeper add "
               "NAME=PLACE --replaces %s"),
@@ -365,7 +375,7 @@ static void explain_keeper_problems(const struct sl_verdict_facts *f,
     }
     if (k->left_out || k->card_relation == SL_DOMAIN_ON_CARD) {
         sl_verdict_add_reason_or_remark(
-            v, NULL,
+            v, NULL, SL_TAG(k->left_out ? "keeper-left-out" : "keeper-on-card", .keeper = alias),
             k->left_out ? _("keeper '%s' was left out, as you requested")
                         : _("keeper '%s' does not count: it is on the same disk as the "
                             "card, so formatting may erase it"),
@@ -378,7 +388,7 @@ static void explain_keeper_problems(const struct sl_verdict_facts *f,
         sl_verdict_explain_unplug_state(f, k, enough, v);
     else if (f->cannot_bypass_cache && k->state == SL_COPY_CACHED)
         sl_verdict_add_reason_or_remark(
-            v, NULL,
+            v, NULL, SL_TAG("keeper-cached", .keeper = alias),
             _("the copy at keeper '%s' was read back and matches, but Windows may have "
               "read it from its cache"),
             alias);
@@ -389,6 +399,7 @@ static void explain_keeper_problems(const struct sl_verdict_facts *f,
     if (k->reused_state != SL_COPY_VERIFIED)
         sl_verdict_add_reason_or_remark(
             v, blocking_reason_code(f, k, k->reused_state, enough),
+            SL_TAG("keeper-unverified", .keeper = alias),
             _("part of this card is stored in earlier rolls, and that part is not verified at "
               "keeper '%s'; when the keeper works again, run: safelight check ROLL"),
             alias);
@@ -411,13 +422,23 @@ static bool has_enough_cached_copies(const struct sl_verdict_facts *f)
     return copies > f->need;
 }
 
+/* The copies must be on one more disk than restoring needs, so that any one disk may be lost
+ * (SAFE-9). */
+bool sl_verdict_has_too_few_disks(const struct sl_verdict_facts *f)
+{
+    struct sl_domain_counts c;
+
+    return f->basis <= SL_BASIS_PAST_RESULTS && !has_enough_cached_copies(f) &&
+           count_verified_disks(f, &c) <= f->need;
+}
+
 unsigned sl_verdict_count_disks_add_reasons(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
     unsigned disks = count_disks_and_fill_verdict(f, v);
     const bool copied = has_enough_cached_copies(f);
 
-    if (f->basis <= SL_BASIS_PAST_RESULTS && !copied)
-        add_reason_if_too_few_disks(disks, v);
+    if (sl_verdict_has_too_few_disks(f))
+        explain_too_few_disks(disks, v);
     for (size_t i = 0; i < f->keeper_count && f->basis != SL_BASIS_DRY_RUN; i++)
         explain_keeper_problems(f, &f->keepers[i], copied || disks > f->need, v);
     return disks;

@@ -21,6 +21,7 @@ struct reason_info {
     const char *code;
     uint32_t flag; /* the SL_VERDICT_ flag that this reason clears in the offload's journal entry */
     const char *message; /* default message; NULL if the caller must supply one */
+    const char *kind;    /* of `message` */
 };
 
 static struct reason_info lookup_guided_reason(enum sl_verdict_reason reason)
@@ -28,11 +29,13 @@ static struct reason_info lookup_guided_reason(enum sl_verdict_reason reason)
     const struct reason_info table[SL_UNSAFE_COUNT] = {
         [SL_UNSAFE_CARD_NOT_PULLED] = { "card-not-pulled", SL_VERDICT_READS_AGREE,
                                         _("the card was not pulled out, so nothing was read back: "
-                                          "run the same offload again, and do every step") },
+                                          "run the same offload again, and do every step"),
+                                        .kind = "card-not-pulled" },
         [SL_UNSAFE_CARD_NOT_READ] = { "card-not-read", SL_VERDICT_READS_AGREE,
                                       _("the same card was not put in and read again: run the same "
-                                        "offload again, and do every step") },
-        [SL_UNSAFE_CARD_DIFFERS] = { "card-differs", SL_VERDICT_READS_AGREE, NULL },
+                                        "offload again, and do every step"),
+                                      .kind = "card-not-read" },
+        [SL_UNSAFE_CARD_DIFFERS] = { "card-differs", SL_VERDICT_READS_AGREE, NULL, NULL },
     };
 
     return table[reason];
@@ -45,23 +48,28 @@ static struct reason_info lookup_key_folder_reason(enum sl_verdict_reason reason
                                       _("the only key to this footage is in memory, and will be "
                                         "lost when this computer is switched off: copy it to a "
                                         "disk (safelight home abroad --out DIR), then run the same "
-                                        "command again; the card is not sent twice") },
+                                        "command again; the card is not sent twice"),
+                                      .kind = "key-in-memory" },
         [SL_UNSAFE_OTHER_OFFLOAD] = { "offered-again", 0,
                                       _("another offload with this roll name was started on this "
                                         "machine, and the keepers have none of it: run it again "
                                         "with its card; if a later offload holds all of that card, "
-                                        "run: safelight offload --forget ROLL") },
+                                        "run: safelight offload --forget ROLL"),
+                                      .kind = "other-backup-unfinished" },
         [SL_UNSAFE_HOME_UNAVAILABLE] = { "home-away", 0,
                                          _("the key folder became unavailable during the offload, "
                                            "together with the data that waited there for the "
                                            "keepers: when it is available, run the same offload "
-                                           "again") },
+                                           "again"),
+                                         .kind = "key-gone" },
         [SL_UNSAFE_UNFINISHED_HERE] = { "unfinished", 0,
                                         _("an offload of this roll is unfinished on this machine: "
-                                          "run it again") },
+                                          "run it again"),
+                                        .kind = "backup-unfinished" },
         [SL_UNSAFE_NO_LOCAL_RECORD] = { "cannot-prove", 0,
                                         _("this machine has no record of an unfinished offload of "
-                                          "this roll") },
+                                          "this roll"),
+                                        .kind = "backup-unconfirmed" },
     };
 
     return table[reason].code != NULL ? table[reason] : lookup_guided_reason(reason);
@@ -73,46 +81,56 @@ static struct reason_info lookup_reason(enum sl_verdict_reason reason)
         [SL_UNSAFE_REVOKED] = { "revoked", 0,
                                 _("this roll was written with a revoked key, and is untrusted "
                                   "until the administrator accepts it; for instructions, run: "
-                                  "safelight status") },
+                                  "safelight status"),
+                                .kind = "roll-untrusted" },
         [SL_UNSAFE_NO_VERDICT] = { "unsaid", 0,
                                    _("the machine that offloaded this roll has not recorded the "
                                      "result of its checks of the card: run the same offload again "
-                                     "on that machine") },
+                                     "on that machine"),
+                                   .kind = "backup-unconfirmed" },
         [SL_UNSAFE_READ_UNCONFIRMED] = { "reading", SL_VERDICT_READS_AGREE,
                                          _("the machine that offloaded the card reports that its "
                                            "second read may have come from a cache, or that a "
                                            "checksum manifest (MHL) on the card could not be "
-                                           "confirmed") },
-        [SL_UNSAFE_CACHED] = { "memory", SL_VERDICT_READS_AGREE, NULL },
-        [SL_UNSAFE_MHL_MISMATCH] = { "lists", SL_VERDICT_READS_AGREE, NULL },
-        [SL_UNSAFE_MHL_UNCHECKED] = { "mhl-unchecked", SL_VERDICT_READS_AGREE, NULL },
+                                           "confirmed"),
+                                         .kind = "backup-unconfirmed" },
+        [SL_UNSAFE_CACHED] = { "memory", SL_VERDICT_READS_AGREE, NULL, NULL },
+        [SL_UNSAFE_MHL_MISMATCH] = { "lists", SL_VERDICT_READS_AGREE, NULL, NULL },
+        [SL_UNSAFE_MHL_UNCHECKED] = { "mhl-unchecked", SL_VERDICT_READS_AGREE, NULL, NULL },
         [SL_UNSAFE_PACKS_UNCHECKED] = { "unchecked", SL_VERDICT_PACKS_CHECKED,
                                         _("the machine that offloaded the card has not checked "
-                                          "every pack") },
-        [SL_UNSAFE_PARTIAL_CARD] = { "beside", SL_VERDICT_NOTHING_SKIPPED, NULL },
-        [SL_UNSAFE_HIDDEN_DATA] = { "hidden", SL_VERDICT_NOTHING_SKIPPED, NULL },
-        [SL_UNSAFE_OTHER_PARTITIONS] = { "partition", SL_VERDICT_NOTHING_SKIPPED, NULL },
-        [SL_UNSAFE_PLACEHOLDER] = { "placeholder", SL_VERDICT_NOTHING_SKIPPED, NULL },
+                                          "every pack"),
+                                        .kind = "backup-unconfirmed" },
+        [SL_UNSAFE_PARTIAL_CARD] = { "beside", SL_VERDICT_NOTHING_SKIPPED, NULL, NULL },
+        [SL_UNSAFE_HIDDEN_DATA] = { "hidden", SL_VERDICT_NOTHING_SKIPPED, NULL, NULL },
+        [SL_UNSAFE_OTHER_PARTITIONS] = { "partition", SL_VERDICT_NOTHING_SKIPPED, NULL, NULL },
+        [SL_UNSAFE_PLACEHOLDER] = { "placeholder", SL_VERDICT_NOTHING_SKIPPED, NULL, NULL },
         [SL_UNSAFE_LEFT_OUT] = { "left-out", SL_VERDICT_NOTHING_SKIPPED,
                                  _("the machine that offloaded the card reports that part of the "
-                                   "card was left out") },
+                                   "card was left out"),
+                                 .kind = "backup-unconfirmed" },
         [SL_UNSAFE_UNFINISHED] = { "unfinished", SL_VERDICT_COMPLETE,
-                                   _("the roll is incomplete: its offload did not finish") },
-        [SL_UNSAFE_EMPTY] = { "damaged", 0, _("no part of the roll was found") },
+                                   _("the roll is incomplete: its offload did not finish"),
+                                   .kind = "backup-unfinished" },
+        [SL_UNSAFE_EMPTY] = { "damaged", 0, _("no part of the roll was found"),
+                              .kind = "backup-unfinished" },
         [SL_UNSAFE_DISPUTED] = { "disputed", 0,
                                  _("the keepers disagree about this roll, so a shard is forged: "
-                                   "restore the roll to see which keeper lies") },
-        [SL_UNSAFE_LOCKER] = { "locker", 0, NULL },
-        [SL_UNSAFE_LATER_ROLL] = { "offered-again", 0, NULL },
+                                   "restore the roll to see which keeper lies"),
+                                 .kind = "copy-forged" },
+        [SL_UNSAFE_LOCKER] = { "locker", 0, NULL, NULL },
+        [SL_UNSAFE_LATER_ROLL] = { "offered-again", 0, NULL, NULL },
         [SL_UNSAFE_UNSENT_ENTRIES] = { "offered-again", 0,
                                        _("this machine has journal entries that no reachable "
                                          "keeper has, and they may include a later offload of this "
-                                         "card; run: safelight send") },
+                                         "card; run: safelight send"),
+                                       .kind = "data-waiting" },
         [SL_UNSAFE_QUALIFICATION] = { "unsaid", 0,
                                       _("a journal entry of this roll is missing or unreadable, "
                                         "and it may show that the backup is not safe: connect the "
                                         "other keepers, or run 'safelight send' on the machine "
-                                        "that offloaded the roll") },
+                                        "that offloaded the roll"),
+                                      .kind = "journal-incomplete" },
     };
 
     return reason >= SL_UNSAFE_COUNT    ? (struct reason_info){ 0 }
@@ -126,7 +144,7 @@ void sl_verdict_flag_unsafe_reason(struct sl_verdict_facts *f, enum sl_verdict_r
 }
 
 void sl_verdict_set_reason_text(struct sl_verdict_facts *f, enum sl_verdict_reason reason,
-                                const char *fmt, ...)
+                                const struct sl_tag *tag, const char *fmt, ...)
 {
     va_list ap;
 
@@ -134,9 +152,16 @@ void sl_verdict_set_reason_text(struct sl_verdict_facts *f, enum sl_verdict_reas
     if (f->message_count == SL_VERDICT_MESSAGES_MAX)
         return;
     f->messages[f->message_count].reason = reason;
+    f->messages[f->message_count].text_meaning = sl_meaning_of(tag);
     va_start(ap, fmt);
     (void)vsnprintf(f->messages[f->message_count++].text, sizeof f->messages[0].text, fmt, ap);
     va_end(ap);
+}
+
+void sl_verdict_set_reason_from(struct sl_verdict_facts *f, enum sl_verdict_reason reason,
+                                const struct sl_err *message)
+{
+    sl_verdict_set_reason_text(f, reason, SL_CAUSE(message), "%s", message->text);
 }
 
 uint32_t sl_verdict_flags_from_facts(const struct sl_verdict_facts *f)
@@ -165,32 +190,31 @@ void sl_verdict_reasons_from_flags(struct sl_verdict_facts *f, uint32_t flags)
 
 /* ---- Composing the messages ---- */
 
-SL_PRINTF(4, 0)
-static void append_message_or_count_omitted(char texts[SL_REASON_MAX][SL_REASON_TEXT],
-                                            unsigned *count, unsigned *omitted, const char *fmt,
-                                            va_list ap)
+void sl_verdict_add_reason_or_remark(struct sl_verdict *v, const char *code,
+                                     const struct sl_tag *tag, const char *fmt, ...)
 {
-    if (*count < SL_REASON_MAX) {
-        (void)vsnprintf(texts[(*count)++], sizeof texts[0], fmt, ap);
-        return;
-    }
-    /* The list is full. "And N more" replaces the last message, so N counts that one too. */
-    ++*omitted;
-    (void)snprintf(texts[SL_REASON_MAX - 1], sizeof texts[0], _("and %u more"), *omitted + 1);
-}
-
-void sl_verdict_add_reason_or_remark(struct sl_verdict *v, const char *code, const char *fmt, ...)
-{
+    const bool is_reason = code != NULL;
+    unsigned *count = is_reason ? &v->reason_count : &v->remark_count;
+    unsigned *omitted = is_reason ? &v->more_reasons : &v->more_remarks;
+    const bool is_full = *count == SL_REASON_MAX;
+    const unsigned at = is_full ? SL_REASON_MAX - 1 : (*count)++;
+    char *text = is_reason ? v->reasons[at] : v->remarks[at];
+    struct sl_meaning *meaning = is_reason ? &v->reason_meanings[at] : &v->remark_meanings[at];
     va_list ap;
 
-    va_start(ap, fmt);
-    if (code == NULL) {
-        append_message_or_count_omitted(v->remarks, &v->remark_count, &v->more_remarks, fmt, ap);
-    } else {
-        append_message_or_count_omitted(v->reasons, &v->reason_count, &v->more_reasons, fmt, ap);
-        (void)snprintf(v->reason_kinds[v->reason_count - 1], sizeof v->reason_kinds[0], "%s",
-                       v->more_reasons > 0 ? "more" : code);
+    if (is_reason)
+        (void)snprintf(v->reason_kinds[at], sizeof v->reason_kinds[at], "%s",
+                       is_full ? "more" : code);
+    if (is_full) {
+        /* "And N more" replaces the last message, so N counts that one too. */
+        const unsigned more = ++*omitted + 1;
+        sl_set_message(text, SL_REASON_TEXT, meaning, SL_TAG("more", .count = SL_NUMBER(more)),
+                       _("and %u more"), more);
+        return;
     }
+    *meaning = sl_meaning_of(tag);
+    va_start(ap, fmt);
+    (void)vsnprintf(text, SL_REASON_TEXT, fmt, ap);
     va_end(ap);
 }
 
@@ -203,11 +227,13 @@ static void add_reason_messages(const struct sl_verdict_facts *f, enum sl_verdic
 
     for (unsigned i = 0; i < f->message_count; i++)
         if (f->messages[i].reason == reason) {
-            sl_verdict_add_reason_or_remark(v, info.code, "%s", f->messages[i].text);
+            sl_verdict_add_reason_or_remark(v, info.code,
+                                            SL_CAUSE(SL_MESSAGE_AS_ERROR(f->messages[i].text)),
+                                            "%s", f->messages[i].text);
             has_message = true;
         }
     if (!has_message && info.code != NULL)
-        sl_verdict_add_reason_or_remark(v, info.code, "%s",
+        sl_verdict_add_reason_or_remark(v, info.code, SL_TAG(info.kind), "%s",
                                         info.message != NULL ? info.message : info.code);
 }
 
@@ -279,9 +305,10 @@ static void set_verdict_summary_text(const struct sl_verdict_facts *f, struct sl
                                                   : _("not yet safe"));
 }
 
-static void compose_verdict_sentence(struct sl_verdict *v, bool unplugged)
+static void compose_verdict_sentence(struct sl_verdict *v, bool unplugged, bool damaged)
 {
-    (void)snprintf(v->sentence, sizeof v->sentence,
+    SL_SET_MESSAGE(v->sentence,
+                   v->safe || v->kept ? NULL : SL_TAG(damaged ? "cannot-rebuild" : "not-safe"),
                    unplugged && v->kept ? _("kept, if everything was really unplugged: %s; %s")
                    : unplugged ? _("safe to format, if everything was really unplugged and "
                                    "the card is one drive: %s; %s")
@@ -292,14 +319,19 @@ static void compose_verdict_sentence(struct sl_verdict *v, bool unplugged)
 }
 
 void sl_verdict_override_as_unsafe(struct sl_verdict *v, const char *code, const char *summary,
-                                   const char *message)
+                                   const struct sl_err *message)
 {
     v->safe = v->kept = false;
     v->said_disks = 0;
     v->place[0] = '\0';
-    sl_verdict_add_reason_or_remark(v, code, "%s", message);
+    sl_verdict_add_reason_or_remark(v, code, SL_CAUSE(message), "%s", message->text);
     (void)snprintf(v->margin, sizeof v->margin, "%s", summary);
-    compose_verdict_sentence(v, false);
+    compose_verdict_sentence(v, false, false);
+}
+
+sl_rc sl_verdict_fail(struct sl_err *err, sl_rc rc, const struct sl_verdict *v)
+{
+    return sl_fail_from(err, rc, SL_MESSAGE_AS_ERROR(v->sentence));
 }
 
 /* ---- Deciding the verdict ---- */
@@ -310,12 +342,13 @@ static void add_card_and_roll_reasons(const struct sl_verdict_facts *f, struct s
         if ((f->reasons >> reason & 1) != 0)
             add_reason_messages(f, reason, v);
     if (f->lost_packs > 0)
-        sl_verdict_add_reason_or_remark(v, "damaged",
+        sl_verdict_add_reason_or_remark(v, "damaged", SL_TAG("cannot-rebuild"),
                                         _("%s cannot be rebuilt from the reachable keepers"),
                                         sl_amount_format_packs_and_entries(f->lost_packs, 0).text);
     if (f->lost_entries > 0)
         sl_verdict_add_reason_or_remark(
-            v, "damaged", _("%s cannot be read from any reachable keeper"),
+            v, "damaged", SL_TAG("cannot-rebuild"),
+            _("%s cannot be read from any reachable keeper"),
             sl_amount_format_packs_and_entries(0, f->lost_entries).text);
 }
 
@@ -344,12 +377,12 @@ struct sl_unplugged sl_verdict_decide(const struct sl_verdict_facts *f, struct s
     const bool enough = disks > f->need;
     if (f->basis == SL_BASIS_WRITE_ONLY)
         sl_verdict_add_reason_or_remark(
-            v, "cannot-prove",
+            v, "cannot-prove", SL_TAG("backup-unconfirmed"),
             _("to learn whether the card may be formatted, run the same offload again "
               "with the card, or ask a member to run: safelight check"));
     if (f->basis == SL_BASIS_PAST_RESULTS && v->reason_count > 0 && !f->cannot_bypass_cache)
         sl_verdict_add_reason_or_remark(
-            v, "repeated",
+            v, "repeated", SL_TAG("verified-earlier"),
             _("this result is based on earlier verification; to verify what the keepers "
               "hold now, run: safelight check"));
     if (v->reason_count > 0)
@@ -365,6 +398,6 @@ struct sl_unplugged sl_verdict_decide(const struct sl_verdict_facts *f, struct s
     v->place[0] = '\0';
     if (v->safe || v->kept)
         set_verdict_copy_location_text(v);
-    compose_verdict_sentence(v, unplugged.card);
+    compose_verdict_sentence(v, unplugged.card, f->lost_packs + f->lost_entries > 0);
     return unplugged;
 }

@@ -114,6 +114,7 @@ struct sl_verdict_facts {
     struct {
         enum sl_verdict_reason reason;
         char text[SL_REASON_TEXT];
+        struct sl_meaning text_meaning;
     } messages[SL_VERDICT_MESSAGES_MAX];
 };
 
@@ -122,7 +123,9 @@ struct sl_verdict_facts {
  * format". */
 void sl_verdict_flag_unsafe_reason(struct sl_verdict_facts *f, enum sl_verdict_reason reason);
 void sl_verdict_set_reason_text(struct sl_verdict_facts *f, enum sl_verdict_reason reason,
-                                const char *fmt, ...) SL_PRINTF(3, 4);
+                                const struct sl_tag *tag, const char *fmt, ...) SL_PRINTF(4, 5);
+void sl_verdict_set_reason_from(struct sl_verdict_facts *f, enum sl_verdict_reason reason,
+                                const struct sl_err *message);
 
 /* Decides the verdict. Fills the fields from `safe` to `far`, `reason_kinds` and `kept`. The caller
  * fills the fields that describe the card's content and what happened to it. Returns the conditions
@@ -133,7 +136,11 @@ struct sl_unplugged sl_verdict_decide(const struct sl_verdict_facts *f, struct s
  * reason `message` with the reason code `code`, and replaces the verdict's summary with the short
  * text `summary`. */
 void sl_verdict_override_as_unsafe(struct sl_verdict *v, const char *code, const char *summary,
-                                   const char *message);
+                                   const struct sl_err *message);
+/* Fails with the verdict's sentence. */
+sl_rc sl_verdict_fail(struct sl_err *err, sl_rc rc, const struct sl_verdict *v);
+/* Returns whether the verdict would have the reason "too-few". It composes no message. */
+bool sl_verdict_has_too_few_disks(const struct sl_verdict_facts *f);
 
 /* Returns a bit mask, by index, of the keepers whose copies are fully verified and would survive
  * formatting the card. */

@@ -24,8 +24,9 @@ static void print_witness_page_instructions(struct sl_cli *c, const char *out,
           "Import the files that witnesses send with `safelight testimony add FILE`.\n"),
         sl_cli_escape(out).text, locker.text, result->digits);
     if (result->doubt[0] != '\0')
-        sl_cli_warn(&c->out, NULL, _("it may never be possible to unlock this locker: %s\n"),
-                    result->doubt);
+        sl_cli_warn(&c->out,
+                    SL_TAG("locker-may-stay-locked", .cause = SL_MESSAGE_AS_ERROR(result->doubt)),
+                    _("it may never be possible to unlock this locker: %s\n"), result->doubt);
 }
 
 sl_rc sl_cli_testimony_write_page(struct sl_cli *c, struct sl_json_writer *writer,

@@ -87,7 +87,7 @@ static sl_rc copy_user_card(struct sl_rehearsal *r, int dir, struct sl_err *err)
     sl_rehearse_start_progress(r, "card", totals.bytes, totals.files);
     SL_TRY(sl_card_copy(r->os, card, dir, sl_rehearse_report_bytes_read, r, &copied, err));
     if (sl_card_atime_remark(card) != NULL)
-        sl_warn(r->sl, NULL, "%s", sl_card_atime_remark(card));
+        sl_warn(r->sl, SL_TAG("access-times"), "%s", sl_card_atime_remark(card));
     if (copied.left_out > 0)
         sl_warn(r->sl, NULL,
                 N_("%llu link or special file on your card is left out of the rehearsal",
@@ -187,7 +187,6 @@ static sl_rc create_and_offload_audio_card(struct sl_rehearsal *r, struct sl_err
 
 sl_rc sl_rehearse_offload(struct sl_rehearsal *r, struct sl_err *err)
 {
-
     const struct sl_work_path card = sl_rehearse_work_path(r, SL_WORK_CARD);
     sl_log(r->sl, SL_SAY_INFO,
            _("the laptop on set offloads the card: it encrypts the files and sends them to the "
