@@ -234,7 +234,7 @@ static void warn_if_too_few_trustees_accepted(struct sl *sl,
         sl_warn(
             sl, NULL,
             _("it may never be possible to decrypt the names of the joint letter's signers: %s"),
-            reason);
+            reason.text);
 }
 
 sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,
