@@ -11,6 +11,17 @@
 
 #define TICK_MS 200u
 
+static void warn_of_disk_errors(struct sl *sl, struct sl_keepd *server, uint64_t count)
+{
+    struct sl_err cause;
+
+    sl_log(sl, SL_SAY_WARNING,
+           _("a read or write failed on the keeper's disk (failures so far: %llu)"),
+           (unsigned long long)count);
+    if (sl_keepd_take_read_error(server, &cause) != SL_OK)
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
+}
+
 sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *ret,
                     struct sl_err *err)
 {
@@ -25,6 +36,8 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
     SL_TRY(sl_keepd_create_and_start(sl->os, job->root, job->listen, job->quota, &server, err));
     sl_keepd_get_usage_and_health(server, &state);
     sl_warn_unlocked(sl);
+    if (state.disk_errors > 0)
+        warn_of_disk_errors(sl, server, state.disk_errors);
     sl_log(sl, SL_SAY_INFO,
            N_("keeper server running at %s: %llu object so far; stop with Ctrl-C or SIGTERM",
               "keeper server running at %s: %llu objects so far; stop with Ctrl-C or SIGTERM",
@@ -61,9 +74,7 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
         sl_keepd_run_periodic_checks(server);
         sl_keepd_get_usage_and_health(server, &state);
         if (state.disk_errors > reported_errors)
-            sl_warn(sl, NULL,
-                    _("a read or write failed on the keeper's disk (failures so far: %llu)"),
-                    (unsigned long long)state.disk_errors);
+            warn_of_disk_errors(sl, server, state.disk_errors);
         reported_errors = state.disk_errors;
     }
     *ret = (struct sl_kept){ .objects = state.objects,

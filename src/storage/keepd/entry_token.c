@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/hex.h"
+#include "base/io_error.h"
 #include "base/message.h"
 #include "keepd/internal.h"
 
@@ -33,36 +34,26 @@ sl_rc sl_keepd_derive_entry_token_and_save_hash(struct keepd_root *r, const char
     return sl_filestore_put_if_absent(r->store, path, &bytes, 1, err);
 }
 
-static bool load_entry_count(const struct keepd_root *r, const char *id, uint64_t *ret)
+/* Without a valid hash, the entry token stays disabled. A missing count restarts at zero. */
+sl_rc sl_keepd_load_entry_token(const struct keepd_root *r, struct keepd_tenant *t,
+                                struct sl_err *err)
 {
-    uint8_t text[COUNT_TEXT], value[COUNT_TEXT / 2];
-    char path[KEEPD_PATH_TEXT];
-
-    sl_keepd_invitation_path(path, id, "entered");
-    if (sl_filestore_read_into(r->store, path, text, sizeof text, NULL) != SL_OK ||
-        !sl_hex_decode((struct sl_view){ text, sizeof text }, value, sizeof value))
-        return false;
-    *ret = 0;
-    for (size_t i = 0; i < sizeof value; i++)
-        *ret = *ret << 8 | value[i];
-    return true;
-}
-
-/* If the token's hash cannot be read, the entry token stays disabled. A missing count restarts at
- * zero. */
-void sl_keepd_load_entry_token_hash_and_count(const struct keepd_root *r, struct keepd_tenant *t)
-{
-    uint8_t text[HASH_TEXT];
+    uint8_t text[HASH_TEXT], count[COUNT_TEXT / 2];
     char path[KEEPD_PATH_TEXT];
 
     sl_keepd_invitation_path(path, t->id, "entry");
-    if (sl_filestore_read_into(r->store, path, text, sizeof text, NULL) != SL_OK ||
-        !sl_hex_decode((struct sl_view){ text, sizeof text }, t->entry_token_hash,
-                       sizeof t->entry_token_hash))
-        return;
-    if (!load_entry_count(r, t->id, &t->entries_added))
-        t->entries_added = 0;
+    sl_rc rc = sl_filestore_read_into(r->store, path, text, sizeof text, err);
+    if (rc != SL_OK || !sl_hex_decode((struct sl_view){ text, sizeof text }, t->entry_token_hash,
+                                      sizeof t->entry_token_hash))
+        return sl_only_io_error(rc);
     atomic_store(&t->has_entry_token, true);
+    sl_keepd_invitation_path(path, t->id, "entered");
+    rc = sl_filestore_read_into(r->store, path, text, COUNT_TEXT, err);
+    if (rc != SL_OK || !sl_hex_decode((struct sl_view){ text, COUNT_TEXT }, count, sizeof count))
+        return sl_only_io_error(rc);
+    for (size_t i = 0; i < sizeof count; i++)
+        t->entries_added = t->entries_added << 8 | count[i];
+    return SL_OK;
 }
 
 unsigned sl_keepd_enable_entry_token(struct sl_keepd *k, struct keepd_tenant *t,

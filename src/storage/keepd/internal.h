@@ -51,6 +51,8 @@ bool sl_keepd_is_hex_id(const char *name);
 void sl_keepd_invitation_path(char ret[KEEPD_PATH_TEXT], const char *id, const char *file_name);
 sl_rc sl_keepd_invitation_load(const struct keepd_root *r, const char *id,
                                struct keepd_invitation *ret, struct sl_err *err);
+sl_rc sl_keepd_is_revoked(const struct keepd_root *r, const char *id, bool *ret,
+                          struct sl_err *err);
 /* Gets the folder that the invitation is bound to. Returns SL_E_MISSING if it is not bound yet. */
 sl_rc sl_keepd_load_folder_id(const struct keepd_root *r, const char *invitation_id,
                               struct sl_id *ret, struct sl_err *err);
@@ -58,7 +60,8 @@ sl_rc sl_keepd_load_folder_id(const struct keepd_root *r, const char *invitation
 sl_rc sl_keepd_open_production_folder(const struct keepd_root *r, const char *invitation_id,
                                       const struct sl_id *folder, struct sl_filestore **ret,
                                       struct sl_err *err);
-/* Counts the objects in the store, and totals their nominal sizes by kind. */
+/* Counts the objects in the store, and totals their nominal sizes by kind. After a failure, the
+ * results cover the folders that could be listed. */
 sl_rc sl_keepd_count_objects(const struct sl_filestore *store, uint64_t *objects, uint64_t *bytes,
                              struct sl_err *err);
 
@@ -67,7 +70,8 @@ struct keepd_tenant {
     char id[SL_KEEPD_ID_TEXT];
     struct keepd_invitation invitation;
     struct sl_id folder; /* valid only while `bound` */
-    atomic_bool bound, revoked;
+    atomic_bool bound, admitted;
+    bool revoked;                              /* protected by `scan_lock` */
     uint8_t entry_token_hash[SL_SHA256_BYTES]; /* valid only if `has_entry_token` */
     atomic_bool has_entry_token;
     /* Entries that the entry token was ever allowed to store. Protected by `root_lock`. */
@@ -97,6 +101,8 @@ struct sl_keepd {
     _Atomic(struct keepd_tenant *) tenants[SL_KEEPD_INVITATIONS_MAX];
     atomic_uint tenant_count;
     struct sl_spinlock scan_lock;       /* held while scanning for new invitations */
+    struct sl_err read_error;           /* the latest error of a scan; protected by `scan_lock` */
+    atomic_uint scan_failures;          /* invitations that the last scan could not read */
     atomic_int_least64_t scanned_mtime; /* mtime of the invitations folder at the last scan */
     atomic_uint_least64_t used, objects, disk_errors;
     atomic_int_least64_t last_test_s;
@@ -111,8 +117,8 @@ struct sl_keepd {
     } uploads[SL_KEEPD_UPLOADS_MAX];
 };
 
-/* Loads new invitations, and also revocations if `check_revoked` is set. */
-void sl_keepd_load_new_invitations(struct sl_keepd *k, bool check_revoked);
+/* Loads new invitations and revocations. */
+void sl_keepd_scan_invitations(struct sl_keepd *k);
 /* Returns the tenant that owns this token, and sets *ret to the token's role. Returns NULL for an
  * unknown token. */
 struct keepd_tenant *sl_keepd_authenticate(struct sl_keepd *k, struct sl_view token,
@@ -136,7 +142,8 @@ sl_rc sl_keepd_derive_entry_token_and_save_hash(struct keepd_root *r, const char
                                                 const uint8_t read_token[SL_KEEP_TOKEN_BYTES],
                                                 uint8_t token[SL_KEEP_TOKEN_BYTES],
                                                 struct sl_err *err);
-void sl_keepd_load_entry_token_hash_and_count(const struct keepd_root *r, struct keepd_tenant *t);
+sl_rc sl_keepd_load_entry_token(const struct keepd_root *r, struct keepd_tenant *t,
+                                struct sl_err *err);
 /* Enables the entry token for a client that presents the write and read tokens. Returns an HTTP
  * status. */
 unsigned sl_keepd_enable_entry_token(struct sl_keepd *k, struct keepd_tenant *t,

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "keepd/internal.h"
 
 #define HEALTH_FILE      "health"
@@ -23,23 +24,24 @@ static int64_t unix_time(const struct sl_os *os)
 
 /* Tests whether the disk still accepts a durable write. The owner of the written file also shows
  * whether the daemon runs as root. */
-static void test_disk_is_writable(struct sl_keepd *k)
+static sl_rc test_disk_is_writable(struct sl_keepd *k, struct sl_err *err)
 {
     static const uint8_t text[] = "well\n";
     struct sl_view bytes = { text, sizeof text - 1 };
     struct stat st = { 0 };
 
     sl_spinlock_lock(k->os, &k->root_lock);
-    sl_rc rc = sl_filestore_replace(k->root.store, HEALTH_FILE, &bytes, 1, NULL);
+    sl_rc rc = sl_filestore_replace(k->root.store, HEALTH_FILE, &bytes, 1, err);
     sl_spinlock_unlock(&k->root_lock);
     atomic_store(&k->disk_writable, rc == SL_OK);
     if (rc != SL_OK) {
         atomic_fetch_add(&k->disk_errors, 1);
-        return;
+        return rc;
     }
     atomic_store(&k->last_test_s, unix_time(k->os));
-    if (k->os->fstatat(k->os->self, sl_filestore_dir_fd(k->root.store), HEALTH_FILE, &st) == 0)
-        k->as_root = st.st_uid == 0;
+    SL_TRY(sl_path_stat(k->os, sl_filestore_dir_fd(k->root.store), HEALTH_FILE, &st, err));
+    k->as_root = st.st_uid == 0;
+    return SL_OK;
 }
 
 static sl_rc start_daemon(struct sl_keepd *k, const char *root, const char *listen,
@@ -48,6 +50,7 @@ static sl_rc start_daemon(struct sl_keepd *k, const char *root, const char *list
     struct sl_httpd_handler handler = sl_keepd_handler;
     struct sl_os_space space = { 0 };
     const struct sl_os *os = k->os;
+    struct sl_err cause = { 0 };
 
     SL_TRY(sl_httpd_check_listen_address(listen, err));
     SL_TRY(sl_keepd_root_open(os, root, true, &k->root, err));
@@ -58,10 +61,10 @@ static sl_rc start_daemon(struct sl_keepd *k, const char *root, const char *list
         return sl_fail_errno(err, _("cannot get information about the keeper's file system"));
     k->in_memory = space.in_memory;
     k->has_lower_cache = space.has_lower_cache;
-    test_disk_is_writable(k);
-    if (!atomic_load(&k->disk_writable))
-        return sl_fail(err, SL_E_SYSTEM, _("cannot write to the keeper's folder"));
-    sl_keepd_load_new_invitations(k, true);
+    if (test_disk_is_writable(k, &cause) != SL_OK)
+        return sl_fail_as(err, SL_E_SYSTEM, SL_CAUSE(&cause), "%s: %s",
+                          _("cannot write to the keeper's folder"), cause.text);
+    sl_keepd_scan_invitations(k);
     SL_TRY(sl_keepd_load_or_create_page_secret(&k->root, &k->page_secret, err));
     handler.ctx = k;
     SL_TRY(sl_httpd_create_and_listen(os, listen, sl_secret_expose(k->identity), &handler,
@@ -107,13 +110,13 @@ void sl_keepd_run_periodic_checks(struct sl_keepd *k)
 
     sl_httpd_enforce_deadlines(k->server);
     if (now >= k->next_scan_ns) {
-        sl_keepd_load_new_invitations(k, true);
+        sl_keepd_scan_invitations(k);
         k->next_scan_ns = now + SCAN_INTERVAL_NS;
     }
     if (k->next_test_ns == 0)
         k->next_test_ns = now + SL_KEEPD_DISK_TEST_S * SECOND_NS;
     if (now >= k->next_test_ns) {
-        test_disk_is_writable(k);
+        (void)test_disk_is_writable(k, NULL);
         k->next_test_ns = now + SL_KEEPD_DISK_TEST_S * SECOND_NS;
     }
 }

@@ -110,3 +110,5 @@ struct sl_keepd_state {
     bool healthy, in_memory, as_root;
 };
 void sl_keepd_get_usage_and_health(struct sl_keepd *k, struct sl_keepd_state *ret);
+/* Returns and forgets the latest error in reading the invitations, or SL_OK if there is none. */
+sl_rc sl_keepd_take_read_error(struct sl_keepd *k, struct sl_err *err);

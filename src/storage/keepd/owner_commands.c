@@ -35,8 +35,6 @@ static sl_rc load_and_report_invitation_usage(void *ctx, const struct sl_os_entr
     struct sl_keepd_invitation_info info = { 0 };
     struct keepd_invitation invitation = { 0 };
     struct sl_id id;
-    char path[KEEPD_PATH_TEXT];
-    uint64_t bytes = 0;
 
     if (!sl_keepd_is_hex_id(entry->name))
         return SL_OK;
@@ -48,8 +46,7 @@ static sl_rc load_and_report_invitation_usage(void *ctx, const struct sl_os_entr
     (void)snprintf(info.id, sizeof info.id, "%.32s", entry->name);
     (void)snprintf(info.name, sizeof info.name, "%s", invitation.name);
     info.quota = invitation.quota;
-    sl_keepd_invitation_path(path, entry->name, "revoked");
-    info.revoked = sl_filestore_file_size(l->root->store, path, &bytes, NULL) == SL_OK;
+    SL_TRY(sl_keepd_is_revoked(l->root, entry->name, &info.revoked, err));
     rc = sl_keepd_load_folder_id(l->root, entry->name, &id, err);
     if (rc == SL_OK)
         rc = sl_keepd_open_production_folder(l->root, entry->name, &id, &folder, err);
@@ -61,53 +58,59 @@ static sl_rc load_and_report_invitation_usage(void *ctx, const struct sl_os_entr
     return l->each(l->ctx, &info, err);
 }
 
-static sl_rc list_invitations(const struct keepd_root *r, sl_keepd_invitation_fn *each, void *ctx,
-                              struct sl_err *err)
-{
-    struct listing l = { .root = r, .each = each, .ctx = ctx };
-
-    return sl_filestore_list(r->store, KEEPD_INVITATIONS_DIR, load_and_report_invitation_usage, &l,
-                             err);
-}
-
 sl_rc sl_keepd_list_invitations(const struct sl_os *os, const char *root,
                                 sl_keepd_invitation_fn *each, void *ctx, struct sl_err *err)
 {
     __attribute__((cleanup(sl_keepd_root_clear))) struct keepd_root r = { .lock_fd = -1 };
 
     SL_TRY(sl_keepd_root_open(os, root, false, &r, err));
-    return list_invitations(&r, each, ctx, err);
+    struct listing l = { .root = &r, .each = each, .ctx = ctx };
+    return sl_filestore_list(r.store, KEEPD_INVITATIONS_DIR, load_and_report_invitation_usage, &l,
+                             err);
 }
 
 /* ---- finding and revoking an invitation ---- */
 
 struct search {
+    const struct keepd_root *root;
     const char *name;
     char id[SL_KEEPD_ID_TEXT];
     unsigned count;
-    bool revoked;
+    struct sl_err read_error;
 };
 
-static sl_rc count_invitation_and_save_if_named(void *ctx,
-                                                const struct sl_keepd_invitation_info *info,
-                                                struct sl_err *err)
+static sl_rc match_invitation(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
 {
     struct search *s = ctx;
+    struct keepd_invitation invitation = { 0 };
+    struct sl_err cause = { 0 };
 
-    (void)err;
-    s->count++;
-    if (strcmp(info->name, s->name) != 0)
+    if (!sl_keepd_is_hex_id(entry->name) ||
+        sl_keepd_invitation_load(s->root, entry->name, &invitation, &cause) == SL_E_MISSING)
         return SL_OK;
-    memcpy(s->id, info->id, sizeof s->id);
-    s->revoked = info->revoked;
+    s->count++;
+    if (cause.rc != SL_OK)
+        s->read_error = cause;
+    else if (strcmp(invitation.name, s->name) == 0)
+        memcpy(s->id, entry->name, sizeof s->id);
     return SL_OK;
+}
+
+/* One unreadable film must not prevent the revocation of another. */
+static sl_rc search_invitations(const struct keepd_root *r, struct search *s, struct sl_err *err)
+{
+    s->root = r;
+    SL_TRY(sl_filestore_list(r->store, KEEPD_INVITATIONS_DIR, match_invitation, s, err));
+    return s->id[0] != '\0' || s->read_error.rc == SL_OK
+               ? SL_OK
+               : sl_fail_from(err, s->read_error.rc, &s->read_error);
 }
 
 static sl_rc find_invitation(const struct keepd_root *r, struct search *s, struct sl_err *err)
 {
     char printable[300];
 
-    SL_TRY(list_invitations(r, count_invitation_and_save_if_named, s, err));
+    SL_TRY(search_invitations(r, s, err));
     (void)sl_message_escape(sl_view_of(s->name), printable, sizeof printable);
     if (s->id[0] == '\0')
         return sl_fail(err, SL_E_MISSING,
@@ -167,7 +170,7 @@ static sl_rc set_invitation_name_if_available(const struct keepd_root *r, const 
     struct search s = { .name = name };
 
     SL_TRY(sl_alias_check(sl_view_of(name), _("invitation"), err));
-    SL_TRY(list_invitations(r, count_invitation_and_save_if_named, &s, err));
+    SL_TRY(search_invitations(r, &s, err));
     if (s.id[0] != '\0')
         return sl_fail(err, SL_E_USAGE,
                        _("an invitation named '%s' already exists: choose another name"), name);

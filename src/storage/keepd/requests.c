@@ -231,8 +231,9 @@ static unsigned authorise_and_dispatch(struct sl_keepd *k, struct request_state 
     if (status != 0)
         return status;
     struct keepd_tenant *t = sl_keepd_authenticate(k, http->token, &req->role);
+    /* The token may belong to an invitation that cannot be read. */
     if (t == NULL)
-        return 401;
+        return atomic_load(&k->scan_failures) > 0 ? 500 : 401;
     req->op.uses_entry_token = req->role == KEEPD_ENTRY;
     /* The entry token stores only entries (KEEP-23). */
     if (!ALLOWED[req->command][req->role] ||

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "crypto/certificate.h"
 #include "keepd/internal.h"
 
@@ -43,7 +44,7 @@ sl_rc sl_keepd_root_open(const struct sl_os *os, const char *path, bool create,
         return rc;
     }
     *ret = (struct keepd_root){ .os = os, .store = store, .lock_fd = -1 };
-    if (!create && sl_filestore_file_size(store, IDENTITY_FILE, &(uint64_t){ 0 }, err) != SL_OK) {
+    if (!create && sl_path_is_absent(os, fd, IDENTITY_FILE)) {
         sl_keepd_root_clear(ret);
         return sl_fail(err, SL_E_MISSING,
                        _("folder '%s' does not contain a keeper\n"
@@ -143,6 +144,14 @@ sl_rc sl_keepd_invitation_load(const struct keepd_root *r, const char *id,
     return sl_keepd_invitation_parse(sl_buf_view(&text), ret, err);
 }
 
+sl_rc sl_keepd_is_revoked(const struct keepd_root *r, const char *id, bool *ret, struct sl_err *err)
+{
+    char path[KEEPD_PATH_TEXT];
+
+    sl_keepd_invitation_path(path, id, "revoked");
+    return sl_path_exists(r->os, sl_filestore_dir_fd(r->store), path, ret, err);
+}
+
 sl_rc sl_keepd_load_folder_id(const struct keepd_root *r, const char *invitation_id,
                               struct sl_id *ret, struct sl_err *err)
 {
@@ -179,6 +188,7 @@ struct object_counter {
     char kind;
     char folder[8];
     uint64_t objects;
+    sl_rc failure;
 };
 
 static sl_rc count_object(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
@@ -198,23 +208,26 @@ static sl_rc count_objects_in_prefix_folder(void *ctx, const struct sl_os_entry 
     if (strlen(entry->name) != 2)
         return SL_OK;
     (void)snprintf(c->folder, sizeof c->folder, "%c/%.2s", c->kind, entry->name);
-    return sl_filestore_list(c->store, c->folder, count_object, c, err);
+    const sl_rc rc = sl_filestore_list(c->store, c->folder, count_object, c, err);
+    if (rc != SL_OK)
+        c->failure = rc;
+    return SL_OK;
 }
 
 sl_rc sl_keepd_count_objects(const struct sl_filestore *store, uint64_t *objects, uint64_t *bytes,
                              struct sl_err *err)
 {
     static const enum sl_object_kind kinds[] = { SL_OBJECT_SHARD, SL_OBJECT_ENTRY };
-    uint64_t total_objects = 0, total_bytes = 0;
+    sl_rc failure = SL_OK;
 
+    *objects = *bytes = 0;
     for (size_t i = 0; i < 2; i++) {
-        struct object_counter c = { .store = store, .kind = (char)kinds[i] };
+        struct object_counter c = { .store = store, .kind = (char)kinds[i], .failure = failure };
         char folder[2] = { (char)kinds[i], '\0' };
-        SL_TRY(sl_filestore_list(store, folder, count_objects_in_prefix_folder, &c, err));
-        total_objects += c.objects;
-        total_bytes += c.objects * sl_object_bytes(kinds[i]);
+        const sl_rc rc = sl_filestore_list(store, folder, count_objects_in_prefix_folder, &c, err);
+        failure = rc != SL_OK ? rc : c.failure;
+        *objects += c.objects;
+        *bytes += c.objects * sl_object_bytes(kinds[i]);
     }
-    *objects = total_objects;
-    *bytes = total_bytes;
-    return SL_OK;
+    return failure;
 }

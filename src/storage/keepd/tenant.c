@@ -37,6 +37,13 @@ static bool is_tenant_loaded(struct sl_keepd *k, const char *id)
     return false;
 }
 
+static void note_read_error(struct sl_keepd *k, const char *id, const struct sl_err *cause)
+{
+    k->read_error = *cause;
+    (void)sl_note(&k->read_error, cause->rc, _("reading the invitation in '%s/%s'"),
+                  KEEPD_INVITATIONS_DIR, id);
+}
+
 static sl_rc load_tenant_usage(struct sl_keepd *k, struct keepd_tenant *t, struct sl_err *err)
 {
     SL_AUTO_FREE(filestore) *folder = NULL;
@@ -47,7 +54,11 @@ static sl_rc load_tenant_usage(struct sl_keepd *k, struct keepd_tenant *t, struc
         return SL_OK;
     SL_TRY(rc);
     SL_TRY(sl_keepd_open_production_folder(&k->root, t->id, &t->folder, &folder, err));
-    SL_TRY(sl_keepd_count_objects(folder, &objects, &bytes, err));
+    /* One bad folder must not withhold the rest of the film. */
+    if (sl_keepd_count_objects(folder, &objects, &bytes, err) != SL_OK) {
+        note_read_error(k, t->id, err);
+        atomic_fetch_add(&k->disk_errors, 1);
+    }
     atomic_store(&t->used, bytes);
     atomic_store(&t->objects, objects);
     atomic_store(&t->bound, true);
@@ -56,11 +67,17 @@ static sl_rc load_tenant_usage(struct sl_keepd *k, struct keepd_tenant *t, struc
     return SL_OK;
 }
 
+struct scan {
+    struct sl_keepd *keepd;
+    unsigned failures;
+};
+
 /* Loads one invitation, unless it is already loaded. An unreadable invitation is skipped until the
  * next scan, so that the others are still served. */
 static sl_rc load_new_tenant(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
-    struct sl_keepd *k = ctx;
+    struct scan *scan = ctx;
+    struct sl_keepd *k = scan->keepd;
     unsigned count = atomic_load(&k->tenant_count);
 
     if (!sl_keepd_is_hex_id(entry->name) || is_tenant_loaded(k, entry->name) ||
@@ -69,40 +86,65 @@ static sl_rc load_new_tenant(void *ctx, const struct sl_os_entry *entry, struct 
     struct keepd_tenant *t = calloc(1, sizeof *t);
     SL_TRY(sl_check_alloc(t, err));
     (void)snprintf(t->id, sizeof t->id, "%.32s", entry->name);
-    if (sl_keepd_invitation_load(&k->root, t->id, &t->invitation, err) != SL_OK ||
-        load_tenant_usage(k, t, err) != SL_OK) {
+    sl_rc rc = sl_keepd_invitation_load(&k->root, t->id, &t->invitation, err);
+    /* `keep invite` writes this file last. */
+    const bool is_unfinished = rc == SL_E_MISSING;
+    if (rc == SL_OK)
+        rc = sl_keepd_load_entry_token(&k->root, t, err);
+    if (rc == SL_OK)
+        rc = load_tenant_usage(k, t, err);
+    if (rc != SL_OK && !is_unfinished) {
+        note_read_error(k, t->id, err);
+        scan->failures++;
+    }
+    if (rc != SL_OK) {
         free(t);
         return SL_OK;
     }
-    sl_keepd_load_entry_token_hash_and_count(&k->root, t);
     atomic_store_explicit(&k->tenants[count], t, memory_order_release);
     atomic_store(&k->tenant_count, count + 1);
     return SL_OK;
 }
 
-static void mark_revoked_tenants(struct sl_keepd *k)
+/* A tenant is served only while it is known not to be revoked (KEEP-5). */
+static void admit_unless_revoked(struct scan *scan, struct keepd_tenant *t)
 {
-    unsigned count = atomic_load(&k->tenant_count);
-    char path[KEEPD_PATH_TEXT];
-    struct stat st;
+    struct sl_err cause = { 0 };
 
-    for (unsigned i = 0; i < count; i++) {
-        struct keepd_tenant *t = tenant_at(k, i);
-        sl_keepd_invitation_path(path, t->id, "revoked");
-        if (k->os->fstatat(k->os->self, sl_filestore_dir_fd(k->root.store), path, &st) == 0)
-            atomic_store(&t->revoked, true);
+    if (!t->revoked &&
+        sl_keepd_is_revoked(&scan->keepd->root, t->id, &t->revoked, &cause) != SL_OK) {
+        note_read_error(scan->keepd, t->id, &cause);
+        scan->failures++;
     }
+    atomic_store(&t->admitted, !t->revoked && cause.rc == SL_OK);
 }
 
-void sl_keepd_load_new_invitations(struct sl_keepd *k, bool check_revoked)
+void sl_keepd_scan_invitations(struct sl_keepd *k)
 {
-    struct sl_err ignored;
+    struct scan scan = { .keepd = k };
+    struct sl_err cause = { 0 };
 
     sl_spinlock_lock(k->os, &k->scan_lock);
-    (void)sl_filestore_list(k->root.store, KEEPD_INVITATIONS_DIR, load_new_tenant, k, &ignored);
-    if (check_revoked)
-        mark_revoked_tenants(k);
+    if (sl_filestore_list(k->root.store, KEEPD_INVITATIONS_DIR, load_new_tenant, &scan, &cause) !=
+        SL_OK) {
+        k->read_error = cause;
+        scan.failures++;
+    }
+    for (unsigned i = 0; i < atomic_load(&k->tenant_count); i++)
+        admit_unless_revoked(&scan, tenant_at(k, i));
+    /* An error that lasts is counted once, not at every scan. */
+    if (atomic_exchange(&k->scan_failures, scan.failures) < scan.failures)
+        atomic_fetch_add(&k->disk_errors, 1);
     sl_spinlock_unlock(&k->scan_lock);
+}
+
+sl_rc sl_keepd_take_read_error(struct sl_keepd *k, struct sl_err *err)
+{
+    sl_spinlock_lock(k->os, &k->scan_lock);
+    *err = k->read_error;
+    k->read_error.rc = SL_OK;
+    sl_spinlock_unlock(&k->scan_lock);
+    return err->rc;
 }
 
 /* Returns the modification time of the folder of invitations, or 0 if it does not exist. */
@@ -132,7 +174,7 @@ static struct keepd_tenant *find_tenant_by_token_hash(struct sl_keepd *k,
             const uint8_t *stored =
                 role < KEEPD_STORED_ROLES ? t->invitation.hash[role] : t->entry_token_hash;
             if (sl_constant_time_equal(hash, stored, SL_SHA256_BYTES) &&
-                !atomic_load(&t->revoked)) {
+                atomic_load(&t->admitted)) {
                 found = t;
                 *ret = (enum keepd_role)role;
             }
@@ -155,7 +197,7 @@ struct keepd_tenant *sl_keepd_authenticate(struct sl_keepd *k, struct sl_view to
     if (t != NULL || atomic_exchange(&k->scanned_mtime, mtime) == mtime)
         return t;
     /* The invitation may have been created since the last scan. */
-    sl_keepd_load_new_invitations(k, false);
+    sl_keepd_scan_invitations(k);
     return find_tenant_by_token_hash(k, hash, ret);
 }
 
