@@ -82,8 +82,8 @@ static sl_rc find_keepers_with_spooled_data(const struct sl_production *prod,
     SL_AUTO_FREE(spool) *spool = NULL;
 
     *ret = 0;
-    /* A read-only key folder may fail to open its spool, and must still repair. */
-    if (sl_spool_open(prod->home, prod->vault, &spool, NULL) != SL_OK)
+    SL_TRY(sl_spool_open_for_reading(prod->home, prod->vault, &spool, err));
+    if (spool == NULL)
         return SL_OK;
     SL_TRY(sl_survey_keepers_with_data_in_spool(spool, prod->vault, ret, err));
     for (size_t i = 0; i < j->keeper_count; i++)

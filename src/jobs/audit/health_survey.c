@@ -487,7 +487,10 @@ static sl_rc open_spool_and_set_waiting_keepers(struct sl_survey *s, struct sl_e
 {
     const struct sl_vault *v = s->journal->vault;
 
-    if (s->spool != NULL || sl_spool_open(s->home, v, &s->spool, NULL) != SL_OK)
+    if (s->spool != NULL)
+        return SL_OK;
+    SL_TRY(sl_spool_open_for_reading(s->home, v, &s->spool, err));
+    if (s->spool == NULL)
         return SL_OK;
     return sl_survey_keepers_with_data_in_spool(s->spool, v, &s->waiting, err);
 }

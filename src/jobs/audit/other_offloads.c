@@ -43,21 +43,27 @@ static bool has_unrecorded_offloads(const struct audit *audit, const char *name)
 {
     const struct sl_journal *j = audit->args->journal;
     const struct sl_known_rolls known = { sl_journal_trusted_roll_count(j), roll_id_at, j };
+    struct sl_err cause = { 0 };
     unsigned unrecorded = 0;
 
-    return sl_state_count_unknown_rolls(audit->args->home, audit->args->vault, name, NULL, &known,
-                                        &unrecorded, NULL) != SL_OK ||
-           unrecorded > 0;
+    if (sl_state_count_unknown_rolls(audit->args->home, audit->args->vault, name, NULL, &known,
+                                     &unrecorded, &cause) == SL_OK)
+        return unrecorded > 0;
+    sl_reporter_warn(audit->args->reporter, SL_CAUSE(&cause), "%s", cause.text);
+    return true;
 }
 
 void sl_audit_detect_unsent_offloads(struct audit *audit)
 {
+    struct sl_err cause = { 0 };
     unsigned unfinished = 0;
 
     if (audit->pending.scanned)
         return;
-    if (detect_unsent_data_in_spool(audit, NULL) != SL_OK)
+    if (detect_unsent_data_in_spool(audit, &cause) != SL_OK) {
+        sl_reporter_warn(audit->args->reporter, SL_CAUSE(&cause), "%s", cause.text);
         audit->pending.has_objects = audit->pending.has_unsent_entries = true;
+    }
     if (sl_state_count_resume_files(audit->args->home, audit->args->vault, &unfinished, NULL) !=
             SL_OK ||
         unfinished > 0)

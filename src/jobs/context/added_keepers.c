@@ -413,6 +413,6 @@ sl_rc sl_added_keepers_evict_one_if_replaceable(struct sl *sl, struct sl_product
     swap_keeper_lists(prod->vault, next);
     for (size_t keeper_index = 0; keeper_index < SL_KEEPERS_MAX; keeper_index++)
         sl_keepers_reset_unreachable(sl, prod->vault, keeper_index);
-    sl_lost_keepers_load(prod->home, prod->vault);
+    sl_lost_keepers_load(prod->home, prod->vault, &prod->reporter);
     return SL_OK;
 }

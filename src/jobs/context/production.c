@@ -205,7 +205,7 @@ sl_rc sl_production_open_with_passphrase(struct sl *sl, const struct sl_home_at 
     sl_warn_unlocked(sl);
     ret->low_memory = at->low_memory;
     sl_production_set_net_options(sl, at, ret->vault);
-    sl_lost_keepers_load(ret->home, ret->vault);
+    sl_lost_keepers_load(ret->home, ret->vault, &ret->reporter);
     sl_set_state_load(ret);
     load_saved_locker_keys(sl, ret);
     return SL_OK;

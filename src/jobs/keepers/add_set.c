@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "context/moved_keepers.h"
 #include "journal/disk_sets.h"
 #include "journal/remembered.h"
@@ -208,14 +209,13 @@ static const char *choose_kit_path(const struct sl_set_run *run, const struct sl
 {
     const struct sl_os *os = sl_context_os(run->sl);
     const char *name = run->prod.vault->alias;
-    struct stat st;
 
     if (job->kit.out != NULL || job->kit_folder == NULL)
         return job->kit.out;
     (void)snprintf(path, capacity, "%s/%s.kit", job->kit_folder, name);
     bool found = false;
     for (unsigned set = 2; set <= run->set; set++) {
-        found |= os->fstatat(os->self, SL_OS_CWD, path, &st) == 0;
+        found |= !sl_path_is_absent(os, SL_OS_CWD, path);
         (void)snprintf(path, capacity, "%s/%s-set%u.kit", job->kit_folder, name, set);
     }
     return found ? path : NULL;

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
 #include "context/chosen_paths.h"
 #include "context/credentials.h"
@@ -56,9 +57,14 @@ static sl_rc copy_locker_keys_and_locks(struct sl_production *from, struct sl_ho
         else if (sl_vault_is_admin_without_trustees(v))
             /* This locker's key is in the vault file, and is copied with it. */
             continue;
-        if (v->locker_identities[i] != NULL)
+        if (v->locker_identities[i] != NULL) {
             SL_TRY(sl_locker_keys_store_unless_locked(home, v, i, v->locker_identities[i], err));
-        else if (sl_locker_keys_has_lock_mark(from->home, v, i))
+            continue;
+        }
+        SL_AUTO_FREE(age_identity) *saved = NULL;
+        const sl_rc rc = sl_locker_keys_load(from->home, v, i, &saved, err);
+        SL_TRY(sl_only_io_error(rc));
+        if (rc == SL_OK && saved == NULL)
             SL_TRY(sl_locker_keys_replace_with_lock_mark(home, v, i, err));
     }
     return sl_remembered_copy_to_home(from->home, home, v, &from->reporter, err);

@@ -89,7 +89,8 @@ static unsigned find_set_in_use(const struct sl_offload_args *args)
     unsigned set = 1;
 
     if (newest > 1 &&
-        sl_update_report_rotation(args->os, args->home, v, UINT32_MAX, &rotation, NULL) == SL_OK &&
+        sl_update_report_rotation(args->os, args->home, v, UINT32_MAX, NULL, &rotation, NULL) ==
+            SL_OK &&
         rotation.set > 1 && rotation.set <= newest)
         set = rotation.set;
     while (set < newest && (sl_sets_disks(v->keepers, v->keeper_count, 1u << set & ~v->full_sets) &

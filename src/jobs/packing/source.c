@@ -12,6 +12,7 @@
 #include "base/amount.h"
 #include "base/message.h"
 #include "home/lost_keepers.h"
+#include "keeper/read_warning.h"
 #include "packing/source_journal.h"
 
 sl_rc sl_source_open_sendable_rolls(struct sl *sl, struct sl_production *prod,
@@ -110,11 +111,13 @@ sl_rc sl_source_warn_of_footage_left_out(struct sl_source *s, uint64_t *unknown_
 struct sl_keeper *sl_source_get_or_open_disk_keeper(struct sl_source *s, size_t keeper_index)
 {
     const struct sl_vault *v = s->prod->vault;
+    struct sl_err cause = { 0 };
 
     if ((s->tried >> keeper_index & 1) == 0 &&
-        !sl_keeper_is_server_url(v->keepers[keeper_index].url))
-        (void)sl_vault_open_keeper(sl_context_os(s->sl), v, keeper_index, false,
-                                   &s->keepers[keeper_index], NULL);
+        !sl_keeper_is_server_url(v->keepers[keeper_index].url) &&
+        sl_vault_open_keeper(sl_context_os(s->sl), v, keeper_index, false,
+                             &s->keepers[keeper_index], &cause) == SL_E_SYSTEM)
+        sl_keeper_warn_if_unreadable(&s->prod->reporter, v->keepers[keeper_index].alias, &cause);
     s->tried |= 1u << keeper_index;
     return s->keepers[keeper_index];
 }
@@ -125,7 +128,7 @@ void sl_source_warn_of_damaged_keeper(struct sl_source *s, size_t keeper_index)
         sl_warn(s->sl,
                 SL_TAG("keeper-damaged",
                        .keeper = sl_printable(s->prod->vault->keepers[keeper_index].alias).text),
-                _("keeper '%s' has damaged or missing data: trying the other keepers\n"
+                _("keeper '%s' has damaged, missing or unreadable data: trying the other keepers\n"
                   "  its disk may be failing; a member should run 'safelight repair'"),
                 sl_printable(s->prod->vault->keepers[keeper_index].alias).text);
     s->damaged |= 1u << keeper_index;

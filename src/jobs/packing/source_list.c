@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
 #include "card/digests.h"
 #include "packing/unlisted_shards.h"
@@ -105,6 +106,10 @@ static sl_rc find_listed_shards_of_pack(struct list_source *s, size_t roll, uint
                                         const struct sl_listed_shard **ret, struct sl_err *err)
 {
     SL_TRY(select_roll(s, s->indexed[roll], err));
+    if (pack >= s->parts.packs && sl_is_io_error(s->parts.list_error.rc)) {
+        (void)sl_fail_from(err, SL_E_SYSTEM, &s->parts.list_error);
+        return SL_E_SYSTEM;
+    }
     if (pack >= s->parts.packs) { /* A list was damaged after the roll was indexed. */
         (void)sl_fail_as(err, SL_E_MISSING, SL_TAG("no-packing-list"),
                          _("the packing list of roll %s is incomplete\n"

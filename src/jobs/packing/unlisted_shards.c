@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "durable/store.h"
 #include "keeper/sets.h"
 
@@ -29,7 +30,7 @@ static int compare_prefixes(const void *a, const void *b)
     return memcmp(a, b, PREFIX_BYTES);
 }
 
-static sl_rc collect_prefixes_of_roll(struct sl_roll_index *index,
+static sl_rc collect_prefixes_of_roll(struct sl *sl, struct sl_roll_index *index,
                                       const struct sl_indexed_roll *roll,
                                       const struct sl_id *keeper, struct sl_buf *ret,
                                       struct sl_err *err)
@@ -37,6 +38,9 @@ static sl_rc collect_prefixes_of_roll(struct sl_roll_index *index,
     SL_AUTO_CLEAR(roll_parts) parts = { 0 };
 
     SL_TRY(sl_roll_index_read_parts(index, roll, &parts, err));
+    if (sl_is_io_error(parts.list_error.rc))
+        sl_warn(sl, SL_TAG("no-packing-list", .cause = &parts.list_error), "%s",
+                parts.list_error.text);
     for (size_t p = 0, column = 0; p < parts.count; p++) {
         struct sl_packing_list list;
         SL_TRY(sl_roll_parts_load_list(index->lists, &parts.at[p], &list, err));
@@ -72,14 +76,15 @@ static sl_rc count_exactly(struct sl_source *source, struct sl_roll_index *index
 
     for (size_t i = 0; i < index->count; i++)
         if (index->rolls[i].set == sl_sets_number_of(info))
-            SL_TRY(collect_prefixes_of_roll(index, &index->rolls[i], &info->id, &listed, err));
+            SL_TRY(collect_prefixes_of_roll(source->sl, index, &index->rolls[i], &info->id, &listed,
+                                            err));
     if (listed.len > 0)
         qsort(listed.at, listed.len / PREFIX_BYTES, PREFIX_BYTES, compare_prefixes);
     struct unknown_count count = { &source->prod->reporter, sl_buf_view(&listed), 0 };
     const sl_rc rc = sl_keeper_list(source->keepers[keeper], SL_OBJECT_SHARD,
                                     count_shard_if_in_no_packing_list, &count, NULL, NULL);
     SL_TRY(sl_reporter_check_cancelled(count.reporter, err));
-    if (rc != SL_OK)
+    if (rc != SL_OK || source->keepers[keeper]->list_error[0] != '\0')
         sl_source_warn_of_damaged_keeper(source, keeper);
     *ret = count.shards;
     return SL_OK;

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
 #include "context/files.h"
 #include "context/received.h"
@@ -147,9 +148,12 @@ sl_rc sl_receive_verify_existing_objects(struct sl_receive_run *run, enum sl_obj
             continue;
         SL_TRY(sl_check_cancelled(run->sl, err));
         const struct object_path path = path_of_object(o);
-        if (sl_filestore_read_into(run->destination, path.text, run->buffer, bytes, NULL) ==
-                SL_OK &&
-            sl_receive_verify_object(run, o)) {
+        struct sl_err cause = { 0 };
+        const sl_rc rc =
+            sl_filestore_read_into(run->destination, path.text, run->buffer, bytes, &cause);
+        if (sl_is_io_error(rc))
+            sl_warn(run->sl, SL_CAUSE(&cause), "%s", cause.text);
+        if (rc == SL_OK && sl_receive_verify_object(run, o)) {
             SL_TRY(mark_verified(run, o, err));
         } else {
             o->state = SL_CATALOGUE_DAMAGED;

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "context/follow_keepers.h"
 #include "parcel/reader.h"
 #include "receive/internal.h"
@@ -138,8 +139,9 @@ static sl_rc find_parcels_in_folder_tree(struct sl_receive_run *run, char *path,
             SL_TRY(sl_check_cancelled(run->sl, err));
             if ((size_t)snprintf(path + len, space, "%s%s", separator, names[i].name) >= space)
                 run->result->ignored++;
-            else if (depth < DEPTH_MAX && os->fstatat(os->self, dir.fd, names[i].name, &st) == 0 &&
-                     S_ISDIR(st.st_mode))
+            else if (sl_path_stat(os, dir.fd, names[i].name, &st, &cause) != SL_OK)
+                warn_unreadable(run, &cause);
+            else if (depth < DEPTH_MAX && S_ISDIR(st.st_mode))
                 SL_TRY(find_parcels_in_folder_tree(run, path, depth + 1, err));
             else
                 SL_TRY(add_file_to_catalogue_if_parcel(run, path, err));
@@ -161,7 +163,8 @@ sl_rc sl_receive_find_parcels(struct sl_receive_run *run, struct sl_err *err)
     struct stat st;
 
     (void)snprintf(path, sizeof path, "%s", run->job->from);
-    if (run->os->fstatat(run->os->self, SL_OS_CWD, path, &st) == 0 && S_ISREG(st.st_mode))
+    SL_TRY(sl_path_stat(run->os, SL_OS_CWD, path, &st, err));
+    if (S_ISREG(st.st_mode))
         SL_TRY(add_file_to_catalogue_if_parcel(run, path, err));
     else
         SL_TRY(find_parcels_in_folder_tree(run, path, 0, err));

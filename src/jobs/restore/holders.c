@@ -83,10 +83,11 @@ static sl_rc ask_for_shard(struct probe *p, uint64_t position, struct sl_err *er
         struct sl_object name;
         sl_object_derive_name_wrapped(&s.name_key, SL_OBJECT_SHARD, &keeper->info->id, pack.first,
                                       shard, attempt, &name);
-        const sl_rc rc = sl_keeper_has_object(keeper->handle, &name, &present, err);
+        const sl_rc rc =
+            sl_keeper_has_object(keeper->handle, &name, &present, &p->found.read_error);
         /* One unreadable file or folder says nothing about the rest of a disk. */
         if (rc == SL_E_RETRY || (rc != SL_OK && sl_keeper_is_server_url(keeper->info->url)))
-            return rc;
+            return sl_fail_from(err, rc, &p->found.read_error);
     }
     p->found.assigned |= assigned;
     *(present ? &p->found.present : &p->found.missing) += 1;

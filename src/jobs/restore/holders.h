@@ -31,6 +31,7 @@ struct sl_spot_check {
     bool exact; /* the keeper was asked for every shard, because the roll is small and in doubt */
     bool assigned;             /* the offload was to store the roll at this keeper */
     uint64_t present, missing; /* shards; for SL_HOLDS_PART, only those that were asked for */
+    struct sl_err read_error;  /* set if a shard counts as missing because it cannot be read */
 };
 /* Asks a keeper for the first, the last and one random shard of a roll, and for a limited number
  * more if there is doubt. Appends the packs that it found missing to `absent`, which may be NULL.

@@ -11,6 +11,7 @@
 
 #include "base/message.h"
 #include "journal/answered.h"
+#include "keeper/read_warning.h"
 #include "keepers/list.h"
 #include "restore/restore.h"
 #include "transfer/fetch.h"
@@ -40,6 +41,7 @@ struct holdings_query {
     struct sl_holdings *holdings;
     struct sl_inventory_args inventory_args; /* memory limit for each keeper's listing */
     struct sl_table answers[SL_KEEPERS_MAX]; /* struct roll_answer, for each roll */
+    struct sl_err read_errors[SL_KEEPERS_MAX];
 };
 
 void sl_holdings_clear(struct sl_holdings *h)
@@ -70,6 +72,8 @@ static sl_rc spot_check_roll(struct holdings_query *q, size_t k, size_t roll_ind
     q->status->lines[k].shards += found.present < roll.packs ? found.present : roll.packs;
     q->status->keepers[k].lacks_shards += found.assigned ? found.missing : 0;
     q->holdings->disks.spot_checked[k]++;
+    if (found.read_error.rc != SL_OK)
+        q->read_errors[k] = found.read_error;
     return SL_OK;
 }
 
@@ -163,6 +167,9 @@ static void fill_keeper_reports(struct holdings_query *q,
         line->counted = report->away ? 0 : now.tv_sec;
         if (report->away)
             line->shards = report->lacks_shards = q->holdings->disks.spot_checked[i] = 0;
+        else
+            sl_keeper_warn_if_unreadable(&q->prod->reporter, keeper->info->alias,
+                                         &q->read_errors[i]);
     }
 }
 

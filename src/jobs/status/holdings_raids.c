@@ -149,7 +149,8 @@ sl_rc sl_holdings_evaluate_raids_on_own_rolls(struct sl_holdings *h,
     struct sl_own_roll *own = NULL;
     size_t count = 0;
 
-    SL_TRY(sl_update_report_rotation(os, prod->home, prod->vault, 0, &h->disks.rotation, err));
+    SL_TRY(sl_update_report_rotation(os, prod->home, prod->vault, 0, &prod->reporter,
+                                     &h->disks.rotation, err));
     h->disks.unplugged = sl_keepers_find_unplugged(os, prod->vault, status->lines);
     status->have_all = status->here = sl_keepers_find_usable(status);
     for (unsigned k = 0; k < h->disks.rotation.disk_count; k++) {

@@ -42,12 +42,14 @@ sl_rc sl_holdings_recall(const struct sl_production *prod, const struct sl_journ
                          struct sl_holdings *h, struct sl_err *err)
 {
     struct sl_own_roll *own_rolls = NULL;
+    struct sl_err cause = { 0 };
     size_t own_count = 0;
     sl_rc rc = SL_OK;
 
     /* If these records cannot be read, the copies that only they know of stay unknown. */
-    if (sl_update_list_own_rolls(prod->home, prod->vault, &own_rolls, &own_count, NULL) == SL_OK &&
-        own_count > 0)
+    if (sl_update_list_own_rolls(prod->home, prod->vault, &own_rolls, &own_count, &cause) != SL_OK)
+        sl_reporter_warn(&prod->reporter, SL_CAUSE(&cause), "%s", cause.text);
+    if (own_count > 0)
         qsort(own_rolls, own_count, sizeof *own_rolls, compare_by_roll_id);
     h->rolls = sl_table_new(j->pager, sizeof(struct sl_held_roll));
     for (size_t i = 0; rc == SL_OK && i < sl_journal_trusted_roll_count(j); i++) {

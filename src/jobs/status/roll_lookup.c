@@ -8,6 +8,7 @@
 #include "audit/audit.h"
 #include "card/card.h"
 #include "keeper/keeper.h"
+#include "keeper/read_warning.h"
 #include "restore/restore.h"
 
 uint32_t sl_roll_lookup_keepers_on_cards(const struct sl_os *os, const struct sl_vault *v,
@@ -38,11 +39,14 @@ sl_rc sl_roll_lookup_known_verdict(const struct sl_audit_args *args, const struc
     struct sl_audit_args updated_args = *args;
     struct sl_restore_missing missing;
 
-    for (size_t i = 0; i < args->journal->keeper_count; i++)
+    for (size_t i = 0; i < args->journal->keeper_count; i++) {
+        struct sl_err cause = { 0 };
         if (!args->journal->keepers[i].unreachable &&
             (sl_restore_count_missing_shards_of_roll(args->journal, i, &inventory_args, roll,
-                                                     &missing, NULL) != SL_OK ||
+                                                     &missing, &cause) != SL_OK ||
              missing.missing + missing.unfilled + missing.wrong_length > 0))
             updated_args.incomplete_keepers |= 1u << i;
+        sl_keeper_warn_if_unreadable(args->reporter, args->vault->keepers[i].alias, &cause);
+    }
     return sl_audit_check_using_past_results(&updated_args, roll, ret, err);
 }

@@ -462,7 +462,8 @@ sl_rc sl_status_report_rotation(struct sl *sl, struct sl_production *prod, struc
 {
     bool any_here = false, any_elsewhere = false;
 
-    SL_TRY(sl_update_report_rotation(sl_context_os(sl), prod->home, prod->vault, 0, ret, err));
+    SL_TRY(sl_update_report_rotation(sl_context_os(sl), prod->home, prod->vault, 0, &prod->reporter,
+                                     ret, err));
     for (unsigned i = 0; i < ret->disk_count; i++) {
         any_here |= ret->disks[i].place == SL_DISK_CONNECTED;
         any_elsewhere |= ret->disks[i].place == SL_DISK_ELSEWHERE;

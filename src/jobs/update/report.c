@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "format/field_writer.h"
+#include "keeper/read_warning.h"
 #include "keeper/room.h"
 #include "rotation/rotation.h"
 #include "transfer/samples.h"
@@ -156,10 +157,12 @@ static void describe_keepers(const struct sl_open_disks *disks, struct sl_rotati
 }
 
 sl_rc sl_update_report_rotation(const struct sl_os *os, struct sl_home *h, const struct sl_vault *v,
-                                uint32_t absent, struct sl_rotation *ret, struct sl_err *err)
+                                uint32_t absent, const struct sl_reporter *reporter,
+                                struct sl_rotation *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(roll_index) index = { 0 };
-    SL_AUTO_CLEAR(open_disks) disks = { 0 };
+    struct sl_err read_errors[SL_KEEPERS_MAX] = { 0 };
+    SL_AUTO_CLEAR(open_disks) disks = { .read_errors = read_errors };
     SL_AUTO_CLEAR(buf) rolls = sl_buf_upto(SIZE_MAX / 2);
     struct sl_rotation_facts facts = { .keepers = v->keepers,
                                        .keeper_count = v->keeper_count,
@@ -171,6 +174,8 @@ sl_rc sl_update_report_rotation(const struct sl_os *os, struct sl_home *h, const
     const bool is_readable = sl_roll_index_open(h, v, false, &index, NULL) == SL_OK;
     sl_open_disks_open(os, v, ~absent, &disks);
     sl_spot_check_rolls(h, &index, &disks);
+    for (size_t i = 0; i < v->keeper_count; i++)
+        sl_keeper_warn_if_unreadable(reporter, v->keepers[i].alias, &read_errors[i]);
     if (is_readable) /* A read-only key folder finds the same again next time. */
         (void)sl_roll_index_save(&index, NULL);
     describe_keepers(&disks, &facts);

@@ -26,7 +26,7 @@ static sl_rc read_part(void *ctx, const struct sl_id *id, struct sl_err *err)
     struct sl_packing_list list;
 
     r->parts->lists++;
-    if (sl_packing_lists_load(r->lists, id, &list, NULL) != SL_OK) {
+    if (sl_packing_lists_load(r->lists, id, &list, &r->parts->list_error) != SL_OK) {
         r->parts->damaged++;
         return SL_OK;
     }

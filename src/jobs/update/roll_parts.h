@@ -21,6 +21,7 @@ struct sl_roll_parts {
     uint32_t lists, damaged; /* in the folder that was read */
     uint64_t packs;          /* before the first gap */
     bool has_gaps, is_finished;
+    struct sl_err list_error; /* why the last of the `damaged` lists could not be loaded */
 };
 
 /* Reads the lists of version 1, which are those of many rolls. The caller clears *ret. */

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/path_probe.h"
 #include "format/field_writer.h"
 #include "keeper/sets.h"
 #include "transfer/spool.h"
@@ -17,11 +18,14 @@
 void sl_open_disks_open(const struct sl_os *os, const struct sl_vault *v, uint32_t wanted,
                         struct sl_open_disks *ret)
 {
-    *ret = (struct sl_open_disks){ .os = os, .vault = v };
+    *ret = (struct sl_open_disks){ .os = os, .vault = v, .read_errors = ret->read_errors };
     for (size_t i = 0; i < v->keeper_count; i++) {
         if ((wanted >> i & 1) == 0 || sl_keeper_is_server_url(v->keepers[i].url))
             continue;
-        const sl_rc rc = sl_vault_open_keeper(os, v, i, false, &ret->at[i], NULL);
+        struct sl_err cause = { 0 };
+        const sl_rc rc = sl_vault_open_keeper(os, v, i, false, &ret->at[i], &cause);
+        if (rc == SL_E_SYSTEM && ret->read_errors != NULL)
+            ret->read_errors[i] = cause;
         ret->connected |= rc == SL_OK ? 1u << i : 0;
         ret->failing |= rc == SL_E_SYSTEM ? 1u << i : 0;
     }
@@ -56,13 +60,13 @@ struct sl_object sl_spot_check_name(enum sl_object_kind kind, const uint8_t name
 enum sl_presence sl_spot_check_object(const struct sl_open_disks *disks, size_t keeper,
                                       struct sl_object name)
 {
-    const struct sl_os *os = disks->os;
+    struct sl_err *err = disks->read_errors != NULL ? &disks->read_errors[keeper] : NULL;
     char path[SL_OBJECT_TEXT];
     struct stat st;
 
     sl_object_name_text(&name, path);
-    if (os->fstatat(os->self, sl_keeper_folder_fd(disks->at[keeper]), path, &st) != 0 ||
-        (st.st_size == 0 && name.kind == SL_OBJECT_SHARD))
+    if (sl_path_stat(disks->os, sl_keeper_folder_fd(disks->at[keeper]), path, &st, err) != SL_OK ||
+        st.st_mode == 0 || (st.st_size == 0 && name.kind == SL_OBJECT_SHARD))
         return SL_PRESENCE_MISSING;
     return S_ISREG(st.st_mode) && (uint64_t)st.st_size == sl_object_bytes(name.kind)
                ? SL_PRESENCE_WHOLE

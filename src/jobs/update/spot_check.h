@@ -14,6 +14,7 @@ struct sl_open_disks {
     uint32_t connected;
     uint32_t failing; /* plugged in, and so within reach of a raid, but they cannot be opened */
     struct sl_keeper *at[SL_KEEPERS_MAX]; /* NULL unless connected */
+    struct sl_err *read_errors;           /* NULL, or one for each keeper; set it before opening */
 };
 
 /* Opens those of `wanted` that are connected disks. */
@@ -25,7 +26,8 @@ bool sl_open_disks_still_has(const struct sl_open_disks *disks, size_t keeper);
 
 enum sl_presence { SL_PRESENCE_MISSING, SL_PRESENCE_WRONG_SIZE, SL_PRESENCE_WHOLE };
 struct sl_object sl_spot_check_name(enum sl_object_kind kind, const uint8_t name[SL_NAME_BYTES]);
-/* Unlike sl_keeper_has_object(), this does not search the whole folder for a missing object. */
+/* Unlike sl_keeper_has_object(), this does not search the whole folder for a missing object.
+ * An unreadable object is no copy, so it counts as missing, and is noted in disks->read_errors. */
 enum sl_presence sl_spot_check_object(const struct sl_open_disks *disks, size_t keeper,
                                       struct sl_object name);
 /* Returns whether reading this copy would count as a verification. */

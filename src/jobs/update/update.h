@@ -48,9 +48,11 @@ sl_rc sl_update_drop_roll(struct sl_home *h, const struct sl_vault *v, const str
                           struct sl_err *err);
 
 /* Spot-checks the connected disks, except those in `absent`, and reports on this key's rolls. It
- * works with a read-only key folder. Unreadable records set ret->incomplete. */
+ * works with a read-only key folder. Unreadable records set ret->incomplete. Unreadable disks are
+ * reported to `reporter`, which may be NULL. */
 sl_rc sl_update_report_rotation(const struct sl_os *os, struct sl_home *h, const struct sl_vault *v,
-                                uint32_t absent, struct sl_rotation *ret, struct sl_err *err);
+                                uint32_t absent, const struct sl_reporter *reporter,
+                                struct sl_rotation *ret, struct sl_err *err);
 
 struct sl_own_roll {
     struct sl_id roll;

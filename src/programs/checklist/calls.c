@@ -108,7 +108,8 @@ static void keep_old_and_name_new_production(struct sl_checklist_cmd *cmd)
     struct sl_checklist *list = cmd->list;
 
     memcpy(list->previous, list->production, sizeof list->previous);
-    for (unsigned n = 2; sl_home_has_production(cmd->home, list->production); n++)
+    /* In an unreadable key folder, every name seems taken. */
+    for (unsigned n = 2; n < 100 && sl_home_has_production(cmd->home, list->production); n++)
         sl_checklist_numbered_name(list->previous, n, list->production);
     sl_warn(cmd->sl, SL_TAG("old-film-kept"),
             _("production '%s' is kept, because it may have footage; the new one is called '%s'\n"

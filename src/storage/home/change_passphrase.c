@@ -53,8 +53,9 @@ static sl_rc reencrypt_file(const struct reencryption *job, const char *encrypte
 {
     const struct sl_home_passphrase_change *c = job->change;
     SL_AUTO_CLEAR(buf) encrypted = { 0 };
-    bool is_plaintext = sl_home_has_file(job->home, plain_path), already_changed = false;
+    bool is_plaintext = false, already_changed = false;
 
+    SL_TRY(sl_home_has_file(job->home, plain_path, &is_plaintext, err));
     if (is_plaintext)
         SL_TRY(sl_home_read_plaintext(job->home, plain_path, text, err));
     else
@@ -164,20 +165,23 @@ static sl_rc detect_encrypted_vault(void *ctx, const char *alias, struct sl_err 
 {
     struct encryption_scan *scan = ctx;
     char path[SL_HOME_SUBPATH_MAX];
+    bool is_plaintext = false;
 
-    (void)err;
     (void)snprintf(path, sizeof path, "productions/%s/vault.txt", alias);
-    scan->any_encrypted |= !sl_home_has_file(scan->home, path);
+    SL_TRY(sl_home_has_file(scan->home, path, &is_plaintext, err));
+    scan->any_encrypted |= !is_plaintext;
     return SL_OK;
 }
 
 sl_rc sl_home_has_passphrase(struct sl_home *h, bool *ret, struct sl_err *err)
 {
     struct encryption_scan scan = { .home = h };
+    bool is_encrypted = false, is_plaintext = false;
 
     SL_TRY(sl_home_list_productions(h, detect_encrypted_vault, &scan, err));
-    *ret = scan.any_encrypted || (sl_home_has_file(h, SL_HOME_IDENTITY_ENCRYPTED) &&
-                                  !sl_home_has_file(h, SL_HOME_IDENTITY_PLAIN));
+    SL_TRY(sl_home_has_file(h, SL_HOME_IDENTITY_ENCRYPTED, &is_encrypted, err));
+    SL_TRY(sl_home_has_file(h, SL_HOME_IDENTITY_PLAIN, &is_plaintext, err));
+    *ret = scan.any_encrypted || (is_encrypted && !is_plaintext);
     return SL_OK;
 }
 
@@ -194,7 +198,8 @@ static void try_passphrase_on_file(struct passphrase_attempt *attempt, const cha
     SL_AUTO_FREE(secret) *text = NULL;
 
     /* A lack of memory must not be reported as the next file's wrong passphrase. */
-    if (attempt->rc != SL_OK && attempt->rc != SL_E_SYSTEM && sl_home_has_file(attempt->home, path))
+    if (attempt->rc != SL_OK && attempt->rc != SL_E_SYSTEM &&
+        sl_home_may_have_file(attempt->home, path))
         attempt->rc =
             sl_home_read_and_decrypt_file(attempt->home, path, attempt->passphrase, &text, err);
 }

@@ -10,7 +10,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "base/windows_paths.h"
 #include "crypto/scrypt_cache.h"
 #include "home/internal.h"
@@ -129,11 +131,22 @@ void sl_home_production_path(const struct sl_vault *v, const char *name,
 
 /* ---- finding the productions in a key folder ---- */
 
-bool sl_home_has_file(const struct sl_home *h, const char *path)
+sl_rc sl_home_has_file(const struct sl_home *h, const char *path, bool *ret, struct sl_err *err)
 {
-    uint64_t bytes = 0;
+    struct sl_err cause = { 0 };
 
-    return sl_filestore_file_size(h->store, path, &bytes, NULL) == SL_OK;
+    const sl_rc rc = sl_filestore_file_size(h->store, path, &(uint64_t){ 0 }, &cause);
+    if (sl_is_io_error(rc) && !sl_errno_means_absent(cause.system_error))
+        return sl_fail_from(err, rc, &cause);
+    *ret = rc == SL_OK;
+    return SL_OK;
+}
+
+bool sl_home_may_have_file(const struct sl_home *h, const char *path)
+{
+    bool exists = false;
+
+    return sl_home_has_file(h, path, &exists, NULL) != SL_OK || exists;
 }
 
 bool sl_home_has_production(struct sl_home *h, const char *alias)
@@ -143,7 +156,7 @@ bool sl_home_has_production(struct sl_home *h, const char *alias)
 
     for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
         build_production_path(path, alias, files[i]);
-        if (sl_home_has_file(h, path))
+        if (sl_home_may_have_file(h, path))
             return true;
     }
     return false;
@@ -207,7 +220,7 @@ static sl_rc fail_no_production(struct sl_home *h, struct sl_err *err)
 {
     bool has_kit = false;
 
-    (void)sl_filestore_list(h->store, "", detect_kit_file, &has_kit, NULL);
+    SL_TRY(sl_filestore_list(h->store, "", detect_kit_file, &has_kit, err));
     (void)sl_fail_as(
         err, SL_E_MISSING, SL_TAG(has_kit ? "member-needed" : "key-not-found"),
         has_kit ? _("the key folder '%s' has only a kit, which cannot decrypt anything\n"
@@ -332,7 +345,9 @@ sl_rc sl_home_load_vault(struct sl_home *h, const char *alias,
         (void)snprintf(name, sizeof name, "%s", alias);
     }
     build_production_path(path, name, "vault.txt");
-    if (sl_home_has_file(h, path)) {
+    bool is_plaintext = false;
+    SL_TRY(sl_home_has_file(h, path, &is_plaintext, err));
+    if (is_plaintext) {
         SL_TRY(sl_home_read_plaintext(h, path, &text, err));
     } else {
         build_production_path(path, name, "vault.age");

@@ -14,8 +14,8 @@
 
 bool sl_home_has_identity(struct sl_home *h)
 {
-    return sl_home_has_file(h, SL_HOME_IDENTITY_PLAIN) ||
-           sl_home_has_file(h, SL_HOME_IDENTITY_ENCRYPTED);
+    return sl_home_may_have_file(h, SL_HOME_IDENTITY_PLAIN) ||
+           sl_home_may_have_file(h, SL_HOME_IDENTITY_ENCRYPTED);
 }
 
 sl_rc sl_home_parse_identity(struct sl_view text, struct sl_age_identity **ret, struct sl_err *err)
@@ -38,12 +38,14 @@ sl_rc sl_home_identity_load(struct sl_home *h, const struct sl_passphrase_from *
 {
     SL_AUTO_FREE(secret) *text = NULL;
     SL_AUTO_FREE(secret) *typed = NULL;
+    bool is_plaintext = false;
 
-    if (sl_home_has_file(h, SL_HOME_IDENTITY_PLAIN)) {
+    SL_TRY(sl_home_has_file(h, SL_HOME_IDENTITY_PLAIN, &is_plaintext, err));
+    if (is_plaintext) {
         SL_TRY(sl_home_read_plaintext(h, SL_HOME_IDENTITY_PLAIN, &text, err));
         return sl_home_parse_identity(sl_secret_expose(text), ret, err);
     }
-    if (!sl_home_has_file(h, SL_HOME_IDENTITY_ENCRYPTED))
+    if (!sl_home_may_have_file(h, SL_HOME_IDENTITY_ENCRYPTED))
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("key-not-found"),
                           _("the key folder '%s' has no personal key\n"
                             "  create one with: safelight person new, or: safelight trustee new"),

@@ -25,7 +25,9 @@ struct sl_home {
     unsigned inherited_work_factor; /* see sl_home_set_min_work_factor() */
 };
 
-bool sl_home_has_file(const struct sl_home *h, const char *path);
+sl_rc sl_home_has_file(const struct sl_home *h, const char *path, bool *ret, struct sl_err *err);
+/* An unreadable file counts too: it must not be created again, and reading it reports the error. */
+bool sl_home_may_have_file(const struct sl_home *h, const char *path);
 /* Builds the path of a production's file or folder, relative to the home. */
 void sl_home_production_path(const struct sl_vault *v, const char *name,
                              char path[SL_HOME_SUBPATH_MAX]);

@@ -7,7 +7,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
+#include "home/internal.h"
 #include "home/keys.h"
 #include "home/secret_files.h"
 
@@ -55,7 +57,7 @@ sl_rc sl_locker_keys_store_unless_locked(struct sl_home *h, const struct sl_vaul
     sl_rc rc = sl_locker_keys_load(h, v, locker, &existing, err);
     /* The key file is not overwritten if it holds the lock mark, or if it is unreadable and might
      * hold that mark. */
-    if (rc == SL_E_SYSTEM || (rc == SL_OK && existing == NULL))
+    if (sl_is_io_error(rc) || (rc == SL_OK && existing == NULL))
         return rc;
     SL_TRY(sl_age_identity_to_text(identity, &text, err));
     struct sl_view key_text = { sl_secret_expose(text).at, SL_AGE_IDENTITY_TEXT - 1 };
@@ -88,8 +90,9 @@ bool sl_locker_keys_has_key(struct sl_home *h, const struct sl_vault *v, const s
     char name[NAME_SIZE];
 
     key_file_name_for_id(locker, epoch, name);
-    return sl_secret_file_load(h, v, SL_SECRET_DIR_LOCKER_KEYS, name, &text, NULL) == SL_OK &&
-           !sl_view_is(sl_secret_expose(text), LOCK_MARK);
+    const sl_rc rc = sl_secret_file_load(h, v, SL_SECRET_DIR_LOCKER_KEYS, name, &text, NULL);
+    /* An unreadable file counts, so that the caller loads it and reports the error. */
+    return rc == SL_OK ? !sl_view_is(sl_secret_expose(text), LOCK_MARK) : sl_is_io_error(rc);
 }
 
 /* ---- locking a locker ---- */
@@ -141,10 +144,12 @@ bool sl_locker_keys_is_unlocked(struct sl_home *h, const struct sl_vault *v, int
 sl_rc sl_locker_keys_remove_lock_mark(struct sl_home *h, const struct sl_vault *v, int locker,
                                       struct sl_err *err)
 {
+    SL_AUTO_FREE(age_identity) *identity = NULL;
     char name[NAME_SIZE];
 
-    if (!sl_locker_keys_has_lock_mark(h, v, locker))
-        return SL_OK;
+    const sl_rc rc = sl_locker_keys_load(h, v, locker, &identity, err);
+    if (rc != SL_OK || identity != NULL)
+        return sl_only_io_error(rc);
     key_file_name(v, locker, name);
     return sl_secret_file_delete(h, v, SL_SECRET_DIR_LOCKER_KEYS, name, err);
 }
@@ -156,29 +161,34 @@ sl_rc sl_locker_keys_remove_lock_mark(struct sl_home *h, const struct sl_vault *
  * folder, the missing key file means that the owner locked the locker, so it is marked as
  * locked. */
 static sl_rc store_legacy_key_or_mark_locked(struct sl_home *h, const struct sl_vault *v,
-                                             int locker, bool abroad, struct sl_err *err)
+                                             int locker, struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *existing = NULL;
 
     sl_rc rc = sl_locker_keys_load(h, v, locker, &existing, err);
-    if (rc == SL_OK || rc == SL_E_SYSTEM)
+    if (rc == SL_OK || sl_is_io_error(rc))
         return rc;
-    return !abroad && rc == SL_E_MISSING ? sl_locker_keys_replace_with_lock_mark(h, v, locker, err)
-                                         : sl_locker_keys_store_unless_locked(
-                                               h, v, locker, v->locker_identities[locker], err);
+    bool has_identity = false;
+    SL_TRY(sl_home_has_file(h, SL_HOME_IDENTITY_PLAIN, &has_identity, err));
+    if (!has_identity)
+        SL_TRY(sl_home_has_file(h, SL_HOME_IDENTITY_ENCRYPTED, &has_identity, err));
+    return has_identity && rc == SL_E_MISSING
+               ? sl_locker_keys_replace_with_lock_mark(h, v, locker, err)
+               : sl_locker_keys_store_unless_locked(h, v, locker, v->locker_identities[locker],
+                                                    err);
 }
 
 sl_rc sl_locker_keys_migrate_legacy(struct sl_home *h, struct sl_vault *v,
                                     const struct sl_secret *passphrase, struct sl_err *err)
 {
-    bool any_migrated = false, abroad = !sl_home_has_identity(h);
+    bool any_migrated = false;
 
     if (v->person == NULL || sl_vault_is_admin_without_trustees(v))
         return SL_OK;
     for (size_t i = 0; i < v->locker_count; i++) {
         if (v->locker_identities[i] == NULL)
             continue;
-        SL_TRY(store_legacy_key_or_mark_locked(h, v, (int)i, abroad, err));
+        SL_TRY(store_legacy_key_or_mark_locked(h, v, (int)i, err));
         sl_age_identity_free(SL_TAKE(v->locker_identities[i]));
         any_migrated = true;
     }

@@ -6,7 +6,9 @@
 
 #include <stdio.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
+#include "base/reporter.h"
 #include "home/secret_files.h"
 #include "keeper/keeper.h"
 
@@ -21,16 +23,19 @@ static void lost_mark_file_name(const struct sl_vault *v, size_t keeper_index, c
     (void)snprintf(ret, NAME_SIZE, "l-%s", id);
 }
 
-void sl_lost_keepers_load(struct sl_home *h, struct sl_vault *v)
+void sl_lost_keepers_load(struct sl_home *h, struct sl_vault *v, const struct sl_reporter *reporter)
 {
     v->lost = 0;
     for (size_t i = 0; i < v->keeper_count && v->person != NULL; i++) {
         SL_AUTO_FREE(secret) *content = NULL;
+        struct sl_err cause = { 0 };
         char name[NAME_SIZE];
         lost_mark_file_name(v, i, name);
-        if (sl_secret_file_load(h, v, SL_SECRET_DIR_REQUESTS, name, &content, NULL) == SL_OK &&
+        if (sl_secret_file_load(h, v, SL_SECRET_DIR_REQUESTS, name, &content, &cause) == SL_OK &&
             sl_view_is(sl_secret_expose(content), LOST_MARK))
             v->lost |= 1u << i;
+        if (sl_is_io_error(cause.rc))
+            sl_reporter_warn(reporter, SL_CAUSE(&cause), "%s", cause.text);
     }
 }
 

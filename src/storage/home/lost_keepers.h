@@ -9,8 +9,11 @@
 
 #include "home/home.h"
 
-/* Fills v->lost. An unreadable mark is ignored. */
-void sl_lost_keepers_load(struct sl_home *h, struct sl_vault *v);
+struct sl_reporter;
+
+/* Fills v->lost. An unreadable mark is ignored, with a warning. */
+void sl_lost_keepers_load(struct sl_home *h, struct sl_vault *v,
+                          const struct sl_reporter *reporter);
 /* Sets or clears the mark of a keeper, in the home and in v->lost. SL_E_REFUSED: the home has no
  * personal key. */
 sl_rc sl_lost_keepers_mark(struct sl_home *h, struct sl_vault *v, size_t keeper_index, bool lost,

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/hex.h"
+#include "base/io_error.h"
 #include "base/message.h"
 #include "home/secret_files.h"
 
@@ -166,8 +167,9 @@ static sl_rc migrate_legacy_note(void *ctx, const char *name, struct sl_err *err
     if (!parse_legacy_note_name(name, scan->kind, hash))
         return SL_OK;
     SL_TRY(derive_note_name(scan->vault, scan->kind, hash, new_name, err));
-    if (sl_secret_file_load(scan->home, scan->vault, SL_SECRET_DIR_REQUESTS, new_name, &existing,
-                            NULL) != SL_OK) {
+    SL_TRY(sl_only_io_error(sl_secret_file_load(scan->home, scan->vault, SL_SECRET_DIR_REQUESTS,
+                                                new_name, &existing, err)));
+    if (existing == NULL) {
         SL_TRY(sl_secret_file_load(scan->home, scan->vault, SL_SECRET_DIR_REQUESTS, name, &plain,
                                    err));
         SL_TRY(sl_request_note_store(scan->home, scan->vault, scan->kind, hash,

@@ -16,7 +16,7 @@
 
 bool sl_setup_checklist_file_exists(const struct sl_home *h)
 {
-    return sl_home_has_file(h, SL_SETUP_FOLDER "/" SL_SETUP_CHECKLIST_FILE);
+    return sl_home_may_have_file(h, SL_SETUP_FOLDER "/" SL_SETUP_CHECKLIST_FILE);
 }
 
 sl_rc sl_setup_files_lock(struct sl_home *h, struct sl_fd *ret, struct sl_err *err)

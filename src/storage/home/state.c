@@ -325,7 +325,6 @@ static sl_rc lock_first_free_slot(struct sl_state_slot *slot, const struct sl_id
 {
     *acquired = false;
     for (unsigned slot_number = 0; slot_number < SL_STATE_SLOTS_MAX && !*acquired; slot_number++) {
-        uint64_t bytes = 0;
         SL_TRY(derive_slot_file_names(slot, locker, roll, slot_number, err));
         if (with_state && !sl_state_has_file(slot, slot->file) &&
             !sl_state_has_file(slot, slot->retired_file))
@@ -333,8 +332,7 @@ static sl_rc lock_first_free_slot(struct sl_state_slot *slot, const struct sl_id
         SL_TRY(sl_state_slot_try_lock(slot, acquired, err));
         if (*acquired && with_state)
             SL_TRY(sl_state_restore_retired(slot, err));
-        if (*acquired && with_state &&
-            sl_filestore_file_size(slot->store, slot->file, &bytes, NULL) != SL_OK) {
+        if (*acquired && with_state && !sl_state_has_file(slot, slot->file)) {
             /* Another offload has just finished this roll, and removed its state. */
             sl_state_slot_unlock(slot);
             *acquired = false;
@@ -382,13 +380,12 @@ bool sl_state_exists_for_card(const struct sl_state_slot *slot, const uint8_t ca
                               const struct sl_id *locker, const char *roll)
 {
     struct sl_state_slot other = { .key = slot->key };
-    uint64_t bytes = 0;
     bool exists = false;
 
     memcpy(other.card_identity, card, sizeof other.card_identity);
     for (unsigned slot_number = 0; slot_number < SL_STATE_SLOTS_MAX && !exists; slot_number++)
         exists = derive_slot_file_names(&other, locker, roll, slot_number, NULL) == SL_OK &&
-                 sl_filestore_file_size(slot->store, other.file, &bytes, NULL) == SL_OK;
+                 sl_state_has_file(slot, other.file);
     sl_wipe(other.card_identity, sizeof other.card_identity);
     return exists;
 }

@@ -5,6 +5,7 @@
  * the paths of the production's other keepers, and each suffix of the configured path on every
  * connected disk. A disk may be a stranger's, so no link on it is followed.
  */
+#include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <linux/openat2.h>
@@ -29,6 +30,7 @@ struct search {
     /* Each folder is reported once, even if its disk is mounted twice. */
     struct sl_folder_id seen[SEEN_MAX];
     unsigned seen_count;
+    char forbidden[SL_KEEPER_DISPLAY_TEXT]; /* has a copy that this user may not open */
 };
 
 static struct sl_folder_id folder_id_of_fd(const struct sl_os *os, int fd)
@@ -57,6 +59,10 @@ static sl_rc report_copy_if_present(struct search *s, int root, const char *path
     SL_AUTO_FD folder = { os, os->open(os->self, root, s->name, DIR_FLAGS | O_NOFOLLOW, 0,
                                        DIR_RESOLVE_FLAGS) };
 
+    /* Another user's disk matters only if it visibly has this keeper's folder. */
+    if (folder.fd < 0 && errno == EACCES &&
+        os->fstatat(os->self, root, s->name, &(struct stat){ 0 }) == 0)
+        (void)sl_message_escape(sl_view_of(path), s->forbidden, sizeof s->forbidden);
     if (folder.fd < 0 || !mark_folder_visited_if_new(s, folder_id_of_fd(os, folder.fd)))
         return SL_OK;
     if (sl_keeper_dir_check_not_received(os, root, folder.fd, s->name, "", NULL) !=
@@ -122,7 +128,7 @@ static sl_rc search_paths_and_disks(struct search *s, struct sl_err *err)
     /* Other keepers' paths on network or FUSE file systems are skipped, so that one dead server
      * cannot block every keeper. */
     for (size_t i = 0; i < config->keeper_count; i++)
-        if (config->keepers[i].url[0] == '/' &&
+        if (config->keepers[i].url[0] == '/' && strcmp(config->keepers[i].url, config->url) != 0 &&
             !sl_mounts_is_remote_or_fuse(&mounts, config->keepers[i].url))
             SL_TRY(report_keeper_folder_at_path(s, config->keepers[i].url, false, err));
     return sl_mounts_each_removable(&mounts, search_disk_for_keeper, s, err);
@@ -132,9 +138,14 @@ sl_rc sl_keeper_dir_find_copies(const struct sl_keeper_config *config, dir_copy_
                                 struct sl_err *err)
 {
     struct search s = { .config = config, .each = each, .ctx = ctx };
+    char path[sizeof s.forbidden + sizeof s.name];
 
     sl_id_text(config->folder, s.name);
-    return search_paths_and_disks(&s, err);
+    SL_TRY(search_paths_and_disks(&s, err));
+    if (s.seen_count > 0 || s.forbidden[0] == '\0')
+        return SL_OK;
+    (void)snprintf(path, sizeof path, "%s/%s", s.forbidden, s.name);
+    return sl_filestore_fail_access_denied(err, path);
 }
 
 sl_rc sl_keeper_dir_find_received(const struct sl_keeper_config *config,

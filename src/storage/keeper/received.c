@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "format/parcel.h"
 #include "keeper/internal.h"
 
@@ -33,18 +34,6 @@ struct sl_received_path sl_received_path_display(const char *path)
 /* ---- Recognising a received copy ---- */
 
 enum origin { FROM_KEEPER, FROM_RECEIVE, FROM_TAR };
-
-/* A folder that may not be searched gives no object either, and reading one reports why. */
-static sl_rc name_exists_in_folder(const struct sl_os *os, int dir, const char *name, bool *ret,
-                                   struct sl_err *err)
-{
-    struct stat st;
-
-    *ret = os->fstatat(os->self, dir, name, &st) == 0;
-    return *ret || errno == ENOENT || errno == EACCES
-               ? SL_OK
-               : sl_fail_errno(err, _("cannot read '%s'"), name);
-}
 
 static sl_rc find_parcel_label(const struct sl_os *os, int root, const char *keeper_folder,
                                bool *found, struct sl_err *err)
@@ -76,10 +65,10 @@ static sl_rc detect_received_or_untarred_folder(const struct sl_os *os, int root
     bool marked = false, written = false, has_label = false;
 
     (void)snprintf(early_mark, sizeof early_mark, EARLY_MARK_FORMAT, name);
-    SL_TRY(name_exists_in_folder(os, root, early_mark, &marked, err));
+    SL_TRY(sl_path_exists(os, root, early_mark, &marked, err));
     if (!marked)
-        SL_TRY(name_exists_in_folder(os, folder, MARK_NAME, &marked, err));
-    SL_TRY(name_exists_in_folder(os, folder, "t", &written, err));
+        SL_TRY(sl_path_exists(os, folder, MARK_NAME, &marked, err));
+    SL_TRY(sl_path_exists(os, folder, "t", &written, err));
     if (!marked && !written)
         SL_TRY(find_parcel_label(os, root, name, &has_label, err));
     *ret = marked ? FROM_RECEIVE : has_label ? FROM_TAR : FROM_KEEPER;
@@ -196,7 +185,7 @@ static sl_rc store_received_marker_file(struct sl_keeper *k, struct sl_err *err)
     const struct sl_view text = sl_view_of(MARK_TEXT);
     bool marked = false;
 
-    SL_TRY(name_exists_in_folder(dir->os, sl_keeper_folder_fd(k), MARK_NAME, &marked, err));
+    SL_TRY(sl_path_exists(dir->os, sl_keeper_folder_fd(k), MARK_NAME, &marked, err));
     return marked ? SL_OK : sl_filestore_put_if_absent(dir->store, MARK_NAME, &text, 1, err);
 }
 
@@ -250,8 +239,8 @@ sl_rc sl_keeper_put_in_received(struct sl_keeper *k, const struct sl_object *nam
 
     /* After a write, a copy that `tar` unpacked would look like a keeper. */
     if (k->kind == &sl_keeper_dir)
-        SL_TRY(name_exists_in_folder(((struct dir_keeper *)k)->os, sl_keeper_folder_fd(k),
-                                     MARK_NAME, &marked, err));
+        SL_TRY(sl_path_exists(((struct dir_keeper *)k)->os, sl_keeper_folder_fd(k), MARK_NAME,
+                              &marked, err));
     if (!marked)
         return sl_keeper_fail_only_received_copy(k->display_name, SL_E_RETRY, err);
     return sl_keeper_add_name_to_error(k, k->kind->put(k, name, &entry, 1, err), err);

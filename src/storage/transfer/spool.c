@@ -27,8 +27,8 @@
 
 static const struct sl_id NO_GROUP = { { 0 } };
 
-static sl_rc open_spool_handle(struct sl_home *h, const struct sl_vault *v, struct sl_spool **ret,
-                               struct sl_err *err)
+static sl_rc open_spool_handle(struct sl_home *h, const struct sl_vault *v, bool read_only,
+                               struct sl_spool **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(spool) *s = calloc(1, sizeof *s);
     SL_AUTO_FD dir = { sl_home_os(h), -1 };
@@ -37,8 +37,10 @@ static sl_rc open_spool_handle(struct sl_home *h, const struct sl_vault *v, stru
     s->os = sl_home_os(h);
     s->home = h;
     s->vault = v;
-    SL_TRY(sl_ledger_open(h, v, &s->ledger, err));
-    SL_TRY(sl_home_open_or_create_subfolder(h, v, "spool", &dir.fd, err));
+    if (!read_only)
+        SL_TRY(sl_ledger_open(h, v, &s->ledger, err));
+    SL_TRY(read_only ? sl_home_open_subfolder(h, v, "spool", &dir.fd, err)
+                     : sl_home_open_or_create_subfolder(h, v, "spool", &dir.fd, err));
     SL_TRY(sl_filestore_new(s->os, dir.fd, &s->store, err));
     dir.fd = -1; /* The file store now owns the descriptor. */
     *ret = SL_TAKE(s);
@@ -48,10 +50,19 @@ static sl_rc open_spool_handle(struct sl_home *h, const struct sl_vault *v, stru
 sl_rc sl_spool_open(struct sl_home *h, const struct sl_vault *v, struct sl_spool **ret,
                     struct sl_err *err)
 {
-    SL_TRY(open_spool_handle(h, v, ret, err));
+    SL_TRY(open_spool_handle(h, v, false, ret, err));
     /* Errors are ignored, so that a spool on a full or read-only disk can still be read. */
     (void)sl_spool_queue_leftover_batches(*ret, NULL);
     return SL_OK;
+}
+
+sl_rc sl_spool_open_for_reading(struct sl_home *h, const struct sl_vault *v, struct sl_spool **ret,
+                                struct sl_err *err)
+{
+    if (sl_spool_open(h, v, ret, NULL) == SL_OK)
+        return SL_OK;
+    const sl_rc rc = open_spool_handle(h, v, true, ret, err);
+    return rc == SL_E_MISSING ? SL_OK : rc;
 }
 
 void sl_spool_warn_if_in_memory(struct sl_home *h, const struct sl_vault *v,
@@ -68,7 +79,7 @@ void sl_spool_warn_if_in_memory(struct sl_home *h, const struct sl_vault *v,
 
 sl_rc sl_spool_clone_handle(const struct sl_spool *from, struct sl_spool **ret, struct sl_err *err)
 {
-    SL_TRY(open_spool_handle(from->home, from->vault, ret, err));
+    SL_TRY(open_spool_handle(from->home, from->vault, false, ret, err));
     (*ret)->batch = from->batch;
     (*ret)->borrows_batch = true;
     return SL_OK;

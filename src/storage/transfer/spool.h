@@ -17,6 +17,10 @@ struct sl_reporter;
  * handles and processes may work concurrently. The caller owns *ret. */
 sl_rc sl_spool_open(struct sl_home *h, const struct sl_vault *v, struct sl_spool **ret,
                     struct sl_err *err);
+/* Works in a read-only key folder too, and leaves *ret NULL if that has no spool. The handle may
+ * only list, count and read objects. */
+sl_rc sl_spool_open_for_reading(struct sl_home *h, const struct sl_vault *v, struct sl_spool **ret,
+                                struct sl_err *err);
 void sl_spool_free(struct sl_spool *s);
 SL_OWNED(spool)
 

@@ -3,6 +3,7 @@
  * Orders the spool for sending: oldest first, by file modification time. Rolls therefore become
  * complete at a keeper one after another, and an entry follows the data that it describes.
  */
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -114,9 +115,11 @@ static sl_rc collect_queued_object(void *ctx, const struct sl_object *name, cons
     struct queue_scan *scan = ctx;
     struct sl_spool_iter *iter = scan->iter;
     const struct sl_os *os = scan->spool->os;
-    struct stat st;
+    /* An object that cannot be examined comes last, and reading it reports the error. */
+    struct stat st = { .st_mtim.tv_sec = INT32_MAX };
 
-    if (os->fstatat(os->self, sl_filestore_dir_fd(scan->spool->store), path, &st) != 0)
+    if (os->fstatat(os->self, sl_filestore_dir_fd(scan->spool->store), path, &st) != 0 &&
+        errno == ENOENT)
         return SL_OK; /* Another run has already sent the object. */
     struct sl_spool_item item = { *name, st.st_mtim.tv_sec, st.st_mtim.tv_nsec };
     if (iter->last != NULL && compare_by_age(&item, iter->last) <= 0)
@@ -181,10 +184,11 @@ static sl_rc add_size_to_backlog_totals(void *ctx, const struct sl_object *name,
 {
     struct backlog_totals *totals = ctx;
     const struct sl_os *os = totals->spool->os;
-    struct stat st;
+    struct stat st = { .st_mtim.tv_sec = YEAR_2000_S };
 
     (void)err;
-    if (os->fstatat(os->self, sl_filestore_dir_fd(totals->spool->store), path, &st) != 0)
+    if (os->fstatat(os->self, sl_filestore_dir_fd(totals->spool->store), path, &st) != 0 &&
+        errno == ENOENT)
         return SL_OK;
     totals->total_bytes += sl_object_bytes(name->kind);
     totals->proxy_bytes += st.st_mtim.tv_sec < YEAR_2000_S ? sl_object_bytes(name->kind) : 0;
