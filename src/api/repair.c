@@ -159,7 +159,7 @@ static sl_rc save_why_repairs_failed(const struct sl_production *prod, const str
         if (keeper->obstacle == SL_OBSTACLE_NONE && (waiting >> i & 1) != 0 &&
             keeper->missing_shards > keeper->rebuilt_shards) {
             keeper->obstacle = SL_OBSTACLE_STORAGE;
-            (void)snprintf(keeper->trouble, sizeof keeper->trouble, "%s",
+            SL_SET_MESSAGE(keeper->trouble, SL_TAG("data-waiting"),
                            _("it did not take the data that waits in this key folder"));
         }
         sl_findings_set_obstacle(j->findings, i, keeper->obstacle);

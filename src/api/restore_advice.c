@@ -10,7 +10,6 @@
 
 #include "audit/given_up.h"
 #include "base/message.h"
-#include "base/refusal_text.h"
 #include "context/received.h"
 #include "journal/disk_sets.h"
 #include "journal/unsent_entries.h"
@@ -115,7 +114,7 @@ static const struct sl_keeper_report *find_refusing_keeper(const struct sl_resto
         if (k->lost || k->lied_shards + k->lacks_shards > 0)
             continue;
         faultless++;
-        if (k->away && sl_refusal_text_matches(k->first_trouble))
+        if (k->away && sl_meaning_is_refusal(&k->first_trouble_meaning))
             refusing = k;
     }
     return faultless >= need ? refusing : NULL;
@@ -127,40 +126,33 @@ void sl_restore_advice_explain_failed_roll(const struct sl_production *prod,
                                            const struct sl_restored *result, struct sl_err *failure)
 {
     char names[SL_KEEPERS_MAX * (SL_ALIAS_MAX + 4) + 1];
-    const struct sl_err original = *failure;
 
     if (sl_received_keepers_replaced_by_copy(prod->vault) != 0) {
-        (void)sl_fail_as(failure, original.rc, SL_CAUSE(&original),
-                         _("%s\n"
-                           "  the copy from parcels does not have all of roll '%s': `safelight "
-                           "receive` says which parcels are missing"),
-                         original.text, roll->name);
+        (void)sl_advise(failure, failure->rc, SL_TAG("parcels-missing"),
+                        _("the copy from parcels does not have all of roll '%s': `safelight "
+                          "receive` says which parcels are missing"),
+                        roll->name);
         return;
     }
     const struct sl_keeper_report *refusing = find_refusing_keeper(result, prod->vault->need);
     if (refusing != NULL && roll->complete && !sl_given_up_has_roll(j, roll)) {
-        (void)sl_fail_as(
-            failure, SL_E_RETRY, SL_CAUSE(&original),
+        (void)sl_advise(
+            failure, SL_E_RETRY, SL_CAUSE(SL_MESSAGE_AS_ERROR(refusing->first_trouble)),
             _("%s\n"
-              "  %s\n"
               "  restore again when keeper '%s' allows it: restored files are not fetched again"),
-            original.text, refusing->first_trouble, refusing->alias);
+            refusing->first_trouble, refusing->alias);
         return;
     }
     if (format_keepers_to_connect(prod, j, roll, result, names, sizeof names))
-        (void)sl_fail_as(
-            failure, original.rc, SL_CAUSE(&original),
-            _("%s\n"
-              "  connect the keepers that may have the missing data, and restore again: %s"),
-            original.text, names);
-    const struct sl_err previous = *failure;
+        (void)sl_advise(
+            failure, failure->rc, SL_TAG("connect-keepers", .keepers = names),
+            _("connect the keepers that may have the missing data, and restore again: %s"), names);
     if (sl_given_up_has_roll(j, roll))
-        (void)sl_fail_as(
-            failure, original.rc, SL_CAUSE(&previous),
-            _("%s\n"
-              "  roll '%s' was given up as lost: use a later roll of its card, or offload "
+        (void)sl_advise(
+            failure, failure->rc, SL_TAG("roll-given-up"),
+            _("roll '%s' was given up as lost: use a later roll of its card, or offload "
               "the card again"),
-            previous.text, roll->name);
+            roll->name);
     else if (roll->packs > 0)
         explain_missing_shards(prod, j, roll, missing_before, result, failure);
 }

@@ -89,7 +89,7 @@ class Honest:
 
     def done(self, data=b"", rc=0, yes=False, number=0, digest=b"", text=""):
         all_powers = b"\2" * 6
-        fields = struct.pack("<7xBx??16sQ8xx??32s6sI", rc, True, yes, self.key, number,
+        fields = struct.pack("<7xB2x??16sQ8xx??32s6sI", rc, True, yes, self.key, number,
                              digest, True, digest, all_powers, len(data))
         return reply(DONE, fields + text.encode()) + data
 

@@ -116,7 +116,7 @@ static void journal__accuses_no_keeper_that_leaves_while_it_is_asked(void)
     SL_AUTO_FREE(journal) *j = writer_read(&p, true);
     all_is_there(j, 3);
     CHECK(j->keepers[KEEPERS - 1].unreachable && j->keepers[KEEPERS - 1].handle == NULL);
-    CHECK(j->keepers[KEEPERS - 1].first_error[0] != '\0');
+    CHECK(j->keepers[KEEPERS - 1].first_error.text[0] != '\0');
     end(&p);
 }
 

@@ -246,7 +246,7 @@ static void journal__names_the_keeper_whose_slip_is_wrong(void)
         CHECK_EQ(j->gaps, 0);
         CHECK_EQ(j->keepers[1].lied, 1);
         CHECK_EQ(j->keepers[1].unrecognised, 0);
-        CHECK(j->keepers[1].first_error[0] != '\0');
+        CHECK(j->keepers[1].first_error.text[0] != '\0');
         CHECK_EQ(j->keepers[0].lied + j->keepers[2].lied, 0);
         writer_end(&p);
     }
@@ -329,7 +329,7 @@ static void journal__counts_a_slip_under_a_strange_name(void)
     CHECK_EQ(j->keepers[1].missing, 1);
     CHECK_EQ(j->keepers[1].unrecognised, 1);
     CHECK_EQ(j->keepers[1].lied, 0);
-    CHECK(strstr(j->keepers[1].first_error, "name") != NULL);
+    CHECK(strstr(j->keepers[1].first_error.text, "name") != NULL);
     writer_end(&p);
 }
 
@@ -430,7 +430,7 @@ static void journal__is_read_while_any_keeper_answers(void)
             break;
         SL_AUTO_FREE(journal) *j = writer_read(&p, true);
         CHECK_EQ(j->entry_count, 3);
-        CHECK(j->keepers[i].unreachable && j->keepers[i].first_error[0] != '\0');
+        CHECK(j->keepers[i].unreachable && j->keepers[i].first_error.text[0] != '\0');
     }
     CHECK_EQ(sl_journal_load(sl_os_real(), p.vault, true, NULL, &none, &err), SL_E_RETRY);
     CHECK(none == NULL && strstr(err.text, "none of the 3 keepers is reachable") != NULL);

@@ -31,20 +31,20 @@ static void use(struct sl_keeper *k)
     struct sl_keeper_permissions powers;
     struct sl_keeper_location place;
     struct sl_err err = { 0 };
-    char note[SL_KEEPER_NOTE_TEXT];
+    struct sl_keeper_note note;
     uint8_t part[8];
 
     sl_random_bytes(content, 32); /* or the fuzzer would learn the right answer from a comparison */
     check_error(sl_keeper_list(k, name.kind, ignore_name, NULL, NULL, &err), &err);
     check_error(sl_keeper_get(k, &name, 0, sizeof part, part, &err), &err);
     check_error(sl_keeper_test_permissions(k, &powers, &err), &err);
-    check_error(sl_keeper_get_status_note(k, note, &err), &err);
+    check_error(sl_keeper_get_status_note(k, &note, &err), &err);
     check_error(sl_keeper_verify(k, &name, &piece, 1,
                                  (struct sl_aligned_memory){ scratch, sizeof scratch }, &proof,
                                  &err),
                 &err);
     sl_keeper_get_location(k, &place);
-    if (proof != SL_PROOF_NONE || strchr(note, '\n') != NULL ||
+    if (proof != SL_PROOF_NONE || strchr(note.text, '\n') != NULL ||
         (place.is_remote && strstr(place.disk, "net:keeper.test+net:192.0.2.1") != place.disk))
         abort();
 }

@@ -101,12 +101,12 @@ static void disks__of_one_label_may_change_places(void)
     CHECK(gives_to(0, "/media/ana/DISK1"));
     CHECK(gives_to(1, "/media/ana/DISK"));
     SL_AUTO_FREE(keeper) *k = NULL;
-    char note[SL_KEEPER_NOTE_TEXT];
+    struct sl_keeper_note note;
     CHECK_EQ(reach(0, &k, NULL), SL_OK);
     sl_keeper_get_location(k, &where);
     CHECK(where.found_in.inode != 0);
-    CHECK_EQ(sl_keeper_get_status_note(k, note, NULL), SL_OK);
-    CHECK(strstr(note, "'/media/ana/DISK1'") != NULL);
+    CHECK_EQ(sl_keeper_get_status_note(k, &note, NULL), SL_OK);
+    CHECK(strstr(note.text, "'/media/ana/DISK1'") != NULL);
     folder_remove(folder);
 }
 
@@ -160,7 +160,7 @@ static void copies__are_both_named_and_given_nothing(void)
     struct sl_keeper_speed pace;
     enum sl_proof proof = SL_PROOF_NONE;
     struct sl_keeper *k = NULL;
-    char note[SL_KEEPER_NOTE_TEXT];
+    struct sl_keeper_note note;
 
     begin("/media/ana/RED", "/media/ana/BLUE");
     CHECK_EQ(reach(0, &k, NULL), SL_OK);
@@ -178,8 +178,8 @@ static void copies__are_both_named_and_given_nothing(void)
     CHECK_EQ(sl_keeper_measure_speed(k, &pace, &errs[3]), SL_E_RETRY);
     for (size_t i = 0; i < 4; i++)
         CHECK(strstr(errs[i].text, "'/media/ana/RED' and '/media/ana/RED1'") != NULL);
-    CHECK_EQ(sl_keeper_get_status_note(k, note, NULL), SL_OK);
-    CHECK(strstr(note, "'/media/ana/RED', '/media/ana/RED1'") != NULL);
+    CHECK_EQ(sl_keeper_get_status_note(k, &note, NULL), SL_OK);
+    CHECK(strstr(note.text, "'/media/ana/RED', '/media/ana/RED1'") != NULL);
     CHECK_EQ(object_get(k, &o, 0), SL_OK); /* what is there can be read */
     sl_keeper_free(k);
     CHECK_EQ(folder_names(plugged_path("/media/ana/RED/" OBJECTS_FOLDER_TEXT "/s")), 1);

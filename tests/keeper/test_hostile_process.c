@@ -228,6 +228,33 @@ static void text__is_escaped_indented_and_never_a_verdict(void)
     CHECK(strstr(err.text, "format") == NULL);
 }
 
+static void kind__comes_from_a_fixed_list(void)
+{
+    SL_AUTO_FREE(keeper) *k = open_keeper(DAV);
+    const size_t kind_offset = 12; /* after the length, type, progress, result and reason */
+    struct sl_remote_reply reply = { .rc = SL_E_RETRY,
+                                     .kind = "no-connection",
+                                     .text = sl_view_of("any words") };
+
+    script_reply(reply);
+    CHECK_EQ(get(k), SL_E_RETRY);
+    CHECK(strcmp(err.meaning.kinds[0], "no-connection") == 0);
+    CHECK(!sl_meaning_is_refusal(&err.meaning));
+
+    reply.kind = "key-revoked";
+    reply.reason = "server-limit";
+    script_reply(reply);
+    CHECK_EQ(get(k), SL_E_RETRY);
+    CHECK(!sl_meaning_has_kind(&err.meaning, "key-revoked"));
+    CHECK(sl_meaning_is_refusal(&err.meaning));
+
+    const size_t start = script.replies.len;
+    script_reply(reply);
+    script.replies.at[start + kind_offset] = UINT8_MAX;
+    CHECK_EQ(get(k), SL_E_RETRY);
+    CHECK_EQ(script.running, 0);
+}
+
 static void fingerprint__cannot_add_a_label(void)
 {
     static const char text[] = SCRIPT_TOKEN ",tls=no";
@@ -382,6 +409,7 @@ int main(void)
         CASE(next_call__starts_another_process),
         CASE(credentials__go_only_to_a_confined_process_of_this_build),
         CASE(text__is_escaped_indented_and_never_a_verdict),
+        CASE(kind__comes_from_a_fixed_list),
         CASE(fingerprint__cannot_add_a_label),
         CASE(progress__extends_no_deadline),
         CASE(frozen_process__is_given_up_or_cancelled),

@@ -222,7 +222,7 @@ static void ceph__locks_what_is_put(void)
 {
     struct sl_keeper_permissions p = { 0 };
     struct sl_err err = { 0 };
-    char note[SL_KEEPER_NOTE_TEXT];
+    struct sl_keeper_note note;
     struct sl_id folder = drawn();
 
     if (why_not != NULL) {
@@ -236,12 +236,12 @@ static void ceph__locks_what_is_put(void)
     CHECK(p.write == SL_PERMISSION_YES && p.read == SL_PERMISSION_YES &&
           p.list == SL_PERMISSION_YES);
     CHECK(p.verify == SL_PERMISSION_YES && p.remove == SL_PERMISSION_NO);
-    CHECK_EQ(sl_keeper_get_status_note(k, note, &err), SL_OK);
-    CHECK(strstr(note, "for 2 days") != NULL);
+    CHECK_EQ(sl_keeper_get_status_note(k, &note, &err), SL_OK);
+    CHECK(strstr(note.text, "for 2 days") != NULL);
     CHECK_EQ(sl_keeper_test_permissions(open, &p, &err), SL_OK);
     CHECK(p.remove == SL_PERMISSION_YES && p.overwrite == SL_PERMISSION_YES);
-    CHECK_EQ(sl_keeper_get_status_note(open, note, &err), SL_OK);
-    CHECK(strstr(note, "does not protect files against deletion") != NULL);
+    CHECK_EQ(sl_keeper_get_status_note(open, &note, &err), SL_OK);
+    CHECK(strstr(note.text, "does not protect files against deletion") != NULL);
 }
 
 static void ceph__is_pinned_over_tls_and_stands_beside_another(void)

@@ -263,7 +263,7 @@ static void put__goes_on_when_the_server_comes_back(void)
     struct sl_object o = object_named(SL_OBJECT_SHARD, 1), p = object_named(SL_OBJECT_SHARD, 2);
     struct sl_keeper_permissions powers;
     struct sl_keeper_speed pace = { 0 };
-    char note[SL_KEEPER_NOTE_TEXT];
+    struct sl_keeper_note note;
 
     if (k == NULL)
         return;
@@ -272,8 +272,8 @@ static void put__goes_on_when_the_server_comes_back(void)
     CHECK_EQ(server("start"), 0);
     CHECK_EQ(object_put(k, &p, 0, NULL), SL_OK);
     CHECK_EQ(object_get(k, &o, 0), SL_OK);
-    CHECK_EQ(sl_keeper_get_status_note(k, note, NULL), SL_OK);
-    CHECK(strcmp(note, "this server flushes stored data to disk") == 0);
+    CHECK_EQ(sl_keeper_get_status_note(k, &note, NULL), SL_OK);
+    CHECK(strcmp(note.text, "this server flushes stored data to disk") == 0);
     CHECK_EQ(sl_keeper_test_permissions(k, &powers, NULL), SL_OK);
     CHECK(powers.write == SL_PERMISSION_YES && powers.read == SL_PERMISSION_YES &&
           powers.list == SL_PERMISSION_YES && powers.remove == SL_PERMISSION_YES &&

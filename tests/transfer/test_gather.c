@@ -190,7 +190,7 @@ static void gather__tells_who_lies_from_who_lacks_and_finds_the_others(void)
         gather_with(&f, threads == 0);
         CHECK_EQ(gather(&f, 0, &g), NEED);
         CHECK(g.results[0].finished && g.results[0].state == SL_COPY_ALTERED &&
-              g.results[0].first_error[0] != '\0');
+              g.results[0].first_error.text[0] != '\0');
         CHECK(g.results[1].finished && g.results[1].state == SL_COPY_MISSING &&
               !g.results[1].unfilled);
         stop(&f);

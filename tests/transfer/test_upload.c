@@ -289,7 +289,7 @@ static void queue__that_is_stalled_is_awaited_only_if_needed_and_not_for_ever(vo
     c.s.spool = c.s.spill_spool;
     l->stalled = true;
     l->stalled_ns = clock_ns;
-    (void)snprintf(l->status.first_error, sizeof l->status.first_error, "stalled");
+    (void)sl_fail(&l->status.first_error, SL_E_RETRY, "stalled");
     CHECK_EQ(sl_uploader_wait_for_uploads(&c.s, NULL), SL_OK);
     CHECK_EQ(clock_ns / SECOND, 20); /* only the last report */
     needed = true;

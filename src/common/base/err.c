@@ -145,6 +145,22 @@ sl_rc sl_note(struct sl_err *err, sl_rc rc, const char *fmt, ...)
     return rc;
 }
 
+sl_rc sl_advise(struct sl_err *err, sl_rc rc, const struct sl_tag *tag, const char *fmt, ...)
+{
+    struct sl_err advice;
+    va_list ap;
+
+    if (err == NULL)
+        return rc;
+    va_start(ap, fmt);
+    set_error(&advice, rc, tag, fmt, ap);
+    va_end(ap);
+    append_to_error_text(err, "\n  %s", advice.text);
+    sl_meaning_append_advice(&err->meaning, &advice);
+    err->rc = rc;
+    return rc;
+}
+
 sl_rc sl_set_error_kind(struct sl_err *err, sl_rc rc, const char *kind)
 {
     if (err != NULL && rc != SL_OK)

@@ -27,6 +27,9 @@ sl_rc sl_fail_as(struct sl_err *err, sl_rc rc, const struct sl_tag *tag, const c
     SL_PRINTF(4, 5);
 /* Passes on all of `cause`, with the result code `rc`. */
 sl_rc sl_fail_from(struct sl_err *err, sl_rc rc, const struct sl_err *cause);
+/* Appends a line of advice to a failure, which keeps its kind. Returns `rc`, its new code. */
+sl_rc sl_advise(struct sl_err *err, sl_rc rc, const struct sl_tag *tag, const char *fmt, ...)
+    SL_PRINTF(4, 5);
 /* Fails with SL_E_SYSTEM and "out of memory". */
 sl_rc sl_fail_memory(struct sl_err *err);
 /* Returns SL_OK if an allocation succeeded, and sl_fail_memory() if `pointer` is NULL. */

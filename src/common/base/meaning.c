@@ -48,20 +48,20 @@ static void put_number(struct writer *w, const char *name, const uint64_t *numbe
 }
 
 /* The text comes last, because no screen needs it if the values fit. */
-static void put_cause(struct writer *w, const struct sl_err *cause)
+static void put_cause(struct writer *w, unsigned depth, const struct sl_err *cause)
 {
     const struct sl_meaning *from = &cause->meaning;
     struct sl_meaning_value value;
     /* A full chain loses its first link, because its last one says what to fix. */
-    const unsigned shift = from->kinds[SL_MEANING_DEPTH - 1][0] == '\0' ? 1 : 0;
+    const unsigned shift = from->kinds[SL_MEANING_DEPTH - 1][0] == '\0' ? depth : depth - 1;
 
-    for (size_t i = 1; i < SL_MEANING_DEPTH; i++)
+    for (size_t i = depth; i < SL_MEANING_DEPTH; i++)
         memcpy(w->meaning.kinds[i], from->kinds[i - shift], sizeof *from->kinds - 1);
     for (size_t offset = 0; sl_meaning_next_value(from, &offset, &value);)
-        if (value.depth + shift > 0)
+        if (value.depth + shift >= depth)
             put_value(w, value.depth + shift, value.name, value.is_number, value.text);
-    if (shift > 0)
-        put_value(w, 1, "text", false, cause->text);
+    if (shift == depth)
+        put_value(w, depth, "text", false, cause->text);
 }
 
 struct sl_meaning sl_meaning_of(const struct sl_tag *tag)
@@ -84,8 +84,20 @@ struct sl_meaning sl_meaning_of(const struct sl_tag *tag)
     for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
         put_value(&w, 0, texts[i][0], false, texts[i][1]);
     if (tag->cause != NULL && tag->cause->text[0] != '\0')
-        put_cause(&w, tag->cause);
+        put_cause(&w, 1, tag->cause);
     return w.meaning;
+}
+
+void sl_meaning_append_advice(struct sl_meaning *meaning, const struct sl_err *advice)
+{
+    struct writer w = { .meaning = *meaning };
+    struct sl_meaning_value value;
+    unsigned last = 0;
+
+    while (sl_meaning_next_value(meaning, &w.used, &value))
+        last = value.depth > last ? value.depth : last;
+    put_cause(&w, last + 1, advice);
+    *meaning = w.meaning;
 }
 
 bool sl_meaning_has_kind(const struct sl_meaning *meaning, const char *kind)
@@ -94,6 +106,12 @@ bool sl_meaning_has_kind(const struct sl_meaning *meaning, const char *kind)
         if (strncmp(meaning->kinds[i], kind, sizeof *meaning->kinds) == 0)
             return true;
     return false;
+}
+
+bool sl_meaning_is_refusal(const struct sl_meaning *meaning)
+{
+    return sl_meaning_has_kind(meaning, "server-limit") ||
+           sl_meaning_has_kind(meaning, "server-refuses");
 }
 
 /* A calling program's callback may fill in only the text of an error, so expect any bytes. */

@@ -31,6 +31,10 @@ struct sl_tag {
 struct sl_meaning sl_meaning_of(const struct sl_tag *tag);
 /* Returns whether the message or one of its causes has this kind. */
 bool sl_meaning_has_kind(const struct sl_meaning *meaning, const char *kind);
+/* Returns whether a server refused to answer, which says nothing about the data that it stores. */
+bool sl_meaning_is_refusal(const struct sl_meaning *meaning);
+/* Records the meaning of advice that was appended to a message, as the last of its causes. */
+void sl_meaning_append_advice(struct sl_meaning *meaning, const struct sl_err *advice);
 
 struct sl_meaning_value {
     unsigned depth; /* 0: the message, 1: its cause, and so on */

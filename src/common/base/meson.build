@@ -28,7 +28,6 @@ sources = files(
   'paged.c',
   'path_probe.c',
   'raid_plan.c',
-  'refusal_text.c',
   'reporter.c',
   'system_files.c',
   'table.c',

@@ -10,7 +10,6 @@
 
 #include "audit/facts.h"
 #include "base/message.h"
-#include "base/refusal_text.h"
 #include "home/lost_keepers.h"
 #include "journal/disk_sets.h"
 #include "journal/entry_copy.h"
@@ -199,7 +198,7 @@ static void decide_and_record_verified_keepers(struct audit *audit, const struct
             k->proved = false;
             k->away = true;
         }
-        (void)snprintf(k->first_trouble, sizeof k->first_trouble, "%s", audit->first_error[i]);
+        SL_SET_FIRST_LINE(k->first_trouble, &audit->first_error[i]);
         if (k->proved && !audit->uses_past_results)
             sl_ledger_mark_keeper_verified(audit->args->home, audit->args->vault,
                                            &audit->args->vault->keepers[i].id);
@@ -220,7 +219,7 @@ static bool does_refusal_explain_unread_data(const struct sl_checked *checked, u
             k->lied_shards + k->lacks_shards + k->lied_slips + k->lacks_slips + k->unfilled > 0)
             continue;
         faultless++;
-        refused |= k->away && sl_refusal_text_matches(k->first_trouble);
+        refused |= k->away && sl_meaning_is_refusal(&k->first_trouble_meaning);
     }
     return refused && faultless >= need && verified < need;
 }

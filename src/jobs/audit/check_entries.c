@@ -73,8 +73,7 @@ enum sl_copy_state sl_audit_verify_entry_copy(struct audit *audit, const struct 
     default: break;
     }
     if (!sl_copy_matches(state))
-        sl_keep_first_error_line(audit->first_error[keeper_index],
-                                 sizeof audit->first_error[keeper_index], cause.text);
+        sl_keep_first_error(&audit->first_error[keeper_index], &cause);
     set_or_clear_entry_damage(audit->args->journal, e, keeper_index, state);
     return state;
 }

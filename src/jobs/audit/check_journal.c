@@ -72,7 +72,7 @@ static sl_rc verify_non_roll_entries(struct audit *audit, struct sl_checked_jour
     for (unsigned i = 0; i < ret->keeper_count; i++) {
         struct sl_keeper_report *k = &ret->keepers[i];
         (void)snprintf(k->alias, sizeof k->alias, "%s", audit->args->vault->keepers[i].alias);
-        (void)snprintf(k->first_trouble, sizeof k->first_trouble, "%s", audit->first_error[i]);
+        SL_SET_FIRST_LINE(k->first_trouble, &audit->first_error[i]);
         k->lost = sl_vault_keeper_is_lost(audit->args->vault, i);
         k->away |= j->keepers[i].unreachable;
         all_answered &= k->lost || !k->away;

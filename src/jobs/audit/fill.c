@@ -17,7 +17,6 @@
 #include "audit/roll_coverage.h"
 #include "base/amount.h"
 #include "base/message.h"
-#include "base/refusal_text.h"
 #include "journal/disk_sets.h"
 #include "journal/entry_copy.h"
 #include "transfer/findings.h"
@@ -133,9 +132,10 @@ static sl_rc ensure_shard_at_new_keeper(struct audit *audit, struct audit_worker
     const struct sl_shard_result *result = &check->fetched.results[audit->fill_index];
     if (sl_shard_result_is_valid(result))
         return SL_OK;
-    return sl_fail(err, result->state == SL_COPY_UNREACHABLE ? SL_E_RETRY : SL_E_BROKEN,
-                   _("the existing copy at keeper '%s' cannot be verified: %s"), info->alias,
-                   result->first_error);
+    return sl_fail_as(err, result->state == SL_COPY_UNREACHABLE ? SL_E_RETRY : SL_E_BROKEN,
+                      SL_TAG("keeper-failed", .keeper = info->alias, .cause = &result->first_error),
+                      _("the existing copy at keeper '%s' cannot be verified: %s"), info->alias,
+                      result->first_error.text);
 }
 
 static void add_pack_to_keeper_fill_totals(struct audit *audit, const struct pack_check *check)
@@ -366,13 +366,15 @@ static sl_rc fail_if_not_all_copied(const struct audit *audit, struct sl_err *er
                             "  to find the roll and the next step, run: safelight repair"),
                           sl_amount_format_packs_and_entries(f->disputed, f->disputed_slips).text);
     for (size_t i = 0; f->unbuilt + f->lost > 0 && i < audit->args->vault->keeper_count; i++)
-        if (sl_refusal_text_matches(audit->first_error[i]) &&
+        if (sl_meaning_is_refusal(&audit->first_error[i].meaning) &&
             (audit->args->vault->lost >> i & 1) == 0)
-            return sl_fail(
+            return sl_fail_as(
                 err, SL_E_RETRY,
+                SL_TAG("keeper-unreachable", .keeper = audit->args->vault->keepers[i].alias,
+                       .cause = &audit->first_error[i]),
                 _("keeper '%s' is unreachable: %s\n"
                   "  when it allows reading again, run: safelight keeper fill %s"),
-                audit->args->vault->keepers[i].alias, audit->first_error[i],
+                audit->args->vault->keepers[i].alias, audit->first_error[i].text,
                 sl_shell_quoted(audit->args->vault->keepers[audit->fill_index].alias).text);
     if (f->unbuilt + f->lost > 0)
         return sl_fail_as(err, SL_E_BROKEN, SL_TAG("cannot-rebuild"),

@@ -49,8 +49,8 @@ struct audit { /* one run */
 
     bool unreachable[SL_KEEPERS_MAX];
     struct sl_keeper_location locations[SL_KEEPERS_MAX];
-    char first_error[SL_KEEPERS_MAX][256]; /* each keeper's first error */
-    struct sl_pack_runs packs;             /* the packs to process */
+    struct sl_err first_error[SL_KEEPERS_MAX]; /* each keeper's first error */
+    struct sl_pack_runs packs;                 /* the packs to process */
     size_t next_run;
     uint64_t next_pack, packs_done; /* position within the run; packs done in total */
     uint64_t packs_total;           /* total packs if they span several calls; 0: one call */

@@ -9,7 +9,6 @@
 #include "audit/internal.h"
 #include "base/aligned_memory.h"
 #include "base/message.h"
-#include "base/refusal_text.h"
 #include "keeper/sets.h"
 #include "pipeline/threads.h"
 #include "transfer/findings.h"
@@ -19,11 +18,12 @@
 sl_rc sl_audit_connect_worker_to_keeper(struct audit *audit, struct audit_worker *worker,
                                         size_t keeper_index, struct sl_err *err)
 {
+    const struct sl_err *cause = &audit->first_error[keeper_index];
+
     if (audit->unreachable[keeper_index])
-        return sl_fail_as(err, SL_E_RETRY, SL_TAG("unreachable"), "%s",
-                          audit->first_error[keeper_index][0] != '\0'
-                              ? audit->first_error[keeper_index]
-                              : _("the keeper is unreachable"));
+        return cause->text[0] != '\0' ? sl_fail_from(err, SL_E_RETRY, cause)
+                                      : sl_fail_as(err, SL_E_RETRY, SL_TAG("unreachable"),
+                                                   _("the keeper is unreachable"));
     if (worker->keepers[keeper_index] != NULL)
         return SL_OK;
     return sl_handle_pool_acquire(audit->pool, keeper_index, &worker->keepers[keeper_index], err);
@@ -59,8 +59,7 @@ static void connect_and_locate_all_keepers(struct audit *audit)
     for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
         audit->unreachable[i] = results.rc[i] != SL_OK;
         if (audit->unreachable[i])
-            sl_keep_first_error_line(audit->first_error[i], sizeof audit->first_error[i],
-                                     results.cause[i].text);
+            sl_keep_first_error(&audit->first_error[i], &results.cause[i]);
     }
 }
 
@@ -364,11 +363,11 @@ static void record_and_report_pack_result(struct audit *audit, const struct pack
                                           SL_SHARD_BYTES };
 
     for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
-        const char *error = check->fetched.results[i].first_error;
+        const struct sl_err *error = &check->fetched.results[i].first_error;
         /* An earlier error may be about a copy that a repair has replaced. */
-        if (sl_refusal_text_matches(error))
-            audit->first_error[i][0] = '\0';
-        sl_keep_first_error_line(audit->first_error[i], sizeof audit->first_error[i], error);
+        if (sl_meaning_is_refusal(&error->meaning))
+            audit->first_error[i] = (struct sl_err){ 0 };
+        sl_keep_first_error(&audit->first_error[i], error);
     }
     set_or_clear_shard_damage(audit, check);
     if (audit->args->reporter->progress != NULL)

@@ -33,8 +33,7 @@ static void mark_unreachable_or_blocked_keepers(struct repair *r)
         r->active |= 1u << i;
         if (from->unreachable || from->handle == NULL || r->audit.unreachable[i]) {
             r->unreachable |= 1u << i;
-            sl_keep_first_error_line(r->audit.first_error[i], sizeof r->audit.first_error[i],
-                                     from->first_error);
+            sl_keep_first_error(&r->audit.first_error[i], &from->first_error);
         } else if (sl_journal_keeper_has_duplicate_folder(args->journal, i) ||
                    sl_keeper_in_set(sl_samples_counterfeit_disks(args->vault), i)) {
             r->blocked |= 1u << i;
@@ -153,8 +152,8 @@ static void fill_repair_result_totals(const struct repair *r)
         k->away = sl_keeper_in_set(r->unreachable & r->active, i) && !has_second_copy;
         k->cached = sl_keeper_in_set(r->cached, i) && !has_second_copy;
         k->reached = r->cursors[i].round.reached;
-        if (k->away)
-            sl_keep_first_error_line(k->trouble, sizeof k->trouble, r->audit.first_error[i]);
+        if (k->away && k->trouble[0] == '\0')
+            SL_SET_FIRST_LINE(k->trouble, &r->audit.first_error[i]);
         if (sl_keeper_in_set(r->out_of_names, i))
             k->obstacle = SL_OBSTACLE_NAMES;
         if (faults == 0)

@@ -151,8 +151,7 @@ static sl_rc list_shards_of_all_keepers(struct repair *r, struct listings *l, st
     for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
         if (results.rc[i] != SL_OK) {
             r->unreachable |= 1u << i;
-            sl_keep_first_error_line(audit->first_error[i], sizeof audit->first_error[i],
-                                     results.cause[i].text);
+            sl_keep_first_error(&audit->first_error[i], &results.cause[i]);
         }
         audit->unreachable[i] |= sl_keeper_in_set(r->unreachable, i);
     }

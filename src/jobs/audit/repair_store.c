@@ -86,7 +86,8 @@ sl_rc sl_repair_store_object(struct repair *r, struct audit_worker *worker, size
     if (rc == SL_E_BROKEN) {
         __atomic_fetch_or(&r->out_of_names, o->untrusted ? 0 : bit, __ATOMIC_RELAXED);
     } else if ((__atomic_fetch_or(&r->blocked, bit, __ATOMIC_RELAXED) & bit) == 0) {
-        sl_keep_first_error_line(k->trouble, sizeof k->trouble, cause.text);
+        if (k->trouble[0] == '\0')
+            SL_SET_FIRST_LINE(k->trouble, &cause);
         if (sl_copy_state_from_error(rc) == SL_COPY_UNREACHABLE)
             __atomic_fetch_or(&r->unreachable, bit, __ATOMIC_RELAXED);
         else

@@ -484,9 +484,11 @@ static bool unspool_refused_if_delivered(struct sl_entry_writer *writer,
     return undelivered < count;
 }
 
-sl_rc sl_entry_writer_fail_unsent(const char *reason, struct sl_err *err)
+sl_rc sl_entry_writer_fail_unsent(const struct sl_err *cause, struct sl_err *err)
 {
-    return sl_fail_as(err, SL_E_RETRY, SL_TAG("data-waiting"),
+    const char *reason = cause != NULL ? cause->text : "";
+
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("data-waiting", .cause = cause),
                       _("this has not reached any keeper yet%s%.*s\n"
                         "  the journal entry is saved here, and the next command will send it; or "
                         "run: safelight send"),
@@ -507,7 +509,7 @@ sl_rc sl_entry_writer_check_delivered(struct sl_entry_writer *writer, struct sl_
         if (unspool_refused_if_delivered(writer, &writer->entries[i]))
             continue;
         if (writer->in_received == 0)
-            return sl_entry_writer_fail_unsent(writer->refusal.text, err);
+            return sl_entry_writer_fail_unsent(&writer->refusal, err);
         sl_warn(
             writer->sl, SL_TAG("only-saved-here"), "%s",
             _("this is stored only in the copy from parcels: it does not travel back, and only "

@@ -81,9 +81,9 @@ void sl_entry_writer_warn_unreachable(const struct sl *sl, const struct sl_vault
 /* Returns SL_E_RETRY if some entry has reached no keeper; it then waits in the spool. Once one
  * keeper has a member's or trustee's entry, it is not kept for keepers that refuse it. */
 sl_rc sl_entry_writer_check_delivered(struct sl_entry_writer *writer, struct sl_err *err);
-/* Returns SL_E_RETRY with the message that an entry has reached no keeper yet. `reason` may be
- * "". */
-sl_rc sl_entry_writer_fail_unsent(const char *reason, struct sl_err *err);
+/* Returns SL_E_RETRY with the message that an entry has reached no keeper yet. `cause` may be
+ * NULL. */
+sl_rc sl_entry_writer_fail_unsent(const struct sl_err *cause, struct sl_err *err);
 
 /* Writes and sends a session that authorises a write-only machine. Call it before the machine gets
  * its keys, because nobody would trust a machine that was never authorised. It also gives the

@@ -23,11 +23,6 @@ static sl_rc increment_object_count(void *ctx, const struct sl_object *name, uin
     return SL_OK;
 }
 
-void sl_keepers_copy_first_line(char *ret, size_t capacity, const char *text)
-{
-    (void)snprintf(ret, capacity, "%.*s", (int)strcspn(text, "\n"), text);
-}
-
 /* Writes the URL's scheme (the part before "://"), or "folder" for a plain path. */
 static void keeper_kind_from_url(const char *url, char ret[16])
 {
@@ -45,8 +40,9 @@ void sl_keepers_describe_location(struct sl_keeper *k, struct sl_keeper_line *li
     sl_keeper_get_location(k, ret);
     line->far = ret->is_remote;
     memcpy(line->disk, ret->disk, sizeof line->disk);
-    if (sl_keeper_get_status_note(k, line->note, NULL) != SL_OK)
-        line->note[0] = '\0';
+    struct sl_keeper_note note;
+    if (sl_keeper_get_status_note(k, &note, NULL) == SL_OK)
+        SL_SET_FIRST_LINE(line->note, SL_MESSAGE_AS_ERROR(note.text));
 }
 
 static void count_entries(struct sl_keeper *k, struct sl_keeper_line *line)
@@ -58,7 +54,7 @@ static void count_entries(struct sl_keeper *k, struct sl_keeper_line *line)
     /* Write-only credentials cannot list, so an error here is only noted and does not fail the
      * command. */
     if (rc != SL_OK)
-        sl_keepers_copy_first_line(line->trouble, sizeof line->trouble, cause.text);
+        SL_SET_FIRST_LINE(line->trouble, &cause);
     line->away = rc == SL_E_RETRY;
 }
 
@@ -98,7 +94,7 @@ static sl_rc open_keeper_and_count_objects(void *ctx, size_t keeper_index, unsig
     sl_keepers_describe_location(k, line, &inspection->locations[keeper_index]);
     if (inspection->with_counts)
         count_entries(k, line);
-    return line->away ? sl_fail(err, SL_E_RETRY, "%s", line->trouble) : SL_OK;
+    return line->away ? sl_fail_from(err, SL_E_RETRY, SL_MESSAGE_AS_ERROR(line->trouble)) : SL_OK;
 }
 
 void sl_keepers_inspect_all(struct sl *sl, const struct sl_production *prod, bool with_counts,
@@ -128,7 +124,7 @@ void sl_keepers_inspect_all(struct sl *sl, const struct sl_production *prod, boo
         if (results.rc[i] == SL_OK)
             continue;
         ret[i].away = true;
-        sl_keepers_copy_first_line(ret[i].trouble, sizeof ret[i].trouble, results.cause[i].text);
+        SL_SET_FIRST_LINE(ret[i].trouble, &results.cause[i]);
     }
 }
 

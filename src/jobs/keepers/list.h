@@ -26,5 +26,3 @@ bool sl_keepers_is_unplugged(const struct sl_os *os, const struct sl_vault *v, s
  * lost. */
 uint32_t sl_keepers_find_unplugged(const struct sl_os *os, const struct sl_vault *v,
                                    const struct sl_keeper_line *lines);
-/* Copies an error message without the advice on its later lines. */
-void sl_keepers_copy_first_line(char *ret, size_t capacity, const char *text);

@@ -91,7 +91,7 @@ static bool measure_write_and_read_speed(const struct sl_os *os, struct sl_keepe
 
     sl_rc rc = sl_keeper_measure_speed(k, &speed, &cause);
     if (rc != SL_OK)
-        sl_keepers_copy_first_line(ret->trouble, sizeof ret->trouble, cause.text);
+        SL_SET_FIRST_LINE(ret->trouble, &cause);
     ret->write_bytes_s = bytes_per_second(SL_SHARD_BYTES, speed.write_ns);
     ret->read_bytes_s = bytes_per_second(SL_SHARD_BYTES, speed.read_ns);
     ret->left = speed.probe_remains;
@@ -139,7 +139,7 @@ static sl_rc test_keeper_speed_and_rights(const struct sl_os *os, struct sl_keep
         permissions.verify = SL_PERMISSION_NO;
     free(buffer);
     if (rc != SL_OK)
-        sl_keepers_copy_first_line(ret->trouble, sizeof ret->trouble, cause.text);
+        SL_SET_FIRST_LINE(ret->trouble, &cause);
     if (!accepts_shards && permissions.write == SL_PERMISSION_YES)
         permissions.write = SL_PERMISSION_NO;
     const enum sl_keeper_permission results[6] = { permissions.write,     permissions.read,
@@ -152,8 +152,9 @@ static sl_rc test_keeper_speed_and_rights(const struct sl_os *os, struct sl_keep
                      : results[i] == SL_PERMISSION_NO ? SL_POWER_NO
                                                       : SL_POWER_UNKNOWN;
     ret->empties = ret->overwrite == SL_POWER_YES || ret->remove == SL_POWER_YES;
-    if (sl_keeper_get_status_note(k, ret->note, NULL) != SL_OK)
-        ret->note[0] = '\0';
+    struct sl_keeper_note note;
+    if (sl_keeper_get_status_note(k, &note, NULL) == SL_OK)
+        SL_SET_FIRST_LINE(ret->note, SL_MESSAGE_AS_ERROR(note.text));
     return SL_OK;
 }
 
@@ -189,7 +190,7 @@ static sl_rc connect_and_test(struct sl *sl, const struct sl_connector *connecto
     result->away = rc != SL_OK;
     if (!result->away)
         return test_keeper_speed_and_rights(connector->os, k, result, err);
-    sl_keepers_copy_first_line(result->trouble, sizeof result->trouble, cause.text);
+    SL_SET_FIRST_LINE(result->trouble, &cause);
     if (rc == SL_E_REFUSED)
         warn_access_refused(sl, info, cause.text);
     return SL_OK;

@@ -340,7 +340,7 @@ static sl_rc finish_interrupted_invite(struct invite_run *run, struct sl_err *er
         SL_TRY(
             sl_production_find_locker(run->prod.vault, run->job->grants[n], &run->grants[n], err));
     return is_invitation_in_journal(run) ? sl_resume_mark_finished(&run->resume, err)
-                                         : sl_entry_writer_fail_unsent("", err);
+                                         : sl_entry_writer_fail_unsent(NULL, err);
 }
 
 /* The invitation includes the entries that prove the membership, because the keepers that the

@@ -21,14 +21,15 @@ static sl_rc fail_cannot_store(const struct offload *o, unsigned slot, struct sl
     const char *alias = o->slots[slot].info->alias;
 
     return sl_fail_as(
-        err, SL_E_SYSTEM, SL_TAG("keeper-refuses", .keeper = alias),
+        err, SL_E_SYSTEM,
+        SL_TAG("keeper-refuses", .keeper = alias, .cause = sl_uploader_spool_error(o->uploader)),
         _("the data for keeper '%s' can be stored neither at the keeper nor in the spool\n"
           "  do not format the card, and delete nothing at the keeper; make room on this computer, "
           "or leave the keeper out with --without %s\n"
           "  the spool: %s\n"
           "  the keeper: %s"),
-        alias, alias, sl_uploader_spool_error(o->uploader),
-        sl_uploader_queue_status(o->uploader, slot)->first_error);
+        alias, alias, sl_uploader_spool_error(o->uploader)->text,
+        sl_uploader_queue_status(o->uploader, slot)->first_error.text);
 }
 
 /* SHOOT-7: the connected disks of other sets get the entries too, unless only their reserve is

@@ -12,6 +12,7 @@
 #include "keeper/login_guard.h"
 #include "keeper/room.h"
 #include "offload/internal.h"
+#include "transfer/fetch.h"
 
 #define RECORD_BYTES 1536u /* approximate space that one file takes in the roll's MHL and reports */
 
@@ -62,15 +63,14 @@ static void set_keeper_reachable_or_warn(struct offload *o, struct keeper_slot *
     queue->refuses = sl_upload_error_is_refusal(rc);
     if (rc == SL_OK)
         return;
-    (void)snprintf(queue->first_error, sizeof queue->first_error, "%.*s",
-                   (int)strcspn(cause->text, "\n"), cause->text);
+    sl_keep_first_error(&queue->first_error, cause);
     if (is_elsewhere)
         (void)snprintf(text, sizeof text,
                        _("keeper '%s' is not plugged in: its data waits in the spool"),
                        slot->info->alias);
     else
         (void)snprintf(text, sizeof text, _("keeper '%s': %s"), slot->info->alias,
-                       queue->first_error);
+                       queue->first_error.text);
     sl_reporter_say(o->args->reporter, is_elsewhere ? SL_SAY_INFO : SL_SAY_WARNING, NULL, "%s",
                     text);
     queue->error_reported = true;

@@ -281,7 +281,7 @@ sl_rc sl_unplug_fail_if_keeper_gone(struct offload *o, struct sl_err *err)
         const struct sl_upload_status *queue =
             o->uploader != NULL ? sl_uploader_queue_status(o->uploader, i) : &o->slots[i].queue;
         if (queue->state == SL_UPLOAD_UNREACHABLE)
-            rc = fail_keeper_gone(o, i, queue->first_error, err);
+            rc = fail_keeper_gone(o, i, queue->first_error.text, err);
     }
     sl_mutex_unlock(o->mutex);
     return rc;

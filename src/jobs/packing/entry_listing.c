@@ -92,8 +92,8 @@ static sl_rc list_and_record_entries_at_keeper(struct sl_packing *run, size_t in
     sl_rc rc =
         sl_keeper_list(keeper, SL_OBJECT_ENTRY, collect_stored_entry_name, &names, NULL, &cause);
     SL_TRY(sl_check_cancelled(run->sl, err));
-    if (rc == SL_OK && keeper->list_error[0] != '\0')
-        rc = sl_fail(&cause, SL_E_RETRY, "%s", keeper->list_error);
+    if (rc == SL_OK && keeper->list_error.text[0] != '\0')
+        rc = sl_fail_from(&cause, SL_E_RETRY, &keeper->list_error);
     if (names.count > 0)
         SL_TRY(merge_entry_names_into_parcel_record(run, &info->id, &names, listing, err));
     if (rc != SL_OK)

@@ -6,7 +6,6 @@
 #include "packing/journal_shards.h"
 
 #include "base/message.h"
-#include "base/refusal_text.h"
 #include "context/production_state.h"
 #include "transfer/findings.h"
 
@@ -80,13 +79,16 @@ static void warn_of_dispute(struct sl_journal_shards *reader, size_t roll)
 }
 
 static void warn_once_of_refusal(struct sl_journal_shards *reader, size_t keeper_index,
-                                 const char *error)
+                                 const struct sl_err *error)
 {
-    if (!sl_refusal_text_matches(error) || (reader->refusing_servers >> keeper_index & 1) != 0)
+    const char *alias = reader->journal->vault->keepers[keeper_index].alias;
+
+    if (!sl_meaning_is_refusal(&error->meaning) ||
+        (reader->refusing_servers >> keeper_index & 1) != 0)
         return;
     reader->refusing_servers |= 1u << keeper_index;
-    sl_warn(reader->source->sl, NULL, _("keeper '%s' is unreachable: %s"),
-            reader->journal->vault->keepers[keeper_index].alias, error);
+    sl_warn(reader->source->sl, SL_TAG("keeper-unreachable", .keeper = alias, .cause = error),
+            _("keeper '%s' is unreachable: %s"), alias, error->text);
 }
 
 /* Passes on one keeper's shard if it is valid. *ret says what was found. */
@@ -107,7 +109,8 @@ static sl_rc fetch_shard_and_pass_to_callback(struct sl_journal_shards *reader,
     pack.skip = ~(1u << from.keeper_index);
     sl_rc rc = sl_fetcher_get_shards(reader->fetcher, &pack, &fetched, err);
     *ret = fetched.results[from.keeper_index].state;
-    warn_once_of_refusal(reader, from.keeper_index, fetched.results[from.keeper_index].first_error);
+    warn_once_of_refusal(reader, from.keeper_index,
+                         &fetched.results[from.keeper_index].first_error);
     if (sl_copy_is_lost(*ret) && !fetched.results[from.keeper_index].unfilled)
         sl_source_warn_of_damaged_keeper(reader->source, from.keeper_index);
     if (rc == SL_OK && fetched.count > 0)
@@ -163,7 +166,7 @@ sl_rc sl_journal_shards_read(struct sl_journal_shards *reader, size_t roll, stru
         if (!j->keepers[c.keeper_index].unreachable)
             SL_TRY(fetch_shard_and_pass_to_callback(reader, pack, c, each, ctx, &state, err));
         else
-            warn_once_of_refusal(reader, c.keeper_index, j->keepers[c.keeper_index].first_error);
+            warn_once_of_refusal(reader, c.keeper_index, &j->keepers[c.keeper_index].first_error);
         has_shard[c.shard] = sl_copy_matches(state);
         good += sl_copy_matches(state) ? 1 : 0;
         absent |= state == SL_COPY_UNREACHABLE ? 1u << c.keeper_index : 0;

@@ -173,11 +173,18 @@ static sl_rc report_skipped_rolls(struct sl_source *base, uint64_t *unknown_pack
         if (!base->rolls[i].only_on_request)
             continue;
         const struct sl_roll roll = get_journal_roll(s, i);
-        sl_warn(base->sl, NULL, _("roll %s is packed only if you name it: %s"), roll.number,
-                is_misread_with_good_successor(s->journal, &roll)
-                    ? _("it is misread, and its card has a later roll")
-                : roll.revoked ? _("the administrator rejected it")
-                               : _("it was given up as lost"));
+        struct sl_err why = { 0 };
+        if (is_misread_with_good_successor(s->journal, &roll))
+            (void)sl_fail_as(&why, SL_E_BROKEN, SL_TAG("roll-misread"),
+                             _("it is misread, and its card has a later roll"));
+        else if (roll.revoked)
+            (void)sl_fail_as(&why, SL_E_REFUSED, SL_TAG("roll-untrusted"),
+                             _("the administrator rejected it"));
+        else
+            (void)sl_fail_as(&why, SL_E_MISSING, SL_TAG("roll-given-up"),
+                             _("it was given up as lost"));
+        sl_warn(base->sl, SL_TAG("roll-not-packed", .roll = roll.number, .cause = &why),
+                _("roll %s is packed only if you name it: %s"), roll.number, why.text);
     }
     /* A full set's entries were copied to the next set, and a spare set has no rolls. */
     for (unsigned set = 1; set <= sl_sets_newest(v->keepers, v->keeper_count); set++)

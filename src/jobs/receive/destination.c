@@ -182,10 +182,10 @@ static void load_receipt(struct sl_receive_run *run)
         sl_sha256_of(sl_buf_view(&content), run->receipt_hash);
     if (rc == SL_OK || rc == SL_E_MISSING)
         return;
-    sl_warn(run->sl, SL_CAUSE(&cause),
-            _("%s\n"
-              "  everything in '%s' is verified again, and earlier parcels may be asked for"),
-            cause.text, sl_printable(run->job->to).text);
+    (void)sl_advise(&cause, rc, SL_TAG("parcels-verified-again"),
+                    _("everything in '%s' is verified again, and earlier parcels may be asked for"),
+                    sl_printable(run->job->to).text);
+    sl_warn(run->sl, SL_CAUSE(&cause), "%s", cause.text);
     sl_catalogue_clear(&run->catalogue);
     sl_catalogue_init(&run->catalogue);
 }

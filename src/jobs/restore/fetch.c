@@ -10,7 +10,6 @@
 
 #include "base/aligned_memory.h"
 #include "base/message.h"
-#include "base/refusal_text.h"
 #include "restore/internal.h"
 #include "restore/record_damage.h"
 #include "transfer/fetch_salvage.h"
@@ -166,10 +165,11 @@ static void identify_forged_shards(struct pack_fetch *fetch, const unsigned *cho
             memcmp(slice, fetched->object[i] + SL_SHARD_HEADER_BYTES, SL_SLICE_BYTES) == 0)
             continue;
         fetch->pack_job->forged_mask |= 1u << fetched->keeper_index[i];
-        sl_keep_first_error_line(
-            result->first_error, sizeof result->first_error,
-            _("a keeper's shard is wrong: it is correctly authenticated, but does not "
-              "fit the other shards of its pack"));
+        struct sl_err cause = { 0 };
+        (void)sl_fail_as(&cause, SL_E_BROKEN, SL_TAG("copy-forged"),
+                         _("a keeper's shard is wrong: it is correctly authenticated, but does not "
+                           "fit the other shards of its pack"));
+        sl_keep_first_error(&result->first_error, &cause);
         sl_fetcher_demote_keeper(fetch->r->fetcher, fetched->keeper_index[i]);
     }
     free(slice);
@@ -346,7 +346,7 @@ static bool is_pack_refused(const struct pack_fetch *fetch)
         if (!fetched->results[i].finished || fetched->results[i].state != SL_COPY_UNREACHABLE)
             continue;
         unread++;
-        refused |= sl_refusal_text_matches(fetched->results[i].first_error);
+        refused |= sl_meaning_is_refusal(&fetched->results[i].first_error.meaning);
     }
     return refused && fetched->count + unread >= fetch->plan->need;
 }
@@ -478,9 +478,9 @@ void sl_restore_add_pack_to_keeper_reports(struct restore *r, const struct pack_
         r->missing[i] +=
             result->state == SL_COPY_MISSING && !result->unfilled && !result->unreadable ? 1 : 0;
         /* An earlier error may be about a copy that a repair has replaced. */
-        if (k->lied_shards + k->lied_slips == 0 && sl_refusal_text_matches(result->first_error))
-            k->first_trouble[0] = '\0';
-        sl_keep_first_error_line(k->first_trouble, sizeof k->first_trouble, result->first_error);
+        if (k->first_trouble[0] == '\0' || (k->lied_shards + k->lied_slips == 0 &&
+                                            sl_meaning_is_refusal(&result->first_error.meaning)))
+            SL_SET_FIRST_LINE(k->first_trouble, &result->first_error);
     }
 }
 
@@ -504,7 +504,6 @@ sl_rc sl_restore_fetch_and_decrypt_stage(void *ctx, void *item, struct sl_pipeli
         return sl_fail_from(err, rc, &cause);
     pack_job->failed = rc != SL_OK;
     if (pack_job->failed)
-        (void)snprintf(pack_job->failure_reason, sizeof pack_job->failure_reason, "%.*s",
-                       (int)sizeof pack_job->failure_reason - 1, cause.text);
+        pack_job->failure = cause;
     return sl_pipeline_push(pipeline, pack_job, err);
 }

@@ -129,7 +129,7 @@ struct pack_job {
     size_t step;      /* index in the plan's steps */
     uint8_t *content; /* plaintext, at the same offsets as in the pack's content */
     bool failed;
-    char failure_reason[200];
+    struct sl_err failure;
     struct sl_fetched_shards fetched; /* the keepers' results are kept until they are reported */
     /* keepers (bit i: keeper i) whose authenticated shard does not belong to the pack */
     uint32_t forged_mask;
@@ -141,7 +141,7 @@ struct unlisted_shards { /* shards missing from a keeper's list */
     uint64_t count;
     uint64_t repeats; /* further fetches of those shards, each of which fails again */
     bool unreachable;
-    char error_text[256];
+    struct sl_err first_error;
 };
 
 /* One fetch of a pack, in a restore of some files. */
@@ -371,9 +371,9 @@ sl_rc sl_restore_new_decryptor(const struct sl_restore_pack *p, sl_pack_payload_
 /* stream.c: streams all wanted lines of the plan to r->sink. SL_E_BROKEN: some data cannot be
  * rebuilt. SL_E_RETRY: it cannot be rebuilt at present, and a keeper is unreachable. */
 sl_rc sl_restore_stream_part(struct restore *r, struct sl_err *err);
-/* Fails with `reason`: SL_E_RETRY if an unreachable keeper may have the data, otherwise
- * SL_E_BROKEN. */
-sl_rc sl_restore_fail_missing_data(const struct restore *r, const char *reason, struct sl_err *err);
+/* Call this after describing missing data in *err. Returns SL_E_RETRY, with advice, if an
+ * unreachable keeper may have the data, and otherwise `rc`. */
+sl_rc sl_restore_explain_missing_data(const struct restore *r, sl_rc rc, struct sl_err *err);
 
 /* shard_search.c: searches for k shards that decrypt, when all tags are valid but the first choice
  * fails. */

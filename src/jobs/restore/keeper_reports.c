@@ -36,7 +36,7 @@ static void count_unlisted_shards(void *ctx, size_t keeper_index)
              : sl_restore_count_unlisted_needed_packs(r, keeper_index, &cause)) == SL_OK)
         return;
     unlisted->unreachable = true;
-    sl_keep_first_error_line(unlisted->error_text, sizeof unlisted->error_text, cause.text);
+    sl_keep_first_error(&unlisted->first_error, &cause);
 }
 
 static void mark_needed_packs_counted(struct restore *r)
@@ -100,8 +100,8 @@ void sl_restore_fill_keeper_reports_from_journal(struct restore *r)
         k->lost = sl_vault_keeper_is_lost(r->args->vault, i);
         k->lied_slips = j->keepers[i].lied;
         k->lacks_slips = j->keepers[i].missing;
-        sl_keep_first_error_line(k->first_trouble, sizeof k->first_trouble,
-                                 j->keepers[i].first_error);
+        if (k->first_trouble[0] == '\0')
+            SL_SET_FIRST_LINE(k->first_trouble, &j->keepers[i].first_error);
     }
 }
 
@@ -125,8 +125,8 @@ void sl_restore_tally_missing_and_withheld(struct restore *r)
         const struct unlisted_shards *unlisted = &r->unlisted[i];
         report->lacks_shards += unlisted->count;
         report->away |= unlisted->unreachable;
-        sl_keep_first_error_line(report->first_trouble, sizeof report->first_trouble,
-                                 unlisted->error_text);
+        if (report->first_trouble[0] == '\0')
+            SL_SET_FIRST_LINE(report->first_trouble, &unlisted->first_error);
     }
     count_withheld_as_lies(r);
 }

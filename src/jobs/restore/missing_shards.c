@@ -161,7 +161,7 @@ static sl_rc shard_lookup_init(const struct sl_journal *j, size_t keeper_index,
     lookup->keeper = j->keepers[keeper_index].handle;
     /* The keeper was unreachable when the journal was loaded, so do not wait for it again. */
     if (lookup->keeper == NULL)
-        return sl_fail(err, SL_E_RETRY, "%s", j->keepers[keeper_index].first_error);
+        return sl_fail_from(err, SL_E_RETRY, &j->keepers[keeper_index].first_error);
     return sl_mac_new(&lookup->name_mac, err);
 }
 

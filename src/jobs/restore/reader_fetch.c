@@ -12,7 +12,6 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "base/refusal_text.h"
 #include "home/lost_keepers.h"
 #include "keeper/other_copies.h"
 #include "restore/reader_internal.h"
@@ -196,7 +195,7 @@ void sl_reader_ask_other_keepers_if_late(struct sl_reader *reader, struct leaf_l
 /* ---- keepers that return altered data ---- */
 
 static void avoid_and_warn_of_lying_keeper(struct sl_reader *reader, unsigned keeper_index,
-                                           const char *reason)
+                                           const struct sl_err *cause)
 {
     struct request_queue *queue = &reader->queues[keeper_index];
     uint64_t now = sl_reader_now_ns(reader),
@@ -206,21 +205,26 @@ static void avoid_and_warn_of_lying_keeper(struct sl_reader *reader, unsigned ke
     if (queue->last_warning_ns != 0 && now - queue->last_warning_ns < interval_ns)
         return;
     queue->last_warning_ns = now;
-    sl_reporter_warn(
-        reader->args.reporter,
-        SL_TAG("keeper-damaged", .keeper = reader->args.vault->keepers[keeper_index].alias),
-        _("keeper '%s' lied: it returned altered data, which was discarded\n"
-          "  %.*s\n"
-          "  to rebuild the data, run: safelight repair"),
-        reader->args.vault->keepers[keeper_index].alias, (int)strcspn(reason, "\n"), reason);
+    sl_reporter_warn(reader->args.reporter,
+                     SL_TAG("keeper-damaged",
+                            .keeper = reader->args.vault->keepers[keeper_index].alias,
+                            .cause = cause),
+                     _("keeper '%s' lied: it returned altered data, which was discarded\n"
+                       "  %.*s\n"
+                       "  to rebuild the data, run: safelight repair"),
+                     reader->args.vault->keepers[keeper_index].alias,
+                     (int)strcspn(cause->text, "\n"), cause->text);
 }
 
 void sl_reader_avoid_and_warn_of_forging_keeper(struct sl_reader *reader, unsigned keeper_index)
 {
-    avoid_and_warn_of_lying_keeper(
-        reader, keeper_index,
+    struct sl_err cause = { 0 };
+
+    (void)sl_fail_as(
+        &cause, SL_E_BROKEN, SL_TAG("copy-forged"),
         _("a keeper's shard is wrong: it is correctly authenticated, but does not fit the other "
           "shards of its pack"));
+    avoid_and_warn_of_lying_keeper(reader, keeper_index, &cause);
 }
 
 /* ---- handling responses; the caller holds the reader's mutex ---- */
@@ -292,7 +296,7 @@ static void deliver_fetched_leaves(struct sl_reader *reader, struct leaf_request
 static void warn_of_refusing_keeper(struct sl_reader *reader, unsigned keeper_index,
                                     const struct sl_err *cause)
 {
-    if (!sl_refusal_text_matches(cause->text) || reader->queues[keeper_index].refusal_reported)
+    if (!sl_meaning_is_refusal(&cause->meaning) || reader->queues[keeper_index].refusal_reported)
         return;
     reader->queues[keeper_index].refusal_reported = true;
     sl_reporter_warn(reader->args.reporter,
@@ -315,7 +319,7 @@ static void note_failure_and_try_others(struct sl_reader *reader, struct leaf_re
             sl_reader_now_ns(reader) + KEEPER_BACKOFF_MS * UINT64_C(1000000);
     warn_of_refusing_keeper(reader, request->keeper_index, cause);
     if (copy_state == SL_COPY_ALTERED)
-        avoid_and_warn_of_lying_keeper(reader, request->keeper_index, cause->text);
+        avoid_and_warn_of_lying_keeper(reader, request->keeper_index, cause);
     if (copy_state == SL_COPY_MISSING)
         load->pack->missing_mask |= 1u << request->keeper_index;
     /* SL_E_RETRY is never replaced by another error, because an unreachable keeper may return. */
@@ -404,7 +408,7 @@ static sl_rc read_leaves_under_any_shard_name(struct sl_reader *reader, struct w
             return rc;
         /* A refused name may hold the repaired copy, so an earlier name's damage does not count. */
         if (worst == SL_E_MISSING || sl_copy_state_from_error(rc) == SL_COPY_ALTERED ||
-            sl_refusal_text_matches(cause.text))
+            sl_meaning_is_refusal(&cause.meaning))
             worst = sl_fail_from(err, rc, &cause);
         if (sl_copy_state_from_error(rc) == SL_COPY_UNREACHABLE)
             return worst;

@@ -86,8 +86,10 @@ static void discard_unfinished_file(struct restore *r)
     if (r->continued_file == NULL)
         return;
     r->result->failed_files++;
-    (void)sl_fail(&cause, SL_E_BROKEN, _("'%s' was not restored: its end is missing"),
-                  sl_restore_display_path(r->continued_file->path, name));
+    const char *file = sl_restore_display_path(r->continued_file->path, name);
+    (void)sl_fail(&cause, SL_E_BROKEN, _("its end is missing"));
+    (void)sl_fail_as(&cause, SL_E_BROKEN, SL_TAG("file-failed", .file = file, .cause = &cause),
+                     _("'%s' was not restored: %s"), file, cause.text);
     sl_restore_record_failure_and_warn(r, &cause);
     sl_restore_discard_open_file(r, SL_TAKE(r->continued_file));
 }

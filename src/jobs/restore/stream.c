@@ -11,18 +11,16 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-sl_rc sl_restore_fail_missing_data(const struct restore *r, const char *reason, struct sl_err *err)
+sl_rc sl_restore_explain_missing_data(const struct restore *r, sl_rc rc, struct sl_err *err)
 {
     bool unreachable = false;
 
     for (unsigned i = 0; i < r->result->keeper_count; i++)
         unreachable |= r->result->keepers[i].away;
     return unreachable
-               ? sl_fail(err, SL_E_RETRY,
-                         _("%s\n"
-                           "  an unreachable keeper may have the missing data: try again later"),
-                         reason)
-               : sl_fail(err, SL_E_BROKEN, "%s", reason);
+               ? sl_advise(err, SL_E_RETRY, SL_TAG("too-few-reachable"),
+                           _("an unreachable keeper may have the missing data: try again later"))
+               : rc;
 }
 
 /* For a file that is split between parts, cursor->offset is the number of bytes already streamed.
@@ -32,10 +30,11 @@ static sl_rc begin_streamed_file(struct restore *r, const struct plan_line *l, s
     struct plan_cursor *cursor = &r->write_cursor;
 
     if (l->from != cursor->offset)
-        return sl_restore_fail_missing_data(
+        return sl_restore_explain_missing_data(
             r,
-            cursor->offset > 0 ? _("the end of a file is missing")
-                               : _("the beginning of this file could not be restored"),
+            sl_fail(err, SL_E_BROKEN,
+                    cursor->offset > 0 ? _("the end of a file is missing")
+                                       : _("the beginning of this file could not be restored")),
             err);
     if (l->from > 0)
         return SL_OK;
@@ -84,7 +83,8 @@ static sl_rc stream_files_in_pack_to_sink(struct restore *r, const struct pack_j
             if (pack_job == NULL || e->step > pack_job->step)
                 return SL_OK;
             if (pack_job->failed)
-                return sl_restore_fail_missing_data(r, pack_job->failure_reason, err);
+                return sl_restore_explain_missing_data(
+                    r, sl_fail_from(err, SL_E_BROKEN, &pack_job->failure), err);
             struct sl_view bytes = { pack_job->content + e->offset, e->bytes };
             sl_sha256_update(r->hash, bytes);
             SL_TRY(r->sink->put(r->sink->ctx, bytes, err));
@@ -136,8 +136,11 @@ sl_rc sl_restore_stream_part(struct restore *r, struct sl_err *err)
     /* sl_restore_plan_pack_order() could not locate a file's packs, and has already reported the
      * reason. */
     if (count_wanted_manifest_lines(r->plan) < wanted)
-        return sl_restore_fail_missing_data(
-            r, _("this file cannot be rebuilt from the data at the keepers"), err);
+        return sl_restore_explain_missing_data(
+            r,
+            sl_fail_as(err, SL_E_BROKEN, SL_TAG("cannot-rebuild"),
+                       _("this file cannot be rebuilt from the data at the keepers")),
+            err);
     /* Start at the first line, because sl_restore_plan_pack_order() may have reordered the
      * lines. */
     r->write_cursor.line = r->write_cursor.extent = 0;

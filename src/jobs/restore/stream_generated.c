@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "base/refusal_text.h"
 #include "restore/internal.h"
 
 struct generated_stream {
@@ -55,9 +54,11 @@ static sl_rc fetch_pack_of_extent(struct generated_stream *stream, const struct 
     /* The caller gets no report on the keepers, so the error must name a refusal. */
     for (unsigned i = 0; rc == SL_E_BROKEN && i < r->result->keeper_count; i++) {
         const struct sl_keeper_report *k = &r->result->keepers[i];
-        if (!k->lost && sl_refusal_text_matches(k->first_trouble))
-            return sl_fail(err, SL_E_RETRY, _("keeper '%s' is unreachable: %s"), k->alias,
-                           k->first_trouble);
+        if (!k->lost && sl_meaning_is_refusal(&k->first_trouble_meaning))
+            return sl_fail_as(err, SL_E_RETRY,
+                              SL_TAG("keeper-unreachable", .keeper = k->alias,
+                                     .cause = SL_MESSAGE_AS_ERROR(k->first_trouble)),
+                              _("keeper '%s' is unreachable: %s"), k->alias, k->first_trouble);
     }
     return rc;
 }

@@ -35,8 +35,9 @@ static sl_rc stream_file_from_part(struct restore *r, bool *finished, struct sl_
     if (l == NULL)
         return SL_OK;
     if (l->from != r->write_cursor.offset)
-        return sl_restore_fail_missing_data(
-            r, _("the beginning of this file could not be restored"), err);
+        return sl_restore_explain_missing_data(
+            r, sl_fail(err, SL_E_BROKEN, _("the beginning of this file could not be restored")),
+            err);
     *finished = r->args->dry_run || l->until == l->size;
     if (l->from == 0)
         SL_TRY(r->sink->begin(r->sink->ctx, l->size, err));
@@ -69,14 +70,16 @@ static sl_rc stream_one_file_from_all_parts(struct restore *r, struct sl_err *er
     if (finished)
         return SL_OK;
     if (part_error.rc != SL_OK)
-        return sl_restore_fail_missing_data(r, part_error.text, err);
+        return sl_restore_explain_missing_data(r, sl_fail_from(err, SL_E_BROKEN, &part_error), err);
     if (r->write_cursor.offset > 0)
-        return sl_restore_fail_missing_data(r, _("the end of this file is missing"), err);
+        return sl_restore_explain_missing_data(
+            r, sl_fail(err, SL_E_BROKEN, _("the end of this file is missing")), err);
     if (!roll->complete)
-        return sl_restore_fail_missing_data(
+        return sl_restore_explain_missing_data(
             r,
-            _("this file is not in the roll: the roll is incomplete, and the file "
-              "may be in the part that is missing"),
+            sl_fail(err, SL_E_BROKEN,
+                    _("this file is not in the roll: the roll is incomplete, and the file "
+                      "may be in the part that is missing")),
             err);
     return sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
                       _("roll '%s' has no such file or folder"), roll->name);

@@ -32,13 +32,14 @@ static sl_rc stream_wanted_files_of_roll(struct restore *r, struct sl_err *err)
         SL_TRY(sl_reporter_check_cancelled(r->args->reporter, err));
         sl_rc rc = sl_restore_plan_load_part(r, i, &cause);
         if (rc == SL_E_BROKEN || rc == SL_E_REFUSED)
-            return sl_restore_fail_missing_data(r, cause.text, err);
+            return sl_restore_explain_missing_data(r, sl_fail_from(err, SL_E_BROKEN, &cause), err);
         if (rc != SL_OK)
             return sl_fail_from(err, rc, &cause);
         SL_TRY(stream_files_from_part(r, err));
     }
     if (r->write_cursor.offset > 0 || r->result->files - files_before < r->args->path_count)
-        return sl_restore_fail_missing_data(r, _("the end of a file is missing"), err);
+        return sl_restore_explain_missing_data(
+            r, sl_fail(err, SL_E_BROKEN, _("the end of a file is missing")), err);
     return SL_OK;
 }
 

@@ -192,7 +192,7 @@ static void hash_extent_or_fail_file(struct restore *r, struct plan_line *l,
     }
     if (!sl_restore_is_in_one_pack(r->plan, l))
         return;
-    (void)sl_fail(&cause, SL_E_BROKEN, "%s", pack_job->failure_reason);
+    (void)sl_fail_from(&cause, SL_E_BROKEN, &pack_job->failure);
     sl_restore_report_failed_file(r, l, &cause);
     l->wanted = false;
 }

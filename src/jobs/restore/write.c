@@ -62,7 +62,7 @@ static void write_extent(struct restore *r, struct plan_line *l, const struct pa
     if (f->cause.rc != SL_OK)
         return;
     if (pack_job->failed)
-        (void)sl_fail(&f->cause, SL_E_BROKEN, "%s", pack_job->failure_reason);
+        (void)sl_fail_from(&f->cause, SL_E_BROKEN, &pack_job->failure);
     else if (sl_os_pwrite_all(r->os, f->fd.fd, pack_job->content + e->offset, e->bytes,
                               (off_t)file_offset) != 0)
         (void)sl_fail_errno(&f->cause, _("cannot write to the destination"));

@@ -256,7 +256,9 @@ static struct sl_err describe_misread_roll(const struct sl_roll *roll, const str
 
 void sl_misread_warn(struct sl *sl, const struct sl_roll *roll, const struct sl_misread *m)
 {
-    sl_warn(sl, NULL, "%s", describe_misread_roll(roll, m).text);
+    const struct sl_err warning = describe_misread_roll(roll, m);
+
+    sl_warn(sl, SL_CAUSE(&warning), "%s", warning.text);
 }
 
 sl_rc sl_misread_fail_with_advice(struct sl *sl, const struct sl_production *prod,

@@ -35,11 +35,13 @@ void sl_restore_warn_of_faulty_keepers(struct sl *sl, const struct sl_vault *v,
                     _("keeper '%s' lacks data that came in parcels\n"
                       "  to copy it there, run: safelight keeper fill %s"),
                     k->alias, sl_shell_quoted(k->alias).text);
+        const struct sl_err *cause = SL_MESSAGE_AS_ERROR(k->first_trouble);
         /* With a received copy, sl_received_report_copy_in_use() has named the keeper. */
         if (k->away && replaced == 0 && (unplugged >> i & 1) == 0)
-            sl_warn(sl, NULL, _("keeper '%s' is unreachable: %s"), k->alias, k->first_trouble);
+            sl_warn(sl, SL_TAG("keeper-unreachable", .keeper = k->alias, .cause = cause),
+                    _("keeper '%s' is unreachable: %s"), k->alias, k->first_trouble);
         if (k->lied_shards + k->lied_slips > 0)
-            sl_warn(sl, SL_TAG("keeper-damaged", .keeper = k->alias),
+            sl_warn(sl, SL_TAG("keeper-damaged", .keeper = k->alias, .cause = cause),
                     _("keeper '%s' lied: it returned altered data for %s\n"
                       "  %s\n"
                       "  to rebuild the data, run: safelight repair"),
@@ -47,7 +49,7 @@ void sl_restore_warn_of_faulty_keepers(struct sl *sl, const struct sl_vault *v,
                     sl_amount_format_shards_and_entries(k->lied_shards, k->lied_slips).text,
                     k->first_trouble);
         if (!k->away && k->lacks_shards + k->lacks_slips > unrepairable[i])
-            sl_warn(sl, SL_TAG("keeper-missing", .keeper = k->alias),
+            sl_warn(sl, SL_TAG("keeper-missing", .keeper = k->alias, .cause = cause),
                     _("keeper '%s' lacks %s%s%s\n"
                       "  to rebuild the data, run: safelight repair"),
                     k->alias,

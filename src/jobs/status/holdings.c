@@ -130,7 +130,7 @@ static sl_rc ask_keeper(void *ctx, size_t k, unsigned worker, struct sl_err *err
     /* The keeper was unreachable when the journal was loaded, so do not wait for it again. A
      * received copy must not count for the health. */
     if (keeper == NULL || keeper->is_received)
-        return sl_fail(err, SL_E_RETRY, "%s", q->j->keepers[k].first_error);
+        return sl_fail_from(err, SL_E_RETRY, &q->j->keepers[k].first_error);
     sl_keepers_describe_location(keeper, &q->status->lines[k], &q->survey->locations[k]);
     q->survey->absent[k] = sl_pack_runs_new(q->j);
     q->answers[k] = sl_table_new(q->j->pager, sizeof(struct roll_answer));
@@ -161,9 +161,9 @@ static void fill_keeper_reports(struct holdings_query *q,
         line->behind = keeper->behind;
         line->slips = sl_journal_count_listed_entries(q->j, i);
         line->listed = !report->away;
-        (void)snprintf(report->first_trouble, sizeof report->first_trouble, "%s",
-                       keeper->first_error);
-        sl_keep_first_error_line(line->trouble, sizeof line->trouble, results->cause[i].text);
+        SL_SET_FIRST_LINE(report->first_trouble, &keeper->first_error);
+        if (line->trouble[0] == '\0')
+            SL_SET_FIRST_LINE(line->trouble, &results->cause[i]);
         line->counted = report->away ? 0 : now.tv_sec;
         if (report->away)
             line->shards = report->lacks_shards = q->holdings->disks.spot_checked[i] = 0;

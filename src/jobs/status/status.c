@@ -273,8 +273,8 @@ static void fill_keeper_reachability(struct sl_status *status)
 {
     for (unsigned i = 0; i < status->keeper_count; i++) {
         status->keepers[i].away = status->lines[i].away;
-        memcpy(status->keepers[i].first_trouble, status->lines[i].trouble,
-               sizeof status->lines[i].trouble);
+        SL_SET_FIRST_LINE(status->keepers[i].first_trouble,
+                          SL_MESSAGE_AS_ERROR(status->lines[i].trouble));
     }
 }
 

@@ -117,7 +117,7 @@ static void warn_about_keepers(struct sl_cli_out *o, const struct sl_checked *r)
                                            .lacks_shards = k->lacks_shards,
                                            .lacks_slips = k->lacks_slips };
         (void)snprintf(report.alias, sizeof report.alias, "%s", k->alias);
-        (void)snprintf(report.first_trouble, sizeof report.first_trouble, "%s", k->first_trouble);
+        SL_SET_FIRST_LINE(report.first_trouble, SL_MESSAGE_AS_ERROR(k->first_trouble));
         sl_cli_warn_about_keeper(o, &report);
     }
 }

@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "base/refusal_text.h"
 #include "cli/cmd.h"
 #include "cli/health_line.h"
 #include "cli/message_json.h"
@@ -42,10 +41,12 @@ const char *sl_cmd_repair_help(void)
 static void warn_keeper_unreachable(struct sl_cli_out *o, const struct sl_repaired_keeper *k)
 {
     const struct sl_cli_safe_text name = sl_cli_escape(k->alias);
+    const struct sl_tag *tag =
+        SL_TAG("keeper-unreachable", .keeper = name.text, .cause = SL_MESSAGE_AS_ERROR(k->trouble));
     char first_line[sizeof name.text + 300];
 
-    if (sl_refusal_text_matches(k->trouble)) {
-        sl_cli_warn(o, NULL, _("keeper '%s' is unreachable: %s"), name.text, k->trouble);
+    if (sl_meaning_is_refusal(&k->trouble_meaning)) {
+        sl_cli_warn(o, tag, _("keeper '%s' is unreachable: %s"), name.text, k->trouble);
         return;
     }
     if (k->reached != 0)
@@ -54,7 +55,7 @@ static void warn_keeper_unreachable(struct sl_cli_out *o, const struct sl_repair
                        sl_cli_format_local_time(k->reached).text);
     else
         (void)snprintf(first_line, sizeof first_line, _("keeper '%s' is unreachable"), name.text);
-    sl_cli_warn(o, NULL,
+    sl_cli_warn(o, tag,
                 _("%s%s%s\n"
                   "  connect it and run repair again; if it is gone for good, replace it:\n"
                   "    safelight keeper lost %s\n"
@@ -68,17 +69,21 @@ static void warn_if_keeper_not_repairable(struct sl_cli_out *o, const struct sl_
     const struct sl_cli_safe_text name = sl_cli_escape(k->alias);
 
     if (k->obstacle == SL_OBSTACLE_CREDENTIALS)
-        sl_cli_warn(o, SL_TAG("keeper-not-writable", .keeper = name.text),
+        sl_cli_warn(o,
+                    SL_TAG("keeper-not-writable", .keeper = name.text,
+                           .cause = SL_MESSAGE_AS_ERROR(k->trouble)),
                     _("keeper '%s' needs repair, but this key folder may not write there%s%s\n"
                       "  ask the administrator to run: safelight repair"),
                     name.text, k->trouble[0] != '\0' ? "\n  " : "", k->trouble);
     else if (k->obstacle == SL_OBSTACLE_STORAGE)
-        sl_cli_warn(o, SL_TAG("keeper-refuses", .keeper = name.text),
-                    _("keeper '%s' needs repair, but cannot store anything\n"
-                      "  %s\n"
-                      "  check its write access; if it is full, delete nothing, and replace it "
-                      "with a larger disk"),
-                    name.text, k->trouble);
+        sl_cli_warn(
+            o,
+            SL_TAG("keeper-refuses", .keeper = name.text, .cause = SL_MESSAGE_AS_ERROR(k->trouble)),
+            _("keeper '%s' needs repair, but cannot store anything\n"
+              "  %s\n"
+              "  check its write access; if it is full, delete nothing, and replace it "
+              "with a larger disk"),
+            name.text, k->trouble);
     else if (k->obstacle == SL_OBSTACLE_NAMES)
         sl_cli_warn(o, SL_TAG("keeper-worn-out", .keeper = name.text),
                     _("keeper '%s' has damaged the same file four times, and cannot be repaired\n"
@@ -278,7 +283,7 @@ static sl_rc run_repair(struct sl_cli *c, const struct sl_repair *job, struct sl
     }
     if (should_print)
         sl_cli_mark_verdict_printed(&c->out, line);
-    return sl_fail(err, rc, "%s", line);
+    return sl_fail_as(err, rc, SL_TAG("health-not-good"), "%s", line);
 }
 
 static sl_rc give_up_lost_data(struct sl_cli *c, const struct sl_give_up *job, struct sl_err *err)

@@ -17,31 +17,31 @@ bool sl_cli_keeper_has_problem(const struct sl_keeper_report *report)
 void sl_cli_warn_about_keeper(struct sl_cli_out *o, const struct sl_keeper_report *report)
 {
     struct sl_cli_safe_text name = sl_cli_escape(report->alias);
-    const char *first_problem = report->first_trouble;
-    const char *separator = first_problem[0] == '\0' ? "" : "\n  ";
+    const struct sl_err *cause = SL_MESSAGE_AS_ERROR(report->first_trouble);
+    const bool lied = report->lied_shards + report->lied_slips > 0;
+    const char *separator = cause->text[0] == '\0' ? "" : "\n  ";
 
     if (report->lost) /* The user marked this keeper as lost, and needs no warning about it. */
         return;
     if (report->away)
-        sl_cli_warn(o, SL_TAG("keeper-unreachable", .keeper = name.text),
-                    _("keeper '%s' is unreachable%s%s"), name.text, separator, first_problem);
-    if (report->lied_shards + report->lied_slips > 0)
+        sl_cli_warn(o, SL_TAG("keeper-unreachable", .keeper = name.text, .cause = cause),
+                    _("keeper '%s' is unreachable%s%s"), name.text, separator, cause->text);
+    if (lied)
         sl_cli_warn(
-            o, SL_TAG("keeper-damaged", .keeper = name.text),
+            o, SL_TAG("keeper-damaged", .keeper = name.text, .cause = cause),
             _("keeper '%s' lied: it returned altered data for %s%s%s\n"
               "  to rebuild the data, run: safelight repair"),
             name.text,
             sl_amount_format_shards_and_entries(report->lied_shards, report->lied_slips).text,
-            separator, first_problem);
+            separator, cause->text);
     if (report->lacks_shards + report->lacks_slips > 0)
         sl_cli_warn(
-            o, SL_TAG("keeper-missing", .keeper = name.text),
+            o, SL_TAG("keeper-missing", .keeper = name.text, .cause = lied ? NULL : cause),
             _("keeper '%s' is missing %s%s%s\n"
               "  to rebuild the data, run: safelight repair"),
             name.text,
             sl_amount_format_shards_and_entries(report->lacks_shards, report->lacks_slips).text,
-            report->lied_shards + report->lied_slips > 0 ? "" : separator,
-            report->lied_shards + report->lied_slips > 0 ? "" : first_problem);
+            lied ? "" : separator, lied ? "" : cause->text);
 }
 
 void sl_cli_keeper_report_json(struct sl_json_writer *writer, const struct sl_keeper_report *report)

@@ -9,7 +9,6 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "base/refusal_text.h"
 #include "cli/cmd.h"
 #include "cli/raid_list.h"
 #include "cli/rotation_output.h"
@@ -184,7 +183,7 @@ static void print_unreachable_keepers(struct sl_cli *c, const struct sl_status *
         if (!status->keepers[i].away || status->keepers[i].lost || (disks->stored >> i & 1) != 0)
             continue;
         /* Nobody has taken a server that refuses, and its reason is already printed. */
-        if (sl_refusal_text_matches(status->keepers[i].first_trouble))
+        if (sl_meaning_is_refusal(&status->keepers[i].first_trouble_meaning))
             continue;
         if ((disks->unplugged >> i & 1) == 0)
             sl_cli_print_wrapped(

@@ -145,5 +145,5 @@ sl_rc sl_s3_test_permissions(struct sl_keeper *k, struct sl_keeper_permissions *
                              struct sl_err *err);
 sl_rc sl_s3_measure_speed(struct sl_keeper *keeper, struct sl_view bytes, uint8_t *read_buffer,
                           struct sl_keeper_speed *ret, struct sl_err *err);
-sl_rc sl_s3_describe_deletion_protection(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
+sl_rc sl_s3_describe_deletion_protection(struct sl_keeper *k, struct sl_keeper_note *ret,
                                          struct sl_err *err);

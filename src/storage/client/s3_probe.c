@@ -333,7 +333,7 @@ static sl_rc fetch_bucket_setting(struct s3_keeper *k, const char *setting, bool
     return sl_xml_parse_small_document(sl_buf_view(&body), parse_bucket_setting_element, ret, err);
 }
 
-sl_rc sl_s3_describe_deletion_protection(struct sl_keeper *keeper, char ret[SL_KEEPER_NOTE_TEXT],
+sl_rc sl_s3_describe_deletion_protection(struct sl_keeper *keeper, struct sl_keeper_note *ret,
                                          struct sl_err *err)
 {
     struct s3_keeper *k = as_s3_keeper(keeper);
@@ -343,25 +343,25 @@ sl_rc sl_s3_describe_deletion_protection(struct sl_keeper *keeper, char ret[SL_K
     SL_TRY(fetch_bucket_setting(k, "object-lock", &lock_known, &b, err));
     SL_TRY(fetch_bucket_setting(k, "versioning", &versioning_known, &b, err));
     if (b.has_object_lock && k->lock_days > 0)
-        (void)snprintf(ret, SL_KEEPER_NOTE_TEXT,
+        SL_SET_MESSAGE(ret->text, NULL,
                        N_("this keeper's bucket locks objects: nobody can delete one for %u day",
                           "this keeper's bucket locks objects: nobody can delete one for %u days",
                           k->lock_days),
                        k->lock_days);
     else if (b.has_object_lock)
-        (void)snprintf(ret, SL_KEEPER_NOTE_TEXT, "%s",
+        SL_SET_MESSAGE(ret->text, NULL,
                        _("this keeper's bucket can lock objects against deletion, but the label "
                          "lock-days is not set"));
     else if (b.has_versioning)
-        (void)snprintf(ret, SL_KEEPER_NOTE_TEXT, "%s",
+        SL_SET_MESSAGE(ret->text, NULL,
                        _("this keeper's S3 bucket keeps old versions, but does not protect files "
                          "against deletion"));
     else if (k->if_none_match == S3_CONDITION_IGNORED)
-        (void)snprintf(ret, SL_KEEPER_NOTE_TEXT, "%s",
+        SL_SET_MESSAGE(ret->text, NULL,
                        _("this server would overwrite existing files, so Safelight checks before "
                          "each upload"));
     else if (lock_known)
-        (void)snprintf(ret, SL_KEEPER_NOTE_TEXT, "%s",
+        SL_SET_MESSAGE(ret->text, NULL,
                        _("this keeper's S3 bucket does not protect files against deletion"));
     return SL_OK;
 }

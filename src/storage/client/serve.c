@@ -70,7 +70,9 @@ bool sl_serve_receive_run_and_answer_call(struct sl_serve_state *s)
     reply->rc = job.call.operation >= SL_OP_TIMESTAMP
                     ? sl_serve_job_without_open_keeper(&job, &err)
                     : sl_serve_dispatch_keeper_operation(s, &job, &err);
-    reply->text = sl_view_of(reply->rc == SL_OK ? job.text : err.text);
+    const struct sl_err *message = reply->rc == SL_OK ? &job.remark : &err;
+    reply->text = sl_view_of(message->text);
+    reply->kind = message->meaning.kinds[0];
     if (reply->rc != SL_OK) {
         reply->reason = err.kind;
         reply->payload_bytes = 0;

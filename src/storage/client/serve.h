@@ -42,7 +42,7 @@ struct sl_serve_job { /* one call */
     uint8_t *buffer; /* holds the body and the result */
     uint8_t *result; /* call.result_bytes */
     struct sl_remote_reply reply;
-    char text[SL_REPLY_TEXT_MAX + 1]; /* for the reply, if the call succeeds */
+    struct sl_err remark; /* the message of the reply, if the call succeeds */
 };
 
 /* serve_progress.c: applies a call's network settings; sends a reply with the latest progress. */

@@ -95,7 +95,16 @@ static sl_rc measure_speed(struct sl_keeper *k, struct sl_serve_job *job, struct
     job->reply.read_ns = speed.read_ns;
     job->reply.flag = speed.probe_remains;
     job->reply.payload_bytes = speed.read_ns > 0 ? job->call.result_bytes : 0;
-    memcpy(job->text, speed.refusal.text, sizeof job->text);
+    job->remark = speed.refusal;
+    return SL_OK;
+}
+
+static sl_rc get_status_note(struct sl_keeper *k, struct sl_serve_job *job, struct sl_err *err)
+{
+    struct sl_keeper_note note = { 0 };
+
+    SL_TRY(k->kind->get_status_note(k, &note, err));
+    job->remark = *SL_MESSAGE_AS_ERROR(note.text);
     return SL_OK;
 }
 
@@ -127,7 +136,7 @@ sl_rc sl_serve_dispatch_keeper_operation(struct sl_serve_state *s, struct sl_ser
     case SL_OP_FREE_SPACE: return k->kind->get_free_space(k, &reply->number, err);
     case SL_OP_TEST_PERMISSIONS: return k->kind->test_permissions(k, &reply->permissions, err);
     case SL_OP_MEASURE_SPEED: return measure_speed(k, job, err);
-    case SL_OP_STATUS_NOTE: return k->kind->get_status_note(k, job->text, err);
+    case SL_OP_STATUS_NOTE: return get_status_note(k, job, err);
     case SL_OP_ENABLE_ENTRY_TOKEN: return s->client->enable_entry_token(k, err);
     case SL_OP_PING: k->kind->ping(k); return SL_OK;
     case SL_OP_REMOVE_FOLDER:

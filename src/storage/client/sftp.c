@@ -520,7 +520,8 @@ static sl_rc sftp_measure_speed(struct sl_keeper *k, struct sl_view bytes, uint8
 static sl_rc describe_fsync_support(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
     (void)err;
-    (void)snprintf(arg, SL_KEEPER_NOTE_TEXT, "%s",
+    struct sl_keeper_note *note = arg;
+    SL_SET_MESSAGE(note->text, NULL,
                    !sl_ssh_supports_fsync(k->ssh)
                        ? _("this server cannot flush data to disk (fsync): a "
                            "power cut may lose the latest uploads")
@@ -530,7 +531,7 @@ static sl_rc describe_fsync_support(struct sftp_keeper *k, void *arg, struct sl_
     return SL_OK;
 }
 
-static sl_rc sftp_describe_fsync_support(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
+static sl_rc sftp_describe_fsync_support(struct sl_keeper *k, struct sl_keeper_note *ret,
                                          struct sl_err *err)
 {
     return sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_WRITER,

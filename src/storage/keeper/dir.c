@@ -65,7 +65,8 @@ static sl_rc create_and_sync_folder(const struct sl_os *os, int root, const char
                                     const char *display_name, struct sl_err *err)
 {
     if (os->mkdirat(os->self, root, folder, 0700) != 0 && errno != EEXIST)
-        return sl_fail_errno(err, _("keeper '%s': cannot create a folder there"), display_name);
+        return sl_keeper_prefix_error(display_name,
+                                      sl_fail_errno(err, _("cannot create a folder there")), err);
     if (os->fsync(os->self, root) != 0)
         return sl_fail_errno(err, _("cannot flush keeper '%s' to disk"), display_name);
     return SL_OK;
@@ -92,13 +93,14 @@ static sl_rc open_folder(const struct sl_os *os, int root, const char *folder,
                        _("keeper '%s' has no folder %s: is the right disk plugged in?"),
                        display_name, folder);
     if (fd < 0 && (errno == ELOOP || errno == ENOTDIR))
-        return sl_fail(err, SL_E_REFUSED, _("keeper '%s': %s is a link or a file, not a folder"),
-                       display_name, folder);
+        return sl_keeper_prefix_error(
+            display_name,
+            sl_fail(err, SL_E_REFUSED, _("%s is a link or a file, not a folder"), folder), err);
     if (fd < 0 && errno == EACCES)
         return sl_filestore_fail_access_denied(err, join_display_path(display_name, folder, path));
     if (fd < 0)
-        return sl_fail_errno(err, _("keeper '%s': folder %s cannot be opened"), display_name,
-                             folder);
+        return sl_keeper_prefix_error(
+            display_name, sl_fail_errno(err, _("folder %s cannot be opened"), folder), err);
     *ret = fd;
     return SL_OK;
 }
@@ -182,8 +184,8 @@ static sl_rc dir_find_and_open(struct sl_keeper *keeper, const struct sl_keeper_
     if (folder.fd < 0)
         SL_TRY(open_at_configured_path(config, keeper->display_name, &folder.fd, err));
     if (config->os->space(config->os->self, folder.fd, &space) != 0)
-        return sl_fail_errno(err, _("keeper '%s': cannot query its file system"),
-                             keeper->display_name);
+        return sl_keeper_prefix_error(keeper->display_name,
+                                      sl_fail_errno(err, _("cannot query its file system")), err);
     k->in_memory = space.in_memory;
     k->has_lower_cache = space.has_lower_cache || config->os->cannot_bypass_cache;
     k->zfs = space.zfs;
@@ -520,21 +522,20 @@ static sl_rc dir_measure_speed(struct sl_keeper *keeper, struct sl_view bytes, u
     return rc;
 }
 
-static sl_rc dir_describe_ram_disk_or_location(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
+static sl_rc dir_describe_ram_disk_or_location(struct sl_keeper *k, struct sl_keeper_note *ret,
                                                struct sl_err *err)
 {
     (void)err;
     if (as_dir_keeper(k)->in_memory)
-        (void)snprintf(ret, SL_KEEPER_NOTE_TEXT, "%s",
+        SL_SET_MESSAGE(ret->text, SL_TAG("folder-in-memory"),
                        _("this keeper is on a RAM disk: a power cut erases everything"));
     else if (k->duplicate_path[0] != '\0')
-        (void)snprintf(
-            ret, SL_KEEPER_NOTE_TEXT,
+        SL_SET_MESSAGE(
+            ret->text, SL_TAG("keeper-duplicated"),
             _("two folders are copies of this keeper, so nothing is written to either: '%s', '%s'"),
             k->display_name, k->duplicate_path);
     else if (as_dir_keeper(k)->found_in.inode != 0)
-        (void)snprintf(ret, SL_KEEPER_NOTE_TEXT, _("this keeper's disk is at '%s'"),
-                       k->display_name);
+        SL_SET_MESSAGE(ret->text, NULL, _("this keeper's disk is at '%s'"), k->display_name);
     return SL_OK;
 }
 

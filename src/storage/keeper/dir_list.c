@@ -72,8 +72,7 @@ static sl_rc tolerate_access_denied(struct dir_keeper *k, sl_rc rc, const struct
             *err = *cause;
         return rc;
     }
-    (void)snprintf(k->keeper.list_error, sizeof k->keeper.list_error, "%.*s",
-                   (int)sizeof k->keeper.list_error - 1, cause->text);
+    k->keeper.list_error = *cause;
     return SL_OK;
 }
 
@@ -115,8 +114,8 @@ static sl_rc list_other_copy(struct listing *listing, const char *top, struct sl
     if (rc != SL_OK && listing->stopped)
         return sl_fail_from(err, rc, &cause);
     if (rc != SL_OK)
-        (void)snprintf(k->list_error, sizeof k->list_error,
-                       _("a second copy cannot be read: %.200s"), cause.text);
+        (void)sl_fail_as(&k->list_error, rc, SL_CAUSE(&cause),
+                         _("a second copy cannot be read: %.200s"), cause.text);
     return SL_OK;
 }
 

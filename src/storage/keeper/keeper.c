@@ -97,6 +97,14 @@ void sl_keeper_disconnect(struct sl_keeper *k)
         k->kind->disconnect(k);
 }
 
+sl_rc sl_keeper_prefix_error(const char *name, sl_rc rc, struct sl_err *err)
+{
+    if (err == NULL)
+        return rc;
+    return sl_fail_as(err, rc, SL_TAG("keeper-failed", .keeper = name, .cause = err),
+                      _("keeper '%s': %s"), name, err->text);
+}
+
 sl_rc sl_keeper_add_name_to_error(const struct sl_keeper *k, sl_rc rc, struct sl_err *err)
 {
     if (k->kind == &sl_keeper_dir)
@@ -374,10 +382,9 @@ sl_rc sl_keeper_check_accepts_shard(struct sl_keeper *k, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_keeper_get_status_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
-                                struct sl_err *err)
+sl_rc sl_keeper_get_status_note(struct sl_keeper *k, struct sl_keeper_note *ret, struct sl_err *err)
 {
-    ret[0] = '\0';
+    *ret = (struct sl_keeper_note){ 0 };
     return k->kind->get_status_note != NULL
                ? sl_keeper_add_name_to_error(k, k->kind->get_status_note(k, ret, err), err)
                : SL_OK;

@@ -33,7 +33,6 @@ static inline bool sl_proof_is_sufficient(enum sl_proof p)
 /* default size of the scratch buffer for verify() */
 #define SL_KEEPER_SCRATCH_BYTES (1u << 20)
 #define SL_KEEPER_SCRATCH_ALIGN SL_PAGE_BYTES
-#define SL_KEEPER_NOTE_TEXT     160u /* bytes of a keeper's note for status, with NUL */
 #define SL_KEEPER_DISPLAY_TEXT  160u /* a keeper's URL as messages show it, with NUL */
 
 struct sl_keeper_info;
@@ -41,16 +40,21 @@ struct sl_keeper_kind;
 struct sl_net_settings;
 struct sl_secret;
 
+struct sl_keeper_note { /* see sl_keeper_get_status_note() */
+    char text[160];
+    struct sl_meaning text_meaning;
+};
+
 /* The handle of every kind of keeper begins with this struct. */
 struct sl_keeper {
     const struct sl_keeper_kind *kind;
     char display_name[SL_KEEPER_DISPLAY_TEXT]; /* its location, for messages */
     /* location of a second copy of the folder; "": none */
     char duplicate_path[SL_KEEPER_DISPLAY_TEXT];
-    char list_error[256]; /* why one of its folders could not be listed, with advice; "": none */
-    bool is_remote;       /* seizing this machine does not seize the keeper */
-    bool has_responded;   /* the server has responded, so `address` and `key` are known */
-    char host[256];       /* from the URL; "" for a folder */
+    struct sl_err list_error; /* why one of its folders could not be listed, if any */
+    bool is_remote;           /* seizing this machine does not seize the keeper */
+    bool has_responded;       /* the server has responded, so `address` and `key` are known */
+    char host[256];           /* from the URL; "" for a folder */
     /* The server's IP address. It is "" for a folder, through a network proxy, or before the server
      * responds. */
     char address[46];
@@ -141,8 +145,7 @@ struct sl_keeper_kind {
     sl_rc (*measure_speed)(struct sl_keeper *k, struct sl_view bytes, uint8_t *read_buffer,
                            struct sl_keeper_speed *ret, struct sl_err *err);
     /* NULL: this kind never has a note */
-    sl_rc (*get_status_note)(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
-                             struct sl_err *err);
+    sl_rc (*get_status_note)(struct sl_keeper *k, struct sl_keeper_note *ret, struct sl_err *err);
     /* NULL: this kind has no token for adding entries */
     sl_rc (*enable_entry_token)(struct sl_keeper *k, struct sl_secret **ret, struct sl_err *err);
     /* NULL: a read of zero bytes is used instead */
@@ -325,10 +328,13 @@ sl_rc sl_keeper_rename_duplicate_folders(const struct sl_keeper_config *config,
 
 /* Returns a one-sentence note for `status`, or "": for example, whether an SFTP server syncs or
  * whether a bucket locks objects. */
-sl_rc sl_keeper_get_status_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
+sl_rc sl_keeper_get_status_note(struct sl_keeper *k, struct sl_keeper_note *ret,
                                 struct sl_err *err);
 
 /* ---- for the kinds of keeper and their clients ---- */
+
+/* Begins the failure in *err with the keeper's name or location. Returns `rc`. */
+sl_rc sl_keeper_prefix_error(const char *name, sl_rc rc, struct sl_err *err);
 
 #define SL_KEEPER_TEMP_TEXT (SL_ID_TEXT + 2u)
 /* Generates a random name "t/<32 hex>" for an upload in progress or a test file. */

@@ -46,15 +46,19 @@ static sl_rc validate_primarycache_label(const struct sl_keeper_info *k, struct 
     if (value[0] == '\0')
         return SL_OK;
     if (!sl_keeper_is_declared_uncached(k->labels))
-        return sl_fail(err, SL_E_USAGE,
-                       _("keeper '%s': unsupported value for primarycache=; use "
-                         "primarycache=metadata if ZFS caches none of the keeper's files"),
-                       k->alias);
+        return sl_keeper_prefix_error(
+            k->alias,
+            sl_fail(err, SL_E_USAGE,
+                    _("unsupported value for primarycache=; use "
+                      "primarycache=metadata if ZFS caches none of the keeper's files")),
+            err);
     if (strstr(k->url, "://") != NULL && strncmp(k->url, "keep", 4) != 0)
-        return sl_fail(err, SL_E_USAGE,
-                       _("keeper '%s': the cache setting primarycache= applies only to a folder on "
-                         "ZFS or to keep://"),
-                       k->alias);
+        return sl_keeper_prefix_error(
+            k->alias,
+            sl_fail(err, SL_E_USAGE,
+                    _("the cache setting primarycache= applies only to a folder on "
+                      "ZFS or to keep://")),
+            err);
     return SL_OK;
 }
 
@@ -72,9 +76,11 @@ static sl_rc move_set_label_to_front(struct sl_keeper_info *k, struct sl_err *er
     const size_t len = strcspn(value, ",");
     const uint64_t set = sl_view_number((struct sl_view){ (const uint8_t *)value, len });
     if (set < 1 || set > SL_SETS_MAX || strstr(value, ",set=") != NULL)
-        return sl_fail(err, SL_E_USAGE,
-                       _("keeper '%s': the label set= needs one number from 1 to %u"), k->alias,
-                       SL_SETS_MAX);
+        return sl_keeper_prefix_error(k->alias,
+                                      sl_fail(err, SL_E_USAGE,
+                                              _("the label set= needs one number from 1 to %u"),
+                                              SL_SETS_MAX),
+                                      err);
     (void)snprintf(k->labels, sizeof k->labels, "set=%u%.*s%s", (unsigned)set,
                    (int)(label - labels), labels, value + len);
     return SL_OK;

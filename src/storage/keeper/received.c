@@ -215,8 +215,9 @@ sl_rc sl_keeper_open_received(const struct sl_os *os, const char *root, const st
         if (dir.fd < 0 || !create_and_sync_empty_marker_file(os, dir.fd, early_mark) ||
             (os->mkdirat(os->self, dir.fd, name, 0700) != 0 && errno != EEXIST) ||
             os->fsync(os->self, dir.fd) != 0)
-            return sl_fail_errno(err, _("keeper '%s': cannot create a folder there"),
-                                 sl_received_path_display(root).text);
+            return sl_keeper_prefix_error(sl_received_path_display(root).text,
+                                          sl_fail_errno(err, _("cannot create a folder there")),
+                                          err);
         SL_TRY(find_received_copy_in_folder(os, root, id, &k, err));
     }
     if (k == NULL)

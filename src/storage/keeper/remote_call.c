@@ -295,13 +295,13 @@ static sl_rc call_network_process(struct exchange *x, struct sl_err *err)
 sl_rc sl_remote_fail_with_reply(const struct sl_remote *r, const struct sl_remote_result *result,
                                 sl_rc rc, struct sl_err *err)
 {
-    const char *reason = result->reply.reason;
+    const struct sl_tag tag = { .kind = result->reply.kind, .code = result->reply.reason };
     char server[SL_ENDPOINT_TEXT];
 
     /* This network process has no server to name in the message. */
     if (r->endpoint.host[0] == '\0')
-        return sl_fail_as(err, rc, SL_CODE(reason), "%s", result->text);
-    return sl_fail_as(err, rc, SL_CODE(reason), "%s: %s", sl_endpoint_format(&r->endpoint, server),
+        return sl_fail_as(err, rc, &tag, "%s", result->text);
+    return sl_fail_as(err, rc, &tag, "%s: %s", sl_endpoint_format(&r->endpoint, server),
                       result->text);
 }
 

@@ -358,14 +358,14 @@ static sl_rc remote_measure_speed(struct sl_keeper *k, struct sl_view bytes, uin
     return SL_OK;
 }
 
-static sl_rc remote_get_status_note(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
+static sl_rc remote_get_status_note(struct sl_keeper *k, struct sl_keeper_note *ret,
                                     struct sl_err *err)
 {
     struct sl_remote_result result;
 
     SL_TRY(call_without_args(k, SL_OP_STATUS_NOTE, &result, err));
     struct sl_view text = sl_view_of(result.text);
-    return sl_untrusted_text_sanitise(sl_view_until(&text, '\n'), ret, SL_KEEPER_NOTE_TEXT)
+    return sl_untrusted_text_sanitise(sl_view_until(&text, '\n'), ret->text, sizeof ret->text)
                ? SL_OK
                : sl_remote_fail_bad_reply(err);
 }
@@ -398,12 +398,12 @@ static sl_rc keep_open(struct sl_keeper *k, const struct sl_keeper_config *confi
     return remote_open(k, config, err);
 }
 
-static sl_rc keep_get_cache_not_bypassed_warning(struct sl_keeper *k, char ret[SL_KEEPER_NOTE_TEXT],
+static sl_rc keep_get_cache_not_bypassed_warning(struct sl_keeper *k, struct sl_keeper_note *ret,
                                                  struct sl_err *)
 {
     if (as_remote_keeper(k)->verified_from_cache && !k->declared_uncached)
-        (void)snprintf(
-            ret, SL_KEEPER_NOTE_TEXT, "%s",
+        SL_SET_MESSAGE(
+            ret->text, SL_TAG("copy-cached"),
             _("this keeper's copies cannot be verified on disk: its cache cannot be bypassed"));
     return SL_OK;
 }

@@ -21,6 +21,11 @@ static const char *const REASONS[] = { "",
                                        "wrong-server",
                                        "server-limit",
                                        "not-a-file" };
+/* The same holds for the kinds of its messages. None has values, so it cannot put a name into a
+ * screen's sentence. */
+static const char *const KINDS[] = { "", "clock-wrong", "no-connection", "out-of-memory",
+                                     "server-untrusted" };
+#define KIND_COUNT   (sizeof KINDS / sizeof *KINDS)
 #define REASON_COUNT (sizeof REASONS / sizeof *REASONS)
 #define KEY_DIGITS   (SL_NET_KEY_TEXT - 1)
 
@@ -39,10 +44,10 @@ static void put_bytes(uint8_t **at, const void *from, size_t count)
     *at += count;
 }
 
-static size_t reason_code_index(const char *reason)
+static size_t index_in_list(const char *name, const char *const *list, size_t count)
 {
-    for (size_t i = 0; reason != NULL && i < REASON_COUNT; i++)
-        if (strcmp(reason, REASONS[i]) == 0)
+    for (size_t i = 0; name != NULL && i < count; i++)
+        if (strcmp(name, list[i]) == 0)
             return i;
     return 0;
 }
@@ -50,7 +55,8 @@ static size_t reason_code_index(const char *reason)
 static void encode_result(const struct sl_remote_reply *r, uint8_t **at)
 {
     put_uint_le(at, r->rc, 1);
-    put_uint_le(at, reason_code_index(r->reason), 1);
+    put_uint_le(at, index_in_list(r->reason, REASONS, REASON_COUNT), 1);
+    put_uint_le(at, index_in_list(r->kind, KINDS, KIND_COUNT), 1);
     put_uint_le(at, r->has_responded, 1);
     put_uint_le(at, r->flag, 1);
     put_bytes(at, r->key, KEY_DIGITS);
@@ -115,6 +121,7 @@ static void decode_result(struct sl_cur *c, struct sl_remote_reply *r)
      * cancelled, or that a card is not safe yet. */
     r->rc = (sl_rc)read_bounded_u8(c, SL_E_SYSTEM);
     r->reason = REASONS[read_bounded_u8(c, REASON_COUNT - 1)];
+    r->kind = KINDS[read_bounded_u8(c, KIND_COUNT - 1)];
     r->has_responded = read_bounded_u8(c, 1);
     r->flag = read_bounded_u8(c, 1);
     sl_cur_copy(c, (uint8_t *)r->key, KEY_DIGITS);

@@ -106,6 +106,7 @@ struct sl_remote_reply {
     /* SL_REPLY_DONE */
     sl_rc rc;
     const char *reason; /* sl_err.kind */
+    const char *kind;   /* the kind of the message in `text`, or "" */
     /* `has_responded` is about the server. For `flag`, see enum sl_remote_operation. */
     bool has_responded, flag;
     char key[SL_NET_KEY_TEXT]; /* of the server, or "" */
@@ -116,7 +117,8 @@ struct sl_remote_reply {
     struct sl_view text; /* the error message, if there is one */
 };
 
-/* Encodes a reply with its length, and returns the bytes. An unlisted reason code is dropped. */
+/* Encodes a reply with its length, and returns the bytes. A reason code or kind that a network
+ * process may not send is dropped. */
 struct sl_view sl_remote_reply_encode(const struct sl_remote_reply *r,
                                       uint8_t to[2 + SL_REPLY_MAX]);
 /* Decodes a reply without its length. The views in *ret point into `in`. */

@@ -10,7 +10,6 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "base/utf8.h"
 #include "keeper/other_copies.h"
 #include "keeper/received.h"
 #include "keeper/sets.h"
@@ -37,12 +36,13 @@ bool sl_fetch_find_shard_number(const struct sl_session_summary *s,
     return !taken && sl_sets_share_session(keeper, s);
 }
 
-void sl_keep_first_error_line(char *ret, size_t capacity, const char *text)
+void sl_keep_first_error(struct sl_err *first, const struct sl_err *cause)
 {
-    if (ret[0] != '\0')
+    if (first->text[0] != '\0' || cause->text[0] == '\0')
         return;
-    (void)snprintf(ret, capacity, "%.*s", (int)strcspn(text, "\n"), text);
-    ret[sl_utf8_trim_partial_char(ret).len] = '\0';
+    *first = *cause;
+    first->text[strcspn(first->text, "\n")] = '\0';
+    first->kind[0] = '\0'; /* One keeper's reason code is not that of the whole command. */
 }
 
 enum sl_copy_state sl_copy_state_from_error(sl_rc rc)
@@ -238,9 +238,9 @@ static sl_rc fetch_or_verify_under_any_name(struct sl_fetcher *fetcher, struct f
         /* A good received copy must not hide the damage at the keeper. */
         ret->unreadable |= sl_keeper_fallback_is_selected_for_object(worker->keeper, &name);
         if (rc == SL_E_RETRY) /* An earlier name's error would not explain this result. */
-            ret->first_error[0] = '\0';
+            ret->first_error = (struct sl_err){ 0 };
         if (rc != SL_OK && rc != SL_E_MISSING)
-            sl_keep_first_error_line(ret->first_error, sizeof ret->first_error, cause.text);
+            sl_keep_first_error(&ret->first_error, &cause);
         if (rc == SL_OK || sl_copy_state_from_error(rc) == SL_COPY_UNREACHABLE)
             return rc;
         if (worst == SL_E_MISSING || sl_copy_state_from_error(rc) == SL_COPY_ALTERED)
@@ -274,7 +274,7 @@ static bool should_skip_unresponsive_keeper(const struct sl_fetcher *fetcher,
 }
 
 static void mark_keeper_unreachable(struct sl_fetcher *fetcher, unsigned keeper_index, uint64_t ns,
-                                    const char *message)
+                                    const struct sl_err *error)
 {
     struct sl_err cause = { 0 };
 
@@ -284,7 +284,7 @@ static void mark_keeper_unreachable(struct sl_fetcher *fetcher, unsigned keeper_
         __atomic_store_n(&fetcher->timed_out_at_ns[keeper_index], now_ns(fetcher),
                          __ATOMIC_RELAXED);
     }
-    (void)sl_fail(&cause, SL_E_RETRY, "%s", message);
+    (void)sl_fail_from(&cause, SL_E_RETRY, error);
     sl_connector_record_timed_reachability(&fetcher->args.pool->connector, keeper_index, ns,
                                            SL_E_RETRY, &cause);
 }
@@ -305,7 +305,7 @@ void sl_fetch_or_verify_shard(struct sl_fetcher *fetcher, struct fetch_worker *w
     }
     sl_rc rc = sl_fetch_worker_connect(fetcher, worker, request->keeper_index, &cause);
     if (rc != SL_OK) {
-        sl_keep_first_error_line(result.first_error, sizeof result.first_error, cause.text);
+        sl_keep_first_error(&result.first_error, &cause);
         result.state = SL_COPY_UNREACHABLE;
     } else {
         rc = fetch_or_verify_under_any_name(fetcher, worker, request, buffer, &result);
@@ -316,7 +316,7 @@ void sl_fetch_or_verify_shard(struct sl_fetcher *fetcher, struct fetch_worker *w
         __atomic_store_n(&fetcher->last_response_ns, now_ns(fetcher), __ATOMIC_RELAXED);
     else if (rc != SL_E_CANCELLED)
         mark_keeper_unreachable(fetcher, request->keeper_index, now_ns(fetcher) - start_ns,
-                                result.first_error);
+                                &result.first_error);
     result.unfilled = result.state == SL_COPY_MISSING && rc == SL_E_MISSING && request->added_later;
     result.unreadable |= result.state == SL_COPY_MISSING && rc != SL_E_MISSING;
     if (result.state == SL_COPY_ALTERED || rc == SL_E_SYSTEM || result.unfilled)

@@ -25,8 +25,8 @@
 bool sl_fetch_find_shard_number(const struct sl_session_summary *s,
                                 const struct sl_keeper_info *keeper, uint8_t *ret, bool *assigned);
 
-/* Copies the first line of an error text into `ret`, unless `ret` already holds one. */
-void sl_keep_first_error_line(char *ret, size_t capacity, const char *text);
+/* Copies an error, without its later lines, into *first, unless that already holds one. */
+void sl_keep_first_error(struct sl_err *first, const struct sl_err *cause);
 
 /* Verifies that the keeper stores these bytes under `name`, bypassing caches. The object is read
  * back if this kind has no other way to verify it, or if the credentials do not permit one. *ret is
@@ -83,7 +83,7 @@ struct sl_shard_result {  /* one keeper's result for one pack */
     /* Set by a verification: the keeper has a different shard whose tags are valid. Either that
      * shard or the one that it was compared with is forged. */
     bool contradicts;
-    char first_error[256]; /* first line of the first error, or "" */
+    struct sl_err first_error; /* see sl_keep_first_error() */
 };
 
 /* Returns true if the keeper has the shard, whether or not it was verified on disk. */

@@ -162,12 +162,6 @@ static sl_rc read_findings_file(const struct sl_findings *f, struct sl_finding_l
     return rc == SL_E_MISSING ? SL_OK : rc;
 }
 
-static void warn_with_cause(const struct sl_findings *f, const char *message,
-                            const struct sl_err *cause)
-{
-    sl_reporter_warn(&f->reporter, SL_CAUSE(cause), "%s\n  %s", message, cause->text);
-}
-
 /* Locks the mutex, and loads the file at the first use. */
 static void lock_mutex_and_load_once(struct sl_findings *f)
 {
@@ -181,11 +175,12 @@ static void lock_mutex_and_load_once(struct sl_findings *f)
         copy_list(&f->stored, &f->current, &cause) == SL_OK)
         return;
     sl_finding_list_clear(&f->stored);
-    warn_with_cause(
-        f,
+    sl_reporter_warn(
+        &f->reporter, SL_TAG("key-records-damaged", .cause = &cause),
         _("this key folder cannot read its record of damage found earlier; to verify everything "
-          "again: safelight repair"),
-        &cause);
+          "again: safelight repair\n"
+          "  %s"),
+        cause.text);
 }
 
 static void apply_unsaved_changes_to_list(struct sl_findings *f, struct sl_finding_list *to)
@@ -251,11 +246,12 @@ void sl_findings_save_or_warn(struct sl_findings *f)
 
     if (sl_findings_save(f, &cause) != SL_OK &&
         !__atomic_exchange_n(&f->warned, true, __ATOMIC_RELAXED))
-        warn_with_cause(
-            f,
+        sl_reporter_warn(
+            &f->reporter, SL_TAG("key-not-updated", .cause = &cause),
             _("this key folder cannot record the results of verifying the keepers, so 'safelight "
-              "status' will not show them"),
-            &cause);
+              "status' will not show them\n"
+              "  %s"),
+            cause.text);
 }
 
 sl_rc sl_findings_new(struct sl_home *h, const struct sl_vault *v,

@@ -251,8 +251,8 @@ bool sl_uploader_has_warnings(const struct sl_uploader *up)
     bool pending = false;
 
     for (size_t i = 0; i < up->args.queue_count; i++)
-        pending |=
-            !up->queues[i].status.error_reported && up->queues[i].status.first_error[0] != '\0';
+        pending |= !up->queues[i].status.error_reported &&
+                   up->queues[i].status.first_error.text[0] != '\0';
     return pending;
 }
 
@@ -274,7 +274,6 @@ static void report_keeper_already_had_entries(struct sl_uploader *up, struct upl
 void sl_uploader_report_warnings(struct sl_uploader *up)
 {
     const struct sl_reporter *reporter = up->args.reporter;
-    char text[600];
 
     for (size_t i = 0; i < up->args.queue_count; i++) {
         struct upload_queue *queue = &up->queues[i];
@@ -283,34 +282,38 @@ void sl_uploader_report_warnings(struct sl_uploader *up)
         /* Our own connection is down, so do not blame this keeper. */
         if (!queue->status.error_reported && sl_uploader_is_network_down(up) &&
             !sl_upload_queue_is_login_rejected(queue))
-            queue->status.first_error[0] = '\0';
-        bool should_warn = queue->status.first_error[0] != '\0' && !queue->status.error_reported,
+            queue->status.first_error = (struct sl_err){ 0 };
+        bool should_warn =
+                 queue->status.first_error.text[0] != '\0' && !queue->status.error_reported,
              warn_cached = queue->status.read_from_cache && !queue->reported_cached;
         queue->status.error_reported |= should_warn;
         queue->reported_cached |= warn_cached;
-        (void)snprintf(text, sizeof text, _("keeper '%s': %s"), queue->info->alias,
-                       queue->status.first_error);
+        const struct sl_err cause = queue->status.first_error;
         sl_mutex_unlock(up->args.mutex);
         if (should_warn)
-            sl_reporter_warn(reporter, NULL, "%s", text);
-        (void)snprintf(
-            text, sizeof text,
-            up->args.os->cannot_bypass_cache
-                ? _("Windows may have read the data of keeper '%s' from its cache, so the copy on "
-                    "its disk is not proved: to prove it, run 'safelight check' on Linux")
-            : queue->status.location.needs_unplugging
-                ? _("keeper '%s' is on NTFS, or mounted through FUSE: its copy matches, but may "
-                    "have come from a cache. An offload with --unplug proves a copy, and so does "
-                    "'safelight check' as root")
-                : _("keeper '%s' is on a RAM disk, or its cache cannot be bypassed: it received "
-                    "the "
-                    "waiting data, but does not count until a check has verified it"),
-            queue->info->alias);
+            sl_reporter_warn(reporter,
+                             SL_TAG("keeper-failed", .keeper = queue->info->alias, .cause = &cause),
+                             _("keeper '%s': %s"), queue->info->alias, cause.text);
         /* On Windows an offload needs no warning here, because its verdict already says that reads
          * may come from the cache. */
         if (warn_cached && !up->args.expects_cached_reads &&
             !(up->args.os->cannot_bypass_cache && up->args.card_count > 0))
-            sl_reporter_warn(reporter, NULL, "%s", text);
+            sl_reporter_warn(
+                reporter, SL_TAG("keeper-cached", .keeper = queue->info->alias),
+                up->args.os->cannot_bypass_cache
+                    ? _("Windows may have read the data of keeper '%s' from its cache, so the copy "
+                        "on "
+                        "its disk is not proved: to prove it, run 'safelight check' on Linux")
+                : queue->status.location.needs_unplugging
+                    ? _("keeper '%s' is on NTFS, or mounted through FUSE: its copy matches, but "
+                        "may "
+                        "have come from a cache. An offload with --unplug proves a copy, and so "
+                        "does "
+                        "'safelight check' as root")
+                    : _("keeper '%s' is on a RAM disk, or its cache cannot be bypassed: it "
+                        "received "
+                        "the waiting data, but does not count until a check has verified it"),
+                queue->info->alias);
     }
 }
 

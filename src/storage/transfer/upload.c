@@ -435,9 +435,9 @@ const struct sl_upload_status *sl_uploader_queue_status(const struct sl_uploader
     return &up->queues[queue_index].status;
 }
 
-const char *sl_uploader_spool_error(const struct sl_uploader *up)
+const struct sl_err *sl_uploader_spool_error(const struct sl_uploader *up)
 {
-    return up->spool_error;
+    return &up->spool_error;
 }
 
 bool sl_upload_queue_has_work(const struct upload_queue *queue)
@@ -454,8 +454,7 @@ bool sl_upload_queue_is_login_rejected(const struct upload_queue *queue)
 
 void sl_upload_queue_set_error(struct upload_queue *queue, const struct sl_err *cause)
 {
-    sl_keep_first_error_line(queue->status.first_error, sizeof queue->status.first_error,
-                             cause->text);
+    sl_keep_first_error(&queue->status.first_error, cause);
 }
 
 /* ---- Creating and freeing the uploader ---- */

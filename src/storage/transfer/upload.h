@@ -35,8 +35,8 @@ struct sl_upload_status {  /* status of one keeper's upload queue */
     uint64_t waiting;                /* its objects in the spool at the last count */
     bool has_unverified;             /* none wait, but some were accepted and not verified */
     struct sl_keeper_location location;
-    char first_error[256]; /* first line of the first error */
-    bool error_reported;   /* `first_error` has been reported */
+    struct sl_err first_error; /* first line of the first error */
+    bool error_reported;       /* `first_error` has been reported */
     bool refuses; /* the keeper was reachable at its last failure, and has accepted nothing since */
 };
 
@@ -130,7 +130,7 @@ sl_rc sl_uploader_wait_for_uploads(struct sl_uploader *up, struct sl_err *err);
 const struct sl_upload_status *sl_uploader_queue_status(const struct sl_uploader *up,
                                                         size_t queue_index);
 /* Returns the last error from writing to the spool. */
-const char *sl_uploader_spool_error(const struct sl_uploader *up);
+const struct sl_err *sl_uploader_spool_error(const struct sl_uploader *up);
 /* Waits briefly for free memory, or for submitted objects to finish. The objects of a keeper that
  * causes the delay are diverted to the spool. Fails as soon as the upload has failed or is
  * stopped. */

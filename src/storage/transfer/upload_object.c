@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "transfer/fetch.h"
 #include "transfer/ledger_verified.h"
 #include "transfer/upload_queue.h"
 
@@ -243,8 +244,8 @@ bool sl_upload_item_write_to_spool(struct sl_uploader *up, struct sl_spool *spoo
         queue->spilled++;
         sl_upload_item_notify_submitter(up, item, SL_COPY_SPOOLED);
     } else {
-        (void)snprintf(up->spool_error, sizeof up->spool_error, "%.*s",
-                       (int)strcspn(cause.text, "\n"), cause.text);
+        up->spool_error = (struct sl_err){ 0 };
+        sl_keep_first_error(&up->spool_error, &cause);
         sl_upload_queue_set_error(queue, &cause);
     }
     sl_mutex_unlock(up->args.mutex);
@@ -294,7 +295,7 @@ void sl_upload_queue_count_sent_clear_stall(struct sl_uploader *up, struct uploa
     queue->stalled = queue->status.refuses = false;
     /* Drop an unreported error, because it came from a connection problem that is over. */
     if (up->args.wait_for_all && !queue->status.error_reported)
-        queue->status.first_error[0] = '\0';
+        queue->status.first_error = (struct sl_err){ 0 };
     sl_mutex_unlock(up->args.mutex);
 }
 

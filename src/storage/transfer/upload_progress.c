@@ -85,15 +85,17 @@ static void report_outage_change(struct sl_uploader *up, uint64_t now)
     struct upload_monitor *monitor = &up->monitor;
     bool is_down =
         now > monitor->last_transfer_ns && now - monitor->last_transfer_ns >= REPORT_OUTAGE_NS;
-    char since[8], text[200];
+    char since[8];
 
     if (is_down == monitor->outage_reported)
         return;
     monitor->outage_reported = is_down;
     format_clock_time_ago(up, now - monitor->last_transfer_ns, since);
-    (void)snprintf(text, sizeof text,
-                   _("no connection since %s; sending will resume automatically"), since);
-    report_info(up, is_down ? text : _("the connection is working again"));
+    if (is_down)
+        sl_reporter_say(up->args.reporter, SL_SAY_INFO, SL_TAG("no-connection"),
+                        _("no connection since %s; sending will resume automatically"), since);
+    else
+        report_info(up, _("the connection is working again"));
 }
 
 /* ---- Reporting what remote keepers hold ---- */

@@ -115,9 +115,9 @@ struct sl_uploader {
     struct submission *submissions;
     struct item_list to_spool;
     bool spilling;
-    bool spool_full;       /* the spool is full: nothing more is spilled in this run */
-    char spool_error[160]; /* the last error from writing to the spool */
-    unsigned waiting_for;  /* bits of SL_WAIT_FOR_MEMORY, SL_WAIT_FOR_ENTRIES and SL_WAIT_FOR_END */
+    bool spool_full;           /* the spool is full: nothing more is spilled in this run */
+    struct sl_err spool_error; /* the last error from writing to the spool */
+    unsigned waiting_for; /* bits of SL_WAIT_FOR_MEMORY, SL_WAIT_FOR_ENTRIES and SL_WAIT_FOR_END */
     /* packs whose memory is in use; stored entries neither at a keeper nor in the spool */
     size_t packs, entries;
     uint64_t start_ns, delay_ns, total_delay_ns;

@@ -20,14 +20,6 @@
 
 /* ---- reporting warnings about the journal cache ---- */
 
-static void report_warning(const struct sl_cache *cache, const char *what,
-                           const struct sl_err *cause)
-{
-    if (cache->reporter == NULL || cache->reporter->report == NULL)
-        return;
-    sl_reporter_warn(cache->reporter, SL_CAUSE(cause), "%s: %s", what, cause->text);
-}
-
 /* ---- opening and reading existing cache files ---- */
 
 static void close_cache_file(struct open_cache_file *file)
@@ -42,10 +34,10 @@ void sl_cache_warn_and_drop_bad_file(struct sl_cache *cache, uint32_t number,
 {
     struct open_cache_file *file = &cache->files[number];
 
-    report_warning(
-        cache,
-        _("part of the journal cache in this key folder is unusable, and will be fetched again"),
-        cause);
+    sl_reporter_warn(cache->reporter, SL_TAG("key-records-damaged", .cause = cause),
+                     _("part of the journal cache in this key folder is unusable, and will be "
+                       "fetched again: %s"),
+                     cause->text);
     /* Delete only a damaged file. After an I/O error, the file itself may be intact. */
     if (cause->rc == SL_E_BROKEN)
         (void)cache->os->unlinkat(cache->os->self, cache->dir.fd, file->name, 0);
@@ -400,9 +392,10 @@ bool sl_cache_commit_and_merge_if_due(struct sl_cache *cache, const struct sl_jo
     if (has_new_entries && sl_cache_commit_file(cache, &cache->error) != SL_OK)
         sl_cache_delete_unfinished_file(cache);
     if (cache->error.rc != SL_OK)
-        report_warning(cache,
-                       _("cannot save the journal cache, so the entries will be fetched again"),
-                       &cache->error);
+        sl_reporter_warn(
+            cache->reporter, SL_TAG("key-not-updated", .cause = &cache->error),
+            _("cannot save the journal cache, so the entries will be fetched again: %s"),
+            cache->error.text);
     else if (has_new_entries &&
              (cache->file_count >= SL_CACHE_FILES_MAX || has_cached_dropped_session(cache, j)))
         sl_cache_merge_files(cache, j);

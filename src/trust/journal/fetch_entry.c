@@ -6,10 +6,10 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "base/refusal_text.h"
 #include "journal/entry_copy.h"
 #include "journal/internal.h"
 #include "keeper/other_copies.h"
+#include "transfer/fetch.h"
 
 /* Fetches the entry from one keeper. A retried upload has another name, so this tries each listed
  * name until one has the right content, and stores that name in *name. */
@@ -88,8 +88,8 @@ static sl_rc get_entry_from_any_source(struct sl_journal *j, const struct sl_jou
             return SL_OK;
         if (rc == SL_E_SYSTEM) /* This is a local error, so no keeper is blamed. */
             return sl_fail_from(err, rc, &cause);
-        sl_journal_set_first_keeper_error(k, cause.text);
-        if (sl_refusal_text_matches(cause.text))
+        sl_keep_first_error(&k->first_error, &cause);
+        if (sl_meaning_is_refusal(&cause.meaning))
             refusal = cause;
         bool lied = rc == SL_E_BROKEN || rc == SL_E_REFUSED;
         /* If the keepers have not been compared yet, that comparison will count the altered
@@ -246,7 +246,7 @@ sl_rc sl_entry_copy_fetch(struct sl_journal *j, size_t keeper_index,
     AUTO_DECRYPTED decrypted = { 0 };
 
     if (k->handle == NULL)
-        return sl_fail(err, SL_E_RETRY, "%s", k->first_error);
+        return sl_fail_from(err, SL_E_RETRY, &k->first_error);
     sl_rc rc = fetch_entry_from_keeper(j, k, e, SKIP_MISPLACED, &ret->name, buffers->stored,
                                        &buffers->plain, &decrypted, err);
     if (rc == SL_OK)

@@ -277,8 +277,6 @@ size_t sl_journal_find_entry(const struct sl_journal *j, size_t session, uint64_
 /* Adds an entry to the index of sl_journal_find_entry(). */
 sl_rc sl_journal_index_entry(struct sl_journal *j, const struct sl_journal_entry *e,
                              struct sl_err *err);
-/* Records a keeper's error, unless one is already recorded. */
-void sl_journal_set_first_keeper_error(struct sl_journal_keeper *k, const char *text);
 /* Marks a keeper whose connection failed as unreachable. That is no evidence about what it holds,
  * and it is not reported as having lied. */
 void sl_journal_mark_unreachable(struct sl_journal *j, struct sl_journal_keeper *k,

@@ -12,7 +12,6 @@
 
 #include "base/aligned_memory.h"
 #include "base/message.h"
-#include "base/refusal_text.h"
 #include "journal/answered.h"
 #include "journal/internal.h"
 #include "journal/later_lockers.h"
@@ -22,16 +21,11 @@
 #include "transfer/fetch.h"
 #include "transfer/findings.h"
 
-void sl_journal_set_first_keeper_error(struct sl_journal_keeper *k, const char *text)
-{
-    sl_keep_first_error_line(k->first_error, sizeof k->first_error, text);
-}
-
 void sl_journal_mark_unreachable(struct sl_journal *j, struct sl_journal_keeper *k,
                                  const struct sl_err *cause)
 {
     k->unreachable = true;
-    sl_journal_set_first_keeper_error(k, cause->text);
+    sl_keep_first_error(&k->first_error, cause);
     sl_connector_record_reachability(&j->handle_pool->connector, (size_t)(k - j->keepers),
                                      cause->rc, cause);
 }
@@ -79,7 +73,7 @@ static sl_rc fetch_all_listings(struct sl_journal *j, bool thorough, struct sl_e
         if (results.rc[i] == SL_OK)
             continue;
         k->unreachable = true;
-        sl_journal_set_first_keeper_error(k, results.cause[i].text);
+        sl_keep_first_error(&k->first_error, &results.cause[i]);
         sl_keeper_free(k->handle);
         k->handle = NULL;
     }
@@ -104,27 +98,33 @@ static void warn_unlistable_folders(struct sl_journal *j, const struct sl_report
 {
     for (size_t i = 0; i < j->keeper_count; i++) {
         struct sl_journal_keeper *k = &j->keepers[i];
-        if (k->unreachable || k->handle == NULL || k->handle->list_error[0] == '\0')
+        if (k->unreachable || k->handle == NULL || k->handle->list_error.text[0] == '\0')
             continue;
-        sl_journal_set_first_keeper_error(k, k->handle->list_error);
-        sl_reporter_warn(reporter, NULL, _("keeper '%s': %s"), k->info->alias,
-                         k->handle->list_error);
+        sl_keep_first_error(&k->first_error, &k->handle->list_error);
+        sl_reporter_warn(
+            reporter,
+            SL_TAG("keeper-failed", .keeper = k->info->alias, .cause = &k->handle->list_error),
+            _("keeper '%s': %s"), k->info->alias, k->handle->list_error.text);
     }
 }
 
 /* A server's refusal is named before other causes, because the user cannot guess it. */
 static sl_rc fail_no_keeper_reachable(const struct sl_journal *j, struct sl_err *err)
 {
-    for (size_t i = 0; i < j->keeper_count; i++)
-        if (sl_refusal_text_matches(j->keepers[i].first_error))
-            return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-keeper-reachable"),
-                              _("none of the %zu keepers is reachable\n"
-                                "  keeper '%s': %s"),
-                              j->keeper_count, j->keepers[i].info->alias,
-                              j->keepers[i].first_error);
-    return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-keeper-reachable"),
+    for (const struct sl_journal_keeper *k = j->keepers; k < j->keepers + j->keeper_count; k++) {
+        if (!sl_meaning_is_refusal(&k->first_error.meaning))
+            continue;
+        (void)sl_fail_as(err, SL_E_RETRY, SL_TAG("no-keeper-reachable"),
+                         _("none of the %zu keepers is reachable"), j->keeper_count);
+        return sl_advise(
+            err, SL_E_RETRY,
+            SL_TAG("keeper-failed", .keeper = k->info->alias, .cause = &k->first_error),
+            _("keeper '%s': %s"), k->info->alias, k->first_error.text);
+    }
+    return sl_fail_as(err, SL_E_RETRY,
+                      SL_TAG("no-keeper-reachable", .cause = &j->keepers[0].first_error),
                       _("none of the %zu keepers is reachable: %s"), j->keeper_count,
-                      j->keepers[0].first_error);
+                      j->keepers[0].first_error.text);
 }
 
 static sl_rc load_entries_from_cache_and_keepers(struct sl_journal *j,
@@ -169,9 +169,12 @@ static sl_rc load_entries_from_cache_and_keepers(struct sl_journal *j,
 
 sl_rc sl_journal_evaluate_without_keepers(struct sl_journal *j, struct sl_err *err)
 {
+    struct sl_err cause = { 0 };
+
+    (void)sl_fail_as(&cause, SL_E_RETRY, SL_TAG("unreachable"), _("the keeper is unreachable"));
     for (size_t i = 0; i < j->keeper_count; i++) {
         j->keepers[i].unreachable = true;
-        sl_journal_set_first_keeper_error(&j->keepers[i], _("the keeper is unreachable"));
+        sl_keep_first_error(&j->keepers[i].first_error, &cause);
     }
     SL_TRY(sl_spare_import_copies(j, NULL, err));
     SL_TRY(sl_journal_evaluate_trust(j, err));
@@ -214,7 +217,7 @@ static void ignore_gaps_in_received_copies(struct sl_journal *j)
             continue;
         k->missing = k->behind = 0;
         (void)sl_keeper_fail_only_received_copy(k->handle->display_name, SL_E_RETRY, &cause);
-        sl_journal_set_first_keeper_error(k, cause.text);
+        sl_keep_first_error(&k->first_error, &cause);
     }
 }
 

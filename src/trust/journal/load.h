@@ -114,8 +114,8 @@ struct sl_journal_keeper {
     bool unreachable;
     /* counts of stored entries: missing, altered, unrecognised */
     uint64_t missing, lied, unrecognised;
-    uint64_t behind;       /* stored entries not yet copied to it */
-    char first_error[256]; /* the first error seen */
+    uint64_t behind;           /* stored entries not yet copied to it */
+    struct sl_err first_error; /* the first error seen */
     struct entry_listing *listing;
 };
 

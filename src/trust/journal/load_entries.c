@@ -10,6 +10,7 @@
 #include "base/message.h"
 #include "format/field_writer.h"
 #include "journal/internal.h"
+#include "transfer/fetch.h"
 
 static sl_rc parse_and_append_entry(struct sl_journal *j, size_t session,
                                     const struct decrypted_entry *decrypted, struct sl_err *err)
@@ -90,8 +91,10 @@ static sl_rc import_fetched_entry(struct sl_journal *j, const struct entry_reque
     const uint32_t attempt = find_upload_attempt_of_name(
         j, session, request->keeper, decrypted->record.number, request->listed.name);
     if (attempt == SL_ATTEMPTS_MAX) {
-        sl_journal_set_first_keeper_error(
-            request->keeper, _("a journal entry is stored under the wrong name at the keeper"));
+        struct sl_err cause = { 0 };
+        (void)sl_fail_as(&cause, SL_E_BROKEN, SL_TAG("copy-differs"),
+                         _("a journal entry is stored under the wrong name at the keeper"));
+        sl_keep_first_error(&request->keeper->first_error, &cause);
         return SL_OK;
     }
     if (attempt > 0)
@@ -126,7 +129,7 @@ static sl_rc decrypt_and_import_fetched_entry(struct sl_journal *j,
     else if (cause.rc == SL_OK)
         rc = import_fetched_entry(j, request, &decrypted, err);
     else
-        sl_journal_set_first_keeper_error(request->keeper, cause.text);
+        sl_keep_first_error(&request->keeper->first_error, &cause);
     sl_journal_wipe_plaintext(&j->buffers);
     return rc;
 }

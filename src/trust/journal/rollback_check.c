@@ -329,14 +329,6 @@ static sl_rc build_rollback_record_evicting_oldest(const struct sl_journal *j,
 
 /* ---- checking for rollback ---- */
 
-static void report_warning(const struct sl_reporter *reporter, const char *what,
-                           const struct sl_err *cause)
-{
-    if (reporter == NULL || reporter->report == NULL)
-        return;
-    sl_reporter_warn(reporter, SL_CAUSE(cause), "%s: %s", what, cause->text);
-}
-
 /* Renames a damaged record, so that a new one can be saved without overwriting it. */
 static sl_rc rename_damaged_file(const struct sl_seen_folder *folder, const char *name,
                                  struct sl_err *err)
@@ -360,18 +352,19 @@ static void load_record_or_warn(const struct sl_seen_folder *folder, const char 
     if (rc == SL_OK || rc == SL_E_MISSING)
         return;
     *preserve_file = true;
-    report_warning(reporter,
-                   _("cannot read this key folder's list of journal entries seen earlier"), &cause);
+    sl_reporter_warn(reporter, SL_TAG("key-records-damaged", .cause = &cause),
+                     _("cannot read this key folder's list of journal entries seen earlier: %s"),
+                     cause.text);
     if (rc != SL_E_BROKEN && rc != SL_E_REFUSED)
         return; /* After an I/O error, the file itself may be intact. */
     rc = folder->locked ? rename_damaged_file(folder, name, &cause) : SL_E_RETRY;
     *preserve_file = rc != SL_OK;
     if (folder->locked && rc != SL_OK)
-        report_warning(
-            reporter,
+        sl_reporter_warn(
+            reporter, SL_TAG("key-not-updated", .cause = &cause),
             _("this key folder's list of the journal entries that it has seen is damaged, and "
-              "cannot be renamed to make way for a new one"),
-            &cause);
+              "cannot be renamed to make way for a new one: %s"),
+            cause.text);
 }
 
 static sl_rc count_seen_entries_now_missing(struct sl_journal *j,
@@ -406,7 +399,8 @@ static sl_rc detect_rollback_and_save_record(struct sl_journal *j,
     if (cause.rc == SL_OK && !preserve_file)
         (void)save_record_file(folder, file->name, j->vault, &current, &cause);
     if (cause.rc != SL_OK)
-        report_warning(reporter, _("cannot save the list of journal entries seen so far"), &cause);
+        sl_reporter_warn(reporter, SL_TAG("key-not-updated", .cause = &cause),
+                         _("cannot save the list of journal entries seen so far: %s"), cause.text);
     return SL_OK;
 }
 
@@ -417,7 +411,8 @@ sl_rc sl_rollback_check_and_record(struct sl_journal *j, struct sl_home *home,
     struct sl_err cause = { 0 };
 
     if (sl_seen_folder_open(&folder, home, j->vault, true, &cause) != SL_OK) {
-        report_warning(reporter, _("cannot save the list of journal entries seen so far"), &cause);
+        sl_reporter_warn(reporter, SL_TAG("key-not-updated", .cause = &cause),
+                         _("cannot save the list of journal entries seen so far: %s"), cause.text);
         return SL_OK;
     }
     (void)sl_seen_folder_lock(&folder, &cause);
@@ -519,9 +514,10 @@ void sl_journal_state_save(const struct sl_journal_state *state, struct sl_home 
     /* A load of the control entries lacks most parts, so it would save an incomplete cache. */
     if (save_cache_and_dropped_and_suspect_names(&folder, j, state) && state->use_part_cache &&
         !j->control_only && sl_cache_parts_save(home, j, &cause) != SL_OK)
-        report_warning(reporter,
-                       _("cannot save the journal cache, so the entries will be fetched again"),
-                       &cause);
+        sl_reporter_warn(
+            reporter, SL_TAG("key-not-updated", .cause = &cause),
+            _("cannot save the journal cache, so the entries will be fetched again: %s"),
+            cause.text);
 }
 
 void sl_journal_state_clear(struct sl_journal_state *state)
