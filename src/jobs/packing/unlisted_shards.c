@@ -84,7 +84,7 @@ static sl_rc count_exactly(struct sl_source *source, struct sl_roll_index *index
     const sl_rc rc = sl_keeper_list(source->keepers[keeper], SL_OBJECT_SHARD,
                                     count_shard_if_in_no_packing_list, &count, NULL, NULL);
     SL_TRY(sl_reporter_check_cancelled(count.reporter, err));
-    if (rc != SL_OK || source->keepers[keeper]->list_error[0] != '\0')
+    if (rc != SL_OK || source->keepers[keeper]->list_error.text[0] != '\0')
         sl_source_warn_of_damaged_keeper(source, keeper);
     *ret = count.shards;
     return SL_OK;
