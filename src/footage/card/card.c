@@ -65,11 +65,10 @@ sl_rc sl_card_fail_read(struct sl_view path, struct sl_err *err)
               "the owner of its files"),
             shown);
     case EBUSY:
-        (void)sl_fail_as(err, SL_E_SYSTEM, SL_TAG("file-in-use"),
-                         _("cannot read '%s' on the card: another program has this file open\n"
-                           "  close that program, then run the offload again"),
-                         shown);
-        return sl_set_error_kind(err, SL_E_SYSTEM, "file-in-use");
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("file-in-use", .code = "file-in-use"),
+                          _("cannot read '%s' on the card: another program has this file open\n"
+                            "  close that program, then run the offload again"),
+                          shown);
     case ENOENT:
     case ENOTDIR:
     case ELOOP:
@@ -83,28 +82,30 @@ sl_rc sl_card_fail_read(struct sl_view path, struct sl_err *err)
     case ENODEV:
     case ENOMEDIUM:
     case ENOTCONN: /* The program that served the file system (FUSE) has exited. */
-        (void)sl_fail_as(
-            err, SL_E_SYSTEM, SL_TAG("card-gone"),
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("card-gone", .code = "card-changed"),
             _("the card was disconnected while '%s' was being read\n"
               "  do not format the card; insert it again and run the same offload to continue"),
             shown);
-        return sl_set_error_kind(err, SL_E_SYSTEM, "card-changed");
     default: break;
     }
     const char *description = strerrordesc_np(errnum);
+    struct sl_err cause;
+    errno = errnum;
+    (void)sl_fail_errno(&cause, "%s", shown);
     if (!sl_card_is_media_errno(errnum))
-        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("card-file-unreadable", .file = shown),
-                          _("cannot read '%s' on the card: %s"), shown,
-                          description != NULL ? description : "?");
+        return sl_fail_as(
+            err, SL_E_SYSTEM, SL_TAG("card-file-unreadable", .file = shown, .cause = &cause),
+            _("cannot read '%s' on the card: %s"), shown, description != NULL ? description : "?");
     /* A card that was pulled out gives the same errors as a bad sector. */
-    (void)sl_fail_as(
-        err, SL_E_SYSTEM, SL_TAG("card-file-unreadable", .file = shown),
+    return sl_fail_as(
+        err, SL_E_SYSTEM,
+        SL_TAG("card-file-unreadable", .file = shown, .cause = &cause, .code = SL_CARD_BAD_AREA),
         _("cannot read '%s' on the card: %s\n"
           "  do not format the card; it was removed, or the card, reader or cable is "
           "faulty: insert it again, or try another reader\n"
           "  if this persists, offload with --leave-out and this name to save the rest"),
         shown, description != NULL ? description : "?");
-    return sl_set_error_kind(err, SL_E_SYSTEM, SL_CARD_BAD_AREA);
 }
 
 /* Opens a file for reading without changing its access time. The kernel allows O_NOATIME only for

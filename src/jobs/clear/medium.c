@@ -16,12 +16,15 @@
 sl_rc sl_clear_fail_io(struct sl_err *err)
 {
     const char *reason = strerrordesc_np(errno);
+    struct sl_err cause;
 
-    return sl_fail(err, SL_E_SYSTEM,
-                   _("cannot write to the card: %s\n"
-                     "  run the same command again; if it fails every time, the card is worn out "
-                     "and cannot be overwritten: destroy it"),
-                   reason != NULL ? reason : "?");
+    (void)sl_fail_errno(&cause, "write");
+    return sl_fail_as(
+        err, SL_E_SYSTEM, SL_CAUSE(&cause),
+        _("cannot write to the card: %s\n"
+          "  run the same command again; if it fails every time, the card is worn out "
+          "and cannot be overwritten: destroy it"),
+        reason != NULL ? reason : "?");
 }
 
 sl_rc sl_clear_fail_card_changed(struct sl_err *err)

@@ -82,13 +82,12 @@ static sl_rc fail_reads_differ(const struct pack_range *range, const struct pack
     char shown[300];
     struct sl_view path = { buffer->ranges.paths.at + range->path_at, range->path_bytes };
 
-    (void)sl_fail_as(err, SL_E_BROKEN, SL_TAG("card-reads-differ"),
-                     _("two reads of '%s' differ at byte %" PRIu64
-                       ": the card, the card reader or this computer's memory is faulty\n"
-                       "  do not format the card; try another reader or computer"),
-                     sl_message_escape(path, shown, sizeof shown),
-                     range->file_offset + at - range->offset);
-    return sl_set_error_kind(err, SL_E_BROKEN, "card-read");
+    return sl_fail_as(err, SL_E_BROKEN, SL_TAG("card-reads-differ", .code = "card-read"),
+                      _("two reads of '%s' differ at byte %" PRIu64
+                        ": the card, the card reader or this computer's memory is faulty\n"
+                        "  do not format the card; try another reader or computer"),
+                      sl_message_escape(path, shown, sizeof shown),
+                      range->file_offset + at - range->offset);
 }
 
 /* If the second read hits a bad area, the data of the first read is kept, and the verdict reports

@@ -36,18 +36,17 @@ sl_rc sl_offload_fail_too_few_disks(const struct sl_offload_args *args, uint32_t
                                     unsigned set, struct sl_err *err)
 {
     const uint32_t disks = disks_of_set(args->vault, set);
+    const struct disk_names wanted = list_disk_names(args->vault, disks),
+                            others = list_disk_names(args->vault, connected & ~disks);
 
     if ((connected & ~disks) != 0)
-        return sl_fail_as(
-            err, SL_E_RETRY,
-            SL_TAG("disks-of-two-sets",
-                   .others = list_disk_names(args->vault, connected & ~disks).text,
-                   .wanted = list_disk_names(args->vault, disks).text, .code = "too-few"),
-            _("a card needs %u keepers of one set of disks, and these disks belong "
-              "to another set: %s\n"
-              "  do not format the card; plug in more of these: %s"),
-            args->vault->need + 1u, list_disk_names(args->vault, connected & ~disks).text,
-            list_disk_names(args->vault, disks).text);
+        return sl_fail_as(err, SL_E_RETRY,
+                          SL_TAG("disks-of-two-sets", .others = others.text, .wanted = wanted.text,
+                                 .code = "too-few"),
+                          _("a card needs %u keepers of one set of disks, and these disks belong "
+                            "to another set: %s\n"
+                            "  do not format the card; plug in more of these: %s"),
+                          args->vault->need + 1u, others.text, wanted.text);
     return sl_fail_as(
         err, SL_E_RETRY,
         SL_TAG("too-few-connected", .count = SL_NUMBER(__builtin_popcount(connected)),

@@ -277,11 +277,11 @@ static sl_rc check_card_unchanged(struct offload *o, struct sl_err *err)
     SL_TRY(sl_card_hash_listing(o->card, hash, NULL, err));
     if (memcmp(hash, o->identity.walk_hash, sizeof hash) == 0 || only_windows_files_changed(o))
         return SL_OK;
-    (void)sl_fail_as(err, SL_E_BROKEN, SL_TAG("card-written-to"),
-                     _("the card changed during the offload\n"
-                       "  do not format it; check that no keeper and no key folder is on the card, "
-                       "and run the same offload again"));
-    return sl_set_error_kind(err, SL_E_BROKEN, "card-changed");
+    return sl_fail_as(
+        err, SL_E_BROKEN, SL_TAG("card-written-to", .code = "card-changed"),
+        _("the card changed during the offload\n"
+          "  do not format it; check that no keeper and no key folder is on the card, "
+          "and run the same offload again"));
 }
 
 /* The upload queues hold the disks open, so they are closed while the user unplugs. */

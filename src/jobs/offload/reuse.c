@@ -215,12 +215,12 @@ sl_rc sl_offload_verify_and_count_reused_file(struct offload *o, const struct sl
     if (r->reused_file == NULL)
         return SL_OK;
     if (memcmp(d->sha256, r->reused_file->sha256, sizeof d->sha256) != 0) {
-        (void)sl_fail_as(err, SL_E_BROKEN, SL_TAG("card-reads-differ"),
-                         _("two reads of '%s' differ: the card, the card reader or this computer's "
-                           "memory is faulty\n"
-                           "  do not format the card; try another reader or computer"),
-                         sl_message_escape(sl_card_item_path(r->item), shown, sizeof shown));
-        return sl_set_error_kind(err, SL_E_BROKEN, "card-read");
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("card-reads-differ", .code = "card-read"),
+            _("two reads of '%s' differ: the card, the card reader or this computer's "
+              "memory is faulty\n"
+              "  do not format the card; try another reader or computer"),
+            sl_message_escape(sl_card_item_path(r->item), shown, sizeof shown));
     }
     sl_second_read_close_file_and_wipe(o->second_reads[CHECK_WORKERS]);
     r->reused_file = NULL;
