@@ -53,6 +53,7 @@ struct sl_parcels_send {
     /* Called before the first parcel is written. May be NULL. */
     void (*planned)(void *ctx, size_t parcels, uint64_t bytes);
     void *ctx;
+    bool disk_stays; /* only the folder leaves, so the rest of its disk may hold keys */
 };
 
 /* Writes the next parcels. Stopping at the budget is SL_OK. SL_E_RETRY: the disk is full, another

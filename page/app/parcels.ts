@@ -20,11 +20,6 @@ function refusePartlyMounted(disk: Folder) {
         say(_("%s has a film in one of its folders. Choose a folder inside it."), disk.name);
 }
 
-function refuseOutbox(disk: Folder) {
-    return disk.homes.length + disk.kits.length === 0 ? refusePartlyMounted(disk)
-        : say(_("%s holds a key or kit, which must not travel with parcels."), disk.name);
-}
-
 /** To the commands, each chosen folder is a disk of its own, so they cannot check this. */
 async function isInside(inner: Folder, outerPath: string) {
     const outer = folders().find((disk) => disk.path === outerPath);
@@ -47,8 +42,8 @@ function chosenPath(disk: Folder | Back): string | Back {
 }
 
 export const parcelsHost: ParcelsHost = {
-    chooseOutbox: (view) =>
-        askFolder("parcels-outbox", view, { write: true, refuse: refuseOutbox }).then(chosenPath),
+    chooseOutbox: (view) => askFolder("parcels-outbox", view,
+        { write: true, refuse: refusePartlyMounted }).then(chosenPath),
     chooseSource: (view) =>
         askFolder("parcels-source", view, { refuse: refusePartlyMounted }).then(chosenPath),
     chooseStore,

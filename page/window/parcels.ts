@@ -5,9 +5,7 @@
 import { _ } from "../common/language";
 import { unmountedDisks } from "../ui/backup/disk_trouble";
 import { back, choice, field, form, submit, typed } from "../ui/core/controls";
-import {
-    blankDisks, diskNote, diskPicture, holdsKey, runsSafelight, shelfOf,
-} from "../ui/core/disks";
+import { blankDisks, diskNote, diskPicture, shelfOf } from "../ui/core/disks";
 import { soft, wrong } from "../ui/core/parts";
 import { bytesOf } from "../ui/core/paths";
 import { type Back, draw, question, type View } from "../ui/core/screen";
@@ -16,18 +14,13 @@ import { type ParcelsHost } from "../ui/parcels/host";
 
 /** @param refusal why a disk cannot be chosen, if it cannot */
 function choosePlace(screen: string, view: View, offersComputer: boolean,
-    refusal: (disk: Disk) => string | false) {
+    refusal: (disk: Disk) => string | false = () => false) {
     return question<string | Back>(screen, (done) => [view(),
         offersComputer && world.person !== "" && choice("here", "laptop", _("On this computer"),
             _("In your personal folder."), () => done(world.person)),
         shelfOf(blankDisks().map((disk) => refusal(disk) ? diskPicture(disk, refusal(disk))
             : diskPicture(disk, diskNote(disk), { onclick: () => done(disk.path) }))),
         soft(_("A disk appears here when you plug it in.")), unmountedDisks(), back(done)]);
-}
-
-function outboxRefusal(disk: Disk) {
-    return (holdsKey(disk) || runsSafelight(disk) ||
-        world.keys.some((key) => key.disk?.path === disk.path)) && _("already holds a key");
 }
 
 /** The name can be changed, because a desktop may translate "Downloads". */
@@ -49,7 +42,7 @@ async function chooseSource(view: View): Promise<string | Back> {
 }
 
 export const parcelsHost: ParcelsHost = {
-    chooseOutbox: (view, courier) => choosePlace("parcels-outbox", view, !courier, outboxRefusal),
+    chooseOutbox: (view, courier) => choosePlace("parcels-outbox", view, !courier),
     chooseSource,
     chooseStore: (view, source) => choosePlace("parcels-store", view, true,
         (disk) => disk.path === source && _("holds the parcels")),

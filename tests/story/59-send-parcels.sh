@@ -53,6 +53,46 @@ bad_places() {
 }
 that "send__keeps_out_of_cards_keepers_and_key_folders" bad_places
 
+refuses() { sends 2 "$@" --dry-run && grep -q parcels-folder .json; }
+new_disk() { rm -rf disk && mkdir -p "disk/$(dirname "$1")"; } # FILE
+
+cards() {
+    for file in A002_0101XY.RDM/A002_C001_0101AB.RDC/A002_C001_0101AB_001.R3D \
+        A001_01011200_C001.braw A001R1AB/A001C001_230202_R1AB.mxf CRM/REEL_001/clip.CRM \
+        A_0001_12NR/A_0001C001_230202_052359_h12NR.mxf PRIVATE/XDROOT/Clip/C0001.MXF \
+        PRIVATE/PANA_GRP/001RAQAM/clip.MOV FOLDER01/ZOOM0001/ZOOM0001_Tr1.WAV dcim/Camera/1.jpg; do
+        new_disk "$file" && echo clip >"disk/$file" && refuses disk && refuses disk/out || return 1
+    done
+}
+that "send__refuses_the_cards_of_other_manufacturers" cards
+
+phone_folders() {
+    new_disk DCIM/.thumbnails/1.jpg && touch disk/DCIM/.thumbnails/1.jpg &&
+        mkdir disk/DCIM/Camera && sends 0 disk/out --dry-run && refuses disk/DCIM/Camera/out
+}
+that "an_empty_dcim__is_no_card" phone_folders
+
+hidden_keys() {
+    for file in holiday.jpg a/b/c/d/e/notes .Trashes/501/cam.kit; do
+        new_disk "$file" && cp cam.kit "disk/$file" && refuses disk && grep -qF "$file" .json &&
+            leaves 0 kit send --parcels disk/out --courier --dry-run && heard "key or kit" ||
+            return 1
+    done
+    new_disk . && printf 'age-encryption.org/v1\n-> scrypt ' >disk/locked && refuses disk &&
+        new_disk . && "$SAFELIGHT" --home disk/ed person new --name Ed --out ed.card \
+        --no-passphrase && refuses disk &&
+        new_disk . && cp ed.card disk && leaves 0 kit send --parcels disk/out --courier --dry-run &&
+        ! grep "key or kit" .heard
+}
+that "send__finds_keys_under_any_name" hidden_keys
+
+unreadable_folders() {
+    new_disk . && mkdir -m 0 disk/lost+found "disk/System Volume Information" disk/.Trash-1001 &&
+        sends 0 disk --dry-run && mkdir -m 0 disk/theirs && refuses disk && grep -q theirs .json &&
+        rmdir disk/* disk/.Trash-1001
+}
+[ "$(id -u)" = 0 ] || that "only_system_folders__may_be_unreadable" unreadable_folders
+
 first_batch() {
     sends 0 one --budget 10M --dry-run && [ ! -e one ] && planned=$(json 'j["bytes"]') &&
         leaves 0 kit send --parcels one --budget 10M && heard "2 Mbit/s" &&

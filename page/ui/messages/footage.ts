@@ -51,6 +51,12 @@ export const FOOTAGE_SENTENCES: Sentences = {
         [_("This is too much for the recipient's page. Choose fewer or smaller clips.")],
     "parcels-folder": () =>
         [_("Parcels cannot go onto a card, into a keeper, or beside your key. Choose an empty folder somewhere else.")],
+    "parcels-beside-key": () =>
+        [_("%s seems to be a key or kit, which must not travel with parcels. Choose another place."), "file"],
+    "parcels-place-unreadable": () =>
+        [_("%s cannot be read, and may hold a key. Choose another place."), "file"],
+    "parcels-near-key": () =>
+        [_("A courier must never carry a key or a recovery phrase together with parcels.")],
     "parcels-on-keeper": () =>
         [_("The parcels go onto the disk of %s, and may leave no space for the next card."), "keeper"],
     "parcels-beside-clips": () =>

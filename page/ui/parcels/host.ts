@@ -6,7 +6,7 @@
 import { type Back, type View } from "../core/screen";
 
 export interface ParcelsHost {
-    /** Where the folder of new parcels is made. A disk that holds a key is refused. */
+    /** Where the folder of new parcels is made. The command refuses a disk that holds a key. */
     chooseOutbox(view: View, courier: boolean): Promise<string | Back>;
     /** The folder or disk with the parcels that have come. */
     chooseSource(view: View): Promise<string | Back>;

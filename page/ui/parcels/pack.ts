@@ -50,7 +50,8 @@ function askToPack(plan: PackAnswer, courier: boolean) {
         packingProblem(plan), !canPack && warningNotes(plan),
         actions(canPack && button("pack", _("Pack the parcels"), () => done("pack"), "main"),
             (failed || warningsOf(plan).length > 0) && [
-                button("retry", _("I have plugged in more disks"), () => done("retry")),
+                !failedWith(plan, "parcels-folder") &&
+                    button("retry", _("I have plugged in more disks"), () => done("retry")),
                 button("elsewhere", _("Choose another place"), () => done("elsewhere"))],
             back(done)),
         canPack && warningNotes(plan)]); // A long list must not push the button out of view.

@@ -52,5 +52,15 @@ void sl_camera_scan_classify_and_count_item(void *ctx, const struct sl_card_item
 /* Returns whether the name alone shows that a camera or recorder created this file or folder. */
 bool sl_camera_is_known_name(const struct sl_card_item *item);
 
+/* Returns whether a folder of this name belongs to one recording format, as XDROOT does. */
+bool sl_camera_is_format_folder(struct sl_view name);
+
+/* The next two functions list folders, and return 1 for yes, 0 for no, or -1 with errno.
+ * Has a camera or recorder used this folder as the root of its card? A verdict uses the more
+ * cautious sl_card_folder_might_be_on_card(), for which an empty DCIM is enough. */
+int sl_camera_is_card_root(const struct sl_os *os, int folder);
+/* Is this subfolder of `parent` one that cameras create in the root of a card? */
+int sl_camera_is_top_folder(const struct sl_os *os, int parent, const struct stat *folder);
+
 /* Returns the report on the items seen so far. */
 void sl_camera_make_report(const struct sl_camera_scan *scan, struct sl_camera_report *ret);

@@ -120,6 +120,8 @@ sl_rc sl_card_fail_changed(struct sl_view path, const char *reason, struct sl_er
 /* Returns the file of that name from sl_card_set_file_list(), or NULL. */
 const struct sl_card_listed_file *sl_card_find_listed_file(const struct sl_card *card,
                                                            struct sl_view name);
+/* Opens a folder for listing. Follows no link, crosses no mount, and returns -1 with errno. */
+int sl_card_open_subfolder(const struct sl_os *os, int parent, const char *name);
 /* Does fstatat() on a name in the open folder `dir`. */
 int sl_card_stat(const struct sl_card *card, int dir, const char *name, struct stat *ret);
 

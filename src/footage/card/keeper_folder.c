@@ -22,13 +22,18 @@ static bool is_object_folder(const struct sl_os *os, int dir, const char *name)
            (os->fstatat(os->self, dir, name, &st) != 0 || S_ISDIR(st.st_mode));
 }
 
+bool sl_card_is_keeper_name(const char *name)
+{
+    return strspn(name, "0123456789abcdef") == ID_DIGITS && name[ID_DIGITS] == '\0';
+}
+
 bool sl_card_is_keeper_folder(const struct sl_os *os, struct sl_card *card, const char *path)
 {
     const char *slash = strrchr(path, '/'), *name = slash != NULL ? slash + 1 : path;
     struct sl_os_entry names[NAMES_PER_BATCH];
     ssize_t count = 0;
 
-    if (strspn(name, "0123456789abcdef") != ID_DIGITS || name[ID_DIGITS] != '\0')
+    if (!sl_card_is_keeper_name(name))
         return false;
     SL_AUTO_FD dir = { os, sl_card_open_path(card, sl_view_of(path), O_DIRECTORY) };
     if (dir.fd < 0)

@@ -10,3 +10,4 @@
  * alone says little, because apps name their caches by MD5 sums. A folder with such a name that
  * cannot be read counts as a keeper's. `path` is relative to the card. */
 bool sl_card_is_keeper_folder(const struct sl_os *os, struct sl_card *card, const char *path);
+bool sl_card_is_keeper_name(const char *name);

@@ -18,6 +18,7 @@ sources = files(
   'leave_out.c',
   'links.c',
   'keeper_folder.c',
+  'key_search.c',
   'notices.c',
   'os_files.c',
   'placeholders.c',

@@ -1,18 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Detects data on the card that the walk did not cover: outside the folder that the user named, or
- * in space that belongs to no file.
+ * Decides where a card begins: whether a folder is a card or a part of one, and what the card holds
+ * that the walk did not cover, outside the named folder or in space that belongs to no file.
  *
  * A neighbouring folder may be a mount whose server is unreachable, and accessing it would block
  * the verdict for ever. Names and inode numbers are therefore taken from the listing, and
  * everything is opened with RESOLVE_NO_XDEV, which stops at a mount without accessing it.
  */
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/openat2.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "card/camera.h"
 #include "card/camera_patterns.h"
 #include "card/internal.h"
 
@@ -23,22 +25,33 @@
  * are patterns of camera_patterns.h. People also call their own folders VIDEO or PRIVATE, so such a
  * folder counts only if it contains one of `children`. */
 static const struct camera_folder {
-    const char *name, *children[5];
+    const char *name;
+    bool names_format; /* it belongs to one recording format */
+    const char *children[6];
 } CAMERA_FOLDERS[] = {
-    { "DCIM", { NULL } },
-    { "XDROOT", { NULL } },
-    { "BPAV", { NULL } },
-    { "M4ROOT", { NULL } },
-    { "AVF_INFO", { NULL } },
-    { "CLIPS!!!", { NULL } },
-    { "*.RDM", { NULL } },
-    { "AVCHD", { "BDMV" } },
-    { "PRIVATE", { "M4ROOT", "AVCHD", "SONY", "PANA_GRP", "MEIGROUP" } },
-    { "CONTENTS", { "CLIPS!!!", "VIDEO" } },
-    { "VIDEO", { "HVR" } },
-    { "XFVC", { "REEL_*" } },
-    { "CRM", { "REEL_*" } },
+    { "DCIM", true, { NULL } },
+    { "XDROOT", true, { NULL } },
+    { "BPAV", true, { NULL } },
+    { "M4ROOT", true, { NULL } },
+    { "MP_ROOT", true, { NULL } },
+    { "PANA_GRP", true, { NULL } },
+    { "CANONMXF", true, { NULL } },
+    { "AVF_INFO", false, { NULL } },
+    { "CLIPS!!!", false, { NULL } },
+    { "*.RDM", false, { NULL } },
+    { "AVCHD", true, { "BDMV" } },
+    { "PRIVATE", false, { "M4ROOT", "XDROOT", "AVCHD", "SONY", "PANA_GRP", "MEIGROUP" } },
+    { "CONTENTS", true, { "CLIPS!!!", "VIDEO" } },
+    { "VIDEO", false, { "HVR" } },
+    { "XFVC", true, { "REEL_*" } },
+    { "CRM", true, { "REEL_*" } },
 };
+
+/* Other cameras and recorders put their clips into the root, or into such folders. These names
+ * alone prove nothing. */
+static const char *const CLIP_FOLDERS[] = { "?!!!????", "?_!!!!_????", "CLIP",
+                                            "FOLDER!!", "ZOOM!!!!",    "STEREO" };
+#define CLIP_DEPTH_MAX 3u
 
 static bool name_matches(const char *pattern, const char *name)
 {
@@ -47,7 +60,34 @@ static bool name_matches(const char *pattern, const char *name)
     return sl_camera_match_pattern(pattern, sl_view_of(name), false, &found);
 }
 
+bool sl_camera_is_format_folder(struct sl_view name)
+{
+    struct sl_camera_match found;
+
+    for (size_t i = 0; i < sizeof CAMERA_FOLDERS / sizeof *CAMERA_FOLDERS; i++)
+        if (sl_camera_match_pattern(CAMERA_FOLDERS[i].name, name, false, &found))
+            return CAMERA_FOLDERS[i].names_format;
+    return false;
+}
+
 /* ---- listing a folder ---- */
+
+int sl_card_open_subfolder(const struct sl_os *os, int parent, const char *name)
+{
+    const int flags = O_RDONLY | O_DIRECTORY;
+    const int fd = os->open(os->self, parent, name, flags | O_NOATIME, 0, STAY_INSIDE);
+
+    /* O_NOATIME is refused for another user's folder. */
+    return fd < 0 && errno == EPERM ? os->open(os->self, parent, name, flags, 0, STAY_INSIDE) : fd;
+}
+
+/* A mount point, a file, or a folder that we may not read (which FAT and exFAT cannot have) is not
+ * part of a card. Any other failure to list a folder leaves that open. */
+static bool is_read_error(int errnum)
+{
+    return errnum != EXDEV && errnum != ENOTDIR && errnum != ELOOP && errnum != ENOENT &&
+           errnum != EACCES && errnum != EPERM;
+}
 
 typedef bool (*entry_callback)(void *ctx, const struct sl_os_entry *name);
 
@@ -57,12 +97,9 @@ static int for_each_folder_entry(const struct sl_os *os, int parent, const char 
                                  entry_callback callback, void *ctx)
 {
     struct sl_os_entry names[NAMES_AT_ONCE];
-    int flags = O_RDONLY | O_DIRECTORY;
-    SL_AUTO_FD dir = { os, os->open(os->self, parent, path, flags | O_NOATIME, 0, STAY_INSIDE) };
+    SL_AUTO_FD dir = { os, sl_card_open_subfolder(os, parent, path) };
     ssize_t count = 0;
 
-    if (dir.fd < 0 && errno == EPERM) /* O_NOATIME is refused for another user's folder. */
-        dir.fd = os->open(os->self, parent, path, flags, 0, STAY_INSIDE);
     if (dir.fd < 0)
         return -1;
     while ((count = os->list(os->self, dir.fd, names, NAMES_AT_ONCE)) > 0)
@@ -83,9 +120,7 @@ static bool is_known_camera_subfolder(void *ctx, const struct sl_os_entry *entry
     return false;
 }
 
-/* If a bad sector prevents listing the folder, its name alone decides. A mount point, a file, or a
- * folder that we may not read (which FAT and exFAT cannot have) is not treated as part of the
- * card. */
+/* If a bad sector prevents listing the folder, its name alone decides. */
 static bool is_camera_folder(const struct sl_os *os, int parent, const char *name)
 {
     for (size_t i = 0; i < sizeof CAMERA_FOLDERS / sizeof *CAMERA_FOLDERS; i++) {
@@ -95,8 +130,7 @@ static bool is_camera_folder(const struct sl_os *os, int parent, const char *nam
         if (folder.children[0] == NULL)
             return true;
         int found = for_each_folder_entry(os, parent, name, is_known_camera_subfolder, &folder);
-        return found > 0 || (found < 0 && errno != EXDEV && errno != ENOTDIR && errno != ELOOP &&
-                             errno != ENOENT && errno != EACCES && errno != EPERM);
+        return found > 0 || (found < 0 && is_read_error(errno));
     }
     return false;
 }
@@ -374,6 +408,79 @@ bool sl_card_folder_might_be_on_card(const struct sl_os *os, int folder)
     return true;
 }
 
+struct use_search {
+    const struct sl_os *os;
+    int root;
+    const char *folder; /* relative to the root, as in "./DCIM" */
+    unsigned depth;
+    bool in_dcim;
+    int *errnum;
+};
+
+static bool folder_shows_use(struct use_search search);
+
+/* A phone creates DCIM on any disk, with empty or hidden folders in it. So DCIM counts only with a
+ * file, or with a folder like 100CANON. */
+static bool entry_shows_use(void *ctx, const struct sl_os_entry *entry)
+{
+    struct use_search below = *(struct use_search *)ctx;
+    struct sl_card_item item = { .type = entry->type == DT_DIR ? SL_CARD_FOLDER : SL_CARD_FILE };
+
+    if (entry->name[0] == '.' || sl_card_is_os_file(entry->name, 0))
+        return false;
+    (void)snprintf(item.path, sizeof item.path, "%s/%s", below.folder, entry->name);
+    item.path_bytes = strlen(item.path);
+    if (below.in_dcim ? item.type == SL_CARD_FILE || name_matches("!!!?????", entry->name)
+                      : sl_camera_is_known_name(&item))
+        return true;
+    below.in_dcim |= below.depth == 0 && name_matches("DCIM", entry->name);
+    if (below.depth == 0 && !below.in_dcim && is_camera_folder(below.os, below.root, entry->name))
+        return true;
+    bool may_hold_clips = below.in_dcim;
+    for (size_t i = 0; i < sizeof CLIP_FOLDERS / sizeof *CLIP_FOLDERS; i++)
+        may_hold_clips |= name_matches(CLIP_FOLDERS[i], entry->name);
+    below.folder = item.path;
+    return may_hold_clips && below.depth++ < CLIP_DEPTH_MAX && folder_shows_use(below);
+}
+
+static bool folder_shows_use(struct use_search search)
+{
+    const int found =
+        for_each_folder_entry(search.os, search.root, search.folder, entry_shows_use, &search);
+
+    if (found < 0 && (is_read_error(errno) || (search.in_dcim && errno == EACCES)))
+        *search.errnum = errno;
+    return found > 0;
+}
+
+int sl_camera_is_card_root(const struct sl_os *os, int folder)
+{
+    int errnum = 0;
+
+    if (folder_shows_use((struct use_search){ os, folder, ".", 0, false, &errnum }))
+        return 1;
+    errno = errnum;
+    return errnum != 0 ? -1 : 0;
+}
+
+static bool is_this_camera_folder(void *ctx, const struct sl_os_entry *entry)
+{
+    const struct level *level = ctx;
+    struct stat st;
+
+    return is_camera_folder(level->os, level->parent, entry->name) &&
+           (level->os->fstatat(level->os->self, level->parent, entry->name, &st) != 0 ||
+            st.st_ino == level->folder_stat.st_ino);
+}
+
+int sl_camera_is_top_folder(const struct sl_os *os, int parent, const struct stat *folder)
+{
+    struct level level = { .os = os, .parent = parent, .folder_stat = *folder };
+    const int found = for_each_folder_entry(os, parent, ".", is_this_camera_folder, &level);
+
+    return found < 0 && !is_read_error(errno) ? 0 : found;
+}
+
 /* Compares the file system's usage counters with the totals of the walk, which started `depth`
  * folders below its root. Its file count is exact unless the card was removed during a write. In
  * that case, only mounting it with hidden files visible shows whether any are missing. */
@@ -384,8 +491,10 @@ static void find_unread_data_from_fs_usage(const struct sl_card *card,
     struct sl_os_space space = { 0 };
     uint64_t names = walked->names + depth;
 
-    if (card->os->space(card->os->self, card->root.fd, &space) != 0)
+    if (card->os->space(card->os->self, card->root.fd, &space) != 0) {
+        ret->kind = SL_UNREAD_UNKNOWN;
         return;
+    }
     memcpy(ret->device, space.device, sizeof ret->device);
     if (space.subfolder_mount) {
         ret->kind = SL_UNREAD_BIND_MOUNT;

@@ -11,10 +11,8 @@
 #include "base/message.h"
 #include "base/mounts.h"
 #include "card/keeper_folder.h"
+#include "card/key_search.h"
 #include "clear/internal.h"
-
-#define KEY_FILE_BYTES_MAX (2u << 20) /* twice the largest size of a key folder's own file */
-#define KEY_PREFIX_BYTES   1024u
 
 struct card_scan {
     const struct sl_clear_args *args;
@@ -79,35 +77,6 @@ static sl_rc collect_card_device_facts(const struct card_scan *scan, struct sl_c
 
 /* ---- Inspecting the files ---- */
 
-/* Recognises the first bytes of a key folder's files, shares, kits and invitations, and of other
- * programs' keys. */
-static bool looks_like_key(struct sl_view prefix)
-{
-    static const char *const starts[] = { "age-encryption.org/", "safelight-", "-----BEGIN " },
-                             secret[] = "AGE-SECRET-KEY-";
-
-    for (size_t i = 0; i < sizeof starts / sizeof *starts; i++)
-        if (prefix.len >= strlen(starts[i]) && memcmp(prefix.at, starts[i], strlen(starts[i])) == 0)
-            return true;
-    return prefix.len > 0 && memmem(prefix.at, prefix.len, secret, sizeof secret - 1) != NULL;
-}
-
-/* Only small files whose name is not a camera's are opened. A file that cannot be read counts as a
- * key. */
-static bool file_may_hold_key(const struct card_scan *scan, const struct sl_card_item *item)
-{
-    const struct sl_os *os = scan->args->os;
-    uint8_t prefix[KEY_PREFIX_BYTES];
-
-    if (item->stamp.size > KEY_FILE_BYTES_MAX || sl_camera_is_known_name(item))
-        return false;
-    SL_AUTO_FD fd = { os, sl_card_open_path(scan->card, sl_card_item_path(item), O_NONBLOCK) };
-    ssize_t got = fd.fd >= 0 ? sl_os_pread_all(os, fd.fd, prefix, sizeof prefix, 0) : -1;
-    bool key = got < 0 || looks_like_key((struct sl_view){ prefix, (size_t)got });
-    sl_wipe(prefix, sizeof prefix);
-    return key;
-}
-
 /* Cameras put small files beside their clips, and no list of these is complete, so small unknown
  * files are accepted. A large file or folder without any camera's names is taken for the user's own
  * data. */
@@ -146,7 +115,7 @@ static void update_clear_facts_from_item(struct card_scan *scan, const struct sl
         f->no_key_or_keeper &= !sl_card_is_keeper_folder(scan->args->os, scan->card, item->path);
     if (item->type == SL_CARD_FILE) {
         f->files++;
-        f->no_key_or_keeper &= !file_may_hold_key(scan, item);
+        f->no_key_or_keeper &= !sl_key_search_may_be_key(scan->card, item);
     }
     if (item->type != SL_CARD_FILLER)
         add_to_top_level_item_totals(scan, item);

@@ -7,11 +7,13 @@
 #include <safelight/plugged.h>
 
 #include <dirent.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "base/mounts.h"
+#include "base/path_probe.h"
 #include "context/production.h"
 #include "members/home_copies.h"
 
@@ -20,6 +22,7 @@
 #define HOMES_MAX      16u
 
 struct home_search {
+    struct sl *sl;
     const struct sl_os *os;
     sl_plugged_home_each *callback;
     void *ctx;
@@ -56,14 +59,24 @@ static sl_rc report_production_once(void *ctx, const char *alias, struct sl_err 
     return search->callback(search->ctx, &(struct sl_plugged_home){ search->path, alias }, err);
 }
 
-/* A folder that cannot be opened as a key folder is skipped without an error. */
+/* One faulty disk must not hide the keys on the others, so this only warns. */
+static void warn_if_read_error(const struct home_search *search, const char *path, int errnum)
+{
+    if (errnum != 0 && errnum != EACCES && errnum != EPERM && !sl_errno_means_absent(errnum))
+        sl_log(search->sl, SL_SAY_WARNING, _("cannot read '%s', which may hold a key"),
+               sl_printable(path).text);
+}
+
 static sl_rc report_home_productions(struct home_search *search, const char *path,
                                      struct sl_err *err)
 {
     SL_AUTO_FREE(home) *home = NULL;
+    struct sl_err cause = { 0 };
 
-    if (sl_home_open(search->os, path, false, &home, NULL) != SL_OK)
+    if (sl_home_open(search->os, path, false, &home, &cause) != SL_OK) {
+        warn_if_read_error(search, path, cause.system_error);
         return SL_OK;
+    }
     search->path = path;
     return sl_home_list_productions(home, report_production_once, search, err);
 }
@@ -84,18 +97,23 @@ static sl_rc search_disk_for_homes(void *ctx, const char *folder, struct sl_err 
         for (ssize_t i = 0; i < got; i++) {
             int len = snprintf(path, sizeof path, "%s/%s/productions", folder, names[i].name);
             if ((names[i].type != DT_DIR && names[i].type != DT_UNKNOWN) || len < 0 ||
-                (size_t)len >= sizeof path || os->fstatat(os->self, SL_OS_CWD, path, &st) != 0)
+                (size_t)len >= sizeof path ||
+                (os->fstatat(os->self, SL_OS_CWD, path, &st) != 0 && errno != EIO))
                 continue;
             *strrchr(path, '/') = '\0';
             SL_TRY(report_home_productions(search, path, err));
         }
+    if (dir.fd < 0 || got < 0)
+        warn_if_read_error(search, folder, errno);
     return SL_OK;
 }
 
 sl_rc sl_plugged_homes(struct sl *sl, sl_plugged_home_each *callback, void *ctx, struct sl_err *err)
 {
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
-    struct home_search search = { .os = sl_context_os(sl), .callback = callback, .ctx = ctx };
+    struct home_search search = {
+        .sl = sl, .os = sl_context_os(sl), .callback = callback, .ctx = ctx
+    };
 
     SL_TRY(sl_mounts_read(search.os, &mounts, err));
     return sl_mounts_each_removable(&mounts, search_disk_for_homes, &search, err);

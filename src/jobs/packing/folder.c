@@ -3,28 +3,25 @@
  * The folder that receives the parcels: whether it is a suitable place, which parcels it has, and
  * how many more fit.
  */
-#include <safelight/plugged.h>
-
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/disk_kind.h"
+#include "base/mounts.h"
+#include "base/path_probe.h"
+#include "card/camera.h"
+#include "card/key_search.h"
 #include "context/files.h"
 #include "packing/run.h"
 #include "parcel/writer.h"
 
-#define FOLDER_FLAGS   (O_RDONLY | O_DIRECTORY)
-#define NAMES_PER_CALL 16u
-#define RESERVED_BYTES (UINT64_C(1) << 20)
-
-/* Folders that cameras create at the top of a card. */
-static const char *const CARD_FOLDERS[] = {
-    "DCIM",          "XDROOT",         "M4ROOT",         "BPAV",          "AVCHD",
-    "XFVC",          "PRIVATE/M4ROOT", "PRIVATE/XDROOT", "PRIVATE/AVCHD", "CONTENTS/CLIPS001",
-    "CONTENTS/VIDEO"
-};
+#define FOLDER_FLAGS     (O_RDONLY | O_DIRECTORY)
+#define NAMES_PER_CALL   16u
+#define RESERVED_BYTES   (UINT64_C(1) << 20)
+#define NEARBY_NAMES_MAX 2000u
 
 static void get_parent_path(const char *path, char ret[SL_PATH_MAX + 1])
 {
@@ -51,6 +48,12 @@ static sl_rc fail_unsuitable_parcel_folder(const struct sl_packing *run, const c
                       sl_printable(run->job->folder).text, reason);
 }
 
+static sl_rc fail_cannot_use_parcel_folder(const struct sl_packing *run, struct sl_err *err)
+{
+    return sl_fail_errno(err, _("cannot use the folder '%s' for parcels"),
+                         sl_printable(run->job->folder).text);
+}
+
 /* Examines the folder or one of its ancestors, which was reached from `child`. */
 static sl_rc reject_ancestor_if_keeper_or_card(const struct sl_packing *run, int dir,
                                                const struct stat *child, bool may_be_card,
@@ -62,7 +65,8 @@ static sl_rc reject_ancestor_if_keeper_or_card(const struct sl_packing *run, int
 
     for (size_t i = 0; i < run->prod.vault->keeper_count; i++) {
         sl_id_text(&run->prod.vault->keepers[i].id, id);
-        if (os->fstatat(os->self, dir, id, &st) != 0)
+        SL_TRY(sl_path_stat(os, dir, id, &st, err));
+        if (st.st_mode == 0)
             continue;
         if (is_same_file(&st, child))
             return fail_unsuitable_parcel_folder(run, _("it is inside a keeper's folder"), err);
@@ -75,76 +79,127 @@ static sl_rc reject_ancestor_if_keeper_or_card(const struct sl_packing *run, int
                       "next card"),
                     sl_printable(run->prod.vault->keepers[i].alias).text);
     }
-    for (size_t i = 0; i < sizeof CARD_FOLDERS / sizeof *CARD_FOLDERS; i++)
-        if (os->fstatat(os->self, dir, CARD_FOLDERS[i], &st) == 0 &&
-            (may_be_card || is_same_file(&st, child)))
-            return fail_unsuitable_parcel_folder(run, _("it seems to be on a camera card"), err);
-    return SL_OK;
+    int is_card = may_be_card ? sl_camera_is_card_root(os, dir) : 0;
+    if (is_card == 0)
+        is_card = sl_camera_is_top_folder(os, dir, child);
+    if (is_card > 0)
+        return fail_unsuitable_parcel_folder(run, _("it seems to be on a camera card"), err);
+    return is_card < 0 ? fail_cannot_use_parcel_folder(run, err) : SL_OK;
 }
 
-/* A stray DCIM in the user's own folder must not rule out everything below that folder. So only the
- * folder, its parent and the top of its disk are taken for a card. */
-static sl_rc reject_path_in_keeper_or_card(const struct sl_packing *run, const char *path,
-                                           struct sl_err *err)
+/* Whoever uploads or carries `dir` would take its keys along. */
+static sl_rc reject_keys(const struct sl_packing *run, int dir, struct sl_err *err)
 {
-    const struct sl_os *os = run->os;
-    SL_AUTO_FD at = { os, os->open(os->self, SL_OS_CWD, path, O_PATH | O_DIRECTORY, 0, 0) };
-    struct stat child = { 0 }, current, above;
+    struct sl_key_search search = { .os = run->os,
+                                    .reporter = sl_production_reporter(run->sl),
+                                    .names_left = UINT64_MAX };
+    struct sl_err cause = { 0 };
 
-    for (unsigned depth = run->folder_exists ? 0 : 1; depth < SL_KEEPER_ANCESTORS_MAX; depth++) {
-        if (at.fd < 0 || os->fstat(os->self, at.fd, &current) != 0)
-            break;
-        SL_AUTO_FD parent = { os, os->open(os->self, at.fd, "..", O_PATH | O_DIRECTORY, 0, 0) };
-        const bool is_top = parent.fd < 0 || os->fstat(os->self, parent.fd, &above) != 0 ||
-                            above.st_dev != current.st_dev || is_same_file(&above, &current);
-        SL_TRY(reject_ancestor_if_keeper_or_card(run, at.fd, &child, depth <= 1 || is_top, err));
-        if (is_top)
-            break;
-        child = current;
-        sl_fd_clear(&at);
-        at.fd = parent.fd;
-        parent.fd = -1;
-    }
-    return SL_OK;
-}
-
-struct clip_search {
-    const struct sl_packing *run;
-    const char *path;
-};
-
-/* Some cameras create no folders. Their cards look like any disk with clips, so this only warns. */
-static sl_rc warn_if_disk_has_unencrypted_clips(void *ctx, const struct sl_plugged *disk,
-                                                struct sl_err *err)
-{
-    const struct clip_search *search = ctx;
-
-    (void)err;
-    if (disk->card && sl_file_is_within_folder(search->run->os, search->path, disk->folder))
-        sl_warn(search->run->sl, SL_TAG("parcels-beside-clips"),
+    const sl_rc rc = sl_key_search_run(&search, dir, &cause);
+    SL_TRY(sl_check_cancelled(run->sl, err));
+    if (search.has_key)
+        (void)sl_fail(&cause, SL_E_USAGE, _("'%s' seems to be a key or kit"),
+                      sl_printable(search.item.path).text);
+    if (search.has_key || rc != SL_OK)
+        return sl_fail_as(err, SL_E_USAGE,
+                          search.has_key
+                              ? SL_TAG("parcels-beside-key", .code = "parcels-folder",
+                                       .file = sl_printable(search.item.path).text)
+                              : SL_TAG("parcels-place-unreadable", .code = "parcels-folder",
+                                       .file = sl_printable(search.item.path).text),
+                          _("parcels cannot go into '%s': %s\n"
+                            "  a key must never travel with parcels: choose an empty disk, or an "
+                            "empty folder on this computer"),
+                          sl_printable(run->job->folder).text, cause.text);
+    if (search.has_clips)
+        sl_warn(run->sl, SL_TAG("parcels-beside-clips"),
                 _("the disk for the parcels also holds clips that are not encrypted\n"
                   "  if it is a camera card, or if somebody will carry it, use another disk"));
     return SL_OK;
 }
 
-/* Whoever uploads or carries the whole folder would take the keys along. */
-static bool parcel_folder_contains_home_or_kit(const struct sl_packing *run)
+/* If the courier's folder is on no plugged-in disk, nothing shows what else will be carried. */
+static void warn_of_nearby_key(const struct sl_packing *run, const char *parent)
 {
-    const struct sl_home_at *at = &run->job->at;
-    char kit_folder[SL_PATH_MAX + 1];
+    struct sl_key_search search = { .os = run->os,
+                                    .reporter = sl_production_reporter(run->sl),
+                                    .names_left = NEARBY_NAMES_MAX };
+    SL_AUTO_FD dir = { run->os,
+                       run->os->open(run->os->self, SL_OS_CWD, parent, FOLDER_FLAGS, 0, 0) };
 
-    if (sl_file_is_within_folder(run->os, at->home, run->job->folder))
-        return true;
-    if (at->kit == NULL)
-        return false;
-    get_parent_path(at->kit, kit_folder);
-    return sl_file_is_within_folder(run->os, kit_folder, run->job->folder);
+    if (dir.fd < 0 || sl_key_search_run(&search, dir.fd, NULL) != SL_OK || search.has_key)
+        sl_warn(run->sl, SL_TAG("parcels-near-key"),
+                _("there may be a key or kit beside '%s': give the courier only this folder"),
+                sl_printable(run->job->folder).text);
 }
 
-static sl_rc fail_cannot_use_parcel_folder(const struct sl_packing *run, struct sl_err *err)
+struct ancestor {
+    const struct sl_packing *run;
+    const struct sl_mounts *mounts;
+    int fd;
+    struct stat st;
+    bool is_portable; /* it is the top of a plugged-in disk */
+};
+
+static sl_rc note_if_portable(void *ctx, const char *mount, struct sl_err *err)
 {
-    return sl_fail_errno(err, _("cannot use the folder '%s' for parcels"),
-                         sl_printable(run->job->folder).text);
+    struct ancestor *at = ctx;
+    const struct sl_os *os = at->run->os;
+    struct stat st;
+
+    /* Another user's disk, or one that was pulled out, is not the one that is open. */
+    if (os->fstatat(os->self, SL_OS_CWD, mount, &st) != 0)
+        return errno == EIO ? sl_fail_errno(err, _("cannot open '%s'"), sl_printable(mount).text)
+                            : SL_OK;
+    if (!is_same_file(&st, &at->st))
+        return SL_OK;
+    /* A courier's disk may seem built in. Searching a cloud drive would download its files. */
+    const struct sl_disk_kind kind = sl_disk_kind_of(os, at->fd);
+    at->is_portable = sl_mounts_is_folder_or_image(at->mounts, mount) ||
+                      !(at->run->job->courier ? kind.system : kind.built_in || kind.no_disk);
+    return SL_OK;
+}
+
+/* A stray clip must not rule out everything below the user's own folder. So only the folder, the
+ * top of its disk, and a parent that does not contain the key folder are taken for a card. */
+static sl_rc reject_unsuitable_place(const struct sl_packing *run, const char *parent,
+                                     struct sl_err *err)
+{
+    const struct sl_os *os = run->os;
+    const unsigned card_depth = sl_file_is_within_folder(os, run->job->at.home, parent) ? 0 : 1;
+    SL_AUTO_CLEAR(mounts) mounts = { 0 };
+    SL_AUTO_FD held = { os, -1 };
+    struct ancestor at = { .run = run, .mounts = &mounts, .fd = run->folder.fd };
+    struct stat child = { 0 }, above;
+
+    SL_TRY(sl_mounts_read(os, &mounts, err));
+    for (unsigned depth = run->folder_exists ? 0 : 1; depth < SL_KEEPER_ANCESTORS_MAX; depth++) {
+        if (os->fstat(os->self, at.fd, &at.st) != 0)
+            return fail_cannot_use_parcel_folder(run, err);
+        SL_TRY(sl_mounts_each_removable(&mounts, note_if_portable, &at, err));
+        SL_AUTO_FD up = { os, os->open(os->self, at.fd, "..", O_PATH | O_DIRECTORY, 0, 0) };
+        /* Looking up "." fails in a parent that this user may not enter. */
+        const bool has_parent = up.fd >= 0 && os->fstatat(os->self, up.fd, ".", &above) == 0;
+        if (!has_parent && !at.is_portable && errno != EACCES && !sl_errno_means_absent(errno))
+            return fail_cannot_use_parcel_folder(run, err);
+        const bool is_top = at.is_portable || !has_parent || above.st_dev != at.st.st_dev ||
+                            is_same_file(&above, &at.st);
+        SL_TRY(reject_ancestor_if_keeper_or_card(run, at.fd, &child, depth <= card_depth || is_top,
+                                                 err));
+        if (is_top)
+            break;
+        child = at.st;
+        sl_fd_clear(&held);
+        at.fd = held.fd = up.fd;
+        up.fd = -1;
+    }
+    if (at.is_portable && !run->job->disk_stays)
+        return reject_keys(run, at.fd, err);
+    if (run->folder_exists)
+        SL_TRY(reject_keys(run, run->folder.fd, err));
+    if (run->job->courier && !run->job->disk_stays)
+        warn_of_nearby_key(run, parent);
+    return SL_OK;
 }
 
 sl_rc sl_packing_open_output_folder(struct sl_packing *run, struct sl_err *err)
@@ -152,24 +207,19 @@ sl_rc sl_packing_open_output_folder(struct sl_packing *run, struct sl_err *err)
     const struct sl_os *os = run->os;
     const char *path = run->job->folder;
     char parent[SL_PATH_MAX + 1];
-    struct sl_os_space space;
 
+    (void)snprintf(parent, sizeof parent, "%s/..", path);
     run->folder.fd = os->open(os->self, SL_OS_CWD, path, FOLDER_FLAGS, 0, 0);
     run->folder_exists = run->folder.fd >= 0;
     if (!run->folder_exists && errno == ENOENT) {
         get_parent_path(path, parent);
-        path = parent;
-        run->folder.fd = os->open(os->self, SL_OS_CWD, path, FOLDER_FLAGS, 0, 0);
+        run->folder.fd = os->open(os->self, SL_OS_CWD, parent, FOLDER_FLAGS, 0, 0);
     }
     if (run->folder.fd < 0)
         return fail_cannot_use_parcel_folder(run, err);
-    if (parcel_folder_contains_home_or_kit(run))
+    if (sl_file_is_within_folder(os, run->job->at.home, path))
         return fail_unsuitable_parcel_folder(run, _("it contains your key folder or kit"), err);
-    SL_TRY(reject_path_in_keeper_or_card(run, path, err));
-    if (os->space(os->self, run->folder.fd, &space) == 0 && space.removable)
-        (void)sl_plugged_list(run->sl, warn_if_disk_has_unencrypted_clips,
-                              &(struct clip_search){ run, path }, NULL);
-    return SL_OK;
+    return reject_unsuitable_place(run, parent, err);
 }
 
 /* Returns the number of the parcel of our series that has exactly this name, or 0. */

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "card/camera.h"
 #include "select/clip_name.h"
 
 #define DIGITS  "0123456789"
@@ -17,17 +18,12 @@
 /* The numbers of cards that are shot at about the same time differ by no more than this. */
 #define NEARBY_CARDS 9u
 
-/* Each of these folders belongs to one recording format. */
-static const char FORMAT_FOLDERS[] =
-    "/avchd/bpav/canonmxf/contents/crm/dcim/m4root/mp_root/pana_grp/xdroot/xfvc/";
+/* These names do not identify a card, and nor do those of recording formats. */
 static const char GENERIC_FOLDERS[] =
-    "/audio/avchd/bdmv/bpav/cam/camera/camera01/canonmxf/card/clip/clips/"
-    "clips001/clpr/contents/crm/"
-    "dcim/desktop/dji_001/documents/downloads/folder01/footage/home/"
-    "m4root/media/mnt/movie/movies/mp_root/"
-    "original/originals/pana_grp/pictures/private/proxies/proxy/pxroot/"
-    "raw/reel_001/rushes/sony/sound/stream/sub/"
-    "untitled/users/video/videos/volumes/xdroot/xfvc/";
+    "/audio/bdmv/cam/camera/camera01/card/clip/clips/clips001/clpr/desktop/dji_001/documents/"
+    "downloads/folder01/footage/home/media/mnt/movie/movies/original/originals/pictures/private/"
+    "proxies/proxy/pxroot/raw/reel_001/rushes/sony/sound/stream/sub/untitled/users/video/videos/"
+    "volumes/";
 
 const char *sl_card_hints_basename(const char *path)
 {
@@ -80,6 +76,7 @@ static bool is_folder_common_to_all_cards(const char *name, size_t len)
     const size_t digits = strspn(name, DIGITS);
 
     return (len == 8 && digits == 3) ||
+           sl_camera_is_format_folder((struct sl_view){ (const uint8_t *)name, len }) ||
            memmem(GENERIC_FOLDERS, sizeof GENERIC_FOLDERS, name - 1, len + 2) != NULL;
 }
 
@@ -148,8 +145,9 @@ static bool is_camera_folder(const char *folders, const char *name)
     static const char DCIM[] = "/dcim/";
     const size_t digits = strspn(name, DIGITS), parent = strlen(DCIM);
 
-    return has_folder(FORMAT_FOLDERS, name) || has_three_digits_after("dji_", name) ||
-           has_three_digits_after("clips", name) ||
+    return sl_camera_is_format_folder(
+               (struct sl_view){ (const uint8_t *)name, strcspn(name, "/") }) ||
+           has_three_digits_after("dji_", name) || has_three_digits_after("clips", name) ||
            ((size_t)(name - folders) >= parent && memcmp(name - parent, DCIM, parent) == 0) ||
            (length_without_copy_suffix(name) == 8 && strcspn(name, "/ -.") == 8 && name[0] != '0' &&
             (digits == 3 || (digits == 6 && name[6] == '_' && strncmp(name, "20", 2) == 0)));

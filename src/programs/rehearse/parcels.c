@@ -22,7 +22,9 @@ sl_rc sl_rehearse_send_parcels(struct sl_rehearsal *r, struct sl_err *err)
     SL_TRY(sl_tree_copy(r->os, r->work_dir.fd, SL_WORK_PEOPLE, SL_WORK_EARLY_PEOPLE, false, err));
     const struct sl_work_path folder = sl_rehearse_work_path(r, SL_WORK_PARCELS);
     /* A courier has no budget, which the user's own card could exceed. */
-    const struct sl_parcels_send job = { .at = r->on_set, .folder = folder.path, .courier = true };
+    const struct sl_parcels_send job = {
+        .at = r->on_set, .folder = folder.path, .courier = true, .disk_stays = true
+    };
     sl_rc rc = sl_parcels_send(r->sl, &job, &sent, err);
     SL_TRY(sl_note(err, rc, _("packing the parcels")));
     r->parcels_sent = sent.parcel_count;
