@@ -12,6 +12,7 @@
 #include "base/fields.h"
 #include "base/hex.h"
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "context/files.h"
 #include "publish/joint_letter_trustee.h"
 #include "publish/letter_files.h"
@@ -263,11 +264,10 @@ static sl_rc verify_letter_signatures(struct sl *sl, const char *path, const cha
     const char *slash = strrchr(path, '/');
     char default_path[SL_PATH_MAX + 16];
     struct sl_letter_checked result;
-    struct stat st;
 
     (void)snprintf(default_path, sizeof default_path, "%.*sVOICE.txt",
                    slash == NULL ? 0 : (int)(slash - path) + 1, path);
-    if (signers_path == NULL && os->fstatat(os->self, SL_OS_CWD, default_path, &st) != 0)
+    if (signers_path == NULL && sl_path_is_absent(os, SL_OS_CWD, default_path))
         return SL_OK;
     struct sl_err cause = { 0 };
     sl_rc rc = sl_check_letter(sl, &job, &result, &cause);

@@ -10,7 +10,9 @@
 #include <string.h>
 
 #include "base/base64.h"
+#include "base/io_error.h"
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "context/files.h"
 #include "context/quorum.h"
 #include "context/recipients.h"
@@ -84,10 +86,10 @@ static sl_rc require_single_locked_locker(const struct sl_vault *v, struct sl_er
 static sl_rc refuse_different_letter(struct sl *sl, const char *path, struct sl_view letter,
                                      struct sl_err *err)
 {
-    const struct sl_os *os = sl_context_os(sl);
-    struct stat st;
+    bool is_same = false;
 
-    if (os->fstatat(os->self, SL_OS_CWD, path, &st) != 0 || sl_letter_file_equals(sl, path, letter))
+    SL_TRY(sl_letter_file_equals(sl, path, letter, &is_same, err));
+    if (is_same || sl_path_is_absent(sl_context_os(sl), SL_OS_CWD, path))
         return SL_OK;
     return sl_fail(err, SL_E_USAGE,
                    _("'%s' has a different text or minimum number of signers, and people may "
@@ -168,8 +170,8 @@ static sl_rc build_letter_page(struct sl *sl, const struct sl_letter_builder *bu
     SL_AUTO_CLEAR(signature_files) signatures = { 0 };
     const struct sl_signers_file *signers = &builder->collector.signers_state.parsed;
 
-    SL_TRY(sl_signature_files_find(sl, path, sl_buf_view(&builder->letter), signers, &signatures,
-                                   err));
+    SL_TRY(sl_signature_files_find(sl, path, sl_buf_view(&builder->letter), signers,
+                                   SL_UNREADABLE_WARNS, &signatures, err));
     SL_TRY(append_base64_line(&lines, sl_buf_view(&builder->signers_file), err));
     SL_TRY(append_base64_line(&lines, sl_buf_view(&builder->letter), err));
     for (unsigned i = 0; i < signers->count; i++)
@@ -186,7 +188,9 @@ static sl_rc write_letter_page(struct sl *sl, const struct sl_letter_builder *bu
     const struct sl_production *prod = &builder->collector.prod;
     struct sl_view letter = sl_buf_view(&builder->letter);
 
-    if (sl_issued_page_load(prod->home, prod->vault->person, letter, &page, NULL) != SL_OK) {
+    const sl_rc rc = sl_issued_page_load(prod->home, prod->vault->person, letter, &page, err);
+    SL_TRY(sl_only_io_error(rc));
+    if (rc != SL_OK) {
         page.len = 0;
         SL_TRY(build_letter_page(sl, builder, ret->letter.text, &page, err));
         SL_TRY(

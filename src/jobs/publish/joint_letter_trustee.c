@@ -133,10 +133,11 @@ static sl_rc raise_min_names_from_entry(struct sl *sl, struct sl_production *pro
     struct sl_text_body text;
     unsigned raised = *min_names;
 
-    if (e->fields->is_signers_file ||
-        sl_journal_fetch_and_decrypt_body(j, e, &body, NULL) != SL_OK ||
-        sl_text_body_read(sl_buf_view(&body), &text, NULL) != SL_OK)
+    if (e->fields->is_signers_file)
         return SL_OK;
+    const sl_rc rc = sl_journal_fetch_and_decrypt_body(j, e, &body, err);
+    if (rc != SL_OK || sl_text_body_read(sl_buf_view(&body), &text, NULL) != SL_OK)
+        return rc == SL_E_SYSTEM ? rc : SL_OK;
     raise_min_names_from_text(prod->vault, text.text, locker, &raised);
     if (raised == *min_names)
         return SL_OK;

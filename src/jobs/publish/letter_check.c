@@ -34,7 +34,7 @@ static sl_rc require_signature_files(struct sl *sl, const char *text_path, struc
 {
     char example_path[SL_PATH_MAX + 1];
 
-    SL_TRY(sl_signature_files_find(sl, text_path, file, signers, ret, err));
+    SL_TRY(sl_signature_files_find(sl, text_path, file, signers, SL_UNREADABLE_WARNS, ret, err));
     if (ret->count > 0)
         return SL_OK;
     if (ret->for_other_texts > 0)

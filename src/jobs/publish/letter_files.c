@@ -9,6 +9,7 @@
 
 #include "base/fields.h"
 #include "base/hex.h"
+#include "base/io_error.h"
 #include "base/message.h"
 #include "context/files.h"
 #include "signing/signers.h"
@@ -154,12 +155,14 @@ static sl_rc ensure_original_hash_line(struct sl *sl, const struct sl_say *job,
 
 /* ---- reading a letter for signing ---- */
 
-bool sl_letter_file_equals(struct sl *sl, const char *path, struct sl_view bytes)
+sl_rc sl_letter_file_equals(struct sl *sl, const char *path, struct sl_view bytes, bool *ret,
+                            struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) content = sl_buf_upto(bytes.len);
+    const sl_rc rc = sl_file_read(sl, path, "", &content, err);
 
-    return sl_file_read(sl, path, "", &content, NULL) == SL_OK &&
-           sl_field_equal(sl_buf_view(&content), bytes);
+    *ret = rc == SL_OK && sl_field_equal(sl_buf_view(&content), bytes);
+    return sl_only_io_error(rc);
 }
 
 static sl_rc check_sign_args(const struct sl_say *job, struct sl_err *err)
@@ -179,7 +182,7 @@ static sl_rc check_sign_args(const struct sl_say *job, struct sl_err *err)
 sl_rc sl_letter_read_for_signing(struct sl *sl, const struct sl_say *job, struct sl_buf *letter,
                                  char path[SL_PATH_MAX + 1], struct sl_err *err)
 {
-    bool normalised = false;
+    bool normalised = false, is_same = false;
 
     SL_TRY(check_sign_args(job, err));
     const char *final_path = job->out != NULL ? job->out : job->text;
@@ -197,9 +200,10 @@ sl_rc sl_letter_read_for_signing(struct sl *sl, const struct sl_say *job, struct
                          "newline: other programs could not verify its signatures\n"
                          "  add --out FILE to save the text in the form that is signed"),
                        sl_printable(job->text).text);
+    SL_TRY(sl_letter_file_equals(sl, final_path, sl_buf_view(letter), &is_same, err));
     /* If the file is in another encoding, the signature would cover other bytes than those in the
      * file. */
-    if (job->out == NULL && !sl_letter_file_equals(sl, final_path, sl_buf_view(letter)))
+    if (job->out == NULL && !is_same)
         return sl_fail(
             err, SL_E_USAGE,
             _("'%s' is not in UTF-8: other programs could not verify its signatures\n"
@@ -207,7 +211,7 @@ sl_rc sl_letter_read_for_signing(struct sl *sl, const struct sl_say *job, struct
             sl_printable(job->text).text);
     /* An identical output file may exist, because the user runs the same command again when more
      * trustees have signed. */
-    if (job->out != NULL && !sl_letter_file_equals(sl, job->out, sl_buf_view(letter)))
+    if (job->out != NULL && !is_same)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     (void)snprintf(path, SL_PATH_MAX + 1, "%s", final_path);
     return SL_OK;
@@ -233,7 +237,7 @@ sl_rc sl_letter_signature_path(const char *text_path, unsigned number, char ret[
 sl_rc sl_letter_create_file_unless_identical(struct sl *sl, const char *path, struct sl_view bytes,
                                              bool *existed, struct sl_err *err)
 {
-    *existed = sl_letter_file_equals(sl, path, bytes);
+    SL_TRY(sl_letter_file_equals(sl, path, bytes, existed, err));
     return *existed ? SL_OK : sl_file_write_new(sl, path, bytes, err);
 }
 

@@ -40,8 +40,9 @@ sl_rc sl_letter_normalise_signers_file(struct sl_view file, struct sl_buf *ret, 
 /* Builds the path of a letter's signature `number`. */
 sl_rc sl_letter_signature_path(const char *text_path, unsigned number, char ret[SL_PATH_MAX + 1],
                                struct sl_err *err);
-/* Returns true if a small file with exactly these bytes exists at `path`. */
-bool sl_letter_file_equals(struct sl *sl, const char *path, struct sl_view bytes);
+/* Sets *ret if a small file with exactly these bytes exists at `path`. */
+sl_rc sl_letter_file_equals(struct sl *sl, const char *path, struct sl_view bytes, bool *ret,
+                            struct sl_err *err);
 /* Writes a small file. Sets *existed if it already existed with these bytes. Returns SL_E_USAGE if
  * a different file is there. */
 sl_rc sl_letter_create_file_unless_identical(struct sl *sl, const char *path, struct sl_view bytes,

@@ -113,9 +113,11 @@ static sl_rc verify_list_signatures(struct release_verifier *verifier,
     struct sl *sl = verifier->folder.sl;
     char path[SL_PATH_MAX + 1];
     struct sl_signers_file *signers = &verifier->signers;
+    bool has_list = false;
 
     SL_TRY(sl_release_folder_path(&verifier->folder, LIST_FILE, path, err));
-    if (!sl_release_folder_has_file(&verifier->folder, LIST_FILE))
+    SL_TRY(sl_release_folder_has_file(&verifier->folder, LIST_FILE, &has_list, err));
+    if (!has_list)
         return sl_fail(
             err, SL_E_USAGE,
             _("'%s' is not a released film: it has no signed list of files, RELEASE.txt\n"
@@ -125,7 +127,8 @@ static sl_rc verify_list_signatures(struct release_verifier *verifier,
     verifier->folder.list_was_read = true;
     SL_TRY(sl_signature_files_load_signers(sl, path, verifier->job->voice, signers_text, signers,
                                            err));
-    SL_TRY(sl_signature_files_find(sl, path, sl_buf_view(&file), signers, signatures, err));
+    SL_TRY(sl_signature_files_find(sl, path, sl_buf_view(&file), signers, SL_UNREADABLE_FAILS,
+                                   signatures, err));
     sl_signers_fingerprint(sl_buf_view(signers_text), verifier->ret->digits);
     SL_TRY(detect_bundled_signers_file(verifier, err));
     if (!verifier->ret->filed)
@@ -192,16 +195,18 @@ static sl_rc report_if_unlisted(void *ctx, const char *path, const struct stat *
 {
     struct release_verifier *verifier = ctx;
     char full_path[SL_PATH_MAX + 1];
+    bool is_signature = false;
 
-    (void)err;
     if (sl_release_is_ignored_path(path) || sl_release_find_file(verifier->list, path) != NULL)
         return SL_OK;
     if (sl_release_renamed_has_path(&verifier->renamed, path))
         return SL_OK;
     /* A signature by one of the signers is not reported as an unlisted file, whatever its name. */
     if (S_ISREG(st->st_mode) &&
-        sl_release_folder_path(&verifier->folder, path, full_path, NULL) == SL_OK &&
-        sl_signature_file_is_by_signer(verifier->folder.sl, full_path, &verifier->signers))
+        sl_release_folder_path(&verifier->folder, path, full_path, NULL) == SL_OK)
+        SL_TRY(sl_signature_file_is_by_signer(verifier->folder.sl, full_path, &verifier->signers,
+                                              &is_signature, err));
+    if (is_signature)
         return SL_OK;
     if (verifier->facts.unlisted++ == 0)
         verifier->first_unlisted = sl_printable(path);

@@ -13,6 +13,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/path_probe.h"
 
 #define RESOLVE_INSIDE  (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_MAGICLINKS)
 #define CHUNK_BYTES     ((size_t)1 << 20)
@@ -110,11 +111,14 @@ static bool stat_regular_file(const struct sl_release_folder *folder, const char
     return os->fstatat(os->self, folder->fd, path, ret) == 0 && S_ISREG(ret->st_mode);
 }
 
-bool sl_release_folder_has_file(const struct sl_release_folder *folder, const char *name)
+sl_rc sl_release_folder_has_file(const struct sl_release_folder *folder, const char *name,
+                                 bool *ret, struct sl_err *err)
 {
     struct stat st;
 
-    return stat_regular_file(folder, name, &st);
+    SL_TRY(sl_path_stat(sl_context_os(folder->sl), folder->fd, name, &st, err));
+    *ret = S_ISREG(st.st_mode);
+    return SL_OK;
 }
 
 uint64_t sl_release_folder_file_size(const struct sl_release_folder *folder, const char *path)

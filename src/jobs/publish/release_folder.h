@@ -30,9 +30,10 @@ void sl_release_folder_clear(struct sl_release_folder *folder);
 sl_rc sl_release_folder_path(const struct sl_release_folder *folder, const char *name,
                              char ret[SL_PATH_MAX + 1], struct sl_err *err);
 
-/* These return whether the folder has a regular file of that name (not a link or a pipe), and its
- * size (0 if there is none). */
-bool sl_release_folder_has_file(const struct sl_release_folder *folder, const char *name);
+/* Only a regular file counts, not a link or a pipe. */
+sl_rc sl_release_folder_has_file(const struct sl_release_folder *folder, const char *name,
+                                 bool *ret, struct sl_err *err);
+/* For progress reports: returns 0 if the size is unknown. */
 uint64_t sl_release_folder_file_size(const struct sl_release_folder *folder, const char *path);
 
 /* Calls `each` for everything in the tree except folders. The path is relative to the top folder,

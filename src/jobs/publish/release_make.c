@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "base/utf8.h"
 #include "context/files.h"
 #include "home/issued_pages.h"
@@ -24,15 +25,20 @@
 #define HOSTNAME_FILE      "/proc/sys/kernel/hostname"
 #define HOSTNAME_BYTES_MAX 256u
 
-/* If the host name cannot be read, it is left out of the search without an error. */
+/* Some systems have no such file. */
 static sl_rc add_hostname_to_search(struct sl *sl, struct sl_name_search *search,
                                     struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) name = sl_buf_upto(HOSTNAME_BYTES_MAX);
     const struct sl_view nul = { (const uint8_t *)"", 1 };
 
-    if (sl_file_read(sl, HOSTNAME_FILE, "", &name, NULL) != SL_OK)
+    if (sl_path_is_absent(sl_context_os(sl), SL_OS_CWD, HOSTNAME_FILE))
         return SL_OK;
+    struct sl_err cause = { 0 };
+    if (sl_file_read(sl, HOSTNAME_FILE, "", &name, &cause) != SL_OK) {
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
+        return SL_OK;
+    }
     while (name.len > 0 && name.at[name.len - 1] <= ' ')
         name.len--;
     if (sl_buf_put(&name, nul, NULL) != SL_OK || strcmp((const char *)name.at, "localhost") == 0)
@@ -186,9 +192,11 @@ static sl_rc write_generated_release_file(struct release_builder *builder, const
                                           struct sl_view text, struct sl_err *err)
 {
     char path[SL_PATH_MAX + 1];
+    bool is_same = false;
 
     SL_TRY(sl_release_folder_path(&builder->folder, name, path, err));
-    if (!sl_letter_file_equals(builder->folder.sl, path, text))
+    SL_TRY(sl_letter_file_equals(builder->folder.sl, path, text, &is_same, err));
+    if (!is_same)
         SL_TRY(builder->job->dry_run ? sl_file_must_be_new(builder->folder.sl, path, err)
                                      : sl_file_write_new(builder->folder.sl, path, text, err));
     builder->extra_files[builder->extra_count++] = name;
@@ -228,8 +236,8 @@ static sl_rc matches_folder_signers_file(void *ctx, const struct sl_signers_stat
     char path[SL_PATH_MAX + 1];
 
     SL_TRY(sl_release_folder_path(&builder->folder, "VOICE.txt", path, err));
-    *ret = sl_letter_file_equals(builder->folder.sl, path, sl_buf_view(&signers_state->file));
-    return SL_OK;
+    return sl_letter_file_equals(builder->folder.sl, path, sl_buf_view(&signers_state->file), ret,
+                                 err);
 }
 
 /* VOICE-15: the previous trustees' signatures let a recipient who has their signers file verify the
@@ -546,14 +554,14 @@ static void round_signature_mtimes(struct release_builder *builder)
     round_mtime_or_warn(builder, SL_RELEASE_LIST_FILE);
     for (unsigned i = 0; i < 2 * SL_TRUSTEES_MAX; i++) {
         (void)snprintf(name, sizeof name, "%s.%u.sig", stems[i % 2], i / 2 + 1);
-        if (sl_release_folder_has_file(&builder->folder, name))
+        if (!sl_path_is_absent(sl_context_os(builder->folder.sl), builder->folder.fd, name))
             round_mtime_or_warn(builder, name);
     }
 }
 
 static sl_rc make_release(struct release_builder *builder, struct sl_err *err)
 {
-    bool resuming = sl_release_folder_has_file(&builder->folder, SL_RELEASE_LIST_FILE);
+    bool resuming = false;
 
     if (builder->job->if_silent > UINT16_MAX)
         return sl_fail(err, SL_E_USAGE,
@@ -564,6 +572,7 @@ static sl_rc make_release(struct release_builder *builder, struct sl_err *err)
         return sl_fail(err, SL_E_RETRY,
                        _("no keeper answers, so the trustees cannot be sent your request to sign "
                          "the release if your check-ins stop: nothing was written"));
+    SL_TRY(sl_release_folder_has_file(&builder->folder, SL_RELEASE_LIST_FILE, &resuming, err));
     SL_TRY(sl_release_new(&builder->list, err));
     SL_TRY(resuming ? load_existing_release_list(builder, err)
                     : hash_files_into_new_release_list(builder, err));

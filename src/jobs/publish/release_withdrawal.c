@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
 #include "base/utf8.h"
 #include "context/files.h"
@@ -38,16 +39,17 @@ static sl_rc note_path_if_withdrawal_text(void *ctx, const char *path, const str
     struct sl_withdrawal fields;
     bool normalised = false;
 
-    (void)err;
     if (s->found_path[0] != '\0' || strchr(path, '/') != NULL || !S_ISREG(st->st_mode) ||
-        st->st_size == 0 || st->st_size > (off_t)SL_LETTER_FILE_MAX ||
-        sl_release_folder_path(s->folder, path, full_path, NULL) != SL_OK ||
-        sl_letter_read_normalised(s->folder->sl, full_path, &text, &normalised, NULL) != SL_OK ||
-        sl_withdrawal_read(sl_buf_view(&text), &fields, NULL) != SL_OK || fields.is_objection ||
-        !sl_constant_time_equal(fields.release, s->release_hash, sizeof fields.release))
+        st->st_size == 0 || st->st_size > (off_t)SL_LETTER_FILE_MAX)
         return SL_OK;
-    (void)snprintf(s->found_path, sizeof s->found_path, "%s", path);
-    return SL_OK;
+    SL_TRY(sl_release_folder_path(s->folder, path, full_path, err));
+    sl_rc rc = sl_letter_read_normalised(s->folder->sl, full_path, &text, &normalised, err);
+    if (rc == SL_OK)
+        rc = sl_withdrawal_read(sl_buf_view(&text), &fields, err);
+    if (rc == SL_OK && !fields.is_objection &&
+        sl_constant_time_equal(fields.release, s->release_hash, sizeof fields.release))
+        (void)snprintf(s->found_path, sizeof s->found_path, "%s", path);
+    return sl_only_io_error(rc);
 }
 
 /* A browser may have saved the withdrawal as "WITHDRAWAL (1).txt", so it is also recognised by its
@@ -57,8 +59,10 @@ static sl_rc find_withdrawal_file(struct sl_release_folder *folder,
                                   char ret[SL_PATH_MAX + 1], struct sl_err *err)
 {
     struct withdrawal_search s = { .folder = folder, .release_hash = release_hash };
+    bool exists = false;
 
-    if (sl_release_folder_has_file(folder, WITHDRAWAL_FILE))
+    SL_TRY(sl_release_folder_has_file(folder, WITHDRAWAL_FILE, &exists, err));
+    if (exists)
         (void)snprintf(s.found_path, sizeof s.found_path, "%s", WITHDRAWAL_FILE);
     else
         SL_TRY(sl_release_folder_walk(folder, note_path_if_withdrawal_text, &s, err));
@@ -85,7 +89,7 @@ static sl_rc find_text_signers(const struct sl_release_folder *folder, const cha
         return SL_OK;
     if (rc == SL_OK)
         rc = sl_signature_files_find(folder->sl, path, sl_buf_view(&file), signers_file,
-                                     &signatures, &cause);
+                                     SL_UNREADABLE_FAILS, &signatures, &cause);
     if (rc == SL_OK)
         rc = sl_withdrawal_verify_and_get_signers(signers_file, sl_buf_view(&file), signatures.view,
                                                   expected, ret, &cause);
@@ -128,9 +132,10 @@ static sl_rc read_release_hash_and_title(struct withdrawal_run *run, struct sl_e
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     SL_AUTO_FREE(release) *list = NULL;
     char path[SL_PATH_MAX + 1];
-    bool normalised = false;
+    bool normalised = false, has_list = false;
 
-    if (!sl_release_folder_has_file(&run->folder, SL_RELEASE_LIST_FILE))
+    SL_TRY(sl_release_folder_has_file(&run->folder, SL_RELEASE_LIST_FILE, &has_list, err));
+    if (!has_list)
         return sl_fail(
             err, SL_E_USAGE,
             _("'%s' is not a released film: it has no signed list of files, RELEASE.txt"),
@@ -158,8 +163,9 @@ static sl_rc is_release_signed_by(void *ctx, const struct sl_signers_state *sign
 
     SL_TRY(sl_release_folder_path(&run->folder, SL_RELEASE_LIST_FILE, path, err));
     SL_TRY(sl_letter_read_as_utf8(run->folder.sl, path, &file, err));
-    sl_rc rc = sl_signature_files_find(run->folder.sl, path, sl_buf_view(&file),
-                                       &signers_state->parsed, &signatures, err);
+    sl_rc rc =
+        sl_signature_files_find(run->folder.sl, path, sl_buf_view(&file), &signers_state->parsed,
+                                SL_UNREADABLE_FAILS, &signatures, err);
     if (rc == SL_OK)
         rc = sl_verify_signed_text(&signers_state->parsed, sl_buf_view(&file), signatures.view,
                                    &text, &result, err);
@@ -210,11 +216,12 @@ static sl_rc request_withdrawal(struct withdrawal_run *run, struct sl_said_lette
 {
     const struct sl_signers_file *signers_file = &run->collector.signers_state.parsed;
     struct sl_release_withdrawal_votes votes;
+    bool exists = false;
 
     SL_TRY(sl_release_folder_path(&run->folder, WITHDRAWAL_FILE, ret->text, err));
-    SL_TRY(sl_release_folder_has_file(&run->folder, WITHDRAWAL_FILE)
-               ? load_existing_withdrawal(run, ret->text, err)
-               : write_withdrawal_text(run, ret->text, err));
+    SL_TRY(sl_release_folder_has_file(&run->folder, WITHDRAWAL_FILE, &exists, err));
+    SL_TRY(exists ? load_existing_withdrawal(run, ret->text, err)
+                  : write_withdrawal_text(run, ret->text, err));
     SL_TRY(sl_release_withdrawal_find_votes(&run->folder, signers_file, run->fields.release,
                                             run->fields.film, &votes, err));
     struct sl_sign_text_args args = { .body = { .purpose = SL_TEXT_WITHDRAWAL,
@@ -234,18 +241,21 @@ static sl_rc request_withdrawal(struct withdrawal_run *run, struct sl_said_lette
 
 /* ---- objecting to a withdrawal ---- */
 
-bool sl_release_did_i_object_to_withdrawal(const struct sl_production *prod,
-                                           const struct sl_withdrawal *withdrawal)
+sl_rc sl_release_did_i_object_to_withdrawal(const struct sl_production *prod,
+                                            const struct sl_withdrawal *withdrawal, bool *ret,
+                                            struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_MAX);
     struct sl_withdrawal objection = { .is_objection = true };
+    enum sl_history_answer answer = SL_HISTORY_UNANSWERED;
     struct sl_request history_key;
 
     memcpy(objection.release, withdrawal->release, sizeof objection.release);
-    if (sl_withdrawal_write(&objection, &text, NULL) != SL_OK)
-        return false;
+    SL_TRY(sl_withdrawal_write(&objection, &text, err));
     sl_history_key_for_text(sl_buf_view(&text), &history_key);
-    return sl_history_get_answer(prod, &history_key) == SL_HISTORY_APPROVED;
+    SL_TRY(sl_only_io_error(sl_history_get_answer(prod, &history_key, &answer, err)));
+    *ret = answer == SL_HISTORY_APPROVED;
+    return SL_OK;
 }
 
 static sl_rc sign_objection(struct withdrawal_run *run, struct sl_said_letter *ret,

@@ -22,7 +22,8 @@ sl_rc sl_release_withdrawal_find_votes(struct sl_release_folder *folder,
                                        const char *film, struct sl_release_withdrawal_votes *ret,
                                        struct sl_err *err);
 
-/* Returns true if this home's trustee has objected to every withdrawal of that release, so that
- * their signature on one would not count. */
-bool sl_release_did_i_object_to_withdrawal(const struct sl_production *prod,
-                                           const struct sl_withdrawal *withdrawal);
+/* Sets *ret if this home's trustee has objected to every withdrawal of that release, so that their
+ * signature on one would not count. */
+sl_rc sl_release_did_i_object_to_withdrawal(const struct sl_production *prod,
+                                            const struct sl_withdrawal *withdrawal, bool *ret,
+                                            struct sl_err *err);

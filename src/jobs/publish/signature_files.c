@@ -11,7 +11,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "context/files.h"
 #include "publish/letter_files.h"
 #include "signing/signature_search.h"
@@ -67,8 +69,9 @@ static sl_rc read_signature_file(struct sl *sl, const char *path, struct sl_buf 
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SIGNATURE_FILE_MAX);
 
     SL_TRY(sl_file_read(sl, path, _("signature"), &file, err));
-    if (sl_text_normalise_utf8_and_spaces(sl_buf_view(&file), ret, NULL) == SL_OK)
-        return SL_OK;
+    const sl_rc rc = sl_text_normalise_utf8_and_spaces(sl_buf_view(&file), ret, err);
+    if (rc == SL_OK || rc == SL_E_SYSTEM)
+        return rc;
     ret->len = 0;
     return sl_buf_put(ret, sl_buf_view(&file), err);
 }
@@ -121,9 +124,9 @@ static sl_rc scan_file_for_signatures(void *ctx, const char *path, struct sl_err
     struct sl_ssh_signature signatures[SL_TRUSTEES_MAX];
     size_t count = 0;
 
-    /* A file that cannot be read is skipped: it belongs to somebody else, or has vanished. */
-    if (sl_file_read(s->sl, path, _("signature"), &file, NULL) != SL_OK)
-        return SL_OK;
+    const sl_rc rc = sl_file_read(s->sl, path, _("signature"), &file, err);
+    if (rc != SL_OK)
+        return sl_only_io_error(rc);
     SL_TRY(sl_text_find_signatures(sl_buf_view(&file), signatures, SL_TRUSTEES_MAX, &count, err));
     for (size_t i = 0; i < count; i++)
         SL_TRY(sl_signature_search_add_if_valid(&s->found, &signatures[i], err));
@@ -132,18 +135,17 @@ static sl_rc scan_file_for_signatures(void *ctx, const char *path, struct sl_err
 
 /* ---- scanning the folder ---- */
 
-static bool is_small_regular_file(const struct sl_os *os, int dir, const char *name,
-                                  size_t bytes_max)
+static sl_rc apply_policy(struct sl *sl, enum sl_unreadable_policy policy,
+                          const struct sl_err *cause, struct sl_err *err)
 {
-    struct stat st;
-
-    return os->fstatat(os->self, dir, name, &st) == 0 && S_ISREG(st.st_mode) && st.st_size > 0 &&
-           st.st_size <= (off_t)bytes_max;
+    if (policy == SL_UNREADABLE_FAILS || cause->rc == SL_E_CANCELLED)
+        return sl_fail_from(err, cause->rc, cause);
+    sl_warn(sl, SL_CAUSE(cause), "%s", cause->text);
+    return SL_OK;
 }
 
-/* A folder that cannot be listed is not an error. Only the signatures with the expected file names
- * are found in it. */
 sl_rc sl_signature_files_each_file_near_text(struct sl *sl, const char *text_path, size_t bytes_max,
+                                             enum sl_unreadable_policy policy,
                                              sl_signature_files_visitor *each, void *ctx,
                                              struct sl_err *err)
 {
@@ -152,7 +154,9 @@ sl_rc sl_signature_files_each_file_near_text(struct sl *sl, const char *text_pat
     char path[SL_PATH_MAX + 1];
     char folder[SL_PATH_MAX + 1];
     struct sl_os_entry names[DIR_BATCH_SIZE];
-    ssize_t got = 1;
+    struct sl_err cause = { 0 };
+    struct stat st;
+    ssize_t got = -1;
 
     (void)snprintf(folder, sizeof folder, "%.*s", slash == NULL ? 0 : (int)(slash - text_path) + 1,
                    text_path);
@@ -162,11 +166,20 @@ sl_rc sl_signature_files_each_file_near_text(struct sl *sl, const char *text_pat
         for (ssize_t i = 0; i < got; i++) {
             SL_TRY(sl_check_cancelled(sl, err));
             int len = snprintf(path, sizeof path, "%s%s", folder, names[i].name);
-            if (len > 0 && (size_t)len < sizeof path &&
-                is_small_regular_file(os, dir.fd, names[i].name, bytes_max))
-                SL_TRY(each(ctx, path, err));
+            if (len <= 0 || (size_t)len >= sizeof path)
+                continue;
+            sl_rc rc = sl_path_stat(os, SL_OS_CWD, path, &st, &cause);
+            if (rc == SL_OK && S_ISREG(st.st_mode) && st.st_size > 0 &&
+                st.st_size <= (off_t)bytes_max)
+                rc = each(ctx, path, &cause);
+            if (rc != SL_OK)
+                SL_TRY(apply_policy(sl, policy, &cause, err));
         }
-    return SL_OK;
+    if (got == 0)
+        return SL_OK;
+    (void)sl_fail_errno(&cause, _("folder '%s' cannot be read"),
+                        sl_printable(slash == NULL ? "." : folder).text);
+    return apply_policy(sl, policy, &cause, err);
 }
 
 /* Copies each signature that was found by its content into *ret, at its trustee's number. */
@@ -188,7 +201,8 @@ static sl_rc copy_found_signatures(const struct sl_signature_search *search,
 /* ---- searching by name, then by content ---- */
 
 sl_rc sl_signature_files_find(struct sl *sl, const char *path, struct sl_view text,
-                              const struct sl_signers_file *signers, struct sl_signature_files *ret,
+                              const struct sl_signers_file *signers,
+                              enum sl_unreadable_policy policy, struct sl_signature_files *ret,
                               struct sl_err *err)
 {
     struct signature_search s = { .sl = sl };
@@ -197,18 +211,20 @@ sl_rc sl_signature_files_find(struct sl *sl, const char *path, struct sl_view te
     SL_TRY(sl_signature_search_init(&s.found, signers, text, ret->view, err));
     if (sl_signature_search_has_all_signers(&s.found))
         return SL_OK;
-    SL_TRY(sl_signature_files_each_file_near_text(sl, path, MAIL_FILE_MAX, scan_file_for_signatures,
-                                                  &s, err));
+    SL_TRY(sl_signature_files_each_file_near_text(sl, path, MAIL_FILE_MAX, policy,
+                                                  scan_file_for_signatures, &s, err));
     return copy_found_signatures(&s.found, ret, err);
 }
 
-bool sl_signature_file_is_by_signer(struct sl *sl, const char *path,
-                                    const struct sl_signers_file *signers)
+sl_rc sl_signature_file_is_by_signer(struct sl *sl, const char *path,
+                                     const struct sl_signers_file *signers, bool *ret,
+                                     struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_TEXT_OUTPUT_MAX(SIGNATURE_FILE_MAX));
     struct sl_ssh_signature s;
 
-    return read_signature_file(sl, path, &file, NULL) == SL_OK &&
-           sl_ssh_signature_parse(sl_buf_view(&file), &s) &&
+    const sl_rc rc = read_signature_file(sl, path, &file, err);
+    *ret = rc == SL_OK && sl_ssh_signature_parse(sl_buf_view(&file), &s) &&
            sl_signature_signer_number(signers, &s) != 0;
+    return sl_only_io_error(rc);
 }

@@ -5,6 +5,7 @@
  */
 #include "publish/signers_successor.h"
 
+#include "base/io_error.h"
 #include "publish/letter_files.h"
 #include "publish/signature_files.h"
 
@@ -14,8 +15,6 @@ struct successor_search {
     struct sl_verify_result *result;
 };
 
-/* A file that cannot be read, or is not a signers file, is skipped, because it says nothing about
- * who signed the text. */
 static sl_rc note_if_successor_signers_file(void *ctx, const char *path, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_BUFFER_SIZE),
@@ -26,11 +25,13 @@ static sl_rc note_if_successor_signers_file(void *ctx, const char *path, struct 
     struct sl_verify_result candidate_result = { 0 };
     bool normalised = false;
 
-    if (sl_letter_read_normalised(search->sl, path, &file, &normalised, NULL) != SL_OK ||
-        sl_signers_file_read(sl_buf_view(&file), &candidate, NULL) != SL_OK)
-        return SL_OK;
-    sl_rc rc = sl_signature_files_find(search->sl, path, sl_buf_view(&file), search->trusted,
-                                       &signatures, err);
+    sl_rc rc = sl_letter_read_normalised(search->sl, path, &file, &normalised, err);
+    if (rc == SL_OK)
+        rc = sl_signers_file_read(sl_buf_view(&file), &candidate, err);
+    if (rc != SL_OK)
+        return sl_only_io_error(rc);
+    rc = sl_signature_files_find(search->sl, path, sl_buf_view(&file), search->trusted,
+                                 SL_UNREADABLE_WARNS, &signatures, err);
     if (rc == SL_OK)
         rc = sl_verify_signed_text(search->trusted, sl_buf_view(&file), signatures.view, &text,
                                    &candidate_result, err);
@@ -50,5 +51,6 @@ sl_rc sl_signers_successor_find(struct sl *sl, const char *text_path,
         return SL_OK;
     /* The size limit is doubled, because the file may have been saved as UTF-16. */
     return sl_signature_files_each_file_near_text(sl, text_path, (size_t)2 * SL_SIGNERS_FILE_MAX,
+                                                  SL_UNREADABLE_WARNS,
                                                   note_if_successor_signers_file, &search, err);
 }

@@ -32,6 +32,7 @@ static sl_rc check_rules_for_kind_of_text(const struct sl_production *prod, stru
                                           const struct sl_text_request *request, struct sl_err *err)
 {
     const struct sl_withdrawal *withdrawal = &request->class.withdrawal;
+    bool objected = false;
 
     if (request->text.purpose != sl_text_request_purpose(&request->class))
         return sl_fail_as(err, SL_E_REFUSED, SL_TAG("newer-version"),
@@ -45,7 +46,9 @@ static sl_rc check_rules_for_kind_of_text(const struct sl_production *prod, stru
         return sl_joint_check_list_against_letter(prod, j, &request->handover->own,
                                                   &request->class.list, err);
     case SL_KIND_WITHDRAWAL:
-        if (withdrawal->is_objection || !sl_release_did_i_object_to_withdrawal(prod, withdrawal))
+        if (!withdrawal->is_objection)
+            SL_TRY(sl_release_did_i_object_to_withdrawal(prod, withdrawal, &objected, err));
+        if (!objected)
             return SL_OK;
         /* WITHDRAW-1: a trustee who has objected must not sign a withdrawal. */
         return sl_fail_as(err, SL_E_REFUSED, SL_TAG("objected-before"),

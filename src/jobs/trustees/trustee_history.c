@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/hex.h"
+#include "base/io_error.h"
 #include "home/request_notes.h"
 #include "home/secret_files.h"
 
@@ -55,16 +56,15 @@ static enum sl_history_answer parse_recorded_answer(const struct sl_secret *reco
                             : SL_HISTORY_UNANSWERED;
 }
 
-static bool load_recorded_answer(const struct sl_production *prod, const struct sl_request *r,
-                                 enum sl_history_answer *ret)
+sl_rc sl_history_get_answer(const struct sl_production *prod, const struct sl_request *r,
+                            enum sl_history_answer *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *record = NULL;
 
-    if (sl_request_note_load(prod->home, prod->vault, SL_REQUEST_NOTE_ANSWER, r->hash, &record,
-                             NULL) != SL_OK)
-        return false;
+    SL_TRY(sl_request_note_load(prod->home, prod->vault, SL_REQUEST_NOTE_ANSWER, r->hash, &record,
+                                err));
     *ret = parse_recorded_answer(record);
-    return true;
+    return SL_OK;
 }
 
 sl_rc sl_history_get_answer_or_mark_shown(const struct sl_production *prod,
@@ -75,27 +75,21 @@ sl_rc sl_history_get_answer_or_mark_shown(const struct sl_production *prod,
     char id[SL_ID_TEXT], legacy_name[SL_ID_TEXT + sizeof LEGACY_PREFIX];
 
     *ret = SL_HISTORY_UNANSWERED;
-    if (load_recorded_answer(prod, r, ret))
-        return SL_OK;
+    sl_rc rc = sl_history_get_answer(prod, r, ret, err);
+    if (rc == SL_OK || sl_is_io_error(rc))
+        return rc;
     sl_id_text(&r->id, id);
     (void)snprintf(legacy_name, sizeof legacy_name, LEGACY_PREFIX "%s", id);
-    bool has_legacy = sl_secret_file_load(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS,
-                                          legacy_name, &record, NULL) == SL_OK;
+    rc = sl_secret_file_load(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, legacy_name, &record,
+                             err);
+    SL_TRY(sl_only_io_error(rc));
+    const bool has_legacy = rc == SL_OK;
     if (has_legacy)
         *ret = parse_recorded_answer(record);
     SL_TRY(sl_history_record_answer(prod, r, *ret, err));
     return has_legacy ? sl_secret_file_delete(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS,
                                               legacy_name, err)
                       : SL_OK;
-}
-
-enum sl_history_answer sl_history_get_answer(const struct sl_production *prod,
-                                             const struct sl_request *r)
-{
-    enum sl_history_answer ret = SL_HISTORY_UNANSWERED;
-
-    (void)load_recorded_answer(prod, r, &ret);
-    return ret;
 }
 
 struct lister {

@@ -27,9 +27,9 @@ sl_rc sl_history_get_answer_or_mark_shown(const struct sl_production *prod,
                                           const struct sl_request *r, enum sl_history_answer *ret,
                                           struct sl_err *err);
 
-/* Returns the earlier answer to the request, and records nothing. */
-enum sl_history_answer sl_history_get_answer(const struct sl_production *prod,
-                                             const struct sl_request *r);
+/* Reads the earlier answer, and records nothing. SL_E_MISSING: the request was never shown. */
+sl_rc sl_history_get_answer(const struct sl_production *prod, const struct sl_request *r,
+                            enum sl_history_answer *ret, struct sl_err *err);
 
 /* Calls `each` for every request that was shown here, with its hash and the ID that its author
  * chose, both in hex. */

@@ -11,6 +11,7 @@
 
 #include "base/fields.h"
 #include "base/hex.h"
+#include "base/io_error.h"
 #include "base/limits.h"
 #include "base/message.h"
 #include "base/system_files.h"
@@ -269,9 +270,10 @@ sl_rc sl_release_read(struct sl_view in, struct sl_release *ret, struct sl_err *
             err, SL_E_USAGE,
             _("this is not the release of a film: its first line is not that of a RELEASE.txt"));
     SL_TRY(sl_release_new(&r, err));
+    const sl_rc rc = parse_release_text(in, r) ? sl_release_write(r, &reencoded, err) : SL_E_USAGE;
+    SL_TRY(sl_only_io_error(rc));
     /* The text must be byte for byte what the writer produces from its values (RELEASE-4). */
-    if (!parse_release_text(in, r) || sl_release_write(r, &reencoded, NULL) != SL_OK ||
-        !sl_field_equal(sl_buf_view(&reencoded), in))
+    if (rc != SL_OK || !sl_field_equal(sl_buf_view(&reencoded), in))
         return sl_fail(
             err, SL_E_USAGE,
             _("this film's RELEASE.txt is not valid: it is not exactly as Safelight writes it"));

@@ -9,6 +9,7 @@
 
 #include "base/fields.h"
 #include "base/hex.h"
+#include "base/io_error.h"
 #include "base/message.h"
 #include "crypto/derive.h"
 #include "crypto/ssh_sign.h"
@@ -167,10 +168,12 @@ sl_rc sl_signers_file_read(struct sl_view in, struct sl_signers_file *ret, struc
     struct sl_signers_file signers = { 0 };
 
     SL_TRY(parse_kind_and_version(in, &signers.is_personal, err));
+    const sl_rc rc = parse_signers_text(in, &signers)
+                         ? sl_signers_file_write(&signers, &reencoded, err)
+                         : SL_E_BROKEN;
+    SL_TRY(sl_only_io_error(rc));
     /* The file must be byte for byte what the writer produces from its values (VOICE-3). */
-    if (parse_signers_text(in, &signers) &&
-        sl_signers_file_write(&signers, &reencoded, NULL) == SL_OK &&
-        sl_field_equal(sl_buf_view(&reencoded), in)) {
+    if (rc == SL_OK && sl_field_equal(sl_buf_view(&reencoded), in)) {
         *ret = signers;
         return SL_OK;
     }

@@ -9,6 +9,7 @@
 
 #include "base/fields.h"
 #include "base/hex.h"
+#include "base/io_error.h"
 #include "base/message.h"
 
 #define WITHDRAWAL_FIRST_LINE "# SAFELIGHT WITHDRAWAL 1\n"
@@ -54,10 +55,12 @@ sl_rc sl_withdrawal_read(struct sl_view in, struct sl_withdrawal *ret, struct sl
     SL_AUTO_CLEAR(buf) reencoded = sl_buf_upto(in.len + 1);
     struct sl_withdrawal w = { 0 };
 
+    const sl_rc rc = sl_withdrawal_has_header(in) && parse_withdrawal_text(in, &w)
+                         ? sl_withdrawal_write(&w, &reencoded, err)
+                         : SL_E_USAGE;
+    SL_TRY(sl_only_io_error(rc));
     /* The text must be byte for byte what the writer produces from its values (WITHDRAW-3). */
-    if (sl_withdrawal_has_header(in) && parse_withdrawal_text(in, &w) &&
-        sl_withdrawal_write(&w, &reencoded, NULL) == SL_OK &&
-        sl_field_equal(sl_buf_view(&reencoded), in)) {
+    if (rc == SL_OK && sl_field_equal(sl_buf_view(&reencoded), in)) {
         *ret = w;
         return SL_OK;
     }
@@ -78,9 +81,11 @@ sl_rc sl_withdrawal_verify_and_get_signers(const struct sl_signers_file *signers
     uint32_t signed_by = 0;
 
     SL_TRY(sl_verify_signed_text(signers, file, signatures, &text, &result, err));
+    const sl_rc rc = result.valid_count > 0 ? sl_withdrawal_read(sl_buf_view(&text), &parsed, err)
+                                            : SL_E_REFUSED;
+    SL_TRY(sl_only_io_error(rc));
     /* The title must match too, because the signers read the title and not the hash. */
-    if (result.valid_count > 0 && sl_withdrawal_read(sl_buf_view(&text), &parsed, NULL) == SL_OK &&
-        parsed.is_objection == expected->is_objection &&
+    if (rc == SL_OK && parsed.is_objection == expected->is_objection &&
         memcmp(parsed.release, expected->release, sizeof parsed.release) == 0 &&
         (parsed.is_objection || strcmp(parsed.film, expected->film) == 0))
         for (unsigned i = 1; i <= SL_TRUSTEES_MAX; i++)
