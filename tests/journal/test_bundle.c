@@ -47,7 +47,7 @@ static struct sl_buf content_by(struct cast *c, struct sl_sign_key *signer, unsi
 }
 
 /* Returns the number of pieces. */
-static unsigned write_roll(struct cast *c, const struct sl_buf *content)
+static unsigned write_pieces(struct cast *c, const struct sl_buf *content, unsigned max)
 {
     SL_AUTO_CLEAR(buf) bundle = sl_buf_upto(SL_BUNDLE_BYTES_MAX);
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096), salted = sl_buf_upto(4096);
@@ -64,13 +64,18 @@ static unsigned write_roll(struct cast *c, const struct sl_buf *content)
     CHECK_EQ(
         sl_bundle_encrypt(sl_buf_view(content), &c->writer.vault->journal_recipient, &bundle, NULL),
         SL_OK);
-    for (struct sl_view rest = sl_buf_view(&bundle); sl_bundle_attach_next_piece(&rest, &in);
-         count++) {
+    for (struct sl_view rest = sl_buf_view(&bundle);
+         count < max && sl_bundle_attach_next_piece(&rest, &in); count++) {
         writer_raw(&c->writer, w, &in, WRITER_ALL, NULL);
         in = (struct sl_entry_args){ .kind = SL_ENTRY_BUNDLE };
     }
     cast_writes(c, w, SL_ENTRY_PART);
     return count;
+}
+
+static unsigned write_roll(struct cast *c, const struct sl_buf *content)
+{
+    return write_pieces(c, content, UINT32_MAX);
 }
 
 static bool knows_kit(const struct cast *c, const struct sl_journal *j)
@@ -141,6 +146,24 @@ static void bundle__that_is_forged_or_damaged_authorises_nobody(void)
     cast_end(&c);
 }
 
+static void bundles__that_are_skipped_are_recorded(void)
+{
+    struct cast c;
+
+    cast_new(&c);
+    {
+        SL_AUTO_CLEAR(buf) content = content_by(&c, &c.writer.vault->sign_key, 150);
+        for (unsigned i = 0; i < 32; i++)
+            write_pieces(&c, &content, 1);
+        SL_AUTO_FREE(journal) *at_limit = writer_read(&c.writer, false);
+        CHECK(!at_limit->bundles_skipped);
+        write_pieces(&c, &content, 1);
+        SL_AUTO_FREE(journal) *over_limit = writer_read(&c.writer, false);
+        CHECK(over_limit->bundles_skipped);
+    }
+    cast_end(&c);
+}
+
 /* BUNDLE-1, BUNDLE-2 */
 static void set__is_read_only_if_it_ends_after_an_entry(void)
 {
@@ -165,6 +188,7 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(bundle__of_two_pieces_is_read_and_remembered),
         CASE(bundle__that_is_forged_or_damaged_authorises_nobody),
+        CASE(bundles__that_are_skipped_are_recorded),
         CASE(set__is_read_only_if_it_ends_after_an_entry),
     };
 

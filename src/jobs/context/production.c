@@ -380,6 +380,10 @@ static void warn_of_journal_anomalies(struct sl *sl, const struct sl_journal *j)
         sl_warn(sl, SL_TAG("journal-too-large"),
                 _("the journal is too large to check that the keepers return every entry: if a "
                   "keeper hides entries, this may go unnoticed"));
+    if (j->bundles_skipped)
+        sl_warn(sl, SL_TAG("journal-too-large"),
+                _("too many copies of journal entries are enclosed with the rolls, so some were "
+                  "not read: a revocation may go unnoticed unless every keeper is connected"));
     if (j->disagreements > 0)
         sl_warn(sl, SL_TAG("journal-untrusted"),
                 N_("in %ju case, two authors saw different versions of a journal entry: %s",
@@ -403,11 +407,13 @@ struct load_options {
 static sl_rc load_journal_from_keepers(struct sl_production *prod, struct load_options options,
                                        struct sl_journal **ret, struct sl_err *err)
 {
-    return prod->control_only && !options.thorough
+    SL_TRY(prod->control_only && !options.thorough
                ? sl_journal_load_control_entries(prod->home, prod->vault, options.policy,
                                                  &prod->reporter, ret, err)
                : sl_journal_load_with_home(prod->home, prod->vault, options.thorough,
-                                           options.policy, &prod->reporter, ret, err);
+                                           options.policy, &prod->reporter, ret, err));
+    (*ret)->reporter = prod->reporter;
+    return SL_OK;
 }
 
 /* The journal that came by mail is preferred, because a reply to it reaches the others. */

@@ -11,10 +11,10 @@
 #include "context/later_lockers.h"
 #include "context/mail_copy.h"
 #include "context/set_state.h"
-#include "journal/answered.h"
 #include "journal/disk_sets.h"
 #include "journal/later_lockers.h"
 #include "journal/remembered.h"
+#include "journal/unread.h"
 
 /* ---- Checking the journal for changes ---- */
 
@@ -64,7 +64,7 @@ static bool has_keeper_change(const struct sl_journal *j)
 }
 
 /* Loads the journal without its rolls, and prints nothing. *ret stays NULL if the journal has a new
- * locker or a change of keepers that must be applied. */
+ * locker or a change of keepers that must be applied, or a read error that must be reported. */
 static sl_rc load_journal_if_same_lockers_keepers(struct sl *sl, struct sl_production *prod,
                                                   bool local_only, struct sl_journal **ret,
                                                   struct sl_err *err)
@@ -83,7 +83,8 @@ static sl_rc load_journal_if_same_lockers_keepers(struct sl *sl, struct sl_produ
     const sl_rc rc = sl_journal_load_control_entries(prod->home, prod->vault, SL_TIMEOUT_SKIP_SLOW,
                                                      &quiet, &j, err);
     prod->vault->keeper_tracker = prod->keeper_tracker;
-    if (rc == SL_OK && !has_unknown_or_unwritable_locker(j) && (skipped || !has_keeper_change(j)))
+    if (rc == SL_OK && !sl_unread_may_hide_entries(j) && !has_unknown_or_unwritable_locker(j) &&
+        (skipped || !has_keeper_change(j)))
         *ret = SL_TAKE(j);
     /* If no keeper answered, the keepers may have moved, so let the caller load the journal fully.
      * That does not wait for any server a second time. */
@@ -133,14 +134,15 @@ struct sl_production_state sl_production_state_of(struct sl_production *prod, st
     bool lied = false;
 
     for (size_t i = 0; i < prod->vault->keeper_count; i++) {
-        if (j == NULL || i >= j->keeper_count || !sl_journal_keeper_answered(&j->keepers[i]))
+        if (j == NULL || (sl_disk_sets_answering_keepers(j) >> i & 1) == 0)
             s.unreachable |= 1u << i;
         else
             lied |= j->keepers[i].lied > 0;
     }
     s.unreachable &= j != NULL ? ~sl_disk_sets_uncounted(j) : UINT32_MAX;
-    s.complete = j != NULL && s.unreachable == 0 && !lied && j->missing == 0 &&
-                 sl_remembered_count_held_by_no_keeper(j) == 0 && !prod->has_deferred_keepers;
+    s.complete = j != NULL && s.unreachable == 0 && !lied && !j->home_partly_read &&
+                 j->missing == 0 && sl_remembered_count_held_by_no_keeper(j) == 0 &&
+                 !prod->has_deferred_keepers;
     return s;
 }
 

@@ -93,6 +93,9 @@ static sl_rc explain_incomplete_journal(struct sl_testimony_record *record,
         reason = _("a keeper was added, and this command has not read from it, so it may have "
                    "missed journal entries\n"
                    "  run the same command again");
+    else if (record->journal->home_partly_read)
+        reason = _("this key folder's record of the journal cannot be read\n"
+                   "  use another key folder");
     else if (unsent)
         reason = _("this key folder has unsent journal entries that no reachable keeper has\n"
                    "  run 'safelight send' first");

@@ -9,6 +9,7 @@
 #include "base/message.h"
 #include "format/bundle.h"
 #include "journal/internal.h"
+#include "journal/unread.h"
 
 /* A stolen kit can write any number of worthless bundles. Entries by known administrators therefore
  * have a higher memory limit than other entries, and a load stops fetching bundles after a few
@@ -21,6 +22,7 @@ struct bundle_pieces {
     struct sl_buf content;
     uint8_t salt[SL_SALT_BYTES];
     bool complete;
+    uint32_t unreadable_at; /* bit i: keeper i lists a piece, and did not return it */
 };
 
 static void clear_bundle_pieces(struct bundle_pieces *p)
@@ -62,6 +64,7 @@ static sl_rc import_bundle_as_spare_copies(struct sl_journal *j, const uint8_t i
             all_added = false;
     }
     j->tables->spare.new_bundles |= all_added;
+    j->bundles_skipped |= !all_added;
     return all_added ? sl_entry_set_add_bundle_id(set, id, err) : SL_OK;
 }
 
@@ -103,6 +106,10 @@ static sl_rc fetch_and_decrypt_bundle_piece(struct sl_journal *j, struct sl_jour
                                                   &decrypted, &cause);
     if (rc == SL_E_RETRY)
         sl_journal_mark_unreachable(j, k, &cause);
+    if (rc == SL_E_MISSING) {
+        sl_keep_first_error(&k->first_error, &cause);
+        p->unreadable_at |= 1u << (k - j->keepers);
+    }
     SL_TRY(rc);
     if (decrypted.record.number != number ||
         sl_journal_session_by_block(j, decrypted.record.session, decrypted.block_hash) !=
@@ -132,6 +139,9 @@ static sl_rc fetch_and_import_bundle(struct sl_journal *j, const struct unread_b
     }
     if (rc == SL_E_SYSTEM)
         return sl_journal_io_error_or_rc(j, sl_fail_memory(err), err);
+    for (size_t i = 0; i < j->keeper_count && !p.complete; i++)
+        if ((p.unreadable_at >> i & 1) != 0)
+            sl_unread_mark_keeper(&j->keepers[i], reporter);
     return p.complete ? import_bundle_as_spare_copies(j, b->id, &p, err) : SL_OK;
 }
 
@@ -140,12 +150,16 @@ sl_rc sl_spare_fetch_queued_bundles(struct sl_journal *j, const struct sl_report
 {
     struct spare_copies *spare = &j->tables->spare;
 
-    for (size_t i = 0; i < spare->unread.count && spare->failures < FAILURES_MAX; i++) {
+    for (size_t i = 0; i < spare->unread.count; i++) {
         struct unread_bundle b;
         sl_table_get(&spare->unread, i, &b);
         SL_TRY(sl_journal_io_status(j, err));
         if (sl_entry_set_has_bundle(&spare->set, b.id))
             continue;
+        if (spare->failures == FAILURES_MAX) {
+            j->bundles_skipped = true;
+            break;
+        }
         SL_TRY(fetch_and_import_bundle(j, &b, reporter, err));
         spare->failures += sl_entry_set_has_bundle(&spare->set, b.id) ? 0 : 1;
     }

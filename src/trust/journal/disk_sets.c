@@ -72,7 +72,8 @@ uint32_t sl_disk_sets_answering_keepers(const struct sl_journal *j)
     uint32_t keepers = 0;
 
     for (size_t i = 0; i < j->keeper_count; i++)
-        keepers |= sl_journal_keeper_answered(&j->keepers[i]) ? 1u << i : 0;
+        keepers |=
+            sl_journal_keeper_answered(&j->keepers[i]) && !j->keepers[i].partly_read ? 1u << i : 0;
     return keepers;
 }
 

@@ -21,6 +21,7 @@ struct sl_disk_sets sl_disk_sets_read(const struct sl_journal *j);
 
 /* ---- In these masks, bit i stands for keeper i. ---- */
 
+/* A keeper that was only partly read does not count (unread.h). */
 uint32_t sl_disk_sets_answering_keepers(const struct sl_journal *j);
 /* Returns the disks of closed and spare sets. No majority counts them. */
 uint32_t sl_disk_sets_uncounted(const struct sl_journal *j);

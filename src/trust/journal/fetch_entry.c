@@ -8,6 +8,7 @@
 #include "base/message.h"
 #include "journal/entry_copy.h"
 #include "journal/internal.h"
+#include "journal/unread.h"
 #include "keeper/other_copies.h"
 #include "transfer/fetch.h"
 
@@ -99,6 +100,10 @@ static sl_rc get_entry_from_any_source(struct sl_journal *j, const struct sl_jou
     if (sl_spare_find_copy(j, e) != NULL)
         return sl_spare_verify_copy(j->vault, sl_spare_find_copy(j, e), ret, err);
     SL_TRY(sl_journal_io_status(j, err));
+    /* A part of a roll decides nothing about trust, and its reader reports the failure. */
+    for (size_t i = 0; i < j->keeper_count && e->kind != SL_ENTRY_PART; i++)
+        if ((e->held_by >> i & 1) != 0)
+            sl_unread_mark_keeper(&j->keepers[i], &j->reporter);
     if (refusal.rc != SL_OK)
         return sl_fail_from(err, SL_E_RETRY, &refusal);
     return sl_fail_as(

@@ -330,8 +330,10 @@ sl_rc sl_journal_fetch_encrypted_locker_key(struct sl_journal *j,
         if (!is_admin_entry_of_kind(e, SL_ENTRY_LOCKER) ||
             !sl_id_equal(&e->fields->locker, &l->announced.id))
             continue;
-        if (sl_journal_read_journal_body(j, e, &body, NULL) == SL_OK &&
-            sl_locker_body_read(sl_buf_view(&body), &parsed, NULL) == SL_OK &&
+        const sl_rc rc = sl_journal_read_journal_body(j, e, &body, err);
+        if (rc == SL_E_SYSTEM)
+            return rc;
+        if (rc == SL_OK && sl_locker_body_read(sl_buf_view(&body), &parsed, NULL) == SL_OK &&
             sl_locker_key_read(parsed.encrypted_key, &key, NULL) == SL_OK &&
             sl_later_locker_matches_name(&key, l->announced.name) &&
             sl_locker_key_verify(&q, &key, NULL) == SL_OK) {

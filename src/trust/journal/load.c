@@ -17,6 +17,8 @@
 #include "journal/later_lockers.h"
 #include "journal/remembered.h"
 #include "journal/rollback_check.h"
+#include "journal/unknown_files.h"
+#include "journal/unread.h"
 #include "keeper/received.h"
 #include "transfer/fetch.h"
 #include "transfer/findings.h"
@@ -50,7 +52,8 @@ static sl_rc connect_and_list_keeper(void *ctx, size_t keeper_index, unsigned wo
     return sl_listing_read(k->handle, j->pager, &k->listing, err);
 }
 
-static sl_rc fetch_all_listings(struct sl_journal *j, bool thorough, struct sl_err *err)
+static sl_rc fetch_all_listings(struct sl_journal *j, bool thorough,
+                                const struct sl_reporter *reporter, struct sl_err *err)
 {
     bool extra_connections = thorough && j->vault->net.connections == 0;
     const struct sl_connector_query query = {
@@ -74,6 +77,9 @@ static sl_rc fetch_all_listings(struct sl_journal *j, bool thorough, struct sl_e
             continue;
         k->unreachable = true;
         sl_keep_first_error(&k->first_error, &results.cause[i]);
+        /* A keeper that is away is normal. One that is here and fails is not. */
+        if (results.rc[i] == SL_E_SYSTEM)
+            sl_unread_mark_keeper(k, reporter);
         sl_keeper_free(k->handle);
         k->handle = NULL;
     }
@@ -94,7 +100,7 @@ static sl_rc fetch_reinstated_entries(struct sl_journal *j, const struct sl_repo
 
 /* Warns about each keeper with a folder that could not be listed. The entries in that folder may be
  * reported as missing, and the user would not guess the reason. */
-static void warn_unlistable_folders(struct sl_journal *j, const struct sl_reporter *reporter)
+static void note_unlistable_folders(struct sl_journal *j, const struct sl_reporter *reporter)
 {
     for (size_t i = 0; i < j->keeper_count; i++) {
         struct sl_journal_keeper *k = &j->keepers[i];
@@ -105,6 +111,7 @@ static void warn_unlistable_folders(struct sl_journal *j, const struct sl_report
             reporter,
             SL_TAG("keeper-failed", .keeper = k->info->alias, .cause = &k->handle->list_error),
             _("keeper '%s': %s"), k->info->alias, k->handle->list_error.text);
+        k->partly_read = true;
     }
 }
 
@@ -134,8 +141,8 @@ static sl_rc load_entries_from_cache_and_keepers(struct sl_journal *j,
 {
     size_t unreachable = 0;
 
-    SL_TRY(fetch_all_listings(j, thorough, err));
-    warn_unlistable_folders(j, reporter);
+    SL_TRY(fetch_all_listings(j, thorough, reporter, err));
+    note_unlistable_folders(j, reporter);
     if (reporter != NULL)
         SL_TRY(sl_reporter_check_cancelled(reporter, err));
     SL_TRY(sl_journal_defer_fetching_flood_entries(j, &state->dropped, err));
@@ -195,6 +202,9 @@ static sl_rc read_and_evaluate_entries(struct sl_journal *j, const struct sl_jou
     SL_TRY(sl_journal_evaluate_trust(j, err));
     sl_journal_count_deferred_as_dropped(j);
     SL_TRY(sl_journal_count_cited_but_missing_entries(j, err));
+    for (struct sl_journal_keeper *k = j->keepers; k < j->keepers + j->keeper_count; k++)
+        if (!k->unreachable && sl_unknown_files_may_be_unread(j, k))
+            sl_unread_mark_keeper(k, reporter);
     return sl_journal_tally_copies_per_keeper(j, err);
 }
 
@@ -293,7 +303,7 @@ static sl_rc load_journal_and_update_cache(struct sl_home *home, const struct sl
     SL_AUTO_FREE(journal) *j = NULL;
 
     sl_journal_state_read(&state, home, v, thorough, reporter);
-    sl_remembered_read_or_warn(home, v, reporter, &remembered);
+    const bool is_readable = sl_remembered_read_or_warn(home, v, reporter, &remembered);
     sl_rc rc = sl_journal_load_with_state(sl_home_os(home), v, &state, thorough, policy, reporter,
                                           &j, err);
     if (rc == SL_OK)
@@ -301,6 +311,7 @@ static sl_rc load_journal_and_update_cache(struct sl_home *home, const struct sl
     sl_journal_state_clear(&state);
     sl_memory_trim_heap();
     SL_TRY(sl_journal_io_error_or_rc(j, rc, err));
+    j->home_partly_read = !is_readable;
     SL_TRY(sl_findings_new(home, v, reporter, &j->findings, err));
     *ret = SL_TAKE(j);
     return SL_OK;

@@ -112,6 +112,8 @@ struct sl_journal_keeper {
     const struct sl_keeper_info *info;
     struct sl_keeper *handle; /* NULL: unreachable */
     bool unreachable;
+    bool fetch_failed; /* it did not return a file that it lists */
+    bool partly_read;  /* it may have an entry that no other source provided (unread.h) */
     /* counts of stored entries: missing, altered, unrecognised */
     uint64_t missing, lied, unrecognised;
     uint64_t behind;           /* stored entries not yet copied to it */
@@ -159,10 +161,15 @@ struct sl_journal {
     uint64_t missing, disagreements;
     char missing_text[256], disagreement_text[256];
     uint64_t heads_skipped; /* heads that were not compared because there were too many */
+    bool bundles_skipped;   /* there were too many invalid or large bundles to read them all */
     /* Sessions and entries over a per-author limit, and a printable name for the author of most of
      * them. */
     uint64_t dropped_sessions, dropped_entries;
     char flood_author[128];
+    bool home_partly_read; /* an I/O error hid entries that the key folder has seen before */
+    /* If set, it is told of an entry that cannot be fetched after the load. Many callers must go on
+     * without such an entry, so that one keeper cannot block them. */
+    struct sl_reporter reporter;
     /* workspace */
 
     struct sl_journal_buffers buffers;

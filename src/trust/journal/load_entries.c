@@ -123,6 +123,7 @@ static sl_rc decrypt_and_import_fetched_entry(struct sl_journal *j,
 
     sl_listing_set_state(request->keeper->listing, &request->listed,
                          cause.rc == SL_E_SYSTEM ? LISTED_UNREADABLE : LISTED_WRONG);
+    request->keeper->fetch_failed |= cause.rc != SL_OK && cause.rc != SL_E_BROKEN;
     if (cause.rc == SL_OK && sl_journal_decrypt_and_verify_entry(j, stored, &j->buffers.plain,
                                                                  &decrypted, &cause) == SL_E_SYSTEM)
         rc = sl_fail_from(err, SL_E_SYSTEM, &cause);

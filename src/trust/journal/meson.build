@@ -58,6 +58,7 @@ sources = files(
   'rolls.c',
   'second_copy.c',
   'unknown_files.c',
+  'unread.c',
   'session_by_key.c',
   'sessions.c',
   'spare_choice.c',

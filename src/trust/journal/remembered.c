@@ -6,6 +6,7 @@
 
 #include <stdio.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
 #include "home/seen_folder.h"
 #include "journal/internal.h"
@@ -52,9 +53,14 @@ sl_rc sl_remembered_read(struct sl_home *home, const struct sl_vault *v, struct 
     sl_rc rc = sl_seen_folder_open(&f, home, v, false, &cause);
     if (rc == SL_OK)
         rc = read_remembered_file(&f, ret, &cause);
+    if (sl_is_io_error(rc))
+        return sl_fail_as(err, SL_E_SYSTEM, SL_CAUSE(&cause),
+                          _("cannot read this key folder's copy of the entries about people, "
+                            "lockers and keepers: %s"),
+                          cause.text);
     if (rc != SL_OK && rc != SL_E_MISSING)
         return sl_fail_as(
-            err, rc == SL_E_SYSTEM ? rc : SL_E_BROKEN, SL_CAUSE(&cause),
+            err, SL_E_BROKEN, SL_CAUSE(&cause),
             _("cannot read this key folder's copy of the entries about people, lockers "
               "and keepers: %s\n"
               "  to make it again, connect the keepers and run: safelight status"),
@@ -64,13 +70,14 @@ sl_rc sl_remembered_read(struct sl_home *home, const struct sl_vault *v, struct 
     return SL_OK;
 }
 
-void sl_remembered_read_or_warn(struct sl_home *home, const struct sl_vault *v,
+bool sl_remembered_read_or_warn(struct sl_home *home, const struct sl_vault *v,
                                 const struct sl_reporter *reporter, struct sl_entry_set *ret)
 {
     struct sl_err cause = { 0 };
 
     if (sl_remembered_read(home, v, ret, &cause) != SL_OK)
         report_warning(reporter, &cause);
+    return cause.rc != SL_E_SYSTEM;
 }
 
 sl_rc sl_journal_load_from_set(struct sl_home *home, const struct sl_vault *v,
@@ -106,13 +113,11 @@ static sl_rc merge_into_remembered_file(struct sl_home *home, const struct sl_va
     SL_AUTO_CLEAR(seen_folder) f = { 0 };
     SL_AUTO_CLEAR(entry_set) old = { 0 };
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_ENTRY_SET_BYTES_MAX);
-    struct sl_err cause = { 0 };
 
     SL_TRY(sl_seen_folder_open(&f, home, v, true, err));
     SL_TRY(sl_seen_folder_lock(&f, err));
-    /* Only a system error stops the update. A damaged file is replaced. */
-    if (read_remembered_file(&f, &old, &cause) == SL_E_SYSTEM)
-        return sl_fail_from(err, SL_E_SYSTEM, &cause);
+    /* A damaged file is replaced. */
+    SL_TRY(sl_only_io_error(read_remembered_file(&f, &old, err)));
     for (size_t i = 0; i < old.count; i++) {
         const struct sl_entry_set_item *e = old.items[i], *same = NULL;
         if (evaluated != NULL)

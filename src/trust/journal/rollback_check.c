@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
 #include "durable/store.h"
 #include "format/field_writer.h"
@@ -343,15 +344,16 @@ static sl_rc rename_damaged_file(const struct sl_seen_folder *folder, const char
 /* Loads a record, or leaves *ret empty. Sets *preserve_file if an unreadable file is still there
  * and must not be overwritten. */
 static void load_record_or_warn(const struct sl_seen_folder *folder, const char *name,
-                                const struct sl_vault *v, const struct sl_reporter *reporter,
+                                struct sl_journal *j, const struct sl_reporter *reporter,
                                 struct sl_rollback_record *ret, bool *preserve_file)
 {
     struct sl_err cause = { 0 };
-    sl_rc rc = load_record_file(folder, name, v, ret, &cause);
+    sl_rc rc = load_record_file(folder, name, j->vault, ret, &cause);
 
     if (rc == SL_OK || rc == SL_E_MISSING)
         return;
     *preserve_file = true;
+    j->home_partly_read |= sl_is_io_error(rc);
     sl_reporter_warn(reporter, SL_TAG("key-records-damaged", .cause = &cause),
                      _("cannot read this key folder's list of journal entries seen earlier: %s"),
                      cause.text);
@@ -389,7 +391,7 @@ static sl_rc detect_rollback_and_save_record(struct sl_journal *j,
     struct sl_err cause = *lock_error;
     bool preserve_file = false, changed = false;
 
-    load_record_or_warn(folder, file->name, j->vault, reporter, &old, &preserve_file);
+    load_record_or_warn(folder, file->name, j, reporter, &old, &preserve_file);
     SL_TRY(count_seen_entries_now_missing(j, &old, err));
     SL_TRY(merge_record_with_journal(j, file, &old, &merged, &changed, err));
     if (!changed)
@@ -404,18 +406,29 @@ static sl_rc detect_rollback_and_save_record(struct sl_journal *j,
     return SL_OK;
 }
 
+/* Returns SL_E_MISSING if the folder is absent and cannot be made, as in a read-only key folder. */
+static sl_rc open_or_create_folder(struct sl_seen_folder *ret, struct sl_home *home,
+                                   const struct sl_vault *v, struct sl_err *err)
+{
+    return sl_seen_folder_open(ret, home, v, true, err) == SL_OK
+               ? SL_OK
+               : sl_seen_folder_open(ret, home, v, false, NULL);
+}
+
 sl_rc sl_rollback_check_and_record(struct sl_journal *j, struct sl_home *home,
                                    const struct sl_reporter *reporter, struct sl_err *err)
 {
     SL_AUTO_CLEAR(seen_folder) folder = { 0 };
     struct sl_err cause = { 0 };
 
-    if (sl_seen_folder_open(&folder, home, j->vault, true, &cause) != SL_OK) {
+    const sl_rc rc = open_or_create_folder(&folder, home, j->vault, &cause);
+    if (rc != SL_OK) {
+        j->home_partly_read |= rc != SL_E_MISSING;
         sl_reporter_warn(reporter, SL_TAG("key-not-updated", .cause = &cause),
                          _("cannot save the list of journal entries seen so far: %s"), cause.text);
         return SL_OK;
     }
-    (void)sl_seen_folder_lock(&folder, &cause);
+    cause.rc = sl_seen_folder_lock(&folder, &cause);
     for (size_t i = 0; i < sizeof RECORD_FILES / sizeof *RECORD_FILES; i++)
         SL_TRY(
             detect_rollback_and_save_record(j, &folder, &RECORD_FILES[i], reporter, &cause, err));
@@ -432,9 +445,8 @@ sl_rc sl_journal_count_rolled_back(struct sl_journal *j, struct sl_home *home, s
     for (size_t i = 0; i < sizeof RECORD_FILES / sizeof *RECORD_FILES; i++) {
         SL_AUTO_CLEAR(rollback_record) old = { 0 };
         /* A damaged record is reported and replaced by sl_rollback_check_and_record(). */
-        rc = load_record_file(&folder, RECORD_FILES[i].name, j->vault, &old, err);
-        if (rc == SL_E_SYSTEM || rc == SL_E_RETRY)
-            return rc;
+        SL_TRY(
+            sl_only_io_error(load_record_file(&folder, RECORD_FILES[i].name, j->vault, &old, err)));
         SL_TRY(count_seen_entries_now_missing(j, &old, err));
     }
     return SL_OK;
@@ -478,12 +490,17 @@ void sl_journal_state_read(struct sl_journal_state *state, struct sl_home *home,
 {
     SL_AUTO_CLEAR(seen_folder) folder = { 0 };
 
-    if (v->journal_identity == NULL || sl_seen_folder_open(&folder, home, v, true, NULL) != SL_OK)
+    if (v->journal_identity == NULL || open_or_create_folder(&folder, home, v, NULL) != SL_OK)
         return;
     state->home = home;
     if (!thorough)
         (void)load_record_file(&folder, DROPPED_FILE, v, &state->dropped, NULL);
-    (void)load_record_file(&folder, SUSPECT_FILE, v, &state->suspect, NULL);
+    struct sl_err cause = { 0 };
+    if (sl_is_io_error(load_record_file(&folder, SUSPECT_FILE, v, &state->suspect, &cause)))
+        sl_reporter_warn(
+            reporter, SL_TAG("key-records-damaged", .cause = &cause),
+            _("cannot read this key folder's list of journal entries seen earlier: %s"),
+            cause.text);
     (void)sl_cache_open(home, v, reporter, &state->cache, NULL);
     state->use_part_cache = !thorough;
 }
@@ -509,7 +526,7 @@ void sl_journal_state_save(const struct sl_journal_state *state, struct sl_home 
     struct sl_err cause = { 0 };
 
     if (j->vault->journal_identity == NULL ||
-        sl_seen_folder_open(&folder, home, j->vault, true, NULL) != SL_OK)
+        open_or_create_folder(&folder, home, j->vault, NULL) != SL_OK)
         return;
     /* A load of the control entries lacks most parts, so it would save an incomplete cache. */
     if (save_cache_and_dropped_and_suspect_names(&folder, j, state) && state->use_part_cache &&

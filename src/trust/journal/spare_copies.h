@@ -63,8 +63,8 @@ sl_rc sl_spare_fetch_queued_bundles(struct sl_journal *j, const struct sl_report
 /* Fills an empty set with what the key folder remembers, which may be nothing (remembered.c). */
 sl_rc sl_remembered_read(struct sl_home *home, const struct sl_vault *v, struct sl_entry_set *ret,
                          struct sl_err *err);
-/* Does the same, and turns a failure into a warning. */
-void sl_remembered_read_or_warn(struct sl_home *home, const struct sl_vault *v,
+/* Does the same, and turns a failure into a warning. Returns false after an I/O error. */
+bool sl_remembered_read_or_warn(struct sl_home *home, const struct sl_vault *v,
                                 const struct sl_reporter *reporter, struct sl_entry_set *ret);
 /* Loads a journal from these entries alone. It may take them; the caller clears *entries. */
 sl_rc sl_journal_load_from_set(struct sl_home *home, const struct sl_vault *v,

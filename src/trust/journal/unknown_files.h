@@ -9,3 +9,5 @@
 #include "journal/load.h"
 
 uint64_t sl_unknown_files_count(const struct sl_journal *j, size_t keeper_index);
+/* Returns whether a file that the keeper failed to return may be an entry that is not known. */
+bool sl_unknown_files_may_be_unread(const struct sl_journal *j, const struct sl_journal_keeper *k);

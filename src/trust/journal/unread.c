@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Records and reports that part of the journal could not be read.
+ */
+#include "journal/unread.h"
+
+void sl_unread_mark_keeper(struct sl_journal_keeper *k, const struct sl_reporter *reporter)
+{
+    if (!k->partly_read)
+        sl_reporter_warn(
+            reporter, SL_TAG("keeper-failed", .keeper = k->info->alias, .cause = &k->first_error),
+            _("part of the journal cannot be read at keeper '%s': %s"), k->info->alias,
+            k->first_error.text);
+    k->partly_read = true;
+}
+
+bool sl_unread_may_hide_entries(const struct sl_journal *j)
+{
+    for (size_t i = 0; i < j->keeper_count; i++)
+        if (j->keepers[i].partly_read)
+            return true;
+    return j->home_partly_read;
+}
