@@ -148,15 +148,24 @@ static void send_spooled_to_all(struct sl *sl, struct forwarder *fwd)
     }
 }
 
-static bool has_spooled_objects(const struct sl_vault *v, struct sl_spool *spool)
+static void warn_of_unsent_entries(struct sl *sl, const struct sl_err *cause)
 {
+    sl_warn(sl, SL_TAG("data-waiting", .cause = cause),
+            _("journal entries that were written on this machine earlier cannot be sent to the "
+              "keepers yet: %s"),
+            cause->text);
+}
+
+static bool has_spooled_objects(struct sl *sl, const struct sl_vault *v, struct sl_spool *spool)
+{
+    struct sl_err cause = { 0 };
     struct sl_object first;
     size_t count = 0;
 
     for (size_t i = 0; i < v->keeper_count && count == 0; i++)
-        if (sl_spool_list_names(spool, &v->keepers[i].id, false, NULL, &first, 1, &count, NULL) !=
+        if (sl_spool_list_names(spool, &v->keepers[i].id, false, NULL, &first, 1, &count, &cause) !=
             SL_OK)
-            count = 0;
+            warn_of_unsent_entries(sl, &cause);
     return count > 0;
 }
 
@@ -170,11 +179,8 @@ bool sl_forward_spooled_entries(struct sl *sl, struct sl_production *prod, struc
     if (sl_spool_open(prod->home, prod->vault, &spool, NULL) != SL_OK)
         return false;
     if (sl_spool_queue_leftover_batches(spool, &cause) != SL_OK)
-        sl_warn(sl, SL_TAG("data-waiting", .cause = &cause),
-                _("journal entries that were written on this machine earlier cannot be sent to the "
-                  "keepers yet: %s"),
-                cause.text);
-    if (!has_spooled_objects(prod->vault, spool))
+        warn_of_unsent_entries(sl, &cause);
+    if (!has_spooled_objects(sl, prod->vault, spool))
         return false;
     fwd.spool = spool;
     fwd.has_unfinished_rolls =

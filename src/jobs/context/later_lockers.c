@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
@@ -62,7 +63,8 @@ static sl_rc add_locker_to_vault(struct sl_production *prod, struct sl_journal *
         copy_position_in_replacement_chain(j, l, &new);
         SL_TRY(sl_later_locker_add_to_vault(v, &new, (struct sl_view){ 0 }, ret, err));
     }
-    (void)sl_locker_keys_load(prod->home, v, *ret, &v->locker_identities[*ret], NULL);
+    SL_TRY(sl_only_io_error(
+        sl_locker_keys_load(prod->home, v, *ret, &v->locker_identities[*ret], err)));
     link_entries_to_locker(j, id, *ret);
     return SL_OK;
 }

@@ -88,8 +88,8 @@ static sl_rc add_keeper_if_ours(struct sl *sl, const struct sl_vault *v, const s
     const bool can_decrypt = v->journal_identity != NULL;
     bool ours = !can_decrypt && sample.count > 0 && sl_keepers_index_of(v, id) < v->keeper_count;
     for (size_t i = 0; can_decrypt && !ours && i < sample.count; i++)
-        ours = sl_keeper_get(k, &sample.at[i], 0, SL_STORED_ENTRY_BYTES, buffers.stored, NULL) ==
-                   SL_OK &&
+        ours = sl_keeper_get(k, &sample.at[i], 0, SL_STORED_ENTRY_BYTES, buffers.stored,
+                             &f->read_error) == SL_OK &&
                is_entry_of_keeper(v, id, &sample.at[i], &buffers);
     if (ours && k->is_received && f->received_count < SL_KEEPERS_MAX)
         f->received[f->received_count++] = *id;

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
 #include "context/entry_writer.h"
 #include "context/quorum.h"
@@ -168,7 +169,9 @@ static bool wipe_share_if_obsolete(struct sl *sl, struct sl_production *prod,
     SL_AUTO_CLEAR(share) share = { 0 };
     struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_home_share_load(prod->home, prod->vault, prod->passphrase, &bytes, NULL);
+    sl_rc rc = sl_home_share_load(prod->home, prod->vault, prod->passphrase, &bytes, &cause);
+    if (sl_is_io_error(rc))
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     if (rc != SL_OK)
         return rc == SL_E_MISSING;
     if (sl_quorum_share_read(sl_secret_expose(bytes), &share, NULL) != SL_OK ||

@@ -213,7 +213,9 @@ static sl_rc open_and_lock_part_file(const struct sl *sl, struct sl_stream_out *
     out->owns_fd = true;
     /* Do not remove the .part file before we hold its lock, because another process may own it. */
     out->keep_part_file = true;
-    if (os->fstat(os->self, out->fd, &st) != 0 || !S_ISREG(st.st_mode))
+    if (os->fstat(os->self, out->fd, &st) != 0)
+        return sl_fail_errno(err, _("cannot examine '%s'"), out->display_name.text);
+    if (!S_ISREG(st.st_mode))
         return sl_fail(err, SL_E_USAGE,
                        _("the temporary file '%s.part' already exists and is not a regular file\n"
                          "  move it away, or choose another output file"),
@@ -301,6 +303,8 @@ static int rename_to_final_path(const struct sl_stream_out *out)
         errno = EEXIST;
         return -1;
     }
+    if (errno != ENOENT)
+        return -1;
     return os->renameat(os->self, SL_OS_CWD, out->part_path, SL_OS_CWD, out->path, true);
 }
 

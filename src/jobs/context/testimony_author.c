@@ -41,15 +41,17 @@ static sl_rc fetch_signed_statement(struct sl_journal *j, const struct sl_journa
     return rc;
 }
 
-bool sl_testimony_author_is_false_claim(struct sl_journal *j, const struct sl_journal_entry *e)
+sl_rc sl_testimony_author_is_false_claim(struct sl_journal *j, const struct sl_journal_entry *e,
+                                         bool *ret, struct sl_err *err)
 {
     const struct sl_journal_session s = sl_journal_session_at(j, e->session);
+    const bool has_other_claims = s.outranked || s.next_same_key > 0 || s.preferred > 0;
     struct sl_locker_text t;
 
-    /* Fetching the entry from a keeper is needed only if several keys claim its session. */
-    return (s.outranked || s.next_same_key > 0 || s.preferred > 0) &&
-           fetch_signed_statement(j, e, &t, NULL) == SL_OK &&
-           sl_locker_text_match_author(&t) == SL_AUTHOR_MATCH_OTHER_KEY;
+    if (has_other_claims)
+        SL_TRY(fetch_signed_statement(j, e, &t, err));
+    *ret = has_other_claims && sl_locker_text_match_author(&t) == SL_AUTHOR_MATCH_OTHER_KEY;
+    return SL_OK;
 }
 
 /* A statement's id is derived from its session (TELL-3). If the session has several statements,

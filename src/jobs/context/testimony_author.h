@@ -9,9 +9,9 @@
 #include "journal/load.h"
 #include "quorum/locker_text.h"
 
-/* Returns whether the testimony in this entry names a key other than the entry's author
- * (TELL-16). */
-bool sl_testimony_author_is_false_claim(struct sl_journal *j, const struct sl_journal_entry *e);
+/* Sets *ret if the testimony in this entry names a key other than the entry's author (TELL-16). */
+sl_rc sl_testimony_author_is_false_claim(struct sl_journal *j, const struct sl_journal_entry *e,
+                                         bool *ret, struct sl_err *err);
 
 struct sl_testimony_author_result {
     struct sl_locker_text text; /* its name is the author's name in the journal, signed or not */

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/hex.h"
+#include "base/io_error.h"
 #include "base/message.h"
 #include "format/control_bodies.h"
 #include "format/testimony.h"
@@ -189,7 +190,8 @@ static sl_rc add_statement_as_locker(struct sl_production *prod, const struct sl
     (void)snprintf(l->alias, sizeof l->alias, "%s", name);
     SL_TRY(sl_age_recipient_parse(sl_view_of(key->recipient), &l->recipient, err));
     v->locker_identities[locker] = NULL;
-    (void)sl_locker_keys_load(prod->home, v, locker, &v->locker_identities[locker], NULL);
+    SL_TRY(sl_only_io_error(
+        sl_locker_keys_load(prod->home, v, locker, &v->locker_identities[locker], err)));
     v->locker_count++;
     return SL_OK;
 }

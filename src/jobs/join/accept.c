@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
 #include "base/windows_paths.h"
 #include "context/credentials.h"
@@ -168,10 +169,9 @@ static sl_rc read_and_check_invitation(struct acceptance *a, struct sl_accepted 
 /* ---- Building the vault from the invitation, and checking it against the journal ---- */
 
 /* Another person's invitation may only have read credentials. An invitation to oneself may have an
- * administrator's write credentials. */
+ * administrator's write credentials (PEOPLE-21). */
 static bool are_credentials_allowed(const struct acceptance *a, struct sl_view credentials)
 {
-    /* Another person's invitation must not contain write credentials (PEOPLE-21). */
     return a->self_written ? sl_credentials_validate(credentials, NULL) == SL_OK
                            : sl_credentials_have_only_member_rights(credentials);
 }
@@ -358,11 +358,11 @@ static sl_rc note_alias_if_same_production(void *ctx, const char *alias, struct 
     struct existing_production *existing = ctx;
     SL_AUTO_FREE(vault) *v = NULL;
 
-    (void)err;
-    if (sl_home_load_vault_no_prompt(existing->acceptance->home, alias,
-                                     existing->acceptance->me.passphrase, &v, NULL) != SL_OK ||
+    const sl_rc rc = sl_home_load_vault_no_prompt(existing->acceptance->home, alias,
+                                                  existing->acceptance->me.passphrase, &v, err);
+    if (rc != SL_OK ||
         memcmp(v->production, existing->acceptance->vault->production, sizeof v->production) != 0)
-        return SL_OK;
+        return sl_only_io_error(rc);
     (void)snprintf(existing->alias, sizeof existing->alias, "%s", alias);
     existing->role = v->role;
     /* The saved network proxy must be in effect before any keeper is contacted. */
@@ -455,10 +455,11 @@ static sl_rc reuse_state_key_save_share_and_proxy(struct acceptance *a, const ch
     /* Move locker keys out of a vault file in the older format, so that a locked locker stays
      * locked. */
     SL_TRY(sl_locker_keys_migrate_legacy(a->home, existing, a->me.passphrase, err));
-    if (a->share.number > 0 &&
-        sl_home_share_load(a->home, existing, a->me.passphrase, &share, NULL) == SL_E_MISSING)
-        /* The trustee restored this home earlier without the share, so the share is saved now. */
-        SL_TRY(save_share(a, existing, err));
+    const sl_rc rc = a->share.number > 0
+                         ? sl_home_share_load(a->home, existing, a->me.passphrase, &share, err)
+                         : SL_OK;
+    /* A trustee may have restored this home earlier without the share. */
+    SL_TRY(rc == SL_E_MISSING ? save_share(a, existing, err) : sl_only_io_error(rc));
     a->vault->successors = existing->successors;
     /* Reuse the existing state key, so that the home's local state stays readable. */
     sl_secret_free(SL_TAKE(a->vault->state_key.bytes));

@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
 #include "context/production.h"
 #include "home/lost_keepers.h"
@@ -318,10 +319,11 @@ static sl_rc detect_existing_copy(const struct sl_home_held *h, struct sl_home *
 {
     SL_AUTO_FREE(vault) *existing = NULL;
 
-    if (sl_home_load_vault_no_prompt(home, h->copy->alias, h->passphrase, &existing, NULL) !=
-            SL_OK ||
+    const sl_rc rc =
+        sl_home_load_vault_no_prompt(home, h->copy->alias, h->passphrase, &existing, err);
+    if (rc != SL_OK ||
         memcmp(existing->production, h->copy->production, sizeof existing->production) != 0)
-        return SL_OK;
+        return sl_only_io_error(rc);
     *ret = !sl_secret_equal(existing->state_key.bytes, h->original->state_key.bytes);
     return *ret ? SL_OK
                 : sl_fail_as(

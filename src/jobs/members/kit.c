@@ -365,7 +365,10 @@ static sl_rc find_earlier_set_kit(struct kit_run *run, bool *written, struct sl_
         sl_resume_hash_text_arg(resume, resume->vault->keepers[i].alias);
     SL_TRY(sl_resume_load_note(resume, err));
     *written = resume->output_error.rc != SL_OK;
-    if (*written && !sl_resume_wrote_file(resume, run->job->out, text))
+    if (!*written)
+        return SL_OK;
+    SL_TRY(sl_resume_wrote_file(resume, run->job->out, text, written, err));
+    if (!*written)
         return sl_fail_from(err, resume->output_error.rc, &resume->output_error);
     return SL_OK;
 }

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
 #include "context/files.h"
 #include "format/field_writer.h"
@@ -133,17 +134,17 @@ static bool parse_output_note(struct sl_view note, struct output_note *ret)
 /* Loads the note about the file at `path`, which is found by the hash of the file's content. Also
  * returns the note's name. */
 static sl_rc load_note_for_file(const struct sl_resume *resume, const char *path,
-                                char name[NOTE_NAME_BYTES], struct sl_secret **ret)
+                                char name[NOTE_NAME_BYTES], struct sl_secret **ret,
+                                struct sl_err *err)
 {
     /* The file goes into guarded memory, because it may be a kit without a passphrase. */
     SL_AUTO_FREE(secret) *file = NULL;
     uint8_t hash[SL_SHA256_BYTES];
 
-    SL_TRY(sl_file_read_secret(resume->sl, path, SL_KIT_FILE_MAX, &file, NULL));
+    SL_TRY(sl_file_read_secret(resume->sl, path, SL_KIT_FILE_MAX, &file, err));
     sl_sha256_of(sl_secret_expose(file), hash);
-    SL_TRY(make_note_name(resume, OUTPUT_PREFIX, hash, name, NULL));
-    return sl_secret_file_load(resume->home, resume->vault, SL_SECRET_DIR_PROGRESS, name, ret,
-                               NULL);
+    SL_TRY(make_note_name(resume, OUTPUT_PREFIX, hash, name, err));
+    return sl_secret_file_load(resume->home, resume->vault, SL_SECRET_DIR_PROGRESS, name, ret, err);
 }
 
 sl_rc sl_resume_note_output(const struct sl_resume *resume, struct sl_view file, const char *code,
@@ -173,19 +174,19 @@ sl_rc sl_resume_note_output(const struct sl_resume *resume, struct sl_view file,
                                 sl_buf_view(&text), err);
 }
 
-bool sl_resume_wrote_file(const struct sl_resume *resume, const char *path,
-                          char code[SL_WORDS_TEXT])
+sl_rc sl_resume_wrote_file(const struct sl_resume *resume, const char *path,
+                           char code[SL_WORDS_TEXT], bool *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text = NULL;
     char name[NOTE_NAME_BYTES];
     struct output_note output;
 
-    if (load_note_for_file(resume, path, name, &text) != SL_OK ||
-        !parse_output_note(sl_secret_expose(text), &output) ||
-        memcmp(output.args_hash, resume->args_hash, sizeof resume->args_hash) != 0)
-        return false;
-    memcpy(code, output.code, sizeof output.code);
-    return true;
+    const sl_rc rc = load_note_for_file(resume, path, name, &text, err);
+    *ret = rc == SL_OK && parse_output_note(sl_secret_expose(text), &output) &&
+           memcmp(output.args_hash, resume->args_hash, sizeof resume->args_hash) == 0;
+    if (*ret)
+        memcpy(code, output.code, sizeof output.code);
+    return sl_only_io_error(rc);
 }
 
 sl_rc sl_resume_get_verification_code_of_file(const struct sl_resume *resume, const char *path,
@@ -195,8 +196,8 @@ sl_rc sl_resume_get_verification_code_of_file(const struct sl_resume *resume, co
     char name[NOTE_NAME_BYTES];
     struct output_note output;
 
-    if (load_note_for_file(resume, path, name, &text) != SL_OK ||
-        !parse_output_note(sl_secret_expose(text), &output))
+    SL_TRY(sl_only_io_error(load_note_for_file(resume, path, name, &text, err)));
+    if (text == NULL || !parse_output_note(sl_secret_expose(text), &output))
         return sl_fail(err, SL_E_BROKEN,
                        _("'%s' cannot be read, or is not the file that this key folder wrote"),
                        sl_printable(path).text);
@@ -230,7 +231,7 @@ sl_rc sl_resume_accept_own_old_output(const struct sl_resume *resume, const char
     *written = false;
     if (resume->output_error.rc == SL_OK)
         return SL_OK;
-    *written = sl_resume_wrote_file(resume, path, code);
+    SL_TRY(sl_resume_wrote_file(resume, path, code, written, err));
     if (*written && resume->interrupted)
         return SL_OK;
     if (*written)
@@ -245,8 +246,9 @@ sl_rc sl_resume_remove_own_output_file(const struct sl_resume *resume, const cha
     const struct sl_os *os = sl_context_os(resume->sl);
     char name[NOTE_NAME_BYTES];
 
-    if (load_note_for_file(resume, path, name, &text) != SL_OK)
-        return SL_OK;
+    const sl_rc rc = load_note_for_file(resume, path, name, &text, err);
+    if (rc != SL_OK)
+        return sl_only_io_error(rc);
     if (os->unlinkat(os->self, SL_OS_CWD, path, 0) != 0)
         return sl_fail_errno(err, _("cannot remove '%s'"), sl_printable(path).text);
     return sl_secret_file_delete(resume->home, resume->vault, SL_SECRET_DIR_PROGRESS, name, err);
@@ -401,15 +403,13 @@ static sl_rc set_flag_if_command_note(void *ctx, const char *name, struct sl_err
     return SL_OK;
 }
 
-bool sl_resume_was_any_command_started(struct sl_home *home, const char *production)
+sl_rc sl_resume_was_any_command_started(struct sl_home *home, const char *production, bool *ret,
+                                        struct sl_err *err)
 {
     SL_AUTO_FREE(vault) *stub_vault = NULL;
-    bool any = false;
 
-    if (sl_vault_new(&stub_vault, NULL) != SL_OK)
-        return false;
+    SL_TRY(sl_vault_new(&stub_vault, err));
     (void)snprintf(stub_vault->alias, sizeof stub_vault->alias, "%s", production);
-    return sl_secret_files_list(home, stub_vault, SL_SECRET_DIR_PROGRESS, set_flag_if_command_note,
-                                &any, NULL) == SL_OK &&
-           any;
+    return sl_only_io_error(sl_secret_files_list(home, stub_vault, SL_SECRET_DIR_PROGRESS,
+                                                 set_flag_if_command_note, ret, err));
 }

@@ -61,9 +61,10 @@ sl_rc sl_resume_accept_own_old_output(const struct sl_resume *resume, const char
  * invitation, `invitee` is the invited person's key. For a kit it is NULL. */
 sl_rc sl_resume_note_output(const struct sl_resume *resume, struct sl_view file, const char *code,
                             const uint8_t *invitee, struct sl_err *err);
-/* Returns true, and the verification code, if this command wrote the file at `path`. */
-bool sl_resume_wrote_file(const struct sl_resume *resume, const char *path,
-                          char code[SL_WORDS_TEXT]);
+/* Sets *ret if this command, with the same arguments, wrote the file at `path`. If so, `code`
+ * receives the file's verification code. */
+sl_rc sl_resume_wrote_file(const struct sl_resume *resume, const char *path,
+                           char code[SL_WORDS_TEXT], bool *ret, struct sl_err *err);
 
 /* Finds the verification code of a file that any command in this home wrote for others. */
 sl_rc sl_resume_get_verification_code_of_file(const struct sl_resume *resume, const char *path,
@@ -102,6 +103,6 @@ void sl_resume_codes_clear(struct sl_resume_codes *codes);
 const char *sl_resume_code_for_invitee(const struct sl_resume_codes *codes,
                                        const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 
-/* Returns true if any command for the production `production` was started in this home. Decrypts
- * nothing. */
-bool sl_resume_was_any_command_started(struct sl_home *home, const char *production);
+/* Sets *ret if any command for `production` was started in this home. Decrypts nothing. */
+sl_rc sl_resume_was_any_command_started(struct sl_home *home, const char *production, bool *ret,
+                                        struct sl_err *err);

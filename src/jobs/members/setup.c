@@ -12,7 +12,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "base/windows_paths.h"
 #include "context/append_rights.h"
 #include "context/credentials.h"
@@ -334,9 +336,11 @@ static sl_rc detect_earlier_setup(struct setup_run *run, bool *exists, struct sl
 
     SL_TRY(sl_production_home_path(&run->job->at, path, sizeof path, err));
     SL_TRY(sl_windows_check_not_cloud_synced(sl_context_os(run->sl), path, err));
-    if (sl_home_open(sl_context_os(run->sl), path, false, &home, NULL) != SL_OK)
-        return SL_OK;
-    run->started_before = sl_resume_was_any_command_started(home, alias);
+    const sl_rc rc = sl_home_open(sl_context_os(run->sl), path, false, &home, err);
+    if (rc != SL_OK)
+        return sl_path_is_absent(sl_context_os(run->sl), SL_OS_CWD, path) ? SL_OK
+                                                                          : sl_only_io_error(rc);
+    SL_TRY(sl_resume_was_any_command_started(home, alias, &run->started_before, err));
     *exists = sl_home_has_production(home, alias);
     return *exists && !run->started_before ? sl_setup_fail_name_taken(run, err) : SL_OK;
 }

@@ -63,10 +63,12 @@ static sl_rc add_old_invitation_to_result(struct setup_run *run,
                                           struct sl_init_done *result, struct sl_err *err)
 {
     struct sl_init_invited *invited = &result->invitations[result->invited];
+    bool written = false;
 
     SL_TRY(sl_file_path_from_contact(run->sl, contact, run->job->invitations, ".invite",
                                      invited->out, sizeof invited->out, err));
-    if (!sl_resume_wrote_file(&run->resume, invited->out, invited->words))
+    SL_TRY(sl_resume_wrote_file(&run->resume, invited->out, invited->words, &written, err));
+    if (!written)
         return SL_OK;
     if (run->resume.finished)
         sl_resume_log_already_written(&run->resume, invited->out, invited->words);

@@ -96,18 +96,20 @@ static bool belongs_to_other_quorum(const struct sl_vault *v, struct sl_journal 
 /* A signers file is trusted if the administrator published it or, since the administrator may be
  * arrested first, if enough of its own keys signed it (VOICE-12). For later trustees only their
  * signatures count (VOICE-14). */
-static bool is_signers_file_authorised(struct sl_journal *j, const struct sl_journal_entry *e,
-                                       const struct sl_signers_state *state,
-                                       const struct sl_signers_file *signers_file,
-                                       struct sl_view file)
+static sl_rc copy_signers_file_if_authorised(struct sl_journal *j, const struct sl_journal_entry *e,
+                                             const struct sl_signers_state *state,
+                                             const struct sl_signers_file *signers_file,
+                                             struct sl_view file, struct sl_buf *ret,
+                                             struct sl_err *err)
 {
     struct sl_signers_tally signatures;
 
     if (state->quorum.epoch == 0 && e->fields->author.role == SL_ROLE_ADMIN)
-        return true;
-    return sl_signers_collect_signatures(j, &state->quorum, signers_file, file, &signatures,
-                                         NULL) == SL_OK &&
-           (unsigned)__builtin_popcount(signatures.signed_mask) >= signers_file->need;
+        return sl_buf_put(ret, file, err);
+    SL_TRY(sl_signers_collect_signatures(j, &state->quorum, signers_file, file, &signatures, err));
+    return (unsigned)__builtin_popcount(signatures.signed_mask) >= signers_file->need
+               ? sl_buf_put(ret, file, err)
+               : SL_OK;
 }
 
 /* Copies the entry's signers file to *ret if it is valid and authorised. Otherwise *ret stays
@@ -143,8 +145,9 @@ static sl_rc read_trusted_signers_file(struct sl *sl, struct sl_production *prod
     if (rc != SL_OK)
         sl_warn(sl, SL_TAG("signers-doubtful", .cause = &cause),
                 _("a signers file in the journal is ignored: %s"), cause.text);
-    else if (is_signers_file_authorised(j, e, state, &signers_file, text.signers_file))
-        return sl_buf_put(ret, text.signers_file, err);
+    else
+        SL_TRY(copy_signers_file_if_authorised(j, e, state, &signers_file, text.signers_file, ret,
+                                               err));
     return SL_OK;
 }
 

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/hex.h"
+#include "base/io_error.h"
 #include "format/field_writer.h"
 #include "home/secret_files.h"
 #include "journal/duplicate_names.h"
@@ -71,23 +72,25 @@ static void credential_change_note_name(const struct sl_vault *v, size_t keeper_
     (void)snprintf(ret, NOTE_NAME, "w-%s", id);
 }
 
-static void read_credential_change_times(const struct sl_production *prod, size_t keeper_index,
-                                         struct change_times *ret)
+static sl_rc read_credential_change_times(const struct sl_production *prod, size_t keeper_index,
+                                          struct change_times *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *note = NULL;
     char name[NOTE_NAME];
 
     *ret = (struct change_times){ 0 };
     credential_change_note_name(prod->vault, keeper_index, name);
-    if (sl_secret_file_load(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name, &note, NULL) !=
-        SL_OK)
-        return;
+    const sl_rc rc =
+        sl_secret_file_load(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name, &note, err);
+    if (rc != SL_OK)
+        return sl_only_io_error(rc);
     struct sl_view bytes = sl_secret_expose(note);
     uint64_t times[2];
     if (bytes.len != sizeof times)
-        return;
+        return SL_OK;
     memcpy(times, bytes.at, sizeof times);
     *ret = (struct change_times){ (int64_t)le64toh(times[0]), (int64_t)le64toh(times[1]) };
+    return SL_OK;
 }
 
 sl_rc sl_stale_credentials_note_change(struct sl *sl, const struct sl_production *prod,
@@ -99,7 +102,7 @@ sl_rc sl_stale_credentials_note_change(struct sl *sl, const struct sl_production
     struct change_times changed;
     char name[NOTE_NAME];
 
-    read_credential_change_times(prod, keeper_index, &changed);
+    SL_TRY(read_credential_change_times(prod, keeper_index, &changed, err));
     if ((affected_roles & SL_STALE_FOR_WRITERS) != 0)
         changed.for_writers = now;
     if ((affected_roles & SL_STALE_FOR_READERS) != 0)
@@ -154,7 +157,7 @@ sl_rc sl_stale_credentials_list_users(const struct sl_production *prod, const st
 
     if (each == NULL)
         return SL_OK;
-    read_credential_change_times(prod, keeper_index, &changed);
+    SL_TRY(read_credential_change_times(prod, keeper_index, &changed, err));
     if ((changed.for_writers != 0 || changed.for_readers != 0) &&
         sl_copies_was_home_copied(prod->home, prod->vault))
         SL_TRY(each(ctx, &copy, err));

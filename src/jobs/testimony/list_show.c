@@ -72,9 +72,16 @@ static sl_rc list_locked_statements(struct sl *sl, const struct sl_testimony_rec
         const struct sl_journal_entry *e = record->entries.locked[i];
         struct sl_locker_key key;
         char name[SL_TESTIMONY_KEY_NAME_SIZE];
-        if (e->trust != SL_TRUST_YES ||
-            sl_testimony_key_from_entry(record->journal, e, &key, NULL) != SL_OK ||
-            sl_testimony_author_is_false_claim(record->journal, e))
+        struct sl_err cause = { 0 };
+        bool is_false_claim = false;
+        if (e->trust != SL_TRUST_YES)
+            continue;
+        sl_rc rc = sl_testimony_key_from_entry(record->journal, e, &key, &cause);
+        if (rc == SL_OK)
+            rc = sl_testimony_author_is_false_claim(record->journal, e, &is_false_claim, &cause);
+        if (rc != SL_OK && rc != SL_E_MISSING)
+            sl_warn(sl, SL_CAUSE(&cause), _("a testimony cannot be read: %s"), cause.text);
+        if (rc != SL_OK || is_false_claim)
             continue;
         sl_testimony_key_short_name(&ids, &key.locker, name);
         sl_log(sl, SL_SAY_INFO,

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "context/files.h"
 #include "testimony/timestamps.h"
 #include "text/text.h"
@@ -99,12 +100,11 @@ sl_rc sl_timestamps_read_authorities(struct sl *sl, const char *home,
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_TEXT_OUTPUT_MAX(FILE_MAX) + 4);
     struct sl_text_removed_chars removed;
     char path[SL_PATH_MAX + 32];
-    struct stat st;
 
     *ret = (struct sl_timestamps_authorities){ .roots = sl_buf_upto((size_t)SL_AUTHORITIES_MAX *
                                                                     ROOTS_MAX) };
     (void)snprintf(path, sizeof path, "%s/%s", home, FILE_NAME);
-    if (sl_context_os(sl)->fstatat(sl_context_os(sl)->self, SL_OS_CWD, path, &st) == 0)
+    if (!sl_path_is_absent(sl_context_os(sl), SL_OS_CWD, path))
         SL_TRY(sl_file_read(sl, path, _("list of timestamp authorities"), &file, err));
     else
         SL_TRY(sl_buf_put(&file, sl_view_of(DEFAULT_AUTHORITIES), err));

@@ -53,17 +53,17 @@ static sl_rc derive_root_file_name(const struct sl_vault *v, struct sl_view repl
     return SL_OK;
 }
 
-bool sl_timestamp_roots_find(struct sl_timestamp_roots *store, struct sl_view reply,
-                             struct sl_buf *root)
+sl_rc sl_timestamp_roots_find(struct sl_timestamp_roots *store, struct sl_view reply,
+                              struct sl_buf *root, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(FILE_MAX);
     const struct sl_vault *v = store->prod->vault;
     char name[NAME_TEXT];
 
-    return open_roots_folder(store, false, NULL) == SL_OK &&
-           derive_root_file_name(v, reply, name, NULL) == SL_OK &&
-           sl_filestore_read(store->filestore, name, &file, NULL) == SL_OK &&
-           sl_age_decrypt(sl_buf_view(&file), &v->journal_identity, 1, root, NULL) == SL_OK;
+    SL_TRY(open_roots_folder(store, false, err));
+    SL_TRY(derive_root_file_name(v, reply, name, err));
+    SL_TRY(sl_filestore_read(store->filestore, name, &file, err));
+    return sl_age_decrypt(sl_buf_view(&file), &v->journal_identity, 1, root, err);
 }
 
 static sl_rc save_encrypted_root_certificate(struct sl_timestamp_roots *store, struct sl_view reply,

@@ -18,10 +18,9 @@ struct sl_timestamp_roots {
 };
 void sl_timestamp_roots_clear(struct sl_timestamp_roots *store);
 
-/* Append this reply's root certificate (PEM) to `root`. Returns false if this home has none, or
- * cannot read it. */
-bool sl_timestamp_roots_find(struct sl_timestamp_roots *store, struct sl_view reply,
-                             struct sl_buf *root);
+/* Append this reply's root certificate (PEM) to `root`. SL_E_MISSING: this home has none. */
+sl_rc sl_timestamp_roots_find(struct sl_timestamp_roots *store, struct sl_view reply,
+                              struct sl_buf *root, struct sl_err *err);
 /* Save a reply's root certificate. If the home cannot be written, this warns once; the reply is
  * still valid today. */
 void sl_timestamp_roots_save(struct sl_timestamp_roots *store, struct sl_view reply,

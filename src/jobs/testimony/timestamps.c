@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/amount.h"
+#include "base/io_error.h"
 #include "base/message.h"
 #include "testimony/internal.h"
 
@@ -101,7 +102,12 @@ static sl_rc verify_reply_and_save_root(struct sl_timestamps_entry *page, size_t
         sl_timestamp_read_claimed_time(bytes, page->hash, &reply->stamp, NULL) == SL_OK;
 
     reply->root = sl_buf_upto(SL_TIMESTAMP_ROOT_MAX);
-    if (intact && sl_timestamp_roots_find(saved_roots, bytes, &reply->root)) {
+    struct sl_err cause = { 0 };
+    const sl_rc rc =
+        intact ? sl_timestamp_roots_find(saved_roots, bytes, &reply->root, &cause) : SL_E_MISSING;
+    if (sl_is_io_error(rc))
+        sl_warn(saved_roots->sl, SL_CAUSE(&cause), "%s", cause.text);
+    if (rc == SL_OK) {
         reply->state = SL_REPLY_VERIFIED;
     } else if (sl_timestamp_verify_reply(bytes, page->hash, NULL, roots, &reply->stamp, NULL) ==
                SL_OK) {
@@ -167,7 +173,10 @@ sl_rc sl_timestamps_read_and_verify_all(struct sl_journal *j, struct sl_view roo
         struct sl_timestamps_entry *page = &ret->at[ret->count++];
         *page = (struct sl_timestamps_entry){ .bytes = sl_buf_upto(SL_STORED_ENTRY_BYTES),
                                               .trusted = e.trust == SL_TRUST_YES };
-        if (sl_journal_read_journal_body(j, &e, &page->bytes, NULL) == SL_OK &&
+        const sl_rc rc = sl_journal_read_journal_body(j, &e, &page->bytes, err);
+        if (rc == SL_E_SYSTEM)
+            return rc;
+        if (rc == SL_OK &&
             sl_timestamp_page_read(sl_buf_view(&page->bytes), &page->data, NULL) == SL_OK)
             SL_TRY(sl_timestamps_verify_page(page, roots, saved_roots, err));
         if (sl_timestamps_verified_or_claimed_time(page) <= 0)

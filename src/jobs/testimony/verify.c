@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "base/hex.h"
+#include "base/io_error.h"
 #include "base/message.h"
 #include "context/files.h"
 
@@ -107,13 +108,13 @@ static sl_rc check_content_against_proof(struct sl_verify_state *v, struct expor
     uint8_t hash[SL_SHA256_BYTES];
 
     (void)snprintf(path, sizeof path, "%s%s", item->path, item->name->index == 0 ? ".txt" : "");
-    item->content.fd = sl_verify_open_file(v, path);
-    if (item->content.fd < 0) {
+    sl_rc rc = sl_verify_open_file(v, path, &item->content.fd, err);
+    if (rc != SL_OK) {
         *fault = _("it is missing");
-        return SL_OK;
+        return sl_only_io_error(rc);
     }
     (void)snprintf(path, sizeof path, "%s.bin", item->path);
-    sl_rc rc = sl_verify_read_file(v, path, &item->bin, err);
+    rc = sl_verify_read_file(v, path, &item->bin, err);
     if (rc == SL_E_MISSING) {
         *fault = _("it has no proof: it was added, or never dated");
         return SL_OK;

@@ -83,8 +83,9 @@ struct sl_verify_state {
 
 /* Fill v->names, and report every file that is unsigned or does not belong in an export. */
 sl_rc sl_verify_collect_and_check_file_names(struct sl_verify_state *v, struct sl_err *err);
-/* Open a regular file of the export, or return -1. This neither follows a link nor blocks. */
-int sl_verify_open_file(const struct sl_verify_state *v, const char *path);
+/* Open a regular file of the export, or return SL_E_MISSING. Neither follows a link nor blocks. */
+sl_rc sl_verify_open_file(const struct sl_verify_state *v, const char *path, int *ret,
+                          struct sl_err *err);
 /* Append a whole file to *ret. SL_E_MISSING: no such regular file; SL_E_BROKEN: it is larger than
  * the limit of *ret. Neither of the two fills *err. */
 sl_rc sl_verify_read_file(const struct sl_verify_state *v, const char *path, struct sl_buf *ret,

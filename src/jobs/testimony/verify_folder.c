@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "context/library_state.h"
 #include "testimony/verify.h"
 
@@ -60,24 +61,26 @@ sl_rc sl_verify_check_numbering(struct sl_verify_state *v, unsigned *last, unsig
 
 /* ---- Reading the export's files ---- */
 
-int sl_verify_open_file(const struct sl_verify_state *v, const char *path)
+sl_rc sl_verify_open_file(const struct sl_verify_state *v, const char *path, int *ret,
+                          struct sl_err *err)
 {
     const struct sl_os *os = v->export_dir.os;
     struct stat st;
 
-    if (os->fstatat(os->self, v->export_dir.fd, path, &st) != 0 || !S_ISREG(st.st_mode))
-        return -1;
-    return os->open(os->self, v->export_dir.fd, path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK, 0, 0);
+    SL_TRY(sl_path_stat(os, v->export_dir.fd, path, &st, err));
+    if (!S_ISREG(st.st_mode))
+        return SL_E_MISSING;
+    *ret = os->open(os->self, v->export_dir.fd, path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK, 0, 0);
+    return *ret >= 0 ? SL_OK : sl_fail_errno(err, _("cannot read '%s'"), path);
 }
 
 sl_rc sl_verify_read_file(const struct sl_verify_state *v, const char *path, struct sl_buf *ret,
                           struct sl_err *err)
 {
-    SL_AUTO_FD file = { v->export_dir.os, sl_verify_open_file(v, path) };
+    SL_AUTO_FD file = { v->export_dir.os, -1 };
     uint8_t chunk[CHUNK_BYTES];
 
-    if (file.fd < 0)
-        return SL_E_MISSING;
+    SL_TRY(sl_verify_open_file(v, path, &file.fd, err));
     for (;;) {
         const ssize_t got = sl_os_pread_all(file.os, file.fd, chunk, sizeof chunk, (off_t)ret->len);
         if (got < 0)
@@ -92,19 +95,12 @@ sl_rc sl_verify_read_file(const struct sl_verify_state *v, const char *path, str
 
 /* ---- Checking the export's file names ---- */
 
-static bool exists_in_folder(const struct sl_fd *folder, const char *name)
-{
-    struct stat st;
-
-    return folder->os->fstatat(folder->os->self, folder->fd, name, &st) == 0;
-}
-
 /* macOS keeps the attributes of NAME in ._NAME where the file system has no place for them. */
 static bool is_file_manager_metadata(const struct sl_fd *folder, const char *name)
 {
     if (strncmp(name, "._", 2) == 0 && name[strspn(name, SAFE_NAME_CHARS)] == '\0')
         return (name[2] != '.' || strcmp(name + 2, ".DS_Store") == 0) &&
-               exists_in_folder(folder, name + 2);
+               !sl_path_is_absent(folder->os, folder->fd, name + 2);
     return strcmp(name, ".DS_Store") == 0 || strcmp(name, "Thumbs.db") == 0 ||
            strcmp(name, "desktop.ini") == 0;
 }
@@ -211,7 +207,7 @@ sl_rc sl_verify_collect_and_check_file_names(struct sl_verify_state *v, struct s
 
     SL_TRY(scan_export_folder(v, &v->export_dir, "", err));
     for (size_t i = 0; i < sizeof REQUIRED_FILES / sizeof *REQUIRED_FILES; i++)
-        if (!exists_in_folder(&v->export_dir, REQUIRED_FILES[i]))
+        if (sl_path_is_absent(v->export_dir.os, v->export_dir.fd, REQUIRED_FILES[i]))
             SL_TRY(sl_verify_report_wrong(v, REQUIRED_FILES[i], _("it is missing"), err));
     if (v->name_count > 0)
         qsort(v->names, v->name_count, sizeof *v->names, compare_pages_first_then_number);

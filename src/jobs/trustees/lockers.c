@@ -11,6 +11,7 @@
 #include "journal/cache_parts.h"
 #include "journal/later_lockers.h"
 #include "journal/rollback_check.h"
+#include "journal/unread.h"
 #include "members/identity.h"
 #include "members/trusted_entries.h"
 #include "trustees/unlock_answers.h"
@@ -112,24 +113,24 @@ sl_rc sl_locker_list(struct sl *sl, const struct sl_home_at *at, sl_locker_each 
 
 /* Finds the grants, approvals and pending requests at the keepers with which a thief of this key
  * folder could unlock the locker again. */
-static void find_ways_to_unlock_again(struct sl *sl, struct sl_production *prod, int locker,
-                                      struct sl_closed_locker *ret)
+static sl_rc find_ways_to_unlock_again(struct sl *sl, struct sl_production *prod, int locker,
+                                       struct sl_closed_locker *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     SL_AUTO_CLEAR(unlock_state) unlock = { .sl = sl, .prod = prod, .locker = locker };
 
-    ret->unknown = sl_journal_load_with_home(prod->home, prod->vault, false, SL_TIMEOUT_INTERACTIVE,
-                                             &prod->reporter, &j, NULL) != SL_OK;
-    if (ret->unknown)
-        return;
+    SL_TRY(sl_journal_load_with_home(prod->home, prod->vault, false, SL_TIMEOUT_INTERACTIVE,
+                                     &prod->reporter, &j, err));
     ret->still_granted = is_locker_granted_to_me(prod->vault, j, locker);
     unlock.journal = j;
-    if (prod->vault->quorum_bytes == 0 ||
-        sl_unlock_load_requests_and_answers(&unlock, NULL) != SL_OK)
-        return;
-    ret->still_answered = sl_combiner_count_missing_approvals(&unlock.answers) == 0;
-    ret->still_asked = !ret->still_answered &&
-                       sl_unlock_find_pending_request(&unlock, sl_members_unix_time(sl)) != NULL;
+    if (prod->vault->quorum_bytes > 0) {
+        SL_TRY(sl_unlock_load_requests_and_answers(&unlock, err));
+        ret->still_answered = sl_combiner_count_missing_approvals(&unlock.answers) == 0;
+        ret->still_asked = !ret->still_answered && sl_unlock_find_pending_request(
+                                                       &unlock, sl_members_unix_time(sl)) != NULL;
+    }
+    ret->unknown = sl_unread_may_hide_entries(j);
+    return SL_OK;
 }
 
 /* Locks a locker again: deletes its key, and the keys of its requests, from this key folder. */
@@ -137,6 +138,7 @@ sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *lo
                       struct sl_closed_locker *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
+    struct sl_err cause = { 0 };
     int index = -1;
 
     *ret = (struct sl_closed_locker){ 0 };
@@ -144,7 +146,8 @@ sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *lo
     if (sl_later_lockers_find_or_load_by_name(&prod, NULL, locker, false, &index, NULL) != SL_OK) {
         /* The journal may grant a locker that this key folder has not seen yet. */
         SL_AUTO_FREE(journal) *j = NULL;
-        (void)sl_production_load_and_sync_journal(sl, &prod, false, &j, NULL);
+        if (sl_production_load_and_sync_journal(sl, &prod, false, &j, &cause) != SL_OK)
+            sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
         SL_TRY(sl_later_lockers_find_or_load_by_name(&prod, j, locker, false, &index, err));
     }
     if (sl_vault_is_admin_without_trustees(prod.vault))
@@ -159,6 +162,9 @@ sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *lo
     sl_rc delete_rc = sl_unlock_delete_requests_answers_keys(&prod, index, &ret->requests,
                                                              rc == SL_OK ? err : NULL);
     SL_TRY(rc != SL_OK ? rc : delete_rc);
-    find_ways_to_unlock_again(sl, &prod, index, ret);
+    if (find_ways_to_unlock_again(sl, &prod, index, ret, &cause) != SL_OK) {
+        ret->unknown = true;
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
+    }
     return SL_OK;
 }

@@ -5,6 +5,7 @@
  */
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
 #include "context/entry_writer.h"
 #include "context/forward_entries.h"
@@ -51,8 +52,10 @@ static sl_rc load_or_combine_share(const struct sl_production *prod,
 {
     SL_AUTO_FREE(secret) *bytes = NULL;
 
-    if (!handover->is_final ||
-        sl_home_share_load(prod->home, prod->vault, prod->passphrase, &bytes, NULL) != SL_OK)
+    if (handover->is_final)
+        SL_TRY(sl_only_io_error(
+            sl_home_share_load(prod->home, prod->vault, prod->passphrase, &bytes, err)));
+    if (bytes == NULL)
         return sl_reshare_compute_share(&handover->reshare, new_quorum, ret, err);
     *new_quorum = handover->new_quorum.block;
     return sl_quorum_share_read(sl_secret_expose(bytes), ret, err);

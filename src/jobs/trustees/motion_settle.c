@@ -188,33 +188,34 @@ SL_PRINTF(2, 3) static void append_description(struct sl_order_run *shown, const
     va_end(args);
 }
 
-static void describe_trust_change(const struct takeover *takeover, struct sl_view journal_body,
-                                  struct sl_order_run *shown, uint32_t kind)
+static sl_rc describe_trust_change(const struct takeover *takeover, struct sl_view journal_body,
+                                   struct sl_order_run *shown, uint32_t kind, struct sl_err *err)
 {
     /* The body has about 56 KiB, which is too large for the stack. */
     struct sl_revocation_body *body = calloc(1, sizeof *body);
     char alias[SL_ALIAS_MAX + 1] = "?";
     bool is_revocation = kind == SL_ENTRY_REVOKED;
 
-    if (body != NULL && (is_revocation ? sl_revocation_body_read
-                                       : sl_trusted_body_read)(journal_body, body, NULL) == SL_OK)
+    SL_TRY(sl_check_alloc(body, err));
+    if ((is_revocation ? sl_revocation_body_read : sl_trusted_body_read)(journal_body, body,
+                                                                         NULL) == SL_OK)
         (void)sl_journal_role_of(takeover->journal, body->key, alias);
     free(body);
     append_description(shown,
                        is_revocation ? _("revokes the key of '%s'\n")
                                      : _("marks a roll by the revoked key '%s' as trusted\n"),
                        alias);
+    return SL_OK;
 }
 
-static void describe_change(const struct takeover *takeover, const struct sl_journal_entry *e,
-                            struct sl_order_run *shown)
+static sl_rc describe_change(const struct takeover *takeover, const struct sl_journal_entry *e,
+                             struct sl_order_run *shown, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) journal_body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     struct sl_keeper_body keeper = { 0 };
     struct sl_author_body author = { 0 };
 
-    if (sl_journal_read_journal_body(takeover->journal, e, &journal_body, NULL) != SL_OK)
-        return;
+    SL_TRY(sl_journal_read_journal_body(takeover->journal, e, &journal_body, err));
     if (e->kind == SL_ENTRY_AUTHOR &&
         sl_author_body_read(sl_buf_view(&journal_body), &author, NULL) == SL_OK)
         append_description(shown,
@@ -222,7 +223,7 @@ static void describe_change(const struct takeover *takeover, const struct sl_jou
                                                           : _("adds the member '%s'\n"),
                            sl_printable(author.alias).text);
     else if (e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_TRUSTED)
-        describe_trust_change(takeover, sl_buf_view(&journal_body), shown, e->kind);
+        SL_TRY(describe_trust_change(takeover, sl_buf_view(&journal_body), shown, e->kind, err));
     else if (e->kind == SL_ENTRY_KEEPER &&
              sl_keeper_body_read(sl_buf_view(&journal_body), &keeper, NULL) == SL_OK)
         append_description(shown, _("adds the keeper '%s'\n"),
@@ -241,6 +242,7 @@ static void describe_change(const struct takeover *takeover, const struct sl_jou
         append_description(shown, "%s", _("closes a set of disks\n"));
     else if (e->kind == SL_ENTRY_LOCKER)
         append_description(shown, "%s", _("creates a locker\n"));
+    return SL_OK;
 }
 
 /* Returns the next cancellable change after `e` in the same session, or NULL. */
@@ -265,7 +267,7 @@ static sl_rc report_old_admin_changes(const struct takeover *takeover, struct sl
                                       .unseen = takeover->sessions[i].seen_since == INT64_MAX };
         (void)snprintf(shown.who, sizeof shown.who, "%s", e->fields->author.alias);
         for (; e != NULL; e = next_change_in_session(takeover->journal, e))
-            describe_change(takeover, e, &shown);
+            SL_TRY(describe_change(takeover, e, &shown, err));
         SL_TRY(sl_journal_io_status(takeover->journal, err));
         SL_TRY(takeover->job->each(takeover->job->who, &shown, err));
     }

@@ -9,6 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
 #include "base/utf8.h"
 #include "context/entry_writer.h"
@@ -83,8 +84,12 @@ static sl_rc load_journal_requests(struct sl_unlock_state *unlock, struct sl_err
     sl_sign_get_public_key(&unlock->prod->vault->sign_key, own_key);
     while ((e = sl_trusted_next_entry(unlock->journal, SL_ENTRY_REQUEST, e)) != NULL) {
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
-        if (e->locker == unlock->locker && sl_trusted_is_written_by(e, own_key) &&
-            sl_journal_fetch_and_decrypt_body(unlock->journal, e, &body, NULL) == SL_OK)
+        if (e->locker != unlock->locker || !sl_trusted_is_written_by(e, own_key))
+            continue;
+        const sl_rc rc = sl_journal_fetch_and_decrypt_body(unlock->journal, e, &body, err);
+        if (rc == SL_E_SYSTEM)
+            return rc;
+        if (rc == SL_OK)
             SL_TRY(add_own_request(unlock, sl_buf_view(&body), err));
     }
     return SL_OK;
@@ -95,11 +100,12 @@ static sl_rc load_saved_request(void *ctx, const char *name, struct sl_err *err)
     SL_AUTO_FREE(secret) *bytes = NULL;
     struct sl_unlock_state *unlock = ctx;
 
-    if (strncmp(name, "r-", 2) != 0 ||
-        sl_secret_file_load(unlock->prod->home, unlock->prod->vault, SL_SECRET_DIR_REQUESTS, name,
-                            &bytes, NULL) != SL_OK)
+    if (strncmp(name, "r-", 2) != 0)
         return SL_OK;
-    return add_own_request(unlock, sl_secret_expose(bytes), err);
+    const sl_rc rc = sl_secret_file_load(unlock->prod->home, unlock->prod->vault,
+                                         SL_SECRET_DIR_REQUESTS, name, &bytes, err);
+    return rc == SL_OK ? add_own_request(unlock, sl_secret_expose(bytes), err)
+                       : sl_only_io_error(rc);
 }
 
 static const struct sl_unlock_request *
@@ -181,12 +187,13 @@ static sl_rc load_and_count_saved_answer(void *ctx, const char *name, struct sl_
     struct sl_unlock_state *unlock = ctx;
     struct sl_answer answer;
 
-    (void)err;
-    if (strncmp(name, "a-", 2) == 0 &&
-        sl_secret_file_load(unlock->prod->home, unlock->prod->vault, SL_SECRET_DIR_REQUESTS, name,
-                            &bytes, NULL) == SL_OK)
-        (void)verify_and_count_answer(unlock, sl_secret_expose(bytes), &answer, NULL);
-    return SL_OK;
+    if (strncmp(name, "a-", 2) != 0)
+        return SL_OK;
+    sl_rc rc = sl_secret_file_load(unlock->prod->home, unlock->prod->vault, SL_SECRET_DIR_REQUESTS,
+                                   name, &bytes, err);
+    if (rc == SL_OK)
+        rc = verify_and_count_answer(unlock, sl_secret_expose(bytes), &answer, err);
+    return sl_only_io_error(rc);
 }
 
 sl_rc sl_unlock_load_requests_and_answers(struct sl_unlock_state *unlock, struct sl_err *err)

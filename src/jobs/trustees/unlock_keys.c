@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "home/secret_files.h"
 #include "trustees/unlock_answers.h"
 
@@ -73,10 +74,10 @@ sl_rc sl_unlock_find_answer_key(struct sl_production *prod, struct sl_unlock_req
     key_file_name(&r->request, name);
     sl_rc rc =
         sl_secret_file_load(prod->home, prod->vault, SL_SECRET_DIR_REQUESTS, name, &text, err);
-    if (rc == SL_E_SYSTEM)
-        return rc;
-    if (rc != SL_OK || sl_age_identity_parse(sl_secret_expose(text), &key, NULL) != SL_OK)
-        return SL_OK;
+    if (rc == SL_OK)
+        rc = sl_age_identity_parse(sl_secret_expose(text), &key, err);
+    if (rc != SL_OK)
+        return sl_only_io_error(rc);
     format_public_key(key, recipient);
     r->owns_answer_key = strcmp(recipient, r->request.recipient) == 0;
     r->answer_key = r->owns_answer_key ? SL_TAKE(key) : NULL;
@@ -105,7 +106,7 @@ static sl_rc is_file_about_locker(const struct request_cleanup *cleanup, const c
     sl_rc rc = sl_secret_file_load(cleanup->prod->home, cleanup->prod->vault,
                                    SL_SECRET_DIR_REQUESTS, name, &bytes, err);
     if (rc != SL_OK)
-        return rc == SL_E_SYSTEM ? rc : SL_OK;
+        return sl_only_io_error(rc);
     if (strncmp(name, "r-", 2) == 0)
         *ret = sl_request_read_and_verify(sl_secret_expose(bytes), &r, NULL) == SL_OK &&
                sl_id_equal(&r.locker, &cleanup->locker->id) &&

@@ -186,7 +186,7 @@ static void print_remaining_ways_to_unlock(struct sl_cli_out *o,
     if (result->unknown)
         sl_cli_print_wrapped(
             o, "%s",
-            _("  no keeper is reachable: if the locker was granted to you, or unlocked with an\n"
+            _("  keepers cannot be read: if the locker was granted to you, or unlocked with an\n"
               "  earlier version of Safelight, anyone who seizes this key folder and one keeper "
               "can unlock it\n"));
     if (result->still_granted)

@@ -10,6 +10,7 @@
 #include "format/bundle.h"
 #include "journal/internal.h"
 #include "journal/unread.h"
+#include "transfer/fetch.h"
 
 /* A stolen kit can write any number of worthless bundles. Entries by known administrators therefore
  * have a higher memory limit than other entries, and a load stops fetching bundles after a few

@@ -9,6 +9,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
 #include "crypto/aead.h"
 #include "crypto/derive.h"
@@ -225,7 +226,9 @@ sl_rc sl_quorum_decrypt_locker_key(const struct sl_quorum *q,
         return sl_fail(err, SL_E_BROKEN,
                        _("the locker's key cannot be decrypted with the trustees' approvals"));
     /* The identity must match the locker's recipient (QUORUM-15). */
-    if (parse_and_check_identity(locker_key, sl_secret_expose(plain), ret, err) != SL_OK)
+    const sl_rc rc = parse_and_check_identity(locker_key, sl_secret_expose(plain), ret, err);
+    SL_TRY(sl_only_io_error(rc));
+    if (rc != SL_OK)
         return sl_fail(err, SL_E_BROKEN,
                        _("the decrypted key is not the key of this locker\n"
                          "  the locker was created incorrectly: its content cannot be read without "
