@@ -56,7 +56,6 @@ static void set_keeper_reachable_or_warn(struct offload *o, struct keeper_slot *
                                          const struct sl_err *cause, bool is_elsewhere)
 {
     struct sl_upload_status *queue = &slot->queue;
-    char text[300];
 
     /* The upload queue tries an unreachable keeper again later. */
     queue->state = rc != SL_OK ? SL_UPLOAD_UNREACHABLE : SL_UPLOAD_DIRECT;
@@ -65,14 +64,13 @@ static void set_keeper_reachable_or_warn(struct offload *o, struct keeper_slot *
         return;
     sl_keep_first_error(&queue->first_error, cause);
     if (is_elsewhere)
-        (void)snprintf(text, sizeof text,
-                       _("keeper '%s' is not plugged in: its data waits in the spool"),
-                       slot->info->alias);
+        sl_reporter_say(o->args->reporter, SL_SAY_INFO, NULL,
+                        _("keeper '%s' is not plugged in: its data waits in the spool"),
+                        slot->info->alias);
     else
-        (void)snprintf(text, sizeof text, _("keeper '%s': %s"), slot->info->alias,
-                       queue->first_error.text);
-    sl_reporter_say(o->args->reporter, is_elsewhere ? SL_SAY_INFO : SL_SAY_WARNING, NULL, "%s",
-                    text);
+        sl_reporter_warn(o->args->reporter,
+                         SL_TAG("keeper-failed", .keeper = slot->info->alias, .cause = cause),
+                         _("keeper '%s': %s"), slot->info->alias, queue->first_error.text);
     queue->error_reported = true;
 }
 

@@ -259,15 +259,18 @@ void sl_unplug_warn_if_home_on_keeper_disk(const struct offload *o)
 
 /* ---- stopping the copy if a keeper is unplugged ---- */
 
-static sl_rc fail_keeper_gone(const struct offload *o, size_t slot, const char *cause,
+static sl_rc fail_keeper_gone(const struct offload *o, size_t slot, const struct sl_err *cause,
                               struct sl_err *err)
 {
-    (void)sl_fail(err, SL_E_RETRY,
-                  _("keeper '%s' is unplugged or full: %s\n"
-                    "  do not format the card; delete nothing on the disk, check its cable, "
-                    "and run the same offload again to continue"),
-                  o->slots[slot].info->alias, cause);
-    return sl_set_error_kind(err, SL_E_RETRY, "keepers-away");
+    const char *alias = o->slots[slot].info->alias;
+
+    return sl_fail_as(
+        err, SL_E_RETRY,
+        SL_TAG("keeper-refuses", .keeper = alias, .cause = cause, .code = "keepers-away"),
+        _("keeper '%s' is unplugged or full: %s\n"
+          "  do not format the card; delete nothing on the disk, check its cable, "
+          "and run the same offload again to continue"),
+        alias, cause->text);
 }
 
 sl_rc sl_unplug_fail_if_keeper_gone(struct offload *o, struct sl_err *err)
@@ -281,7 +284,7 @@ sl_rc sl_unplug_fail_if_keeper_gone(struct offload *o, struct sl_err *err)
         const struct sl_upload_status *queue =
             o->uploader != NULL ? sl_uploader_queue_status(o->uploader, i) : &o->slots[i].queue;
         if (queue->state == SL_UPLOAD_UNREACHABLE)
-            rc = fail_keeper_gone(o, i, queue->first_error.text, err);
+            rc = fail_keeper_gone(o, i, &queue->first_error, err);
     }
     sl_mutex_unlock(o->mutex);
     return rc;
@@ -296,7 +299,7 @@ sl_rc sl_unplug_sync_shards(struct offload *o, struct sl_err *err)
                                  &cause) != SL_OK ||
             sl_keeper_sync_deferred(k, &cause) != SL_OK) {
             cause.text[strcspn(cause.text, "\n")] = '\0';
-            return fail_keeper_gone(o, i, cause.text, err);
+            return fail_keeper_gone(o, i, &cause, err);
         }
     }
     return SL_OK;
