@@ -128,10 +128,12 @@ static sl_rc fail_no_keeper_reachable(const struct sl_journal *j, struct sl_err 
             SL_TAG("keeper-failed", .keeper = k->info->alias, .cause = &k->first_error),
             _("keeper '%s': %s"), k->info->alias, k->first_error.text);
     }
-    return sl_fail_as(err, SL_E_RETRY,
-                      SL_TAG("no-keeper-reachable", .cause = &j->keepers[0].first_error),
-                      _("none of the %zu keepers is reachable: %s"), j->keeper_count,
-                      j->keepers[0].first_error.text);
+    /* The first keeper is only an example, so its missing disk is not given as the cause. */
+    const struct sl_err *first = &j->keepers[0].first_error;
+    return sl_fail_as(
+        err, SL_E_RETRY,
+        SL_TAG("no-keeper-reachable", .cause = first->system_error != 0 ? first : NULL),
+        _("none of the %zu keepers is reachable: %s"), j->keeper_count, first->text);
 }
 
 static sl_rc load_entries_from_cache_and_keepers(struct sl_journal *j,
