@@ -19,6 +19,7 @@ foreach story, suites : {
   '41-kill-and-go-on': ['long'],
   '42-two-at-once': ['long', 'tsan'],
   '43-bad-input': ['asan'],
+  '43-read-faults': ['long'],
   '44-a-long-card': ['long'],
   '46-read-once': ['long'],
   '47-stay-awake': ['main'],
