@@ -18,7 +18,7 @@ sl_rc sl_clear_fail_io(struct sl_err *err)
     const char *reason = strerrordesc_np(errno);
     struct sl_err cause;
 
-    (void)sl_fail_errno(&cause, "write");
+    (void)sl_fail_errno(&cause, "%s", ""); /* Only its kind and errno are used. */
     return sl_fail_as(
         err, SL_E_SYSTEM, SL_CAUSE(&cause),
         _("cannot write to the card: %s\n"
