@@ -178,18 +178,30 @@ static sl_rc find_cancellable_admin_sessions(struct takeover *takeover, struct s
 
 /* ---- describing the changes ---- */
 
-SL_PRINTF(2, 3) static void append_description(struct sl_order_run *shown, const char *fmt, ...)
+struct description {
+    struct sl_order_run run;
+    struct sl_buf *meanings; /* a struct sl_meaning for each line of run.text */
+};
+
+SL_PRINTF(4, 5)
+static sl_rc append_line(struct description *shown, struct sl_err *err, const struct sl_tag *tag,
+                         const char *fmt, ...)
 {
-    size_t used = strlen(shown->text);
+    const struct sl_meaning meaning = sl_meaning_of(tag);
+    const size_t used = strlen(shown->run.text);
     va_list args;
 
+    if (used + 1 == sizeof shown->run.text)
+        return SL_OK;
     va_start(args, fmt);
-    (void)vsnprintf(shown->text + used, sizeof shown->text - used, fmt, args);
+    (void)vsnprintf(shown->run.text + used, sizeof shown->run.text - used, fmt, args);
     va_end(args);
+    return sl_buf_put(shown->meanings,
+                      (struct sl_view){ (const uint8_t *)&meaning, sizeof meaning }, err);
 }
 
 static sl_rc describe_trust_change(const struct takeover *takeover, struct sl_view journal_body,
-                                   struct sl_order_run *shown, uint32_t kind, struct sl_err *err)
+                                   struct description *shown, uint32_t kind, struct sl_err *err)
 {
     /* The body has about 56 KiB, which is too large for the stack. */
     struct sl_revocation_body *body = calloc(1, sizeof *body);
@@ -201,48 +213,56 @@ static sl_rc describe_trust_change(const struct takeover *takeover, struct sl_vi
                                                                          NULL) == SL_OK)
         (void)sl_journal_role_of(takeover->journal, body->key, alias);
     free(body);
-    append_description(shown,
-                       is_revocation ? _("revokes the key of '%s'\n")
-                                     : _("marks a roll by the revoked key '%s' as trusted\n"),
-                       alias);
-    return SL_OK;
+    if (is_revocation)
+        return append_line(shown, err, SL_TAG("change-revokes", .name = alias),
+                           _("revokes the key of '%s'\n"), alias);
+    return append_line(shown, err, SL_TAG("change-trusts-roll", .name = alias),
+                       _("marks a roll by the revoked key '%s' as trusted\n"), alias);
 }
 
 static sl_rc describe_change(const struct takeover *takeover, const struct sl_journal_entry *e,
-                             struct sl_order_run *shown, struct sl_err *err)
+                             struct description *shown, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) journal_body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     struct sl_keeper_body keeper = { 0 };
     struct sl_author_body author = { 0 };
+    struct sl_printable_name name;
 
     SL_TRY(sl_journal_read_journal_body(takeover->journal, e, &journal_body, err));
-    if (e->kind == SL_ENTRY_AUTHOR &&
-        sl_author_body_read(sl_buf_view(&journal_body), &author, NULL) == SL_OK)
-        append_description(shown,
-                           author.role == SL_ROLE_CAPTURE ? _("adds the kit '%s'\n")
-                                                          : _("adds the member '%s'\n"),
-                           sl_printable(author.alias).text);
-    else if (e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_TRUSTED)
-        SL_TRY(describe_trust_change(takeover, sl_buf_view(&journal_body), shown, e->kind, err));
-    else if (e->kind == SL_ENTRY_KEEPER &&
-             sl_keeper_body_read(sl_buf_view(&journal_body), &keeper, NULL) == SL_OK)
-        append_description(shown, _("adds the keeper '%s'\n"),
-                           sl_printable(keeper.keeper.alias).text);
-    else if (e->kind == SL_ENTRY_MOVED &&
-             sl_keeper_moved_body_read(sl_buf_view(&journal_body), &keeper, NULL) == SL_OK)
-        append_description(shown, _("changes the location of the keeper '%s'\n"),
-                           sl_printable(keeper.keeper.alias).text);
-    else if (e->kind == SL_ENTRY_DECISION)
-        append_description(
-            shown, "%s",
-            e->fields->decision == SL_DECISION_ACCEPT
-                ? _("accepts a withdrawal of consent by a revoked or unknown key\n")
-                : _("rejects rolls or withdrawals of consent by a revoked or unknown key\n"));
-    else if (e->kind == SL_ENTRY_NEXT_SET)
-        append_description(shown, "%s", _("closes a set of disks\n"));
-    else if (e->kind == SL_ENTRY_LOCKER)
-        append_description(shown, "%s", _("creates a locker\n"));
-    return SL_OK;
+    const struct sl_view body = sl_buf_view(&journal_body);
+    switch (e->kind) {
+    case SL_ENTRY_AUTHOR:
+        SL_TRY(sl_author_body_read(body, &author, err));
+        name = sl_printable(author.alias);
+        if (author.role == SL_ROLE_CAPTURE)
+            return append_line(shown, err, SL_TAG("change-adds-kit", .name = name.text),
+                               _("adds the kit '%s'\n"), name.text);
+        return append_line(shown, err, SL_TAG("change-adds-member", .name = name.text),
+                           _("adds the member '%s'\n"), name.text);
+    case SL_ENTRY_KEEPER:
+        if (sl_keeper_body_read(body, &keeper, NULL) != SL_OK)
+            return SL_OK;
+        name = sl_printable(keeper.keeper.alias);
+        return append_line(shown, err, SL_TAG("change-adds-keeper", .keeper = name.text),
+                           _("adds the keeper '%s'\n"), name.text);
+    case SL_ENTRY_MOVED:
+        if (sl_keeper_moved_body_read(body, &keeper, NULL) != SL_OK)
+            return SL_OK;
+        name = sl_printable(keeper.keeper.alias);
+        return append_line(shown, err, SL_TAG("change-moves-keeper", .keeper = name.text),
+                           _("changes the location of the keeper '%s'\n"), name.text);
+    case SL_ENTRY_DECISION:
+        if (e->fields->decision == SL_DECISION_ACCEPT)
+            return append_line(shown, err, SL_TAG("change-accepts-withdrawal"),
+                               _("accepts a withdrawal of consent by a revoked or unknown key\n"));
+        return append_line(
+            shown, err, SL_TAG("change-rejects"),
+            _("rejects rolls or withdrawals of consent by a revoked or unknown key\n"));
+    case SL_ENTRY_NEXT_SET: return append_line(shown, err, NULL, _("closes a set of disks\n"));
+    case SL_ENTRY_LOCKER:
+        return append_line(shown, err, SL_TAG("change-adds-locker"), _("creates a locker\n"));
+    default: return describe_trust_change(takeover, body, shown, e->kind, err);
+    }
 }
 
 /* Returns the next cancellable change after `e` in the same session, or NULL. */
@@ -263,13 +283,16 @@ static sl_rc report_old_admin_changes(const struct takeover *takeover, struct sl
 {
     for (size_t i = 0; i < takeover->session_count && takeover->job->each != NULL; i++) {
         const struct sl_journal_entry *e = takeover->sessions[i].first;
-        struct sl_order_run shown = { .claimed = e->claimed_time,
-                                      .unseen = takeover->sessions[i].seen_since == INT64_MAX };
-        (void)snprintf(shown.who, sizeof shown.who, "%s", e->fields->author.alias);
+        SL_AUTO_CLEAR(buf) meanings = sl_buf_upto(SIZE_MAX);
+        struct description shown = { { .claimed = e->claimed_time,
+                                       .unseen = takeover->sessions[i].seen_since == INT64_MAX },
+                                     &meanings };
+        (void)snprintf(shown.run.who, sizeof shown.run.who, "%s", e->fields->author.alias);
         for (; e != NULL; e = next_change_in_session(takeover->journal, e))
             SL_TRY(describe_change(takeover, e, &shown, err));
         SL_TRY(sl_journal_io_status(takeover->journal, err));
-        SL_TRY(takeover->job->each(takeover->job->who, &shown, err));
+        shown.run.meanings = (const struct sl_meaning *)meanings.at;
+        SL_TRY(takeover->job->each(takeover->job->who, &shown.run, err));
     }
     return SL_OK;
 }
