@@ -151,7 +151,14 @@ static sl_rc open_production_for_offload(struct sl *sl, const struct sl_offload 
 
 static bool is_in_user_directory(struct sl *sl, const struct sl_offload *job, const char *card)
 {
-    return job->person != NULL && sl_file_is_within_folder(sl_context_os(sl), card, job->person);
+    struct sl_err cause = { 0 };
+    bool is_within = false;
+
+    /* A fault in the user's own folder must not stop the backup of a card. */
+    if (job->person != NULL &&
+        sl_file_is_within_folder(sl_context_os(sl), card, job->person, &is_within, &cause) != SL_OK)
+        sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
+    return is_within;
 }
 
 /* A card that is refused for lack of room needs the advice too: the full disks must leave the set.

@@ -196,8 +196,11 @@ sl_rc sl_credentials_pin_host_key(struct sl *sl, const struct sl_home_at *at, st
 sl_rc sl_credentials_reject_keeper_in_home(struct sl *sl, const struct sl_home_at *at,
                                            const struct sl_keeper_info *k, struct sl_err *err)
 {
-    if (at->home == NULL || sl_keeper_is_server_url(k->url) ||
-        !sl_file_is_within_folder(sl_context_os(sl), k->url, at->home))
+    bool is_within = false;
+
+    if (at->home != NULL && !sl_keeper_is_server_url(k->url))
+        SL_TRY(sl_file_is_within_folder(sl_context_os(sl), k->url, at->home, &is_within, err));
+    if (!is_within)
         return SL_OK;
     return sl_fail_as(err, SL_E_USAGE, SL_TAG("place-taken"),
                       _("keeper '%s' is inside the key folder: anyone who takes one has both\n"

@@ -5,6 +5,7 @@
  */
 #include "context/files.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
@@ -12,6 +13,7 @@
 
 #include "base/fields.h"
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "base/user_paths.h"
 #include "base/windows_paths.h"
 #include "context/stream.h"
@@ -353,27 +355,41 @@ bool sl_file_extract_encrypted_identity(struct sl_view file, struct sl_buf *ret)
     return false;
 }
 
-bool sl_file_is_within_folder(const struct sl_os *os, const char *folder, const char *outer)
+/* Replaces *at with the folder at `path`. It is closed if this user can reach no such folder. */
+static sl_rc enter_folder(struct sl_fd *at, int dir, const char *path, struct stat *st,
+                          struct sl_err *err)
 {
-    const int flags = O_PATH | O_DIRECTORY;
-    SL_AUTO_FD top = { os, os->open(os->self, SL_OS_CWD, outer, flags, 0, 0) };
-    SL_AUTO_FD at = { os, os->open(os->self, SL_OS_CWD, folder, flags, 0, 0) };
-    struct stat outer_stat, current, child = { 0 };
+    const struct sl_os *os = at->os;
+    const int fd = os->open(os->self, dir, path, O_PATH | O_DIRECTORY, 0, 0);
+    sl_rc rc = SL_OK;
 
-    if (top.fd < 0 || os->fstat(os->self, top.fd, &outer_stat) != 0)
-        return false;
-    while (at.fd >= 0 && os->fstat(os->self, at.fd, &current) == 0) {
-        if (current.st_dev == outer_stat.st_dev && current.st_ino == outer_stat.st_ino)
-            return true;
-        /* The root has been reached: the parent of "/" is "/". */
-        if (current.st_dev == child.st_dev && current.st_ino == child.st_ino)
-            return false;
+    if (fd >= 0 ? os->fstat(os->self, fd, st) != 0
+                : errno != EACCES && !sl_errno_means_absent(errno))
+        rc = sl_fail_errno(err, _("cannot examine '%s'"), sl_printable(path).text);
+    sl_fd_clear(at);
+    *at = (struct sl_fd){ os, fd };
+    return rc;
+}
+
+sl_rc sl_file_is_within_folder(const struct sl_os *os, const char *folder, const char *outer,
+                               bool *ret, struct sl_err *err)
+{
+    SL_AUTO_FD top = { os, -1 };
+    SL_AUTO_FD at = { os, -1 };
+    struct stat outer_stat = { 0 }, current = { 0 }, child = { 0 };
+
+    *ret = false;
+    SL_TRY(enter_folder(&top, SL_OS_CWD, outer, &outer_stat, err));
+    SL_TRY(enter_folder(&at, SL_OS_CWD, folder, &current, err));
+    while (top.fd >= 0 && at.fd >= 0) {
+        *ret = current.st_dev == outer_stat.st_dev && current.st_ino == outer_stat.st_ino;
+        /* The parent of "/" is "/". */
+        if (*ret || (current.st_dev == child.st_dev && current.st_ino == child.st_ino))
+            break;
         child = current;
-        int parent = os->open(os->self, at.fd, "..", flags, 0, 0);
-        (void)os->close(os->self, at.fd);
-        at.fd = parent;
+        SL_TRY(enter_folder(&at, at.fd, "..", &current, err));
     }
-    return false;
+    return SL_OK;
 }
 
 sl_rc sl_file_absolute_path(struct sl *sl, const char *path, char *ret, size_t capacity,

@@ -79,6 +79,7 @@ bool sl_file_extract_encrypted_identity(struct sl_view file, struct sl_buf *ret)
 sl_rc sl_file_absolute_path(struct sl *sl, const char *path, char *ret, size_t capacity,
                             struct sl_err *err);
 
-/* Returns whether `folder` is `outer` or is inside it, comparing inodes instead of paths. Returns
- * false if either does not exist. */
-bool sl_file_is_within_folder(const struct sl_os *os, const char *folder, const char *outer);
+/* Finds whether `folder` is `outer` or is inside it, comparing inodes instead of paths. The answer
+ * is no if either does not exist, or if this user may not reach one from the other. */
+sl_rc sl_file_is_within_folder(const struct sl_os *os, const char *folder, const char *outer,
+                               bool *ret, struct sl_err *err);

@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "base/windows_paths.h"
 
 /* maximum delay in noticing a cancellation while waiting for a pipe */
@@ -188,23 +189,13 @@ sl_rc sl_stream_out_init_and_check_path(const struct sl *sl, const char *path, b
     return SL_OK;
 }
 
-/* Returns false if the process that held the lock before us has renamed the .part file that we
- * opened. */
-static bool is_still_part_file(const struct sl_stream_out *out, const struct stat *st)
-{
-    struct stat current;
-
-    return out->os->fstatat(out->os->self, SL_OS_CWD, out->part_path, &current) == 0 &&
-           current.st_dev == st->st_dev && current.st_ino == st->st_ino;
-}
-
 /* The .part file is opened without O_EXCL, because a killed process leaves one behind. The lock
  * shows whether another process is still writing it. */
 static sl_rc open_and_lock_part_file(const struct sl *sl, struct sl_stream_out *out,
                                      struct sl_err *err)
 {
     const struct sl_os *os = out->os;
-    struct stat st;
+    struct stat st, current = { 0 };
 
     out->fd = os->open(os->self, SL_OS_CWD, out->part_path,
                        O_WRONLY | O_CREAT | O_NOFOLLOW | O_NONBLOCK, out->private ? 0600 : 0666, 0);
@@ -220,7 +211,10 @@ static sl_rc open_and_lock_part_file(const struct sl *sl, struct sl_stream_out *
                        _("the temporary file '%s.part' already exists and is not a regular file\n"
                          "  move it away, or choose another output file"),
                        out->display_name.text);
-    if (os->lock(os->self, out->fd) != 0 || !is_still_part_file(out, &st))
+    /* The process that held the lock before us may have renamed the file that we opened. */
+    if (os->lock(os->self, out->fd) == 0)
+        SL_TRY(sl_path_stat(os, SL_OS_CWD, out->part_path, &current, err));
+    if (!S_ISREG(current.st_mode) || current.st_dev != st.st_dev || current.st_ino != st.st_ino)
         return sl_fail_as(err, SL_E_RETRY, SL_TAG("busy"),
                           _("another command is writing '%s.part'\n"
                             "  wait until that command ends, or choose another output file"),

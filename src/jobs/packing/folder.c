@@ -166,12 +166,14 @@ static sl_rc reject_unsuitable_place(const struct sl_packing *run, const char *p
                                      struct sl_err *err)
 {
     const struct sl_os *os = run->os;
-    const unsigned card_depth = sl_file_is_within_folder(os, run->job->at.home, parent) ? 0 : 1;
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
     SL_AUTO_FD held = { os, -1 };
     struct ancestor at = { .run = run, .mounts = &mounts, .fd = run->folder.fd };
     struct stat child = { 0 }, above;
+    bool has_home = false;
 
+    SL_TRY(sl_file_is_within_folder(os, run->job->at.home, parent, &has_home, err));
+    const unsigned card_depth = has_home ? 0 : 1;
     SL_TRY(sl_mounts_read(os, &mounts, err));
     for (unsigned depth = run->folder_exists ? 0 : 1; depth < SL_KEEPER_ANCESTORS_MAX; depth++) {
         if (os->fstat(os->self, at.fd, &at.st) != 0)
@@ -217,7 +219,9 @@ sl_rc sl_packing_open_output_folder(struct sl_packing *run, struct sl_err *err)
     }
     if (run->folder.fd < 0)
         return fail_cannot_use_parcel_folder(run, err);
-    if (sl_file_is_within_folder(os, run->job->at.home, path))
+    bool is_within = false;
+    SL_TRY(sl_file_is_within_folder(os, run->job->at.home, path, &is_within, err));
+    if (is_within)
         return fail_unsuitable_parcel_folder(run, _("it contains your key folder or kit"), err);
     return reject_unsuitable_place(run, parent, err);
 }

@@ -50,9 +50,11 @@ bool sl_is_release(const struct sl *sl, const char *path)
 {
     const struct sl_os *os = sl_context_os(sl);
     SL_AUTO_FD folder = { os, os->open(os->self, SL_OS_CWD, path, O_PATH | O_DIRECTORY, 0, 0) };
+    struct stat st;
 
-    /* A symbolic link to a folder also counts as a folder. */
-    return is_release_list_path(path) || folder.fd >= 0;
+    /* A symbolic link to a folder counts, and so does a folder that cannot be opened. */
+    return is_release_list_path(path) || folder.fd >= 0 ||
+           (os->fstatat(os->self, SL_OS_CWD, path, &st) == 0 && S_ISDIR(st.st_mode));
 }
 
 static sl_rc open_release_folder(struct sl *sl, const char *path, struct sl_release_folder *ret,

@@ -276,7 +276,10 @@ sl_rc sl_receive_open_and_scan_destination(struct sl_receive_run *run, struct sl
 
     const bool exists =
         run->os->fstatat(run->os->self, SL_OS_CWD, job->to, &st) == 0 || errno != ENOENT;
-    if (sl_file_is_within_folder(run->os, exists ? job->to : parent.text, job->from))
+    bool is_within = false;
+    SL_TRY(sl_file_is_within_folder(run->os, exists ? job->to : parent.text, job->from, &is_within,
+                                    err));
+    if (is_within)
         return sl_fail_as(err, SL_E_USAGE, SL_TAG("inside-parcels"),
                           _("'%s' is inside the folder of the parcels, where others may delete it\n"
                             "  choose a folder that is not shared"),

@@ -121,7 +121,9 @@ sl_rc sl_report_check_destination(struct sl *sl, const struct sl_offload_args *a
     if (args->report.dir == NULL)
         return SL_OK;
     SL_TRY(check_output_folder(sl, args->report.dir, err));
-    if (sl_file_is_within_folder(os, args->report.dir, card))
+    bool is_within = false;
+    SL_TRY(sl_file_is_within_folder(os, args->report.dir, card, &is_within, err));
+    if (is_within)
         return sl_fail(
             err, SL_E_USAGE,
             _("cannot write the report to '%s': it is on the card, which must not be changed\n"

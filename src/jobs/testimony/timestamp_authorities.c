@@ -100,11 +100,13 @@ sl_rc sl_timestamps_read_authorities(struct sl *sl, const char *home,
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_TEXT_OUTPUT_MAX(FILE_MAX) + 4);
     struct sl_text_removed_chars removed;
     char path[SL_PATH_MAX + 32];
+    bool exists = false;
 
     *ret = (struct sl_timestamps_authorities){ .roots = sl_buf_upto((size_t)SL_AUTHORITIES_MAX *
                                                                     ROOTS_MAX) };
     (void)snprintf(path, sizeof path, "%s/%s", home, FILE_NAME);
-    if (!sl_path_is_absent(sl_context_os(sl), SL_OS_CWD, path))
+    SL_TRY(sl_path_exists(sl_context_os(sl), SL_OS_CWD, path, &exists, err));
+    if (exists)
         SL_TRY(sl_file_read(sl, path, _("list of timestamp authorities"), &file, err));
     else
         SL_TRY(sl_buf_put(&file, sl_view_of(DEFAULT_AUTHORITIES), err));
