@@ -77,7 +77,7 @@ MODULES = [
     "signing/signing_key.c", "signing/verify.c", "signing/withdrawal.c", "text/code_points.c",
     "text/find_signatures.c", "text/mail_cleanup.c", "text/normalise.c", "text/passphrase.c",
     "text/container.c", "text/mail_escapes.c", "text/mail_parts.c",
-    "text/phrase_input.c", "text/phrase_sheet.c",
+    "text/phrase_input.c", "text/phrase_sheet.c", "text/age_scan.c", "text/age_scan_list.c",
 ]
 SENTENCE = re.compile(r'_\("([^"]*)"\)')
 

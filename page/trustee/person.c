@@ -14,9 +14,9 @@
 #include "home/internal.h"
 #include "home/passphrase_strength.h"
 #include "quorum/armor.h"
+#include "text/age_scan.h"
 #include "text/container.h"
 #include "text/phrase_sheet.h"
-#include "text/text.h"
 #include "trustee/trustee.h"
 
 #define KEY_FILE_MAX (1u << 20)
@@ -169,18 +169,6 @@ PAGE_CALL(page_lock)
 
 /* ---- decrypting and loading a person's key file ---- */
 
-const char *trustee_check_is_passphrase_encrypted(struct sl_view file)
-{
-    size_t header_len = 0;
-    bool needs_passphrase = false;
-
-    if (sl_age_header_length(file, &header_len, NULL) != SL_OK ||
-        sl_age_header_needs_passphrase((struct sl_view){ file.at, header_len }, &needs_passphrase,
-                                       NULL) != SL_OK)
-        return "key-cut";
-    return needs_passphrase ? NULL : "not-key";
-}
-
 /* sl_home_format_identity() writes the name as a comment in the identity's first line. */
 static void load_name_from_identity(struct sl_view identity)
 {
@@ -217,16 +205,14 @@ static const char *decrypt_identity(struct sl_view encrypted)
 
 /* A key file holds up to two age files: first the identity, then the invitation that was accepted.
  * Returns NULL on success, and otherwise an error code. */
-static const char *load_identity_or_invitation(struct sl_view encrypted)
+static const char *load_identity_or_invitation(const struct sl_age_scan_file *file)
 {
     const char *error_code = NULL;
 
-    if (current_trustee.identity == NULL) {
-        error_code = trustee_check_is_passphrase_encrypted(encrypted);
-        return error_code == NULL ? decrypt_identity(encrypted) : error_code;
-    }
+    if (current_trustee.identity == NULL)
+        return file->needs_passphrase ? decrypt_identity(file->bytes) : "not-key";
     if (current_trustee.vault == NULL)
-        error_code = trustee_decrypt_and_load_invitation(encrypted, NULL);
+        error_code = trustee_decrypt_and_load_invitation(file->bytes, NULL);
     return error_code == NULL || strcmp(error_code, "memory") == 0 ? error_code : "key-cut";
 }
 
@@ -234,21 +220,23 @@ static const char *load_identity_or_invitation(struct sl_view encrypted)
  * file contains an invitation. */
 PAGE_CALL(page_unlock)
 {
-    sl_rc rc = SL_OK;
+    SL_AUTO_CLEAR(age_scan) scan = { 0 };
 
     page_forget();
-    for (size_t i = 0; rc == SL_OK; i++) {
-        SL_AUTO_CLEAR(buf) part = sl_buf_upto(KEY_FILE_MAX);
-        rc = sl_text_extract_nth_age_file(page_get_input(0), i, &part, NULL);
-        const char *error_code =
-            rc == SL_OK ? load_identity_or_invitation(sl_buf_view(&part)) : NULL;
+    sl_rc rc = sl_age_scan_list(page_get_input(0), &scan, NULL);
+    for (size_t i = 0; i < scan.count && rc == SL_OK; i++) {
+        const struct sl_age_scan_file *file = &scan.files[i];
+        if (!file->armored)
+            continue;
+        rc = file->state == SL_AGE_SCAN_WHOLE ? SL_OK : SL_E_USAGE;
+        const char *error_code = rc == SL_OK ? load_identity_or_invitation(file) : NULL;
         if (error_code != NULL)
             return trustee_report_error(error_code);
     }
     const char *container = sl_container_code(sl_container_find(page_get_input(0)));
     if (container != NULL && current_trustee.identity == NULL)
         return trustee_report_error(container);
-    if (rc != SL_E_MISSING)
+    if (rc != SL_OK)
         return trustee_report_error(rc == SL_E_SYSTEM ? "memory" : "key-cut");
     if (current_trustee.identity == NULL)
         return trustee_report_error(page_get_input(0).len == 0 ? "no-key" : "not-key");

@@ -12,6 +12,7 @@
 #include "quorum/motion.h"
 #include "signing/classify.h"
 #include "signing/letter.h"
+#include "text/age_scan.h"
 #include "text/container.h"
 #include "text/text.h"
 #include "trustee/trustee.h"
@@ -54,28 +55,21 @@ static const char *classify_by_decrypting(struct sl_view encrypted)
     return is_loaded_invitation(encrypted) ? "known-invitation" : "invitation";
 }
 
-/* Returns NULL if the file contains no armored age file. */
-static const char *classify_armored_files(struct sl_view file)
+static const char *classify_armored_files(const struct sl_age_scan *scan, bool begins_with_key)
 {
-    const char *kind = NULL;
-
-    for (size_t i = 0; i < SL_ARMOR_TEXTS_MAX; i++) {
-        SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(ARMORED_INVITATION_MAX);
-        sl_rc rc = sl_text_extract_nth_age_file(file, i, &encrypted, NULL);
-        if (rc != SL_OK)
-            return kind == NULL && rc == SL_E_USAGE ? "encrypted" : kind;
-        if (i == 0) {
-            bool is_key = trustee_check_is_passphrase_encrypted(sl_buf_view(&encrypted)) == NULL;
-            kind = is_key ? "key" : "encrypted";
-            /* Only a key without a film takes the invitation out of another key file. */
-            if (is_key && current_trustee.vault != NULL)
-                break;
-        }
-        const char *content = classify_by_decrypting(sl_buf_view(&encrypted));
+    /* Only a key without a film takes the invitation out of another key file. */
+    if (begins_with_key && current_trustee.vault != NULL)
+        return "key";
+    for (size_t i = 0; i < scan->count; i++) {
+        const struct sl_age_scan_file *file = &scan->files[i];
+        if (!file->armored || file->state != SL_AGE_SCAN_WHOLE ||
+            file->bytes.len > ARMORED_INVITATION_MAX)
+            continue;
+        const char *content = classify_by_decrypting(file->bytes);
         if (content != NULL)
             return content;
     }
-    return kind;
+    return begins_with_key ? "key" : "encrypted";
 }
 
 static void classify_plain_text(void)
@@ -98,17 +92,11 @@ static void classify_plain_text(void)
     report_kind("text");
 }
 
-static bool has_intact_age_file_or_request(struct sl_view file)
+static bool has_intact_request(struct sl_view file)
 {
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(ARMORED_INVITATION_MAX);
+    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
 
-    return sl_text_extract_nth_age_file(file, 0, &bytes, NULL) == SL_OK ||
-           sl_armor_text_find_and_decode(SL_ARMOR_TEXT_REQUEST, file, 0, &bytes, NULL) == SL_OK;
-}
-
-static sl_rc stop_at_binary_age_file(void *, struct sl_view part, struct sl_err *)
-{
-    return sl_text_is_binary_age_file(part) ? SL_E_REFUSED : SL_OK;
+    return sl_armor_text_find_and_decode(SL_ARMOR_TEXT_REQUEST, file, 0, &bytes, NULL) == SL_OK;
 }
 
 /* Reports the kind of the file whose beginning is in input slot 0. The kind "encrypted" becomes
@@ -116,26 +104,31 @@ static sl_rc stop_at_binary_age_file(void *, struct sl_view part, struct sl_err 
 PAGE_CALL(page_classify_file)
 {
     const struct sl_view file = page_get_input(0);
+    SL_AUTO_CLEAR(age_scan) scan = { 0 };
 
     if (file.len == 0)
         return trustee_report_error("nothing");
     const bool is_armored = sl_armor_detect(file);
-    if (sl_field_has_prefix(file, "age-encryption.org/") ||
-        (is_armored && file.len > ARMORED_INVITATION_MAX))
+    if (sl_text_is_binary_age_file(file) || (is_armored && file.len > ARMORED_INVITATION_MAX))
         return report_kind("clip");
+    if (!trustee_ok_or_report_error(sl_age_scan_list(file, &scan, NULL), "unknown"))
+        return;
+    const struct sl_age_scan_file *first = sl_age_scan_first_armored(&scan);
+    const bool is_whole = first != NULL && first->state == SL_AGE_SCAN_WHOLE;
     const char *container = sl_container_code(sl_container_find(file));
-    if (container != NULL && !has_intact_age_file_or_request(file))
+    if (container != NULL && !is_whole && !has_intact_request(file))
         return trustee_report_error(container);
-    const char *kind = classify_armored_files(file);
-    if (kind != NULL)
-        return report_kind(kind);
+    /* A reply with a request may quote a part of the invitation. */
+    if (first != NULL && first->bytes.len <= ARMORED_INVITATION_MAX &&
+        (is_whole || !has_intact_request(file)))
+        return report_kind(classify_armored_files(&scan, is_whole && first->needs_passphrase));
     if (contains_text(file, SL_ARMOR_TEXT_REQUEST))
         return report_kind("request");
     if (is_armored && contains_text(file, SL_ARMOR_TEXT_CONTACT))
         return trustee_report_error("is-card");
     if (is_armored && contains_text(file, SL_ARMOR_TEXT_ANSWER))
         return trustee_report_error("is-answer");
-    if (sl_text_for_each_mail_part(file, stop_at_binary_age_file, NULL, NULL) == SL_E_REFUSED)
+    if (scan.count > 0)
         return trustee_report_error("attached");
     classify_plain_text();
 }

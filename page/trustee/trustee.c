@@ -18,7 +18,7 @@
 #include "members/invitation_check.h"
 #include "quorum/armor.h"
 #include "quorum/locker_text.h"
-#include "text/text.h"
+#include "text/age_scan.h"
 
 /* ---- accepting an invitation ---- */
 
@@ -119,18 +119,17 @@ PAGE_CALL(page_read_invitation)
 {
     char code[SL_VERIFICATION_CODE_BYTES];
     const char *error_code = "unknown";
-    sl_rc rc = SL_OK;
+    SL_AUTO_CLEAR(age_scan) scan = { 0 };
 
     if (page_get_input(0).len == 0)
         return trustee_report_error("nothing");
-    for (size_t i = 0; rc == SL_OK && error_code != NULL; i++) {
-        SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(2 * (size_t)SL_INVITATION_MAX);
-        rc = sl_text_extract_nth_age_file(page_get_input(0), i, &encrypted, NULL);
-        if (rc == SL_OK)
-            error_code = trustee_decrypt_and_load_invitation(sl_buf_view(&encrypted), code);
-    }
-    if (rc == SL_E_USAGE)
-        error_code = "cut";
+    if (!trustee_ok_or_report_error(sl_age_scan_list(page_get_input(0), &scan, NULL), "unknown"))
+        return;
+    for (size_t i = 0; i < scan.count && error_code != NULL; i++)
+        if (scan.files[i].armored)
+            error_code = scan.files[i].state == SL_AGE_SCAN_WHOLE
+                             ? trustee_decrypt_and_load_invitation(scan.files[i].bytes, code)
+                             : "cut";
     if (error_code != NULL)
         return trustee_report_error(error_code);
     trustee_report_verification_code(code);

@@ -33,9 +33,6 @@ int64_t trustee_parse_input_number(unsigned slot);
  * program's changes. */
 sl_rc trustee_read_normalised_input(struct sl_buf *ret);
 
-/* Returns NULL if the age file is encrypted with a passphrase, as an identity must be. Otherwise
- * returns an error code. */
-const char *trustee_check_is_passphrase_encrypted(struct sl_view file);
 /* Appends an encrypted file in armor. */
 sl_rc trustee_append_armored(struct sl_view encrypted, struct sl_buf *out, struct sl_err *err);
 /* Passes the key file to the script: the identity, then the invitation. */

@@ -8,6 +8,7 @@
 #include "base/message.h"
 #include "context/files.h"
 #include "context/incoming.h"
+#include "text/age_scan.h"
 #include "text/text.h"
 #include "trustees/trustee_history.h"
 
@@ -58,58 +59,44 @@ static void report_armored_texts_of_kind(struct file_scan *scan, enum sl_armor_t
 
 /* The content of an age file is encrypted, so its kind is inferred from the header, which shows
  * whether it needs a passphrase or a key. */
-static void report_kind_of_age_file(struct file_scan *scan, struct sl_view file,
-                                    const char *kind_if_passphrase, const char *kind_if_key)
+static void report_age_file(struct file_scan *scan, const struct sl_age_scan_file *file)
 {
-    size_t header_len = 0;
-    bool has_passphrase = false;
-
-    if (sl_age_header_length(file, &header_len, NULL) == SL_OK &&
-        sl_age_header_needs_passphrase((struct sl_view){ file.at, header_len }, &has_passphrase,
-                                       NULL) == SL_OK)
-        report_identified_kind(scan, has_passphrase ? kind_if_passphrase : kind_if_key, NULL);
-    else
+    if (file->state != SL_AGE_SCAN_WHOLE)
         scan->damaged = true;
-}
-
-/* Only the first armored block is reported, because a trustee's key file has its invitation as a
- * second block. */
-static void report_first_armored_age_file(struct file_scan *scan)
-{
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(scan->file.len));
-    const sl_rc rc = sl_text_extract_nth_age_file(scan->file, 0, &bytes, NULL);
-
-    if (rc == SL_OK)
-        report_kind_of_age_file(scan, sl_buf_view(&bytes), "key-file", "invitation");
-    scan->damaged |= rc == SL_E_USAGE;
-}
-
-static sl_rc identify_mail_part(void *ctx, struct sl_view part, struct sl_err *)
-{
-    if (sl_text_is_binary_age_file(part))
-        report_kind_of_age_file(ctx, part, "kit", "encrypted");
-    return SL_OK;
+    else if (file->armored)
+        report_identified_kind(scan, file->needs_passphrase ? "key-file" : "invitation", NULL);
+    else
+        report_identified_kind(scan, file->needs_passphrase ? "kit" : "encrypted", NULL);
 }
 
 sl_rc sl_identify_file(struct sl *sl, const char *path, sl_identified *callback, void *ctx,
                        struct sl_err *err)
 {
     SL_AUTO_CLEAR(incoming) file = { 0 };
+    SL_AUTO_CLEAR(age_scan) age = { 0 };
     SL_AUTO_FREE(secret) *invitation = NULL;
 
     sl_rc rc = sl_incoming_read(sl, path, SL_INCOMING_ANY, 0, &file, err);
     SL_TRY(rc == SL_E_BROKEN ? sl_set_error_kind(err, SL_E_USAGE, "unknown-file") : rc);
     struct file_scan scan = { .file = file.bytes, .callback = callback, .ctx = ctx };
-    report_first_armored_age_file(&scan);
+    SL_TRY(sl_age_scan_list(file.bytes, &age, err));
+    /* Only the first is reported, because a trustee's key file has its invitation as a second. */
+    const struct sl_age_scan_file *armored = sl_age_scan_first_armored(&age);
+    if (armored != NULL)
+        report_age_file(&scan, armored);
     report_armored_texts_of_kind(&scan, SL_ARMOR_TEXT_CONTACT, "contact");
     report_armored_texts_of_kind(&scan, SL_ARMOR_TEXT_REQUEST, "request");
     report_armored_texts_of_kind(&scan, SL_ARMOR_TEXT_ANSWER, "answer");
-    SL_TRY(sl_text_for_each_mail_part(scan.file, identify_mail_part, &scan, err));
+    for (size_t i = 0; i < age.count; i++)
+        if (!age.files[i].armored && age.files[i].state != SL_AGE_SCAN_CONTAINER)
+            report_age_file(&scan, &age.files[i]);
     rc = sl_text_find_keeper_invitation(scan.file, &invitation, NULL);
     if (rc == SL_OK || rc == SL_E_REFUSED)
         report_identified_kind(&scan, "keeper-invitation", NULL);
     if (scan.damaged || rc == SL_E_USAGE) {
         SL_TRY(sl_incoming_refuse_container(sl_printable(path).text, scan.file, err));
+        if (armored != NULL && sl_age_scan_check(armored, err) != SL_OK)
+            return sl_set_error_kind(err, SL_E_USAGE, "damaged");
         (void)sl_fail_as(err, SL_E_USAGE, SL_TAG("file-damaged"),
                          _("the text was changed in transit: characters are missing or altered\n"
                            "  ask the sender to send it again as an attached file"));

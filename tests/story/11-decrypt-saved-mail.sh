@@ -43,7 +43,7 @@ for bytes in 3000000 6; do
     sed 's/^/> /' text >saved
     accepted quoting
     sed '3s/./!/; s/^/> /' text >saved
-    refused quoted_damage "cut away the '>'"
+    refused quoted_damage "extra or missing"
     sed 's/$/ /' text >saved
     refused trailing_spaces "spaces around lines"
     sed G text >saved
@@ -63,20 +63,20 @@ for bytes in 3000000 6; do
     mail_with other text >saved
     several a_text_beside_an_armored_attachment
     sed 's/$/<br>/' text >saved
-    refused html "into a plain text file"
+    refused html "markup"
     tar cf saved text
     refused an_archive "extract it"
     sed 1d text >saved
-    refused a_lost_first_line "must start with -----BEGIN AGE"
+    accepted a_lost_first_line
     sed '3s/./!/' text >saved
     refused real_damage "damaged in line 3"
     mv saved damaged
     { echo Hello, && cat damaged; } >saved
-    refused damage_after_a_greeting "cut away everything before"
+    refused damage_after_a_greeting "extra or missing"
     { printf '\357\273\277' && cat damaged; } >saved
-    refused damage_after_a_byte_order_mark "saved with a byte order mark"
+    refused damage_after_a_byte_order_mark "extra or missing"
     iconv -t UTF-16 damaged >saved
-    refused damage_in_UTF-16 "saved as UTF-16"
+    refused damage_in_UTF-16 "extra or missing"
 done
 
 { echo Hello, && cat text other; } >saved

@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The forms in which mail programs, editors and archivers save a file. For saved_mail.py."""
+"""The forms in which mail programs, editors and archivers save a file."""
 import email.message
 import email.policy
 import gzip
 import html
 import io
+import json
 import textwrap
 import zipfile
 
@@ -32,6 +33,18 @@ def text_and_html(data):
     both = mail(data.decode())
     both.add_alternative(markup(data), "html", cte="quoted-printable")
     return both
+
+
+def chat_in_html(data):
+    """As Telegram exports it."""
+    return (b'<!DOCTYPE html><script src="js/script.js"></script><div class="text">%b</div>'
+            % data.replace(b"\n", b"<br>"))
+
+
+def chat_in_json(data):
+    """Telegram's export has each text twice."""
+    text = data.decode()
+    return json.dumps({"from": "آنا", "text": text, "text_entities": [{"text": text}]}).encode()
 
 
 def zipped(data, name="file", mimetype=""):

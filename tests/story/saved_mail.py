@@ -17,7 +17,7 @@ import tarfile
 import tempfile
 import time
 
-from saved_forms import ANY_FILE, CONTAINERS, TEXT, mail, rtf, zipped
+from saved_forms import ANY_FILE, CONTAINERS, TEXT, chat_in_html, chat_in_json, mail, rtf, zipped
 
 SAFELIGHT = os.path.abspath(sys.argv[1])
 HERE = pathlib.Path(__file__).resolve().parent
@@ -192,6 +192,10 @@ def other_results():
     for name, command, content, want in (
             ("two_contacts_are_refused", "own locker grant camera ed=FILE", mail(ed.decode(), zed),
              "file-has-several"),
+            ("a_contact_is_read_from_a_chat", "own invite FILE --out out", chat_in_json(zed),
+             "accepted"),
+            ("an_answer_is_read_from_a_chat", "boss unlock camera --in FILE --in bo.answer",
+             chat_in_html(answer), "accepted"),
             ("a_contact_may_be_repeated", "own invite FILE --out out",
              mail(zed.decode(), zed, answer), "accepted"),
             ("armor_is_decrypted_from_a_mail", decrypt, mail(armor.decode(), armor), "accepted"),
@@ -264,7 +268,7 @@ def testimony_results():
         yield f"a_testimony__{name}", added(content), want
     yield "a_testimony__cut_off_in_a_pipe_is_refused", added(small[:-999], "-"), (2, [])
     yield ("a_testimony__sent_again_gets_advice",
-           b"add each separately" in run("own testimony add", small[:999] + small).stderr, True)
+           b"add each separately" in run("own testimony add", large[:999] + small).stderr, True)
     yield "identify__finds_large_armor", len(identified(mail("Here", large)).get("found", [])), 1
 
 

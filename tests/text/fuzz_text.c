@@ -60,10 +60,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (sl_text_strip_mail_formatting(in, &bare, NULL) != SL_OK ||
         !sl_utf8_is_valid(sl_buf_view(&bare)))
         abort();
-    for (size_t i = 0; i < 3; i++) {
-        SL_AUTO_CLEAR(buf) part = sl_buf_upto(SL_TEXT_OUTPUT_MAX(size));
-        (void)sl_text_extract_nth_age_file(in, i, &part, NULL);
-    }
     if (sl_text_find_signatures(in, signatures, 2, &count, NULL) != SL_OK || count > 2)
         abort();
     struct sl_text_removed_chars taken;

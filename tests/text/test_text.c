@@ -162,29 +162,6 @@ static void letter__is_bare_whatever_stands_around(void)
     }
 }
 
-#define SEALED(text)                                                                               \
-    "-----BEGIN AGE ENCRYPTED FILE-----\n" text "\n-----END AGE ENCRYPTED FILE-----\n"
-
-static void armored__finds_each_of_several(void)
-{
-    static const char both[] = "Ana's key:\n" SEALED("YQ==") "> \r\n" SEALED("Yg==") "yours";
-    static const char *const want[] = { "a", "b" };
-
-    for (size_t i = 0; i < 2; i++) {
-        SL_AUTO_CLEAR(buf) have = sl_buf_upto(256);
-        CHECK_EQ(sl_text_extract_nth_age_file(view(both), i, &have, NULL), SL_OK);
-        CHECK(is(&have, want[i]));
-    }
-    SL_AUTO_CLEAR(buf) none = sl_buf_upto(256);
-    CHECK_EQ(sl_text_extract_nth_age_file(view(both), 2, &none, NULL), SL_E_MISSING);
-    CHECK_EQ(sl_text_extract_nth_age_file(view(SEALED("YQ==") "BEGIN AGE ENCRYPTED FILE"), 1, &none,
-                                          NULL),
-             SL_E_USAGE);
-    CHECK_EQ(none.len, 0);
-    CHECK_EQ(sl_text_dearmor_age_file_or_copy(view("no armor"), &none, NULL), SL_OK);
-    CHECK(is(&none, "no armor"));
-}
-
 static struct sl_secret *secret_of(const char *text)
 {
     struct sl_secret *made = NULL;
@@ -338,7 +315,6 @@ int main(void)
         CASE(saved__names_the_line_that_is_no_text),
         CASE(saved__keeps_a_comment_in_another_encoding),
         CASE(letter__is_bare_whatever_stands_around),
-        CASE(armored__finds_each_of_several),
         CASE(name__has_one_spelling),
         CASE(words__are_those_of_names_whatever_wrote_them),
         CASE(passphrase__has_one_spelling),

@@ -129,7 +129,10 @@ void sl_armor_reader_free(struct sl_armor_reader *r)
 static sl_rc fail_at_current_line(const struct sl_armor_reader *r, const char *reason,
                                   struct sl_err *err)
 {
-    return sl_fail(err, SL_E_BROKEN, _("the encrypted text is damaged in line %llu: %s"),
+    return sl_fail(err, SL_E_BROKEN,
+                   _("the encrypted text is damaged in line %llu: %s\n"
+                     "  keep only the lines from BEGIN AGE to END AGE, and cut away empty lines, "
+                     "markup and spaces around lines; or ask for the file as an attachment"),
                    r->line_number, reason);
 }
 

@@ -75,3 +75,15 @@ sl_rc text_append_utf8(uint32_t point, struct sl_buf *ret, struct sl_err *err)
     sl_wipe(bytes, sizeof bytes); /* The character may be part of a key. */
     return rc;
 }
+
+sl_rc text_copy_as_utf8(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
+{
+    struct text_decoder decoder = text_make_utf8_or_utf16_decoder(file);
+
+    if (decoder.encoding == TEXT_UTF8)
+        return sl_buf_put(ret, file, err);
+    for (uint32_t point = 0; decoder.in.left > 0;)
+        if (text_next_code_point(&decoder, &point) && point != 0xfeff)
+            SL_TRY(text_append_utf8(point, ret, err));
+    return SL_OK;
+}

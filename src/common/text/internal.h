@@ -18,6 +18,8 @@ struct text_decoder text_make_utf8_or_utf16_decoder(struct sl_view file);
  * skips at least one of them. */
 bool text_next_code_point(struct text_decoder *decoder, uint32_t *ret);
 
+/* Appends a file, converted if it is UTF-16. Skips invalid UTF-16, such as half an emoji. */
+sl_rc text_copy_as_utf8(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
 /* Appends one code point in UTF-8. */
 sl_rc text_append_utf8(uint32_t point, struct sl_buf *ret, struct sl_err *err);
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Undoes quoted-printable, HTML markup, and the Base64 of attachments.
+ * Undoes quoted-printable, HTML markup, JSON escapes, and the Base64 of attachments.
  */
 #include "text/mail_escapes.h"
 
@@ -19,7 +19,8 @@ bool text_is_base64_char(uint32_t c)
     return c < 0x80 && (isalnum((int)c) || c == '+' || c == '/');
 }
 
-uint32_t text_parse_hex_at(struct sl_view in, size_t offset, size_t count)
+/* Returns the value of `count` hex digits, or UINT32_MAX if there are fewer. */
+static uint32_t parse_hex_at(struct sl_view in, size_t offset, size_t count)
 {
     uint32_t value = 0;
 
@@ -37,7 +38,7 @@ size_t text_unescape_quoted_printable(struct sl_view in, uint32_t *ret)
     *ret = in.at[0];
     if (*ret != '=')
         return 1;
-    *ret = text_parse_hex_at(in, 1, 2);
+    *ret = parse_hex_at(in, 1, 2);
     if (*ret != UINT32_MAX)
         return 3;
     *ret = TEXT_NO_BYTE;
@@ -69,7 +70,7 @@ static size_t decode_html_entity(struct sl_view in, uint32_t *ret)
         return 1;
     struct sl_view name = { in.at + 1, (size_t)(end - in.at) - 1 };
     if (sl_field_skip_prefix(&name, "#x") || sl_field_skip_prefix(&name, "#X"))
-        *ret = text_parse_hex_at(name, 0, name.len);
+        *ret = parse_hex_at(name, 0, name.len);
     else if (sl_field_skip_prefix(&name, "#"))
         *ret = (uint32_t)sl_view_number(name);
     else
@@ -85,6 +86,21 @@ size_t text_unescape_html(struct sl_view in, uint32_t *ret)
     const size_t len = decode_html_entity(in, ret);
     *ret = *ret < 0x80 ? *ret : TEXT_NO_BYTE;
     return len;
+}
+
+size_t text_unescape_chat(struct sl_view in, uint32_t *ret)
+{
+    const uint8_t escaped = in.len > 1 && in.at[0] == '\\' ? in.at[1] : 0;
+    const uint32_t point = escaped == 'u' ? parse_hex_at(in, 2, 4) : UINT32_MAX;
+
+    if (point != UINT32_MAX) {
+        *ret = point < 0x80 ? point : ' ';
+        return 6;
+    }
+    if (escaped != 'n' && escaped != 'r' && escaped != 't' && escaped != '/')
+        return text_unescape_html(in, ret);
+    *ret = escaped == '/' ? '/' : ' ';
+    return 2;
 }
 
 /* Decoding in place is safe, because the output is never longer than the input. */

@@ -4,7 +4,7 @@
  */
 #pragma once
 
-#include "base/bytes.h"
+#include "text/text.h"
 
 /* Every armored age file begins with these characters. */
 #define TEXT_AGE_IN_BASE64 "YWdlLWVuY3J5cHRpb24ub3JnL3Yx"
@@ -15,8 +15,12 @@ static inline struct sl_view text_view_from(struct sl_view in, size_t at)
 }
 
 bool text_is_base64_char(uint32_t c);
-/* Returns the value of `count` hex digits, or UINT32_MAX if there are fewer. */
-uint32_t text_parse_hex_at(struct sl_view in, size_t offset, size_t count);
+bool text_is_added_by_mail(uint32_t point);
+bool text_contains(struct sl_view in, const char *text);
+
+/* Like sl_text_for_each_mail_part(), but skips no part, and leaves HTML as it is. */
+sl_rc text_for_each_raw_mail_part(struct sl_view file, sl_text_part_fn *visit, void *ctx,
+                                  struct sl_err *err);
 
 /* Reads one character or escape at the start of `in`, and returns its length. *ret is the byte that
  * it means, or TEXT_NO_BYTE. */
@@ -24,6 +28,7 @@ typedef size_t text_unescape_fn(struct sl_view in, uint32_t *ret);
 #define TEXT_NO_BYTE 0x100u
 text_unescape_fn text_unescape_quoted_printable;
 text_unescape_fn text_unescape_html; /* Drops tags, and entities that are not ASCII. */
+text_unescape_fn text_unescape_chat; /* Undoes the escapes of JSON too. */
 void text_unescape_in_place(struct sl_buf *text, text_unescape_fn *unescape);
 
 /* Decodes unpadded Base64 into the empty buffer *ret, which stays empty if it is not Base64.

@@ -17,6 +17,7 @@ struct mime_parser {
     sl_text_part_fn *visit;
     void *ctx;
     unsigned depth;
+    bool raw;
     struct sl_view boundaries[BOUNDARIES_MAX];
     size_t boundary_count;
     bool is_alternative;     /* multipart/alternative: the parts are versions of one text */
@@ -49,7 +50,7 @@ static bool contains_nocase(struct sl_view line, const char *text)
     return skip_past_nocase(&line, text);
 }
 
-static bool contains_text(struct sl_view in, const char *text)
+bool text_contains(struct sl_view in, const char *text)
 {
     return in.len > 0 && memmem(in.at, in.len, text, strlen(text)) != NULL;
 }
@@ -128,8 +129,8 @@ static struct sl_view consume_part_body(const struct mime_parser *parser, struct
 /* A forwarded mail that only has such a page attached has MIME headers before the script. */
 static bool is_page_with_script(struct sl_view part)
 {
-    return contains_text(part, "</script>") &&
-           contains_text(consume_part_body(NULL, &part), "<script");
+    return text_contains(part, "</script>") &&
+           text_contains(consume_part_body(NULL, &part), "<script");
 }
 
 /* NOLINTBEGIN(misc-no-recursion): DEPTH_MAX limits it */
@@ -139,9 +140,9 @@ static sl_rc decode_and_visit_part(struct mime_parser *parser, struct sl_view *r
                                    struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) part = sl_buf_upto(rest->len);
-    struct mime_parser inner = { .visit = parser->visit,
-                                 .ctx = parser->ctx,
-                                 .depth = parser->depth + 1 };
+    struct mime_parser inner = {
+        .visit = parser->visit, .ctx = parser->ctx, .depth = parser->depth + 1, .raw = parser->raw
+    };
     const struct mime_headers headers = parse_mime_headers(parser, rest);
 
     if (headers.base64)
@@ -153,12 +154,12 @@ static sl_rc decode_and_visit_part(struct mime_parser *parser, struct sl_view *r
     /* Skip parts that contain a script: a reply may include one of Safelight's HTML pages, whose
      * script mentions every BEGIN marker. Also skip the HTML version of an armored text that was
      * already found. */
-    if (part.len == 0 || is_page_with_script(sl_buf_view(&part)) ||
-        (headers.html && parser->is_alternative && parser->previous_had_armor))
+    const bool is_repeated = headers.html && parser->is_alternative && parser->previous_had_armor;
+    if (part.len == 0 || (!parser->raw && (is_repeated || is_page_with_script(sl_buf_view(&part)))))
         return SL_OK;
-    if (headers.html)
+    if (headers.html && !parser->raw)
         text_unescape_in_place(&part, text_unescape_html);
-    parser->previous_had_armor = contains_text(sl_buf_view(&part), "BEGIN ");
+    parser->previous_had_armor = text_contains(sl_buf_view(&part), "BEGIN ");
     return inner.depth < DEPTH_MAX ? split_mime_parts(&inner, sl_buf_view(&part), err)
                                    : parser->visit(parser->ctx, sl_buf_view(&part), err);
 }
@@ -180,6 +181,14 @@ sl_rc sl_text_for_each_mail_part(struct sl_view file, sl_text_part_fn *visit, vo
                                  struct sl_err *err)
 {
     struct mime_parser parser = { .visit = visit, .ctx = ctx };
+
+    return split_mime_parts(&parser, file, err);
+}
+
+sl_rc text_for_each_raw_mail_part(struct sl_view file, sl_text_part_fn *visit, void *ctx,
+                                  struct sl_err *err)
+{
+    struct mime_parser parser = { .visit = visit, .ctx = ctx, .raw = true };
 
     return split_mime_parts(&parser, file, err);
 }

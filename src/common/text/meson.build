@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
-  'armor_advice.c',
+  'age_scan.c',
+  'age_scan_list.c',
   'code_points.c',
   'container.c',
   'file_name.c',
-  'find_age_files.c',
   'find_signatures.c',
   'mail_cleanup.c',
   'mail_escapes.c',

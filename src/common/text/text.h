@@ -39,38 +39,18 @@ sl_rc sl_text_normalise_prose(struct sl_view file, struct sl_buf *ret,
 sl_rc sl_text_utf16_to_utf8_or_copy(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
 
 /* Appends a message without anything that email programs and messengers add: spaces, line ends,
- * quoting marks, bidi marks, dashes and soft line breaks. UTF-16 becomes UTF-8. Bytes in another
- * encoding are skipped, because they can occur only around the wanted text. Of a saved mail,
- * it appends every part of up to SL_TEXT_PART_MAX bytes, and larger ones with an armored age file.
- * The others are pictures and the like. */
+ * quoting marks, bidi marks, dashes, soft line breaks, and the markup of HTML and JSON. UTF-16
+ * becomes UTF-8. Bytes in another encoding are skipped, because they can occur only around the
+ * wanted text. Of a saved mail, it appends every part of up to SL_TEXT_PART_MAX bytes. The others
+ * are pictures and the like. */
 #define SL_TEXT_PART_MAX (2u << 20)
 sl_rc sl_text_strip_mail_formatting(struct sl_view message, struct sl_buf *ret, struct sl_err *err);
 
-/* Appends the armored age file in a message, without its armor. If there is none, appends the
- * message unchanged, because not every file is armored. Returns SL_E_USAGE if the file is truncated
- * or altered. */
-sl_rc sl_text_dearmor_age_file_or_copy(struct sl_view message, struct sl_buf *ret,
-                                       struct sl_err *err);
-/* Like sl_text_dearmor_age_file_or_copy(), for file number `index` (from 0) of several. Returns
- * SL_E_MISSING if there is no such file. */
-sl_rc sl_text_extract_nth_age_file(struct sl_view message, size_t index, struct sl_buf *ret,
-                                   struct sl_err *err);
-
-/* sl_text_for_each_age_file() calls `visit` for every age file in `file`. That may be a single age
- * file, or a saved email, mailbox or chat export with many: quoted, in HTML or JSON, or attached.
- * For a truncated or altered one, `visit` receives what remains, possibly nothing, and should
- * compare its length with `expected_len`. Fails if `visit` fails or if out of memory. */
 typedef sl_rc sl_text_part_fn(void *ctx, struct sl_view bytes, struct sl_err *err);
-sl_rc sl_text_for_each_age_file(struct sl_view file, size_t expected_len, sl_text_part_fn *visit,
-                                void *ctx, struct sl_err *err);
-
 /* Calls `visit` for every body and attachment of a saved mail, decoded, and for the text between
  * them. Any other file is one part. */
 sl_rc sl_text_for_each_mail_part(struct sl_view file, sl_text_part_fn *visit, void *ctx,
                                  struct sl_err *err);
-/* Identifies the start of a damaged age file. The version line alone would not: it also appears in
- * the Base64 of the code in Safelight's pages. */
-#define SL_TEXT_AGE_HEADER_START "age-encryption.org/v1\n-> "
 /* Returns whether these bytes begin like an age file without armor. */
 bool sl_text_is_binary_age_file(struct sl_view file);
 

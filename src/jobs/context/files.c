@@ -20,7 +20,7 @@
 #include "crypto/armor.h"
 #include "crypto/verification_code.h"
 #include "format/field_writer.h"
-#include "text/text.h"
+#include "text/age_scan.h"
 
 #define READ_CHUNK_BYTES 4096u
 /* generous bound on the size of an age file's header, nonce and tags */
@@ -310,15 +310,19 @@ static sl_rc decrypt_first_matching_age_file(struct sl_view message,
                                              struct sl_secret **ret, struct sl_err *err)
 {
     struct sl_age_identity *const identities[] = { identity };
+    SL_AUTO_CLEAR(age_scan) scan = { 0 };
     sl_rc rc = SL_E_REFUSED;
 
-    for (size_t i = 0; rc == SL_E_REFUSED; i++) {
-        SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(SL_TEXT_OUTPUT_MAX(message.len));
-        if (i == 0)
-            SL_TRY(sl_text_dearmor_age_file_or_copy(message, &encrypted, err));
-        else if (sl_text_extract_nth_age_file(message, i, &encrypted, NULL) != SL_OK)
-            return rc;
-        rc = sl_age_decrypt_to_secret(sl_buf_view(&encrypted), identities, 1, ret, err);
+    SL_TRY(sl_age_scan_list(message, &scan, err));
+    if (scan.count == 0) /* The age reader says what is wrong with it. */
+        return sl_age_decrypt_to_secret(message, identities, 1, ret, err);
+    /* A clip that is attached beside an invitation is encrypted to the same person. */
+    const bool armored = sl_age_scan_first_armored(&scan) != NULL;
+    for (size_t i = 0; i < scan.count && rc == SL_E_REFUSED; i++) {
+        if (scan.files[i].armored != armored)
+            continue;
+        SL_TRY(sl_age_scan_check(&scan.files[i], err));
+        rc = sl_age_decrypt_to_secret(scan.files[i].bytes, identities, 1, ret, err);
     }
     return rc;
 }
@@ -339,20 +343,18 @@ sl_rc sl_file_read_and_decrypt(struct sl *sl, const char *path, struct sl_incomi
     return SL_OK;
 }
 
-bool sl_file_extract_encrypted_identity(struct sl_view file, struct sl_buf *ret)
+sl_rc sl_file_extract_encrypted_identity(struct sl_view file, struct sl_buf *ret,
+                                         struct sl_err *err)
 {
-    size_t header = 0;
-    bool needs_passphrase = false;
+    SL_AUTO_CLEAR(age_scan) scan = { 0 };
 
-    *ret = sl_buf_upto(SL_TEXT_OUTPUT_MAX(file.len));
-    if (sl_text_extract_nth_age_file(file, 0, ret, NULL) == SL_OK &&
-        sl_age_header_length(sl_buf_view(ret), &header, NULL) == SL_OK &&
-        sl_age_header_needs_passphrase((struct sl_view){ ret->at, header }, &needs_passphrase,
-                                       NULL) == SL_OK &&
-        needs_passphrase)
-        return true;
-    sl_buf_clear(ret);
-    return false;
+    SL_TRY(sl_age_scan_list(file, &scan, err));
+    const struct sl_age_scan_file *first = sl_age_scan_first_armored(&scan);
+    if (first == NULL || !first->needs_passphrase)
+        return SL_OK;
+    SL_TRY(sl_age_scan_check(first, err));
+    *ret = sl_buf_upto(first->bytes.len);
+    return sl_buf_put(ret, first->bytes, err);
 }
 
 /* Replaces *at with the folder at `path`. It is closed if this user can reach no such folder. */

@@ -69,10 +69,10 @@ sl_rc sl_file_encrypt_armored(struct sl_view secret, const struct sl_age_recipie
 sl_rc sl_file_read_and_decrypt(struct sl *sl, const char *path, struct sl_incoming *file,
                                struct sl_age_identity *identity, size_t max, struct sl_secret **ret,
                                struct sl_err *err);
-/* Returns whether a file begins with a passphrase-encrypted identity, as the key file of a web page
- * does (docs/format/people.md). If so, *ret is that identity, still encrypted. The caller clears
- * *ret. */
-bool sl_file_extract_encrypted_identity(struct sl_view file, struct sl_buf *ret);
+/* Copies the passphrase-encrypted identity with which the key file of a web page begins
+ * (docs/format/people.md). For any other file, *ret stays empty. The caller clears it. */
+sl_rc sl_file_extract_encrypted_identity(struct sl_view file, struct sl_buf *ret,
+                                         struct sl_err *err);
 
 /* Makes `path` absolute, because a relative path would change its meaning in another working
  * folder. Returns SL_E_USAGE if it cannot be resolved or is too long. */

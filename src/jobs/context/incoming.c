@@ -10,8 +10,8 @@
 #include "base/fields.h"
 #include "base/message.h"
 #include "context/context.h"
-#include "crypto/age.h"
 #include "home/keys.h"
+#include "text/age_scan.h"
 #include "text/container.h"
 #include "text/text.h"
 
@@ -24,25 +24,16 @@ struct attachment_search {
     struct sl_buf *found;
 };
 
-static bool needs_passphrase(struct sl_view file)
-{
-    struct sl_view header = { file.at, 0 };
-    bool needs = false;
-
-    return sl_age_header_length(file, &header.len, NULL) == SL_OK &&
-           sl_age_header_needs_passphrase(header, &needs, NULL) == SL_OK && needs;
-}
-
-static sl_rc copy_part_if_wanted(void *ctx, struct sl_view part, struct sl_err *err)
+static sl_rc copy_if_wanted(void *ctx, const struct sl_age_scan_file *file, struct sl_err *err)
 {
     const struct attachment_search *search = ctx;
 
-    if (!sl_text_is_binary_age_file(part) ||
-        search->wanted == (needs_passphrase(part) ? SL_INCOMING_ENCRYPTED : SL_INCOMING_KIT))
+    if (file->state == SL_AGE_SCAN_CONTAINER ||
+        file->needs_passphrase != (search->wanted == SL_INCOMING_KIT))
         return SL_OK;
     if (search->found->len == 0)
-        return sl_buf_put(search->found, part, err);
-    if (sl_field_equal(part, sl_buf_view(search->found)))
+        return sl_buf_put(search->found, file->bytes, err);
+    if (sl_field_equal(file->bytes, sl_buf_view(search->found)))
         return SL_OK;
     return sl_fail_as(err, SL_E_USAGE, SL_TAG("file-has-several"),
                       _("this mail has several encrypted attachments: save each as a file"));
@@ -52,11 +43,16 @@ sl_rc sl_incoming_extract_attachment(struct sl_view mail, enum sl_incoming_item 
                                      struct sl_buf *ret, struct sl_err *err)
 {
     struct attachment_search search = { wanted, ret };
+    const struct sl_age_scanner scanner = { copy_if_wanted, &search, .binary_only = true };
 
     *ret = sl_buf_upto(mail.len);
-    return sl_text_is_binary_age_file(mail)
-               ? SL_OK
-               : sl_text_for_each_mail_part(mail, copy_part_if_wanted, &search, err);
+    return sl_text_is_binary_age_file(mail) ? SL_OK : sl_age_scan_each(scanner, mail, err);
+}
+
+static sl_rc note_whole_armor(void *found, const struct sl_age_scan_file *file, struct sl_err *)
+{
+    *(bool *)found |= file->armored && file->state == SL_AGE_SCAN_WHOLE;
+    return SL_OK;
 }
 
 static bool contains_armored_text(struct sl_view file, enum sl_armor_text_kind kind)
@@ -73,13 +69,14 @@ static bool contains_item(struct sl_view file, enum sl_incoming_item item)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(file.len));
     SL_AUTO_FREE(secret) *line = NULL;
+    bool found = false;
+    const struct sl_age_scanner scanner = { .visit = note_whole_armor, .ctx = &found };
 
     switch (item) {
     case SL_INCOMING_CONTACT: return contains_armored_text(file, SL_ARMOR_TEXT_CONTACT);
     case SL_INCOMING_REQUEST: return contains_armored_text(file, SL_ARMOR_TEXT_REQUEST);
     case SL_INCOMING_ANSWER: return contains_armored_text(file, SL_ARMOR_TEXT_ANSWER);
-    case SL_INCOMING_ARMORED_AGE:
-        return sl_text_extract_nth_age_file(file, 0, &bytes, NULL) == SL_OK;
+    case SL_INCOMING_ARMORED_AGE: return sl_age_scan_each(scanner, file, NULL) == SL_OK && found;
     case SL_INCOMING_KEEPER_INVITATION:
         return sl_text_find_keeper_invitation(file, &line, NULL) == SL_E_REFUSED || line != NULL;
     case SL_INCOMING_KIT:
@@ -90,7 +87,8 @@ static bool contains_item(struct sl_view file, enum sl_incoming_item item)
     return bytes.len > 0;
 }
 
-bool sl_incoming_contains(struct sl_view file, enum sl_incoming_item wanted)
+/* After an error it returns false, so the file is refused. */
+static bool contains_wanted(struct sl_view file, enum sl_incoming_item wanted)
 {
     for (enum sl_incoming_item item = 0; item < SL_INCOMING_ANY; item++)
         if ((wanted == item || wanted == SL_INCOMING_ANY) && contains_item(file, item))
@@ -229,7 +227,7 @@ sl_rc sl_incoming_read_stream(const struct sl *sl, struct sl_stream_in *in,
     if (too_large && sl_container_detect(ret->bytes) == SL_CONTAINER_NONE)
         return fail_too_large(in->display_name.text, SL_ARMOR_TEXT_INPUT_MAX, err);
     if (sl_container_find(ret->bytes) == SL_CONTAINER_NONE ||
-        (!too_large && sl_incoming_contains(ret->bytes, wanted)))
+        (!too_large && contains_wanted(ret->bytes, wanted)))
         return SL_OK;
     return sl_incoming_refuse_container(in->display_name.text, ret->bytes, err);
 }

@@ -46,11 +46,9 @@ sl_rc sl_incoming_refuse_container(const char *name, struct sl_view file, struct
 /* For commands that take everything in a mail: warns of an attachment that they cannot unpack. */
 void sl_incoming_warn_of_container(struct sl *sl, const char *path, struct sl_view file);
 
-bool sl_incoming_contains(struct sl_view file, enum sl_incoming_item wanted);
-
-/* Copies the binary age file that is attached to a saved mail. `wanted` is SL_INCOMING_KIT,
- * SL_INCOMING_ENCRYPTED or SL_INCOMING_ANY. *ret is empty if there is none, or if `mail` is itself
- * an age file; the caller clears it. SL_E_USAGE: there are several different ones. */
+/* Copies the binary age file that is attached to a saved mail. `wanted` is SL_INCOMING_KIT or
+ * SL_INCOMING_ENCRYPTED. *ret is empty if there is none, or if `mail` is itself an age file; the
+ * caller clears it. SL_E_USAGE: there are several different ones. */
 sl_rc sl_incoming_extract_attachment(struct sl_view mail, enum sl_incoming_item wanted,
                                      struct sl_buf *ret, struct sl_err *err);
 

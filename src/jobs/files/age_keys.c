@@ -11,16 +11,14 @@
 
 #include "base/message.h"
 #include "context/incoming.h"
-#include "crypto/armor.h"
 #include "crypto/secret.h"
 #include "format/field_writer.h"
 #include "home/passphrase.h"
+#include "text/age_scan.h"
 #include "text/text.h"
 
 #define READ_BUFFER_BYTES 4096u
 #define PLUGIN_NAME_BYTES 64u
-
-static const char ARMOR_BEGIN[] = SL_ARMOR_BEGIN;
 
 void sl_age_keys_recipients_clear(struct sl_age_keys_recipients *recipients)
 {
@@ -257,7 +255,6 @@ static sl_rc decrypt_and_add_identities(const struct sl *sl, const struct sl_uns
                                         struct sl_view file, const char *file_name,
                                         struct sl_age_keys_identities *ids, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) binary = sl_buf_upto(SL_KEY_FILE_BYTES_MAX);
     SL_AUTO_FREE(secret) *passphrase = NULL;
     SL_AUTO_FREE(secret) *text = NULL;
     SL_AUTO_FREE(secret) *plain = NULL;
@@ -265,8 +262,6 @@ static sl_rc decrypt_and_add_identities(const struct sl *sl, const struct sl_uns
     size_t header_len = 0;
     bool has_passphrase = false;
 
-    SL_TRY(sl_text_dearmor_age_file_or_copy(file, &binary, err));
-    file = sl_buf_view(&binary);
     sl_rc rc = sl_age_header_length(file, &header_len, err);
     if (rc == SL_E_RETRY)
         return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
@@ -289,13 +284,11 @@ static sl_rc decrypt_and_add_identities(const struct sl *sl, const struct sl_uns
     return add_identities_from_text(ids, file, file_name, err);
 }
 
-/* The search copies the text out of guarded memory, so it skips a file with a plain private key,
- * in UTF-8 or UTF-16. */
-static bool contains_encrypted_key_file(struct sl_view file)
+/* In UTF-8 or UTF-16. */
+static bool has_plain_private_key(struct sl_view file)
 {
-    return memmem(file.at, file.len, "SECRET-KEY-", 11) == NULL &&
-           memmem(file.at, file.len, "T\0-\0K\0E\0Y\0-", 11) == NULL &&
-           sl_incoming_contains(file, SL_INCOMING_ARMORED_AGE);
+    return memmem(file.at, file.len, "SECRET-KEY-", 11) != NULL ||
+           memmem(file.at, file.len, "T\0-\0K\0E\0Y\0-", 11) != NULL;
 }
 
 static sl_rc add_identities_from_file(const struct sl *sl, const struct sl_unseal *job,
@@ -304,6 +297,7 @@ static sl_rc add_identities_from_file(const struct sl *sl, const struct sl_unsea
 {
     SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
     SL_AUTO_CLEAR(incoming) input = { 0 };
+    SL_AUTO_CLEAR(age_scan) scan = { 0 };
     SL_AUTO_FREE(secret) *plain = NULL;
 
     SL_TRY(sl_incoming_open(sl, path, &in, err));
@@ -312,18 +306,23 @@ static sl_rc add_identities_from_file(const struct sl *sl, const struct sl_unsea
                                        &input, err);
     SL_TRY(rc == SL_E_BROKEN ? SL_E_USAGE : rc);
     struct sl_view file = input.bytes;
-    const bool armored = contains_encrypted_key_file(file);
-    if (!armored && file.len >= SL_KEY_FILE_BYTES_MAX)
+    /* The scanner copies the text out of guarded memory. */
+    if (!has_plain_private_key(file))
+        SL_TRY(sl_age_scan_list(file, &scan, err));
+    const struct sl_age_scan_file *armored = sl_age_scan_first_armored(&scan);
+    if (scan.count > 0) {
+        const struct sl_age_scan_file *key_file = armored != NULL ? armored : &scan.files[0];
+        if ((rc = sl_age_scan_check(key_file, err)) != SL_OK)
+            return sl_note(err, rc, _("reading '%s'"), in.display_name.text);
+        file = key_file->bytes;
+    }
+    if (file.len >= SL_KEY_FILE_BYTES_MAX)
         return sl_fail(err, SL_E_USAGE, _("'%s' is too large to be a file of private keys"),
                        in.display_name.text);
-    bool encrypted = armored || starts_with(file, "age-encryption.org/");
-    if (!encrypted) {
+    if (scan.count == 0) {
         SL_TRY(normalize_secret_text(file, in.display_name.text, &plain, &file, err));
-        encrypted =
-            file.len > 0 && memmem(file.at, file.len, ARMOR_BEGIN, sizeof ARMOR_BEGIN - 1) != NULL;
-    }
-    if (!encrypted)
         return add_identities_from_text(ids, file, in.display_name.text, err);
+    }
     rc = decrypt_and_add_identities(sl, job, file, in.display_name.text, ids, err);
     return rc == SL_OK
                ? rc

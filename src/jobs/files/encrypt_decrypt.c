@@ -13,11 +13,10 @@
 #include "context/private_path.h"
 #include "context/stream.h"
 #include "crypto/age_stream.h"
-#include "files/age_in_mail.h"
 #include "files/age_keys.h"
 #include "home/passphrase.h"
 #include "members/identity.h"
-#include "text/armor_advice.h"
+#include "text/age_scan.h"
 #include "text/text.h"
 
 #define INPUT_BYTES   ((size_t)2 * SL_AGE_CHUNK_BYTES)
@@ -281,39 +280,49 @@ static sl_rc remember_input_start(struct sl_buf *start, const uint8_t *chunk, si
     return sl_buf_put(start, (struct sl_view){ chunk, got < space ? got : space }, err);
 }
 
-/* Reads on after invalid input: all of a text, which may be a saved mail, and otherwise enough to
- * explain the error. It does not wait for a pipe that stays silent. */
-static sl_rc read_rest_of_invalid_input(struct file_stream *stream, struct sl_buf *start,
-                                        uint8_t *chunk, struct sl_err *err)
+/* Invalid input may be a saved mail. This does not wait for a pipe that stays silent. */
+static sl_rc read_rest_of_mail(struct file_stream *stream, struct sl_buf *mail, uint8_t *chunk,
+                               struct sl_err *err)
 {
     const struct sl_os *os = stream->in->os;
-    /* Armor that was saved as UTF-16 has zero bytes. */
-    const bool is_text =
-        start->len > 0 && (memchr(start->at, '\0', start->len) == NULL ||
-                           sl_text_explain_damaged_armor(sl_buf_view(start)) != NULL);
 
-    for (size_t got = start->len;
-         got > 0 && start->len < (is_text ? start->limit : INPUT_BYTES) &&
+    for (size_t got = mail->len;
+         got > 0 && mail->len < mail->limit &&
          (!stream->in->may_block ||
-          os->wait_ready(os->self, stream->in->fd, false, PIPE_WAIT_MS) > 0) &&
-         sl_stream_in_read(stream->sl, stream->in, chunk, INPUT_BYTES, &got, NULL) == SL_OK;)
-        SL_TRY(remember_input_start(start, chunk, got, err));
+          os->wait_ready(os->self, stream->in->fd, false, PIPE_WAIT_MS) != 0);) {
+        SL_TRY(sl_stream_in_read(stream->sl, stream->in, chunk, INPUT_BYTES, &got, err));
+        SL_TRY(remember_input_start(mail, chunk, got, err));
+    }
     return SL_OK;
 }
 
-/* Replaces the error if a mail program, an editor or an archiver changed the file. */
-static sl_rc explain_invalid_input(const char *name, struct sl_view start, struct sl_err *err)
+/* Finds the only age file of a mail. If there is none, the age reader's error stays in *err. */
+static sl_rc find_only_age_file(const char *name, const struct sl_buf *mail,
+                                struct sl_age_scan *scan, struct sl_view *ret, struct sl_err *err)
 {
-    if (sl_incoming_refuse_container(name, start, err) != SL_OK)
-        return SL_E_BROKEN;
-    /* Drop the incomplete last line, because half a line of Base64 would look invalid. */
-    if (start.len >= INPUT_BYTES) {
-        start.len = INPUT_BYTES;
-        while (start.len > INPUT_BYTES / 2 && start.at[start.len - 1] != '\n')
-            start.len--;
+    const bool too_large = mail->len == mail->limit;
+    size_t starts = 0;
+
+    SL_TRY(sl_age_scan_list((struct sl_view){ mail->at, too_large ? INPUT_BYTES : mail->len }, scan,
+                            err));
+    for (size_t i = 0; i < scan->count; i++) {
+        struct sl_age_scan_file *file = &scan->files[i];
+        /* Other files could be hidden in the part that was not read, or that is compressed. */
+        if (too_large || file->in_archive)
+            file->state = SL_AGE_SCAN_CONTAINER;
+        starts += file->bytes.len > 0;
+        if (sl_age_scan_check(file, NULL) == SL_OK)
+            *ret = file->bytes;
     }
-    const char *advice = sl_text_explain_damaged_armor(start);
-    return advice != NULL ? sl_fail(err, SL_E_BROKEN, "%s", advice) : SL_E_BROKEN;
+    if (ret->len > 0 && starts > 1)
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("file-has-several"),
+                          _("this file has several encrypted texts or attachments\n"
+                            "  save each as a separate file, and decrypt them one by one"));
+    if (ret->len > 0)
+        return SL_OK;
+    if (sl_incoming_refuse_container(name, sl_buf_view(mail), err) == SL_OK && scan->count > 0)
+        (void)sl_age_scan_check(&scan->files[0], err);
+    return SL_E_BROKEN;
 }
 
 static sl_rc decrypt_stream(struct file_stream *stream, struct unlock_state *state,
@@ -350,26 +359,24 @@ static bool begins_with_armor(struct sl_view text)
 static sl_rc decrypt_file_or_attachment(struct file_stream *stream, struct unlock_state *state,
                                         uint8_t *chunk, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) start = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX), attached = { 0 };
+    SL_AUTO_CLEAR(buf) start = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX);
+    SL_AUTO_CLEAR(age_scan) scan = { 0 };
     struct file_stream inner = *stream;
-    bool copies_differ = false;
+    struct sl_view attached = { 0 };
     sl_rc rc = decrypt_stream(stream, state, &start, chunk, err);
 
-    if (rc != SL_E_BROKEN || sl_text_is_binary_age_file(sl_buf_view(&start)))
+    if (rc != SL_E_BROKEN || state->unlocked || sl_text_is_binary_age_file(sl_buf_view(&start)) ||
+        begins_with_armor(sl_buf_view(&start)))
         return rc;
-    if (!state->unlocked)
-        SL_TRY(read_rest_of_invalid_input(stream, &start, chunk, err));
-    if (!state->unlocked && start.len < start.limit && !begins_with_armor(sl_buf_view(&start)))
-        SL_TRY(sl_age_in_mail_extract(sl_buf_view(&start), &attached, &copies_differ, err));
-    if (attached.len == 0)
-        return explain_invalid_input(stream->in->display_name.text, sl_buf_view(&start), err);
+    SL_TRY(read_rest_of_mail(stream, &start, chunk, err));
+    SL_TRY(find_only_age_file(stream->in->display_name.text, &start, &scan, &attached, err));
     inner.in = &(struct sl_stream_in){
-        .os = stream->in->os, .fd = -1, .memory = sl_buf_view(&attached), .bytes = attached.len
+        .os = stream->in->os, .fd = -1, .memory = attached, .bytes = attached.len
     };
     if (err != NULL)
         *err = (struct sl_err){ 0 };
     rc = decrypt_stream(&inner, state, &start, chunk, err);
-    if (rc == SL_E_BROKEN && copies_differ)
+    if (rc == SL_E_BROKEN && scan.copies_differ)
         return sl_note(err, rc,
                        _("reading one of several different copies of the encrypted file\n"
                          "  another may be intact: save each as a separate file, and try it"));

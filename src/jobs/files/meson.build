@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
-  'age_in_mail.c',
   'age_keys.c',
   'mhl.c',
   'mhl_roll.c',

@@ -83,7 +83,8 @@ static sl_rc unlock_identity(struct acceptance *a, struct sl_incoming *file, str
     bool no_identity = rc == SL_E_MISSING || (rc == SL_OK && !sl_home_has_identity(a->home));
     if (no_identity)
         SL_TRY(sl_incoming_read(a->sl, a->job->invitation, SL_INCOMING_ARMORED_AGE, 0, file, err));
-    if (no_identity && sl_file_extract_encrypted_identity(file->bytes, &a->encrypted_identity))
+    SL_TRY(sl_file_extract_encrypted_identity(file->bytes, &a->encrypted_identity, err));
+    if (a->encrypted_identity.len > 0)
         return sl_home_identity_decrypt(sl_context_os(a->sl), sl_buf_view(&a->encrypted_identity),
                                         &at->from, &a->me.passphrase, &a->me.person, err);
     if (rc != SL_OK)

@@ -17,7 +17,7 @@
 #include "publish/joint_letter_trustee.h"
 #include "publish/letter_files.h"
 #include "publish/release_folder.h"
-#include "text/text.h"
+#include "text/age_scan.h"
 
 #define HEADER_BYTES         168u /* size of an age header with one recipient */
 #define EPHEMERAL_KEY_OFFSET 32u  /* offset of the random ephemeral public key in that header */
@@ -44,15 +44,6 @@ void sl_joint_collection_clear(struct sl_joint_collection *collected)
 }
 
 /* ---- recognising and counting one encrypted name ---- */
-
-/* LETTER-2: an encrypted name is an age file of a fixed size, with one recipient. */
-static bool is_encrypted_name(struct sl_view file)
-{
-    size_t header_len = 0;
-
-    return file.len == SL_JOINT_ENCRYPTED_BYTES &&
-           sl_age_header_length(file, &header_len, NULL) == SL_OK && header_len == HEADER_BYTES;
-}
 
 /* LETTER-6: a copy in which one character was damaged still has the same ephemeral key or the same
  * final tag as the original. The two count once, but both are kept, because either may be the one
@@ -85,14 +76,17 @@ static sl_rc append_encrypted_name(struct name_scan *scan, struct sl_view cipher
     return SL_OK;
 }
 
-static sl_rc count_and_collect_encrypted_name(void *ctx, struct sl_view ciphertext,
+static sl_rc count_and_collect_encrypted_name(void *ctx, const struct sl_age_scan_file *file,
                                               struct sl_err *err)
 {
     struct name_scan *scan = ctx;
+    const struct sl_view ciphertext = file->bytes;
     bool is_duplicate = false, is_identical = false;
 
     scan->found++;
-    if (!is_encrypted_name(ciphertext)) {
+    /* LETTER-2: a name has one recipient and a fixed size. The size shows that it is complete, even
+     * without its END line, or with stray characters. */
+    if (ciphertext.len != SL_JOINT_ENCRYPTED_BYTES || file->header_len != HEADER_BYTES) {
         scan->damaged++;
         return SL_OK;
     }
@@ -120,8 +114,7 @@ static bool is_letter_or_signature_filename(const char *path)
            strcmp(name, "NAMES.txt") == 0 || (dot != NULL && strcmp(dot, ".sig") == 0);
 }
 
-/* Recognises one of our HTML pages by its content, under any file name. It must be skipped, because
- * its code contains the line with which an age file begins. */
+/* Recognises one of our HTML pages by its content, under any file name. It is no message. */
 static bool is_safelight_html_page(struct sl_view file)
 {
     static const char marker[] = "<script type=\"text/plain\" id=\"wasm\">";
@@ -161,8 +154,9 @@ static sl_rc collect_encrypted_names_in_file(void *ctx, const char *path, const 
     if (is_safelight_html_page(sl_buf_view(&file)))
         return SL_OK;
     scan->found = scan->damaged = 0;
-    SL_TRY(sl_text_for_each_age_file(sl_buf_view(&file), SL_JOINT_ENCRYPTED_BYTES,
-                                     count_and_collect_encrypted_name, scan, err));
+    const struct sl_age_scanner names = { count_and_collect_encrypted_name, scan,
+                                          .known_len = SL_JOINT_ENCRYPTED_BYTES };
+    SL_TRY(sl_age_scan_each(names, sl_buf_view(&file), err));
     scan->counted->damaged += scan->damaged;
     if (scan->damaged > 0)
         sl_warn(

@@ -163,14 +163,11 @@ static sl_rc submit_each_testimony_in_message(struct add_run *run, struct sl_tes
                                               struct sl_err *err)
 {
     SL_TRY(submit_draft(run, draft, err));
-    for (size_t index = 1; draft->mail.len > 0; index++) {
+    for (size_t index = 1; index < draft->mail.count; index++) {
         SL_AUTO_CLEAR(testimony_draft) next = { 0 };
         struct sl_err cause = { 0 };
         SL_TRY(create_draft(run, &next, err));
-        sl_rc rc = sl_testimony_decrypt_nth_block_into_draft(&next, sl_buf_view(&draft->mail),
-                                                             index, &cause);
-        if (rc == SL_E_MISSING)
-            break;
+        sl_rc rc = sl_testimony_decrypt_found_file(&next, &draft->mail, index, &cause);
         if (rc != SL_OK)
             return sl_fail_as(
                 err, rc, SL_CAUSE(&cause),

@@ -50,7 +50,7 @@ void sl_testimony_draft_clear(struct sl_testimony_draft *draft)
         sl_wipe(draft->files, draft->file_capacity * sizeof *draft->files);
     free(draft->files);
     sl_testimony_wiped_buf_clear(&draft->text);
-    sl_testimony_wiped_buf_clear(&draft->mail);
+    sl_age_scan_clear(&draft->mail);
     *draft = (struct sl_testimony_draft){ 0 };
 }
 
@@ -305,8 +305,11 @@ static sl_rc add_standard_input(struct sl_testimony_draft *draft, struct sl_err 
 
     SL_TRY(sl_testimony_wiped_buf_new(TEXT_READ_MAX, &input, err));
     SL_TRY(sl_file_read(draft->sl, "-", _("typed text"), &input, err));
-    if (sl_testimony_has_age_file(sl_buf_view(&input)))
-        return sl_testimony_decrypt_message_into_draft(draft, sl_buf_view(&input), err);
+    const size_t first = draft->mail.count; /* "-" may be given twice. */
+    SL_TRY(sl_age_scan_list(sl_buf_view(&input), &draft->mail, err));
+    sl_testimony_warn_of_container(draft->sl, _("the typed text"), sl_buf_view(&input));
+    if (draft->mail.count > first)
+        return first == 0 ? sl_testimony_decrypt_found_file(draft, &draft->mail, 0, err) : SL_OK;
     if (draft->from_terminal)
         warn_of_truncated_lines(draft, sl_buf_view(&input));
     return sl_testimony_draft_add_text(draft, sl_buf_view(&input), _("the typed text"), err);

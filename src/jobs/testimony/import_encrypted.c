@@ -8,18 +8,21 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/fields.h"
 #include "base/message.h"
 #include "context/incoming.h"
 #include "context/stream.h"
 #include "crypto/age_stream.h"
-#include "testimony/find_encrypted.h"
+#include "crypto/armor.h"
 #include "testimony/internal.h"
 #include "testimony/tar_reader.h"
+#include "text/container.h"
 #include "text/text.h"
 
 #define TEXT_BYTES_MAX  (1u << 20)
 #define CHUNK_BYTES     ((size_t)2 * SL_AGE_CHUNK_BYTES)
 #define PLAINTEXT_BYTES (2 * CHUNK_BYTES + SL_AGE_STREAM_SLACK)
+#define START_BYTES     512u /* enough to recognise an archive */
 #define TEXT_NAME       "text.txt"
 
 /* ---- Extracting the tar archive ---- */
@@ -158,37 +161,20 @@ static sl_rc decrypt_tar_bytes_into_draft(struct sl_testimony_draft *draft, stru
     return finish_import(&importer, err);
 }
 
-sl_rc sl_testimony_decrypt_message_into_draft(struct sl_testimony_draft *draft, struct sl_view text,
-                                              struct sl_err *err)
+sl_rc sl_testimony_decrypt_found_file(struct sl_testimony_draft *draft,
+                                      const struct sl_age_scan *mail, size_t index,
+                                      struct sl_err *err)
 {
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(text.len));
+    sl_rc rc = sl_age_scan_check(&mail->files[index], err);
 
-    sl_rc rc = sl_testimony_extract_nth(text, 0, &bytes, err);
-    if (rc == SL_E_MISSING)
-        SL_TRY(sl_testimony_refuse_lone_end_line(text, err));
     if (rc == SL_OK)
-        rc = decrypt_tar_bytes_into_draft(draft, sl_buf_view(&bytes), err);
-    if ((rc == SL_E_USAGE || rc == SL_E_BROKEN) && !sl_text_is_binary_age_file(text))
+        rc = decrypt_tar_bytes_into_draft(draft, mail->files[index].bytes, err);
+    if (rc != SL_OK && index == 0 && (mail->count > 1 || mail->copies_differ))
         return sl_note(
             err, rc,
             _("reading the first encrypted message\n"
               "  if the input has other messages or text, save and add each separately"));
-    SL_TRY(rc);
-    bytes.len = 0;
-    if (draft->mail.at != NULL || sl_testimony_extract_nth(text, 1, &bytes, NULL) == SL_E_MISSING)
-        return SL_OK;
-    SL_TRY(sl_testimony_wiped_buf_new(text.len, &draft->mail, err));
-    return sl_buf_put(&draft->mail, text, err);
-}
-
-sl_rc sl_testimony_decrypt_nth_block_into_draft(struct sl_testimony_draft *draft,
-                                                struct sl_view mail, size_t index,
-                                                struct sl_err *err)
-{
-    SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_TEXT_OUTPUT_MAX(mail.len));
-
-    SL_TRY(sl_testimony_extract_nth(mail, index, &bytes, err));
-    return decrypt_tar_bytes_into_draft(draft, sl_buf_view(&bytes), err);
+    return rc;
 }
 
 static sl_rc decrypt_tar_stream_into_draft(struct sl_testimony_draft *draft,
@@ -207,27 +193,107 @@ static sl_rc decrypt_tar_stream_into_draft(struct sl_testimony_draft *draft,
     return finish_import(&importer, err);
 }
 
+/* ---- Reading an input file ---- */
+
+static bool begins_with_age_file(struct sl_view start)
+{
+    return sl_text_is_binary_age_file(start) || sl_field_has_prefix(start, SL_ARMOR_BEGIN);
+}
+
+static sl_rc read_start(const struct sl_stream_in *in, size_t limit, struct sl_buf *ret,
+                        struct sl_err *err)
+{
+    const size_t len = in->bytes < limit ? (size_t)in->bytes : limit;
+
+    SL_TRY(sl_testimony_wiped_buf_new(len + 1, ret, err));
+    const ssize_t got = sl_os_pread_all(in->os, in->fd, ret->at, len, 0);
+    if (got < 0)
+        return sl_fail_errno(err, _("cannot read '%s'"), in->display_name.text);
+    ret->len = (size_t)got;
+    return SL_OK;
+}
+
+/* A large file is searched only if it begins like a text. Most recordings have zero bytes near
+ * their start. So has UTF-16, after its byte order mark. A large age file is streamed instead. */
+static bool may_be_message(struct sl_view start, uint64_t bytes)
+{
+    if (bytes <= TEXT_BYTES_MAX)
+        return true;
+    if (begins_with_age_file(start))
+        return !sl_text_is_binary_age_file(start) && bytes <= SL_ARMOR_TEXT_INPUT_MAX;
+    return memchr(start.at, '\0', start.len) == NULL || sl_field_has_prefix(start, "\xff\xfe") ||
+           sl_field_has_prefix(start, "\xfe\xff");
+}
+
+static void warn_of_unsearched_input(struct sl *sl, const char *name)
+{
+    sl_log(sl, SL_SAY_WARNING,
+           _("'%s' is not fully searched for encrypted testimony: archives, documents and very "
+             "long messages are not unpacked\n"
+             "  if it contains one, extract it or save it as plain text, and add that file"),
+           name);
+}
+
+void sl_testimony_warn_of_container(struct sl *sl, const char *name, struct sl_view input)
+{
+    if (sl_container_find(input) != SL_CONTAINER_NONE)
+        warn_of_unsearched_input(sl, name);
+}
+
+/* A damaged text counts, so that it is refused while the witness can still send it again. A message
+ * over the size limit is judged by its start, and refused when it is decrypted. */
+sl_rc sl_testimony_is_encrypted_file(struct sl *sl, const char *path, bool *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
+    SL_AUTO_CLEAR(age_scan) scan = { 0 };
+    SL_AUTO_WIPED text = { 0 };
+
+    if (!sl_stream_is_stdio_path(path))
+        SL_TRY(sl_stream_in_open(sl, path, &in, err));
+    *ret = false;
+    /* Input from a pipe or from memory is examined when the draft reads it. */
+    if (in.fd < 0 || in.bytes == 0)
+        return SL_OK;
+    SL_TRY(read_start(&in, START_BYTES, &text, err));
+    const bool is_message = may_be_message(sl_buf_view(&text), in.bytes);
+    if (is_message) {
+        sl_testimony_wiped_buf_clear(&text);
+        SL_TRY(read_start(&in, SL_ARMOR_TEXT_INPUT_MAX, &text, err));
+        SL_TRY(sl_age_scan_list(sl_buf_view(&text), &scan, err));
+    }
+    *ret = scan.count > 0 || begins_with_age_file(sl_buf_view(&text));
+    if (is_message && text.len < in.bytes)
+        warn_of_unsearched_input(sl, in.display_name.text);
+    else if (scan.count == 0 || scan.files[0].state != SL_AGE_SCAN_CONTAINER)
+        sl_testimony_warn_of_container(sl, in.display_name.text, sl_buf_view(&text));
+    return SL_OK;
+}
+
 sl_rc sl_testimony_decrypt_file_into_draft(struct sl_testimony_draft *draft, const char *path,
                                            struct sl_err *err)
 {
     SL_AUTO_CLEAR(incoming) text = { 0 };
     SL_AUTO_CLEAR(stream_in) in = { .fd = -1 };
+    SL_AUTO_WIPED start = { 0 };
+    sl_rc rc = SL_OK;
 
     SL_TRY(sl_stream_in_open(draft->sl, path, &in, err));
-    sl_rc rc = SL_OK;
-    bool may_be_message = false;
-    SL_TRY(sl_testimony_may_be_message(&in, &may_be_message, err));
-    if (may_be_message) {
+    SL_TRY(read_start(&in, START_BYTES, &start, err));
+    if (may_be_message(sl_buf_view(&start), in.bytes)) {
         rc = sl_incoming_read_stream(draft->sl, &in, SL_INCOMING_ANY, 0, &text, err);
         if (rc == SL_E_BROKEN)
             return sl_note(err, rc,
                            _("searching for testimonies\n"
                              "  save each as a separate file, with nothing before its BEGIN line"));
         SL_TRY(rc);
-        rc = sl_testimony_decrypt_message_into_draft(draft, text.bytes, err);
+        SL_TRY(sl_age_scan_list(text.bytes, &draft->mail, err));
+        /* Without any file, the input has only a BEGIN line. */
+        rc = draft->mail.count > 0
+                 ? sl_testimony_decrypt_found_file(draft, &draft->mail, 0, err)
+                 : sl_age_scan_check(&(struct sl_age_scan_file){ SL_AGE_SCAN_CUT, .armored = true },
+                                     err);
         /* A large damaged age file has the same exit code whether or not it is streamed. */
-        if (rc == SL_E_USAGE && in.bytes > SL_TESTIMONY_SMALL_FILE_MAX &&
-            sl_testimony_begins_with_age_file(text.bytes)) {
+        if (rc == SL_E_USAGE && in.bytes > TEXT_BYTES_MAX && begins_with_age_file(text.bytes)) {
             rc = SL_E_BROKEN;
             if (err != NULL)
                 err->rc = rc;

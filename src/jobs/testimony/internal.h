@@ -13,6 +13,7 @@
 #include "format/testimony.h"
 #include "journal/decisions.h"
 #include "testimony/timestamps.h"
+#include "text/age_scan.h"
 
 #define SL_ID_DIGITS_MIN        6u   /* minimum digits of an id that select a testimony */
 #define SL_ATTACHMENT_NAME_TEXT 24u  /* "123.jpeg" with NUL */
@@ -54,9 +55,9 @@ struct sl_testimony_draft {
     struct sl_buf text; /* as it will be submitted */
     struct sl_testimony_attachment *files;
     size_t file_count, file_capacity;
-    const char *ram_dir; /* RAM-only folder for temporary files, or NULL */
-    bool from_terminal;  /* standard input is a terminal */
-    struct sl_buf mail;  /* the message that held this armored testimony, if more follow in it */
+    const char *ram_dir;     /* RAM-only folder for temporary files, or NULL */
+    bool from_terminal;      /* standard input is a terminal */
+    struct sl_age_scan mail; /* the age files of a message; this testimony is the first */
     /* an existing folder, used as the nominal source of the roll of attachments */
     const char *source_dir;
 };
@@ -84,18 +85,16 @@ sl_rc sl_testimony_hash_attachment(struct sl_testimony_draft *draft,
  * in a message. */
 sl_rc sl_testimony_is_encrypted_file(struct sl *sl, const char *path, bool *ret,
                                      struct sl_err *err);
-bool sl_testimony_has_age_file(struct sl_view text);
 /* Decrypt such input into the testimony, whose locker becomes the one that decrypted it.
  * SL_E_REFUSED: no locker that is unlocked in this home can decrypt it. */
 sl_rc sl_testimony_decrypt_file_into_draft(struct sl_testimony_draft *draft, const char *path,
                                            struct sl_err *err);
-sl_rc sl_testimony_decrypt_message_into_draft(struct sl_testimony_draft *draft, struct sl_view text,
-                                              struct sl_err *err);
-/* The same for armored block number `index` (from 0) in another testimony's `mail`. SL_E_MISSING:
- * there are not that many. */
-sl_rc sl_testimony_decrypt_nth_block_into_draft(struct sl_testimony_draft *draft,
-                                                struct sl_view mail, size_t index,
-                                                struct sl_err *err);
+/* The same for file number `index` (from 0) of a message. */
+sl_rc sl_testimony_decrypt_found_file(struct sl_testimony_draft *draft,
+                                      const struct sl_age_scan *mail, size_t index,
+                                      struct sl_err *err);
+/* Warns if the input is or has an archive or a document, in which a testimony would stay unread. */
+void sl_testimony_warn_of_container(struct sl *sl, const char *name, struct sl_view input);
 
 /* Encrypt each attachment to one recipient, so that nobody on this machine can read the copies in
  * the key folder. */

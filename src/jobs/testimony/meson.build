@@ -21,7 +21,6 @@ sources = files(
   'export_proof_pages.c',
   'export_scrub.c',
   'find_by_id.c',
-  'find_encrypted.c',
   'import_encrypted.c',
   'list_show.c',
   'withdrawal_majority.c',

@@ -10,6 +10,7 @@
 
 #include "checklist/internal.h"
 #include "context/incoming.h"
+#include "text/age_scan.h"
 #include "text/text.h"
 
 void sl_checklist_add_import_to_report(struct sl_checklist_cmd *cmd, const char *kind,
@@ -136,13 +137,14 @@ static sl_rc import_keeper_invitation(struct file_import *import, struct sl_err 
 }
 
 /* A trustee who has a key folder may accept with a reply file of `safelight mail`. */
-static sl_rc carry_reply_file_to_keepers(void *ctx, struct sl_view part, struct sl_err *err)
+static sl_rc carry_reply_file_to_keepers(void *ctx, const struct sl_age_scan_file *file,
+                                         struct sl_err *err)
 {
     struct sl_checklist_cmd *cmd = ctx;
-    const struct sl_memory_file files[] = { { .path = "reply", .bytes = part }, { 0 } };
+    const struct sl_memory_file files[] = { { .path = "reply", .bytes = file->bytes }, { 0 } };
     struct sl_mail_report result;
 
-    if (!cmd->list->created || !sl_text_is_binary_age_file(part))
+    if (!cmd->list->created || file->state == SL_AGE_SCAN_CONTAINER)
         return SL_OK;
     SL_AUTO_CLEAR(memory_files) registered = sl_memory_files_register(cmd->sl, files);
     SL_TRY(sl_mail_carry(registered.sl, &cmd->at, files[0].path, &result, err));
@@ -154,15 +156,14 @@ static sl_rc import_all_texts_and_save_checklist(struct sl_checklist_cmd *cmd, s
                                                  struct sl_err *err)
 {
     struct file_import import = { .cmd = cmd, .file = file };
+    const struct sl_age_scanner replies = { carry_reply_file_to_keepers, cmd, .binary_only = true };
     struct sl_err cause = { 0 };
 
     import_texts_of_kind(&import, SL_ARMOR_TEXT_CONTACT);
     import_texts_of_kind(&import, SL_ARMOR_TEXT_REQUEST);
     import_texts_of_kind(&import, SL_ARMOR_TEXT_ANSWER);
     keep_first_error_warn_of_rest(&import, import_keeper_invitation(&import, &cause), &cause);
-    keep_first_error_warn_of_rest(
-        &import, sl_text_for_each_mail_part(file, carry_reply_file_to_keepers, cmd, &cause),
-        &cause);
+    keep_first_error_warn_of_rest(&import, sl_age_scan_each(replies, file, &cause), &cause);
     SL_TRY(sl_checklist_save_set_hold_and_prune(cmd, err));
     if (import.first_error.rc != SL_OK)
         return sl_fail_from(err, import.first_error.rc, &import.first_error);
