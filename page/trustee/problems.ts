@@ -36,6 +36,7 @@ const SENTENCES: Record<string, () => string> = {
     "for-another": () => _("This invitation is for another key. If you opened the right key file, call the administrator now and say so: somebody may have replaced your contact file."),
     "not-trustee": () => _("This invitation is for a member of the crew, not for a trustee. It needs a computer with Safelight. Ask the administrator which role you should have."),
     "bad-invitation": () => _("Stop. This invitation is not valid, so nothing was accepted. Call the administrator and say so."),
+    "newer-version": () => _("This needs a newer version of Safelight."),
     "bad-share": () => _("Stop. Your share of the key is not valid. Nothing was accepted. Call the other trustees and tell them."),
     "not-accepted": () => _("This key file does not belong to a film. Choose the one that you saved when you accepted your invitation, or accept the invitation first."),
     "is-card": () => _("This is a person's contact file, not a request."),

@@ -53,12 +53,15 @@ static const char *decrypt_and_check_invitation(struct sl_view encrypted,
     struct sl_age_identity *const identities[] = { current_trustee.identity };
     uint8_t own_public_key[SL_SIGN_PUBLIC_BYTES];
     struct sl_sign_key signing_key = { 0 };
+    struct sl_err err = { 0 };
 
     sl_rc rc = sl_age_decrypt_to_secret(encrypted, identities, 1, &invitation->plaintext, NULL);
     if (rc != SL_OK)
         return rc == SL_E_SYSTEM ? "memory" : rc == SL_E_REFUSED ? "for-another" : "changed";
     rc = sl_invitation_read(sl_secret_expose(invitation->plaintext), &invitation->fields,
-                            &invitation->setup, NULL);
+                            &invitation->setup, &err);
+    if (sl_meaning_has_kind(&err.meaning, "newer-version"))
+        return "newer-version";
     if (rc == SL_OK)
         rc = sl_contact_derive_sign_key(current_trustee.identity, &signing_key, NULL);
     if (rc != SL_OK)

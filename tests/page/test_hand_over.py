@@ -257,6 +257,9 @@ def shows_nothing_of_what_is_wrong(reza: Director) -> Iterator[str]:
     reza.person.open(reza.top / "reza.invite", reza.key)
     if (said := reza.hears()) != "not-trustee":
         yield f"an invitation for the crew: {said}"
+    reza.person.open(reza.age(b"SLINVIT\n\x09\0\0\0", "later.invite", "--armor"), reza.key)
+    if (said := reza.hears()) != "newer-version":
+        yield f"an invitation of a later version: {said}"
 
 
 def reads_a_file_that_goes_away(reza: Director) -> Iterator[str]:

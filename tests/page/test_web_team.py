@@ -24,6 +24,8 @@ class TeamSteps(Steps):
         if screen in ("kit-place", "kit-made", "grants", "replace-trustee"):
             super().at(screen)
         self.user.has(f"#at-{screen}")
+        if screen == "kit-made":
+            self.user.reads("or newer. An older version may refuse them.")
 
 
 def open_team(laptop: Laptop) -> tuple[Window, Steps]:
@@ -62,6 +64,7 @@ def two_people_of_one_name_are_invited_and_one_is_seized(laptop: Laptop) -> None
         steps.confirm("contact-code", code)
         steps.click("grants", "#locker-0")
         window.click("[type=submit]")
+        window.reads("or newer. An older version may refuse them.")
         steps.save("invited", top / f"{who}.invite")
         laptop.say(who, "person", "accept", f"{who}.invite")
     first, second = (holders(laptop)[name]["key"] for name in ("Ali", "Ali-2"))

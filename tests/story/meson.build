@@ -75,6 +75,7 @@ foreach story, suites : {
   '82-people-bad-input': ['asan'],
   '83-bundles': ['long'],
   '83-kits': ['long'],
+  '83-versions': ['main'],
   '84-passphrase-change': ['long'],
   '84-passphrase-cost': ['main'],
   '85-entries': ['long'],

@@ -21,7 +21,7 @@ import {
     type Holder, type ListedKit, type ListedPerson, type OldKits, type Seizure,
 } from "./answers";
 import { eachField, makeCrewKit } from "./kit";
-import { decisionColumns, neededVersion, failureBox } from "./parts";
+import { decisionColumns, failureBox, neededVersion } from "./parts";
 import { takeOffice } from "./propose";
 import { readLockers } from "./request";
 import { distinctName, holderRole } from "./roster";

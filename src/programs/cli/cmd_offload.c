@@ -28,7 +28,7 @@ const char *sl_cmd_offload_help(void)
              "\n"
              "Plug in the card and the disks, and type `safelight offload`. Format the card\n"
              "only if the last line says \"safe to format\". After an interruption, run the same\n"
-             "command again. You can also name the card, its locker and its roll:\n"
+             "command again. You can also name the card (with a kit, add --kit FILE):\n"
              "\n"
              "example: safelight offload /media/card --to camera --roll A001\n"
              "\n"

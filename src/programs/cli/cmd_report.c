@@ -16,7 +16,7 @@ const char *sl_cmd_report_help(void)
              "\n"
              "Shows the current verdict, the card's clips, sizes and hashes, and its keepers.\n"
              "\n"
-             "example: safelight report camera/A001 --out reports\n"
+             "example: safelight report camera/A001 --out .\n"
              "\n"
              "usage: safelight report ROLL... [--out DIR] [--kind KIND] [--report-pictures]\n"
              "       safelight report --day DAY [ROLL...] [--out DIR] [--kind KIND]\n"

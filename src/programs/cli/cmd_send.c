@@ -20,7 +20,7 @@ const char *sl_cmd_send_help(void)
     return _("send waiting data to its keepers, or footage abroad in parcels\n"
              "\n"
              "`safelight send` updates each disk that was away, and sends the data that waits\n"
-             "on this machine. Use the kit or key folder that did the offload.\n"
+             "on this machine. If a kit did the offload, add --kit FILE.\n"
              "\n"
              "example: safelight send\n"
              "example: safelight send --parcels parcels\n"

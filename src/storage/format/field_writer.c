@@ -111,10 +111,13 @@ sl_rc sl_field_read_magic_upto(struct sl_cur *c, const char *magic, uint32_t new
             what);
     /* An unknown version is refused before any other field is checked, and the message names it
      * (FORMAT-3). */
-    if (*version < SL_FORMAT_VERSION || *version > newest)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("%s has format version %u, but the newest supported version is %u"), what,
-                       *version, newest);
+    if (*version > newest)
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("newer-version"),
+                          _("%s is from a newer Safelight (format version %u)\n"
+                            "  update Safelight, and try again"),
+                          what, *version);
+    if (*version == 0)
+        return sl_fail(err, SL_E_BROKEN, _("%s is damaged: it has format version 0"), what);
     return SL_OK;
 }
 

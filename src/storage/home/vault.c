@@ -21,6 +21,7 @@
 #define HEADER_V1            "safelight-home 1"
 #define HEADER_V2_SUCCESSORS "safelight-home 2"
 #define HEADER_V3_BUNDLE     "safelight-home 3"
+#define NEWEST_VERSION       3u
 
 sl_rc sl_vault_new(struct sl_vault **ret, struct sl_err *err)
 {
@@ -542,6 +543,20 @@ static bool successors_match_vault_version(const struct sl_vault *v, bool is_ver
            successors->quorum[15] == successors->count;
 }
 
+static sl_rc fail_unknown_header(struct sl_view header, struct sl_err *err)
+{
+    const bool is_vault = sl_view_is(sl_view_until(&header, ' '), "safelight-home");
+    const uint64_t version = sl_view_number(header);
+
+    if (is_vault && version > NEWEST_VERSION && version <= UINT32_MAX)
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("newer-version"),
+                          _("%s is from a newer Safelight (format version %u)\n"
+                            "  update Safelight, and try again"),
+                          _("this kit or key folder"), (unsigned)version);
+    return sl_fail_as(err, SL_E_BROKEN, SL_TAG("key-damaged"),
+                      _("this kit or key folder is damaged: its first line is not recognised"));
+}
+
 sl_rc sl_vault_parse(struct sl_view text, struct sl_vault **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(vault) *v = NULL;
@@ -551,9 +566,7 @@ sl_rc sl_vault_parse(struct sl_view text, struct sl_vault **ret, struct sl_err *
     bool is_version_2 = sl_view_is(header, HEADER_V2_SUCCESSORS);
     const bool is_version_3 = sl_view_is(header, HEADER_V3_BUNDLE);
     if (!is_version_2 && !is_version_3 && !sl_view_is(header, HEADER_V1))
-        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("key-damaged"),
-                          _("this key folder is damaged, or from a newer Safelight: it is not in "
-                            "format version 1, 2 or 3"));
+        return fail_unknown_header(header, err);
     SL_TRY(sl_vault_new(&v, err));
     while (text.len > 0) {
         line_number++;
