@@ -144,6 +144,24 @@ static void offload__names_every_bad_clip_in_one_run(void)
     world_end(&w);
 }
 
+static void rescued_files__do_not_take_the_names_of_others(void)
+{
+    static struct world_os os;
+    struct world w;
+
+    begin(&w, &os);
+    world_file(&w, "card/CLIP/C0001.partly.MP4", 8, CLIP);
+    world_file(&w, "card/partly.txt", 9, CLIP);
+    places[0] = (struct bad){ "C0001.MP4", 0, 4096, 0, 0 };
+    CHECK_EQ(world_offload(&w, &os.fault.os, "A001", NULL), SL_E_UNSAFE);
+    CHECK_EQ(world_restore(&w, NULL, "camera/A001", "back", NULL), SL_OK);
+    CHECK(has_gap(&w, "card/CLIP/C0001.partly.MP4", "back/CLIP/C0001.partly.MP4", 0, 0));
+    CHECK(has_gap(&w, "card/partly.txt", "back/partly.txt", 0, 0));
+    CHECK(has_gap(&w, "card/CLIP/C0001.MP4", "back/CLIP/C0001.partly2.MP4", 0, 4096));
+    CHECK(holds(&w, "back/partly2.txt", "    0 - 4096\n"));
+    world_end(&w);
+}
+
 static sl_rc take_whole(void *who, const char *asked, const char *whole, bool *take,
                         struct sl_err *err)
 {
@@ -341,6 +359,7 @@ int main(void)
 {
     static const struct check_case cases[] = {
         CASE(offload__names_every_bad_clip_in_one_run),
+        CASE(rescued_files__do_not_take_the_names_of_others),
         CASE(offload__in_a_better_reader_is_safe),
         CASE(unreadable_area__does_not_make_a_roll_misread),
         CASE(offload__goes_past_a_folder_that_cannot_be_read),

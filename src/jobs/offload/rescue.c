@@ -175,6 +175,14 @@ sl_rc sl_unreadable_rescue_read(struct rescue *r, uint64_t at, const struct iove
 
 /* ---- recovering each file in turn ---- */
 
+/* A file that cannot be opened is not in the roll either, so its name is free. */
+static bool is_name_taken(struct offload *o, const char *path)
+{
+    SL_AUTO_FD existing = { o->os, sl_card_open_path(o->card, sl_view_of(path), O_NONBLOCK) };
+
+    return existing.fd >= 0;
+}
+
 /* MVI_0001.MP4 becomes "MVI_0001.partly.MP4", or "MVI_0001.partly2.MP4" if the card already has
  * that name. */
 static bool make_recovered_file_name(struct offload *o, const char *path, char ret[SL_PATH_MAX + 1])
@@ -191,8 +199,7 @@ static bool make_recovered_file_name(struct offload *o, const char *path, char r
                            path + stem_len);
         if (len < 0 || (unsigned)len > SL_PATH_MAX)
             return false;
-        SL_AUTO_FD existing = { o->os, sl_card_open_path(o->card, sl_view_of(ret), O_PATH) };
-        if (existing.fd < 0)
+        if (!is_name_taken(o, ret))
             return true;
     }
     return false;
@@ -332,12 +339,8 @@ static sl_rc add_gap_list_file_to_roll(struct offload *o, struct sl_err *err)
     r->ended = true;
     if (o->unreadable.omitted > 0)
         SL_TRY(append_to_gap_list(r, "and more, which had no room here\n", err));
-    for (unsigned i = 2; i < 100; i++) {
-        SL_AUTO_FD existing = { o->os, sl_card_open_path(o->card, sl_view_of(path), O_PATH) };
-        if (existing.fd < 0)
-            break;
+    for (unsigned i = 2; i < 100 && is_name_taken(o, path); i++)
         (void)snprintf(path, sizeof path, PARTLY "%u.txt", i);
-    }
     stamp.size = sl_scratch_bytes(r->gap_list.content);
     point_reader_at_generated_file(o, &r->gap_list, path, &stamp, 0644);
     return SL_OK;
