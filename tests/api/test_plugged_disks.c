@@ -6,6 +6,7 @@
 
 #include "check.h"
 #include "context/library_state.h"
+#include "fake/os_fault.h"
 #include "fake/plugged_disks.h"
 
 #define SHOWN_MAX 8u
@@ -258,6 +259,84 @@ static void plugged__memory_is_no_disk(void)
     folder_remove(top);
 }
 
+static struct os_fault fault;
+
+static int failing_space_of_disk(void *self, int fd, struct sl_os_space *ret)
+{
+    return fault_step(self, CALL_SPACE, fd) < 0 ? -1 : space_of_disk(NULL, fd, ret);
+}
+
+static void fail_call(uint64_t number)
+{
+    os_fault_start(&fault,
+                   FAULT_BIT(CALL_OPEN) | FAULT_BIT(CALL_READ) | FAULT_BIT(CALL_LIST) |
+                       FAULT_BIT(CALL_FSTATAT) | FAULT_BIT(CALL_SPACE),
+                   FAULT_ERRNO, number, EIO);
+    os = fault.os;
+    os.space = failing_space_of_disk;
+    plugged_begin(&os, top);
+}
+
+/* Setup would offer a disk without keepers for the key. */
+static void plugged__a_read_error_hides_no_disk_or_keeper(void)
+{
+    uint64_t number = 0;
+
+    begin();
+    plugged_add("/media/ana/RED", "ext4");
+    plugged_make("/media/ana/RED/film/0123456789abcdef0123456789abcdef/f");
+    do {
+        fail_call(++number);
+        CHECK(list() != SL_OK ||
+              (shown.count == 1 && (shown.is[0].keepers == 1 || shown.is[0].trouble[0] != '\0')));
+    } while (os_fault_hit(&fault));
+    CHECK(number > 10 && shown.is[0].keepers == 1);
+    folder_remove(top);
+}
+
+static void note_message(void *said, enum sl_level, const char *)
+{
+    *(bool *)said = true;
+}
+
+static void check_that_no_error_selects_the_other_kit(sl_rc undisturbed)
+{
+    const struct sl_home_at at = { .home = "/mnt/home" };
+    uint64_t number = 0;
+    sl_rc rc = SL_OK;
+
+    plugged_add("/media/ana/STICK", "vfat");
+    put("/media/ana/STICK", "stranger.kit");
+    do {
+        bool said = false;
+        struct sl_talk talk = { .who = &said, .say = note_message };
+        struct sl *sl = NULL;
+        char kit[SL_KIT_PATH_BYTES] = "";
+        fail_call(++number);
+        CHECK_EQ(sl_library_start_with_os(&os, &talk, &sl, NULL), SL_OK);
+        rc = sl_kit_find(sl, &at, NULL, kit, NULL);
+        sl_end(sl);
+        CHECK(kit[0] == '\0' || (said && undisturbed != SL_OK));
+    } while (os_fault_hit(&fault));
+    CHECK_EQ(rc, undisturbed);
+}
+
+static void default_kit__never_replaces_an_unreadable_production(void)
+{
+    begin();
+    put("/mnt/home/productions/film", "vault.age");
+    check_that_no_error_selects_the_other_kit(SL_OK);
+    folder_remove(top);
+}
+
+static void default_kit__does_not_silently_replace_an_unreadable_kit(void)
+{
+    begin();
+    put("/mnt/home", "film.kit");
+    check_that_no_error_selects_the_other_kit(SL_E_USAGE);
+    folder_remove(top);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -272,6 +351,9 @@ int main(void)
         CASE(plugged__warns_of_a_disk_that_is_ntfs_or_read_only),
         CASE(plugged__shows_once_what_is_mounted_twice_and_says_what_is_shut),
         CASE(plugged__memory_is_no_disk),
+        CASE(plugged__a_read_error_hides_no_disk_or_keeper),
+        CASE(default_kit__never_replaces_an_unreadable_production),
+        CASE(default_kit__does_not_silently_replace_an_unreadable_kit),
     };
     return check_run(cases, sizeof cases / sizeof *cases);
 }

@@ -6,7 +6,9 @@
  * The mount point can contain a disk's label, which is untrusted; spaces appear as "\040".
  */
 #include "base/mounts.h"
+#include "base/message.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
@@ -131,6 +133,9 @@ sl_rc sl_mounts_read(const struct sl_os *os, struct sl_mounts *ret, struct sl_er
     while (f.fd >= 0 && (got = os->read(os->self, f.fd, chunk, sizeof chunk)) > 0 &&
            ret->text.len + (size_t)got <= TABLE_BYTES_MAX)
         SL_TRY(sl_buf_put(&ret->text, (struct sl_view){ chunk, (size_t)got }, err));
+    /* A system may have no table, or hide it from a confined program. */
+    if (got < 0 || (f.fd < 0 && errno != ENOENT && errno != EACCES))
+        return sl_fail_errno(err, _("cannot read '%s'"), SL_MOUNTS_TABLE_PATH);
     return SL_OK;
 }
 

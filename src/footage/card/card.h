@@ -174,6 +174,10 @@ struct sl_card_unread {
 struct sl_card_unread sl_card_find_unread_data(const struct sl_card *card,
                                                const struct sl_card_totals *walked);
 
+/* Returns whether this errno indicates an unreadable area. Devices, drivers and file systems use
+ * different codes for that. */
+bool sl_card_is_media_errno(int errnum);
+
 /* After a read error, returns whether the card itself is gone (removed, or its reader failed). It
  * tests this by reading a location that was readable when the card was identified. */
 bool sl_card_is_gone(struct sl_card *card);

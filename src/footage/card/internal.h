@@ -39,10 +39,6 @@ struct sl_card {
     bool omits_os_files;  /* set by sl_card_set_listing_options() */
 };
 
-/* Returns whether this errno indicates an unreadable area. Devices, drivers and file systems use
- * different codes for that. */
-bool sl_card_is_media_errno(int errnum);
-
 struct sl_card_folder {            /* a folder that the walk is inside */
     struct sl_external_sort names; /* each NUL-terminated */
     size_t count, next;

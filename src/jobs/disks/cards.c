@@ -7,6 +7,7 @@
 #include <safelight/plugged.h>
 
 #include <dirent.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
@@ -14,6 +15,7 @@
 
 #include "base/disk_kind.h"
 #include "base/file_system.h"
+#include "base/message.h"
 #include "base/mounts.h"
 #include "card/camera.h"
 #include "card/card.h"
@@ -60,9 +62,10 @@ static bool remember_disk_if_new(struct disk_list *list, int fd)
 
 /* ---- Finding keepers' folders ---- */
 
-/* Counts the keepers' folders in `path`, and optionally one level below it. */
+/* Counts the keepers' folders in `path`, and optionally one level below it. Sets *unread if a
+ * fault of the disk may hide one. */
 static unsigned count_keeper_folders(const struct sl_os *os, struct sl_card *card, const char *path,
-                                     bool search_subfolders)
+                                     bool search_subfolders, struct sl_err *unread)
 {
     struct sl_os_entry names[DIR_BATCH_SIZE];
     struct sl_view path_view = sl_view_of(path);
@@ -79,9 +82,11 @@ static unsigned count_keeper_folders(const struct sl_os *os, struct sl_card *car
                 sl_card_is_keeper_folder(os, card, search_subfolders ? names[i].name : child))
                 count++;
             else if (search_subfolders)
-                count += count_keeper_folders(os, card, names[i].name, false);
+                count += count_keeper_folders(os, card, names[i].name, false, unread);
         }
     }
+    if ((dir.fd < 0 || got < 0) && sl_card_is_media_errno(errno))
+        (void)sl_fail_errno(unread, _("cannot read '%s'"), sl_printable(path).text);
     return count;
 }
 
@@ -215,11 +220,13 @@ static sl_rc inspect_and_report_mounted_disk(void *ctx, const char *folder, stru
     struct sl_err cause = { 0 }, warning = { 0 };
 
     sl_rc rc = sl_card_open(os, folder, &card, &cause);
+    if (rc == SL_OK && os->space(os->self, sl_card_fd(card), &space) != 0)
+        rc = sl_fail_errno(&cause, _("cannot read '%s'"), sl_printable(folder).text);
     if (rc == SL_E_MISSING) /* The disk was unplugged, or another file system is mounted over it. */
         return SL_OK;
     if (rc == SL_OK) {
         int root_fd = sl_card_fd(card);
-        if (!remember_disk_if_new(list, root_fd) || os->space(os->self, root_fd, &space) != 0)
+        if (!remember_disk_if_new(list, root_fd))
             return SL_OK;
         /* If the disk's size is unknown, both figures are 0. */
         disk.free_bytes = space.total_bytes > 0 ? space.free_bytes : 0;
@@ -231,9 +238,11 @@ static sl_rc inspect_and_report_mounted_disk(void *ctx, const char *folder, stru
         disk.built_in = kind.built_in;
         disk.system_disk = kind.system;
         disk.needs_unplugging = space.fuse && sl_file_system_needs_unplugging(os, root_fd);
-        disk.keepers = count_keeper_folders(os, card, ".", true);
+        disk.keepers = count_keeper_folders(os, card, ".", true, &cause);
         if (disk.keepers == 0 && !kind.system)
-            rc = detect_camera_and_roll_name(list->sl, card, &notices, &disk, &cause);
+            rc = cause.rc != SL_OK
+                     ? cause.rc
+                     : detect_camera_and_roll_name(list->sl, card, &notices, &disk, &cause);
         SL_TRY(sl_check_cancelled(list->sl, err));
         if (rc == SL_OK && space.in_memory && !disk.card)
             return SL_OK;

@@ -6,12 +6,16 @@
  */
 #include <safelight/plugged.h>
 
+#include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/message.h"
 #include "base/mounts.h"
+#include "base/path_probe.h"
+#include "card/card.h"
 #include "context/production.h"
 #include "members/identity.h"
 
@@ -19,25 +23,26 @@
 #define KIT_LIST_BYTES 300u
 
 struct kit_search {
-    const struct sl_os *os;
+    struct sl *sl;
     const char *card;
     sl_kit_each *callback;
     void *ctx;
 };
 
-static bool is_kit_file(const struct sl_os *os, int dir, const char *name)
+/* A kit that cannot be examined still counts, or another one would be used without a question. */
+static bool may_be_kit(const struct sl_os *os, int dir, const char *name)
 {
     size_t len = strlen(name);
     struct stat st;
 
     return len > 4 && name[0] != '.' && strcmp(name + len - 4, ".kit") == 0 &&
-           os->fstatat(os->self, dir, name, &st) == 0 && S_ISREG(st.st_mode);
+           (sl_path_stat(os, dir, name, &st, NULL) != SL_OK || S_ISREG(st.st_mode));
 }
 
 static sl_rc search_folder_for_kits(void *ctx, const char *folder, struct sl_err *err)
 {
     const struct kit_search *search = ctx;
-    const struct sl_os *os = search->os;
+    const struct sl_os *os = sl_context_os(search->sl);
     struct sl_os_entry names[DIR_BATCH_SIZE];
     char path[SL_KIT_PATH_BYTES];
     ssize_t got = 0;
@@ -48,9 +53,14 @@ static sl_rc search_folder_for_kits(void *ctx, const char *folder, struct sl_err
     while (dir.fd >= 0 && (got = os->list(os->self, dir.fd, names, DIR_BATCH_SIZE)) > 0)
         for (ssize_t i = 0; i < got; i++) {
             int len = snprintf(path, sizeof path, "%s/%s", folder, names[i].name);
-            if (is_kit_file(os, dir.fd, names[i].name) && len > 0 && (size_t)len < sizeof path)
+            if (may_be_kit(os, dir.fd, names[i].name) && len > 0 && (size_t)len < sizeof path)
                 SL_TRY(search->callback(search->ctx, path, err));
         }
+    if ((dir.fd < 0 || got < 0) && sl_card_is_media_errno(errno)) {
+        struct sl_err cause = { 0 };
+        (void)sl_fail_errno(&cause, _("cannot read '%s'"), sl_printable(folder).text);
+        sl_warn(search->sl, SL_CAUSE(&cause), "%s", cause.text);
+    }
     return SL_OK;
 }
 
@@ -59,13 +69,11 @@ sl_rc sl_kit_list_near(struct sl *sl, const struct sl_home_at *at, const char *c
                        sl_kit_each *callback, void *ctx, struct sl_err *err)
 {
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
-    struct kit_search search = {
-        .os = sl_context_os(sl), .card = card, .callback = callback, .ctx = ctx
-    };
+    struct kit_search search = { .sl = sl, .card = card, .callback = callback, .ctx = ctx };
     char home[SL_KIT_PATH_BYTES];
 
     SL_TRY(sl_production_home_path(at, home, sizeof home, err));
-    SL_TRY(sl_mounts_read(search.os, &mounts, err));
+    SL_TRY(sl_mounts_read(sl_context_os(sl), &mounts, err));
     SL_TRY(search_folder_for_kits(&search, home, err));
     return sl_mounts_each_removable(&mounts, search_folder_for_kits, &search, err);
 }
@@ -98,14 +106,13 @@ static sl_rc increment_production_count(void *ctx, const char *alias, struct sl_
     return SL_OK;
 }
 
-static unsigned count_productions(const struct sl_os *os, const char *path)
+static sl_rc count_productions(const struct sl_os *os, const char *path, unsigned *count,
+                               struct sl_err *err)
 {
     SL_AUTO_FREE(home) *home = NULL;
-    unsigned count = 0;
 
-    if (sl_home_open(os, path, false, &home, NULL) == SL_OK)
-        (void)sl_home_list_productions(home, increment_production_count, &count, NULL);
-    return count;
+    SL_TRY(sl_home_open(os, path, false, &home, err));
+    return sl_home_list_productions(home, increment_production_count, count, err);
 }
 
 sl_rc sl_kit_find(struct sl *sl, const struct sl_home_at *at, const char *card,
@@ -113,9 +120,12 @@ sl_rc sl_kit_find(struct sl *sl, const struct sl_home_at *at, const char *card,
 {
     char home[SL_KIT_PATH_BYTES];
     struct found_kits kits = { .count = 0 };
+    unsigned productions = 0;
 
     SL_TRY(sl_production_home_path(at, home, sizeof home, err));
-    if (count_productions(sl_context_os(sl), home) == 0) {
+    /* If an unreadable key folder counted as empty, a stranger's kit could take its place. */
+    SL_TRY(sl_only_io_error(count_productions(sl_context_os(sl), home, &productions, err)));
+    if (productions == 0) {
         SL_TRY(sl_kit_list_near(sl, at, card, collect_kit_path, &kits, err));
         if (kits.count == 0)
             return sl_fail_as(

@@ -14,6 +14,7 @@
 
 #include "base/disk_kind.h"
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "base/raid_plan.h"
 #include "base/user_paths.h"
 #include "base/windows_paths.h"
@@ -563,12 +564,14 @@ static sl_rc validate_production_name(void *ctx, const char *typed, struct sl_er
     const struct sl_os *os = p->cli->out.os;
     const char *local_home = p->cli->at.home;
     char kit[SL_PATH_MAX + SL_CLI_ANSWER_BYTES + 8u];
-    struct stat st;
+    bool exists = false;
 
     SL_TRY(sl_alias_check(sl_view_of(typed), _("production"), err));
     SL_TRY(sl_windows_check_name(os, sl_view_of(typed), err));
     (void)snprintf(kit, sizeof kit, "%s/%s.kit", local_home != NULL ? local_home : "", typed);
-    if (p->key_disk == 0 || os->fstatat(os->self, SL_OS_CWD, kit, &st) != 0)
+    if (p->key_disk != 0)
+        SL_TRY(sl_path_exists(os, SL_OS_CWD, kit, &exists, err));
+    if (!exists)
         return SL_OK;
     return sl_fail(err, SL_E_USAGE, _("'%s' is another production's kit: type another name"),
                    sl_cli_escape(kit).text);
