@@ -170,14 +170,14 @@ void sl_offload_record_holders(struct offload *o)
         sl_offload_warn_packing_list_not_saved(o, &cause);
 }
 
-static bool can_reach_every_disk(const struct offload *o)
+static bool may_reach_every_disk(const struct offload *o)
 {
     struct sl_own_roll *rolls = NULL;
     size_t count = 0;
     bool found = false;
 
     if (sl_update_list_own_rolls(o->args->home, o->args->vault, &rolls, &count, NULL) != SL_OK)
-        return false;
+        return true;
     for (size_t i = 0; i < count; i++)
         found |=
             sl_id_equal(&rolls[i].roll, &o->state.roll) &&
@@ -194,7 +194,7 @@ void sl_offload_drop_replaced_roll(const struct offload *o)
     const bool keeps_id = o->args->proxy_run != NULL && o->args->proxy_run->chain->next_part > 0;
 
     if (o->args->date_only || keeps_id ||
-        (o->state.complete && !o->misread_pending && can_reach_every_disk(o)))
+        (o->state.complete && !o->misread_pending && may_reach_every_disk(o)))
         return;
     (void)sl_update_drop_roll(o->args->home, o->args->vault, &o->state.roll, NULL);
 }
