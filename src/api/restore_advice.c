@@ -163,8 +163,8 @@ void sl_restore_advice_warn_unsent(struct sl *sl, const struct sl_production *pr
     SL_AUTO_FREE(spool) *spool = NULL;
     bool unsent = false;
 
-    if (j != NULL && sl_spool_open(prod->home, prod->vault, &spool, NULL) == SL_OK &&
-        sl_journal_has_unsent_entries(j, spool, &unsent, NULL) == SL_OK && unsent)
+    if (j != NULL && sl_spool_open_for_reading(prod->home, prod->vault, &spool, NULL) == SL_OK &&
+        spool != NULL && sl_journal_has_unsent_entries(j, spool, &unsent, NULL) == SL_OK && unsent)
         sl_warn(sl, SL_TAG("data-waiting"),
                 _("this key folder's spool has journal entries that no reachable keeper has, and "
                   "the missing footage may be among them\n"

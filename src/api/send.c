@@ -212,7 +212,7 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
-    struct sl_err failure = { 0 };
+    struct sl_err failure = { 0 }, unread = { 0 };
 
     *ret = (struct sl_sent){ 0 };
     if (job->updated != NULL)
@@ -223,8 +223,9 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
     if (job->newer != NULL)
         SL_TRY(use_keepers_of_new_kit(sl, &job->at, job->newer, &prod, err));
     /* Loading the journal sends the waiting entries, so that they arrive before the footage. */
-    if (prod.vault->person != NULL && prod.vault->journal_identity != NULL && !job->dry_run)
-        (void)sl_production_load_and_sync_journal(sl, &prod, false, &j, NULL);
+    if (prod.vault->person != NULL && prod.vault->journal_identity != NULL && !job->dry_run &&
+        sl_production_load_and_sync_journal(sl, &prod, false, &j, &unread) == SL_E_SYSTEM)
+        sl_warn(sl, SL_CAUSE(&unread), "%s", unread.text);
     sl_rc updated = update_disks(sl, job, &prod, &failure);
     if (updated == SL_E_CANCELLED)
         return sl_fail_from(err, updated, &failure);

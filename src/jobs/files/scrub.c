@@ -252,8 +252,12 @@ static void backdate_or_remove_output_folder(const struct scrubber *s)
         return;
     SL_AUTO_FD dir = { os,
                        os->open(os->self, SL_OS_CWD, s->job->out, O_RDONLY | O_DIRECTORY, 0, 0) };
-    if (dir.fd >= 0)
-        (void)os->futimens(os->self, dir.fd, dates);
+    if (dir.fd < 0 || os->futimens(os->self, dir.fd, dates) != 0) {
+        struct sl_err cause = { 0 };
+        (void)sl_fail_errno(&cause, _("cannot set the date of '%s'"),
+                            sl_printable(s->job->out).text);
+        sl_warn(s->sl, SL_CAUSE(&cause), "%s", cause.text);
+    }
 }
 
 static sl_rc scrub_all_files(struct scrubber *s, sl_scrub_each *callback, void *ctx,

@@ -250,7 +250,7 @@ sl_rc sl_proxy_roll_new_if_needed(const struct sl_offload_args *args, bool gener
                                   struct sl_proxy_roll **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(proxy_roll) *proxies = NULL;
-    struct sl_err cause = { 0 };
+    struct sl_err cause = { 0 }, unread = { 0 };
 
     *ret = NULL;
     /* Users arrange their own folders as they like, so those are not searched for a camera's
@@ -264,8 +264,12 @@ sl_rc sl_proxy_roll_new_if_needed(const struct sl_offload_args *args, bool gener
     if (name_rc != SL_OK && generate)
         return sl_fail_from(err, name_rc, &cause);
     derive_proxy_offload_args(proxies, args);
-    /* The card's own offload reports the error if it persists. */
-    if (scan_card_for_clips(proxies, args, NULL) != SL_OK)
+    /* The card's own offload goes on, and reports a wrong path or argument. */
+    const sl_rc scan_rc = scan_card_for_clips(proxies, args, &unread);
+    if (scan_rc == SL_E_SYSTEM || scan_rc == SL_E_RETRY)
+        sl_reporter_warn(args->reporter, SL_TAG("proxies-incomplete", .cause = &unread),
+                         _("the proxy clips could not be stored: %s"), unread.text);
+    if (scan_rc != SL_OK)
         return SL_OK;
     if (name_rc == SL_OK && !args->dry_run)
         load_progress_file(proxies);
