@@ -45,6 +45,7 @@ foreach story, suites : {
   '58-misread': ['long'],
   '58-missing-data': ['long'],
   '58-one-clip': ['long'],
+  '58-read-errors': ['long'],
   '58-find-a-clip': ['main'],
   '59-camera-proxies': ['long'],
   '59-offload-proxy-clips': ['long'],

@@ -4,12 +4,14 @@
  * lists them, then each manifest in that order, checked against the C4 hash that the chain and any
  * parent history record for it. Defects are reported as findings, and reading continues.
  */
+#include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "mhl/internal.h"
 #include "mhl/paths.h"
 #include "mhl/text.h"
@@ -164,17 +166,22 @@ static void clear_folder_hashes(struct history_loader *loader)
 
 /* ---- reading manifest files ---- */
 
-/* Opens a regular file on the card. Returns -1 if there is none at `path`. */
-static int open_regular_file(struct history_loader *loader, struct sl_view path)
+/* Opens a regular file on the card. Otherwise *ret stays closed, and a finding is reported. */
+static sl_rc open_history_file(struct history_loader *loader, struct sl_view path,
+                               enum sl_mhl_finding missing, enum sl_mhl_finding unreadable,
+                               struct sl_fd *ret, struct sl_err *err)
 {
-    const struct sl_os *os = loader->env->os;
-    int fd = sl_card_open_path(loader->env->card, path, O_NOFOLLOW | O_NONBLOCK);
-    struct stat st;
+    struct stat st = { 0 };
 
-    if (fd < 0 || (os->fstat(os->self, fd, &st) == 0 && S_ISREG(st.st_mode)))
-        return fd;
-    (void)os->close(os->self, fd);
-    return -1;
+    ret->fd = sl_card_open_path(loader->env->card, path, O_NOFOLLOW | O_NONBLOCK);
+    const int errnum = ret->fd >= 0 && ret->os->fstat(ret->os->self, ret->fd, &st) == 0 ? 0 : errno;
+    if (errnum == 0 && S_ISREG(st.st_mode))
+        return SL_OK;
+    sl_fd_clear(ret);
+    if (errnum == 0 || errnum == ELOOP || errnum == EXDEV || sl_errno_means_absent(errnum))
+        return report_history_defect(loader, missing, path, "", err);
+    const char *cause = strerrordesc_np(errnum);
+    return report_history_defect(loader, unreadable, path, cause != NULL ? cause : "?", err);
 }
 
 /* Returns the length of `piece` without a final multi-byte character, which may be incomplete. */
@@ -384,11 +391,13 @@ static sl_rc verify_and_index_manifest(struct history_loader *loader, int fd,
 static sl_rc open_and_read_manifest(struct history_loader *loader, struct sl_view path,
                                     struct sl_mhl_chain_link *link, struct sl_err *err)
 {
-    SL_AUTO_FD file = { .os = loader->env->os, .fd = open_regular_file(loader, path) };
+    SL_AUTO_FD file = { .os = loader->env->os, .fd = -1 };
 
     loader->manifest = path;
+    SL_TRY(open_history_file(loader, path, SL_MHL_MANIFEST_MISSING, SL_MHL_MANIFEST_BROKEN, &file,
+                             err));
     if (file.fd < 0)
-        return report_history_defect(loader, SL_MHL_MANIFEST_MISSING, path, "", err);
+        return SL_OK;
     return verify_and_index_manifest(loader, file.fd, link, err);
 }
 
@@ -444,13 +453,14 @@ static sl_rc report_if_chain_was_rewritten(struct history_loader *loader, struct
 
 static sl_rc read_chain_file(struct history_loader *loader, struct sl_view path, struct sl_err *err)
 {
-    SL_AUTO_FD file = { .os = loader->env->os, .fd = open_regular_file(loader, path) };
+    SL_AUTO_FD file = { .os = loader->env->os, .fd = -1 };
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_MHL_CHAIN_BYTES_MAX);
     struct sl_err parse_err = { 0 };
     ssize_t got = 0;
 
+    SL_TRY(open_history_file(loader, path, SL_MHL_CHAIN_MISSING, SL_MHL_CHAIN_BROKEN, &file, err));
     if (file.fd < 0)
-        return report_history_defect(loader, SL_MHL_CHAIN_MISSING, path, "", err);
+        return SL_OK;
     while ((got = sl_os_pread_all(loader->env->os, file.fd, loader->piece, PIECE_BYTES,
                                   (off_t)text.len)) > 0) {
         if ((size_t)got > text.limit - text.len)

@@ -162,7 +162,7 @@ static int rename_temp_manifest(struct sl_mhl_saver *s)
         errno = EEXIST;
         return -1;
     }
-    return os->renameat(os->self, dir, MANIFEST_TEMP, dir, s->name, true);
+    return errno == ENOENT ? os->renameat(os->self, dir, MANIFEST_TEMP, dir, s->name, true) : -1;
 }
 
 static sl_rc write_temp_chain_file(struct sl_mhl_saver *s, const struct sl_mhl_chain *chain,

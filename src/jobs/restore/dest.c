@@ -12,6 +12,7 @@
 
 #include "base/file_system.h"
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "restore/internal.h"
 
 #define HASH_BLOCK_BYTES  (1u << 20)
@@ -333,10 +334,11 @@ sl_rc sl_restore_existing_file_matches(struct restore *r, const struct plan_line
         int parent_fd = sl_restore_open_parent(r, path, false, &name);
         if (parent_fd < 0 && (errno == ELOOP || errno == ENOTDIR))
             return sl_restore_fail_path_occupied(path, err);
-        if (parent_fd < 0 && errno != ENOENT)
+        const bool found = parent_fd >= 0 && r->os->fstatat(r->os->self, parent_fd, name, &st) == 0;
+        if (!found && (parent_fd < 0 ? errno != ENOENT : !sl_errno_means_absent(errno)))
             return sl_fail_errno(err, _("cannot examine '%s'"),
                                  sl_restore_display_path(path, text));
-        if (parent_fd < 0 || r->os->fstatat(r->os->self, parent_fd, name, &st) != 0)
+        if (!found)
             return SL_OK;
         if (sl_restore_exists_in_other_case(r, parent_fd, name))
             return sl_restore_fail_case_collision(r, path, err);
@@ -354,7 +356,7 @@ sl_rc sl_restore_existing_file_matches(struct restore *r, const struct plan_line
                               _("another program has this file open\n"
                                 "  close that program, then run the same command again"));
         if (r->existing_fd.fd < 0)
-            return sl_restore_fail_path_occupied(path, err);
+            return sl_fail_errno(err, _("cannot read '%s'"), sl_restore_display_path(path, text));
         r->existing_offset = 0;
         (void)snprintf(r->existing_path, sizeof r->existing_path, "%s", path);
         if (r->existing_hash == NULL)
