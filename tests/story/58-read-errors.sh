@@ -13,7 +13,7 @@ prepare() {
 that "a_roll_is_stored_and_restored" prepare
 
 that "mhl_verify__does_not_call_an_unreadable_manifest_missing" \
-    faults --only ascmhl/ --require '! grep "is missing\|has no chain"' \
+    faults --only ascmhl/ --says 'no permission' --require '! grep "is missing\|has no chain"' \
     edit "$SAFELIGHT" mhl verify "$work/edit/copy"
 that "restore__does_not_call_an_unreadable_clip_different" \
     faults --only MVI_0001 --mask 'has .* free' \
