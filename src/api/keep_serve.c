@@ -15,9 +15,8 @@ static void warn_of_disk_errors(struct sl *sl, struct sl_keepd *server, uint64_t
 {
     struct sl_err cause;
 
-    sl_log(sl, SL_SAY_WARNING,
-           _("a read or write failed on the keeper's disk (failures so far: %llu)"),
-           (unsigned long long)count);
+    sl_warn(sl, NULL, _("a read or write failed on the keeper's disk (failures so far: %llu)"),
+            (unsigned long long)count);
     if (sl_keepd_take_read_error(server, &cause) != SL_OK)
         sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
 }

@@ -22,7 +22,7 @@ WARNINGS_ONLY_IN_TERMINAL = re.compile("from an old page|the replaced keeper|--l
 def find_calls(name):
     """The file and the arguments of each call, with the commas of inner calls left alone."""
     for path, text in C_FILES.items():
-        for call in re.finditer(rf"(?<!#define )\b(?:{name})\(", text):
+        for call in re.finditer(rf"(?<!#define )\b(?:{name})\((?!\))", text):
             depth, start, args = 1, call.end(), []
             for token in re.compile(rf"{STRING}|'\\?.'|[(){{}},]").finditer(text, start):
                 depth += (token[0] in "({") - (token[0] in ")}")
@@ -41,6 +41,8 @@ SCRIPTS = {str(path.relative_to(TOP)): path.read_text("utf-8") for part in ("ui"
 # The file, the kind, and the names of the values.
 TAGS = [(path, kind, {arg.split()[0][1:] for arg in args[1:]})
         for path, args in find_calls("SL_TAG") for kind in re.findall(STRING, args[0])]
+TAGS += [("verdict.c", kind, set())
+         for kind in re.findall(rf"\.kind = {STRING}", C_FILES["src/jobs/verdict/verdict.c"])]
 KINDS = {kind for _, kind, _ in TAGS} | set(
     re.findall(rf"\{{ {STRING}, E[A-Z]+ \}}", C_FILES["src/common/base/err.c"]))
 SENTENCES = {kind: (sentence, re.findall(STRING, names))

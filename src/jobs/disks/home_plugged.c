@@ -63,8 +63,8 @@ static sl_rc report_production_once(void *ctx, const char *alias, struct sl_err 
 static void warn_if_read_error(const struct home_search *search, const char *path, int errnum)
 {
     if (errnum != 0 && errnum != EACCES && errnum != EPERM && !sl_errno_means_absent(errnum))
-        sl_log(search->sl, SL_SAY_WARNING, _("cannot read '%s', which may hold a key"),
-               sl_printable(path).text);
+        sl_warn(search->sl, SL_TAG("file-unreadable", .file = sl_printable(path).text),
+                _("cannot read '%s', which may hold a key"), sl_printable(path).text);
 }
 
 static sl_rc report_home_productions(struct home_search *search, const char *path,

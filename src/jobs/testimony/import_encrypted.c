@@ -227,11 +227,11 @@ static bool may_be_message(struct sl_view start, uint64_t bytes)
 
 static void warn_of_unsearched_input(struct sl *sl, const char *name)
 {
-    sl_log(sl, SL_SAY_WARNING,
-           _("'%s' is not fully searched for encrypted testimony: archives, documents and very "
-             "long messages are not unpacked\n"
-             "  if it contains one, extract it or save it as plain text, and add that file"),
-           name);
+    sl_warn(sl, NULL,
+            _("'%s' is not fully searched for encrypted testimony: archives, documents and very "
+              "long messages are not unpacked\n"
+              "  if it contains one, extract it or save it as plain text, and add that file"),
+            name);
 }
 
 void sl_testimony_warn_of_container(struct sl *sl, const char *name, struct sl_view input)
