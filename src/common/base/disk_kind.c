@@ -59,23 +59,17 @@ bool sl_disk_kind_never_counts(const struct sl_os *os, const char *folder)
     return dir.fd >= 0 && sl_disk_kind_of(os, dir.fd).built_in;
 }
 
-struct sl_err sl_disk_kind_never_counts_warning(void)
+struct sl_disk_warning sl_disk_kind_never_counts_warning(void)
 {
-    struct sl_err warning;
-
-    (void)sl_fail_as(
-        &warning, SL_E_USAGE, SL_TAG("disk-built-in"),
+    return sl_disk_warning(
+        SL_TAG("disk-built-in", .code = "built-in"),
         _("a built-in disk cannot be unplugged, so it does not count for 'safe to format'"));
-    return warning;
 }
 
-struct sl_err sl_disk_kind_no_disk_warning(void)
+struct sl_disk_warning sl_disk_kind_no_disk_warning(void)
 {
-    struct sl_err warning;
-
-    (void)sl_fail_as(
-        &warning, SL_E_USAGE, SL_TAG("disk-not-physical", .code = "no-disk"),
+    return sl_disk_warning(
+        SL_TAG("disk-not-physical", .code = "no-disk"),
         _("this drive has no physical disk: it may be a cloud drive that uploads its files\n"
           "  use a USB disk instead"));
-    return warning;
 }

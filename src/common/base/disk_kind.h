@@ -5,7 +5,7 @@
  */
 #pragma once
 
-#include "base/err.h"
+#include "base/file_system.h"
 #include "base/os.h"
 
 /* The top folder of the running system. safelight.exe maps this path to the drive of Windows. */
@@ -25,5 +25,5 @@ struct sl_disk_kind sl_disk_kind_of(const struct sl_os *os, int fd);
  * a copy only by unplugging its disk (PAGE-5, SAFE-25). */
 bool sl_disk_kind_never_counts(const struct sl_os *os, const char *folder);
 
-struct sl_err sl_disk_kind_never_counts_warning(void);
-struct sl_err sl_disk_kind_no_disk_warning(void);
+struct sl_disk_warning sl_disk_kind_never_counts_warning(void);
+struct sl_disk_warning sl_disk_kind_no_disk_warning(void);

@@ -97,67 +97,73 @@ static bool is_device_writable(const struct sl_os *os, const char *device)
     return f.fd >= 0 && sl_os_pread_all(os, f.fd, &flag, 1, 0) == 1 && flag == '0';
 }
 
-static sl_rc fail_read_only(const struct sl_os *os, const struct sl_os_space *space,
-                            struct sl_err *err)
+struct sl_disk_warning sl_disk_warning(const struct sl_tag *tag, const char *text)
+{
+    return (struct sl_disk_warning){ tag->code, text, sl_meaning_of(tag) };
+}
+
+static struct sl_disk_warning why_read_only(const struct sl_os *os, const struct sl_os_space *space)
 {
     struct sl_file_system fs = { 0 };
 
     if (space->device[0] != '\0' && !space->windows)
         sl_file_system_identify(os, space->device, &fs);
     if (strcmp(fs.type, "hfsplus") == 0 || strcmp(fs.type, "apfs") == 0)
-        return sl_fail_as(
-            err, SL_E_SYSTEM, SL_TAG("read-only-mac", .code = "read-only"),
+        return sl_disk_warning(
+            SL_TAG("read-only-mac", .code = "read-only"),
             _("the disk is formatted for a Mac, as Mac OS Extended (HFS+) with a journal or as "
               "APFS, so it is read-only on Linux\n"
               "  use a disk formatted as exFAT; formatting erases a disk"));
     if (strcmp(fs.type, "iso9660") == 0 || strcmp(fs.type, "squashfs") == 0)
-        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("read-only-format", .code = "read-only"),
-                          _("the disk has a read-only format, like a DVD or an installer\n"
-                            "  use a disk formatted as exFAT; formatting erases a disk"));
+        return sl_disk_warning(SL_TAG("read-only-format", .code = "read-only"),
+                               _("the disk has a read-only format, like a DVD or an installer\n"
+                                 "  use a disk formatted as exFAT; formatting erases a disk"));
     if (!fs.on_block_device || !is_device_writable(os, space->device))
-        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("read-only", .code = "read-only"),
-                          _("the disk is mounted read-only, so it cannot store footage\n"
-                            "  check its write-protect switch, repair it, or use another disk"));
+        return sl_disk_warning(
+            SL_TAG("read-only", .code = "read-only"),
+            _("the disk is mounted read-only, so it cannot store footage\n"
+              "  check its write-protect switch, repair it, or use another disk"));
     if (space->ntfs || strcmp(fs.type, "ntfs") == 0)
-        return sl_fail_as(
-            err, SL_E_SYSTEM, SL_TAG("read-only-ntfs", .code = "read-only"),
+        return sl_disk_warning(
+            SL_TAG("read-only-ntfs", .code = "read-only"),
             _("this NTFS disk is read-only, probably because Windows was hibernated or did not "
               "eject it\n"
               "  on Windows, repair it with chkdsk /f, and eject it; or use another disk"));
-    return sl_fail_as(
-        err, SL_E_SYSTEM, SL_TAG("read-only-errors", .code = "read-only"),
+    return sl_disk_warning(
+        SL_TAG("read-only-errors", .code = "read-only"),
         _("the disk is read-only because its file system has errors, or because it was mounted so\n"
           "  repair its file system (in Disks, or with fsck), and plug it in again"));
 }
 
-sl_rc sl_file_system_check_for_keeper(const struct sl_os *os, const struct sl_os_space *space,
-                                      struct sl_err *err)
+struct sl_disk_warning sl_file_system_warning(const struct sl_os *os,
+                                              const struct sl_os_space *space)
 {
     struct sl_file_system fuse = { 0 };
 
     if (space->read_only)
-        return fail_read_only(os, space, err);
+        return why_read_only(os, space);
     if (space->fuse && space->device[0] != '\0')
         sl_file_system_identify(os, space->device, &fuse);
     if (space->ntfs || strcmp(fuse.type, "ntfs") == 0)
-        return sl_fail_as(
-            err, SL_E_SYSTEM, SL_TAG("disk-ntfs", .code = "ntfs"),
+        return sl_disk_warning(
+            SL_TAG("disk-ntfs", .code = "ntfs"),
             _("the disk is formatted as NTFS, which can stay broken after it is unplugged "
               "during a write\n"
               "  use a disk formatted as exFAT, mounted by the kernel and not by "
               "exfat-fuse; formatting erases a disk"));
     if (strcmp(fuse.type, "exfat") == 0)
-        return sl_fail_as(
-            err, SL_E_SYSTEM, SL_TAG("disk-driver", .code = "exfat-fuse"),
+        return sl_disk_warning(
+            SL_TAG("disk-driver", .code = "exfat-fuse"),
             _("the disk is mounted by exfat-fuse, which may be unable to store footage\n"
               "  keep exFAT, remove the package exfat-fuse, and plug the disk in again: the kernel "
               "then mounts it"));
     if (fuse.on_block_device && fuse.type[0] == '\0')
-        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("disk-driver", .code = "fuse"),
-                          _("the disk is mounted through FUSE, probably as NTFS or by exfat-fuse: "
-                            "neither is reliable for footage\n"
-                            "  use a disk formatted as exFAT, and remove the package exfat-fuse"));
-    return SL_OK;
+        return sl_disk_warning(
+            SL_TAG("disk-driver", .code = "fuse"),
+            _("the disk is mounted through FUSE, probably as NTFS or by exfat-fuse: "
+              "neither is reliable for footage\n"
+              "  use a disk formatted as exFAT, and remove the package exfat-fuse"));
+    return sl_disk_warning(SL_CODE(""), "");
 }
 
 bool sl_file_system_needs_unplugging(const struct sl_os *os, int folder)
@@ -197,10 +203,9 @@ sl_rc sl_file_system_explain_write_error(const struct sl_os *os, int folder, sl_
             _("the disk failed: check its cable, and repair its file system (in Disks, "
               "or with fsck or chkdsk); %s"),
             cause.text);
-    struct sl_err why = { 0 };
-    (void)fail_read_only(os, &space, &why);
+    const struct sl_disk_warning why = why_read_only(os, &space);
     const char *advice = why.text + strcspn(why.text, "\n");
-    return sl_fail_as(err, rc, SL_CAUSE(&why, .code = ""), _("%.*s; %s (%s)"),
+    return sl_fail_as(err, rc, SL_CAUSE(SL_MESSAGE_AS_ERROR(why.text)), _("%.*s; %s (%s)"),
                       (int)(advice - why.text), why.text, advice + strspn(advice, "\n "),
                       strerrordesc_np(EROFS));
 }

@@ -19,10 +19,17 @@ struct sl_file_system {
 void sl_file_system_identify(const struct sl_os *os, const char *device,
                              struct sl_file_system *ret);
 
-/* Fails if the mounted file system that `space` describes should not hold a keeper. The reason code
- * is "read-only", "ntfs", "exfat-fuse" or "fuse", and the second line has advice. */
-sl_rc sl_file_system_check_for_keeper(const struct sl_os *os, const struct sl_os_space *space,
-                                      struct sl_err *err);
+struct sl_disk_warning { /* its strings are static, so a calling program may keep them */
+    const char *kind;    /* the tag's reason code; "": no warning */
+    const char *text;    /* the problem with the disk, then advice on a second line */
+    struct sl_meaning text_meaning;
+};
+struct sl_disk_warning sl_disk_warning(const struct sl_tag *tag, const char *text);
+
+/* Returns the reason, if any, why the mounted file system that `space` describes should not hold a
+ * keeper. */
+struct sl_disk_warning sl_file_system_warning(const struct sl_os *os,
+                                              const struct sl_os_space *space);
 
 /* Returns whether `folder` is on a disk that a program mounts (FUSE, as for NTFS), and this user
  * may not empty that disk's cache. A read then proves something only after an unplugging. */

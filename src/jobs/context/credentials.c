@@ -208,10 +208,10 @@ sl_rc sl_credentials_reject_keeper_in_home(struct sl *sl, const struct sl_home_a
                       k->alias);
 }
 
-static void warn_of_disk(const struct sl *sl, const char *keeper, struct sl_err why)
+static void warn_of_disk(const struct sl *sl, const char *keeper, struct sl_disk_warning why)
 {
-    sl_warn(sl, SL_TAG("keeper-failed", .keeper = keeper, .cause = &why), _("keeper '%s': %s"),
-            keeper, why.text);
+    sl_warn(sl, SL_TAG("keeper-failed", .keeper = keeper, .cause = SL_MESSAGE_AS_ERROR(why.text)),
+            _("keeper '%s': %s"), keeper, why.text);
 }
 
 void sl_credentials_warn_file_system(struct sl *sl, const struct sl_keeper_info *k)
@@ -226,13 +226,14 @@ void sl_credentials_warn_file_system(struct sl *sl, const struct sl_keeper_info 
      * keeper. */
     if (dir.fd < 0 || os->space(os->self, dir.fd, &space) != 0)
         return;
-    struct sl_err why = { 0 };
-    if (sl_file_system_check_for_keeper(os, &space, &why) != SL_OK)
+    struct sl_disk_warning why = sl_file_system_warning(os, &space);
+    if (why.kind[0] != '\0')
         warn_of_disk(sl, k->alias, why);
     if (!space.read_only && sl_file_system_needs_unplugging(os, dir.fd)) {
-        (void)sl_fail_as(&why, SL_E_UNSAFE, SL_TAG("unplugging-needed"),
-                         _("on Linux, a copy on this disk counts only after you have unplugged it "
-                           "once; the offload guides you (in a script: --unplug)"));
+        why = sl_disk_warning(
+            SL_TAG("unplugging-needed", .code = "unplug"),
+            _("on Linux, a copy on this disk counts only after you have unplugged it "
+              "once; the offload guides you (in a script: --unplug)"));
         warn_of_disk(sl, k->alias, why);
     }
     if (sl_disk_kind_never_counts(os, k->url))

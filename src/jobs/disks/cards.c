@@ -217,7 +217,7 @@ static sl_rc inspect_and_report_mounted_disk(void *ctx, const char *folder, stru
     struct sl_plugged disk = { .folder = folder, .warning_kind = "", .warning = "" };
     struct sl_os_space space = { 0 };
     struct sl_disk_kind kind = { 0 };
-    struct sl_err cause = { 0 }, warning = { 0 };
+    struct sl_err cause = { 0 };
 
     sl_rc rc = sl_card_open(os, folder, &card, &cause);
     if (rc == SL_OK && os->space(os->self, sl_card_fd(card), &space) != 0)
@@ -250,12 +250,12 @@ static sl_rc inspect_and_report_mounted_disk(void *ctx, const char *folder, stru
     if (rc != SL_OK)
         SL_SET_MESSAGE(disk.trouble, SL_CAUSE(&cause), "%s", cause.text);
     if (rc == SL_OK && !disk.card) {
-        (void)sl_file_system_check_for_keeper(os, &space, &warning);
+        struct sl_disk_warning warning = sl_file_system_warning(os, &space);
         if (kind.no_disk && !space.read_only)
             warning = sl_disk_kind_no_disk_warning();
         disk.warning_kind = warning.kind;
         disk.warning = warning.text;
-        disk.warning_meaning = warning.meaning;
+        disk.warning_meaning = warning.text_meaning;
     }
     make_roll_name_unique(list, disk.roll);
     SL_TRY(join_notices(&notices, &lines, &meanings, err));

@@ -236,7 +236,7 @@ static void warn_if_too_few_trustees_accepted(struct sl *sl,
                                                   &reason);
     if (reason.rc != SL_OK)
         sl_warn(
-            sl, NULL,
+            sl, SL_CAUSE(&reason),
             _("it may never be possible to decrypt the names of the joint letter's signers: %s"),
             reason.text);
 }

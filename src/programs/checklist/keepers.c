@@ -92,8 +92,9 @@ static sl_rc set_address_and_credentials(struct sl_checklist_cmd *cmd,
     row->info = *k;
     if (!sl_keeper_is_server_url(k->url) &&
         sl_disk_kind_never_counts(sl_context_os(cmd->sl), k->url)) {
-        const struct sl_err why = sl_disk_kind_never_counts_warning();
-        sl_warn(cmd->sl, SL_TAG("keeper-failed", .keeper = k->alias, .cause = &why),
+        const struct sl_disk_warning why = sl_disk_kind_never_counts_warning();
+        sl_warn(cmd->sl,
+                SL_TAG("keeper-failed", .keeper = k->alias, .cause = SL_MESSAGE_AS_ERROR(why.text)),
                 _("keeper '%s': %s"), k->alias, why.text);
     }
     return SL_OK;
