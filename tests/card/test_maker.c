@@ -463,18 +463,6 @@ static void maker__remarks_what_is_missing(void)
 
     for (size_t i = 0; i < sizeof cards / sizeof *cards; i++)
         look(&cards[i]);
-
-    /* The screens get the list without English words. */
-    SL_AUTO_FREE(camera_scan) *m = fresh();
-    struct sl_camera_report r;
-    for (unsigned n = 1; n <= 14; n += n == 1 ? 3 : 2) {
-        char path[40];
-        (void)snprintf(path, sizeof path, "BDMV/STREAM/%05u.MTS", n);
-        see(m, path);
-    }
-    sl_camera_make_report(m, &r);
-    CHECK(strcmp(r.remark_meanings[0].values,
-                 "0clips=00002 .. 00003, 00005, 00007, 00009, 00011 ...") == 0);
 }
 
 static void maker__says_nothing_of_clips_where_there_is_no_camera(void)

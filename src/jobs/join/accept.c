@@ -25,6 +25,7 @@
 #include "format/control_bodies.h"
 #include "home/keys.h"
 #include "home/locker_keys.h"
+#include "join/trustee_names.h"
 #include "join/trustee_share.h"
 #include "journal/remembered.h"
 #include "members/home_copies.h"
@@ -235,40 +236,6 @@ static sl_rc check_first_admin_invitation(struct acceptance *a, struct sl_err *e
                        : SL_OK;
 }
 
-/* Appends one name to a list of the form "ana, bo and cy". */
-static void append_to_name_list(char *ret, size_t capacity, size_t index, size_t count,
-                                const char *alias)
-{
-    size_t used = strlen(ret);
-
-    (void)snprintf(ret + used, capacity - used, "%s%s",
-                   index == 0          ? ""
-                   : index + 1 < count ? _(", ")
-                                       : _(" and "),
-                   alias);
-}
-
-static void list_original_trustees(const struct sl_vault *v, struct sl_accepted *ret)
-{
-    ret->trustee_names[0] = '\0';
-    for (size_t i = 0; i < v->trustee_count; i++)
-        append_to_name_list(ret->trustee_names, sizeof ret->trustee_names, i, v->trustee_count,
-                            v->trustees[i].alias);
-}
-
-/* If the journal shows that the trustees were replaced, lists the new ones instead of the original
- * ones. */
-static void list_new_trustees_if_replaced(const struct sl_invitation_evidence *evidence,
-                                          struct sl_accepted *ret)
-{
-    ret->replaced = evidence->new_trustee_count > 0;
-    if (ret->replaced)
-        ret->trustee_names[0] = '\0';
-    for (size_t i = 0; i < evidence->new_trustee_count; i++)
-        append_to_name_list(ret->trustee_names, sizeof ret->trustee_names, i,
-                            evidence->new_trustee_count, evidence->new_trustees[i]);
-}
-
 static sl_rc get_evidence_from_journal_file(struct acceptance *a,
                                             struct sl_invitation_evidence *ret, struct sl_err *err)
 {
@@ -303,7 +270,7 @@ static sl_rc check_invitation_in_journal(struct acceptance *a, const struct sl_q
     ret->keepers = evidence.keepers;
     ret->answered = evidence.answered;
     ret->revoked = evidence.revoked;
-    list_new_trustees_if_replaced(&evidence, ret);
+    sl_trustee_names_update(&evidence, ret);
     if (!a->self_written)
         SL_TRY(sl_invitation_require_both_people_trusted(&evidence, err));
     return q->count > 0 ? sl_invitation_check_lockers(a->vault, q, err) : SL_OK;
@@ -589,7 +556,7 @@ static sl_rc accept_invitation(struct acceptance *a, struct sl_accepted *ret, st
     SL_TRY(check_quorum_and_share(a, &q, ret, err));
     SL_TRY(find_production_and_check_role(a, &existing, err));
     ret->again = existing.alias[0] != '\0';
-    list_original_trustees(a->vault, ret);
+    sl_trustee_names_from_setup(a->vault, ret);
     prod.vault = a->vault;
     /* The passphrase is borrowed: loading the journal may change the vault and save it. */
     prod.passphrase = a->me.passphrase;

@@ -2,5 +2,6 @@
 sources = files(
   'accept.c',
   'person_restore.c',
+  'trustee_names.c',
   'trustee_share.c',
 )
