@@ -32,7 +32,7 @@ faults() {
     code=$?
     cat "$work/.faults"
     tail -n 1 "$work/.faults" >>"$work/.counts"
-    return $code
+    return "$code"
 }
 entries() { find "$1" -path '*/s/*' -type f | sort; }
 without_access() { # LIST COMMAND...: the files in LIST cannot be read meanwhile
@@ -40,7 +40,7 @@ without_access() { # LIST COMMAND...: the files in LIST cannot be read meanwhile
     shift
     xargs chmod 0 <"$list" && "$@"
     code=$?
-    xargs chmod 600 <"$list" && return $code
+    xargs chmod 600 <"$list" && return "$code"
 }
 says() { # CODE TEXT COMMAND...
     expected=$1 text=$2
@@ -48,19 +48,23 @@ says() { # CODE TEXT COMMAND...
     "$@" >.said 2>&1
     code=$?
     cat .said
-    [ $code = "$expected" ] && grep -q -- "$text" .said
+    [ "$code" = "$expected" ] && grep -q -- "$text" .said
 }
 [ "$(id -u)" != 0 ] || no_story "root can read every file"
 
 # --- release check
 sign() {
-    for who in ana bo cy; do as $who approve "$(sha256sum "$1" | cut -c-12)" --yes || return 1; done
+    for who in ana bo cy; do
+        as "$who" approve "$(sha256sum "$1" | cut -c-12)" --yes || return 1
+    done
 }
 withdrawn_film() {
     begin release && mkdir -p festival/film && echo footage >festival/film/film.mp4 || return 1
-    for who in ana bo cy; do as $who trustee new --name $who --out $who.card --no-passphrase; done
+    for who in ana bo cy; do
+        as "$who" trustee new --name "$who" --out "$who".card --no-passphrase
+    done
     init --quorum 2 --trustee ana.card --trustee bo.card --trustee cy.card
-    for who in ana bo cy; do as $who trustee accept $who.invite; done
+    for who in ana bo cy; do as "$who" trustee accept "$who".invite; done
     as admin signers --out festival/paper
     as admin release make festival/film --film Night --cut final
     sign festival/film/RELEASE.txt && as admin release make festival/film
@@ -126,7 +130,7 @@ that "an_unreadable_list_of_seen_entries__stops_the_export" \
 read_only() {
     only a b c && chmod -R a-w admin && export_all && ! grep -rq "at night" out
     code=$?
-    chmod -R u+w admin && return $code
+    chmod -R u+w admin && return "$code"
 }
 that "a_read_only_key_folder__exports" read_only
 

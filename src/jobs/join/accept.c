@@ -324,18 +324,17 @@ struct existing_production {
 static sl_rc note_alias_if_same_production(void *ctx, const char *alias, struct sl_err *err)
 {
     struct existing_production *existing = ctx;
+    const struct acceptance *a = existing->acceptance;
     SL_AUTO_FREE(vault) *v = NULL;
+    const sl_rc rc = sl_home_load_vault_no_prompt(a->home, alias, a->me.passphrase, &v, err);
 
-    const sl_rc rc = sl_home_load_vault_no_prompt(existing->acceptance->home, alias,
-                                                  existing->acceptance->me.passphrase, &v, err);
-    if (rc != SL_OK ||
-        memcmp(v->production, existing->acceptance->vault->production, sizeof v->production) != 0)
+    if (rc != SL_OK || memcmp(v->production, a->vault->production, sizeof v->production) != 0)
         return sl_only_io_error(rc);
     (void)snprintf(existing->alias, sizeof existing->alias, "%s", alias);
     existing->role = v->role;
     /* The saved network proxy must be in effect before any keeper is contacted. */
-    if (existing->acceptance->job->proxy == NULL)
-        memcpy(existing->acceptance->vault->net.proxy, v->net.proxy, sizeof v->net.proxy);
+    if (a->job->proxy == NULL)
+        memcpy(a->vault->net.proxy, v->net.proxy, sizeof v->net.proxy);
     return SL_OK;
 }
 
@@ -420,8 +419,7 @@ static sl_rc reuse_state_key_save_share_and_proxy(struct acceptance *a, const ch
 
     (void)snprintf(a->vault->alias, sizeof a->vault->alias, "%s", alias);
     SL_TRY(sl_home_load_vault_no_prompt(a->home, alias, a->me.passphrase, &existing, err));
-    /* Move locker keys out of a vault file in the older format, so that a locked locker stays
-     * locked. */
+    /* Move locker keys out of an older vault file, so that a locked locker stays locked. */
     SL_TRY(sl_locker_keys_migrate_legacy(a->home, existing, a->me.passphrase, err));
     const sl_rc rc = a->share.number > 0
                          ? sl_home_share_load(a->home, existing, a->me.passphrase, &share, err)

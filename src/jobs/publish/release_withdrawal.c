@@ -37,19 +37,20 @@ static sl_rc note_path_if_withdrawal_text(void *ctx, const char *path, const str
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     char full_path[SL_PATH_MAX + 1];
     struct sl_withdrawal fields;
+    struct sl_err cause = { 0 };
     bool normalised = false;
 
     if (s->found_path[0] != '\0' || strchr(path, '/') != NULL || !S_ISREG(st->st_mode) ||
         st->st_size == 0 || st->st_size > (off_t)SL_LETTER_FILE_MAX)
         return SL_OK;
     SL_TRY(sl_release_folder_path(s->folder, path, full_path, err));
-    sl_rc rc = sl_letter_read_normalised(s->folder->sl, full_path, &text, &normalised, err);
+    sl_rc rc = sl_letter_read_normalised(s->folder->sl, full_path, &text, &normalised, &cause);
     if (rc == SL_OK)
-        rc = sl_withdrawal_read(sl_buf_view(&text), &fields, err);
+        rc = sl_withdrawal_read(sl_buf_view(&text), &fields, &cause);
     if (rc == SL_OK && !fields.is_objection &&
         sl_constant_time_equal(fields.release, s->release_hash, sizeof fields.release))
         (void)snprintf(s->found_path, sizeof s->found_path, "%s", path);
-    return sl_only_io_error(rc);
+    return sl_is_io_error(rc) ? sl_fail_from(err, rc, &cause) : SL_OK;
 }
 
 /* A browser may have saved the withdrawal as "WITHDRAWAL (1).txt", so it is also recognised by its

@@ -222,9 +222,10 @@ sl_rc sl_signature_file_is_by_signer(struct sl *sl, const char *path,
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_TEXT_OUTPUT_MAX(SIGNATURE_FILE_MAX));
     struct sl_ssh_signature s;
+    struct sl_err cause = { 0 };
 
-    const sl_rc rc = read_signature_file(sl, path, &file, err);
+    const sl_rc rc = read_signature_file(sl, path, &file, &cause);
     *ret = rc == SL_OK && sl_ssh_signature_parse(sl_buf_view(&file), &s) &&
            sl_signature_signer_number(signers, &s) != 0;
-    return sl_only_io_error(rc);
+    return sl_is_io_error(rc) ? sl_fail_from(err, rc, &cause) : SL_OK;
 }

@@ -336,19 +336,22 @@ static sl_rc queue_unsent_and_delete_batch(struct sl_spool *s, struct sl_spool_b
                                            struct sl_err *err)
 {
     uint8_t *buffer = calloc(1, SL_STORED_ENTRY_BYTES);
+    struct sl_err cause = { 0 };
     sl_rc worst = SL_OK;
 
     SL_TRY(sl_check_alloc(buffer, err));
     for (size_t i = 0; i < batch->count; i++) {
-        sl_rc rc = move_batch_entry_to_spool_queue(s, batch, &batch->rows[i], buffer, err);
+        sl_rc rc = move_batch_entry_to_spool_queue(s, batch, &batch->rows[i], buffer, &cause);
         batch->files[batch->rows[i].file].must_keep |= rc != SL_OK;
-        worst = rc != SL_OK ? rc : worst;
+        if (rc != SL_OK)
+            worst = sl_fail_from(err, rc, &cause);
     }
     free(buffer);
     record_states_in_ledger(s, batch);
     for (size_t i = 0; i < batch->file_count; i++) {
-        sl_rc rc = delete_finished_file(s, &batch->files[i], err);
-        worst = rc != SL_OK ? rc : worst;
+        sl_rc rc = delete_finished_file(s, &batch->files[i], &cause);
+        if (rc != SL_OK)
+            worst = sl_fail_from(err, rc, &cause);
     }
     return worst;
 }
