@@ -24,9 +24,9 @@ static struct sl_clear_args make_clear_args(struct sl *sl, const struct sl_repor
 
 /* Decides whether the card can be overwritten, and asks the user. An unreadable card is not an
  * error here, because its offload reports the cause more precisely. */
-static sl_rc check_and_ask_to_overwrite_card(struct sl *sl, const struct sl_offload *job,
-                                             const struct sl_queued *card,
-                                             struct sl_clear_consent *ret, struct sl_err *err)
+static sl_rc confirm_card_overwrite(struct sl *sl, const struct sl_offload *job,
+                                    const struct sl_queued *card, struct sl_clear_consent *ret,
+                                    struct sl_err *err)
 {
     const struct sl_reporter reporter = sl_production_reporter(sl);
     const struct sl_clear_args args = make_clear_args(sl, &reporter, card->card, card->roll);
@@ -65,7 +65,7 @@ sl_rc sl_clear_ask_to_overwrite_cards(struct sl *sl, const struct sl_offload *jo
     consents = calloc(count, sizeof *consents);
     SL_TRY(sl_check_alloc(consents, err));
     for (size_t i = 0; i < count && rc == SL_OK; i++)
-        rc = check_and_ask_to_overwrite_card(sl, job, &cards[i], &consents[i], err);
+        rc = confirm_card_overwrite(sl, job, &cards[i], &consents[i], err);
     if (rc == SL_OK)
         *ret = consents;
     else
@@ -79,9 +79,9 @@ struct card_snapshots {
     struct sl_clear_snapshot before, after;
 };
 
-static sl_rc confirm_and_overwrite_empty_card(const struct sl_clear_args *args,
-                                              struct card_snapshots *snapshots, sl_clear_ask *ask,
-                                              void *ctx, struct sl_cleared *ret, struct sl_err *err)
+static sl_rc overwrite_empty_card(const struct sl_clear_args *args,
+                                  struct card_snapshots *snapshots, sl_clear_ask *ask, void *ctx,
+                                  struct sl_cleared *ret, struct sl_err *err)
 {
     bool started = false;
 
@@ -125,7 +125,7 @@ sl_rc sl_clear_rest(struct sl *sl, const char *card, sl_clear_ask *ask, void *ct
 
     *ret = (struct sl_cleared){ 0 };
     SL_TRY(sl_check_alloc(snapshots, err));
-    sl_rc rc = confirm_and_overwrite_empty_card(&args, snapshots, ask, ctx, ret, err);
+    sl_rc rc = overwrite_empty_card(&args, snapshots, ask, ctx, ret, err);
     free(snapshots);
     return rc;
 }

@@ -22,7 +22,7 @@ void sl_keep_invited_clear(struct sl_keep_invited *invitation)
     invitation->words = NULL;
 }
 
-static sl_rc validate_host_and_port(const char *address, struct sl_err *err)
+static sl_rc validate_server_address(const char *address, struct sl_err *err)
 {
     char text[300];
     struct sl_net_url url = { 0 };
@@ -66,7 +66,7 @@ sl_rc sl_keep_invite_one(struct sl *sl, const struct sl_keep_invite *job,
         return sl_fail(err, SL_E_USAGE,
                        _("give the storage folder and the address that others connect to: --root "
                          "DIR --address HOST:PORT"));
-    SL_TRY(validate_host_and_port(job->address, err));
+    SL_TRY(validate_server_address(job->address, err));
     SL_TRY(create_server_invitation(sl, job, &result, &created, err));
     sl_hex_encode((struct sl_view){ created.fingerprint, sizeof created.fingerprint }, fingerprint);
     (void)snprintf(result.url, sizeof result.url, "keep://%s/%s", job->address, fingerprint);

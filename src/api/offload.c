@@ -71,9 +71,8 @@ static const struct sl_err *why_footage_may_be_unusable(const struct sl_producti
     return why;
 }
 
-static sl_rc read_journal_and_choose_locker(struct sl *sl, struct sl_production *prod,
-                                            const char *name, struct sl_offload_args *ret,
-                                            struct sl_err *err)
+static sl_rc choose_locker(struct sl *sl, struct sl_production *prod, const char *name,
+                           struct sl_offload_args *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production_state) state = { 0 };
     struct sl_err cause = { 0 }, warning = { 0 };
@@ -135,7 +134,7 @@ static sl_rc open_production_for_offload(struct sl *sl, const struct sl_offload 
             err, SL_E_REFUSED, SL_TAG("member-needed"),
             _("a trustee's key folder cannot offload: its footage would not be trusted\n"
               "  use a kit, or a member's key folder"));
-    SL_TRY(read_journal_and_choose_locker(sl, prod, job->locker, ret, err));
+    SL_TRY(choose_locker(sl, prod, job->locker, ret, err));
     SL_TRY(get_excluded_keepers(prod->vault, job, &ret->without, err));
     ret->key_in_memory = sl_copies_is_only_key_in_ram(prod->home, prod->vault);
     /* Only a dry run warns that the only key is in RAM. A real offload says so in its verdict. */
@@ -234,8 +233,8 @@ static bool stat_folder(const struct sl_os *os, const char *card, struct stat *r
     return dir.fd >= 0 && os->fstat(os->self, dir.fd, ret) == 0;
 }
 
-static sl_rc refuse_duplicate_card_or_roll(const struct sl_os *os, const struct sl_queued *a,
-                                           const struct sl_queued *b, struct sl_err *err)
+static sl_rc refuse_duplicates(const struct sl_os *os, const struct sl_queued *a,
+                               const struct sl_queued *b, struct sl_err *err)
 {
     struct stat stat_a, stat_b;
 
@@ -258,7 +257,7 @@ static sl_rc validate_queued_cards(const struct sl_os *os, const struct sl_queue
         struct sl_view roll = sl_view_of(cards[i].roll);
         SL_TRY(sl_alias_check(roll, _("roll"), err));
         for (size_t k = 0; k < i; k++)
-            SL_TRY(refuse_duplicate_card_or_roll(os, &cards[k], &cards[i], err));
+            SL_TRY(refuse_duplicates(os, &cards[k], &cards[i], err));
     }
     return SL_OK;
 }
@@ -412,10 +411,9 @@ static sl_rc report_ready_verdicts(const struct sl_offload *job, struct sl_card_
 
 /* ---- Offloading all cards of a queue, and their proxy clips ---- */
 
-static sl_rc send_or_defer_camera_proxies(const struct sl_offload *job,
-                                          struct sl_offload_args *args,
-                                          const struct sl_queued *card, struct sl_proxy_roll **ret,
-                                          struct sl_err *err)
+static sl_rc start_proxy_roll(const struct sl_offload *job, struct sl_offload_args *args,
+                              const struct sl_queued *card, struct sl_proxy_roll **ret,
+                              struct sl_err *err)
 {
     args->card = card->card;
     args->roll = card->roll;
@@ -430,8 +428,8 @@ static sl_rc send_or_defer_camera_proxies(const struct sl_offload *job,
 
 /* Generates the missing proxy clips. All verdicts have been reported by now, and nothing here
  * changes them. */
-static void generate_and_finish_proxy_rolls(struct sl_proxy_roll **proxy_rolls,
-                                            const struct sl_card_result *results, size_t count)
+static void complete_proxy_rolls(struct sl_proxy_roll **proxy_rolls,
+                                 const struct sl_card_result *results, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
         const sl_rc rc = results[i].outcome.rc;
@@ -475,7 +473,7 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
         args->in_user_dir = is_in_user_directory(sl, job, results[i].card->card);
         args->clear_request = results[i].clear_request;
         args->slow = &results[i].slow;
-        rc = send_or_defer_camera_proxies(job, args, results[i].card, &proxy_rolls[i], err);
+        rc = start_proxy_roll(job, args, results[i].card, &proxy_rolls[i], err);
         if (rc == SL_OK) {
             offload_queued_card(sl, args, results[i].card, &results[i].verdict,
                                 &results[i].outcome);
@@ -487,7 +485,7 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
         }
     }
     args->named_slow_keepers = NULL;
-    generate_and_finish_proxy_rolls(proxy_rolls, results, count);
+    complete_proxy_rolls(proxy_rolls, results, count);
     if (rc == SL_OK && has_unsampled_writes(job, results, count)) {
         (void)sl_samples_reread(args->vault, UINT32_MAX, SL_SAMPLES_ALL, true, args->reporter);
         rc = sl_samples_refuse_counterfeit(args->vault, ~known_counterfeits, err);

@@ -23,8 +23,8 @@
 /* Two concurrent repairs would read everything twice, and use up two object names for each damaged
  * entry. A read-only key folder repairs without the lock, and warns when it cannot save its
  * findings. */
-static sl_rc lock_or_fail_if_repair_running(const struct sl_production *prod,
-                                            struct sl_seen_folder *lock, struct sl_err *err)
+static sl_rc take_repair_lock(const struct sl_production *prod, struct sl_seen_folder *lock,
+                              struct sl_err *err)
 {
     if (sl_seen_folder_open(lock, prod->home, prod->vault, true, NULL) != SL_OK ||
         !sl_seen_folder_lock_or_is_busy(lock, "repairing"))
@@ -95,9 +95,9 @@ static sl_rc find_keepers_with_spooled_data(const struct sl_production *prod,
 
 /* The spool is sent first (REPAIR-1): it may have the only copy of a shard, and its copies need no
  * confirmation. The journal is loaded again afterwards, because the spool holds entries too. */
-static sl_rc send_spool_and_reload_journal(struct sl *sl, const struct sl_repair *job,
-                                           struct sl_production *prod, struct sl_journal **j,
-                                           struct sl_repaired *ret, struct sl_err *err)
+static sl_rc send_spool_first(struct sl *sl, const struct sl_repair *job,
+                              struct sl_production *prod, struct sl_journal **j,
+                              struct sl_repaired *ret, struct sl_err *err)
 {
     struct sl_sent sent = { 0 };
     struct sl_err cause = { 0 };
@@ -208,7 +208,7 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
     *ret = (struct sl_repaired){ 0 };
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     if (!job->dry_run && prod.vault->journal_identity != NULL) {
-        SL_TRY(lock_or_fail_if_repair_running(&prod, &lock, err));
+        SL_TRY(take_repair_lock(&prod, &lock, err));
         SL_TRY(update_returning_disks(sl, job, &prod, err));
     }
     /* Do not use sl_production_load_and_sync_journal() here: it copies entries between keepers
@@ -216,7 +216,7 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
     SL_TRY(
         sl_production_load_journal_with_timeout(sl, &prod, false, SL_TIMEOUT_INTERACTIVE, &j, err));
     if (!job->dry_run)
-        SL_TRY(send_spool_and_reload_journal(sl, job, &prod, &j, ret, err));
+        SL_TRY(send_spool_first(sl, job, &prod, &j, ret, err));
     const struct sl_audit_args args = { .os = sl_context_os(sl),
                                         .reporter = &prod.reporter,
                                         .home = prod.home,
