@@ -62,7 +62,7 @@ static enum sl_joint_fault read_and_validate_form_field(unsigned slot, struct sl
 
     if (page_get_input(slot).len > FIELD_BYTES_MAX / 4)
         return SL_JOINT_TOO_LONG;
-    if (sl_text_normalise_utf8_and_spaces(page_get_input(slot), &normalised, NULL) != SL_OK)
+    if (sl_text_normalise(page_get_input(slot), &normalised, NULL) != SL_OK)
         return SL_JOINT_BAD_CHARACTER;
     struct sl_view line = sl_buf_view(&normalised);
     while (line.len > 0 && line.at[0] == ' ')

@@ -63,8 +63,8 @@ static const char *read_and_check_motion(struct sl_view input, struct sl_motion_
                        text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     bool was_repaired = false;
 
-    sl_rc rc = input.len <= SL_LETTER_FILE_MAX ? sl_text_utf16_to_utf8_or_copy(input, &file, NULL)
-                                               : SL_E_USAGE;
+    sl_rc rc =
+        input.len <= SL_LETTER_FILE_MAX ? sl_text_convert_if_utf16(input, &file, NULL) : SL_E_USAGE;
     if (rc == SL_OK)
         rc = sl_letter_normalise_line_endings(sl_buf_view(&file), &text, &was_repaired, NULL);
     if (rc == SL_E_SYSTEM)

@@ -301,7 +301,7 @@ PAGE_CALL(page_recover)
         return;
     bool is_valid = sl_recovery_phrase_decode(numbers, key);
     enum sl_phrase_order order =
-        is_valid ? SL_PHRASE_NO_ORDER : sl_phrase_detect_and_fix_word_order(numbers, NULL, NULL);
+        is_valid ? SL_PHRASE_NO_ORDER : sl_phrase_fix_word_order(numbers, NULL, NULL);
     sl_wipe(numbers, sizeof numbers);
     if (!is_valid)
         return trustee_report_error(

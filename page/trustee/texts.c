@@ -70,7 +70,7 @@ sl_rc trustee_read_normalised_input(struct sl_buf *ret)
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX);
     bool was_repaired = false;
 
-    SL_TRY(sl_text_utf16_to_utf8_or_copy(page_get_input(0), &file, NULL));
+    SL_TRY(sl_text_convert_if_utf16(page_get_input(0), &file, NULL));
     return sl_letter_normalise_line_endings(sl_buf_view(&file), ret, &was_repaired, NULL);
 }
 

@@ -39,7 +39,7 @@ static sl_rc verify_and_load_release(struct sl_err *err)
     if (page_get_input(SLOT_LETTER).len > SL_LETTER_FILE_MAX)
         return sl_fail(err, SL_E_USAGE,
                        _("RELEASE.txt is too large to be the file list of a film."));
-    SL_TRY(sl_text_utf16_to_utf8_or_copy(page_get_input(SLOT_LETTER), &file, err));
+    SL_TRY(sl_text_convert_if_utf16(page_get_input(SLOT_LETTER), &file, err));
     SL_TRY(sl_signers_file_read(page_get_input(SLOT_SIGNERS), &film.signers, err));
     SL_TRY(page_collect_signatures(SLOT_LETTER, &film.signers, sl_buf_view(&file), &found, err));
     SL_TRY(sl_verify_signed_text(&film.signers, sl_buf_view(&file), found.signatures, &text,
@@ -141,7 +141,7 @@ static bool is_input_trustee_signature(void)
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_TEXT_OUTPUT_MAX(page_get_input(1).len));
     struct sl_ssh_signature signature;
 
-    return sl_text_normalise_utf8_and_spaces(page_get_input(1), &text, NULL) == SL_OK &&
+    return sl_text_normalise(page_get_input(1), &text, NULL) == SL_OK &&
            sl_ssh_signature_parse(sl_buf_view(&text), &signature) &&
            sl_signature_signer_number(&film.signers, &signature) != 0;
 }
@@ -172,7 +172,7 @@ PAGE_CALL(page_film_add_withdrawal)
     bool was_repaired = false;
 
     if (film.release != NULL && page_get_input(0).len <= SL_LETTER_FILE_MAX &&
-        sl_text_utf16_to_utf8_or_copy(page_get_input(0), &file, NULL) == SL_OK &&
+        sl_text_convert_if_utf16(page_get_input(0), &file, NULL) == SL_OK &&
         sl_letter_normalise_line_endings(sl_buf_view(&file), &text, &was_repaired, NULL) == SL_OK &&
         sl_withdrawal_read(sl_buf_view(&text), &withdrawal, NULL) == SL_OK &&
         !withdrawal.is_objection &&
@@ -192,7 +192,7 @@ static uint32_t find_withdrawal_signers(unsigned slot, const struct sl_withdrawa
     if (page_get_input(slot).len <= SL_LETTER_FILE_MAX &&
         (expected->is_objection
              ? sl_withdrawal_write(expected, &file, NULL)
-             : sl_text_utf16_to_utf8_or_copy(page_get_input(slot), &file, NULL)) == SL_OK &&
+             : sl_text_convert_if_utf16(page_get_input(slot), &file, NULL)) == SL_OK &&
         page_collect_signatures(slot, &film.signers, sl_buf_view(&file), &found, NULL) == SL_OK)
         (void)sl_withdrawal_verify_and_get_signers(&film.signers, sl_buf_view(&file),
                                                    found.signatures, expected, &signer_mask, NULL);

@@ -25,7 +25,7 @@ static sl_rc check_successor_signers(struct sl_view input, struct sl_err *err)
 
     if (input.len > SL_LETTER_FILE_MAX)
         return SL_OK;
-    SL_TRY(sl_text_utf16_to_utf8_or_copy(input, &file, err));
+    SL_TRY(sl_text_convert_if_utf16(input, &file, err));
     SL_TRY(sl_signers_file_read(page_get_input(SLOT_SIGNERS), &signers, err));
     SL_TRY(page_collect_signatures(SLOT_LETTER, &signers, sl_buf_view(&file), &found, err));
     SL_TRY(

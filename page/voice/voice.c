@@ -125,7 +125,7 @@ static sl_rc verify_letter(struct sl_err *err)
 
     if (page_get_input(SLOT_LETTER).len > SL_LETTER_FILE_MAX)
         return sl_fail(err, SL_E_USAGE, _("This file is too large to be a letter."));
-    SL_TRY(sl_text_utf16_to_utf8_or_copy(page_get_input(SLOT_LETTER), &file, err));
+    SL_TRY(sl_text_convert_if_utf16(page_get_input(SLOT_LETTER), &file, err));
     SL_TRY(sl_signers_file_read(page_get_input(SLOT_SIGNERS), &signers, err));
     SL_TRY(page_collect_signatures(SLOT_LETTER, &signers, sl_buf_view(&file), &found, err));
     if (!page_has_signature(&found))

@@ -27,12 +27,12 @@ static void amount__is_cut_and_never_rounded_up(void)
 
 static void count__names_only_what_there_is(void)
 {
-    CHECK(strcmp(sl_amount_format_shards_and_entries(0, 0).text, "nothing") == 0);
-    CHECK(strcmp(sl_amount_format_shards_and_entries(1, 0).text, "1 shard") == 0);
-    CHECK(strcmp(sl_amount_format_shards_and_entries(0, 1).text, "1 entry") == 0);
-    CHECK(strcmp(sl_amount_format_shards_and_entries(2, 3).text, "2 shards and 3 entries") == 0);
-    CHECK(strcmp(sl_amount_format_packs_and_entries(1, 1).text, "1 pack and 1 entry") == 0);
-    CHECK(strcmp(sl_amount_format_packs_and_entries(2, 0).text, "2 packs") == 0);
+    CHECK(strcmp(sl_amount_format_objects(0, 0).text, "nothing") == 0);
+    CHECK(strcmp(sl_amount_format_objects(1, 0).text, "1 shard") == 0);
+    CHECK(strcmp(sl_amount_format_objects(0, 1).text, "1 entry") == 0);
+    CHECK(strcmp(sl_amount_format_objects(2, 3).text, "2 shards and 3 entries") == 0);
+    CHECK(strcmp(sl_amount_format_items(1, 1).text, "1 pack and 1 entry") == 0);
+    CHECK(strcmp(sl_amount_format_items(2, 0).text, "2 packs") == 0);
 }
 
 static void utc__has_years_of_four_digits_only(void)

@@ -42,9 +42,9 @@ static inline unsigned near_number(const char *at)
 
 /* ---- a server without a socket ---- */
 
-sl_rc sl_httpd_create_and_listen(const struct sl_os *os, const char *listen, struct sl_view pem,
-                                 const struct sl_httpd_handler *handler, struct sl_httpd **ret,
-                                 struct sl_err *err)
+sl_rc sl_httpd_start(const struct sl_os *os, const char *listen, struct sl_view pem,
+                     const struct sl_httpd_handler *handler, struct sl_httpd **ret,
+                     struct sl_err *err)
 {
     struct sl_httpd *h = calloc(1, sizeof *h);
 

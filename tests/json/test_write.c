@@ -30,7 +30,7 @@ static void line__has_its_fields_in_the_order_given(void)
     sl_json_end(&p);
     sl_json_put_hex(&p, "h", (struct sl_view){ (const uint8_t *)"\0\xff", 2 });
     sl_json_put_u64(&p, "n", INT64_MAX);
-    sl_json_put_utf8_or_base64(&p, "path", "path64", text("\xff"));
+    sl_json_put_name(&p, "path", "path64", text("\xff"));
     sl_json_end(&p);
     CHECK_EQ(sl_json_finish(&p), SL_OK);
     CHECK(b.len == sizeof want - 1 && memcmp(b.at, want, b.len) == 0);
@@ -104,7 +104,7 @@ static void bytes__of_every_length_come_back(void)
         struct sl_json_writer p = sl_json_writer_new(&b, NULL);
         size_t count = 0;
         sl_json_begin_object(&p, NULL);
-        sl_json_put_utf8_or_base64(&p, "x", "n", (struct sl_view){ in, len });
+        sl_json_put_name(&p, "x", "n", (struct sl_view){ in, len });
         sl_json_put_hex(&p, "h", (struct sl_view){ in, len });
         sl_json_end(&p);
         CHECK_EQ(sl_json_finish(&p), SL_OK);

@@ -345,14 +345,12 @@ static void helper__continues_only_with_seccomp(void)
     CHECK(sl_socket_send_all(ours.fd, (struct sl_view){ (uint8_t *)&hello, sizeof hello }));
     const pid_t child = must_fork();
     if (child == 0)
-        _exit(dup2(theirs.fd, SL_HELPER_SOCKET) >= 0 && sl_hello_enter_sandbox_and_reply()
-                  ? WORKED
-                  : REFUSED);
+        _exit(dup2(theirs.fd, SL_HELPER_SOCKET) >= 0 && sl_hello_start_sandboxed() ? WORKED
+                                                                                   : REFUSED);
     sl_fd_clear(&theirs);
     CHECK(sl_socket_receive_all(ours.fd, (uint8_t *)&hello, sizeof hello));
     CHECK_EQ(hello.confined, has_seccomp);
-    CHECK_EQ(sl_hello_check_build_and_sandbox(&hello, "helper", &err),
-             has_seccomp ? SL_OK : SL_E_RETRY);
+    CHECK_EQ(sl_hello_check(&hello, "helper", &err), has_seccomp ? SL_OK : SL_E_RETRY);
     CHECK_EQ(exit_code(child), has_seccomp ? WORKED : REFUSED);
 }
 

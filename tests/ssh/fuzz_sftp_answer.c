@@ -23,7 +23,7 @@ static void names(struct sl_cur body, const uint8_t *data, size_t size)
 
     if (!sftp_parse_name_count(&body, &count))
         return;
-    for (uint32_t i = 0; i < count && sftp_parse_name_and_attrs(&body, &n); i++) {
+    for (uint32_t i = 0; i < count && sftp_parse_dir_entry(&body, &n); i++) {
         if (n.name.len > 0)
             within(n.name, data, size);
     }

@@ -69,10 +69,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
          (once.len > 0 && memcmp(once.at, again.at, once.len) != 0)))
         abort();
     once.len = again.len = 0;
-    if (sl_text_normalise_utf8_and_spaces(in, &once, NULL) != SL_OK)
+    if (sl_text_normalise(in, &once, NULL) != SL_OK)
         return 0;
-    if (sl_text_normalise_utf8_and_spaces(sl_buf_view(&once), &again, NULL) != SL_OK ||
-        once.len != again.len || (once.len > 0 && memcmp(once.at, again.at, once.len) != 0))
+    if (sl_text_normalise(sl_buf_view(&once), &again, NULL) != SL_OK || once.len != again.len ||
+        (once.len > 0 && memcmp(once.at, again.at, once.len) != 0))
         abort();
     return 0;
 }

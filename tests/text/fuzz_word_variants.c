@@ -33,7 +33,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
     if (size == 0 || size > 4096)
         return 0;
-    if (sl_text_for_each_case_and_encoding(search.word, check_variant, &search, NULL) != SL_OK ||
+    if (sl_text_for_each_variant(search.word, check_variant, &search, NULL) != SL_OK ||
         search.variants == 0)
         abort();
     return 0;

@@ -140,10 +140,10 @@ static void sheet__that_was_read_in_another_direction_is_reordered(void)
         for (unsigned i = 0; i < WORDS; i++)
             typed[i] = paper[cell(written ^ mistake, width, i)];
         passed_checksum += sl_recovery_phrase_decode(typed, key) ? 1 : 0;
-        CHECK_EQ(sl_phrase_detect_and_fix_word_order(typed, is_phrase, phrase),
+        CHECK_EQ(sl_phrase_fix_word_order(typed, is_phrase, phrase),
                  mistake == 1 ? SL_PHRASE_REVERSED : SL_PHRASE_COLUMNS);
         CHECK(is_phrase(phrase, typed));
-        CHECK_EQ(sl_phrase_detect_and_fix_word_order(typed, is_phrase, phrase), SL_PHRASE_NO_ORDER);
+        CHECK_EQ(sl_phrase_fix_word_order(typed, is_phrase, phrase), SL_PHRASE_NO_ORDER);
     }
     CHECK(passed_checksum > 0);
 }

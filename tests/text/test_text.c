@@ -50,7 +50,7 @@ static void saved__says_the_same_in_each_form(void)
         SL_AUTO_CLEAR(buf) have = sl_buf_upto(SL_TEXT_OUTPUT_MAX(forms[i].len));
         struct sl_view file = { (const uint8_t *)forms[i].bytes, forms[i].len };
         printf("# %s\n", forms[i].why);
-        CHECK_EQ(sl_text_normalise_utf8_and_spaces(file, &have, NULL), SL_OK);
+        CHECK_EQ(sl_text_normalise(file, &have, NULL), SL_OK);
         CHECK(is(&have, WANT));
     }
 }
@@ -77,7 +77,7 @@ static void utf8__is_all_that_changes_of_a_signed_text(void)
     for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
         SL_AUTO_CLEAR(buf) have = sl_buf_upto(64);
         struct sl_view file = { (const uint8_t *)files[i].bytes, files[i].len };
-        CHECK_EQ(sl_text_utf16_to_utf8_or_copy(file, &have, NULL), SL_OK);
+        CHECK_EQ(sl_text_convert_if_utf16(file, &have, NULL), SL_OK);
         if (i < 3)
             CHECK(is(&have, files[i].want));
         else
@@ -96,11 +96,9 @@ static void saved__keeps_pairs_and_grows_by_half_at_most(void)
         many[i + 1] = 0x30; /* three bytes each */
     for (size_t i = 2; i < sizeof many; i += 2)
         many[i] = 0x42;
-    CHECK_EQ(sl_text_normalise_utf8_and_spaces((struct sl_view){ pair, sizeof pair }, &one, NULL),
-             SL_OK);
+    CHECK_EQ(sl_text_normalise((struct sl_view){ pair, sizeof pair }, &one, NULL), SL_OK);
     CHECK(is(&one, "\xf0\x9f\x98\x80"));
-    CHECK_EQ(sl_text_normalise_utf8_and_spaces((struct sl_view){ many, sizeof many }, &all, NULL),
-             SL_OK);
+    CHECK_EQ(sl_text_normalise((struct sl_view){ many, sizeof many }, &all, NULL), SL_OK);
     CHECK_EQ(all.len, 900);
 }
 
@@ -126,7 +124,7 @@ static void saved__names_the_line_that_is_no_text(void)
         SL_AUTO_CLEAR(buf) have = sl_buf_upto(64);
         struct sl_err err = { 0 };
         struct sl_view file = { (const uint8_t *)bad[i].bytes, bad[i].len };
-        CHECK_EQ(sl_text_normalise_utf8_and_spaces(file, &have, &err), SL_E_USAGE);
+        CHECK_EQ(sl_text_normalise(file, &have, &err), SL_E_USAGE);
         CHECK(strstr(err.text, bad[i].line) != NULL);
     }
 }
@@ -135,7 +133,7 @@ static void saved__keeps_a_comment_in_another_encoding(void)
 {
     SL_AUTO_CLEAR(buf) have = sl_buf_upto(64);
 
-    CHECK_EQ(sl_text_normalise_utf8_and_spaces(view("# caf\xe9 \r\nage1"), &have, NULL), SL_OK);
+    CHECK_EQ(sl_text_normalise(view("# caf\xe9 \r\nage1"), &have, NULL), SL_OK);
     CHECK(is(&have, "# caf\xe9\nage1"));
 }
 

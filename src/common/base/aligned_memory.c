@@ -49,7 +49,7 @@ void sl_aligned_release_pages(uint8_t *at, size_t bytes)
                       MADV_DONTNEED);
 }
 
-void sl_aligned_wipe_and_release(uint8_t *at, size_t bytes)
+void sl_aligned_discard(uint8_t *at, size_t bytes)
 {
     if (bytes == 0)
         return;

@@ -29,7 +29,7 @@ void *sl_aligned_alloc_small_pages(size_t bytes);
 /* Releases the physical pages of any heap range that held no secret. Its content may be lost. */
 void sl_aligned_release_pages(uint8_t *at, size_t bytes);
 /* Zeroes any heap range and releases its physical pages until it is used again. */
-void sl_aligned_wipe_and_release(uint8_t *at, size_t bytes);
+void sl_aligned_discard(uint8_t *at, size_t bytes);
 
 /* Tunes how malloc returns memory to the system; call it from main(). With `low_memory`, malloc
  * returns as much as possible, at the cost of more system calls. */

@@ -48,7 +48,7 @@ static struct sl_amount_count append_entry_count(const char *count_text, uint64_
     return c;
 }
 
-struct sl_amount_count sl_amount_format_shards_and_entries(uint64_t shards, uint64_t entries)
+struct sl_amount_count sl_amount_format_objects(uint64_t shards, uint64_t entries)
 {
     char text[48] = "";
 
@@ -58,7 +58,7 @@ struct sl_amount_count sl_amount_format_shards_and_entries(uint64_t shards, uint
     return append_entry_count(text, entries);
 }
 
-struct sl_amount_count sl_amount_format_packs_and_entries(uint64_t packs, uint64_t entries)
+struct sl_amount_count sl_amount_format_items(uint64_t packs, uint64_t entries)
 {
     char text[48] = "";
 

@@ -20,8 +20,8 @@ struct sl_amount sl_amount_format_bytes(uint64_t bytes);
 struct sl_amount_count {
     char text[120];
 };
-struct sl_amount_count sl_amount_format_shards_and_entries(uint64_t shards, uint64_t entries);
-struct sl_amount_count sl_amount_format_packs_and_entries(uint64_t packs, uint64_t entries);
+struct sl_amount_count sl_amount_format_objects(uint64_t shards, uint64_t entries);
+struct sl_amount_count sl_amount_format_items(uint64_t packs, uint64_t entries);
 
 /* Unix time as year, month (1..12), day, hour, minute and second in UTC. sl_utc_from_unix() returns
  * false and leaves *ret unchanged for years before 1 or after 9999, which do not fit four

@@ -26,7 +26,7 @@ static const struct lookalike_range LOOKALIKES[] = {
 };
 
 /* Returns whether `point` is a space, a combining mark or an invisible character. */
-static bool is_space_mark_or_invisible(uint32_t point)
+static bool is_ignorable(uint32_t point)
 {
     static const struct {
         uint32_t first, last;
@@ -61,7 +61,7 @@ unsigned sl_confusables_digit_value(uint32_t point)
     return point >= '0' && point <= '9' ? point - '0' : 10;
 }
 
-static uint32_t fold_case_and_arabic_variants(uint32_t point)
+static uint32_t fold_letter(uint32_t point)
 {
     if ((point >= 'A' && point <= 'Z') || (point >= 0x391 && point <= 0x3a9) ||
         (point >= 0x410 && point <= 0x42f))
@@ -84,7 +84,7 @@ static uint32_t to_skeleton_character(uint32_t point)
     /* Full-width forms, as used in Chinese text, become ASCII. */
     if (point >= 0xff01 && point <= 0xff5e)
         point -= 0xfee0;
-    point = fold_case_and_arabic_variants(point);
+    point = fold_letter(point);
     for (size_t i = 0; i < sizeof LOOKALIKES / sizeof *LOOKALIKES; i++) {
         size_t at = point - LOOKALIKES[i].first;
         if (point >= LOOKALIKES[i].first && at < strlen(LOOKALIKES[i].latin) &&
@@ -102,7 +102,7 @@ void sl_confusables_skeleton(const char *name, char *ret)
         size_t len = 0;
         uint32_t point = sl_utf8_decode_char(rest, &len),
                  mapped = len > 0 ? to_skeleton_character(point) : point;
-        bool omitted = len > 0 && is_space_mark_or_invisible(point);
+        bool omitted = len > 0 && is_ignorable(point);
         len = len > 0 ? len : 1; /* A byte that is not valid UTF-8 is copied unchanged. */
         if (!omitted && mapped >= 0x80 && mapped < 0x800) {
             *ret++ = (char)(0xc0 | mapped >> 6);

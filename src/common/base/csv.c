@@ -8,7 +8,7 @@
 
 #define ESCAPE_BYTES SL_ESCAPED_BYTES(4)
 
-static bool is_newline_or_direction_mark(uint32_t point)
+static bool is_layout_control(uint32_t point)
 {
     return point == '\n' || point == 0x200e || point == 0x200f || point == 0x61c;
 }
@@ -23,8 +23,7 @@ static struct sl_view escape_next_character(struct sl_view *rest, enum sl_csv_ki
     const struct sl_view character = { rest->at, len > 0 ? len : 1 };
 
     *rest = (struct sl_view){ rest->at + character.len, rest->len - character.len };
-    if ((point >= ' ' && point <= '~') ||
-        (kind == SL_CSV_PROSE && is_newline_or_direction_mark(point)))
+    if ((point >= ' ' && point <= '~') || (kind == SL_CSV_PROSE && is_layout_control(point)))
         return character;
     return sl_view_of(sl_message_escape(character, escape, ESCAPE_BYTES));
 }

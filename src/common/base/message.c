@@ -41,7 +41,7 @@ uint32_t sl_utf8_decode_char(struct sl_view in, size_t *length)
  * marks and overrides, line and paragraph separators, fillers, joiners, the byte order mark and
  * tags. ZWNJ and ZWJ (U+200C, U+200D) are allowed, because Persian cannot be written without
  * ZWNJ. */
-static bool is_backslash_or_invisible(uint32_t point)
+static bool needs_escape(uint32_t point)
 {
     static const struct {
         uint32_t first, last;
@@ -69,10 +69,10 @@ const char *sl_message_escape(struct sl_view name, char *out, size_t capacity)
         char piece[16];
         size_t len = 0;
         uint32_t point = sl_utf8_decode_char(name, &len);
-        if (len == 0 || (len == 1 && is_backslash_or_invisible(point))) {
+        if (len == 0 || (len == 1 && needs_escape(point))) {
             (void)snprintf(piece, sizeof piece, "\\x%02x", name.at[0]);
             len = 1;
-        } else if (is_backslash_or_invisible(point)) {
+        } else if (needs_escape(point)) {
             (void)snprintf(piece, sizeof piece, "\\u{%x}", (unsigned)point);
         } else {
             memcpy(piece, name.at, len);

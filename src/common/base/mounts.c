@@ -144,7 +144,7 @@ void sl_mounts_clear(struct sl_mounts *m)
     sl_buf_clear(&m->text);
 }
 
-static bool is_under_media_or_mnt(const char *folder)
+static bool is_in_media_folder(const char *folder)
 {
     bool found = false;
 
@@ -160,7 +160,7 @@ sl_rc sl_mounts_each_removable(const struct sl_mounts *m, sl_mounts_visit_fn *vi
     struct mount mount;
 
     while (parse_next_mount(&rest, &mount))
-        if (is_under_media_or_mnt(mount.folder) && !mount.remote_or_fuse)
+        if (is_in_media_folder(mount.folder) && !mount.remote_or_fuse)
             SL_TRY(visit(ctx, mount.folder, err));
     return SL_OK;
 }
@@ -172,7 +172,7 @@ sl_rc sl_mounts_each_removable_with_id(const struct sl_mounts *m, sl_mounts_visi
     struct mount mount;
 
     while (parse_next_mount(&rest, &mount))
-        if (is_under_media_or_mnt(mount.folder) && !mount.remote_or_fuse)
+        if (is_in_media_folder(mount.folder) && !mount.remote_or_fuse)
             SL_TRY(visit(ctx, mount.folder, mount.id, err));
     return SL_OK;
 }
@@ -229,7 +229,7 @@ void sl_mounts_summarise_device(const struct sl_mounts *m, uint64_t device,
         if (!sl_view_is(mount.device, number))
             continue;
         ret->count++;
-        ret->in_media_folder &= is_under_media_or_mnt(mount.folder);
+        ret->in_media_folder &= is_in_media_folder(mount.folder);
         ret->root_mounted &= sl_view_is(mount.root, "/");
         ret->read_only |= mount.read_only;
         (void)snprintf(ret->source, sizeof ret->source, "%.*s", (int)mount.source.len,

@@ -47,7 +47,7 @@ static int redirect_child_fd(posix_spawn_file_actions_t *actions, int fd, int ch
 
 /* Gives the child its own process group or session, and resets its signals. It would otherwise keep
  * ignoring or blocking the signals that this process does. */
-static int set_group_and_signals(posix_spawnattr_t *attributes, bool own_session)
+static int isolate_child(posix_spawnattr_t *attributes, bool own_session)
 {
     const int group = own_session ? POSIX_SPAWN_SETSID : POSIX_SPAWN_SETPGROUP;
     const short flags = (short)(group | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
@@ -144,7 +144,7 @@ static int spawn_with_pipes(const struct sl_os_start_args *args, int in, int out
     if (rc == 0 && (rc = posix_spawnattr_init(&attributes)) != 0)
         (void)posix_spawn_file_actions_destroy(&actions);
     if (rc == 0) {
-        rc = set_group_and_signals(&attributes, args->own_session);
+        rc = isolate_child(&attributes, args->own_session);
         rc = rc == 0 ? redirect_child_fd(&actions, in, 0) : rc;
         rc = rc == 0 ? redirect_child_fd(&actions, out, 1) : rc;
         rc = rc == 0 && (args->discard_stderr || args->pipe_stderr)

@@ -103,8 +103,8 @@ static void chown_to_folder_owner(int fd, int dir, const char *path)
 
 /* Changes the owner only of a new file, because an existing name may be a link to another user's
  * file. */
-static int open_and_chown_if_created(int dir, const char *path, int flags, mode_t mode,
-                                     uint64_t resolve)
+static int open_inheriting_owner(int dir, const char *path, int flags, mode_t mode,
+                                 uint64_t resolve)
 {
     int fd = open_with_retries(dir, path, flags | O_EXCL, mode, resolve);
 
@@ -118,7 +118,7 @@ static int open_and_chown_if_created(int dir, const char *path, int flags, mode_
 static int real_open(void *, int dir, const char *path, int flags, mode_t mode, uint64_t resolve)
 {
     if ((flags & O_CREAT) != 0 && geteuid() == 0)
-        return open_and_chown_if_created(dir, path, flags, mode, resolve);
+        return open_inheriting_owner(dir, path, flags, mode, resolve);
     return open_with_retries(dir, path, flags, mode, resolve);
 }
 
@@ -386,7 +386,7 @@ static int probe_page_cache(int fd, off_t at, size_t count)
     return 0;
 }
 
-static int real_drop_cache_and_verify(void *, int fd, off_t at, size_t count)
+static int real_drop_cache(void *, int fd, off_t at, size_t count)
 {
     int rc = posix_fadvise(fd, at, (off_t)count, POSIX_FADV_DONTNEED);
     if (rc == 0)
@@ -581,7 +581,7 @@ static int real_wait_ready(void *, int fd, bool to_write, unsigned ms)
 #define MAY_BLOCK_PTRACE 1
 #endif
 
-static int real_disable_dumps_and_ptrace(void *)
+static int real_disable_dumps(void *)
 {
     struct rlimit none = { 0 };
 
@@ -627,7 +627,7 @@ const struct sl_os *sl_os_real(void)
         .list = real_list_folder,
         .lock = real_try_lock_exclusive,
         .space = real_describe_file_system,
-        .drop_cache = real_drop_cache_and_verify,
+        .drop_cache = real_drop_cache,
         .disk_names = real_get_disk_names_of_file,
         .volumes = real_list_partitions_of_disk,
         .medium = real_get_medium_type,
@@ -644,7 +644,7 @@ const struct sl_os *sl_os_real(void)
         .interrupt = sl_os_programs_interrupt,
         .prompt_secret = real_prompt_secret,
         .wait_ready = real_wait_ready,
-        .disable_dumps = real_disable_dumps_and_ptrace,
+        .disable_dumps = real_disable_dumps,
         .peak_bytes = real_peak_memory,
         .exit = real_exit,
     };

@@ -297,7 +297,7 @@ size_t sl_os_volumes_list_removable(const char *sys, const char *udev, struct sl
 
 /* Some laptops have built-in disks on the MMC bus, so only the type "SD" is removable there. A USB
  * disk is either on a cable, or a card in a reader that may itself be built in. */
-static bool is_card_or_external_disk(const char *disk)
+static bool is_removable_disk(const char *disk)
 {
     static const char *const buses[] = { "/usb", "/memstick", "/pcmcia", "/fw" };
     char type[32];
@@ -317,5 +317,5 @@ void sl_os_volumes_identify_medium(const struct sl_os_storage_removable *removab
         removable->disk[0] != '\0' ? read_sysfs_number(removable->disk, "diskseq") : 0;
 
     ret->number = number != UINT64_MAX ? number : 0;
-    ret->card = removable->disk[0] != '\0' && is_card_or_external_disk(removable->disk);
+    ret->card = removable->disk[0] != '\0' && is_removable_disk(removable->disk);
 }

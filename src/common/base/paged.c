@@ -179,7 +179,7 @@ void sl_pager_clear(struct sl_pager *p)
 
 /* ---- loading pages ---- */
 
-static sl_rc evict_or_allocate_frame(struct sl_pager *p, struct sl_frame **ret, struct sl_err *err)
+static sl_rc acquire_frame(struct sl_pager *p, struct sl_frame **ret, struct sl_err *err)
 {
     const bool at_limit =
         p->spill != NULL && !p->file_full && p->frame_count >= max_cached_pages(p);
@@ -206,7 +206,7 @@ static sl_rc load_page(struct sl_pager *p, struct sl_frame *index_page, uint32_t
 
     if (index_page != NULL)
         index_page->loaded_pages++;
-    SL_TRY(evict_or_allocate_frame(p, &f, err));
+    SL_TRY(acquire_frame(p, &f, err));
     f->index_page = index_page;
     f->slot = slot;
     f->loaded_pages = 0;
@@ -221,7 +221,7 @@ static sl_rc load_page(struct sl_pager *p, struct sl_frame *index_page, uint32_t
 }
 
 /* Ensures that a page is in memory, and returns its slot. Returns NULL if the pager fails. */
-static struct page_slot *get_or_load_page(const struct sl_paged *array, size_t page)
+static struct page_slot *get_page(const struct sl_paged *array, size_t page)
 {
     struct sl_pager *p = array->pager;
     const uint32_t number =
@@ -248,7 +248,7 @@ static inline uint8_t *map_byte_range(const struct sl_paged *array, size_t at, s
     if (array->pager->error.rc != SL_OK)
         return NULL;
     assert(count <= array->len && at <= array->len - count);
-    struct page_slot *s = get_or_load_page(array, at / PAGE_BYTES);
+    struct page_slot *s = get_page(array, at / PAGE_BYTES);
     if (s == NULL)
         return NULL;
     if (!s->referenced || (for_write && !s->dirty)) {

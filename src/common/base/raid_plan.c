@@ -10,7 +10,7 @@ static unsigned min_unsigned(unsigned a, unsigned b)
     return a < b ? a : b;
 }
 
-static unsigned subtract_or_zero(unsigned wanted, unsigned present)
+static unsigned saturating_subtract(unsigned wanted, unsigned present)
 {
     return wanted - min_unsigned(wanted, present);
 }
@@ -22,13 +22,13 @@ unsigned sl_raid_propose_keepers_needed(unsigned disks)
 
 struct sl_raid_advice sl_raid_plan_keeper_changes(const struct sl_raid_facts *f)
 {
-    const unsigned missing = subtract_or_zero(f->need, f->surviving);
+    const unsigned missing = saturating_subtract(f->need, f->surviving);
     struct sl_raid_advice a = { .move = min_unsigned(missing, f->movable) };
 
     a.update =
-        min_unsigned(missing - a.move, subtract_or_zero(f->keepers, f->seized + f->surviving));
+        min_unsigned(missing - a.move, saturating_subtract(f->keepers, f->seized + f->surviving));
     a.add = missing - a.move - a.update;
     if (a.move > 0)
-        a.add_on_set = subtract_or_zero(f->need + 1, f->keepers - a.move);
+        a.add_on_set = saturating_subtract(f->need + 1, f->keepers - a.move);
     return a;
 }

@@ -26,8 +26,8 @@ static void set_cipher_key(void *context, const uint8_t key[SL_AEAD_KEY_BYTES])
     sl_crypto_abort_unless(gcry_cipher_setkey(context, key, SL_AEAD_KEY_BYTES) == 0);
 }
 
-static void set_nonce_and_aad(gcry_cipher_hd_t cipher, const uint8_t nonce[SL_AEAD_NONCE_BYTES],
-                              struct sl_view aad)
+static void begin_message(gcry_cipher_hd_t cipher, const uint8_t nonce[SL_AEAD_NONCE_BYTES],
+                          struct sl_view aad)
 {
     sl_crypto_abort_unless(
         gcry_cipher_setiv(cipher, nonce, SL_AEAD_NONCE_BYTES) == 0 &&
@@ -38,7 +38,7 @@ static bool seal_message(void *context, const uint8_t nonce[SL_AEAD_NONCE_BYTES]
                          struct sl_view aad, struct sl_view in, uint8_t *out,
                          uint8_t tag[SL_AEAD_TAG_BYTES])
 {
-    set_nonce_and_aad(context, nonce, aad);
+    begin_message(context, nonce, aad);
     return (in.len == 0 || gcry_cipher_encrypt(context, out, in.len, in.at, in.len) == 0) &&
            gcry_cipher_gettag(context, tag, SL_AEAD_TAG_BYTES) == 0;
 }
@@ -47,7 +47,7 @@ static bool open_message(void *context, const uint8_t nonce[SL_AEAD_NONCE_BYTES]
                          struct sl_view aad, struct sl_view in, uint8_t *out,
                          uint8_t tag[SL_AEAD_TAG_BYTES])
 {
-    set_nonce_and_aad(context, nonce, aad);
+    begin_message(context, nonce, aad);
     sl_crypto_abort_unless(in.len == 0 ||
                            gcry_cipher_decrypt(context, out, in.len, in.at, in.len) == 0);
     return gcry_cipher_checktag(context, tag, SL_AEAD_TAG_BYTES) == 0;

@@ -50,8 +50,7 @@ static void update_cipher(EVP_CIPHER_CTX *ctx, struct sl_view in, uint8_t *out)
 }
 
 /* Returns false if a decrypted message does not match the tag that was set. */
-static bool encrypt_or_decrypt(EVP_CIPHER_CTX *ctx, struct sl_view aad, struct sl_view in,
-                               uint8_t *out)
+static bool run_cipher(EVP_CIPHER_CTX *ctx, struct sl_view aad, struct sl_view in, uint8_t *out)
 {
     uint8_t unused[1];
     int written = 0;
@@ -66,7 +65,7 @@ static bool seal_message(void *context, const uint8_t nonce[SL_AEAD_NONCE_BYTES]
                          uint8_t tag[SL_AEAD_TAG_BYTES])
 {
     return EVP_CipherInit_ex2(context, NULL, NULL, nonce, DIRECTION_ENCRYPT, NULL) == 1 &&
-           encrypt_or_decrypt(context, aad, in, out) &&
+           run_cipher(context, aad, in, out) &&
            EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_AEAD_GET_TAG, SL_AEAD_TAG_BYTES, tag) == 1;
 }
 
@@ -77,7 +76,7 @@ static bool open_message(void *context, const uint8_t nonce[SL_AEAD_NONCE_BYTES]
     sl_crypto_abort_unless(
         EVP_CipherInit_ex2(context, NULL, NULL, nonce, DIRECTION_DECRYPT, NULL) == 1 &&
         EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_AEAD_SET_TAG, SL_AEAD_TAG_BYTES, tag) == 1);
-    return encrypt_or_decrypt(context, aad, in, out);
+    return run_cipher(context, aad, in, out);
 }
 
 const struct sl_aead_library sl_aead_openssl = { "OpenSSL",      create_cipher, free_cipher,

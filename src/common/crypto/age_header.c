@@ -163,9 +163,9 @@ sl_rc sl_age_header_count_recipients(struct sl_view header, size_t *ret, struct 
 
 /* Unwrapping the file key authenticates only one stanza. The MAC shows that the rest of the header
  * belongs to that key too. */
-static sl_rc verify_mac_and_return_key(const struct sl_age_header *parsed,
-                                       uint8_t key_bytes[SL_AGE_FILE_KEY_BYTES],
-                                       struct sl_age_key *key, struct sl_err *err)
+static sl_rc authenticate_file_key(const struct sl_age_header *parsed,
+                                   uint8_t key_bytes[SL_AGE_FILE_KEY_BYTES], struct sl_age_key *key,
+                                   struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *file_key = NULL;
     uint8_t mac[SL_AGE_MAC_BYTES];
@@ -218,7 +218,7 @@ sl_rc sl_age_header_unwrap_key(struct sl_view header, struct sl_age_identity *co
         return sl_fail_as(
             err, SL_E_REFUSED, SL_TAG("file-for-other"),
             _("the file is encrypted to somebody else: none of the available keys can decrypt it"));
-    return verify_mac_and_return_key(&parsed, key_bytes, key, err);
+    return authenticate_file_key(&parsed, key_bytes, key, err);
 }
 
 sl_rc sl_age_header_check_key(struct sl_view header, const struct sl_age_key *key,
@@ -259,5 +259,5 @@ sl_rc sl_age_header_unwrap_scrypt(struct sl_view header, struct sl_view passphra
         sl_age_scrypt_unwrap(aead, passphrase, max_work_factor, &stanza, key_bytes, &matched, err));
     if (!matched)
         return sl_fail_as(err, SL_E_REFUSED, SL_TAG("wrong-passphrase"), _("wrong passphrase"));
-    return verify_mac_and_return_key(&parsed, key_bytes, key, err);
+    return authenticate_file_key(&parsed, key_bytes, key, err);
 }

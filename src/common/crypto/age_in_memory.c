@@ -145,8 +145,8 @@ sl_rc sl_age_decrypt(struct sl_view file, struct sl_age_identity *const *identit
 }
 
 /* Parses the layout of an age file, and allocates a secret of the size of its plaintext. */
-static sl_rc parse_and_allocate_plaintext(struct sl_view file, struct file_layout *layout,
-                                          struct sl_secret **ret, struct sl_err *err)
+static sl_rc prepare_decryption(struct sl_view file, struct file_layout *layout,
+                                struct sl_secret **ret, struct sl_err *err)
 {
     SL_TRY(split_age_file_into_sections(file, layout, err));
     if (layout->plain_bytes == 0 || layout->plain_bytes > SL_SECRET_BYTES_MAX)
@@ -176,7 +176,7 @@ sl_rc sl_age_decrypt_with_passphrase(struct sl_view file, struct sl_view passphr
     struct sl_age_key key = { 0 };
     struct file_layout layout = { 0 };
 
-    SL_TRY(parse_and_allocate_plaintext(file, &layout, &plain, err));
+    SL_TRY(prepare_decryption(file, &layout, &plain, err));
     SL_TRY(sl_age_header_unwrap_scrypt(layout.header, passphrase, max_work_factor, &key, err));
     return decrypt_into_secret(&key, &layout, &plain, ret, err);
 }
@@ -188,7 +188,7 @@ sl_rc sl_age_decrypt_to_secret(struct sl_view file, struct sl_age_identity *cons
     struct sl_age_key key = { 0 };
     struct file_layout layout = { 0 };
 
-    SL_TRY(parse_and_allocate_plaintext(file, &layout, &plain, err));
+    SL_TRY(prepare_decryption(file, &layout, &plain, err));
     SL_TRY(sl_age_header_unwrap_key(layout.header, identities, count, &key, err));
     return decrypt_into_secret(&key, &layout, &plain, ret, err);
 }

@@ -154,8 +154,7 @@ sl_rc sl_age_stanza_parse(struct sl_cur *c, struct sl_age_stanza *ret, struct sl
     return SL_OK;
 }
 
-static sl_rc parse_and_check_stanza(struct sl_cur *c, struct sl_age_header *header,
-                                    struct sl_err *err)
+static sl_rc accept_stanza(struct sl_cur *c, struct sl_age_header *header, struct sl_err *err)
 {
     struct sl_age_stanza stanza = { 0 };
 
@@ -205,7 +204,7 @@ sl_rc sl_age_header_parse(struct sl_view in, struct sl_age_header *ret, struct s
     const uint8_t *first = c.at;
 
     while (rc == SL_OK && (c.left == 0 || c.at[0] != '-' || (c.left > 1 && c.at[1] != '-')))
-        rc = parse_and_check_stanza(&c, &header, err);
+        rc = accept_stanza(&c, &header, err);
     if (rc == SL_OK) {
         const uint8_t *end = c.at;
         rc = parse_mac_line(&c, &header, err);

@@ -116,8 +116,8 @@ static struct sl_view view_from_offset(const struct sl_buf *buffer, size_t offse
     return sl_cur_take(&c, c.left);
 }
 
-static sl_rc read_nonce_and_start_decrypting(struct sl_age_reader *r, struct sl_view in,
-                                             struct sl_buf *out, struct sl_err *err)
+static sl_rc consume_nonce(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
+                           struct sl_err *err)
 {
     size_t missing = SL_AGE_NONCE_BYTES - r->pending.len;
     size_t count = in.len < missing ? in.len : missing;
@@ -130,8 +130,8 @@ static sl_rc read_nonce_and_start_decrypting(struct sl_age_reader *r, struct sl_
     return decrypt_incoming_chunks(r, (struct sl_view){ in.at + count, in.len - count }, out, err);
 }
 
-static sl_rc read_header_and_unwrap_key(struct sl_age_reader *r, struct sl_view in,
-                                        struct sl_buf *out, struct sl_err *err)
+static sl_rc consume_header(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
+                            struct sl_err *err)
 {
     size_t count = 0;
 
@@ -155,7 +155,7 @@ static sl_rc read_header_and_unwrap_key(struct sl_age_reader *r, struct sl_view 
     r->state = IN_NONCE;
     SL_AUTO_CLEAR(buf) old = r->pending;
     r->pending = sl_buf_upto(PENDING_MAX);
-    return read_nonce_and_start_decrypting(r, view_from_offset(&old, count), out, err);
+    return consume_nonce(r, view_from_offset(&old, count), out, err);
 }
 
 static sl_rc decrypt_binary_input(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
@@ -163,15 +163,15 @@ static sl_rc decrypt_binary_input(struct sl_age_reader *r, struct sl_view in, st
 {
     switch (r->state) {
     case AT_START:
-    case IN_HEADER: return read_header_and_unwrap_key(r, in, out, err);
-    case IN_NONCE: return read_nonce_and_start_decrypting(r, in, out, err);
+    case IN_HEADER: return consume_header(r, in, out, err);
+    case IN_NONCE: return consume_nonce(r, in, out, err);
     case IN_CHUNKS: break;
     }
     return decrypt_incoming_chunks(r, in, out, err);
 }
 
-static sl_rc dearmor_and_decrypt(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
-                                 struct sl_err *err)
+static sl_rc decrypt_armored_input(struct sl_age_reader *r, struct sl_view in, struct sl_buf *out,
+                                   struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) decoded = sl_buf_upto(PIECE_BYTES);
 
@@ -195,16 +195,16 @@ static sl_rc decrypt_in_pieces(struct sl_age_reader *r, struct sl_view in, struc
 
     while (c.left > 0) {
         size_t max_len = r->state == IN_CHUNKS && r->armor == NULL ? c.left : PIECE_BYTES;
-        SL_TRY(
-            dearmor_and_decrypt(r, sl_cur_take(&c, c.left < max_len ? c.left : max_len), out, err));
+        SL_TRY(decrypt_armored_input(r, sl_cur_take(&c, c.left < max_len ? c.left : max_len), out,
+                                     err));
     }
     return SL_OK;
 }
 
 /* Decides whether the file is armored, once enough bytes have arrived or the input has ended. Then
  * processes the buffered bytes. */
-static sl_rc detect_armor_and_decrypt_pending(struct sl_age_reader *r, bool at_end,
-                                              struct sl_buf *out, struct sl_err *err)
+static sl_rc consume_first_bytes(struct sl_age_reader *r, bool at_end, struct sl_buf *out,
+                                 struct sl_err *err)
 {
     struct sl_view seen = sl_buf_view(&r->pending);
 
@@ -225,7 +225,7 @@ static sl_rc decrypt_input(struct sl_age_reader *r, struct sl_view in, struct sl
         return decrypt_in_pieces(r, in, out, err);
     size_t count = in.len < SL_ARMOR_PEEK ? in.len : SL_ARMOR_PEEK;
     SL_TRY(sl_buf_put(&r->pending, (struct sl_view){ in.at, count }, err));
-    SL_TRY(detect_armor_and_decrypt_pending(r, false, out, err));
+    SL_TRY(consume_first_bytes(r, false, out, err));
     /* The input is still too short to detect armor, and all of it is now buffered. */
     if (r->state == AT_START)
         return SL_OK;
@@ -259,7 +259,7 @@ static sl_rc fail_incomplete_header(const struct sl_age_reader *r, struct sl_err
 static sl_rc finish_decryption(struct sl_age_reader *r, struct sl_buf *out, struct sl_err *err)
 {
     if (r->state == AT_START)
-        SL_TRY(detect_armor_and_decrypt_pending(r, true, out, err));
+        SL_TRY(consume_first_bytes(r, true, out, err));
     if (r->armor != NULL)
         SL_TRY(sl_armor_read_finish(r->armor, err));
     if (r->state == IN_HEADER && r->pending.len == 0)

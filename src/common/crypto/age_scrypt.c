@@ -35,10 +35,9 @@ sl_rc sl_scrypt(struct sl_view passphrase, struct sl_view salt, struct sl_scrypt
 }
 
 /* The caller wipes `key`. */
-static sl_rc derive_and_set_wrap_key(struct sl_view passphrase,
-                                     const uint8_t salt[SL_AGE_SALT_BYTES], unsigned work_factor,
-                                     struct sl_aead *aead, uint8_t key[SL_AEAD_KEY_BYTES],
-                                     struct sl_err *err)
+static sl_rc set_wrap_key(struct sl_view passphrase, const uint8_t salt[SL_AGE_SALT_BYTES],
+                          unsigned work_factor, struct sl_aead *aead,
+                          uint8_t key[SL_AEAD_KEY_BYTES], struct sl_err *err)
 {
     assert(work_factor <= SL_AGE_WORK_MAX);
     struct sl_scrypt_cost cost = { .n = UINT64_C(1) << work_factor, .r = 8, .p = 1 };
@@ -62,7 +61,7 @@ sl_rc sl_age_scrypt_wrap(struct sl_aead *aead, struct sl_view passphrase, unsign
     char number[16];
 
     sl_random_bytes(salt, sizeof salt);
-    SL_TRY(derive_and_set_wrap_key(passphrase, salt, work_factor, aead, key, err));
+    SL_TRY(set_wrap_key(passphrase, salt, work_factor, aead, key, err));
     sl_scrypt_cache_export(passphrase, salt, work_factor, key);
     sl_wipe(key, sizeof key);
     (void)snprintf(number, sizeof number, " %u", work_factor);
@@ -140,7 +139,7 @@ sl_rc sl_age_scrypt_unwrap(struct sl_aead *aead, struct sl_view passphrase,
                        _("cannot decrypt the file: checking its passphrase would need too much "
                          "memory (its work factor is above %u)"),
                        max_work_factor);
-    SL_TRY(derive_and_set_wrap_key(passphrase, salt, work_factor, aead, key, err));
+    SL_TRY(set_wrap_key(passphrase, salt, work_factor, aead, key, err));
     *matched = sl_age_stanza_unwrap_key(aead, stanza, file_key);
     if (*matched)
         sl_scrypt_cache_export(passphrase, salt, work_factor, key);

@@ -52,8 +52,8 @@ void sl_age_writer_free(struct sl_age_writer *w)
     free(w);
 }
 
-static sl_rc append_raw_or_armored(struct sl_age_writer *w, struct sl_view bytes,
-                                   struct sl_buf *out, struct sl_err *err)
+static sl_rc append_output(struct sl_age_writer *w, struct sl_view bytes, struct sl_buf *out,
+                           struct sl_err *err)
 {
     return w->armored ? sl_armor_write(&w->armor, bytes, out, err) : sl_buf_put(out, bytes, err);
 }
@@ -62,12 +62,12 @@ static sl_rc encrypt_buffered_chunk(struct sl_age_writer *w, bool last, struct s
                                     struct sl_err *err)
 {
     if (w->preamble.len > 0)
-        SL_TRY(append_raw_or_armored(w, sl_buf_view(&w->preamble), out, err));
+        SL_TRY(append_output(w, sl_buf_view(&w->preamble), out, err));
     w->preamble.len = 0;
     sl_age_chunk_encrypt(w->payload, w->chunk_index++, last, w->plain, w->plain_bytes,
                          w->ciphertext);
-    SL_TRY(append_raw_or_armored(
-        w, (struct sl_view){ w->ciphertext, w->plain_bytes + SL_AGE_TAG_BYTES }, out, err));
+    SL_TRY(append_output(w, (struct sl_view){ w->ciphertext, w->plain_bytes + SL_AGE_TAG_BYTES },
+                         out, err));
     w->plain_bytes = 0;
     return SL_OK;
 }

@@ -24,9 +24,8 @@ bool sl_x25519(uint8_t ret[SL_AGE_X25519_BYTES], const uint8_t scalar[SL_AGE_X25
     return false;
 }
 
-static void derive_and_set_wrap_key(const uint8_t shared[SL_AGE_X25519_BYTES],
-                                    const uint8_t *ephemeral_share,
-                                    const struct sl_age_recipient *recipient, struct sl_aead *aead)
+static void set_wrap_key(const uint8_t shared[SL_AGE_X25519_BYTES], const uint8_t *ephemeral_share,
+                         const struct sl_age_recipient *recipient, struct sl_aead *aead)
 {
     uint8_t salt[2u * SL_AGE_X25519_BYTES];
     uint8_t key[SL_AEAD_KEY_BYTES];
@@ -54,7 +53,7 @@ sl_rc sl_age_x25519_wrap(struct sl_aead *aead, const struct sl_age_recipient *re
         return sl_fail(
             err, SL_E_USAGE,
             _("this public key is unsafe: anyone could decrypt files that are encrypted to it"));
-    derive_and_set_wrap_key(shared, ephemeral_share, recipient, aead);
+    set_wrap_key(shared, ephemeral_share, recipient, aead);
     sl_wipe(shared, sizeof shared);
     return sl_age_stanza_write_wrapped_key(
         aead, "X25519", (struct sl_view){ ephemeral_share, sizeof ephemeral_share }, "", file_key,
@@ -97,7 +96,7 @@ sl_rc sl_age_x25519_unwrap(struct sl_aead *aead, const struct sl_age_identity *i
         return sl_fail_as(err, SL_E_BROKEN, SL_TAG("file-damaged"),
                           _("the encrypted file is invalid: an X25519 public key in its header is "
                             "unsafe (low-order point), so anyone could decrypt the file"));
-    derive_and_set_wrap_key(shared, ephemeral_share, &identity->recipient, aead);
+    set_wrap_key(shared, ephemeral_share, &identity->recipient, aead);
     sl_wipe(shared, sizeof shared);
     *matched = sl_age_stanza_unwrap_key(aead, stanza, file_key);
     return SL_OK;

@@ -189,8 +189,8 @@ static sl_rc decode_armor_line(struct sl_armor_reader *r, struct sl_view line, s
 }
 
 /* Processes the next line of `c` if it is complete, and otherwise buffers it for the next call. */
-static sl_rc decode_or_buffer_next_line(struct sl_armor_reader *r, struct sl_cur *c,
-                                        struct sl_buf *out, struct sl_err *err)
+static sl_rc consume_line(struct sl_armor_reader *r, struct sl_cur *c, struct sl_buf *out,
+                          struct sl_err *err)
 {
     const uint8_t *end = memchr(c->at, '\n', c->left);
     struct sl_view piece = sl_cur_take(c, end != NULL ? (size_t)(end - c->at) : c->left);
@@ -250,7 +250,7 @@ sl_rc sl_armor_read(struct sl_armor_reader *r, struct sl_view in, struct sl_buf 
             SL_TRY(check_whitespace_limit(r, rest.len, err));
         }
         if (c.left > 0)
-            SL_TRY(decode_or_buffer_next_line(r, &c, out, err));
+            SL_TRY(consume_line(r, &c, out, err));
     }
     return SL_OK;
 }

@@ -93,7 +93,7 @@ static bool set_random_validity(X509 *cert)
            ASN1_TIME_adj(X509_getm_notAfter(cert), from, days, 0) != NULL;
 }
 
-static bool fill_and_sign_certificate(X509 *cert, EVP_PKEY *key)
+static bool build_certificate(X509 *cert, EVP_PKEY *key)
 {
     X509_NAME *name = X509_get_subject_name(cert);
     char text[NAME_BYTES];
@@ -116,7 +116,7 @@ sl_rc sl_certificate_generate_with_key(struct sl_secret **ret, struct sl_err *er
 
     /* This asserts that OpenSSL was already initialised, without its configuration file. */
     (void)sl_crypto_get_algorithms();
-    if (key == NULL || cert == NULL || out == NULL || !fill_and_sign_certificate(cert, key) ||
+    if (key == NULL || cert == NULL || out == NULL || !build_certificate(cert, key) ||
         PEM_write_bio_PKCS8PrivateKey(out, key, NULL, NULL, 0, NULL, NULL) != 1 ||
         PEM_write_bio_X509(out, cert) != 1)
         return fail_openssl(err);

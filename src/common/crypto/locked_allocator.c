@@ -76,7 +76,7 @@ static void *malloc_locked_during_key_setup(size_t bytes)
     return pointer != NULL ? pointer : malloc(bytes);
 }
 
-static void free_locked_or_heap_block(void *pointer)
+static void free_block(void *pointer)
 {
     struct block_pool *pool = find_owning_pool(pointer);
 
@@ -89,7 +89,7 @@ static void free_locked_or_heap_block(void *pointer)
                  false);
 }
 
-static void *realloc_locked_or_heap_block(void *pointer, size_t bytes)
+static void *realloc_block(void *pointer, size_t bytes)
 {
     const struct block_pool *pool = find_owning_pool(pointer);
 
@@ -100,7 +100,7 @@ static void *realloc_locked_or_heap_block(void *pointer, size_t bytes)
     void *larger = malloc(bytes);
     if (larger != NULL) {
         memcpy(larger, pointer, pool->block_bytes);
-        free_locked_or_heap_block(pointer);
+        free_block(pointer);
     }
     return larger;
 }
@@ -114,12 +114,12 @@ static void *pool_malloc_for_openssl(size_t bytes, const char *, int)
 
 static void *pool_realloc_for_openssl(void *pointer, size_t bytes, const char *, int)
 {
-    return realloc_locked_or_heap_block(pointer, bytes);
+    return realloc_block(pointer, bytes);
 }
 
 static void pool_free_for_openssl(void *pointer, const char *, int)
 {
-    free_locked_or_heap_block(pointer);
+    free_block(pointer);
 }
 
 static void install_openssl_allocator(void)
@@ -142,8 +142,7 @@ void sl_crypto_install_allocators(void)
      * OpenSSL. */
     install_openssl_allocator();
     gcry_set_allocation_handler(malloc_locked_during_key_setup, malloc_locked_during_key_setup,
-                                is_in_locked_pool, realloc_locked_or_heap_block,
-                                free_locked_or_heap_block);
+                                is_in_locked_pool, realloc_block, free_block);
 }
 
 void sl_crypto_locked_alloc_begin(void)

@@ -43,7 +43,7 @@ static struct sl_secret *reuse_cached_allocation(size_t len)
     return s;
 }
 
-static bool wipe_and_cache_allocation(struct sl_secret *s)
+static bool recycle_allocation(struct sl_secret *s)
 {
     _Atomic(struct sl_secret *) *slots = cache_slots_for_length(s->len);
     bool cached = false;
@@ -113,7 +113,7 @@ bool sl_secret_memory_is_locked(void)
 
 void sl_secret_free(struct sl_secret *s)
 {
-    if (s == NULL || (s->at != NULL && wipe_and_cache_allocation(s)))
+    if (s == NULL || (s->at != NULL && recycle_allocation(s)))
         return;
     sodium_free(s->at); /* sodium_free() wipes the memory, and accepts NULL. */
     free(s);

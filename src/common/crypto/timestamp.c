@@ -159,8 +159,8 @@ static bool get_signer_name(TS_RESP *resp, char ret[SL_TIMESTAMP_NAME_TEXT])
     return len > 0;
 }
 
-static bool verify_hash_and_signature(TS_RESP *resp, const uint8_t hash[SL_SHA256_BYTES],
-                                      const uint8_t *nonce, X509_STORE *store)
+static bool verify_response(TS_RESP *resp, const uint8_t hash[SL_SHA256_BYTES],
+                            const uint8_t *nonce, X509_STORE *store)
 {
     AUTO(req) TS_REQ *req = make_timestamp_request(hash, nonce);
     AUTO(verify)
@@ -198,8 +198,7 @@ sl_rc sl_timestamp_verify_reply(struct sl_view reply, const uint8_t hash[SL_SHA2
     if (store == NULL)
         return sl_fail(err, SL_E_USAGE,
                        _("the timestamp authority's root certificate is not in PEM format"));
-    bool ok = verify_hash_and_signature(resp, hash, nonce, store) &&
-              get_signer_name(resp, timestamp.signer);
+    bool ok = verify_response(resp, hash, nonce, store) && get_signer_name(resp, timestamp.signer);
     ERR_clear_error();
     if (!ok)
         return sl_fail(err, SL_E_REFUSED,

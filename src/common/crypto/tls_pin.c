@@ -27,7 +27,7 @@ static void record_server_key_hash(struct sl_tls_pin *pin, const X509 *leaf)
     OPENSSL_free(der);
 }
 
-static int verify_server_by_pin_or_chain(X509_STORE_CTX *chain, void *ctx)
+static int verify_server(X509_STORE_CTX *chain, void *ctx)
 {
     struct sl_tls_pin *pin = ctx;
     X509 *leaf = X509_STORE_CTX_get0_cert(chain);
@@ -49,5 +49,5 @@ void sl_tls_pin_install(void *ssl_ctx, struct sl_tls_pin *pin)
     SSL_CTX_set_keylog_callback(ssl_ctx, NULL);
     if (pin->is_set)
         SSL_CTX_set_verify(ssl_ctx, SSL_VERIFY_PEER, NULL);
-    SSL_CTX_set_cert_verify_callback(ssl_ctx, verify_server_by_pin_or_chain, pin);
+    SSL_CTX_set_cert_verify_callback(ssl_ctx, verify_server, pin);
 }

@@ -143,10 +143,9 @@ static ssize_t list_folder_entries(const struct sl_durable_parent *parent, struc
 /* The folder `name` already existed, but its creator may have stopped before it synced the parent,
  * path[0..len). One sync of the parent makes all its existing subfolders durable, so all are marked
  * as synced. */
-static sl_rc sync_parent_and_mark_subfolders(struct sl_filestore *store,
-                                             const struct sl_durable_parent *parent,
-                                             const char *path, size_t len, const char *name,
-                                             struct sl_err *err)
+static sl_rc make_subfolders_durable(struct sl_filestore *store,
+                                     const struct sl_durable_parent *parent, const char *path,
+                                     size_t len, const char *name, struct sl_err *err)
 {
     struct sl_os_entry *names = calloc(NAMES_MAX, sizeof *names);
     ssize_t count = names != NULL ? list_folder_entries(parent, names) : 0;
@@ -162,8 +161,8 @@ static sl_rc sync_parent_and_mark_subfolders(struct sl_filestore *store,
 
 /* Moves *parent from the folder path[0..from) down to path[0..to), which is created if it is
  * missing. */
-static sl_rc enter_or_create_subfolder(struct sl_filestore *store, struct sl_durable_parent *parent,
-                                       const char *path, size_t from, size_t to, struct sl_err *err)
+static sl_rc ensure_subfolder(struct sl_filestore *store, struct sl_durable_parent *parent,
+                              const char *path, size_t from, size_t to, struct sl_err *err)
 {
     const struct sl_os *os = store->os;
     char name[SL_NAME_MAX + 1];
@@ -186,7 +185,7 @@ static sl_rc enter_or_create_subfolder(struct sl_filestore *store, struct sl_dur
         fd = open_folder(store, sl_durable_parent_fd(parent), name, to - from);
         if (fd < 0)
             return fail_unusable_folder(store, name, to - from, err);
-        rc = existed ? sync_parent_and_mark_subfolders(store, parent, path, from, name, err)
+        rc = existed ? make_subfolders_durable(store, parent, path, from, name, err)
                      : sl_durable_parent_sync(parent, name, err);
     }
     sl_durable_parent_clear(parent);
@@ -202,7 +201,7 @@ static sl_rc create_folder_path(struct sl_filestore *store, struct sl_durable_pa
     SL_TRY(sl_durable_remove_leftovers(store, err));
     for (size_t from = 0; from < len;) {
         size_t to = from + strcspn(path + from, "/");
-        SL_TRY(enter_or_create_subfolder(store, parent, path, from, to, err));
+        SL_TRY(ensure_subfolder(store, parent, path, from, to, err));
         from = to + 1;
     }
     return SL_OK;

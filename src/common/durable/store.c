@@ -169,9 +169,9 @@ static bool try_direct_write_to_temp(struct sl_filestore *store, const struct sl
     return true;
 }
 
-static sl_rc write_and_sync_temp_file(struct sl_filestore *store, const char *path,
-                                      const struct sl_view *pieces, size_t count,
-                                      struct sl_durable_temp *ret, struct sl_err *err)
+static sl_rc write_durable_temp_file(struct sl_filestore *store, const char *path,
+                                     const struct sl_view *pieces, size_t count,
+                                     struct sl_durable_temp *ret, struct sl_err *err)
 {
     const size_t bytes = sl_pieces_total_bytes(pieces, count);
     const bool is_timed = store->write_meter != NULL && bytes >= SL_METER_BYTES_MIN;
@@ -193,10 +193,9 @@ static sl_rc write_and_sync_temp_file(struct sl_filestore *store, const char *pa
 
 /* Checks that the file at `path` has exactly these bytes, and syncs it, because its writer may have
  * stopped before doing so. Returns SL_E_MISSING if there is no such file. */
-static sl_rc verify_and_sync_existing_file(const struct sl_filestore *store,
-                                           const struct sl_durable_parent *parent, const char *path,
-                                           const struct sl_view *pieces, size_t count,
-                                           struct sl_err *err)
+static sl_rc adopt_existing_file(const struct sl_filestore *store,
+                                 const struct sl_durable_parent *parent, const char *path,
+                                 const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
     SL_AUTO_FD f = { store->os, -1 };
     uint8_t buffer[COMPARE_BYTES];
@@ -253,7 +252,7 @@ static sl_rc replace_file(struct sl_filestore *store, const struct sl_durable_pa
     SL_AUTO_CLEAR(durable_temp) temp = { .fd = -1 };
     const struct sl_os *os = store->os;
 
-    SL_TRY(write_and_sync_temp_file(store, path, pieces, count, &temp, err));
+    SL_TRY(write_durable_temp_file(store, path, pieces, count, &temp, err));
     if (os->renameat(os->self, store->temp_dir, temp.name, sl_durable_parent_fd(parent),
                      parent->name, true) != 0)
         return sl_fail_errno(err, _("cannot replace '%s'"), path);
@@ -276,7 +275,7 @@ sl_rc sl_filestore_put_with_flags(struct sl_filestore *store, const char *path,
     SL_AUTO_CLEAR(durable_temp) temp = { .fd = -1 };
 
     SL_TRY(sl_durable_parent_open(store, path, true, &parent, err));
-    sl_rc rc = verify_and_sync_existing_file(store, &parent, path, pieces, count, err);
+    sl_rc rc = adopt_existing_file(store, &parent, path, pieces, count, err);
     if (rc == SL_E_REFUSED && (flags & SL_FILESTORE_FILL_EMPTY) != 0 &&
         is_empty_file(store, path)) {
         SL_TRY(replace_file(store, &parent, path, pieces, count, err));
@@ -285,13 +284,13 @@ sl_rc sl_filestore_put_with_flags(struct sl_filestore *store, const char *path,
     }
     if (rc != SL_E_MISSING)
         return rc;
-    SL_TRY(write_and_sync_temp_file(store, path, pieces, count, &temp, err));
+    SL_TRY(write_durable_temp_file(store, path, pieces, count, &temp, err));
     if (rename_without_overwrite(&temp, &parent) == 0)
         return (flags & SL_FILESTORE_DEFER_FOLDER_SYNC) != 0
                    ? SL_OK
                    : sl_durable_parent_sync(&parent, parent.name, err);
     if (errno == EEXIST) { /* Another writer has created the file in the meantime. */
-        rc = verify_and_sync_existing_file(store, &parent, path, pieces, count, err);
+        rc = adopt_existing_file(store, &parent, path, pieces, count, err);
         if (rc != SL_E_MISSING)
             return rc;
         return sl_fail_as(

@@ -19,7 +19,7 @@ static bool parse_port(const char *text, in_port_t *ret)
     return port <= UINT16_MAX;
 }
 
-static bool parse_ip_and_port(const char *listen, struct sockaddr_storage *ret)
+static bool parse_socket_address(const char *listen, struct sockaddr_storage *ret)
 {
     char host[SL_HTTPD_LISTEN_TEXT];
     const char *colon = strrchr(listen, ':');
@@ -48,7 +48,7 @@ sl_rc httpd_parse_address(const char *listen, struct sockaddr_storage *ret, stru
 {
     struct sockaddr_storage address = { 0 };
 
-    if (!parse_ip_and_port(listen, &address))
+    if (!parse_socket_address(listen, &address))
         return sl_fail(err, SL_E_USAGE,
                        _("the address to listen on must be an IP address and port: 0.0.0.0:7443 "
                          "for all IPv4 addresses of this machine, [::]:7443 for all addresses"));

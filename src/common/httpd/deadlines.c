@@ -21,7 +21,7 @@ static bool has_same_ip(const struct httpd_slot *a, const struct httpd_slot *b)
 
 /* Connections that never made an authorised request are closed first. Among equals, the one that
  * has been idle longest is closed first. */
-static bool is_less_trusted_or_idle_longer(const struct httpd_slot *a, const struct httpd_slot *b)
+static bool should_close_before(const struct httpd_slot *a, const struct httpd_slot *b)
 {
     return a->was_authorised != b->was_authorised ? b->was_authorised : a->since_ns < b->since_ns;
 }
@@ -45,7 +45,7 @@ static void evict_idle_connection_if_near_limit(struct httpd_tracker *tracker,
     for (struct httpd_slot *slot = tracker->slots; slot < tracker->slots + HTTPD_SLOTS; slot++)
         if (slot->used && !slot->is_shut_down && !slot->is_serving && slot != newest &&
             (!ip_near_limit || has_same_ip(slot, newest)) &&
-            (victim == NULL || is_less_trusted_or_idle_longer(slot, victim)))
+            (victim == NULL || should_close_before(slot, victim)))
             victim = slot;
     if (victim == NULL)
         return;

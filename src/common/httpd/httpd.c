@@ -57,8 +57,8 @@ static void set_tcp_nodelay(int fd)
     (void)setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, (const void *)&enable, sizeof enable);
 }
 
-static void track_or_untrack_connection(void *ctx, struct MHD_Connection *connection, void **slot,
-                                        enum MHD_ConnectionNotificationCode code)
+static void on_connection_event(void *ctx, struct MHD_Connection *connection, void **slot,
+                                enum MHD_ConnectionNotificationCode code)
 {
     struct sl_httpd *server = ctx;
 
@@ -187,8 +187,7 @@ static bool add_header_if_set(struct MHD_Response *response, const char *name, c
            MHD_add_response_header(response, name, value) == MHD_YES;
 }
 
-static bool add_reply_and_security_headers(struct MHD_Response *response,
-                                           const struct sl_httpd_reply *reply)
+static bool add_response_headers(struct MHD_Response *response, const struct sl_httpd_reply *reply)
 {
     static const char policy[] = "default-src 'none'; style-src 'unsafe-inline'; "
                                  "frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
@@ -234,7 +233,7 @@ static enum MHD_Result queue_response(struct MHD_Connection *connection, struct 
     if (response == NULL)
         return MHD_NO;
     enum MHD_Result result = MHD_NO;
-    if (add_reply_and_security_headers(response, reply) &&
+    if (add_response_headers(response, reply) &&
         (!close_after || add_header_if_set(response, MHD_HTTP_HEADER_CONNECTION, "close")))
         result = MHD_queue_response(connection, reply->status, response);
     MHD_destroy_response(response); /* The queue holds its own reference to the response. */
@@ -261,17 +260,16 @@ static enum MHD_Result pass_request_headers_to_handler(struct MHD_Connection *co
     if (exchange->wants_body || exchange->reply.status < 300)
         httpd_set_deadline(&server->tracker, slot, SL_HTTPD_REQUEST_MS, true);
     exchange->length = request.length;
-    /* libmicrohttpd calls receive_and_answer_request() again when the whole body has arrived. */
+    /* libmicrohttpd calls handle_request() again when the whole body has arrived. */
     if (!request.has_body || exchange->wants_body ||
         (request.has_length && request.length <= SL_HTTPD_DRAIN_MAX))
         return MHD_YES;
     return queue_response(connection, exchange, true);
 }
 
-static enum MHD_Result receive_and_answer_request(void *ctx, struct MHD_Connection *connection,
-                                                  const char *url, const char *method,
-                                                  const char *version, const char *bytes,
-                                                  size_t *count, void **request_ctx)
+static enum MHD_Result handle_request(void *ctx, struct MHD_Connection *connection, const char *url,
+                                      const char *method, const char *version, const char *bytes,
+                                      size_t *count, void **request_ctx)
 {
     struct sl_httpd *server = ctx;
     struct exchange *exchange = *request_ctx;
@@ -330,22 +328,22 @@ static struct MHD_Daemon *start_http_daemon(struct sl_httpd *server, const char 
         flags |= is_any_address ? MHD_USE_DUAL_STACK : MHD_USE_IPv6;
     }
     return MHD_start_daemon(
-        flags, 0, NULL, NULL, receive_and_answer_request, server, MHD_OPTION_EXTERNAL_LOGGER,
+        flags, 0, NULL, NULL, handle_request, server, MHD_OPTION_EXTERNAL_LOGGER,
         discard_log_message, NULL, MHD_OPTION_ARRAY, exclusive, MHD_OPTION_SOCK_ADDR,
         (struct sockaddr *)&server->address, MHD_OPTION_CONNECTION_LIMIT, SL_HTTPD_CONNECTIONS_MAX,
         MHD_OPTION_PER_IP_CONNECTION_LIMIT, SL_HTTPD_PER_IP_MAX, MHD_OPTION_CONNECTION_TIMEOUT,
         SL_HTTPD_STALL_S, MHD_OPTION_CONNECTION_MEMORY_LIMIT, (size_t)SL_HTTPD_HEADER_BYTES,
         MHD_OPTION_THREAD_STACK_SIZE, (size_t)STACK_BYTES, MHD_OPTION_NOTIFY_CONNECTION,
-        track_or_untrack_connection, server, MHD_OPTION_URI_LOG_CALLBACK,
-        create_exchange_with_raw_target, server, MHD_OPTION_NOTIFY_COMPLETED,
-        clean_up_after_request, server, /* Without a certificate, the options end here. */
+        on_connection_event, server, MHD_OPTION_URI_LOG_CALLBACK, create_exchange_with_raw_target,
+        server, MHD_OPTION_NOTIFY_COMPLETED, clean_up_after_request,
+        server, /* Without a certificate, the options end here. */
         pem != NULL ? MHD_OPTION_HTTPS_MEM_KEY : MHD_OPTION_END, pem, MHD_OPTION_HTTPS_MEM_CERT,
         pem, MHD_OPTION_HTTPS_PRIORITIES, TLS_PRIORITIES, MHD_OPTION_END);
 }
 
-sl_rc sl_httpd_create_and_listen(const struct sl_os *os, const char *listen, struct sl_view pem,
-                                 const struct sl_httpd_handler *handler, struct sl_httpd **ret,
-                                 struct sl_err *err)
+sl_rc sl_httpd_start(const struct sl_os *os, const char *listen, struct sl_view pem,
+                     const struct sl_httpd_handler *handler, struct sl_httpd **ret,
+                     struct sl_err *err)
 {
     SL_AUTO_FREE(httpd) *server = calloc(1, sizeof *server);
 

@@ -77,9 +77,9 @@ struct sl_httpd;
  * uses plain HTTP and must listen on 127.0.0.1. `handler` is copied; its `ctx` and `os` must
  * outlive the server. Returns SL_E_USAGE for an invalid address and SL_E_SYSTEM if listening fails.
  * The caller owns *ret. */
-sl_rc sl_httpd_create_and_listen(const struct sl_os *os, const char *listen, struct sl_view pem,
-                                 const struct sl_httpd_handler *handler, struct sl_httpd **ret,
-                                 struct sl_err *err);
+sl_rc sl_httpd_start(const struct sl_os *os, const char *listen, struct sl_view pem,
+                     const struct sl_httpd_handler *handler, struct sl_httpd **ret,
+                     struct sl_err *err);
 /* Closes all connections, waits for the handlers, and frees the server. */
 void sl_httpd_free(struct sl_httpd *server);
 SL_OWNED(httpd)

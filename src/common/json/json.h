@@ -105,7 +105,7 @@ void sl_json_put_bool(struct sl_json_writer *writer, const char *key, bool value
 void sl_json_put_hex(struct sl_json_writer *writer, const char *key, struct sl_view bytes);
 /* Writes a name of arbitrary bytes: under `key` if it is UTF-8, otherwise in Base64 under
  * `base64_key`. */
-void sl_json_put_utf8_or_base64(struct sl_json_writer *writer, const char *key,
-                                const char *base64_key, struct sl_view name);
+void sl_json_put_name(struct sl_json_writer *writer, const char *key, const char *base64_key,
+                      struct sl_view name);
 /* Ends the line with a newline. All objects and arrays must be closed. */
 sl_rc sl_json_finish(struct sl_json_writer *writer);

@@ -32,7 +32,7 @@ struct sl_json_writer sl_json_writer_new(struct sl_buf *out, struct sl_err *err)
     return (struct sl_json_writer){ .out = out, .err = err, .start_len = out->len };
 }
 
-static void write_comma_and_key(struct sl_json_writer *writer, const char *key)
+static void begin_value(struct sl_json_writer *writer, const char *key)
 {
     bool in_object = writer->depth > 0 && (writer->object_bits >> writer->depth & 1) != 0;
 
@@ -51,9 +51,9 @@ static void write_comma_and_key(struct sl_json_writer *writer, const char *key)
     append_bytes(writer, "\":", 2);
 }
 
-static void begin_object_or_array(struct sl_json_writer *writer, const char *key, bool is_object)
+static void begin_container(struct sl_json_writer *writer, const char *key, bool is_object)
 {
-    write_comma_and_key(writer, key);
+    begin_value(writer, key);
     assert(writer->depth < SL_JSON_DEPTH_MAX);
     writer->depth++;
     writer->object_bits = (writer->object_bits & ~(UINT32_C(1) << writer->depth)) |
@@ -64,12 +64,12 @@ static void begin_object_or_array(struct sl_json_writer *writer, const char *key
 
 void sl_json_begin_object(struct sl_json_writer *writer, const char *key)
 {
-    begin_object_or_array(writer, key, true);
+    begin_container(writer, key, true);
 }
 
 void sl_json_begin_array(struct sl_json_writer *writer, const char *key)
 {
-    begin_object_or_array(writer, key, false);
+    begin_container(writer, key, false);
 }
 
 void sl_json_end(struct sl_json_writer *writer)
@@ -118,7 +118,7 @@ static void append_quoted_string(struct sl_json_writer *writer, struct sl_view t
 
 void sl_json_put_view(struct sl_json_writer *writer, const char *key, struct sl_view text)
 {
-    write_comma_and_key(writer, key);
+    begin_value(writer, key);
     /* Some JSON parsers reject a NUL in a string. */
     bool has_nul = text.len > 0 && memchr(text.at, 0, text.len) != NULL;
     if (writer->rc == SL_OK && (has_nul || !sl_utf8_is_valid(text)))
@@ -136,7 +136,7 @@ void sl_json_put_i64(struct sl_json_writer *writer, const char *key, int64_t val
 {
     char text[NUMBER_TEXT];
 
-    write_comma_and_key(writer, key);
+    begin_value(writer, key);
     int len = snprintf(text, sizeof text, "%lld", (long long)value);
     append_bytes(writer, text, (size_t)len);
 }
@@ -151,13 +151,13 @@ void sl_json_put_u64(struct sl_json_writer *writer, const char *key, uint64_t va
 
 void sl_json_put_bool(struct sl_json_writer *writer, const char *key, bool value)
 {
-    write_comma_and_key(writer, key);
+    begin_value(writer, key);
     append_text(writer, value ? "true" : "false");
 }
 
 void sl_json_put_hex(struct sl_json_writer *writer, const char *key, struct sl_view bytes)
 {
-    write_comma_and_key(writer, key);
+    begin_value(writer, key);
     append_bytes(writer, "\"", 1);
     for (size_t i = 0; i < bytes.len; i += PIECE_BYTES) {
         char text[SL_HEX_LEN(PIECE_BYTES)];
@@ -170,7 +170,7 @@ void sl_json_put_hex(struct sl_json_writer *writer, const char *key, struct sl_v
 
 static void write_base64_value(struct sl_json_writer *writer, const char *key, struct sl_view bytes)
 {
-    write_comma_and_key(writer, key);
+    begin_value(writer, key);
     append_bytes(writer, "\"", 1);
     for (size_t i = 0; i < bytes.len; i += PIECE_BYTES) {
         char text[SL_BASE64_PADDED_LEN(PIECE_BYTES)];
@@ -181,8 +181,8 @@ static void write_base64_value(struct sl_json_writer *writer, const char *key, s
     append_bytes(writer, "\"", 1);
 }
 
-void sl_json_put_utf8_or_base64(struct sl_json_writer *writer, const char *key,
-                                const char *base64_key, struct sl_view name)
+void sl_json_put_name(struct sl_json_writer *writer, const char *key, const char *base64_key,
+                      struct sl_view name)
 {
     if (sl_utf8_is_valid(name))
         sl_json_put_view(writer, key, name);

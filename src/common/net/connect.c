@@ -27,7 +27,7 @@ static sl_rc try_connect_once(struct sl_net *net, const char *url, int *fd, stru
     net->woke_ns = sl_net_last_wake_ns(net->os, net->settings);
     SL_TRY(sl_net_curl_new(net, &net->stream, err));
     curl = net->stream;
-    if (!sl_net_init_attempt_and_callbacks(net, curl, NULL) || !SET(CURLOPT_URL, url) ||
+    if (!sl_net_begin_attempt(net, curl, NULL) || !SET(CURLOPT_URL, url) ||
         /* If reuse were forbidden, libcurl would close the socket. */
         !SET(CURLOPT_CONNECT_ONLY, 1L) || !SET(CURLOPT_FORBID_REUSE, 0L) ||
         !SET(CURLOPT_CLOSESOCKETFUNCTION, close_socket_unless_detached) ||

@@ -88,7 +88,7 @@ static int seek_request_body(void *ctx, curl_off_t offset, int origin)
 
 /* ---- receiving the response body, within its size limit ---- */
 
-static bool has_response_buffer_or_callback(const struct sl_net_request *request)
+static bool has_response_sink(const struct sl_net_request *request)
 {
     return request->buffer != NULL || request->on_data != NULL;
 }
@@ -96,15 +96,14 @@ static bool has_response_buffer_or_callback(const struct sl_net_request *request
 static bool is_success_with_body_destination(const struct sl_net_attempt *attempt)
 {
     return attempt->response.status >= 200 && attempt->response.status < 300 &&
-           (has_response_buffer_or_callback(attempt->request) ||
-            attempt->request->append_to != NULL);
+           (has_response_sink(attempt->request) || attempt->request->append_to != NULL);
 }
 
 static size_t body_capacity_left(const struct sl_net_attempt *attempt)
 {
     if (attempt->request->append_to != NULL)
         return attempt->request->append_to->limit - attempt->request->append_to->len;
-    return has_response_buffer_or_callback(attempt->request)
+    return has_response_sink(attempt->request)
                ? attempt->request->capacity - attempt->response.bytes
                : 0;
 }
@@ -264,7 +263,7 @@ static bool abort_if_body_too_long(struct sl_net_attempt *attempt)
     if (!is_success_with_body_destination(attempt) &&
         response->length - body_capacity_left(attempt) <= SL_NET_IGNORED_MAX)
         return false;
-    /* libcurl must continue, to send the credentials. abort_if_stalled_or_cancelled() limits the
+    /* libcurl must continue, to send the credentials. watch_transfer() limits the
      * size of this 401 page. */
     if (response->status == 401 && attempt->request->user != NULL)
         return false;
@@ -311,7 +310,7 @@ static uint64_t count_uploaded_bytes(const struct sl_net_attempt *attempt, uint6
     uint64_t acked = sent;
 
     if (sent > 0)
-        (void)sl_net_query_and_record_acked_bytes(attempt->net, attempt->net->socket, &acked);
+        (void)sl_net_poll_acked_bytes(attempt->net, attempt->net->socket, &acked);
     return acked;
 }
 
@@ -328,9 +327,8 @@ static void restart_timers_after_sleep(struct sl_net_attempt *attempt)
     attempt->headers_start_ns = attempt->headers_start_ns != 0 ? attempt->progress_ns : 0;
 }
 
-static int abort_if_stalled_or_cancelled(void *ctx, curl_off_t download_total,
-                                         curl_off_t downloaded, curl_off_t upload_total,
-                                         curl_off_t uploaded)
+static int watch_transfer(void *ctx, curl_off_t download_total, curl_off_t downloaded,
+                          curl_off_t upload_total, curl_off_t uploaded)
 {
     struct sl_net_attempt *attempt = ctx;
     uint64_t transferred = (uint64_t)downloaded +
@@ -400,8 +398,7 @@ static int abort_if_unsafe_to_resend(void *ctx, char *remote_ip, char *local_ip,
     return CURL_PREREQFUNC_OK;
 }
 
-bool sl_net_init_attempt_and_callbacks(struct sl_net *net, CURL *curl,
-                                       const struct sl_net_request *request)
+bool sl_net_begin_attempt(struct sl_net *net, CURL *curl, const struct sl_net_request *request)
 {
     struct sl_net_attempt *attempt = &net->attempt;
 
@@ -416,8 +413,7 @@ bool sl_net_init_attempt_and_callbacks(struct sl_net *net, CURL *curl,
            SET(CURLOPT_WRITEFUNCTION, receive_response_body) && SET(CURLOPT_WRITEDATA, attempt) &&
            SET(CURLOPT_HEADERFUNCTION, parse_response_header) && SET(CURLOPT_HEADERDATA, attempt) &&
            SET(CURLOPT_PREREQFUNCTION, abort_if_unsafe_to_resend) &&
-           SET(CURLOPT_PREREQDATA, attempt) &&
-           SET(CURLOPT_XFERINFOFUNCTION, abort_if_stalled_or_cancelled) &&
+           SET(CURLOPT_PREREQDATA, attempt) && SET(CURLOPT_XFERINFOFUNCTION, watch_transfer) &&
            SET(CURLOPT_XFERINFODATA, attempt) &&
            SET(CURLOPT_CONNECTTIMEOUT_MS, (long)sl_net_connect_timeout_ms(attempt->net)) &&
            SET(CURLOPT_NOPROGRESS, 0L);

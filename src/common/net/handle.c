@@ -171,7 +171,7 @@ sl_rc sl_net_curl_new(struct sl_net *net, CURL **ret, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc check_settings_and_store_proxy(struct sl_net *net, struct sl_err *err)
+static sl_rc apply_settings(struct sl_net *net, struct sl_err *err)
 {
     const struct sl_net_settings *settings = net->settings;
     struct sl_net_proxy proxy = { 0 };
@@ -205,7 +205,7 @@ sl_rc sl_net_new(const struct sl_os *os, const struct sl_net_settings *settings,
         net->trust = *trust;
     net->pin.is_set = net->trust.has_pin;
     memcpy(net->pin.expected, net->trust.pin, sizeof net->pin.expected);
-    SL_TRY(check_settings_and_store_proxy(net, err));
+    SL_TRY(apply_settings(net, err));
     SL_TRY(sl_net_curl_new(net, &net->http, err));
     *ret = SL_TAKE(net);
     return SL_OK;

@@ -95,8 +95,7 @@ sl_rc sl_net_curl_new(struct sl_net *net, CURL **ret, struct sl_err *err);
 bool sl_net_use_dialler(struct sl_net *net, CURL *curl);
 
 /* Begins an attempt and installs its callbacks on `curl`. */
-bool sl_net_init_attempt_and_callbacks(struct sl_net *net, CURL *curl,
-                                       const struct sl_net_request *request);
+bool sl_net_begin_attempt(struct sl_net *net, CURL *curl, const struct sl_net_request *request);
 
 /* Converts libcurl's `code` and our reason for aborting the attempt into an error. */
 sl_rc sl_net_fail_from_curl(struct sl_net *net, CURL *curl, CURLcode code, struct sl_err *err);

@@ -225,7 +225,7 @@ void sl_net_format_fingerprint(const uint8_t sha256[SL_NET_FINGERPRINT], char re
 unsigned sl_net_stall_timeout_ms(const struct sl_net *net);
 /* Gets the number of bytes that the peer of the open stream `fd` has acknowledged. Returns false
  * and leaves *ret unchanged if the system does not report it. */
-bool sl_net_query_and_record_acked_bytes(struct sl_net *net, int fd, uint64_t *ret);
+bool sl_net_poll_acked_bytes(struct sl_net *net, int fd, uint64_t *ret);
 /* Keeps the open stream `fd`, which has been idle since `last_progress_ns`, alive through a
  * temporary outage. Call it at least once a second. */
 void sl_net_retransmit_faster_if_stalled(const struct sl_net *net, int fd,

@@ -102,9 +102,8 @@ static sl_rc add_header(struct prepared_request *prepared, const char *text, str
     return SL_OK;
 }
 
-static sl_rc validate_request_and_build_headers(struct sl_net *net,
-                                                struct prepared_request *prepared,
-                                                struct sl_err *err)
+static sl_rc prepare_request(struct sl_net *net, struct prepared_request *prepared,
+                             struct sl_err *err)
 {
     const struct sl_net_request *request = prepared->request;
 
@@ -244,7 +243,7 @@ static sl_rc try_request_once(struct sl_net *net, struct prepared_request *prepa
     CURL *curl = net->http;
 
     if (!set_request_options(net, prepared) ||
-        !sl_net_init_attempt_and_callbacks(net, curl, prepared->request)) {
+        !sl_net_begin_attempt(net, curl, prepared->request)) {
         clear_request_options(curl);
         return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
                           _("out of memory: cannot allocate a request"));
@@ -296,7 +295,7 @@ sl_rc sl_net_send_http_with_retries(struct sl_net *net, const struct sl_net_requ
     size_t append_start = request->append_to != NULL ? request->append_to->len : 0;
     unsigned stalls = 0;
 
-    SL_TRY(validate_request_and_build_headers(net, &prepared, err));
+    SL_TRY(prepare_request(net, &prepared, err));
     for (unsigned attempts = 1;; attempts++) {
         sl_rc rc = try_request_once(net, &prepared, err);
         bool is_retryable =

@@ -56,7 +56,7 @@ void sl_net_use_bbr_congestion(int fd)
 
 /* libcurl and libssh count the bytes that the kernel accepted, but the kernel may buffer megabytes
  * for a connection that delivers nothing. */
-bool sl_net_query_and_record_acked_bytes(struct sl_net *net, int fd, uint64_t *ret)
+bool sl_net_poll_acked_bytes(struct sl_net *net, int fd, uint64_t *ret)
 {
     struct tcp_info info = { 0 };
     socklen_t len = sizeof info;

@@ -72,7 +72,7 @@ sl_rc sl_pipeline_push(struct sl_pipeline *pipeline, void *item, struct sl_err *
 
 /* Waits for this stage's next item. Returns NULL when no more items will come, or the pipeline has
  * failed. */
-static void *wait_and_pop_next_item(struct shared_state *s, size_t stage_index)
+static void *await_next_item(struct shared_state *s, size_t stage_index)
 {
     struct stage_queue *queue = &s->queues[stage_index];
     void *item = NULL;
@@ -113,8 +113,7 @@ static void run_stage_on_each_item(struct shared_state *s, struct sl_pipeline *h
     struct sl_err err = { 0 };
 
     for (;;) {
-        void *item =
-            handle->stage_index > 0 ? wait_and_pop_next_item(s, handle->stage_index) : NULL;
+        void *item = handle->stage_index > 0 ? await_next_item(s, handle->stage_index) : NULL;
         if (handle->stage_index > 0 ? item == NULL
                                     : s->input_ended || sl_pipeline_has_failed(handle))
             return;

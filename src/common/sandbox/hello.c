@@ -26,8 +26,7 @@ struct sl_hello sl_hello_create(bool confined)
     return hello;
 }
 
-sl_rc sl_hello_check_build_and_sandbox(const struct sl_hello *answer, const char *program,
-                                       struct sl_err *err)
+sl_rc sl_hello_check(const struct sl_hello *answer, const char *program, struct sl_err *err)
 {
     if (memcmp(answer->build_id, sl_build_id, sizeof answer->build_id) != 0)
         return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-helper", .code = "no-helper"),

@@ -16,9 +16,8 @@ struct sl_hello {
 /* Returns this program's message, with the language in which this thread's messages appear. */
 struct sl_hello sl_hello_create(bool confined);
 /* Checks the answer of `program`. Send it nothing else before. Fails with SL_E_RETRY. */
-sl_rc sl_hello_check_build_and_sandbox(const struct sl_hello *answer, const char *program,
-                                       struct sl_err *err);
+sl_rc sl_hello_check(const struct sl_hello *answer, const char *program, struct sl_err *err);
 
 /* In a helper program: receives the message, loads the translations, enters the sandbox and
  * answers. The program must end if this returns false. */
-bool sl_hello_enter_sandbox_and_reply(void);
+bool sl_hello_start_sandboxed(void);

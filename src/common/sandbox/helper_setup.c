@@ -22,7 +22,7 @@ static void set_message_language(const char *language)
     (void)bind_textdomain_codeset(SL_TEXT_DOMAIN, "UTF-8");
 }
 
-bool sl_hello_enter_sandbox_and_reply(void)
+bool sl_hello_start_sandboxed(void)
 {
     struct sl_hello theirs;
 

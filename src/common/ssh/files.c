@@ -24,7 +24,7 @@ static sl_rc stat_remote_path(struct sl_ssh *ssh, enum sftp_type type, const cha
 
     SL_TRY(sl_ssh_discard_pending_responses(ssh, err));
     (void)sl_ssh_build_path_request(ssh, type, path);
-    SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_ATTRS, &response, &status, err));
+    SL_TRY(sl_ssh_round_trip(ssh, SFTP_RESPONSE_ATTRS, &response, &status, err));
     SL_TRY(sl_ssh_status_to_error(&status, _("examined"), path, err));
     if (!sftp_parse_attrs(response.body, &attrs))
         return sl_ssh_fail_bad_response(ssh, err);
@@ -93,7 +93,7 @@ static sl_rc create_new_file(struct sl_ssh *ssh, const char *path, struct sftp_h
     bool exists = false;
 
     (void)build_sftp_open_request(ssh, path, SFTP_FOR_WRITING | SFTP_CREATE | SFTP_EXCLUSIVE);
-    SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_HANDLE, &response, &status, err));
+    SL_TRY(sl_ssh_round_trip(ssh, SFTP_RESPONSE_HANDLE, &response, &status, err));
     if (status.code == SFTP_OK)
         return sftp_parse_handle(response.body, ret) ? SL_OK : sl_ssh_fail_bad_response(ssh, err);
     if (status.code == SFTP_FAILED)
@@ -136,15 +136,15 @@ static sl_rc send_sftp_write(struct sl_ssh *ssh, const struct sftp_handle *handl
         SL_TRY(receive_write_response(ssh, state, err));
     (void)sl_ssh_build_handle_request(ssh, SFTP_WRITE, handle);
     sftp_put_u64(&ssh->request, offset);
-    sftp_put_length_and_bytes(&ssh->request, block);
+    sftp_put_string(&ssh->request, block);
     return sl_ssh_send_request(ssh, err);
 }
 
 /* Sends the requests to write, sync, stat and close the file, and only then waits for the remaining
  * responses. */
-static sl_rc write_sync_and_close_file(struct sl_ssh *ssh, const struct sftp_handle *handle,
-                                       const struct sl_view *pieces, size_t count,
-                                       struct write_state *state, struct sl_err *err)
+static sl_rc write_durable_file(struct sl_ssh *ssh, const struct sftp_handle *handle,
+                                const struct sl_view *pieces, size_t count,
+                                struct write_state *state, struct sl_err *err)
 {
     uint64_t offset = 0;
 
@@ -160,7 +160,7 @@ static sl_rc write_sync_and_close_file(struct sl_ssh *ssh, const struct sftp_han
     }
     if (ssh->has_fsync) {
         (void)sl_ssh_build_path_request(ssh, SFTP_EXTENDED, "fsync@openssh.com");
-        sftp_put_length_and_bytes(&ssh->request, (struct sl_view){ handle->at, handle->len });
+        sftp_put_string(&ssh->request, (struct sl_view){ handle->at, handle->len });
         SL_TRY(sl_ssh_send_request(ssh, err));
     }
     state->stat_id = sl_ssh_build_handle_request(ssh, SFTP_FSTAT, handle);
@@ -174,7 +174,7 @@ static sl_rc write_sync_and_close_file(struct sl_ssh *ssh, const struct sftp_han
 
 /* Handles a failed write. SFTP 3 has no status for a full disk, so this asks for the free space to
  * choose the message. */
-static sl_rc remove_file_and_fail(struct sl_ssh *ssh, const struct sftp_status *status,
+static sl_rc abandon_failed_write(struct sl_ssh *ssh, const struct sftp_status *status,
                                   const char *path, uint64_t bytes, struct sl_err *err)
 {
     uint64_t available = UINT64_MAX;
@@ -201,9 +201,9 @@ sl_rc sl_ssh_write_new_file(struct sl_ssh *ssh, const char *path, const struct s
         bytes += pieces[i].len;
     SL_TRY(sl_ssh_discard_pending_responses(ssh, err));
     SL_TRY(create_new_file(ssh, path, &handle, err));
-    SL_TRY(write_sync_and_close_file(ssh, &handle, pieces, count, &state, err));
+    SL_TRY(write_durable_file(ssh, &handle, pieces, count, &state, err));
     if (state.first_error.code != SFTP_OK)
-        return remove_file_and_fail(ssh, &state.first_error, path, bytes, err);
+        return abandon_failed_write(ssh, &state.first_error, path, bytes, err);
     if (!state.has_attrs || !state.attrs.has_size || state.attrs.bytes != bytes) {
         (void)sl_ssh_remove(ssh, path, NULL);
         return sl_fail(
@@ -230,7 +230,7 @@ sl_rc sl_ssh_rename_without_overwrite(struct sl_ssh *ssh, const char *from, cons
         return fail_already_exists(to, err);
     (void)sl_ssh_build_path_request(ssh, SFTP_RENAME, from);
     sftp_put_text(&ssh->request, to);
-    SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_STATUS, &response, &status, err));
+    SL_TRY(sl_ssh_round_trip(ssh, SFTP_RESPONSE_STATUS, &response, &status, err));
     if (status.code == SFTP_FAILED)
         SL_TRY(check_path_exists(ssh, to, &exists, err));
     return exists ? fail_already_exists(to, err)
@@ -265,7 +265,7 @@ static sl_rc sync_open_handles(struct sl_ssh *ssh, const struct sftp_handle *han
         if (handles[i].len == 0)
             continue;
         (void)sl_ssh_build_path_request(ssh, SFTP_EXTENDED, "fsync@openssh.com");
-        sftp_put_length_and_bytes(&ssh->request, (struct sl_view){ handles[i].at, handles[i].len });
+        sftp_put_string(&ssh->request, (struct sl_view){ handles[i].at, handles[i].len });
         SL_TRY(sl_ssh_send_request(ssh, err));
         sent++;
     }
@@ -394,8 +394,8 @@ static sl_rc read_blocks_pipelined(struct sl_ssh *ssh, struct read_state *state,
 
 /* Sends both requests in one round trip. Opening a special file, such as a pipe, may block the
  * server for ever, so in that case the connection is abandoned. */
-static sl_rc stat_and_open_file(struct sl_ssh *ssh, const char *path, struct sl_ssh_stat *st,
-                                struct sftp_handle *handle, bool *opened, struct sl_err *err)
+static sl_rc open_regular_file(struct sl_ssh *ssh, const char *path, struct sl_ssh_stat *st,
+                               struct sftp_handle *handle, bool *opened, struct sl_err *err)
 {
     struct sftp_status status = { 0 };
     struct sftp_response response = { 0 };
@@ -442,7 +442,7 @@ sl_rc sl_ssh_read_range_if_size_matches(struct sl_ssh *ssh, const char *path,
     bool opened = false;
 
     SL_TRY(sl_ssh_discard_pending_responses(ssh, err));
-    sl_rc rc = stat_and_open_file(ssh, path, &st, &handle, &opened, err);
+    sl_rc rc = open_regular_file(ssh, path, &st, &handle, &opened, err);
     state.handle = &handle;
     if (rc == SL_OK && st.type != SL_SSH_FILE)
         rc = sl_fail_as(err, SL_E_REFUSED, SL_CODE("not-a-file"),
@@ -469,7 +469,7 @@ sl_rc sl_ssh_mkdir(struct sl_ssh *ssh, const char *path, struct sl_err *err)
     /* This flag says that the permissions are the only attribute. */
     sftp_put_u32(&ssh->request, 0x4);
     sftp_put_u32(&ssh->request, 0700);
-    SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_STATUS, &response, &status, err));
+    SL_TRY(sl_ssh_round_trip(ssh, SFTP_RESPONSE_STATUS, &response, &status, err));
     if (status.code == SFTP_FAILED)
         SL_TRY(check_path_exists(ssh, path, &exists, err));
     return exists ? fail_already_exists(path, err)
@@ -484,7 +484,7 @@ static sl_rc remove_path(struct sl_ssh *ssh, enum sftp_type type, const char *pa
 
     SL_TRY(sl_ssh_discard_pending_responses(ssh, err));
     (void)sl_ssh_build_path_request(ssh, type, path);
-    SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_STATUS, &response, &status, err));
+    SL_TRY(sl_ssh_round_trip(ssh, SFTP_RESPONSE_STATUS, &response, &status, err));
     return sl_ssh_status_to_error(&status, _("removed"), path, err);
 }
 
@@ -507,10 +507,10 @@ sl_rc sl_ssh_get_login_folder(struct sl_ssh *ssh, char *ret, size_t capacity, st
 
     SL_TRY(sl_ssh_discard_pending_responses(ssh, err));
     (void)sl_ssh_build_path_request(ssh, SFTP_REALPATH, ".");
-    SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_NAME, &response, &status, err));
+    SL_TRY(sl_ssh_round_trip(ssh, SFTP_RESPONSE_NAME, &response, &status, err));
     SL_TRY(sl_ssh_status_to_error(&status, _("examined"), ".", err));
     if (!sftp_parse_name_count(&response.body, &count) || count != 1 ||
-        !sftp_parse_name_and_attrs(&response.body, &home) || home.name.len == 0 ||
+        !sftp_parse_dir_entry(&response.body, &home) || home.name.len == 0 ||
         home.name.len >= capacity || home.name.at[0] != '/')
         return sl_ssh_fail_bad_response(ssh, err);
     memcpy(ret, home.name.at, home.name.len);
@@ -538,7 +538,7 @@ sl_rc sl_ssh_get_free_space(struct sl_ssh *ssh, const char *path, uint64_t *free
     folder[len] = '\0';
     (void)sl_ssh_build_path_request(ssh, SFTP_EXTENDED, "statvfs@openssh.com");
     sftp_put_text(&ssh->request, folder);
-    SL_TRY(sl_ssh_send_and_receive(ssh, SFTP_RESPONSE_EXTENDED, &response, &status, err));
+    SL_TRY(sl_ssh_round_trip(ssh, SFTP_RESPONSE_EXTENDED, &response, &status, err));
     /* rclone announces this extension even where it does not support it. */
     if (status.code == SFTP_UNSUPPORTED) {
         *free_bytes = UINT64_MAX;

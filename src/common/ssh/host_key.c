@@ -224,8 +224,7 @@ static bool matches_pin(const char *pin, const struct host_key *key)
     return strncmp(pin, expected, len) == 0 && (pin[len] == '\0' || pin[len] == ' ');
 }
 
-static const char *format_short_key_or_fingerprint(const struct host_key *key,
-                                                   char text[KEY_LINE_BYTES])
+static const char *format_key_for_display(const struct host_key *key, char text[KEY_LINE_BYTES])
 {
     format_public_key(key, text);
     return strlen(text) <= SHOWN_MAX ? text : key->fingerprint;
@@ -253,7 +252,7 @@ static sl_rc fail_host_key_unknown(const struct host_key *key, struct sl_err *er
                      "  its fingerprint is %s; confirm it with the server's operator, then add\n"
                      "  host-key=%s\n"
                      "  to the keeper, or known-hosts=@FILE to its credentials"),
-                   key->fingerprint, format_short_key_or_fingerprint(key, text));
+                   key->fingerprint, format_key_for_display(key, text));
 }
 
 static bool get_server_key(const struct sl_ssh *ssh, struct host_key *ret)

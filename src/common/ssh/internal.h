@@ -79,9 +79,8 @@ sl_rc sl_ssh_send_request(struct sl_ssh *ssh, struct sl_err *err);
 sl_rc sl_ssh_receive_response(struct sl_ssh *ssh, struct sftp_response *ret, struct sl_err *err);
 /* Sends the current request and waits for its response, which must be of type `expected` or a
  * status. */
-sl_rc sl_ssh_send_and_receive(struct sl_ssh *ssh, enum sftp_type expected,
-                              struct sftp_response *ret, struct sftp_status *status,
-                              struct sl_err *err);
+sl_rc sl_ssh_round_trip(struct sl_ssh *ssh, enum sftp_type expected, struct sftp_response *ret,
+                        struct sftp_status *status, struct sl_err *err);
 /* Parses a status response. Fails with sl_ssh_fail_bad_response() for any other response. */
 sl_rc sl_ssh_expect_status(struct sl_ssh *ssh, const struct sftp_response *response,
                            struct sftp_status *ret, struct sl_err *err);

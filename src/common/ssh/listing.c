@@ -41,7 +41,7 @@ static void listing_free(struct listing **owner)
 }
 #define AUTO_LISTING __attribute__((cleanup(listing_free))) struct listing
 
-static bool is_dot_or_dot_dot(struct sl_view name)
+static bool is_dot_entry(struct sl_view name)
 {
     return (name.len == 1 && name.at[0] == '.') ||
            (name.len == 2 && name.at[0] == '.' && name.at[1] == '.');
@@ -52,7 +52,7 @@ static sl_rc buffer_dir_entry(struct listing *listing, size_t folder_index,
 {
     static const uint8_t nul[1] = { 0 };
 
-    if (is_dot_or_dot_dot(item->name))
+    if (is_dot_entry(item->name))
         return SL_OK;
     if (listing->entry_count >= SL_SSH_NAMES_MAX)
         return sl_fail(err, SL_E_BROKEN,
@@ -70,8 +70,8 @@ static sl_rc buffer_dir_entry(struct listing *listing, size_t folder_index,
     return SL_OK;
 }
 
-static sl_rc parse_and_buffer_names(struct sl_ssh *ssh, struct listing *listing,
-                                    size_t folder_index, struct sl_cur body, struct sl_err *err)
+static sl_rc buffer_names(struct sl_ssh *ssh, struct listing *listing, size_t folder_index,
+                          struct sl_cur body, struct sl_err *err)
 {
     struct sftp_name item;
     uint32_t count = 0;
@@ -79,7 +79,7 @@ static sl_rc parse_and_buffer_names(struct sl_ssh *ssh, struct listing *listing,
     if (!sftp_parse_name_count(&body, &count) || count == 0)
         return sl_ssh_fail_bad_response(ssh, err);
     for (uint32_t i = 0; i < count; i++) {
-        if (!sftp_parse_name_and_attrs(&body, &item) || item.name.len == 0 ||
+        if (!sftp_parse_dir_entry(&body, &item) || item.name.len == 0 ||
             item.name.len > NAME_MAX_BYTES || memchr(item.name.at, '/', item.name.len) != NULL ||
             memchr(item.name.at, 0, item.name.len) != NULL)
             return sl_ssh_fail_bad_response(ssh, err);
@@ -101,8 +101,7 @@ static sl_rc request_more_names(struct sl_ssh *ssh, struct folder_state *folder,
 
 /* Handles one response, and sends the next request for its folder. The response to a CLOSE matches
  * no pending folder, and is only counted. */
-static sl_rc receive_names_and_request_more(struct sl_ssh *ssh, struct listing *listing,
-                                            struct sl_err *err)
+static sl_rc advance_listing(struct sl_ssh *ssh, struct listing *listing, struct sl_err *err)
 {
     struct sftp_status status;
     struct sftp_response response = { 0 };
@@ -122,7 +121,7 @@ static sl_rc receive_names_and_request_more(struct sl_ssh *ssh, struct listing *
                                : sl_ssh_fail_bad_response(ssh, err);
     }
     if (folder->is_open && response.type == SFTP_RESPONSE_NAME) {
-        SL_TRY(parse_and_buffer_names(ssh, listing, i, response.body, err));
+        SL_TRY(buffer_names(ssh, listing, i, response.body, err));
         return request_more_names(ssh, folder, err);
     }
     SL_TRY(sl_ssh_expect_status(ssh, &response, &status, err));
@@ -162,7 +161,7 @@ sl_rc sl_ssh_list_folders(struct sl_ssh *ssh, const char *const *paths, size_t c
         SL_TRY(sl_ssh_send_request(ssh, err));
     }
     while (ssh->unanswered > 0) {
-        sl_rc rc = receive_names_and_request_more(ssh, listing, err);
+        sl_rc rc = advance_listing(ssh, listing, err);
         /* Folders are still open on the server. Abandoning the connection makes the server close
          * them. */
         if (rc != SL_OK) {

@@ -123,8 +123,8 @@ static sl_rc receive_packet_body(struct sl_ssh *ssh, const uint8_t header[4],
 
 /* Skips the greeting that some accounts print at login, before the first response. Text has no zero
  * byte, and a response begins with one. */
-static sl_rc skip_greeting_and_receive_response(struct sl_ssh *ssh, struct sftp_response *ret,
-                                                struct sl_err *err)
+static sl_rc receive_first_response(struct sl_ssh *ssh, struct sftp_response *ret,
+                                    struct sl_err *err)
 {
     char text[160], escaped[SL_ESCAPED_BYTES(sizeof text)];
     const uint8_t *at = NULL;
@@ -205,7 +205,7 @@ uint32_t sl_ssh_build_handle_request(struct sl_ssh *ssh, enum sftp_type type,
     uint32_t id = ssh->next_id++;
 
     sftp_start_request(&ssh->request, type, id);
-    sftp_put_length_and_bytes(&ssh->request, (struct sl_view){ handle->at, handle->len });
+    sftp_put_string(&ssh->request, (struct sl_view){ handle->at, handle->len });
     return id;
 }
 
@@ -220,9 +220,8 @@ sl_rc sl_ssh_expect_status(struct sl_ssh *ssh, const struct sftp_response *respo
     return SL_OK;
 }
 
-sl_rc sl_ssh_send_and_receive(struct sl_ssh *ssh, enum sftp_type expected,
-                              struct sftp_response *ret, struct sftp_status *status,
-                              struct sl_err *err)
+sl_rc sl_ssh_round_trip(struct sl_ssh *ssh, enum sftp_type expected, struct sftp_response *ret,
+                        struct sftp_status *status, struct sl_err *err)
 {
     uint32_t id = ssh->next_id - 1;
 
@@ -269,7 +268,7 @@ sl_rc sl_ssh_negotiate_sftp(struct sl_ssh *ssh, struct sl_err *err)
 
     sftp_start_request(&ssh->request, SFTP_INIT, SFTP_VERSION);
     SL_TRY(sl_ssh_send_request(ssh, err));
-    SL_TRY(skip_greeting_and_receive_response(ssh, &response, err));
+    SL_TRY(receive_first_response(ssh, &response, err));
     ssh->unanswered--;
     if (response.type != SFTP_RESPONSE_VERSION)
         return sl_ssh_fail_bad_response(ssh, err);

@@ -82,7 +82,7 @@ sl_rc sl_ssh_wait_for_socket(struct sl_ssh *ssh, struct sl_err *err)
         ssh->progress_ns = woke_ns;
     if (sl_net_is_stale_after_sleep(ssh->net) && stall_ms > SL_NET_STALE_MS)
         stall_ms = SL_NET_STALE_MS;
-    if (sl_net_query_and_record_acked_bytes(ssh->net, fd, &acked) && acked > ssh->acked_bytes)
+    if (sl_net_poll_acked_bytes(ssh->net, fd, &acked) && acked > ssh->acked_bytes)
         ssh->progress_ns = ssh->os->monotonic_ns(ssh->os->self);
     ssh->acked_bytes = acked;
     uint64_t stalled_ns = ssh->os->monotonic_ns(ssh->os->self) - ssh->progress_ns;

@@ -48,7 +48,7 @@ void sftp_put_u64(struct sftp_request *request, uint64_t n)
     sftp_put_u32(request, (uint32_t)n);
 }
 
-void sftp_put_length_and_bytes(struct sftp_request *request, struct sl_view in)
+void sftp_put_string(struct sftp_request *request, struct sl_view in)
 {
     sftp_put_u32(request, (uint32_t)in.len);
     append_raw_bytes(request, in.at, in.len);
@@ -56,7 +56,7 @@ void sftp_put_length_and_bytes(struct sftp_request *request, struct sl_view in)
 
 void sftp_put_text(struct sftp_request *request, const char *text)
 {
-    sftp_put_length_and_bytes(request, sl_view_of(text));
+    sftp_put_string(request, sl_view_of(text));
 }
 
 void sftp_start_request(struct sftp_request *request, enum sftp_type type, uint32_t id)
@@ -206,7 +206,7 @@ bool sftp_parse_name_count(struct sl_cur *body, uint32_t *count)
     return true;
 }
 
-bool sftp_parse_name_and_attrs(struct sl_cur *body, struct sftp_name *ret)
+bool sftp_parse_dir_entry(struct sl_cur *body, struct sftp_name *ret)
 {
     struct sftp_name n = { 0 };
 

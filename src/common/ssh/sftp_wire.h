@@ -66,7 +66,7 @@ void sftp_start_request(struct sftp_request *request, enum sftp_type type, uint3
 void sftp_put_u32(struct sftp_request *request, uint32_t n);
 void sftp_put_u64(struct sftp_request *request, uint64_t n);
 /* with a length prefix */
-void sftp_put_length_and_bytes(struct sftp_request *request, struct sl_view in);
+void sftp_put_string(struct sftp_request *request, struct sl_view in);
 void sftp_put_text(struct sftp_request *request, const char *text);
 void sftp_fill_in_request_length(struct sftp_request *request);
 
@@ -111,6 +111,6 @@ bool sftp_parse_attrs(struct sl_cur body, struct sftp_attrs *ret);
 bool sftp_parse_free_space(struct sl_cur body, uint64_t *free_bytes);
 /* Parse a NAME response: first the count, then each name in turn. */
 bool sftp_parse_name_count(struct sl_cur *body, uint32_t *count);
-bool sftp_parse_name_and_attrs(struct sl_cur *body, struct sftp_name *ret);
+bool sftp_parse_dir_entry(struct sl_cur *body, struct sftp_name *ret);
 /* Returns whether the VERSION response lists this extension. */
 bool sftp_has_extension(struct sl_cur body, const char *extension);

@@ -31,7 +31,7 @@ static enum text_encoding detect_encoding(struct sl_view file)
     return zeroes[1] > 0 ? TEXT_UTF16_LE : TEXT_UTF16_BE;
 }
 
-struct text_decoder text_make_utf8_or_utf16_decoder(struct sl_view file)
+struct text_decoder text_make_decoder(struct sl_view file)
 {
     return (struct text_decoder){ detect_encoding(file), sl_cur_over(file) };
 }
@@ -78,7 +78,7 @@ sl_rc text_append_utf8(uint32_t point, struct sl_buf *ret, struct sl_err *err)
 
 sl_rc text_copy_as_utf8(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
 {
-    struct text_decoder decoder = text_make_utf8_or_utf16_decoder(file);
+    struct text_decoder decoder = text_make_decoder(file);
 
     if (decoder.encoding == TEXT_UTF8)
         return sl_buf_put(ret, file, err);

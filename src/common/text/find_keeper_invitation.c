@@ -20,7 +20,7 @@ struct invitation_search {
     bool damaged;
 };
 
-static size_t drop_spaces_and_quoting(struct sl_view in, uint32_t *ret)
+static size_t drop_mail_formatting(struct sl_view in, uint32_t *ret)
 {
     const uint8_t c = in.at[0];
 
@@ -84,7 +84,7 @@ static bool contains_scheme(struct sl_view part)
 
     for (size_t at = 0; at < part.len && matched < strlen(SCHEME); at++) {
         uint32_t c = 0;
-        (void)drop_spaces_and_quoting(text_view_from(part, at), &c);
+        (void)drop_mail_formatting(text_view_from(part, at), &c);
         if (c == (uint8_t)SCHEME[matched])
             matched++;
         else if (c != TEXT_NO_BYTE)
@@ -102,7 +102,7 @@ static sl_rc search_part_for_invitation(void *ctx, struct sl_view part, struct s
         return SL_OK;
     SL_TRY(sl_buf_put(&text, part, err));
     /* Dropping the zero bytes also converts ASCII characters in UTF-16 to plain ASCII. */
-    text_unescape_in_place(&text, drop_spaces_and_quoting);
+    text_unescape_in_place(&text, drop_mail_formatting);
     for (size_t at = 0; at < text.len; at++) {
         const uint8_t *next = memmem(text.at + at, text.len - at, SCHEME, strlen(SCHEME));
         if (next == NULL)

@@ -13,7 +13,7 @@ struct text_decoder {
     struct sl_cur in;
 };
 
-struct text_decoder text_make_utf8_or_utf16_decoder(struct sl_view file);
+struct text_decoder text_make_decoder(struct sl_view file);
 /* Reads the next code point; must not be called at the end. Returns false for invalid bytes, and
  * skips at least one of them. */
 bool text_next_code_point(struct text_decoder *decoder, uint32_t *ret);

@@ -136,8 +136,7 @@ static bool is_page_with_script(struct sl_view part)
 /* NOLINTBEGIN(misc-no-recursion): DEPTH_MAX limits it */
 static sl_rc split_mime_parts(struct mime_parser *parser, struct sl_view file, struct sl_err *err);
 
-static sl_rc decode_and_visit_part(struct mime_parser *parser, struct sl_view *rest,
-                                   struct sl_err *err)
+static sl_rc visit_part(struct mime_parser *parser, struct sl_view *rest, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) part = sl_buf_upto(rest->len);
     struct mime_parser inner = {
@@ -171,7 +170,7 @@ static sl_rc split_mime_parts(struct mime_parser *parser, struct sl_view file, s
         if (plain.len > 0)
             SL_TRY(parser->visit(parser->ctx, plain, err));
         if (file.len > 0)
-            SL_TRY(decode_and_visit_part(parser, &file, err));
+            SL_TRY(visit_part(parser, &file, err));
     }
     return SL_OK;
 }

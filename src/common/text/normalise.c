@@ -35,9 +35,9 @@ static sl_rc append_normalised_char(struct normaliser *state, uint32_t point, st
     return SL_OK;
 }
 
-sl_rc sl_text_normalise_utf8_and_spaces(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_text_normalise(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
 {
-    struct text_decoder decoder = text_make_utf8_or_utf16_decoder(file);
+    struct text_decoder decoder = text_make_decoder(file);
     struct normaliser state = { .out = ret, .trimmed_len = ret->len };
     uint32_t point = 0;
 
@@ -62,9 +62,9 @@ sl_rc sl_text_normalise_utf8_and_spaces(struct sl_view file, struct sl_buf *ret,
     return SL_OK;
 }
 
-sl_rc sl_text_utf16_to_utf8_or_copy(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_text_convert_if_utf16(struct sl_view file, struct sl_buf *ret, struct sl_err *err)
 {
-    struct text_decoder decoder = text_make_utf8_or_utf16_decoder(file);
+    struct text_decoder decoder = text_make_decoder(file);
     size_t start_len = ret->len;
     uint32_t point = 0;
 

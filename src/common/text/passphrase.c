@@ -14,7 +14,7 @@
 
 /* Removes invisible marks and the spaces at either end, and replaces Arabic characters with their
  * Persian look-alikes. Returns the new count. */
-static size_t trim_and_unify_passphrase_chars(utf8proc_int32_t *points, size_t count)
+static size_t normalise_passphrase_chars(utf8proc_int32_t *points, size_t count)
 {
     size_t kept = 0, trimmed_len = 0;
 
@@ -54,13 +54,12 @@ sl_rc sl_text_normalise_passphrase(const struct sl_secret *typed, enum sl_text_f
 
     if (form == SL_TEXT_FORM_TYPED)
         return sl_secret_copy(in, ret, err);
-    if (form == SL_TEXT_FORM_CANONICAL &&
-        text_make_utf8_or_utf16_decoder(in).encoding != TEXT_UTF8) {
+    if (form == SL_TEXT_FORM_CANONICAL && text_make_decoder(in).encoding != TEXT_UTF8) {
         SL_TRY(sl_secret_new_zeroed(SL_TEXT_OUTPUT_MAX(in.len), &text, err));
         struct sl_buf utf8 = { .at = sl_secret_fill(text),
                                .cap = SL_TEXT_OUTPUT_MAX(in.len),
                                .limit = SL_TEXT_OUTPUT_MAX(in.len) };
-        if (sl_text_normalise_utf8_and_spaces(in, &utf8, NULL) == SL_OK && utf8.len > 0)
+        if (sl_text_normalise(in, &utf8, NULL) == SL_OK && utf8.len > 0)
             in = sl_buf_view(&utf8);
     }
     utf8proc_ssize_t count = utf8proc_decompose(in.at, (utf8proc_ssize_t)in.len, NULL, 0, options);
@@ -72,7 +71,7 @@ sl_rc sl_text_normalise_passphrase(const struct sl_secret *typed, enum sl_text_f
     if (form == SL_TEXT_FORM_CANONICAL) {
         count = utf8proc_normalize_utf32(points, count, composed);
         assert(count >= 0);
-        count = (utf8proc_ssize_t)trim_and_unify_passphrase_chars(points, (size_t)count);
+        count = (utf8proc_ssize_t)normalise_passphrase_chars(points, (size_t)count);
     }
     size_t len = encode_utf8_in_place(points, (size_t)count);
     if (len == 0)

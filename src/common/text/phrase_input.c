@@ -50,7 +50,7 @@ static void suggest_similar_words(const char *typed, struct sl_phrase_word *word
 }
 
 /* A word may be typed in full, or as a prefix of four or more letters (WORDS-1). */
-static void find_bip39_word_or_suggestions(const char *typed, struct sl_phrase_word *word)
+static void look_up_bip39_word(const char *typed, struct sl_phrase_word *word)
 {
     size_t len = strlen(typed);
 
@@ -93,7 +93,7 @@ struct phrase_parser {
     bool unknown;
 };
 
-static void look_up_and_store_typed_word(struct phrase_parser *parser)
+static void end_typed_word(struct phrase_parser *parser)
 {
     struct sl_phrase_word word = { 0 };
     bool mixed = parser->letter_count > 0 && parser->digit_count > 0;
@@ -108,7 +108,7 @@ static void look_up_and_store_typed_word(struct phrase_parser *parser)
     word.is_numeric = !parser->has_invalid_char && !mixed && parser->digit_count > 0;
     if (!parser->has_invalid_char && !mixed && parser->letter_count > 0 &&
         parser->letter_count <= WORD_LEN_MAX)
-        find_bip39_word_or_suggestions(parser->letters, &word);
+        look_up_bip39_word(parser->letters, &word);
     else if (word.is_numeric && parser->number <= SL_WORD_COUNT)
         word.number = parser->number;
     if (parser->count < parser->capacity)
@@ -120,7 +120,7 @@ static void look_up_and_store_typed_word(struct phrase_parser *parser)
     parser->has_invalid_char = parser->unknown = false;
 }
 
-static void add_char_to_word_or_end_word(struct phrase_parser *parser, utf8proc_int32_t point)
+static void consume_char(struct phrase_parser *parser, utf8proc_int32_t point)
 {
     if (point >= 'a' && point <= 'z') {
         if (parser->letter_count < WORD_LEN_MAX)
@@ -136,7 +136,7 @@ static void add_char_to_word_or_end_word(struct phrase_parser *parser, utf8proc_
         /* Any other letter, mark or number makes the word invalid. */
         parser->has_invalid_char = true;
     } else { /* Spaces, punctuation and symbols separate words. */
-        look_up_and_store_typed_word(parser);
+        end_typed_word(parser);
     }
 }
 
@@ -164,8 +164,8 @@ sl_rc sl_phrase_parse_words(struct sl_view text, size_t capacity, struct sl_phra
     utf8proc_int32_t *points = (utf8proc_int32_t *)(void *)sl_secret_fill(buffer);
     (void)utf8proc_decompose(text.at, (utf8proc_ssize_t)text.len, points, point_count, options);
     for (utf8proc_ssize_t i = 0; i < point_count; i++)
-        add_char_to_word_or_end_word(&parser, points[i]);
-    look_up_and_store_typed_word(&parser);
+        consume_char(&parser, points[i]);
+    end_typed_word(&parser);
     *count = parser.count;
     sl_wipe(&parser, sizeof parser);
     return SL_OK;

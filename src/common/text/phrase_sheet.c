@@ -189,9 +189,8 @@ static unsigned typed_index_of_word(enum direction direction, unsigned width, un
            (direction == DOWN_FROM_RIGHT ? width - 1 - column : column);
 }
 
-enum sl_phrase_order
-sl_phrase_detect_and_fix_word_order(unsigned numbers[SL_RECOVERY_PHRASE_LENGTH],
-                                    sl_phrase_confirm_fn *confirm, void *ctx)
+enum sl_phrase_order sl_phrase_fix_word_order(unsigned numbers[SL_RECOVERY_PHRASE_LENGTH],
+                                              sl_phrase_confirm_fn *confirm, void *ctx)
 {
     const size_t widths = sizeof WIDTHS / sizeof *WIDTHS;
     enum sl_phrase_order found = SL_PHRASE_NO_ORDER;

@@ -46,9 +46,8 @@ typedef bool sl_phrase_confirm_fn(void *ctx, const unsigned numbers[SL_RECOVERY_
 /* Tries the other directions in which a sheet can be read, and rearranges `numbers` into the first
  * that passes the checksum and `confirm`. If `confirm` is NULL, the result is only a hint: about
  * one mistyped phrase in nine passes the checksum in some direction. */
-enum sl_phrase_order
-sl_phrase_detect_and_fix_word_order(unsigned numbers[SL_RECOVERY_PHRASE_LENGTH],
-                                    sl_phrase_confirm_fn *confirm, void *ctx);
+enum sl_phrase_order sl_phrase_fix_word_order(unsigned numbers[SL_RECOVERY_PHRASE_LENGTH],
+                                              sl_phrase_confirm_fn *confirm, void *ctx);
 
 /* Returns the reason code for a phrase that was refused. */
 const char *sl_phrase_order_reason_code(enum sl_phrase_order order);

@@ -11,7 +11,7 @@
 
 /* These invisible characters are kept: the zero-width joiners shape Persian letters, and the
  * direction marks order the words in text that mixes two scripts. */
-static bool is_joiner_or_direction_mark(uint32_t point)
+static bool is_meaningful_invisible(uint32_t point)
 {
     return (point >= 0x200c && point <= 0x200f) || point == 0x061c;
 }
@@ -20,7 +20,7 @@ static bool is_unwanted_invisible(uint32_t point)
 {
     utf8proc_category_t category = utf8proc_category((utf8proc_int32_t)point);
 
-    return !is_joiner_or_direction_mark(point) &&
+    return !is_meaningful_invisible(point) &&
            (category == UTF8PROC_CATEGORY_CC || category == UTF8PROC_CATEGORY_CF);
 }
 
@@ -33,8 +33,7 @@ struct prose_normaliser {
     struct sl_text_removed_chars *removed;
 };
 
-static sl_rc normalise_and_append_prose_char(struct prose_normaliser *state, uint32_t point,
-                                             struct sl_err *err)
+static sl_rc append_prose_char(struct prose_normaliser *state, uint32_t point, struct sl_err *err)
 {
     bool ends_line =
         point == '\n' || point == '\r' || point == 0x85 || point == 0x2028 || point == 0x2029;
@@ -67,7 +66,7 @@ static sl_rc normalise_and_append_prose_char(struct prose_normaliser *state, uin
 sl_rc sl_text_normalise_prose(struct sl_view file, struct sl_buf *ret,
                               struct sl_text_removed_chars *removed, struct sl_err *err)
 {
-    struct text_decoder decoder = text_make_utf8_or_utf16_decoder(file);
+    struct text_decoder decoder = text_make_decoder(file);
     struct prose_normaliser state = { ret, ret->len, ret->len, 1, false, removed };
     uint32_t point = 0;
 
@@ -78,7 +77,7 @@ sl_rc sl_text_normalise_prose(struct sl_view file, struct sl_buf *ret,
                            _("line %lu is not valid text\n"
                              "  save the file again as UTF-8"),
                            state.line);
-        SL_TRY(normalise_and_append_prose_char(&state, point, err));
+        SL_TRY(append_prose_char(&state, point, err));
     }
     ret->len = state.trimmed_len;
     sl_wipe(&point, sizeof point);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Normalises text that people save, send and type. Every small file from a user (keys, credentials,
- * invitations, letters) is read through sl_text_normalise_utf8_and_spaces(). Passphrases are
+ * invitations, letters) is read through sl_text_normalise(). Passphrases are
  * normalised too, so that the keyboard does not matter. Both operations work entirely in guarded
  * memory and copy the text nowhere else.
  */
@@ -19,8 +19,7 @@
  * unchanged, because they may be in a comment. Input that is not text (a NUL, half a UTF-16
  * character) gives SL_E_USAGE with the line number. A buffer that must not be reallocated (guarded
  * memory) needs SL_TEXT_OUTPUT_MAX() of the file's size. */
-sl_rc sl_text_normalise_utf8_and_spaces(struct sl_view file, struct sl_buf *ret,
-                                        struct sl_err *err);
+sl_rc sl_text_normalise(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
 
 /* sl_text_normalise_prose() appends prose that is to be stored as written, in UTF-8. Lines end with
  * LF and no trailing spaces, empty lines at the start and end are dropped, and tabs and wide spaces
@@ -36,7 +35,7 @@ sl_rc sl_text_normalise_prose(struct sl_view file, struct sl_buf *ret,
 
 /* Appends the file in UTF-8 with no other change, not even to white space, as signed texts require.
  * Input that is not entirely valid UTF-16 is copied unchanged. */
-sl_rc sl_text_utf16_to_utf8_or_copy(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
+sl_rc sl_text_convert_if_utf16(struct sl_view file, struct sl_buf *ret, struct sl_err *err);
 
 /* Appends a message without anything that email programs and messengers add: spaces, line ends,
  * quoting marks, bidi marks, dashes, soft line breaks, and the markup of HTML and JSON. UTF-16
@@ -92,14 +91,14 @@ sl_rc sl_text_for_each_word(struct sl_view file, sl_text_word_fn *visit, void *c
 sl_rc sl_text_for_each_word_in_name(struct sl_view name, sl_text_word_fn *visit, void *ctx,
                                     struct sl_err *err);
 
-/* sl_text_for_each_case_and_encoding() calls `visit` for every form in which programs may write a
+/* sl_text_for_each_variant() calls `visit` for every form in which programs may write a
  * word into files: unchanged, or in lower, upper or title case; with composed or decomposed
  * accents; with Persian or Arabic ye and kaf; in UTF-8, and in UTF-16 of either byte order. Some
  * forms are repeated. Input that is not UTF-8 is passed unchanged. Fails if `visit` fails or if out
  * of memory. */
 typedef sl_rc sl_text_variant_fn(void *ctx, struct sl_view bytes, struct sl_err *err);
-sl_rc sl_text_for_each_case_and_encoding(struct sl_view word, sl_text_variant_fn *visit, void *ctx,
-                                         struct sl_err *err);
+sl_rc sl_text_for_each_variant(struct sl_view word, sl_text_variant_fn *visit, void *ctx,
+                               struct sl_err *err);
 
 /* The forms that a passphrase may have had when something was encrypted with it. */
 enum sl_text_form {

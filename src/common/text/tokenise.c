@@ -186,7 +186,7 @@ static sl_rc case_fold_word(struct tokeniser *state, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc case_fold_and_visit_word(struct tokeniser *state, struct sl_err *err)
+static sl_rc emit_word(struct tokeniser *state, struct sl_err *err)
 {
     if (state->too_long)
         state->gap |= SL_GAP_END;
@@ -234,7 +234,7 @@ static sl_rc tokenise_byte(struct tokeniser *state, uint8_t byte, bool was_escap
             return SL_OK;
         gap = SL_GAP_SPACE;
     }
-    SL_TRY(case_fold_and_visit_word(state, err));
+    SL_TRY(emit_word(state, err));
     state->gap |= gap;
     if (!was_escaped)
         track_xml_tag(state, byte);
@@ -251,7 +251,7 @@ static sl_rc split_into_words(struct tokeniser *state, struct sl_err *err)
         for (size_t i = 0; i == 0 || i < escape_len; i++)
             SL_TRY(tokenise_byte(state, bytes[i], was_escaped, err));
     }
-    SL_TRY(case_fold_and_visit_word(state, err));
+    SL_TRY(emit_word(state, err));
     return state->visit(state->ctx, "", "", state->gap | SL_GAP_LINE | SL_GAP_END, err);
 }
 
@@ -268,8 +268,8 @@ sl_rc sl_text_for_each_word(struct sl_view file, sl_text_word_fn *visit, void *c
 {
     SL_AUTO_CLEAR(buf) utf8 = sl_buf_upto(SL_TEXT_OUTPUT_MAX(file.len));
 
-    if (text_make_utf8_or_utf16_decoder(file).encoding == TEXT_UTF8)
+    if (text_make_decoder(file).encoding == TEXT_UTF8)
         return sl_text_for_each_word_in_name(file, visit, ctx, err);
-    SL_TRY(sl_text_utf16_to_utf8_or_copy(file, &utf8, err));
+    SL_TRY(sl_text_convert_if_utf16(file, &utf8, err));
     return sl_text_for_each_word_in_name(sl_buf_view(&utf8), visit, ctx, err);
 }

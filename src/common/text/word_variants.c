@@ -108,8 +108,8 @@ static sl_rc visit_mapped_variants(struct sl_view word, char_map_fn *map, sl_tex
     return SL_OK;
 }
 
-sl_rc sl_text_for_each_case_and_encoding(struct sl_view word, sl_text_variant_fn *visit, void *ctx,
-                                         struct sl_err *err)
+sl_rc sl_text_for_each_variant(struct sl_view word, sl_text_variant_fn *visit, void *ctx,
+                               struct sl_err *err)
 {
     static char_map_fn *const maps[] = { map_unchanged,     map_to_lower_case, map_to_upper_case,
                                          map_to_title_case, map_to_persian,    map_to_arabic };

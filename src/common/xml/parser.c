@@ -29,9 +29,8 @@ bool sl_xml_is_helper_failure(const struct sl_err *err)
            strcmp(err->kind, "helper-failed") == 0;
 }
 
-static sl_rc send_parser_request_and_get_reply(struct sl_xml_parser *p,
-                                               struct sl_xml_request request, struct sl_view xml,
-                                               struct sl_view *reply, struct sl_err *err)
+static sl_rc call_parser(struct sl_xml_parser *p, struct sl_xml_request request, struct sl_view xml,
+                         struct sl_view *reply, struct sl_err *err)
 {
     SL_TRY(sl_xml_parser_status(p, err));
     request.length = (uint32_t)xml.len;
@@ -50,7 +49,7 @@ sl_rc sl_xml_parser_detect_non_utf8(struct sl_xml_parser *p, struct sl_view head
     struct sl_view reply = { 0 };
 
     header.len = header.len < SL_XML_HEADER_BYTES ? header.len : SL_XML_HEADER_BYTES;
-    SL_TRY(send_parser_request_and_get_reply(p, request, header, &reply, err));
+    SL_TRY(call_parser(p, request, header, &reply, err));
     if (reply.len == 1 && reply.at[0] <= 1)
         *ret = reply.at[0] == 1;
     else
@@ -63,8 +62,8 @@ void sl_xml_document_clear(struct sl_xml_document *d)
     sl_buf_clear(&d->names);
 }
 
-static sl_rc send_xml_and_dispatch_reply(struct sl_xml_document *d, uint8_t operation,
-                                         struct sl_view xml, struct sl_err *err)
+static sl_rc feed_parser(struct sl_xml_document *d, uint8_t operation, struct sl_view xml,
+                         struct sl_err *err)
 {
     const struct sl_xml_request request = { .bytes_max = d->bytes_max,
                                             .operation = operation,
@@ -74,7 +73,7 @@ static sl_rc send_xml_and_dispatch_reply(struct sl_xml_document *d, uint8_t oper
     struct sl_view reply = { 0 };
 
     d->sent += xml.len;
-    SL_TRY(send_parser_request_and_get_reply(d->parser, request, xml, &reply, err));
+    SL_TRY(call_parser(d->parser, request, xml, &reply, err));
     return sl_xml_dispatch_reply_to_callbacks(d, reply, operation == SL_XML_FINISH, err);
 }
 
@@ -87,7 +86,7 @@ sl_rc sl_xml_document_parse_bytes(struct sl_xml_document *d, struct sl_view in, 
         while (d->is_project && !d->needs_decoding && step < in.len && step < INT32_MAX &&
                in.at[step] != '<')
             step++;
-        SL_TRY(send_xml_and_dispatch_reply(d, SL_XML_PUT, (struct sl_view){ in.at, step }, err));
+        SL_TRY(feed_parser(d, SL_XML_PUT, (struct sl_view){ in.at, step }, err));
         in.at += step;
         in.len -= step;
     }
@@ -96,5 +95,5 @@ sl_rc sl_xml_document_parse_bytes(struct sl_xml_document *d, struct sl_view in, 
 
 sl_rc sl_xml_document_end(struct sl_xml_document *d, struct sl_err *err)
 {
-    return send_xml_and_dispatch_reply(d, SL_XML_FINISH, sl_view_of(""), err);
+    return feed_parser(d, SL_XML_FINISH, sl_view_of(""), err);
 }

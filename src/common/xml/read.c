@@ -120,10 +120,10 @@ static void drop_blank_text(struct sl_xml_reader *r)
     r->text.len = from;
 }
 
-static void check_limits_and_report_start_tag(void *ctx, const xmlChar *name, const xmlChar *prefix,
-                                              const xmlChar *namespace_uri, int namespace_count,
-                                              const xmlChar **namespaces, int attribute_count,
-                                              int defaulted, const xmlChar **attributes)
+static void handle_start_tag(void *ctx, const xmlChar *name, const xmlChar *prefix,
+                             const xmlChar *namespace_uri, int namespace_count,
+                             const xmlChar **namespaces, int attribute_count, int defaulted,
+                             const xmlChar **attributes)
 {
     struct sl_xml_reader *r = ctx;
 
@@ -274,7 +274,7 @@ sl_rc sl_xml_reader_new(const struct sl_xml_callbacks *callbacks, uint64_t bytes
     static const xmlSAXHandler SAX = {
         .initialized = XML_SAX2_MAGIC,
         .internalSubset = check_doctype_allowed,
-        .startElementNs = check_limits_and_report_start_tag,
+        .startElementNs = handle_start_tag,
         .endElementNs = report_end_tag_with_text,
         .characters = collect_element_text,
         .cdataBlock = collect_element_text,
@@ -325,8 +325,7 @@ static sl_rc parse_chunk(struct sl_xml_reader *r, const char *at, size_t len, bo
     return SL_OK;
 }
 
-static sl_rc check_limits_and_parse_xml(struct sl_xml_reader *r, struct sl_view in,
-                                        struct sl_err *err)
+static sl_rc parse_within_limits(struct sl_xml_reader *r, struct sl_view in, struct sl_err *err)
 {
     if (in.len == 0)
         return SL_OK;
@@ -348,8 +347,7 @@ static sl_rc check_limits_and_parse_xml(struct sl_xml_reader *r, struct sl_view 
     return SL_OK;
 }
 
-static sl_rc convert_to_utf8_and_parse(struct sl_xml_reader *r, struct sl_view in,
-                                       struct sl_err *err)
+static sl_rc parse_non_utf8(struct sl_xml_reader *r, struct sl_view in, struct sl_err *err)
 {
     if (r->decoder == NULL)
         SL_TRY(sl_xml_decoder_new(in, &r->decoder, err));
@@ -359,7 +357,7 @@ static sl_rc convert_to_utf8_and_parse(struct sl_xml_reader *r, struct sl_view i
         SL_TRY(sl_xml_decoder_put(r->decoder, (struct sl_view){ in.at, step }, err));
         do {
             SL_TRY(sl_xml_decoder_next(r->decoder, &text, err));
-            SL_TRY(check_limits_and_parse_xml(r, text, err));
+            SL_TRY(parse_within_limits(r, text, err));
         } while (text.len > 0);
         in.at += step;
         in.len -= step;
@@ -386,8 +384,7 @@ sl_rc sl_xml_reader_parse_bytes(struct sl_xml_reader *r, struct sl_view in, stru
     assert(r->rc == SL_OK);
     if (in.len == 0)
         return SL_OK;
-    return r->rc = r->needs_decoding ? convert_to_utf8_and_parse(r, in, err)
-                                     : check_limits_and_parse_xml(r, in, err);
+    return r->rc = r->needs_decoding ? parse_non_utf8(r, in, err) : parse_within_limits(r, in, err);
 }
 
 sl_rc sl_xml_reader_end(struct sl_xml_reader *r, struct sl_err *err)

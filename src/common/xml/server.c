@@ -96,8 +96,8 @@ static sl_rc create_reader_for_document(struct sl_xml_server *s,
 }
 
 /* Runs the request and writes its reply. Fails only for lack of memory. */
-static sl_rc run_request_and_write_reply(struct sl_xml_server *s,
-                                         const struct sl_xml_request *request, struct sl_view xml)
+static sl_rc serve_request(struct sl_xml_server *s, const struct sl_xml_request *request,
+                           struct sl_view xml)
 {
     struct sl_err cause = { 0 };
 
@@ -125,9 +125,8 @@ struct sl_view sl_xml_server_answer(struct sl_xml_server *s, const struct sl_xml
         s->reply = sl_buf_upto(SL_XML_REPLY_MAX);
     }
     s->reply.len = s->complete_bytes = 0;
-    return run_request_and_write_reply(s, request, xml) == SL_OK
-               ? sl_buf_view(&s->reply)
-               : (struct sl_view){ &no_memory, 1 };
+    return serve_request(s, request, xml) == SL_OK ? sl_buf_view(&s->reply)
+                                                   : (struct sl_view){ &no_memory, 1 };
 }
 
 void sl_xml_server_clear(struct sl_xml_server *s)

@@ -37,7 +37,7 @@ static uint64_t now_ns(void)
     return os->monotonic_ns(os->self);
 }
 
-static sl_rc check_timeout_and_cancel(struct call *c, struct sl_err *err)
+static sl_rc continue_waiting(struct call *c, struct sl_err *err)
 {
     const uint64_t elapsed = now_ns() - c->checked_ns;
 
@@ -54,7 +54,7 @@ static sl_rc send_to_xml_helper(struct call *c, const void *from, size_t count, 
 {
     for (size_t done = 0; done < count;) {
         const struct sl_view rest = { (const uint8_t *)from + done, count - done };
-        SL_TRY(check_timeout_and_cancel(c, err));
+        SL_TRY(continue_waiting(c, err));
         const ssize_t sent = sl_socket_send(c->parser->transport->socket.fd, rest, POLL_MS);
         if (sent < 0)
             return sl_xml_fail_helper(err);
@@ -66,7 +66,7 @@ static sl_rc send_to_xml_helper(struct call *c, const void *from, size_t count, 
 static sl_rc receive_from_xml_helper(struct call *c, void *to, size_t count, struct sl_err *err)
 {
     for (size_t done = 0; done < count;) {
-        SL_TRY(check_timeout_and_cancel(c, err));
+        SL_TRY(continue_waiting(c, err));
         const ssize_t got = sl_socket_receive(c->parser->transport->socket.fd, (uint8_t *)to + done,
                                               count - done, POLL_MS);
         if (got < 0)
@@ -117,7 +117,7 @@ static sl_rc ensure_xml_helper_running(struct call *c, struct sl_view xml, struc
     SL_TRY(send_to_xml_helper(c, &needed, sizeof needed, err));
     SL_TRY(send_to_xml_helper(c, &hello, sizeof hello, err));
     SL_TRY(receive_from_xml_helper(c, &hello, sizeof hello, err));
-    return sl_hello_check_build_and_sandbox(&hello, SL_XML_PROGRAM, err);
+    return sl_hello_check(&hello, SL_XML_PROGRAM, err);
 }
 
 sl_rc sl_xml_transport_call(struct sl_xml_parser *p, const struct sl_xml_request *request,

@@ -101,7 +101,7 @@ static void put_item_object(struct report_writer *w, struct report_state *state,
     struct sl_json_writer j = sl_json_writer_new(w->out, w->err);
     sl_json_begin_object(&j, NULL);
     sl_json_put_string(&j, "type", item->is_folder ? "folder" : "file");
-    sl_json_put_utf8_or_base64(&j, "path", "path64", item->path);
+    sl_json_put_name(&j, "path", "path64", item->path);
     if (!item->is_folder)
         sl_json_put_u64(&j, "bytes", item->size);
     sl_json_begin_array(&j, "mtime");

@@ -311,7 +311,7 @@ static void warn_unconfirmed_shards(const struct audit *audit)
           "rebuilt from other keepers, and a forged shard would not have been noticed\n"
           "  when more keepers are reachable, run: safelight repair"),
         audit->args->vault->keepers[audit->fill_index].alias,
-        sl_amount_format_shards_and_entries(audit->unconfirmed, 0).text);
+        sl_amount_format_objects(audit->unconfirmed, 0).text);
 }
 
 /* Each shard at the keeper has been read back, now or earlier, unless its pack was not rebuilt. */
@@ -364,7 +364,7 @@ static sl_rc fail_if_not_all_copied(const struct audit *audit, struct sl_err *er
                           _("the keepers disagree about %s, so a copy is forged; only the rest was "
                             "sent\n"
                             "  to find the roll and the next step, run: safelight repair"),
-                          sl_amount_format_packs_and_entries(f->disputed, f->disputed_slips).text);
+                          sl_amount_format_items(f->disputed, f->disputed_slips).text);
     for (size_t i = 0; f->unbuilt + f->lost > 0 && i < audit->args->vault->keeper_count; i++)
         if (sl_meaning_is_refusal(&audit->first_error[i].meaning) &&
             (audit->args->vault->lost >> i & 1) == 0)
@@ -381,7 +381,7 @@ static sl_rc fail_if_not_all_copied(const struct audit *audit, struct sl_err *er
                           _("%s cannot be rebuilt from the reachable keepers; the rest was sent\n"
                             "  run the command again when more keepers are reachable\n"
                             "  if no keeper has the data, see the next step in: safelight status"),
-                          sl_amount_format_packs_and_entries(f->unbuilt, f->lost).text);
+                          sl_amount_format_items(f->unbuilt, f->lost).text);
     return SL_OK;
 }
 

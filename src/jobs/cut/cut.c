@@ -125,7 +125,7 @@ sl_rc sl_cut_parse_and_report_media(struct sl_xml_parser *xml, struct sl_view fi
     if (has_utf16_bom(file) && file.len % 2 != 0)
         return sl_cut_fail_truncated(&p, err);
     if (has_utf16_bom(file) || (file.len > 0 && memchr(file.at, 0, file.len) != NULL)) {
-        SL_TRY(sl_text_utf16_to_utf8_or_copy(file, &converted, err));
+        SL_TRY(sl_text_convert_if_utf16(file, &converted, err));
         file = sl_buf_view(&converted);
     }
     file = trim_bom_and_white_space(file);

@@ -142,8 +142,8 @@ static sl_rc add_recipients_from_file(const struct sl *sl, const char *path,
     SL_TRY(sl_stream_out_check_not_input(out, &in, err));
     SL_TRY(read_recipients_file(sl, &in, &text, err));
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_TEXT_OUTPUT_MAX(SL_KEY_FILE_BYTES_MAX));
-    SL_TRY(sl_note(err, sl_text_normalise_utf8_and_spaces(sl_buf_view(&text), &plain, err),
-                   _("reading '%s'"), in.display_name.text));
+    SL_TRY(sl_note(err, sl_text_normalise(sl_buf_view(&text), &plain, err), _("reading '%s'"),
+                   in.display_name.text));
     struct sl_view rest = sl_buf_view(&plain);
     while (next_line(&rest, &line)) {
         line_number++;
@@ -213,8 +213,7 @@ static sl_rc normalize_secret_text(struct sl_view file, const char *file_name,
 {
     SL_TRY(sl_secret_new_zeroed(SL_TEXT_OUTPUT_MAX(file.len) + 1, buffer, err));
     struct sl_buf text = sl_buf_fixed(sl_secret_fill(*buffer), SL_TEXT_OUTPUT_MAX(file.len));
-    SL_TRY(sl_note(err, sl_text_normalise_utf8_and_spaces(file, &text, err), _("reading '%s'"),
-                   file_name));
+    SL_TRY(sl_note(err, sl_text_normalise(file, &text, err), _("reading '%s'"), file_name));
     *ret = sl_buf_view(&text);
     return SL_OK;
 }

@@ -38,7 +38,7 @@ static sl_rc parse_server_address(struct sl *sl, const struct sl_keeper_trial *j
     }
     SL_TRY(sl_secret_new_zeroed(SL_TEXT_OUTPUT_MAX(text.len) + 1, &buffer, err));
     struct sl_buf plain = sl_buf_fixed(sl_secret_fill(buffer), SL_TEXT_OUTPUT_MAX(text.len));
-    SL_TRY(sl_text_normalise_utf8_and_spaces(text, &plain, err));
+    SL_TRY(sl_text_normalise(text, &plain, err));
     SL_TRY(sl_pasted_address_parse(sl_buf_view(&plain), kind, ret, err));
     return sl_pasted_address_add_account_and_folder(ret, or_empty(job->account),
                                                     or_empty(job->folder), err);

@@ -262,7 +262,7 @@ static const char *describe_word_order(enum sl_phrase_order order)
 static bool correct_word_order(struct phrase_check *check, sl_phrase_confirm_fn *is_correct)
 {
     enum sl_phrase_order order =
-        sl_phrase_detect_and_fix_word_order(check->input->phrase.numbers, is_correct, check);
+        sl_phrase_fix_word_order(check->input->phrase.numbers, is_correct, check);
 
     if (order != SL_PHRASE_NO_ORDER)
         sl_log_as(check->sl, SL_SAY_INFO, SL_TAG("phrase-wrong"),
@@ -317,8 +317,7 @@ static bool correct_single_mistake(const struct sl *sl, struct phrase_input *inp
  * suggested. */
 static sl_rc fail_invalid_phrase(struct phrase_input *input, struct sl_err *err)
 {
-    enum sl_phrase_order order =
-        sl_phrase_detect_and_fix_word_order(input->phrase.numbers, NULL, NULL);
+    enum sl_phrase_order order = sl_phrase_fix_word_order(input->phrase.numbers, NULL, NULL);
     const char *mistake =
         _("one of these words is wrong, or two are swapped, so this is not a valid "
           "recovery phrase\n"
@@ -475,7 +474,7 @@ static bool is_same_phrase(void *ctx, const unsigned numbers[SL_RECOVERY_PHRASE_
 static sl_rc check_typed_phrase(unsigned *expected, struct phrase_input *input, struct sl_err *err)
 {
     enum sl_phrase_order order =
-        sl_phrase_detect_and_fix_word_order(input->phrase.numbers, is_same_phrase, expected);
+        sl_phrase_fix_word_order(input->phrase.numbers, is_same_phrase, expected);
     sl_rc rc =
         order == SL_PHRASE_NO_ORDER
             ? fail_if_words_differ(expected, input, err)

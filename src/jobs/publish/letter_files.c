@@ -47,7 +47,7 @@ sl_rc sl_letter_read_as_utf8(struct sl *sl, const char *path, struct sl_buf *ret
                        _("'%s' is a word processor document, not plain text\n"
                          "  save it as plain text (.txt, UTF-8), and use that file"),
                        sl_printable(path).text);
-    return sl_text_utf16_to_utf8_or_copy(sl_buf_view(&file), ret, err);
+    return sl_text_convert_if_utf16(sl_buf_view(&file), ret, err);
 }
 
 sl_rc sl_letter_read_normalised(struct sl *sl, const char *path, struct sl_buf *ret,
@@ -63,7 +63,7 @@ sl_rc sl_letter_normalise_signers_file(struct sl_view file, struct sl_buf *ret, 
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_TEXT_OUTPUT_MAX(file.len));
 
-    SL_TRY(sl_text_normalise_utf8_and_spaces(file, &plain, err));
+    SL_TRY(sl_text_normalise(file, &plain, err));
     for (struct sl_view rest = sl_buf_view(&plain); rest.len > 0;) {
         struct sl_view line = sl_view_until(&rest, '\n');
         /* A signers file has no empty lines, so any that were added are dropped. */

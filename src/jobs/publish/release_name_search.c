@@ -92,8 +92,8 @@ sl_rc sl_name_search_add(struct sl_name_search *search, const char *description,
     struct sl_name_search_term *term = &search->terms[search->count++];
     term->description = description;
     (void)snprintf(term->name, sizeof term->name, "%s", name);
-    return sl_text_for_each_case_and_encoding(sl_view_of(term->name), add_encoded_name_to_search,
-                                              search, err);
+    return sl_text_for_each_variant(sl_view_of(term->name), add_encoded_name_to_search, search,
+                                    err);
 }
 
 const struct sl_name_search_term *sl_name_search_find(const struct sl_name_search *search,

@@ -69,7 +69,7 @@ static sl_rc read_signature_file(struct sl *sl, const char *path, struct sl_buf 
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SIGNATURE_FILE_MAX);
 
     SL_TRY(sl_file_read(sl, path, _("signature"), &file, err));
-    const sl_rc rc = sl_text_normalise_utf8_and_spaces(sl_buf_view(&file), ret, err);
+    const sl_rc rc = sl_text_normalise(sl_buf_view(&file), ret, err);
     if (rc == SL_OK || rc == SL_E_SYSTEM)
         return rc;
     ret->len = 0;

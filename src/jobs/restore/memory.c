@@ -101,7 +101,7 @@ void sl_restore_wipe_pack_buffers(struct restore *r)
         if (!r->buffer_used[i])
             continue;
         const size_t buffer_bytes = sl_pack_content_bytes(r->need_max);
-        sl_aligned_wipe_and_release(r->pack_buffers + i * buffer_bytes, buffer_bytes);
+        sl_aligned_discard(r->pack_buffers + i * buffer_bytes, buffer_bytes);
         r->buffer_used[i] = false;
     }
 }

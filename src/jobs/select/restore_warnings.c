@@ -26,8 +26,7 @@ void sl_restore_warn_of_faulty_keepers(struct sl *sl, const struct sl_vault *v,
                     _("the copy from parcels of keeper '%s' is damaged: %s\n"
                       "  to find the parcels that are needed again, run: safelight receive FROM "
                       "TO --read-all"),
-                    k->alias,
-                    sl_amount_format_shards_and_entries(k->lied_shards, k->lied_slips).text);
+                    k->alias, sl_amount_format_objects(k->lied_shards, k->lied_slips).text);
             continue;
         }
         if ((sl_received_keepers_with_copy_in_use(v) >> i & 1) != 0)
@@ -45,15 +44,13 @@ void sl_restore_warn_of_faulty_keepers(struct sl *sl, const struct sl_vault *v,
                     _("keeper '%s' lied: it returned altered data for %s\n"
                       "  %s\n"
                       "  to rebuild the data, run: safelight repair"),
-                    k->alias,
-                    sl_amount_format_shards_and_entries(k->lied_shards, k->lied_slips).text,
+                    k->alias, sl_amount_format_objects(k->lied_shards, k->lied_slips).text,
                     k->first_trouble);
         if (!k->away && k->lacks_shards + k->lacks_slips > unrepairable[i])
             sl_warn(sl, SL_TAG("keeper-missing", .keeper = k->alias, .cause = cause),
                     _("keeper '%s' lacks %s%s%s\n"
                       "  to rebuild the data, run: safelight repair"),
-                    k->alias,
-                    sl_amount_format_shards_and_entries(k->lacks_shards, k->lacks_slips).text,
+                    k->alias, sl_amount_format_objects(k->lacks_shards, k->lacks_slips).text,
                     k->first_trouble[0] != '\0' ? ": " : "", k->first_trouble);
     }
 }

@@ -183,7 +183,7 @@ static sl_rc read_reason_file(struct sl *sl, const char *path, struct sl_buf *re
     sl_rc rc = sl_file_read(sl, path, _("reason"), &file, err);
     if (rc != SL_OK)
         return rc == SL_E_BROKEN ? SL_E_USAGE : rc;
-    rc = sl_text_normalise_utf8_and_spaces(sl_buf_view(&file), ret, err);
+    rc = sl_text_normalise(sl_buf_view(&file), ret, err);
     if (rc != SL_OK)
         return sl_note(err, rc, _("reading the reason in '%s'"), sl_printable(path).text);
     while (ret->len > 0 && ret->at[ret->len - 1] == '\n')

@@ -267,8 +267,7 @@ static void explain_missing_data(const struct sl_verdict_facts *f, const struct 
         sl_verdict_add_reason_or_remark(
             v, code, SL_TAG("keeper-missing", .keeper = alias),
             _("keeper '%s' is missing %s; to refill it, run: safelight keeper fill %s"), alias,
-            sl_amount_format_shards_and_entries(k->shards, k->entries).text,
-            sl_shell_quoted(alias).text);
+            sl_amount_format_objects(k->shards, k->entries).text, sl_shell_quoted(alias).text);
     else
         sl_verdict_add_reason_or_remark(
             v, code, SL_TAG("keeper-missing", .keeper = alias),
@@ -319,10 +318,9 @@ static void explain_copy_state(const struct sl_verdict_facts *f, const struct sl
     case SL_COPY_UNREACHABLE: explain_unverified_copy(f, k, code, v); break;
     case SL_COPY_MISSING: explain_missing_data(f, k, code, v); break;
     case SL_COPY_ALTERED:
-        sl_verdict_add_reason_or_remark(
-            v, code, SL_TAG("keeper-damaged", .keeper = alias),
-            _("keeper '%s' holds altered data: %s"), alias,
-            sl_amount_format_shards_and_entries(k->shards, k->entries).text);
+        sl_verdict_add_reason_or_remark(v, code, SL_TAG("keeper-damaged", .keeper = alias),
+                                        _("keeper '%s' holds altered data: %s"), alias,
+                                        sl_amount_format_objects(k->shards, k->entries).text);
         break;
     }
 }

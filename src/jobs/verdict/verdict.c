@@ -291,7 +291,7 @@ static void set_verdict_summary_text(const struct sl_verdict_facts *f, struct sl
             _("this machine can only encrypt, so it cannot check the backup without the card"));
     else if (f->lost_packs + f->lost_entries > 0)
         (void)snprintf(to, capacity, _("damaged: %s cannot be rebuilt from the reachable keepers"),
-                       sl_amount_format_packs_and_entries(f->lost_packs, f->lost_entries).text);
+                       sl_amount_format_items(f->lost_packs, f->lost_entries).text);
     else if (v->safe || v->kept)
         (void)snprintf(to, capacity,
                        _("the footage survives the loss of any %u of the %u verified keepers"),
@@ -344,12 +344,11 @@ static void add_card_and_roll_reasons(const struct sl_verdict_facts *f, struct s
     if (f->lost_packs > 0)
         sl_verdict_add_reason_or_remark(v, "damaged", SL_TAG("cannot-rebuild"),
                                         _("%s cannot be rebuilt from the reachable keepers"),
-                                        sl_amount_format_packs_and_entries(f->lost_packs, 0).text);
+                                        sl_amount_format_items(f->lost_packs, 0).text);
     if (f->lost_entries > 0)
-        sl_verdict_add_reason_or_remark(
-            v, "damaged", SL_TAG("cannot-rebuild"),
-            _("%s cannot be read from any reachable keeper"),
-            sl_amount_format_packs_and_entries(0, f->lost_entries).text);
+        sl_verdict_add_reason_or_remark(v, "damaged", SL_TAG("cannot-rebuild"),
+                                        _("%s cannot be read from any reachable keeper"),
+                                        sl_amount_format_items(0, f->lost_entries).text);
 }
 
 /* A roll of proxy clips is never the whole card, so that reason alone does not prevent the verdict

@@ -134,13 +134,13 @@ static sl_rc show_keeper_fill_result(struct sl_cli *c, struct sl_json_writer *wr
     sl_cli_erase_progress(&c->out);
     if (dry_run)
         sl_cli_print(&c->out, _("would be copied: %s, %s\n"),
-                     sl_amount_format_shards_and_entries(f->shards, f->slips).text,
+                     sl_amount_format_objects(f->shards, f->slips).text,
                      sl_amount_format_bytes(f->bytes).text);
     else
         sl_cli_print(&c->out, _("copied: %s, %s; already there: %s\n"),
-                     sl_amount_format_shards_and_entries(f->shards, f->slips).text,
+                     sl_amount_format_objects(f->shards, f->slips).text,
                      sl_amount_format_bytes(f->bytes).text,
-                     sl_amount_format_shards_and_entries(f->had_shards, f->had_slips).text);
+                     sl_amount_format_objects(f->had_shards, f->had_slips).text);
     sl_json_put_bool(writer, "dry_run", dry_run);
     sl_json_put_u64(writer, "shards", f->shards);
     sl_json_put_u64(writer, "slips", f->slips);
@@ -164,7 +164,7 @@ void sl_cli_print_keeper(struct sl_cli_out *o, const struct sl_keeper_line *l)
 
     if (l->listed)
         (void)snprintf(holdings, sizeof holdings, _("holds %s"),
-                       sl_amount_format_shards_and_entries(l->shards, l->slips).text);
+                       sl_amount_format_objects(l->shards, l->slips).text);
     sl_cli_print(o, "  %-16s %-7s %s\n", sl_cli_escape(l->alias).text, l->kind,
                  l->lost     ? _("permanently lost")
                  : l->away   ? absent

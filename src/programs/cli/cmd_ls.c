@@ -88,8 +88,8 @@ static void write_listed_path_json(struct sl_json_writer *writer, const struct s
 
     sl_json_begin_object(writer, NULL);
     sl_json_put_string(writer, "type", type_names[item->what]);
-    sl_json_put_utf8_or_base64(writer, "path", "path64",
-                               (struct sl_view){ (const uint8_t *)item->path, item->path_bytes });
+    sl_json_put_name(writer, "path", "path64",
+                     (struct sl_view){ (const uint8_t *)item->path, item->path_bytes });
     /* A script may pass every readable item to `restore`, which refuses untrusted and misread
      * rolls. So those do not count as readable. */
     sl_json_put_bool(writer, "readable", item->readable && !item->revoked && !item->misread);

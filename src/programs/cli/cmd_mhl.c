@@ -64,9 +64,8 @@ static sl_rc show_finding(void *ctx, const struct sl_mhl_finding_line *finding, 
     SL_TRY(print_finding(rows->out, finding, err));
     sl_json_begin_object(rows->writer, NULL);
     sl_json_put_string(rows->writer, "what", finding->what);
-    sl_json_put_utf8_or_base64(
-        rows->writer, "path", "path64",
-        (struct sl_view){ (const uint8_t *)finding->path, finding->path_bytes });
+    sl_json_put_name(rows->writer, "path", "path64",
+                     (struct sl_view){ (const uint8_t *)finding->path, finding->path_bytes });
     sl_cli_json_message(rows->writer, "detail", finding->detail);
     sl_json_end(rows->writer);
     return sl_cli_flush_if_full(rows->out, err);

@@ -135,13 +135,13 @@ static void print_repair_warnings(struct sl_cli *c, const struct sl_repaired *r)
               "  connect the unreachable keepers or mark them as lost, then run repair again\n"
               "  if the keepers must stay apart, copy without that check: safelight keeper fill "
               "NAME"),
-            sl_amount_format_packs_and_entries(r->waiting_packs, r->waiting_entries).text);
+            sl_amount_format_items(r->waiting_packs, r->waiting_entries).text);
     /* If the health is good, any data that cannot be rebuilt belongs to rolls that the user gave
      * up, and needs no warning. */
     if (r->unbuilt_packs + r->lost_entries > 0 && r->health.level != SL_HEALTH_GOOD)
         sl_cli_warn(o, SL_TAG("cannot-rebuild"),
                     _("%s cannot be rebuilt from the reachable keepers"),
-                    sl_amount_format_packs_and_entries(r->unbuilt_packs, r->lost_entries).text);
+                    sl_amount_format_items(r->unbuilt_packs, r->lost_entries).text);
     if (can_rebuild_only_from_lost_keeper(r))
         sl_cli_warn(o, SL_TAG("lost-keeper-needed"), "%s",
                     _("some shards can be rebuilt only from a keeper that is marked as lost, and "
@@ -149,11 +149,10 @@ static void print_repair_warnings(struct sl_cli *c, const struct sl_repaired *r)
                       "  leave it connected, and run for each keeper that lacks shards: safelight "
                       "keeper fill NAME"));
     if (r->disputed_packs + r->disputed_entries > 0)
-        sl_cli_warn(
-            o, SL_TAG("copy-forged"),
-            _("not copied: %s, because the keepers disagree about the content; somebody "
-              "who has the journal key has altered a copy"),
-            sl_amount_format_packs_and_entries(r->disputed_packs, r->disputed_entries).text);
+        sl_cli_warn(o, SL_TAG("copy-forged"),
+                    _("not copied: %s, because the keepers disagree about the content; somebody "
+                      "who has the journal key has altered a copy"),
+                    sl_amount_format_items(r->disputed_packs, r->disputed_entries).text);
     if (r->detail.undecided > 0)
         sl_cli_warn(
             o,
@@ -176,8 +175,8 @@ static void print_keeper_repair(struct sl_cli_out *o, const struct sl_repaired_k
     (void)snprintf(damage, sizeof damage,
                    dry_run ? _("missing or damaged: %s; would be rebuilt: %s")
                            : _("missing or damaged: %s; rebuilt: %s"),
-                   sl_amount_format_shards_and_entries(shards, entries).text,
-                   sl_amount_format_shards_and_entries(k->rebuilt_shards, k->copied_entries).text);
+                   sl_amount_format_objects(shards, entries).text,
+                   sl_amount_format_objects(k->rebuilt_shards, k->copied_entries).text);
     sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(k->alias).text,
                  k->lost                ? _("permanently lost")
                  : shards + entries > 0 ? damage
@@ -190,12 +189,12 @@ static void print_repair_result(struct sl_cli_out *o, const struct sl_repaired *
     if (r->sent_objects > 0)
         sl_cli_print_wrapped(o, _("files that were waiting here, and were sent: %ju\n"),
                              (uintmax_t)r->sent_objects);
-    sl_cli_print_wrapped(
-        o,
-        dry_run ? _("would be verified: %s (%s to read, %s to write)\n")
-                : _("verified: %s (%s read, %s written)\n"),
-        sl_amount_format_packs_and_entries(r->verified_packs, r->verified_entries).text,
-        sl_amount_format_bytes(r->read_bytes).text, sl_amount_format_bytes(r->written_bytes).text);
+    sl_cli_print_wrapped(o,
+                         dry_run ? _("would be verified: %s (%s to read, %s to write)\n")
+                                 : _("verified: %s (%s read, %s written)\n"),
+                         sl_amount_format_items(r->verified_packs, r->verified_entries).text,
+                         sl_amount_format_bytes(r->read_bytes).text,
+                         sl_amount_format_bytes(r->written_bytes).text);
     for (unsigned i = 0; i < r->keeper_count; i++)
         if ((r->other_sets >> i & 1) != 0 && !r->keepers[i].lost)
             sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(r->keepers[i].alias).text,

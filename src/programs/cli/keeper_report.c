@@ -27,21 +27,19 @@ void sl_cli_warn_about_keeper(struct sl_cli_out *o, const struct sl_keeper_repor
         sl_cli_warn(o, SL_TAG("keeper-unreachable", .keeper = name.text, .cause = cause),
                     _("keeper '%s' is unreachable%s%s"), name.text, separator, cause->text);
     if (lied)
-        sl_cli_warn(
-            o, SL_TAG("keeper-damaged", .keeper = name.text, .cause = cause),
-            _("keeper '%s' lied: it returned altered data for %s%s%s\n"
-              "  to rebuild the data, run: safelight repair"),
-            name.text,
-            sl_amount_format_shards_and_entries(report->lied_shards, report->lied_slips).text,
-            separator, cause->text);
+        sl_cli_warn(o, SL_TAG("keeper-damaged", .keeper = name.text, .cause = cause),
+                    _("keeper '%s' lied: it returned altered data for %s%s%s\n"
+                      "  to rebuild the data, run: safelight repair"),
+                    name.text,
+                    sl_amount_format_objects(report->lied_shards, report->lied_slips).text,
+                    separator, cause->text);
     if (report->lacks_shards + report->lacks_slips > 0)
-        sl_cli_warn(
-            o, SL_TAG("keeper-missing", .keeper = name.text, .cause = lied ? NULL : cause),
-            _("keeper '%s' is missing %s%s%s\n"
-              "  to rebuild the data, run: safelight repair"),
-            name.text,
-            sl_amount_format_shards_and_entries(report->lacks_shards, report->lacks_slips).text,
-            lied ? "" : separator, lied ? "" : cause->text);
+        sl_cli_warn(o, SL_TAG("keeper-missing", .keeper = name.text, .cause = lied ? NULL : cause),
+                    _("keeper '%s' is missing %s%s%s\n"
+                      "  to rebuild the data, run: safelight repair"),
+                    name.text,
+                    sl_amount_format_objects(report->lacks_shards, report->lacks_slips).text,
+                    lied ? "" : separator, lied ? "" : cause->text);
 }
 
 void sl_cli_keeper_report_json(struct sl_json_writer *writer, const struct sl_keeper_report *report)

@@ -242,7 +242,7 @@ void sl_cli_json_name(struct sl_json_writer *writer, const char *key, const char
         name = memcpy(path, name, strlen(name) + 1);
         sl_user_path_for_json(path);
     }
-    sl_json_put_utf8_or_base64(writer, key, key64, sl_view_of(name));
+    sl_json_put_name(writer, key, key64, sl_view_of(name));
 }
 
 void sl_cli_json_finish(struct sl_cli_out *o, sl_rc rc, const struct sl_err *err)

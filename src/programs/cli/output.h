@@ -97,7 +97,7 @@ struct sl_json_writer *sl_cli_json_begin_subcommand(struct sl_cli_out *o, const 
 /* Writes a message as a JSON field. If it was truncated inside a UTF-8 character, that character is
  * dropped. */
 void sl_cli_json_message(struct sl_json_writer *writer, const char *key, const char *message);
-/* Writes a name of arbitrary bytes, as sl_json_put_utf8_or_base64() does. Writes nothing for
+/* Writes a name of arbitrary bytes, as sl_json_put_name() does. Writes nothing for
  * NULL. */
 void sl_cli_json_name(struct sl_json_writer *writer, const char *key, const char *key64,
                       const char *name);

@@ -117,9 +117,9 @@ static void write_cut_json(struct sl_json_writer *writer, const struct sl_cut_re
     for (size_t i = 0; i < report->media_count; i++) {
         const struct sl_used_media *media = &report->media[i];
         sl_json_begin_object(writer, NULL);
-        sl_json_put_utf8_or_base64(writer, "name", "name64", sl_view_of(media->name));
-        sl_json_put_utf8_or_base64(writer, "path", "path64", sl_view_of(media->path));
-        sl_json_put_utf8_or_base64(writer, "reel", "reel64", sl_view_of(media->reel));
+        sl_json_put_name(writer, "name", "name64", sl_view_of(media->name));
+        sl_json_put_name(writer, "path", "path64", sl_view_of(media->path));
+        sl_json_put_name(writer, "reel", "reel64", sl_view_of(media->reel));
         sl_json_put_string(writer, "kind", KINDS[media->kind]);
         sl_json_put_string(writer, "result", RESULTS[media->result]);
         sl_json_put_string(writer, "reason_kind", REASONS[media->reason]);
@@ -127,8 +127,8 @@ static void write_cut_json(struct sl_json_writer *writer, const struct sl_cut_re
         sl_json_begin_array(writer, "clips");
         for (size_t k = 0; k < media->clip_count; k++) {
             sl_json_begin_object(writer, NULL);
-            sl_json_put_utf8_or_base64(writer, "path", "path64",
-                                       sl_view_of(report->clips[media->clips[k]].path));
+            sl_json_put_name(writer, "path", "path64",
+                             sl_view_of(report->clips[media->clips[k]].path));
             sl_json_put_u64(writer, "files", report->clips[media->clips[k]].files);
             sl_json_end(writer);
         }

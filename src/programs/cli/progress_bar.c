@@ -265,7 +265,7 @@ static void write_keeper_progress(struct sl_json_writer *writer, const struct sl
     for (unsigned i = 0; i < p->keeper_count; i++) {
         const struct sl_progress_keeper *k = &p->keepers[i];
         sl_json_begin_object(writer, NULL);
-        sl_json_put_utf8_or_base64(writer, "name", "name64", sl_view_of(k->alias));
+        sl_json_put_name(writer, "name", "name64", sl_view_of(k->alias));
         sl_json_put_u64(writer, "done_bytes", k->done_bytes);
         sl_json_put_u64(writer, "all_bytes", k->all_bytes);
         sl_json_put_u64(writer, "waiting_bytes", k->waiting_bytes);
@@ -290,7 +290,7 @@ sl_rc sl_cli_bar_json(const struct sl_cli_bar *bar, const struct sl_progress *p,
     sl_json_put_u64(&writer, "done_files", p->done_files);
     sl_json_put_u64(&writer, "all_files", p->all_files);
     if (p->name != NULL)
-        sl_json_put_utf8_or_base64(&writer, "name", "name64", sl_view_of(p->name));
+        sl_json_put_name(&writer, "name", "name64", sl_view_of(p->name));
     sl_json_put_u64(&writer, "bytes_s", (uint64_t)bar->overall.rate);
     if (bar->has_estimate)
         sl_json_put_u64(&writer, "left_s", seconds_remaining(bar, now_ns));

@@ -63,8 +63,7 @@ static void print_rolls_and_dates(struct sl_cli_out *o, const struct sl_status *
 static void print_keeper_details(struct sl_cli_out *o, const struct sl_keeper_line *l)
 {
     if (l->listed)
-        sl_cli_print(o, _("    holds %s\n"),
-                     sl_amount_format_shards_and_entries(l->shards, l->slips).text);
+        sl_cli_print(o, _("    holds %s\n"), sl_amount_format_objects(l->shards, l->slips).text);
     if (l->answered > 0)
         sl_cli_print_wrapped(o,
                              N_("    received but not verified: %llu object; also kept here until "

@@ -35,7 +35,7 @@ int main(void)
     /* Everything that opens a file must run before the process enters its sandbox. */
     tzset();
     if (sl_crypto_init(os, NULL) != SL_OK || sl_net_init_libraries(NULL) != SL_OK ||
-        !sl_hello_enter_sandbox_and_reply())
+        !sl_hello_start_sandboxed())
         return 1;
     while (sl_serve_receive_run_and_answer_call(&server)) {
     }

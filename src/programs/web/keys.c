@@ -25,7 +25,7 @@ struct key_lister {
 static void write_kit_json(const struct key_lister *lister, const char *path, bool clicked)
 {
     sl_json_begin_object(lister->writer, NULL);
-    sl_json_put_utf8_or_base64(lister->writer, "kit", "kit64", sl_view_of(path));
+    sl_json_put_name(lister->writer, "kit", "kit64", sl_view_of(path));
     sl_json_put_bool(lister->writer, "clicked", clicked);
     sl_json_end(lister->writer);
 }
@@ -46,9 +46,8 @@ static void write_home_json_unless_filtered(const struct key_lister *lister, con
         strcmp(lister->settings->production, production) != 0)
         return;
     sl_json_begin_object(lister->writer, NULL);
-    sl_json_put_utf8_or_base64(lister->writer, "home", "home64", sl_view_of(path));
-    sl_json_put_utf8_or_base64(lister->writer, "production", "production64",
-                               sl_view_of(production));
+    sl_json_put_name(lister->writer, "home", "home64", sl_view_of(path));
+    sl_json_put_name(lister->writer, "production", "production64", sl_view_of(production));
     sl_json_put_bool(lister->writer, "own", strcmp(path, lister->settings->home) == 0);
     sl_json_end(lister->writer);
 }
@@ -82,7 +81,7 @@ static void list_home_if_has_checklist(const struct key_lister *lister, const ch
         lister->os->fstatat(lister->os->self, SL_OS_CWD, path, &st) != 0)
         return;
     sl_json_begin_object(lister->writer, NULL);
-    sl_json_put_utf8_or_base64(lister->writer, "home", "home64", sl_view_of(home));
+    sl_json_put_name(lister->writer, "home", "home64", sl_view_of(home));
     sl_json_end(lister->writer);
 }
 
@@ -116,8 +115,8 @@ unsigned web_handle_list_kits_and_homes(const struct web_request *request)
     const struct sl_home_at at = { .home = lister.settings->home };
 
     if (server->options->person != NULL)
-        sl_json_put_utf8_or_base64(request->writer, "person", "person64",
-                                   sl_view_of(server->options->person));
+        sl_json_put_name(request->writer, "person", "person64",
+                         sl_view_of(server->options->person));
     sl_json_begin_array(request->writer, "keys");
     if (lister.settings->kit[0] != '\0')
         write_kit_json(&lister, lister.settings->kit, true);
@@ -127,7 +126,7 @@ unsigned web_handle_list_kits_and_homes(const struct web_request *request)
           SL_OK;
     ok &= sl_plugged_homes(server->sl, write_plugged_home_json, &lister, NULL) == SL_OK;
     sl_json_end(request->writer);
-    sl_json_put_utf8_or_base64(request->writer, "home", "home64", sl_view_of(at.home));
+    sl_json_put_name(request->writer, "home", "home64", sl_view_of(at.home));
     sl_json_begin_array(request->writer, "setups");
     list_home_if_has_checklist(&lister, at.home);
     ok &= sl_plugged_folders(server->sl, list_checklists_on_disk, &lister, NULL) == SL_OK;

@@ -175,16 +175,15 @@ static void write_run_json(struct sl_json_writer *writer, const struct web_run *
     sl_json_begin_object(writer, NULL);
     sl_json_put_u64(writer, "run", run->id);
     sl_json_put_string(writer, "errand", run->job->name);
-    sl_json_put_utf8_or_base64(writer, "name", "name64", sl_view_of(run->name));
-    sl_json_put_utf8_or_base64(writer, "disk", "disk64", sl_view_of(run->disk));
+    sl_json_put_name(writer, "name", "name64", sl_view_of(run->name));
+    sl_json_put_name(writer, "disk", "disk64", sl_view_of(run->disk));
     sl_json_put_bool(writer, "ended", run->ended);
     sl_json_put_i64(writer, "ended_s", run->ended_s);
     sl_json_put_bool(writer, "stopped", run->stop_requested);
     sl_json_put_bool(writer, "pulled", run->disk_removed);
     sl_json_put_bool(writer, "superseded", run->superseded);
-    sl_json_put_utf8_or_base64(writer, "progress", "progress64",
-                               run->progress.len > 0 ? sl_buf_view(&run->progress)
-                                                     : sl_view_of(""));
+    sl_json_put_name(writer, "progress", "progress64",
+                     run->progress.len > 0 ? sl_buf_view(&run->progress) : sl_view_of(""));
     web_step_write_json(writer, run);
     web_warnings_write_json(writer, &run->warnings);
     sl_json_end(writer);

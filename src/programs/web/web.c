@@ -114,8 +114,8 @@ static sl_rc start_server(struct web_process *process, struct sl_err *err)
     SL_TRY(offer_app_on_failure(process, web_system_prepare(process->server.os, err), err));
     (void)web_poll_and_check_still_needed(&process->server);
     (void)snprintf(address, sizeof address, "127.0.0.1:%u", process->server.options->port);
-    sl_rc rc = sl_httpd_create_and_listen(process->server.os, address, (struct sl_view){ 0 },
-                                          &handler, &process->httpd, err);
+    sl_rc rc = sl_httpd_start(process->server.os, address, (struct sl_view){ 0 }, &handler,
+                              &process->httpd, err);
     if (rc != SL_OK && process->server.options->port != 0)
         return sl_fail(err, rc,
                        _("port %u is in use, or you are not allowed to use it\n"

@@ -23,7 +23,7 @@ int main(void)
         return 1;
     preload.encoding[sizeof preload.encoding - 1] = '\0';
     sl_xml_preload_encoding(preload.encoding);
-    if (!sl_hello_enter_sandbox_and_reply())
+    if (!sl_hello_start_sandboxed())
         return 1;
     sl_xmlparser_serve_requests(SL_HELPER_SOCKET);
     return 0;

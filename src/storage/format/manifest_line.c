@@ -191,8 +191,7 @@ sl_rc sl_manifest_line_write(const struct sl_manifest_line *line, struct sl_buf 
 
     SL_TRY(validate_line(line, err));
     sl_json_begin_object(&writer, NULL);
-    sl_json_put_utf8_or_base64(&writer, "path", "path64",
-                               (struct sl_view){ line->path, line->path_bytes });
+    sl_json_put_name(&writer, "path", "path64", (struct sl_view){ line->path, line->path_bytes });
     sl_json_put_string(&writer, "type", line->type == SL_MANIFEST_FILE ? "file" : "folder");
     sl_json_put_u64(&writer, "mode", line->mode);
     sl_json_begin_array(&writer, "mtime");

@@ -44,7 +44,7 @@ static sl_rc convert_if_utf16(struct sl_view *line, struct sl_secret **text, str
         return SL_OK;
     SL_TRY(sl_secret_new_zeroed(SL_TEXT_OUTPUT_MAX(line->len), text, err));
     struct sl_buf plain = sl_buf_fixed(sl_secret_fill(*text), SL_TEXT_OUTPUT_MAX(line->len));
-    SL_TRY(sl_text_normalise_utf8_and_spaces(*line, &plain, err));
+    SL_TRY(sl_text_normalise(*line, &plain, err));
     *line = sl_buf_view(&plain);
     return SL_OK;
 }

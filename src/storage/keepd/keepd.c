@@ -67,8 +67,7 @@ static sl_rc start_daemon(struct sl_keepd *k, const char *root, const char *list
     sl_keepd_scan_invitations(k);
     SL_TRY(sl_keepd_load_or_create_page_secret(&k->root, &k->page_secret, err));
     handler.ctx = k;
-    SL_TRY(sl_httpd_create_and_listen(os, listen, sl_secret_expose(k->identity), &handler,
-                                      &k->server, err));
+    SL_TRY(sl_httpd_start(os, listen, sl_secret_expose(k->identity), &handler, &k->server, err));
     char address[SL_HTTPD_LISTEN_TEXT];
     sl_httpd_get_listen_address(k->server, address);
     return sl_keepd_save_status_page_url(&k->root, address, k->page_secret, err);

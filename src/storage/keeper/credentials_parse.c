@@ -123,7 +123,7 @@ static sl_rc append_base64_or_defer_large_key(struct parser *parser, struct sl_v
         sl_buf_fixed(sl_secret_fill(text_buffer), SL_TEXT_OUTPUT_MAX(in.len));
     /* A key or certificate in text form is normalised, whichever editor saved it. Binary content is
      * used unchanged. */
-    if (sl_text_normalise_utf8_and_spaces(in, &normalised, NULL) == SL_OK && normalised.len > 0 &&
+    if (sl_text_normalise(in, &normalised, NULL) == SL_OK && normalised.len > 0 &&
         normalised.len <= FILE_READ_MAX && sl_utf8_is_valid(sl_buf_view(&normalised)))
         in = sl_buf_view(&normalised);
     if (is_oversized_key(parser, in)) {
@@ -390,7 +390,7 @@ sl_rc sl_credentials_parse(const struct sl_os *os, struct sl_view text, char *ur
     SL_TRY(sl_secret_new_zeroed(SL_TEXT_OUTPUT_MAX(text.len) + 1, &text_buffer, err));
     struct sl_buf normalised =
         sl_buf_fixed(sl_secret_fill(text_buffer), SL_TEXT_OUTPUT_MAX(text.len));
-    SL_TRY(os != NULL ? sl_text_normalise_utf8_and_spaces(text, &normalised, err)
+    SL_TRY(os != NULL ? sl_text_normalise(text, &normalised, err)
                       : sl_buf_put(&normalised, text, err));
     SL_TRY(parse_credential_lines(&parser, sl_buf_view(&normalised), address,
                                   capacity < sizeof address ? capacity : sizeof address, err));

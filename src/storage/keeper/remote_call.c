@@ -126,7 +126,7 @@ static sl_rc start_network_process(struct exchange *x, struct sl_err *err)
         return sl_program_fail_not_started(SL_NETWORK_PROGRAM, started.error, err);
     SL_TRY(send_all(x, &hello, sizeof hello, err));
     SL_TRY(receive_all(x, &hello, sizeof hello, err));
-    return sl_hello_check_build_and_sandbox(&hello, SL_NETWORK_PROGRAM, err);
+    return sl_hello_check(&hello, SL_NETWORK_PROGRAM, err);
 }
 
 static void copy_network_settings(const struct sl_net_settings *settings,

@@ -75,7 +75,7 @@ static sl_rc start_dialler(const struct sl_net_settings *settings, struct sl_err
     SL_TRY(wait_for_dialler(settings, false, err));
     if (!sl_socket_receive_packet(dialler.socket.fd, &hello, sizeof hello, NULL, 0))
         return sl_program_fail_not_started(SL_DIALLER_PROGRAM, EPROTO, err);
-    return sl_hello_check_build_and_sandbox(&hello, SL_DIALLER_PROGRAM, err);
+    return sl_hello_check(&hello, SL_DIALLER_PROGRAM, err);
 }
 
 /* Starts the dialler if necessary. The caller must hold dialler.lock. */
