@@ -15,7 +15,7 @@ static void clip_list__has_no_english_words(void)
     for (unsigned n = 1; n <= 14; n += n == 1 ? 3 : 2) {
         struct sl_card_item item = { .type = SL_CARD_FILE, .stamp.size = 1000 };
         item.path_bytes = (size_t)snprintf(item.path, sizeof item.path, "BDMV/STREAM/%05u.MTS", n);
-        sl_camera_scan_classify_and_count_item(scan, &item);
+        sl_camera_scan_add_item(scan, &item);
     }
     sl_camera_make_report(scan, &report);
     CHECK(strcmp(report.remark_meanings[0].values,

@@ -17,7 +17,7 @@ static void see_size(struct sl_camera_scan *m, enum sl_card_type type, const cha
     item.stamp.size = size;
     item.path_bytes = strlen(path);
     memcpy(item.path, path, item.path_bytes + 1);
-    sl_camera_scan_classify_and_count_item(m, &item);
+    sl_camera_scan_add_item(m, &item);
 }
 
 /* A path that ends in '/' is a folder, one that ends in "=0" an empty file. */

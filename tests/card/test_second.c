@@ -397,14 +397,14 @@ static void second__leaves_nothing_of_the_card_in_memory(void)
     CHECK_EQ(sl_card_open(&s.os, scene_root, &card, &err), SL_OK);
     sl_card_use_less_memory(card);
     CHECK_EQ(sl_second_read_new(card, &second, &err), SL_OK);
-    sl_second_read_close_file_and_wipe(second); /* nothing was read yet */
+    sl_second_read_wipe(second); /* nothing was read yet */
     CHECK_EQ(
         sl_second_read_range(second, scene_view("clip"), &stamp, 0, CLIP_BYTES, &piece, &got, &err),
         SL_OK);
     CHECK_EQ(got, SL_CARD_REQUEST_BYTES_LOW);
     const uint8_t *most = piece; /* a shorter range now stands in front of what is left of it */
     CHECK_EQ(read_range(second, "small", 0, 3, &err), SL_OK);
-    sl_second_read_close_file_and_wipe(second);
+    sl_second_read_wipe(second);
     for (size_t i = 0; i < got; i++)
         left += most[i] != 0;
     CHECK_EQ(left, 0);

@@ -63,7 +63,7 @@ static void picked__is_walked_like_any_card(void)
     }
     CHECK_EQ(count, 9);
     struct sl_card_totals t;
-    sl_card_walk_get_hash_and_totals(walk, NULL, &t);
+    sl_card_walk_get_summary(walk, NULL, &t);
     CHECK_EQ(t.files, 4);
     CHECK_EQ(t.bytes, 2 * 50000 + MADE_BYTES + 1);
     scene_end();

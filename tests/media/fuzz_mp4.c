@@ -16,10 +16,9 @@ static sl_rc follow(struct sl_view in, size_t first, struct sl_buf *index)
 
     if (sl_mp4_indexer_new(&m, NULL) != SL_OK)
         abort();
-    sl_rc rc = sl_mp4_parse_and_index_fragments(m, (struct sl_view){ in.at, first }, NULL);
+    sl_rc rc = sl_mp4_index_fragments(m, (struct sl_view){ in.at, first }, NULL);
     if (rc == SL_OK)
-        rc = sl_mp4_parse_and_index_fragments(m, (struct sl_view){ in.at + first, in.len - first },
-                                              NULL);
+        rc = sl_mp4_index_fragments(m, (struct sl_view){ in.at + first, in.len - first }, NULL);
     if (rc == SL_OK)
         rc = sl_mp4_write_index(m, patch, index, NULL);
     if (rc == SL_OK && (sl_mp4_patch_end_offset(m) < 8 || sl_mp4_patch_end_offset(m) > in.len))

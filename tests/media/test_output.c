@@ -16,7 +16,7 @@ static void collect_output__does_not_take_a_large_output_for_a_slow_one(void)
     SL_AUTO_CHILD child = { 0 };
 
     CHECK_EQ(sl_child_start(os, &args, &child), 0);
-    CHECK_EQ(sl_media_read_output_and_wait_for_exit(os, &reporter, &child, &output, NULL), SL_OK);
+    CHECK_EQ(sl_media_collect_output(os, &reporter, &child, &output, NULL), SL_OK);
     CHECK_EQ(output.len, 80000000);
 }
 

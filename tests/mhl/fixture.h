@@ -147,7 +147,7 @@ static inline sl_rc scene_write(struct sl_mhl_chain *chain, unsigned which,
     SL_TRY(scene_write_into(card, w, which, action));
     SL_TRY(sl_mhl_writer_end(w, &scene_roots, err));
     scene_left_out = sl_mhl_writer_omitted_count(w);
-    return sl_mhl_saver_commit_and_extend_chain(store, chain, err);
+    return sl_mhl_saver_commit(store, chain, err);
 }
 
 /* The chain file as `chain` is now. */
@@ -212,8 +212,7 @@ static inline sl_rc scene_take(struct scene_checking *c, const struct sl_card_it
         SL_TRY(sl_mhl_generation_commit_finished(c->extend, path, err));
     if (item->type == SL_CARD_FOLDER) {
         SL_TRY(sl_mhl_check_enter_folder(c->check, path, err));
-        return c->extend != NULL ? sl_mhl_generation_begin_or_add_folder(c->extend, item, err)
-                                 : SL_OK;
+        return c->extend != NULL ? sl_mhl_generation_enter_folder(c->extend, item, err) : SL_OK;
     }
     SL_TRY(sl_mhl_check_begin_file_get_hash_kinds(c->check, path, &wants, err));
     if (c->extend != NULL)
@@ -244,7 +243,7 @@ static inline sl_rc scene_walk(struct scene_checking *c, struct sl_err *err)
     }
     if (c->extend != NULL)
         SL_TRY(sl_mhl_generation_commit_all(c->extend, err));
-    return sl_mhl_check_end_and_report_missing(c->check, err);
+    return sl_mhl_check_finish(c->check, err);
 }
 
 /* Check the tree; `now_s` is not 0: and make its histories longer, as if it were that time. */

@@ -243,7 +243,7 @@ static void write_nested(struct sl_mhl_chain *inner, struct sl_mhl_chain *outer)
     struct sl_mhl_file_info f = { scene_view("Sidecar.txt"), 6, 0, &d, SL_MHL_ORIGINAL };
     CHECK_EQ(sl_mhl_writer_add_file(w, &f, NULL), SL_OK);
     CHECK_EQ(sl_mhl_writer_end(w, &roots, NULL), SL_OK);
-    CHECK_EQ(sl_mhl_saver_commit_and_extend_chain(store, outer, NULL), SL_OK);
+    CHECK_EQ(sl_mhl_saver_commit(store, outer, NULL), SL_OK);
 }
 
 static void nested__histories_are_held_together_by_references(void)

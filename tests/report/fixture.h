@@ -149,6 +149,6 @@ static inline sl_rc scene_write(const struct sl_report_facts *facts,
     }
     SL_TRY(sl_report_new(facts, sinks, &r, err));
     for (size_t i = 0; i < SCENE_ITEMS; i++)
-        SL_TRY(sl_report_add_file_or_folder(r, &scene_items[i], err));
+        SL_TRY(sl_report_add_item(r, &scene_items[i], err));
     return sl_report_end(r, err);
 }

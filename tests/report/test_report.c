@@ -172,7 +172,7 @@ static size_t held_after(struct sl_report *r, unsigned files)
                                        .size = i,
                                        .hashes = scene_sums };
         path[i % 30] = (uint8_t)(i % 7 == 0 ? '/' : '&');
-        if (sl_report_add_file_or_folder(r, &item, NULL) != SL_OK)
+        if (sl_report_add_item(r, &item, NULL) != SL_OK)
             return 0;
     }
     return mallinfo2().uordblks;

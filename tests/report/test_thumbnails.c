@@ -34,7 +34,7 @@ static void write_all(bool pictures, struct scene_text texts[SL_REPORT_FORMATS])
         CHECK_EQ(sl_report_add_clip_to_html(
                      r, &CLIP, (struct sl_view){ jpeg, pictures ? sizeof jpeg : 0 }, NULL),
                  SL_OK);
-    CHECK_EQ(sl_report_add_file_or_folder(r, &item, NULL), SL_OK);
+    CHECK_EQ(sl_report_add_item(r, &item, NULL), SL_OK);
     CHECK_EQ(sl_report_end(r, NULL), SL_OK);
 }
 

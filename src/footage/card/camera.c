@@ -165,9 +165,9 @@ static void record_empty_clip(struct sl_camera_scan *scan, size_t vendor_index,
     scan->empty_count++;
 }
 
-static void record_clip_number_and_time(struct sl_camera_scan *scan, size_t vendor_index,
-                                        const struct sl_card_item *item, struct sl_view folder,
-                                        const struct sl_camera_match *match)
+static void record_clip(struct sl_camera_scan *scan, size_t vendor_index,
+                        const struct sl_card_item *item, struct sl_view folder,
+                        const struct sl_camera_match *match)
 {
     if (item->type == SL_CARD_FILE && item->stamp.size == 0)
         record_empty_clip(scan, vendor_index, match);
@@ -205,7 +205,7 @@ static bool record_if_vendor_matches(struct sl_camera_scan *scan, size_t vendor_
     struct sl_camera_match match = { 0 };
 
     if (MATCH(vendor->clip)) {
-        record_clip_number_and_time(scan, vendor_index, item, parent, &match);
+        record_clip(scan, vendor_index, item, parent, &match);
         return true;
     }
     if (folder) {
@@ -224,7 +224,7 @@ static bool record_if_vendor_matches(struct sl_camera_scan *scan, size_t vendor_
     return true;
 }
 
-void sl_camera_scan_classify_and_count_item(void *ctx, const struct sl_card_item *item)
+void sl_camera_scan_add_item(void *ctx, const struct sl_card_item *item)
 {
     struct sl_camera_scan *scan = ctx;
     struct sl_view path = sl_card_item_path(item);

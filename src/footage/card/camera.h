@@ -47,7 +47,7 @@ SL_OWNED(camera_scan)
 /* Observes one item of the walk, in constant time; this is the callback for struct
  * sl_card_observer. It never fails: an item that exceeds a limit or the available memory is omitted
  * from the comparison, and a remark reports that. */
-void sl_camera_scan_classify_and_count_item(void *ctx, const struct sl_card_item *item);
+void sl_camera_scan_add_item(void *ctx, const struct sl_card_item *item);
 
 /* Returns whether the name alone shows that a camera or recorder created this file or folder. */
 bool sl_camera_is_known_name(const struct sl_card_item *item);

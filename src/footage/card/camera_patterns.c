@@ -310,14 +310,14 @@ uint64_t sl_camera_hash_folded_path(struct sl_view path, locale_t locale)
     return XXH3_64bits(folded, count * sizeof *folded);
 }
 
-static bool is_alnum_or_underscore(uint8_t b)
+static bool is_word_char(uint8_t b)
 {
     return is_digit(b) ||
            (sl_camera_ascii_to_upper(b) >= 'A' && sl_camera_ascii_to_upper(b) <= 'Z') || b == '_';
 }
 
 /* Matches one byte against one symbol of a pattern, and adds any capture to *match. */
-static bool match_and_capture_byte(char symbol, uint8_t b, struct sl_camera_match *match)
+static bool match_byte(char symbol, uint8_t b, struct sl_camera_match *match)
 {
     switch (symbol) {
     case '#': /* No pattern has more than five '#' digits, so the clip number cannot overflow. */
@@ -330,10 +330,10 @@ static bool match_and_capture_byte(char symbol, uint8_t b, struct sl_camera_matc
         return is_digit(b);
     case '^':
         match->letter[0] = (char)sl_camera_ascii_to_upper(b);
-        return is_alnum_or_underscore(b) && !is_digit(b) && b != '_';
+        return is_word_char(b) && !is_digit(b) && b != '_';
     case '&':
     case '@':
-        if (!(symbol == '&' ? is_digit(b) : is_alnum_or_underscore(b)) ||
+        if (!(symbol == '&' ? is_digit(b) : is_word_char(b)) ||
             match->reel_bytes == sizeof match->reel - 1)
             return false;
         match->reel[match->reel_bytes++] = (char)sl_camera_ascii_to_upper(b);
@@ -348,7 +348,7 @@ static bool match_pattern_rest(const char *p, const uint8_t *at, const uint8_t *
                                struct sl_camera_match match, struct sl_camera_match *ret)
 {
     for (; *p != '\0' && *p != '*'; p++, at++)
-        if (at == end || !match_and_capture_byte(*p, *at, &match))
+        if (at == end || !match_byte(*p, *at, &match))
             return false;
     if (*p == '\0') {
         if (at == end)

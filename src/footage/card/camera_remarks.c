@@ -118,8 +118,7 @@ static void report_mixed_vendors(const struct sl_camera_scan *scan, struct sl_ca
 
 /* Clips identify the manufacturer better than folders do: a Sony card has an empty AVCHD folder
  * next to M4ROOT. */
-static void decide_and_report_vendor(const struct sl_camera_scan *scan,
-                                     struct sl_camera_report *report)
+static void report_vendor(const struct sl_camera_scan *scan, struct sl_camera_report *report)
 {
     size_t with_clips = 0, first = sl_camera_vendor_count, marked = sl_camera_vendor_count;
 
@@ -256,8 +255,7 @@ static const char *format_list_over_all_clip_series(const struct sl_camera_scan 
     return list->count > 0 ? end_list_with_omitted_count(list) : NULL;
 }
 
-static void remark_on_missing_or_empty_clips(const struct sl_camera_scan *scan,
-                                             struct sl_camera_report *report)
+static void remark_on_clip_gaps(const struct sl_camera_scan *scan, struct sl_camera_report *report)
 {
     struct text_list gaps = { 0 }, no_sidecar = { 0 }, empty = { 0 };
 
@@ -357,9 +355,9 @@ void sl_camera_make_report(const struct sl_camera_scan *scan, struct sl_camera_r
 {
     struct sl_camera_report report = { .newest_s = scan->newest_s };
 
-    decide_and_report_vendor(scan, &report);
+    report_vendor(scan, &report);
     report_reel_name(scan, &report);
-    remark_on_missing_or_empty_clips(scan, &report);
+    remark_on_clip_gaps(scan, &report);
     remark_on_unportable_names(scan, &report);
     *ret = report;
 }

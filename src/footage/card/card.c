@@ -180,8 +180,7 @@ void sl_card_adjust_other_reader_count(struct sl_card *card, bool increment)
         card->other_readers--;
 }
 
-struct sl_card_stamp sl_card_size_and_mtime_from_stat(const struct sl_card *card,
-                                                      const struct stat *st)
+struct sl_card_stamp sl_card_stamp_from_stat(const struct sl_card *card, const struct stat *st)
 {
     return (struct sl_card_stamp){
         .size = S_ISREG(st->st_mode) ? (uint64_t)st->st_size : 0,
@@ -199,7 +198,7 @@ sl_rc sl_card_check_unchanged(struct sl_card *card, int fd, struct sl_view path,
     while (card->os->fstat(card->os->self, fd, &st) != 0)
         if (!sl_card_wait_to_retry(card, &retry))
             return sl_card_fail_read(path, err);
-    struct sl_card_stamp now = sl_card_size_and_mtime_from_stat(card, &st);
+    struct sl_card_stamp now = sl_card_stamp_from_stat(card, &st);
     if (!S_ISREG(st.st_mode))
         return sl_card_fail_changed(path, _("the path is not a file any more"), err);
     if (now.size != stamp->size)
@@ -230,8 +229,7 @@ sl_rc sl_card_open_file(struct sl_card *card, struct sl_view path,
     return SL_OK;
 }
 
-static sl_rc open_root_and_query_file_system(struct sl_card *card, const char *path,
-                                             struct sl_err *err)
+static sl_rc open_root(struct sl_card *card, const char *path, struct sl_err *err)
 {
     struct sl_view name = sl_view_of(path);
     char shown[SL_CARD_SHOWN_BYTES];
@@ -274,7 +272,7 @@ sl_rc sl_card_open(const struct sl_os *os, const char *path, struct sl_card **re
     card->os = os;
     card->request_bytes = SL_CARD_REQUEST_BYTES;
     card->root = (struct sl_fd){ .os = os, .fd = -1 };
-    SL_TRY(open_root_and_query_file_system(card, path, err));
+    SL_TRY(open_root(card, path, err));
     *ret = SL_TAKE(card);
     return SL_OK;
 }

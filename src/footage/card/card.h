@@ -236,8 +236,8 @@ sl_rc sl_card_walk_next(struct sl_card_walk *walk, struct sl_card_item *ret, boo
  * mtime seconds (i64) and nanoseconds (u32). Integers are little-endian. The times of "." and of
  * mounts count as 0, because exFAT gives the root the time of mounting. Modes are omitted, because
  * on FAT they come from the mount options. */
-void sl_card_walk_get_hash_and_totals(const struct sl_card_walk *walk,
-                                      uint8_t hash[SL_SHA256_BYTES], struct sl_card_totals *totals);
+void sl_card_walk_get_summary(const struct sl_card_walk *walk, uint8_t hash[SL_SHA256_BYTES],
+                              struct sl_card_totals *totals);
 
 /* Walks the whole card only for its walk hash and totals. If they differ before and after an
  * offload, the card changed. */

@@ -72,9 +72,8 @@ static sl_rc put_le(struct sl_buf *to, uint64_t value, size_t bytes, struct sl_e
     return sl_buf_put(to, (struct sl_view){ le, bytes }, err);
 }
 
-static sl_rc read_and_append_file_sample(struct sl_card *card, int fd,
-                                         const struct large_file *file, uint64_t at, size_t bytes,
-                                         struct sl_buf *to, struct sl_err *err)
+static sl_rc append_file_sample(struct sl_card *card, int fd, const struct large_file *file,
+                                uint64_t at, size_t bytes, struct sl_buf *to, struct sl_err *err)
 {
     struct sl_view path = { file->path, file->path_bytes };
     uint8_t content[SL_CARD_SAMPLES * SL_CARD_SAMPLE_BYTES];
@@ -103,10 +102,10 @@ static sl_rc append_file_samples(struct sl_card *card, const struct large_file *
 
     SL_TRY(sl_card_open_file(card, path, &file->stamp, 0, &fd.fd, err));
     if (size <= SL_CARD_SAMPLES * SL_CARD_SAMPLE_BYTES)
-        return read_and_append_file_sample(card, fd.fd, file, 0, (size_t)size, to, err);
+        return append_file_sample(card, fd.fd, file, 0, (size_t)size, to, err);
     for (uint64_t i = 0; i < SL_CARD_SAMPLES; i++) {
         uint64_t at = i * (size - SL_CARD_SAMPLE_BYTES) / (SL_CARD_SAMPLES - 1);
-        SL_TRY(read_and_append_file_sample(card, fd.fd, file, at, SL_CARD_SAMPLE_BYTES, to, err));
+        SL_TRY(append_file_sample(card, fd.fd, file, at, SL_CARD_SAMPLE_BYTES, to, err));
     }
     return SL_OK;
 }
@@ -211,11 +210,10 @@ static sl_rc fail_if_any_denied(const struct denied_items *denied, struct sl_err
         denied->first, more);
 }
 
-static sl_rc walk_and_hash_card_listing(struct sl_card *card, struct identity_hasher *hasher,
-                                        struct denied_items *denied,
-                                        const struct sl_card_observer *observer,
-                                        uint8_t hash[SL_SHA256_BYTES],
-                                        struct sl_card_totals *totals, struct sl_err *err)
+static sl_rc hash_card_listing(struct sl_card *card, struct identity_hasher *hasher,
+                               struct denied_items *denied, const struct sl_card_observer *observer,
+                               uint8_t hash[SL_SHA256_BYTES], struct sl_card_totals *totals,
+                               struct sl_err *err)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
     struct sl_card_item item;
@@ -234,14 +232,14 @@ static sl_rc walk_and_hash_card_listing(struct sl_card *card, struct identity_ha
         if (observer != NULL)
             observer->on_item(observer->ctx, &item);
     }
-    sl_card_walk_get_hash_and_totals(walk, hash, totals);
+    sl_card_walk_get_summary(walk, hash, totals);
     return SL_OK;
 }
 
 sl_rc sl_card_hash_listing(struct sl_card *card, uint8_t hash[SL_SHA256_BYTES],
                            struct sl_card_totals *totals, struct sl_err *err)
 {
-    return walk_and_hash_card_listing(card, NULL, NULL, NULL, hash, totals, err);
+    return hash_card_listing(card, NULL, NULL, NULL, hash, totals, err);
 }
 
 static sl_rc compute_card_identity(struct sl_card *card, struct identity_hasher *hasher,
@@ -254,8 +252,7 @@ static sl_rc compute_card_identity(struct sl_card *card, struct identity_hasher 
     struct denied_items denied = { 0 };
     uint8_t listing_hash[SL_SHA256_BYTES];
 
-    SL_TRY(walk_and_hash_card_listing(card, hasher, &denied, observer, id->walk_hash, &id->totals,
-                                      err));
+    SL_TRY(hash_card_listing(card, hasher, &denied, observer, id->walk_hash, &id->totals, err));
     SL_TRY(sl_card_check_exclusions_found(card, err));
     SL_TRY(fail_if_any_denied(&denied, err));
     SL_TRY(sl_card_largest_read_samples(card, hasher->largest, &samples, err));

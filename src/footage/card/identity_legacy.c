@@ -51,8 +51,8 @@ static void hash_item_for_each_time_shift(struct variant *variant, const struct 
 
 /* Operating system files that we may not read are omitted from both variants, because release 0.1
  * could not offload a card that had any. */
-static sl_rc hash_with_and_without_os_files(struct sl_card *card, struct variant variants[2],
-                                            bool *has_os_files, struct sl_err *err)
+static sl_rc hash_legacy_variants(struct sl_card *card, struct variant variants[2],
+                                  bool *has_os_files, struct sl_err *err)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
     struct sl_card_item item;
@@ -102,7 +102,7 @@ sl_rc sl_card_compute_legacy_ids(struct sl_card *card, struct sl_card_legacy_id 
     if (rc == SL_OK)
         rc = init_hash_for_each_time_shift(&variants[1], err);
     if (rc == SL_OK)
-        rc = hash_with_and_without_os_files(card, variants, &has_os_files, err);
+        rc = hash_legacy_variants(card, variants, &has_os_files, err);
     for (size_t i = 0; rc == SL_OK && i < (has_os_files ? 2u : 1u); i++)
         rc = compute_id_for_each_time_shift(card, &variants[i], ret + i * SHIFTS, err);
     for (size_t i = SHIFTS; i < SL_CARD_LEGACY_IDS_MAX; i++)

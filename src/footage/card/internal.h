@@ -86,8 +86,7 @@ sl_rc sl_card_open_file(struct sl_card *card, struct sl_view path,
 sl_rc sl_card_check_unchanged(struct sl_card *card, int fd, struct sl_view path,
                               const struct sl_card_stamp *stamp, struct sl_err *err);
 
-struct sl_card_stamp sl_card_size_and_mtime_from_stat(const struct sl_card *card,
-                                                      const struct stat *st);
+struct sl_card_stamp sl_card_stamp_from_stat(const struct sl_card *card, const struct stat *st);
 
 /* Returns whether errno indicates an unreadable area that the walk may skip. Returns false if the
  * card is gone. */
@@ -122,7 +121,7 @@ int sl_card_open_subfolder(const struct sl_os *os, int parent, const char *name)
 int sl_card_stat(const struct sl_card *card, int dir, const char *name, struct stat *ret);
 
 /* Returns whether the user excluded this path. */
-bool sl_card_match_and_mark_exclusion(struct sl_card *card, const char *path);
+bool sl_card_apply_exclusions(struct sl_card *card, const char *path);
 /* Call this after a complete walk. Returns SL_E_USAGE if one of the excluded paths was not
  * found. */
 sl_rc sl_card_check_exclusions_found(struct sl_card *card, struct sl_err *err);
@@ -130,7 +129,7 @@ void sl_card_free_exclusions(struct sl_card *card);
 
 /* Classifies a top-level folder of the card. If an operating system uses that name, it inspects the
  * content. */
-enum sl_card_folder_owner sl_card_top_folder_os_or_user(struct sl_card *card, const char *name);
+enum sl_card_folder_owner sl_card_classify_top_folder(struct sl_card *card, const char *name);
 /* Returns whether a file with this name and size is one that operating systems create in any
  * folder. */
 bool sl_card_is_os_file(const char *name, uint64_t size);

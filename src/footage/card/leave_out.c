@@ -73,7 +73,7 @@ void sl_card_free_exclusions(struct sl_card *card)
 
 /* The walk never enters an excluded folder, so any exclusions inside it are also marked as
  * found. */
-bool sl_card_match_and_mark_exclusion(struct sl_card *card, const char *path)
+bool sl_card_apply_exclusions(struct sl_card *card, const char *path)
 {
     size_t len = strlen(path);
     bool excluded = false;

@@ -70,7 +70,7 @@ static bool folder_has_user_data(struct folder_scan *scan, unsigned depth)
     return got < 0;
 }
 
-enum sl_card_folder_owner sl_card_top_folder_os_or_user(struct sl_card *card, const char *name)
+enum sl_card_folder_owner sl_card_classify_top_folder(struct sl_card *card, const char *name)
 {
     const struct sl_system_folder *folder = sl_system_files_find_folder(name);
     struct folder_scan scan = { .card = card };

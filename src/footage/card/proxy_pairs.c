@@ -89,7 +89,7 @@ sl_rc sl_proxy_scan_new(struct sl_proxy_scan **ret, struct sl_err *err)
     return SL_OK;
 }
 
-void sl_proxy_scan_include_audio_and_limit(struct sl_proxy_scan *scan, size_t max_files)
+void sl_proxy_scan_include_audio(struct sl_proxy_scan *scan, size_t max_files)
 {
     scan->with_audio = true;
     scan->max_files = max_files;

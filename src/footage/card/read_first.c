@@ -39,7 +39,7 @@ static struct sl_view file_path(const struct sl_first_read *r)
     return (struct sl_view){ r->path, r->path_bytes };
 }
 
-static void wipe_and_free_read_buffer(struct sl_first_read *r)
+static void free_read_buffer(struct sl_first_read *r)
 {
     if (r->window != NULL)
         sl_wipe(r->window, r->dirty);
@@ -56,7 +56,7 @@ static sl_rc open_file_direct_if_large(struct sl_first_read *r, struct sl_view p
     if (r->window != NULL &&
         sl_card_open_file(r->card, path, &r->stamp, O_DIRECT, &r->file.fd, NULL) == SL_OK)
         return SL_OK;
-    wipe_and_free_read_buffer(r);
+    free_read_buffer(r);
     struct sl_card_retry retry = sl_card_retry_start(r->card);
     sl_rc rc = SL_OK;
     do
@@ -89,7 +89,7 @@ void sl_first_read_free(struct sl_first_read *r)
     if (r == NULL)
         return;
     sl_fd_clear(&r->file);
-    wipe_and_free_read_buffer(r);
+    free_read_buffer(r);
     sl_wipe(r->path, sizeof r->path);
     free(r);
 }
@@ -164,7 +164,7 @@ static ssize_t read_at_offset(struct sl_first_read *r, const struct iovec *to, i
         if (n >= 0 || errno != EINVAL)
             return n;
         /* Some file systems accept O_DIRECT when opening, and refuse it when reading. */
-        wipe_and_free_read_buffer(r);
+        free_read_buffer(r);
         sl_fd_clear(&r->file);
         if (sl_card_open_file(r->card, file_path(r), &r->stamp, 0, &r->file.fd, NULL) != SL_OK)
             return -1;

@@ -56,12 +56,12 @@ void sl_second_read_free(struct sl_second_read *s)
     if (s == NULL)
         return;
     if (s->buffer != NULL)
-        sl_second_read_close_file_and_wipe(s);
+        sl_second_read_wipe(s);
     free(s->buffer);
     free(s);
 }
 
-void sl_second_read_close_file_and_wipe(struct sl_second_read *s)
+void sl_second_read_wipe(struct sl_second_read *s)
 {
     sl_fd_clear(&s->file);
     sl_wipe(s->buffer, s->dirty);

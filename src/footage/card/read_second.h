@@ -37,7 +37,7 @@ sl_rc sl_second_read_range(struct sl_second_read *s, struct sl_view path,
 
 /* Wipes the buffered data and the path, and closes the file, so that nothing of the card remains in
  * memory. Pointers returned earlier become invalid. The reader can be used again. */
-void sl_second_read_close_file_and_wipe(struct sl_second_read *s);
+void sl_second_read_wipe(struct sl_second_read *s);
 
 /* Returns the weakest method used so far, or SL_BYPASS_DIRECT before the first read. */
 enum sl_cache_bypass sl_second_read_weakest_bypass(const struct sl_second_read *s);

@@ -234,7 +234,7 @@ static enum climb_result open_parent_if_permitted(const struct sl_os *os, int fd
 /* Finds the folder's name in its parent, whether it is a camera folder, and its siblings. A parent
  * that we may not list (such as /home on many servers) is assumed to be on an ordinary disk, unless
  * a camera folder is found further up. */
-static enum climb_result find_folder_name_and_siblings(struct level *level)
+static enum climb_result inspect_parent_folder(struct level *level)
 {
     SL_AUTO_FD grandparent = { level->os, -1 };
 
@@ -273,7 +273,7 @@ static enum climb_result find_unread_siblings(const struct sl_os *os, int dir, i
 
     if (os->fstat(os->self, dir, &level.folder_stat) != 0)
         return CLIMB_FAILED;
-    enum climb_result result = find_folder_name_and_siblings(&level);
+    enum climb_result result = inspect_parent_folder(&level);
     if (level.is_camera_folder && below->kind != SL_UNREAD_NONE)
         *ret = *below;
     if (level.camera_sibling.kind != SL_UNREAD_NONE)
@@ -293,7 +293,7 @@ static struct sl_fd reopen_root(const struct sl_card *card)
 }
 
 /* A card may have these two folders without any known camera folder inside them. */
-static bool is_private_or_clip_name(const char *name)
+static bool is_generic_card_folder(const char *name)
 {
     return strcmp(name, "PRIVATE") == 0 || strcmp(name, "CLIP") == 0;
 }
@@ -323,7 +323,7 @@ bool sl_card_is_camera_folder_name(const struct sl_card *card, const char *name)
  * hold copies of several. */
 static bool parent_is_card_root(const struct level *level)
 {
-    return is_private_or_clip_name(level->name) ||
+    return is_generic_card_folder(level->name) ||
            (level->is_camera_folder &&
             (level->parent_is_fs_root || !name_matches("*.RDM", level->name)));
 }
@@ -339,7 +339,7 @@ int sl_card_stat_top_folder(const struct sl_card *card, struct stat *ret)
     while (open_parent_if_permitted(os, dir.fd, &up) == CLIMB_OK) {
         struct level level = { .os = os, .parent = up.fd };
         if (os->fstat(os->self, dir.fd, &level.folder_stat) != 0 ||
-            find_folder_name_and_siblings(&level) != CLIMB_OK)
+            inspect_parent_folder(&level) != CLIMB_OK)
             break;
         if (parent_is_card_root(&level) && os->fstat(os->self, up.fd, &top) != 0)
             return -1;
@@ -360,7 +360,7 @@ static bool entry_indicates_card(void *ctx, const struct sl_os_entry *entry)
 {
     const struct folder_ctx *scan = ctx;
 
-    return is_private_or_clip_name(entry->name) ||
+    return is_generic_card_folder(entry->name) ||
            (!name_matches("*.RDM", entry->name) &&
             is_camera_folder(scan->os, scan->folder, entry->name));
 }

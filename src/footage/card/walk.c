@@ -103,7 +103,7 @@ static int open_current_folder(struct sl_card_walk *w)
 
 /* Pushes the folder w->path, which is open as w->current_dir, onto the walk's stack, and lists
  * it. */
-static sl_rc push_and_list_folder(struct sl_card_walk *w, struct sl_err *err)
+static sl_rc push_folder(struct sl_card_walk *w, struct sl_err *err)
 {
     void *at = w->folders;
     unsigned tries = 0;
@@ -155,7 +155,7 @@ static void init_item_from_stat(const struct sl_card_walk *w, const char *name,
     struct sl_view path = sl_card_walk_path(w);
 
     ret->type = item_type_from_mode(st->st_mode);
-    ret->stamp = sl_card_size_and_mtime_from_stat(w->card, st);
+    ret->stamp = sl_card_stamp_from_stat(w->card, st);
     if (w->path_bytes == 0 && st->st_mtim.tv_sec == 0) /* FAT stores no time for its root folder. */
         ret->stamp.mtime_s = 0;
     ret->mode = st->st_mode & 07777u;
@@ -208,8 +208,8 @@ static bool is_omitted_os_file(const struct sl_card_walk *w, const struct sl_car
     return w->card->omits_os_files && item->is_os_file;
 }
 
-static sl_rc count_and_hash_item(struct sl_card_walk *w, const struct sl_card_item *item,
-                                 struct sl_err *err)
+static sl_rc record_item(struct sl_card_walk *w, const struct sl_card_item *item,
+                         struct sl_err *err)
 {
     struct sl_card_totals *t = &w->totals;
     char shown[SL_CARD_SHOWN_BYTES];
@@ -266,7 +266,7 @@ static sl_rc skip_unreadable_item(struct sl_card_walk *w, struct sl_card_item *r
     ret->type = SL_CARD_UNREADABLE;
     ret->stamp = (struct sl_card_stamp){ 0 };
     ret->is_mhl = false;
-    return count_and_hash_item(w, ret, err);
+    return record_item(w, ret, err);
 }
 
 /* Normally a file is opened only when it is read. If the walk must report denied files, and the
@@ -283,8 +283,8 @@ static bool skip_file_if_denied(struct sl_card_walk *w, struct sl_card_item *ite
 
 /* The item is filled from the opened descriptor, so that it describes the same folder that is
  * listed. */
-static sl_rc enter_and_describe_folder(struct sl_card_walk *w, const char *name,
-                                       struct sl_card_item *ret, struct sl_err *err)
+static sl_rc enter_folder(struct sl_card_walk *w, const char *name, struct sl_card_item *ret,
+                          struct sl_err *err)
 {
     const struct sl_os *os = w->card->os;
     SL_AUTO_FD dir = { .os = os, .fd = open_current_folder(w) };
@@ -294,19 +294,19 @@ static sl_rc enter_and_describe_folder(struct sl_card_walk *w, const char *name,
     if (dir.fd < 0 && errno == EXDEV) {
         ret->type = SL_CARD_MOUNT;
         ret->is_mhl = false;
-        return count_and_hash_item(w, ret, err);
+        return record_item(w, ret, err);
     }
     if (dir.fd < 0 && skip_if_denied(w, ret))
-        return count_and_hash_item(w, ret, err);
+        return record_item(w, ret, err);
     while (dir.fd < 0 || os->fstat(os->self, dir.fd, &st) != 0)
         if (dir.fd < 0 || !sl_card_wait_to_retry(w->card, &retry))
             return skip_unreadable_item(w, ret, err);
     init_item_from_stat(w, name, &st, ret);
-    SL_TRY(count_and_hash_item(w, ret, err));
+    SL_TRY(record_item(w, ret, err));
     sl_fd_clear(&w->current_dir);
     w->current_dir.fd = dir.fd;
     dir.fd = -1;
-    SL_TRY(push_and_list_folder(w, err));
+    SL_TRY(push_folder(w, err));
     ret->listing_failed = w->folders[w->depth - 1].listing_failed;
     return SL_OK;
 }
@@ -354,8 +354,8 @@ static sl_rc reopen_current_folder(struct sl_card_walk *w, bool *reopen_failed, 
     return f->reopen_failed ? SL_OK : sl_card_fail_read(sl_card_walk_path(w), err);
 }
 
-static sl_rc stat_and_describe_entry(struct sl_card_walk *w, const char *name,
-                                     struct sl_card_item *ret, struct sl_err *err)
+static sl_rc visit_entry(struct sl_card_walk *w, const char *name, struct sl_card_item *ret,
+                         struct sl_err *err)
 {
     struct sl_card_retry retry = sl_card_retry_start(w->card);
     struct stat st = { 0 };
@@ -366,10 +366,10 @@ static sl_rc stat_and_describe_entry(struct sl_card_walk *w, const char *name,
     if (w->depth == 1)
         w->top_owner = SL_CARD_OWNER_USER;
     /* An excluded item is not accessed at all, because even stat() may fail on it. */
-    if (sl_card_match_and_mark_exclusion(w->card, w->path)) {
+    if (sl_card_apply_exclusions(w->card, w->path)) {
         init_item_from_stat(w, name, &st, ret);
         ret->type = SL_CARD_EXCLUDED;
-        return count_and_hash_item(w, ret, err);
+        return record_item(w, ret, err);
     }
     errno = EIO;
     int stat_rc = reopen_failed ? -1 : sl_card_stat(w->card, w->current_dir.fd, name, &st);
@@ -379,21 +379,21 @@ static sl_rc stat_and_describe_entry(struct sl_card_walk *w, const char *name,
         int errnum = errno;
         init_item_from_stat(w, name, &st, ret);
         errno = errnum;
-        return skip_if_denied(w, ret) ? count_and_hash_item(w, ret, err)
+        return skip_if_denied(w, ret) ? record_item(w, ret, err)
                                       : skip_unreadable_item(w, ret, err);
     }
     if (w->depth == 1 && S_ISDIR(st.st_mode))
-        w->top_owner = sl_card_top_folder_os_or_user(w->card, name);
+        w->top_owner = sl_card_classify_top_folder(w->card, name);
     init_item_from_stat(w, name, &st, ret);
     if (ret->type == SL_CARD_FOLDER)
-        return enter_and_describe_folder(w, name, ret, err);
+        return enter_folder(w, name, ret, err);
     (void)skip_file_if_denied(w, ret);
     if (sl_card_is_zero_filler_file(w->card, ret)) {
         ret->type = SL_CARD_FILLER;
         ret->is_os_file = true; /* This keeps the filler out of the card's identity. */
         ret->stamp.size = 0;
     }
-    return count_and_hash_item(w, ret, err);
+    return record_item(w, ret, err);
 }
 
 static sl_rc next_item(struct sl_card_walk *w, struct sl_card_item *ret, bool *more,
@@ -404,7 +404,7 @@ static sl_rc next_item(struct sl_card_walk *w, struct sl_card_item *ret, bool *m
         w->started = true;
         /* The item must be valid even if the root cannot be opened. */
         init_item_from_stat(w, ".", &(struct stat){ .st_mode = S_IFDIR }, ret);
-        return enter_and_describe_folder(w, ".", ret, err);
+        return enter_folder(w, ".", ret, err);
     }
     while (w->depth > 0 && w->folders[w->depth - 1].next == w->folders[w->depth - 1].count)
         leave_folder(w);
@@ -416,7 +416,7 @@ static sl_rc next_item(struct sl_card_walk *w, struct sl_card_item *ret, bool *m
     char name[sizeof folder->name]; /* The name is copied because w->folders may be reallocated. */
     SL_TRY(sl_card_listing_next_name(w, folder, err));
     memcpy(name, folder->name, sizeof name);
-    sl_rc rc = stat_and_describe_entry(w, name, ret, err);
+    sl_rc rc = visit_entry(w, name, ret, err);
     sl_wipe(name, sizeof name);
     return rc;
 }
@@ -430,8 +430,8 @@ sl_rc sl_card_walk_next(struct sl_card_walk *w, struct sl_card_item *ret, bool *
     return SL_OK;
 }
 
-void sl_card_walk_get_hash_and_totals(const struct sl_card_walk *w, uint8_t hash[SL_SHA256_BYTES],
-                                      struct sl_card_totals *totals)
+void sl_card_walk_get_summary(const struct sl_card_walk *w, uint8_t hash[SL_SHA256_BYTES],
+                              struct sl_card_totals *totals)
 {
     if (hash != NULL)
         sl_sha256_get_digest(w->hash, hash);

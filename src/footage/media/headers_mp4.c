@@ -50,7 +50,7 @@ static uint32_t read_timescale(struct sl_view header)
     return scale > 0 ? scale : 1;
 }
 
-static void read_track_id_and_disabled_flag(struct sl_view tkhd, struct media_track_header *t)
+static void read_track_header(struct sl_view tkhd, struct media_track_header *t)
 {
     struct sl_cur c = sl_cur_over(tkhd);
     uint32_t flags = mp4_read_u32(&c);
@@ -98,7 +98,7 @@ static bool hevc_has_alpha_layer(struct sl_view hvcc)
     return false;
 }
 
-static void read_alpha_layer_and_aperture(struct sl_view stsd, struct media_track_header *t)
+static void read_video_extensions(struct sl_view stsd, struct media_track_header *t)
 {
     struct sl_cur entries = sl_cur_over(stsd);
     struct mp4_box entry;
@@ -130,12 +130,12 @@ static struct media_track_header parse_mp4_track(struct sl_view trak, uint32_t m
     uint32_t handler = mp4_read_u32(&hdlr);
     struct media_track_header t = { .is_video = handler == BOX('v', 'i', 'd', 'e'),
                                     .is_audio = handler == BOX('s', 'o', 'u', 'n') };
-    read_track_id_and_disabled_flag(find_child_box(trak, BOX('t', 'k', 'h', 'd')), &t);
+    read_track_header(find_child_box(trak, BOX('t', 'k', 'h', 'd')), &t);
     read_edit_list(
         find_child_box(find_child_box(trak, BOX('e', 'd', 't', 's')), BOX('e', 'l', 's', 't')),
         movie_scale, read_timescale(find_child_box(mdia, BOX('m', 'd', 'h', 'd'))), &t);
     if (t.is_video)
-        read_alpha_layer_and_aperture(find_child_box(stbl, BOX('s', 't', 's', 'd')), &t);
+        read_video_extensions(find_child_box(stbl, BOX('s', 't', 's', 'd')), &t);
     return t;
 }
 

@@ -62,7 +62,7 @@ static struct tiff_directory read_tiff_directory(struct sl_view tiff, uint32_t a
     return d;
 }
 
-static struct media_picture_header read_tiff_orientation_and_kind(struct sl_view tiff)
+static struct media_picture_header read_tiff_header(struct sl_view tiff)
 {
     bool big_endian = has_bytes_at(tiff, 0, "MM", 2);
     struct sl_cur c = sl_cur_over(tiff);
@@ -87,10 +87,10 @@ static unsigned read_exif_orientation(struct sl_view exif)
 {
     if (has_bytes_at(exif, 0, "Exif\0\0", 6))
         exif = (struct sl_view){ exif.at + 6, exif.len - 6 };
-    return read_tiff_orientation_and_kind(exif).orientation;
+    return read_tiff_header(exif).orientation;
 }
 
-static struct media_picture_header read_png_orientation_and_animation(struct sl_view png)
+static struct media_picture_header read_png_header(struct sl_view png)
 {
     struct sl_cur c = sl_cur_over(png);
     struct media_picture_header h = { 0 };
@@ -109,7 +109,7 @@ static struct media_picture_header read_png_orientation_and_animation(struct sl_
     return h;
 }
 
-static struct media_picture_header read_webp_orientation_and_animation(struct sl_view webp)
+static struct media_picture_header read_webp_header(struct sl_view webp)
 {
     struct sl_cur c = sl_cur_over(webp);
     struct media_picture_header h = { 0 };
@@ -129,10 +129,10 @@ static struct media_picture_header read_webp_orientation_and_animation(struct sl
 struct media_picture_header media_headers_parse_picture(struct sl_view file)
 {
     if (has_bytes_at(file, 0, "\x89PNG", 4))
-        return read_png_orientation_and_animation(file);
+        return read_png_header(file);
     if (has_bytes_at(file, 0, "RIFF", 4) && has_bytes_at(file, 8, "WEBP", 4))
-        return read_webp_orientation_and_animation(file);
+        return read_webp_header(file);
     if (has_bytes_at(file, 0, "II*\0", 4) || has_bytes_at(file, 0, "MM\0*", 4))
-        return read_tiff_orientation_and_kind(file);
+        return read_tiff_header(file);
     return (struct media_picture_header){ 0 };
 }

@@ -15,10 +15,8 @@ sl_rc sl_media_run_sandboxed(const struct sl_os *os, const struct sl_reporter *r
                              const char *program, int clip, const char *const *args,
                              struct sl_buf *ret, struct sl_err *err);
 /* Like sl_media_run_sandboxed(), for a program that is already running. */
-sl_rc sl_media_read_output_and_wait_for_exit(const struct sl_os *os,
-                                             const struct sl_reporter *reporter,
-                                             struct sl_child *child, struct sl_buf *ret,
-                                             struct sl_err *err);
+sl_rc sl_media_collect_output(const struct sl_os *os, const struct sl_reporter *reporter,
+                              struct sl_child *child, struct sl_buf *ret, struct sl_err *err);
 
 /* Like sl_media_probe(), for the stream with this index, or for all streams if `stream` is NULL. */
 sl_rc sl_media_probe_stream(const struct sl_os *os, const struct sl_reporter *reporter, int clip,

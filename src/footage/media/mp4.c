@@ -78,7 +78,7 @@ uint32_t mp4_read_track_id(struct sl_view trak)
 
 /* ---- parsing the tracks ---- */
 
-static void read_track_timescale_and_kind(struct sl_view mdia, struct mp4_track *t)
+static void read_media_box(struct sl_view mdia, struct mp4_track *t)
 {
     struct sl_cur c = sl_cur_over(mdia);
     struct mp4_box b;
@@ -95,7 +95,7 @@ static void read_track_timescale_and_kind(struct sl_view mdia, struct mp4_track 
     }
 }
 
-static sl_rc parse_and_add_track(struct sl_mp4 *m, struct sl_view trak, struct sl_err *err)
+static sl_rc add_track(struct sl_mp4 *m, struct sl_view trak, struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(trak);
     struct mp4_track t = { .id = mp4_read_track_id(trak) };
@@ -103,7 +103,7 @@ static sl_rc parse_and_add_track(struct sl_mp4 *m, struct sl_view trak, struct s
 
     while (mp4_next_box(&c, &b))
         if (b.type == BOX('m', 'd', 'i', 'a'))
-            read_track_timescale_and_kind(b.body, &t);
+            read_media_box(b.body, &t);
     if (c.failed || t.id == 0 || t.timescale == 0 || m->track_count == SL_MP4_TRACKS_MAX ||
         mp4_find_track(m, t.id) != NULL)
         return mp4_fail_invalid(err);
@@ -137,7 +137,7 @@ static sl_rc parse_moov_box(struct sl_mp4 *m, struct sl_err *err)
 
     while (mp4_next_box(&c, &b))
         if (b.type == BOX('t', 'r', 'a', 'k'))
-            SL_TRY(parse_and_add_track(m, b.body, err));
+            SL_TRY(add_track(m, b.body, err));
     while (mp4_next_box(&second_pass, &b))
         if (b.type == BOX('m', 'v', 'e', 'x'))
             read_sample_defaults(m, b.body);
@@ -297,7 +297,7 @@ void sl_mp4_free(struct sl_mp4 *m)
     free(m);
 }
 
-static bool is_in_moov_or_moof_box(const struct sl_mp4 *m)
+static bool is_in_metadata_box(const struct sl_mp4 *m)
 {
     return m->type == MOOV || m->type == MOOF;
 }
@@ -313,7 +313,7 @@ static sl_rc parse_box_header(struct sl_mp4 *m, struct sl_err *err)
     m->header_len = 0;
     /* The `moov` box describes the tracks. It must appear once, before any fragment. */
     bool seen_moov = m->patch_end > 0;
-    if (bytes < 8 || (is_in_moov_or_moof_box(m) && bytes > SL_MP4_INDEX_BOX_MAX) ||
+    if (bytes < 8 || (is_in_metadata_box(m) && bytes > SL_MP4_INDEX_BOX_MAX) ||
         (m->type == MOOV && seen_moov) || (m->type == MOOF && !seen_moov))
         return mp4_fail_invalid(err);
     m->left = bytes - 8;
@@ -332,7 +332,7 @@ static sl_rc parse_completed_box(struct sl_mp4 *m, struct sl_err *err)
     return m->type == MOOF ? parse_moof_box(m, err) : SL_OK;
 }
 
-sl_rc sl_mp4_parse_and_index_fragments(struct sl_mp4 *m, struct sl_view in, struct sl_err *err)
+sl_rc sl_mp4_index_fragments(struct sl_mp4 *m, struct sl_view in, struct sl_err *err)
 {
     while (in.len > 0) {
         size_t step = sizeof m->header - m->header_len;
@@ -347,7 +347,7 @@ sl_rc sl_mp4_parse_and_index_fragments(struct sl_mp4 *m, struct sl_view in, stru
         in.at += step;
         in.len -= step;
         if (in_box) {
-            if (is_in_moov_or_moof_box(m))
+            if (is_in_metadata_box(m))
                 SL_TRY(sl_buf_put(&m->box, piece, err));
             m->left -= step;
         } else {

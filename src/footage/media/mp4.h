@@ -21,7 +21,7 @@ SL_OWNED(mp4)
 
 /* Parse the next bytes of the file. SL_E_BROKEN: it is not a fragmented MP4 of the expected
  * kind. */
-sl_rc sl_mp4_parse_and_index_fragments(struct sl_mp4 *m, struct sl_view bytes, struct sl_err *err);
+sl_rc sl_mp4_index_fragments(struct sl_mp4 *m, struct sl_view bytes, struct sl_err *err);
 /* Returns the number of video frames parsed so far. */
 uint64_t sl_mp4_frame_count(const struct sl_mp4 *m);
 /* sl_mp4_patch_end_offset() returns the offset at which the bytes to be patched end, or 0 until

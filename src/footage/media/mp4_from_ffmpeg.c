@@ -46,8 +46,7 @@ static sl_rc start_ffmpeg(struct conversion *c, struct sl_err *err)
 
 /* The sink can patch only its first piece, so output is buffered until it includes the bytes that
  * will be patched. */
-static sl_rc buffer_prefix_or_write_to_sink(struct conversion *c, struct sl_view piece,
-                                            struct sl_err *err)
+static sl_rc write_output(struct conversion *c, struct sl_view piece, struct sl_err *err)
 {
     if (c->prefix_sent)
         return c->job->sink->put(c->job->sink->ctx, piece, err);
@@ -60,7 +59,7 @@ static sl_rc buffer_prefix_or_write_to_sink(struct conversion *c, struct sl_view
 
 /* Reads the next piece of ffmpeg's output, parses it and writes it to the sink. Sets *at_eof at the
  * end of the output. */
-static sl_rc parse_and_forward_ffmpeg_output(struct conversion *c, bool *at_eof, struct sl_err *err)
+static sl_rc pump_ffmpeg_output(struct conversion *c, bool *at_eof, struct sl_err *err)
 {
     uint8_t piece[PIECE_BYTES];
     const struct sl_os *os = c->job->os;
@@ -84,9 +83,9 @@ static sl_rc parse_and_forward_ffmpeg_output(struct conversion *c, bool *at_eof,
         return sl_fail(err, SL_E_BROKEN,
                        _("the converted copy of this file is larger than the size limit"));
     const struct sl_view received = { piece, (size_t)got };
-    sl_rc rc = sl_mp4_parse_and_index_fragments(c->mp4, received, err);
+    sl_rc rc = sl_mp4_index_fragments(c->mp4, received, err);
     if (rc == SL_OK && got > 0)
-        rc = buffer_prefix_or_write_to_sink(c, received, err);
+        rc = write_output(c, received, err);
     sl_wipe(piece, sizeof piece);
     return rc;
 }
@@ -97,7 +96,7 @@ static bool has_all_frames(const struct sl_media_info *info, uint64_t frames)
            (info->interlaced && frames == (info->frames + 1) / 2);
 }
 
-static sl_rc check_frames_and_write_mp4_index(struct conversion *c, struct sl_err *err)
+static sl_rc finish_mp4(struct conversion *c, struct sl_err *err)
 {
     const struct sl_media_convert_args *job = c->job;
     struct sl_media_info info = *job->info;
@@ -147,9 +146,9 @@ sl_rc sl_media_convert_to_mp4(const struct sl_media_convert_args *job, struct sl
     sl_mp4_set_reel(c.mp4, job->reel);
     SL_TRY(start_ffmpeg(&c, err));
     while (!at_eof) {
-        SL_TRY(parse_and_forward_ffmpeg_output(&c, &at_eof, err));
+        SL_TRY(pump_ffmpeg_output(&c, &at_eof, err));
         if (job->progress != NULL)
             job->progress->on_frames(job->progress->ctx, sl_mp4_frame_count(c.mp4));
     }
-    return check_frames_and_write_mp4_index(&c, err);
+    return finish_mp4(&c, err);
 }

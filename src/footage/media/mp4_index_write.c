@@ -227,8 +227,8 @@ static bool is_container_box(uint32_t type)
            type == BOX('m', 'i', 'n', 'f') || type == BOX('e', 'd', 't', 's');
 }
 
-static void copy_and_patch_boxes(struct index_writer *w, struct sl_view in,
-                                 const struct mp4_track *t, unsigned depth)
+static void rewrite_boxes(struct index_writer *w, struct sl_view in, const struct mp4_track *t,
+                          unsigned depth)
 {
     struct sl_cur c = sl_cur_over(in);
     struct mp4_box b;
@@ -245,7 +245,7 @@ static void copy_and_patch_boxes(struct index_writer *w, struct sl_view in,
         }
         size_t box = begin_box(&w->out, b.type), at = w->out.buf->len;
         if (is_container_box(b.type) && depth < DEPTH_MAX)
-            copy_and_patch_boxes(w, b.body, t, depth + 1);
+            rewrite_boxes(w, b.body, t, depth + 1);
         else
             put_bytes(&w->out, b.body);
         patch_header_duration(w, &b, at, t);
@@ -290,7 +290,7 @@ sl_rc sl_mp4_write_index(struct sl_mp4 *m, uint8_t patch[SL_MP4_PATCH_BYTES], st
         w.max_duration = duration > w.max_duration ? duration : w.max_duration;
     }
     size_t box = begin_box(&w.out, BOX('m', 'o', 'o', 'v'));
-    copy_and_patch_boxes(&w, moov, NULL, 0);
+    rewrite_boxes(&w, moov, NULL, 0);
     end_box(&w.out, box);
     SL_TRY(w.out.rc);
     const uint32_t header[] = { __builtin_bswap32((uint32_t)mdat_bytes),

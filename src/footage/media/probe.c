@@ -198,10 +198,8 @@ void sl_media_parse_probe_output(struct sl_view output, struct sl_media_info *re
 
 /* ---- running ffprobe ---- */
 
-sl_rc sl_media_read_output_and_wait_for_exit(const struct sl_os *os,
-                                             const struct sl_reporter *reporter,
-                                             struct sl_child *child, struct sl_buf *ret,
-                                             struct sl_err *err)
+sl_rc sl_media_collect_output(const struct sl_os *os, const struct sl_reporter *reporter,
+                              struct sl_child *child, struct sl_buf *ret, struct sl_err *err)
 {
     uint8_t piece[4096];
     ssize_t got = 1;
@@ -231,7 +229,7 @@ sl_rc sl_media_run_sandboxed(const struct sl_os *os, const struct sl_reporter *r
     SL_AUTO_CHILD c = { 0 };
 
     SL_TRY(sl_media_sandbox_start(os, program, args, clip, &c, err));
-    return sl_media_read_output_and_wait_for_exit(os, reporter, &c, ret, err);
+    return sl_media_collect_output(os, reporter, &c, ret, err);
 }
 
 static sl_rc run_ffprobe(const struct sl_os *os, const struct sl_reporter *reporter, int clip,

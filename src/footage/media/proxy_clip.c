@@ -79,7 +79,7 @@ static bool add_all_audio_args(struct command *c, const struct sl_media_info *in
 }
 
 /* The reel name is stored in the timecode track. */
-static bool has_timecode_or_reel_name(const struct sl_media_info *info)
+static bool needs_timecode_track(const struct sl_media_info *info)
 {
     return info->timecode[0] != '\0' || info->reel[0] != '\0';
 }
@@ -98,7 +98,7 @@ static bool can_store_timecode(const struct sl_media_info *info)
 
 const char *sl_media_proxy_omission_text(const struct sl_media_info *info)
 {
-    if (has_timecode_or_reel_name(info) && !can_store_timecode(info))
+    if (needs_timecode_track(info) && !can_store_timecode(info))
         return _("MP4 cannot store its timecode and reel name at this frame rate");
     if (info->declares_timecode && info->timecode[0] == '\0')
         return _(
@@ -122,7 +122,7 @@ sl_rc sl_media_make_proxy(const struct sl_os *os, const struct sl_reporter *repo
     if (!add_all_audio_args(&c, info))
         return sl_fail(err, SL_E_BROKEN, _("a proxy clip can have at most %u sound tracks"),
                        SL_MEDIA_AUDIO_TRACKS_MAX);
-    if (has_timecode_or_reel_name(info) && can_store_timecode(info))
+    if (needs_timecode_track(info) && can_store_timecode(info))
         add_ffmpeg_option(&c, "-timecode",
                           info->timecode[0] != '\0' ? info->timecode : "00:00:00:00");
 

@@ -19,7 +19,7 @@ static sl_rc run_sandboxed_script(const struct sl_os *os, const struct sl_report
     SL_AUTO_CHILD child = { 0 };
 
     SL_TRY(sl_media_sandbox_start_script(os, script, args, file, &child, err));
-    return sl_media_read_output_and_wait_for_exit(os, reporter, &child, ret, err);
+    return sl_media_collect_output(os, reporter, &child, ret, err);
 }
 
 static sl_rc fail_unreadable_heic(struct sl_err *err)

@@ -92,8 +92,8 @@ static sl_rc refuse_unsupported_type(struct sl_view header, struct sl_err *err)
 
 /* ---- planning the copy of a still picture ---- */
 
-static sl_rc check_picture_and_get_orientation(const struct sl_os *os, int file,
-                                               struct sl_media_scrub_plan *plan, struct sl_err *err)
+static sl_rc inspect_picture(const struct sl_os *os, int file, struct sl_media_scrub_plan *plan,
+                             struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) content = sl_buf_upto(SCRUB_PICTURE_MAX);
 
@@ -188,8 +188,8 @@ static sl_rc compute_rotated_crop(const struct scrub_stream *s, struct media_cro
     return SL_OK;
 }
 
-static sl_rc detect_alpha_and_choose_decoder(const struct scrub_stream *s,
-                                             struct sl_media_scrub_plan *plan, struct sl_err *err)
+static sl_rc choose_decoder(const struct scrub_stream *s, struct sl_media_scrub_plan *plan,
+                            struct sl_err *err)
 {
     /* An unknown pixel format counts as one with alpha, which only costs time. */
     plan->has_alpha = s->header.alpha_layer || strncmp(s->pixel_format, "yuv", 3) != 0 ||
@@ -206,11 +206,9 @@ static sl_rc detect_alpha_and_choose_decoder(const struct scrub_stream *s,
     return SL_OK;
 }
 
-static sl_rc probe_video_and_plan_reencoding(const struct sl_os *os,
-                                             const struct sl_reporter *reporter, int file,
-                                             const struct scrub_streams *streams,
-                                             const struct scrub_stream *s,
-                                             struct sl_media_scrub_plan *plan, struct sl_err *err)
+static sl_rc plan_video(const struct sl_os *os, const struct sl_reporter *reporter, int file,
+                        const struct scrub_streams *streams, const struct scrub_stream *s,
+                        struct sl_media_scrub_plan *plan, struct sl_err *err)
 {
     char stream[16];
 
@@ -222,16 +220,15 @@ static sl_rc probe_video_and_plan_reencoding(const struct sl_os *os,
     plan->kind = SL_MEDIA_VIDEO;
     plan->video_stream = s->index;
     SL_TRY(compute_rotated_crop(s, &plan->crop, err));
-    SL_TRY(detect_alpha_and_choose_decoder(s, plan, err));
+    SL_TRY(choose_decoder(s, plan, err));
     return streams->mp4 ? sl_media_count_shown_frames(os, reporter, file, stream, &plan->info, err)
                         : SL_OK;
 }
 
-static sl_rc choose_tracks_and_plan_reencoding(const struct sl_os *os,
-                                               const struct sl_reporter *reporter, int file,
-                                               const struct scrub_streams *streams,
-                                               struct sl_media_track_choice choice,
-                                               struct sl_media_scrub_plan *plan, struct sl_err *err)
+static sl_rc plan_reencoding(const struct sl_os *os, const struct sl_reporter *reporter, int file,
+                             const struct scrub_streams *streams,
+                             struct sl_media_track_choice choice, struct sl_media_scrub_plan *plan,
+                             struct sl_err *err)
 {
     const struct scrub_stream *video, *audio;
     bool has_cover_art = false;
@@ -245,7 +242,7 @@ static sl_rc choose_tracks_and_plan_reencoding(const struct sl_os *os,
         return refuse_hidden_content(err);
     plan->kind = SL_MEDIA_AUDIO;
     if (video != NULL)
-        SL_TRY(probe_video_and_plan_reencoding(os, reporter, file, streams, video, plan, err));
+        SL_TRY(plan_video(os, reporter, file, streams, video, plan, err));
     if (audio != NULL) {
         plan->has_audio = true;
         plan->audio_stream = audio->index;
@@ -272,14 +269,13 @@ sl_rc sl_media_scrub_make_plan(const struct sl_os *os, const struct sl_reporter 
     const struct sl_view header = sl_buf_view(&header_buf);
     SL_TRY(refuse_unsupported_type(header, err));
     if (is_png_webp_or_tiff(header))
-        SL_TRY(check_picture_and_get_orientation(os, file, &plan, err));
+        SL_TRY(inspect_picture(os, file, &plan, err));
     if (is_heic(header)) {
         SL_TRY(scrub_choose_primary_heic_image(os, reporter, file, &plan, err));
     } else {
         SL_TRY(scrub_list_streams(os, reporter, file, &streams, err));
         if (!set_plan_kind_if_still_picture(streams.format, &plan))
-            SL_TRY(choose_tracks_and_plan_reencoding(os, reporter, file, &streams, choice, &plan,
-                                                     err));
+            SL_TRY(plan_reencoding(os, reporter, file, &streams, choice, &plan, err));
     }
     bool still = plan.kind == SL_MEDIA_PHOTO || plan.kind == SL_MEDIA_DRAWING;
     if (still && choice.picture > 1)

@@ -68,8 +68,8 @@ static struct sl_view history_root_path(const struct generation *gen)
 
 /* Cancels the new manifest at stack position `index`. Those of the parent folders are cancelled
  * too, because they would have to refer to it. */
-static void cancel_new_manifest_and_parents(struct sl_mhl_generation_adder *adder, size_t index,
-                                            const char *reason)
+static void cancel_manifests_upwards(struct sl_mhl_generation_adder *adder, size_t index,
+                                     const char *reason)
 {
     for (size_t i = index + 1; i-- > 0;) {
         struct generation *gen = &adder->open[i];
@@ -159,7 +159,7 @@ static void commit_deepest_generation(struct sl_mhl_generation_adder *adder)
     struct sl_err err = { 0 };
 
     if (gen->writer != NULL && gen->history->folders_differ && !adder->args.accept_folders)
-        cancel_new_manifest_and_parents(
+        cancel_manifests_upwards(
             adder, adder->count - 1,
             _("the folders differ from their checksum manifest, and writing a new manifest would "
               "hide the difference\n"
@@ -167,15 +167,15 @@ static void commit_deepest_generation(struct sl_mhl_generation_adder *adder)
     if (gen->writer != NULL) {
         sl_rc rc = sl_mhl_writer_end(gen->writer, &hashes, &err);
         if (rc == SL_OK)
-            rc = sl_mhl_saver_commit_and_extend_chain(gen->saver, &gen->chain, &err);
+            rc = sl_mhl_saver_commit(gen->saver, &gen->chain, &err);
         if (rc != SL_OK)
-            cancel_new_manifest_and_parents(adder, adder->count - 1, err.text);
+            cancel_manifests_upwards(adder, adder->count - 1, err.text);
     }
     adder->count--;
     if (gen->writer != NULL) {
         adder->written++;
         if (add_reference_to_parent(adder, gen, &hashes, &err) != SL_OK)
-            cancel_new_manifest_and_parents(adder, adder->count - 1, err.text);
+            cancel_manifests_upwards(adder, adder->count - 1, err.text);
     }
     generation_clear(gen);
 }
@@ -206,8 +206,8 @@ sl_rc sl_mhl_generation_commit_all(struct sl_mhl_generation_adder *adder, struct
 
 /* ---- adding folders and files to the new manifests ---- */
 
-sl_rc sl_mhl_generation_begin_or_add_folder(struct sl_mhl_generation_adder *adder,
-                                            const struct sl_card_item *item, struct sl_err *err)
+sl_rc sl_mhl_generation_enter_folder(struct sl_mhl_generation_adder *adder,
+                                     const struct sl_card_item *item, struct sl_err *err)
 {
     struct sl_view path = sl_card_item_path(item), relative;
     struct generation fresh = { .history = sl_mhl_find_open_history(adder->args.check, path),
@@ -220,7 +220,7 @@ sl_rc sl_mhl_generation_begin_or_add_folder(struct sl_mhl_generation_adder *adde
         adder->open = at;
         adder->open[adder->count++] = fresh;
         if (begin_writing_next_manifest(adder, &adder->open[adder->count - 1], &cause) != SL_OK)
-            cancel_new_manifest_and_parents(adder, adder->count - 1, cause.text);
+            cancel_manifests_upwards(adder, adder->count - 1, cause.text);
         return SL_OK;
     }
     struct generation *gen = adder->count > 0 ? &adder->open[adder->count - 1] : NULL;
@@ -228,7 +228,7 @@ sl_rc sl_mhl_generation_begin_or_add_folder(struct sl_mhl_generation_adder *adde
         !sl_mhl_history_covers_path(gen->history, path, &relative))
         return SL_OK;
     if (sl_mhl_writer_add_folder(gen->writer, relative, item->stamp.mtime_s, &cause) != SL_OK)
-        cancel_new_manifest_and_parents(adder, adder->count - 1, cause.text);
+        cancel_manifests_upwards(adder, adder->count - 1, cause.text);
     return SL_OK;
 }
 
@@ -260,7 +260,7 @@ void sl_mhl_generation_add_file(struct sl_mhl_generation_adder *adder,
     struct generation *gen = &adder->open[adder->count - 1];
     (void)sl_mhl_history_covers_path(gen->history, sl_card_item_path(item), &file.path);
     if (sl_mhl_writer_add_file(gen->writer, &file, &cause) != SL_OK)
-        cancel_new_manifest_and_parents(adder, adder->count - 1, cause.text);
+        cancel_manifests_upwards(adder, adder->count - 1, cause.text);
 }
 
 uint64_t sl_mhl_generation_written_count(const struct sl_mhl_generation_adder *adder)

@@ -8,12 +8,12 @@
  * which could not refer to its new generation. For each item of the walk, call in order:
  *
  *     sl_mhl_generation_commit_finished()
- *     sl_mhl_check_enter_folder(), sl_mhl_generation_begin_or_add_folder()
+ *     sl_mhl_check_enter_folder(), sl_mhl_generation_enter_folder()
  *     or sl_mhl_check_begin_file_get_hash_kinds(), sl_mhl_generation_needed_hashes(),
  *        read the file with both sets of hashes,
  *        sl_mhl_check_file(), sl_mhl_generation_add_file()
  *
- * Call sl_mhl_generation_commit_all() before sl_mhl_check_end_and_report_missing(). A write error
+ * Call sl_mhl_generation_commit_all() before sl_mhl_check_finish(). A write error
  * (a full or read-only disk) is passed to a callback, and cancels only that generation.
  */
 #pragma once
@@ -46,8 +46,8 @@ SL_OWNED(mhl_generation_adder)
 sl_rc sl_mhl_generation_commit_finished(struct sl_mhl_generation_adder *adder,
                                         struct sl_view next_path, struct sl_err *err);
 /* Returns SL_E_SYSTEM if memory runs out. */
-sl_rc sl_mhl_generation_begin_or_add_folder(struct sl_mhl_generation_adder *adder,
-                                            const struct sl_card_item *item, struct sl_err *err);
+sl_rc sl_mhl_generation_enter_folder(struct sl_mhl_generation_adder *adder,
+                                     const struct sl_card_item *item, struct sl_err *err);
 /* Returns the additional hashes (SL_HASH_BIT mask) to compute, or 0 if the file is not recorded in
  * any history. */
 unsigned sl_mhl_generation_needed_hashes(const struct sl_mhl_generation_adder *adder,

@@ -51,8 +51,7 @@ static sl_rc check_file_exists(const struct folder_search *s, struct sl_view fol
 
 /* ---- sampling the manifest's paths ---- */
 
-static sl_rc sample_path_or_stop_if_it_exists(void *ctx, const struct sl_mhl_record *r,
-                                              struct sl_err *err)
+static sl_rc sample_listed_path(void *ctx, const struct sl_mhl_record *r, struct sl_err *err)
 {
     static const struct sl_view nul = { (const uint8_t *)"", 1 }, here = { NULL, 0 };
     struct folder_search *s = ctx;
@@ -82,8 +81,7 @@ static sl_rc sample_path_or_stop_if_it_exists(void *ctx, const struct sl_mhl_rec
 static sl_rc sample_manifest_paths(struct folder_search *s, int fd, bool needs_decoding,
                                    struct sl_err *err)
 {
-    struct sl_mhl_manifest_callbacks callbacks = { .ctx = s,
-                                                   .on_record = sample_path_or_stop_if_it_exists };
+    struct sl_mhl_manifest_callbacks callbacks = { .ctx = s, .on_record = sample_listed_path };
     SL_AUTO_FREE(mhl_manifest) *m = NULL;
     uint8_t piece[PIECE_BYTES];
     struct sl_err parse_err = { 0 };
@@ -196,9 +194,8 @@ sl_rc sl_mhl_find_base_folder(const struct sl_mhl_check_env *env, struct sl_view
     return rc;
 }
 
-sl_rc sl_mhl_prepend_or_strip_base_folder(const struct sl_mhl_base_folder *base,
-                                          struct sl_view path, struct sl_buf *ret,
-                                          struct sl_err *err)
+sl_rc sl_mhl_rebase_path(const struct sl_mhl_base_folder *base, struct sl_view path,
+                         struct sl_buf *ret, struct sl_err *err)
 {
     const struct sl_view folder = sl_buf_view(&base->folder);
 

@@ -130,9 +130,9 @@ static sl_rc is_mac_sidecar(struct sl_mhl_check *c, struct sl_mhl_history *h,
 
 /* Sets *ret if the absence of a listed file is not an error: an ignore pattern covers it, or it is
  * a sidecar file that macOS may have deleted. */
-static sl_rc is_ignored_or_mac_sidecar(struct sl_mhl_check *c, struct sl_mhl_history *h,
-                                       struct sl_mhl_index *idx, const struct sl_mhl_entry *entry,
-                                       struct sl_view relative, bool *ret, struct sl_err *err)
+static sl_rc may_be_absent(struct sl_mhl_check *c, struct sl_mhl_history *h,
+                           struct sl_mhl_index *idx, const struct sl_mhl_entry *entry,
+                           struct sl_view relative, bool *ret, struct sl_err *err)
 {
     const bool is_folder = idx == &h->contents;
 
@@ -143,9 +143,8 @@ static sl_rc is_ignored_or_mac_sidecar(struct sl_mhl_check *c, struct sl_mhl_his
 
 /* A missing file may have been moved. If its content can be identified, the report is deferred
  * until the whole card has been read. */
-static sl_rc report_or_defer_missing(struct sl_mhl_check *c, const struct sl_mhl_index *idx,
-                                     const struct sl_mhl_entry *entry, struct sl_view path,
-                                     struct sl_err *err)
+static sl_rc note_missing(struct sl_mhl_check *c, const struct sl_mhl_index *idx,
+                          const struct sl_mhl_entry *entry, struct sl_view path, struct sl_err *err)
 {
     struct sl_mhl_content_id content_id;
     bool deferred = false;
@@ -170,8 +169,7 @@ static sl_rc report_unseen_entries(struct sl_mhl_check *c, struct sl_mhl_history
         if (entry.seen || entry.obsolete || entry.explained)
             continue;
         SL_TRY(sl_mhl_index_get_path(idx, &entry, &relative, err));
-        SL_TRY(
-            is_ignored_or_mac_sidecar(c, h, idx, &entry, sl_buf_view(&relative), &optional, err));
+        SL_TRY(may_be_absent(c, h, idx, &entry, sl_buf_view(&relative), &optional, err));
         SL_TRY(sl_mhl_history_full_path(h, sl_buf_view(&relative), &path, err));
         bool unreadable = is_in_unreadable_folder(c, sl_buf_view(&path));
         if (unreadable && is_folder_index)
@@ -180,7 +178,7 @@ static sl_rc report_unseen_entries(struct sl_mhl_check *c, struct sl_mhl_history
             SL_TRY(sl_mhl_report_finding(&c->findings, SL_MHL_UNCOMPARED, sl_buf_view(&path),
                                          _("the file's folder cannot be read"), err));
         else if (!optional && idx == &h->files)
-            SL_TRY(report_or_defer_missing(c, idx, &entry, sl_buf_view(&path), err));
+            SL_TRY(note_missing(c, idx, &entry, sl_buf_view(&path), err));
         else if (!optional)
             SL_TRY(sl_mhl_report_finding(&c->findings, finding, sl_buf_view(&path), "", err));
         for (size_t k = 0; k < c->count; k++)
@@ -197,8 +195,8 @@ static uint64_t count_hash_table_probes(const struct sl_mhl_history *h)
 
 /* Reports a history's missing files and altered folders, once. The walk must have left the
  * history's folder and all its subfolders. */
-static sl_rc report_missing_and_altered_paths(struct sl_mhl_check *c, struct sl_mhl_history *h,
-                                              struct sl_err *err)
+static sl_rc report_history_differences(struct sl_mhl_check *c, struct sl_mhl_history *h,
+                                        struct sl_err *err)
 {
     const uint64_t *found = c->findings.counts.found;
 
@@ -216,9 +214,9 @@ static sl_rc report_missing_and_altered_paths(struct sl_mhl_check *c, struct sl_
     return SL_OK;
 }
 
-static sl_rc report_and_close_deepest_history(struct sl_mhl_check *c, struct sl_err *err)
+static sl_rc finish_deepest_history(struct sl_mhl_check *c, struct sl_err *err)
 {
-    SL_TRY(report_missing_and_altered_paths(c, c->histories[c->count - 1], err));
+    SL_TRY(report_history_differences(c, c->histories[c->count - 1], err));
     SL_AUTO_FREE(mhl_history) *h = c->histories[--c->count];
     c->probes += count_hash_table_probes(h);
     return SL_OK;
@@ -229,23 +227,23 @@ sl_rc sl_mhl_check_report_finished_folders(struct sl_mhl_check *c, struct sl_vie
 {
     struct sl_view relative;
 
-    SL_TRY(sl_mhl_folders_pop_and_check_finished(c, next_path, err));
+    SL_TRY(sl_mhl_folders_finish_outside(c, next_path, err));
     for (size_t i = c->count; i-- > 0;)
         if (next_path.len == 0 ||
             !sl_mhl_history_covers_path(c->histories[i], next_path, &relative))
-            SL_TRY(report_missing_and_altered_paths(c, c->histories[i], err));
+            SL_TRY(report_history_differences(c, c->histories[i], err));
     return sl_pager_status(c->env.pager, err);
 }
 
 /* Closes the open folders and MHL histories that do not contain `path`. */
-static sl_rc report_and_close_finished_histories(struct sl_mhl_check *c, struct sl_view path,
-                                                 struct sl_err *err)
+static sl_rc finish_histories_outside(struct sl_mhl_check *c, struct sl_view path,
+                                      struct sl_err *err)
 {
     struct sl_view relative;
 
-    SL_TRY(sl_mhl_folders_pop_and_check_finished(c, path, err));
+    SL_TRY(sl_mhl_folders_finish_outside(c, path, err));
     while (c->count > 0 && !sl_mhl_history_covers_path(c->histories[c->count - 1], path, &relative))
-        SL_TRY(report_and_close_deepest_history(c, err));
+        SL_TRY(finish_deepest_history(c, err));
     return SL_OK;
 }
 
@@ -265,7 +263,7 @@ static sl_rc open_history_if_present(struct sl_mhl_check *c, struct sl_view path
     c->histories = at;
     c->env.parents = c->histories;
     c->env.parent_count = c->count;
-    SL_TRY(sl_mhl_history_load_and_verify(&c->env, root, &c->findings, &h, err));
+    SL_TRY(sl_mhl_history_load(&c->env, root, &c->findings, &h, err));
     c->histories[c->count++] = SL_TAKE(h);
     return SL_OK;
 }
@@ -292,10 +290,10 @@ static sl_rc merge_path_spellings(struct sl_mhl_check *c, struct sl_view path, b
 
 sl_rc sl_mhl_check_enter_folder(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err)
 {
-    SL_TRY(report_and_close_finished_histories(c, path, err));
+    SL_TRY(finish_histories_outside(c, path, err));
     SL_TRY(open_history_if_present(c, path, err));
     SL_TRY(merge_path_spellings(c, path, true, err));
-    SL_TRY(sl_mhl_folders_push_and_mark_seen(c, path, err));
+    SL_TRY(sl_mhl_folders_enter(c, path, err));
     return sl_pager_status(c->env.pager, err);
 }
 
@@ -304,7 +302,7 @@ sl_rc sl_mhl_check_note_unreadable_folder(struct sl_mhl_check *c, struct sl_view
 {
     struct sl_mhl_record r = { .path = path };
 
-    SL_TRY(report_and_close_finished_histories(c, path, err));
+    SL_TRY(finish_histories_outside(c, path, err));
     SL_TRY(merge_path_spellings(c, path, true, err));
     SL_TRY(sl_mhl_index_add_record(&c->unreadable, &r, err));
     SL_TRY(sl_mhl_folders_add_unreadable(c, path, err));
@@ -319,7 +317,7 @@ sl_rc sl_mhl_check_begin_file_get_hash_kinds(struct sl_mhl_check *c, struct sl_v
     unsigned needed = 0, all_hashes = 0;
     bool listed = false;
 
-    SL_TRY(report_and_close_finished_histories(c, path, err));
+    SL_TRY(finish_histories_outside(c, path, err));
     SL_TRY(merge_path_spellings(c, path, false, err));
     for (size_t i = 0; i < c->count; i++) {
         struct sl_mhl_entry found;
@@ -435,7 +433,7 @@ sl_rc sl_mhl_check_file(struct sl_mhl_check *c, struct sl_view path, uint64_t si
     bool ignored = !has_manifests(c) || sl_mhl_is_manifest_path(path) ||
                    sl_mhl_ignore_matches(&default_patterns, path, false);
 
-    SL_TRY(report_and_close_finished_histories(c, path, err));
+    SL_TRY(finish_histories_outside(c, path, err));
     for (size_t i = c->count; i-- > 0;) {
         struct sl_mhl_entry found;
         struct sl_view relative;
@@ -487,12 +485,12 @@ enum sl_mhl_action sl_mhl_action_for_result(enum sl_mhl_file_result result)
                                                                              : SL_MHL_ORIGINAL;
 }
 
-sl_rc sl_mhl_check_end_and_report_missing(struct sl_mhl_check *c, struct sl_err *err)
+sl_rc sl_mhl_check_finish(struct sl_mhl_check *c, struct sl_err *err)
 {
-    SL_TRY(sl_mhl_folders_pop_and_check_finished(c, (struct sl_view){ NULL, 0 }, err));
+    SL_TRY(sl_mhl_folders_finish_outside(c, (struct sl_view){ NULL, 0 }, err));
     while (c->count > 0)
-        SL_TRY(report_and_close_deepest_history(c, err));
-    SL_TRY(sl_mhl_moved_search_and_report(&c->moved, &c->env, &c->findings, err));
+        SL_TRY(finish_deepest_history(c, err));
+    SL_TRY(sl_mhl_moved_resolve(&c->moved, &c->env, &c->findings, err));
     return sl_pager_status(c->env.pager, err);
 }
 

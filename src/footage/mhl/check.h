@@ -12,7 +12,7 @@
  *         sl_mhl_check_enter_folder(), or
  *         sl_mhl_check_begin_file_get_hash_kinds(), read the file with those hashes,
  *         sl_mhl_check_file()
- *     sl_mhl_check_end_and_report_missing()
+ *     sl_mhl_check_finish()
  *
  * A path belongs to the nearest history above it; if that history does not list it, the histories
  * further up are searched. Each finding is counted and passed to a callback at once, and no finding
@@ -164,7 +164,7 @@ sl_rc sl_mhl_check_file(struct sl_mhl_check *c, struct sl_view path, uint64_t si
                         const struct sl_digests *d, enum sl_mhl_file_result *result,
                         struct sl_err *err);
 /* Call this after the last item. Reports the missing files. */
-sl_rc sl_mhl_check_end_and_report_missing(struct sl_mhl_check *c, struct sl_err *err);
+sl_rc sl_mhl_check_finish(struct sl_mhl_check *c, struct sl_err *err);
 
 const struct sl_mhl_counts *sl_mhl_check_get_counts(const struct sl_mhl_check *c);
 /* Returns whether the check passed: there was at least one manifest, and no finding other than

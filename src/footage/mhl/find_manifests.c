@@ -67,8 +67,7 @@ struct spelling_group {
     bool has_others;
 };
 
-static sl_rc hash_exact_and_normalized_path(struct sl_view path, struct path_hashes *ret,
-                                            struct sl_err *err)
+static sl_rc hash_path_spellings(struct sl_view path, struct path_hashes *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) normalized = sl_buf_upto(path.len * SL_MHL_PATH_GROWTH_MAX);
 
@@ -104,7 +103,7 @@ static sl_rc record_path_spelling(struct sl_mhl_locations *locations, struct sl_
 
     if (sl_mhl_path_is_plain_ascii(path))
         return SL_OK;
-    SL_TRY(hash_exact_and_normalized_path(path, &hashes, err));
+    SL_TRY(hash_path_spellings(path, &hashes, err));
     const struct spelling_group group = get_spelling_group(locations, &hashes);
     return sl_mhl_hash_table_set(&locations->names, normalized_path_key(&hashes), &group,
                                  sizeof group, NULL, err);
@@ -154,7 +153,7 @@ sl_rc sl_mhl_locations_scan_card(struct sl_card *card, struct sl_mhl_locations *
             break;
         SL_TRY(sl_mhl_locations_add_if_manifest(ret, &item, err));
     }
-    sl_card_walk_get_hash_and_totals(walk, NULL, totals);
+    sl_card_walk_get_summary(walk, NULL, totals);
     return SL_OK;
 }
 
@@ -203,7 +202,7 @@ sl_rc sl_mhl_is_spelling_unique(struct sl_mhl_locations *locations, struct sl_vi
     *ret = memchr(path.at, '\\', path.len) == NULL;
     if (!*ret || locations->names.count == 0)
         return SL_OK;
-    SL_TRY(hash_exact_and_normalized_path(path, &hashes, err));
+    SL_TRY(hash_path_spellings(path, &hashes, err));
     *ret = !get_spelling_group(locations, &hashes).has_others;
     return sl_pager_status(locations->pager, err);
 }

@@ -105,8 +105,8 @@ static enum child_role folder_role_in_parent_hash(const struct sl_mhl_check *c, 
 /* Compares a finished folder's hashes with every history that lists it, and records the results.
  * The search upwards stops at a history that was extended without its parent, because the parent's
  * hashes are then out of date. */
-static bool check_and_mark_folder_mismatch(struct sl_mhl_check *c, struct sl_view path,
-                                           const struct sl_mhl_folder_hashes *actual)
+static bool record_folder_comparison(struct sl_mhl_check *c, struct sl_view path,
+                                     const struct sl_mhl_folder_hashes *actual)
 {
     bool differs = false;
 
@@ -142,7 +142,7 @@ sl_rc sl_mhl_folders_add_unreadable(struct sl_mhl_check *c, struct sl_view path,
                               listed ? CHILD_INVALIDATES : CHILD_SKIPPED, &none, &none, err);
 }
 
-static sl_rc pop_folder_and_compare_hashes(struct sl_mhl_check *c, struct sl_err *err)
+static sl_rc finish_deepest_folder(struct sl_mhl_check *c, struct sl_err *err)
 {
     const struct sl_mhl_folder *f = &c->folders.open[c->folders.count - 1];
     struct sl_view path =
@@ -150,10 +150,10 @@ static sl_rc pop_folder_and_compare_hashes(struct sl_mhl_check *c, struct sl_err
     size_t children = f->children;
     struct sl_mhl_folder_hashes hashes;
 
-    SL_TRY(sl_mhl_folders_pop_and_hash(&c->folders, &hashes, err));
+    SL_TRY(sl_mhl_folders_pop(&c->folders, &hashes, err));
     if (c->count == 0)
         return SL_OK;
-    bool differs = check_and_mark_folder_mismatch(c, path, &hashes);
+    bool differs = record_folder_comparison(c, path, &hashes);
     struct sl_view relative;
     struct sl_mhl_history *h = find_enclosing_history(c, path, &relative);
     if (h == NULL)
@@ -165,20 +165,19 @@ static sl_rc pop_folder_and_compare_hashes(struct sl_mhl_check *c, struct sl_err
                               &hashes.content, &hashes.structure, err);
 }
 
-sl_rc sl_mhl_folders_pop_and_check_finished(struct sl_mhl_check *c, struct sl_view next_path,
-                                            struct sl_err *err)
+sl_rc sl_mhl_folders_finish_outside(struct sl_mhl_check *c, struct sl_view next_path,
+                                    struct sl_err *err)
 {
     while (c->folders.count > 0) {
         size_t bytes = c->folders.open[c->folders.count - 1].path_bytes;
         if (sl_mhl_path_is_inside(next_path, (struct sl_view){ c->path.at, bytes }))
             return SL_OK;
-        SL_TRY(pop_folder_and_compare_hashes(c, err));
+        SL_TRY(finish_deepest_folder(c, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_mhl_folders_push_and_mark_seen(struct sl_mhl_check *c, struct sl_view path,
-                                        struct sl_err *err)
+sl_rc sl_mhl_folders_enter(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err)
 {
     struct sl_view relative;
 

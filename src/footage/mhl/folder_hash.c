@@ -103,8 +103,8 @@ static void discard_all_child_digests(struct sl_mhl_folders *f, struct sl_mhl_fo
         discard_child_digests(f, folder, k);
 }
 
-sl_rc sl_mhl_folders_pop_and_hash(struct sl_mhl_folders *f, struct sl_mhl_folder_hashes *ret,
-                                  struct sl_err *err)
+sl_rc sl_mhl_folders_pop(struct sl_mhl_folders *f, struct sl_mhl_folder_hashes *ret,
+                         struct sl_err *err)
 {
     struct sl_mhl_folder *folder = &f->open[f->count - 1];
 

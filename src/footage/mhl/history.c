@@ -87,8 +87,7 @@ static bool make_path_safe(struct sl_view *path, struct sl_buf *tidy)
 {
     if (sl_mhl_path_is_safe(*path))
         return true;
-    if (sl_mhl_path_drop_empty_and_dot_parts(*path, tidy, NULL) != SL_OK ||
-        !sl_mhl_path_is_safe(sl_buf_view(tidy)))
+    if (sl_mhl_path_simplify(*path, tidy, NULL) != SL_OK || !sl_mhl_path_is_safe(sl_buf_view(tidy)))
         return false;
     *path = sl_buf_view(tidy);
     return true;
@@ -110,7 +109,7 @@ static sl_rc index_file_record(void *ctx, const struct sl_mhl_record *r, struct 
     if (loader->base.folder.len == 0)
         return sl_mhl_index_add_record(&loader->history->files, &resolved, err);
     SL_AUTO_CLEAR(buf) path = sl_buf_upto((size_t)4 * SL_PATH_MAX);
-    SL_TRY(sl_mhl_prepend_or_strip_base_folder(&loader->base, resolved.path, &path, err));
+    SL_TRY(sl_mhl_rebase_path(&loader->base, resolved.path, &path, err));
     resolved.path = sl_buf_view(&path);
     return sl_mhl_index_add_record(&loader->history->files, &resolved, err);
 }
@@ -222,9 +221,8 @@ static sl_rc manifest_needs_decoding(struct history_loader *loader, int fd, bool
 /* Hashes the whole file, and parses it until the first error. A parse error goes to *parse_err; a
  * read error is returned. Unless `needs_hash` is set, reading stops at a parse error, because the
  * file may be gigabytes of unrelated data. */
-static sl_rc hash_and_parse_manifest(struct history_loader *loader, int fd, bool needs_hash,
-                                     struct sl_mhl_manifest *m, struct sl_err *parse_err,
-                                     struct sl_err *err)
+static sl_rc scan_manifest(struct history_loader *loader, int fd, bool needs_hash,
+                           struct sl_mhl_manifest *m, struct sl_err *parse_err, struct sl_err *err)
 {
     const struct sl_os *os = loader->env->os;
     uint64_t at = 0;
@@ -282,8 +280,7 @@ static sl_rc get_parent_hash_kinds(const struct history_loader *loader, unsigned
 }
 
 /* Returns whether a parent folder's history records a different hash for the current manifest. */
-static bool mark_seen_and_detect_parent_mismatch(struct history_loader *loader,
-                                                 const struct sl_digests *actual)
+static bool visit_parent_references(struct history_loader *loader, const struct sl_digests *actual)
 {
     bool differs = false;
 
@@ -301,8 +298,7 @@ static bool mark_seen_and_detect_parent_mismatch(struct history_loader *loader,
 
 /* Returns whether the manifest has the hash that the chain file records. If so, `link` receives the
  * manifest's C4 hash, whichever kind it had before. */
-static bool verify_link_hash_and_set_c4(struct sl_mhl_chain_link *link,
-                                        const struct sl_digests *actual)
+static bool accept_chain_link(struct sl_mhl_chain_link *link, const struct sl_digests *actual)
 {
     const uint8_t *expected = link->hash_kind == SL_HASH_C4 ? link->c4 : link->other_digest;
 
@@ -339,8 +335,8 @@ static struct sl_view manifest_subfolder(const struct history_loader *loader)
 
 /* Reads one manifest into the history. `link` is its record in the chain file, or NULL if it has
  * none. */
-static sl_rc verify_and_index_manifest(struct history_loader *loader, int fd,
-                                       struct sl_mhl_chain_link *link, struct sl_err *err)
+static sl_rc index_manifest(struct history_loader *loader, int fd, struct sl_mhl_chain_link *link,
+                            struct sl_err *err)
 {
     struct sl_mhl_manifest_callbacks callbacks = { loader, index_file_record,
                                                    add_mhl_ignore_pattern, index_manifest_reference,
@@ -368,11 +364,11 @@ static sl_rc verify_and_index_manifest(struct history_loader *loader, int fd,
         SL_TRY(sl_mhl_find_base_folder(loader->env, loader->manifest, fd, needs_decoding,
                                        &loader->base, err));
     SL_TRY(sl_digest_set_start(loader->env->hashes, SL_HASH_BIT(SL_HASH_C4) | hash_kinds, err));
-    SL_TRY(hash_and_parse_manifest(loader, fd, hash_kinds != 0, m, &parse_err, err));
+    SL_TRY(scan_manifest(loader, fd, hash_kinds != 0, m, &parse_err, err));
     SL_TRY(sl_xml_parser_status(loader->env->xml, err));
     sl_digest_set_finish(loader->env->hashes, &digests);
-    bool parent_differs = mark_seen_and_detect_parent_mismatch(loader, &digests);
-    if ((link != NULL && !verify_link_hash_and_set_c4(link, &digests)) || parent_differs)
+    bool parent_differs = visit_parent_references(loader, &digests);
+    if ((link != NULL && !accept_chain_link(link, &digests)) || parent_differs)
         SL_TRY(report_history_defect(loader, SL_MHL_MANIFEST_CHANGED, loader->manifest, "", err));
     if (parse_err.rc == SL_OK)
         parse_err.rc = sl_mhl_index_apply_file_renames(&loader->history->files, &parse_err);
@@ -388,8 +384,8 @@ static sl_rc verify_and_index_manifest(struct history_loader *loader, int fd,
     return SL_OK;
 }
 
-static sl_rc open_and_read_manifest(struct history_loader *loader, struct sl_view path,
-                                    struct sl_mhl_chain_link *link, struct sl_err *err)
+static sl_rc load_manifest(struct history_loader *loader, struct sl_view path,
+                           struct sl_mhl_chain_link *link, struct sl_err *err)
 {
     SL_AUTO_FD file = { .os = loader->env->os, .fd = -1 };
 
@@ -398,7 +394,7 @@ static sl_rc open_and_read_manifest(struct history_loader *loader, struct sl_vie
                              err));
     if (file.fd < 0)
         return SL_OK;
-    return verify_and_index_manifest(loader, file.fd, link, err);
+    return index_manifest(loader, file.fd, link, err);
 }
 
 /* ---- reading and checking the chain file, which lists the manifests ---- */
@@ -414,8 +410,8 @@ static void describe_chain_gap(uint32_t last, uint32_t current, char *ret, size_
         (void)snprintf(ret, capacity, _("manifest %u comes after manifest %u"), current, last);
 }
 
-static sl_rc report_chain_gaps_and_duplicates(struct history_loader *loader, struct sl_view path,
-                                              struct sl_err *err)
+static sl_rc report_chain_defects(struct history_loader *loader, struct sl_view path,
+                                  struct sl_err *err)
 {
     const struct sl_mhl_chain *c = &loader->history->chain;
 
@@ -478,7 +474,7 @@ static sl_rc read_chain_file(struct history_loader *loader, struct sl_view path,
     if (rc != SL_OK)
         return sl_fail_from(err, rc, &parse_err);
     loader->history->has_chain = true;
-    return report_chain_gaps_and_duplicates(loader, path, err);
+    return report_chain_defects(loader, path, err);
 }
 
 /* Collects the manifests' file names that are not plain ASCII, because the chain file may spell
@@ -512,7 +508,7 @@ static sl_rc read_manifests_in_chain(struct history_loader *loader,
         SL_TRY(sl_mhl_index_get_listed_name(&names_on_disk, name, &name_on_disk, err));
         SL_TRY(sl_mhl_history_full_path(loader->history, sl_view_of(HISTORY_FOLDER), &path, err));
         SL_TRY(sl_mhl_path_append(&path, sl_buf_view(&name_on_disk), err));
-        SL_TRY(open_and_read_manifest(loader, sl_buf_view(&path), link, err));
+        SL_TRY(load_manifest(loader, sl_buf_view(&path), link, err));
     }
     return SL_OK;
 }
@@ -534,9 +530,9 @@ static sl_rc is_manifest_in_chain(struct history_loader *loader, struct sl_view 
 /* Reads the standalone manifests, and reports each manifest in the ascmhl folder that the chain
  * file does not list. If the chain file is unreadable, those manifests are read too, because there
  * is nothing else to compare with. */
-static sl_rc read_or_report_unchained_manifests(struct history_loader *loader,
-                                                const struct sl_mhl_location *locations,
-                                                size_t count, struct sl_err *err)
+static sl_rc visit_unchained_manifests(struct history_loader *loader,
+                                       const struct sl_mhl_location *locations, size_t count,
+                                       struct sl_err *err)
 {
     for (size_t i = 0; i < count; i++) {
         struct sl_view path = sl_mhl_location_path(loader->env->locations, &locations[i]);
@@ -545,7 +541,7 @@ static sl_rc read_or_report_unchained_manifests(struct history_loader *loader,
         loader->standalone = locations[i].standalone;
         bool accepted = loader->standalone || !loader->history->has_chain;
         if (accepted)
-            SL_TRY(open_and_read_manifest(loader, path, NULL, err));
+            SL_TRY(load_manifest(loader, path, NULL, err));
         else
             SL_TRY(is_manifest_in_chain(loader, path, &accepted, err));
         if (!accepted)
@@ -606,16 +602,16 @@ static sl_rc load_mhl_history(struct history_loader *loader, struct sl_err *err)
     }
     SL_TRY(report_if_chain_was_rewritten(loader, sl_buf_view(&chain), err));
     SL_TRY(mark_if_newer_than_parent_history(loader, err));
-    SL_TRY(read_or_report_unchained_manifests(loader, locations, count, err));
+    SL_TRY(visit_unchained_manifests(loader, locations, count, err));
     SL_TRY(sl_mhl_index_apply_folder_renames(&loader->history->files,
                                              &loader->history->folder_renames, err));
     return sl_mhl_index_apply_folder_renames(&loader->history->references,
                                              &loader->history->folder_renames, err);
 }
 
-sl_rc sl_mhl_history_load_and_verify(const struct sl_mhl_check_env *env, struct sl_view root,
-                                     struct sl_mhl_finding_sink *findings,
-                                     struct sl_mhl_history **ret, struct sl_err *err)
+sl_rc sl_mhl_history_load(const struct sl_mhl_check_env *env, struct sl_view root,
+                          struct sl_mhl_finding_sink *findings, struct sl_mhl_history **ret,
+                          struct sl_err *err)
 {
     SL_AUTO_FREE(mhl_history) *h = calloc(1, sizeof *h);
     struct history_loader loader = { .env = env,

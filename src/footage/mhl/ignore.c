@@ -187,7 +187,7 @@ static bool rule_matches(const struct ignore_rule *rule, struct sl_view path, bo
     return glob_matches(rule->glob, rule->anchored ? path : sl_mhl_path_basename(path));
 }
 
-static bool is_ds_store_or_ascmhl(struct sl_view path)
+static bool is_always_ignored(struct sl_view path)
 {
     struct sl_view name = sl_mhl_path_basename(path);
 
@@ -202,7 +202,7 @@ static bool is_path_itself_ignored(const struct sl_mhl_ignore *ignore, struct sl
     bool ignored = false;
     struct ignore_rule rule;
 
-    if (is_ds_store_or_ascmhl(path))
+    if (is_always_ignored(path))
         return true;
     for (size_t n = 0; n < ignore->count; n++, at += strlen(at) + 1) {
         if (parse_ignore_rule(at, &rule) && rule.negated == ignored &&

@@ -243,7 +243,7 @@ static sl_rc merge_entry_from(struct sl_mhl_index *idx, struct sl_mhl_entry *ent
     const bool is_new = entry->manifest == 0 && entry->newest_value == 0 && !entry->failed &&
                         !entry->has_unparsed_hash;
 
-    SL_TRY(sl_mhl_index_copy_hashes_and_size(idx, entry, from, err));
+    SL_TRY(sl_mhl_index_copy_values(idx, entry, from, err));
     if (is_new || from->first_generation < entry->first_generation)
         entry->first_generation = from->first_generation;
     entry->seen |= from->seen;

@@ -33,8 +33,8 @@ sl_rc sl_mhl_index_move_entry(struct sl_mhl_index *idx, uint32_t number, struct 
 sl_rc sl_mhl_index_merge_record(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
                                 const struct sl_mhl_record *r, struct sl_err *err);
 /* Copies all values of `from` to `entry`. */
-sl_rc sl_mhl_index_copy_hashes_and_size(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
-                                        const struct sl_mhl_entry *from, struct sl_err *err);
+sl_rc sl_mhl_index_copy_values(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
+                               const struct sl_mhl_entry *from, struct sl_err *err);
 /* Handles a file that is renamed away from `entry`: moves the values from earlier manifests to
  * *detached. Values that the current manifest records under the old name belong to another file
  * that took that name. */

@@ -46,11 +46,11 @@ static sl_rc detach_from_old_path(struct sl_mhl_index *idx, struct pending_renam
     return rc;
 }
 
-static sl_rc merge_hashes_of_old_and_new_path(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
-                                              const struct pending_rename *r, struct sl_err *err)
+static sl_rc merge_renamed_hashes(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
+                                  const struct pending_rename *r, struct sl_err *err)
 {
-    SL_TRY(sl_mhl_index_copy_hashes_and_size(idx, entry, &r->from, err));
-    SL_TRY(sl_mhl_index_copy_hashes_and_size(idx, entry, &r->to, err));
+    SL_TRY(sl_mhl_index_copy_values(idx, entry, &r->from, err));
+    SL_TRY(sl_mhl_index_copy_values(idx, entry, &r->to, err));
     entry->manifest = r->to.manifest;
     entry->generation = r->to.generation;
     entry->first_generation =
@@ -66,7 +66,7 @@ static sl_rc attach_to_new_path(struct sl_mhl_index *idx, const struct pending_r
 
     SL_TRY(sl_mhl_index_get_path(idx, &r->to, &name, err));
     SL_TRY(sl_mhl_index_find_or_add(idx, sl_buf_view(&name), &entry, err));
-    sl_rc rc = merge_hashes_of_old_and_new_path(idx, &entry, r, err);
+    sl_rc rc = merge_renamed_hashes(idx, &entry, r, err);
     sl_mhl_index_store_entry(idx, &entry);
     return rc == SL_OK ? sl_mhl_index_detect_spelling_clash(idx, &entry, err) : rc;
 }

@@ -36,17 +36,17 @@ static unsigned value_kind_to_digest_bit(uint32_t kind)
     return kind == KIND_SIZE ? 0 : SL_HASH_BIT(value_kind_to_digest_kind(kind));
 }
 
-static size_t hash_or_size_length(uint32_t kind)
+static size_t value_length(uint32_t kind)
 {
     return kind == KIND_SIZE ? sizeof(uint64_t)
                              : sl_digest_kind_bytes(value_kind_to_digest_kind(kind));
 }
 
-static bool hash_or_size_matches(uint32_t kind, const uint8_t *recorded, const void *actual_value)
+static bool value_matches(uint32_t kind, const uint8_t *recorded, const void *actual_value)
 {
     uint8_t reversed[8];
 
-    if (memcmp(recorded, actual_value, hash_or_size_length(kind)) == 0)
+    if (memcmp(recorded, actual_value, value_length(kind)) == 0)
         return true;
     if (kind != KIND_XXH64_ANY_ORDER)
         return false;
@@ -57,8 +57,7 @@ static bool hash_or_size_matches(uint32_t kind, const uint8_t *recorded, const v
 static void read_value_node(const struct sl_mhl_index *idx, uint32_t at, struct value_node *ret)
 {
     sl_paged_read(&idx->paths.bytes, at, ret, NODE_HEADER_BYTES);
-    sl_paged_read(&idx->paths.bytes, at + NODE_HEADER_BYTES, ret->value,
-                  hash_or_size_length(ret->kind));
+    sl_paged_read(&idx->paths.bytes, at + NODE_HEADER_BYTES, ret->value, value_length(ret->kind));
 }
 
 /* ---- reading and comparing a file's recorded sizes and digests ---- */
@@ -88,7 +87,7 @@ struct sl_mhl_comparison sl_mhl_index_compare_entry(const struct sl_mhl_index *i
                                        : NULL;
         if (actual_value == NULL)
             continue;
-        if (hash_or_size_matches(node.kind, node.value, actual_value)) {
+        if (value_matches(node.kind, node.value, actual_value)) {
             ret.same |= node.kind != KIND_SIZE;
             continue;
         }
@@ -149,18 +148,17 @@ bool sl_mhl_index_get_content_id(const struct sl_mhl_index *idx, const struct sl
         best_rank = node_rank;
         ret->kind = value_kind_to_digest_kind(node.kind);
         ret->any_byte_order = node.kind == KIND_XXH64_ANY_ORDER;
-        memcpy(ret->digest, node.value, hash_or_size_length(node.kind));
+        memcpy(ret->digest, node.value, value_length(node.kind));
     }
     return sizes == 1 && best_rank > 0 && same_kind == 1;
 }
 
 /* ---- adding sizes and digests to an index entry ---- */
 
-static sl_rc add_hash_or_size_to_entry(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
-                                       uint32_t kind, uint32_t manifest, const void *value,
-                                       struct sl_err *err)
+static sl_rc add_value_to_entry(struct sl_mhl_index *idx, struct sl_mhl_entry *entry, uint32_t kind,
+                                uint32_t manifest, const void *value, struct sl_err *err)
 {
-    const size_t bytes = hash_or_size_length(kind);
+    const size_t bytes = value_length(kind);
     unsigned same_kind = 0;
     struct value_node node;
 
@@ -199,13 +197,13 @@ sl_rc sl_mhl_index_merge_record(struct sl_mhl_index *idx, struct sl_mhl_entry *e
 
     for (int k = 0; k < SL_HASH_COUNT && !failed; k++) {
         if ((r->digests.present & SL_HASH_BIT(k)) != 0)
-            SL_TRY(add_hash_or_size_to_entry(
-                idx, entry,
-                k == SL_HASH_XXH64 && r->any_byte_order ? KIND_XXH64_ANY_ORDER : (uint32_t)k,
-                idx->manifest, r->digests.at[k], err));
+            SL_TRY(add_value_to_entry(idx, entry,
+                                      k == SL_HASH_XXH64 && r->any_byte_order ? KIND_XXH64_ANY_ORDER
+                                                                              : (uint32_t)k,
+                                      idx->manifest, r->digests.at[k], err));
     }
     if (r->has_size && !failed)
-        SL_TRY(add_hash_or_size_to_entry(idx, entry, KIND_SIZE, idx->manifest, &r->size, err));
+        SL_TRY(add_value_to_entry(idx, entry, KIND_SIZE, idx->manifest, &r->size, err));
     if (entry->manifest == 0 || idx->generation < entry->first_generation)
         entry->first_generation = idx->generation;
     entry->failed |= failed;
@@ -219,14 +217,14 @@ sl_rc sl_mhl_index_merge_record(struct sl_mhl_index *idx, struct sl_mhl_entry *e
     return SL_OK;
 }
 
-sl_rc sl_mhl_index_copy_hashes_and_size(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
-                                        const struct sl_mhl_entry *from, struct sl_err *err)
+sl_rc sl_mhl_index_copy_values(struct sl_mhl_index *idx, struct sl_mhl_entry *entry,
+                               const struct sl_mhl_entry *from, struct sl_err *err)
 {
     struct value_node node;
 
     for (uint32_t next = from->newest_value; next != 0; next = node.next) {
         read_value_node(idx, next, &node);
-        SL_TRY(add_hash_or_size_to_entry(idx, entry, node.kind, node.manifest, node.value, err));
+        SL_TRY(add_value_to_entry(idx, entry, node.kind, node.manifest, node.value, err));
     }
     entry->failed |= from->failed;
     entry->has_unparsed_hash |= from->has_unparsed_hash;
@@ -251,8 +249,7 @@ static sl_rc keep_only_size_if_unhashed(struct sl_mhl_index *idx, struct sl_mhl_
     for (; next != 0; next = node.next) {
         read_value_node(idx, next, &node);
         if (node.kind == KIND_SIZE)
-            SL_TRY(
-                add_hash_or_size_to_entry(idx, entry, KIND_SIZE, idx->manifest, node.value, err));
+            SL_TRY(add_value_to_entry(idx, entry, KIND_SIZE, idx->manifest, node.value, err));
     }
     return SL_OK;
 }

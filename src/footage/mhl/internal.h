@@ -37,7 +37,7 @@ struct sl_mhl_history {
     bool ahead_of_parent; /* it has a generation that the parent history does not refer to */
 };
 
-/* The context for sl_mhl_history_load_and_verify(), which reads the chain, the manifests and the
+/* The context for sl_mhl_history_load(), which reads the chain, the manifests and the
  * standalone manifests at `root`. Findings go to `findings`. The caller owns *ret. */
 struct sl_mhl_check_env {
     struct sl_card *card;
@@ -53,9 +53,9 @@ struct sl_mhl_check_env {
     struct sl_mhl_history **parents; /* the open histories, from the root down */
     size_t parent_count;
 };
-sl_rc sl_mhl_history_load_and_verify(const struct sl_mhl_check_env *env, struct sl_view root,
-                                     struct sl_mhl_finding_sink *findings,
-                                     struct sl_mhl_history **ret, struct sl_err *err);
+sl_rc sl_mhl_history_load(const struct sl_mhl_check_env *env, struct sl_view root,
+                          struct sl_mhl_finding_sink *findings, struct sl_mhl_history **ret,
+                          struct sl_err *err);
 void sl_mhl_history_free(struct sl_mhl_history *h);
 
 /* The base folder of a classic manifest's paths, if they are not relative to its own folder. */
@@ -73,9 +73,8 @@ sl_rc sl_mhl_find_base_folder(const struct sl_mhl_check_env *env, struct sl_view
                               bool needs_decoding, struct sl_mhl_base_folder *ret,
                               struct sl_err *err);
 /* Converts a path from the manifest to one relative to the manifest's own folder. */
-sl_rc sl_mhl_prepend_or_strip_base_folder(const struct sl_mhl_base_folder *base,
-                                          struct sl_view path, struct sl_buf *ret,
-                                          struct sl_err *err);
+sl_rc sl_mhl_rebase_path(const struct sl_mhl_base_folder *base, struct sl_view path,
+                         struct sl_buf *ret, struct sl_err *err);
 SL_OWNED(mhl_history)
 
 /* Assigns each classic manifest whose paths go upwards ("../Clips/a.mov") to the folder that these
@@ -108,8 +107,8 @@ sl_rc sl_mhl_moved_add_missing(struct sl_mhl_moved *m, struct sl_view path,
                                const struct sl_mhl_content_id *content_id, bool *ret,
                                struct sl_err *err);
 /* Call this after the walk. Reports each recorded missing file as moved or missing. */
-sl_rc sl_mhl_moved_search_and_report(struct sl_mhl_moved *m, const struct sl_mhl_check_env *env,
-                                     struct sl_mhl_finding_sink *findings, struct sl_err *err);
+sl_rc sl_mhl_moved_resolve(struct sl_mhl_moved *m, const struct sl_mhl_check_env *env,
+                           struct sl_mhl_finding_sink *findings, struct sl_err *err);
 
 struct sl_mhl_check {
     struct sl_mhl_check_env env;
@@ -139,11 +138,10 @@ struct sl_mhl_history *sl_mhl_find_open_history(const struct sl_mhl_check *c, st
 
 /* Closes the folders that do not contain `next_path`, and compares them with the histories that
  * list them. */
-sl_rc sl_mhl_folders_pop_and_check_finished(struct sl_mhl_check *c, struct sl_view next_path,
-                                            struct sl_err *err);
+sl_rc sl_mhl_folders_finish_outside(struct sl_mhl_check *c, struct sl_view next_path,
+                                    struct sl_err *err);
 /* Enters a folder. Its history, if it has one, must already be open. */
-sl_rc sl_mhl_folders_push_and_mark_seen(struct sl_mhl_check *c, struct sl_view path,
-                                        struct sl_err *err);
+sl_rc sl_mhl_folders_enter(struct sl_mhl_check *c, struct sl_view path, struct sl_err *err);
 /* Adds a file and its check result to the current folder. */
 sl_rc sl_mhl_folders_add_file_to_hash(struct sl_mhl_check *c, struct sl_view path,
                                       const struct sl_digests *d, enum sl_mhl_file_result result,

@@ -47,9 +47,9 @@ static enum sl_mhl_action parse_action_attribute(const struct sl_xml_attributes 
                                        : SL_MHL_FAILED;
 }
 
-static sl_rc detect_and_check_mhl_version(struct sl_mhl_manifest *m, const char *namespace_uri,
-                                          const char *name, const struct sl_xml_attributes *attrs,
-                                          struct sl_err *err)
+static sl_rc detect_mhl_version(struct sl_mhl_manifest *m, const char *namespace_uri,
+                                const char *name, const struct sl_xml_attributes *attrs,
+                                struct sl_err *err)
 {
     struct sl_view version = { 0 };
     bool is_hashlist =
@@ -92,7 +92,7 @@ static sl_rc parse_mhl_start_tag(void *ctx, const char *namespace_uri, const cha
     struct sl_view size;
 
     if (depth == 1)
-        return detect_and_check_mhl_version(m, namespace_uri, name, attrs, err);
+        return detect_mhl_version(m, namespace_uri, name, attrs, err);
     if (depth == 2 && strcmp(name, "hashes") == 0)
         m->state = IN_HASHES;
     else if (strcmp(name, "hash") == 0 && depth == (m->is_classic ? 2 : 3) &&

@@ -198,9 +198,8 @@ static sl_rc match_missing_by_digests(struct sl_mhl_moved *m, const struct sl_di
 
 /* Reads a file again to compute the hashes in `kinds`. A file that is unreadable, or whose size has
  * changed, gets no digests. */
-static sl_rc reread_and_hash_file(const struct sl_mhl_check_env *env, struct sl_view path,
-                                  uint64_t size, struct sl_digests *d, unsigned kinds,
-                                  uint8_t *piece, struct sl_err *err)
+static sl_rc rehash_file(const struct sl_mhl_check_env *env, struct sl_view path, uint64_t size,
+                         struct sl_digests *d, unsigned kinds, uint8_t *piece, struct sl_err *err)
 {
     SL_AUTO_FD file = { .os = env->os,
                         .fd = sl_card_open_path(env->card, path, O_NOFOLLOW | O_NONBLOCK) };
@@ -251,7 +250,7 @@ static sl_rc match_card_file_to_missing_files(struct sl_mhl_moved *m,
     SL_TRY(match_missing_by_digests(m, &d, &file, err));
     d.present = 0;
     if (uncomputed != 0)
-        SL_TRY(reread_and_hash_file(env, file.path, file.size, &d, uncomputed, piece, err));
+        SL_TRY(rehash_file(env, file.path, file.size, &d, uncomputed, piece, err));
     return match_missing_by_digests(m, &d, &file, err);
 }
 
@@ -269,10 +268,9 @@ static sl_rc search_card_for_missing_files(struct sl_mhl_moved *m,
 
 /* ---- reporting moved and missing files ---- */
 
-static sl_rc report_moved_or_missing(struct sl_mhl_moved *m,
-                                     const struct sl_mhl_content_id *content_id,
-                                     struct sl_view path, struct sl_mhl_finding_sink *findings,
-                                     struct sl_err *err)
+static sl_rc report_missing_file(struct sl_mhl_moved *m, const struct sl_mhl_content_id *content_id,
+                                 struct sl_view path, struct sl_mhl_finding_sink *findings,
+                                 struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) new_path = sl_buf_upto(SL_PATH_MAX);
     char printable[SL_ESCAPED_BYTES(160)], text[sizeof printable + 100];
@@ -298,13 +296,13 @@ static sl_rc report_all_missing_files(struct sl_mhl_moved *m, struct sl_mhl_find
     for (size_t at = 0; at < m->missing.len; at += sizeof file + file.path_bytes) {
         sl_paged_read(&m->missing, at, &file, sizeof file);
         SL_TRY(sl_paged_copy_to_buf(&m->missing, at + sizeof file, file.path_bytes, &path, err));
-        SL_TRY(report_moved_or_missing(m, &file.content_id, sl_buf_view(&path), findings, err));
+        SL_TRY(report_missing_file(m, &file.content_id, sl_buf_view(&path), findings, err));
     }
     return SL_OK;
 }
 
-sl_rc sl_mhl_moved_search_and_report(struct sl_mhl_moved *m, const struct sl_mhl_check_env *env,
-                                     struct sl_mhl_finding_sink *findings, struct sl_err *err)
+sl_rc sl_mhl_moved_resolve(struct sl_mhl_moved *m, const struct sl_mhl_check_env *env,
+                           struct sl_mhl_finding_sink *findings, struct sl_err *err)
 {
     if (m->missing_count == 0)
         return SL_OK;

@@ -52,8 +52,7 @@ bool sl_mhl_path_is_plain_ascii(struct sl_view path)
     return true;
 }
 
-sl_rc sl_mhl_path_drop_empty_and_dot_parts(struct sl_view path, struct sl_buf *ret,
-                                           struct sl_err *err)
+sl_rc sl_mhl_path_simplify(struct sl_view path, struct sl_buf *ret, struct sl_err *err)
 {
     ret->len = 0;
     while (path.len > 0) {
@@ -83,7 +82,7 @@ sl_rc sl_mhl_path_normalize(struct sl_view path, struct sl_buf *ret, struct sl_e
         if (slashed.at[i] == '\\')
             slashed.at[i] = '/';
     }
-    SL_TRY(sl_mhl_path_drop_empty_and_dot_parts(sl_buf_view(&slashed), &tidy, err));
+    SL_TRY(sl_mhl_path_simplify(sl_buf_view(&slashed), &tidy, err));
     ret->len = 0;
     return sl_text_file_name_to_nfc(sl_buf_view(&tidy), ret, err);
 }

@@ -22,11 +22,10 @@ sl_rc sl_mhl_path_append(struct sl_buf *path, struct sl_view more, struct sl_err
 
 /* Removes leading, trailing and repeated slashes, and "." components. The result is "" for the
  * folder itself. *ret is emptied first. */
-sl_rc sl_mhl_path_drop_empty_and_dot_parts(struct sl_view path, struct sl_buf *ret,
-                                           struct sl_err *err);
+sl_rc sl_mhl_path_simplify(struct sl_view path, struct sl_buf *ret, struct sl_err *err);
 
 /* Returns whether the path is ASCII without backslashes, so that
- * sl_mhl_path_drop_empty_and_dot_parts() alone normalises it. */
+ * sl_mhl_path_simplify() alone normalises it. */
 bool sl_mhl_path_is_plain_ascii(struct sl_view path);
 
 /* Returns the last component of a path, treating both slashes and backslashes as separators. */

@@ -37,7 +37,7 @@ static sl_rc fail_cannot_write(const struct sl_mhl_saver *s, struct sl_err *err)
                          sl_message_escape(name, shown, sizeof shown));
 }
 
-static sl_rc create_and_open_ascmhl_folder(struct sl_mhl_saver *s, int root, struct sl_err *err)
+static sl_rc ensure_ascmhl_folder(struct sl_mhl_saver *s, int root, struct sl_err *err)
 {
     const struct sl_os *os = s->os;
 
@@ -76,7 +76,7 @@ sl_rc sl_mhl_saver_new(const struct sl_os *os, int root, const char *name,
     s->os = os;
     s->folder = s->file = (struct sl_fd){ .os = os, .fd = -1 };
     (void)snprintf(s->name, sizeof s->name, "%s", name);
-    SL_TRY(create_and_open_ascmhl_folder(s, root, err));
+    SL_TRY(ensure_ascmhl_folder(s, root, err));
     if (os->fstatat(os->self, s->folder.fd, s->name, &st) == 0)
         return sl_fail(err, SL_E_REFUSED,
                        _("cannot save the new checksum manifest (MHL): one with the same date and "
@@ -181,8 +181,7 @@ static sl_rc write_temp_chain_file(struct sl_mhl_saver *s, const struct sl_mhl_c
     return SL_OK;
 }
 
-sl_rc sl_mhl_saver_commit_and_extend_chain(struct sl_mhl_saver *s, struct sl_mhl_chain *chain,
-                                           struct sl_err *err)
+sl_rc sl_mhl_saver_commit(struct sl_mhl_saver *s, struct sl_mhl_chain *chain, struct sl_err *err)
 {
     const struct sl_os *os = s->os;
     int dir = s->folder.fd;

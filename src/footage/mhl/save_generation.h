@@ -28,5 +28,4 @@ struct sl_mhl_sink sl_mhl_saver_get_sink(struct sl_mhl_saver *s);
 /* Call this when the manifest is complete. Reads it back to compute its C4, renames it, appends it
  * to `chain` and writes the chain. After a failure, `chain` may or may not have the new link, and
  * the chain on disk is either the old or the new one. */
-sl_rc sl_mhl_saver_commit_and_extend_chain(struct sl_mhl_saver *s, struct sl_mhl_chain *chain,
-                                           struct sl_err *err);
+sl_rc sl_mhl_saver_commit(struct sl_mhl_saver *s, struct sl_mhl_chain *chain, struct sl_err *err);

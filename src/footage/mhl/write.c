@@ -73,8 +73,8 @@ static sl_rc put_folder_hashes(struct sl_mhl_writer *w, const struct sl_mhl_fold
     return put_markup(w, "      </structure>\n", err);
 }
 
-static sl_rc put_mtime_and_path(struct sl_mhl_writer *w, struct sl_view path, int64_t mtime_s,
-                                struct sl_err *err)
+static sl_rc finish_path_element(struct sl_mhl_writer *w, struct sl_view path, int64_t mtime_s,
+                                 struct sl_err *err)
 {
     char date[SL_MHL_DATE_TEXT_SIZE];
 
@@ -101,7 +101,7 @@ static sl_rc put_folder_record(struct sl_mhl_writer *w, struct sl_view path, int
 {
     SL_TRY(open_hashes_element_once(w, err));
     SL_TRY(put_markup(w, "    <directoryhash>\n      <path", err));
-    SL_TRY(put_mtime_and_path(w, path, mtime_s, err));
+    SL_TRY(finish_path_element(w, path, mtime_s, err));
     SL_TRY(put_folder_hashes(w, hashes, err));
     SL_TRY(put_markup(w, "    </directoryhash>\n", err));
     SL_TRY(flush_if_above_threshold(w, PIECE_BYTES, err));
@@ -240,21 +240,21 @@ void sl_mhl_writer_free(struct sl_mhl_writer *w)
 
 /* ---- adding folders and files ---- */
 
-static sl_rc pop_folder_and_write_its_hashes(struct sl_mhl_writer *w, struct sl_err *err)
+static sl_rc finish_deepest_folder(struct sl_mhl_writer *w, struct sl_err *err)
 {
     struct sl_mhl_folder *f = &w->folders.open[w->folders.count - 1];
     struct sl_view path = { w->path.at, f->path_bytes };
     int64_t mtime_s = f->mtime_s;
     struct sl_mhl_folder_hashes hashes;
 
-    SL_TRY(sl_mhl_folders_pop_and_hash(&w->folders, &hashes, err));
+    SL_TRY(sl_mhl_folders_pop(&w->folders, &hashes, err));
     return put_folder_record(w, path, mtime_s, &hashes, err);
 }
 
 /* Closes the open folders that do not contain `path`. Sets *included to false if the path is
  * omitted because XML cannot represent it. */
-static sl_rc omit_path_or_close_other_folders(struct sl_mhl_writer *w, struct sl_view path,
-                                              bool is_folder, bool *included, struct sl_err *err)
+static sl_rc advance_to_path(struct sl_mhl_writer *w, struct sl_view path, bool is_folder,
+                             bool *included, struct sl_err *err)
 {
     assert(w->folders.count > 0);
     *included = false;
@@ -269,7 +269,7 @@ static sl_rc omit_path_or_close_other_folders(struct sl_mhl_writer *w, struct sl
         struct sl_view current = { w->path.at, w->folders.open[w->folders.count - 1].path_bytes };
         if (sl_mhl_path_is_inside(path, current))
             break;
-        SL_TRY(pop_folder_and_write_its_hashes(w, err));
+        SL_TRY(finish_deepest_folder(w, err));
     }
     *included = true;
     return SL_OK;
@@ -295,7 +295,7 @@ sl_rc sl_mhl_writer_add_folder(struct sl_mhl_writer *w, struct sl_view path, int
     }
     if (matches_ignore_patterns(w, path, true))
         return SL_OK;
-    SL_TRY(omit_path_or_close_other_folders(w, path, true, &included, err));
+    SL_TRY(advance_to_path(w, path, true, &included, err));
     if (!included)
         return SL_OK;
     w->path.len = 0;
@@ -313,14 +313,14 @@ sl_rc sl_mhl_writer_add_file(struct sl_mhl_writer *w, const struct sl_mhl_file_i
     assert((w->args.hashes & ~file->digests->present) == 0);
     if (matches_ignore_patterns(w, file->path, false))
         return SL_OK;
-    SL_TRY(omit_path_or_close_other_folders(w, file->path, false, &included, err));
+    SL_TRY(advance_to_path(w, file->path, false, &included, err));
     if (!included)
         return SL_OK;
     SL_TRY(open_hashes_element_once(w, err));
     (void)snprintf(size, sizeof size, " size=\"%llu\"", (unsigned long long)file->size);
     SL_TRY(put_markup(w, "    <hash>\n      <path", err));
     SL_TRY(put_markup(w, size, err));
-    SL_TRY(put_mtime_and_path(w, file->path, file->mtime_s, err));
+    SL_TRY(finish_path_element(w, file->path, file->mtime_s, err));
     SL_TRY(put_digests(w, file->digests, "      ", actions[file->action], err));
     SL_TRY(put_markup(w, "    </hash>\n", err));
     SL_TRY(sl_mhl_folders_add_child_digests(&w->folders, sl_mhl_path_basename(file->path),
@@ -336,7 +336,7 @@ sl_rc sl_mhl_writer_add_nested_history(struct sl_mhl_writer *w, struct sl_view p
     char text[SL_MHL_DIGEST_TEXT_SIZE];
     bool included = false;
 
-    SL_TRY(omit_path_or_close_other_folders(w, path, true, &included, err));
+    SL_TRY(advance_to_path(w, path, true, &included, err));
     if (!included)
         return SL_OK;
     SL_TRY(put_folder_record(w, path, mtime_s, hashes, err));
@@ -355,8 +355,8 @@ sl_rc sl_mhl_writer_end(struct sl_mhl_writer *w, struct sl_mhl_folder_hashes *re
 
     assert(w->folders.count > 0);
     while (w->folders.count > 1)
-        SL_TRY(pop_folder_and_write_its_hashes(w, err));
-    SL_TRY(sl_mhl_folders_pop_and_hash(&w->folders, &hashes, err));
+        SL_TRY(finish_deepest_folder(w, err));
+    SL_TRY(sl_mhl_folders_pop(&w->folders, &hashes, err));
     if (w->has_records)
         SL_TRY(put_markup(w, "  </hashes>\n", err));
     if (w->references.len > 0) {

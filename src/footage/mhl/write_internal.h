@@ -36,6 +36,6 @@ sl_rc sl_mhl_folders_add_child_digests(struct sl_mhl_folders *f, struct sl_view 
 sl_rc sl_mhl_folders_push(struct sl_mhl_folders *f, size_t path_bytes, int64_t mtime_s,
                           struct sl_err *err);
 /* Closes the deepest folder, and returns its hashes except those in `missing_hashes`. */
-sl_rc sl_mhl_folders_pop_and_hash(struct sl_mhl_folders *f, struct sl_mhl_folder_hashes *ret,
-                                  struct sl_err *err);
+sl_rc sl_mhl_folders_pop(struct sl_mhl_folders *f, struct sl_mhl_folder_hashes *ret,
+                         struct sl_err *err);
 void sl_mhl_folders_clear(struct sl_mhl_folders *f);

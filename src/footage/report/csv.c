@@ -38,7 +38,7 @@ static void put_quoted_cell(struct report_writer *w, const char *prefix, struct 
 
 /* A report on several rolls has the roll's name in the last column. A ';' in that name is escaped,
  * because some spreadsheets would split the cell there. */
-static void put_roll_cell_and_end_row(struct report_writer *w, const char *roll)
+static void end_row(struct report_writer *w, const char *roll)
 {
     if (roll != NULL) {
         report_put_raw(w, strspn(roll, "=+-@ ") > 0 ? ",\" " : ",\"");
@@ -72,7 +72,7 @@ static void put_metadata_row(const struct table *t, const char *type, const char
     report_put_raw(t->w, ",,");
     for (size_t i = 0; i < t->extra_columns; i++)
         report_put_raw(t->w, ",");
-    put_roll_cell_and_end_row(t->w, t->roll);
+    end_row(t->w, t->roll);
 }
 
 static void put_text_row(const struct table *t, const char *type, const char *text)
@@ -139,7 +139,7 @@ static void put_fact_rows(struct table t, const struct sl_report_facts *f)
     put_text_row(&t, "version", f->version);
 }
 
-static void put_csv_columns_and_fact_rows(struct report_writer *w, const struct sl_report_facts *f)
+static void put_csv_head(struct report_writer *w, const struct sl_report_facts *f)
 {
     put_column_names(w, f->hashes, f->hash_count);
     report_put_raw(w, CRLF);
@@ -218,7 +218,7 @@ static void put_item_row(struct report_writer *w, struct report_state *state,
         put_clip_cells(w, item->clip);
     else
         report_put_raw(w, EMPTY_CLIP_CELLS);
-    put_roll_cell_and_end_row(w, state->roll);
+    end_row(w, state->roll);
 }
 
 static void put_empty_footer(struct report_writer *w, struct report_state *state)
@@ -275,12 +275,9 @@ static void put_verdict_as_csv(struct report_writer *w, struct sl_view header,
     put_verdict_rows((struct table){ w, count_extra_columns(header), NULL }, verdict_info);
 }
 
-const struct report_format_ops report_csv = { "csv",
-                                              put_csv_columns_and_fact_rows,
-                                              put_item_row,
-                                              put_empty_footer,
-                                              find_verdict_offset,
-                                              put_verdict_as_csv };
+const struct report_format_ops report_csv = {
+    "csv", put_csv_head, put_item_row, put_empty_footer, find_verdict_offset, put_verdict_as_csv
+};
 
 /* ---- writing the CSV report on a set of rolls ---- */
 
@@ -289,9 +286,8 @@ static struct table make_multi_roll_csv_table(struct report_writer *w, const cha
     return (struct table){ w, REPORT_HASHES + sizeof EMPTY_CLIP_CELLS - 1, roll };
 }
 
-static void put_csv_columns_and_total_rows(struct report_writer *w,
-                                           const struct sl_report_set_heading *h,
-                                           const struct sl_report_totals *totals)
+static void put_csv_set_head(struct report_writer *w, const struct sl_report_set_heading *h,
+                             const struct sl_report_totals *totals)
 {
     const struct table t = make_multi_roll_csv_table(w, "");
 
@@ -314,7 +310,7 @@ static void put_csv_columns_and_total_rows(struct report_writer *w,
     put_count_row(&t, "total_repeated_bytes", totals->repeated_bytes);
 }
 
-static void put_roll_path_and_verdict_rows(struct report_writer *w, const struct report_section *s)
+static void put_roll_rows(struct report_writer *w, const struct report_section *s)
 {
     const struct sl_report_roll *roll = &s->member->roll;
     const struct table t = make_multi_roll_csv_table(w, roll->path);
@@ -344,7 +340,6 @@ static void put_empty_roll_footer(struct report_writer *w, struct report_state *
     put_empty_footer(w, state);
 }
 
-const struct report_set_format_ops report_set_csv = {
-    &report_csv,    put_csv_columns_and_total_rows, put_roll_path_and_verdict_rows,
-    put_roll_facts, put_empty_roll_footer,          ""
-};
+const struct report_set_format_ops report_set_csv = { &report_csv,           put_csv_set_head,
+                                                      put_roll_rows,         put_roll_facts,
+                                                      put_empty_roll_footer, "" };

@@ -22,7 +22,7 @@
 
 /* ---- writing the HTML report's header, totals and offload details ---- */
 
-void report_html_put_csp_and_style(struct report_writer *w, const char *extra_css)
+void report_html_put_style(struct report_writer *w, const char *extra_css)
 {
     const struct sl_view style[] = { sl_view_of(report_style), sl_view_of(extra_css) };
     uint8_t hash[SL_SHA256_BYTES];
@@ -128,7 +128,7 @@ static void begin_file_table(struct report_writer *w, const struct report_state 
                             "</th></tr></thead>\n");
 }
 
-static void put_html_head_and_roll_facts(struct report_writer *w, const struct sl_report_facts *f)
+static void put_html_head(struct report_writer *w, const struct sl_report_facts *f)
 {
     /* TRANSLATORS: the code of the language that this page is in */
     report_html_put_between(w, "<!DOCTYPE html>\n<html lang=\"", _("en"), "\" dir=\"");
@@ -136,7 +136,7 @@ static void put_html_head_and_roll_facts(struct report_writer *w, const struct s
     report_html_put_between(w, "", _("ltr"), "\">\n<head>\n<meta charset=\"utf-8\">\n<title>");
     report_html_put_between(w, "", f->locker, "/");
     report_html_put_between(w, "", f->roll, "</title>\n");
-    report_html_put_csp_and_style(w, "");
+    report_html_put_style(w, "");
     report_html_put_between(w, "</head>\n<body>\n<main>\n<header>\n<p class=\"kind\">",
                             _("Offload report"), "</p>\n");
     report_html_put_between(w, "<h1><bdi>", f->roll, "</bdi></h1>\n");
@@ -195,8 +195,8 @@ static void put_folder_heading(struct report_writer *w, struct report_state *sta
         w->rc = sl_buf_put(&state->folder, path, w->err);
 }
 
-static void put_size_and_hashes_row(struct report_writer *w, const struct report_state *state,
-                                    const struct sl_report_item *item)
+static void put_file_details_row(struct report_writer *w, const struct report_state *state,
+                                 const struct sl_report_item *item)
 {
     report_put_raw(w, "<tr class=\"sum\"><td colspan=\"3\"><span><bdi>");
     report_put_number(w, item->size);
@@ -229,11 +229,11 @@ static void put_file_rows(struct report_writer *w, struct report_state *state,
     put_table_cell(w, sl_amount_format_bytes(item->size).text);
     put_table_cell(w, report_format_time(item->mtime_s).text);
     report_put_raw(w, "</tr>\n");
-    put_size_and_hashes_row(w, state, item);
+    put_file_details_row(w, state, item);
 }
 
-static void put_file_or_folder(struct report_writer *w, struct report_state *state,
-                               const struct sl_report_item *item)
+static void put_html_item(struct report_writer *w, struct report_state *state,
+                          const struct sl_report_item *item)
 {
     if (state->items == 0)
         begin_file_table(w, state);
@@ -325,6 +325,5 @@ static void put_verdict_as_html(struct report_writer *w, struct sl_view header,
 }
 
 const struct report_format_ops report_html = {
-    "html",     put_html_head_and_roll_facts, put_file_or_folder,
-    put_footer, find_verdict_offset,          put_verdict_as_html
+    "html", put_html_head, put_html_item, put_footer, find_verdict_offset, put_verdict_as_html
 };

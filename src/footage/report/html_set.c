@@ -16,9 +16,8 @@ static const char STYLE[] =
     "@media(max-width:36rem){.rolls tr>:nth-child(2),.rolls tr>:nth-child(3){display:none}}"
     "@media print{article{break-before:page;margin:0;border:0}}";
 
-static void put_unsafe_or_incomplete_warning(struct report_writer *w,
-                                             const struct sl_report_set_heading *h,
-                                             const struct sl_report_totals *t)
+static void put_set_warning(struct report_writer *w, const struct sl_report_set_heading *h,
+                            const struct sl_report_totals *t)
 {
     if (h->complete && t->unsafe_rolls == 0)
         return;
@@ -54,15 +53,14 @@ static void put_totals(struct report_writer *w, const struct sl_report_totals *t
     report_html_put_between(w, " (", sl_amount_format_bytes(t->repeated_bytes).text, ").</p>\n");
 }
 
-static void put_html_head_and_set_totals(struct report_writer *w,
-                                         const struct sl_report_set_heading *h,
-                                         const struct sl_report_totals *t)
+static void put_html_set_head(struct report_writer *w, const struct sl_report_set_heading *h,
+                              const struct sl_report_totals *t)
 {
     const char *title = h->day[0] != '\0' ? h->day : "Selected rolls";
 
     report_put_raw(w, "<!DOCTYPE html>\n<html lang=\"en\" dir=\"ltr\">\n<head>\n");
     report_html_put_between(w, "<meta charset=\"utf-8\">\n<title>", title, "</title>\n");
-    report_html_put_csp_and_style(w, STYLE);
+    report_html_put_style(w, STYLE);
     report_put_raw(w, "</head>\n<body>\n<main>\n<header>\n<p class=\"kind\">Offload report</p>\n");
     report_html_put_between(w, "<h1>", title, "</h1>\n");
     if (h->day[0] != '\0')
@@ -71,7 +69,7 @@ static void put_html_head_and_set_totals(struct report_writer *w,
     if (h->selection[0] != '\0')
         report_html_put_between(w, "<p class=\"card\">Only: <bdi>", h->selection, "</bdi></p>\n");
     report_put_raw(w, "</header>\n");
-    put_unsafe_or_incomplete_warning(w, h, t);
+    put_set_warning(w, h, t);
     if (h->warning[0] != '\0')
         report_html_put_between(w, "<p class=\"no\">Warning: <bdi>", h->warning, "</bdi></p>\n");
     put_totals(w, t);
@@ -81,8 +79,7 @@ static void put_html_head_and_set_totals(struct report_writer *w,
            "<th scope=\"col\">size</th><th scope=\"col\">verdict</th></tr></thead>\n<tbody>\n");
 }
 
-static void put_unread_or_proxy_roll_note(struct report_writer *w,
-                                          const struct sl_report_roll *roll)
+static void put_unlisted_roll_note(struct report_writer *w, const struct sl_report_roll *roll)
 {
     if (roll->problem != NULL)
         report_html_put_between(w, "<p class=\"no\"><b>Not read:</b> <bdi>", roll->why,
@@ -111,7 +108,7 @@ void report_html_put_overview_row(struct report_writer *w, const struct report_s
     report_put_raw(w, "</td><td><p dir=\"auto\" class=\"");
     report_put_raw(w, roll->verdict != NULL && roll->verdict->safe ? "yes" : "no");
     report_html_put_between(w, "\">", s->verdict_line, "</p>");
-    put_unread_or_proxy_roll_note(w, roll);
+    put_unlisted_roll_note(w, roll);
     report_put_raw(w, "</td></tr>\n");
 }
 
@@ -122,7 +119,7 @@ void report_html_end_overview(struct report_writer *w)
            "somebody may have shot on the card since.</p>\n");
 }
 
-static void put_roll_heading_and_verdict(struct report_writer *w, const struct report_section *s)
+static void put_roll_head(struct report_writer *w, const struct report_section *s)
 {
     report_put_raw(w, "<article id=\"roll-");
     report_put_number(w, s->index + 1);
@@ -130,7 +127,7 @@ static void put_roll_heading_and_verdict(struct report_writer *w, const struct r
     if (s->facts != NULL)
         report_html_put_between(w, "<p class=\"card\">Type of card: <bdi>", s->facts->card,
                                 "</bdi></p>\n");
-    put_unread_or_proxy_roll_note(w, &s->member->roll);
+    put_unlisted_roll_note(w, &s->member->roll);
     if (s->member->verdict_info != NULL)
         report_html.put_verdict(w, (struct sl_view){ 0 }, s->member->verdict_info);
     else
@@ -151,9 +148,6 @@ static void end_roll_section(struct report_writer *w, struct report_state *state
     report_put_raw(w, "</article>\n");
 }
 
-const struct report_set_format_ops report_set_html = { &report_html,
-                                                       put_html_head_and_set_totals,
-                                                       put_roll_heading_and_verdict,
-                                                       put_roll_facts,
-                                                       end_roll_section,
-                                                       REPORT_HTML_END };
+const struct report_set_format_ops report_set_html = { &report_html,     put_html_set_head,
+                                                       put_roll_head,    put_roll_facts,
+                                                       end_roll_section, REPORT_HTML_END };

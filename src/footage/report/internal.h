@@ -90,7 +90,7 @@ void report_html_put_folder_path(struct report_writer *w, struct report_state *s
 /* These functions write the parts that a roll's page and a set's page share. `extra_css` is added
  * to the style sheet. */
 #define REPORT_HTML_END "</main>\n</body>\n</html>\n"
-void report_html_put_csp_and_style(struct report_writer *w, const char *extra_css);
+void report_html_put_style(struct report_writer *w, const char *extra_css);
 void report_html_put_count(struct report_writer *w, uint64_t count, const char *label);
 void report_html_put_facts(struct report_writer *w, const struct sl_report_facts *f);
 void report_html_end_table_with_notes(struct report_writer *w, struct report_state *state);

@@ -148,8 +148,7 @@ sl_rc sl_report_add_clip_to_html(struct sl_report *r, const struct sl_report_cli
     return flush_if_above_threshold(r, SL_REPORT_HTML, PIECE_BYTES, err);
 }
 
-sl_rc sl_report_add_file_or_folder(struct sl_report *r, const struct sl_report_item *item,
-                                   struct sl_err *err)
+sl_rc sl_report_add_item(struct sl_report *r, const struct sl_report_item *item, struct sl_err *err)
 {
     assert(item->path.len > 0 && item->path.len <= SL_PATH_MAX);
     for (unsigned k = 0; k < SL_REPORT_FORMATS; k++) {

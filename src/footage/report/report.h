@@ -93,8 +93,8 @@ SL_OWNED(report)
 sl_rc sl_report_add_clip_to_html(struct sl_report *r, const struct sl_report_clip *clip,
                                  struct sl_view jpeg, struct sl_err *err);
 /* Adds a folder or file to all formats. After a failure the report may only be freed. */
-sl_rc sl_report_add_file_or_folder(struct sl_report *r, const struct sl_report_item *item,
-                                   struct sl_err *err);
+sl_rc sl_report_add_item(struct sl_report *r, const struct sl_report_item *item,
+                         struct sl_err *err);
 /* Writes the last piece of each format. */
 sl_rc sl_report_end(struct sl_report *r, struct sl_err *err);
 

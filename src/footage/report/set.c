@@ -104,13 +104,12 @@ static sl_rc read_item_thumbnail(struct sl_report_set *s, struct sl_view *ret, s
 }
 
 /* Reads the whole stored report before any of it is written, and counts its files and clips. */
-static sl_rc tally_stored_files_and_clips(struct sl_report_set *s, uint64_t *clips,
-                                          struct sl_err *err)
+static sl_rc tally_stored_report(struct sl_report_set *s, uint64_t *clips, struct sl_err *err)
 {
     const struct sl_report_item *item = &s->stored.item;
     struct sl_view jpeg;
 
-    SL_TRY(report_stored_rewind_and_parse_facts(&s->stored, err));
+    SL_TRY(report_stored_start_reading(&s->stored, err));
     for (bool end = false;;) {
         SL_TRY(report_stored_next_item(&s->stored, &end, err));
         if (end)
@@ -133,7 +132,7 @@ static sl_rc put_clip_section(struct sl_report_set *s, struct report_writer *w,
 {
     struct sl_view jpeg;
 
-    SL_TRY(report_stored_rewind_and_parse_facts(&s->stored, w->err));
+    SL_TRY(report_stored_start_reading(&s->stored, w->err));
     for (bool end = false;;) {
         SL_TRY(report_stored_next_item(&s->stored, &end, w->err));
         if (end)
@@ -150,7 +149,7 @@ static sl_rc put_files_from_stored_report(struct sl_report_set *s, unsigned form
 {
     if (format == SL_REPORT_HTML)
         SL_TRY(put_clip_section(s, w, state));
-    SL_TRY(report_stored_rewind_and_parse_facts(&s->stored, w->err));
+    SL_TRY(report_stored_start_reading(&s->stored, w->err));
     for (bool end = false;; state->items++) {
         SL_TRY(report_stored_next_item(&s->stored, &end, w->err));
         if (end)
@@ -206,7 +205,7 @@ static sl_rc append_roll_to_report(struct sl_report_set *s, const struct sl_repo
     struct report_writer w = { &s->text, err, SL_OK };
 
     if (m->roll.problem == NULL && !m->roll.proxies) {
-        SL_TRY(tally_stored_files_and_clips(s, &section.clips, err));
+        SL_TRY(tally_stored_report(s, &section.clips, err));
         section.facts = &s->stored.facts;
         /* The stored number of clips is 0 if the type of card was not recognised. */
         if (section.facts->clips > 0)

@@ -81,7 +81,7 @@ static sl_rc get_optional_count(const struct sl_json *object, const char *key, i
 
 /* ---- parsing the first line of a stored JSON report: facts about the roll ---- */
 
-static sl_rc parse_keepers_and_remarks(struct report_stored *s, struct sl_err *err)
+static sl_rc parse_header_lists(struct report_stored *s, struct sl_err *err)
 {
     const struct sl_json *list = NULL, *keeper = NULL;
     struct sl_view text = { 0 };
@@ -100,7 +100,7 @@ static sl_rc parse_keepers_and_remarks(struct report_stored *s, struct sl_err *e
     return SL_OK;
 }
 
-sl_rc report_stored_rewind_and_parse_facts(struct report_stored *s, struct sl_err *err)
+sl_rc report_stored_start_reading(struct report_stored *s, struct sl_err *err)
 {
     struct sl_report_facts *f = &s->facts;
     struct sl_view line = { 0 };
@@ -131,7 +131,7 @@ sl_rc report_stored_rewind_and_parse_facts(struct report_stored *s, struct sl_er
     SL_TRY(get_optional_count(s->header, "bytes", COUNT_MAX, &f->bytes, err));
     SL_TRY(get_optional_count(s->header, "need", SL_KEEPERS_MAX, &need, err));
     f->need = (unsigned)need;
-    return parse_keepers_and_remarks(s, err);
+    return parse_header_lists(s, err);
 }
 
 /* ---- parsing the lines of a stored JSON report that each describe a file or folder ---- */
@@ -157,7 +157,7 @@ static sl_rc parse_clip_metadata(struct report_stored *s, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc parse_file_or_folder(struct report_stored *s, struct sl_err *err)
+static sl_rc parse_item(struct report_stored *s, struct sl_err *err)
 {
     struct sl_report_item *item = &s->item;
     const struct sl_json *mtime = NULL;
@@ -199,7 +199,7 @@ sl_rc report_stored_next_item(struct report_stored *s, bool *end, struct sl_err 
         line.len--;
     sl_json_free(SL_TAKE(s->entry));
     SL_TRY(sl_json_parse(line, &s->entry, err));
-    return parse_file_or_folder(s, err);
+    return parse_item(s, err);
 }
 
 sl_rc report_stored_read_thumbnail(struct report_stored *s, struct sl_view *ret, struct sl_err *err)

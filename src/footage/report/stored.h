@@ -30,7 +30,7 @@ struct report_stored { /* to start, set both pagers and zero the rest */
 };
 
 /* Goes to the beginning, and fills in `facts`. */
-sl_rc report_stored_rewind_and_parse_facts(struct report_stored *s, struct sl_err *err);
+sl_rc report_stored_start_reading(struct report_stored *s, struct sl_err *err);
 /* Fills in `item`, or sets *end. */
 sl_rc report_stored_next_item(struct report_stored *s, bool *end, struct sl_err *err);
 /* Returns the picture of `item`. */

@@ -70,7 +70,7 @@ static void put_little_endian(struct report_writer *w, uint32_t number, size_t b
     report_put_bytes(w, (struct sl_view){ encoded, bytes });
 }
 
-static void put_crc_and_sizes(struct report_writer *w, const struct zip_entry *f)
+static void put_content_fields(struct report_writer *w, const struct zip_entry *f)
 {
     put_little_endian(w, f->crc, 4);
     put_little_endian(w, f->compressed, 4);
@@ -85,7 +85,7 @@ static void put_common_header_fields(struct report_writer *w, const struct zip_e
     put_little_endian(w, Z_DEFLATED, 2);
     put_little_endian(w, 0, 2); /* The modification time is always midnight. */
     put_little_endian(w, DOS_EPOCH_DATE, 2);
-    put_crc_and_sizes(w, f);
+    put_content_fields(w, f);
     put_little_endian(w, (uint32_t)strlen(f->name), 2);
     put_little_endian(w, 0, 2); /* The entry has no extra field. */
 }
@@ -106,8 +106,8 @@ static sl_rc flush_zip_metadata_to_sink(struct report_zip *z, const struct repor
 
 /* ---- compressing files ---- */
 
-static sl_rc compress_and_write(struct report_zip *z, struct sl_view text, int flush_mode,
-                                struct sl_err *err)
+static sl_rc write_compressed(struct report_zip *z, struct sl_view text, int flush_mode,
+                              struct sl_err *err)
 {
     struct zip_entry *f = &z->files[z->count - 1];
     uint8_t out[16u << 10];
@@ -132,10 +132,10 @@ static sl_rc finish_current_file(struct report_zip *z, struct sl_err *err)
 
     if (z->count == 0)
         return SL_OK;
-    SL_TRY(compress_and_write(z, (struct sl_view){ 0 }, Z_FINISH, err));
+    SL_TRY(write_compressed(z, (struct sl_view){ 0 }, Z_FINISH, err));
     (void)deflateReset(&z->deflater);
     report_put_raw(&w, "PK\x07\x08");
-    put_crc_and_sizes(&w, &z->files[z->count - 1]);
+    put_content_fields(&w, &z->files[z->count - 1]);
     return flush_zip_metadata_to_sink(z, &w);
 }
 
@@ -162,7 +162,7 @@ sl_rc report_zip_put(struct report_zip *z, struct sl_view text, struct sl_err *e
         return sl_fail(err, SL_E_USAGE, _("the report is too long for a spreadsheet (xlsx) file"));
     f->crc = (uint32_t)crc32_z(f->crc, text.at, text.len);
     f->bytes += (uint32_t)text.len;
-    return compress_and_write(z, text, Z_NO_FLUSH, err);
+    return write_compressed(z, text, Z_NO_FLUSH, err);
 }
 
 sl_rc report_zip_end(struct report_zip *z, struct sl_err *err)

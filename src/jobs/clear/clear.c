@@ -73,7 +73,7 @@ static sl_rc build_delete_list_if_unchanged(struct clear_state *c, struct sl_err
             break;
         SL_TRY(add_to_delete_list(c, &item, err));
     }
-    sl_card_walk_get_hash_and_totals(walk, hash, NULL);
+    sl_card_walk_get_summary(walk, hash, NULL);
     return memcmp(hash, c->approved->listing_hash, sizeof hash) == 0
                ? SL_OK
                : sl_clear_fail_card_changed(err);

@@ -31,7 +31,7 @@ struct sl_clear_snapshot {       /* a snapshot of a card */
     struct sl_clear_facts facts; /* only the facts about the card and its device */
     uint64_t medium;             /* from os->medium() */
     uint64_t bytes;              /* capacity */
-    /* hash of names, sizes and times, from sl_card_walk_get_hash_and_totals() */
+    /* hash of names, sizes and times, from sl_card_walk_get_summary() */
     uint8_t listing_hash[SL_SHA256_BYTES];
     char device[64]; /* "/dev/sdb1" */
     struct sl_camera_report camera;

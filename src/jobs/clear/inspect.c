@@ -107,7 +107,7 @@ static void update_clear_facts_from_item(struct card_scan *scan, const struct sl
 
     if (strcmp(item->path, ".") == 0)
         return;
-    sl_camera_scan_classify_and_count_item(scan->camera_scan, item);
+    sl_camera_scan_add_item(scan->camera_scan, item);
     f->whole_card &=
         !item->listing_failed && (item->type == SL_CARD_FILE || item->type == SL_CARD_FOLDER ||
                                   item->type == SL_CARD_FILLER);
@@ -163,7 +163,7 @@ static sl_rc collect_card_file_facts(struct card_scan *scan, struct sl_clear_sna
         if (more)
             update_clear_facts_from_item(scan, &item);
     }
-    sl_card_walk_get_hash_and_totals(walk, ret->listing_hash, &totals);
+    sl_card_walk_get_summary(walk, ret->listing_hash, &totals);
     scan->facts->marked = totals.fillers > 0;
     decide_if_card_is_from_camera(scan, ret);
     if (scan->args->os->space(scan->args->os->self, sl_card_fd(scan->card), &space) != 0)

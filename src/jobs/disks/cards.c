@@ -113,14 +113,14 @@ static sl_rc detect_camera_from_file_names(struct sl *sl, struct sl_card *card,
     sl_card_walk_skip_denied(walk);
     SL_TRY(sl_card_walk_next(walk, &item, &more, err));
     while (more) {
-        sl_camera_scan_classify_and_count_item(scan->camera_scan, &item);
+        sl_camera_scan_add_item(scan->camera_scan, &item);
         sl_notices_add_item(scan->notices, card, &item);
         if (item.type == SL_CARD_FILE && !item.is_os_file && !item.is_mhl &&
             item.stamp.mtime_s > scan->newest_s)
             scan->newest_s = item.stamp.mtime_s;
         if (++items == CLIP_SEARCH_ITEMS_MAX) {
             sl_camera_make_report(scan->camera_scan, &scan->report);
-            sl_card_walk_get_hash_and_totals(walk, NULL, &scan->totals);
+            sl_card_walk_get_summary(walk, NULL, &scan->totals);
             if (scan->report.clips == 0)
                 return SL_OK;
         }
@@ -128,7 +128,7 @@ static sl_rc detect_camera_from_file_names(struct sl *sl, struct sl_card *card,
         SL_TRY(sl_card_walk_next(walk, &item, &more, err));
     }
     sl_camera_make_report(scan->camera_scan, &scan->report);
-    sl_card_walk_get_hash_and_totals(walk, NULL, &scan->totals);
+    sl_card_walk_get_summary(walk, NULL, &scan->totals);
     return SL_OK;
 }
 

@@ -115,7 +115,7 @@ static sl_rc enter_folder_in_mhl_check(struct verifier *v, const struct sl_card_
     if (v->adder != NULL)
         SL_TRY(sl_mhl_generation_commit_finished(v->adder, sl_card_item_path(item), err));
     SL_TRY(sl_mhl_check_enter_folder(v->check, sl_card_item_path(item), err));
-    return v->adder != NULL ? sl_mhl_generation_begin_or_add_folder(v->adder, item, err) : SL_OK;
+    return v->adder != NULL ? sl_mhl_generation_enter_folder(v->adder, item, err) : SL_OK;
 }
 
 static sl_rc verify_file_against_mhl(struct verifier *v, const struct sl_card_item *item,
@@ -187,7 +187,7 @@ static sl_rc verify_all_items_against_mhl(struct verifier *v, struct sl_err *err
     sl_log_progress(v->sl, &v->progress);
     if (v->adder != NULL)
         SL_TRY(sl_mhl_generation_commit_all(v->adder, err));
-    return sl_mhl_check_end_and_report_missing(v->check, err);
+    return sl_mhl_check_finish(v->check, err);
 }
 
 /* `complete` means that every file was checked. An incomplete check is never reported as a

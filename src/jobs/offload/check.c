@@ -233,7 +233,7 @@ sl_rc sl_offload_verify_pack_stage(void *ctx, void *item, struct sl_pipeline *pi
                            buffer->pack->header.number);
         sl_pack_wipe_key(buffer->pack);
         if (*second != NULL)
-            sl_second_read_close_file_and_wipe(*second);
+            sl_second_read_wipe(*second);
         /* Leave no footage on the stack while this thread waits for the next pack. */
         sl_wipe_stack_deep();
     }

@@ -418,7 +418,7 @@ sl_rc sl_offload_mhl_finish(struct offload *o, struct sl_err *err)
     if (mhl->check == NULL)
         return SL_OK;
     if (is_mhl_check_active(mhl))
-        SL_TRY(sl_mhl_check_end_and_report_missing(mhl->check, err));
+        SL_TRY(sl_mhl_check_finish(mhl->check, err));
     excuse_or_report_camera_indexes(mhl);
     mhl->counts = *sl_mhl_check_get_counts(mhl->check);
     return SL_OK;

@@ -419,7 +419,7 @@ static void pass_item_to_scanners(void *ctx, const struct sl_card_item *item)
 
     if (item->type == SL_CARD_DENIED)
         warn_permission_denied(s->o, item);
-    sl_camera_scan_classify_and_count_item(s->camera_scan, item);
+    sl_camera_scan_add_item(s->camera_scan, item);
     /* Proxy clips and listed files have other names than they have on the disk. */
     if (s->o->args->proxy_run == NULL && s->o->args->listed_files == NULL)
         sl_notices_add_item(&s->o->notices, s->o->card, item);

@@ -186,7 +186,7 @@ static sl_rc add_file_or_folder_to_report(struct offload *o, const struct item_r
     }
     if (!record->is_folder && o->args->mhl.c4)
         sl_mhl_format_digest(SL_HASH_C4, record->c4, c4);
-    return sl_report_add_file_or_folder(o->reports.report, &item, err);
+    return sl_report_add_item(o->reports.report, &item, err);
 }
 
 sl_rc sl_reports_add_item(struct offload *o, const struct sl_content_digest *d, struct sl_err *err)

@@ -304,7 +304,7 @@ static sl_rc try_to_resume(struct offload *o, const struct saved_run *saved, boo
             err);
     SL_TRY(sl_second_read_new(o->card, &o->second_reads[CHECK_WORKERS], err));
     SL_TRY(reread_and_compare_sent_parts(o, resuming, &parser_changed, err));
-    sl_second_read_close_file_and_wipe(o->second_reads[CHECK_WORKERS]);
+    sl_second_read_wipe(o->second_reads[CHECK_WORKERS]);
     if (parser_changed)
         return warn_and_reset_card_reader(
             o,

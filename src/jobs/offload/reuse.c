@@ -222,7 +222,7 @@ sl_rc sl_offload_verify_and_count_reused_file(struct offload *o, const struct sl
               "  do not format the card; try another reader or computer"),
             sl_message_escape(sl_card_item_path(r->item), shown, sizeof shown));
     }
-    sl_second_read_close_file_and_wipe(o->second_reads[CHECK_WORKERS]);
+    sl_second_read_wipe(o->second_reads[CHECK_WORKERS]);
     r->reused_file = NULL;
     r->reused_files++;
     sl_offload_count_reused_bytes(o, 0, true);

@@ -188,8 +188,8 @@ sl_rc sl_thumbnails_new(const struct sl_offload_args *args, struct sl_card *card
     SL_TRY(sl_mutex_new(&thumbs->mutex, err));
     SL_TRY(sl_proxy_scan_new(&thumbs->scan, err));
     /* FFmpeg alone takes more memory than --low-memory allows. */
-    sl_proxy_scan_include_audio_and_limit(
-        thumbs->scan, args->low_memory && !args->report.all_clips ? 0 : CLIPS_MAX);
+    sl_proxy_scan_include_audio(thumbs->scan,
+                                args->low_memory && !args->report.all_clips ? 0 : CLIPS_MAX);
     *ret = SL_TAKE(thumbs);
     return SL_OK;
 }

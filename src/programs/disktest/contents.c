@@ -64,7 +64,7 @@ static sl_rc detect_footage_and_largest_file(struct sl *sl, struct sl_disktest_c
     sl_card_walk_skip_denied(walk);
     SL_TRY(sl_card_walk_next(walk, &item, &more, err));
     for (unsigned seen = 0; more && seen < ITEMS_MAX; seen++) {
-        sl_camera_scan_classify_and_count_item(camera, &item);
+        sl_camera_scan_add_item(camera, &item);
         has_files |= item.type != SL_CARD_FOLDER && !item.is_os_file;
         if (item.stamp.size > contents->largest_bytes) {
             contents->largest_bytes = item.stamp.size;
@@ -79,7 +79,7 @@ static sl_rc detect_footage_and_largest_file(struct sl *sl, struct sl_disktest_c
     /* Used space that belongs to no file may be a clip that the camera did not finish, so such a
      * disk does not count as empty. */
     struct sl_card_totals totals;
-    sl_card_walk_get_hash_and_totals(walk, NULL, &totals);
+    sl_card_walk_get_summary(walk, NULL, &totals);
     contents->empty =
         !more && !has_files && sl_card_find_unread_data(card, &totals).kind == SL_UNREAD_NONE;
     return SL_OK;
