@@ -41,9 +41,8 @@ static const char *load_vault_and_share(const struct decrypted_invitation *invit
         rc = sl_invitation_check_lockers(vault, &current_trustee.quorum, NULL);
     if (rc != SL_OK)
         return rc == SL_E_SYSTEM ? "memory" : "bad-invitation";
-    rc =
-        sl_invitation_parse_and_verify_share(&invitation->fields, &invitation->setup,
-                                             &current_trustee.quorum, &current_trustee.share, NULL);
+    rc = sl_invitation_verified_share(&invitation->fields, &invitation->setup,
+                                      &current_trustee.quorum, &current_trustee.share, NULL);
     return rc == SL_OK ? NULL : rc == SL_E_SYSTEM ? "memory" : "bad-share";
 }
 

@@ -211,7 +211,7 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
         SL_TRY(take_repair_lock(&prod, &lock, err));
         SL_TRY(update_returning_disks(sl, job, &prod, err));
     }
-    /* Do not use sl_production_load_and_sync_journal() here: it copies entries between keepers
+    /* Do not use sl_production_load_journal() here: it copies entries between keepers
      * without comparing their copies first. */
     SL_TRY(
         sl_production_load_journal_with_timeout(sl, &prod, false, SL_TIMEOUT_INTERACTIVE, &j, err));

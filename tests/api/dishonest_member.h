@@ -67,8 +67,7 @@ static inline void inside_say(struct inside *in, const struct sl_entry_content *
 {
     SL_AUTO_FREE(journal) *j = NULL;
 
-    inside_must(in, sl_production_load_and_sync_journal(in->sl, &in->o, false, &j, &in->err),
-                "journal");
+    inside_must(in, sl_production_load_journal(in->sl, &in->o, false, &j, &in->err), "journal");
     inside_must(in, sl_entries_publish(in->sl, &in->o, j, says, 1, &in->err), "saying");
 }
 
@@ -172,8 +171,7 @@ static inline unsigned inside_count(struct inside *in, uint32_t kind)
     SL_AUTO_FREE(journal) *j = NULL;
     unsigned count = 0;
 
-    inside_must(in, sl_production_load_and_sync_journal(in->sl, &in->o, false, &j, &in->err),
-                "journal");
+    inside_must(in, sl_production_load_journal(in->sl, &in->o, false, &j, &in->err), "journal");
     for (size_t i = 0; i < j->entry_count; i++)
         count += sl_journal_entry_at(j, i).kind == kind &&
                          sl_journal_entry_at(j, i).trust == SL_TRUST_YES
@@ -218,8 +216,8 @@ static inline void letter_open(struct letter *l, struct inside *maker, const cha
     inside_must(maker, sl_home_identity_load(h, &none, NULL, &person, &maker->err), "person");
     sl_age_identity_to_recipient(person, &l->to);
     inside_must(maker,
-                sl_file_read_and_decrypt(maker->sl, team_paper(maker->c, who, "invite"), &received,
-                                         person, SL_INVITATION_MAX, &l->plain, &maker->err),
+                sl_file_read_encrypted(maker->sl, team_paper(maker->c, who, "invite"), &received,
+                                       person, SL_INVITATION_MAX, &l->plain, &maker->err),
                 "invitation");
     inside_must(
         maker, sl_invitation_read(sl_secret_expose(l->plain), &l->in, &l->setup_entry, &maker->err),

@@ -101,8 +101,8 @@ static void plant(struct scene *s, const char *who, const struct sl_testimony_fi
 
     inside_enter(&in, &s->c, who);
     inside_must(&in,
-                sl_testimony_encrypt_and_send_entry(in.sl, &in.o, NULL, inside_locker(&in, "sound"),
-                                                    words, count, sl_view_of(FORGED_TEXT), &in.err),
+                sl_testimony_submit_entry(in.sl, &in.o, NULL, inside_locker(&in, "sound"), words,
+                                          count, sl_view_of(FORGED_TEXT), &in.err),
                 "planting");
     inside_leave(&in);
 }

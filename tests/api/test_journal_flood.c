@@ -65,8 +65,7 @@ static void begin(struct team *c, const char *who, uint16_t wait_days)
     team_whole(c, 2, 3);
     team_must(c, make_voice(c, "maker", NULL, &got), "a voice");
     inside_enter(&in, c, who);
-    inside_must(&in, sl_production_load_and_sync_journal(in.sl, &in.o, false, &j, &in.err),
-                "journal");
+    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     ask(&in, j, wait_days);
     sl_journal_free(SL_TAKE(j));
     inside_leave(&in);
@@ -99,8 +98,7 @@ static uint32_t signers(struct team *c)
     struct inside in;
 
     inside_enter(&in, c, RESTORED);
-    inside_must(&in, sl_production_load_and_sync_journal(in.sl, &in.o, false, &j, &in.err),
-                "journal");
+    inside_must(&in, sl_production_load_journal(in.sl, &in.o, false, &j, &in.err), "journal");
     inside_must(&in, sl_signers_load_newest_available(in.sl, &in.o, j, &m, &in.err), "the voice");
     CHECK_EQ(sl_signers_collect_signatures(j, &m.quorum, &m.parsed, THE_FILM, &s, NULL), SL_OK);
     sl_signers_state_clear(&m);
@@ -184,8 +182,7 @@ static void flood_waits(struct team *c)
         sl_sign_get_public_key(&keys[i], key);
         CHECK_EQ(sl_entry_writer_add_author(b, key, SL_ROLE_MEMBER, alias, NULL), SL_OK);
     }
-    CHECK(sl_entry_writer_end_and_spool(b, NULL) == SL_OK &&
-          sl_entry_writer_send(b, NULL) == SL_OK);
+    CHECK(sl_entry_writer_commit(b, NULL) == SL_OK && sl_entry_writer_send(b, NULL) == SL_OK);
     sl_entry_writer_free(SL_TAKE(b));
     for (unsigned i = 0; i < PUPPETS; i++) {
         sl_secret_free(in.o.vault->sign_key.bytes);

@@ -52,8 +52,7 @@ static const char *forge(const char *from, enum sl_mail_kind kind, const char *w
 
     inside_enter(&in, &team, who);
     inside_must(&in,
-                sl_mail_file_decrypt_and_verify(in.sl, world_path(&team.w, from), in.o.vault, kind,
-                                                &m, &in.err),
+                sl_mail_file_load(in.sl, world_path(&team.w, from), in.o.vault, kind, &m, &in.err),
                 "read");
     inside_must(&in, sl_mail_writer_begin(&w, &m.header, &in.err), "begin");
     for (size_t i = 0; i < m.count; i++) {
@@ -271,8 +270,8 @@ static void a_file__with_a_wrong_signature_or_from_a_stranger_is_refused(void)
     const char *path = new_file();
 
     inside_enter(&in, &team, "t3");
-    CHECK_EQ(sl_mail_file_decrypt_and_verify(in.sl, world_path(&team.w, "journal"), in.o.vault,
-                                             SL_MAIL_JOURNAL, &m, &in.err),
+    CHECK_EQ(sl_mail_file_load(in.sl, world_path(&team.w, "journal"), in.o.vault, SL_MAIL_JOURNAL,
+                               &m, &in.err),
              SL_OK);
     sl_secret_free(in.o.vault->sign_key.bytes);
     inside_must(&in, sl_sign_key_new(&in.o.vault->sign_key, &in.err), "key");

@@ -19,11 +19,11 @@ static void name(struct team *c, const struct sl_sign_key *key, const char *alia
 
     sl_sign_get_public_key(key, public);
     inside_enter(&m, c, "maker");
-    inside_must(&m, sl_production_load_and_sync_journal(m.sl, &m.o, false, &j, &m.err), "journal");
+    inside_must(&m, sl_production_load_journal(m.sl, &m.o, false, &j, &m.err), "journal");
     inside_must(&m, sl_entry_writer_open(m.sl, m.o.home, m.o.vault, j, false, &b, &m.err),
                 "session");
     inside_must(&m, sl_entry_writer_add_author(b, public, SL_ROLE_MEMBER, alias, &m.err), "author");
-    inside_must(&m, sl_entry_writer_end_and_spool(b, &m.err), "close");
+    inside_must(&m, sl_entry_writer_commit(b, &m.err), "close");
     inside_must(&m, sl_entry_writer_send(b, &m.err), "send");
     inside_leave(&m);
 }

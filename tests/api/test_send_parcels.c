@@ -146,7 +146,7 @@ static size_t plan_invented_roll(struct sl *sl, const struct world *w, uint64_t 
     SL_AUTO_CLEAR(parcels_sent) sent = { 0 };
     SL_AUTO_CLEAR(packing) run = { 0 };
 
-    world_must(sl_packing_open_production_and_record(sl, &job, &sent, &run, NULL) == SL_OK, "open");
+    world_must(sl_packing_open(sl, &job, &sent, &run, NULL) == SL_OK, "open");
     kind = *run.source->kind;
     kind.get_pack_id = get_invented_id;
     kind.count_unknown_packs = NULL;
@@ -154,7 +154,7 @@ static size_t plan_invented_roll(struct sl *sl, const struct world *w, uint64_t 
     run.source->rolls[0].packs = packs;
     world_must(sl_packing_index_packs(&run, NULL) == SL_OK &&
                    sl_packing_open_output_folder(&run, NULL) == SL_OK &&
-                   sl_packing_scan_and_tidy_output_folder(&run, NULL) == SL_OK &&
+                   sl_packing_prepare_output_folder(&run, NULL) == SL_OK &&
                    sl_packing_plan_parcels_to_write(&run, NULL) == SL_OK,
                "plan");
     CHECK(sent.left_bytes == 0 && run.rolls[0].waiting.at[0] == 0);

@@ -519,9 +519,8 @@ static void plant(struct world *w, const struct sl_testimony_field *words, size_
     struct sl_production o = { 0 };
 
     CHECK_EQ(sl_production_open(sl, &at, &o, &w->err), SL_OK);
-    CHECK_EQ(sl_testimony_encrypt_and_send_entry(sl, &o, NULL,
-                                                 sl_vault_find_locker(o.vault, "sound"), words,
-                                                 count, sl_view_of(text), &w->err),
+    CHECK_EQ(sl_testimony_submit_entry(sl, &o, NULL, sl_vault_find_locker(o.vault, "sound"), words,
+                                       count, sl_view_of(text), &w->err),
              SL_OK);
     sl_production_clear(&o);
     sl_end(sl);

@@ -231,10 +231,10 @@ static void round__continues_in_a_later_load_and_visits_each_entry_once(void)
         packs_read(&w.p);
         const struct sl_audit_args in = packs_in(&w.p);
         memset(&c, 0, sizeof c);
-        CHECK_EQ(sl_audit_init_and_connect(&c, &in, NULL), SL_OK);
+        CHECK_EQ(sl_audit_start(&c, &in, NULL), SL_OK);
         CHECK_EQ(sl_entry_round_verify(&c, &round, NULL), SL_OK);
         CHECK(round.bytes > 0 && round.bytes <= round.budget);
-        sl_audit_save_findings_and_release(&c);
+        sl_audit_finish(&c);
     }
     CHECK_EQ(v.count, OTHERS + OF_ROLL);
     CHECK_EQ(runs, (OTHERS + OF_ROLL + 1) / 2);

@@ -27,8 +27,7 @@ static inline void check_parse(struct sl_view file)
     struct sl_err err = { 0 };
     const char *format = NULL;
     bool reported = false;
-    sl_rc rc =
-        sl_cut_parse_and_report_media(&xml, file, "cut", check_media, &reported, &format, &err);
+    sl_rc rc = sl_cut_list_media(&xml, file, "cut", check_media, &reported, &format, &err);
 
     if ((reported && format == NULL) || (rc != SL_OK && strncmp(err.kind, "cut-", 4) != 0))
         abort();

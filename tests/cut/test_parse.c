@@ -44,8 +44,8 @@ static bool bytes_give(const void *file, size_t len, const char *want)
     struct sl_err err = { 0 };
     const char *format = NULL;
 
-    if (sl_cut_parse_and_report_media(&xml, (struct sl_view){ file, len }, "cut", describe, have,
-                                      &format, &err) != SL_OK)
+    if (sl_cut_list_media(&xml, (struct sl_view){ file, len }, "cut", describe, have, &format,
+                          &err) != SL_OK)
         format = err.kind;
     (void)snprintf(have + strlen(have), sizeof have - strlen(have), "%s",
                    format != NULL ? format : "scan");

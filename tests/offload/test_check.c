@@ -153,7 +153,7 @@ static sl_rc count(void *job, void *item, struct sl_pipeline *line, struct sl_er
 static sl_rc run(struct scene *s, struct sl_err *err)
 {
     static const struct sl_pipeline_stage stages[] = {
-        { feed, 1, 0 },  { sl_offload_encrypt_and_shard_stage, 1, 1 },
+        { feed, 1, 0 },  { sl_offload_encrypt_stage, 1, 1 },
         { alter, 1, 1 }, { sl_offload_verify_pack_stage, 1, 1 },
         { count, 1, 9 },
     };

@@ -20,7 +20,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         const size_t end =
             parcel->roll == SL_PARCEL_RECORD_NO_ROLL ? record.entry_count : record.pack_count;
         for (uint32_t position = 0; position < parcel->items; position++)
-            if (sl_parcel_record_pack_or_entry_at(&record, parcel, position) >= end)
+            if (sl_parcel_record_item_at(&record, parcel, position) >= end)
                 abort();
     }
     if (sl_parcel_record_encode(&record, &encoded, NULL) != SL_OK ||

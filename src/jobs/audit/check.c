@@ -131,8 +131,8 @@ static void count_entry_result(struct audit *audit, size_t i, const struct sl_jo
     }
 }
 
-static sl_rc verify_and_count_entry_copies(struct audit *audit, const struct sl_table *entries,
-                                           struct sl_err *err)
+static sl_rc verify_needed_entries(struct audit *audit, const struct sl_table *entries,
+                                   struct sl_err *err)
 {
     audit->entry_found = sl_table_new_numbers(audit->args->journal->pager);
     sl_rc rc = sl_table_grow_to_row_count(&audit->entry_found, entries->count, err);
@@ -178,8 +178,8 @@ static void init_check_result_from_roll(const struct audit *audit, const struct 
 
 /* A keeper is verified only if every shard and every entry of the roll was verified there. That
  * includes packs that could not be rebuilt, and so could not be compared. */
-static void decide_and_record_verified_keepers(struct audit *audit, const struct sl_roll *roll,
-                                               struct sl_checked *ret)
+static void record_verified_keepers(struct audit *audit, const struct sl_roll *roll,
+                                    struct sl_checked *ret)
 {
     for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
         struct sl_check_keeper *k = &ret->keepers[i];
@@ -244,8 +244,8 @@ static void save_roll_results_in_ledger(const struct audit *audit, const struct 
                                           roll->last_part_hash, &update, true);
 }
 
-sl_rc sl_audit_verify_roll_and_decide(struct audit *audit, const struct sl_roll *roll,
-                                      struct sl_checked *ret, struct sl_err *err)
+sl_rc sl_audit_assess_roll(struct audit *audit, const struct sl_roll *roll, struct sl_checked *ret,
+                           struct sl_err *err)
 {
     struct sl_pager *pager = audit->args->journal->pager;
     struct needed_entries needed = { sl_table_new_numbers(pager), sl_table_new_numbers(pager) };
@@ -262,7 +262,7 @@ sl_rc sl_audit_verify_roll_and_decide(struct audit *audit, const struct sl_roll 
     /* Verify the roll's entries at every keeper. */
     sl_rc rc = list_needed_entries(audit->args->journal, roll, &needed, err);
     if (rc == SL_OK)
-        rc = verify_and_count_entry_copies(audit, &needed.entries, err);
+        rc = verify_needed_entries(audit, &needed.entries, err);
     sl_table_clear(&needed.sessions);
     sl_table_clear(&needed.entries);
     SL_TRY(rc);
@@ -275,7 +275,7 @@ sl_rc sl_audit_verify_roll_and_decide(struct audit *audit, const struct sl_roll 
         save_roll_results_in_ledger(audit, roll);
     }
     audit->on_card = sl_audit_keepers_located_on_card(audit, roll);
-    decide_and_record_verified_keepers(audit, roll, ret);
+    record_verified_keepers(audit, roll, ret);
     if (does_refusal_explain_unread_data(ret, audit->args->vault->need))
         ret->unbuilt = ret->lost = 0;
 
@@ -295,9 +295,8 @@ sl_rc sl_audit_verify_roll_and_decide(struct audit *audit, const struct sl_roll 
     return SL_OK;
 }
 
-static sl_rc connect_and_verify_roll(const struct sl_audit_args *args, const struct sl_roll *roll,
-                                     bool uses_past_results, struct sl_checked *ret,
-                                     struct sl_err *err)
+static sl_rc run_roll_audit(const struct sl_audit_args *args, const struct sl_roll *roll,
+                            bool uses_past_results, struct sl_checked *ret, struct sl_err *err)
 {
     struct audit *audit = calloc(1, sizeof *audit);
 
@@ -307,10 +306,10 @@ static sl_rc connect_and_verify_roll(const struct sl_audit_args *args, const str
     audit->process_pack = sl_audit_verify_pack;
     audit->on_pack_done = count_pack_results;
     audit->uses_past_results = uses_past_results;
-    sl_rc rc = sl_audit_init_and_connect(audit, args, err);
+    sl_rc rc = sl_audit_start(audit, args, err);
     if (rc == SL_OK)
-        rc = sl_audit_verify_roll_and_decide(audit, roll, ret, err);
-    sl_audit_save_findings_and_release(audit);
+        rc = sl_audit_assess_roll(audit, roll, ret, err);
+    sl_audit_finish(audit);
     free(audit);
     return rc;
 }
@@ -318,12 +317,12 @@ static sl_rc connect_and_verify_roll(const struct sl_audit_args *args, const str
 sl_rc sl_audit_check_roll(const struct sl_audit_args *args, const struct sl_roll *roll,
                           struct sl_checked *ret, struct sl_err *err)
 {
-    return connect_and_verify_roll(args, roll, false, ret, err);
+    return run_roll_audit(args, roll, false, ret, err);
 }
 
 sl_rc sl_audit_check_using_past_results(const struct sl_audit_args *args,
                                         const struct sl_roll *roll, struct sl_checked *ret,
                                         struct sl_err *err)
 {
-    return connect_and_verify_roll(args, roll, true, ret, err);
+    return run_roll_audit(args, roll, true, ret, err);
 }

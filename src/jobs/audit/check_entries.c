@@ -40,8 +40,8 @@ enum sl_copy_state sl_audit_verify_object(struct audit *audit, struct audit_work
 }
 
 /* A copy that the keeper lists but cannot return is damaged too. */
-static void set_or_clear_entry_damage(const struct sl_journal *j, const struct sl_journal_entry *e,
-                                      size_t keeper_index, enum sl_copy_state state)
+static void update_entry_damage(const struct sl_journal *j, const struct sl_journal_entry *e,
+                                size_t keeper_index, enum sl_copy_state state)
 {
     const bool damaged = state == SL_COPY_ALTERED ||
                          (state == SL_COPY_MISSING && (e->held_by >> keeper_index & 1) != 0 &&
@@ -74,7 +74,7 @@ enum sl_copy_state sl_audit_verify_entry_copy(struct audit *audit, const struct 
     }
     if (!sl_copy_matches(state))
         sl_keep_first_error(&audit->first_error[keeper_index], &cause);
-    set_or_clear_entry_damage(audit->args->journal, e, keeper_index, state);
+    update_entry_damage(audit->args->journal, e, keeper_index, state);
     return state;
 }
 

@@ -28,8 +28,8 @@ static sl_rc flag_sessions_with_trusted_rolls(const struct sl_journal *j, struct
     return sl_journal_io_status(j, err);
 }
 
-static sl_rc count_entry_faults_and_risk(struct audit *audit, void *ctx,
-                                         const struct sl_entry_copies *copies, struct sl_err *err)
+static sl_rc tally_entry_faults(struct audit *audit, void *ctx,
+                                const struct sl_entry_copies *copies, struct sl_err *err)
 {
     struct sl_checked_journal *ret = ctx;
     const unsigned possible_copies =
@@ -63,7 +63,7 @@ static sl_rc verify_non_roll_entries(struct audit *audit, struct sl_checked_jour
     struct sl_entry_round round = { .to = UINT64_MAX,
                                     .budget = UINT64_MAX,
                                     .skipped = &roll_sessions,
-                                    .on_entry = count_entry_faults_and_risk,
+                                    .on_entry = tally_entry_faults,
                                     .ctx = ret };
     bool all_answered = true;
 
@@ -131,10 +131,10 @@ sl_rc sl_audit_check_journal(const struct sl_audit_args *args, struct sl_checked
 
     SL_TRY(sl_check_alloc(audit, err));
     audit->task = "check";
-    sl_rc rc = sl_audit_init_and_connect(audit, args, err);
+    sl_rc rc = sl_audit_start(audit, args, err);
     if (rc == SL_OK)
         rc = verify_non_roll_entries(audit, &found, err);
-    sl_audit_save_findings_and_release(audit);
+    sl_audit_finish(audit);
     free(audit);
     SL_TRY(rc);
     *ret = found;

@@ -53,7 +53,7 @@ struct sl_entry_round {
 bool sl_audit_must_preserve_entry(const struct sl_journal *j, const struct sl_journal_entry *e);
 
 /* Verifies and visits the entries that sl_audit_must_preserve_entry() accepts. `audit` comes from
- * sl_audit_init_and_connect(). A keeper that fails to answer is not asked again in this run. */
+ * sl_audit_start(). A keeper that fails to answer is not asked again in this run. */
 sl_rc sl_entry_round_verify(struct audit *audit, struct sl_entry_round *round, struct sl_err *err);
 
 /* check_entries.c: reads and verifies one keeper's copy, and fills *copy if it is good. Only one

@@ -77,7 +77,7 @@ static bool may_be_unmarked_proxies(const struct sl_roll *roll)
            (roll->verdict_flags & SL_VERDICT_NOTHING_SKIPPED) == 0;
 }
 
-static enum sl_verdict_source classify_as_card_folder_or_proxies(const struct sl_roll *roll)
+static enum sl_verdict_source classify_source(const struct sl_roll *roll)
 {
     if ((roll->qualification_flags & SL_QUALIFIED_PROXIES) != 0 ||
         (may_be_unmarked_proxies(roll) && sl_is_proxy_roll_name(roll->name)))
@@ -170,7 +170,7 @@ void sl_audit_decide_verdict(const struct audit *audit, const struct sl_roll *ro
 {
     if (ret->unbuilt > 0 && is_set_put_away(audit, ret))
         ret->unbuilt = 0;
-    struct sl_verdict_facts f = { .source = classify_as_card_folder_or_proxies(roll),
+    struct sl_verdict_facts f = { .source = classify_source(roll),
                                   .cannot_bypass_cache = audit->args->os->cannot_bypass_cache,
                                   .need = max_shards_needed(audit),
                                   .lost_packs = ret->unbuilt,

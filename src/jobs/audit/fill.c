@@ -50,10 +50,10 @@ static bool keeper_has_valid_shard(struct audit *audit, struct audit_worker *wor
 
 /* Stores the object in worker->shard_buffer at the new keeper, under a name derived from its
  * session's name key. */
-static sl_rc put_and_verify_at_new_keeper(struct audit *audit, struct audit_worker *worker,
-                                          const struct sl_wrapped_key *name_key,
-                                          enum sl_object_kind kind, uint64_t number, uint8_t shard,
-                                          enum sl_copy_state *ret, struct sl_err *err)
+static sl_rc store_at_new_keeper(struct audit *audit, struct audit_worker *worker,
+                                 const struct sl_wrapped_key *name_key, enum sl_object_kind kind,
+                                 uint64_t number, uint8_t shard, enum sl_copy_state *ret,
+                                 struct sl_err *err)
 {
     const struct sl_keeper_info *info = &audit->args->vault->keepers[audit->fill_index];
     const struct sl_view object = { worker->shard_buffer, sl_object_bytes(kind) };
@@ -122,9 +122,9 @@ static sl_rc ensure_shard_at_new_keeper(struct audit *audit, struct audit_worker
         if (check->too_few_shards || check->disputed)
             return SL_OK;
         SL_TRY(sl_audit_rebuild_shard(worker, check, number, worker->shard_buffer, err));
-        return put_and_verify_at_new_keeper(audit, worker, &check->pack.name_key, SL_OBJECT_SHARD,
-                                            check->pack.number, number,
-                                            &check->fetched.results[audit->fill_index].state, err);
+        return store_at_new_keeper(audit, worker, &check->pack.name_key, SL_OBJECT_SHARD,
+                                   check->pack.number, number,
+                                   &check->fetched.results[audit->fill_index].state, err);
     }
     bytes[audit->fill_index] = worker->shard_buffer;
     SL_TRY(
@@ -213,8 +213,8 @@ static sl_rc put_entry_at_new_keeper(struct audit *audit, const struct sl_journa
     if (audit->args->entries_only && is_of_keepers_set(audit, e->session))
         return sl_repair_store_under_free_name(audit, worker, audit->fill_index, &second_name,
                                                &state, err);
-    SL_TRY(put_and_verify_at_new_keeper(audit, worker, &name_key, SL_OBJECT_ENTRY, e->number, 0,
-                                        &state, err));
+    SL_TRY(
+        store_at_new_keeper(audit, worker, &name_key, SL_OBJECT_ENTRY, e->number, 0, &state, err));
     audit->filled->weak += state == SL_COPY_CACHED ? 1 : 0;
     return SL_OK;
 }
@@ -463,13 +463,13 @@ sl_rc sl_audit_fill_keeper(const struct sl_audit_args *args, size_t keeper_index
     audit->filled = ret;
     audit->inventory = inventory;
     audit->not_rebuilt = sl_pack_runs_new(args->journal);
-    sl_rc rc = sl_audit_init_and_connect(audit, args, err);
+    sl_rc rc = sl_audit_start(audit, args, err);
     if (rc == SL_OK)
         rc = copy_all_data_to_new_keeper(audit, err);
     sl_table_clear(&audit->entry_missing);
     sl_pack_runs_clear(&audit->given_up);
     sl_pack_runs_clear(&audit->not_rebuilt);
-    sl_audit_save_findings_and_release(audit);
+    sl_audit_finish(audit);
     free(audit);
     return rc;
 }

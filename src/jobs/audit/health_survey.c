@@ -73,8 +73,8 @@ static uint64_t tally_unreadable_less_given_up(struct grade_counter *c, uint64_t
     return count - left_out;
 }
 
-static void grade_copies_and_add_to_tally(struct grade_counter *c,
-                                          const struct sl_health_copies *copies, uint64_t count)
+static void tally_copies(struct grade_counter *c, const struct sl_health_copies *copies,
+                         uint64_t count)
 {
     const struct sl_health_keepers *k = &c->survey->keepers;
 
@@ -189,7 +189,7 @@ static void grade_pack_run(struct grade_counter *c, struct sl_pack_run run)
     /* The spool is searched pack by pack, and matters only if there are too few copies. */
     if (gaps == 0 && !damage && !dispute &&
         (!may_be_spooled || sl_health_grade_copies(&s->keepers, &copies).level == SL_HEALTH_GOOD)) {
-        grade_copies_and_add_to_tally(c, &copies, run.count);
+        tally_copies(c, &copies, run.count);
         return;
     }
     for (; item.number - run.first < run.count; item.number++) {
@@ -203,7 +203,7 @@ static void grade_pack_run(struct grade_counter *c, struct sl_pack_run run)
         copies.disputed = dispute && sl_findings_has_disputed_pack(f, item, 1);
         copies.forged = sl_findings_affected_keepers(f, SL_FOUND_FORGED_SHARD, item) &
                         (copies.disputed ? UINT32_MAX : s->keepers.lost);
-        grade_copies_and_add_to_tally(c, &copies, 1);
+        tally_copies(c, &copies, 1);
     }
 }
 
@@ -243,7 +243,7 @@ static void grade_session_entries(struct grade_counter *c, size_t index)
         copies.has_other_source = (copies.listed & ~copies.damaged) == 0 &&
                                   (misplaced != 0 || sl_remembered_has_entry(j, &e));
         copies.disputed = sl_findings_is_entry_disputed(j->findings, item);
-        grade_copies_and_add_to_tally(c, &copies, 1);
+        tally_copies(c, &copies, 1);
     }
 }
 
@@ -291,7 +291,7 @@ static sl_rc grade_roll(struct grade_counter *c, const struct sl_roll *roll, str
     for (size_t i = 0; i < packs.at.count; i++)
         grade_pack_run(c, sl_pack_run_at(&packs, i));
     if (packs.lost > 0)
-        grade_copies_and_add_to_tally(c, &lost_part, 1);
+        tally_copies(c, &lost_part, 1);
     for (size_t i = 0; i < roll->part_count; i++) {
         const size_t before = session;
         session = sl_journal_roll_part(j, roll, i).session;
@@ -387,7 +387,7 @@ static sl_rc grade_production(struct sl_survey *s, uint32_t assumed, struct summ
             grade_session_entries(&c, i);
     /* A full disk does not get the entries of later sets. */
     c.given_up = s->omits_later_sets ? UINT64_MAX : c.given_up;
-    grade_copies_and_add_to_tally(&c, &missing, j->missing);
+    tally_copies(&c, &missing, j->missing);
     add_roll_grades_to_summary(sum, &c, SIZE_MAX);
     s->unreadable_entries = c.unreadable;
     s->lost_entries = c.lost;
@@ -483,7 +483,7 @@ static void load_keeper_states_for_grading(struct sl_survey *s)
 }
 
 /* A home that cannot be written may have no spool, and then has nothing in it. */
-static sl_rc open_spool_and_set_waiting_keepers(struct sl_survey *s, struct sl_err *err)
+static sl_rc find_waiting_keepers(struct sl_survey *s, struct sl_err *err)
 {
     const struct sl_vault *v = s->journal->vault;
 
@@ -566,7 +566,7 @@ sl_rc sl_survey_production_health(struct sl_survey *s, struct sl_health *ret, st
 
     s->detail = (struct sl_health_detail){ .omits_later_sets = s->omits_later_sets };
     load_keeper_states_for_grading(s);
-    SL_TRY(open_spool_and_set_waiting_keepers(s, err));
+    SL_TRY(find_waiting_keepers(s, err));
     SL_TRY(grade_production(s, 0, &sum, err));
     int keeper = sl_health_evaluate(&s->keepers, &sum.worst, sum.min_margin, &h);
     size_t roll = h.level >= SL_HEALTH_WEAK ? sum.worst_roll : SIZE_MAX;

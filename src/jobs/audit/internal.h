@@ -107,12 +107,11 @@ uint32_t sl_audit_keepers_located_on_card(struct audit *audit, const struct sl_r
 
 /* Connects to every keeper once and determines its location. An unreachable keeper is not an
  * error. */
-sl_rc sl_audit_init_and_connect(struct audit *audit, const struct sl_audit_args *args,
-                                struct sl_err *err);
-void sl_audit_save_findings_and_release(struct audit *audit);
+sl_rc sl_audit_start(struct audit *audit, const struct sl_audit_args *args, struct sl_err *err);
+void sl_audit_finish(struct audit *audit);
 /* check.c: fills *ret for one roll, like sl_audit_check_roll(). The caller clears audit->packs. */
-sl_rc sl_audit_verify_roll_and_decide(struct audit *audit, const struct sl_roll *roll,
-                                      struct sl_checked *ret, struct sl_err *err);
+sl_rc sl_audit_assess_roll(struct audit *audit, const struct sl_roll *roll, struct sl_checked *ret,
+                           struct sl_err *err);
 /* Fills audit->packs with the packs of every trusted part, and those that it refers to. */
 sl_rc sl_audit_queue_all_trusted_packs(struct audit *audit, struct sl_err *err);
 /* Runs audit->process_pack on every pack of audit->packs. */

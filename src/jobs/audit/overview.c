@@ -95,8 +95,7 @@ sl_rc sl_audit_summarize_roll(struct sl_audit_overview *overview, const struct s
     if (roll->unplugged && roll->unplugged_disks <= overview->args.vault->need)
         incomplete_keepers |= overview->absent;
     overview->args.incomplete_keepers = incomplete_keepers;
-    const sl_rc rc =
-        sl_audit_verify_roll_and_decide(&overview->audit, roll, &overview->checked, &cause);
+    const sl_rc rc = sl_audit_assess_roll(&overview->audit, roll, &overview->checked, &cause);
     *ret = (struct sl_audit_roll_summary){ .passed = rc == SL_OK };
     ret->kept = ret->passed && overview->checked.verdict.kept;
     ret->declared_disks = ret->passed ? overview->checked.verdict.said_disks : 0;

@@ -29,8 +29,8 @@ sl_rc sl_audit_connect_worker_to_keeper(struct audit *audit, struct audit_worker
     return sl_handle_pool_acquire(audit->pool, keeper_index, &worker->keepers[keeper_index], err);
 }
 
-static sl_rc connect_and_get_keeper_location(void *ctx, size_t keeper_index, unsigned worker_index,
-                                             struct sl_err *err)
+static sl_rc locate_keeper(void *ctx, size_t keeper_index, unsigned worker_index,
+                           struct sl_err *err)
 {
     struct audit *audit = ctx;
 
@@ -45,13 +45,13 @@ static sl_rc connect_and_get_keeper_location(void *ctx, size_t keeper_index, uns
     return SL_OK;
 }
 
-static void connect_and_locate_all_keepers(struct audit *audit)
+static void locate_all_keepers(struct audit *audit)
 {
     const struct sl_connector_query query = { .keepers = UINT32_MAX,
                                               .workers_per_keeper = 1,
                                               .max_threads =
                                                   audit->args->one_thread ? 1 : SL_KEEPERS_MAX,
-                                              .query_keeper = connect_and_get_keeper_location,
+                                              .query_keeper = locate_keeper,
                                               .ctx = audit };
     struct sl_connector_results results;
 
@@ -66,7 +66,7 @@ static void connect_and_locate_all_keepers(struct audit *audit)
 /* Each worker holds the k shards that it fetched, and the shards that it computes from them to
  * verify other keepers in parallel. The rest of the budget is for abandoned fetches that are still
  * running, and for verifications. */
-static void choose_worker_and_buffer_counts(struct audit *audit)
+static void divide_memory_budget(struct audit *audit)
 {
     size_t budget = audit->args->low_memory ? MEMORY_LOW_BYTES : MEMORY_BYTES;
     size_t reserved = sl_handle_pool_estimate_memory(audit->args->vault, SL_FETCH_WORKERS) +
@@ -117,22 +117,21 @@ static void clear_worker(struct audit_worker *worker)
     free(worker->shard_buffer);
 }
 
-sl_rc sl_audit_init_and_connect(struct audit *audit, const struct sl_audit_args *args,
-                                struct sl_err *err)
+sl_rc sl_audit_start(struct audit *audit, const struct sl_audit_args *args, struct sl_err *err)
 {
     audit->args = args;
     if (!audit->uses_past_results)
         sl_journal_shrink_memory(args->journal);
-    choose_worker_and_buffer_counts(audit);
+    divide_memory_budget(audit);
     SL_TRY(init_worker(audit, &audit->workers[0], err));
     SL_TRY(sl_handle_pool_new(args->os, args->vault, SL_TIMEOUT_INTERACTIVE, &audit->pool, err));
     audit->pool->connector.reporter = args->reporter;
-    connect_and_locate_all_keepers(audit);
+    locate_all_keepers(audit);
     sl_connector_set_timeout(&audit->pool->connector, SL_TIMEOUT_TRANSFER);
     return SL_OK;
 }
 
-void sl_audit_save_findings_and_release(struct audit *audit)
+void sl_audit_finish(struct audit *audit)
 {
     if (audit->args != NULL)
         sl_findings_save_or_warn(audit->args->journal->findings);
@@ -182,8 +181,8 @@ static bool shard_needs_comparing(const struct pack_check *check, size_t keeper_
 
 /* A read from a remote keeper bypasses every known cache, so it verifies the shard. A local read
  * may come from memory, so that shard is verified again, like the shards that were not fetched. */
-static sl_rc fetch_and_compare_shards(struct audit *audit, struct audit_worker *worker,
-                                      struct pack_check *check, struct sl_err *err)
+static sl_rc verify_pack_shards(struct audit *audit, struct audit_worker *worker,
+                                struct pack_check *check, struct sl_err *err)
 {
     const uint8_t *bytes[SL_KEEPERS_MAX] = { NULL };
     struct sl_shard_result *results = check->fetched.results;
@@ -269,13 +268,13 @@ sl_rc sl_audit_verify_pack(struct audit *audit, struct audit_worker *worker,
     check->pack.skip |=
         was_disputed ? lost
                      : lost & sl_findings_affected_keepers(findings, SL_FOUND_FORGED_SHARD, pack);
-    SL_TRY(fetch_and_compare_shards(audit, worker, check, err));
+    SL_TRY(verify_pack_shards(audit, worker, check, err));
     /* Compare again without the lost keepers, because `keeper lost` can end a dispute
      * (REPAIR-5). */
     if (check->disputed && (lost & ~check->pack.skip) != 0) {
         check->pack.skip |= lost;
         sl_fetcher_release_shards(audit->fetcher, &check->fetched);
-        SL_TRY(fetch_and_compare_shards(audit, worker, check, err));
+        SL_TRY(verify_pack_shards(audit, worker, check, err));
     }
     check->disputed |= was_disputed && !is_dispute_settled(audit, check, pack);
     sl_findings_set_pack_disputed(findings, pack, check->disputed);
@@ -341,7 +340,7 @@ static sl_rc claim_next_pack(struct audit *audit, struct pack_check *check, bool
 
 /* A missing shard is not recorded as damage, because the keeper's list already shows that it is
  * missing. */
-static void set_or_clear_shard_damage(const struct audit *audit, const struct pack_check *check)
+static void update_shard_damage(const struct audit *audit, const struct pack_check *check)
 {
     const struct sl_item_id pack = sl_item_id_make(check->pack.session.session, check->pack.number);
 
@@ -354,7 +353,7 @@ static void set_or_clear_shard_damage(const struct audit *audit, const struct pa
     }
 }
 
-static void record_and_report_pack_result(struct audit *audit, const struct pack_check *check)
+static void finish_pack(struct audit *audit, const struct pack_check *check)
 {
     struct sl_progress p = { .task = audit->task,
                              .done_bytes = ++audit->packs_done * SL_SHARD_BYTES,
@@ -369,7 +368,7 @@ static void record_and_report_pack_result(struct audit *audit, const struct pack
             audit->first_error[i] = (struct sl_err){ 0 };
         sl_keep_first_error(&audit->first_error[i], error);
     }
-    set_or_clear_shard_damage(audit, check);
+    update_shard_damage(audit, check);
     if (audit->args->reporter->progress != NULL)
         audit->args->reporter->progress(audit->args->reporter->ctx, &p);
     if (audit->on_pack_done != NULL)
@@ -397,7 +396,7 @@ static void run_pack_worker(void *ctx, size_t worker_index)
         sl_fetcher_release_shards(audit->fetcher, &check->fetched);
         sl_mutex_lock(audit->mutex);
         if (rc == SL_OK) {
-            record_and_report_pack_result(audit, check);
+            finish_pack(audit, check);
         } else if (audit->rc == SL_OK) {
             audit->rc = rc;
             audit->cause = cause;
@@ -406,7 +405,7 @@ static void run_pack_worker(void *ctx, size_t worker_index)
     sl_mutex_unlock(audit->mutex);
 }
 
-static sl_rc init_workers_and_fetcher(struct audit *audit, struct sl_err *err)
+static sl_rc prepare_workers(struct audit *audit, struct sl_err *err)
 {
     struct sl_fetcher_args args = { .pool = audit->pool,
                                     .reporter = audit->args->reporter,
@@ -428,7 +427,7 @@ static sl_rc init_workers_and_fetcher(struct audit *audit, struct sl_err *err)
 sl_rc sl_audit_run_workers_on_packs(struct audit *audit, struct sl_err *err)
 {
     if (audit->fetcher == NULL)
-        SL_TRY(init_workers_and_fetcher(audit, err));
+        SL_TRY(prepare_workers(audit, err));
     audit->next_run = 0;
     audit->next_pack = 0;
 

@@ -17,7 +17,7 @@
 #include "journal/unknown_files.h"
 #include "transfer/samples.h"
 
-static void mark_unreachable_or_blocked_keepers(struct repair *r)
+static void mark_unusable_keepers(struct repair *r)
 {
     const struct sl_audit_args *args = r->audit.args;
 
@@ -163,11 +163,11 @@ static void fill_repair_result_totals(const struct repair *r)
     }
 }
 
-static sl_rc repair_and_verify(struct repair *r, struct sl_err *err)
+static sl_rc run_repair(struct repair *r, struct sl_err *err)
 {
-    mark_unreachable_or_blocked_keepers(r);
+    mark_unusable_keepers(r);
     SL_TRY(sl_repair_build_pack_map(r, err));
-    sl_repair_start_or_resume_rounds(r);
+    sl_repair_ensure_rounds(r);
 
     r->audit.task = "rebuild";
     SL_TRY(sl_repair_copy_missing_entries(r, err));
@@ -177,8 +177,8 @@ static sl_rc repair_and_verify(struct repair *r, struct sl_err *err)
     if (r->dry_run) {
         estimate_dry_run_verified_counts(r);
     } else {
-        SL_TRY(sl_repair_verify_and_fix_entries(r, err));
-        const sl_rc rc = sl_repair_verify_and_fix_packs(r, err);
+        SL_TRY(sl_repair_run_entry_phase(r, err));
+        const sl_rc rc = sl_repair_run_pack_phase(r, err);
         if (rc == SL_OK)
             r->unreachable |= sl_samples_reread(r->audit.args->vault, r->active, SL_SAMPLES_ALL,
                                                 true, r->audit.args->reporter);
@@ -224,11 +224,11 @@ sl_rc sl_audit_repair(const struct sl_audit_args *args, const struct sl_repair *
     r->budget = request->limited ? request->budget : UINT64_MAX;
     r->audit.uncached = true;
     warn_of_unknown_files(args);
-    sl_rc rc = sl_audit_init_and_connect(&r->audit, args, err);
+    sl_rc rc = sl_audit_start(&r->audit, args, err);
     if (rc == SL_OK)
-        rc = repair_and_verify(r, err);
+        rc = run_repair(r, err);
     sl_repair_save_progress(r); /* Save the progress even if the run was interrupted. */
-    sl_audit_save_findings_and_release(&r->audit);
+    sl_audit_finish(&r->audit);
     sl_table_clear(&r->map.spans);
     sl_table_clear(&r->map.rows);
     sl_table_clear(&r->entry_read);

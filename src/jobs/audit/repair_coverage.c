@@ -21,9 +21,9 @@ static size_t first_map_row(const struct repair *r, struct sl_pack_run run)
 }
 
 /* If `queue` is not NULL, the packs that this run has not read are appended to it. */
-static sl_rc summarize_packs_and_queue_unread(const struct repair *r, const struct sl_roll *roll,
-                                              struct roll_summary *ret, struct sl_pack_runs *queue,
-                                              struct sl_err *err)
+static sl_rc survey_pack_coverage(const struct repair *r, const struct sl_roll *roll,
+                                  struct roll_summary *ret, struct sl_pack_runs *queue,
+                                  struct sl_err *err)
 {
     SL_AUTO_CLEAR(pack_runs) packs = { 0 };
     uint32_t has_some = 0;
@@ -61,11 +61,11 @@ sl_rc sl_repair_queue_packs_of_unread_rolls(struct repair *r, struct sl_err *err
             sl_repair_reachable_mask(r) & ~(known.read | known.in_round | r->began_packs);
         struct roll_summary summary = { 0 };
         if (unverified != 0)
-            SL_TRY(summarize_packs_and_queue_unread(r, &roll, &summary, NULL, err));
+            SL_TRY(survey_pack_coverage(r, &roll, &summary, NULL, err));
         if ((unverified & summary.complete) == 0 || summary.unread_bytes > r->budget)
             continue;
         r->budget -= summary.unread_bytes;
-        SL_TRY(summarize_packs_and_queue_unread(r, &roll, &summary, &r->audit.packs, err));
+        SL_TRY(survey_pack_coverage(r, &roll, &summary, &r->audit.packs, err));
     }
     /* Rolls can share packs, so remove the duplicates. */
     return sl_pack_runs_sort_and_merge(&r->audit.packs, err);
@@ -81,7 +81,7 @@ sl_rc sl_repair_record_rolls_read_back(const struct repair *r, struct sl_err *er
         struct roll_summary summary;
         if ((sl_repair_reachable_mask(r) & ~known.read) == 0)
             continue;
-        SL_TRY(summarize_packs_and_queue_unread(r, &roll, &summary, NULL, err));
+        SL_TRY(survey_pack_coverage(r, &roll, &summary, NULL, err));
         const uint32_t by_round = known.in_round & sl_repair_reachable_mask(r) & ~r->in_round;
         const struct sl_roll_coverage added = { .read = summary.complete &
                                                         (summary.answered | by_round),

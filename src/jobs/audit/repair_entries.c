@@ -94,7 +94,7 @@ static bool is_entry_unread(void *ctx, const struct sl_journal_entry *e)
 
 /* ---- Copying entries that are known to be missing ---- */
 
-static bool is_entry_missing_or_disputed(void *ctx, const struct sl_journal_entry *e)
+static bool entry_needs_repair(void *ctx, const struct sl_journal_entry *e)
 {
     const struct entry_scan *s = ctx;
 
@@ -105,9 +105,8 @@ static bool is_entry_missing_or_disputed(void *ctx, const struct sl_journal_entr
                                           sl_survey_entry_item_id(s->r->audit.args->journal, e)));
 }
 
-static sl_rc repair_entry_and_save_progress(struct audit *audit, void *ctx,
-                                            const struct sl_entry_copies *copies,
-                                            struct sl_err *err)
+static sl_rc repair_needed_entry(struct audit *audit, void *ctx,
+                                 const struct sl_entry_copies *copies, struct sl_err *err)
 {
     struct entry_scan *s = ctx;
 
@@ -153,9 +152,9 @@ static void tally_keepers_needing_entry(struct repair *r, const struct sl_journa
 sl_rc sl_repair_copy_missing_entries(struct repair *r, struct sl_err *err)
 {
     const struct sl_journal *j = r->audit.args->journal;
-    struct entry_scan s = { .r = r,
-                            .round = { .filter = is_entry_missing_or_disputed,
-                                       .on_entry = repair_entry_and_save_progress } };
+    struct entry_scan s = {
+        .r = r, .round = { .filter = entry_needs_repair, .on_entry = repair_needed_entry }
+    };
 
     r->entry_read = sl_table_new_numbers(j->pager);
     r->entry_needed = sl_table_new_numbers(j->pager);
@@ -176,9 +175,8 @@ sl_rc sl_repair_copy_missing_entries(struct repair *r, struct sl_err *err)
 
 /* ---- Verifying entries in a round ---- */
 
-static sl_rc repair_entry_and_advance_cursors(struct audit *audit, void *ctx,
-                                              const struct sl_entry_copies *copies,
-                                              struct sl_err *err)
+static sl_rc repair_entry_in_round(struct audit *audit, void *ctx,
+                                   const struct sl_entry_copies *copies, struct sl_err *err)
 {
     struct entry_scan *s = ctx;
 
@@ -190,7 +188,7 @@ static sl_rc repair_entry_and_advance_cursors(struct audit *audit, void *ctx,
     return SL_OK;
 }
 
-sl_rc sl_repair_verify_and_fix_entries(struct repair *r, struct sl_err *err)
+sl_rc sl_repair_run_entry_phase(struct repair *r, struct sl_err *err)
 {
     const uint32_t keepers = sl_repair_keepers_in_phase(r, PHASE_ENTRIES);
     struct entry_scan s = {
@@ -198,7 +196,7 @@ sl_rc sl_repair_verify_and_fix_entries(struct repair *r, struct sl_err *err)
         .round = { .from = UINT64_MAX,
                    .budget = r->budget,
                    .filter = is_entry_unread,
-                   .on_entry = repair_entry_and_advance_cursors },
+                   .on_entry = repair_entry_in_round },
     };
 
     if (keepers == 0 || r->budget == 0)

@@ -39,9 +39,8 @@ static uint32_t find_faulty_keepers(struct repair *r, const struct pack_check *c
     return faulty;
 }
 
-static sl_rc rebuild_and_store_shard(struct repair *r, struct audit_worker *worker,
-                                     struct pack_check *check, size_t keeper_index,
-                                     struct sl_err *err)
+static sl_rc repair_shard(struct repair *r, struct audit_worker *worker, struct pack_check *check,
+                          size_t keeper_index, struct sl_err *err)
 {
     struct repair_object o = { &check->pack.name_key, SL_OBJECT_SHARD,
                                .number = check->pack.number };
@@ -73,8 +72,8 @@ static enum pack_state classify_pack(const struct audit *audit, const struct pac
                : PACK_UNCONFIRMED;
 }
 
-static sl_rc verify_and_repair_pack(struct audit *audit, struct audit_worker *worker,
-                                    struct pack_check *check, struct sl_err *err)
+static sl_rc repair_pack(struct audit *audit, struct audit_worker *worker, struct pack_check *check,
+                         struct sl_err *err)
 {
     struct repair *r = (struct repair *)audit;
     const size_t at = sl_repair_map_find_row(&r->map, pack_item_id(check));
@@ -88,7 +87,7 @@ static sl_rc verify_and_repair_pack(struct audit *audit, struct audit_worker *wo
     for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
         const struct sl_shard_result *result = &check->fetched.results[i];
         if (row.state == PACK_OK && sl_keeper_in_set(faulty & sl_repair_writable_mask(r), i))
-            SL_TRY(rebuild_and_store_shard(r, worker, check, i, err));
+            SL_TRY(repair_shard(r, worker, check, i, err));
         row.listed |= sl_shard_result_is_valid(result) ? 1u << i : 0;
         if (sl_shard_result_is_valid(result) && result->state == SL_COPY_CACHED)
             __atomic_fetch_or(&r->cached, 1u << i, __ATOMIC_RELAXED);
@@ -102,18 +101,18 @@ static sl_rc verify_and_repair_pack(struct audit *audit, struct audit_worker *wo
     return SL_OK;
 }
 
-static void advance_cursors_and_save_if_due(struct audit *audit, const struct pack_check *check)
+static void record_pack_progress(struct audit *audit, const struct pack_check *check)
 {
     (void)check;
     sl_repair_advance_pack_cursors((struct repair *)audit);
     sl_repair_save_progress_if_due((struct repair *)audit);
 }
 
-static sl_rc verify_and_repair_queued_packs(struct repair *r, struct sl_err *err)
+static sl_rc repair_queued_packs(struct repair *r, struct sl_err *err)
 {
     struct audit *audit = &r->audit;
 
-    audit->on_pack_done = advance_cursors_and_save_if_due;
+    audit->on_pack_done = record_pack_progress;
     audit->packs_done = 0;
     const sl_rc rc = audit->packs.packs > 0 ? sl_audit_run_workers_on_packs(audit, err) : SL_OK;
     sl_pack_runs_clear(&audit->packs);
@@ -142,7 +141,7 @@ static sl_rc repair_pack_if_useful(struct audit *audit, struct audit_worker *wor
     const struct pack_row row =
         sl_repair_map_row(&r->map, sl_repair_map_find_row(&r->map, pack_item_id(check)));
 
-    return is_worth_repairing(r, &row) ? verify_and_repair_pack(audit, worker, check, err) : SL_OK;
+    return is_worth_repairing(r, &row) ? repair_pack(audit, worker, check, err) : SL_OK;
 }
 
 static void count_shards_to_rebuild(const struct repair *r)
@@ -173,7 +172,7 @@ sl_rc sl_repair_rebuild_known_faulty_shards(struct repair *r, struct sl_err *err
                 SL_TRY(sl_repair_map_queue_pack(&r->map, at, &audit->packs, err));
         }
     }
-    return verify_and_repair_queued_packs(r, err);
+    return repair_queued_packs(r, err);
 }
 
 /* ---- Verifying packs in a round ---- */
@@ -198,20 +197,20 @@ static sl_rc queue_round_packs(struct repair *r, const struct round_cursor *curs
 /* The keepers' positions in their rounds differ only after one was unreachable. The run then
  * follows each keeper's position in turn, and the other positions advance whenever the run reads
  * their next pack. */
-sl_rc sl_repair_verify_and_fix_packs(struct repair *r, struct sl_err *err)
+sl_rc sl_repair_run_pack_phase(struct repair *r, struct sl_err *err)
 {
     uint32_t followed = 0;
 
-    r->audit.process_pack = verify_and_repair_pack;
+    r->audit.process_pack = repair_pack;
     SL_TRY(sl_repair_queue_packs_of_unread_rolls(r, err));
-    SL_TRY(verify_and_repair_queued_packs(r, err));
+    SL_TRY(repair_queued_packs(r, err));
     sl_repair_advance_pack_cursors(r);
     while (r->budget > 0 && (sl_repair_keepers_in_phase(r, PHASE_PACKS) & ~followed) != 0) {
         const size_t leader = sl_repair_keeper_furthest_behind(
             r, sl_repair_keepers_in_phase(r, PHASE_PACKS) & ~followed);
         followed |= 1u << leader;
         SL_TRY(queue_round_packs(r, &r->cursors[leader], err));
-        SL_TRY(verify_and_repair_queued_packs(r, err));
+        SL_TRY(repair_queued_packs(r, err));
     }
     return SL_OK;
 }

@@ -27,7 +27,7 @@ static void locate_cursor_in_map(const struct repair *r, struct round_cursor *c)
     c->left = start > c->next ? start - c->next : start + row_count - c->next;
 }
 
-void sl_repair_start_or_resume_rounds(struct repair *r)
+void sl_repair_ensure_rounds(struct repair *r)
 {
     const struct sl_os *os = r->audit.args->os;
     struct timespec now = { 0 };

@@ -119,8 +119,8 @@ sl_rc sl_repair_store_object(struct repair *r, struct audit_worker *worker, size
 sl_rc sl_repair_copy_missing_entries(struct repair *r, struct sl_err *err);
 sl_rc sl_repair_rebuild_known_faulty_shards(struct repair *r, struct sl_err *err);
 /* Continue the keepers' rounds within the budget, and replace what turns out to be damaged. */
-sl_rc sl_repair_verify_and_fix_entries(struct repair *r, struct sl_err *err);
-sl_rc sl_repair_verify_and_fix_packs(struct repair *r, struct sl_err *err);
+sl_rc sl_repair_run_entry_phase(struct repair *r, struct sl_err *err);
+sl_rc sl_repair_run_pack_phase(struct repair *r, struct sl_err *err);
 
 /* ---- repair_coverage.c ---- */
 
@@ -132,7 +132,7 @@ sl_rc sl_repair_record_rolls_read_back(const struct repair *r, struct sl_err *er
 /* ---- repair_rounds.c ---- */
 
 /* Loads the cursors, and begins a round at each reachable keeper that is not in one. */
-void sl_repair_start_or_resume_rounds(struct repair *r);
+void sl_repair_ensure_rounds(struct repair *r);
 /* Returns the reachable keepers whose round is in this phase. */
 uint32_t sl_repair_keepers_in_phase(const struct repair *r, enum round_phase phase);
 /* Records that all entries before `position` were read at the keepers that are still reachable. */

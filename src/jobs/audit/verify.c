@@ -25,7 +25,7 @@ sl_rc sl_verifier_new(const struct sl_audit_args *args, const char *task, uint64
     verifier->audit.args = args;
     verifier->audit.task = task;
     verifier->audit.packs_total = packs_total;
-    SL_TRY(sl_audit_init_and_connect(&verifier->audit, args, err));
+    SL_TRY(sl_audit_start(&verifier->audit, args, err));
     *ret = SL_TAKE(verifier);
     return SL_OK;
 }
@@ -34,7 +34,7 @@ void sl_verifier_free(struct sl_verifier *verifier)
 {
     if (verifier == NULL)
         return;
-    sl_audit_save_findings_and_release(&verifier->audit);
+    sl_audit_finish(&verifier->audit);
     free(verifier);
 }
 
@@ -65,8 +65,8 @@ uint32_t sl_verifier_verify_entry_at_keepers(struct sl_verifier *verifier,
                : 0;
 }
 
-static sl_rc verify_pack_and_call_back(struct audit *audit, struct audit_worker *worker,
-                                       struct pack_check *check, struct sl_err *err)
+static sl_rc verify_pack_for_caller(struct audit *audit, struct audit_worker *worker,
+                                    struct pack_check *check, struct sl_err *err)
 {
     /* The cast is valid because `audit` is the verifier's first member. */
     struct sl_verifier *verifier = (struct sl_verifier *)audit;
@@ -106,7 +106,7 @@ sl_rc sl_verifier_check_packs(struct sl_verifier *verifier, size_t session, cons
     sl_pack_runs_clear(&verifier->audit.packs);
     verifier->audit.packs = sl_pack_runs_new(verifier->audit.args->journal);
     SL_TRY(make_pack_runs(session, packs, count, &verifier->audit.packs, err));
-    verifier->audit.process_pack = verify_pack_and_call_back;
+    verifier->audit.process_pack = verify_pack_for_caller;
     verifier->on_pack = on_pack;
     verifier->ctx = ctx;
     return sl_audit_run_workers_on_packs(&verifier->audit, err);

@@ -120,7 +120,7 @@ static sl_rc list_roll(struct sl *sl, struct listing_state *listing, struct sl_j
                                  .plug_in_need = plug_in.need };
     struct sl_err cause = { 0 };
 
-    SL_TRY(sl_misread_detect_and_find_good(sl, listing->prod, j, roll, &listing->misread, err));
+    SL_TRY(sl_misread_assess(sl, listing->prod, j, roll, &listing->misread, err));
     line.misread = listing->misread.is_misread;
     line.good_roll = listing->misread.good_path;
     SL_TRY(listing->callback(listing->ctx, &line, err));
@@ -181,8 +181,8 @@ static sl_rc list_matched_file(void *ctx, const struct sl_find_match *match, str
     search->count++;
     search->listing.roll = match->roll;
     if (search->assessed_roll != match->roll->index + 1)
-        SL_TRY(sl_misread_detect_and_find_good(search->sl, search->listing.prod, search->journal,
-                                               match->roll, &search->listing.misread, err));
+        SL_TRY(sl_misread_assess(search->sl, search->listing.prod, search->journal, match->roll,
+                                 &search->listing.misread, err));
     search->assessed_roll = match->roll->index + 1;
     return list_manifest_line(&search->listing, match->line, err);
 }
@@ -255,8 +255,8 @@ static sl_rc list_all_lockers(struct sl *sl, struct listing_state *listing, stru
     return SL_OK;
 }
 
-static sl_rc list_path_or_name(struct sl *sl, struct listing_state *listing, struct sl_journal *j,
-                               const char *query, struct sl_err *err)
+static sl_rc list_query(struct sl *sl, struct listing_state *listing, struct sl_journal *j,
+                        const char *query, struct sl_err *err)
 {
     struct sl_production_path path;
     struct sl_err cause = { 0 };
@@ -271,8 +271,7 @@ static sl_rc list_path_or_name(struct sl *sl, struct listing_state *listing, str
     sl_revoked_roll_warn(sl, path.roll);
     if (path.roll == NULL)
         return list_rolls_of_locker(sl, listing, j, path.locker, false, err);
-    SL_TRY(
-        sl_misread_detect_and_find_good(sl, listing->prod, j, path.roll, &listing->misread, err));
+    SL_TRY(sl_misread_assess(sl, listing->prod, j, path.roll, &listing->misread, err));
     if (listing->misread.is_misread)
         sl_misread_warn(sl, path.roll, &listing->misread);
     listing->roll = path.roll;
@@ -289,14 +288,13 @@ static sl_rc list_proxy_clips(struct sl *sl, struct listing_state *listing, stru
     char *proxy_query = sl_proxies_strip_roll_suffix(query != NULL ? query : "");
 
     SL_TRY(sl_check_alloc(proxy_query, err));
-    sl_rc rc = list_path_or_name(sl, listing, j, proxy_query, err);
+    sl_rc rc = list_query(sl, listing, j, proxy_query, err);
     free(proxy_query);
     return rc;
 }
 
-static sl_rc list_paths_and_names(struct sl *sl, const struct sl_home_at *at,
-                                  const char *const *queries, size_t count,
-                                  const struct listing_state *options, struct sl_err *err)
+static sl_rc list_queries(struct sl *sl, const struct sl_home_at *at, const char *const *queries,
+                          size_t count, const struct listing_state *options, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
@@ -304,17 +302,17 @@ static sl_rc list_paths_and_names(struct sl *sl, const struct sl_home_at *at,
 
     SL_TRY(sl_production_open(sl, at, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     if (sl_plug_in_require_newest_set(j, &unlisted) != SL_OK)
         sl_warn(sl, SL_CAUSE(&unlisted), "%s", unlisted.text);
     if (options->proxies)
-        SL_TRY(sl_proxies_keep_and_rename_proxy_rolls(j, err));
+        SL_TRY(sl_proxies_reduce_journal(j, err));
     for (size_t i = 0; i < count; i++) {
         struct listing_state listing = *options;
         struct sl_err cause = { 0 };
         listing.prod = &prod;
-        sl_rc rc = (options->proxies ? list_proxy_clips : list_path_or_name)(sl, &listing, j,
-                                                                             queries[i], &cause);
+        sl_rc rc =
+            (options->proxies ? list_proxy_clips : list_query)(sl, &listing, j, queries[i], &cause);
         sl_later_lockers_warn_replaced(sl, j, queries[i], false);
         SL_TRY(sl_journal_io_status(j, err));
         if (rc != SL_OK && rc != SL_E_MISSING)
@@ -338,7 +336,7 @@ sl_rc sl_list_all(struct sl *sl, const struct sl_home_at *at, const char *const 
                                            .callback = callback,
                                            .ctx = ctx };
 
-    return list_paths_and_names(sl, at, queries, count, &options, err);
+    return list_queries(sl, at, queries, count, &options, err);
 }
 
 sl_rc sl_list_proxies(struct sl *sl, const struct sl_home_at *at, const char *const *query,
@@ -349,7 +347,7 @@ sl_rc sl_list_proxies(struct sl *sl, const struct sl_home_at *at, const char *co
         .recursive = recursive, .proxies = true, .callback = callback, .ctx = ctx
     };
 
-    return list_paths_and_names(sl, at, query, count, &options, err);
+    return list_queries(sl, at, query, count, &options, err);
 }
 
 sl_rc sl_list(struct sl *sl, const struct sl_home_at *at, const char *query, bool recursive,

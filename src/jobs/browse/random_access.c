@@ -29,8 +29,8 @@ static sl_rc open_production_for_reading(struct sl *sl, const struct sl_look_job
 {
     SL_TRY(sl_production_open(sl, &job->at, &handle->prod, err));
     sl_received_allow_reading_copies(sl, &handle->prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_and_sync_journal(sl, &handle->prod, false, &handle->journal, err));
-    SL_TRY(sl_misread_hide_rolls_and_warn(sl, &handle->prod, handle->journal, err));
+    SL_TRY(sl_production_load_journal(sl, &handle->prod, false, &handle->journal, err));
+    SL_TRY(sl_misread_withhold_rolls(sl, &handle->prod, handle->journal, err));
     const struct sl_reader_args args = {
         .os = sl_context_os(sl),
         .reporter = &handle->prod.reporter,

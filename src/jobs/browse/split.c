@@ -84,7 +84,7 @@ static sl_rc write_piece_of_clip(struct sl *sl, const struct sl_split *job, stru
         done += got;
         report_progress(sl, done, bytes);
     }
-    SL_TRY(sl_stream_out_sync_and_rename(p->out, err));
+    SL_TRY(sl_stream_out_commit(p->out, err));
     *ret = (struct sl_split_done){ .clip_bytes = clip.bytes, .bytes = bytes, .pieces = pieces };
     return SL_OK;
 }
@@ -100,7 +100,7 @@ sl_rc sl_split_piece(struct sl *sl, const struct sl_split *job, struct sl_split_
         return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"),
                        "--size BYTES --piece N --out FILE");
     SL_TRY(sl_private_path_check(sl, job->out, err));
-    SL_TRY(sl_stream_out_init_and_check_path(sl, job->out, false, &out, err));
+    SL_TRY(sl_stream_out_prepare(sl, job->out, false, &out, err));
     SL_TRY(sl_look_open(sl, &reader_args, &p.reader, err));
     p.block = calloc(1, BLOCK_BYTES);
     sl_rc rc = sl_check_alloc(p.block, err);

@@ -187,19 +187,19 @@ static sl_rc check_card_is_empty(struct clear_state *c, struct sl_err *err)
     return sl_set_error_kind(err, SL_E_SYSTEM, "astray");
 }
 
-static sl_rc delete_files_and_zero_card(struct clear_state *c, struct sl_err *err)
+static sl_rc erase_card_contents(struct clear_state *c, struct sl_err *err)
 {
     *c->modified = c->approved->facts.marked;
-    SL_TRY(sl_clear_unmount_and_remount_card(c, err));
+    SL_TRY(sl_clear_remount_card(c, err));
     SL_TRY(build_delete_list_if_unchanged(c, err));
     SL_TRY(mark_card_as_clearing(c, err));
     SL_TRY(delete_listed_card_files(c, err));
     SL_TRY(delete_listed_card_folders(c, err));
     /* A deleted clip that is still open would keep its data. In that case unmounting fails
      * (CLEAR-13). */
-    SL_TRY(sl_clear_unmount_and_remount_card(c, err));
+    SL_TRY(sl_clear_remount_card(c, err));
     SL_TRY(check_card_is_empty(c, err));
-    return sl_clear_overwrite_free_space_and_names(c, err);
+    return sl_clear_overwrite_remnants(c, err);
 }
 
 sl_rc sl_clear_erase_card(const struct sl_clear_args *args,
@@ -217,7 +217,7 @@ sl_rc sl_clear_erase_card(const struct sl_clear_args *args,
     *modified = false;
     SL_TRY(sl_check_alloc(c.zeros, err));
     memset(c.zeros, 0, CLEAR_WRITE_BYTES);
-    sl_rc rc = delete_files_and_zero_card(&c, err);
+    sl_rc rc = erase_card_contents(&c, err);
     sl_card_free(c.card);
     free(c.zeros);
     sl_buf_clear(&c.files);

@@ -37,14 +37,14 @@ struct clear_state { /* the state of one run */
 /* overwrite.c */
 /* Requires that the card holds only the marker file. Fills all free space with zeros and every
  * directory slot of the root with a name, then deletes these files, the marker last. */
-sl_rc sl_clear_overwrite_free_space_and_names(struct clear_state *c, struct sl_err *err);
+sl_rc sl_clear_overwrite_remnants(struct clear_state *c, struct sl_err *err);
 
 /* medium.c: every operation on the card goes through these checks first */
 /* Fails if the medium is not the one that was approved, or if the user asked to stop. */
 sl_rc sl_clear_check_same_card(const struct clear_state *c, struct sl_err *err);
 /* Unmounts the card, mounts it and opens it again. Returns SL_E_RETRY with kind "in-use" if a
  * process has a file on it open. */
-sl_rc sl_clear_unmount_and_remount_card(struct clear_state *c, struct sl_err *err);
+sl_rc sl_clear_remount_card(struct clear_state *c, struct sl_err *err);
 sl_rc sl_clear_unlink_on_card(struct clear_state *c, const char *path, int flags,
                               struct sl_err *err);
 /* Flushes everything written so far to the medium. */

@@ -102,7 +102,7 @@ static const char *find_remounted_card(struct clear_state *c)
     return c->moved_to;
 }
 
-sl_rc sl_clear_unmount_and_remount_card(struct clear_state *c, struct sl_err *err)
+sl_rc sl_clear_remount_card(struct clear_state *c, struct sl_err *err)
 {
     if (c->card != NULL)
         SL_TRY(sl_clear_check_same_card(c, err));

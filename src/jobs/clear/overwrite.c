@@ -149,7 +149,7 @@ static sl_rc overwrite_directory_slots(struct clear_state *c, unsigned extra_slo
     return sl_clear_sync_card(c, err);
 }
 
-sl_rc sl_clear_overwrite_free_space_and_names(struct clear_state *c, struct sl_err *err)
+sl_rc sl_clear_overwrite_remnants(struct clear_state *c, struct sl_err *err)
 {
     uint32_t count = SL_FILLER_MARKER + 1;
     char name[SL_FILLER_NAME_BYTES];

@@ -32,7 +32,7 @@ struct chosen_keepers {
 
 /* ---- Choosing which of the known and added keepers this home uses ---- */
 
-static bool share_id_shard_or_alias(const struct sl_keeper_info *a, const struct sl_keeper_info *b)
+static bool keepers_conflict(const struct sl_keeper_info *a, const struct sl_keeper_info *b)
 {
     return sl_id_equal(&a->id, &b->id) || a->shard == b->shard || strcmp(a->alias, b->alias) == 0;
 }
@@ -72,15 +72,15 @@ static void drop_claims_for_known_keepers(struct sl_journal *j, struct sl_keeper
     c->added_count = count;
 }
 
-static bool has_keeper_conflict_or_too_many(const struct sl_keeper_claims *c)
+static bool is_keeper_list_invalid(const struct sl_keeper_claims *c)
 {
     bool ret = c->own_count + c->added_count > SL_KEEPERS_MAX;
 
     for (size_t i = 0; i < c->added_count && !ret; i++) {
         for (size_t k = 0; k < c->own_count; k++)
-            ret |= share_id_shard_or_alias(&c->added[i].info, &c->own[k].info);
+            ret |= keepers_conflict(&c->added[i].info, &c->own[k].info);
         for (size_t k = 0; k < i; k++)
-            ret |= share_id_shard_or_alias(&c->added[i].info, &c->added[k].info);
+            ret |= keepers_conflict(&c->added[i].info, &c->added[k].info);
     }
     return ret;
 }
@@ -179,7 +179,7 @@ static void add_keeper_evicting_weaker_rivals(struct sl *sl, struct chosen_keepe
             return;
     rename_if_alias_taken(c, k);
     for (size_t i = 0; i < c->count; i++) {
-        if (!share_id_shard_or_alias(&c->at[i]->info, &k->info))
+        if (!keepers_conflict(&c->at[i]->info, &k->info))
             continue;
         blocked |= !can_be_replaced_by(c->at[i], k);
         dropped |= 1u << i;
@@ -218,8 +218,8 @@ static struct chosen_keepers choose_own_keepers(struct sl_keeper_claims *claims)
     return c;
 }
 
-static struct chosen_keepers
-merge_own_and_added_keepers(struct sl *sl, struct sl_keeper_claims *claims, bool quiet)
+static struct chosen_keepers merge_keeper_claims(struct sl *sl, struct sl_keeper_claims *claims,
+                                                 bool quiet)
 {
     struct chosen_keepers c = choose_own_keepers(claims);
 
@@ -306,10 +306,10 @@ static bool is_newly_added(const struct sl_production *prod, const struct sl_kee
 static bool can_use_keeper_in_this_command(const struct sl_vault *v, const struct sl_keeper_info *k)
 {
     for (size_t i = 0; i < v->keeper_count; i++)
-        if (share_id_shard_or_alias(&v->keepers[i], k))
+        if (keepers_conflict(&v->keepers[i], k))
             return false;
     const bool contacts_servers = sl_received_copy_read_policy(v) != SL_RECEIVED_ONLY;
-    return !(contacts_servers && sl_moved_keeper_is_server_or_unc_path(k->url)) &&
+    return !(contacts_servers && sl_moved_keeper_is_network_address(k->url)) &&
            v->keeper_count < SL_KEEPERS_MAX;
 }
 
@@ -372,17 +372,17 @@ sl_rc sl_added_keepers_adopt(struct sl *sl, struct sl_production *prod, struct s
     drop_claims_for_known_keepers(j, claims);
     /* Only the rolls show which of the conflicting keepers is in use, and a journal that came by
      * mail has none. */
-    if (has_keeper_conflict_or_too_many(claims) && sl_journal_is_from_mail(j))
+    if (is_keeper_list_invalid(claims) && sl_journal_is_from_mail(j))
         return SL_OK;
-    if (has_keeper_conflict_or_too_many(claims))
+    if (is_keeper_list_invalid(claims))
         SL_TRY(sl_keeper_claims_rank(sl, prod, j, policy, claims, err));
-    struct chosen_keepers c = merge_own_and_added_keepers(sl, claims, true);
+    struct chosen_keepers c = merge_keeper_claims(sl, claims, true);
     bool any_new = false;
     for (size_t i = 0; i < c.count; i++)
         any_new |= is_newly_added(prod, c.at[i]);
     if (!any_new && c.omitted == prod->omitted_count)
         return SL_OK;
-    c = merge_own_and_added_keepers(sl, claims, false);
+    c = merge_keeper_claims(sl, claims, false);
     prod->omitted_count = c.omitted;
     if (c.omitted > 0)
         sl_warn(

@@ -178,8 +178,8 @@ static sl_rc publish_token_entries(struct sl *sl, struct sl_production *prod, st
     return sl_entries_publish(sl, prod, j, entries, count, err);
 }
 
-void sl_append_rights_obtain_and_publish(struct sl *sl, struct sl_production *prod,
-                                         struct sl_journal *j)
+void sl_append_rights_publish_missing(struct sl *sl, struct sl_production *prod,
+                                      struct sl_journal *j)
 {
     struct sl_err cause = { 0 };
     uint32_t keeper_mask = 0;

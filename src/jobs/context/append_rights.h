@@ -22,5 +22,5 @@ sl_rc sl_append_rights_adopt_tokens(struct sl *sl, struct sl_production *prod, s
 
 /* In the administrator's home, asks the reachable keepers for the rights that are not known yet,
  * and writes RIGHT entries. Failures are reported, and the next command tries again. */
-void sl_append_rights_obtain_and_publish(struct sl *sl, struct sl_production *prod,
-                                         struct sl_journal *j);
+void sl_append_rights_publish_missing(struct sl *sl, struct sl_production *prod,
+                                      struct sl_journal *j);

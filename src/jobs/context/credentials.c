@@ -101,8 +101,8 @@ static bool is_credentials_file(struct sl *sl, struct sl_view file,
 
 /* With `may_be_edited`, a valid credentials file is used whole, because the user may have added,
  * removed or reordered values. */
-static sl_rc read_invitation_or_whole_file(struct sl *sl, const char *path, bool may_be_edited,
-                                           struct sl_secret **ret, struct sl_err *err)
+static sl_rc read_credentials_text(struct sl *sl, const char *path, bool may_be_edited,
+                                   struct sl_secret **ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(incoming) file = { 0 };
     SL_AUTO_FREE(secret) *line = NULL;
@@ -123,7 +123,7 @@ static sl_rc read_invitation_or_whole_file(struct sl *sl, const char *path, bool
 sl_rc sl_credentials_read_keeper_invitation(struct sl *sl, const char *path, struct sl_secret **ret,
                                             struct sl_err *err)
 {
-    const sl_rc rc = read_invitation_or_whole_file(sl, path, false, ret, err);
+    const sl_rc rc = read_credentials_text(sl, path, false, ret, err);
 
     return rc == SL_E_BROKEN ? SL_E_USAGE : rc;
 }
@@ -143,7 +143,7 @@ sl_rc sl_credentials_load_file(struct sl *sl, struct sl_vault *v, size_t keeper_
         return sl_secret_copy(memory_file->bytes, &v->credentials[keeper_index], err);
     const bool literal = strncmp(file, LITERAL_PREFIX, strlen(LITERAL_PREFIX)) == 0;
     const char *path = file + (literal ? strlen(LITERAL_PREFIX) : 0);
-    sl_rc rc = read_invitation_or_whole_file(sl, path, !literal, &given, err);
+    sl_rc rc = read_credentials_text(sl, path, !literal, &given, err);
     if (rc == SL_OK)
         rc = sl_credentials_parse(literal ? NULL : sl_context_os(sl), sl_secret_expose(given),
                                   address, sizeof address, &credentials, err);

@@ -9,8 +9,8 @@
 #include "base/message.h"
 #include "format/field_writer.h"
 
-sl_rc sl_entry_order_read_heads_and_time(struct sl_journal *j, const struct sl_journal_entry *e,
-                                         struct sl_entry_order *ret, struct sl_err *err)
+sl_rc sl_entry_order_read(struct sl_journal *j, const struct sl_journal_entry *e,
+                          struct sl_entry_order *ret, struct sl_err *err)
 {
     /* Use guarded memory, because the decrypted entry contains its session's keys. */
     SL_AUTO_FREE(secret) *buffer = NULL;

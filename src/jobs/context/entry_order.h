@@ -16,8 +16,8 @@ struct sl_entry_order {
 };
 
 /* Fetches the entry's heads. It fails only for a local error or a cancellation. */
-sl_rc sl_entry_order_read_heads_and_time(struct sl_journal *j, const struct sl_journal_entry *e,
-                                         struct sl_entry_order *ret, struct sl_err *err);
+sl_rc sl_entry_order_read(struct sl_journal *j, const struct sl_journal_entry *e,
+                          struct sl_entry_order *ret, struct sl_err *err);
 /* Returns whether the heads include entry `number` of that session. */
 bool sl_entry_order_has_seen(const struct sl_journal *j, const struct sl_entry_order *order,
                              size_t session, uint64_t number);

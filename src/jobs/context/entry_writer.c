@@ -226,8 +226,8 @@ sl_rc sl_entry_writer_commit_to_spool(struct sl_entry_writer *writer, struct sl_
     return writer->committed < writer->count ? commit_to_spool(writer, err) : SL_OK;
 }
 
-static sl_rc encode_and_queue_entry(struct sl_entry_writer *writer,
-                                    const struct sl_entry_args *args, struct sl_err *err)
+static sl_rc queue_entry(struct sl_entry_writer *writer, const struct sl_entry_args *args,
+                         struct sl_err *err)
 {
     SL_AUTO_CLEAR(encrypted_entry) out = { 0 };
 
@@ -244,7 +244,7 @@ sl_rc sl_entry_writer_add_salted(struct sl_entry_writer *writer, uint32_t kind,
     struct sl_entry_args args = { .kind = kind, .journal_body = salted };
 
     memcpy(args.journal_body_hash, hash, sizeof args.journal_body_hash);
-    return encode_and_queue_entry(writer, &args, err);
+    return queue_entry(writer, &args, err);
 }
 
 sl_rc sl_entry_writer_add(struct sl_entry_writer *writer, const struct sl_entry_content *content,
@@ -271,7 +271,7 @@ sl_rc sl_entry_writer_add(struct sl_entry_writer *writer, const struct sl_entry_
         }
         args.journal_body = sl_buf_view(&salted);
     }
-    return encode_and_queue_entry(writer, &args, err);
+    return queue_entry(writer, &args, err);
 }
 
 sl_rc sl_entry_writer_add_author(struct sl_entry_writer *writer,
@@ -287,14 +287,14 @@ sl_rc sl_entry_writer_add_author(struct sl_entry_writer *writer,
     return add_journal_body_entry(writer, SL_ENTRY_AUTHOR, &body, err);
 }
 
-sl_rc sl_entry_writer_end_and_spool(struct sl_entry_writer *writer, struct sl_err *err)
+sl_rc sl_entry_writer_commit(struct sl_entry_writer *writer, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
     struct sl_session_end_body closed = { 0 };
 
     for (struct sl_entry_args args = { .kind = SL_ENTRY_BUNDLE };
          sl_bundle_attach_next_piece(&writer->bundle_rest, &args);)
-        SL_TRY(encode_and_queue_entry(writer, &args, err));
+        SL_TRY(queue_entry(writer, &args, err));
     SL_TRY(sl_session_end_body_write(&closed, &body, err));
     SL_TRY(add_journal_body_entry(writer, SL_ENTRY_CLOSED, &body, err));
     return commit_to_spool(writer, err);
@@ -528,7 +528,7 @@ sl_rc sl_entries_publish(struct sl *sl, struct sl_production *prod, const struct
     SL_TRY(sl_entry_writer_open(sl, prod->home, prod->vault, j, false, &writer, err));
     for (size_t i = 0; i < count; i++)
         SL_TRY(sl_entry_writer_add(writer, &entries[i], err));
-    SL_TRY(sl_entry_writer_end_and_spool(writer, err));
+    SL_TRY(sl_entry_writer_commit(writer, err));
     SL_TRY(sl_entry_writer_send(writer, err));
     return sl_entry_writer_check_delivered(writer, err);
 }
@@ -543,7 +543,7 @@ sl_rc sl_entry_writer_authorise_kit(struct sl *sl, struct sl_production *prod,
     sl_sign_get_public_key(&kit->sign_key, key);
     SL_TRY(sl_entry_writer_open(sl, prod->home, prod->vault, j, false, &writer, err));
     SL_TRY(sl_entry_writer_add_author(writer, key, SL_ROLE_CAPTURE, alias, err));
-    SL_TRY(sl_entry_writer_end_and_spool(writer, err));
+    SL_TRY(sl_entry_writer_commit(writer, err));
     SL_TRY(sl_entry_writer_send(writer, err));
     const struct sl_bundle_args bundle_args = { prod->home, prod->vault, &prod->reporter,
                                                 .unsent = &writer->written };

@@ -64,7 +64,7 @@ sl_rc sl_entry_writer_add_author(struct sl_entry_writer *writer,
 /* Adds an entry that somebody else wrote, and takes ownership of its stored entries.
  * `skipped_keepers` marks the keepers for which it has no copy. Open the writer as for a setup, so
  * that it adds no entry of its own, and end with sl_entry_writer_commit_to_spool() instead of
- * sl_entry_writer_end_and_spool(). */
+ * sl_entry_writer_commit(). */
 sl_rc sl_entry_writer_queue_forwarded(struct sl_entry_writer *writer,
                                       struct sl_encrypted_entry *entry, uint32_t skipped_keepers,
                                       struct sl_err *err);
@@ -72,7 +72,7 @@ sl_rc sl_entry_writer_commit_to_spool(struct sl_entry_writer *writer, struct sl_
 
 /* Writes the last entry and commits the session to the spool. Nothing has been sent yet; if this
  * command fails, the next one sends it. */
-sl_rc sl_entry_writer_end_and_spool(struct sl_entry_writer *writer, struct sl_err *err);
+sl_rc sl_entry_writer_commit(struct sl_entry_writer *writer, struct sl_err *err);
 /* Sends the entries to the keepers. A failure at one keeper is reported, and its entries wait in
  * the spool. */
 sl_rc sl_entry_writer_send(struct sl_entry_writer *writer, struct sl_err *err);

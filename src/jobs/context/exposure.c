@@ -97,7 +97,7 @@ static sl_rc knew_of_revocation(struct sl_journal *j, const struct sl_journal_en
     struct sl_entry_order created, revoked;
 
     *ret = false;
-    SL_TRY(sl_entry_order_read_heads_and_time(j, announcement, &created, err));
+    SL_TRY(sl_entry_order_read(j, announcement, &created, err));
     while (!*ret && (e = next_trusted_entry(j, SL_ENTRY_REVOKED, e)) != NULL) {
         if (!sl_constant_time_equal(e->fields->subject_key, key, SL_SIGN_PUBLIC_BYTES) ||
             !sl_entry_order_was_written_after(j, &created, e))
@@ -108,7 +108,7 @@ static sl_rc knew_of_revocation(struct sl_journal *j, const struct sl_journal_en
         /* Only the claimed times put the locker after the revocation, and its creator's clock may
          * have been ahead. So check that the revocation's author had not already seen the
          * locker. */
-        SL_TRY(sl_entry_order_read_heads_and_time(j, e, &revoked, err));
+        SL_TRY(sl_entry_order_read(j, e, &revoked, err));
         *ret = !sl_entry_order_has_seen(j, &revoked, announcement->session, announcement->number);
     }
     return sl_journal_io_status(j, err);

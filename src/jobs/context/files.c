@@ -68,10 +68,10 @@ sl_rc sl_file_read_secret(struct sl *sl, const char *path, size_t max, struct sl
 
 /* Files that people exchange are never overwritten. Their commands have no --force option, so the
  * message suggests only another name. */
-static sl_rc init_output_or_fail_if_exists(struct sl *sl, const char *path,
-                                           struct sl_stream_out *out, struct sl_err *err)
+static sl_rc init_new_output(struct sl *sl, const char *path, struct sl_stream_out *out,
+                             struct sl_err *err)
 {
-    sl_rc rc = sl_stream_out_init_and_check_path(sl, path, false, out, err);
+    sl_rc rc = sl_stream_out_prepare(sl, path, false, out, err);
 
     if (rc == SL_E_USAGE && out->exists)
         return sl_fail_as(err, rc, SL_TAG("file-exists", .file = out->display_name.text),
@@ -85,7 +85,7 @@ sl_rc sl_file_must_be_new(struct sl *sl, const char *path, struct sl_err *err)
 {
     SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
 
-    SL_TRY(init_output_or_fail_if_exists(sl, path, &out, err));
+    SL_TRY(init_new_output(sl, path, &out, err));
     if (!out.uses_part_file)
         return SL_OK;
     SL_AUTO_FD folder = { out.os, sl_stream_open_parent_dir(out.os, path) };
@@ -99,11 +99,11 @@ static sl_rc write_new_file(struct sl *sl, const char *path, bool private, struc
 {
     SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
 
-    SL_TRY(init_output_or_fail_if_exists(sl, path, &out, err));
+    SL_TRY(init_new_output(sl, path, &out, err));
     out.private = private;
     SL_TRY(sl_stream_out_open(sl, &out, err));
     SL_TRY(sl_stream_out_write(sl, &out, bytes, err));
-    return sl_stream_out_sync_and_rename(&out, err);
+    return sl_stream_out_commit(&out, err);
 }
 
 sl_rc sl_file_write_new(struct sl *sl, const char *path, struct sl_view bytes, struct sl_err *err)
@@ -223,7 +223,8 @@ static sl_rc validate_contact_alias(struct sl_view alias, const char *path, stru
 
 /* Splits "ana=cards/a.card" or "cards/ana.card". The text before the first '=' is the alias if it
  * has no '/'. The alias stays empty if it has to come from the file's content. */
-static sl_rc split_alias_and_path(const char *spec, struct sl_contact_file *ret, struct sl_err *err)
+static sl_rc parse_contact_argument(const char *spec, struct sl_contact_file *ret,
+                                    struct sl_err *err)
 {
     const char *equals = strchr(spec, '='), *slash = strchr(spec, '/');
     const bool given = equals != NULL && equals != spec && (slash == NULL || equals < slash);
@@ -250,7 +251,7 @@ sl_rc sl_file_read_contact(struct sl *sl, const char *spec, struct sl_contact_fi
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_CONTACT_BYTES_MAX);
 
     *ret = (struct sl_contact_file){ 0 };
-    SL_TRY(split_alias_and_path(spec, ret, err));
+    SL_TRY(parse_contact_argument(spec, ret, err));
     SL_TRY(sl_file_read_armored(sl, ret->path, SL_ARMOR_TEXT_CONTACT, &bytes, err));
     sl_rc rc = sl_contact_file_parse(sl_buf_view(&bytes), &ret->contact, err);
     if (rc != SL_OK)
@@ -327,9 +328,9 @@ static sl_rc decrypt_first_matching_age_file(struct sl_view message,
     return rc;
 }
 
-sl_rc sl_file_read_and_decrypt(struct sl *sl, const char *path, struct sl_incoming *file,
-                               struct sl_age_identity *identity, size_t max, struct sl_secret **ret,
-                               struct sl_err *err)
+sl_rc sl_file_read_encrypted(struct sl *sl, const char *path, struct sl_incoming *file,
+                             struct sl_age_identity *identity, size_t max, struct sl_secret **ret,
+                             struct sl_err *err)
 {
     if (file->bytes.len == 0)
         SL_TRY(sl_incoming_read(sl, path, SL_INCOMING_ARMORED_AGE, 0, file, err));

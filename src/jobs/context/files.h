@@ -66,9 +66,9 @@ sl_rc sl_file_encrypt_armored(struct sl_view secret, const struct sl_age_recipie
                               struct sl_buf *ret, struct sl_err *err);
 /* Decrypts an age file, armoured or not. If the file contains several, it uses the first that
  * `identity` can decrypt. `path` is read into *file, unless *file has content already. */
-sl_rc sl_file_read_and_decrypt(struct sl *sl, const char *path, struct sl_incoming *file,
-                               struct sl_age_identity *identity, size_t max, struct sl_secret **ret,
-                               struct sl_err *err);
+sl_rc sl_file_read_encrypted(struct sl *sl, const char *path, struct sl_incoming *file,
+                             struct sl_age_identity *identity, size_t max, struct sl_secret **ret,
+                             struct sl_err *err);
 /* Copies the passphrase-encrypted identity with which the key file of a web page begins
  * (docs/format/people.md). For any other file, *ret stays empty. The caller clears it. */
 sl_rc sl_file_extract_encrypted_identity(struct sl_view file, struct sl_buf *ret,

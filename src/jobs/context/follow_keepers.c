@@ -12,9 +12,8 @@
 #include "journal/remembered.h"
 #include "transfer/received_reads.h"
 
-sl_rc sl_keepers_adopt_added_and_moved(struct sl *sl, struct sl_production *prod,
-                                       struct sl_journal *j, enum sl_timeout_policy policy,
-                                       bool *changed, struct sl_err *err)
+sl_rc sl_keepers_adopt_changes(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                               enum sl_timeout_policy policy, bool *changed, struct sl_err *err)
 {
     const size_t old_count = prod->vault->keeper_count;
 
@@ -23,13 +22,12 @@ sl_rc sl_keepers_adopt_added_and_moved(struct sl *sl, struct sl_production *prod
     /* If keepers were added, moves wait until the journal is loaded again, because the new keepers
      * may know of a later move. */
     if (!*changed && sl_received_copy_read_policy(prod->vault) != SL_RECEIVED_ONLY)
-        sl_moved_keepers_adopt_or_report(sl, prod, j, policy != SL_TIMEOUT_SKIP_SLOW, changed);
+        sl_moved_keepers_follow(sl, prod, j, policy != SL_TIMEOUT_SKIP_SLOW, changed);
     return SL_OK;
 }
 
-sl_rc sl_keepers_find_and_adopt_new_locations(struct sl *sl, struct sl_production *prod,
-                                              enum sl_timeout_policy policy, bool *found,
-                                              struct sl_err *err)
+sl_rc sl_keepers_rediscover(struct sl *sl, struct sl_production *prod,
+                            enum sl_timeout_policy policy, bool *found, struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *remembered = NULL;
     const size_t old_count = prod->vault->keeper_count;
@@ -39,8 +37,7 @@ sl_rc sl_keepers_find_and_adopt_new_locations(struct sl *sl, struct sl_productio
     if (sl_received_copy_read_policy(prod->vault) == SL_RECEIVED_ONLY)
         return SL_OK;
     if (sl_remembered_load_journal(prod->home, prod->vault, &remembered, &cause) == SL_OK)
-        sl_moved_keepers_adopt_or_report(sl, prod, remembered, policy != SL_TIMEOUT_SKIP_SLOW,
-                                         found);
+        sl_moved_keepers_follow(sl, prod, remembered, policy != SL_TIMEOUT_SKIP_SLOW, found);
     else
         sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     if (*found || policy == SL_TIMEOUT_SKIP_SLOW)
@@ -60,7 +57,7 @@ sl_rc sl_keepers_update_from_journal(struct sl *sl, struct sl_production *prod,
                                                          &prod->reporter, &j, &cause);
         if (rc != SL_OK)
             return rc == SL_E_RETRY ? SL_OK : sl_fail_from(err, rc, &cause);
-        SL_TRY(sl_keepers_adopt_added_and_moved(sl, prod, j, policy, &changed, err));
+        SL_TRY(sl_keepers_adopt_changes(sl, prod, j, policy, &changed, err));
     }
     return SL_OK;
 }

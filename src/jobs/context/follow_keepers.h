@@ -11,9 +11,8 @@
 /* Applies the KEEPER and MOVED entries of `j`. Keepers are only appended, so indices remain valid.
  * If *changed is true, free `j`, load the journal again and repeat: a new keeper may name
  * others. */
-sl_rc sl_keepers_adopt_added_and_moved(struct sl *sl, struct sl_production *prod,
-                                       struct sl_journal *j, enum sl_timeout_policy policy,
-                                       bool *changed, struct sl_err *err);
+sl_rc sl_keepers_adopt_changes(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                               enum sl_timeout_policy policy, bool *changed, struct sl_err *err);
 
 /* Loads the journal and applies its keeper changes, for a command that needs nothing else from it.
  * It succeeds without a change if the home cannot read the journal, or no keeper is reachable. */
@@ -22,9 +21,8 @@ sl_rc sl_keepers_update_from_journal(struct sl *sl, struct sl_production *prod,
 
 /* For a home that reaches none of its keepers: tries the moves that it remembers, and looks for
  * keepers that it has never heard of. If *found is true, load the journal again. */
-sl_rc sl_keepers_find_and_adopt_new_locations(struct sl *sl, struct sl_production *prod,
-                                              enum sl_timeout_policy policy, bool *found,
-                                              struct sl_err *err);
+sl_rc sl_keepers_rediscover(struct sl *sl, struct sl_production *prod,
+                            enum sl_timeout_policy policy, bool *found, struct sl_err *err);
 
 /* Works like sl_production_find_keeper(), but looks for an unknown name in the journal too. */
 sl_rc sl_keepers_find_by_name(struct sl *sl, struct sl_production *prod, const char *name,

@@ -112,9 +112,8 @@ static sl_rc send_spooled_to_keeper(struct forwarder *fwd, size_t keeper_index, 
 
 /* Warns if an upload timed out although the keeper answered a moment ago. The warning appears at
  * once, because each timeout makes the user wait a long time. */
-static void mark_and_warn_if_keeper_stalled(struct sl *sl, const struct forwarder *fwd,
-                                            size_t keeper_index, uint64_t elapsed_ns,
-                                            const struct sl_err *cause)
+static void note_if_keeper_stalled(struct sl *sl, const struct forwarder *fwd, size_t keeper_index,
+                                   uint64_t elapsed_ns, const struct sl_err *cause)
 {
     if (!sl_connector_counts_as_timeout(&fwd->journal->handle_pool->connector, elapsed_ns))
         return;
@@ -141,8 +140,7 @@ static void send_spooled_to_all(struct sl *sl, struct forwarder *fwd)
         sl_rc rc = send_spooled_to_keeper(fwd, i, &cause);
         k->may_use_entry_token = false;
         if (rc == SL_E_RETRY)
-            mark_and_warn_if_keeper_stalled(sl, fwd, i, os->monotonic_ns(os->self) - start_ns,
-                                            &cause);
+            note_if_keeper_stalled(sl, fwd, i, os->monotonic_ns(os->self) - start_ns, &cause);
         else if (rc != SL_OK && !has_read_received_copy(fwd))
             unspool_entries_held_elsewhere(fwd, i);
     }

@@ -160,7 +160,7 @@ static sl_rc probe_folders_for_entries(struct sl *sl, struct sl_keeper_claims *c
         struct sl_keeper_claim *k = &c->added[i];
         probe_vault->keepers[0] = k->info;
         k->has_entries =
-            !sl_moved_keeper_is_server_or_unc_path(k->info.url) &&
+            !sl_moved_keeper_is_network_address(k->info.url) &&
             sl_moved_keeper_probe_address(sl, probe_vault, 0, &k->info.id, NULL) == SL_OK;
     }
     return SL_OK;

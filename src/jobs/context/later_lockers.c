@@ -91,10 +91,9 @@ sl_rc sl_later_lockers_decrypt_grant(struct sl_journal *j, const struct sl_journ
 
 /* The granted key is verified first, so that a false grant occupies neither a locker slot nor a
  * name in the vault. */
-static sl_rc verify_and_save_granted_key(struct sl_production *prod, struct sl_journal *j,
-                                         const struct sl_journal_entry *e,
-                                         const struct sl_journal_later_locker *l,
-                                         struct sl_err *err)
+static sl_rc accept_granted_key(struct sl_production *prod, struct sl_journal *j,
+                                const struct sl_journal_entry *e,
+                                const struct sl_journal_later_locker *l, struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *identity = NULL;
     struct sl_age_recipient recipient;
@@ -135,7 +134,7 @@ static sl_rc accept_new_grants(struct sl *sl, struct sl_production *prod, struct
             omitted = l->local_name;
             continue;
         }
-        const sl_rc rc = verify_and_save_granted_key(prod, j, e, l, &cause);
+        const sl_rc rc = accept_granted_key(prod, j, e, l, &cause);
         if (rc == SL_E_SYSTEM)
             return sl_fail_from(err, rc, &cause);
         if (rc != SL_OK)
@@ -153,8 +152,7 @@ static sl_rc accept_new_grants(struct sl *sl, struct sl_production *prod, struct
 
 /* Failures to save are ignored: a read-only home derives the same state from the journal next
  * time. */
-static void update_locker_chain_and_readiness(struct sl_production *prod, struct sl_journal *j,
-                                              int locker)
+static void refresh_locker_state(struct sl_production *prod, struct sl_journal *j, int locker)
 {
     struct sl_later_locker *known = &prod->vault->later[locker];
     const struct sl_journal_later_locker *l =
@@ -174,7 +172,7 @@ void sl_later_lockers_update_readiness(struct sl_production *prod, struct sl_jou
 {
     for (int i = 0; i < (int)prod->vault->locker_count; i++)
         if (prod->vault->later[i].is_later)
-            update_locker_chain_and_readiness(prod, j, i);
+            refresh_locker_state(prod, j, i);
 }
 
 sl_rc sl_later_lockers_add_granted(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
@@ -248,9 +246,9 @@ static sl_rc save_locker_for_request(struct sl_production *prod, struct sl_journ
     return sl_later_locker_save(prod->home, v, locker, err);
 }
 
-sl_rc sl_later_lockers_find_or_load_by_name(struct sl_production *prod, struct sl_journal *j,
-                                            const char *name, bool for_request, int *ret,
-                                            struct sl_err *err)
+sl_rc sl_later_lockers_resolve_name(struct sl_production *prod, struct sl_journal *j,
+                                    const char *name, bool for_request, int *ret,
+                                    struct sl_err *err)
 {
     const struct sl_id *id = name != NULL ? find_locker_id_by_name(prod->vault, j, name) : NULL;
 

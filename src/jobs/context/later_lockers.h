@@ -19,9 +19,9 @@ sl_rc sl_later_lockers_add_granted(struct sl *sl, struct sl_production *prod, st
 /* Finds a locker by name like sl_vault_find_locker(), and adds it to the vault if only the home's
  * records or the journal have it. `j` may be NULL. With `for_request`, the home keeps it in its
  * table from now on, with its encrypted key, so that answers can be used without a keeper. */
-sl_rc sl_later_lockers_find_or_load_by_name(struct sl_production *prod, struct sl_journal *j,
-                                            const char *name, bool for_request, int *ret,
-                                            struct sl_err *err);
+sl_rc sl_later_lockers_resolve_name(struct sl_production *prod, struct sl_journal *j,
+                                    const char *name, bool for_request, int *ret,
+                                    struct sl_err *err);
 /* Returns SL_E_REFUSED, with advice, if `name` is a later locker that is not in the vault, and
  * SL_E_USAGE if several have that name. Otherwise it returns SL_OK. `j` may be NULL. */
 sl_rc sl_later_lockers_fail_if_locked(const struct sl_vault *v, const struct sl_journal *j,

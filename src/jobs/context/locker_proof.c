@@ -32,9 +32,9 @@ static struct sl_later_locker_copies count_locker_copies(const struct sl_journal
     return copies;
 }
 
-static sl_rc verify_copies_and_mark_ready(struct sl_production *prod, struct sl_journal *j,
-                                          int locker, bool replicate,
-                                          struct sl_later_locker_copies *ret, struct sl_err *err)
+static sl_rc update_readiness(struct sl_production *prod, struct sl_journal *j, int locker,
+                              bool replicate, struct sl_later_locker_copies *ret,
+                              struct sl_err *err)
 {
     struct sl_later_locker *l = &prod->vault->later[locker];
     char id[SL_ID_TEXT], name[SL_SECRET_FILE_NAME_MAX + 1];
@@ -69,8 +69,7 @@ sl_rc sl_later_locker_verify_mark_ready(struct sl_production *prod, struct sl_jo
                                         int locker, struct sl_later_locker_copies *ret,
                                         struct sl_err *err)
 {
-    return verify_copies_and_mark_ready(prod, j, locker, !prod->vault->later[locker].created_here,
-                                        ret, err);
+    return update_readiness(prod, j, locker, !prod->vault->later[locker].created_here, ret, err);
 }
 
 void sl_later_lockers_replicate_own_mark_ready(struct sl_production *prod, struct sl_journal *j)
@@ -79,5 +78,5 @@ void sl_later_lockers_replicate_own_mark_ready(struct sl_production *prod, struc
 
     for (int i = 0; i < (int)prod->vault->locker_count; i++)
         if (prod->vault->later[i].created_here && !prod->vault->later[i].ready)
-            (void)verify_copies_and_mark_ready(prod, j, i, true, &copies, NULL);
+            (void)update_readiness(prod, j, i, true, &copies, NULL);
 }

@@ -54,9 +54,8 @@ static sl_rc fail_wrong_mail_kind(const char *path, enum sl_mail_kind actual, st
                              actual == SL_MAIL_REPLY ? "mail-is-reply" : "mail-is-journal");
 }
 
-sl_rc sl_mail_file_decrypt_and_verify(struct sl *sl, const char *path, const struct sl_vault *v,
-                                      enum sl_mail_kind kind, struct sl_mail *ret,
-                                      struct sl_err *err)
+sl_rc sl_mail_file_load(struct sl *sl, const char *path, const struct sl_vault *v,
+                        enum sl_mail_kind kind, struct sl_mail *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(incoming) file = { 0 };
     SL_AUTO_CLEAR(buf) attached = { 0 }, packed = sl_buf_upto(SL_MAIL_PACKED_MAX);
@@ -165,8 +164,8 @@ sl_rc sl_mail_copy_read(const struct sl_production *prod, struct sl_mail *ret, s
 
 /* Entries are only ever added to the copy, so an old or incomplete journal file cannot remove any
  * (MAIL-7). */
-sl_rc sl_mail_copy_merge_and_save(const struct sl_production *prod, const struct sl_mail *file,
-                                  uint64_t accepted_missing_entries, struct sl_err *err)
+sl_rc sl_mail_copy_update(const struct sl_production *prod, const struct sl_mail *file,
+                          uint64_t accepted_missing_entries, struct sl_err *err)
 {
     SL_AUTO_CLEAR(seen_folder) f = { 0 };
     SL_AUTO_CLEAR(mail) old = { 0 }, merged = { 0 };

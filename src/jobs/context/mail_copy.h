@@ -9,7 +9,7 @@
 #include "context/production.h"
 #include "format/mail_file.h"
 
-/* Works like sl_production_load_and_sync_journal(), but uses the home's copy if no keeper is
+/* Works like sl_production_load_journal(), but uses the home's copy if no keeper is
  * reachable. The copy has no rolls, so this is only for commands about people, requests and motions
  * (production.c). */
 sl_rc sl_production_load_journal_or_mail(struct sl *sl, struct sl_production *prod,
@@ -19,9 +19,8 @@ sl_rc sl_production_load_journal_or_mail(struct sl *sl, struct sl_production *pr
 
 /* Reads and decrypts a mail file of this kind and production, and verifies its signature. The
  * caller must still check who the sender is. */
-sl_rc sl_mail_file_decrypt_and_verify(struct sl *sl, const char *path, const struct sl_vault *v,
-                                      enum sl_mail_kind kind, struct sl_mail *ret,
-                                      struct sl_err *err);
+sl_rc sl_mail_file_load(struct sl *sl, const char *path, const struct sl_vault *v,
+                        enum sl_mail_kind kind, struct sl_mail *ret, struct sl_err *err);
 /* Signs and encrypts content, and writes it to a new file of *bytes bytes. */
 sl_rc sl_mail_file_sign_encrypt_write(struct sl *sl, const char *path, const struct sl_vault *v,
                                       struct sl_view content, uint8_t digest[SL_SHA256_BYTES],
@@ -34,8 +33,8 @@ sl_rc sl_mail_check_sender(const struct sl_journal *j, const struct sl_mail *fil
 sl_rc sl_mail_copy_read(const struct sl_production *prod, struct sl_mail *ret, struct sl_err *err);
 /* Adds a file's entries to the home's copy. `accepted_missing_entries` is the number of missing
  * entries that the user has accepted. */
-sl_rc sl_mail_copy_merge_and_save(const struct sl_production *prod, const struct sl_mail *file,
-                                  uint64_t accepted_missing_entries, struct sl_err *err);
+sl_rc sl_mail_copy_update(const struct sl_production *prod, const struct sl_mail *file,
+                          uint64_t accepted_missing_entries, struct sl_err *err);
 /* Deletes the copy. Returns SL_E_MISSING if there is none. */
 sl_rc sl_mail_copy_delete(const struct sl_production *prod, struct sl_err *err);
 

@@ -113,7 +113,7 @@ static sl_rc add_entries_spooled_for(struct sl_outbox *outbox, const struct sl_i
     return SL_OK;
 }
 
-static int compare_session_and_number(const void *a, const void *b)
+static int compare_outbox_entries(const void *a, const void *b)
 {
     const struct sl_entry_record *x = &((const struct outbox_entry *)a)->record;
     const struct sl_entry_record *y = &((const struct outbox_entry *)b)->record;
@@ -162,7 +162,7 @@ sl_rc sl_mail_build_reply_from_spool(const struct sl_production *prod, int64_t n
     for (size_t i = 0; i < prod->vault->keeper_count; i++)
         SL_TRY(add_entries_spooled_for(&outbox, &prod->vault->keepers[i].id, err));
     if (outbox.count > 0)
-        qsort(outbox.at, outbox.count, sizeof *outbox.at, compare_session_and_number);
+        qsort(outbox.at, outbox.count, sizeof *outbox.at, compare_outbox_entries);
     memcpy(header.production, prod->vault->production, sizeof header.production);
     SL_TRY(sl_mail_writer_begin(&w, &header, err));
     for (size_t next = 0; next < outbox.count;)

@@ -20,7 +20,7 @@
 /* The home records each reported move under the name "m-" followed by the keeper's id. */
 #define MOVE_RECORD_NAME_SIZE (SL_ID_TEXT + 2u)
 
-bool sl_moved_keeper_is_server_or_unc_path(const char *url)
+bool sl_moved_keeper_is_network_address(const char *url)
 {
     return sl_keeper_is_server_url(url) || url[1] == '/' || url[1] == '\\';
 }
@@ -221,15 +221,15 @@ bool sl_moved_keeper_usable_address(const struct sl_production *prod, struct sl_
 
     make_move_record_name(keeper, name);
     return move != NULL &&
-           (!sl_moved_keeper_is_server_or_unc_path(to->url) || was_move_reported(prod, name, move));
+           (!sl_moved_keeper_is_network_address(to->url) || was_move_reported(prod, name, move));
 }
 
 /* Shows the new address and records that it was shown. Only a later command contacts a new server:
  * a thief with the administrator's key could otherwise make every home connect to any address
  * before its user has seen it. */
-static void report_and_record_move(struct sl *sl, struct sl_production *prod, const char *name,
-                                   const struct sl_keeper_info *to,
-                                   const struct sl_journal_entry *move, bool same_url)
+static void announce_move(struct sl *sl, struct sl_production *prod, const char *name,
+                          const struct sl_keeper_info *to, const struct sl_journal_entry *move,
+                          bool same_url)
 {
     struct sl_err cause = { 0 };
     struct sl_view hash = { move->fields->hash, sizeof move->fields->hash };
@@ -281,8 +281,8 @@ static bool adopt_address_if_keeper_answers(struct sl *sl, struct sl_production 
     return false;
 }
 
-void sl_moved_keepers_adopt_or_report(struct sl *sl, struct sl_production *prod,
-                                      struct sl_journal *j, bool include_servers, bool *changed)
+void sl_moved_keepers_follow(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                             bool include_servers, bool *changed)
 {
     for (size_t i = 0; i < prod->vault->keeper_count; i++) {
         const struct sl_keeper_info *k = &prod->vault->keepers[i];
@@ -291,7 +291,7 @@ void sl_moved_keepers_adopt_or_report(struct sl *sl, struct sl_production *prod,
         const struct sl_journal_entry *move = sl_moved_keeper_latest_entry(j, &k->id, &to);
         if ((prod->moves_tried >> i & 1) != 0 || move == NULL || has_same_address(to, *k))
             continue;
-        const bool is_server = sl_moved_keeper_is_server_or_unc_path(to.url);
+        const bool is_server = sl_moved_keeper_is_network_address(to.url);
         if (is_server && !include_servers)
             continue;
         memcpy(to.alias, k->alias, sizeof to.alias);
@@ -301,7 +301,7 @@ void sl_moved_keepers_adopt_or_report(struct sl *sl, struct sl_production *prod,
                            !sl_journal_keeper_answered(&j->keepers[i]) &&
                            adopt_address_if_keeper_answers(sl, prod, i, &to);
         if (!moved && !reported)
-            report_and_record_move(sl, prod, name, &to, move, strcmp(to.url, k->url) == 0);
+            announce_move(sl, prod, name, &to, move, strcmp(to.url, k->url) == 0);
         prod->has_deferred_move |= is_server && !reported &&
                                    (!sl_journal_keeper_answered(&j->keepers[i]) ||
                                     sl_chosen_paths_is_not_in_journal(j, k)) &&
@@ -322,6 +322,6 @@ void sl_moved_keepers_set_untested_paths(struct sl_vault *v, struct sl_journal *
         if (!sl_journal_keeper_answered(&j->keepers[i]) &&
             !sl_keeper_is_server_url(v->keepers[i].url) &&
             sl_moved_keeper_latest_entry(j, &v->keepers[i].id, &to) != NULL &&
-            !sl_moved_keeper_is_server_or_unc_path(to.url))
+            !sl_moved_keeper_is_network_address(to.url))
             set_keeper_address(&v->keepers[i], &to);
 }

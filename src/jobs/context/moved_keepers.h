@@ -47,8 +47,8 @@ void sl_moved_keeper_remove_label(char *labels, const char *name);
  * move. A server is tried only if an earlier command reported it, and is ignored without
  * `include_servers`. If the keeper answers there, the address is adopted and saved in the home, and
  * *changed is set; this affects only handles opened afterwards. */
-void sl_moved_keepers_adopt_or_report(struct sl *sl, struct sl_production *prod,
-                                      struct sl_journal *j, bool include_servers, bool *changed);
+void sl_moved_keepers_follow(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                             bool include_servers, bool *changed);
 
 /* A kit cannot follow a move later. So before one is made, this gives each unreachable folder
  * keeper its latest recorded path. Do not save the vault afterwards (DEED-22). `j` may be NULL. */
@@ -56,4 +56,4 @@ void sl_moved_keepers_set_untested_paths(struct sl_vault *v, struct sl_journal *
 
 /* Returns whether opening this address may contact a host that it names (DEED-26). On Windows, the
  * folder "//host/share" does. The result is the same on every system, because kits travel. */
-bool sl_moved_keeper_is_server_or_unc_path(const char *url);
+bool sl_moved_keeper_is_network_address(const char *url);

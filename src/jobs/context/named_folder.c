@@ -168,8 +168,8 @@ void sl_named_folder_undo_temporary_keeper(struct sl *sl, struct sl_vault *v,
     sl_keepers_reset_unreachable(sl, v, slot->keeper_index);
 }
 
-static void copy_labels_if_same_id_and_url(const struct sl_keeper_info *recorded,
-                                           struct sl_keeper_info *k)
+static void copy_labels_if_same_keeper(const struct sl_keeper_info *recorded,
+                                       struct sl_keeper_info *k)
 {
     if (sl_id_equal(&recorded->id, &k->id) && strcmp(recorded->url, k->url) == 0)
         memcpy(k->labels, recorded->labels, sizeof k->labels);
@@ -191,15 +191,15 @@ static sl_rc copy_keeper_labels_from_journal(struct sl_journal *j, struct sl_kee
         const struct sl_journal_entry *e = &j->control.at[i];
         if (e->kind == SL_ENTRY_KEEPER && e->trust == SL_TRUST_YES &&
             sl_keeper_claims_read_entry(j, e, &buffer, &keeper_body, NULL) == SL_OK)
-            copy_labels_if_same_id_and_url(&keeper_body.keeper, k);
+            copy_labels_if_same_keeper(&keeper_body.keeper, k);
         if (e->is_setup && sl_journal_read_journal_body(j, e, &body, NULL) == SL_OK &&
             sl_setup_entry_read(sl_buf_view(&body), setup, NULL) == SL_OK)
             for (size_t n = 0; n < setup->keeper_count; n++)
-                copy_labels_if_same_id_and_url(&setup->keepers[n], k);
+                copy_labels_if_same_keeper(&setup->keepers[n], k);
     }
     free(setup);
     if (sl_moved_keeper_latest_entry(j, &k->id, &keeper_body.keeper) != NULL)
-        copy_labels_if_same_id_and_url(&keeper_body.keeper, k);
+        copy_labels_if_same_keeper(&keeper_body.keeper, k);
     return SL_OK;
 }
 

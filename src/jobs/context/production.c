@@ -241,7 +241,7 @@ static sl_rc adopt_admin_role_if_appointed(struct sl *sl, struct sl_production *
 
     if (prod->vault->role != SL_ROLE_MEMBER || prod->vault->quorum_bytes == 0)
         return SL_OK;
-    sl_rc rc = sl_production_load_and_sync_journal(sl, prod, false, &j, &cause);
+    sl_rc rc = sl_production_load_journal(sl, prod, false, &j, &cause);
     if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)
         return sl_fail_from(err, rc, &cause);
     if (rc != SL_OK)
@@ -417,9 +417,9 @@ static sl_rc load_journal_from_keepers(struct sl_production *prod, struct load_o
 }
 
 /* The journal that came by mail is preferred, because a reply to it reaches the others. */
-static sl_rc load_journal_from_mail_or_received_copy(struct sl *sl, struct sl_production *prod,
-                                                     struct load_options options,
-                                                     struct sl_journal **ret, struct sl_err *err)
+static sl_rc load_offline_journal(struct sl *sl, struct sl_production *prod,
+                                  struct load_options options, struct sl_journal **ret,
+                                  struct sl_err *err)
 {
     const sl_rc rc = sl_mail_load_saved_journal_as_fallback(sl, prod, ret, err);
 
@@ -442,11 +442,11 @@ static sl_rc load_journal_with_fallbacks(struct sl *sl, struct sl_production *pr
     const sl_rc rc = load_journal_from_keepers(prod, options, ret, err);
     if (rc != SL_E_RETRY)
         return rc;
-    SL_TRY(sl_keepers_find_and_adopt_new_locations(sl, prod, options.policy, &found, err));
+    SL_TRY(sl_keepers_rediscover(sl, prod, options.policy, &found, err));
     if (found)
         return load_journal_from_keepers(prod, options, ret, err);
     if (options.mail_fallback)
-        return load_journal_from_mail_or_received_copy(sl, prod, options, ret, err);
+        return load_offline_journal(sl, prod, options, ret, err);
     if (err == NULL || options.policy == SL_TIMEOUT_SKIP_SLOW)
         return rc;
     sl_received_warn_why_copy_unused(sl, prod);
@@ -457,9 +457,9 @@ static sl_rc load_journal_with_fallbacks(struct sl *sl, struct sl_production *pr
                       cause.text);
 }
 
-static sl_rc load_journal_and_adopt_changes(struct sl *sl, struct sl_production *prod,
-                                            struct load_options options, struct sl_journal **ret,
-                                            struct sl_err *err)
+static sl_rc catch_up_with_journal(struct sl *sl, struct sl_production *prod,
+                                   struct load_options options, struct sl_journal **ret,
+                                   struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     const enum sl_timeout_policy policy = options.policy;
@@ -468,7 +468,7 @@ static sl_rc load_journal_and_adopt_changes(struct sl *sl, struct sl_production 
     for (bool changed = true; changed;) {
         sl_journal_free(SL_TAKE(j));
         SL_TRY(load_journal_with_fallbacks(sl, prod, options, &j, err));
-        SL_TRY(sl_keepers_adopt_added_and_moved(sl, prod, j, policy, &changed, err));
+        SL_TRY(sl_keepers_adopt_changes(sl, prod, j, policy, &changed, err));
     }
     sl_set_state_update(prod, j);
     sl_received_report_copy_in_use(sl, j);
@@ -476,7 +476,7 @@ static sl_rc load_journal_and_adopt_changes(struct sl *sl, struct sl_production 
     SL_TRY(accept_new_grants(sl, prod, j, &gained_access, err));
     SL_TRY(sl_later_lockers_add_granted(sl, prod, j, &gained_access, err));
     SL_TRY(sl_append_rights_adopt_tokens(sl, prod, j, &gained_access, err));
-    sl_role_changes_adopt_and_wipe_old_share(sl, prod, j);
+    sl_role_changes_apply(sl, prod, j);
     /* Load the journal again: new locker keys make more parts readable, and new tokens let this
      * home write to more keepers. */
     if (gained_access) {
@@ -501,30 +501,29 @@ sl_rc sl_production_load_journal_with_timeout(struct sl *sl, struct sl_productio
                                               bool thorough, enum sl_timeout_policy policy,
                                               struct sl_journal **ret, struct sl_err *err)
 {
-    return load_journal_and_adopt_changes(
-        sl, prod, (struct load_options){ thorough, false, policy }, ret, err);
+    return catch_up_with_journal(sl, prod, (struct load_options){ thorough, false, policy }, ret,
+                                 err);
 }
 
-static sl_rc load_journal_and_replicate_entries(struct sl *sl, struct sl_production *prod,
-                                                struct load_options options,
-                                                struct sl_journal **ret, struct sl_err *err)
+static sl_rc sync_journal(struct sl *sl, struct sl_production *prod, struct load_options options,
+                          struct sl_journal **ret, struct sl_err *err)
 {
-    SL_TRY(load_journal_and_adopt_changes(sl, prod, options, ret, err));
-    sl_append_rights_obtain_and_publish(sl, prod, *ret);
+    SL_TRY(catch_up_with_journal(sl, prod, options, ret, err));
+    sl_append_rights_publish_missing(sl, prod, *ret);
     if (!sl_forward_to_lagging_keepers(sl, *ret) ||
         sl_sets_newest(prod->vault->keepers, prod->vault->keeper_count) == 1)
         return SL_OK;
     /* A majority may depend on the new copies, and the listings do not show them yet. */
     sl_journal_free(SL_TAKE(*ret));
-    return load_journal_and_adopt_changes(sl, prod, options, ret, err);
+    return catch_up_with_journal(sl, prod, options, ret, err);
 }
 
-sl_rc sl_production_load_and_sync_journal(struct sl *sl, struct sl_production *prod, bool thorough,
-                                          struct sl_journal **ret, struct sl_err *err)
+sl_rc sl_production_load_journal(struct sl *sl, struct sl_production *prod, bool thorough,
+                                 struct sl_journal **ret, struct sl_err *err)
 {
     const struct load_options options = { .thorough = thorough, .policy = SL_TIMEOUT_INTERACTIVE };
 
-    return load_journal_and_replicate_entries(sl, prod, options, ret, err);
+    return sync_journal(sl, prod, options, ret, err);
 }
 
 sl_rc sl_production_load_journal_or_mail(struct sl *sl, struct sl_production *prod,
@@ -532,7 +531,7 @@ sl_rc sl_production_load_journal_or_mail(struct sl *sl, struct sl_production *pr
 {
     const struct load_options options = { .mail_fallback = true, .policy = SL_TIMEOUT_INTERACTIVE };
 
-    return load_journal_and_replicate_entries(sl, prod, options, ret, err);
+    return sync_journal(sl, prod, options, ret, err);
 }
 
 bool sl_production_is_own_key_revoked(const struct sl_vault *v, const struct sl_journal *j)

@@ -58,8 +58,8 @@ sl_rc sl_production_require_admin(const struct sl_vault *v, struct sl_err *err);
 /* Loads the journal of an open production. It first follows added and moved keepers, which may
  * append to the vault's (follow_keepers.h). It adopts new grants to this person, and compares
  * the journal with the entries that this home saw before. The caller owns *ret. */
-sl_rc sl_production_load_and_sync_journal(struct sl *sl, struct sl_production *prod, bool thorough,
-                                          struct sl_journal **ret, struct sl_err *err);
+sl_rc sl_production_load_journal(struct sl *sl, struct sl_production *prod, bool thorough,
+                                 struct sl_journal **ret, struct sl_err *err);
 /* Does the same, waiting for keepers only as long as `policy` allows. */
 sl_rc sl_production_load_journal_with_timeout(struct sl *sl, struct sl_production *prod,
                                               bool thorough, enum sl_timeout_policy policy,

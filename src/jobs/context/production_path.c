@@ -146,9 +146,9 @@ static void set_subpath(const char *at, struct sl_production_path *ret)
         ret->subpath.len--;
 }
 
-static sl_rc resolve_locker_roll_and_subpath(const struct sl_production *prod,
-                                             const struct sl_journal *j, const char *path,
-                                             struct sl_production_path *ret, struct sl_err *err)
+static sl_rc resolve_path_components(const struct sl_production *prod, const struct sl_journal *j,
+                                     const char *path, struct sl_production_path *ret,
+                                     struct sl_err *err)
 {
     char alias[SL_ALIAS_MAX + 1];
 
@@ -201,8 +201,7 @@ sl_rc sl_production_resolve_path(const struct sl_production *prod, const struct 
                                  const char *path, struct sl_production_path *ret,
                                  struct sl_err *err)
 {
-    return sl_journal_io_error_or_rc(j, resolve_locker_roll_and_subpath(prod, j, path, ret, err),
-                                     err);
+    return sl_journal_io_error_or_rc(j, resolve_path_components(prod, j, path, ret, err), err);
 }
 
 sl_rc sl_production_load_journal_for_path(struct sl *sl, struct sl_production *prod,
@@ -211,7 +210,7 @@ sl_rc sl_production_load_journal_for_path(struct sl *sl, struct sl_production *p
 {
     bool unchanged = true;
 
-    SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, j, err));
+    SL_TRY(sl_production_load_journal(sl, prod, false, j, err));
     SL_TRY(sl_production_resolve_path(prod, *j, path, ret, err));
     if (ret->locker >= 0)
         SL_TRY(sl_journal_reverify_parts(*j, ret->locker, ret->roll, &prod->reporter, &unchanged,
@@ -219,7 +218,7 @@ sl_rc sl_production_load_journal_for_path(struct sl *sl, struct sl_production *p
     if (unchanged)
         return SL_OK;
     sl_journal_free(SL_TAKE(*j));
-    SL_TRY(sl_production_load_and_sync_journal(sl, prod, true, j, err));
+    SL_TRY(sl_production_load_journal(sl, prod, true, j, err));
     return sl_production_resolve_path(prod, *j, path, ret, err);
 }
 

@@ -44,7 +44,7 @@ static bool has_locker_awaiting_copies(const struct sl_vault *v)
     return false;
 }
 
-static bool has_unknown_or_unwritable_locker(const struct sl_journal *j)
+static bool has_unusable_locker(const struct sl_journal *j)
 {
     for (size_t i = 0; i < j->later_lockers.count; i++) {
         const int locker =
@@ -83,7 +83,7 @@ static sl_rc load_journal_if_same_lockers_keepers(struct sl *sl, struct sl_produ
     const sl_rc rc = sl_journal_load_control_entries(prod->home, prod->vault, SL_TIMEOUT_SKIP_SLOW,
                                                      &quiet, &j, err);
     prod->vault->keeper_tracker = prod->keeper_tracker;
-    if (rc == SL_OK && !sl_unread_may_hide_entries(j) && !has_unknown_or_unwritable_locker(j) &&
+    if (rc == SL_OK && !sl_unread_may_hide_entries(j) && !has_unusable_locker(j) &&
         (skipped || !has_keeper_change(j)))
         *ret = SL_TAKE(j);
     /* If no keeper answered, the keepers may have moved, so let the caller load the journal fully.
@@ -123,8 +123,7 @@ static sl_rc load_journal_in_mode(struct sl *sl, struct sl_production *prod,
     case SL_READ_LOCAL_CHANGES:
         return load_control_journal_apply_changes(sl, prod, mode == SL_READ_LOCAL_CHANGES, ret,
                                                   err);
-    default:
-        return sl_production_load_and_sync_journal(sl, prod, mode == SL_READ_THOROUGH, ret, err);
+    default: return sl_production_load_journal(sl, prod, mode == SL_READ_THOROUGH, ret, err);
     }
 }
 

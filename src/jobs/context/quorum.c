@@ -49,7 +49,7 @@ unsigned sl_quorum_own_trustee_number(const struct sl_vault *v)
 
 /* ---- Finding a locker's key that is encrypted to the trustees ---- */
 
-static bool has_id_and_epoch(const struct sl_locker_key *l, const struct sl_id *id, uint32_t epoch)
+static bool is_key_of_locker(const struct sl_locker_key *l, const struct sl_id *id, uint32_t epoch)
 {
     return sl_id_equal(&l->locker, id) && l->epoch == epoch;
 }
@@ -67,7 +67,7 @@ static sl_rc find_locker_key_in_journal(struct sl_journal *j, const struct sl_id
 
     if (later != NULL)
         return sl_journal_fetch_encrypted_locker_key(j, later, ret, err);
-    if (sl_testimony_key_find(j, locker, ret) && has_id_and_epoch(ret, locker, epoch))
+    if (sl_testimony_key_find(j, locker, ret) && is_key_of_locker(ret, locker, epoch))
         return SL_OK;
     for (const struct sl_journal_entry *e = j->control.at; e < j->control.at + j->control.count;
          e++) {
@@ -80,7 +80,7 @@ static sl_rc find_locker_key_in_journal(struct sl_journal *j, const struct sl_id
         if (sl_locker_body_read(sl_buf_view(&body), &locker_body, NULL) != SL_OK ||
             locker_body.purpose != SL_LOCKER_REAL ||
             sl_locker_key_read(locker_body.encrypted_key, &candidate, NULL) != SL_OK ||
-            !has_id_and_epoch(&candidate, locker, epoch))
+            !is_key_of_locker(&candidate, locker, epoch))
             continue;
         if (sl_journal_is_setup_session(j, e->session)) {
             *ret = candidate;
@@ -109,7 +109,7 @@ sl_rc sl_quorum_find_encrypted_locker_key(const struct sl_vault *v, struct sl_jo
             return sl_locker_key_read(sl_buf_view(&v->encrypted_keys[i]), ret, err);
     if (v->test_locker.len > 0 &&
         sl_locker_key_read(sl_buf_view(&v->test_locker), ret, NULL) == SL_OK &&
-        has_id_and_epoch(ret, locker, epoch))
+        is_key_of_locker(ret, locker, epoch))
         return SL_OK;
     if (j != NULL)
         return find_locker_key_in_journal(j, locker, epoch, ret, err);
@@ -127,7 +127,7 @@ struct acceptance_test { /* the test locker and the one request that every accep
 
 /* The id is only a name, so comparing it is not enough. Answers also unlock any locker with the
  * same ephemeral point C, and the key decrypts any locker with the same recipient. */
-static bool lockers_share_id_or_key(const struct sl_locker_key *a, const struct sl_locker_key *b)
+static bool lockers_overlap(const struct sl_locker_key *a, const struct sl_locker_key *b)
 {
     return sl_id_equal(&a->locker, &b->locker) || strcmp(a->recipient, b->recipient) == 0 ||
            sl_constant_time_equal(a->c.bytes, b->c.bytes, sizeof a->c.bytes);
@@ -149,7 +149,7 @@ sl_rc sl_quorum_load_test_locker(const struct sl_vault *v, struct sl_locker_key 
         if (v->later[i].is_later)
             continue;
         SL_TRY(sl_locker_key_read(sl_buf_view(&v->encrypted_keys[i]), &real, err));
-        if (lockers_share_id_or_key(locker, &real))
+        if (lockers_overlap(locker, &real))
             return sl_fail_as(
                 err, SL_E_REFUSED, SL_TAG("may-be-forged"),
                 _("the trustees' test locker is really locker '%s': nobody should answer the test "
@@ -212,8 +212,8 @@ static sl_rc count_successor_acceptances(const struct sl_vault *v, const struct 
     return SL_OK;
 }
 
-sl_rc sl_quorum_count_and_test_acceptances(const struct sl_vault *v, struct sl_journal *j,
-                                           struct sl_acceptances *ret, struct sl_err *err)
+sl_rc sl_quorum_tally_acceptances(const struct sl_vault *v, struct sl_journal *j,
+                                  struct sl_acceptances *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *identity = NULL;
     struct sl_combiner combiner;
@@ -260,7 +260,7 @@ void sl_quorum_format_too_few_accepted_warning(const struct sl_vault *v, struct 
             _("cannot check that enough trustees can unlock the locker: no keeper answers"));
         return;
     }
-    sl_rc rc = sl_quorum_count_and_test_acceptances(v, j, &acceptances, NULL);
+    sl_rc rc = sl_quorum_tally_acceptances(v, j, &acceptances, NULL);
     if (rc == SL_OK && acceptances.unlocked)
         return;
     if (rc != SL_OK)

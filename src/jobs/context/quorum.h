@@ -36,8 +36,8 @@ struct sl_acceptances {
 };
 /* Collects the acceptances from the journal. It fails if there are too few and one could not be
  * fetched. */
-sl_rc sl_quorum_count_and_test_acceptances(const struct sl_vault *v, struct sl_journal *j,
-                                           struct sl_acceptances *ret, struct sl_err *err);
+sl_rc sl_quorum_tally_acceptances(const struct sl_vault *v, struct sl_journal *j,
+                                  struct sl_acceptances *ret, struct sl_err *err);
 /* Writes a warning if too few trustees have shown that they can unlock, so that a locker whose key
  * this home lacks might never be readable. Clears *ret if enough have, or if there are no
  * trustees. `j` is NULL if no keeper answers. */

@@ -166,8 +166,8 @@ sl_rc sl_received_adopt_unknown_keepers(struct sl *sl, struct sl_production *pro
     return SL_OK;
 }
 
-sl_rc sl_received_save_path_and_keepers(struct sl *sl, struct sl_production *prod, const char *path,
-                                        struct sl_err *err)
+sl_rc sl_received_register_folder(struct sl *sl, struct sl_production *prod, const char *path,
+                                  struct sl_err *err)
 {
     struct sl_received_folders folders = { 0 };
     struct sl_named_folder named;

@@ -20,8 +20,8 @@ sl_rc sl_received_reject_keeper_folder(struct sl *sl, struct sl_production *prod
 
 /* Makes the key folder remember `path`, and learn the keepers that the journal in it names. It does
  * nothing if `path` has no entry of this production, and may be repeated. */
-sl_rc sl_received_save_path_and_keepers(struct sl *sl, struct sl_production *prod, const char *path,
-                                        struct sl_err *err);
+sl_rc sl_received_register_folder(struct sl *sl, struct sl_production *prod, const char *path,
+                                  struct sl_err *err);
 
 /* From now on, this command reads every keeper from `path` alone, and contacts no real keeper. */
 sl_rc sl_received_restrict_reads_to_folder(struct sl *sl, struct sl_production *prod,

@@ -156,7 +156,7 @@ static sl_rc republish_quorum_decisions(struct sl *sl, struct sl_production *pro
     SL_AUTO_FREE(entry_writer) *writer = c.writer;
     if (rc != SL_OK || writer == NULL)
         return rc;
-    SL_TRY(sl_entry_writer_end_and_spool(writer, err));
+    SL_TRY(sl_entry_writer_commit(writer, err));
     /* Entries that no keeper accepts wait in the spool. */
     return sl_entry_writer_send(writer, err);
 }
@@ -277,8 +277,7 @@ static void wipe_former_trustee_secrets(struct sl *sl, struct sl_production *pro
         wipe_contact_private_key(sl, prod);
 }
 
-void sl_role_changes_adopt_and_wipe_old_share(struct sl *sl, struct sl_production *prod,
-                                              const struct sl_journal *j)
+void sl_role_changes_apply(struct sl *sl, struct sl_production *prod, const struct sl_journal *j)
 {
     char alias[SL_ALIAS_MAX + 1];
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];

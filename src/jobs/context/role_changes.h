@@ -10,5 +10,4 @@
 /* Called for every journal that is loaded. A newly appointed administrator is told once, and the
  * home's role changes. A former administrator is warned every time. New trustees are saved in the
  * vault, and an old share that is not needed any more is wiped. */
-void sl_role_changes_adopt_and_wipe_old_share(struct sl *sl, struct sl_production *prod,
-                                              const struct sl_journal *j);
+void sl_role_changes_apply(struct sl *sl, struct sl_production *prod, const struct sl_journal *j);

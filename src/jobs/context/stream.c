@@ -153,8 +153,8 @@ sl_rc sl_stream_out_check_not_input(const struct sl_stream_out *out, const struc
     return SL_OK;
 }
 
-sl_rc sl_stream_out_init_and_check_path(const struct sl *sl, const char *path, bool force,
-                                        struct sl_stream_out *ret, struct sl_err *err)
+sl_rc sl_stream_out_prepare(const struct sl *sl, const char *path, bool force,
+                            struct sl_stream_out *ret, struct sl_err *err)
 {
     struct stat st;
     bool found = false;
@@ -191,8 +191,7 @@ sl_rc sl_stream_out_init_and_check_path(const struct sl *sl, const char *path, b
 
 /* The .part file is opened without O_EXCL, because a killed process leaves one behind. The lock
  * shows whether another process is still writing it. */
-static sl_rc open_and_lock_part_file(const struct sl *sl, struct sl_stream_out *out,
-                                     struct sl_err *err)
+static sl_rc claim_part_file(const struct sl *sl, struct sl_stream_out *out, struct sl_err *err)
 {
     const struct sl_os *os = out->os;
     struct stat st, current = { 0 };
@@ -235,7 +234,7 @@ sl_rc sl_stream_out_open(const struct sl *sl, struct sl_stream_out *out, struct 
     if (out->fd >= 0)
         return SL_OK;
     if (out->uses_part_file)
-        return open_and_lock_part_file(sl, out, err);
+        return claim_part_file(sl, out, err);
     out->fd = out->os->open(out->os->self, SL_OS_CWD, out->path, O_WRONLY | O_NOCTTY, 0, 0);
     if (out->fd < 0)
         return sl_fail_errno(err, _("cannot write '%s'"), out->display_name.text);
@@ -302,7 +301,7 @@ static int rename_to_final_path(const struct sl_stream_out *out)
     return os->renameat(os->self, SL_OS_CWD, out->part_path, SL_OS_CWD, out->path, true);
 }
 
-sl_rc sl_stream_out_sync_and_rename(struct sl_stream_out *out, struct sl_err *err)
+sl_rc sl_stream_out_commit(struct sl_stream_out *out, struct sl_err *err)
 {
     if (!out->uses_part_file)
         return SL_OK;

@@ -54,8 +54,8 @@ struct sl_stream_out {
 
 /* Checks the destination before any input is read, without creating anything. Pipes and devices are
  * written directly. Returns SL_E_USAGE for an existing file, unless `force` is set. */
-sl_rc sl_stream_out_init_and_check_path(const struct sl *sl, const char *path, bool force,
-                                        struct sl_stream_out *ret, struct sl_err *err);
+sl_rc sl_stream_out_prepare(const struct sl *sl, const char *path, bool force,
+                            struct sl_stream_out *ret, struct sl_err *err);
 /* Returns SL_E_USAGE if the output file is also this input. Call it for each input. */
 sl_rc sl_stream_out_check_not_input(const struct sl_stream_out *out, const struct sl_stream_in *in,
                                     struct sl_err *err);
@@ -65,6 +65,6 @@ sl_rc sl_stream_out_open(const struct sl *sl, struct sl_stream_out *out, struct 
 sl_rc sl_stream_out_write(const struct sl *sl, struct sl_stream_out *out, struct sl_view in,
                           struct sl_err *err);
 /* Makes the completed file durable and gives it its final name. */
-sl_rc sl_stream_out_sync_and_rename(struct sl_stream_out *out, struct sl_err *err);
+sl_rc sl_stream_out_commit(struct sl_stream_out *out, struct sl_err *err);
 /* Closes the output. An unfinished .part file is removed, unless `keep_part_file` is set. */
 void sl_stream_out_clear(struct sl_stream_out *out);

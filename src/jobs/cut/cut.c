@@ -81,7 +81,7 @@ static bool has_utf16_bom(struct sl_view text)
 }
 
 /* Removes a byte order mark, white space, and the end-of-file character of DOS. */
-static struct sl_view trim_bom_and_white_space(struct sl_view text)
+static struct sl_view trim_text(struct sl_view text)
 {
     text = sl_xml_trim(
         sl_cut_skip_bytes(text, sl_cut_starts_with_nocase(text, "\xef\xbb\xbf") ? 3 : 0));
@@ -90,7 +90,7 @@ static struct sl_view trim_bom_and_white_space(struct sl_view text)
     return sl_xml_trim(text);
 }
 
-static sl_rc detect_format_and_parse(struct cut_parser *p, struct sl_view text, struct sl_err *err)
+static sl_rc parse_any_format(struct cut_parser *p, struct sl_view text, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) repaired = sl_buf_upto(3 * text.len);
     const bool utf8 = sl_utf8_is_valid(text);
@@ -113,9 +113,9 @@ static sl_rc detect_format_and_parse(struct cut_parser *p, struct sl_view text, 
     return p->format != NULL ? SL_OK : sl_cut_report_media_in_edl(p, text, err);
 }
 
-sl_rc sl_cut_parse_and_report_media(struct sl_xml_parser *xml, struct sl_view file,
-                                    const char *display_name, sl_cut_media_fn *callback, void *ctx,
-                                    const char **format, struct sl_err *err)
+sl_rc sl_cut_list_media(struct sl_xml_parser *xml, struct sl_view file, const char *display_name,
+                        sl_cut_media_fn *callback, void *ctx, const char **format,
+                        struct sl_err *err)
 {
     struct cut_parser p = {
         .xml = xml, .display_name = display_name, .callback = callback, .ctx = ctx
@@ -128,7 +128,7 @@ sl_rc sl_cut_parse_and_report_media(struct sl_xml_parser *xml, struct sl_view fi
         SL_TRY(sl_text_convert_if_utf16(file, &converted, err));
         file = sl_buf_view(&converted);
     }
-    file = trim_bom_and_white_space(file);
+    file = trim_text(file);
     if (file.len == 0)
         return append_export_advice(sl_fail_as(err, SL_E_MISSING,
                                                SL_TAG("cut-unusable", .code = "cut-empty"),
@@ -140,7 +140,7 @@ sl_rc sl_cut_parse_and_report_media(struct sl_xml_parser *xml, struct sl_view fi
                        _("cannot read the cut '%s': it is a binary or compressed file"),
                        display_name),
             err);
-    SL_TRY(detect_format_and_parse(&p, file, err));
+    SL_TRY(parse_any_format(&p, file, err));
     *format = p.format;
     return SL_OK;
 }

@@ -29,6 +29,6 @@ typedef sl_rc sl_cut_media_fn(void *ctx, const struct sl_cut_media *media, struc
  * Returns SL_E_MISSING with the reason code "cut-empty", "cut-truncated", "cut-too-deep" or
  * "cut-binary", or the failure of `xml` or `callback`. `display_name` names the file in
  * messages. */
-sl_rc sl_cut_parse_and_report_media(struct sl_xml_parser *xml, struct sl_view file,
-                                    const char *display_name, sl_cut_media_fn *callback, void *ctx,
-                                    const char **format, struct sl_err *err);
+sl_rc sl_cut_list_media(struct sl_xml_parser *xml, struct sl_view file, const char *display_name,
+                        sl_cut_media_fn *callback, void *ctx, const char **format,
+                        struct sl_err *err);

@@ -169,32 +169,31 @@ static bool path_contains_stem(struct sl_view file, struct sl_view name)
     return stem.len > 2 && memmem(file.at, file.len, stem.at, stem.len) != NULL;
 }
 
-static enum side guess_file_is_from_or_to_clip(const struct event *e)
+static enum side guess_clip_of_file(const struct event *e)
 {
     const struct cut_reference *from = &e->sides[FROM], *to = &e->sides[TO];
 
-    if (sl_cut_is_black_or_bars_reel(from->reel) || path_contains_stem(e->files[0], to->name))
+    if (sl_cut_is_generator_reel(from->reel) || path_contains_stem(e->files[0], to->name))
         return e->lines == 2 || to->name.len > 0 ? TO : FROM;
-    if (sl_cut_is_black_or_bars_reel(to->reel) || path_contains_stem(e->files[0], from->name))
+    if (sl_cut_is_generator_reel(to->reel) || path_contains_stem(e->files[0], from->name))
         return FROM;
     if (path_contains_stem(e->files[0], to->reel))
         return TO;
     return path_contains_stem(e->files[0], from->reel) ? FROM : e->named_last;
 }
 
-static sl_rc report_edl_event_clips_and_reset(const struct cut_parser *p, struct event *e,
-                                              struct sl_err *err)
+static sl_rc flush_edl_event(const struct cut_parser *p, struct event *e, struct sl_err *err)
 {
     struct cut_reference *from = &e->sides[FROM], *to = &e->sides[TO];
 
     /* A stray name counts only if nothing else identifies the event's clip. */
     if (from->name.len + from->path.len + e->file_count == 0 &&
-        !sl_cut_is_black_or_bars_reel(from->reel) &&
+        !sl_cut_is_generator_reel(from->reel) &&
         (sl_cut_is_placeholder_reel(from->reel) || sl_cut_has_media_extension(e->stray_name)))
         from->name = e->stray_name;
     /* In a fade from black, some programs name the only clip as FROM, although it is the incoming
      * (TO) clip. */
-    if (e->lines == 2 && sl_cut_is_black_or_bars_reel(from->reel) && to->name.len == 0) {
+    if (e->lines == 2 && sl_cut_is_generator_reel(from->reel) && to->name.len == 0) {
         to->name = from->name;
         to->path = sl_cut_first_nonempty(to->path, from->path);
         from->name.len = from->path.len = 0;
@@ -205,8 +204,7 @@ static sl_rc report_edl_event_clips_and_reset(const struct cut_parser *p, struct
         from->reel.len = 0;
     }
     for (size_t i = 0; i < e->file_count; i++) {
-        struct cut_reference *side =
-            &e->sides[e->file_count == 1 ? guess_file_is_from_or_to_clip(e) : i];
+        struct cut_reference *side = &e->sides[e->file_count == 1 ? guess_clip_of_file(e) : i];
         side->path = sl_cut_first_nonempty(side->path, e->files[i]);
     }
     /* An outgoing clip without a name is the clip of the previous event, which was already
@@ -215,17 +213,17 @@ static sl_rc report_edl_event_clips_and_reset(const struct cut_parser *p, struct
         views_equal(from->reel, e->previous_reel))
         from->reel.len = 0;
     for (const struct cut_reference *side = from; side <= to; side++) {
-        if (!sl_cut_is_black_or_bars_reel(side->reel) ||
+        if (!sl_cut_is_generator_reel(side->reel) ||
             sl_cut_has_media_extension(sl_cut_first_nonempty(side->path, side->name)))
-            SL_TRY(sl_cut_decode_and_report_media(p, *side, err));
+            SL_TRY(sl_cut_report_media(p, *side, err));
     }
     *e = (struct event){ .previous_reel = sl_cut_first_nonempty(to->reel, from->reel),
                          .sides = { { .is_audio = to->is_audio }, { .is_audio = to->is_audio } } };
     return SL_OK;
 }
 
-static sl_rc continue_or_start_edl_event(const struct cut_parser *p, struct event *e,
-                                         const struct event_line *line, struct sl_err *err)
+static sl_rc enter_edl_event(const struct cut_parser *p, struct event *e,
+                             const struct event_line *line, struct sl_err *err)
 {
     struct cut_reference *from = &e->sides[FROM];
     const bool continues = e->lines == 1 && e->number == line->number && e->number != UINT64_MAX &&
@@ -236,7 +234,7 @@ static sl_rc continue_or_start_edl_event(const struct cut_parser *p, struct even
         return SL_OK;
     }
     if (!continues)
-        SL_TRY(report_edl_event_clips_and_reset(p, e, err));
+        SL_TRY(flush_edl_event(p, e, err));
     struct cut_reference *side = &e->sides[continues ? TO : FROM];
     e->number = line->number;
     e->lines++;
@@ -277,7 +275,7 @@ static sl_rc parse_clip_name_in_edl_comment(const struct cut_parser *p, struct e
         e->stray_name = value;
     } else if (sl_cut_is_one_of_nocase(label, "source file|source file name|source path|file")) {
         if (e->file_count == 2)
-            SL_TRY(report_edl_event_clips_and_reset(p, e, err));
+            SL_TRY(flush_edl_event(p, e, err));
         e->files[e->file_count++] = value;
     } else if (is_name ||
                sl_cut_is_one_of_nocase(
@@ -292,7 +290,7 @@ static sl_rc parse_clip_name_in_edl_comment(const struct cut_parser *p, struct e
         /* The comments name more clips than the event has lines. Report the earlier clips now, so
          * that none is overwritten. */
         if (slot->len > 0)
-            SL_TRY(report_edl_event_clips_and_reset(p, e, err));
+            SL_TRY(flush_edl_event(p, e, err));
         *slot = value;
         if (e->file_count == 0)
             e->named_last = second ? TO : FROM;
@@ -330,8 +328,8 @@ sl_rc sl_cut_report_media_in_edl(struct cut_parser *p, struct sl_view text, stru
     while (text.len > 0) {
         const struct sl_view raw = next_token(&text, '\n', '\r');
         const struct event_line line = parse_edl_event_line(raw);
-        SL_TRY(line.valid ? continue_or_start_edl_event(p, &event, &line, err)
+        SL_TRY(line.valid ? enter_edl_event(p, &event, &line, err)
                           : parse_clip_name_in_edl_comment(p, &event, raw, err));
     }
-    return report_edl_event_clips_and_reset(p, &event, err);
+    return flush_edl_event(p, &event, err);
 }

@@ -47,13 +47,13 @@ static sl_rc report_media_of_file_element(const struct cut_parser *p, struct cut
     if (url.len == 0 && sl_cut_xml_child(t, file, "mediaSource") != 0 &&
         !sl_cut_has_media_extension(name))
         return SL_OK;
-    return sl_cut_decode_and_report_media(p, ref, err);
+    return sl_cut_report_media(p, ref, err);
 }
 
 /* A clip item without a <file> uses the files of its master clip. If there are none, only its name
  * is reported. */
-static sl_rc report_master_clip_or_item_name(const struct cut_parser *p, struct cut_tree *t,
-                                             uint32_t item, struct sl_err *err)
+static sl_rc report_item_without_file(const struct cut_parser *p, struct cut_tree *t, uint32_t item,
+                                      struct sl_err *err)
 {
     const uint32_t master = sl_cut_xml_find_by_id(t, "clip", child_text(t, item, "masterclipid"));
     const struct cut_reference ref = { .name = clip_item_name(t, item),
@@ -68,7 +68,7 @@ static sl_rc report_master_clip_or_item_name(const struct cut_parser *p, struct 
         found = true;
         SL_TRY(report_media_of_file_element(p, t, e, err));
     }
-    return found ? SL_OK : sl_cut_decode_and_report_media(p, ref, err);
+    return found ? SL_OK : sl_cut_report_media(p, ref, err);
 }
 
 static sl_rc report_media_in_subtree(const struct cut_parser *p, struct cut_tree *t, uint32_t top,
@@ -79,7 +79,7 @@ static sl_rc report_media_in_subtree(const struct cut_parser *p, struct cut_tree
             SL_TRY(report_media_of_file_element(p, t, e, err));
         else if (sl_cut_xml_has_name(t, e, "clipitem") &&
                  sl_cut_xml_child(t, e, "file|sequence|multiclip|effect") == 0)
-            SL_TRY(report_master_clip_or_item_name(p, t, e, err));
+            SL_TRY(report_item_without_file(p, t, e, err));
     }
     return SL_OK;
 }

@@ -25,7 +25,7 @@ static sl_rc report_media_of_asset(const struct cut_parser *p, const struct cut_
                     !sl_view_is(sl_cut_xml_attribute(t, asset, "hasVideo"), "1"),
     };
 
-    return sl_cut_decode_and_report_media(p, ref, err);
+    return sl_cut_report_media(p, ref, err);
 }
 
 /* `pending` is a work queue. It starts with `count` timelines, and has space for every element of
@@ -50,7 +50,7 @@ static sl_rc report_referenced_assets(const struct cut_parser *p, struct cut_tre
                 pending[count++] = media;
             if (id.len > 0 && asset == 0 && media == 0 &&
                 sl_cut_xml_find_by_id(t, "effect", id) == 0)
-                SL_TRY(sl_cut_decode_and_report_media(p, undefined, err));
+                SL_TRY(sl_cut_report_media(p, undefined, err));
         }
     }
     return SL_OK;

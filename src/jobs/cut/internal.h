@@ -45,11 +45,10 @@ sl_rc sl_cut_append_as_utf8(struct sl_buf *out, struct sl_view text, struct sl_e
 /* ---- media.c ---- */
 
 bool sl_cut_has_media_extension(struct sl_view name);
-bool sl_cut_is_black_or_bars_reel(struct sl_view reel);
+bool sl_cut_is_generator_reel(struct sl_view reel);
 bool sl_cut_is_placeholder_reel(struct sl_view reel);
 /* Decodes the reference and passes it to the caller, unless it is a generator or empty. */
-sl_rc sl_cut_decode_and_report_media(const struct cut_parser *p, struct cut_reference ref,
-                                     struct sl_err *err);
+sl_rc sl_cut_report_media(const struct cut_parser *p, struct cut_reference ref, struct sl_err *err);
 
 /* ---- the formats; each leaves p->format unchanged for a text that it does not recognise ---- */
 

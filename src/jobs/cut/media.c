@@ -40,7 +40,7 @@ bool sl_cut_has_media_extension(struct sl_view name)
            sl_cut_is_one_of_nocase(extension, STILL_EXTENSIONS);
 }
 
-bool sl_cut_is_black_or_bars_reel(struct sl_view reel)
+bool sl_cut_is_generator_reel(struct sl_view reel)
 {
     return sl_cut_is_one_of_nocase(reel, "bl|blk|black|gen|bars|smptebars|slug|tone");
 }
@@ -120,14 +120,13 @@ static struct sl_view decode_path(struct sl_view path, bool is_url, uint8_t out[
     return sl_cut_skip_bytes((struct sl_view){ out, len }, drive ? 1 : 0);
 }
 
-sl_rc sl_cut_decode_and_report_media(const struct cut_parser *p, struct cut_reference ref,
-                                     struct sl_err *err)
+sl_rc sl_cut_report_media(const struct cut_parser *p, struct cut_reference ref, struct sl_err *err)
 {
     uint8_t decoded[CUT_VALUE_MAX];
     SL_AUTO_CLEAR(buf) strings = sl_buf_upto((size_t)3 * (3 * CUT_VALUE_MAX + 1));
     size_t start[3];
 
-    if (sl_cut_is_black_or_bars_reel(ref.reel) || sl_cut_is_placeholder_reel(ref.reel))
+    if (sl_cut_is_generator_reel(ref.reel) || sl_cut_is_placeholder_reel(ref.reel))
         ref.reel.len = 0;
     const struct sl_view label = sl_cut_first_nonempty(ref.path, ref.name);
     if (ref.reel.len == 0 && (label.len == 0 || is_name_of_generated_clip(label)))

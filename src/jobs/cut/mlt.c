@@ -32,7 +32,7 @@ static int compare_originals_by_id(const void *a, const void *b)
     return strcmp(((const struct original *)a)->id, ((const struct original *)b)->id);
 }
 
-static struct original get_kdenlive_id_and_original(const struct cut_tree *t, uint32_t e)
+static struct original get_kdenlive_original(const struct cut_tree *t, uint32_t e)
 {
     const bool no_proxy = sl_view_is(get_property(t, e, "kdenlive:proxy"), "-");
 
@@ -45,7 +45,7 @@ static sl_rc index_original_paths(const struct cut_tree *t, struct originals *al
                                   struct sl_err *err)
 {
     for (uint32_t e = CUT_ROOT; e < t->count; e++) {
-        const struct original entry = get_kdenlive_id_and_original(t, e);
+        const struct original entry = get_kdenlive_original(t, e);
         if (entry.id[0] == '\0' || entry.path.len == 0)
             continue;
         SL_TRY(sl_array_grow((void **)&all->at, all->count, &all->capacity, sizeof entry, err));
@@ -59,7 +59,7 @@ static sl_rc index_original_paths(const struct cut_tree *t, struct originals *al
 static struct sl_view find_kdenlive_original(const struct cut_tree *t, const struct originals *all,
                                              uint32_t e)
 {
-    const struct original own = get_kdenlive_id_and_original(t, e), *found = NULL;
+    const struct original own = get_kdenlive_original(t, e), *found = NULL;
 
     if (own.path.len == 0 && all->count > 0)
         found = bsearch(&own, all->at, all->count, sizeof own, compare_originals_by_id);
@@ -125,7 +125,7 @@ static sl_rc report_media_of_mlt_producer(const struct cut_parser *p, const stru
                                       get_property(t, e, "shotcut:caption")),
         .is_audio = sl_view_is(get_property(t, e, "video_index"), "-1"),
     };
-    return sl_cut_decode_and_report_media(p, ref, err);
+    return sl_cut_report_media(p, ref, err);
 }
 
 static bool is_project_bin(const struct cut_tree *t, uint32_t e)

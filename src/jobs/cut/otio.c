@@ -135,12 +135,12 @@ __attribute__((noinline)) static sl_rc report_media_of_otio_clip(const struct cu
     if (ref.path.len == 0 && sl_cut_has_media_extension(media_name))
         ref.path = media_name;
     if (has_schema(media, "GeneratorReference.") ||
-        (ref.path.len == 0 && sl_cut_is_black_or_bars_reel(ref.reel)))
+        (ref.path.len == 0 && sl_cut_is_generator_reel(ref.reel)))
         return SL_OK;
     /* DaVinci Resolve writes plain paths in "target_url", and other programs write relative URLs. A
      * URL has no spaces or backslashes. */
     ref.is_url = !sl_cut_contains(ref.path, " ") && !sl_cut_contains(ref.path, "\\");
-    return sl_cut_decode_and_report_media(p, ref, err);
+    return sl_cut_report_media(p, ref, err);
 }
 
 /* NOLINTNEXTLINE(misc-no-recursion): copy_json_without_unused_fields() has limited the depth */

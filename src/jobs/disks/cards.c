@@ -183,9 +183,8 @@ static sl_rc join_notices(const struct sl_notices *notices, struct sl_buf *ret,
     return sl_buf_put(ret, (struct sl_view){ (const uint8_t *)"", 1 }, err);
 }
 
-static sl_rc detect_camera_and_roll_name(struct sl *sl, struct sl_card *card,
-                                         struct sl_notices *notices, struct sl_plugged *ret,
-                                         struct sl_err *err)
+static sl_rc describe_card(struct sl *sl, struct sl_card *card, struct sl_notices *notices,
+                           struct sl_plugged *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(camera_scan) *camera_scan = NULL;
     struct card_scan scan = { .notices = notices };
@@ -206,7 +205,7 @@ static sl_rc detect_camera_and_roll_name(struct sl *sl, struct sl_card *card,
     return SL_OK;
 }
 
-static sl_rc inspect_and_report_mounted_disk(void *ctx, const char *folder, struct sl_err *err)
+static sl_rc report_mounted_disk(void *ctx, const char *folder, struct sl_err *err)
 {
     struct disk_list *list = ctx;
     const struct sl_os *os = sl_context_os(list->sl);
@@ -240,9 +239,8 @@ static sl_rc inspect_and_report_mounted_disk(void *ctx, const char *folder, stru
         disk.needs_unplugging = space.fuse && sl_file_system_needs_unplugging(os, root_fd);
         disk.keepers = count_keeper_folders(os, card, ".", true, &cause);
         if (disk.keepers == 0 && !kind.system)
-            rc = cause.rc != SL_OK
-                     ? cause.rc
-                     : detect_camera_and_roll_name(list->sl, card, &notices, &disk, &cause);
+            rc = cause.rc != SL_OK ? cause.rc
+                                   : describe_card(list->sl, card, &notices, &disk, &cause);
         SL_TRY(sl_check_cancelled(list->sl, err));
         if (rc == SL_OK && space.in_memory && !disk.card)
             return SL_OK;
@@ -278,5 +276,5 @@ sl_rc sl_plugged_list(struct sl *sl, sl_plugged_each *callback, void *ctx, struc
     struct disk_list list = { .sl = sl, .callback = callback, .ctx = ctx, .mounts = &mounts };
 
     SL_TRY(sl_mounts_read(sl_context_os(sl), &mounts, err));
-    return sl_mounts_each_removable(&mounts, inspect_and_report_mounted_disk, &list, err);
+    return sl_mounts_each_removable(&mounts, report_mounted_disk, &list, err);
 }

@@ -83,8 +83,8 @@ static size_t parse_plugin_name(struct sl_view text, char ret[PLUGIN_NAME_BYTES]
 
 /* ---- Reading recipients (age public keys) ---- */
 
-static sl_rc parse_and_add_recipient(struct sl_age_keys_recipients *recipients, struct sl_view text,
-                                     struct sl_err *err)
+static sl_rc add_recipient(struct sl_age_keys_recipients *recipients, struct sl_view text,
+                           struct sl_err *err)
 {
     char plugin[PLUGIN_NAME_BYTES];
 
@@ -147,8 +147,7 @@ static sl_rc add_recipients_from_file(const struct sl *sl, const char *path,
     struct sl_view rest = sl_buf_view(&plain);
     while (next_line(&rest, &line)) {
         line_number++;
-        sl_rc rc =
-            is_empty_or_comment(line) ? SL_OK : parse_and_add_recipient(recipients, line, err);
+        sl_rc rc = is_empty_or_comment(line) ? SL_OK : add_recipient(recipients, line, err);
         SL_TRY(sl_note(err, rc, _("reading line %zu of '%s'"), line_number, in.display_name.text));
     }
     if (recipients->count == old_count)
@@ -166,7 +165,7 @@ sl_rc sl_age_keys_read_recipients(const struct sl *sl, const struct sl_seal *job
     SL_TRY(sl_check_alloc(ret->list, err));
     for (size_t i = 0; i < job->recipient_count; i++) {
         const char *text = job->recipients[i];
-        SL_TRY(parse_and_add_recipient(ret, sl_view_of(text), err));
+        SL_TRY(add_recipient(ret, sl_view_of(text), err));
     }
     for (size_t i = 0; i < job->recipient_file_count; i++)
         SL_TRY(add_recipients_from_file(sl, job->recipient_files[i], out, ret, err));
@@ -175,8 +174,8 @@ sl_rc sl_age_keys_read_recipients(const struct sl *sl, const struct sl_seal *job
 
 /* ---- Reading identities (age private keys) ---- */
 
-static sl_rc parse_and_add_identity(struct sl_age_keys_identities *ids, struct sl_view line,
-                                    struct sl_err *err)
+static sl_rc add_identity(struct sl_age_keys_identities *ids, struct sl_view line,
+                          struct sl_err *err)
 {
     if (starts_with(line, "AGE-PLUGIN-"))
         return sl_fail(err, SL_E_USAGE,
@@ -226,7 +225,7 @@ static sl_rc add_identities_from_text(struct sl_age_keys_identities *ids, struct
 
     while (next_line(&text, &line)) {
         line_number++;
-        sl_rc rc = is_empty_or_comment(line) ? SL_OK : parse_and_add_identity(ids, line, err);
+        sl_rc rc = is_empty_or_comment(line) ? SL_OK : add_identity(ids, line, err);
         SL_TRY(sl_note(err, rc, _("reading line %zu of '%s'"), line_number, file_name));
     }
     if (ids->count == old_count)
@@ -250,9 +249,9 @@ static sl_rc decrypt_key_file_with_passphrase(void *ctx, const struct sl_secret 
                                           SL_AGE_WORK_MAX, decrypt->text, err);
 }
 
-static sl_rc decrypt_and_add_identities(const struct sl *sl, const struct sl_unseal *job,
-                                        struct sl_view file, const char *file_name,
-                                        struct sl_age_keys_identities *ids, struct sl_err *err)
+static sl_rc add_encrypted_identities(const struct sl *sl, const struct sl_unseal *job,
+                                      struct sl_view file, const char *file_name,
+                                      struct sl_age_keys_identities *ids, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *passphrase = NULL;
     SL_AUTO_FREE(secret) *text = NULL;
@@ -322,7 +321,7 @@ static sl_rc add_identities_from_file(const struct sl *sl, const struct sl_unsea
         SL_TRY(normalize_secret_text(file, in.display_name.text, &plain, &file, err));
         return add_identities_from_text(ids, file, in.display_name.text, err);
     }
-    rc = decrypt_and_add_identities(sl, job, file, in.display_name.text, ids, err);
+    rc = add_encrypted_identities(sl, job, file, in.display_name.text, ids, err);
     return rc == SL_OK
                ? rc
                : sl_note(err, rc, _("decrypting the private key file '%s'"), in.display_name.text);

@@ -25,10 +25,10 @@
 #define PROGRESS_STEP (4u << 20) /* bytes between two progress reports */
 
 /* Only `encrypt` and `decrypt` have --force, so the advice to use it is added here. */
-static sl_rc init_output_or_suggest_force(const struct sl *sl, const char *path, bool force,
-                                          struct sl_stream_out *out, struct sl_err *err)
+static sl_rc prepare_output(const struct sl *sl, const char *path, bool force,
+                            struct sl_stream_out *out, struct sl_err *err)
 {
-    sl_rc rc = sl_stream_out_init_and_check_path(sl, path, force, out, err);
+    sl_rc rc = sl_stream_out_prepare(sl, path, force, out, err);
 
     if (rc != SL_E_USAGE || force || !out->exists)
         return rc;
@@ -128,7 +128,7 @@ static sl_rc encrypt_stream(struct file_stream *stream, struct sl_age_writer *wr
     }
     SL_TRY(sl_age_writer_finish(writer, stream->output, err));
     SL_TRY(flush_output(stream, err));
-    return sl_stream_out_sync_and_rename(stream->out, err);
+    return sl_stream_out_commit(stream->out, err);
 }
 
 /* The buffer holds plaintext and is wiped after use. It is allocated at full size, because growing
@@ -172,7 +172,7 @@ sl_rc sl_seal_file(struct sl *sl, const struct sl_seal *job, struct sl_err *err)
                          "  give one with -r or -R, or encrypt with a passphrase with -p"));
     SL_TRY(check_stdin_used_once(job->in, job->recipient_files, job->recipient_file_count,
                                  &job->from, err));
-    SL_TRY(init_output_or_suggest_force(sl, job->out, job->force, &out, err));
+    SL_TRY(prepare_output(sl, job->out, job->force, &out, err));
     SL_TRY(sl_stream_in_open(sl, job->in, &in, err));
     SL_TRY(sl_stream_out_check_not_input(&out, &in, err));
     sl_rc rc = create_age_header(sl, job, &out, &header, &key, err);
@@ -211,8 +211,8 @@ static sl_rc unwrap_age_key_with_passphrase(void *ctx, const struct sl_secret *p
                                        SL_AGE_WORK_MAX, attempt->key, err);
 }
 
-static sl_rc ask_passphrase_and_unwrap_key(struct unlock_state *state, struct sl_view header,
-                                           struct sl_age_key *key, struct sl_err *err)
+static sl_rc unwrap_key_with_passphrase(struct unlock_state *state, struct sl_view header,
+                                        struct sl_age_key *key, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *passphrase = NULL;
 
@@ -248,7 +248,7 @@ static sl_rc unlock_file_key(void *self, struct sl_view header, struct sl_age_ke
 
     SL_TRY(sl_age_header_needs_passphrase(header, &has_passphrase, err));
     if (has_passphrase)
-        SL_TRY(ask_passphrase_and_unwrap_key(state, header, key, err));
+        SL_TRY(unwrap_key_with_passphrase(state, header, key, err));
     else
         SL_TRY(unlock_with_identities(state, header, key, err));
     state->unlocked = true;
@@ -344,7 +344,7 @@ static sl_rc decrypt_stream(struct file_stream *stream, struct unlock_state *sta
         rc = flush_verified_plaintext(stream, state, rc, err);
     } while (rc == SL_OK && got > 0);
     SL_TRY(rc);
-    return sl_stream_out_sync_and_rename(stream->out, err);
+    return sl_stream_out_commit(stream->out, err);
 }
 
 /* Such a file is no mail, and age's specification requires that it be read strictly. */
@@ -356,8 +356,8 @@ static bool begins_with_armor(struct sl_view text)
     return sl_field_has_prefix(text, "BEGIN AGE");
 }
 
-static sl_rc decrypt_file_or_attachment(struct file_stream *stream, struct unlock_state *state,
-                                        uint8_t *chunk, struct sl_err *err)
+static sl_rc decrypt_input(struct file_stream *stream, struct unlock_state *state, uint8_t *chunk,
+                           struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) start = sl_buf_upto(SL_ARMOR_TEXT_INPUT_MAX);
     SL_AUTO_CLEAR(age_scan) scan = { 0 };
@@ -409,13 +409,13 @@ sl_rc sl_unseal_file(struct sl *sl, const struct sl_unseal *job, struct sl_err *
     SL_TRY(check_stdin_used_once(job->in, job->identity_files, job->identity_file_count, &job->from,
                                  err));
     SL_TRY(sl_private_path_check(sl, job->out, err));
-    SL_TRY(init_output_or_suggest_force(sl, job->out, job->force, &out, err));
+    SL_TRY(prepare_output(sl, job->out, job->force, &out, err));
     SL_TRY(sl_incoming_open(sl, job->in, &in, err));
     SL_TRY(sl_stream_out_check_not_input(&out, &in, err));
     struct file_stream stream = {
         .sl = sl, .task = "unseal", .in = &in, .out = &out, .output = &output
     };
-    sl_rc rc = decrypt_file_or_attachment(&stream, &state, chunk.at, err);
+    sl_rc rc = decrypt_input(&stream, &state, chunk.at, err);
     if (rc != SL_OK)
         rc = sl_note(err, rc, _("decrypting '%s'"), in.display_name.text);
     return keep_partial_output(&out, rc, err);

@@ -94,8 +94,9 @@ static sl_rc hash_file(struct verifier *v, const struct sl_card_item *item, unsi
 /* An unreadable file causes a warning and is not compared; the other files still are. If a new
  * manifest is being written, the error is fatal, so that nothing is recorded about an unread
  * file. */
-static sl_rc hash_file_or_warn(struct verifier *v, const struct sl_card_item *item,
-                               unsigned hash_kinds, struct sl_digests *digests, struct sl_err *err)
+static sl_rc hash_file_if_readable(struct verifier *v, const struct sl_card_item *item,
+                                   unsigned hash_kinds, struct sl_digests *digests,
+                                   struct sl_err *err)
 {
     struct sl_err cause = { 0 };
     sl_rc rc = hash_file(v, item, hash_kinds, digests, &cause);
@@ -136,7 +137,7 @@ static sl_rc verify_file_against_mhl(struct verifier *v, const struct sl_card_it
         hash_kinds |= sl_mhl_generation_needed_hashes(v->adder, path);
     /* If no hash is needed, the file is not read: only its name and size can be compared. */
     if (hash_kinds != 0)
-        SL_TRY(hash_file_or_warn(v, item, hash_kinds, &digests, err));
+        SL_TRY(hash_file_if_readable(v, item, hash_kinds, &digests, err));
     /* Files that MHL always ignores, such as its own manifests, are not counted. */
     v->result->files += !sl_mhl_ignore_matches(&default_ignores, path, false);
     SL_TRY(sl_mhl_check_file(v->check, path, item->stamp.size, &digests, &outcome, err));

@@ -131,7 +131,7 @@ static sl_rc write_scrubbed_copy(struct scrubber *s, int file,
     SL_TRY(verify_no_metadata(s, plan, err));
     if (os->futimens(os->self, s->out.fd, dates) != 0)
         return sl_fail_errno(err, _("cannot set the date of '%s'"), s->out.display_name.text);
-    sl_rc rc = sl_stream_out_sync_and_rename(&s->out, err);
+    sl_rc rc = sl_stream_out_commit(&s->out, err);
     return rc != SL_OK && s->out.keep_part_file ? remove_failed_copy(s, rc, err) : rc;
 }
 
@@ -174,7 +174,7 @@ static sl_rc copy_file_without_metadata(struct scrubber *s, struct sl_scrubbed_f
     s->frames = plan.info.frames;
     s->out_bytes = 0;
     if (!s->job->dry_run) {
-        SL_TRY(sl_stream_out_init_and_check_path(s->sl, path, false, &s->out, err));
+        SL_TRY(sl_stream_out_prepare(s->sl, path, false, &s->out, err));
         s->out.private = true;
         sl_rc rc = write_scrubbed_copy(s, file.fd, &plan, err);
         sl_stream_out_clear(&s->out);
@@ -215,7 +215,7 @@ static sl_rc require_empty_output_folder(struct scrubber *s, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc check_sandbox_and_create_out_folder(struct scrubber *s, struct sl_err *err)
+static sl_rc prepare_scrub(struct scrubber *s, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(s->sl);
     struct stat st;
@@ -241,7 +241,7 @@ static sl_rc check_sandbox_and_create_out_folder(struct scrubber *s, struct sl_e
 
 /* Resets the folder's date, which would reveal when the copies were made. A folder that this run
  * created is removed if it has no copies. */
-static void backdate_or_remove_output_folder(const struct scrubber *s)
+static void finish_output_folder(const struct scrubber *s)
 {
     const struct sl_os *os = sl_context_os(s->sl);
     const struct timespec dates[2] = { { .tv_sec = FIXED_DATE_S }, { .tv_sec = FIXED_DATE_S } };
@@ -298,9 +298,9 @@ sl_rc sl_scrub_files(struct sl *sl, const struct sl_scrub *job, sl_scrub_each *c
 
     s.reporter = (struct sl_reporter){ .ctx = &s, .is_cancelled = is_cancelled };
     *ret = (struct sl_scrubbed){ 0 };
-    sl_rc rc = check_sandbox_and_create_out_folder(&s, err);
+    sl_rc rc = prepare_scrub(&s, err);
     if (rc == SL_OK)
         rc = scrub_all_files(&s, callback, ctx, err);
-    backdate_or_remove_output_folder(&s);
+    finish_output_folder(&s);
     return rc;
 }

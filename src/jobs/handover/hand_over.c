@@ -85,8 +85,8 @@ sl_rc sl_hand_over_output_open(struct sl_hand_over_output *output, uint64_t need
                       output->file->display_name.text, sl_amount_format_bytes(needed_bytes).text);
 }
 
-sl_rc sl_hand_over_output_encrypt_and_write(struct sl_hand_over_output *output,
-                                            struct sl_view bytes, struct sl_err *err)
+sl_rc sl_hand_over_output_write(struct sl_hand_over_output *output, struct sl_view bytes,
+                                struct sl_err *err)
 {
     struct sl_cur c = sl_cur_over(bytes);
 
@@ -124,7 +124,7 @@ static sl_rc open_output_for_clip(void *ctx, uint64_t bytes, struct sl_err *err)
 
 static sl_rc encrypt_clip_data(void *ctx, struct sl_view bytes, struct sl_err *err)
 {
-    return sl_hand_over_output_encrypt_and_write(ctx, bytes, err);
+    return sl_hand_over_output_write(ctx, bytes, err);
 }
 
 /* Returns SL_E_USAGE, before any output is written, if the selected path is a folder. */
@@ -139,7 +139,7 @@ static sl_rc encrypt_single_clip(struct sl_hand_over_output *output,
     if (output->job->dry_run)
         return SL_OK;
     SL_TRY(sl_hand_over_output_finish(output, err));
-    return sl_stream_out_sync_and_rename(output->file, err);
+    return sl_stream_out_commit(output->file, err);
 }
 
 /* ---- selecting the recipient and the files ---- */
@@ -195,8 +195,7 @@ static sl_rc select_files_to_hand_over(struct sl *sl, struct sl_production *prod
         .revoked = job->revoked,
     };
     struct sl_err cause = { 0 };
-    const sl_rc rc =
-        sl_selection_load_journal_and_select(sl, prod, &restore_job, selection, &cause);
+    const sl_rc rc = sl_selection_resolve(sl, prod, &restore_job, selection, &cause);
 
     sl_restore_warn_of_replaced_lockers(sl, &restore_job, selection->journal);
     if (selection->journal != NULL && job->used_in_count == 0 && rc != SL_E_REFUSED)
@@ -205,11 +204,11 @@ static sl_rc select_files_to_hand_over(struct sl *sl, struct sl_production *prod
         return fail_with_ls_hint(prod, selection->journal, restore_job.words[0], &cause, err);
     if (rc != SL_OK)
         return sl_fail_from(err, rc, &cause);
-    SL_TRY(sl_selection_dedupe_and_total(sl, prod, selection, err));
+    SL_TRY(sl_selection_finish(sl, prod, selection, err));
     if (job->used_in_count == 0)
         return SL_OK;
     SL_TRY(sl_used_in_keep_clips_of_cuts(sl, prod, &restore_job, selection, report, err));
-    return sl_selection_dedupe_and_total(sl, prod, selection, err);
+    return sl_selection_finish(sl, prod, selection, err);
 }
 
 /* A single file is encrypted directly. The clips of a cut must keep their names, so they always go
@@ -276,7 +275,7 @@ static sl_rc encrypt_footage_for_recipient(struct sl *sl, const struct sl_hand_o
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc,
                        _("reading the recipient's contact file"));
     SL_TRY(sl_hand_over_output_start_encryption(&output, err));
-    SL_TRY(sl_stream_out_init_and_check_path(sl, job->out, false, &out, err));
+    SL_TRY(sl_stream_out_prepare(sl, job->out, false, &out, err));
 
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);

@@ -37,7 +37,7 @@ struct archive {
     bool all_selected, is_proxy_roll; /* the entire roll is selected; the roll holds proxy clips */
     struct sl_buf path, header;       /* path and tar header of the current item */
     struct sl_paged items, paths;
-    struct sl_name_index files; /* paths of the files, grouped by group_id_for_volume_and_roll() */
+    struct sl_name_index files; /* paths of the files, grouped by file_group_id() */
     size_t item_count;
     uint64_t tar_bytes_max;
     uint64_t volume_bytes[SL_HANDED_FILES_MAX]; /* size of each tar file (volume) */
@@ -146,8 +146,8 @@ static sl_rc collect_tar_items(struct archive *archive, struct sl_err *err)
 }
 
 /* Reads an item, makes its roll the current one, and copies its path to archive->path. */
-static sl_rc load_tar_item_and_its_roll(struct archive *archive, size_t index, struct tar_item *ret,
-                                        struct sl_err *err)
+static sl_rc select_tar_item(struct archive *archive, size_t index, struct tar_item *ret,
+                             struct sl_err *err)
 {
     sl_paged_read(&archive->items, index * sizeof *ret, ret, sizeof *ret);
     SL_TRY(set_current_roll(archive, ret->roll, err));
@@ -193,7 +193,7 @@ static sl_rc fail_item_too_large(const struct archive *archive, const struct tar
 
 /* Returns a number that identifies the files of one roll in one tar. Neither index ever decreases
  * from file to file, so their sum is unique. */
-static uint32_t group_id_for_volume_and_roll(size_t volume, size_t roll)
+static uint32_t file_group_id(size_t volume, size_t roll)
 {
     return (uint32_t)(volume + roll);
 }
@@ -223,8 +223,7 @@ static sl_rc assign_item_to_volume(struct archive *archive, struct tar_item *ite
     if (archive->volume_rolls[item->volume].end == 0)
         archive->volume_rolls[item->volume].first = item->roll;
     archive->volume_rolls[item->volume].end = item->roll + 1;
-    return sl_name_index_add(&archive->files,
-                             group_id_for_volume_and_roll(item->volume, item->roll),
+    return sl_name_index_add(&archive->files, file_group_id(item->volume, item->roll),
                              sl_buf_view(&archive->path), NULL, err);
 }
 
@@ -237,13 +236,13 @@ static sl_rc split_into_volumes(struct archive *archive, struct sl_err *err)
     archive->volume_bytes[0] = SL_TAR_END_BYTES;
     archive->volume_count = 1;
     for (size_t n = 0; n < archive->item_count; n++) {
-        SL_TRY(load_tar_item_and_its_roll(archive, n, &item, err));
+        SL_TRY(select_tar_item(archive, n, &item, err));
         if (!item.is_folder)
             SL_TRY(assign_item_to_volume(archive, &item, err));
     }
     archive->first_folder_volume = archive->volume_count - 1;
     for (size_t n = archive->item_count; n-- > 0;) {
-        SL_TRY(load_tar_item_and_its_roll(archive, n, &item, err));
+        SL_TRY(select_tar_item(archive, n, &item, err));
         if (!item.is_folder)
             continue;
         SL_TRY(assign_item_to_volume(archive, &item, err));
@@ -258,8 +257,7 @@ static sl_rc write_tar_header(struct archive *archive, struct sl_view path,
                               const struct tar_item *item, struct sl_err *err)
 {
     SL_TRY(build_tar_header(archive, path, item, err));
-    return sl_hand_over_output_encrypt_and_write(archive->output, sl_buf_view(&archive->header),
-                                                 err);
+    return sl_hand_over_output_write(archive->output, sl_buf_view(&archive->header), err);
 }
 
 struct file_sink {
@@ -272,9 +270,9 @@ static sl_rc write_zeros(struct archive *archive, size_t count, struct sl_err *e
 {
     static const uint8_t zeros[SL_TAR_END_BYTES];
 
-    return count == 0 ? SL_OK
-                      : sl_hand_over_output_encrypt_and_write(
-                            archive->output, (struct sl_view){ zeros, count }, err);
+    return count == 0
+               ? SL_OK
+               : sl_hand_over_output_write(archive->output, (struct sl_view){ zeros, count }, err);
 }
 
 static sl_rc begin_file_in_tar(void *ctx, const struct sl_restore_file *file, struct sl_err *err)
@@ -295,7 +293,7 @@ static sl_rc write_file_data_to_tar(void *ctx, struct sl_view bytes, struct sl_e
 {
     struct file_sink *state = ctx;
 
-    SL_TRY(sl_hand_over_output_encrypt_and_write(state->archive->output, bytes, err));
+    SL_TRY(sl_hand_over_output_write(state->archive->output, bytes, err));
     state->bytes_left -= bytes.len;
     return state->bytes_left == 0 ? write_zeros(state->archive, state->padding, err) : SL_OK;
 }
@@ -314,7 +312,7 @@ static sl_rc stream_files_into_tar_volume(struct archive *archive, size_t volume
         struct sl_restore_args args = archive->roll_restore.args;
         args.subfolder = NULL;
         args.paths = &archive->files;
-        args.path_group = group_id_for_volume_and_roll(volume, roll);
+        args.path_group = file_group_id(volume, roll);
         args.path_count =
             sl_name_index_lower_bound(&archive->files, args.path_group + 1, sl_view_of("")) -
             sl_name_index_lower_bound(&archive->files, args.path_group, sl_view_of(""));
@@ -332,7 +330,7 @@ static sl_rc write_tar_volume(struct archive *archive, size_t volume, uint64_t n
     SL_TRY(stream_files_into_tar_volume(archive, volume, err));
     for (size_t n = volume >= archive->first_folder_volume ? archive->item_count : 0; n-- > 0;) {
         struct tar_item item;
-        SL_TRY(load_tar_item_and_its_roll(archive, n, &item, err));
+        SL_TRY(select_tar_item(archive, n, &item, err));
         if (item.is_folder && item.volume == volume)
             SL_TRY(write_tar_header(archive, sl_buf_view(&archive->path), &item, err));
     }
@@ -376,7 +374,7 @@ static sl_rc write_all_volumes(struct archive *archive, struct sl_stream_out *ou
 
 /* The caller has prepared the first output file. This function prepares the others, and gives all
  * of them their final names once all are written. */
-static sl_rc write_and_commit_tar_volumes(struct archive *archive, struct sl_err *err)
+static sl_rc create_tar_volumes(struct archive *archive, struct sl_err *err)
 {
     struct sl_hand_over_output *output = archive->output;
     struct sl_stream_out *first = output->file,
@@ -389,16 +387,16 @@ static sl_rc write_and_commit_tar_volumes(struct archive *archive, struct sl_err
         char name[SL_PATH_MAX + 1];
         sl_handed_name(output->job->out, (unsigned)i, name, sizeof name);
         outs[i - 1].fd = -1;
-        rc = sl_stream_out_init_and_check_path(output->sl, name, false, &outs[prepared++], err);
+        rc = sl_stream_out_prepare(output->sl, name, false, &outs[prepared++], err);
     }
     if (rc == SL_OK)
         rc = write_all_volumes(archive, outs, err);
     output->file = first;
     if (rc == SL_OK)
-        rc = sl_stream_out_sync_and_rename(first, err);
+        rc = sl_stream_out_commit(first, err);
     for (size_t i = 0; i < prepared; i++) {
         if (rc == SL_OK)
-            rc = sl_stream_out_sync_and_rename(&outs[i], err);
+            rc = sl_stream_out_commit(&outs[i], err);
         sl_stream_out_clear(&outs[i]);
     }
     free(outs);
@@ -431,5 +429,5 @@ sl_rc sl_hand_over_write_archives(struct sl_hand_over_output *output,
         output->total_bytes += archive.volume_bytes[i];
         ret->sealed_bytes += sl_hand_over_output_encrypted_size(output, archive.volume_bytes[i]);
     }
-    return output->job->dry_run ? SL_OK : write_and_commit_tar_volumes(&archive, err);
+    return output->job->dry_run ? SL_OK : create_tar_volumes(&archive, err);
 }

@@ -32,13 +32,13 @@ uint64_t sl_hand_over_output_encrypted_size(const struct sl_hand_over_output *ou
 /* Opens output->file. Returns SL_E_SYSTEM if its disk has less than `needed_bytes` free. */
 sl_rc sl_hand_over_output_open(struct sl_hand_over_output *output, uint64_t needed_bytes,
                                struct sl_err *err);
-sl_rc sl_hand_over_output_encrypt_and_write(struct sl_hand_over_output *output,
-                                            struct sl_view bytes, struct sl_err *err);
-/* Finishes the encryption. The file has no name until sl_stream_out_sync_and_rename(). */
+sl_rc sl_hand_over_output_write(struct sl_hand_over_output *output, struct sl_view bytes,
+                                struct sl_err *err);
+/* Finishes the encryption. The file has no name until sl_stream_out_commit(). */
 sl_rc sl_hand_over_output_finish(struct sl_hand_over_output *output, struct sl_err *err);
 
 /* Encrypts a selection as tar archives, with a folder for each roll. Call
- * sl_selection_dedupe_and_total() first. */
+ * sl_selection_finish() first. */
 sl_rc sl_hand_over_write_archives(struct sl_hand_over_output *output,
                                   const struct sl_production *prod,
                                   const struct sl_selection *selection, struct sl_err *err);

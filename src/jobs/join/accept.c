@@ -111,8 +111,8 @@ static sl_rc decrypt_invitation_file(struct acceptance *a, struct sl_err *err)
 
     SL_TRY(unlock_identity(a, &file, err));
     sl_library_cache_passphrase(a->sl, a->me.passphrase);
-    sl_rc rc = sl_file_read_and_decrypt(a->sl, a->job->invitation, &file, a->me.person,
-                                        SL_INVITATION_MAX, &a->plain, err);
+    sl_rc rc = sl_file_read_encrypted(a->sl, a->job->invitation, &file, a->me.person,
+                                      SL_INVITATION_MAX, &a->plain, err);
     if (rc == SL_E_REFUSED && a->job->trustee)
         (void)sl_fail_as(
             err, rc, SL_TAG("file-for-other"),
@@ -138,8 +138,7 @@ static sl_rc decrypt_invitation_file(struct acceptance *a, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc read_and_check_invitation(struct acceptance *a, struct sl_accepted *ret,
-                                       struct sl_err *err)
+static sl_rc load_own_invitation(struct acceptance *a, struct sl_accepted *ret, struct sl_err *err)
 {
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
@@ -239,8 +238,7 @@ static sl_rc check_first_admin_invitation(struct acceptance *a, struct sl_err *e
 static sl_rc get_evidence_from_journal_file(struct acceptance *a,
                                             struct sl_invitation_evidence *ret, struct sl_err *err)
 {
-    SL_TRY(sl_mail_file_decrypt_and_verify(a->sl, a->mail_path, a->vault, SL_MAIL_JOURNAL, &a->mail,
-                                           err));
+    SL_TRY(sl_mail_file_load(a->sl, a->mail_path, a->vault, SL_MAIL_JOURNAL, &a->mail, err));
     SL_TRY(sl_invitation_get_evidence_from_mail(a->sl, &a->invitation, &a->setup, a->vault,
                                                 &a->mail, ret, err));
     a->mail_incomplete = ret->missing > 0 || a->mail.header.missing > 0;
@@ -279,8 +277,8 @@ static sl_rc check_invitation_in_journal(struct acceptance *a, const struct sl_q
 /* ---- Acknowledging a trustee's share, or accepting a new one from the dealers ---- */
 
 /* Writes the acknowledgement to the --out file as text, or else to the journal. */
-static sl_rc publish_trustee_ack_or_write_to_file(struct acceptance *a, struct sl_production *prod,
-                                                  struct sl_err *err)
+static sl_rc deliver_trustee_ack(struct acceptance *a, struct sl_production *prod,
+                                 struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto((size_t)SL_ACK_TEXTS * SL_ARMOR_TEXT_MAX);
 
@@ -411,8 +409,7 @@ static sl_rc store_new_production(struct acceptance *a, struct sl_production *pr
 
 /* Handles an invitation to a production that the home already has. The saved network proxy stays in
  * use, because a direct connection would reveal this person. Only --proxy replaces it. */
-static sl_rc reuse_state_key_save_share_and_proxy(struct acceptance *a, const char *alias,
-                                                  struct sl_err *err)
+static sl_rc update_existing_production(struct acceptance *a, const char *alias, struct sl_err *err)
 {
     SL_AUTO_FREE(vault) *existing = NULL;
     SL_AUTO_FREE(secret) *share = NULL;
@@ -438,8 +435,8 @@ static sl_rc reuse_state_key_save_share_and_proxy(struct acceptance *a, const ch
 }
 
 /* Checks the quorum and the share as far as is possible without the journal. */
-static sl_rc check_quorum_and_share(struct acceptance *a, struct sl_quorum *q,
-                                    struct sl_accepted *ret, struct sl_err *err)
+static sl_rc check_quorum_offline(struct acceptance *a, struct sl_quorum *q,
+                                  struct sl_accepted *ret, struct sl_err *err)
 {
     if (a->vault->quorum_bytes > 0) {
         SL_TRY(sl_quorum_load_current(a->vault, q, err));
@@ -454,16 +451,15 @@ static sl_rc check_quorum_and_share(struct acceptance *a, struct sl_quorum *q,
      * against the original one. */
     if (a->invitation.share.len > 0 &&
         !(a->self_written && sl_quorum_trustee_number(q, a->invitation.invitee) == 0))
-        SL_TRY(sl_invitation_parse_and_verify_share(&a->invitation, &a->setup, q, &a->share, err));
+        SL_TRY(sl_invitation_verified_share(&a->invitation, &a->setup, q, &a->share, err));
     ret->number = a->share.number;
     ret->lockers = (unsigned)a->vault->locker_count;
     ret->trustee = a->invitation.role == SL_INVITED_TRUSTEE;
     return SL_OK;
 }
 
-static sl_rc find_production_and_check_role(struct acceptance *a,
-                                            struct existing_production *existing,
-                                            struct sl_err *err)
+static sl_rc reconcile_existing_role(struct acceptance *a, struct existing_production *existing,
+                                     struct sl_err *err)
 {
     if (a->home != NULL)
         SL_TRY(sl_home_list_productions(a->home, note_alias_if_same_production, existing, err));
@@ -506,9 +502,8 @@ static sl_rc save_journal_file_if_complete(struct acceptance *a, struct sl_produ
                                            struct sl_err *err)
 {
     if (!a->mail_incomplete)
-        return sl_mail_copy_merge_and_save(prod, &a->mail, 0, err);
-    const sl_rc rc =
-        a->share.number > 0 ? publish_trustee_ack_or_write_to_file(a, prod, err) : SL_OK;
+        return sl_mail_copy_update(prod, &a->mail, 0, err);
+    const sl_rc rc = a->share.number > 0 ? deliver_trustee_ack(a, prod, err) : SL_OK;
     if (rc != SL_OK && rc != SL_E_RETRY)
         return rc;
     (void)sl_fail_as(err, SL_E_RETRY, SL_TAG("journal-file-outdated"),
@@ -533,8 +528,8 @@ static sl_rc merge_invitation_keepers(struct acceptance *a, struct sl_production
 
     at.production = a->vault->alias;
     SL_TRY(sl_production_open_with_passphrase(a->sl, &at, a->me.passphrase, &existing, err));
-    SL_TRY(sl_invitation_keepers_merge_and_save(a->sl, &existing, a->vault, a->invitation.signer,
-                                                check, err));
+    SL_TRY(
+        sl_invitation_keepers_adopt(a->sl, &existing, a->vault, a->invitation.signer, check, err));
     if (a->record != NULL)
         SL_TRY(sl_recovered_keepers_adopt_from_folder(a->sl, &existing, a->record, err));
     prod->moves_tried = existing.moves_tried;
@@ -549,10 +544,10 @@ static sl_rc accept_invitation(struct acceptance *a, struct sl_accepted *ret, st
 
     if (a->job->out != NULL)
         SL_TRY(sl_file_must_be_new(a->sl, a->job->out, err));
-    SL_TRY(read_and_check_invitation(a, ret, err));
+    SL_TRY(load_own_invitation(a, ret, err));
     SL_TRY(build_vault_from_invitation(a, err));
-    SL_TRY(check_quorum_and_share(a, &q, ret, err));
-    SL_TRY(find_production_and_check_role(a, &existing, err));
+    SL_TRY(check_quorum_offline(a, &q, ret, err));
+    SL_TRY(reconcile_existing_role(a, &existing, err));
     ret->again = existing.alias[0] != '\0';
     sl_trustee_names_from_setup(a->vault, ret);
     prod.vault = a->vault;
@@ -565,7 +560,7 @@ static sl_rc accept_invitation(struct acceptance *a, struct sl_accepted *ret, st
     SL_TRY(save_imported_identity(a, err));
     prod.home = a->home;
     if (ret->again) {
-        SL_TRY(reuse_state_key_save_share_and_proxy(a, existing.alias, err));
+        SL_TRY(update_existing_production(a, existing.alias, err));
         SL_TRY(recheck_journal_file_sender(a, &prod, err));
         SL_TRY(merge_invitation_keepers(a, &prod, err));
         SL_TRY(save_granted_lockers(a, &prod, ret, err));
@@ -578,7 +573,7 @@ static sl_rc accept_invitation(struct acceptance *a, struct sl_accepted *ret, st
     (void)snprintf(ret->production, sizeof ret->production, "%s", a->vault->alias);
     if (a->mail_path != NULL)
         SL_TRY(save_journal_file_if_complete(a, &prod, err));
-    return a->share.number > 0 ? publish_trustee_ack_or_write_to_file(a, &prod, err)
+    return a->share.number > 0 ? deliver_trustee_ack(a, &prod, err)
                                : accept_dealt_share_if_new_trustee(a, &prod, ret, err);
 }
 

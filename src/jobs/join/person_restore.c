@@ -58,7 +58,7 @@ static sl_rc check_home_is_own(struct recovery *recovery, struct sl_err *err)
                         "  name a new key folder: --home FOLDER"));
 }
 
-static sl_rc save_identity_or_check_owner(struct recovery *recovery, struct sl_err *err)
+static sl_rc install_identity(struct recovery *recovery, struct sl_err *err)
 {
     const struct sl_home_at *at = &recovery->job->at;
 
@@ -97,7 +97,7 @@ static sl_rc choose_contact_name(struct recovery *recovery, struct sl_err *err)
             *end = '\0';
         name = file_stem;
     }
-    return sl_identity_validate_and_copy_name(name, recovery->name, err);
+    return sl_identity_parse_name(name, recovery->name, err);
 }
 
 static sl_rc write_contact_file(struct recovery *recovery, struct sl_person_shown *ret,
@@ -184,10 +184,10 @@ sl_rc sl_person_back(struct sl *sl, const struct sl_back *job, struct sl_back_co
 
     /* Nothing is saved until the phrase has been checked and the recovery records have been
      * found. */
-    SL_TRY(sl_recovery_phrase_read_and_derive_identity(sl, &job->words, job->keeper,
-                                                       &recovery.me.person, err));
+    SL_TRY(
+        sl_recovery_phrase_read_identity(sl, &job->words, job->keeper, &recovery.me.person, err));
     SL_TRY(find_recovery_records(&recovery, err));
-    SL_TRY(save_identity_or_check_owner(&recovery, err));
+    SL_TRY(install_identity(&recovery, err));
     SL_TRY(rejoin_productions(&recovery, ret, err));
     return job->out != NULL ? write_contact_file(&recovery, &ret->card, err) : SL_OK;
 }

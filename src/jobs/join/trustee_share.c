@@ -31,7 +31,7 @@ sl_rc sl_trustee_share_publish_acceptance(struct sl *sl, struct sl_production *p
     if (sl_production_load_journal_or_mail(sl, prod, &j, &cause) != SL_OK)
         sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     return sl_forward_append_advice_to_retry_error(
-        sl_signers_publish_entry_and_announce_key(sl, prod, j, &content, err),
+        sl_signers_publish_entry(sl, prod, j, &content, err),
         _("or offline: safelight trustee accept INVITATION --out FILE, and "
           "send FILE to the administrator"),
         err);

@@ -106,9 +106,9 @@ static uint64_t largest_roll_bytes_at_one_keeper(const struct sl_journal *j)
 
 /* A crew whose disks are full buys more and adds them, and expects room for the next card. Whoever
  * replaces a disk does want the old rolls on it, and is not asked (SHOOT-8). */
-static sl_rc report_room_and_confirm(struct sl *sl, const struct sl_keeper_add *job,
-                                     const struct sl_journal *j, const struct sl_keeper_info *k,
-                                     uint64_t bytes, struct sl_err *err)
+static sl_rc confirm_free_space(struct sl *sl, const struct sl_keeper_add *job,
+                                const struct sl_journal *j, const struct sl_keeper_info *k,
+                                uint64_t bytes, struct sl_err *err)
 {
     const struct sl_vault *v = j->vault;
     const uint64_t card_bytes = largest_roll_bytes_at_one_keeper(j);
@@ -211,19 +211,19 @@ static void warn_if_replaced_keeper_counts(struct sl *sl, const struct sl_vault 
                 alias, sl_shell_quoted(alias).text);
 }
 
-static sl_rc publish_and_fill_keeper(struct sl *sl, const struct sl_keeper_add *job,
-                                     struct sl_production *prod, size_t keeper_index,
-                                     struct sl_filled *ret, struct sl_absent_disks *absent,
-                                     struct sl_err *err)
+static sl_rc bring_keeper_into_use(struct sl *sl, const struct sl_keeper_add *job,
+                                   struct sl_production *prod, size_t keeper_index,
+                                   struct sl_filled *ret, struct sl_absent_disks *absent,
+                                   struct sl_err *err)
 {
     const char *name = prod->vault->keepers[keeper_index].alias;
     SL_AUTO_FREE(journal) *j = NULL;
 
-    SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &j, err));
+    SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
     if (!sl_new_keeper_is_in_journal(j, &prod->vault->keepers[keeper_index])) {
         SL_TRY(sl_new_keeper_publish(sl, prod, j, 1u << keeper_index, err));
         sl_journal_free(SL_TAKE(j));
-        SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &j, err));
+        SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
     }
     /* No kit needs to write to a full set. */
     if ((prod->vault->full_sets >> sl_sets_number_of(&prod->vault->keepers[keeper_index]) & 1) == 0)
@@ -256,7 +256,7 @@ sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct s
     SL_TRY(sl_keeper_parse_spec(job->keeper, &spec, err));
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     /* All keepers must be known, so that the new shard number is really unused. */
     SL_TRY(sl_keepers_check_none_deferred(&prod, err));
     bool known = sl_production_find_keeper(prod.vault, spec.alias, &keeper_index, NULL) == SL_OK;
@@ -275,7 +275,7 @@ sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct s
         struct sl_keeper_info *added = &prod.vault->keepers[keeper_index];
         SL_TRY(choose_set(job, j, added, err));
         SL_TRY(estimate_data_for_new_keeper(j, added, &estimate, err));
-        SL_TRY(report_room_and_confirm(sl, job, j, added, estimate.bytes, err));
+        SL_TRY(confirm_free_space(sl, job, j, added, estimate.bytes, err));
     }
     if (job->dry_run) {
         *ret = estimate;
@@ -284,8 +284,8 @@ sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct s
     /* This journal was loaded without the new keeper, and must be loaded again. */
     sl_journal_free(SL_TAKE(j));
     if (!known)
-        SL_TRY(sl_new_keeper_create_and_save(sl, &prod, keeper_index, err));
-    return publish_and_fill_keeper(sl, job, &prod, keeper_index, ret, absent, err);
+        SL_TRY(sl_new_keeper_set_up(sl, &prod, keeper_index, err));
+    return bring_keeper_into_use(sl, job, &prod, keeper_index, ret, absent, err);
 }
 
 sl_rc sl_keeper_add_one(struct sl *sl, const struct sl_keeper_add *job, struct sl_filled *ret,

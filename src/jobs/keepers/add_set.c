@@ -20,7 +20,7 @@
 #define SIZE_TOLERANCE 20u
 
 /* The new disks may occupy all USB sockets. What the key folder remembers is enough to add them. */
-static sl_rc load_journal_or_remembered(struct sl_set_run *run, struct sl_err *err)
+static sl_rc load_available_journal(struct sl_set_run *run, struct sl_err *err)
 {
     const sl_rc rc = sl_close_set_reload(run, err);
 
@@ -254,8 +254,8 @@ static sl_rc estimate_entries(struct sl_set_run *run, struct sl_err *err)
 /* ---- Adding the set ---- */
 
 /* Each disk is saved only once it has passed its test. */
-static sl_rc create_and_announce_disks(struct sl_set_run *run, const struct sl_set_add *job,
-                                       size_t first_new, struct sl_err *err)
+static sl_rc add_new_disks(struct sl_set_run *run, const struct sl_set_add *job, size_t first_new,
+                           struct sl_err *err)
 {
     struct sl_vault *v = run->prod.vault;
     const size_t end = v->keeper_count;
@@ -265,9 +265,9 @@ static sl_rc create_and_announce_disks(struct sl_set_run *run, const struct sl_s
     for (v->keeper_count = first_new; v->keeper_count < end;) {
         const size_t index = v->keeper_count++;
         SL_TRY(sl_moved_keeper_reject_shared_folder(run->sl, v, index, err));
-        SL_TRY(sl_new_keeper_create_and_save(run->sl, &run->prod, index, err));
+        SL_TRY(sl_new_keeper_set_up(run->sl, &run->prod, index, err));
     }
-    SL_TRY(load_journal_or_remembered(run, err));
+    SL_TRY(load_available_journal(run, err));
     for (size_t i = 0; i < end; i++)
         if ((run->report->disks >> i & 1) != 0 &&
             !sl_new_keeper_is_in_journal(run->journal, &v->keepers[i]))
@@ -301,8 +301,8 @@ static sl_rc make_kit(struct sl_set_run *run, const struct sl_kit_make *kit, str
 }
 
 /* Backups never wait for the closing, so the kit is made even if the copying fails. */
-static sl_rc copy_entries_and_make_kit(struct sl_set_run *run, bool in_advance,
-                                       const struct sl_kit_make *kit, struct sl_err *err)
+static sl_rc bring_set_into_use(struct sl_set_run *run, bool in_advance,
+                                const struct sl_kit_make *kit, struct sl_err *err)
 {
     struct sl_err cause = { 0 };
     const sl_rc rc =
@@ -322,7 +322,7 @@ sl_rc sl_set_add(struct sl *sl, const struct sl_set_add *job, struct sl_set_repo
 
     *ret = (struct sl_set_report){ 0 };
     SL_TRY(sl_production_open_requiring_role(sl, &kit.at, SL_ROLE_ADMIN, &run.prod, err));
-    SL_TRY(load_journal_or_remembered(&run, err));
+    SL_TRY(load_available_journal(&run, err));
     SL_TRY(choose_set_number(&run, job, err));
     const size_t first_new = run.prod.vault->keeper_count;
     SL_TRY(append_connected_disks(&run, job, err));
@@ -335,9 +335,9 @@ sl_rc sl_set_add(struct sl *sl, const struct sl_set_add *job, struct sl_set_repo
     if (job->dry_run)
         return estimate_entries(&run, err);
 
-    SL_TRY(create_and_announce_disks(&run, job, first_new, err));
+    SL_TRY(add_new_disks(&run, job, first_new, err));
     if (ret->waiting == 0)
-        return copy_entries_and_make_kit(&run, job->in_advance, &kit, err);
+        return bring_set_into_use(&run, job->in_advance, &kit, err);
     SL_TRY(sl_close_set_copy_entries(&run, err));
     return sl_fail_as(
         err, SL_E_RETRY,

@@ -122,9 +122,9 @@ static sl_rc merge_into_chosen_copy(struct sl *sl, const struct sl_keeper_config
     return rc;
 }
 
-static sl_rc merge_and_retire_keeper_copies(struct sl *sl, struct sl_production *prod,
-                                            size_t keeper_index, const char *root,
-                                            unsigned *other_copies, struct sl_err *err)
+static sl_rc consolidate_keeper_copies(struct sl *sl, struct sl_production *prod,
+                                       size_t keeper_index, const char *root,
+                                       unsigned *other_copies, struct sl_err *err)
 {
     struct sl_keeper_config config;
 
@@ -151,7 +151,7 @@ static sl_rc choose_keeper_folder(struct sl *sl, struct sl_production *prod, siz
         sl_vault_keeper_config(sl_context_os(sl), prod->vault, keeper_index, &config);
         const sl_rc rc = sl_keeper_count_duplicate_folders(&config, root, other_copies, &cause);
         if (rc == SL_OK && *other_copies > 0)
-            return merge_and_retire_keeper_copies(sl, prod, keeper_index, root, other_copies, err);
+            return consolidate_keeper_copies(sl, prod, keeper_index, root, other_copies, err);
         if (rc != SL_E_MISSING)
             return rc == SL_OK ? SL_OK : sl_fail_from(err, rc, &cause);
     } else if (prod->vault->journal_identity == NULL ||
@@ -177,7 +177,7 @@ static sl_rc choose_received_folder(struct sl *sl, struct sl_production *prod, c
 {
     size_t keeper_index = 0;
 
-    SL_TRY(sl_received_save_path_and_keepers(sl, prod, root, err));
+    SL_TRY(sl_received_register_folder(sl, prod, root, err));
     sl_log(sl, SL_SAY_INFO,
            _("'%s' has a copy from parcels: this key folder now reads from it, but it does not "
              "count as a keeper"),

@@ -163,8 +163,8 @@ static uint32_t find_keepers_still_needed(const struct sl_vault *v, uint32_t set
 /* Returns true if more than half of the new keepers have the entries of more than half of each open
  * set. Otherwise it reports the next disks: one new disk collects the entries, then passes them
  * on. */
-static bool is_copied_or_name_next_disks(const struct sl_set_run *run, uint32_t open,
-                                         const uint32_t sources[SL_KEEPERS_MAX])
+static bool assess_copying(const struct sl_set_run *run, uint32_t open,
+                           const uint32_t sources[SL_KEEPERS_MAX])
 {
     const struct sl_vault *v = run->prod.vault;
     struct sl_set_report *r = run->report;
@@ -222,7 +222,7 @@ sl_rc sl_close_set_advance(struct sl_set_run *run, struct sl_err *err)
         old_disks & sl_disk_sets_answering_keepers(run->journal) & ~find_redirecting_keepers(run);
     SL_TRY(sl_close_set_copy_entries(run, err));
     SL_TRY(record_sources(run, sources, err));
-    if (!is_copied_or_name_next_disks(run, open, sources))
+    if (!assess_copying(run, open, sources))
         return SL_OK;
     SL_TRY(publish_stage(run, SL_CLOSING_DONE, err));
     run->report->closed = true;

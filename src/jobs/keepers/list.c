@@ -82,8 +82,7 @@ struct inspection {
     struct sl_keeper_location *locations;
 };
 
-static sl_rc open_keeper_and_count_objects(void *ctx, size_t keeper_index, unsigned worker,
-                                           struct sl_err *err)
+static sl_rc survey_keeper(void *ctx, size_t keeper_index, unsigned worker, struct sl_err *err)
 {
     struct inspection *inspection = ctx;
     struct sl_keeper_line *line = &inspection->lines[keeper_index];
@@ -109,7 +108,7 @@ void sl_keepers_inspect_all(struct sl *sl, const struct sl_production *prod, boo
                                               .max_threads = prod->vault->net.connections > 0
                                                                  ? prod->vault->net.connections
                                                                  : SL_KEEPERS_MAX,
-                                              .query_keeper = open_keeper_and_count_objects,
+                                              .query_keeper = survey_keeper,
                                               .ctx = &inspection };
     struct sl_connector_results results;
 

@@ -202,7 +202,7 @@ static sl_rc list_who_needs_new_credentials(struct sl *sl, const struct sl_keepe
 
     if (job->due == NULL || prod->vault->role != SL_ROLE_ADMIN)
         return SL_OK;
-    SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &j, err));
+    SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
     return sl_stale_credentials_list_users(prod, j, keeper_index, job->due, job->who, err);
 }
 
@@ -223,9 +223,8 @@ static sl_rc change_credentials(struct sl *sl, const struct sl_keeper_move *job,
     return list_who_needs_new_credentials(sl, job, prod, keeper_index, err);
 }
 
-static sl_rc change_and_publish_address(struct sl *sl, const struct sl_keeper_move *job,
-                                        struct sl_production *prod, size_t keeper_index,
-                                        struct sl_err *err)
+static sl_rc move_keeper(struct sl *sl, const struct sl_keeper_move *job,
+                         struct sl_production *prod, size_t keeper_index, struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     const struct sl_keeper_info *k = &prod->vault->keepers[keeper_index], before = *k;
@@ -250,14 +249,14 @@ static sl_rc change_and_publish_address(struct sl *sl, const struct sl_keeper_mo
         return list_who_needs_new_credentials(sl, job, prod, keeper_index, err);
     /* Do not report or try the outdated address that the journal still has for this keeper. */
     prod->moves_tried |= 1u << keeper_index;
-    SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &j, err));
+    SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
     sl_rc publish_rc = publish_moved_entry(sl, prod, j, keeper_index, &cause);
     /* After SL_E_RETRY the entry waits in the spool and is sent later, so the move continues. */
     if (publish_rc != SL_OK && publish_rc != SL_E_RETRY)
         return sl_fail_from(err, publish_rc, &cause);
     SL_TRY(sl_moved_keeper_save_address(prod, keeper_index, err));
     sl_journal_free(SL_TAKE(j));
-    SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &j, err));
+    SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
     SL_TRY(sl_person_list_outdated_kits(j, keeper_index, job->kit, job->who, err));
     if (has_credentials)
         SL_TRY(sl_stale_credentials_list_users(prod, j, keeper_index, job->due, job->who, err));
@@ -279,7 +278,7 @@ sl_rc sl_keeper_move_one(struct sl *sl, const struct sl_keeper_move *job, struct
     else
         SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     SL_TRY(sl_keepers_find_by_name(sl, &prod, job->alias, &keeper_index, err));
-    return job->place != NULL ? change_and_publish_address(sl, job, &prod, keeper_index, err)
+    return job->place != NULL ? move_keeper(sl, job, &prod, keeper_index, err)
                               : change_credentials(sl, job, &prod, keeper_index, err);
 }
 

@@ -155,15 +155,15 @@ sl_rc sl_new_keeper_publish(struct sl *sl, struct sl_production *prod, const str
     for (size_t i = 0; i < prod->vault->keeper_count; i++)
         if ((keepers >> i & 1) != 0)
             SL_TRY(write_keeper_entry(writer, prod, i, err));
-    SL_TRY(sl_entry_writer_end_and_spool(writer, err));
+    SL_TRY(sl_entry_writer_commit(writer, err));
     SL_TRY(sl_entry_writer_send(writer, err));
     return sl_entry_writer_check_delivered(writer, err);
 }
 
 /* ---- Creating the keeper's folder ---- */
 
-sl_rc sl_new_keeper_create_and_save(struct sl *sl, struct sl_production *prod, size_t keeper_index,
-                                    struct sl_err *err)
+sl_rc sl_new_keeper_set_up(struct sl *sl, struct sl_production *prod, size_t keeper_index,
+                           struct sl_err *err)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
 

@@ -82,9 +82,9 @@ static void measure_read_speed(const struct sl_os *os, struct sl_keeper *k,
 
 /* Without write access, the read speed is measured with existing shards. Returns false if the
  * keeper cannot store a full-size shard, which a small test write would not reveal. */
-static bool measure_write_and_read_speed(const struct sl_os *os, struct sl_keeper *k,
-                                         const struct object_sample *shards, uint8_t *buffer,
-                                         struct sl_keeper_tested *ret)
+static bool measure_speeds(const struct sl_os *os, struct sl_keeper *k,
+                           const struct object_sample *shards, uint8_t *buffer,
+                           struct sl_keeper_tested *ret)
 {
     struct sl_keeper_speed speed = { 0 };
     struct sl_err cause = { 0 };
@@ -120,8 +120,8 @@ static bool can_verify_stored_entry(struct sl_keeper *k, const struct sl_object 
     return rc == SL_OK && sl_proof_is_sufficient(proof);
 }
 
-static sl_rc test_keeper_speed_and_rights(const struct sl_os *os, struct sl_keeper *k,
-                                          struct sl_keeper_tested *ret, struct sl_err *err)
+static sl_rc test_open_keeper(const struct sl_os *os, struct sl_keeper *k,
+                              struct sl_keeper_tested *ret, struct sl_err *err)
 {
     struct object_sample entries = { 0 }, shards = { 0 };
     struct sl_keeper_permissions permissions = { 0 };
@@ -132,7 +132,7 @@ static sl_rc test_keeper_speed_and_rights(const struct sl_os *os, struct sl_keep
     (void)sl_keeper_list(k, SL_OBJECT_ENTRY, collect_first_object_names, &entries, NULL, NULL);
     (void)sl_keeper_list(k, SL_OBJECT_SHARD, collect_first_object_names, &shards, NULL, NULL);
     measure_latency(os, k, &entries, buffer, ret);
-    bool accepts_shards = measure_write_and_read_speed(os, k, &shards, buffer, ret);
+    bool accepts_shards = measure_speeds(os, k, &shards, buffer, ret);
     sl_rc rc = sl_keeper_test_permissions(k, &permissions, &cause);
     if (permissions.verify == SL_PERMISSION_YES && entries.count > 0 &&
         !can_verify_stored_entry(k, &entries.names[0], buffer))
@@ -175,9 +175,8 @@ static void warn_access_refused(struct sl *sl, const struct sl_keeper_info *k, c
                 _("keeper '%s' refuses access:%s"), k->alias, advice);
 }
 
-static sl_rc connect_and_test(struct sl *sl, const struct sl_connector *connector,
-                              size_t keeper_index, struct sl_keeper_tested *result,
-                              struct sl_err *err)
+static sl_rc test_keeper(struct sl *sl, const struct sl_connector *connector, size_t keeper_index,
+                         struct sl_keeper_tested *result, struct sl_err *err)
 {
     const struct sl_keeper_info *info = &connector->vault->keepers[keeper_index];
     SL_AUTO_FREE(keeper) *k = NULL;
@@ -189,7 +188,7 @@ static sl_rc connect_and_test(struct sl *sl, const struct sl_connector *connecto
     sl_rc rc = sl_connector_open_keeper(connector, keeper_index, &k, &cause);
     result->away = rc != SL_OK;
     if (!result->away)
-        return test_keeper_speed_and_rights(connector->os, k, result, err);
+        return test_open_keeper(connector->os, k, result, err);
     SL_SET_FIRST_LINE(result->trouble, &cause);
     if (rc == SL_E_REFUSED)
         warn_access_refused(sl, info, cause.text);
@@ -219,7 +218,7 @@ sl_rc sl_keeper_test_all(struct sl *sl, const struct sl_home_at *at, const char 
             continue;
         rc = sl_check_cancelled(sl, err);
         if (rc == SL_OK)
-            rc = connect_and_test(sl, &connector, i, &result, err);
+            rc = test_keeper(sl, &connector, i, &result, err);
         if (rc == SL_OK && result.away && alias == NULL &&
             (sl_set_state_resting_disks(prod.vault) >> i & 1) != 0) {
             sl_log(sl, SL_SAY_INFO, _("keeper '%s' is not tested: its set of disks is not in use"),

@@ -58,9 +58,9 @@ static void note_missing_field(struct sl_keeper_tried *result, const char *field
         result->missing[result->missing_count++] = field;
 }
 
-static sl_rc find_kind_and_missing_fields(const struct sl_pasted_address *address,
-                                          const struct sl_secret *credentials,
-                                          struct sl_keeper_tried *result, struct sl_err *err)
+static sl_rc describe_pasted_address(const struct sl_pasted_address *address,
+                                     const struct sl_secret *credentials,
+                                     struct sl_keeper_tried *result, struct sl_err *err)
 {
     const struct sl_net_url *u = &address->url;
     struct sl_keeper_info info = { 0 };
@@ -133,7 +133,7 @@ static sl_rc test_server(struct sl *sl, const struct sl_keeper_trial *job, struc
                                              .credentials = v->credentials[0] };
     rc = sl_server_test_run(&config, address, &test, err);
     sl_connector_clear(&connector);
-    SL_TRY(find_kind_and_missing_fields(address, v->credentials[0], ret, err));
+    SL_TRY(describe_pasted_address(address, v->credentials[0], ret, err));
     ret->tested = rc == SL_OK;
     ret->written = test.written;
     ret->left = test.probe_remains;
@@ -158,8 +158,8 @@ sl_rc sl_keeper_try_address(struct sl *sl, const struct sl_keeper_trial *job,
                           _("a link to a cloud drive cannot be a keeper, but it can carry parcels\n"
                             "  offload to disks, run '%s', and upload the files of that folder"),
                           "safelight send --parcels DIR");
-    SL_TRY(sl_set_error_kind(err, find_kind_and_missing_fields(&address, NULL, ret, err),
-                             "bad-address"));
+    SL_TRY(
+        sl_set_error_kind(err, describe_pasted_address(&address, NULL, ret, err), "bad-address"));
     if (job->access == NULL)
         return SL_OK;
     struct sl_keeper_info *k = &v->keepers[v->keeper_count++];
@@ -167,7 +167,7 @@ sl_rc sl_keeper_try_address(struct sl *sl, const struct sl_keeper_trial *job,
     SL_TRY(sl_pasted_address_to_keeper(&address, k, err));
     SL_TRY(sl_set_error_kind(err, sl_credentials_load_file(sl, v, 0, job->access, NULL, 0, err),
                              "bad-credentials"));
-    SL_TRY(find_kind_and_missing_fields(&address, v->credentials[0], ret, err));
+    SL_TRY(describe_pasted_address(&address, v->credentials[0], ret, err));
     if (ret->missing_count > 0)
         return sl_fail_as(err, SL_E_USAGE, SL_CODE("incomplete"),
                           _("the server was not tested, because this is missing: %s"),

@@ -79,8 +79,8 @@ static sl_rc is_entry_new(const struct sl_mail_carrier *carrier, const struct sl
 }
 
 /* MAIL-10: every entry of the reply is checked before any is stored. */
-static sl_rc verify_reply_and_mark_new(struct sl_mail_carrier *carrier, uint64_t *added,
-                                       struct sl_err *err)
+static sl_rc screen_reply_entries(struct sl_mail_carrier *carrier, uint64_t *added,
+                                  struct sl_err *err)
 {
     carrier->is_new = calloc(carrier->reply.count + 1, sizeof *carrier->is_new);
     SL_TRY(sl_check_alloc(carrier->is_new, err));
@@ -126,8 +126,7 @@ static sl_rc rebuild_entry_for_each_keeper(const struct sl_mail_carrier *carrier
     return SL_OK;
 }
 
-static sl_rc verify_and_store_reply_entry(struct sl_mail_carrier *carrier, size_t index,
-                                          struct sl_err *err)
+static sl_rc forward_reply_entry(struct sl_mail_carrier *carrier, size_t index, struct sl_err *err)
 {
     SL_AUTO_CLEAR(encrypted_entry) out = { 0 };
     struct sl_name_key name_key = { 0 };
@@ -154,7 +153,7 @@ static sl_rc store_new_entries(struct sl *sl, struct sl_mail_carrier *carrier, s
                                 &carrier->writer, err));
     for (size_t i = 0; i < carrier->reply.count; i++)
         if (carrier->is_new[i])
-            SL_TRY(verify_and_store_reply_entry(carrier, i, err));
+            SL_TRY(forward_reply_entry(carrier, i, err));
     SL_TRY(sl_entry_writer_commit_to_spool(carrier->writer, err));
     SL_TRY(sl_entry_writer_send(carrier->writer, err));
     return sl_entry_writer_check_delivered(carrier->writer, err);
@@ -167,12 +166,11 @@ sl_rc sl_mail_carry(struct sl *sl, const struct sl_home_at *at, const char *in,
     struct sl_mail_report report = { 0 };
 
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &carrier.prod, err));
-    SL_TRY(sl_mail_file_decrypt_and_verify(sl, in, carrier.prod.vault, SL_MAIL_REPLY,
-                                           &carrier.reply, err));
+    SL_TRY(sl_mail_file_load(sl, in, carrier.prod.vault, SL_MAIL_REPLY, &carrier.reply, err));
     carrier.prod.control_only = true;
-    SL_TRY(sl_production_load_and_sync_journal(sl, &carrier.prod, false, &carrier.journal, err));
+    SL_TRY(sl_production_load_journal(sl, &carrier.prod, false, &carrier.journal, err));
     SL_TRY(sl_mail_check_sender(carrier.journal, &carrier.reply, report.sender, err));
-    SL_TRY(verify_reply_and_mark_new(&carrier, &report.added, err));
+    SL_TRY(screen_reply_entries(&carrier, &report.added, err));
     if (report.added > 0)
         SL_TRY(store_new_entries(sl, &carrier, err));
     sl_verification_code_compute(

@@ -76,7 +76,7 @@ sl_rc sl_mail_make(struct sl *sl, const struct sl_home_at *at, const char *out,
     SL_TRY(sl_file_must_be_new(sl, out, err));
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     if (sl_production_is_own_key_revoked(prod.vault, j)) {
         (void)sl_fail_as(err, SL_E_REFUSED, SL_TAG("key-revoked"),
                          _("the key of this key folder is revoked, so nobody would open its file"));
@@ -100,9 +100,9 @@ sl_rc sl_mail_make(struct sl *sl, const struct sl_home_at *at, const char *out,
 
 /* ---- importing a journal file ---- */
 
-static sl_rc load_journal_and_describe_mail(struct sl *sl, const struct sl_production *prod,
-                                            const struct sl_mail *file, struct sl_journal **j,
-                                            struct sl_mail_report *ret, struct sl_err *err)
+static sl_rc inspect_mail_file(struct sl *sl, const struct sl_production *prod,
+                               const struct sl_mail *file, struct sl_journal **j,
+                               struct sl_mail_report *ret, struct sl_err *err)
 {
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
     size_t added = 0;
@@ -129,8 +129,8 @@ sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail
     struct sl_mail_report report = { 0 };
 
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &prod, err));
-    SL_TRY(sl_mail_file_decrypt_and_verify(sl, job->in, prod.vault, SL_MAIL_JOURNAL, &file, err));
-    SL_TRY(load_journal_and_describe_mail(sl, &prod, &file, &j, &report, err));
+    SL_TRY(sl_mail_file_load(sl, job->in, prod.vault, SL_MAIL_JOURNAL, &file, err));
+    SL_TRY(inspect_mail_file(sl, &prod, &file, &j, &report, err));
     *ret = report;
     /* MAIL-8: a file is refused if known entries would be missing, unless the user accepts that. */
     if (report.missing > 0 && !job->incomplete) {
@@ -147,7 +147,7 @@ sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail
         return SL_OK;
     if (job->confirm != NULL)
         SL_TRY(job->confirm(job->who, &report, err));
-    SL_TRY(sl_mail_copy_merge_and_save(&prod, &file, j->missing, err));
+    SL_TRY(sl_mail_copy_update(&prod, &file, j->missing, err));
     sl_remembered_save_control_entries(j, prod.home, &prod.reporter);
     /* A reachable keeper is preferred to the imported copy of the journal. Recording these entries
      * as seen lets later commands notice a keeper that lacks them. */
@@ -210,8 +210,8 @@ static sl_rc count_unsent_entries(const struct sl_production *prod, uint64_t *re
     return SL_OK;
 }
 
-static sl_rc detect_keepers_or_mail_source(struct sl *sl, struct sl_production *prod,
-                                           struct sl_mail_state *ret, struct sl_err *err)
+static sl_rc detect_journal_source(struct sl *sl, struct sl_production *prod,
+                                   struct sl_mail_state *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(journal) *j = NULL;
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
@@ -234,8 +234,8 @@ static sl_rc detect_keepers_or_mail_source(struct sl *sl, struct sl_production *
     return sl_journal_io_status(j, err);
 }
 
-static sl_rc describe_role_and_trustees(const struct sl_vault *v, struct sl_mail_state *ret,
-                                        struct sl_err *err)
+static sl_rc describe_membership(const struct sl_vault *v, struct sl_mail_state *ret,
+                                 struct sl_err *err)
 {
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
     struct sl_quorum q;
@@ -267,11 +267,11 @@ sl_rc sl_mail_state(struct sl *sl, const struct sl_home_at *at, struct sl_mail_s
     struct sl_mail_state state = { 0 };
 
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
-    SL_TRY(detect_keepers_or_mail_source(sl, &prod, &state, err));
+    SL_TRY(detect_journal_source(sl, &prod, &state, err));
     /* If the keepers answered, loading the journal has just sent the waiting entries to them. */
     if (state.source != SL_MAIL_FROM_KEEPERS)
         SL_TRY(count_unsent_entries(&prod, &state.waiting, err));
-    SL_TRY(describe_role_and_trustees(prod.vault, &state, err));
+    SL_TRY(describe_membership(prod.vault, &state, err));
     *ret = state;
     return SL_OK;
 }

@@ -107,7 +107,7 @@ static sl_rc publish_trust_decision(struct sl *sl, const struct sl_home_at *at, 
 
     *ret = (struct sl_kit_decided){ 0 };
     SL_TRY(sl_production_open_requiring_role(sl, at, SL_ROLE_ADMIN, &prod, err));
-    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, true, &j, err));
+    SL_TRY(sl_production_load_journal(sl, &prod, true, &j, err));
     /* The journal may have just shown that this administrator was replaced. */
     SL_TRY(sl_production_require_admin(prod.vault, err));
     if (decision != SL_DECISION_REJECT_UNKNOWN) {

@@ -160,8 +160,7 @@ void sl_copies_warn_if_key_in_ram(const struct sl *sl, struct sl_home *h, const 
                   "DIR"));
 }
 
-bool sl_copies_is_on_disk_or_warn(const struct sl *sl, struct sl_home *copy,
-                                  const struct sl_vault *v)
+bool sl_copies_check_durable(const struct sl *sl, struct sl_home *copy, const struct sl_vault *v)
 {
     if (!sl_home_is_on_ram_disk(copy, v, "."))
         return true;
@@ -226,8 +225,8 @@ sl_rc sl_copies_clone_with_new_state_key(const struct sl_vault *from, struct sl_
     return SL_OK;
 }
 
-sl_rc sl_copies_save_lost_keepers_and_copy_flag(struct sl_home *home, struct sl_vault *copy,
-                                                bool original_in_ram, struct sl_err *err)
+sl_rc sl_copies_save_notes(struct sl_home *home, struct sl_vault *copy, bool original_in_ram,
+                           struct sl_err *err)
 {
     for (size_t i = 0; i < copy->keeper_count; i++)
         if (sl_vault_keeper_is_lost(copy, i))
@@ -363,13 +362,13 @@ sl_rc sl_home_held_copy(struct sl_home_held *h, const char *disk, char ret[SL_KI
 
     SL_TRY(open_or_create_folder_for_copy(h, disk, ret, &home, &copied, err));
     if (!copied) {
-        SL_TRY(sl_copies_save_lost_keepers_and_copy_flag(home, h->copy, h->in_memory, err));
+        SL_TRY(sl_copies_save_notes(home, h->copy, h->in_memory, err));
         sl_home_set_min_work_factor(home, h->work_factor);
         SL_TRY(sl_home_store_new_vault(home, h->copy, h->passphrase, h->low_memory, err));
         sl_identity_warn_weak_home_kdf(h->sl, h->passphrase, home);
         SL_TRY(sl_home_verify_stored_vault(home, h->copy, h->passphrase, err));
     }
-    if (!sl_copies_is_on_disk_or_warn(h->sl, home, h->copy))
+    if (!sl_copies_check_durable(h->sl, home, h->copy))
         return SL_OK;
     /* Record the copy in the original home too, unless its disk is unplugged. */
     if (sl_home_open(sl_context_os(h->sl), h->path, false, &original, NULL) == SL_OK &&

@@ -36,8 +36,7 @@ bool sl_copies_is_only_key_in_ram(struct sl_home *h, const struct sl_vault *v);
 void sl_copies_warn_if_key_in_ram(const struct sl *sl, struct sl_home *h, const struct sl_vault *v);
 /* Returns true if the new home `copy` counts as a copy of the key. A home in memory does not count,
  * and causes a warning. */
-bool sl_copies_is_on_disk_or_warn(const struct sl *sl, struct sl_home *copy,
-                                  const struct sl_vault *v);
+bool sl_copies_check_durable(const struct sl *sl, struct sl_home *copy, const struct sl_vault *v);
 
 /* Duplicates everything in the home's vault file, but generates a new state key. The caller owns
  * *ret. */
@@ -46,8 +45,8 @@ sl_rc sl_copies_clone_with_new_state_key(const struct sl_vault *from, struct sl_
 /* Writes a copy's other notes (lost keepers, and that another home exists) before the copy is
  * stored in its home. `original_in_ram` means that the original is the only key and is in memory,
  * so the copy cannot rely on it. */
-sl_rc sl_copies_save_lost_keepers_and_copy_flag(struct sl_home *home, struct sl_vault *copy,
-                                                bool original_in_ram, struct sl_err *err);
+sl_rc sl_copies_save_notes(struct sl_home *home, struct sl_vault *copy, bool original_in_ram,
+                           struct sl_err *err);
 
 /* Returns true if the homes at these paths are copies of each other for the production `alias`. */
 bool sl_copies_have_same_origin(const struct sl_os *os, const char *a, const char *b,

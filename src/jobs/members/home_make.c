@@ -46,8 +46,8 @@ static sl_rc build_on_set_vault(struct sl *sl, const struct sl_home_make *job,
 
 /* Gives each locker the same state in the copy as in this home: unlocked, granted or locked. The
  * copy can lock them again by itself. */
-static sl_rc copy_locker_keys_and_locks(struct sl_production *from, struct sl_home *home,
-                                        struct sl_err *err)
+static sl_rc copy_locker_states(struct sl_production *from, struct sl_home *home,
+                                struct sl_err *err)
 {
     struct sl_vault *v = from->vault;
 
@@ -119,10 +119,10 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     if (on_set)
         SL_TRY(sl_entry_writer_authorise_kit(sl, &prod, prod.journal, to, alias, err));
     else
-        SL_TRY(copy_locker_keys_and_locks(&prod, home, err));
+        SL_TRY(copy_locker_states(&prod, home, err));
     if (!on_set)
-        SL_TRY(sl_copies_save_lost_keepers_and_copy_flag(
-            home, to, sl_copies_is_only_key_in_ram(prod.home, prod.vault), err));
+        SL_TRY(sl_copies_save_notes(home, to, sl_copies_is_only_key_in_ram(prod.home, prod.vault),
+                                    err));
     if (!on_set && passphrase != NULL) {
         unsigned work_factor = 0;
         SL_TRY(sl_home_choose_work_factor(prod.home, job->at.low_memory, &work_factor, err));
@@ -132,7 +132,7 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     SL_TRY(sl_home_store_new_vault(home, to, passphrase, job->at.low_memory, err));
     sl_identity_warn_weak_home_kdf(sl, passphrase, home);
     /* Without this note, the original home would keep reporting that it is the only key. */
-    if (!on_set && sl_copies_is_on_disk_or_warn(sl, home, to))
+    if (!on_set && sl_copies_check_durable(sl, home, to))
         (void)sl_copies_note_home_copy(prod.home, prod.vault, true, NULL);
     sl_copies_warn_if_key_in_ram(sl, prod.home, prod.vault);
     return SL_OK;

@@ -174,8 +174,7 @@ sl_rc sl_identity_open_home(const struct sl *sl, const struct sl_home_at *at, bo
     return sl_home_open(sl_context_os(sl), path, create, ret, err);
 }
 
-sl_rc sl_identity_validate_and_copy_name(const char *name, char ret[SL_PERSON_NAME_MAX + 1],
-                                         struct sl_err *err)
+sl_rc sl_identity_parse_name(const char *name, char ret[SL_PERSON_NAME_MAX + 1], struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *dummy_identity = NULL;
     SL_AUTO_CLEAR(buf) encoded = sl_buf_upto(SL_CONTACT_BYTES_MAX);
@@ -204,7 +203,7 @@ sl_rc sl_identity_load_or_create(struct sl *sl, struct sl_home *home, const stru
         sl_library_cache_passphrase(sl, ret->passphrase);
         return SL_OK;
     }
-    SL_TRY(sl_identity_validate_and_copy_name(name, checked_name, err));
+    SL_TRY(sl_identity_parse_name(name, checked_name, err));
     SL_TRY(sl_identity_choose_initial_passphrase(sl, &at->from, at->no_passphrase,
                                                  _("your new passphrase"), &ret->passphrase, err));
     sl_library_cache_passphrase(sl, ret->passphrase);
@@ -221,8 +220,8 @@ void sl_identity_clear(struct sl_identity *identity)
     *identity = (struct sl_identity){ 0 };
 }
 
-static void fill_contact_name_and_codes(const struct sl_contact_info *contact, struct sl_view bytes,
-                                        struct sl_contact_shown *ret)
+static void describe_contact(const struct sl_contact_info *contact, struct sl_view bytes,
+                             struct sl_contact_shown *ret)
 {
     (void)snprintf(ret->person.name, sizeof ret->person.name, "%s", contact->name);
     sl_verification_code_compute("card", bytes, ret->person.words);
@@ -241,7 +240,7 @@ static sl_rc write_contact_file(struct sl *sl, const struct sl_person_new *job,
     SL_TRY(sl_contact_file_create(job->name, person, &bytes, err));
     SL_TRY(sl_contact_file_parse(sl_buf_view(&bytes), &contact, err));
     SL_TRY(sl_file_write_armored(sl, job->out, SL_ARMOR_TEXT_CONTACT, sl_buf_view(&bytes), err));
-    fill_contact_name_and_codes(&contact, sl_buf_view(&bytes), ret);
+    describe_contact(&contact, sl_buf_view(&bytes), ret);
     return SL_OK;
 }
 
@@ -266,7 +265,7 @@ sl_rc sl_contact_make(struct sl *sl, const struct sl_person_new *job, struct sl_
     *ret = (struct sl_contact_shown){ 0 };
     if (job->out == NULL)
         return sl_fail(err, SL_E_USAGE, _("specify where to write the contact file: --out FILE"));
-    SL_TRY(sl_identity_validate_and_copy_name(job->name, checked_name, err));
+    SL_TRY(sl_identity_parse_name(job->name, checked_name, err));
     SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(sl_identity_open_home(sl, &job->at, true, &home, err));
     SL_TRY(sl_identity_load_or_create(sl, home, &job->at, job->name, &me, err));
@@ -295,7 +294,7 @@ sl_rc sl_contact_read(struct sl *sl, const char *path, struct sl_contact_info *c
     if (rc != SL_OK)
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading the contact file '%s'"),
                        sl_printable(path).text);
-    fill_contact_name_and_codes(contact, sl_buf_view(&bytes), ret);
+    describe_contact(contact, sl_buf_view(&bytes), ret);
     return SL_OK;
 }
 

@@ -32,8 +32,8 @@ sl_rc sl_identity_load_or_create(struct sl *sl, struct sl_home *home, const stru
 
 /* Checks that a name is valid for a contact file, and copies it. Call this before a home is created
  * for the name. */
-sl_rc sl_identity_validate_and_copy_name(const char *name, char ret[SL_PERSON_NAME_MAX + 1],
-                                         struct sl_err *err);
+sl_rc sl_identity_parse_name(const char *name, char ret[SL_PERSON_NAME_MAX + 1],
+                             struct sl_err *err);
 /* Writes this person's contact file to job->out, and describes it in *ret. */
 sl_rc sl_identity_write_contact(struct sl *sl, const struct sl_person_new *job,
                                 const struct sl_age_identity *person, struct sl_person_shown *ret,

@@ -93,10 +93,9 @@ sl_rc sl_invitation_check_lockers(const struct sl_vault *v, const struct sl_quor
     return sl_quorum_load_test_locker(v, &test, &request, err);
 }
 
-sl_rc sl_invitation_parse_and_verify_share(const struct sl_invitation *invitation,
-                                           const struct sl_setup_entry *setup,
-                                           const struct sl_quorum *q, struct sl_share *ret,
-                                           struct sl_err *err)
+sl_rc sl_invitation_verified_share(const struct sl_invitation *invitation,
+                                   const struct sl_setup_entry *setup, const struct sl_quorum *q,
+                                   struct sl_share *ret, struct sl_err *err)
 {
     unsigned number = sl_quorum_trustee_number(q, invitation->invitee);
     char admin_code[SL_VERIFICATION_CODE_BYTES];
@@ -154,7 +153,7 @@ sl_rc sl_invitation_write_ack_text(const struct sl_vault *v, const struct sl_sha
 
     /* Earlier releases read the first text, or the first two. With two recipients the answer would
      * be too long for one text, so it is written twice. */
-    SL_TRY(sl_signers_encrypt_to_admin_or_journal_key(v, bytes, SL_FOR_FIRST_ADMIN, out, err));
+    SL_TRY(sl_signers_encrypt_for_readers(v, bytes, SL_FOR_FIRST_ADMIN, out, err));
     SL_TRY(sl_signers_write_encrypted_key_announcement(v, out, err));
-    return sl_signers_encrypt_to_admin_or_journal_key(v, bytes, SL_FOR_JOURNAL_KEY, out, err);
+    return sl_signers_encrypt_for_readers(v, bytes, SL_FOR_JOURNAL_KEY, out, err);
 }

@@ -26,10 +26,9 @@ sl_rc sl_invitation_check_lockers(const struct sl_vault *v, const struct sl_quor
 
 /* Checks that a trustee's share matches the commitments published at setup. If not, it returns
  * SL_E_REFUSED, and `err` says what to tell the other trustees. The caller clears *ret. */
-sl_rc sl_invitation_parse_and_verify_share(const struct sl_invitation *invitation,
-                                           const struct sl_setup_entry *setup,
-                                           const struct sl_quorum *q, struct sl_share *ret,
-                                           struct sl_err *err);
+sl_rc sl_invitation_verified_share(const struct sl_invitation *invitation,
+                                   const struct sl_setup_entry *setup, const struct sl_quorum *q,
+                                   struct sl_share *ret, struct sl_err *err);
 
 /* sl_invitation_approve_test_locker_as_ack() makes the signed acknowledgement, which is an answer
  * for the test locker. sl_invitation_write_ack_text() appends the acknowledgement and the trustee's

@@ -50,7 +50,7 @@ bool sl_invitation_is_author_revoked(const struct sl_journal *j,
     return is_key_revoked(j, key, sl_journal_role_of(j, key, alias));
 }
 
-static void note_inviter_and_invitee_status(struct journal_check *check, const struct sl_journal *j)
+static void note_status_of_parties(struct journal_check *check, const struct sl_journal *j)
 {
     char alias[SL_ALIAS_MAX + 1];
     enum sl_role invitee_role = sl_journal_role_of(j, check->invitation->invitee, alias);
@@ -120,7 +120,7 @@ static sl_rc collect_invitation_evidence(struct journal_check *check, struct sl_
     struct sl_reporter reporter = sl_production_reporter(check->sl);
 
     SL_TRY(sl_journal_load_for_invitee(sl_context_os(check->sl), check->vault, &reporter, &j, err));
-    note_inviter_and_invitee_status(check, j);
+    note_status_of_parties(check, j);
     note_new_trustees(check, j);
     note_reachable_keepers(check, j);
     return fetch_omitted_locker_keys(check, j, err);
@@ -236,7 +236,7 @@ sl_rc sl_invitation_get_evidence_from_mail(struct sl *sl, const struct sl_invita
     SL_TRY(sl_journal_load_mail(sl_context_os(sl), NULL, v, &entries, &j, err));
     *ret = (struct sl_invitation_evidence){ .keepers = (unsigned)setup->keeper_count,
                                             .missing = j->missing };
-    note_inviter_and_invitee_status(&check, j);
+    note_status_of_parties(&check, j);
     note_new_trustees(&check, j);
     ret->inviter_trusted &= !check.inviter_revoked;
     return fetch_omitted_locker_keys(&check, j, err);

@@ -13,10 +13,9 @@
 #include "journal/remembered.h"
 #include "members/invitation_journal_check.h"
 
-static sl_rc set_keeper_info_and_credentials(struct sl *sl, struct sl_vault *v, size_t keeper_index,
-                                             const struct sl_keeper_info *info,
-                                             const struct sl_secret *credentials,
-                                             struct sl_err *err)
+static sl_rc set_keeper(struct sl *sl, struct sl_vault *v, size_t keeper_index,
+                        const struct sl_keeper_info *info, const struct sl_secret *credentials,
+                        struct sl_err *err)
 {
     v->keepers[keeper_index] = *info;
     sl_keepers_reset_unreachable(sl, v, keeper_index);
@@ -30,8 +29,7 @@ sl_rc sl_invitation_keepers_copy(struct sl *sl, const struct sl_vault *from, str
                                  struct sl_err *err)
 {
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
-        SL_TRY(set_keeper_info_and_credentials(sl, to, i, &from->keepers[i], from->credentials[i],
-                                               err));
+        SL_TRY(set_keeper(sl, to, i, &from->keepers[i], from->credentials[i], err));
     to->keeper_count = from->keeper_count;
     to->lost = from->lost;
     return SL_OK;
@@ -101,8 +99,7 @@ static sl_rc merge_keepers(struct sl *sl, struct sl_vault *v, const struct sl_va
         } else {
             continue;
         }
-        SL_TRY(
-            set_keeper_info_and_credentials(sl, v, keeper_index, &k, invited->credentials[i], err));
+        SL_TRY(set_keeper(sl, v, keeper_index, &k, invited->credentials[i], err));
         *changed |= 1u << keeper_index;
     }
     return SL_OK;
@@ -128,10 +125,10 @@ static sl_rc check_inviter_not_revoked(struct sl_production *prod,
           "  warn the others in the production, and ask one of them for an invitation"));
 }
 
-sl_rc sl_invitation_keepers_merge_and_save(struct sl *sl, struct sl_production *existing,
-                                           const struct sl_vault *invited,
-                                           const uint8_t inviter[SL_SIGN_PUBLIC_BYTES],
-                                           enum sl_inviter_check check, struct sl_err *err)
+sl_rc sl_invitation_keepers_adopt(struct sl *sl, struct sl_production *existing,
+                                  const struct sl_vault *invited,
+                                  const uint8_t inviter[SL_SIGN_PUBLIC_BYTES],
+                                  enum sl_inviter_check check, struct sl_err *err)
 {
     struct sl_vault *v = existing->vault;
     uint32_t changed = 0;

@@ -17,10 +17,10 @@ enum sl_inviter_check {
  * An address and its credentials are replaced only if they fail and the invitation's work. After a
  * failure nothing is saved, and `existing` must not be used. SL_E_REFUSED: the inviter is
  * revoked. */
-sl_rc sl_invitation_keepers_merge_and_save(struct sl *sl, struct sl_production *existing,
-                                           const struct sl_vault *invited,
-                                           const uint8_t inviter[SL_SIGN_PUBLIC_BYTES],
-                                           enum sl_inviter_check check, struct sl_err *err);
+sl_rc sl_invitation_keepers_adopt(struct sl *sl, struct sl_production *existing,
+                                  const struct sl_vault *invited,
+                                  const uint8_t inviter[SL_SIGN_PUBLIC_BYTES],
+                                  enum sl_inviter_check check, struct sl_err *err);
 
 /* Replaces all keepers of `to`, and their credentials, with those of `from`. */
 sl_rc sl_invitation_keepers_copy(struct sl *sl, const struct sl_vault *from, struct sl_vault *to,

@@ -195,9 +195,9 @@ static sl_rc is_alias_taken(const struct sl_journal *j, const char *alias, bool 
 }
 
 /* A key keeps its first alias for ever, and an alias belongs to only one key. */
-static sl_rc check_invitee_alias_and_key(const struct sl_journal *j, const struct sl_vault *v,
-                                         const struct sl_contact_file *contact, bool *is_member,
-                                         struct sl_err *err)
+static sl_rc check_invitee(const struct sl_journal *j, const struct sl_vault *v,
+                           const struct sl_contact_file *contact, bool *is_member,
+                           struct sl_err *err)
 {
     char known_alias[SL_ALIAS_MAX + 1];
     size_t count = 0;
@@ -279,11 +279,10 @@ sl_rc sl_invite_read_setup_body(struct sl_journal *j, struct sl_buf *plain, stru
 }
 
 /* Writes the entries to the spool only. The caller sends them with the writer in *ret. */
-static sl_rc spool_member_and_grant_entries(struct sl *sl, struct sl_production *prod,
-                                            struct sl_journal *j,
-                                            const struct sl_contact_file *contact, bool is_member,
-                                            const int *grants, size_t count,
-                                            struct sl_entry_writer **ret, struct sl_err *err)
+static sl_rc spool_membership(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                              const struct sl_contact_file *contact, bool is_member,
+                              const int *grants, size_t count, struct sl_entry_writer **ret,
+                              struct sl_err *err)
 {
     SL_AUTO_FREE(entry_writer) *writer = NULL;
 
@@ -293,7 +292,7 @@ static sl_rc spool_member_and_grant_entries(struct sl *sl, struct sl_production 
                                           contact->alias, err));
     for (size_t i = 0; i < count; i++)
         SL_TRY(sl_invite_write_grant_entry(writer, prod->vault, grants[i], contact, err));
-    SL_TRY(sl_entry_writer_end_and_spool(writer, err));
+    SL_TRY(sl_entry_writer_commit(writer, err));
     *ret = SL_TAKE(writer);
     return SL_OK;
 }
@@ -389,9 +388,8 @@ static sl_rc invite_member(struct invite_run *run, struct sl_err *err)
     SL_TRY(sl_invite_read_setup_body(run->journal, &plain, &args.setup_body, err));
     SL_TRY(sl_resume_mark_started(&run->resume, (struct sl_view){ 0 }, err));
     if (!run->resume.interrupted || !is_invitation_in_journal(run))
-        SL_TRY(spool_member_and_grant_entries(run->sl, &run->prod, run->journal, &run->contact,
-                                              run->is_member, run->grants, args.grant_count,
-                                              &writer, err));
+        SL_TRY(spool_membership(run->sl, &run->prod, run->journal, &run->contact, run->is_member,
+                                run->grants, args.grant_count, &writer, err));
     SL_TRY(write_invitation_with_bundle(run, args, writer, err));
     if (writer != NULL) {
         SL_TRY(sl_entry_writer_send(writer, err));
@@ -549,8 +547,7 @@ sl_rc sl_invite_person(struct sl *sl, const struct sl_invite *job, struct sl_inv
     }
     SL_TRY(decide_if_reinvitation(&run, err));
     if (run.rejoin_role == 0)
-        SL_TRY(check_invitee_alias_and_key(run.journal, run.prod.vault, &run.contact,
-                                           &run.is_member, err));
+        SL_TRY(check_invitee(run.journal, run.prod.vault, &run.contact, &run.is_member, err));
     SL_TRY(sl_recipient_check_not_revoked(sl, &state, run.contact.contact.sign_key, err));
     put_verification_codes_in_result(&run);
     if (run.rejoin_role != 0)
@@ -592,7 +589,7 @@ sl_rc sl_grant_locker(struct sl *sl, const struct sl_grant *job, struct sl_grant
     (void)snprintf(contact.alias, sizeof contact.alias, "%s", known_alias);
     (void)snprintf(ret->alias, sizeof ret->alias, "%s", known_alias);
     memcpy(ret->words, contact.code, sizeof ret->words);
-    SL_TRY(spool_member_and_grant_entries(sl, &prod, j, &contact, true, &locker, 1, &writer, err));
+    SL_TRY(spool_membership(sl, &prod, j, &contact, true, &locker, 1, &writer, err));
     SL_TRY(sl_entry_writer_send(writer, err));
     return sl_entry_writer_check_delivered(writer, err);
 }

@@ -55,8 +55,8 @@ static sl_rc choose_kit_alias(const struct sl_kit_make *job, char ret[SL_ALIAS_M
 
 /* Gives the kit its state key and signing key. The keys of an interrupted earlier run are
  * reused. */
-static sl_rc restore_or_generate_keys(const struct sl_secret *saved_keys, struct sl_vault *to,
-                                      struct sl_err *err)
+static sl_rc assign_kit_keys(const struct sl_secret *saved_keys, struct sl_vault *to,
+                             struct sl_err *err)
 {
     struct sl_view keys = saved_keys != NULL ? sl_secret_expose(saved_keys) : (struct sl_view){ 0 };
 
@@ -115,7 +115,7 @@ static sl_rc check_trustees_accepted(struct sl *sl, const struct sl_production *
 
     if (prod->vault->quorum_bytes == 0)
         return SL_OK;
-    SL_TRY(sl_quorum_count_and_test_acceptances(prod->vault, j, &acceptances, err));
+    SL_TRY(sl_quorum_tally_acceptances(prod->vault, j, &acceptances, err));
     ret->accepted = acceptances.count;
     ret->need = acceptances.quorum.need;
     ret->opened = acceptances.unlocked;
@@ -258,7 +258,7 @@ static sl_rc check_kit_alias_free(const struct kit_run *run, struct sl_err *err)
                       run->ret->alias);
 }
 
-static sl_rc register_and_write_kit(struct kit_run *run, struct sl_err *err)
+static sl_rc issue_kit(struct kit_run *run, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *passphrase = NULL;
     SL_AUTO_FREE(secret) *file = NULL;
@@ -274,7 +274,7 @@ static sl_rc register_and_write_kit(struct kit_run *run, struct sl_err *err)
     return sl_file_write_private(run->sl, job->out, sl_secret_expose(file), err);
 }
 
-static sl_rc load_journal_and_choose_lockers(struct kit_run *run, struct sl_err *err)
+static sl_rc choose_kit_lockers(struct kit_run *run, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production_state) state = { 0 };
 
@@ -292,17 +292,17 @@ static sl_rc build_kit_vault(struct kit_run *run, struct sl_err *err)
     SL_TRY(sl_members_build_capture_vault(run->prod->vault, KIT_ALIAS, run->lockers.names,
                                           run->lockers.count, run->kit, err));
     sl_chosen_paths_reset_from_journal_for_kit(run->sl, run->prod, run->journal, run->kit);
-    SL_TRY(restore_or_generate_keys(run->resume.keys, run->kit, err));
+    SL_TRY(assign_kit_keys(run->resume.keys, run->kit, err));
     sl_credentials_warn_if_same_for_all_roles(run->sl, run->kit);
     return SL_OK;
 }
 
-static sl_rc check_and_write_kit(struct kit_run *run, bool written, struct sl_err *err)
+static sl_rc complete_kit(struct kit_run *run, bool written, struct sl_err *err)
 {
     SL_TRY(check_kit_alias_free(run, err));
     SL_TRY(check_trustees_accepted(run->sl, run->prod, run->journal, run->job, run->ret, err));
     if (!written)
-        SL_TRY(register_and_write_kit(run, err));
+        SL_TRY(issue_kit(run, err));
     return sl_resume_mark_finished(&run->resume, err);
 }
 
@@ -325,7 +325,7 @@ sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
     ret->only_key = sl_copies_only_key_status(prod.home, prod.vault);
     sl_copies_warn_if_key_in_ram(sl, prod.home, prod.vault);
-    SL_TRY(load_journal_and_choose_lockers(&run, err));
+    SL_TRY(choose_kit_lockers(&run, err));
     if (use_defaults)
         SL_TRY(pick_unused_kit_alias(&run, err));
 
@@ -334,7 +334,7 @@ sl_rc sl_members_make_kit(struct sl *sl, const struct sl_kit_make *job, bool use
     SL_TRY(sl_resume_accept_own_old_output(resume, job->out, &written, unused_code, err));
 
     SL_TRY(build_kit_vault(&run, err));
-    return check_and_write_kit(&run, written, err);
+    return complete_kit(&run, written, err);
 }
 
 /* A crew may well give the next kit's file the name of the last one. */
@@ -400,14 +400,14 @@ sl_rc sl_set_kit_make(struct sl *sl, struct sl_production *prod, const struct sl
         ret->alias[0] = '\0';
         return sl_resume_mark_finished(&run.resume, err);
     }
-    SL_TRY(load_journal_and_choose_lockers(&run, err));
+    SL_TRY(choose_kit_lockers(&run, err));
     SL_TRY(build_kit_vault(&run, err));
     sl_sign_get_public_key(&run.kit->sign_key, key);
     if (sl_journal_role_of(run.journal, key, registered) == SL_ROLE_CAPTURE)
         memcpy(ret->alias, registered, sizeof registered);
     else
         append_set_if_alias_taken(&run, set);
-    return check_and_write_kit(&run, false, err);
+    return complete_kit(&run, false, err);
 }
 
 sl_rc sl_kit_make_one(struct sl *sl, const struct sl_kit_make *job, struct sl_kit_made *ret,
@@ -433,7 +433,7 @@ static int compare_session_keys(const void *a, const void *b)
 
 /* A revocation must list sessions in order and without duplicates (DEED-9). Two sessions of one
  * author have the same key if a thief certified that key again (SESSION-8). */
-static void sort_and_dedupe_sessions(struct sl_revocation_body *body)
+static void normalise_sessions(struct sl_revocation_body *body)
 {
     size_t kept = 0;
 
@@ -451,7 +451,7 @@ static sl_rc write_revoked_entry(struct revocation *r, struct sl_err *err)
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     struct sl_entry_content content = { .kind = SL_ENTRY_REVOKED };
 
-    sort_and_dedupe_sessions(r->body);
+    normalise_sessions(r->body);
     SL_TRY(sl_revocation_body_write(r->body, &body, err));
     content.journal_body = sl_buf_view(&body);
     r->body->count = 0;
@@ -500,7 +500,7 @@ static sl_rc publish_revocation(struct sl *sl, struct sl_production *prod, struc
     SL_TRY(sl_journal_io_status(j, err));
     if (r->body->count > 0 || ret->sessions == 0)
         SL_TRY(write_revoked_entry(r, err));
-    SL_TRY(sl_entry_writer_end_and_spool(r->writer, err));
+    SL_TRY(sl_entry_writer_commit(r->writer, err));
     SL_TRY(sl_entry_writer_send(r->writer, err));
     return sl_entry_writer_check_delivered(r->writer, err);
 }
@@ -579,6 +579,6 @@ sl_rc sl_kit_revoke_one(struct sl *sl, const struct sl_home_at *at, const char *
 
     *ret = (struct sl_kit_revoked){ 0 };
     SL_TRY(sl_production_open_requiring_role(sl, at, SL_ROLE_ADMIN, &prod, err));
-    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, true, &j, err));
+    SL_TRY(sl_production_load_journal(sl, &prod, true, &j, err));
     return sl_revoke_by_name(sl, &prod, j, SL_ROLE_CAPTURE, alias, again, key, ret, err);
 }

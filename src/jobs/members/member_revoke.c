@@ -14,8 +14,8 @@
 
 /* The keys in the setup entry (the administrator's and the trustees') cannot be revoked
  * (DEED-11). */
-static sl_rc refuse_revoking_admin_or_trustee(const struct sl_vault *v, const char *name,
-                                              struct sl_err *err)
+static sl_rc refuse_revoking_setup_key(const struct sl_vault *v, const char *name,
+                                       struct sl_err *err)
 {
     if (strcmp(name, _("maker")) == 0)
         return sl_fail_as(err, SL_E_REFUSED, SL_TAG("vote-needed"),
@@ -76,8 +76,8 @@ sl_rc sl_member_revoke(struct sl *sl, const struct sl_home_at *at, const char *n
 
     *ret = (struct sl_member_revoked){ 0 };
     SL_TRY(sl_production_open_requiring_role(sl, at, SL_ROLE_ADMIN, &prod, err));
-    SL_TRY(refuse_revoking_admin_or_trustee(prod.vault, name, err));
-    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, true, &j, err));
+    SL_TRY(refuse_revoking_setup_key(prod.vault, name, err));
+    SL_TRY(sl_production_load_journal(sl, &prod, true, &j, err));
     SL_TRY(refuse_revoking_later_trustee(prod.vault, j, name, err));
     SL_TRY(sl_revoke_by_name(sl, &prod, j, SL_ROLE_MEMBER, name, again, key, &result, err));
     ret->sessions = result.sessions;

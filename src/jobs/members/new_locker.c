@@ -30,8 +30,8 @@
 
 /* Looks up a locker's position in its chain of replacements. This also works for lockers from
  * setup. Returns false if the locker is unknown. */
-static bool find_locker_chain_root_and_depth(const struct sl_journal *j, const struct sl_id *id,
-                                             struct sl_later_locker *ret)
+static bool find_chain_position(const struct sl_journal *j, const struct sl_id *id,
+                                struct sl_later_locker *ret)
 {
     const struct sl_later_locker *known = sl_later_locker_find_saved(j->vault, id);
     const struct sl_journal_later_locker *l = sl_journal_later_locker_by_id(j, id);
@@ -56,7 +56,7 @@ sl_rc sl_new_locker_find_reusable_replacement(struct sl_journal *j, const struct
 {
     const struct sl_journal_later_locker *successor = NULL;
     struct sl_later_locker old_locker;
-    int newest = find_locker_chain_root_and_depth(j, old, &old_locker)
+    int newest = find_chain_position(j, old, &old_locker)
                      ? sl_later_lockers_newest_writable(j->vault, &old_locker.chain_root,
                                                         old_locker.depth, false)
                      : -1;
@@ -217,13 +217,12 @@ static sl_rc publish_locker(struct sl *sl, struct sl_production *prod, const str
     SL_TRY(sl_entry_writer_open(sl, prod->home, prod->vault, j, false, &writer, err));
     SL_TRY(write_locker_key_entry(writer, prod->vault, locker, err));
     SL_TRY(sl_entry_writer_add(writer, &name, err));
-    SL_TRY(sl_entry_writer_end_and_spool(writer, err));
+    SL_TRY(sl_entry_writer_commit(writer, err));
     return sl_entry_writer_send(writer, err);
 }
 
-static sl_rc publish_and_verify_locker(struct sl *sl, struct sl_production *prod,
-                                       struct sl_journal **j, int locker,
-                                       struct sl_locker_made *ret, struct sl_err *err)
+static sl_rc establish_locker(struct sl *sl, struct sl_production *prod, struct sl_journal **j,
+                              int locker, struct sl_locker_made *ret, struct sl_err *err)
 {
     const struct sl_later_locker *l = &prod->vault->later[locker];
     struct sl_later_locker_copies copies;
@@ -234,7 +233,7 @@ static sl_rc publish_and_verify_locker(struct sl *sl, struct sl_production *prod
     if (!l->ready && copies.unsent) {
         SL_AUTO_FREE(journal) *newer = NULL;
         SL_TRY(publish_locker(sl, prod, *j, locker, err));
-        SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &newer, err));
+        SL_TRY(sl_production_load_journal(sl, prod, false, &newer, err));
         sl_journal_free(*j);
         *j = SL_TAKE(newer);
         SL_TRY(sl_later_locker_verify_mark_ready(prod, *j, locker, &copies, err));
@@ -282,8 +281,8 @@ sl_rc sl_new_locker_replace(struct sl *sl, struct sl_production *prod, struct sl
     SL_TRY(sl_new_locker_find_reusable_replacement(*j, old, &locker, err));
     *ret = (struct sl_locker_made){ .again = locker >= 0 };
     if (ret->again)
-        return publish_and_verify_locker(sl, prod, j, locker, ret, err);
-    if (!find_locker_chain_root_and_depth(*j, old, &old_locker))
+        return establish_locker(sl, prod, j, locker, ret, err);
+    if (!find_chain_position(*j, old, &old_locker))
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("request-unusable"),
                           _("this key folder does not know the requested locker"));
     const int exposed = sl_later_lockers_newest_writable(prod->vault, &old_locker.chain_root,
@@ -305,7 +304,7 @@ sl_rc sl_new_locker_replace(struct sl *sl, struct sl_production *prod, struct sl
     memcpy(new_locker.root_name, old_locker.root_name, sizeof new_locker.root_name);
     name_replacement_locker(*j, &new_locker);
     SL_TRY(create_locker(sl, prod, *j, new_locker, &locker, err));
-    return publish_and_verify_locker(sl, prod, j, locker, ret, err);
+    return establish_locker(sl, prod, j, locker, ret, err);
 }
 
 static sl_rc replace_locker_by_name(struct sl *sl, struct sl_production *prod,
@@ -314,7 +313,7 @@ static sl_rc replace_locker_by_name(struct sl *sl, struct sl_production *prod,
 {
     int old = -1;
 
-    SL_TRY(sl_later_lockers_find_or_load_by_name(prod, *j, name, false, &old, err));
+    SL_TRY(sl_later_lockers_resolve_name(prod, *j, name, false, &old, err));
     const struct sl_id id = prod->vault->lockers[old].id;
     return sl_new_locker_replace(sl, prod, j, &id, ret, err);
 }
@@ -348,7 +347,7 @@ sl_rc sl_new_locker(struct sl *sl, const struct sl_locker_new *job, struct sl_lo
     SL_TRY(check_new_locker_arguments(job, err));
     SL_TRY(sl_new_locker_lock_home(sl, &job->at, &lock, err));
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
-    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     if (job->instead_of != NULL)
         return replace_locker_by_name(sl, &prod, &j, job->instead_of, ret, err);
 
@@ -356,11 +355,11 @@ sl_rc sl_new_locker(struct sl *sl, const struct sl_locker_new *job, struct sl_lo
     ret->again = locker >= 0 && prod.vault->later[locker].is_later &&
                  sl_later_locker_is_writable(prod.vault, locker);
     if (ret->again)
-        return publish_and_verify_locker(sl, &prod, &j, locker, ret, err);
+        return establish_locker(sl, &prod, &j, locker, ret, err);
     SL_TRY(sl_alias_check(sl_view_of(job->name), _("locker"), err));
     if (is_locker_name_taken(j, job->name))
         return fail_name_taken(job->name, err);
     (void)snprintf(new_locker.announced.name, sizeof new_locker.announced.name, "%s", job->name);
     SL_TRY(create_locker(sl, &prod, j, new_locker, &locker, err));
-    return publish_and_verify_locker(sl, &prod, &j, locker, ret, err);
+    return establish_locker(sl, &prod, &j, locker, ret, err);
 }

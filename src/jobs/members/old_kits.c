@@ -46,7 +46,7 @@ static sl_rc did_kit_miss_replacement(struct sl_journal *j, const struct sl_jour
     while (e != NULL && e->session != author->session);
     if (e == NULL)
         return SL_OK;
-    SL_TRY(sl_entry_order_read_heads_and_time(j, e, &kit_created, err));
+    SL_TRY(sl_entry_order_read(j, e, &kit_created, err));
     for (e = NULL; (e = sl_trusted_next_entry(j, SL_ENTRY_LOCKER_NAME, e)) != NULL;)
         if (sl_id_equal(&e->fields->locker, &replacement->announced.id) &&
             sl_entry_order_was_written_after(j, &kit_created, e))
@@ -141,7 +141,7 @@ sl_rc sl_old_kits_collect_for_locker(struct sl_journal *j, const char *locker_na
     struct sl_entry_order replaced_at = { .claimed_time = INT64_MAX };
 
     if (replacement != NULL)
-        SL_TRY(sl_entry_order_read_heads_and_time(j, replacement->entry, &replaced_at, err));
+        SL_TRY(sl_entry_order_read(j, replacement->entry, &replaced_at, err));
     return collect_kits_with_replaced_key(j, locker_name, replacement, &replaced_at, use, err);
 }
 
@@ -210,9 +210,9 @@ static sl_rc collect_rolls_after_replacement(const struct sl_journal *j,
     return sl_journal_io_status(j, err);
 }
 
-static sl_rc find_kits_and_rolls_with_old_key(struct sl_journal *j,
-                                              const struct sl_journal_later_locker *replacement,
-                                              struct sl_old_key_use *use, struct sl_err *err)
+static sl_rc collect_old_key_use(struct sl_journal *j,
+                                 const struct sl_journal_later_locker *replacement,
+                                 struct sl_old_key_use *use, struct sl_err *err)
 {
     const char *replaced =
         replacement->depth > 0 ? sl_journal_locker_name(j, &replacement->announced.replaces) : NULL;
@@ -220,7 +220,7 @@ static sl_rc find_kits_and_rolls_with_old_key(struct sl_journal *j,
 
     if (!replacement->trusted || replaced == NULL)
         return SL_OK;
-    SL_TRY(sl_entry_order_read_heads_and_time(j, replacement->entry, &replaced_at, err));
+    SL_TRY(sl_entry_order_read(j, replacement->entry, &replaced_at, err));
     SL_TRY(collect_kits_with_replaced_key(j, replaced, replacement, &replaced_at, use, err));
     return collect_rolls_after_replacement(j, &replacement->announced.replaces, replaced,
                                            &replaced_at, use, err);
@@ -242,12 +242,11 @@ next_locker_by_name(const struct sl_journal *j, const struct sl_journal_later_lo
 
 /* A kit is listed with the first replacement that it lacks. Lockers are visited by name, because
  * the order of their ids is random. */
-sl_rc sl_old_kits_list_kits_and_exposed_rolls(struct sl_journal *j, struct sl_old_key_use *use,
-                                              struct sl_err *err)
+sl_rc sl_old_kits_list_use(struct sl_journal *j, struct sl_old_key_use *use, struct sl_err *err)
 {
     for (const struct sl_journal_later_locker *replacement = NULL;
          (replacement = next_locker_by_name(j, replacement)) != NULL;)
-        SL_TRY(find_kits_and_rolls_with_old_key(j, replacement, use, err));
+        SL_TRY(collect_old_key_use(j, replacement, use, err));
     return SL_OK;
 }
 

@@ -18,8 +18,7 @@ sl_rc sl_old_kits_collect_for_locker(struct sl_journal *j, const char *locker_na
                                      struct sl_old_key_use *use, struct sl_err *err);
 
 /* Finds the kits and the rolls for every trusted replacement in the journal. */
-sl_rc sl_old_kits_list_kits_and_exposed_rolls(struct sl_journal *j, struct sl_old_key_use *use,
-                                              struct sl_err *err);
+sl_rc sl_old_kits_list_use(struct sl_journal *j, struct sl_old_key_use *use, struct sl_err *err);
 
 /* Finds the lockers in use that a revoked key can read (exposed_lockers.c). */
 sl_rc sl_members_find_exposed_lockers(struct sl_journal *j, struct sl_exposure *ret,

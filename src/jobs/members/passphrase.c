@@ -18,11 +18,11 @@ static sl_rc replace_file_atomically(struct sl *sl, const char *path, struct sl_
 {
     SL_AUTO_CLEAR(stream_out) out = { .fd = -1 };
 
-    SL_TRY(sl_stream_out_init_and_check_path(sl, path, true, &out, err));
+    SL_TRY(sl_stream_out_prepare(sl, path, true, &out, err));
     out.private = true;
     SL_TRY(sl_stream_out_open(sl, &out, err));
     SL_TRY(sl_stream_out_write(sl, &out, bytes, err));
-    return sl_stream_out_sync_and_rename(&out, err);
+    return sl_stream_out_commit(&out, err);
 }
 
 static sl_rc change_kit_passphrase(struct sl *sl, const struct sl_passphrase_new *job,

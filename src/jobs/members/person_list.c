@@ -62,8 +62,8 @@ static bool is_roll_started_by(const struct sl_journal *j, struct sl_roll r, con
     return r.part_count > 0 && is_trusted_entry_by(j, sl_journal_roll_part(j, &r, 0), key);
 }
 
-static void add_last_write_and_roll_count(const struct sl_journal *j, const uint8_t *key,
-                                          struct sl_person_line *line)
+static void add_activity(const struct sl_journal *j, const uint8_t *key,
+                         struct sl_person_line *line)
 {
     for (size_t i = 0; i < j->session_count; i++) {
         struct sl_journal_entry e;
@@ -187,7 +187,7 @@ static void describe_person(const struct sl_journal *j, const struct sl_journal_
     sl_hex_encode((struct sl_view){ author->key, sizeof author->key }, line->key);
     sl_verification_code_compute("key", (struct sl_view){ author->key, sizeof author->key },
                                  line->words);
-    add_last_write_and_roll_count(j, author->key, line);
+    add_activity(j, author->key, line);
     add_lockers_offloaded_to(j, author->key, line);
 }
 
@@ -202,7 +202,7 @@ static sl_rc list_people(struct sl *sl, struct sl_home *home, const struct sl_va
     SL_TRY(sl_resume_load_invitation_codes(home, v, &codes, err));
     SL_TRY(read_keeper_move_times(j, &move_times, err));
     if (v->quorum_bytes > 0)
-        SL_TRY(sl_quorum_count_and_test_acceptances(v, j, &acceptances, err));
+        SL_TRY(sl_quorum_tally_acceptances(v, j, &acceptances, err));
     for (size_t i = 0; i < count; i++) {
         struct sl_person_line line;
         describe_person(j, &people[i], &line);
@@ -271,7 +271,7 @@ sl_rc sl_person_list(struct sl *sl, const struct sl_home_at *at, sl_person_each 
 
     SL_TRY(sl_production_open(sl, at, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     SL_TRY(sl_journal_list_authors(j, &people, &count, err));
     sl_rc rc = list_people(sl, prod.home, prod.vault, j, people, count, each, ctx, err);
     free(people);

@@ -29,15 +29,14 @@ sl_rc sl_recovered_keepers_get_invitation_evidence(
     return rc;
 }
 
-static sl_rc adopt_keepers_and_copies_in_folder(struct sl *sl, struct sl_production *prod,
-                                                const char *root, struct sl_err *err)
+static sl_rc adopt_folder(struct sl *sl, struct sl_production *prod, const char *root,
+                          struct sl_err *err)
 {
     struct sl_named_folder folder;
 
     SL_TRY(sl_named_folder_find_keepers(sl, prod->vault, root, &folder, err));
     SL_TRY(sl_named_folder_adopt_all_keepers(sl, prod, &folder, err));
-    return folder.received_count > 0 ? sl_received_save_path_and_keepers(sl, prod, root, err)
-                                     : SL_OK;
+    return folder.received_count > 0 ? sl_received_register_folder(sl, prod, root, err) : SL_OK;
 }
 
 static sl_rc adopt_keepers_from_parcels(struct sl *sl, struct sl_production *prod,
@@ -59,7 +58,7 @@ sl_rc sl_recovered_keepers_adopt_from_folder(struct sl *sl, struct sl_production
     SL_AUTO_FREE(journal) *j = NULL;
 
     SL_TRY(record->in_parcels ? adopt_keepers_from_parcels(sl, prod, record, err)
-                              : adopt_keepers_and_copies_in_folder(sl, prod, record->root, err));
+                              : adopt_folder(sl, prod, record->root, err));
     prod->control_only = true;
     const sl_rc rc =
         sl_production_load_journal_with_timeout(sl, prod, false, SL_TIMEOUT_INTERACTIVE, &j, err);

@@ -331,9 +331,9 @@ static sl_rc fail_invalid_phrase(struct phrase_input *input, struct sl_err *err)
         _("%s\n  if you are sure of the order, then %s"), describe_word_order(order), mistake);
 }
 
-sl_rc sl_recovery_phrase_read_and_derive_identity(struct sl *sl, const struct sl_words_from *from,
-                                                  const char *keeper_path,
-                                                  struct sl_age_identity **ret, struct sl_err *err)
+sl_rc sl_recovery_phrase_read_identity(struct sl *sl, const struct sl_words_from *from,
+                                       const char *keeper_path, struct sl_age_identity **ret,
+                                       struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *buffer = NULL;
     struct sl_contact_file contact;

@@ -138,7 +138,7 @@ static sl_rc publish_recovery_record(struct sl *sl, struct sl_production *prod,
     /* Recovery expects the record to be entry 1 of its session, after the entry that opens the
      * session. */
     SL_TRY(sl_entry_writer_add(writer, &content, err));
-    SL_TRY(sl_entry_writer_end_and_spool(writer, err));
+    SL_TRY(sl_entry_writer_commit(writer, err));
     SL_TRY(sl_entry_writer_send(writer, err));
     return sl_entry_writer_check_delivered(writer, err);
 }
@@ -159,7 +159,7 @@ sl_rc sl_way_back_leave(struct sl *sl, const struct sl_home_at *at, struct sl_wa
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     if (prod.vault->role == SL_ROLE_TRUSTEE)
         sl_recovery_phrase_warn_trustee(sl);
-    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     SL_TRY(sl_keepers_check_none_deferred(&prod, err));
     SL_TRY(derive_next_record_keys(j, prod.vault, &keys, &ret->number, err));
     SL_TRY(sl_invite_read_setup_body(j, &setup_entry, &setup_body, err));

@@ -89,8 +89,8 @@ static sl_rc verify_recovery_record(struct record_search *search,
     return SL_OK;
 }
 
-static sl_rc decrypt_and_verify_record(struct record_search *search,
-                                       const struct sl_recovery_keys *keys, struct sl_err *err)
+static sl_rc decrypt_verified_record(struct record_search *search,
+                                     const struct sl_recovery_keys *keys, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *buffer = NULL;
     struct sl_buf plain = sl_buf_fixed(sl_secret_fill(search->plaintext), SL_STORED_ENTRY_BYTES);
@@ -123,7 +123,7 @@ static sl_rc report_newest_recovery_record(struct record_search *search, struct 
         if (rc == SL_E_MISSING)
             continue;
         if (rc == SL_OK)
-            rc = decrypt_and_verify_record(search, keys, &cause);
+            rc = decrypt_verified_record(search, keys, &cause);
         if (rc == SL_OK) {
             search->record_count++;
             return search->each(search->ctx, &search->record, err);

@@ -328,7 +328,7 @@ const char *sl_resume_code_for_invitee(const struct sl_resume_codes *codes,
 
 /* ---- Recording new keepers' ids, so that a resumed command reuses their folders ---- */
 
-static void hash_keeper_url_and_credentials(struct sl_resume *resume, size_t keeper_index)
+static void hash_keeper_settings(struct sl_resume *resume, size_t keeper_index)
 {
     const struct sl_secret *credentials = resume->vault->credentials[keeper_index];
 
@@ -368,7 +368,7 @@ sl_rc sl_resume_reuse_keeper_ids(struct sl_home *home, struct sl_vault *v, size_
     for (size_t i = first; i < v->keeper_count; i++) {
         SL_AUTO_CLEAR(resume) resume = { .home = home, .vault = v };
         struct sl_id noted;
-        hash_keeper_url_and_credentials(&resume, i);
+        hash_keeper_settings(&resume, i);
         SL_TRY(sl_resume_load_note(&resume, err));
         struct sl_view id =
             resume.keys != NULL ? sl_secret_expose(resume.keys) : (struct sl_view){ 0 };
@@ -387,7 +387,7 @@ sl_rc sl_resume_note_keeper_ids(struct sl_home *home, const struct sl_vault *v, 
     for (size_t i = first; i < v->keeper_count; i++) {
         struct sl_resume resume = { .home = home, .vault = v };
         const struct sl_id *id = &v->keepers[i].id;
-        hash_keeper_url_and_credentials(&resume, i);
+        hash_keeper_settings(&resume, i);
         SL_TRY(
             sl_resume_mark_started(&resume, (struct sl_view){ id->bytes, sizeof id->bytes }, err));
     }

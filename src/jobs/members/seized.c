@@ -93,7 +93,7 @@ static void list_remote_or_unreachable_keepers(const struct sl_production_state 
     }
 }
 
-static sl_rc revoke_key_and_reload_journal(struct seizure *s, struct sl_err *err)
+static sl_rc revoke_seized_key(struct seizure *s, struct sl_err *err)
 {
     struct sl_seized_done *result = s->result;
     struct sl_kit_revoked revoked = { 0 };
@@ -108,7 +108,7 @@ static sl_rc revoke_key_and_reload_journal(struct seizure *s, struct sl_err *err
         return SL_OK;
     /* Reload the journal, because the next steps must see the revocation. */
     sl_journal_free(SL_TAKE(s->journal));
-    return sl_production_load_and_sync_journal(s->sl, &s->prod, false, &s->journal, err);
+    return sl_production_load_journal(s->sl, &s->prod, false, &s->journal, err);
 }
 
 /* Records the replacement for every exposed locker in the same chain of replacements, since one new
@@ -144,7 +144,7 @@ static sl_rc find_existing_replacement(const struct seizure *s, const struct sl_
     return SL_OK;
 }
 
-static sl_rc replace_locker_and_list_old_kits(struct seizure *s, size_t index, struct sl_err *err)
+static sl_rc replace_exposed_locker(struct seizure *s, size_t index, struct sl_err *err)
 {
     const struct sl_exposed_locker *e = &s->exposed.at[index];
     const char *name = s->result->lockers[index].name;
@@ -181,7 +181,7 @@ static sl_rc replace_exposed_lockers(struct seizure *s, bool certainly_exposed, 
 {
     for (size_t i = 0; i < s->exposed.count; i++)
         if (s->exposed.at[i].certain == certainly_exposed && is_newest_planned_in_chain(s, i))
-            SL_TRY(replace_locker_and_list_old_kits(s, i, err));
+            SL_TRY(replace_exposed_locker(s, i, err));
     return SL_OK;
 }
 
@@ -236,13 +236,13 @@ sl_rc sl_seized_respond(struct sl *sl, const struct sl_seized *job, struct sl_se
     SL_TRY(sl_production_state_read(sl, &s.prod, SL_READ_THOROUGH, &state, err));
     s.journal = SL_TAKE(state.journal);
     ret->trustees = s.prod.vault->quorum_bytes > 0;
-    SL_TRY(sl_seized_find_key_and_role_by_name(s.journal, job->name, s.key, ret, err));
+    SL_TRY(sl_seized_find_person(s.journal, job->name, s.key, ret, err));
     SL_TRY(sl_seized_check_revocable(ret, err));
     SL_TRY(sl_production_require_admin(s.prod.vault, err));
     SL_TRY(list_exposed_lockers(&s, &state, err));
     list_remote_or_unreachable_keepers(&state, ret);
 
-    SL_TRY(revoke_key_and_reload_journal(&s, err));
+    SL_TRY(revoke_seized_key(&s, err));
     /* The table of lockers can fill up, so those that the key certainly reads come first. */
     SL_TRY(replace_exposed_lockers(&s, true, err));
     SL_TRY(replace_exposed_lockers(&s, false, err));

@@ -11,9 +11,9 @@
 
 /* Finds the one key that `name` means, and sets the alias, key, role and revocation in *ret.
  * Returns SL_E_MISSING if there is none, and SL_E_USAGE if there are several. */
-sl_rc sl_seized_find_key_and_role_by_name(const struct sl_journal *j, const char *name,
-                                          uint8_t key[SL_SIGN_PUBLIC_BYTES],
-                                          struct sl_seized_done *ret, struct sl_err *err);
+sl_rc sl_seized_find_person(const struct sl_journal *j, const char *name,
+                            uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_seized_done *ret,
+                            struct sl_err *err);
 /* Returns SL_E_REFUSED, with advice, for a key that the administrator cannot revoke. */
 sl_rc sl_seized_check_revocable(const struct sl_seized_done *done, struct sl_err *err);
 

@@ -62,9 +62,9 @@ static sl_rc select_unique_person(const struct sl_journal *j, const char *name,
     return matches == 1 ? SL_OK : sl_duplicate_names_fail(name, people, matches, err);
 }
 
-sl_rc sl_seized_find_key_and_role_by_name(const struct sl_journal *j, const char *name,
-                                          uint8_t key[SL_SIGN_PUBLIC_BYTES],
-                                          struct sl_seized_done *ret, struct sl_err *err)
+sl_rc sl_seized_find_person(const struct sl_journal *j, const char *name,
+                            uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_seized_done *ret,
+                            struct sl_err *err)
 {
     struct sl_journal_author *people = NULL;
     size_t count = 0;

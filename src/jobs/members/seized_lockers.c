@@ -29,8 +29,8 @@ static struct sl_exposed_locker make_planned_replacement_row(const struct sl_jou
     return l;
 }
 
-static sl_rc insert_or_update_locker(struct sl_exposed_locker locker,
-                                     struct sl_exposed_lockers *list, struct sl_err *err)
+static sl_rc record_locker(struct sl_exposed_locker locker, struct sl_exposed_lockers *list,
+                           struct sl_err *err)
 {
     void *items = list->at;
 
@@ -87,12 +87,12 @@ static sl_rc add_locker_if_exposed(const struct sl_production_state *state, cons
     if (!l.certain)
         SL_TRY(was_in_use_before_revocation(state->known, id, key, &possible, err));
     if (l.certain || possible)
-        return insert_or_update_locker(l, list, err);
+        return record_locker(l, list, err);
     if (evidence == SL_EXPOSURE_NONE ||
         sl_journal_newest_replacement_locker(state->known, id) != NULL)
         return SL_OK;
     l.state = SL_SEIZED_DOUBTFUL;
-    return insert_or_update_locker(l, list, err);
+    return record_locker(l, list, err);
 }
 
 /* Adds a locker that the user named. Other lockers in its chain of replacements are replaced with
@@ -112,7 +112,7 @@ static sl_rc plan_replacing_named_locker(const struct sl_journal *j, const char 
         if (list->at[i].state == SL_SEIZED_LEFT_OUT &&
             sl_id_equal(&list->at[i].chain_root, &named.chain_root))
             list->at[i].state = SL_SEIZED_PLANNED;
-    return insert_or_update_locker(named, list, err);
+    return record_locker(named, list, err);
 }
 
 sl_rc sl_seized_find_exposed_lockers(const struct sl_production_state *state,

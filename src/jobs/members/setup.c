@@ -151,7 +151,7 @@ static sl_rc generate_vault(struct sl *sl, const struct sl_init *job,
 }
 
 /* Encodes and salts the body of the setup entry. The production's id is derived from the result. */
-static sl_rc encode_setup_and_derive_id(struct setup_run *run, struct sl_err *err)
+static sl_rc make_setup_body(struct setup_run *run, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     struct sl_vault *v = run->vault;
@@ -180,8 +180,7 @@ static sl_rc encode_setup_and_derive_id(struct setup_run *run, struct sl_err *er
 }
 
 /* Every keeper must be reachable during setup. With `create`, its folder is created too. */
-static sl_rc probe_or_create_keeper_folders(struct sl *sl, struct sl_vault *v, bool create,
-                                            struct sl_err *err)
+static sl_rc open_keeper_folders(struct sl *sl, struct sl_vault *v, bool create, struct sl_err *err)
 {
     for (size_t i = 0; i < v->keeper_count; i++) {
         SL_AUTO_FREE(keeper) *k = NULL;
@@ -244,8 +243,8 @@ static sl_rc write_locker_entries(struct sl_entry_writer *writer, const struct s
     return write_locker_entry(writer, &test, err);
 }
 
-static sl_rc write_member_and_grant_entries(struct sl_entry_writer *writer,
-                                            const struct setup_run *run, struct sl_err *err)
+static sl_rc write_grantee_entries(struct sl_entry_writer *writer, const struct setup_run *run,
+                                   struct sl_err *err)
 {
     for (size_t i = 0; i < run->grantee_count; i++) {
         const struct grantee *g = &run->grantees[i];
@@ -264,8 +263,8 @@ static sl_rc write_initial_entries(struct sl_entry_writer *writer, const struct 
     SL_TRY(sl_entry_writer_add_salted(writer, SL_ENTRY_SETUP, sl_buf_view(&run->salted_body),
                                       run->salted_hash, err));
     SL_TRY(write_locker_entries(writer, run->vault, err));
-    SL_TRY(write_member_and_grant_entries(writer, run, err));
-    return sl_entry_writer_end_and_spool(writer, err);
+    SL_TRY(write_grantee_entries(writer, run, err));
+    return sl_entry_writer_commit(writer, err);
 }
 
 /* ---- The `init` command ---- */
@@ -280,9 +279,9 @@ static void wipe_locker_keys(struct sl_vault *v)
     }
 }
 
-static sl_rc store_production_and_invite(struct setup_run *run, struct sl_home *home,
-                                         const struct sl_secret *passphrase,
-                                         struct sl_init_done *result, struct sl_err *err)
+static sl_rc commit_production(struct setup_run *run, struct sl_home *home,
+                               const struct sl_secret *passphrase, struct sl_init_done *result,
+                               struct sl_err *err)
 {
     SL_AUTO_FREE(entry_writer) *writer = NULL;
     const struct sl_os *os = sl_context_os(run->sl);
@@ -300,7 +299,7 @@ static sl_rc store_production_and_invite(struct setup_run *run, struct sl_home *
         return sl_setup_fail_name_taken(run, err);
     SL_TRY(sl_setup_discard_old_spool(run, home, err));
     SL_TRY(sl_resume_note_keeper_ids(home, run->vault, 0, err));
-    SL_TRY(probe_or_create_keeper_folders(run->sl, run->vault, true, err));
+    SL_TRY(open_keeper_folders(run->sl, run->vault, true, err));
     SL_TRY(sl_resume_mark_started(&run->resume, (struct sl_view){ 0 }, err));
     SL_TRY(sl_entry_writer_open(run->sl, home, run->vault, NULL, true, &writer, err));
     SL_TRY(write_initial_entries(writer, run, err));
@@ -353,7 +352,7 @@ static sl_rc create_production(struct setup_run *run, struct sl_init_done *resul
     bool exists = false;
 
     SL_TRY(detect_earlier_setup(run, &exists, err));
-    SL_TRY(sl_setup_read_trustees_and_grants(run, err));
+    SL_TRY(sl_setup_read_people(run, err));
     sl_setup_hash_args(run);
     if (exists)
         return sl_setup_resume(run, result, err);
@@ -362,11 +361,10 @@ static sl_rc create_production(struct setup_run *run, struct sl_init_done *resul
     if (home != NULL)
         SL_TRY(sl_resume_reuse_keeper_ids(home, run->vault, 0, err));
     SL_TRY(sl_setup_generate_shares(run, err));
-    SL_TRY(encode_setup_and_derive_id(run, err));
-    SL_TRY(sl_setup_encrypt_keys_and_make_test_locker(run, err));
-    SL_TRY(probe_or_create_keeper_folders(run->sl, run->vault, false, err));
-    return run->job->dry_run ? SL_OK
-                             : store_production_and_invite(run, home, me.passphrase, result, err);
+    SL_TRY(make_setup_body(run, err));
+    SL_TRY(sl_setup_lock_lockers(run, err));
+    SL_TRY(open_keeper_folders(run->sl, run->vault, false, err));
+    return run->job->dry_run ? SL_OK : commit_production(run, home, me.passphrase, result, err);
 }
 
 void sl_init_done_clear(struct sl_init_done *d)

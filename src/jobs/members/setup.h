@@ -37,13 +37,13 @@ void sl_setup_run_clear(struct setup_run *run); /* wipes the shares */
 
 /* Reads the contact files and validates the quorum t, the number of trustees m, and the people
  * named. Returns SL_E_USAGE, or SL_E_REFUSED if a key appears twice. */
-sl_rc sl_setup_read_trustees_and_grants(struct setup_run *run, struct sl_err *err);
+sl_rc sl_setup_read_people(struct setup_run *run, struct sl_err *err);
 /* Generates the secret, splits it into shares, and stores the quorum's public block in the vault.
  * Does nothing without trustees. */
 sl_rc sl_setup_generate_shares(struct setup_run *run, struct sl_err *err);
 /* Encrypts every locker's key to the quorum, and also a test locker, with the administrator's
  * request for it. The production's id must be set. */
-sl_rc sl_setup_encrypt_keys_and_make_test_locker(struct setup_run *run, struct sl_err *err);
+sl_rc sl_setup_lock_lockers(struct setup_run *run, struct sl_err *err);
 /* Writes every invitation. Invitations from a failed setup are removed first, because they cannot
  * unlock anything. */
 sl_rc sl_setup_write_invitations(struct setup_run *run, struct sl_init_done *result,

@@ -172,7 +172,7 @@ static sl_rc remove_leftover_invitation(const struct setup_run *run,
     return sl_file_must_be_new(run->sl, path, err);
 }
 
-sl_rc sl_setup_read_trustees_and_grants(struct setup_run *run, struct sl_err *err)
+sl_rc sl_setup_read_people(struct setup_run *run, struct sl_err *err)
 {
     struct sl_contact_file contact;
 
@@ -268,7 +268,7 @@ static sl_rc create_test_locker(struct setup_run *run, struct sl_err *err)
     return sl_request_write_and_sign(&r, &v->sign_key, &v->test_request, err);
 }
 
-sl_rc sl_setup_encrypt_keys_and_make_test_locker(struct setup_run *run, struct sl_err *err)
+sl_rc sl_setup_lock_lockers(struct setup_run *run, struct sl_err *err)
 {
     struct sl_vault *v = run->vault;
     struct sl_locker_key encrypted;

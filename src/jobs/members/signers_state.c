@@ -211,10 +211,10 @@ sl_rc sl_signers_get_own_private_key_if_listed(const struct sl_signers_state *st
 
 /* Adds one trustee's answer to the tally. Sets *counted to `e` if the entry has a valid
  * signature. */
-static sl_rc verify_and_tally_signature(struct sl_journal *j, const struct sl_journal_entry *e,
-                                        const struct sl_signers_file *signers_file,
-                                        struct sl_view text, struct sl_signers_tally *tally,
-                                        const struct sl_journal_entry **counted, struct sl_err *err)
+static sl_rc tally_signature(struct sl_journal *j, const struct sl_journal_entry *e,
+                             const struct sl_signers_file *signers_file, struct sl_view text,
+                             struct sl_signers_tally *tally,
+                             const struct sl_journal_entry **counted, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     struct sl_ssh_signature signature;
@@ -253,8 +253,7 @@ sl_rc sl_signers_collect_signatures(struct sl_journal *j, const struct sl_quorum
         if (number > q->count || !sl_trusted_is_written_by(e, q->keys[number - 1]) ||
             !sl_entry_has_lower_hash(e, counted[number]))
             continue;
-        if (verify_and_tally_signature(j, e, signers_file, text, ret, &counted[number], &cause) ==
-            SL_E_SYSTEM)
+        if (tally_signature(j, e, signers_file, text, ret, &counted[number], &cause) == SL_E_SYSTEM)
             return sl_fail_from(err, SL_E_SYSTEM, &cause);
     }
     ret->refused_mask &= ~ret->signed_mask;

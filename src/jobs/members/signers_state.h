@@ -102,17 +102,15 @@ sl_rc sl_signers_collect_signatures(struct sl_journal *j, const struct sl_quorum
 
 /* Writes an entry. For a trustee, it also announces the signing key unless the journal already has
  * it. */
-sl_rc sl_signers_publish_entry_and_announce_key(struct sl *sl, struct sl_production *prod,
-                                                const struct sl_journal *j,
-                                                const struct sl_entry_content *entry,
-                                                struct sl_err *err);
+sl_rc sl_signers_publish_entry(struct sl *sl, struct sl_production *prod,
+                               const struct sl_journal *j, const struct sl_entry_content *entry,
+                               struct sl_err *err);
 /* Appends an encrypted text for `acks`, which writes it to the journal. A trustee who is offline
  * cannot know about an appointed administrator, so such an administrator decrypts the text with the
  * journal key. */
 enum { SL_FOR_FIRST_ADMIN = 1, SL_FOR_JOURNAL_KEY = 2 };
-sl_rc sl_signers_encrypt_to_admin_or_journal_key(const struct sl_vault *v, struct sl_view bytes,
-                                                 unsigned readers, struct sl_buf *out,
-                                                 struct sl_err *err);
+sl_rc sl_signers_encrypt_for_readers(const struct sl_vault *v, struct sl_view bytes,
+                                     unsigned readers, struct sl_buf *out, struct sl_err *err);
 /* Appends such a text that announces this trustee's signing key. */
 sl_rc sl_signers_write_encrypted_key_announcement(const struct sl_vault *v, struct sl_buf *out,
                                                   struct sl_err *err);

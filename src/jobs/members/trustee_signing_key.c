@@ -87,10 +87,9 @@ static bool is_own_key_announced(const struct sl_vault *v, const struct sl_journ
     return false;
 }
 
-sl_rc sl_signers_publish_entry_and_announce_key(struct sl *sl, struct sl_production *prod,
-                                                const struct sl_journal *j,
-                                                const struct sl_entry_content *entry,
-                                                struct sl_err *err)
+sl_rc sl_signers_publish_entry(struct sl *sl, struct sl_production *prod,
+                               const struct sl_journal *j, const struct sl_entry_content *entry,
+                               struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_ANNOUNCEMENT_BYTES);
     struct sl_entry_content entries[2] = { *entry, { .kind = SL_ENTRY_SIGNING_KEY } };
@@ -111,9 +110,8 @@ sl_rc sl_signers_publish_entry_and_announce_key(struct sl *sl, struct sl_product
     return sl_entries_publish(sl, prod, j, entries, 2, err);
 }
 
-sl_rc sl_signers_encrypt_to_admin_or_journal_key(const struct sl_vault *v, struct sl_view bytes,
-                                                 unsigned readers, struct sl_buf *out,
-                                                 struct sl_err *err)
+sl_rc sl_signers_encrypt_for_readers(const struct sl_vault *v, struct sl_view bytes,
+                                     unsigned readers, struct sl_buf *out, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(4096);
     struct sl_age_recipient to[2];
@@ -137,8 +135,8 @@ sl_rc sl_signers_write_encrypted_key_announcement(const struct sl_vault *v, stru
 
     SL_TRY(make_original_key_announcement(v, &announcement, err));
     SL_TRY(sl_signing_key_body_write(&announcement, &body, err));
-    return sl_signers_encrypt_to_admin_or_journal_key(
-        v, sl_buf_view(&body), SL_FOR_FIRST_ADMIN | SL_FOR_JOURNAL_KEY, out, err);
+    return sl_signers_encrypt_for_readers(v, sl_buf_view(&body),
+                                          SL_FOR_FIRST_ADMIN | SL_FOR_JOURNAL_KEY, out, err);
 }
 
 sl_rc sl_signers_verify_announcement(const struct sl_vault *v, const struct sl_journal *j,

@@ -108,7 +108,7 @@ static sl_rc compare_range_with_card(struct offload *o, struct sl_second_read *s
                                  range->bytes - done, &c->expected, &got, &cause);
         sl_pace_end_card_read(o, timer, SL_PACE_SECOND_READ, got);
         if (rc != SL_OK)
-            return sl_unreadable_add_bad_reread_or_fail(o, path, &cause, err);
+            return sl_unreadable_try_skip_reread(o, path, &cause, err);
         c->expected_offset = range->offset + done;
         SL_TRY(sl_pack_decrypt_range(decryptor, c->expected_offset, got,
                                      record_first_plaintext_mismatch, c, err));
@@ -179,8 +179,8 @@ static sl_rc compare_pack_to_manifest_bytes(struct sl_pack_decryptor *decryptor,
                       : SL_OK;
 }
 
-static sl_rc decode_pack_and_compare_to_card(struct offload *o, struct pack_buffer *buffer,
-                                             struct sl_second_read *second, struct sl_err *err)
+static sl_rc verify_pack_against_card(struct offload *o, struct pack_buffer *buffer,
+                                      struct sl_second_read *second, struct sl_err *err)
 {
     SL_AUTO_FREE(pack_decryptor) *decryptor = NULL;
     struct comparison c = { .buffer = buffer };
@@ -227,7 +227,7 @@ sl_rc sl_offload_verify_pack_stage(void *ctx, void *item, struct sl_pipeline *pi
     if (!buffer->is_empty) {
         if (*second == NULL && buffer->card_hash == NULL)
             SL_TRY(sl_second_read_new(o->card, second, err));
-        sl_rc rc = decode_pack_and_compare_to_card(o, buffer, *second, err);
+        sl_rc rc = verify_pack_against_card(o, buffer, *second, err);
         if (rc != SL_OK)
             return sl_note(err, rc, _("checking pack %" PRIu64 " before sending it"),
                            buffer->pack->header.number);

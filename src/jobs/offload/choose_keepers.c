@@ -125,7 +125,7 @@ static unsigned find_set_of_holders(const struct sl_vault *v, uint32_t holders)
     return 0;
 }
 
-static unsigned choose_or_keep_set(struct offload *o, const struct disk_survey *disks)
+static unsigned select_set(struct offload *o, const struct disk_survey *disks)
 {
     const struct sl_offload_args *args = o->args;
     const struct sl_offload_proxy_run *proxies = args->proxy_run;
@@ -194,7 +194,7 @@ sl_rc sl_offload_choose_keepers(struct offload *o, struct sl_err *err)
 
     if (has_sets || args->connected_only || args->unplug != NULL)
         disks = sl_offload_survey_disks(args);
-    choice->set = has_sets ? choose_or_keep_set(o, &disks) : 1;
+    choice->set = has_sets ? select_set(o, &disks) : 1;
     choice->members = sl_sets_members(v->keepers, v->keeper_count, choice->set) & ~v->lost;
     choice->entries_only = disks.connected & ~choice->members;
 

@@ -34,8 +34,7 @@ void sl_offload_save_card_id_for_clearing(struct offload *o)
 
 /* CLEAR-3: the keepers must still have the data that was verified, perhaps hours ago. They are
  * asked as if an earlier run had sent the whole roll, and their answers give the new verdict. */
-static sl_rc recheck_keepers_and_verdict(struct offload *o, struct sl_verdict *v,
-                                         struct sl_err *err)
+static sl_rc renew_verdict(struct offload *o, struct sl_verdict *v, struct sl_err *err)
 {
     o->parts_before = o->state.total_parts;
     o->answered_slots = 0;
@@ -44,7 +43,7 @@ static sl_rc recheck_keepers_and_verdict(struct offload *o, struct sl_verdict *v
     SL_TRY(sl_offload_check_earlier_uploads(o, err));
     SL_TRY(sl_offload_reverify_reused(o, err));
     o->unsampled = sl_counterfeit_reread_samples(o, o->choice.used, SL_SAMPLES_ALL);
-    sl_offload_recount_spool_and_copies(o);
+    sl_offload_recount_copies(o);
     sl_offload_make_verdict(o, v);
     return SL_OK;
 }
@@ -99,14 +98,14 @@ static enum sl_clear_refusal offer_to_overwrite_card(const struct offload *o,
 }
 
 /* The card is inspected after the keepers are asked, because they may take hours to answer. */
-static sl_rc recheck_and_overwrite_card(struct offload *o, struct sl_verdict *v,
-                                        struct clear_attempt *attempt,
-                                        enum sl_clear_refusal *refusal, struct sl_err *err)
+static sl_rc overwrite_card_if_safe(struct offload *o, struct sl_verdict *v,
+                                    struct clear_attempt *attempt, enum sl_clear_refusal *refusal,
+                                    struct sl_err *err)
 {
     const struct sl_clear_args args = make_clear_args(o);
 
     attempt->first_verdict = *v;
-    SL_TRY(recheck_keepers_and_verdict(o, v, err));
+    SL_TRY(renew_verdict(o, v, err));
     SL_TRY(sl_clear_inspect_card(&args, &attempt->card_now, err));
     const struct sl_clear_facts f =
         collect_clearing_facts(o, &attempt->card_now, &attempt->first_verdict, v);
@@ -163,7 +162,7 @@ sl_rc sl_offload_overwrite_card_if_wanted(struct offload *o, struct sl_verdict *
         request != NULL ? request->refusal : offer_to_overwrite_card(o, v, attempt);
     bool wanted = request != NULL || refusal == SL_CLEAR_ALLOWED;
     if (refusal == SL_CLEAR_ALLOWED)
-        rc = recheck_and_overwrite_card(o, v, attempt, &refusal, &cause);
+        rc = overwrite_card_if_safe(o, v, attempt, &refusal, &cause);
     if (rc != SL_OK)
         sl_clear_record_failure(&v->cleared, attempt->started, &cause);
     else if (refusal == SL_CLEAR_ALLOWED)

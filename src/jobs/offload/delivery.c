@@ -72,7 +72,7 @@ sl_rc sl_offload_queue_entry_upload(struct offload *o, struct sl_encrypted_entry
     return SL_OK;
 }
 
-sl_rc sl_offload_await_entries_sent_or_spooled(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_await_entries_stored(struct offload *o, struct sl_err *err)
 {
     sl_rc rc = sl_uploader_wait_for_entries(o->uploader, err);
 
@@ -180,7 +180,7 @@ static bool part_writer_has_work(const struct offload *o)
 
 /* Reports pending messages and progress, then writes the next part's entry if all its shards are
  * delivered. */
-static sl_rc report_and_write_ready_part(struct offload *o, struct sl_err *err)
+static sl_rc advance_delivery(struct offload *o, struct sl_err *err)
 {
     struct pending_part *p = NULL;
     sl_rc rc = SL_OK;
@@ -219,7 +219,7 @@ static void part_writer_thread(void *ctx, size_t number)
             continue;
         }
         sl_mutex_unlock(o->mutex);
-        rc = report_and_write_ready_part(o, &err);
+        rc = advance_delivery(o, &err);
         /* Leave no file names from progress reports on the stack while this thread waits. */
         sl_wipe_stack_deep();
         sl_mutex_lock(o->mutex);
@@ -259,7 +259,7 @@ sl_rc sl_offload_wait_for_part_entries(struct offload *o, struct sl_err *err)
     sl_rc rc = SL_OK;
 
     while (o->args->one_thread && rc == SL_OK && part_writer_has_work(o))
-        rc = report_and_write_ready_part(o, err);
+        rc = advance_delivery(o, err);
     if (o->args->one_thread)
         return rc;
     sl_mutex_lock(o->mutex);

@@ -45,8 +45,8 @@ sl_rc sl_offload_recompute_shard(void *ctx, const struct sl_upload_request *uplo
         ctx, upload, slot, &(struct sl_view){ to, SL_SHARD_BYTES }, 1, err);
 }
 
-sl_rc sl_offload_encrypt_and_shard_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                                         struct sl_err *err)
+sl_rc sl_offload_encrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                               struct sl_err *err)
 {
     struct offload *o = ctx;
     struct pack_buffer *buffer = item;

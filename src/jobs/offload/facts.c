@@ -188,7 +188,7 @@ static void mark_unsafe_if_other_partitions(const struct offload *o, bool check_
                                     : -1;
 
     /* In a guided offload, the user is asked about partitions instead (PAGE-8). */
-    if (count < 0 && !sl_unplug_is_guided_or_required(o))
+    if (count < 0 && !sl_unplug_applies(o))
         sl_verdict_set_reason_text(
             f, SL_UNSAFE_OTHER_PARTITIONS, SL_TAG("card-gone"),
             _("cannot check whether the card has more partitions: is it still inserted?"));
@@ -241,7 +241,7 @@ static void add_card_read_problems(const struct offload *o, struct sl_verdict_fa
             _("this roll holds only proxy clips: the card's original clips are in another roll"));
     /* A guided offload need not bypass the cache, because it reads the card again after it was
      * unplugged (PAGE-7). */
-    if (!sl_unplug_is_guided_or_required(o))
+    if (!sl_unplug_applies(o))
         mark_unsafe_if_read_was_cached(o, f);
     sl_offload_mhl_add_verdict_facts(o, f);
     sl_unreadable_add_verdict_facts(o, f);
@@ -263,8 +263,8 @@ void sl_offload_add_card_facts(const struct offload *o, struct sl_verdict_facts 
     mark_unsafe_if_other_partitions(o, true, f);
 }
 
-static void add_card_and_partition_facts(const struct offload *o, bool check_partitions,
-                                         struct sl_verdict_facts *f)
+static void add_source_facts(const struct offload *o, bool check_partitions,
+                             struct sl_verdict_facts *f)
 {
     if (o->unplug != NULL) {
         sl_unplug_add_card_facts(o->unplug, f);
@@ -381,7 +381,7 @@ static uint32_t verdict_flags_trusting_user_answers(const struct offload *o)
     struct sl_verdict_facts f = { .guided = o->unplug != NULL,
                                   .cannot_bypass_cache = o->os->cannot_bypass_cache };
 
-    add_card_and_partition_facts(o, true, &f);
+    add_source_facts(o, true, &f);
     /* Only this run knows all of the card's partitions, so a later check of one roll must not call
      * the card safe. */
     if (o->args->partition_count > 0)
@@ -489,13 +489,13 @@ struct sl_ledger_roll_record sl_offload_make_ledger_record(const struct offload 
     return ret;
 }
 
-static struct sl_unplugged collect_facts_and_decide(const struct offload *o, bool check_partitions,
-                                                    struct sl_verdict *v)
+static struct sl_unplugged decide_verdict(const struct offload *o, bool check_partitions,
+                                          struct sl_verdict *v)
 {
     struct sl_verdict_facts f = { 0 };
 
     add_keeper_facts(o, &f);
-    add_card_and_partition_facts(o, check_partitions, &f);
+    add_source_facts(o, check_partitions, &f);
     if (o->args->locker_problem != NULL && o->args->locker_problem->rc != SL_OK)
         sl_verdict_set_reason_from(&f, SL_UNSAFE_LOCKER, o->args->locker_problem);
     if (o->args->key_in_memory)
@@ -516,9 +516,9 @@ struct sl_unplugged sl_offload_make_verdict(const struct offload *o, struct sl_v
 {
     if (o->args->combined_verdict != NULL) {
         *o->args->combined_verdict = *v;
-        (void)collect_facts_and_decide(o, false, o->args->combined_verdict);
+        (void)decide_verdict(o, false, o->args->combined_verdict);
     }
-    return collect_facts_and_decide(o, true, v);
+    return decide_verdict(o, true, v);
 }
 
 void sl_offload_make_dry_run_verdict(const struct offload *o, uint64_t bytes_each,

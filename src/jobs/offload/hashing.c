@@ -24,7 +24,7 @@ static void hash_file_data(struct offload *o, const struct iovec *iovecs, size_t
     }
 }
 
-static bool has_work_or_must_quit(const void *ctx)
+static bool should_wake(const void *ctx)
 {
     const struct hash_worker *worker = ctx;
 
@@ -59,8 +59,8 @@ static void hash_worker_thread(void *ctx, size_t number)
     sl_threads_mark_cpu_bound();
     sl_mutex_lock(worker->mutex);
     for (;;) {
-        while (!has_work_or_must_quit(worker))
-            sl_mutex_wait_until(worker->mutex, has_work_or_must_quit, worker, 0);
+        while (!should_wake(worker))
+            sl_mutex_wait_until(worker->mutex, should_wake, worker, 0);
         if (worker->done == worker->posted)
             break;
         size_t at = worker->done % HASHING_PIECES;

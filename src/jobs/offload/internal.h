@@ -270,7 +270,7 @@ struct offload {
 
 /* keeper_precheck.c: checks the keepers before the card is read. A keeper without enough free space
  * is treated as unreachable. */
-sl_rc sl_offload_check_keepers_and_space(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_precheck_keepers(struct offload *o, struct sl_err *err);
 /* Returns the estimated number of bytes that each keeper will receive. */
 uint64_t sl_offload_bytes_per_keeper(const struct offload *o);
 /* Returns the part of that which is still to come for a roll in this state. */
@@ -290,7 +290,7 @@ bool sl_offload_more_proxies_follow(const struct offload *o);
 bool sl_offload_folder_already_in_roll(const struct offload *o);
 /* Call this when everything is at the keepers or in the spool. Gives the spooled objects priority
  * over the rest of the spool, and passes the chain and the state to the caller. */
-void sl_offload_prioritize_proxies_and_end_run(struct offload *o);
+void sl_offload_end_proxy_run(struct offload *o);
 
 /* clearing.c */
 /* Records which card this is, in case it is cleared at the end. */
@@ -308,9 +308,9 @@ void sl_offload_reader_clear(struct offload *o);
 /* Starts the manifest line for a part that begins in the middle of a file. */
 void sl_offload_start_split_file_line(struct offload *o);
 /* Advances to the next item: first those of the card, then the generated files. */
-sl_rc sl_offload_next_file_or_folder(struct offload *o, bool *more, struct sl_err *err);
+sl_rc sl_offload_next_item(struct offload *o, bool *more, struct sl_err *err);
 /* Counts the finished item. Generated files are counted only in `items`. */
-void sl_offload_count_file_or_folder(struct reader *r);
+void sl_offload_count_item(struct reader *r);
 /* Closes everything that is open on the card, so that it can be unmounted. */
 void sl_offload_close_card(struct offload *o);
 /* Skips the current item: reports it, records it, and exempts it from the MHL check. */
@@ -341,12 +341,11 @@ size_t sl_offload_reuse_memory_bytes(const struct offload *o);
 void sl_offload_look_up_reused_file(struct offload *o);
 /* Reads the next piece of a reused file. Sets *must_end_part if the manifest line or the part
  * cannot take another reference; the caller must then end the part. */
-sl_rc sl_offload_hash_and_refer_to_reused_piece(struct offload *o, bool *must_end_part,
-                                                struct sl_err *err);
+sl_rc sl_offload_add_reused_piece(struct offload *o, bool *must_end_part, struct sl_err *err);
 /* Call this at the end of a file. Returns SL_E_BROKEN if a reused file differs from the match that
  * was found. Does nothing for other files. */
-sl_rc sl_offload_verify_and_count_reused_file(struct offload *o, const struct sl_content_digest *d,
-                                              struct sl_err *err);
+sl_rc sl_offload_finish_reused_file(struct offload *o, const struct sl_content_digest *d,
+                                    struct sl_err *err);
 
 /* read.c: returns whether the current part should end. It should if it holds or reuses something
  * and has reached its limit, or if its manifest fills a stored entry while no pack is open that
@@ -375,8 +374,8 @@ sl_rc sl_offload_acquire_buffer(struct offload *o, struct sl_pipeline *pipeline,
                                 struct pack_buffer **ret, struct sl_err *err);
 
 /* encrypt.c, check.c, send.c */
-sl_rc sl_offload_encrypt_and_shard_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                                         struct sl_err *err);
+sl_rc sl_offload_encrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                               struct sl_err *err);
 /* Recomputes one shard for an upload queue if `lazy_parity` is set (transfer/upload.h). */
 sl_rc sl_offload_recompute_shard(void *ctx, const struct sl_upload_request *upload, size_t slot,
                                  uint8_t *to, struct sl_err *err);
@@ -430,7 +429,7 @@ void sl_offload_stop_part_writer(struct offload *o);
 void sl_offload_add_pending_part(struct offload *o, struct pending_part *p);
 /* Waits until every stored entry is at its keeper or in the spool. Fails if one could be stored in
  * neither. */
-sl_rc sl_offload_await_entries_sent_or_spooled(struct offload *o, struct sl_err *err);
+sl_rc sl_offload_await_entries_stored(struct offload *o, struct sl_err *err);
 /* Waits until every closed part is written as an entry. */
 sl_rc sl_offload_wait_for_part_entries(struct offload *o, struct sl_err *err);
 /* Passes the stored copies of an entry to the upload queues, which take ownership of them. */
@@ -503,8 +502,7 @@ struct saved_run {
     size_t entry_count;
     struct sl_card_legacy_id legacy_id; /* used with a state saved by release 0.1 */
 };
-sl_rc sl_offload_lock_and_load_resume_state(struct offload *o, struct saved_run *ret,
-                                            struct sl_err *err);
+sl_rc sl_offload_acquire_resume_state(struct offload *o, struct saved_run *ret, struct sl_err *err);
 /* Reads that state, without its sessions, and leaves it unlocked. False: there is none. */
 bool sl_offload_peek_resume_state(const struct offload *o, struct sl_roll_state *ret);
 /* Presents the card as it was when the roll was started, and reports whether the roll can be
@@ -527,10 +525,10 @@ void sl_offload_mark_misread_if_certain(struct offload *o);
 sl_rc sl_offload_flag_bad_areas_in_ledger(struct offload *o, struct sl_err *err);
 
 /* resume.c */
-sl_rc sl_offload_resume_or_begin_roll(struct offload *o, bool *found, struct sl_err *err);
+sl_rc sl_offload_open_roll(struct offload *o, bool *found, struct sl_err *err);
 
 /* offload.c: updates the count of spooled objects and the status of each keeper. */
-void sl_offload_recount_spool_and_copies(struct offload *o);
+void sl_offload_recount_copies(struct offload *o);
 
 /* facts.c */
 struct sl_unplugged sl_offload_make_verdict(const struct offload *o, struct sl_verdict *v);

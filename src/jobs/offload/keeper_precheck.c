@@ -32,8 +32,7 @@ static sl_rc fail_no_response(const struct offload *o, size_t keeper_index, stru
     return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-connection"), _("the server does not respond"));
 }
 
-static sl_rc get_keeper_location_and_space(void *ctx, size_t keeper_index, unsigned worker,
-                                           struct sl_err *err)
+static sl_rc probe_keeper(void *ctx, size_t keeper_index, unsigned worker, struct sl_err *err)
 {
     struct precheck *precheck = ctx;
     struct offload *o = precheck->o;
@@ -52,8 +51,8 @@ static sl_rc get_keeper_location_and_space(void *ctx, size_t keeper_index, unsig
     return SL_OK;
 }
 
-static void set_keeper_reachable_or_warn(struct offload *o, struct keeper_slot *slot, sl_rc rc,
-                                         const struct sl_err *cause, bool is_elsewhere)
+static void note_reachability(struct offload *o, struct keeper_slot *slot, sl_rc rc,
+                              const struct sl_err *cause, bool is_elsewhere)
 {
     struct sl_upload_status *queue = &slot->queue;
 
@@ -88,8 +87,8 @@ static void report_probe_results(struct offload *o, const struct sl_connector_re
     const uint32_t normal = sl_offload_are_enough_keepers(o->args, answered) ? elsewhere : 0;
     for (size_t i = 0; i < o->slot_count; i++) {
         const unsigned keeper = o->slots[i].queue.keeper_index;
-        set_keeper_reachable_or_warn(o, &o->slots[i], results->rc[keeper], &results->cause[keeper],
-                                     (normal >> i & 1) != 0);
+        note_reachability(o, &o->slots[i], results->rc[keeper], &results->cause[keeper],
+                          (normal >> i & 1) != 0);
     }
     if (disks != 0 && elsewhere == disks && normal == 0 && o->unplug == NULL)
         sl_offload_warn_if_kit_may_be_old(o->args);
@@ -102,7 +101,7 @@ static void probe_all_keepers(struct precheck *precheck)
     struct offload *o = precheck->o;
     struct sl_connector_query request = { .workers_per_keeper = 1,
                                           .max_threads = o->args->one_thread ? 1 : SL_KEEPERS_MAX,
-                                          .query_keeper = get_keeper_location_and_space,
+                                          .query_keeper = probe_keeper,
                                           .ctx = precheck };
     struct sl_connector_results results;
 
@@ -219,7 +218,7 @@ bool sl_offload_has_space_for_extra_roll(struct offload *o, uint64_t bytes)
     return true;
 }
 
-sl_rc sl_offload_check_keepers_and_space(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_precheck_keepers(struct offload *o, struct sl_err *err)
 {
     struct precheck precheck = { .o = o };
     const uint64_t bytes_each = o->parts_before > 0 || o->state.complete
@@ -250,7 +249,7 @@ sl_rc sl_offload_check_keepers_and_space(struct offload *o, struct sl_err *err)
             _("the keeper has %s free, but this card needs %s on its disk: its data will "
               "wait in the spool"),
             free_space.text, sl_amount_format_bytes(needed[i]).text);
-        set_keeper_reachable_or_warn(o, &o->slots[i], SL_E_SYSTEM, &cause, false);
+        note_reachability(o, &o->slots[i], SL_E_SYSTEM, &cause, false);
     }
     return SL_OK;
 }

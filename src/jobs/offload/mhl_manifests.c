@@ -52,9 +52,8 @@ static void record_mismatch(struct offload_mhl *mhl, const struct sl_err *messag
     mhl->differing++;
 }
 
-static sl_rc classify_and_record_mhl_finding(void *ctx, enum sl_mhl_finding finding,
-                                             struct sl_view path, const char *detail,
-                                             struct sl_err *err)
+static sl_rc record_mhl_finding(void *ctx, enum sl_mhl_finding finding, struct sl_view path,
+                                const char *detail, struct sl_err *err)
 {
     struct offload_mhl *mhl = ctx;
     /* The reader's current item is the subject of the finding only if the file is new or
@@ -99,7 +98,7 @@ static sl_rc classify_and_record_mhl_finding(void *ctx, enum sl_mhl_finding find
     return SL_OK;
 }
 
-static void excuse_or_report_camera_indexes(struct offload_mhl *mhl)
+static void judge_camera_indexes(struct offload_mhl *mhl)
 {
     if (sl_offload_camera_rewrote_indexes(mhl->offload))
         mhl->rewritten += mhl->older_indexes;
@@ -142,7 +141,7 @@ sl_rc sl_offload_mhl_begin(struct offload *o, bool writes_generation, struct sl_
     struct sl_mhl_check_args args = { .card = o->card,
                                       .locations = &mhl->locations,
                                       .os = o->os,
-                                      .on_finding = classify_and_record_mhl_finding,
+                                      .on_finding = record_mhl_finding,
                                       .ctx = mhl,
                                       .check_cancel = check_cancel,
                                       .reads_all = true };
@@ -237,7 +236,7 @@ static sl_rc begin_mhl_generation(struct offload *o, struct sl_err *err)
 
 /* ---- checking each file or folder against the card's MHL, and adding it to the new one ---- */
 
-sl_rc sl_offload_mhl_check_and_add_folder(struct offload *o, struct sl_err *err)
+sl_rc sl_offload_mhl_visit_folder(struct offload *o, struct sl_err *err)
 {
     struct offload_mhl *mhl = &o->mhl;
     const struct sl_card_item *item = o->reader.item;
@@ -314,8 +313,8 @@ static sl_rc add_file_to_generation(struct offload_mhl *mhl, const struct sl_car
     return sl_mhl_writer_add_file(mhl->writer, &file, err);
 }
 
-sl_rc sl_offload_mhl_check_and_add_file(struct offload *o, const struct sl_content_digest *d,
-                                        struct sl_err *err)
+sl_rc sl_offload_mhl_visit_file(struct offload *o, const struct sl_content_digest *d,
+                                struct sl_err *err)
 {
     struct offload_mhl *mhl = &o->mhl;
     const struct sl_card_item *item = o->reader.item;
@@ -419,7 +418,7 @@ sl_rc sl_offload_mhl_finish(struct offload *o, struct sl_err *err)
         return SL_OK;
     if (is_mhl_check_active(mhl))
         SL_TRY(sl_mhl_check_finish(mhl->check, err));
-    excuse_or_report_camera_indexes(mhl);
+    judge_camera_indexes(mhl);
     mhl->counts = *sl_mhl_check_get_counts(mhl->check);
     return SL_OK;
 }

@@ -55,17 +55,17 @@ void sl_offload_mhl_note_if_manifest(struct offload *o, const struct sl_card_ite
 /* Call this when reading starts at the card's first item, also when a roll is resumed. If
  * `writes_generation` is set, a new generation is written. */
 sl_rc sl_offload_mhl_begin(struct offload *o, bool writes_generation, struct sl_err *err);
-/* Call sl_offload_mhl_check_and_add_folder() for a folder. For a file, call
+/* Call sl_offload_mhl_visit_folder() for a folder. For a file, call
  * sl_offload_mhl_start_extra_hashes(), then sl_offload_mhl_update_extra_hashes() for each piece,
- * then sl_offload_mhl_check_and_add_file(). Generated items are ignored. */
-sl_rc sl_offload_mhl_check_and_add_folder(struct offload *o, struct sl_err *err);
+ * then sl_offload_mhl_visit_file(). Generated items are ignored. */
+sl_rc sl_offload_mhl_visit_folder(struct offload *o, struct sl_err *err);
 /* Call this when the current item is skipped, so that an operating system file is not reported as
  * missing from a manifest. */
 sl_rc sl_offload_mhl_note_if_unreadable(struct offload *o, struct sl_err *err);
 sl_rc sl_offload_mhl_start_extra_hashes(struct offload *o, struct sl_err *err);
 void sl_offload_mhl_update_extra_hashes(struct offload *o, struct sl_view bytes);
-sl_rc sl_offload_mhl_check_and_add_file(struct offload *o, const struct sl_content_digest *d,
-                                        struct sl_err *err);
+sl_rc sl_offload_mhl_visit_file(struct offload *o, const struct sl_content_digest *d,
+                                struct sl_err *err);
 /* Returns whether the current item is the card's chain file, which our extended chain replaces. */
 bool sl_offload_item_is_old_mhl_chain(const struct offload *o);
 /* Returns whether the XML parser failed before a generation was begun. The card's chain file is

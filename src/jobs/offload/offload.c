@@ -35,7 +35,7 @@ static const struct sl_pipeline_stage STAGES[] = {
     /* Each row has the stage's function, its number of threads, and the length of its input
      * queue. */
     { sl_offload_read_card_stage, 1, 0 },
-    { sl_offload_encrypt_and_shard_stage, ENCRYPT_WORKERS, PACK_BUFFERS_MAX },
+    { sl_offload_encrypt_stage, ENCRYPT_WORKERS, PACK_BUFFERS_MAX },
     { sl_offload_verify_pack_stage, CHECK_WORKERS, PACK_BUFFERS_MAX },
     { sl_offload_queue_upload_stage, 1, PACK_BUFFERS_MAX },
 };
@@ -144,7 +144,7 @@ static enum sl_copy_state worst_copy_state_at_keeper(const struct offload *o, si
 
 /* A spool on an unplugged disk looks empty. So after counting the spool, this checks that the
  * resume state, which is in the same key folder, still exists. */
-void sl_offload_recount_spool_and_copies(struct offload *o)
+void sl_offload_recount_copies(struct offload *o)
 {
     sl_uploader_update_spooled_counts(o->uploader);
     o->home_unavailable |= !sl_state_is_unchanged_on_disk(o->state_file);
@@ -166,7 +166,7 @@ static bool needs_more_copies(void *ctx)
 {
     struct offload *o = ctx;
 
-    sl_offload_recount_spool_and_copies(o);
+    sl_offload_recount_copies(o);
     return (o->unplug == NULL || !o->unplug->finished) && sl_offload_has_too_few_copies(o);
 }
 
@@ -212,7 +212,7 @@ static sl_rc start_upload_queues(struct offload *o, struct sl_err *err)
     return sl_uploader_create_and_start(&args, &o->uploader, err);
 }
 
-static sl_rc open_session_and_copy_card(struct offload *o, bool resuming, struct sl_err *err)
+static sl_rc copy_card(struct offload *o, bool resuming, struct sl_err *err)
 {
     SL_TRY(sl_offload_write_session_start(o, resuming, err));
     SL_TRY(sl_offload_write_misread_entry(o, err));
@@ -285,14 +285,14 @@ static sl_rc check_card_unchanged(struct offload *o, struct sl_err *err)
 }
 
 /* The upload queues hold the disks open, so they are closed while the user unplugs. */
-static sl_rc unplug_and_read_back(struct offload *o, struct sl_err *err)
+static sl_rc run_guided_read_back(struct offload *o, struct sl_err *err)
 {
     /* A disk may have filled up with the last packs. The user must know before unplugging. */
     sl_offload_report_progress(o);
     SL_TRY(sl_unplug_fail_if_keeper_gone(o, err));
     sl_uploader_free(SL_TAKE(o->uploader));
-    SL_TRY(sl_unplug_guide_and_read_back(o, err));
-    SL_TRY(sl_offload_check_keepers_and_space(o, err));
+    SL_TRY(sl_unplug_run_steps(o, err));
+    SL_TRY(sl_offload_precheck_keepers(o, err));
     SL_TRY(start_upload_queues(o, err));
     if (o->unplug->content_differs && o->unplug->card != CARD_SAME && !sl_unreadable_has_any(o)) {
         sl_offload_mark_misread(o);
@@ -304,7 +304,7 @@ static sl_rc unplug_and_read_back(struct offload *o, struct sl_err *err)
 
 /* Finishes the uploads, checks that the card is unchanged, and sends the entries for the verdict
  * and for the end of the session. */
-static sl_rc finish_and_record_verdict(struct offload *o, struct sl_err *err)
+static sl_rc finish_offload(struct offload *o, struct sl_err *err)
 {
     sl_rc unchanged_rc = check_card_unchanged(o, err);
 
@@ -318,15 +318,14 @@ static sl_rc finish_and_record_verdict(struct offload *o, struct sl_err *err)
         /* Check again, because the uploads may have taken hours. */
         unchanged_rc = check_card_unchanged(o, err);
     }
-    sl_offload_recount_spool_and_copies(o);
+    sl_offload_recount_copies(o);
     if (unchanged_rc == SL_OK && o->unplug != NULL)
-        SL_TRY(unplug_and_read_back(o, err));
+        SL_TRY(run_guided_read_back(o, err));
     if (unchanged_rc == SL_OK)
         sl_offload_write_verdict_entry(o);
     sl_offload_write_session_end(o);
     /* Every keeper gets the session's closing entry, even if the card changed. */
-    sl_rc flush_rc =
-        sl_offload_await_entries_sent_or_spooled(o, unchanged_rc == SL_OK ? err : NULL);
+    sl_rc flush_rc = sl_offload_await_entries_stored(o, unchanged_rc == SL_OK ? err : NULL);
     SL_TRY(unchanged_rc);
     SL_TRY(flush_rc);
     if (o->args->proxy_run == NULL)
@@ -337,7 +336,7 @@ static sl_rc finish_and_record_verdict(struct offload *o, struct sl_err *err)
         (void)sl_counterfeit_reread_samples(o, o->choice.used, SL_SAMPLES_ENDS);
     /* A failure here leaves only harmless leftovers in the spool. */
     (void)sl_spool_prune_and_compact_ledger(o->spool, NULL);
-    sl_offload_recount_spool_and_copies(o);
+    sl_offload_recount_copies(o);
     /* Report the final state, because some programs read only the last progress report. */
     sl_offload_report_progress(o);
     sl_offload_record_holders(o);
@@ -424,7 +423,7 @@ static void pass_item_to_scanners(void *ctx, const struct sl_card_item *item)
     if (s->o->args->proxy_run == NULL && s->o->args->listed_files == NULL)
         sl_notices_add_item(&s->o->notices, s->o->card, item);
     sl_offload_mhl_note_if_manifest(s->o, item);
-    sl_reports_note_clip_or_name_clash(s->o, item);
+    sl_reports_note_item(s->o, item);
     sl_offload_add_to_memory_estimate(s->o, item);
 }
 
@@ -456,7 +455,7 @@ bool sl_offload_identify_card_disk(const struct sl_os *os, const char *path,
 
 /* Walks the card once to compute its identity, detect the camera and find its checksum manifests.
  * Then reports a summary to the user. */
-static sl_rc scan_and_identify_card(struct offload *o, struct sl_err *err)
+static sl_rc survey_card(struct offload *o, struct sl_err *err)
 {
     SL_AUTO_FREE(camera_scan) *camera_scan = NULL;
     const struct sl_card_totals *t = &o->identity.totals;
@@ -492,7 +491,7 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
 {
     bool resuming = false;
 
-    SL_TRY(scan_and_identify_card(o, err));
+    SL_TRY(survey_card(o, err));
     SL_TRY(sl_offload_choose_keepers(o, err));
     if (o->args->unplug != NULL) {
         SL_TRY(sl_unplug_new(o, err));
@@ -502,10 +501,10 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
     sl_offload_save_card_id_for_clearing(o);
     SL_TRY(sl_pace_new(o, err));
     SL_TRY(sl_offload_reader_init(o, err));
-    SL_TRY(sl_offload_resume_or_begin_roll(o, &resuming, err));
+    SL_TRY(sl_offload_open_roll(o, &resuming, err));
     SL_TRY(sl_offload_find_reusable_files(o, err));
     sl_offload_set_progress_on_resume(o);
-    SL_TRY(sl_offload_check_keepers_and_space(o, err));
+    SL_TRY(sl_offload_precheck_keepers(o, err));
     SL_TRY(sl_unplug_fail_if_keeper_gone(o, err));
     sl_unplug_warn_if_home_on_keeper_disk(o);
     sl_offload_warn_of_memory_use(o);
@@ -518,16 +517,16 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
         SL_TRY(alloc_pack_buffers(o, err));
         SL_TRY(compute_manifest_capacity(o, err));
         o->reader.next_part = o->state.next_part;
-        SL_TRY(open_session_and_copy_card(o, resuming, err));
+        SL_TRY(copy_card(o, resuming, err));
     } else { /* The roll is already complete, so this session only records the verdict. */
         o->verdict_only = true;
         SL_TRY(sl_offload_write_session_start(o, true, err));
     }
-    SL_TRY(sl_offload_await_entries_sent_or_spooled(o, err));
+    SL_TRY(sl_offload_await_entries_stored(o, err));
     sl_offload_commit_packing_list(o);
-    SL_TRY(finish_and_record_verdict(o, err));
+    SL_TRY(finish_offload(o, err));
     if (o->args->proxy_run != NULL) {
-        sl_offload_prioritize_proxies_and_end_run(o);
+        sl_offload_end_proxy_run(o);
         return SL_OK;
     }
     record_verified_keepers(o);
@@ -592,17 +591,17 @@ static void free_offload(struct offload *o)
 static sl_rc scan_card_for_dry_run_verdict(struct offload *o, struct sl_verdict *v,
                                            struct sl_err *err)
 {
-    SL_TRY(scan_and_identify_card(o, err));
+    SL_TRY(survey_card(o, err));
     SL_TRY(sl_offload_choose_keepers(o, err));
-    SL_TRY(sl_offload_check_keepers_and_space(o, err));
+    SL_TRY(sl_offload_precheck_keepers(o, err));
     sl_offload_warn_of_memory_use(o);
     fill_verdict_totals(o, v);
     sl_offload_make_dry_run_verdict(o, sl_offload_bytes_per_keeper(o), v);
     return SL_OK;
 }
 
-static sl_rc set_up_and_run_offload(const struct sl_offload_args *args, struct sl_verdict *verdict,
-                                    struct sl_err *err)
+static sl_rc run_offload(const struct sl_offload_args *args, struct sl_verdict *verdict,
+                         struct sl_err *err)
 {
     struct offload *o = calloc(1, sizeof *o);
 
@@ -654,7 +653,7 @@ sl_rc sl_offload_run(const struct sl_offload_args *args, struct sl_verdict *verd
     *verdict = (struct sl_verdict){ 0 };
     SL_TRY(sl_counterfeit_leave_out_disks(&run, err));
     if ((args->unplug == NULL && !args->os->cannot_bypass_cache) || args->dry_run)
-        return set_up_and_run_offload(&run, verdict, err);
+        return run_offload(&run, verdict, err);
     /* PAGE-6: nothing is reused, because the packs of earlier rolls have no recorded checksums to
      * compare the disks with. */
     run.send_all = true;
@@ -663,5 +662,5 @@ sl_rc sl_offload_run(const struct sl_offload_args *args, struct sl_verdict *verd
      * (SAFE-26). */
     if (args->unplug != NULL)
         SL_TRY(sl_unplug_ask_to_connect_keepers(&run, err));
-    return set_up_and_run_offload(&run, verdict, err);
+    return run_offload(&run, verdict, err);
 }

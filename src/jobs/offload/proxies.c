@@ -29,7 +29,7 @@ struct saved_progress {
     struct sl_offload_roll_chain chain;
 };
 
-static uint64_t hash_clip_path_and_size(const struct sl_proxy_pair *clip)
+static uint64_t hash_clip_identity(const struct sl_proxy_pair *clip)
 {
     const struct sl_view both[] = { sl_view_of(clip->path),
                                     { (const uint8_t *)&clip->bytes, sizeof clip->bytes } };
@@ -53,7 +53,7 @@ static sl_rc write_progress_file(struct sl_proxy_roll *proxies, struct sl_err *e
     progress.chain = proxies->chain;
     SL_TRY(sl_buf_put(&text, (struct sl_view){ (const uint8_t *)&progress, sizeof progress }, err));
     for (size_t i = 0; i < proxies->clips.count; i++) {
-        const uint64_t hash = hash_clip_path_and_size(&proxies->clips.at[i]);
+        const uint64_t hash = hash_clip_identity(&proxies->clips.at[i]);
         if (proxies->is_stored[i])
             SL_TRY(sl_buf_put(&text, (struct sl_view){ (const uint8_t *)&hash, sizeof hash }, err));
     }
@@ -101,7 +101,7 @@ static void load_progress_file(struct sl_proxy_roll *proxies)
     proxies->ended = progress.ended != 0;
     /* The saved hashes are in the same order as the clips. */
     for (size_t i = 0, at = sizeof progress; i < proxies->clips.count; i++) {
-        const uint64_t hash = hash_clip_path_and_size(&proxies->clips.at[i]);
+        const uint64_t hash = hash_clip_identity(&proxies->clips.at[i]);
         proxies->is_stored[i] =
             at + sizeof hash <= text.len && memcmp(text.at + at, &hash, sizeof hash) == 0;
         at += proxies->is_stored[i] ? sizeof hash : 0;
@@ -160,7 +160,7 @@ static sl_rc scan_card_for_clips(struct sl_proxy_roll *proxies, const struct sl_
                                                                        : sl_fail_memory(err);
 }
 
-static void count_found_and_missing_proxies(struct sl_proxy_roll *proxies)
+static void tally_proxies(struct sl_proxy_roll *proxies)
 {
     for (size_t i = 0; i < proxies->clips.count; i++) {
         const struct sl_proxy_pair *clip = &proxies->clips.at[i];
@@ -273,7 +273,7 @@ sl_rc sl_proxy_roll_new_if_needed(const struct sl_offload_args *args, bool gener
         return SL_OK;
     if (name_rc == SL_OK && !args->dry_run)
         load_progress_file(proxies);
-    count_found_and_missing_proxies(proxies);
+    tally_proxies(proxies);
     /* An interrupted run may have left the proxy roll unfinished. */
     bool unfinished = proxies->chain.next_part > 0 && !proxies->ended;
     if (proxies->camera_proxies == 0 && !unfinished && (!generate || proxies->clips.count == 0))

@@ -78,7 +78,7 @@ static void save_roll_state_for_next_run(const struct offload *o, struct sl_offl
     memcpy(ret->last_part, s->last_part, sizeof ret->last_part);
 }
 
-void sl_offload_prioritize_proxies_and_end_run(struct offload *o)
+void sl_offload_end_proxy_run(struct offload *o)
 {
     const struct spooled_object *spooled = (const struct spooled_object *)o->spooled.at;
     struct timespec now = { 0 };

@@ -141,7 +141,7 @@ static sl_rc store_proxy_batch(struct generator *gen, bool more_follow, struct s
     return rc;
 }
 
-static bool is_proxy_batch_full_or_old(const struct generator *gen)
+static bool is_proxy_batch_due(const struct generator *gen)
 {
     const struct sl_os *os = gen->proxies->args.os;
 
@@ -195,7 +195,7 @@ static sl_rc generate_proxy(struct generator *gen, size_t clip_index, struct sl_
 /* ---- generating all missing proxies ---- */
 
 /* Returns early, with SL_OK, if the user stops the run or the card is removed. */
-static sl_rc generate_and_store_proxies(struct generator *gen, struct sl_err *err)
+static sl_rc add_generated_proxies(struct generator *gen, struct sl_err *err)
 {
     struct sl_proxy_roll *proxies = gen->proxies;
 
@@ -215,7 +215,7 @@ static sl_rc generate_and_store_proxies(struct generator *gen, struct sl_err *er
         if (rc != SL_OK)
             report_failed_clip(gen, gen->current, &cause);
         gen->done_bytes += gen->current->bytes;
-        if (is_proxy_batch_full_or_old(gen))
+        if (is_proxy_batch_due(gen))
             SL_TRY(store_proxy_batch(gen, true, err));
     }
     return SL_OK;
@@ -263,7 +263,7 @@ void sl_proxy_roll_generate_missing(struct sl_proxy_roll *proxies)
                         _("%s has been read. Proxy clips to generate: %zu. Leave the card in the "
                           "reader, or press Ctrl-C"),
                         proxies->card_roll, proxies->missing);
-    sl_rc rc = sandbox_problem != NULL ? SL_OK : generate_and_store_proxies(&gen, &cause);
+    sl_rc rc = sandbox_problem != NULL ? SL_OK : add_generated_proxies(&gen, &cause);
     if (rc == SL_OK)
         rc = store_proxy_batch(&gen, false, &cause);
     discard_proxy_batch(&gen);

@@ -61,7 +61,7 @@ sl_rc sl_offload_record_skipped_item(struct offload *o, struct sl_err *err)
     return SL_OK;
 }
 
-void sl_offload_count_file_or_folder(struct reader *r)
+void sl_offload_count_item(struct reader *r)
 {
     r->items++;
     if (r->generated_item != NULL || sl_card_type_is_skipped(r->item->type))
@@ -138,14 +138,14 @@ static sl_rc record_finished_file(struct offload *o, struct sl_err *err)
     struct sl_content_digest d;
 
     SL_TRY(finish_manifest_line(o, &d, err));
-    SL_TRY(sl_offload_verify_and_count_reused_file(o, &d, err));
-    SL_TRY(sl_offload_mhl_check_and_add_file(o, &d, err));
+    SL_TRY(sl_offload_finish_reused_file(o, &d, err));
+    SL_TRY(sl_offload_mhl_visit_file(o, &d, err));
     SL_TRY(sl_reports_add_item(o, &d, err));
     sl_offload_add_current_item_to_digest(o, &d);
     sl_first_read_free(r->first_read);
     r->first_read = NULL;
     r->in_file = false;
-    sl_offload_count_file_or_folder(r);
+    sl_offload_count_item(r);
     return SL_OK;
 }
 
@@ -165,7 +165,7 @@ static sl_rc open_next_card_file(struct offload *o, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_offload_next_file_or_folder(struct offload *o, bool *more, struct sl_err *err)
+sl_rc sl_offload_next_item(struct offload *o, bool *more, struct sl_err *err)
 {
     static const uint8_t none[SL_SHA256_BYTES];
     struct reader *r = &o->reader;
@@ -197,19 +197,19 @@ static sl_rc begin_next_card_item(struct offload *o, struct sl_err *err)
     struct reader *r = &o->reader;
     bool more = false;
 
-    SL_TRY(sl_offload_next_file_or_folder(o, &more, err));
+    SL_TRY(sl_offload_next_item(o, &more, err));
     r->all_done = !more;
     if (!more)
         return SL_OK;
     if (r->item->type == SL_CARD_FILE)
         return open_next_card_file(o, err);
     sl_offload_add_current_item_to_digest(o, NULL);
-    sl_offload_count_file_or_folder(r);
+    sl_offload_count_item(r);
     if (sl_card_type_is_skipped(r->item->type))
         return sl_offload_record_skipped_item(o, err);
     if (r->item->listing_failed)
         SL_TRY(sl_unreadable_add_current_item(o, SL_UNREADABLE_FOLDER, err));
-    SL_TRY(sl_offload_mhl_check_and_add_folder(o, err));
+    SL_TRY(sl_offload_mhl_visit_folder(o, err));
     SL_TRY(sl_reports_add_item(o, NULL, err));
     if (sl_offload_folder_already_in_roll(o))
         return SL_OK;
@@ -286,7 +286,7 @@ static sl_rc check_file_unchanged(struct offload *o, struct sl_err *err)
 
 /* ---- deciding when a part ends ---- */
 
-static bool part_at_time_or_pack_limit(const struct offload *o)
+static bool is_part_at_limit(const struct offload *o)
 {
     const struct reader *r = &o->reader;
     uint64_t ms = (o->os->monotonic_ns(o->os->self) - r->part_start_ns) / 1000000u;
@@ -313,7 +313,7 @@ bool sl_offload_should_end_part(const struct offload *o)
     const struct reader *r = &o->reader;
     bool reuses = r->part->journal_body.earlier_count > 0;
 
-    return ((reuses || r->part->pack_count > 0) && part_at_time_or_pack_limit(o)) ||
+    return ((reuses || r->part->pack_count > 0) && is_part_at_limit(o)) ||
            (reuses && r->buffer == NULL && manifest_exceeds_entry(r));
 }
 
@@ -362,7 +362,7 @@ static sl_rc read_card_one_step(struct offload *o, struct sl_pipeline *pipeline,
         return record_finished_file(o, err);
     }
     if (r->reused_file != NULL) {
-        SL_TRY(sl_offload_hash_and_refer_to_reused_piece(o, submitted, err));
+        SL_TRY(sl_offload_add_reused_piece(o, submitted, err));
         return *submitted ? start_next_part(o, pipeline, err) : SL_OK;
     }
     if (r->buffer == NULL)
@@ -371,7 +371,7 @@ static sl_rc read_card_one_step(struct offload *o, struct sl_pipeline *pipeline,
         return read_piece_into_pack(o, err);
     *submitted = true;
     if (!sl_generated_forbids_part_end(o) &&
-        (part_at_time_or_pack_limit(o) || is_manifest_full(r) || manifest_exceeds_entry(r)))
+        (is_part_at_limit(o) || is_manifest_full(r) || manifest_exceeds_entry(r)))
         return start_next_part(o, pipeline, err);
     return sl_offload_push_pack_to_pipeline(o, pipeline, err);
 }
@@ -387,7 +387,7 @@ sl_rc sl_offload_read_card_stage(void *ctx, void *item, struct sl_pipeline *pipe
         struct sl_err cause = { 0 };
         SL_TRY(sl_reporter_check_cancelled(o->args->reporter, err));
         if (read_card_one_step(o, pipeline, &submitted, &cause) != SL_OK)
-            SL_TRY(sl_unreadable_skip_file_or_fail(o, &cause, err));
+            SL_TRY(sl_unreadable_try_skip_file(o, &cause, err));
     }
     /* Leave no file names or footage on the stack, because this thread may now wait for a
      * keeper. */

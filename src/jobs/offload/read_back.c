@@ -76,7 +76,7 @@ static struct checksum make_session_mark(const struct sl_name_key *name_key, enu
  * the next run then reads the whole roll from it. */
 bool sl_unplug_records_checksums(const struct offload *o)
 {
-    return sl_unplug_is_guided_or_required(o) || o->args->needs_unplugging || o->resumes_unverified;
+    return sl_unplug_applies(o) || o->args->needs_unplugging || o->resumes_unverified;
 }
 
 static sl_rc queue_checksum_for_ledger(struct offload *o, const struct checksum *c,
@@ -203,8 +203,7 @@ static bool reopen_keeper(struct keeper_reader *r)
            r->keeper->duplicate_path[0] == '\0';
 }
 
-static enum sl_copy_state read_object_and_match_checksum(struct keeper_reader *r,
-                                                         const struct object_ref *object)
+static enum sl_copy_state read_back_object(struct keeper_reader *r, const struct object_ref *object)
 {
     const struct sl_view bytes = { r->buffer, sl_object_bytes(object->kind) };
     enum sl_copy_state state = SL_COPY_MISSING;
@@ -247,9 +246,9 @@ static enum sl_copy_state verify_object_retry_if_missing(struct keeper_reader *r
 {
     if (sl_reporter_check_cancelled(r->o->args->reporter, NULL) != SL_OK)
         return SL_COPY_UNREACHABLE;
-    enum sl_copy_state state = read_object_and_match_checksum(r, object);
+    enum sl_copy_state state = read_back_object(r, object);
     if (state == SL_COPY_MISSING)
-        state = reopen_keeper(r) ? read_object_and_match_checksum(r, object) : SL_COPY_UNREACHABLE;
+        state = reopen_keeper(r) ? read_back_object(r, object) : SL_COPY_UNREACHABLE;
     /* An ordinary offload verifies a spooled object when it sends it. */
     if (state == SL_COPY_MISSING && r->o->unplug == NULL && is_object_in_spool(r->o, object))
         state = SL_COPY_VERIFIED;
@@ -303,12 +302,12 @@ struct read_back_job {
 };
 
 /* Task 0 is the card, which takes longest. */
-static void read_back_card_or_keeper(void *ctx, size_t task)
+static void run_read_back_task(void *ctx, size_t task)
 {
     struct read_back_job *job = ctx;
 
     if (task == 0 && job->card)
-        sl_unplug_reread_and_verify_card(job->o);
+        sl_unplug_verify_card(job->o);
     else if (task > 0 && (job->slots >> (task - 1) & 1) != 0)
         job->results[task - 1] = verify_roll_at_keeper(job->o, task - 1);
 }
@@ -325,10 +324,10 @@ static void read_back_in_parallel(struct read_back_job *job)
                              (job->card ? o->identity.totals.bytes : 0);
     sl_offload_expect_card_read_back(o, job->card);
     sl_unplug_report_progress(o, 0);
-    sl_threads_parallel_for(o->slot_count + 1, readers, read_back_card_or_keeper, job);
+    sl_threads_parallel_for(o->slot_count + 1, readers, run_read_back_task, job);
 }
 
-void sl_unplug_read_back_card_and_keepers(struct offload *o, uint32_t slots)
+void sl_unplug_read_back(struct offload *o, uint32_t slots)
 {
     struct read_back_job job = { .o = o, .card = o->unplug->card == CARD_PULLED, .slots = slots };
 

@@ -187,7 +187,7 @@ static sl_rc compare_card_with_roll(struct offload *o, struct sl_card *card,
           "offload again"));
 }
 
-void sl_unplug_reread_and_verify_card(struct offload *o)
+void sl_unplug_verify_card(struct offload *o)
 {
     struct unplug *u = o->unplug;
     SL_AUTO_FREE(card) *card = NULL;

@@ -29,7 +29,7 @@ sl_rc sl_reports_create_thumbnail_extractor(struct offload *o, struct sl_err *er
                : sl_thumbnails_new(args, o->card, &o->reports.thumbnails, err);
 }
 
-void sl_reports_note_clip_or_name_clash(struct offload *o, const struct sl_card_item *item)
+void sl_reports_note_item(struct offload *o, const struct sl_card_item *item)
 {
     const size_t len = strlen(FOLDER);
 
@@ -159,8 +159,8 @@ struct item_record {
     uint8_t c4[SL_HASH_BYTES_MAX];
 };
 
-static sl_rc add_file_or_folder_to_report(struct offload *o, const struct item_record *record,
-                                          const char *path, struct sl_err *err)
+static sl_rc add_item_to_report(struct offload *o, const struct item_record *record,
+                                const char *path, struct sl_err *err)
 {
     char sha256[2 * SL_SHA256_BYTES + 1] = { 0 }, xxh128[SL_MHL_DIGEST_TEXT_SIZE],
                                       c4[SL_MHL_DIGEST_TEXT_SIZE];
@@ -211,7 +211,7 @@ sl_rc sl_reports_add_item(struct offload *o, const struct sl_content_digest *d, 
         return sl_scratch_append(r->deferred_items, sl_card_item_path(item), err);
     }
     locale_t old_locale = sl_message_pause_translation();
-    sl_rc rc = add_file_or_folder_to_report(o, &record, item->path, err);
+    sl_rc rc = add_item_to_report(o, &record, item->path, err);
     sl_message_resume_translation(old_locale);
     return rc;
 }
@@ -230,7 +230,7 @@ static sl_rc add_deferred_items_to_report(struct offload *o, struct sl_view byte
             break;
         memcpy(path, bytes.at + *used + sizeof record, record.path_bytes);
         path[record.path_bytes] = '\0';
-        SL_TRY(add_file_or_folder_to_report(o, &record, path, err));
+        SL_TRY(add_item_to_report(o, &record, path, err));
     }
     return SL_OK;
 }

@@ -32,7 +32,7 @@ struct reports {
 
 /* Call these for the walk that precedes the read. */
 sl_rc sl_reports_create_thumbnail_extractor(struct offload *o, struct sl_err *err);
-void sl_reports_note_clip_or_name_clash(struct offload *o, const struct sl_card_item *item);
+void sl_reports_note_item(struct offload *o, const struct sl_card_item *item);
 void sl_reports_set_camera(struct offload *o, const struct sl_camera_scan *camera_scan);
 /* Call this when reading starts at the card's first item. For a roll that is already complete, the
  * report is generated again only if a local copy is wanted. */

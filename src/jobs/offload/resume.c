@@ -77,20 +77,20 @@ static sl_rc rehash_item_for_resume(struct offload *o, struct sl_err *err)
     if (is_file) {
         struct sl_err cause = { 0 };
         if (rehash_current_file(o, r->item->stamp.size, &cause) != SL_OK)
-            return sl_unreadable_skip_file_or_fail(o, &cause, err);
+            return sl_unreadable_try_skip_file(o, &cause, err);
         sl_content_hash_digest(r->hash, &d);
-        SL_TRY(sl_offload_mhl_check_and_add_file(o, &d, err));
+        SL_TRY(sl_offload_mhl_visit_file(o, &d, err));
         SL_TRY(sl_reports_add_item(o, &d, err));
     } else if (sl_card_type_is_skipped(r->item->type)) {
         SL_TRY(sl_offload_record_skipped_item(o, err));
     } else {
         if (r->item->listing_failed)
             SL_TRY(sl_unreadable_add_current_item(o, SL_UNREADABLE_FOLDER, err));
-        SL_TRY(sl_offload_mhl_check_and_add_folder(o, err));
+        SL_TRY(sl_offload_mhl_visit_folder(o, err));
         SL_TRY(sl_reports_add_item(o, NULL, err));
     }
     sl_offload_add_current_item_to_digest(o, &d);
-    sl_offload_count_file_or_folder(r);
+    sl_offload_count_item(r);
     return SL_OK;
 }
 
@@ -120,7 +120,7 @@ static sl_rc compare_card_with_complete_roll(struct offload *o, bool *matches, s
     bool more = true;
 
     while (more) {
-        SL_TRY(sl_offload_next_file_or_folder(o, &more, err));
+        SL_TRY(sl_offload_next_item(o, &more, err));
         if (more)
             SL_TRY(rehash_item_for_resume(o, err));
     }
@@ -129,8 +129,8 @@ static sl_rc compare_card_with_complete_roll(struct offload *o, bool *matches, s
 }
 
 /* Sets *parser_changed if the card is the same, but only one of the runs had the XML parser. */
-static sl_rc reread_and_compare_sent_parts(struct offload *o, bool *matches, bool *parser_changed,
-                                           struct sl_err *err)
+static sl_rc compare_card_with_sent_parts(struct offload *o, bool *matches, bool *parser_changed,
+                                          struct sl_err *err)
 {
     struct reader *r = &o->reader;
     struct sl_content_digest partial = { 0 };
@@ -145,13 +145,13 @@ static sl_rc reread_and_compare_sent_parts(struct offload *o, bool *matches, boo
     if (r->compare_only)
         return compare_card_with_complete_roll(o, matches, err);
     while (r->items < o->state.items) {
-        SL_TRY(sl_offload_next_file_or_folder(o, &more, err));
+        SL_TRY(sl_offload_next_item(o, &more, err));
         if (!more)
             return SL_OK;
         SL_TRY(rehash_item_for_resume(o, err));
     }
     if (o->state.offset > 0) {
-        SL_TRY(sl_offload_next_file_or_folder(o, &more, err));
+        SL_TRY(sl_offload_next_item(o, &more, err));
         if (!more || r->item->type != SL_CARD_FILE || r->item->stamp.size < o->state.offset ||
             (r->generated_item != NULL && r->generated_item->varies))
             return SL_OK;
@@ -159,7 +159,7 @@ static sl_rc reread_and_compare_sent_parts(struct offload *o, bool *matches, boo
         /* The part of this file that was already sent cannot be compared, so *matches stays
          * false. */
         if (resume_split_file(o, &partial, &cause) != SL_OK)
-            return sl_unreadable_skip_file_or_fail(o, &cause, err);
+            return sl_unreadable_try_skip_file(o, &cause, err);
     }
     sl_offload_get_resume_digest(r->digest, o->state.offset, partial.sha256, digest);
     digest[0] ^= r->items > 0 && sl_offload_mhl_write_was_skipped(o);
@@ -230,7 +230,7 @@ static sl_rc begin_new_roll(struct offload *o, struct sl_err *err)
     return sl_reports_begin(o, err);
 }
 
-static sl_rc warn_and_reset_card_reader(struct offload *o, const char *reason, struct sl_err *err)
+static sl_rc restart_card_reader(struct offload *o, const char *reason, struct sl_err *err)
 {
     sl_reporter_warn(o->args->reporter, SL_TAG("backup-restarted"), "%s", reason);
     sl_offload_reader_clear(o);
@@ -270,26 +270,26 @@ static sl_rc try_to_resume(struct offload *o, const struct saved_run *saved, boo
     bool can_resume = false, parser_changed = false;
 
     if (o->choice.leaves_set)
-        return warn_and_reset_card_reader(
+        return restart_card_reader(
             o,
             _("the set of disks on which this roll was begun is full or not plugged in: the "
               "offload starts again from the beginning"),
             err);
     if (sl_state_session_count(&o->state) >= SL_STATE_SESSIONS_MAX)
-        return warn_and_reset_card_reader(
+        return restart_card_reader(
             o,
             _("this offload was interrupted too often to track what the keepers "
               "received: it starts again from the beginning"),
             err);
     if (o->unplug != NULL && sl_unplug_are_checksums_missing(o))
-        return warn_and_reset_card_reader(
+        return restart_card_reader(
             o,
             _("an earlier run without --unplug sent data that cannot be read back "
               "now: the offload starts again from the beginning"),
             err);
     SL_TRY(sl_offload_list_card_as_in_saved_run(o, saved, &can_resume, err));
     if (!can_resume)
-        return warn_and_reset_card_reader(
+        return restart_card_reader(
             o,
             _("an operating system changed its own files on the card while the "
               "roll was unfinished: the offload starts again from the beginning"),
@@ -297,27 +297,26 @@ static sl_rc try_to_resume(struct offload *o, const struct saved_run *saved, boo
     SL_TRY(sl_offload_check_earlier_uploads(o, err));
     sl_unplug_verify_copies_of_guided_runs(o);
     if (reachable_keeper_lacks_data(o))
-        return warn_and_reset_card_reader(
+        return restart_card_reader(
             o,
             _("a keeper is missing data from an earlier run: the offload starts "
               "again from the beginning"),
             err);
     SL_TRY(sl_second_read_new(o->card, &o->second_reads[CHECK_WORKERS], err));
-    SL_TRY(reread_and_compare_sent_parts(o, resuming, &parser_changed, err));
+    SL_TRY(compare_card_with_sent_parts(o, resuming, &parser_changed, err));
     sl_second_read_wipe(o->second_reads[CHECK_WORKERS]);
     if (parser_changed)
-        return warn_and_reset_card_reader(
+        return restart_card_reader(
             o,
             _("this run or an earlier one could not read the card's checksum "
               "manifest (MHL): the offload starts again from the beginning"),
             err);
     if (!*resuming) {
         sl_offload_mark_misread_if_certain(o);
-        return warn_and_reset_card_reader(
-            o,
-            _("the card differs from the data that an earlier run sent: the "
-              "offload starts again from the beginning"),
-            err);
+        return restart_card_reader(o,
+                                   _("the card differs from the data that an earlier run sent: the "
+                                     "offload starts again from the beginning"),
+                                   err);
     }
     /* Use a new roll id: if this key folder was restored from a backup, another copy of it may
      * already have continued the old roll. */
@@ -330,12 +329,12 @@ static sl_rc try_to_resume(struct offload *o, const struct saved_run *saved, boo
     return SL_OK;
 }
 
-sl_rc sl_offload_resume_or_begin_roll(struct offload *o, bool *resuming, struct sl_err *err)
+sl_rc sl_offload_open_roll(struct offload *o, bool *resuming, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) bytes = { 0 };
     struct saved_run saved = { .found = SL_STATE_NONE, .bytes = &bytes };
 
-    SL_TRY(sl_offload_lock_and_load_resume_state(o, &saved, err));
+    SL_TRY(sl_offload_acquire_resume_state(o, &saved, err));
     *resuming = false;
     if (saved.found == SL_STATE_RESUMABLE) {
         sl_rc rc = sl_offload_load_spooled_list(o, err);
@@ -345,7 +344,7 @@ sl_rc sl_offload_resume_or_begin_roll(struct offload *o, bool *resuming, struct 
             SL_TRY(rc);
     }
     if (saved.found == SL_STATE_DAMAGED)
-        SL_TRY(warn_and_reset_card_reader(
+        SL_TRY(restart_card_reader(
             o,
             _("the state saved by an earlier run is damaged: the offload starts "
               "again from the beginning"),

@@ -94,8 +94,7 @@ void sl_offload_find_interrupted_roll_name(const struct sl_offload_args *args,
     sl_wipe(&identity, sizeof identity);
 }
 
-sl_rc sl_offload_lock_and_load_resume_state(struct offload *o, struct saved_run *ret,
-                                            struct sl_err *err)
+sl_rc sl_offload_acquire_resume_state(struct offload *o, struct saved_run *ret, struct sl_err *err)
 {
     SL_TRY(open_resume_state(o, o->identity.card, ret, err));
     if (ret->found == SL_STATE_NONE)
@@ -119,8 +118,8 @@ bool sl_offload_peek_resume_state(const struct offload *o, struct sl_roll_state 
     return rc == SL_OK && saved.found == SL_STATE_RESUMABLE;
 }
 
-static sl_rc adjust_listing_and_rehash(struct offload *o, int64_t time_shift_s,
-                                       bool without_os_files, struct sl_err *err)
+static sl_rc adjust_listing(struct offload *o, int64_t time_shift_s, bool without_os_files,
+                            struct sl_err *err)
 {
     sl_card_set_listing_options(o->card, time_shift_s, without_os_files);
     o->listing_adjusted = time_shift_s != 0 || without_os_files;
@@ -149,12 +148,12 @@ sl_rc sl_offload_list_card_as_in_saved_run(struct offload *o, const struct saved
     }
     o->os_files_changed |= omit_os_files;
     return *can_resume && (time_shift_s != 0 || omit_os_files)
-               ? adjust_listing_and_rehash(o, time_shift_s, omit_os_files, err)
+               ? adjust_listing(o, time_shift_s, omit_os_files, err)
                : SL_OK;
 }
 
 sl_rc sl_offload_reset_card_listing(struct offload *o, struct sl_err *err)
 {
     o->os_files_changed = false;
-    return o->listing_adjusted ? adjust_listing_and_rehash(o, 0, false, err) : SL_OK;
+    return o->listing_adjusted ? adjust_listing(o, 0, false, err) : SL_OK;
 }

@@ -318,7 +318,7 @@ static bool any_keeper_needs_recheck(const struct offload *o)
 
 static bool needs_more_copies(struct offload *o)
 {
-    sl_offload_recount_spool_and_copies(o);
+    sl_offload_recount_copies(o);
     return sl_offload_has_too_few_copies(o);
 }
 

@@ -77,7 +77,7 @@ sl_rc sl_offload_reverify_reused(struct offload *o, struct sl_err *err)
     return reverify_reused_packs(o, err);
 }
 
-static sl_rc reverify_and_find_reusable_files(struct offload *o, struct sl_err *err)
+static sl_rc prepare_reuse(struct offload *o, struct sl_err *err)
 {
     o->reader.reused_files = o->state.reused_files;
     o->reader.reused_bytes = o->state.reused_bytes;
@@ -98,7 +98,7 @@ static sl_rc reverify_and_find_reusable_files(struct offload *o, struct sl_err *
 
 sl_rc sl_offload_find_reusable_files(struct offload *o, struct sl_err *err)
 {
-    sl_rc rc = reverify_and_find_reusable_files(o, err);
+    sl_rc rc = prepare_reuse(o, err);
 
     if (o->args->journal != NULL) /* Free the journal, because the pack buffers need its memory. */
         sl_journal_free(SL_TAKE(*o->args->journal));
@@ -180,8 +180,7 @@ static bool try_add_reused_extent(struct offload *o, const struct sl_extent *x)
     return true;
 }
 
-sl_rc sl_offload_hash_and_refer_to_reused_piece(struct offload *o, bool *must_end_part,
-                                                struct sl_err *err)
+sl_rc sl_offload_add_reused_piece(struct offload *o, bool *must_end_part, struct sl_err *err)
 {
     struct reader *r = &o->reader;
     const struct sl_reuse_extent *source = seek_current_extent(o);
@@ -206,8 +205,8 @@ sl_rc sl_offload_hash_and_refer_to_reused_piece(struct offload *o, bool *must_en
     return SL_OK;
 }
 
-sl_rc sl_offload_verify_and_count_reused_file(struct offload *o, const struct sl_content_digest *d,
-                                              struct sl_err *err)
+sl_rc sl_offload_finish_reused_file(struct offload *o, const struct sl_content_digest *d,
+                                    struct sl_err *err)
 {
     struct reader *r = &o->reader;
     char shown[300];

@@ -65,7 +65,7 @@ static void shorten_deadline(struct sl_thumbnails *thumbs, uint64_t ns)
     sl_mutex_unlock(thumbs->mutex);
 }
 
-static bool is_cancelled_or_past_deadline(struct sl_thumbnails *thumbs)
+static bool should_stop(struct sl_thumbnails *thumbs)
 {
     sl_mutex_lock(thumbs->mutex);
     uint64_t deadline_ns = thumbs->deadline_ns;
@@ -78,7 +78,7 @@ static bool should_stop_clip(void *ctx)
 {
     const struct clip_timer *t = ctx;
 
-    return is_cancelled_or_past_deadline(t->thumbs) || now_ns(t->thumbs) >= t->deadline_ns;
+    return should_stop(t->thumbs) || now_ns(t->thumbs) >= t->deadline_ns;
 }
 
 /* ---- processing one clip ---- */
@@ -139,8 +139,8 @@ static enum sl_thumbnail_result extract_thumbnail(struct sl_thumbnails *thumbs,
     return thumb->info.has_video ? SL_THUMBNAIL_NO_PICTURE : SL_THUMBNAIL_BROKEN;
 }
 
-static enum sl_thumbnail_result open_clip_and_make_thumbnail(struct sl_thumbnails *thumbs,
-                                                             struct sl_thumbnail *thumb)
+static enum sl_thumbnail_result make_thumbnail(struct sl_thumbnails *thumbs,
+                                               struct sl_thumbnail *thumb)
 {
     const struct sl_os *os = thumbs->args->os;
     SL_AUTO_FD clip = { os, sl_card_open_path(thumbs->card, sl_view_of(thumb->path), O_NONBLOCK) };
@@ -166,14 +166,14 @@ static void extract_all_thumbnails(void *ctx, size_t)
 {
     struct sl_thumbnails *thumbs = ctx;
 
-    while (!is_cancelled_or_past_deadline(thumbs)) {
+    while (!should_stop(thumbs)) {
         sl_mutex_lock(thumbs->mutex);
         struct sl_thumbnail *thumb =
             thumbs->next < thumbs->clips.count ? &thumbs->results[thumbs->next++] : NULL;
         sl_mutex_unlock(thumbs->mutex);
         if (thumb == NULL)
             break;
-        thumb->result = open_clip_and_make_thumbnail(thumbs, thumb);
+        thumb->result = make_thumbnail(thumbs, thumb);
     }
     sl_wipe_stack_deep(); /* The stack may hold file names and pictures. */
 }
@@ -229,7 +229,7 @@ static uint64_t thumbnail_space_limit(const struct sl_thumbnails *thumbs)
                                                             : SL_SCRATCH_IN_MEMORY_BYTES / 2;
 }
 
-static sl_rc prepare_clip_list_and_storage(struct sl_thumbnails *thumbs, struct sl_err *err)
+static sl_rc prepare_extraction(struct sl_thumbnails *thumbs, struct sl_err *err)
 {
     SL_AUTO_FREE(proxy_scan) *scan = SL_TAKE(thumbs->scan);
 
@@ -245,7 +245,7 @@ static sl_rc prepare_clip_list_and_storage(struct sl_thumbnails *thumbs, struct 
 sl_rc sl_thumbnails_start(struct sl_thumbnails *thumbs, bool *has_clips, struct sl_err *err)
 {
     if (thumbs->scan != NULL) {
-        SL_TRY(prepare_clip_list_and_storage(thumbs, err));
+        SL_TRY(prepare_extraction(thumbs, err));
         thumbs->start_ns = now_ns(thumbs);
         /* If there is no worker thread, sl_thumbnails_finish_by_deadline() processes the clips. */
         if (thumbs->clips.count > 0 && !thumbs->args->one_thread)

@@ -16,7 +16,7 @@
 #include "offload/internal.h"
 #include "offload/proxies.h"
 
-bool sl_unplug_is_guided_or_required(const struct offload *o)
+bool sl_unplug_applies(const struct offload *o)
 {
     return o->unplug != NULL || o->os->cannot_bypass_cache;
 }

@@ -49,7 +49,7 @@ struct unplug {
 /* ---- unplug.c ---- */
 
 /* Returns true in a guided offload, and in one that only a guided offload can finish (SAFE-26). */
-bool sl_unplug_is_guided_or_required(const struct offload *o);
+bool sl_unplug_applies(const struct offload *o);
 /* Waits until k + 1 disks of one set are connected, and then asks for no disk that is elsewhere
  * (SHOOT-4). Servers and failing disks are added to args->without, if the user agrees. */
 sl_rc sl_unplug_ask_to_connect_keepers(struct sl_offload_args *args, struct sl_err *err);
@@ -78,7 +78,7 @@ void sl_unplug_set_keeper_facts(const struct unplug *u, size_t slot, struct sl_k
 
 /* Guides the user through all steps, and reads everything back. Closes the card. Fails only if the
  * run is cancelled: a step that is skipped is merely missing from the facts. */
-sl_rc sl_unplug_guide_and_read_back(struct offload *o, struct sl_err *err);
+sl_rc sl_unplug_run_steps(struct offload *o, struct sl_err *err);
 /* Verifies what `send` copied earlier to the disks that were unplugged now (SHOOT-2). The verdict
  * does not depend on it. */
 void sl_unplug_read_back_updates(const struct offload *o);
@@ -101,7 +101,7 @@ sl_rc sl_unplug_save_checksums_to_ledger(struct offload *o, struct sl_err *err);
 /* Returns true if an earlier run of this roll sent data without recording checksums. */
 bool sl_unplug_are_checksums_missing(const struct offload *o);
 /* Reads the card if it is CARD_PULLED, and the whole roll at each of `slots`, in parallel. */
-void sl_unplug_read_back_card_and_keepers(struct offload *o, uint32_t slots);
+void sl_unplug_read_back(struct offload *o, uint32_t slots);
 /* Call this when an ordinary offload resumes a guided one, which did not verify its shards. Reads
  * them now, and updates the state. Does nothing in any other case. */
 void sl_unplug_verify_copies_of_guided_runs(struct offload *o);
@@ -117,7 +117,7 @@ bool sl_unplug_card_is_back(const struct offload *o);
 /* Looks for the card on every connected drive. If it is found, `ret` gets its path. */
 bool sl_unplug_find_card(const struct offload *o, char ret[SL_PATH_MAX + 1]);
 /* Reads the whole card, and sets `card` unless it is pulled again or the run is cancelled. */
-void sl_unplug_reread_and_verify_card(struct offload *o);
+void sl_unplug_verify_card(struct offload *o);
 /* Reads a card again that cannot become safe, and so is not unplugged. This proves nothing, but a
  * misread becomes a reason in the verdict. The card must still be open. */
 void sl_unplug_reread_card_in_place(struct offload *o);

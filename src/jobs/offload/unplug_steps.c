@@ -217,7 +217,7 @@ static uint32_t slots_not_read_back(const struct offload *o)
 }
 
 /* If a disk is disconnected during the read-back, only that disk is read again. */
-static void read_back_card_and_disks(struct offload *o)
+static void guide_read_back(struct offload *o)
 {
     struct unplug *u = o->unplug;
 
@@ -227,7 +227,7 @@ static void read_back_card_and_disks(struct offload *o)
         ask_to_reconnect_disks(o, slots_not_read_back(o) &
                                       ~connected_slots(o, slots_not_read_back(o)));
         if (!u->gave_up)
-            sl_unplug_read_back_card_and_keepers(o, slots_not_read_back(o));
+            sl_unplug_read_back(o, slots_not_read_back(o));
         /* SAFE-4: check that the card is still present and unchanged, because reading the disks may
          * have taken hours longer. */
         if (u->card == CARD_SAME && !sl_unplug_card_is_back(o))
@@ -249,7 +249,7 @@ static void save_keeper_locations(struct offload *o)
     }
 }
 
-sl_rc sl_unplug_guide_and_read_back(struct offload *o, struct sl_err *err)
+sl_rc sl_unplug_run_steps(struct offload *o, struct sl_err *err)
 {
     struct unplug *u = o->unplug;
 
@@ -265,7 +265,7 @@ sl_rc sl_unplug_guide_and_read_back(struct offload *o, struct sl_err *err)
         guide_card_removal(o);
     if (u->card == CARD_PULLED) {
         guide_disk_removals(o);
-        read_back_card_and_disks(o);
+        guide_read_back(o);
     }
     /* Record which keepers lost data, so that the next run sends the card again. */
     for (size_t i = 0; i < o->slot_count; i++)

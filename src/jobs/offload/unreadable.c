@@ -40,9 +40,9 @@ static struct unreadable_item *find_item_by_path(const struct unreadable_list *l
 }
 
 /* The offload's mutex must be held. Sets *is_new if the path was not in the list. */
-static sl_rc add_or_update_unreadable_path(struct unreadable_list *list, struct sl_view path,
-                                           const struct unreadable_item *record, bool *is_new,
-                                           struct sl_err *err)
+static sl_rc put_unreadable_path(struct unreadable_list *list, struct sl_view path,
+                                 const struct unreadable_item *record, bool *is_new,
+                                 struct sl_err *err)
 {
     struct unreadable_item *existing = find_item_by_path(list, path);
     void *at = list->at;
@@ -100,14 +100,14 @@ static void describe_unreadable_item(enum sl_unreadable_kind kind, struct sl_vie
             shown);
 }
 
-static sl_rc record_unreadable_and_warn(struct offload *o, struct sl_view path,
-                                        const struct unreadable_item *record, struct sl_err *err)
+static sl_rc note_unreadable(struct offload *o, struct sl_view path,
+                             const struct unreadable_item *record, struct sl_err *err)
 {
     struct sl_err message = { 0 };
     bool is_new = false;
 
     sl_mutex_lock(o->mutex);
-    sl_rc rc = add_or_update_unreadable_path(&o->unreadable, path, record, &is_new, err);
+    sl_rc rc = put_unreadable_path(&o->unreadable, path, record, &is_new, err);
     sl_mutex_unlock(o->mutex);
     describe_unreadable_item(record->kind, path, &message);
     if (is_new)
@@ -123,7 +123,7 @@ sl_rc sl_unreadable_add_current_item(struct offload *o, enum sl_unreadable_kind 
                                             .stamp = item->stamp,
                                             .mode = item->mode };
 
-    return record_unreadable_and_warn(o, sl_card_item_path(item), &record, err);
+    return note_unreadable(o, sl_card_item_path(item), &record, err);
 }
 
 void sl_unreadable_mark_recovered(struct offload *o, size_t number)
@@ -145,8 +145,7 @@ static bool is_bad_sector_on_present_card(struct offload *o, const struct sl_err
 
 /* The skipped file gets no line in this part's manifest. Any of its data that is already in packs
  * belongs to no file, and check.c does not compare it. */
-sl_rc sl_unreadable_skip_file_or_fail(struct offload *o, const struct sl_err *cause,
-                                      struct sl_err *err)
+sl_rc sl_unreadable_try_skip_file(struct offload *o, const struct sl_err *cause, struct sl_err *err)
 {
     struct reader *r = &o->reader;
 
@@ -162,18 +161,17 @@ sl_rc sl_unreadable_skip_file_or_fail(struct offload *o, const struct sl_err *ca
     r->item->type = SL_CARD_UNREADABLE;
     SL_TRY(sl_offload_mhl_note_if_unreadable(o, err));
     sl_offload_add_current_item_to_digest(o, NULL);
-    sl_offload_count_file_or_folder(r);
+    sl_offload_count_item(r);
     return SL_OK;
 }
 
-sl_rc sl_unreadable_add_bad_reread_or_fail(struct offload *o, struct sl_view path,
-                                           const struct sl_err *cause, struct sl_err *err)
+sl_rc sl_unreadable_try_skip_reread(struct offload *o, struct sl_view path,
+                                    const struct sl_err *cause, struct sl_err *err)
 {
     const struct unreadable_item record = { .kind = SL_UNREADABLE_SECOND_READ };
 
-    return is_bad_sector_on_present_card(o, cause)
-               ? record_unreadable_and_warn(o, path, &record, err)
-               : copy_error(cause, err);
+    return is_bad_sector_on_present_card(o, cause) ? note_unreadable(o, path, &record, err)
+                                                   : copy_error(cause, err);
 }
 
 bool sl_unreadable_has_path(struct offload *o, struct sl_view path)

@@ -62,11 +62,11 @@ sl_rc sl_unreadable_add_current_item(struct offload *o, enum sl_unreadable_kind 
 void sl_unreadable_mark_recovered(struct offload *o, size_t number);
 /* Handles the failure *cause to read the current file. Returns SL_OK if the file is skipped and the
  * reader can continue; otherwise returns that failure, in *err. */
-sl_rc sl_unreadable_skip_file_or_fail(struct offload *o, const struct sl_err *cause,
-                                      struct sl_err *err);
-/* Like sl_unreadable_skip_file_or_fail(), for a failed second read of `path`. */
-sl_rc sl_unreadable_add_bad_reread_or_fail(struct offload *o, struct sl_view path,
-                                           const struct sl_err *cause, struct sl_err *err);
+sl_rc sl_unreadable_try_skip_file(struct offload *o, const struct sl_err *cause,
+                                  struct sl_err *err);
+/* Like sl_unreadable_try_skip_file(), for a failed second read of `path`. */
+sl_rc sl_unreadable_try_skip_reread(struct offload *o, struct sl_view path,
+                                    const struct sl_err *cause, struct sl_err *err);
 /* Returns whether the first or second read of this file is known to have failed. */
 bool sl_unreadable_has_path(struct offload *o, struct sl_view path);
 size_t sl_unreadable_count(const struct offload *o); /* items recorded by name */

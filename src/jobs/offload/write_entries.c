@@ -31,7 +31,7 @@ static sl_rc save_resume_state(struct offload *o, const struct sl_encrypted_entr
 {
     struct sl_state_pending_entry copies[SL_KEEPERS_MAX];
 
-    SL_TRY(sl_offload_await_entries_sent_or_spooled(o, err));
+    SL_TRY(sl_offload_await_entries_stored(o, err));
     SL_TRY(sl_offload_save_spooled_list(o, err));
     record_unverified_keepers(o);
     sl_offload_warn_if_spool_in_ram(o);
@@ -52,8 +52,8 @@ static sl_rc save_resume_state(struct offload *o, const struct sl_encrypted_entr
 }
 
 /* `body` is the journal body, or NULL. */
-static sl_rc make_save_and_send_entry(struct offload *o, struct sl_entry_args args,
-                                      const struct sl_buf *body, struct sl_err *err)
+static sl_rc emit_entry(struct offload *o, struct sl_entry_args args, const struct sl_buf *body,
+                        struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) journal_body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     SL_AUTO_CLEAR(encrypted_entry) entry = { 0 };
@@ -73,13 +73,13 @@ static sl_rc make_save_and_send_entry(struct offload *o, struct sl_entry_args ar
 static sl_rc write_entry_with_journal_body(struct offload *o, uint32_t kind,
                                            const struct sl_buf *body, struct sl_err *err)
 {
-    return make_save_and_send_entry(o, (struct sl_entry_args){ .kind = kind }, body, err);
+    return emit_entry(o, (struct sl_entry_args){ .kind = kind }, body, err);
 }
 
 /* BUNDLE-4: a session that writes a roll stores its author's bundle. The bundle precedes the parts,
  * so a keeper that lacks it does not count. */
-static sl_rc write_session_start_and_bundle(struct offload *o, const struct sl_buf *opened,
-                                            struct sl_err *err)
+static sl_rc write_opening_entries(struct offload *o, const struct sl_buf *opened,
+                                   struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) bundle = sl_buf_upto(SL_BUNDLE_BYTES_MAX);
     const struct sl_bundle_args bundle_args = { o->args->home, o->args->vault, o->args->reporter,
@@ -91,9 +91,9 @@ static sl_rc write_session_start_and_bundle(struct offload *o, const struct sl_b
     SL_TRY(sl_bundle_append_encrypted_for_own_key(&bundle_args, &bundle, err));
     struct sl_view pieces = sl_buf_view(&bundle);
     (void)sl_bundle_attach_next_piece(&pieces, &args);
-    SL_TRY(make_save_and_send_entry(o, args, opened, err));
+    SL_TRY(emit_entry(o, args, opened, err));
     for (args.kind = SL_ENTRY_BUNDLE; sl_bundle_attach_next_piece(&pieces, &args);)
-        SL_TRY(make_save_and_send_entry(o, args, NULL, err));
+        SL_TRY(emit_entry(o, args, NULL, err));
     return SL_OK;
 }
 
@@ -114,7 +114,7 @@ sl_rc sl_offload_write_session_start(struct offload *o, bool resuming, struct sl
     o->state.entries = 0;
     SL_TRY(sl_state_add_session(&o->state, &o->session->name_key, err));
     SL_TRY(sl_unplug_mark_session_checksummed(o, err));
-    return write_session_start_and_bundle(o, &body, err);
+    return write_opening_entries(o, &body, err);
 }
 
 sl_rc sl_offload_write_misread_entry(struct offload *o, struct sl_err *err)

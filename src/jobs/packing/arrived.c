@@ -37,7 +37,7 @@ sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const 
     SL_AUTO_CLEAR(packing) run = { 0 };
 
     *ret = (struct sl_parcels_sent){ 0 };
-    SL_TRY(sl_packing_open_production_and_record(sl, &job, ret, &run, err));
+    SL_TRY(sl_packing_open(sl, &job, ret, &run, err));
     SL_TRY(sl_packing_index_packs(&run, err));
     sl_packing_map_packs_to_parcels(&run);
     for (size_t i = 0; i < count; i++)

@@ -81,12 +81,12 @@ static sl_rc merge_entry_names_into_parcel_record(struct sl_packing *run,
     return SL_OK;
 }
 
-static sl_rc list_and_record_entries_at_keeper(struct sl_packing *run, size_t index,
-                                               struct sl_entry_listing *listing, struct sl_err *err)
+static sl_rc record_entries_at_keeper(struct sl_packing *run, size_t index,
+                                      struct sl_entry_listing *listing, struct sl_err *err)
 {
     __attribute__((cleanup(keeper_names_clear))) struct keeper_names names = { .sl = run->sl };
     const struct sl_keeper_info *info = &run->prod.vault->keepers[index];
-    struct sl_keeper *keeper = sl_source_get_or_open_disk_keeper(run->source, index);
+    struct sl_keeper *keeper = sl_source_get_disk_keeper(run->source, index);
     struct sl_err cause = { 0 };
 
     sl_rc rc =
@@ -97,7 +97,7 @@ static sl_rc list_and_record_entries_at_keeper(struct sl_packing *run, size_t in
     if (names.count > 0)
         SL_TRY(merge_entry_names_into_parcel_record(run, &info->id, &names, listing, err));
     if (rc != SL_OK)
-        sl_packing_warn_and_count_omission(run, &cause);
+        sl_packing_report_omission(run, &cause);
     else if (names.damaged > 0)
         sl_warn(run->sl, SL_TAG("keeper-damaged", .keeper = sl_printable(info->alias).text),
                 _("keeper '%s' has damaged entries, which cannot be sent"),
@@ -117,9 +117,9 @@ sl_rc sl_entry_listing_scan_keepers(struct sl_packing *run, struct sl_entry_list
     if (ret->entries == NULL)
         return sl_fail_memory(err);
     for (size_t i = 0; i < run->prod.vault->keeper_count; i++) {
-        if (sl_source_get_or_open_disk_keeper(run->source, i) == NULL)
+        if (sl_source_get_disk_keeper(run->source, i) == NULL)
             continue;
-        SL_TRY(list_and_record_entries_at_keeper(run, i, ret, err));
+        SL_TRY(record_entries_at_keeper(run, i, ret, err));
         connected++;
     }
     if (connected == 0)

@@ -55,9 +55,9 @@ static sl_rc fail_cannot_use_parcel_folder(const struct sl_packing *run, struct 
 }
 
 /* Examines the folder or one of its ancestors, which was reached from `child`. */
-static sl_rc reject_ancestor_if_keeper_or_card(const struct sl_packing *run, int dir,
-                                               const struct stat *child, bool may_be_card,
-                                               struct sl_err *err)
+static sl_rc reject_unsuitable_ancestor(const struct sl_packing *run, int dir,
+                                        const struct stat *child, bool may_be_card,
+                                        struct sl_err *err)
 {
     const struct sl_os *os = run->os;
     char id[SL_ID_TEXT];
@@ -186,8 +186,7 @@ static sl_rc reject_unsuitable_place(const struct sl_packing *run, const char *p
             return fail_cannot_use_parcel_folder(run, err);
         const bool is_top = at.is_portable || !has_parent || above.st_dev != at.st.st_dev ||
                             is_same_file(&above, &at.st);
-        SL_TRY(reject_ancestor_if_keeper_or_card(run, at.fd, &child, depth <= card_depth || is_top,
-                                                 err));
+        SL_TRY(reject_unsuitable_ancestor(run, at.fd, &child, depth <= card_depth || is_top, err));
         if (is_top)
             break;
         child = at.st;
@@ -239,7 +238,7 @@ static uint32_t parse_parcel_number_in_own_series(const struct sl_packing *run, 
     return strcmp(name, expected) == 0 ? number : 0;
 }
 
-sl_rc sl_packing_scan_and_tidy_output_folder(struct sl_packing *run, struct sl_err *err)
+sl_rc sl_packing_prepare_output_folder(struct sl_packing *run, struct sl_err *err)
 {
     struct sl_os_entry names[NAMES_PER_CALL];
     bool has_later_number = false;

@@ -92,10 +92,9 @@ static void warn_once_of_refusal(struct sl_journal_shards *reader, size_t keeper
 }
 
 /* Passes on one keeper's shard if it is valid. *ret says what was found. */
-static sl_rc fetch_shard_and_pass_to_callback(struct sl_journal_shards *reader,
-                                              struct sl_pack_ref pack, struct candidate from,
-                                              sl_source_shard_fn *each, void *ctx,
-                                              enum sl_copy_state *ret, struct sl_err *err)
+static sl_rc deliver_shard(struct sl_journal_shards *reader, struct sl_pack_ref pack,
+                           struct candidate from, sl_source_shard_fn *each, void *ctx,
+                           enum sl_copy_state *ret, struct sl_err *err)
 {
     struct sl_source_shard shard = { .keeper =
                                          reader->journal->vault->keepers[from.keeper_index].id };
@@ -164,7 +163,7 @@ sl_rc sl_journal_shards_read(struct sl_journal_shards *reader, size_t roll, stru
         if (has_shard[c.shard])
             continue;
         if (!j->keepers[c.keeper_index].unreachable)
-            SL_TRY(fetch_shard_and_pass_to_callback(reader, pack, c, each, ctx, &state, err));
+            SL_TRY(deliver_shard(reader, pack, c, each, ctx, &state, err));
         else
             warn_once_of_refusal(reader, c.keeper_index, &j->keepers[c.keeper_index].first_error);
         has_shard[c.shard] = sl_copy_matches(state);

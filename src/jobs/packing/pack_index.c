@@ -18,8 +18,8 @@ static int compare_ids(const void *a, const void *b)
     return memcmp(a, b, sizeof(struct sl_id));
 }
 
-static sl_rc match_duplicate_and_recorded_packs(struct sl_packing *run, struct identified_pack *ids,
-                                                struct sl_err *err)
+static sl_rc match_known_packs(struct sl_packing *run, struct identified_pack *ids,
+                               struct sl_err *err)
 {
     uint32_t count = 0;
 
@@ -66,9 +66,8 @@ sl_rc sl_packing_index_packs(struct sl_packing *run, struct sl_err *err)
     }
     run->packs = calloc(count + 1, sizeof *run->packs);
     struct identified_pack *ids = calloc(count + 1, sizeof *ids);
-    const sl_rc rc = run->packs == NULL || ids == NULL
-                         ? sl_fail_memory(err)
-                         : match_duplicate_and_recorded_packs(run, ids, err);
+    const sl_rc rc =
+        run->packs == NULL || ids == NULL ? sl_fail_memory(err) : match_known_packs(run, ids, err);
     free(ids);
     return rc;
 }
@@ -84,7 +83,7 @@ struct sl_packing_pack *sl_packing_find_pack_in_parcel(const struct sl_packing *
                                                        uint32_t position)
 {
     const uint32_t index =
-        run->pack_of_record.at[sl_parcel_record_pack_or_entry_at(&run->record, parcel, position)];
+        run->pack_of_record.at[sl_parcel_record_item_at(&run->record, parcel, position)];
 
     return index != SL_PACKING_NO_PACK ? &run->packs[index] : NULL;
 }

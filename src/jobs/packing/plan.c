@@ -18,7 +18,7 @@ static sl_rc fail_small_budget(uint64_t needed, struct sl_err *err)
                       megabytes_rounded_up(needed));
 }
 
-static sl_rc set_parcel_size_and_byte_budget(struct sl_packing *run, struct sl_err *err)
+static sl_rc set_size_limits(struct sl_packing *run, struct sl_err *err)
 {
     const struct sl_parcels_send *job = run->job;
     const uint64_t pack_content = (uint64_t)run->prod.vault->need * SL_SHARD_BYTES;
@@ -60,7 +60,7 @@ static bool is_last_courier_disk(const struct sl_packing *run)
 
 /* A trip is the set of disks for one courier. It continues after a full disk or an interruption,
  * and when more is added to its last disk. Otherwise a new trip packs everything again. */
-static void continue_or_start_courier_trip(struct sl_packing *run)
+static void choose_courier_trip(struct sl_packing *run)
 {
     uint32_t lowest = 0, highest = 0;
 
@@ -128,11 +128,11 @@ static void report_absent_rolls(struct sl_packing *run)
                          _("roll %s cannot be found here, and is not sent\n"
                            "  plug in the disks that hold it"),
                          roll->number);
-        sl_packing_warn_and_count_omission(run, &cause);
+        sl_packing_report_omission(run, &cause);
     }
 }
 
-static sl_rc warn_of_unlisted_or_absent_rolls(struct sl_packing *run, struct sl_err *err)
+static sl_rc warn_of_omitted_rolls(struct sl_packing *run, struct sl_err *err)
 {
     struct sl_err cause = { 0 };
 
@@ -144,7 +144,7 @@ static sl_rc warn_of_unlisted_or_absent_rolls(struct sl_packing *run, struct sl_
         (void)sl_fail_as(&cause, SL_E_RETRY, SL_TAG("journal-incomplete"),
                          _("the connected disks lack part of the journal, so rolls may be missing\n"
                            "  plug in the other disks, and run the command again"));
-        sl_packing_warn_and_count_omission(run, &cause);
+        sl_packing_report_omission(run, &cause);
     }
     /* Two kits may share the disks, and each uploads its own rolls. But a courier is expected to
      * carry everything. */
@@ -155,24 +155,24 @@ static sl_rc warn_of_unlisted_or_absent_rolls(struct sl_packing *run, struct sl_
             _("this computer has no usable packing list for some of the footage\n"
               "  send it from the computer and kit that offloaded it, or with a member's "
               "key folder"));
-        sl_packing_warn_and_count_omission(run, &cause);
+        sl_packing_report_omission(run, &cause);
     }
     return SL_OK;
 }
 
 sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *err)
 {
-    SL_TRY(set_parcel_size_and_byte_budget(run, err));
+    SL_TRY(set_size_limits(run, err));
     if (run->job->courier)
-        continue_or_start_courier_trip(run);
-    SL_TRY(sl_packing_order_rolls_and_find_unsent_packs(run, err));
+        choose_courier_trip(run);
+    SL_TRY(sl_packing_list_unsent(run, err));
     SL_TRY(sl_packing_assign_entries_to_parcels(run, err));
     SL_TRY(sl_packing_assign_packs_to_parcels(run, err));
     /* Footage that no earlier parcel holds must not affect the labels, so they come first. */
     if (run->queue.count > 0)
         label_new_parcels(run);
     if (run->job->roll_count == 0)
-        SL_TRY(warn_of_unlisted_or_absent_rolls(run, err));
+        SL_TRY(warn_of_omitted_rolls(run, err));
     run->result->full = run->refused_bytes > 0 && run->is_limited_by_disk;
     if (run->queue.count == 0)
         return run->refused_bytes == 0 || run->result->full

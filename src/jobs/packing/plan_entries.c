@@ -60,10 +60,8 @@ static uint64_t bytes_of_entry_parcel_pairs(const struct sl_packing *run, size_t
 }
 
 /* Notes which entries an earlier parcel holds, and queues it if it was never written. */
-static sl_rc flag_entries_and_queue_unwritten_parcel(struct sl_packing *run,
-                                                     struct sl_entry_listing *listing,
-                                                     uint32_t number, bool counts_folder,
-                                                     struct sl_err *err)
+static sl_rc plan_earlier_entry_parcel(struct sl_packing *run, struct sl_entry_listing *listing,
+                                       uint32_t number, bool counts_folder, struct sl_err *err)
 {
     const struct sl_recorded_parcel *parcel = &run->record.parcels[number - 1];
     const bool is_written = sl_parcel_record_is_written(parcel);
@@ -74,7 +72,7 @@ static sl_rc flag_entries_and_queue_unwritten_parcel(struct sl_packing *run,
         return SL_OK;
     for (uint32_t i = 0; i < parcel->items; i++) {
         struct sl_listed_entry *entry =
-            &listing->entries[sl_parcel_record_pack_or_entry_at(&run->record, parcel, i)];
+            &listing->entries[sl_parcel_record_item_at(&run->record, parcel, i)];
         entry->is_packed |= is_written;
         entry->is_included |= !is_written || (counts_folder && run->earlier[number].is_in_folder);
         is_needed |= !is_written && entry->is_connected;
@@ -181,8 +179,8 @@ static sl_rc choose_entries_to_resend(struct sl_packing *run,
     return SL_OK;
 }
 
-static sl_rc queue_entry_parcel_and_duplicate(struct sl_packing *run, const uint32_t *entries,
-                                              size_t count, struct sl_err *err)
+static sl_rc queue_entry_parcel_twice(struct sl_packing *run, const uint32_t *entries, size_t count,
+                                      struct sl_err *err)
 {
     const uint32_t first = (uint32_t)run->record.parcel_count + 1;
 
@@ -225,14 +223,14 @@ sl_rc sl_packing_assign_entries_to_parcels(struct sl_packing *run, struct sl_err
     SL_TRY(sl_entry_listing_scan_keepers(run, &listing, err));
     report_rolls_without_entries(run, listing.keepers);
     for (uint32_t number = 1; number < run->first; number++)
-        SL_TRY(flag_entries_and_queue_unwritten_parcel(run, &listing, number, counts_folder, err));
+        SL_TRY(plan_earlier_entry_parcel(run, &listing, number, counts_folder, err));
     SL_TRY(choose_new_entries(run, &listing, &chosen, err));
     if (run->refused_bytes == 0)
         run->packed_keepers = listing.keepers;
     if (run->refused_bytes == 0 && (footage.bytes > 0 || chosen.count > 0))
         SL_TRY(choose_entries_to_resend(run, &listing, &footage, &chosen, err));
     for (size_t i = 0; i < chosen.count; i += capacity)
-        SL_TRY(queue_entry_parcel_and_duplicate(run, chosen.at + i,
-                                                (size_t)smaller(capacity, chosen.count - i), err));
+        SL_TRY(queue_entry_parcel_twice(run, chosen.at + i,
+                                        (size_t)smaller(capacity, chosen.count - i), err));
     return SL_OK;
 }

@@ -47,7 +47,7 @@ static bool roll_has_enough_connected_disks(struct sl_packing *run, size_t roll)
 
     for (size_t i = 0; i < run->prod.vault->keeper_count; i++)
         count += (run->source->rolls[roll].keepers >> i & 1u) != 0 &&
-                 sl_source_get_or_open_disk_keeper(run->source, i) != NULL;
+                 sl_source_get_disk_keeper(run->source, i) != NULL;
     return count >= run->prod.vault->need;
 }
 
@@ -61,7 +61,7 @@ static sl_rc discard_shard(void *ctx, const struct sl_source_shard *shard, struc
     return SL_OK;
 }
 
-static bool test_read_pack_and_warn_on_failure(struct sl_packing *run, size_t roll, uint32_t pack)
+static bool probe_pack(struct sl_packing *run, size_t roll, uint32_t pack)
 {
     struct sl_err cause = { 0 };
 
@@ -83,10 +83,10 @@ static sl_rc find_waiting_packs(struct sl_packing *run, size_t roll, struct sl_e
         SL_TRY(sl_check_cancelled(run->sl, err));
         if (pack->is_waiting || (run->job->courier ? pack->is_carried : pack->written != 0))
             continue;
-        if (!is_reachable && !test_read_pack_and_warn_on_failure(run, roll, i))
+        if (!is_reachable && !probe_pack(run, roll, i))
             break;
         is_reachable = true;
-        if (pack->has_failed && !test_read_pack_and_warn_on_failure(run, roll, i))
+        if (pack->has_failed && !probe_pack(run, roll, i))
             continue;
         pack->is_waiting = true;
         SL_TRY(sl_number_list_add(&run->rolls[roll].waiting, i, err));
@@ -120,7 +120,7 @@ static void report_incomplete_roll(struct sl_packing *run, size_t index)
     }
 }
 
-sl_rc sl_packing_order_rolls_and_find_unsent_packs(struct sl_packing *run, struct sl_err *err)
+sl_rc sl_packing_list_unsent(struct sl_packing *run, struct sl_err *err)
 {
     SL_TRY(append_rolls_to_send_order(run, true, err));
     SL_TRY(append_rolls_to_send_order(run, false, err));

@@ -91,9 +91,8 @@ sl_rc sl_parcel_record_add_to_last_parcel(struct sl_parcel_record *r, uint32_t i
     return SL_OK;
 }
 
-uint32_t sl_parcel_record_pack_or_entry_at(const struct sl_parcel_record *r,
-                                           const struct sl_recorded_parcel *parcel,
-                                           uint32_t position)
+uint32_t sl_parcel_record_item_at(const struct sl_parcel_record *r,
+                                  const struct sl_recorded_parcel *parcel, uint32_t position)
 {
     const struct sl_recorded_span *span = &r->spans[parcel->first_span];
 

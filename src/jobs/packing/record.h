@@ -79,9 +79,8 @@ sl_rc sl_parcel_record_add_parcel(struct sl_parcel_record *r, uint32_t roll, str
 sl_rc sl_parcel_record_add_to_last_parcel(struct sl_parcel_record *r, uint32_t item,
                                           struct sl_err *err);
 /* Returns the pack or entry at `position` of a parcel, which must be less than its `items`. */
-uint32_t sl_parcel_record_pack_or_entry_at(const struct sl_parcel_record *r,
-                                           const struct sl_recorded_parcel *parcel,
-                                           uint32_t position);
+uint32_t sl_parcel_record_item_at(const struct sl_parcel_record *r,
+                                  const struct sl_recorded_parcel *parcel, uint32_t position);
 struct sl_parcel_head sl_parcel_record_get_series_position(const struct sl_parcel_record *r,
                                                            uint32_t number);
 /* Starts a new series without parcels. The rolls that have arrived stay so. */

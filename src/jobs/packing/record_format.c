@@ -96,8 +96,7 @@ static sl_rc decode_pack(struct sl_cur *c, struct sl_parcel_record *r, struct sl
     return sl_parcel_record_add_pack(r, &id, err);
 }
 
-static sl_rc decode_range_of_packs_or_entries(struct sl_cur *c, struct sl_parcel_record *r,
-                                              struct sl_err *err)
+static sl_rc decode_item_range(struct sl_cur *c, struct sl_parcel_record *r, struct sl_err *err)
 {
     const struct sl_recorded_parcel *parcel = &r->parcels[r->parcel_count - 1];
     const bool has_entries = parcel->roll == SL_PARCEL_RECORD_NO_ROLL;
@@ -133,7 +132,7 @@ static sl_rc decode_parcel(struct sl_cur *c, struct sl_parcel_record *r, struct 
     parcel->twin = sl_cur_u32(c);
     parcel->state = sl_cur_u8(c);
     sl_cur_copy(c, parcel->omitted, sizeof parcel->omitted);
-    SL_TRY(decode_rows(c, decode_range_of_packs_or_entries, r, err));
+    SL_TRY(decode_rows(c, decode_item_range, r, err));
     const struct sl_parcel_head head =
         sl_parcel_record_get_series_position(r, (uint32_t)r->parcel_count);
     if (!sl_parcel_head_is_valid(&head) || parcel->state > SL_RECORDED_CARRIED ||

@@ -19,9 +19,8 @@ void sl_number_list_clear(struct sl_number_list *list)
     *list = (struct sl_number_list){ 0 };
 }
 
-sl_rc sl_packing_open_production_and_record(struct sl *sl, const struct sl_parcels_send *job,
-                                            struct sl_parcels_sent *result, struct sl_packing *run,
-                                            struct sl_err *err)
+sl_rc sl_packing_open(struct sl *sl, const struct sl_parcels_send *job,
+                      struct sl_parcels_sent *result, struct sl_packing *run, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(sl);
 
@@ -106,7 +105,7 @@ sl_rc sl_packing_queue_old_parcel_if_fits(struct sl_packing *run, uint32_t numbe
     return sl_number_list_add(&run->queue, number, err);
 }
 
-void sl_packing_warn_and_count_omission(struct sl_packing *run, const struct sl_err *cause)
+void sl_packing_report_omission(struct sl_packing *run, const struct sl_err *cause)
 {
     sl_warn(run->sl, SL_CAUSE(cause), "%s", cause->text);
     run->result->left_out++;
@@ -119,6 +118,6 @@ void sl_packing_report_roll_omission_once(struct sl_packing *run, size_t roll,
                                           const struct sl_err *cause)
 {
     if (!run->rolls[roll].is_left_out)
-        sl_packing_warn_and_count_omission(run, cause);
+        sl_packing_report_omission(run, cause);
     run->rolls[roll].is_left_out = true;
 }

@@ -74,9 +74,8 @@ struct sl_packing {
 /* ---- run.c ---- */
 
 /* Opens the production, the record and the source. Clear *run even after a failure. */
-sl_rc sl_packing_open_production_and_record(struct sl *sl, const struct sl_parcels_send *job,
-                                            struct sl_parcels_sent *result, struct sl_packing *run,
-                                            struct sl_err *err);
+sl_rc sl_packing_open(struct sl *sl, const struct sl_parcels_send *job,
+                      struct sl_parcels_sent *result, struct sl_packing *run, struct sl_err *err);
 void sl_packing_clear(struct sl_packing *run);
 sl_rc sl_packing_save_parcel_record(const struct sl_packing *run, struct sl_err *err);
 /* Return the size of a recorded parcel's file, and that of a parcel with so many packs. */
@@ -89,7 +88,7 @@ bool sl_packing_reserve_from_budget(struct sl_packing *run, uint64_t bytes);
 sl_rc sl_packing_queue_old_parcel_if_fits(struct sl_packing *run, uint32_t number,
                                           struct sl_err *err);
 /* Warn that something cannot be packed, and make the run fail at its end. */
-void sl_packing_warn_and_count_omission(struct sl_packing *run, const struct sl_err *cause);
+void sl_packing_report_omission(struct sl_packing *run, const struct sl_err *cause);
 void sl_packing_report_roll_omission_once(struct sl_packing *run, size_t roll,
                                           const struct sl_err *cause);
 
@@ -98,7 +97,7 @@ void sl_packing_report_roll_omission_once(struct sl_packing *run, size_t roll,
 /* Opens the folder for the parcels, or its parent, and refuses an unsuitable place. */
 sl_rc sl_packing_open_output_folder(struct sl_packing *run, struct sl_err *err);
 /* Finds the earlier parcels in the folder, and sets `earlier` and `first`. */
-sl_rc sl_packing_scan_and_tidy_output_folder(struct sl_packing *run, struct sl_err *err);
+sl_rc sl_packing_prepare_output_folder(struct sl_packing *run, struct sl_err *err);
 sl_rc sl_packing_create_output_folder(struct sl_packing *run, struct sl_err *err);
 /* Returns how many bytes of parcels the disk can take, or UINT64_MAX if that is unknown. */
 uint64_t sl_packing_free_space(const struct sl_packing *run);
@@ -132,7 +131,7 @@ void sl_packing_set_roll_packed_status(struct sl_packing *run, size_t roll);
 sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *err);
 sl_rc sl_packing_queue_parcels_to_remake(struct sl_packing *run, struct sl_err *err);
 /* Fills `order`, and each roll's `waiting`. */
-sl_rc sl_packing_order_rolls_and_find_unsent_packs(struct sl_packing *run, struct sl_err *err);
+sl_rc sl_packing_list_unsent(struct sl_packing *run, struct sl_err *err);
 sl_rc sl_packing_assign_entries_to_parcels(struct sl_packing *run, struct sl_err *err);
 sl_rc sl_packing_assign_packs_to_parcels(struct sl_packing *run, struct sl_err *err);
 

@@ -28,7 +28,7 @@ static sl_rc validate_parcel_options(const struct sl_parcels_send *job, struct s
     return SL_OK;
 }
 
-static sl_rc report_size_and_write_parcels(struct sl_packing *run, struct sl_err *err)
+static sl_rc write_planned_parcels(struct sl_packing *run, struct sl_err *err)
 {
     struct sl_parcels_sent *result = run->result;
 
@@ -49,7 +49,7 @@ static sl_rc report_size_and_write_parcels(struct sl_packing *run, struct sl_err
     return SL_OK;
 }
 
-static void put_series_and_rolls_in_result(struct sl_packing *run)
+static void fill_result(struct sl_packing *run)
 {
     /* A first dry run saves no series, so the real run will have another. */
     if (run->first > 1 || (!run->job->dry_run && run->record.parcel_count > 0))
@@ -87,16 +87,16 @@ sl_rc sl_parcels_send(struct sl *sl, const struct sl_parcels_send *job, struct s
 
     *ret = (struct sl_parcels_sent){ 0 };
     SL_TRY(validate_parcel_options(job, err));
-    SL_TRY(sl_packing_open_production_and_record(sl, job, ret, &run, err));
+    SL_TRY(sl_packing_open(sl, job, ret, &run, err));
     SL_TRY(sl_packing_index_packs(&run, err));
     SL_TRY(sl_packing_open_output_folder(&run, err));
-    SL_TRY(sl_packing_scan_and_tidy_output_folder(&run, err));
+    SL_TRY(sl_packing_prepare_output_folder(&run, err));
     SL_TRY(job->again != NULL ? sl_packing_queue_parcels_to_remake(&run, err)
                               : sl_packing_plan_parcels_to_write(&run, err));
-    const sl_rc rc = run.queue.count > 0 ? report_size_and_write_parcels(&run, err) : SL_OK;
+    const sl_rc rc = run.queue.count > 0 ? write_planned_parcels(&run, err) : SL_OK;
     if (rc == SL_OK && job->courier && ret->left_bytes == 0)
         run.record.trip_is_open = false;
-    put_series_and_rolls_in_result(&run);
+    fill_result(&run);
     /* The parcels that were finished before a failure count too. */
     const sl_rc saved = sl_packing_save_parcel_record(&run, rc == SL_OK ? err : NULL);
     SL_TRY(rc);

@@ -20,7 +20,7 @@ sl_rc sl_source_open_sendable_rolls(struct sl *sl, struct sl_production *prod,
 {
     if (prod->vault->journal_identity != NULL)
         return sl_source_open_from_journal(sl, prod, ret, err);
-    return sl_source_open_from_lists_and_disks(sl, prod, ret, err);
+    return sl_source_open_surveying_disks(sl, prod, ret, err);
 }
 
 void sl_source_free(struct sl_source *s)
@@ -108,7 +108,7 @@ sl_rc sl_source_warn_of_footage_left_out(struct sl_source *s, uint64_t *unknown_
 }
 
 /* Servers are not asked: parcels are made offline, and a kit's credentials may only write. */
-struct sl_keeper *sl_source_get_or_open_disk_keeper(struct sl_source *s, size_t keeper_index)
+struct sl_keeper *sl_source_get_disk_keeper(struct sl_source *s, size_t keeper_index)
 {
     const struct sl_vault *v = s->prod->vault;
     struct sl_err cause = { 0 };

@@ -63,7 +63,7 @@ struct sl_source {
     bool lacks_entries;      /* some are known to exist, but not here; each may hide a roll too */
     bool must_find_all; /* set by the caller: even a little footage of other keys must be noticed */
     uint32_t damaged;   /* bit i: keeper i returned a damaged shard, and was reported */
-    uint32_t tried;     /* bit i: sl_source_get_or_open_disk_keeper() has tried to open keeper i */
+    uint32_t tried;     /* bit i: sl_source_get_disk_keeper() has tried to open keeper i */
     struct sl_keeper *keepers[SL_KEEPERS_MAX];
 };
 
@@ -99,7 +99,7 @@ sl_rc sl_source_warn_of_footage_left_out(struct sl_source *s, uint64_t *unknown_
                                          struct sl_err *err);
 
 /* Returns keeper i of the vault, which the source owns, or NULL if it cannot be read from here. */
-struct sl_keeper *sl_source_get_or_open_disk_keeper(struct sl_source *s, size_t keeper_index);
+struct sl_keeper *sl_source_get_disk_keeper(struct sl_source *s, size_t keeper_index);
 
 /* ---- for the implementations ---- */
 
@@ -107,8 +107,8 @@ struct sl_keeper *sl_source_get_or_open_disk_keeper(struct sl_source *s, size_t 
 sl_rc sl_source_open_from_packing_lists(struct sl *sl, struct sl_production *prod,
                                         struct sl_source **ret, struct sl_err *err);
 /* Does the same, and finds out which rolls the connected disks have gained. */
-sl_rc sl_source_open_from_lists_and_disks(struct sl *sl, struct sl_production *prod,
-                                          struct sl_source **ret, struct sl_err *err);
+sl_rc sl_source_open_surveying_disks(struct sl *sl, struct sl_production *prod,
+                                     struct sl_source **ret, struct sl_err *err);
 /* Warns, once for each keeper, that it returned a damaged shard. */
 void sl_source_warn_of_damaged_keeper(struct sl_source *s, size_t keeper_index);
 /* Fails as sl_source_read_shards_of_pack() does, after `valid_shards` shards. `unreachable_keepers`

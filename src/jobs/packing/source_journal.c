@@ -43,7 +43,7 @@ static struct sl_roll get_journal_roll(const struct journal_source *s, size_t ro
 
 /* An untrusted roll may be the last work of somebody who was arrested, so it is sent. It may also
  * be a thief's, so it never delays a trusted one. */
-static int compare_by_trust_and_age(const void *a, const void *b, void *journal)
+static int compare_send_priority(const void *a, const void *b, void *journal)
 {
     const struct sl_roll x = sl_journal_roll_at(journal, *(const uint32_t *)a);
     const struct sl_roll y = sl_journal_roll_at(journal, *(const uint32_t *)b);
@@ -125,7 +125,7 @@ static sl_rc list_rolls(struct journal_source *s, struct sl_err *err)
             SL_TRY(sl_table_add_number(&s->indexes, i, err));
     }
     const size_t count = s->indexes.count;
-    SL_TRY(sl_table_sort(&s->indexes, compare_by_trust_and_age, s->journal, err));
+    SL_TRY(sl_table_sort(&s->indexes, compare_send_priority, s->journal, err));
     s->base.rolls = calloc(count + 1, sizeof *s->base.rolls);
     SL_TRY(sl_check_alloc(s->base.rolls, err));
     for (size_t i = 0; i < count; i++) {
@@ -357,7 +357,7 @@ sl_rc sl_source_open_from_journal(struct sl *sl, struct sl_production *prod, str
                                   .listed_roll = SIZE_MAX,
                                   .examined_part = SIZE_MAX };
     SL_AUTO_FREE(source) *source = &s->base;
-    SL_TRY(sl_production_load_and_sync_journal(sl, prod, false, &s->journal, err));
+    SL_TRY(sl_production_load_journal(sl, prod, false, &s->journal, err));
     s->shards = (struct sl_journal_shards){ .source = source, .journal = s->journal };
     source->lacks_entries =
         s->journal->missing > sl_findings_given_up_entry_count(s->journal->findings);

@@ -192,7 +192,7 @@ static sl_rc read_verified_shard(struct list_source *s, size_t keeper_index,
                                  const struct sl_listed_shard *listed, struct sl_view *ret,
                                  struct sl_err *err)
 {
-    struct sl_keeper *k = sl_source_get_or_open_disk_keeper(&s->base, keeper_index);
+    struct sl_keeper *k = sl_source_get_disk_keeper(&s->base, keeper_index);
     struct sl_view bytes = { s->buffer, SL_SHARD_BYTES };
     bool matches = false;
 
@@ -308,8 +308,8 @@ sl_rc sl_source_open_from_packing_lists(struct sl *sl, struct sl_production *pro
     return open_source(sl, prod, false, ret, err);
 }
 
-sl_rc sl_source_open_from_lists_and_disks(struct sl *sl, struct sl_production *prod,
-                                          struct sl_source **ret, struct sl_err *err)
+sl_rc sl_source_open_surveying_disks(struct sl *sl, struct sl_production *prod,
+                                     struct sl_source **ret, struct sl_err *err)
 {
     return open_source(sl, prod, true, ret, err);
 }

@@ -151,7 +151,7 @@ sl_rc sl_unlisted_shards_count(struct sl_source *source, struct sl_roll_index *i
 
     for (size_t i = 0; i < index->vault->keeper_count; i++) {
         uint64_t *of_set = &largest[sl_sets_number_of(&index->vault->keepers[i])], count = 0;
-        if (sl_source_get_or_open_disk_keeper(source, i) != NULL)
+        if (sl_source_get_disk_keeper(source, i) != NULL)
             SL_TRY(count_at_disk(source, index, i, &count, err));
         *of_set = count > *of_set ? count : *of_set;
     }

@@ -43,7 +43,7 @@ sl_rc sl_packing_read_entry(struct sl_packing *run, const struct sl_recorded_ent
     for (size_t i = 0; i < v->keeper_count; i++) {
         if (!sl_id_equal(&v->keepers[i].id, &entry->keeper))
             continue;
-        struct sl_keeper *keeper = sl_source_get_or_open_disk_keeper(run->source, i);
+        struct sl_keeper *keeper = sl_source_get_disk_keeper(run->source, i);
         if (keeper != NULL)
             return sl_keeper_get(keeper, &name, 0, SL_STORED_ENTRY_BYTES, run->entry_buffer, err);
         return sl_fail_as(
@@ -64,8 +64,7 @@ static sl_rc copy_entries_into_parcel(struct open_parcel *parcel, struct sl_err 
 
     for (uint32_t i = 0; i < parcel->recorded->items; i++) {
         struct sl_recorded_entry *entry =
-            &run->record
-                 .entries[sl_parcel_record_pack_or_entry_at(&run->record, parcel->recorded, i)];
+            &run->record.entries[sl_parcel_record_item_at(&run->record, parcel->recorded, i)];
         const struct sl_object name = entry_name(entry);
         struct sl_err cause = { 0 };
         const sl_rc rc = sl_packing_read_entry(run, entry, &cause);
@@ -76,7 +75,7 @@ static sl_rc copy_entries_into_parcel(struct open_parcel *parcel, struct sl_err 
             continue;
         }
         if (parcel->omitted.count == 0)
-            sl_packing_warn_and_count_omission(run, &cause);
+            sl_packing_report_omission(run, &cause);
         entry->is_owed = true;
         run->packed_keepers = 0;
         SL_TRY(sl_number_list_add(&parcel->omitted, i, err));
@@ -127,7 +126,7 @@ static sl_rc copy_packs_into_parcel(struct open_parcel *parcel, struct sl_err *e
         if (pack != NULL)
             sl_packing_report_roll_omission_once(run, roll, &cause);
         else if (parcel->omitted.count == 0)
-            sl_packing_warn_and_count_omission(run, &cause);
+            sl_packing_report_omission(run, &cause);
         sl_parcel_writer_drop_last_objects(parcel->writer, parcel->pack_shards);
         SL_TRY(sl_number_list_add(&parcel->omitted, i, err));
     }

@@ -159,8 +159,8 @@ static sl_rc add_signer(struct sl_joint_signers *signers, const struct sl_joint_
 
 /* Parses a decrypted name into *ret. Returns NULL if it is a valid name for this letter, and
  * otherwise the reason why it is not. */
-static const char *parse_name_or_explain(const struct decryptor *decryptor, sl_rc decrypt_rc,
-                                         struct sl_view plain, struct sl_joint_name *ret)
+static const char *parse_signer_name(const struct decryptor *decryptor, sl_rc decrypt_rc,
+                                     struct sl_view plain, struct sl_joint_name *ret)
 {
     if (decrypt_rc == SL_E_REFUSED)
         return _("the name was encrypted for another joint letter, or by a forged page, so it "
@@ -178,9 +178,9 @@ static const char *parse_name_or_explain(const struct decryptor *decryptor, sl_r
     return NULL;
 }
 
-static sl_rc decrypt_name_and_add_signer(const struct decryptor *decryptor,
-                                         const struct sl_joint_encrypted_name *encrypted,
-                                         struct sl_err *err)
+static sl_rc add_encrypted_signer(const struct decryptor *decryptor,
+                                  const struct sl_joint_encrypted_name *encrypted,
+                                  struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_JOINT_PLAIN_BYTES);
     uint8_t id[SL_SIGNER_ID_BYTES];
@@ -192,7 +192,7 @@ static sl_rc decrypt_name_and_add_signer(const struct decryptor *decryptor,
                        &decryptor->identity, 1, &plain, NULL);
     if (rc == SL_E_SYSTEM)
         return sl_fail_memory(err);
-    const char *reason = parse_name_or_explain(decryptor, rc, sl_buf_view(&plain), &n);
+    const char *reason = parse_signer_name(decryptor, rc, sl_buf_view(&plain), &n);
     if (reason != NULL) {
         sl_warn(decryptor->sl, NULL, _("a signer's encrypted name in '%s' is skipped: %s"),
                 sl_printable(encrypted->path).text, reason);
@@ -234,7 +234,7 @@ sl_rc sl_joint_signers_decrypt(struct sl *sl, const struct sl_production *prod, 
     SL_TRY(sl_age_identity_copy_secret(identity, &key, err));
     const struct decryptor decryptor = { sl, identity, key, ret, result };
     for (size_t i = 0; i < collected->count; i++)
-        SL_TRY(decrypt_name_and_add_signer(&decryptor, &collected->names[i], err));
+        SL_TRY(add_encrypted_signer(&decryptor, &collected->names[i], err));
     qsort(ret->at, ret->count, sizeof *ret->at, compare_signers_by_name);
     for (unsigned id_digit = 0; id_digit < ANSWER_FILE_COUNT; id_digit++)
         SL_TRY(load_saved_answers(ret, id_digit, err));

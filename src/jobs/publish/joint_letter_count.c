@@ -48,7 +48,7 @@ void sl_joint_collection_clear(struct sl_joint_collection *collected)
 /* LETTER-6: a copy in which one character was damaged still has the same ephemeral key or the same
  * final tag as the original. The two count once, but both are kept, because either may be the one
  * that decrypts. */
-static bool have_same_ephemeral_key_or_tag(const uint8_t *a, const uint8_t *b)
+static bool is_same_encrypted_name(const uint8_t *a, const uint8_t *b)
 {
     const size_t tag_offset = SL_JOINT_ENCRYPTED_BYTES - SL_AGE_TAG_BYTES;
 
@@ -76,8 +76,8 @@ static sl_rc append_encrypted_name(struct name_scan *scan, struct sl_view cipher
     return SL_OK;
 }
 
-static sl_rc count_and_collect_encrypted_name(void *ctx, const struct sl_age_scan_file *file,
-                                              struct sl_err *err)
+static sl_rc collect_encrypted_name(void *ctx, const struct sl_age_scan_file *file,
+                                    struct sl_err *err)
 {
     struct name_scan *scan = ctx;
     const struct sl_view ciphertext = file->bytes;
@@ -92,7 +92,7 @@ static sl_rc count_and_collect_encrypted_name(void *ctx, const struct sl_age_sca
     }
     for (size_t i = 0; i < scan->collected->count && !is_identical; i++) {
         const uint8_t *earlier = scan->collected->names[i].ciphertext;
-        if (!have_same_ephemeral_key_or_tag(earlier, ciphertext.at))
+        if (!is_same_encrypted_name(earlier, ciphertext.at))
             continue;
         is_duplicate = true;
         is_identical = memcmp(earlier, ciphertext.at, ciphertext.len) == 0;
@@ -105,7 +105,7 @@ static sl_rc count_and_collect_encrypted_name(void *ctx, const struct sl_age_sca
 /* ---- scanning one file ---- */
 
 /* The files that `letter make` and `letter names` write may be in the same folder as the names. */
-static bool is_letter_or_signature_filename(const char *path)
+static bool is_generated_filename(const char *path)
 {
     const char *slash = strrchr(path, '/'), *dot = strrchr(path, '.');
     const char *name = slash != NULL ? slash + 1 : path;
@@ -154,7 +154,7 @@ static sl_rc collect_encrypted_names_in_file(void *ctx, const char *path, const 
     if (is_safelight_html_page(sl_buf_view(&file)))
         return SL_OK;
     scan->found = scan->damaged = 0;
-    const struct sl_age_scanner names = { count_and_collect_encrypted_name, scan,
+    const struct sl_age_scanner names = { collect_encrypted_name, scan,
                                           .known_len = SL_JOINT_ENCRYPTED_BYTES };
     SL_TRY(sl_age_scan_each(names, sl_buf_view(&file), err));
     scan->counted->damaged += scan->damaged;
@@ -167,7 +167,7 @@ static sl_rc collect_encrypted_names_in_file(void *ctx, const char *path, const 
                "  they were cut off or changed in transit: ask for them again, as files",
                scan->damaged),
             sl_printable(scan->path).text, scan->damaged);
-    if (scan->found > 0 || is_letter_or_signature_filename(path))
+    if (scan->found > 0 || is_generated_filename(path))
         return SL_OK;
     scan->counted->others++;
     sl_warn(sl, NULL,
@@ -235,10 +235,10 @@ sl_rc sl_joint_letter_file_read(struct sl *sl, const char *folder, const char *l
     return SL_OK;
 }
 
-sl_rc sl_joint_collect_and_require_enough_names(struct sl *sl, const char *folder,
-                                                const struct sl_joint_letter_file *letter,
-                                                struct sl_joint_collection *collected,
-                                                struct sl_joint_counted *ret, struct sl_err *err)
+sl_rc sl_joint_collect_enough_names(struct sl *sl, const char *folder,
+                                    const struct sl_joint_letter_file *letter,
+                                    struct sl_joint_collection *collected,
+                                    struct sl_joint_counted *ret, struct sl_err *err)
 {
     SL_TRY(sl_joint_collect_encrypted_names(sl, folder, collected, ret, err));
     ret->promised = letter->promise.min_names;
@@ -282,6 +282,5 @@ sl_rc sl_count_joint_names(struct sl *sl, const struct sl_joint_count *job,
     *ret = (struct sl_joint_counted){ 0 };
     SL_TRY(sl_joint_letter_file_read(sl, job->folder, job->letter, &letter, err));
     SL_TRY(verify_letter_signatures(sl, letter.path, job->voice, ret->voice_digits, err));
-    return sl_joint_collect_and_require_enough_names(sl, job->folder, &letter, &collected, ret,
-                                                     err);
+    return sl_joint_collect_enough_names(sl, job->folder, &letter, &collected, ret, err);
 }

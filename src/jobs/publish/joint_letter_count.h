@@ -38,7 +38,7 @@ sl_rc sl_joint_letter_file_read(struct sl *sl, const char *folder, const char *l
                                 struct sl_joint_letter_file *ret, struct sl_err *err);
 /* Reads the encrypted names for that letter, and fills in *ret. Returns SL_E_RETRY if there are too
  * few to decrypt them. */
-sl_rc sl_joint_collect_and_require_enough_names(struct sl *sl, const char *folder,
-                                                const struct sl_joint_letter_file *letter,
-                                                struct sl_joint_collection *collected,
-                                                struct sl_joint_counted *ret, struct sl_err *err);
+sl_rc sl_joint_collect_enough_names(struct sl *sl, const char *folder,
+                                    const struct sl_joint_letter_file *letter,
+                                    struct sl_joint_collection *collected,
+                                    struct sl_joint_counted *ret, struct sl_err *err);

@@ -100,8 +100,8 @@ static sl_rc refuse_different_letter(struct sl *sl, const char *path, struct sl_
 
 /* Every error in the letter is detected here, before a signers file is created or any trustee is
  * asked to sign. */
-static sl_rc compose_and_validate_joint_letter(struct sl *sl, struct sl_letter_builder *builder,
-                                               struct sl_joint_made *ret, struct sl_err *err)
+static sl_rc compose_joint_letter(struct sl *sl, struct sl_letter_builder *builder,
+                                  struct sl_joint_made *ret, struct sl_err *err)
 {
     struct sl_joint_promise promise = { .min_names = builder->job->names };
 
@@ -262,7 +262,7 @@ sl_rc sl_make_joint_letter(struct sl *sl, const struct sl_joint_make *job,
         return sl_fail(
             err, SL_E_USAGE,
             _("specify where to write the letter and the page on which people sign it: --out DIR"));
-    SL_TRY(compose_and_validate_joint_letter(sl, &builder, ret, err));
+    SL_TRY(compose_joint_letter(sl, &builder, ret, err));
 
     /* A production that was set up for this letter has no signers file yet, so it is created
      * here. */

@@ -48,8 +48,7 @@ static unsigned count_remaining_signers(const struct sl_joint_signers *signers)
     return count;
 }
 
-static void mark_duplicates_and_count_answers(const struct sl_joint_signers *signers,
-                                              struct sl_joint_named *ret)
+static void tally_signers(const struct sl_joint_signers *signers, struct sl_joint_named *ret)
 {
     for (size_t i = 0; i < signers->count; i++) {
         const struct sl_joint_line *line = &signers->at[i].line;
@@ -111,8 +110,8 @@ static sl_rc set_answer_for_ids(const struct sl_joint_signers *signers,
     return SL_OK;
 }
 
-static sl_rc apply_keep_and_strike_options(const struct sl_joint_signers *signers,
-                                           const struct sl_joint_names *job, struct sl_err *err)
+static sl_rc apply_signer_decisions(const struct sl_joint_signers *signers,
+                                    const struct sl_joint_names *job, struct sl_err *err)
 {
     SL_TRY(set_answer_for_ids(signers, &job->keep, SL_JOINT_KEPT, err));
     SL_TRY(set_answer_for_ids(signers, &job->another, SL_JOINT_ANOTHER, err));
@@ -239,18 +238,17 @@ sl_rc sl_open_joint_names(struct sl *sl, const struct sl_joint_names *job,
      * letter, which also fixes the minimum number of signers. */
     *ret = (struct sl_joint_named){ 0 };
     SL_TRY(sl_joint_letter_file_read(sl, job->folder, job->letter, &letter, err));
-    SL_TRY(sl_joint_collect_and_require_enough_names(sl, job->folder, &letter, &collected,
-                                                     &ret->counted, err));
+    SL_TRY(sl_joint_collect_enough_names(sl, job->folder, &letter, &collected, &ret->counted, err));
     const unsigned promised = letter.promise.min_names;
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &prod, err));
     SL_TRY(find_letter_locker(&prod, &letter, &locker, err));
     SL_TRY(sl_joint_signers_decrypt(sl, &prod, locker, &letter, &collected, &signers, ret, err));
 
     /* People ask each signer to confirm. The program only records the answers. */
-    SL_TRY(apply_keep_and_strike_options(&signers, job, err));
+    SL_TRY(apply_signer_decisions(&signers, job, err));
     if (job->ask != NULL)
         SL_TRY(ask_which_signers_to_keep(&signers, job, promised, err));
-    mark_duplicates_and_count_answers(&signers, ret);
+    tally_signers(&signers, ret);
     for (size_t i = 0; job->each != NULL && i < signers.count; i++)
         SL_TRY(job->each(job->who, &signers.at[i].line, err));
 

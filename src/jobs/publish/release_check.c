@@ -173,8 +173,7 @@ static sl_rc verify_listed_file(struct release_verifier *verifier, const struct 
     struct sl_err cause = { 0 };
     bool renamed = false;
 
-    sl_rc rc =
-        sl_release_folder_hash_and_search_file(&verifier->folder, f->path, NULL, actual, &cause);
+    sl_rc rc = sl_release_folder_scan_file(&verifier->folder, f->path, NULL, actual, &cause);
     if (rc == SL_OK && sl_constant_time_equal(actual, f->sha256, sizeof actual))
         return SL_OK;
     /* A read error says nothing about whether the film is genuine, so the check fails without a
@@ -264,7 +263,7 @@ static void copy_film_details_if_trusted(const struct release_verifier *verifier
                        verifier->list->contacts[i]);
 }
 
-static sl_rc fill_result_and_give_verdict(struct release_verifier *verifier, struct sl_err *err)
+static sl_rc give_verdict(struct release_verifier *verifier, struct sl_err *err)
 {
     struct sl_release_checked *ret = verifier->ret;
     struct sl_release_facts *facts = &verifier->facts;
@@ -305,7 +304,7 @@ static sl_rc verify_release(struct release_verifier *verifier,
         SL_TRY(tally_withdrawal_signatures(verifier, sl_buf_view(&text), err));
         copy_film_details_if_trusted(verifier);
     }
-    return fill_result_and_give_verdict(verifier, err);
+    return give_verdict(verifier, err);
 }
 
 sl_rc sl_check_release(struct sl *sl, const struct sl_release_check *job,

@@ -26,7 +26,7 @@ static sl_rc require_file_matches_listed_hash(struct comparison *cmp,
 {
     uint8_t actual[SL_SHA256_BYTES];
 
-    sl_rc rc = sl_release_folder_hash_and_search_file(&cmp->folder, f->path, NULL, actual, err);
+    sl_rc rc = sl_release_folder_scan_file(&cmp->folder, f->path, NULL, actual, err);
     /* The files that `release make` adds are not part of the film, and a copy that was watched
      * earlier does not have them. */
     if (rc == SL_E_MISSING && sl_release_is_generated_file(f, cmp->signers_text))

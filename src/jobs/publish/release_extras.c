@@ -33,7 +33,7 @@ struct sl_view sl_release_read_me_text(void)
     return (struct sl_view){ (const uint8_t *)read_me, sizeof read_me - 1 };
 }
 
-static bool has_name_and_content(const struct sl_release_file *f, const char *name,
+static bool is_file_with_content(const struct sl_release_file *f, const char *name,
                                  struct sl_view text)
 {
     uint8_t hash[SL_SHA256_BYTES];
@@ -46,10 +46,10 @@ bool sl_release_is_generated_file(const struct sl_release_file *f, struct sl_vie
 {
     SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_ISSUED_PAGE_BYTES_MAX);
 
-    return has_name_and_content(f, "READ-ME.txt", sl_release_read_me_text()) ||
-           has_name_and_content(f, "VOICE.txt", signers_text) ||
+    return is_file_with_content(f, "READ-ME.txt", sl_release_read_me_text()) ||
+           is_file_with_content(f, "VOICE.txt", signers_text) ||
            (sl_browser_page_write_verifier(signers_text, &page, NULL) == SL_OK &&
-            has_name_and_content(f, "voice.html", sl_buf_view(&page)));
+            is_file_with_content(f, "voice.html", sl_buf_view(&page)));
 }
 
 bool sl_release_is_uncheckable_voice_html(const struct sl_release_file *f,

@@ -247,9 +247,8 @@ static void search_chunk_for_names(struct sl_release_folder_search *search, stru
     search->offset = chunk_offset + offset;
 }
 
-static sl_rc hash_and_search_file(struct sl_release_folder *folder, int fd, const char *path,
-                                  struct sl_release_folder_search *search, uint64_t *bytes,
-                                  struct sl_err *err)
+static sl_rc scan_file(struct sl_release_folder *folder, int fd, const char *path,
+                       struct sl_release_folder_search *search, uint64_t *bytes, struct sl_err *err)
 {
     const struct sl_os *os = sl_context_os(folder->sl);
     size_t overlap = 0;
@@ -287,7 +286,7 @@ static sl_rc hash_file_if_unchanged(struct sl_release_folder *folder, int fd, co
     uint64_t bytes = 0;
 
     sl_sha256_restart(folder->hash);
-    SL_TRY(hash_and_search_file(folder, fd, path, search, &bytes, err));
+    SL_TRY(scan_file(folder, fd, path, search, &bytes, err));
     if (os->fstat(os->self, fd, &after) != 0)
         return sl_fail_errno(err, _("cannot read '%s'"), sl_printable(path).text);
     if (bytes == (uint64_t)before->st_size && after.st_size == before->st_size &&
@@ -298,9 +297,9 @@ static sl_rc hash_file_if_unchanged(struct sl_release_folder *folder, int fd, co
                    sl_printable(path).text);
 }
 
-sl_rc sl_release_folder_hash_and_search_file(struct sl_release_folder *folder, const char *path,
-                                             struct sl_release_folder_search *search,
-                                             uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
+sl_rc sl_release_folder_scan_file(struct sl_release_folder *folder, const char *path,
+                                  struct sl_release_folder_search *search,
+                                  uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
 {
     SL_AUTO_FD file = { sl_context_os(folder->sl), -1 };
     struct stat st;

@@ -52,9 +52,9 @@ struct sl_release_folder_search {
 /* Hashes one file. Returns SL_E_MISSING if there is no regular file of that name (for example, it
  * is a folder or a link), SL_E_REFUSED if the file changed meanwhile, and SL_E_RETRY if the disk
  * was disconnected. `search` may be NULL. */
-sl_rc sl_release_folder_hash_and_search_file(struct sl_release_folder *folder, const char *path,
-                                             struct sl_release_folder_search *search,
-                                             uint8_t ret[SL_SHA256_BYTES], struct sl_err *err);
+sl_rc sl_release_folder_scan_file(struct sl_release_folder *folder, const char *path,
+                                  struct sl_release_folder_search *search,
+                                  uint8_t ret[SL_SHA256_BYTES], struct sl_err *err);
 
 /* RELEASE-2: a file's timestamp must reveal only the day. These check that, and round the timestamp
  * down to midnight. */

@@ -260,7 +260,7 @@ static sl_rc write_handover_signatures(struct release_builder *builder, struct s
 
 /* A release that was started before the trustees were replaced still belongs to the trustees of
  * that time. */
-static sl_rc pick_signers_and_write_handover(struct release_builder *builder, struct sl_err *err)
+static sl_rc prepare_signers(struct release_builder *builder, struct sl_err *err)
 {
     uint32_t current_epoch = builder->collector.signers_state.quorum.epoch;
 
@@ -275,7 +275,7 @@ static sl_rc pick_signers_and_write_handover(struct release_builder *builder, st
 
 /* These files are for recipients who have no signers file. Anybody who was given one earlier uses
  * that one. */
-static sl_rc write_signers_page_and_read_me(struct release_builder *builder, struct sl_err *err)
+static sl_rc write_verification_aids(struct release_builder *builder, struct sl_err *err)
 {
     sl_rc rc = write_generated_release_file(
         builder, "VOICE.txt", sl_buf_view(&builder->collector.signers_state.file), err);
@@ -291,9 +291,8 @@ static sl_rc write_signers_page_and_read_me(struct release_builder *builder, str
 /* ---- hashing and searching the files in one pass ---- */
 
 /* RELEASE-2: a private name in a file is an error, or only a warning with --although. */
-static sl_rc fail_or_warn_of_private_name(const struct release_builder *builder, const char *path,
-                                          const struct sl_release_folder_search *search,
-                                          struct sl_err *err)
+static sl_rc report_private_name(const struct release_builder *builder, const char *path,
+                                 const struct sl_release_folder_search *search, struct sl_err *err)
 {
     if (search->found == NULL)
         return SL_OK;
@@ -335,7 +334,7 @@ static sl_rc check_path_for_private_names(const struct release_builder *builder,
 
 /* RELEASE-2: a file's time must reveal only the day. A failure is only a warning, because a file
  * system may not store that time, or may let only the owner set it. */
-static void round_mtime_or_warn(struct release_builder *builder, const char *path)
+static void try_round_mtime(struct release_builder *builder, const char *path)
 {
     struct sl_err cause = { 0 };
 
@@ -358,18 +357,18 @@ static bool is_generated_release_file(const struct release_builder *builder, con
     return false;
 }
 
-static sl_rc hash_and_scan_for_private_names(struct release_builder *builder, struct sl_err *err)
+static sl_rc prepare_film_files(struct release_builder *builder, struct sl_err *err)
 {
     for (size_t i = 0; i < builder->list->file_count; i++) {
         struct sl_release_file *f = &builder->list->files[i];
         struct sl_release_folder_search search = { .private_names = &builder->private_names };
         if (!is_generated_release_file(builder, f->path))
             SL_TRY(check_path_for_private_names(builder, f->path, err));
-        SL_TRY(sl_release_folder_hash_and_search_file(
+        SL_TRY(sl_release_folder_scan_file(
             &builder->folder, f->path, is_generated_release_file(builder, f->path) ? NULL : &search,
             f->sha256, err));
-        SL_TRY(fail_or_warn_of_private_name(builder, f->path, &search, err));
-        round_mtime_or_warn(builder, f->path);
+        SL_TRY(report_private_name(builder, f->path, &search, err));
+        try_round_mtime(builder, f->path);
     }
     sl_log(builder->folder.sl, SL_SAY_INFO,
            _("the files were searched only for the names of people, keepers, this production and "
@@ -394,14 +393,14 @@ static sl_rc hash_files_into_new_release_list(struct release_builder *builder, s
     SL_AUTO_CLEAR(buf) trial_text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
 
     SL_TRY(set_film_details(builder->list, builder->job, err));
-    SL_TRY(write_signers_page_and_read_me(builder, err));
+    SL_TRY(write_verification_aids(builder, err));
     SL_TRY(sl_release_folder_walk(&builder->folder, add_file_to_release_list, builder, err));
     qsort(builder->list->files, builder->list->file_count, sizeof *builder->list->files,
           compare_files_by_path);
     /* Encoding the list now finds errors in it before hours are spent reading the files. */
     SL_TRY(sl_release_write(builder->list, &trial_text, err));
     SL_TRY(collect_private_names(&builder->collector, builder->job, &builder->private_names, err));
-    SL_TRY(hash_and_scan_for_private_names(builder, err));
+    SL_TRY(prepare_film_files(builder, err));
     SL_TRY(sl_release_write(builder->list, &builder->text, err));
     return builder->job->dry_run || builder->job->if_silent > 0 ? SL_OK
                                                                 : write_release_list(builder, err);
@@ -472,8 +471,7 @@ static sl_rc verify_files_unchanged(struct release_builder *builder, bool hash_a
         const struct sl_release_file *f = &builder->list->files[i];
         if (!hash_all && sl_release_folder_mtime_is_rounded(&builder->folder, f->path))
             continue;
-        sl_rc rc =
-            sl_release_folder_hash_and_search_file(&builder->folder, f->path, NULL, actual, err);
+        sl_rc rc = sl_release_folder_scan_file(&builder->folder, f->path, NULL, actual, err);
         if (rc != SL_OK && rc != SL_E_MISSING)
             return rc;
         if (rc != SL_OK || !sl_constant_time_equal(actual, f->sha256, sizeof actual))
@@ -551,11 +549,11 @@ static void round_signature_mtimes(struct release_builder *builder)
     static const char *const stems[] = { "RELEASE", "VOICE" };
     char name[32];
 
-    round_mtime_or_warn(builder, SL_RELEASE_LIST_FILE);
+    try_round_mtime(builder, SL_RELEASE_LIST_FILE);
     for (unsigned i = 0; i < 2 * SL_TRUSTEES_MAX; i++) {
         (void)snprintf(name, sizeof name, "%s.%u.sig", stems[i % 2], i / 2 + 1);
         if (!sl_path_is_absent(sl_context_os(builder->folder.sl), builder->folder.fd, name))
-            round_mtime_or_warn(builder, name);
+            try_round_mtime(builder, name);
     }
 }
 
@@ -579,7 +577,7 @@ static sl_rc make_release(struct release_builder *builder, struct sl_err *err)
     builder->ret->files = builder->list->file_count;
     if (resuming)
         SL_TRY(verify_files_unchanged(builder, false, err));
-    SL_TRY(pick_signers_and_write_handover(builder, err));
+    SL_TRY(prepare_signers(builder, err));
     SL_TRY(request_release_signatures(builder, err));
     if (resuming)
         SL_TRY(verify_files_unchanged(builder, true, err));

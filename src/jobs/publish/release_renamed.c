@@ -39,7 +39,7 @@ static sl_rc hash_unlisted_file(void *ctx, const char *path, const struct stat *
         sl_release_find_file(scan->list, path) != NULL)
         return SL_OK;
     scan->folder->progress.all_bytes += (uint64_t)st->st_size;
-    sl_rc rc = sl_release_folder_hash_and_search_file(scan->folder, path, NULL, file.sha256, err);
+    sl_rc rc = sl_release_folder_scan_file(scan->folder, path, NULL, file.sha256, err);
     /* A file that has vanished, or is still being written, cannot replace a listed file. */
     if (rc == SL_E_MISSING || rc == SL_E_REFUSED)
         return SL_OK;

@@ -17,7 +17,7 @@ struct sl_release_renamed { /* starts zeroed */
 void sl_release_renamed_clear(struct sl_release_renamed *renamed);
 
 /* Sets *ret to the path of an unlisted file with this hash, or to NULL if there is none. *ret is
- * borrowed. Fails as sl_release_folder_hash_and_search_file() does. */
+ * borrowed. Fails as sl_release_folder_scan_file() does. */
 sl_rc sl_release_renamed_find(struct sl_release_renamed *renamed, struct sl_release_folder *folder,
                               const struct sl_release *list, const uint8_t sha256[SL_SHA256_BYTES],
                               const char **ret, struct sl_err *err);

@@ -128,7 +128,7 @@ struct withdrawal_run {
     struct sl_buf text;
 };
 
-static sl_rc read_release_hash_and_title(struct withdrawal_run *run, struct sl_err *err)
+static sl_rc identify_release(struct withdrawal_run *run, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     SL_AUTO_FREE(release) *list = NULL;
@@ -304,7 +304,7 @@ static sl_rc run_withdrawal_action(struct sl *sl, const struct sl_release_agains
     *ret = (struct sl_said_letter){ 0 };
     sl_rc rc = sl_release_folder_open(sl, job->folder, "release", &run.folder, err);
     if (rc == SL_OK)
-        rc = read_release_hash_and_title(&run, err);
+        rc = identify_release(&run, err);
     if (rc == SL_OK)
         rc = sl_sign_collector_open(sl, &job->at, &run.collector, err);
     if (rc == SL_OK)

@@ -60,17 +60,17 @@ sl_rc sl_sign_text_send_request(struct sl *sl, struct sl_production *prod,
         trustees = sl_vault_current_trustees(prod->vault, &count);
     for (size_t i = 0; i < count; i++)
         recipients[content.recipient_count++] = trustees[i].recipient;
-    return sl_signers_publish_entry_and_announce_key(sl, prod, j, &content, err);
+    return sl_signers_publish_entry(sl, prod, j, &content, err);
 }
 
 /* ---- collecting signatures ---- */
 
 /* A signature file that was delivered offline, and put next to the text, counts like a signature
  * from the journal. */
-static sl_rc verify_and_tally_signature_file(struct sl_sign_collector *collector,
-                                             struct sl_view text, unsigned number, const char *path,
-                                             struct sl_signers_tally *signatures, bool *exists,
-                                             struct sl_err *err)
+static sl_rc tally_signature_file(struct sl_sign_collector *collector, struct sl_view text,
+                                  unsigned number, const char *path,
+                                  struct sl_signers_tally *signatures, bool *exists,
+                                  struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(4096);
     const struct sl_signers_file *signers_file = &collector->signers_state.parsed;
@@ -100,9 +100,9 @@ static sl_rc verify_and_tally_signature_file(struct sl_sign_collector *collector
     return SL_OK;
 }
 
-static sl_rc tally_and_save_signatures(struct sl_sign_collector *collector,
-                                       const struct sl_sign_text_args *args,
-                                       struct sl_signers_tally *signatures, struct sl_err *err)
+static sl_rc collect_signatures(struct sl_sign_collector *collector,
+                                const struct sl_sign_text_args *args,
+                                struct sl_signers_tally *signatures, struct sl_err *err)
 {
     char path[SL_PATH_MAX + 1];
 
@@ -113,8 +113,7 @@ static sl_rc tally_and_save_signatures(struct sl_sign_collector *collector,
     for (unsigned i = 1; i <= collector->signers_state.quorum.count; i++) {
         bool exists = false;
         SL_TRY(sl_letter_signature_path(args->path, i, path, err));
-        SL_TRY(verify_and_tally_signature_file(collector, args->body.text, i, path, signatures,
-                                               &exists, err));
+        SL_TRY(tally_signature_file(collector, args->body.text, i, path, signatures, &exists, err));
         if (exists || (signatures->signed_mask >> i & 1) == 0 || args->dry_run)
             continue;
         SL_TRY(sl_letter_write_signature(collector->sl, path, &signatures->signatures[i - 1],
@@ -150,7 +149,7 @@ sl_rc sl_sign_collector_open(struct sl *sl, const struct sl_home_at *at,
 
     *ret = (struct sl_sign_collector){ .sl = sl };
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &ret->prod, err));
-    sl_rc rc = sl_production_load_and_sync_journal(sl, &ret->prod, false, &ret->journal, &cause);
+    sl_rc rc = sl_production_load_journal(sl, &ret->prod, false, &ret->journal, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
         return sl_fail_from(err, rc, &cause);
     /* The command continues without the journal, because signatures may have arrived as files. */
@@ -171,13 +170,13 @@ sl_rc sl_sign_collector_open(struct sl *sl, const struct sl_home_at *at,
           "  the administrator creates it once: safelight signers --out DIR"));
 }
 
-sl_rc sl_sign_collect_or_request(struct sl_sign_collector *collector,
-                                 const struct sl_sign_text_args *args, struct sl_said_letter *ret,
-                                 struct sl_err *err)
+sl_rc sl_sign_obtain_signatures(struct sl_sign_collector *collector,
+                                const struct sl_sign_text_args *args, struct sl_said_letter *ret,
+                                struct sl_err *err)
 {
     struct sl_signers_tally signatures = { 0 };
 
-    SL_TRY(tally_and_save_signatures(collector, args, &signatures, err));
+    SL_TRY(collect_signatures(collector, args, &signatures, err));
     fill_signature_result(collector, args, &signatures, ret);
     if (ret->signers >= ret->need)
         return SL_OK;
@@ -203,7 +202,7 @@ sl_rc sl_sign_require_signatures(struct sl_sign_collector *collector,
                                  const struct sl_sign_text_args *args, struct sl_said_letter *ret,
                                  struct sl_err *err)
 {
-    sl_rc rc = sl_sign_collect_or_request(collector, args, ret, err);
+    sl_rc rc = sl_sign_obtain_signatures(collector, args, ret, err);
 
     if (rc != SL_OK || ret->signers >= ret->need || args->dry_run)
         return rc;
@@ -263,7 +262,7 @@ sl_rc sl_sign_collect_old_trustees_signatures(struct sl_sign_collector *collecto
         collector->sl, &previous.prod, collector->journal, collector->signers_state.quorum.epoch,
         &previous.signers_state, err);
     if (rc == SL_OK && previous.signers_state.parsed.count > 0) {
-        rc = tally_and_save_signatures(&previous, &args, &signatures, err);
+        rc = collect_signatures(&previous, &args, &signatures, err);
         ret->need = previous.signers_state.parsed.need;
         ret->signers = (unsigned)__builtin_popcount(signatures.signed_mask);
     }
@@ -291,5 +290,5 @@ sl_rc sl_sign_letter_as_filmmakers(struct sl *sl, const struct sl_say *job,
     if (job->out != NULL && !job->dry_run)
         SL_TRY(sl_letter_create_file_unless_identical(sl, job->out, sl_buf_view(&letter), &exists,
                                                       err));
-    return sl_sign_collect_or_request(&collector, &args, ret, err);
+    return sl_sign_obtain_signatures(&collector, &args, ret, err);
 }

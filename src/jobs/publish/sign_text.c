@@ -105,8 +105,8 @@ static sl_rc check_signers_args(const struct sl_voice_get *job, struct sl_voice_
     return SL_OK;
 }
 
-static void compute_fingerprint_and_hash(struct sl_view file, char fingerprint[SL_DIGITS_TEXT],
-                                         char sha256[65])
+static void describe_signers_file(struct sl_view file, char fingerprint[SL_DIGITS_TEXT],
+                                  char sha256[65])
 {
     /* VOICE-6: the fingerprint of every exported file is shown to the user. */
     sl_signers_fingerprint(file, fingerprint);
@@ -180,12 +180,12 @@ sl_rc sl_voice_fetch(struct sl *sl, const struct sl_voice_get *job, struct sl_vo
                    ? build_personal_signers_file(sl, job, &file, &page, err)
                    : sl_sign_load_or_create_signers_file(&collector, job, &file, &page, ret, err);
     if (file.len > 0)
-        compute_fingerprint_and_hash(sl_buf_view(&file), ret->digits, ret->sha256);
+        describe_signers_file(sl_buf_view(&file), ret->digits, ret->sha256);
     if (rc != SL_OK || job->out == NULL)
         return rc;
     ret->page = page.len > 0;
     if (ret->page)
-        compute_fingerprint_and_hash(sl_buf_view(&page), ret->page_digits, ret->page_sha256);
+        describe_signers_file(sl_buf_view(&page), ret->page_digits, ret->page_sha256);
     if (job->dry_run)
         return SL_OK;
 

@@ -68,9 +68,9 @@ struct sl_sign_text_args {
 /* Collects the signatures. If there are too few and this person has not asked yet, asks the
  * trustees. Returns SL_OK if enough have signed, or if this run was the first to ask (ret->asked).
  * Returns SL_E_RETRY if signatures are missing. */
-sl_rc sl_sign_collect_or_request(struct sl_sign_collector *collector,
-                                 const struct sl_sign_text_args *args, struct sl_said_letter *ret,
-                                 struct sl_err *err);
+sl_rc sl_sign_obtain_signatures(struct sl_sign_collector *collector,
+                                const struct sl_sign_text_args *args, struct sl_said_letter *ret,
+                                struct sl_err *err);
 
 /* Does the same for a text that is useless without enough signatures: it also returns SL_E_RETRY if
  * this run has just asked. */

@@ -88,10 +88,10 @@ static sl_rc choose_signing_keys(const struct sl_signers_state *signers_state,
                    names);
 }
 
-static sl_rc create_and_publish_signers_file(struct sl *sl, struct sl_production *prod,
-                                             struct sl_journal *j, const struct sl_voice_get *job,
-                                             struct sl_signers_state *signers_state,
-                                             struct sl_voice_got *ret, struct sl_err *err)
+static sl_rc issue_signers_file(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                const struct sl_voice_get *job,
+                                struct sl_signers_state *signers_state, struct sl_voice_got *ret,
+                                struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_SIGNERS_FILE_MAX);
     struct sl_signers_file signers;
@@ -194,8 +194,8 @@ static sl_rc ensure_signers_file(struct sl_sign_collector *collector,
                        "which is genuine: get the right one as a file, and import it: safelight "
                        "signers --in VOICE.txt"));
     else if (signers_state->parsed.count == 0)
-        rc = create_and_publish_signers_file(collector->sl, &collector->prod, collector->journal,
-                                             job, signers_state, ret, err);
+        rc = issue_signers_file(collector->sl, &collector->prod, collector->journal, job,
+                                signers_state, ret, err);
     ret->need = signers_state->parsed.need;
     ret->trustees = signers_state->parsed.count;
     ret->keys = (unsigned)__builtin_popcount(signers_state->parsed.present);
@@ -212,8 +212,8 @@ sl_rc sl_sign_load_or_create_signers_file(struct sl_sign_collector *collector,
     if (collector->prod.vault == NULL)
         SL_TRY(
             sl_production_open_requiring_role(collector->sl, &job->at, 0, &collector->prod, err));
-    sl_rc rc = sl_production_load_and_sync_journal(collector->sl, &collector->prod, false,
-                                                   &collector->journal, &cause);
+    sl_rc rc = sl_production_load_journal(collector->sl, &collector->prod, false,
+                                          &collector->journal, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
         return sl_fail_from(err, rc, &cause);
     if (rc != SL_OK)

@@ -30,7 +30,7 @@ uint16_t sl_text_request_purpose(const struct sl_text_class *class)
 }
 
 /* A NUL is appended to the body, so that the text can be displayed as a C string. */
-static sl_rc parse_and_classify_text_request(struct sl_text_request *request, struct sl_err *err)
+static sl_rc parse_text_request(struct sl_text_request *request, struct sl_err *err)
 {
     size_t len = request->body.len;
 
@@ -79,7 +79,7 @@ static sl_rc read_request_from_entry(struct sl_journal *j, const struct sl_journ
         rc = read_signers_file_from_entry(j, e, &request->body, err);
     request->has_unread_entry |= rc == SL_E_BROKEN && !can_fetch_entry(j, e);
     SL_TRY(rc);
-    SL_TRY(parse_and_classify_text_request(request, err));
+    SL_TRY(parse_text_request(request, err));
     /* VOICE-10: the text must match the hash that its entry states. */
     if (!sl_constant_time_equal(request->history_key.hash, e->fields->subject_hash,
                                 sizeof e->fields->subject_hash))
@@ -109,7 +109,7 @@ static void waiting_periods_clear(struct waiting_periods *periods)
 
 /* A waiting period that is set by a trustee or a revoked key does not delay a text that somebody
  * else also requests. */
-static bool is_by_trustee_or_revoked(const struct sl_journal_entry *e)
+static bool cannot_delay_others(const struct sl_journal_entry *e)
 {
     return e->fields->author.role == SL_ROLE_TRUSTEE || e->fields->author.revoked;
 }
@@ -124,7 +124,7 @@ static sl_rc add_waiting_period(struct waiting_periods *periods, const struct sl
         !sl_constant_time_equal(periods->requester, author, SL_SIGN_PUBLIC_BYTES);
     periods->requester = author;
     return sl_check_in_wait_add_author(
-        is_by_trustee_or_revoked(e) ? &periods->non_binding : &periods->binding, author, days, err);
+        cannot_delay_others(e) ? &periods->non_binding : &periods->binding, author, days, err);
 }
 
 /* An entry that no keeper returns intact may set a waiting period, so it is assumed to set one. The
@@ -136,7 +136,7 @@ static bool unread_entry_may_set_waiting_period(struct sl_journal *j,
     const struct sl_journal_entry *e = NULL;
 
     while ((e = sl_trusted_next_entry_about(j, SL_ENTRY_TEXT, hash, e)) != NULL)
-        if ((!is_by_trustee_or_revoked(e) ||
+        if ((!cannot_delay_others(e) ||
              (!periods->several_requesters &&
               sl_constant_time_equal(periods->requester, e->fields->author.key,
                                      SL_SIGN_PUBLIC_BYTES))) &&
@@ -150,8 +150,8 @@ static bool has_stronger_waiting_period(const struct sl_journal_entry *e, unsign
 {
     if (best == NULL)
         return true;
-    if (is_by_trustee_or_revoked(e) != is_by_trustee_or_revoked(best))
-        return is_by_trustee_or_revoked(best);
+    if (cannot_delay_others(e) != cannot_delay_others(best))
+        return cannot_delay_others(best);
     return days != best_days ? days > best_days : sl_entry_has_lower_hash(e, best);
 }
 
@@ -206,7 +206,7 @@ static sl_rc read_request_from_file(struct sl *sl, const char *path,
                _("a mail program had changed the text's line endings; they have been restored"));
     body.text = sl_buf_view(&letter);
     SL_TRY(sl_text_body_write(&body, &request->body, err));
-    SL_TRY(parse_and_classify_text_request(request, err));
+    SL_TRY(parse_text_request(request, err));
     /* A file states no purpose, so the purpose is derived from the text. */
     request->text.purpose = sl_text_request_purpose(&request->class);
     return SL_OK;

@@ -119,14 +119,13 @@ static sl_rc check_can_sign(const struct sl_production *prod, struct sl_journal 
 
 /* ---- listing texts ---- */
 
-static void record_shown_and_load_answer(struct sl *sl, const struct sl_production *prod,
-                                         const struct sl_text_request *request,
-                                         struct sl_text_line *line)
+static void sync_with_history(struct sl *sl, const struct sl_production *prod,
+                              const struct sl_text_request *request, struct sl_text_line *line)
 {
     enum sl_history_answer earlier = SL_HISTORY_UNANSWERED;
     struct sl_err cause = { 0 };
 
-    if (sl_history_get_answer_or_mark_shown(prod, &request->history_key, &earlier, &cause) != SL_OK)
+    if (sl_history_note_shown(prod, &request->history_key, &earlier, &cause) != SL_OK)
         sl_warn(
             sl, SL_TAG("key-not-updated", .cause = &cause),
             _("cannot record in the key folder that you have seen this request to sign a text: %s"),
@@ -161,10 +160,9 @@ static void describe_requester(const struct sl_requesters *requesters,
     line->named = requester.named_at;
 }
 
-static sl_rc describe_text_and_record_shown(struct sl *sl, const struct sl_production *prod,
-                                            const struct sl_requesters *requesters,
-                                            struct sl_text_request *request,
-                                            struct sl_text_line *line, struct sl_err *err)
+static sl_rc present_text(struct sl *sl, const struct sl_production *prod,
+                          const struct sl_requesters *requesters, struct sl_text_request *request,
+                          struct sl_text_line *line, struct sl_err *err)
 {
     struct sl_journal *j = requesters->journal;
     const struct sl_quorum *q = &request->handover->own.quorum;
@@ -195,7 +193,7 @@ static sl_rc describe_text_and_record_shown(struct sl *sl, const struct sl_produ
     line->hands_on = request->is_successor_file;
     if (rc == SL_OK)
         line->text = (const char *)request->text.text.at;
-    record_shown_and_load_answer(sl, prod, request, line);
+    sync_with_history(sl, prod, request, line);
     line->answered |=
         sl_trusted_has_own_entry(j, prod->vault, SL_ENTRY_SIGNATURE, request->history_key.hash);
     return SL_OK;
@@ -267,7 +265,7 @@ static sl_rc list_text_request(struct sl *sl, struct sl_production *prod,
                 _("a text that you are asked to sign cannot be shown: %s"), cause.text);
         return SL_OK;
     }
-    SL_TRY(describe_text_and_record_shown(sl, prod, requesters, request, &line, err));
+    SL_TRY(present_text(sl, prod, requesters, request, &line, err));
     line.sent = row->sent;
     return each(ctx, &line, err);
 }
@@ -323,9 +321,8 @@ static sl_rc check_signature_file_name(const char *out, unsigned number, struct 
 
 /* A refusal is also a real signature, made with a throwaway key. Random bytes would not look like a
  * signature, so even somebody without the text could distinguish a refusal from an approval. */
-static sl_rc sign_with_own_or_throwaway_key(const struct sl_vault *v,
-                                            const struct sl_text_request *request, bool approve,
-                                            struct sl_ssh_signature *ret, struct sl_err *err)
+static sl_rc sign_answer(const struct sl_vault *v, const struct sl_text_request *request,
+                         bool approve, struct sl_ssh_signature *ret, struct sl_err *err)
 {
     struct sl_sign_key key = { 0 };
 
@@ -350,7 +347,7 @@ static sl_rc publish_signature(struct sl *sl, struct sl_production *prod, struct
     sl_random_bytes(fields.duress_field, sizeof fields.duress_field);
     SL_TRY(sl_signature_body_write(&fields, &journal_body, err));
     content.journal_body = sl_buf_view(&journal_body);
-    return sl_signers_publish_entry_and_announce_key(sl, prod, j, &content, err);
+    return sl_signers_publish_entry(sl, prod, j, &content, err);
 }
 
 static sl_rc add_offline_hint(sl_rc rc, const struct sl_text_request *request, struct sl_err *err)
@@ -365,9 +362,9 @@ static sl_rc add_offline_hint(sl_rc rc, const struct sl_text_request *request, s
     return sl_forward_append_advice_to_retry_error(rc, hint, err);
 }
 
-static sl_rc sign_or_refuse_text(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                                 struct sl_text_request *request, const struct sl_answer_job *job,
-                                 struct sl_answered *ret, struct sl_err *err)
+static sl_rc answer_text(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                         struct sl_text_request *request, const struct sl_answer_job *job,
+                         struct sl_answered *ret, struct sl_err *err)
 {
     struct sl_ssh_signature signature;
     bool existed = false;
@@ -378,7 +375,7 @@ static sl_rc sign_or_refuse_text(struct sl *sl, struct sl_production *prod, stru
                          "that came as a file, do nothing"));
     if (job->out != NULL)
         SL_TRY(check_signature_file_name(job->out, request->handover->own.own_number, err));
-    SL_TRY(sign_with_own_or_throwaway_key(prod->vault, request, job->yes, &signature, err));
+    SL_TRY(sign_answer(prod->vault, request, job->yes, &signature, err));
     if (job->yes && request->class.kind == SL_KIND_JOINT_LETTER)
         SL_TRY(
             sl_joint_save_promise(prod, request->history_key.hash, &request->class.promise, err));
@@ -413,16 +410,16 @@ static sl_rc check_requester_not_revoked(const struct sl_text_line *line, bool v
         line->who);
 }
 
-static sl_rc check_and_confirm_text(struct sl *sl, struct sl_production *prod,
-                                    const struct sl_requesters *requesters,
-                                    struct sl_text_request *request,
-                                    const struct sl_answer_job *job, struct sl_err *err)
+static sl_rc confirm_signing(struct sl *sl, struct sl_production *prod,
+                             const struct sl_requesters *requesters,
+                             struct sl_text_request *request, const struct sl_answer_job *job,
+                             struct sl_err *err)
 {
     struct sl_text_line line;
 
     if (job->yes)
         SL_TRY(check_can_sign(prod, requesters->journal, request, err));
-    SL_TRY(describe_text_and_record_shown(sl, prod, requesters, request, &line, err));
+    SL_TRY(present_text(sl, prod, requesters, request, &line, err));
     if (job->yes) {
         SL_TRY(check_requester_not_revoked(&line, job->vouch, err));
         SL_TRY(sl_trustee_check_in_require_wait_over(&line, job->now, err));
@@ -436,11 +433,10 @@ static sl_rc check_and_confirm_text(struct sl *sl, struct sl_production *prod,
     return job->yes && job->confirm_text != NULL ? job->confirm_text(job->who, &line, err) : SL_OK;
 }
 
-sl_rc sl_trustee_texts_sign_or_refuse(struct sl *sl, struct sl_production *prod,
-                                      const struct sl_requesters *requesters,
-                                      const struct sl_journal_entry *e,
-                                      const struct sl_answer_job *job, struct sl_answered *ret,
-                                      struct sl_err *err)
+sl_rc sl_trustee_texts_answer(struct sl *sl, struct sl_production *prod,
+                              const struct sl_requesters *requesters,
+                              const struct sl_journal_entry *e, const struct sl_answer_job *job,
+                              struct sl_answered *ret, struct sl_err *err)
 {
     struct sl_journal *j = requesters->journal;
     struct sl_signers_handover handover;
@@ -451,9 +447,9 @@ sl_rc sl_trustee_texts_sign_or_refuse(struct sl *sl, struct sl_production *prod,
         rc = e != NULL ? sl_text_request_from_journal(j, e->fields->subject_hash, &request, err)
                        : sl_text_request_from_file(sl, j, job->in, &request, err);
     if (rc == SL_OK)
-        rc = check_and_confirm_text(sl, prod, requesters, &request, job, err);
+        rc = confirm_signing(sl, prod, requesters, &request, job, err);
     if (rc == SL_OK)
-        rc = sign_or_refuse_text(sl, prod, j, &request, job, ret, err);
+        rc = answer_text(sl, prod, j, &request, job, ret, err);
     ret->text = true;
     sl_history_request_hash_hex(&request.history_key, ret->line.id);
     sl_signers_handover_clear(&handover);

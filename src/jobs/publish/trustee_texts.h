@@ -16,8 +16,7 @@ sl_rc sl_trustee_texts_list(struct sl *sl, struct sl_production *prod,
 /* Returns true if the answer to `job` is a signature file for a text that came as a file. */
 bool sl_trustee_texts_is_offline_job(const struct sl_answer_job *job);
 /* Signs or refuses the text of entry `e` or, if `e` is NULL, the text in the file `job->in`. */
-sl_rc sl_trustee_texts_sign_or_refuse(struct sl *sl, struct sl_production *prod,
-                                      const struct sl_requesters *requesters,
-                                      const struct sl_journal_entry *e,
-                                      const struct sl_answer_job *job, struct sl_answered *ret,
-                                      struct sl_err *err);
+sl_rc sl_trustee_texts_answer(struct sl *sl, struct sl_production *prod,
+                              const struct sl_requesters *requesters,
+                              const struct sl_journal_entry *e, const struct sl_answer_job *job,
+                              struct sl_answered *ret, struct sl_err *err);

@@ -33,7 +33,7 @@ static int compare_kind_session_then_number(const struct sl_catalogue_object *x,
     return (x->number > y->number) - (x->number < y->number);
 }
 
-static int compare_pack_or_entry_then_shard(const void *a, const void *b)
+static int compare_by_item_then_shard(const void *a, const void *b)
 {
     struct sl_catalogue_object *const *x = a, *const *y = b;
     const int order = compare_kind_session_then_number(*x, *y);
@@ -42,7 +42,7 @@ static int compare_pack_or_entry_then_shard(const void *a, const void *b)
 }
 
 /* Marks the rows of the pack or entry that begins at row `first`, and returns the next row. */
-static size_t mark_pack_or_entry_if_recoverable(const struct sl_arrival_index *index, size_t first)
+static size_t mark_item_if_recoverable(const struct sl_arrival_index *index, size_t first)
 {
     const struct sl_catalogue_object *content = index->at[first];
     unsigned need = 1, have = 0;
@@ -65,8 +65,8 @@ static size_t mark_pack_or_entry_if_recoverable(const struct sl_arrival_index *i
     return end;
 }
 
-static sl_rc index_objects_and_mark_recoverable(const struct sl_catalogue *c,
-                                                struct sl_arrival_index *index, struct sl_err *err)
+static sl_rc build_coverage_index(const struct sl_catalogue *c, struct sl_arrival_index *index,
+                                  struct sl_err *err)
 {
     index->at = calloc(c->object_count + 1, sizeof(void *));
     if (index->at == NULL)
@@ -74,9 +74,9 @@ static sl_rc index_objects_and_mark_recoverable(const struct sl_catalogue *c,
     for (size_t i = 0; i < c->object_count; i++)
         if (c->objects[i].identified)
             index->at[index->count++] = &c->objects[i];
-    qsort(index->at, index->count, sizeof(void *), compare_pack_or_entry_then_shard);
+    qsort(index->at, index->count, sizeof(void *), compare_by_item_then_shard);
     for (size_t i = 0; i < index->count;)
-        i = mark_pack_or_entry_if_recoverable(index, i);
+        i = mark_item_if_recoverable(index, i);
     return SL_OK;
 }
 
@@ -101,8 +101,8 @@ find_first_object_from_number(const struct sl_arrival_index *index, enum sl_obje
     return o != NULL && o->name.kind == kind && o->session == session ? o : NULL;
 }
 
-static bool is_pack_or_entry_recoverable(const struct sl_arrival_index *index,
-                                         enum sl_object_kind kind, size_t session, uint64_t number)
+static bool is_item_recoverable(const struct sl_arrival_index *index, enum sl_object_kind kind,
+                                size_t session, uint64_t number)
 {
     const struct sl_catalogue_object *o =
         find_first_object_from_number(index, kind, session, number);
@@ -124,7 +124,7 @@ static sl_rc flag_roll_if_reused_entry_missing(void *ctx, const struct sl_journa
     const struct roll_check *check = ctx;
 
     check->result->lacks_entries |=
-        !is_pack_or_entry_recoverable(check->index, SL_OBJECT_ENTRY, part->session, part->number);
+        !is_item_recoverable(check->index, SL_OBJECT_ENTRY, part->session, part->number);
     return SL_OK;
 }
 
@@ -143,7 +143,7 @@ static sl_rc flag_roll_if_entries_missing(struct roll_check *check, const struct
         if (part.session != session)
             first_missing = 0;
         session = part.session;
-        while (is_pack_or_entry_recoverable(check->index, SL_OBJECT_ENTRY, session, first_missing))
+        while (is_item_recoverable(check->index, SL_OBJECT_ENTRY, session, first_missing))
             first_missing++;
         *lacks |= first_missing <= part.number;
         SL_TRY(sl_journal_each_referenced_part(j, &part, flag_roll_if_reused_entry_missing, check,
@@ -175,8 +175,8 @@ static void note_if_roll_began_to_arrive(struct roll_check *check, struct sl_cat
 }
 
 /* Counts all packs of the roll, and calls `each` for those that are covered. */
-static sl_rc count_packs_and_visit_recoverable(struct roll_check *check, const struct sl_roll *roll,
-                                               pack_fn *each, struct sl_err *err)
+static sl_rc survey_roll_packs(struct roll_check *check, const struct sl_roll *roll, pack_fn *each,
+                               struct sl_err *err)
 {
     SL_AUTO_CLEAR(pack_runs) runs = { 0 };
 
@@ -268,7 +268,7 @@ sl_rc sl_receive_find_which_rolls_arrived(struct sl_receive_run *run, struct sl_
 
     if (j == NULL)
         return SL_OK;
-    SL_TRY(index_objects_and_mark_recoverable(&run->catalogue, &index, err));
+    SL_TRY(build_coverage_index(&run->catalogue, &index, err));
     result->rolls = calloc(sl_journal_total_roll_count(j) + 1, sizeof *result->rolls);
     if (result->rolls == NULL)
         return sl_fail_memory(err);
@@ -278,14 +278,14 @@ sl_rc sl_receive_find_which_rolls_arrived(struct sl_receive_run *run, struct sl_
                                     .result = &result->rolls[result->roll_count++] };
         memcpy(check.result->number, roll.number, sizeof check.result->number);
         SL_TRY(flag_roll_if_entries_missing(&check, &roll, err));
-        SL_TRY(count_packs_and_visit_recoverable(&check, &roll, count_arrived_pack, err));
+        SL_TRY(survey_roll_packs(&check, &roll, count_arrived_pack, err));
         if (check.result->arrived_packs == check.result->packs)
-            SL_TRY(count_packs_and_visit_recoverable(&check, &roll, mark_pack_of_whole_roll, err));
+            SL_TRY(survey_roll_packs(&check, &roll, mark_pack_of_whole_roll, err));
     }
     for (size_t i = 0; i < result->roll_count; i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
         struct roll_check check = { .index = &index, .result = &result->rolls[i] };
-        SL_TRY(count_packs_and_visit_recoverable(&check, &roll, note_if_roll_began_to_arrive, err));
+        SL_TRY(survey_roll_packs(&check, &roll, note_if_roll_began_to_arrive, err));
         check.result->state = classify_roll_arrival(j, &roll, &check);
     }
     SL_TRY(count_missing_rolls(run, err));

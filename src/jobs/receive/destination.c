@@ -37,7 +37,7 @@ static uint64_t nanoseconds(struct timespec t)
 }
 
 /* The time of the last status change reveals a writer that has reset the modification time. */
-static uint64_t hash_mtime_and_ctime(const struct stat *st)
+static uint64_t hash_change_times(const struct stat *st)
 {
     return (3 * nanoseconds(st->st_mtim) + nanoseconds(st->st_ctim)) << 1 | 1;
 }
@@ -51,7 +51,7 @@ static sl_rc mark_verified(struct sl_receive_run *run, struct sl_catalogue_objec
     if (run->os->fstatat(run->os->self, sl_filestore_dir_fd(run->destination), path.text, &st) != 0)
         return sl_fail_errno(err, _("cannot read '%s'"), path.text);
     o->state = SL_CATALOGUE_VERIFIED;
-    o->stamp = hash_mtime_and_ctime(&st);
+    o->stamp = hash_change_times(&st);
     o->unusable = false;
     return SL_OK;
 }
@@ -88,7 +88,7 @@ static sl_rc add_existing_file_to_catalogue(void *ctx, const struct sl_os_entry 
     SL_TRY(sl_catalogue_find_or_add_object(&run->catalogue, &l->keeper, &name, &index, err));
     struct sl_catalogue_object *o = &run->catalogue.objects[index];
     const bool unchanged = run->os->fstatat(run->os->self, l->dir, entry->name, &st) == 0 &&
-                           S_ISREG(st.st_mode) && hash_mtime_and_ctime(&st) == o->stamp &&
+                           S_ISREG(st.st_mode) && hash_change_times(&st) == o->stamp &&
                            (uint64_t)st.st_size == sl_object_bytes(name.kind);
     o->state = unchanged && !run->job->read_all ? SL_CATALOGUE_VERIFIED : SL_CATALOGUE_UNCHECKED;
     return SL_OK;
@@ -126,8 +126,7 @@ static sl_rc add_keeper_folder_to_catalogue(void *ctx, const struct sl_os_entry 
     return SL_OK;
 }
 
-static bool is_unchecked_and_verifiable(const struct sl_catalogue_object *o,
-                                        enum sl_object_kind kind)
+static bool awaits_verification(const struct sl_catalogue_object *o, enum sl_object_kind kind)
 {
     return o->name.kind == kind && o->state == SL_CATALOGUE_UNCHECKED &&
            (kind == SL_OBJECT_ENTRY || o->identified);
@@ -141,10 +140,10 @@ sl_rc sl_receive_verify_existing_objects(struct sl_receive_run *run, enum sl_obj
     struct sl_progress progress = { .task = "check" };
 
     for (size_t i = 0; i < c->object_count; i++)
-        progress.all_bytes += is_unchecked_and_verifiable(&c->objects[i], kind) ? bytes : 0;
+        progress.all_bytes += awaits_verification(&c->objects[i], kind) ? bytes : 0;
     for (size_t i = 0; i < c->object_count; i++) {
         struct sl_catalogue_object *o = &c->objects[i];
-        if (!is_unchecked_and_verifiable(o, kind))
+        if (!awaits_verification(o, kind))
             continue;
         SL_TRY(sl_check_cancelled(run->sl, err));
         const struct object_path path = path_of_object(o);
@@ -254,7 +253,7 @@ static struct parent_path parent_of(const char *path)
 }
 
 /* A missing parent is not created, because it may be a disk that is not plugged in. */
-static sl_rc create_and_open_destination(struct sl_receive_run *run, struct sl_err *err)
+static sl_rc create_destination(struct sl_receive_run *run, struct sl_err *err)
 {
     const struct sl_os *os = run->os;
     const struct parent_path path = parent_of(run->job->to);
@@ -267,7 +266,7 @@ static sl_rc create_and_open_destination(struct sl_receive_run *run, struct sl_e
     return open_destination_folder(run, err);
 }
 
-sl_rc sl_receive_open_and_scan_destination(struct sl_receive_run *run, struct sl_err *err)
+sl_rc sl_receive_load_destination(struct sl_receive_run *run, struct sl_err *err)
 {
     const struct sl_parcels_receive *job = run->job;
     const struct parent_path parent = parent_of(job->to);
@@ -311,7 +310,7 @@ static sl_rc open_keeper(struct sl_receive_run *run, const struct sl_id *id, str
         }
     }
     if (run->destination == NULL)
-        SL_TRY(create_and_open_destination(run, err));
+        SL_TRY(create_destination(run, err));
     SL_TRY(sl_file_absolute_path(run->sl, run->job->to, root, sizeof root, err));
     SL_TRY(sl_keeper_open_received(run->os, root, id, true, ret, err));
     struct sl_receive_keeper *slot = &run->keepers[run->keepers_opened++ % SL_KEEPERS_MAX];

@@ -177,8 +177,8 @@ sl_rc sl_receive_find_parcels(struct sl_receive_run *run, struct sl_err *err)
 
 enum ownership { OWNER_UNKNOWN, OWNER_OTHER, OWNER_THIS }; /* in rising order of precedence */
 
-static enum ownership classify_parcel_as_ours_or_foreign(const struct sl_receive_run *run,
-                                                         const struct sl_catalogue_parcel *p)
+static enum ownership classify_parcel(const struct sl_receive_run *run,
+                                      const struct sl_catalogue_parcel *p)
 {
     const struct sl_vault *v = run->prod.vault;
     enum ownership owner = p->ours ? OWNER_THIS : OWNER_UNKNOWN;
@@ -202,12 +202,12 @@ static void mark_own_parcels_in_series(struct sl_receive_run *run,
     size_t foreign = 0;
 
     for (size_t i = 0; i < count; i++) {
-        const enum ownership owner = classify_parcel_as_ours_or_foreign(run, &parcels[i]);
+        const enum ownership owner = classify_parcel(run, &parcels[i]);
         series_owner = owner > series_owner ? owner : series_owner;
     }
     for (size_t i = 0; i < count; i++) {
-        parcels[i].ours = series_owner == OWNER_THIS &&
-                          classify_parcel_as_ours_or_foreign(run, &parcels[i]) != OWNER_OTHER;
+        parcels[i].ours =
+            series_owner == OWNER_THIS && classify_parcel(run, &parcels[i]) != OWNER_OTHER;
         foreign += !parcels[i].ours && parcels[i].object_count > 0;
     }
     run->result->foreign += foreign;

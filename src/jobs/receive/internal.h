@@ -56,7 +56,7 @@ sl_rc sl_receive_match_objects_to_journal(struct sl_receive_run *run, struct sl_
 /* ---- destination.c ---- */
 
 /* Refuses an unsuitable folder. If it exists, reads its receipt and lists its files. */
-sl_rc sl_receive_open_and_scan_destination(struct sl_receive_run *run, struct sl_err *err);
+sl_rc sl_receive_load_destination(struct sl_receive_run *run, struct sl_err *err);
 /* Verifies the files of this kind that the receipt does not know in their present state. */
 sl_rc sl_receive_verify_existing_objects(struct sl_receive_run *run, enum sl_object_kind kind,
                                          struct sl_err *err);
@@ -77,8 +77,8 @@ bool sl_receive_has_parcels_only_in_zip_files(const struct sl_receive_run *run);
 /* ---- unpack.c ---- */
 
 /* Verifies and stores the objects of this kind that the destination lacks. */
-sl_rc sl_receive_verify_and_unpack_objects(struct sl_receive_run *run, enum sl_object_kind kind,
-                                           struct sl_err *err);
+sl_rc sl_receive_unpack_objects(struct sl_receive_run *run, enum sl_object_kind kind,
+                                struct sl_err *err);
 
 /* ---- arrival.c ---- */
 

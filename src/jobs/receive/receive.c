@@ -16,7 +16,7 @@
 /* Further damaged parcels are named only with --verbose. */
 #define DAMAGE_WARNINGS_MAX 20u
 
-static sl_rc open_production_and_alloc_buffers(struct sl_receive_run *run, struct sl_err *err)
+static sl_rc begin_receive(struct sl_receive_run *run, struct sl_err *err)
 {
     run->os = sl_context_os(run->sl);
     sl_catalogue_init(&run->catalogue);
@@ -65,7 +65,7 @@ static bool has_verified_entry(const struct sl_receive_run *run, bool at_known_k
 
 /* The key folder learns of the destination before any shard is stored, so that a restore works
  * after a run that was stopped. */
-static sl_rc register_destination_and_load_journal(struct sl_receive_run *run, struct sl_err *err)
+static sl_rc adopt_destination(struct sl_receive_run *run, struct sl_err *err)
 {
     struct sl_production *prod = &run->prod;
 
@@ -73,7 +73,7 @@ static sl_rc register_destination_and_load_journal(struct sl_receive_run *run, s
         return SL_OK;
     SL_TRY(sl_received_restrict_reads_to_folder(run->sl, prod, run->job->to, err));
     if (!run->job->dry_run)
-        SL_TRY(sl_received_save_path_and_keepers(run->sl, prod, run->job->to, err));
+        SL_TRY(sl_received_register_folder(run->sl, prod, run->job->to, err));
     if (!has_verified_entry(run, true))
         return SL_OK;
     SL_TRY(sl_journal_load_with_home(prod->home, prod->vault, false, SL_TIMEOUT_INTERACTIVE,
@@ -85,7 +85,7 @@ static sl_rc register_destination_and_load_journal(struct sl_receive_run *run, s
 static sl_rc receive_entries(struct sl_receive_run *run, struct sl_err *err)
 {
     SL_TRY(sl_receive_verify_existing_objects(run, SL_OBJECT_ENTRY, err));
-    return sl_receive_verify_and_unpack_objects(run, SL_OBJECT_ENTRY, err);
+    return sl_receive_unpack_objects(run, SL_OBJECT_ENTRY, err);
 }
 
 static sl_rc receive_shards(struct sl_receive_run *run, struct sl_err *err)
@@ -94,14 +94,14 @@ static sl_rc receive_shards(struct sl_receive_run *run, struct sl_err *err)
     SL_TRY(sl_receive_save_receipt(run, err));
     sl_rc rc = sl_receive_verify_existing_objects(run, SL_OBJECT_SHARD, err);
     if (rc == SL_OK)
-        rc = sl_receive_verify_and_unpack_objects(run, SL_OBJECT_SHARD, err);
+        rc = sl_receive_unpack_objects(run, SL_OBJECT_SHARD, err);
     /* If this fails too, the next run merely reads the stored shards again. */
     if (rc != SL_OK)
         (void)sl_receive_save_receipt(run, NULL);
     return rc;
 }
 
-static void count_and_report_parcels(struct sl_receive_run *run)
+static void summarise_parcels(struct sl_receive_run *run)
 {
     const struct sl_catalogue *c = &run->catalogue;
     struct sl_parcels_received *result = run->result;
@@ -185,17 +185,17 @@ sl_rc sl_parcels_receive(struct sl *sl, const struct sl_parcels_receive *job,
     SL_AUTO_CLEAR(receive_run) run = { .sl = sl, .job = job, .result = ret };
 
     *ret = (struct sl_parcels_received){ 0 };
-    SL_TRY(open_production_and_alloc_buffers(&run, err));
-    SL_TRY(sl_receive_open_and_scan_destination(&run, err));
+    SL_TRY(begin_receive(&run, err));
+    SL_TRY(sl_receive_load_destination(&run, err));
     SL_TRY(sl_receive_find_parcels(&run, err));
 
     SL_TRY(receive_entries(&run, err));
-    SL_TRY(register_destination_and_load_journal(&run, err));
+    SL_TRY(adopt_destination(&run, err));
     SL_TRY(sl_receive_match_objects_to_journal(&run, err));
     sl_receive_mark_own_parcels(&run);
     SL_TRY(receive_shards(&run, err));
 
-    count_and_report_parcels(&run);
+    summarise_parcels(&run);
     SL_TRY(sl_receive_find_which_rolls_arrived(&run, err));
     SL_TRY(sl_again_list_parcels_to_resend(&run.catalogue, ret, err));
     SL_TRY(sl_receive_save_receipt(&run, err));

@@ -87,8 +87,8 @@ static sl_rc unpack_parcel(struct sl_receive_run *run, struct sl_catalogue_parce
     return SL_OK;
 }
 
-sl_rc sl_receive_verify_and_unpack_objects(struct sl_receive_run *run, enum sl_object_kind kind,
-                                           struct sl_err *err)
+sl_rc sl_receive_unpack_objects(struct sl_receive_run *run, enum sl_object_kind kind,
+                                struct sl_err *err)
 {
     const struct sl_catalogue *c = &run->catalogue;
 

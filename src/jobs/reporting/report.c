@@ -79,7 +79,7 @@ static sl_rc finish_file(struct report_files *files, unsigned kind, struct sl_er
 {
     if (!files->wanted[kind])
         return SL_OK;
-    SL_TRY(sl_stream_out_sync_and_rename(&files->out[kind], err));
+    SL_TRY(sl_stream_out_commit(&files->out[kind], err));
     files->finished_count++;
     return SL_OK;
 }
@@ -172,7 +172,7 @@ static sl_rc create_numbered_files(struct report_files *files, const char *dir, 
         if (!files->wanted[k])
             continue;
         SL_TRY(format_report_path(dir, name, number, k, path, err));
-        SL_TRY(sl_stream_out_init_and_check_path(files->sl, path, false, &files->out[k], err));
+        SL_TRY(sl_stream_out_prepare(files->sl, path, false, &files->out[k], err));
         SL_TRY(sl_stream_out_open(files->sl, &files->out[k], err));
     }
     return SL_OK;
@@ -331,8 +331,8 @@ static sl_rc select_output_kinds(const struct sl_report_get *job, bool wanted[OU
                          sl_printable(kind).text);
 }
 
-sl_rc sl_report_check_options_and_pick_formats(struct sl *sl, const struct sl_report_get *job,
-                                               bool wanted[SL_REPORT_FORMATS], struct sl_err *err)
+sl_rc sl_report_resolve_options(struct sl *sl, const struct sl_report_get *job,
+                                bool wanted[SL_REPORT_FORMATS], struct sl_err *err)
 {
     bool outputs[OUTPUT_KINDS];
 
@@ -352,13 +352,13 @@ static sl_rc open_report_outputs(const struct sl_report_get *job, const char *na
         return create_numbered_files(files, job->out, name, err);
     for (unsigned k = 0; k < OUTPUT_KINDS; k++)
         if (files->wanted[k])
-            SL_TRY(sl_stream_out_init_and_check_path(files->sl, NULL, false, &files->out[k], err));
+            SL_TRY(sl_stream_out_prepare(files->sl, NULL, false, &files->out[k], err));
     return SL_OK;
 }
 
-sl_rc sl_report_write_to_files_or_stdout(struct sl *sl, const struct sl_report_get *job,
-                                         const char *name, sl_report_writer *writer, void *ctx,
-                                         struct sl_report_got *ret, struct sl_err *err)
+sl_rc sl_report_write_outputs(struct sl *sl, const struct sl_report_get *job, const char *name,
+                              sl_report_writer *writer, void *ctx, struct sl_report_got *ret,
+                              struct sl_err *err)
 {
     struct report_files *files = calloc(1, sizeof *files);
 
@@ -398,8 +398,8 @@ struct sl_audit_args sl_report_make_audit_args(struct sl *sl, const struct sl_pr
                                    .low_memory = job->at.low_memory };
 }
 
-static sl_rc fetch_report_and_insert_verdict(void *ctx, const struct sl_report_receiver *sink,
-                                             struct sl_err *err)
+static sl_rc copy_report_with_verdict(void *ctx, const struct sl_report_receiver *sink,
+                                      struct sl_err *err)
 {
     struct report_fetch *fetch = ctx;
     struct sl_restore_generated_sink reader = { fetch, copy_stored_report_bytes,
@@ -413,10 +413,10 @@ static sl_rc fetch_report_and_insert_verdict(void *ctx, const struct sl_report_r
     return rc;
 }
 
-sl_rc sl_report_fetch_and_write_for_roll(struct sl *sl, const struct sl_production *prod,
-                                         struct sl_journal *j, const struct sl_report_get *job,
-                                         const struct sl_production_path *path,
-                                         struct sl_report_got *ret, struct sl_err *err)
+sl_rc sl_report_fetch_resolved(struct sl *sl, const struct sl_production *prod,
+                               struct sl_journal *j, const struct sl_report_get *job,
+                               const struct sl_production_path *path, struct sl_report_got *ret,
+                               struct sl_err *err)
 {
     struct sl_err unlock_problem = { 0 };
 
@@ -433,8 +433,8 @@ sl_rc sl_report_fetch_and_write_for_roll(struct sl *sl, const struct sl_producti
     fetch->args.one_thread = job->one_thread;
     sl_rc rc = sl_report_get_roll_verdict(&audit_args, path->roll, &fetch->status, err);
     if (rc == SL_OK)
-        rc = sl_report_write_to_files_or_stdout(sl, job, path->roll->name,
-                                                fetch_report_and_insert_verdict, fetch, ret, err);
+        rc = sl_report_write_outputs(sl, job, path->roll->name, copy_report_with_verdict, fetch,
+                                     ret, err);
     if (rc == SL_OK) {
         ret->verdict = fetch->status.checked.verdict;
         ret->unplugged = fetch->status.checked.unplugged;
@@ -456,5 +456,5 @@ sl_rc sl_report_fetch(struct sl *sl, const struct sl_report_get *job, struct sl_
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_IF_AWAY);
     SL_TRY(sl_production_load_journal_for_path(sl, &prod, job->roll, &j, &path, err));
-    return sl_report_fetch_and_write_for_roll(sl, &prod, j, job, &path, ret, err);
+    return sl_report_fetch_resolved(sl, &prod, j, job, &path, ret, err);
 }

@@ -19,8 +19,8 @@ sl_rc sl_report_offload_with_local_report(struct sl *sl, struct sl_offload_args 
 /* ---- Shared by the report of one roll and the report of a set ---- */
 
 /* Checks the folder and the format, and sets which stored formats the output is made from. */
-sl_rc sl_report_check_options_and_pick_formats(struct sl *sl, const struct sl_report_get *job,
-                                               bool wanted[SL_REPORT_FORMATS], struct sl_err *err);
+sl_rc sl_report_resolve_options(struct sl *sl, const struct sl_report_get *job,
+                                bool wanted[SL_REPORT_FORMATS], struct sl_err *err);
 /* Returns a stored file's format, or SL_REPORT_FORMATS for one that only a later version knows. */
 unsigned sl_report_format_from_path(struct sl_view path);
 
@@ -44,12 +44,12 @@ sl_rc sl_report_get_roll_verdict(const struct sl_audit_args *args, const struct 
  * in *ret. */
 typedef sl_rc sl_report_writer(void *ctx, const struct sl_report_receiver *receiver,
                                struct sl_err *err);
-sl_rc sl_report_write_to_files_or_stdout(struct sl *sl, const struct sl_report_get *job,
-                                         const char *name, sl_report_writer *writer, void *ctx,
-                                         struct sl_report_got *ret, struct sl_err *err);
+sl_rc sl_report_write_outputs(struct sl *sl, const struct sl_report_get *job, const char *name,
+                              sl_report_writer *writer, void *ctx, struct sl_report_got *ret,
+                              struct sl_err *err);
 
 /* sl_report_fetch() for a path that sl_production_load_journal_for_path() has resolved. */
-sl_rc sl_report_fetch_and_write_for_roll(struct sl *sl, const struct sl_production *prod,
-                                         struct sl_journal *j, const struct sl_report_get *job,
-                                         const struct sl_production_path *path,
-                                         struct sl_report_got *ret, struct sl_err *err);
+sl_rc sl_report_fetch_resolved(struct sl *sl, const struct sl_production *prod,
+                               struct sl_journal *j, const struct sl_report_get *job,
+                               const struct sl_production_path *path, struct sl_report_got *ret,
+                               struct sl_err *err);

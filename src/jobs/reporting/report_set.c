@@ -112,7 +112,7 @@ static int compare_rolls_by_time(const void *a, const void *b, void *journal)
     return x != y ? (x > y) - (x < y) : (first > second) - (first < second);
 }
 
-static void free_journal_and_selection(struct set_report *r)
+static void drop_selection(struct set_report *r)
 {
     sl_table_clear(&r->rolls);
     /* Reset the table, because it points to the journal's pager, which is freed next. */
@@ -123,7 +123,7 @@ static void free_journal_and_selection(struct set_report *r)
 static sl_rc select_rolls(struct set_report *r, bool thorough, struct sl_err *err)
 {
     if (r->journal == NULL)
-        SL_TRY(sl_production_load_and_sync_journal(r->sl, &r->prod, thorough, &r->journal, err));
+        SL_TRY(sl_production_load_journal(r->sl, &r->prod, thorough, &r->journal, err));
     r->rolls = sl_table_new_numbers(r->journal->pager);
     r->may_miss_rolls = r->job->name_count == 0;
     for (size_t i = 0; r->job->name_count == 0 && i < sl_journal_total_roll_count(r->journal);
@@ -339,16 +339,16 @@ static sl_rc report_if_one_roll(struct set_report *r, struct sl_err *err)
     if (path.roll == NULL)
         return SL_OK;
     r->result->single = true;
-    return sl_report_fetch_and_write_for_roll(r->sl, &r->prod, r->journal, &r->job->get, &path,
-                                              &r->result->got, err);
+    return sl_report_fetch_resolved(r->sl, &r->prod, r->journal, &r->job->get, &path,
+                                    &r->result->got, err);
 }
 
-static sl_rc select_rolls_and_write_report(struct set_report *r, struct sl_err *err)
+static sl_rc run_set_report(struct set_report *r, struct sl_err *err)
 {
     const struct sl_report_rolls *job = r->job;
     bool wanted[SL_REPORT_FORMATS], unchanged = true;
 
-    SL_TRY(sl_report_check_options_and_pick_formats(r->sl, &job->get, wanted, err));
+    SL_TRY(sl_report_resolve_options(r->sl, &job->get, wanted, err));
     if (job->day != NULL)
         SL_TRY(sl_report_day_parse(job->day, sl_members_unix_time(r->sl), r->result->day, err));
     SL_TRY(sl_production_open(r->sl, &job->get.at, &r->prod, err));
@@ -362,7 +362,7 @@ static sl_rc select_rolls_and_write_report(struct set_report *r, struct sl_err *
     SL_TRY(sl_journal_reverify_rolls(r->journal, &r->rolls, &r->prod.reporter, &unchanged, err));
     /* A keeper returned an altered entry, so load the journal again and compare all copies. */
     if (!unchanged) {
-        free_journal_and_selection(r);
+        drop_selection(r);
         SL_TRY(select_rolls(r, true, err));
     }
     make_heading(r);
@@ -371,9 +371,8 @@ static sl_rc select_rolls_and_write_report(struct set_report *r, struct sl_err *
     r->audit_args =
         sl_report_make_audit_args(r->sl, &r->prod, r->journal, &job->get, &r->unlock_problem);
     SL_TRY(sl_report_set_new(r->journal->pager, wanted, job->get.pictures, &r->set, err));
-    SL_TRY(sl_report_write_to_files_or_stdout(r->sl, &job->get,
-                                              job->day != NULL ? r->result->day : "rolls",
-                                              write_set_report, r, &r->result->got, err));
+    SL_TRY(sl_report_write_outputs(r->sl, &job->get, job->day != NULL ? r->result->day : "rolls",
+                                   write_set_report, r, &r->result->got, err));
     r->result->written = true;
     if (r->heading.complete)
         return SL_OK;
@@ -392,10 +391,9 @@ sl_rc sl_report_fetch_rolls(struct sl *sl, const struct sl_report_rolls *job,
     r->job = job;
     r->result = ret;
     r->locked = calloc(job->name_count + 1, sizeof *r->locked);
-    const sl_rc rc =
-        r->locked != NULL ? select_rolls_and_write_report(r, err) : sl_fail_memory(err);
+    const sl_rc rc = r->locked != NULL ? run_set_report(r, err) : sl_fail_memory(err);
     sl_report_set_free(r->set);
-    free_journal_and_selection(r);
+    drop_selection(r);
     sl_production_clear(&r->prod);
     free(r->locked);
     free(r);

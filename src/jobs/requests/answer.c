@@ -94,8 +94,7 @@ static void match_prefix_to_request_entry(struct trustee_context *trustee,
     char hash[SL_REQUEST_ID_TEXT], id[SL_ID_TEXT];
     struct loaded_request loaded = { 0 };
 
-    if (e->kind == SL_ENTRY_REQUEST &&
-        sl_requests_decrypt_and_verify_entry(trustee, e, &loaded, NULL) == SL_OK) {
+    if (e->kind == SL_ENTRY_REQUEST && sl_requests_load_entry(trustee, e, &loaded, NULL) == SL_OK) {
         sl_history_request_hash_hex(&loaded.request, hash);
         sl_id_text(&loaded.request.id, id);
         if (trusted && starts_with(hash, search->prefix))
@@ -135,14 +134,12 @@ static sl_rc find_request_by_id(struct trustee_context *trustee, const char *id,
             _("no request that can be answered begins with '%s'\n  see: safelight requests"), id);
     loaded->entry = matches->entry;
     loaded->is_text_to_sign = matches->entry->kind == SL_ENTRY_TEXT;
-    return loaded->is_text_to_sign
-               ? SL_OK
-               : sl_requests_decrypt_and_verify_entry(trustee, matches->entry, loaded, err);
+    return loaded->is_text_to_sign ? SL_OK
+                                   : sl_requests_load_entry(trustee, matches->entry, loaded, err);
 }
 
-static sl_rc read_request_and_check_requester(struct trustee_context *trustee,
-                                              const struct sl_answer_job *job,
-                                              struct loaded_request *loaded, struct sl_err *err)
+static sl_rc load_request_file(struct trustee_context *trustee, const struct sl_answer_job *job,
+                               struct loaded_request *loaded, struct sl_err *err)
 {
     SL_AUTO_CLEAR(incoming) file_text = { 0 };
     char alias[SL_ALIAS_MAX + 1], code[SL_VERIFICATION_CODE_BYTES];
@@ -153,7 +150,7 @@ static sl_rc read_request_and_check_requester(struct trustee_context *trustee,
     SL_TRY(sl_request_choose_in_file(trustee->sl, job->id, file_text.bytes, &index, err));
     SL_TRY(sl_file_decode_nth_armored_text(job->in, file_text.bytes, SL_ARMOR_TEXT_REQUEST, index,
                                            &loaded->bytes, err));
-    sl_rc rc = sl_requests_verify_and_find_locker(trustee, loaded, file_text.bytes, err);
+    sl_rc rc = sl_requests_resolve(trustee, loaded, file_text.bytes, err);
     if (rc == SL_E_BROKEN)
         rc = SL_E_USAGE;
     if (rc != SL_OK)
@@ -174,9 +171,8 @@ static sl_rc read_request_and_check_requester(struct trustee_context *trustee,
 
 /* ---- approving or refusing ---- */
 
-static sl_rc create_approval_or_refusal(struct trustee_context *trustee,
-                                        const struct loaded_request *loaded, bool approve,
-                                        struct sl_answer *ret, struct sl_err *err)
+static sl_rc create_answer(struct trustee_context *trustee, const struct loaded_request *loaded,
+                           bool approve, struct sl_answer *ret, struct sl_err *err)
 {
     const struct sl_answer_args args = { &trustee->quorum, &loaded->subject.key, &loaded->request };
     struct sl_share share = { 0 };
@@ -191,10 +187,8 @@ static sl_rc create_approval_or_refusal(struct trustee_context *trustee,
     return rc;
 }
 
-static sl_rc write_answer_to_journal_or_file(struct trustee_context *trustee,
-                                             const struct loaded_request *loaded,
-                                             const struct sl_answer *answer, const char *out,
-                                             struct sl_err *err)
+static sl_rc deliver_answer(struct trustee_context *trustee, const struct loaded_request *loaded,
+                            const struct sl_answer *answer, const char *out, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(4096), journal_body = sl_buf_upto(4096);
     struct sl_age_recipient recipient;
@@ -214,8 +208,7 @@ static sl_rc write_answer_to_journal_or_file(struct trustee_context *trustee,
     memcpy(fields.duress_field, answer->mark, sizeof fields.duress_field);
     SL_TRY(sl_answer_journal_body_write(&fields, &journal_body, err));
     content.journal_body = sl_buf_view(&journal_body);
-    return sl_signers_publish_entry_and_announce_key(trustee->sl, &trustee->prod, trustee->journal,
-                                                     &content, err);
+    return sl_signers_publish_entry(trustee->sl, &trustee->prod, trustee->journal, &content, err);
 }
 
 static sl_rc add_offline_hint(sl_rc rc, const struct sl_answer_job *job, const char *id,
@@ -230,9 +223,9 @@ static sl_rc add_offline_hint(sl_rc rc, const struct sl_answer_job *job, const c
     return sl_forward_append_advice_to_retry_error(rc, hint, err);
 }
 
-static sl_rc find_and_answer_request(struct trustee_context *trustee,
-                                     const struct sl_answer_job *job, struct loaded_request *loaded,
-                                     struct sl_answered *ret, struct sl_err *err)
+static sl_rc answer_named_request(struct trustee_context *trustee, const struct sl_answer_job *job,
+                                  struct loaded_request *loaded, struct sl_answered *ret,
+                                  struct sl_err *err)
 {
     SL_AUTO_FREE(journal_motion) *motion = NULL;
     struct sl_answer answer;
@@ -243,17 +236,17 @@ static sl_rc find_and_answer_request(struct trustee_context *trustee,
     if (job->in == NULL && strlen(job->id) >= SL_REQUEST_ID_MIN)
         SL_TRY(sl_motions_find_by_prefix(trustee->journal, job->id, &motion, err));
     if (motion != NULL)
-        return sl_motion_vote_or_continue_handover(trustee->sl, &trustee->prod, trustee->journal,
-                                                   motion, job, ret, err);
+        return sl_motion_answer(trustee->sl, &trustee->prod, trustee->journal, motion, job, ret,
+                                err);
     if (sl_trustee_texts_is_offline_job(job))
-        return sl_trustee_texts_sign_or_refuse(trustee->sl, &trustee->prod, &trustee->requesters,
-                                               NULL, job, ret, err);
-    SL_TRY(job->in != NULL ? read_request_and_check_requester(trustee, job, loaded, err)
+        return sl_trustee_texts_answer(trustee->sl, &trustee->prod, &trustee->requesters, NULL, job,
+                                       ret, err);
+    SL_TRY(job->in != NULL ? load_request_file(trustee, job, loaded, err)
                            : find_request_by_id(trustee, job->id, loaded, err));
     if (loaded->is_text_to_sign)
-        return sl_trustee_texts_sign_or_refuse(trustee->sl, &trustee->prod, &trustee->requesters,
-                                               loaded->entry, job, ret, err);
-    sl_requests_describe_and_mark_shown(trustee, loaded, &ret->line);
+        return sl_trustee_texts_answer(trustee->sl, &trustee->prod, &trustee->requesters,
+                                       loaded->entry, job, ret, err);
+    sl_requests_present(trustee, loaded, &ret->line);
     ret->subject = loaded->subject.shown;
     (void)snprintf(ret->locker, sizeof ret->locker, "%s", ret->line.locker);
     (void)snprintf(ret->reason, sizeof ret->reason, "%s", loaded->request.reason);
@@ -283,8 +276,8 @@ static sl_rc find_and_answer_request(struct trustee_context *trustee,
     if (ret->line.said_yes && !job->yes)
         sl_warn(trustee->sl, SL_TAG("already-approved"),
                 _("you have already given your approval, and an approval cannot be revoked"));
-    SL_TRY(create_approval_or_refusal(trustee, loaded, job->yes, &answer, err));
-    sl_rc rc = write_answer_to_journal_or_file(trustee, loaded, &answer, job->out, err);
+    SL_TRY(create_answer(trustee, loaded, job->yes, &answer, err));
+    sl_rc rc = deliver_answer(trustee, loaded, &answer, job->out, err);
     /* With SL_E_RETRY, the answer waits in the spool, so it is recorded as given. */
     if (rc != SL_OK && rc != SL_E_RETRY)
         return rc;
@@ -315,7 +308,7 @@ sl_rc sl_answer_request(struct sl *sl, const struct sl_answer_job *job, struct s
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     sl_rc rc = sl_requests_open_trustee_production(sl, &job->at, job->in != NULL, &trustee, err);
     if (rc == SL_OK)
-        rc = find_and_answer_request(&trustee, job, &loaded, ret, err);
+        rc = answer_named_request(&trustee, job, &loaded, ret, err);
     /* A local error in reading the journal's tables must not be reported as a missing request. */
     if (rc != SL_OK)
         rc = sl_journal_io_error_or_rc(trustee.journal, rc, err);

@@ -40,14 +40,11 @@ sl_rc sl_requests_load_journal(struct trustee_context *trustee, bool offline, st
 void sl_requests_clear_context(struct trustee_context *trustee);
 /* Parses and verifies loaded->bytes. `file_text` is the content of the file that they came in, or
  * empty. */
-sl_rc sl_requests_verify_and_find_locker(struct trustee_context *trustee,
-                                         struct loaded_request *loaded, struct sl_view file_text,
-                                         struct sl_err *err);
+sl_rc sl_requests_resolve(struct trustee_context *trustee, struct loaded_request *loaded,
+                          struct sl_view file_text, struct sl_err *err);
 /* Reads and verifies the request in an entry. Clear loaded->bytes even after a failure. */
-sl_rc sl_requests_decrypt_and_verify_entry(struct trustee_context *trustee,
-                                           const struct sl_journal_entry *e,
-                                           struct loaded_request *loaded, struct sl_err *err);
+sl_rc sl_requests_load_entry(struct trustee_context *trustee, const struct sl_journal_entry *e,
+                             struct loaded_request *loaded, struct sl_err *err);
 /* Fills in *line, and records in the key folder that the trustee has seen the request. */
-void sl_requests_describe_and_mark_shown(struct trustee_context *trustee,
-                                         const struct loaded_request *loaded,
-                                         struct sl_request_line *line);
+void sl_requests_present(struct trustee_context *trustee, const struct loaded_request *loaded,
+                         struct sl_request_line *line);

@@ -60,7 +60,7 @@ static const struct sl_journal_entry *find_entry_with_request(struct trustee_con
         struct loaded_request loaded = { 0 };
         if (sl_trusted_is_written_by(e, listed->fields->author.key) &&
             sl_entry_has_lower_hash(e, best) &&
-            sl_requests_decrypt_and_verify_entry(trustee, e, &loaded, NULL) == SL_OK &&
+            sl_requests_load_entry(trustee, e, &loaded, NULL) == SL_OK &&
             sl_constant_time_equal(loaded.request.hash, hash, sizeof loaded.request.hash))
             best = e;
         sl_buf_clear(&loaded.bytes);
@@ -76,10 +76,10 @@ static sl_rc list_unlock_request(struct trustee_context *trustee,
     struct sl_request_line line;
     struct sl_err cause = { 0 };
 
-    sl_rc rc = sl_requests_decrypt_and_verify_entry(
-        trustee, find_entry_with_request(trustee, row->entry), &loaded, &cause);
+    sl_rc rc = sl_requests_load_entry(trustee, find_entry_with_request(trustee, row->entry),
+                                      &loaded, &cause);
     if (rc == SL_OK) {
-        sl_requests_describe_and_mark_shown(trustee, &loaded, &line);
+        sl_requests_present(trustee, &loaded, &line);
         line.production = trustee->prod.vault->alias;
         line.sent = row->sent;
         rc = lister->on_subject != NULL
@@ -145,8 +145,8 @@ static sl_rc list_pending_motions(struct trustee_context *trustee,
                                    err);
 }
 
-static sl_rc open_production_and_list_pending(struct request_lister *lister, const char *alias,
-                                              struct trustee_context *trustee, struct sl_err *err)
+static sl_rc list_pending_in_production(struct request_lister *lister, const char *alias,
+                                        struct trustee_context *trustee, struct sl_err *err)
 {
     struct sl_home_at at = *lister->at;
 
@@ -179,7 +179,7 @@ static sl_rc try_list_requests_in_production(void *ctx, const char *alias, struc
     struct trustee_context trustee = { .sl = lister->sl };
     struct sl_err cause = { 0 };
 
-    sl_rc rc = open_production_and_list_pending(lister, alias, &trustee, &cause);
+    sl_rc rc = list_pending_in_production(lister, alias, &trustee, &cause);
     sl_requests_clear_context(&trustee);
     if (rc == SL_OK)
         return SL_OK;
@@ -240,7 +240,7 @@ static sl_rc list_requests_in_one_production(struct request_lister *lister, stru
     return rc;
 }
 
-static sl_rc list_pending_requests_and_motions(struct request_lister *lister, struct sl_err *err)
+static sl_rc list_pending(struct request_lister *lister, struct sl_err *err)
 {
     SL_AUTO_FREE(home) *home = NULL;
     unsigned production_count = 0;
@@ -267,7 +267,7 @@ sl_rc sl_asked(struct sl *sl, const struct sl_asked_job *job, struct sl_err *err
                                      .on_motion = job->order,
                                      .ctx = job->who };
 
-    return list_pending_requests_and_motions(&lister, err);
+    return list_pending(&lister, err);
 }
 
 /* Lists all the unlock requests and texts that wait for this trustee. */
@@ -278,7 +278,7 @@ sl_rc sl_asked_list(struct sl *sl, const struct sl_home_at *at, sl_request_each 
         .sl = sl, .at = at, .all = true, .on_request = each, .on_text = text, .ctx = ctx
     };
 
-    return list_pending_requests_and_motions(&lister, err);
+    return list_pending(&lister, err);
 }
 
 /* Lists only each person's newest unlock requests and texts. */
@@ -289,7 +289,7 @@ sl_rc sl_asked_newest(struct sl *sl, const struct sl_home_at *at, sl_request_eac
         .sl = sl, .at = at, .on_request = each, .on_text = text, .ctx = ctx
     };
 
-    return list_pending_requests_and_motions(&lister, err);
+    return list_pending(&lister, err);
 }
 
 sl_rc sl_request_list(struct sl *sl, const struct sl_home_at *at, sl_request_each *each, void *ctx,

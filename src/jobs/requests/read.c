@@ -58,9 +58,8 @@ sl_rc sl_requests_open_trustee_production(struct sl *sl, const struct sl_home_at
 
 /* These checks must pass before the trustee's share is applied to the encrypted locker key: the
  * signature, the locker, the production, the epochs, and the locker's proof. */
-sl_rc sl_requests_verify_and_find_locker(struct trustee_context *trustee,
-                                         struct loaded_request *loaded, struct sl_view file_text,
-                                         struct sl_err *err)
+sl_rc sl_requests_resolve(struct trustee_context *trustee, struct loaded_request *loaded,
+                          struct sl_view file_text, struct sl_err *err)
 {
     const struct sl_vault *v = trustee->prod.vault;
 
@@ -68,21 +67,19 @@ sl_rc sl_requests_verify_and_find_locker(struct trustee_context *trustee,
     if (!sl_constant_time_equal(loaded->request.production, v->production, sizeof v->production))
         return sl_fail_as(err, SL_E_REFUSED, SL_TAG("file-for-other", .code = "not-for-me"),
                           _("this request to the trustees belongs to another production"));
-    SL_TRY(sl_subject_find_locker_or_statement(&trustee->sources, &loaded->request, file_text,
-                                               &loaded->subject, err));
+    SL_TRY(sl_subject_find(&trustee->sources, &loaded->request, file_text, &loaded->subject, err));
     return sl_request_check_matches_locker(&trustee->quorum, &loaded->subject.key, &loaded->request,
                                            err);
 }
 
-sl_rc sl_requests_decrypt_and_verify_entry(struct trustee_context *trustee,
-                                           const struct sl_journal_entry *e,
-                                           struct loaded_request *loaded, struct sl_err *err)
+sl_rc sl_requests_load_entry(struct trustee_context *trustee, const struct sl_journal_entry *e,
+                             struct loaded_request *loaded, struct sl_err *err)
 {
 
     loaded->bytes = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     loaded->entry = e;
     SL_TRY(sl_journal_fetch_and_decrypt_body(trustee->journal, e, &loaded->bytes, err));
-    SL_TRY(sl_requests_verify_and_find_locker(trustee, loaded, (struct sl_view){ 0 }, err));
+    SL_TRY(sl_requests_resolve(trustee, loaded, (struct sl_view){ 0 }, err));
     if (!sl_constant_time_equal(loaded->request.requester, e->fields->author.key,
                                 sizeof e->fields->author.key))
         return sl_fail_as(
@@ -96,15 +93,13 @@ sl_rc sl_requests_decrypt_and_verify_entry(struct trustee_context *trustee,
 
 /* Answers are encrypted to the requester, so only the record in the key folder shows how this
  * trustee answered. */
-static void record_shown_and_load_answer(struct trustee_context *trustee,
-                                         const struct loaded_request *loaded,
-                                         struct sl_request_line *line)
+static void sync_with_history(struct trustee_context *trustee, const struct loaded_request *loaded,
+                              struct sl_request_line *line)
 {
     enum sl_history_answer earlier = SL_HISTORY_UNANSWERED;
     struct sl_err cause = { 0 };
 
-    if (sl_history_get_answer_or_mark_shown(&trustee->prod, &loaded->request, &earlier, &cause) !=
-        SL_OK)
+    if (sl_history_note_shown(&trustee->prod, &loaded->request, &earlier, &cause) != SL_OK)
         sl_warn(trustee->sl, SL_TAG("key-not-updated", .cause = &cause),
                 _("cannot record in the key folder that you have seen this request: %s"),
                 cause.text);
@@ -132,9 +127,8 @@ static unsigned count_other_requests_for_locker(const struct trustee_context *tr
     return count;
 }
 
-void sl_requests_describe_and_mark_shown(struct trustee_context *trustee,
-                                         const struct loaded_request *loaded,
-                                         struct sl_request_line *line)
+void sl_requests_present(struct trustee_context *trustee, const struct loaded_request *loaded,
+                         struct sl_request_line *line)
 {
     struct sl_requester requester;
 
@@ -161,5 +155,5 @@ void sl_requests_describe_and_mark_shown(struct trustee_context *trustee,
     line->others = count_other_requests_for_locker(trustee, loaded);
     line->need = trustee->quorum.need;
     line->trustees = trustee->quorum.count;
-    record_shown_and_load_answer(trustee, loaded, line);
+    sync_with_history(trustee, loaded, line);
 }

@@ -76,7 +76,7 @@ static bool try_create_temp_dir(struct restore *r)
     return false;
 }
 
-sl_rc sl_restore_create_and_prepare_dest(struct restore *r, struct sl_err *err)
+sl_rc sl_restore_prepare_dest(struct restore *r, struct sl_err *err)
 {
     const struct sl_os *os = r->os;
     char name[DISPLAY_PATH_TEXT];

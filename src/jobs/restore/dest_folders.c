@@ -108,7 +108,7 @@ static sl_rc apply_folder_metadata(const struct restore *r, const struct folder_
     return SL_OK;
 }
 
-sl_rc sl_restore_set_all_folder_modes_and_times(struct restore *r, struct sl_err *err)
+sl_rc sl_restore_apply_folder_metadata(struct restore *r, struct sl_err *err)
 {
     struct folder_metadata folder;
 
@@ -120,7 +120,7 @@ sl_rc sl_restore_set_all_folder_modes_and_times(struct restore *r, struct sl_err
         if (apply_folder_metadata(r, &folder, &cause) == SL_OK)
             continue;
         r->result->failed_files++;
-        sl_restore_record_failure_and_warn(r, &cause);
+        sl_restore_report_failure(r, &cause);
     }
     return SL_OK;
 }

@@ -80,7 +80,7 @@ int sl_restore_open_beneath(const struct restore *r, int dir, const char *path, 
 
 /* Creates each missing folder of `path`, like `mkdir -p`. Returns a descriptor of the last one, or
  * -1 with errno. */
-static int create_and_open_folders(const struct restore *r, const char *path)
+static int ensure_folders(const struct restore *r, const char *path)
 {
     const struct sl_os *os = r->os;
     SL_AUTO_FD current = { os, -1 };
@@ -123,7 +123,7 @@ int sl_restore_open_parent(struct restore *r, const char *path, bool create, con
     r->parent = (struct sl_fd){ r->os, sl_restore_open_beneath(r, r->dest.fd, parent,
                                                                O_RDONLY | O_DIRECTORY) };
     if (r->parent.fd < 0 && errno == ENOENT && create)
-        r->parent.fd = create_and_open_folders(r, parent);
+        r->parent.fd = ensure_folders(r, parent);
     (void)snprintf(r->parent_path, sizeof r->parent_path, "%s", parent);
     return r->parent.fd;
 }

@@ -31,7 +31,7 @@ struct rename_queue {
 
 /* syncfs() may have no effect on FUSE and network file systems, so each file there needs its own
  * fsync(). */
-static bool dest_might_be_fuse_or_network(const struct restore *r)
+static bool dest_may_ignore_syncfs(const struct restore *r)
 {
     struct sl_os_space space = { 0 };
     char disk[SL_OS_DISK_TEXT] = "";
@@ -45,7 +45,7 @@ sl_rc sl_restore_init_rename_queue(struct restore *r, struct sl_err *err)
 {
     r->rename_queue = calloc(1, sizeof *r->rename_queue);
     SL_TRY(sl_check_alloc(r->rename_queue, err));
-    r->rename_queue->fsync_each_file = dest_might_be_fuse_or_network(r);
+    r->rename_queue->fsync_each_file = dest_may_ignore_syncfs(r);
     return SL_OK;
 }
 
@@ -61,7 +61,7 @@ sl_rc sl_restore_dest_sync(struct restore *r, struct sl_err *err)
     return SL_OK;
 }
 
-void sl_restore_sync_and_rename_queued(struct restore *r)
+void sl_restore_commit_queued(struct restore *r)
 {
     struct rename_queue *queue = r->rename_queue;
     struct sl_err sync_error = { 0 };
@@ -91,7 +91,7 @@ void sl_restore_flush_renames_if_due(struct restore *r)
     if (queue->count == QUEUED_FILES_MAX ||
         (queue->count > 0 &&
          r->os->monotonic_ns(r->os->self) - queue->since_ns > FLUSH_INTERVAL_NS))
-        sl_restore_sync_and_rename_queued(r);
+        sl_restore_commit_queued(r);
 }
 
 sl_rc sl_restore_set_attrs_queue_rename(struct restore *r, struct plan_line *l, int fd,

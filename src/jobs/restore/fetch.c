@@ -118,8 +118,8 @@ static void release_shard_memory_range(void *ctx, size_t at, size_t bytes)
         sl_aligned_release_pages(fetched->object[i] + SL_SHARD_HEADER_BYTES + at, bytes);
 }
 
-static sl_rc decode_and_decrypt(struct pack_fetch *fetch, const unsigned *chosen,
-                                struct sl_err *err)
+static sl_rc decrypt_from_shards(struct pack_fetch *fetch, const unsigned *chosen,
+                                 struct sl_err *err)
 {
     SL_AUTO_FREE(pack_decryptor) *decryptor = NULL;
     const struct sl_part *part = &fetch->plan->part;
@@ -146,7 +146,7 @@ static bool try_decrypt_with_shards(void *ctx, const struct sl_fetched_shards *f
                                     const unsigned *chosen)
 {
     (void)fetched;
-    return decode_and_decrypt(ctx, chosen, NULL) == SL_OK;
+    return decrypt_from_shards(ctx, chosen, NULL) == SL_OK;
 }
 
 /* Recomputes each fetched shard from the data that decrypted, and blames every keeper whose shard
@@ -206,12 +206,12 @@ static sl_rc decrypt_from_valid_leaves(struct pack_fetch *fetch, uint8_t *payloa
     SL_TRY(sl_fetch_salvage_pack(fetch->r->fetcher, &pack, fetched, payload, &complete, err));
     if (!complete)
         return SL_OK;
-    *decrypted = decode_and_decrypt(fetch, NULL, NULL) == SL_OK;
+    *decrypted = decrypt_from_shards(fetch, NULL, NULL) == SL_OK;
     for (unsigned keeper_index = 0;
          keeper_index < fetch->r->args->vault->keeper_count && !*decrypted; keeper_index++) {
         pack.skip = fetch->pack.skip | 1u << keeper_index;
         SL_TRY(sl_fetch_salvage_pack(fetch->r->fetcher, &pack, fetched, payload, &complete, err));
-        *decrypted = complete && decode_and_decrypt(fetch, NULL, NULL) == SL_OK;
+        *decrypted = complete && decrypt_from_shards(fetch, NULL, NULL) == SL_OK;
     }
     return SL_OK;
 }
@@ -308,8 +308,7 @@ static void keep_earlier_failures(struct sl_fetched_shards *now,
 
 /* Fetches only the leaves of the wanted range, and sets *ret if they decrypt. Otherwise, as when a
  * data shard is unavailable or forged, the caller must fetch whole shards. */
-static sl_rc fetch_and_decrypt_needed_leaves(struct pack_fetch *fetch, bool *ret,
-                                             struct sl_err *err)
+static sl_rc load_needed_leaves(struct pack_fetch *fetch, bool *ret, struct sl_err *err)
 {
     struct sl_fetched_shards *fetched = &fetch->pack_job->fetched;
     uint64_t leaves[SL_NEED_MAX] = { 0 };
@@ -325,7 +324,7 @@ static sl_rc fetch_and_decrypt_needed_leaves(struct pack_fetch *fetch, bool *ret
     fetch->leaves_only = true;
     if (rc == SL_OK && fetched->count == needed_slices) {
         rc = acquire_pack_buffer(fetch->r, fetch->pack_job, fetch->pipeline, err);
-        *ret = rc == SL_OK && decode_and_decrypt(fetch, NULL, &cause) == SL_OK;
+        *ret = rc == SL_OK && decrypt_from_shards(fetch, NULL, &cause) == SL_OK;
         fetch->suspects_forgery = cause.rc == SL_E_BROKEN;
     }
     fetch->leaves_only = false;
@@ -367,7 +366,7 @@ static sl_rc decrypt_fetched_shards(struct pack_fetch *fetch, struct sl_err *err
                " of the footage cannot be restored: only %u shards are intact, but %u are needed",
                count),
             fetch->pack.number, count, fetch->plan->need);
-    sl_rc rc = decode_and_decrypt(fetch, NULL, err);
+    sl_rc rc = decrypt_from_shards(fetch, NULL, err);
     /* The shards were released during decryption, so they must be fetched again before another
      * combination is tried. */
     if (rc == SL_E_BROKEN && fetch->consumes_shards)
@@ -399,7 +398,7 @@ static sl_rc add_shards_from_spool(struct pack_fetch *fetch, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc fetch_and_decrypt_whole(struct pack_fetch *fetch, struct sl_err *err)
+static sl_rc load_whole_pack(struct pack_fetch *fetch, struct sl_err *err)
 {
     struct pack_job *pack_job = fetch->pack_job;
     struct sl_shard_result before[SL_KEEPERS_MAX];
@@ -424,9 +423,9 @@ static sl_rc fetch_and_decrypt_whole(struct pack_fetch *fetch, struct sl_err *er
     return rc;
 }
 
-sl_rc sl_restore_fetch_and_decrypt_pack(struct restore *r, const struct plan_step *step,
-                                        struct pack_job *pack_job, struct sl_pipeline *pipeline,
-                                        struct sl_err *err)
+sl_rc sl_restore_load_pack(struct restore *r, const struct plan_step *step,
+                           struct pack_job *pack_job, struct sl_pipeline *pipeline,
+                           struct sl_err *err)
 {
     const struct plan *p = step->owner;
     struct pack_fetch fetch = { .r = r,
@@ -449,11 +448,11 @@ sl_rc sl_restore_fetch_and_decrypt_pack(struct restore *r, const struct plan_ste
     /* Only decryption shows which keeper lies about a disputed pack, so all shards are compared
      * with the data that decrypts. */
     fetch.suspects_forgery = sl_restore_is_pack_disputed(r->args->journal, &fetch.pack);
-    sl_rc rc = fetch.suspects_forgery ? SL_OK : fetch_and_decrypt_needed_leaves(&fetch, &done, err);
+    sl_rc rc = fetch.suspects_forgery ? SL_OK : load_needed_leaves(&fetch, &done, err);
     if (rc == SL_OK && !done) {
-        rc = fetch_and_decrypt_whole(&fetch, err);
+        rc = load_whole_pack(&fetch, err);
         if (rc == SL_E_BROKEN && fetch.consumes_shards && fetch.suspects_forgery)
-            rc = fetch_and_decrypt_whole(&fetch, err);
+            rc = load_whole_pack(&fetch, err);
     }
     sl_restore_record_bad_shards(r->args->journal, &fetch.pack, &pack_job->fetched,
                                  pack_job->forged_mask, rc == SL_OK && fetch.suspects_forgery);
@@ -486,8 +485,8 @@ void sl_restore_add_pack_to_keeper_reports(struct restore *r, const struct pack_
 
 /* ---- the pipeline's fetch stage ---- */
 
-sl_rc sl_restore_fetch_and_decrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                                         struct sl_err *err)
+sl_rc sl_restore_fetch_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                             struct sl_err *err)
 {
     struct restore *r = ctx;
     struct pack_job *pack_job = item;
@@ -496,8 +495,7 @@ sl_rc sl_restore_fetch_and_decrypt_stage(void *ctx, void *item, struct sl_pipeli
 
     if (rc != SL_OK)
         return rc;
-    rc = sl_restore_fetch_and_decrypt_pack(r, &r->plan->steps[pack_job->step], pack_job, pipeline,
-                                           &cause);
+    rc = sl_restore_load_pack(r, &r->plan->steps[pack_job->step], pack_job, pipeline, &cause);
     /* A local error or a cancellation stops the restore. A keeper's failure affects only this
      * pack. */
     if (rc == SL_E_SYSTEM || rc == SL_E_CANCELLED)

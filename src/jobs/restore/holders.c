@@ -104,7 +104,7 @@ static uint64_t random_below(uint64_t limit)
 
 /* A roll that was resumed or reuses clips has packs of several sessions, and a disk may have been
  * away for any of them. So the first and the last shard of each session are asked for. */
-static sl_rc ask_for_ends_and_random_shard(struct probe *p, struct sl_err *err)
+static sl_rc spot_check_shards(struct probe *p, struct sl_err *err)
 {
     uint64_t first = 0, end = 0;
 
@@ -148,7 +148,7 @@ sl_rc sl_holders_spot_check(const struct sl_journal *j, const struct sl_roll *ro
                was_verified = (known->once_verified >> keeper_index & 1) != 0;
 
     SL_TRY(sl_journal_list_roll_packs(j, roll, &packs, err));
-    SL_TRY(ask_for_ends_and_random_shard(&p, err));
+    SL_TRY(spot_check_shards(&p, err));
     const bool never_copied = p.found.present == 0 && !p.found.assigned && !was_verified;
     const bool in_doubt = was_partial || (p.found.missing > 0 && !never_copied);
     p.found.exact = packs.packs <= 2 || (in_doubt && packs.packs <= sample);

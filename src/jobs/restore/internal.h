@@ -281,7 +281,7 @@ bool sl_restore_skips_generated(const struct restore *r, const struct plan_line 
 sl_rc sl_restore_plan_join_parts(struct restore *r, size_t *part, struct sl_err *err);
 
 /* plan_wanted.c: marks the lines whose data must be fetched, and creates the requested folders. */
-sl_rc sl_restore_mark_wanted_and_create_folders(struct restore *r, struct sl_err *err);
+sl_rc sl_restore_prepare_wanted(struct restore *r, struct sl_err *err);
 
 /* plan_pack_order.c */
 /* Plans the sequence of packs for all wanted lines, and may reorder the lines. Uses the journal. */
@@ -295,8 +295,8 @@ sl_rc sl_restore_find_extent_pack(struct restore *r, const struct plan_extent *x
  * failure. Without `fetches_content`, only manifests will be read. */
 sl_rc sl_restore_new_state(const struct sl_restore_args *args, bool fetches_content,
                            struct sl_restored *ret, struct restore **out, struct sl_err *err);
-void sl_restore_save_findings_and_free(struct restore **owner);
-#define AUTO_RESTORE __attribute__((cleanup(sl_restore_save_findings_and_free))) struct restore
+void sl_restore_finish(struct restore **owner);
+#define AUTO_RESTORE __attribute__((cleanup(sl_restore_finish))) struct restore
 /* Frees the open files of the current plan. */
 void sl_restore_discard_open_files(struct restore *r);
 
@@ -325,7 +325,7 @@ sl_rc sl_restore_finish_missing_shard_count(struct restore *r, struct sl_err *er
 /* Copies the journal's findings about each keeper into the report. */
 void sl_restore_fill_keeper_reports_from_journal(struct restore *r);
 /* Adds the missing and withheld shards to the report. Call it once, after the count has ended. */
-void sl_restore_tally_missing_and_withheld(struct restore *r);
+void sl_restore_tally_absent_shards(struct restore *r);
 
 /* needed_packs.c. Packs may be added only while no count is running. */
 sl_rc sl_restore_add_manifest_pack(struct restore *r, const struct plan_step *step,
@@ -350,14 +350,14 @@ sl_rc sl_restore_alloc_pack_buffers(struct restore *r, struct sl_err *err);
 void sl_restore_wipe_pack_buffers(struct restore *r);
 
 /* fetch.c */
-sl_rc sl_restore_fetch_and_decrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                                         struct sl_err *err);
+sl_rc sl_restore_fetch_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                             struct sl_err *err);
 /* Fetches and decrypts the wanted range of one pack into the pack job. When a path was requested,
  * only the necessary leaves are fetched if possible. If `pipeline` is not NULL, it waits for its
  * turn before decrypting. */
-sl_rc sl_restore_fetch_and_decrypt_pack(struct restore *r, const struct plan_step *step,
-                                        struct pack_job *pack_job, struct sl_pipeline *pipeline,
-                                        struct sl_err *err);
+sl_rc sl_restore_load_pack(struct restore *r, const struct plan_step *step,
+                           struct pack_job *pack_job, struct sl_pipeline *pipeline,
+                           struct sl_err *err);
 /* Adds the keepers' results for this pack to the report. One thread at a time. */
 void sl_restore_add_pack_to_keeper_reports(struct restore *r, const struct pack_job *pack_job);
 /* Warns if packs had to be pieced together from damaged shards. */
@@ -393,8 +393,8 @@ struct open_file *sl_restore_open_output_file(struct restore *r, struct plan_lin
 void sl_restore_discard_open_file(struct restore *r, struct open_file *f);
 sl_rc sl_restore_write_large_files_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
                                          struct sl_err *err);
-sl_rc sl_restore_verify_and_commit_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                                         struct sl_err *err);
+sl_rc sl_restore_commit_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                              struct sl_err *err);
 /* Compares the hash so far with the manifest, at the end of a line. */
 sl_rc sl_restore_check_file_hash(const struct restore *r, const struct plan_line *l,
                                  struct sl_err *err);
@@ -450,10 +450,10 @@ sl_rc sl_restore_dest_check_space(struct restore *r, struct sl_err *err);
 sl_rc sl_restore_create_folder(struct restore *r, const struct plan_line *l, const char *path,
                                struct sl_err *err);
 int sl_restore_give_owner_access(const struct restore *r, int fd);
-sl_rc sl_restore_set_all_folder_modes_and_times(struct restore *r, struct sl_err *err);
+sl_rc sl_restore_apply_folder_metadata(struct restore *r, struct sl_err *err);
 
 /* dest.c: files */
-sl_rc sl_restore_create_and_prepare_dest(struct restore *r, struct sl_err *err);
+sl_rc sl_restore_prepare_dest(struct restore *r, struct sl_err *err);
 /* Call this before setting the folders' times, because the destination itself may be one of those
  * folders. */
 void sl_restore_remove_temp_dir(struct restore *r);
@@ -474,7 +474,7 @@ sl_rc sl_restore_dest_sync(struct restore *r, struct sl_err *err);
 sl_rc sl_restore_set_attrs_queue_rename(struct restore *r, struct plan_line *l, int fd,
                                         const char *temp, struct sl_err *err);
 /* Syncs, renames and counts the queued files, and reports failures. */
-void sl_restore_sync_and_rename_queued(struct restore *r);
+void sl_restore_commit_queued(struct restore *r);
 void sl_restore_flush_renames_if_due(struct restore *r);
 /* Adds the queued files to the progress counters. */
 void sl_restore_add_rename_queue_totals(const struct restore *r, uint64_t *files, uint64_t *bytes);
@@ -510,4 +510,4 @@ void sl_restore_report_failed_file(struct restore *r, struct plan_line *l,
 /* Counts a file that was restored or already existed. */
 void sl_restore_count_done_file(struct restore *r, const struct plan_line *l, bool already_existed);
 /* Counts and reports a failure that belongs to no manifest line. */
-void sl_restore_record_failure_and_warn(struct restore *r, const struct sl_err *cause);
+void sl_restore_report_failure(struct restore *r, const struct sl_err *cause);

@@ -118,7 +118,7 @@ static void count_withheld_as_lies(struct restore *r)
     }
 }
 
-void sl_restore_tally_missing_and_withheld(struct restore *r)
+void sl_restore_tally_absent_shards(struct restore *r)
 {
     for (size_t i = 0; i < r->args->vault->keeper_count; i++) {
         struct sl_keeper_report *report = &r->result->keepers[i];

@@ -185,7 +185,7 @@ static sl_rc fetch_manifest_from_pack(struct restore *r, struct plan *p, struct 
 
     SL_TRY(sl_restore_alloc_pack_buffers(r, err));
     SL_TRY(sl_restore_add_manifest_pack(r, &last, err));
-    sl_rc rc = sl_restore_fetch_and_decrypt_pack(r, &last, pack_job, NULL, err);
+    sl_rc rc = sl_restore_load_pack(r, &last, pack_job, NULL, err);
     sl_restore_add_pack_to_keeper_reports(r, pack_job);
     if (rc != SL_OK)
         return sl_note(err, rc, _("reading the roll's file list"));
@@ -193,7 +193,7 @@ static sl_rc fetch_manifest_from_pack(struct restore *r, struct plan *p, struct 
     return SL_OK;
 }
 
-static sl_rc verify_and_parse_manifest(struct plan *p, struct sl_view manifest, struct sl_err *err)
+static sl_rc load_verified_manifest(struct plan *p, struct sl_view manifest, struct sl_err *err)
 {
     uint8_t hash[SL_SHA256_BYTES];
 
@@ -234,7 +234,7 @@ sl_rc sl_restore_plan_read_manifest(struct restore *r, struct plan *p, struct sl
 
     if (manifest.len == 0)
         SL_TRY(fetch_manifest_from_pack(r, p, &manifest, err));
-    SL_TRY(verify_and_parse_manifest(p, manifest, err));
+    SL_TRY(load_verified_manifest(p, manifest, err));
     return r->args->renames != NULL ? apply_path_renames(r->args, p, err) : SL_OK;
 }
 

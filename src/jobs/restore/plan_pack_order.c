@@ -123,8 +123,7 @@ static int compare_lines_by_pack(const void *a, const void *b, void *ctx)
 
 /* ---- the sequence of packs to fetch ---- */
 
-static sl_rc add_or_extend_pack_fetch(struct plan *p, const struct plan_step *step,
-                                      struct sl_err *err)
+static sl_rc plan_pack_fetch(struct plan *p, const struct plan_step *step, struct sl_err *err)
 {
     struct plan_step *last = p->step_count > 0 ? &p->steps[p->step_count - 1] : NULL;
     void *at = p->steps;
@@ -160,7 +159,7 @@ static sl_rc add_fetch_steps_for_file(struct restore *r, struct plan_line *l, st
             p->step_count = old_step_count;
             return SL_OK;
         }
-        SL_TRY(add_or_extend_pack_fetch(p, &step, err));
+        SL_TRY(plan_pack_fetch(p, &step, err));
         /* The index fits in 32 bits, because a plan has fewer steps than its manifest has bytes. */
         x->step = (uint32_t)(p->step_count - 1);
     }

@@ -57,7 +57,7 @@ static bool is_explicitly_requested(const struct restore *r, const struct plan_l
                                : sl_name_index_has(args->paths, args->path_group, path);
 }
 
-sl_rc sl_restore_mark_wanted_and_create_folders(struct restore *r, struct sl_err *err)
+sl_rc sl_restore_prepare_wanted(struct restore *r, struct sl_err *err)
 {
     struct plan *p = r->plan;
 

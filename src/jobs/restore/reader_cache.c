@@ -120,8 +120,8 @@ void sl_reader_prefetch_leaves(struct sl_reader *reader, struct reader_pack *p, 
     }
 }
 
-void sl_reader_cache_leaves_or_failure(struct sl_reader *reader, struct leaf_load *load,
-                                       const uint8_t *bytes)
+void sl_reader_complete_fetch(struct sl_reader *reader, struct leaf_load *load,
+                              const uint8_t *bytes)
 {
     for (unsigned i = 0; i < load->count; i++) {
         struct cache_slot *slot = find_leaf_slot(reader, load->pack, load->slice, load->first + i);
@@ -143,8 +143,8 @@ void sl_reader_cache_leaves_or_failure(struct sl_reader *reader, struct leaf_loa
 
 /* Copies up to *len bytes from the leaf that holds the offset `at`, and updates *len. If the leaf
  * is not cached, requests it, waits briefly, and sets *len to 0. */
-static sl_rc copy_from_leaf_or_wait(struct sl_reader *reader, struct reader_pack *p, uint64_t at,
-                                    size_t *len, uint8_t *to, struct sl_err *err)
+static sl_rc try_copy_from_leaf(struct sl_reader *reader, struct reader_pack *p, uint64_t at,
+                                size_t *len, uint8_t *to, struct sl_err *err)
 {
     unsigned slice = (unsigned)(at / SL_SLICE_BYTES);
     unsigned leaf = (unsigned)(at % SL_SLICE_BYTES / SL_LEAF_BYTES);
@@ -180,7 +180,7 @@ sl_rc sl_reader_read_pack_ciphertext(struct sl_reader *reader, struct reader_pac
     sl_mutex_lock(reader->mutex);
     while (rc == SL_OK && len > 0) {
         size_t copied = len;
-        rc = copy_from_leaf_or_wait(reader, p, at, &copied, to, err);
+        rc = try_copy_from_leaf(reader, p, at, &copied, to, err);
         at += copied;
         to += copied;
         len -= copied;

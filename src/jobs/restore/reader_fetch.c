@@ -162,7 +162,7 @@ static void free_load_if_done(struct sl_reader *reader, struct leaf_load *load)
     if (load->pending > 0)
         return;
     if (!load->finished)
-        sl_reader_cache_leaves_or_failure(reader, load, NULL);
+        sl_reader_complete_fetch(reader, load, NULL);
     for (unsigned i = 0; i < load->response_count; i++)
         free_request(reader, load->responses[i]);
     load->pack->users--;
@@ -194,8 +194,8 @@ void sl_reader_ask_other_keepers_if_late(struct sl_reader *reader, struct leaf_l
 
 /* ---- keepers that return altered data ---- */
 
-static void avoid_and_warn_of_lying_keeper(struct sl_reader *reader, unsigned keeper_index,
-                                           const struct sl_err *cause)
+static void distrust_lying_keeper(struct sl_reader *reader, unsigned keeper_index,
+                                  const struct sl_err *cause)
 {
     struct request_queue *queue = &reader->queues[keeper_index];
     uint64_t now = sl_reader_now_ns(reader),
@@ -216,7 +216,7 @@ static void avoid_and_warn_of_lying_keeper(struct sl_reader *reader, unsigned ke
                      (int)strcspn(cause->text, "\n"), cause->text);
 }
 
-void sl_reader_avoid_and_warn_of_forging_keeper(struct sl_reader *reader, unsigned keeper_index)
+void sl_reader_distrust_forging_keeper(struct sl_reader *reader, unsigned keeper_index)
 {
     struct sl_err cause = { 0 };
 
@@ -224,14 +224,14 @@ void sl_reader_avoid_and_warn_of_forging_keeper(struct sl_reader *reader, unsign
         &cause, SL_E_BROKEN, SL_TAG("copy-forged"),
         _("a keeper's shard is wrong: it is correctly authenticated, but does not fit the other "
           "shards of its pack"));
-    avoid_and_warn_of_lying_keeper(reader, keeper_index, &cause);
+    distrust_lying_keeper(reader, keeper_index, &cause);
 }
 
 /* ---- handling responses; the caller holds the reader's mutex ---- */
 
 /* Rebuilds the wanted leaves from the leaves at the same position in k other shards. The mutex is
  * released during the computation. */
-static void rebuild_and_cache_leaves(struct sl_reader *reader, struct leaf_load *load)
+static void rebuild_leaves(struct sl_reader *reader, struct leaf_load *load)
 {
     SL_AUTO_FREE(shard_coder) *coder = NULL;
     unsigned need = load->pack->ref.session.need;
@@ -252,7 +252,7 @@ static void rebuild_and_cache_leaves(struct sl_reader *reader, struct leaf_load 
     load->pending--;
     if (!load->finished) {
         load->error = done ? SL_OK : SL_E_RETRY;
-        sl_reader_cache_leaves_or_failure(reader, load, done ? to : NULL);
+        sl_reader_complete_fetch(reader, load, done ? to : NULL);
     }
     release_buffer(reader, to);
 }
@@ -280,7 +280,7 @@ static void deliver_fetched_leaves(struct sl_reader *reader, struct leaf_request
         return;
     }
     if (load->shard_numbers[request->keeper_index] == load->slice) {
-        sl_reader_cache_leaves_or_failure(reader, load, request->bytes + SL_SHARD_HEADER_BYTES);
+        sl_reader_complete_fetch(reader, load, request->bytes + SL_SHARD_HEADER_BYTES);
         free_request(reader, request);
         return;
     }
@@ -288,7 +288,7 @@ static void deliver_fetched_leaves(struct sl_reader *reader, struct leaf_request
     if (load->response_count < load->pack->ref.session.need)
         return;
     back_off_slow_keeper(reader, load);
-    rebuild_and_cache_leaves(reader, load);
+    rebuild_leaves(reader, load);
 }
 
 /* A player shows only a read error, so the server's reason is reported here, once for each
@@ -307,8 +307,8 @@ static void warn_of_refusing_keeper(struct sl_reader *reader, unsigned keeper_in
                      reader->args.vault->keepers[keeper_index].alias, cause->text);
 }
 
-static void note_failure_and_try_others(struct sl_reader *reader, struct leaf_request *request,
-                                        sl_rc rc, const struct sl_err *cause)
+static void fail_over(struct sl_reader *reader, struct leaf_request *request, sl_rc rc,
+                      const struct sl_err *cause)
 {
     struct leaf_load *load = request->load;
     enum sl_copy_state copy_state = sl_copy_state_from_error(rc);
@@ -319,7 +319,7 @@ static void note_failure_and_try_others(struct sl_reader *reader, struct leaf_re
             sl_reader_now_ns(reader) + KEEPER_BACKOFF_MS * UINT64_C(1000000);
     warn_of_refusing_keeper(reader, request->keeper_index, cause);
     if (copy_state == SL_COPY_ALTERED)
-        avoid_and_warn_of_lying_keeper(reader, request->keeper_index, cause);
+        distrust_lying_keeper(reader, request->keeper_index, cause);
     if (copy_state == SL_COPY_MISSING)
         load->pack->missing_mask |= 1u << request->keeper_index;
     /* SL_E_RETRY is never replaced by another error, because an unreachable keeper may return. */
@@ -505,7 +505,7 @@ static void fetch_requested_leaves(struct sl_reader *reader, struct worker *work
         cache_shard_header(load->pack, keeper_index, &header);
         deliver_fetched_leaves(reader, request);
     } else {
-        note_failure_and_try_others(reader, request, rc, &cause);
+        fail_over(reader, request, rc, &cause);
     }
     free_load_if_done(reader, load);
     if (max_connections > 0)

@@ -106,7 +106,7 @@ struct reader_pack {
 };
 
 sl_rc sl_reader_init_pack_slots(struct sl_reader *reader, struct sl_err *err);
-void sl_reader_free_packs_and_parts(struct sl_reader *reader);
+void sl_reader_free_pack_state(struct sl_reader *reader);
 /* Returns the pack that holds an extent, reserved for the caller until sl_reader_release_pack().
  * Uses the journal if the pack's part is not cached. */
 sl_rc sl_reader_acquire_pack(struct sl_reader *reader, const struct reader_tree *t,
@@ -117,9 +117,8 @@ void sl_reader_release_pack(struct sl_reader *reader, struct reader_pack *p);
 void sl_reader_prefetch_range(struct sl_reader *reader, struct reader_pack *p, uint64_t from,
                               uint64_t until);
 /* Decrypts `bytes` of the pack's content. The caller must hold the pack. */
-sl_rc sl_reader_read_and_decrypt_pack_range(struct sl_reader *reader, struct reader_pack *p,
-                                            uint64_t offset, size_t bytes, uint8_t *to,
-                                            struct sl_err *err);
+sl_rc sl_reader_read_pack_range(struct sl_reader *reader, struct reader_pack *p, uint64_t offset,
+                                size_t bytes, uint8_t *to, struct sl_err *err);
 
 /* ---- leaves ---- */
 
@@ -160,8 +159,8 @@ void sl_reader_prefetch_leaves(struct sl_reader *reader, struct reader_pack *p, 
                                unsigned first, unsigned last);
 /* Completes a fetch: its leaves are at `bytes`, or are unavailable (NULL). Call it with the mutex
  * held. */
-void sl_reader_cache_leaves_or_failure(struct sl_reader *reader, struct leaf_load *load,
-                                       const uint8_t *bytes);
+void sl_reader_complete_fetch(struct sl_reader *reader, struct leaf_load *load,
+                              const uint8_t *bytes);
 /* Copies bytes of the payload, waiting until they arrive. */
 sl_rc sl_reader_read_pack_ciphertext(struct sl_reader *reader, struct reader_pack *p, uint64_t at,
                                      size_t len, uint8_t *to, struct sl_err *err);
@@ -196,7 +195,7 @@ void sl_reader_start_fetching_leaves(struct sl_reader *reader, struct leaf_load 
 /* Call this while a thread is waiting for the load. */
 void sl_reader_ask_other_keepers_if_late(struct sl_reader *reader, struct leaf_load *load);
 /* Reports a shard that has valid tags but does not belong to its pack. */
-void sl_reader_avoid_and_warn_of_forging_keeper(struct sl_reader *reader, unsigned keeper_index);
+void sl_reader_distrust_forging_keeper(struct sl_reader *reader, unsigned keeper_index);
 
 /* ---- the reader ---- */
 

@@ -467,8 +467,8 @@ sl_rc sl_reader_read_file(struct sl_reader *reader, uint64_t file, struct sl_loo
         size_t bytes =
             count - done < extent.bytes - skip ? count - done : (size_t)(extent.bytes - skip);
         SL_TRY(sl_reader_acquire_pack(reader, t, &extent, &pack, err));
-        sl_rc rc = sl_reader_read_and_decrypt_pack_range(reader, pack, extent.offset + skip, bytes,
-                                                         to + done, err);
+        sl_rc rc =
+            sl_reader_read_pack_range(reader, pack, extent.offset + skip, bytes, to + done, err);
         sl_reader_release_pack(reader, pack);
         if (rc != SL_OK)
             return rc;
@@ -523,7 +523,7 @@ void sl_reader_free(struct sl_reader *reader)
         return;
     sl_reader_stop_workers(reader);
     sl_reader_free_cache(reader);
-    sl_reader_free_packs_and_parts(reader);
+    sl_reader_free_pack_state(reader);
     while (reader->trees != NULL) {
         struct reader_tree *t = reader->trees;
         reader->trees = t->older;

@@ -270,8 +270,8 @@ static sl_rc decrypt_pack_range(struct sl_reader *reader, struct reader_pack *p,
 
 /* ---- packs that do not decrypt although every tag is valid ---- */
 
-static void exclude_keepers_and_evict_leaves(struct sl_reader *reader, struct reader_pack *p,
-                                             uint32_t keeper_mask)
+static void set_excluded_keepers(struct sl_reader *reader, struct reader_pack *p,
+                                 uint32_t keeper_mask)
 {
     sl_mutex_lock(reader->mutex);
     p->excluded_mask = keeper_mask;
@@ -289,13 +289,13 @@ static sl_rc retry_decrypt_excluding_keepers(struct sl_reader *reader, struct re
     for (size_t distance = 0; distance < count; distance++) {
         for (size_t i = 0; i + distance < count; i++) {
             SL_TRY(sl_reporter_check_cancelled(reader->args.reporter, err));
-            exclude_keepers_and_evict_leaves(reader, p, 1u << i | 1u << (i + distance));
+            set_excluded_keepers(reader, p, 1u << i | 1u << (i + distance));
             if (decrypt_pack_range(reader, p, offset, bytes, to, NULL) != SL_OK)
                 continue;
             sl_mutex_lock(reader->mutex);
-            sl_reader_avoid_and_warn_of_forging_keeper(reader, (unsigned)i);
+            sl_reader_distrust_forging_keeper(reader, (unsigned)i);
             if (distance > 0)
-                sl_reader_avoid_and_warn_of_forging_keeper(reader, (unsigned)(i + distance));
+                sl_reader_distrust_forging_keeper(reader, (unsigned)(i + distance));
             sl_mutex_unlock(reader->mutex);
             /* Success without a keeper does not prove that it lied. So the pack is recorded as
              * disputed, and no keeper is recorded as a forger. */
@@ -303,7 +303,7 @@ static sl_rc retry_decrypt_excluding_keepers(struct sl_reader *reader, struct re
             return SL_OK;
         }
     }
-    exclude_keepers_and_evict_leaves(reader, p, 0);
+    set_excluded_keepers(reader, p, 0);
     p->undecryptable = true;
     return sl_fail_as(err, SL_E_BROKEN, SL_TAG("cannot-rebuild"),
                       _("pack %ju of the footage is damaged: it cannot be decrypted from any "
@@ -311,9 +311,8 @@ static sl_rc retry_decrypt_excluding_keepers(struct sl_reader *reader, struct re
                       (uintmax_t)p->ref.number);
 }
 
-sl_rc sl_reader_read_and_decrypt_pack_range(struct sl_reader *reader, struct reader_pack *p,
-                                            uint64_t offset, size_t bytes, uint8_t *to,
-                                            struct sl_err *err)
+sl_rc sl_reader_read_pack_range(struct sl_reader *reader, struct reader_pack *p, uint64_t offset,
+                                size_t bytes, uint8_t *to, struct sl_err *err)
 {
     sl_mutex_lock(p->decrypt_mutex);
     sl_rc rc = decrypt_pack_range(reader, p, offset, bytes, to, err);
@@ -336,7 +335,7 @@ sl_rc sl_reader_init_pack_slots(struct sl_reader *reader, struct sl_err *err)
     return SL_OK;
 }
 
-void sl_reader_free_packs_and_parts(struct sl_reader *reader)
+void sl_reader_free_pack_state(struct sl_reader *reader)
 {
     for (size_t i = 0; i < reader->pack_count; i++) {
         reset_pack_slot(&reader->packs[i]);

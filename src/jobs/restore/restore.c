@@ -19,9 +19,9 @@
 static const struct sl_pipeline_stage STAGES[] = {
     /* Each row has the stage's function, its number of workers, and the length of its queue. */
     { sl_restore_queue_next_pack_stage, 1, 0 },
-    { sl_restore_fetch_and_decrypt_stage, FETCH_WORKERS, PACK_JOBS_MAX },
+    { sl_restore_fetch_stage, FETCH_WORKERS, PACK_JOBS_MAX },
     { sl_restore_write_large_files_stage, 1, PACK_JOBS_MAX },
-    { sl_restore_verify_and_commit_stage, 1, PACK_JOBS_MAX },
+    { sl_restore_commit_stage, 1, PACK_JOBS_MAX },
 };
 
 /* Restores the part *part and those that can be joined to it, and sets *part to the last of
@@ -33,7 +33,7 @@ static sl_rc restore_next_parts(struct restore *r, size_t *part, struct sl_err *
     sl_restore_await_missing_shard_count(r);
     SL_TRY(sl_restore_plan_load_part(r, *part, err));
     SL_TRY(sl_restore_plan_join_parts(r, part, err));
-    SL_TRY(sl_restore_mark_wanted_and_create_folders(r, err));
+    SL_TRY(sl_restore_prepare_wanted(r, err));
     if (!r->args->dry_run)
         SL_TRY(sl_restore_plan_pack_order(r, err));
     SL_TRY(sl_restore_add_needed_packs_of_plan(r, err));
@@ -45,7 +45,7 @@ static sl_rc restore_next_parts(struct restore *r, size_t *part, struct sl_err *
     if (rc == SL_OK)
         sl_restore_commit_last_empty_files(r);
     /* Complete files get their final names even if the pipeline failed. */
-    sl_restore_sync_and_rename_queued(r);
+    sl_restore_commit_queued(r);
     return rc;
 }
 
@@ -90,7 +90,7 @@ static void discard_unfinished_file(struct restore *r)
     (void)sl_fail(&cause, SL_E_BROKEN, _("its end is missing"));
     (void)sl_fail_as(&cause, SL_E_BROKEN, SL_TAG("file-failed", .file = file, .cause = &cause),
                      _("'%s' was not restored: %s"), file, cause.text);
-    sl_restore_record_failure_and_warn(r, &cause);
+    sl_restore_report_failure(r, &cause);
     sl_restore_discard_open_file(r, SL_TAKE(r->continued_file));
 }
 
@@ -132,7 +132,7 @@ sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *re
 
     SL_TRY(sl_restore_new_state(args, !args->dry_run, ret, &r, err));
     if (!args->dry_run) {
-        SL_TRY(sl_restore_create_and_prepare_dest(r, err));
+        SL_TRY(sl_restore_prepare_dest(r, err));
         SL_TRY(sl_restore_find_case_collisions(r, err));
         SL_TRY(sl_restore_check_mhl_conflict(r, err));
         SL_TRY(sl_restore_dest_check_space(r, err));
@@ -142,7 +142,7 @@ sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *re
     if (!args->dry_run) {
         discard_unfinished_file(r);
         sl_restore_remove_temp_dir(r);
-        SL_TRY(sl_restore_set_all_folder_modes_and_times(r, err));
+        SL_TRY(sl_restore_apply_folder_metadata(r, err));
         sl_restore_report_rename_total(r);
         SL_TRY(sl_restore_dest_sync(r, err));
     }
@@ -154,6 +154,6 @@ sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *re
     SL_TRY(sl_journal_io_status(args->journal, err));
     /* Update the report, because fetching the parts may have shown that keepers altered entries. */
     sl_restore_fill_keeper_reports_from_journal(r);
-    sl_restore_tally_missing_and_withheld(r);
+    sl_restore_tally_absent_shards(r);
     return sl_journal_io_error_or_rc(args->journal, decide_restore_result(r, err), err);
 }

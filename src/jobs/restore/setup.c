@@ -34,7 +34,7 @@ static sl_rc create_shard_fetcher(struct restore *r, bool fetches_content, size_
     return sl_fetcher_new(&args, &r->fetcher, err);
 }
 
-void sl_restore_save_findings_and_free(struct restore **owner)
+void sl_restore_finish(struct restore **owner)
 {
     struct restore *r = *owner;
 

@@ -49,8 +49,7 @@ static sl_rc begin_streamed_file(struct restore *r, const struct plan_line *l, s
     return r->sink->file(r->sink->ctx, &file, err);
 }
 
-static sl_rc verify_and_count_streamed_file(struct restore *r, const struct plan_line *l,
-                                            struct sl_err *err)
+static sl_rc finish_streamed_file(struct restore *r, const struct plan_line *l, struct sl_err *err)
 {
     SL_TRY(sl_restore_check_file_hash(r, l, err));
     if (l->until < l->size)
@@ -90,7 +89,7 @@ static sl_rc stream_files_in_pack_to_sink(struct restore *r, const struct pack_j
             SL_TRY(r->sink->put(r->sink->ctx, bytes, err));
             cursor->offset += e->bytes;
         }
-        SL_TRY(verify_and_count_streamed_file(r, l, err));
+        SL_TRY(finish_streamed_file(r, l, err));
     }
     return SL_OK;
 }
@@ -115,7 +114,7 @@ static sl_rc stream_packs_in_order_stage(void *ctx, void *item, struct sl_pipeli
 static const struct sl_pipeline_stage STAGES[] = {
     /* Each row has the stage's function, its number of workers, and the length of its queue. */
     { sl_restore_queue_next_pack_stage, 1, 0 },
-    { sl_restore_fetch_and_decrypt_stage, FETCH_WORKERS, PACK_JOBS_MAX },
+    { sl_restore_fetch_stage, FETCH_WORKERS, PACK_JOBS_MAX },
     { stream_packs_in_order_stage, 1, PACK_JOBS_MAX },
 };
 

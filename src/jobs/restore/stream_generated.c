@@ -47,7 +47,7 @@ static sl_rc fetch_pack_of_extent(struct generated_stream *stream, const struct 
     stream->has_pack = false;
     /* Decrypt the whole pack, because the next files are probably in it too. */
     step.wanted = (struct span){ 0, sl_pack_content_bytes(step.owner->need) };
-    sl_rc rc = sl_restore_fetch_and_decrypt_pack(r, &step, &r->pack_jobs[0], NULL, err);
+    sl_rc rc = sl_restore_load_pack(r, &step, &r->pack_jobs[0], NULL, err);
     sl_restore_add_pack_to_keeper_reports(r, &r->pack_jobs[0]);
     stream->has_pack = rc == SL_OK;
     stream->current = step;
@@ -63,8 +63,8 @@ static sl_rc fetch_pack_of_extent(struct generated_stream *stream, const struct 
     return rc;
 }
 
-static sl_rc fetch_stream_and_verify_file(struct generated_stream *stream,
-                                          const struct plan_line *l, struct sl_err *err)
+static sl_rc stream_file(struct generated_stream *stream, const struct plan_line *l,
+                         struct sl_err *err)
 {
     struct restore *r = stream->r;
     struct sl_view path = sl_restore_line_path(r->plan, l);
@@ -113,7 +113,7 @@ static sl_rc stream_wanted_files(struct generated_stream *stream, struct sl_err 
         if (!is_file_of_wanted_kind(stream, l))
             continue;
         stream->found = true;
-        SL_TRY(fetch_stream_and_verify_file(stream, l, err));
+        SL_TRY(stream_file(stream, l, err));
     }
     return SL_OK;
 }

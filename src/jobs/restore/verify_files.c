@@ -8,7 +8,7 @@
 #include "base/message.h"
 #include "restore/internal.h"
 
-void sl_restore_record_failure_and_warn(struct restore *r, const struct sl_err *cause)
+void sl_restore_report_failure(struct restore *r, const struct sl_err *cause)
 {
     r->write_failed |= cause->rc == SL_E_SYSTEM;
     r->rebuild_failed |= cause->rc != SL_E_SYSTEM;
@@ -18,8 +18,8 @@ void sl_restore_record_failure_and_warn(struct restore *r, const struct sl_err *
 
 /* Returns true if this file already failed in the previous part, and remembers its path for the
  * next. A split file has a line in each part, but counts as one failure. */
-static bool note_failure_and_test_if_repeat(struct restore *r, const struct plan_line *l,
-                                            struct sl_view path)
+static bool track_repeated_failure(struct restore *r, const struct plan_line *l,
+                                   struct sl_view path)
 {
     bool is_repeat = l->from > 0 && path.len == r->failed_split_path.len &&
                      memcmp(path.at, r->failed_split_path.at, path.len) == 0;
@@ -37,7 +37,7 @@ void sl_restore_report_failed_file(struct restore *r, struct plan_line *l,
     struct sl_err message;
     char name[150];
 
-    if (!l->failed && note_failure_and_test_if_repeat(r, l, sl_restore_line_path(r->plan, l))) {
+    if (!l->failed && track_repeated_failure(r, l, sl_restore_line_path(r->plan, l))) {
         l->failed = true;
         return;
     }
@@ -51,7 +51,7 @@ void sl_restore_report_failed_file(struct restore *r, struct plan_line *l,
                .cause = cause),
         _("'%s' was not restored: %s"),
         sl_message_escape(sl_restore_line_path(r->plan, l), name, sizeof name), cause->text);
-    sl_restore_record_failure_and_warn(r, &message);
+    sl_restore_report_failure(r, &message);
 }
 
 void sl_restore_count_done_file(struct restore *r, const struct plan_line *l, bool already_existed)
@@ -109,8 +109,8 @@ static sl_rc write_single_pack_file(struct restore *r, const struct plan_line *l
 
 /* Handles a file that is empty or entirely in one pack: checks its hash, then writes it and queues
  * it for renaming. */
-static sl_rc verify_and_write_one_pack_file(struct restore *r, struct plan_line *l,
-                                            const struct pack_job *pack_job, struct sl_err *err)
+static sl_rc finish_one_pack_file(struct restore *r, struct plan_line *l,
+                                  const struct pack_job *pack_job, struct sl_err *err)
 {
     SL_AUTO_FD fd = { r->os, -1 };
     char temp[TEMP_NAME_TEXT];
@@ -125,8 +125,7 @@ static sl_rc verify_and_write_one_pack_file(struct restore *r, struct plan_line 
     return rc;
 }
 
-static sl_rc verify_and_commit_large_file(struct restore *r, struct plan_line *l,
-                                          struct sl_err *err)
+static sl_rc finish_large_file(struct restore *r, struct plan_line *l, struct sl_err *err)
 {
     /* The write stage does not open a split file that has no bytes in this part. */
     if (l->file == NULL)
@@ -154,8 +153,7 @@ static sl_rc verify_and_commit_large_file(struct restore *r, struct plan_line *l
     return rc;
 }
 
-static void verify_and_commit_file(struct restore *r, struct plan_line *l,
-                                   const struct pack_job *pack_job)
+static void finish_file(struct restore *r, struct plan_line *l, const struct pack_job *pack_job)
 {
     struct sl_err cause = { 0 };
 
@@ -163,9 +161,8 @@ static void verify_and_commit_file(struct restore *r, struct plan_line *l,
     bool starts_in_next_part = l->until == 0 && l->size > 0;
     if (!l->wanted || l->type != SL_MANIFEST_FILE || starts_in_next_part)
         return;
-    sl_rc rc = sl_restore_is_in_one_pack(r->plan, l)
-                   ? verify_and_write_one_pack_file(r, l, pack_job, &cause)
-                   : verify_and_commit_large_file(r, l, &cause);
+    sl_rc rc = sl_restore_is_in_one_pack(r->plan, l) ? finish_one_pack_file(r, l, pack_job, &cause)
+                                                     : finish_large_file(r, l, &cause);
     if (rc != SL_OK)
         sl_restore_report_failed_file(r, l, &cause);
 }
@@ -178,8 +175,8 @@ static void reset_hash_at_file_start(struct restore *r, const struct plan_line *
 
 /* If the pack could not be fetched, a file within that one pack fails here. For a larger file, the
  * write stage has already recorded the error. */
-static void hash_extent_or_fail_file(struct restore *r, struct plan_line *l,
-                                     const struct pack_job *pack_job, const struct plan_extent *e)
+static void consume_extent(struct restore *r, struct plan_line *l, const struct pack_job *pack_job,
+                           const struct plan_extent *e)
 {
     struct sl_err cause = { 0 };
 
@@ -197,7 +194,7 @@ static void hash_extent_or_fail_file(struct restore *r, struct plan_line *l,
     l->wanted = false;
 }
 
-static void verify_and_commit_files_in_pack(struct restore *r, const struct pack_job *pack_job)
+static void finish_files_in_pack(struct restore *r, const struct pack_job *pack_job)
 {
     struct plan *p = r->plan;
     struct plan_cursor *cursor = &r->finish_cursor;
@@ -213,9 +210,9 @@ static void verify_and_commit_files_in_pack(struct restore *r, const struct pack
             const struct plan_extent *e = &p->extents[l->first_extent + cursor->extent];
             if (e->step > pack_job->step)
                 return;
-            hash_extent_or_fail_file(r, l, pack_job, e);
+            consume_extent(r, l, pack_job, e);
         }
-        verify_and_commit_file(r, l, pack_job);
+        finish_file(r, l, pack_job);
     }
 }
 
@@ -231,7 +228,7 @@ void sl_restore_commit_last_empty_files(struct restore *r)
             continue;
         if (l->wanted)
             reset_hash_at_file_start(r, l);
-        verify_and_commit_file(r, l, NULL);
+        finish_file(r, l, NULL);
     }
 }
 
@@ -270,19 +267,19 @@ static void report_progress(struct restore *r)
         r->args->reporter->progress(r->args->reporter->ctx, &p);
 }
 
-sl_rc sl_restore_verify_and_commit_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
-                                         struct sl_err *err)
+sl_rc sl_restore_commit_stage(void *ctx, void *item, struct sl_pipeline *pipeline,
+                              struct sl_err *err)
 {
     struct restore *r = ctx;
     struct pack_job *pack_job = item;
 
     (void)pipeline;
     (void)err;
-    verify_and_commit_files_in_pack(r, pack_job);
+    finish_files_in_pack(r, pack_job);
     /* Rename at once after the last pack, because a keeper that hangs may delay the end of the
      * pipeline. */
     if (pack_job->step + 1 == r->plan->step_count)
-        sl_restore_sync_and_rename_queued(r);
+        sl_restore_commit_queued(r);
     else
         sl_restore_flush_renames_if_due(r);
     sl_restore_add_pack_to_keeper_reports(r, pack_job);

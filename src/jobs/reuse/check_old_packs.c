@@ -129,8 +129,7 @@ static bool part_belongs_to_locker(const struct sl_part *part, const struct sl_l
     return sl_id_equal(&part->locker, &locker->id) && part->epoch == locker->epoch;
 }
 
-static sl_rc verify_part_entry_and_packs(struct part_check *check, struct sl_verifier *verifier,
-                                         struct sl_err *err)
+static sl_rc verify_part(struct part_check *check, struct sl_verifier *verifier, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     struct reuse_search *search = check->search;
@@ -231,14 +230,14 @@ static sl_rc verify_all_parts(struct reuse_search *search, struct sl_verifier *v
             to++;
         *check =
             (struct part_check){ .search = search, .indexes = indexes + from, .count = to - from };
-        rc = verify_part_entry_and_packs(check, verifier, err);
+        rc = verify_part(check, verifier, err);
     }
     free(check);
     return rc;
 }
 
-sl_rc sl_reuse_verify_packs_and_select_files(struct reuse_search *search,
-                                             uint32_t *verified_keepers, struct sl_err *err)
+sl_rc sl_reuse_select_verified_files(struct reuse_search *search, uint32_t *verified_keepers,
+                                     struct sl_err *err)
 {
     uint32_t *indexes = calloc(search->range_count + 1, sizeof *indexes);
     struct sl_audit_args args = {

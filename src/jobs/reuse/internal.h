@@ -65,5 +65,5 @@ sl_rc sl_reuse_match_card_files(struct reuse_search *search, struct sl_err *err)
 /* check_old_packs.c: fills `verified_keepers` in each element of `ranges`, removes from `files`
  * those that too few keepers hold, and sets *verified_keepers to the keepers that hold all
  * remaining files. */
-sl_rc sl_reuse_verify_packs_and_select_files(struct reuse_search *search,
-                                             uint32_t *verified_keepers, struct sl_err *err);
+sl_rc sl_reuse_select_verified_files(struct reuse_search *search, uint32_t *verified_keepers,
+                                     struct sl_err *err);

@@ -72,7 +72,7 @@ static sl_rc collect_reusable_files(struct reuse_search *search, uint32_t verifi
 
 /* ---- the time limit for the search ---- */
 
-static bool is_cancelled_or_timed_out(void *ctx)
+static bool should_stop_search(void *ctx)
 {
     const struct reuse_search *search = ctx;
 
@@ -90,14 +90,13 @@ static void set_search_deadline(struct reuse_search *search)
         search->args->os->monotonic_ns(search->args->os->self) +
         (SL_REUSE_TIMEOUT_MIN_S + bytes / SL_REUSE_UPLOAD_RATE) * UINT64_C(1000000000);
     /* Problems during the search are not reported, because the files are simply sent. */
-    search->reporter =
-        (struct sl_reporter){ .ctx = search, .is_cancelled = is_cancelled_or_timed_out };
+    search->reporter = (struct sl_reporter){ .ctx = search, .is_cancelled = should_stop_search };
 }
 
 /* ---- searching earlier rolls for the card's files ---- */
 
 /* A failure here is harmless: the whole card is then sent. */
-static sl_rc load_journal_and_candidates(struct reuse_search *search, struct sl_err *err)
+static sl_rc load_candidates(struct reuse_search *search, struct sl_err *err)
 {
     set_search_deadline(search);
     if (search->args->journal != NULL)
@@ -206,7 +205,7 @@ static sl_rc find_reusable_files(struct reuse_search *search, struct sl_reuse *r
         return SL_OK;
     sl_reporter_say(search->args->reporter, SL_SAY_INFO, NULL,
                     _("looking for files of this card in earlier rolls"));
-    if (load_journal_and_candidates(search, &cause) != SL_OK)
+    if (load_candidates(search, &cause) != SL_OK)
         return report_search_failure(search, &cause, err);
     if (search->candidate_count > 0)
         SL_TRY(sl_reuse_match_card_files(search, err));
@@ -214,7 +213,7 @@ static sl_rc find_reusable_files(struct reuse_search *search, struct sl_reuse *r
     SL_TRY(detect_roll_name_mixups(search, ret, err));
     if (search->file_count == 0)
         return SL_OK;
-    if (sl_reuse_verify_packs_and_select_files(search, &verified, &cause) != SL_OK)
+    if (sl_reuse_select_verified_files(search, &verified, &cause) != SL_OK)
         return report_search_failure(search, &cause, err);
     SL_TRY(collect_reusable_files(search, verified, ret, err));
     return name_last_reused_shard(search, ret, err);

@@ -111,7 +111,7 @@ static sl_rc index_manifest_line(void *ctx, const struct sl_manifest_line *l, st
     if (l->type != SL_MANIFEST_FILE || l->generated_kind[0] != '\0' || l->path_bytes > SL_PATH_MAX)
         return SL_OK;
     (void)snprintf(path, sizeof path, "%.*s", (int)l->path_bytes, (const char *)l->path);
-    SL_TRY(sl_clip_name_get_key_and_traits(path, &file, err));
+    SL_TRY(sl_clip_name_describe(path, &file, err));
     for (const char *c = file.stem; *c != '\0'; c++)
         word_count += *c == ' ' ? 1 : 0;
     if (word_count > index->max_words)

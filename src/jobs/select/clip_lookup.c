@@ -134,8 +134,7 @@ static sl_rc find_candidates_by_roll(struct sl_clip_match *m, enum sl_used_kind 
 
 /* Rejects a roll with video, which is a camera's. Without a roll, it takes the sound in folders of
  * the reel's name, because a recorder's card has a folder for each sound roll. */
-static sl_rc keep_or_find_sound_of_roll(struct sl_clip_match *m, const char *reel,
-                                        struct sl_err *err)
+static sl_rc resolve_sound_roll(struct sl_clip_match *m, const char *reel, struct sl_err *err)
 {
     const struct sl_name_index *rows = &m->index->rows;
     const bool found = has_usable_candidate(m);
@@ -180,7 +179,7 @@ static sl_rc find_candidates_by_reel(struct sl_clip_match *m, const struct sl_cu
         if (starts_with_card && len == 4)
             SL_TRY(find_candidates_by_prefix(m, ref->kind, reel, true, err));
         if (ref->is_sound_reel)
-            SL_TRY(keep_or_find_sound_of_roll(m, reel, err));
+            SL_TRY(resolve_sound_roll(m, reel, err));
         if (has_usable_candidate(m))
             m->reason = SL_USED_WHOLE_ROLL;
     }
@@ -282,7 +281,7 @@ static sl_rc find_closest_chosen_file(struct sl_clip_match *m, const char *writt
         if (c->primary == 0 || c->rank == 0 ||
             !sl_clip_index_next_file(m->index, &files, path, &size))
             continue;
-        SL_TRY(sl_clip_name_get_key_and_traits(path, &stored, err));
+        SL_TRY(sl_clip_name_describe(path, &stored, err));
         size_t score = has_bracket(path) == has_bracket(written) ? 2 : 1;
         score += strcmp(stored.traits.extension, file->traits.extension) == 0 ? 2 : 0;
         score += sl_clip_name_starts_with(file->stem, stored.stem) ? 4 * strlen(stored.stem) : 0;
@@ -332,7 +331,7 @@ static sl_rc record_name_in_cut(struct sl_clip_match *m, const struct sl_cut_ref
     struct sl_clip_suffix suffix;
 
     SL_TRY(get_identifying_name(m, ref, &written, err));
-    SL_TRY(sl_clip_name_get_key_and_traits(written, &file, err));
+    SL_TRY(sl_clip_name_describe(written, &file, err));
     SL_TRY(find_closest_chosen_file(m, written, &file, &closest, err));
     struct sl_clip_candidate *c = closest.candidate;
     if (c == NULL || (ref->seeks_take && c->file.traits.role != SL_CLIP_SOUND))

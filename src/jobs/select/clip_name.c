@@ -110,8 +110,8 @@ static size_t skip_back_over(const char *text, size_t end, const char *set)
 #define SEPARATORS " ._-"
 
 /* The resulting `folder` begins and ends with a slash. */
-static sl_rc normalise_and_split_path(const char *path, char folder[SL_SCANNED_NAME_BYTES],
-                                      char name[SL_CLIP_KEY_BYTES], struct sl_err *err)
+static sl_rc split_normalised_path(const char *path, char folder[SL_SCANNED_NAME_BYTES],
+                                   char name[SL_CLIP_KEY_BYTES], struct sl_err *err)
 {
     folder[0] = '/';
     SL_TRY(sl_clip_name_normalise(path, folder + 1, SL_SCANNED_NAME_BYTES - 1, err));
@@ -220,7 +220,7 @@ static bool is_sequence_frame(const char *folder, const char *stem, size_t at,
 
 /* ---- computing a stored file's clip key (the name that a clip's files share) ---- */
 
-static void classify_frame_or_still(const char *folder, struct sl_clip_file *file)
+static void classify_picture(const char *folder, struct sl_clip_file *file)
 {
     const size_t end = strlen(file->stem), at = skip_back_over(file->stem, end, DIGITS);
 
@@ -241,17 +241,16 @@ static void strip_proxy_folder(char *folder)
         folder[strlen(folder) - strlen("proxy/")] = '\0';
 }
 
-sl_rc sl_clip_name_get_key_and_traits(const char *path, struct sl_clip_file *ret,
-                                      struct sl_err *err)
+sl_rc sl_clip_name_describe(const char *path, struct sl_clip_file *ret, struct sl_err *err)
 {
     char folder[SL_SCANNED_NAME_BYTES];
 
-    SL_TRY(normalise_and_split_path(path, folder, ret->stem, err));
+    SL_TRY(split_normalised_path(path, folder, ret->stem, err));
     ret->traits = split_off_extension(ret->stem);
     ret->series[0] = '\0';
     copy_key(ret->key, ret->stem);
     if (ret->traits.role == SL_CLIP_STILL) {
-        classify_frame_or_still(folder, ret);
+        classify_picture(folder, ret);
         return SL_OK;
     }
     if (ret->traits.role == SL_CLIP_VIDEO &&
@@ -400,7 +399,7 @@ sl_rc sl_clip_name_make_lookup_keys(const char *written, struct sl_clip_keys *re
     char folder[SL_SCANNED_NAME_BYTES];
     struct sl_clip_key full_name = { .scope = SL_CLIP_ANY };
 
-    SL_TRY(normalise_and_split_path(written, folder, full_name.key, err));
+    SL_TRY(split_normalised_path(written, folder, full_name.key, err));
     strip_proxy_folder(folder);
     struct sl_clip_key key = full_name;
     key.traits = split_off_extension(key.key);
@@ -463,7 +462,7 @@ sl_rc sl_clip_name_find_suffix(const char *written, const char *stem, struct sl_
     char folder[SL_SCANNED_NAME_BYTES], name[SL_CLIP_KEY_BYTES];
     struct sl_clip_key bare = { .scope = SL_CLIP_ANY };
 
-    SL_TRY(normalise_and_split_path(written, folder, name, err));
+    SL_TRY(split_normalised_path(written, folder, name, err));
     copy_key(bare.key, name);
     const bool is_file = strip_media_extension(&bare) || folder[1] != '\0';
     if (stem == NULL || !sl_clip_name_starts_with(name, stem)) {

@@ -42,8 +42,7 @@ struct sl_clip_file {
     char series[SL_CLIP_KEY_BYTES];
 };
 /* Describes the stored file with this path in its roll. Fails only if out of memory. */
-sl_rc sl_clip_name_get_key_and_traits(const char *path, struct sl_clip_file *ret,
-                                      struct sl_err *err);
+sl_rc sl_clip_name_describe(const char *path, struct sl_clip_file *ret, struct sl_err *err);
 
 enum sl_clip_scope { SL_CLIP_ANY, SL_CLIP_PARTS, SL_CLIP_FRAMES, SL_CLIP_SERIES };
 struct sl_clip_key {

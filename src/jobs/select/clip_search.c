@@ -22,8 +22,7 @@ sl_rc sl_clip_search_init(const char *name, struct sl_clip_search *ret, struct s
 
 /* A companion file is restored with the video, whatever extension was typed: Panasonic P2's XML
  * file, or the sound of a frame sequence. */
-static bool is_index_or_sound_of_clip(const struct sl_clip_key *key,
-                                      const struct sl_clip_file *file)
+static bool is_companion_of_clip(const struct sl_clip_key *key, const struct sl_clip_file *file)
 {
     return (file->traits.role == SL_CLIP_INDEX && key->traits.role != SL_CLIP_OTHER) ||
            (file->traits.role == SL_CLIP_SOUND && key->scope == SL_CLIP_FRAMES);
@@ -54,7 +53,7 @@ static unsigned rank_file_by_name_match(const struct sl_clip_keys *keys,
         const char *stored = key->scope == SL_CLIP_SERIES ? file->series : file->key;
         if (strcmp(key->key, stored) != 0 || !sl_clip_name_key_matches(key, &file->traits))
             continue;
-        if (is_index_or_sound_of_clip(key, file))
+        if (is_companion_of_clip(key, file))
             return 2 * i;
         /* The extension of a proxy clip or a converted copy says nothing about its original. */
         if (extension_matches(key, file) ||
@@ -70,7 +69,7 @@ static bool confirms_named_file_exists(const struct sl_clip_search *search,
                                        const struct sl_clip_key *key,
                                        const struct sl_clip_file *file)
 {
-    if (is_index_or_sound_of_clip(key, file) ||
+    if (is_companion_of_clip(key, file) ||
         (file->traits.role == SL_CLIP_SOUND && key->traits.role == SL_CLIP_VIDEO))
         return false;
     if (key->scope != SL_CLIP_FRAMES || search->is_sequence)

@@ -241,8 +241,8 @@ static sl_rc read_references_from_cut(struct cut_reader *r, struct sl_err *err)
 
     SL_TRY(sl_file_read(r->sl, resolve_fcpxml_bundle(sl_context_os(r->sl), r->file->path, inner),
                         _("edit file"), &text, err));
-    SL_TRY(sl_cut_parse_and_report_media(&xml, sl_buf_view(&text), shown.text,
-                                         add_media_as_reference, r, &r->file->format, err));
+    SL_TRY(sl_cut_list_media(&xml, sl_buf_view(&text), shown.text, add_media_as_reference, r,
+                             &r->file->format, err));
     const bool parsed = r->file->references > 0;
     SL_TRY(sl_name_scanner_find_clip_names(sl_buf_view(&text), r->index->max_words,
                                            add_reference_if_name_is_clip, r, err));

@@ -267,7 +267,7 @@ static sl_rc match_line_against_terms(void *ctx, const struct sl_manifest_line *
     memcpy(path, l->path, l->path_bytes);
     path[l->path_bytes] = '\0';
     if (search->seeks_clips)
-        SL_TRY(sl_clip_name_get_key_and_traits(path, &search->file, err));
+        SL_TRY(sl_clip_name_describe(path, &search->file, err));
     for (size_t i = 0; i < search->count; i++)
         if (term_applies_to_roll(&search->terms[i], search->roll))
             SL_TRY(match_term_against_file(search, i, l, path, err));

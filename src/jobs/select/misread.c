@@ -204,9 +204,8 @@ static size_t find_verified_successor(const struct sl_journal *j, struct sl_roll
                : SIZE_MAX;
 }
 
-sl_rc sl_misread_detect_and_find_good(struct sl *sl, const struct sl_production *prod,
-                                      struct sl_journal *j, const struct sl_roll *roll,
-                                      struct sl_misread *ret, struct sl_err *err)
+sl_rc sl_misread_assess(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
+                        const struct sl_roll *roll, struct sl_misread *ret, struct sl_err *err)
 {
     struct sl_misread m = { .is_misread = roll->misread,
                             .good_index =
@@ -268,7 +267,7 @@ sl_rc sl_misread_fail_with_advice(struct sl *sl, const struct sl_production *pro
     char path[SL_ROLL_PATH_TEXT];
     struct sl_misread m;
 
-    SL_TRY(sl_misread_detect_and_find_good(sl, prod, j, roll, &m, err));
+    SL_TRY(sl_misread_assess(sl, prod, j, roll, &m, err));
     (void)snprintf(path, sizeof path, "%s/%s%s", prod->vault->lockers[roll->locker].alias,
                    roll->name, strchr(roll->name, '~') == NULL ? "~1" : "");
     return sl_fail_as(err, SL_E_BROKEN, SL_CODE("misread"),
@@ -277,13 +276,13 @@ sl_rc sl_misread_fail_with_advice(struct sl *sl, const struct sl_production *pro
                       describe_misread_roll(roll, &m).text, sl_shell_quoted(path).text);
 }
 
-sl_rc sl_misread_hide_rolls_and_warn(struct sl *sl, const struct sl_production *prod,
-                                     struct sl_journal *j, struct sl_err *err)
+sl_rc sl_misread_withhold_rolls(struct sl *sl, const struct sl_production *prod,
+                                struct sl_journal *j, struct sl_err *err)
 {
     for (size_t i = 0; i < j->roll_count; i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
         struct sl_misread m;
-        SL_TRY(sl_misread_detect_and_find_good(sl, prod, j, &roll, &m, err));
+        SL_TRY(sl_misread_assess(sl, prod, j, &roll, &m, err));
         if (!m.is_misread)
             continue;
         sl_journal_flag_roll_as_withheld(j, i);

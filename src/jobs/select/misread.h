@@ -18,9 +18,8 @@ struct sl_misread {
 };
 
 /* Reads manifests only if a better verified roll has the same name. */
-sl_rc sl_misread_detect_and_find_good(struct sl *sl, const struct sl_production *prod,
-                                      struct sl_journal *j, const struct sl_roll *roll,
-                                      struct sl_misread *ret, struct sl_err *err);
+sl_rc sl_misread_assess(struct sl *sl, const struct sl_production *prod, struct sl_journal *j,
+                        const struct sl_roll *roll, struct sl_misread *ret, struct sl_err *err);
 /* For a misread roll: fails with SL_E_BROKEN, and says which roll to use. */
 sl_rc sl_misread_fail_with_advice(struct sl *sl, const struct sl_production *prod,
                                   struct sl_journal *j, const struct sl_roll *roll,
@@ -28,5 +27,5 @@ sl_rc sl_misread_fail_with_advice(struct sl *sl, const struct sl_production *pro
 /* Warns that the roll is misread, and names the good roll. */
 void sl_misread_warn(struct sl *sl, const struct sl_roll *roll, const struct sl_misread *m);
 /* Sets `withheld` in every trusted roll that is misread, with a warning. */
-sl_rc sl_misread_hide_rolls_and_warn(struct sl *sl, const struct sl_production *prod,
-                                     struct sl_journal *j, struct sl_err *err);
+sl_rc sl_misread_withhold_rolls(struct sl *sl, const struct sl_production *prod,
+                                struct sl_journal *j, struct sl_err *err);

@@ -90,7 +90,7 @@ static bool rename_proxy_roll_to_original(const struct sl_journal *j, struct sl_
     return true;
 }
 
-sl_rc sl_proxies_keep_and_rename_proxy_rolls(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_proxies_reduce_journal(struct sl_journal *j, struct sl_err *err)
 {
     bool keeps_originals = false;
 

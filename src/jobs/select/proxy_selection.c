@@ -67,8 +67,7 @@ static bool is_proxy_roll(const struct sl_selection *selection, const struct sl_
     return false;
 }
 
-static sl_rc index_original_or_proxy_file(void *search, const struct sl_manifest_line *line,
-                                          struct sl_err *err)
+static sl_rc index_file(void *search, const struct sl_manifest_line *line, struct sl_err *err)
 {
     struct proxy_search *s = search;
     struct stored_file file = { { .is_file = true, .bytes = line->size }, s->listed_roll };
@@ -106,11 +105,11 @@ static sl_rc collect_roll_files(struct proxy_search *s, const struct sl_roll *ro
         sl_restore_setup_args(s->sl, s->prod, s->from->journal, roll);
 
     s->listed_roll = roll->index;
-    const sl_rc rc = sl_restore_list_files(&args, index_original_or_proxy_file, s, list_error);
+    const sl_rc rc = sl_restore_list_files(&args, index_file, s, list_error);
     return rc == SL_E_CANCELLED || rc == SL_E_SYSTEM ? sl_fail_from(err, rc, list_error) : SL_OK;
 }
 
-static sl_rc collect_originals_and_proxies(struct proxy_search *s, struct sl_err *err)
+static sl_rc build_file_index(struct proxy_search *s, struct sl_err *err)
 {
     struct sl_err list_error = { 0 };
     bool has_proxy_roll = false;
@@ -183,9 +182,8 @@ static bool find_in_proxy_rolls(const struct proxy_search *s, const char *name,
     return false;
 }
 
-static sl_rc select_and_rename_camera_proxy(struct proxy_search *s,
-                                            const struct sl_proxy_pair *clip,
-                                            const struct stored_file *file, struct sl_err *err)
+static sl_rc select_camera_proxy(struct proxy_search *s, const struct sl_proxy_pair *clip,
+                                 const struct stored_file *file, struct sl_err *err)
 {
     struct sl_restore_renames *renames = &s->result->renames;
     char path[SL_NAME_INDEX_NAME_MAX + 1];
@@ -224,14 +222,14 @@ static sl_rc select_proxy_for_clip(struct proxy_search *s, const struct sl_proxy
         find_in_proxy_rolls(s, clip->roll_path, paired ? &from_camera : NULL, path, &uploaded))
         return select_file(s, path, &uploaded, err);
     if (paired)
-        return select_and_rename_camera_proxy(s, clip, &from_camera, err);
+        return select_camera_proxy(s, clip, &from_camera, err);
     return sl_proxy_pairs_is_proxy(clip->path)
                ? SL_OK
                : sl_name_index_add(&s->without_proxy, 0, sl_view_of(clip->path), NULL, err);
 }
 
 /* Selects sound files, and proxy clips whose originals are on the camera's other card. */
-static sl_rc select_sound_and_lone_proxies(struct proxy_search *s, struct sl_err *err)
+static sl_rc select_unpaired_files(struct proxy_search *s, struct sl_err *err)
 {
     const size_t frames = sl_name_index_lower_bound(&s->files, FRAME_FOLDERS, sl_view_of(""));
     const size_t end = sl_name_index_lower_bound(&s->files, PROXY_ROLL_FILES, sl_view_of(""));
@@ -274,11 +272,11 @@ static sl_rc select_proxies_for_roll(struct proxy_search *s, struct sl_proxy_pai
                                      struct sl_err *err)
 {
     SL_TRY(sl_proxy_scan_new(&s->scan, err));
-    SL_TRY(collect_originals_and_proxies(s, err));
+    SL_TRY(build_file_index(s, err));
     SL_TRY(sl_proxy_pairs_find(s->scan, clips, err));
     for (size_t i = 0; i < clips->count; i++)
         SL_TRY(select_proxy_for_clip(s, &clips->at[i], err));
-    SL_TRY(select_sound_and_lone_proxies(s, err));
+    SL_TRY(select_unpaired_files(s, err));
     return warn_of_missing_proxies(s, err);
 }
 
@@ -342,5 +340,5 @@ sl_rc sl_proxy_selection_swap_in_proxies(struct sl *sl, const struct sl_producti
     sl_selection_clear(selection);
     *selection = proxies;
     proxies = sl_selection_empty(selection->pager);
-    return sl_selection_dedupe_and_total(sl, prod, selection, err);
+    return sl_selection_finish(sl, prod, selection, err);
 }

@@ -56,7 +56,7 @@ struct sl_selection sl_selection_empty(struct sl_pager *pager)
                                   .positions = sl_table_new_numbers(pager) };
 }
 
-static void clear_rolls_and_paths(struct sl_selection *selection)
+static void clear_contents(struct sl_selection *selection)
 {
     sl_name_index_clear(&selection->paths);
     sl_name_index_clear(&selection->proxy_rolls);
@@ -66,7 +66,7 @@ static void clear_rolls_and_paths(struct sl_selection *selection)
 
 void sl_selection_clear(struct sl_selection *selection)
 {
-    clear_rolls_and_paths(selection);
+    clear_contents(selection);
     sl_journal_free(selection->journal);
     *selection = (struct sl_selection){ 0 };
 }
@@ -263,8 +263,8 @@ static sl_rc refuse_misread_unless_explicit(struct resolver *resolver, const cha
     struct sl_misread misread;
     size_t at = 0;
 
-    SL_TRY(sl_misread_detect_and_find_good(
-        resolver->sl, resolver->prod, resolver->selection->journal, path->roll, &misread, err));
+    SL_TRY(sl_misread_assess(resolver->sl, resolver->prod, resolver->selection->journal, path->roll,
+                             &misread, err));
     if (!misread.is_misread)
         return SL_OK;
     if (!has_tilde_suffix(arg, path->subpath))
@@ -277,8 +277,7 @@ static sl_rc refuse_misread_unless_explicit(struct resolver *resolver, const cha
     return SL_OK;
 }
 
-static sl_rc select_path_or_add_search_term(struct resolver *resolver, const char *arg,
-                                            struct sl_err *err)
+static sl_rc resolve_argument(struct resolver *resolver, const char *arg, struct sl_err *err)
 {
     struct sl_production_path path;
     struct sl_err cause = { 0 };
@@ -316,10 +315,10 @@ static sl_rc select_path_or_add_search_term(struct resolver *resolver, const cha
 static sl_rc select_by_argument(struct resolver *resolver, const char *arg, struct sl_err *err)
 {
     if (!resolver->selection->proxies)
-        return select_path_or_add_search_term(resolver, arg, err);
+        return resolve_argument(resolver, arg, err);
     char *copy = sl_proxies_strip_roll_suffix(arg);
     SL_TRY(sl_check_alloc(copy, err));
-    sl_rc rc = select_path_or_add_search_term(resolver, copy, err);
+    sl_rc rc = resolve_argument(resolver, copy, err);
     free(copy);
     return rc;
 }
@@ -465,7 +464,7 @@ static bool is_proxy_fallback_term(const struct resolver *resolver, size_t term)
 
 /* Fails if a term matches nothing. If several do not match, the last is the error, and the others
  * become warnings. */
-static sl_rc select_unmatched_as_rolls_or_fail(struct resolver *resolver, struct sl_err *err)
+static sl_rc resolve_unmatched_terms(struct resolver *resolver, struct sl_err *err)
 {
     struct sl_err missing = { 0 };
 
@@ -488,12 +487,12 @@ static sl_rc select_unmatched_as_rolls_or_fail(struct resolver *resolver, struct
     return missing.rc == SL_OK ? SL_OK : sl_fail_from(err, missing.rc, &missing);
 }
 
-static sl_rc search_and_select_terms(struct resolver *resolver, struct sl_err *err)
+static sl_rc resolve_search_terms(struct resolver *resolver, struct sl_err *err)
 {
     SL_TRY(sl_find_files_by_name(resolver->sl, resolver->prod, resolver->selection->journal,
                                  resolver->terms, resolver->count, record_search_hit, resolver,
                                  err));
-    SL_TRY(select_unmatched_as_rolls_or_fail(resolver, err));
+    SL_TRY(resolve_unmatched_terms(resolver, err));
     struct same_name_state *seen = calloc(resolver->count + 1, sizeof *seen);
     SL_TRY(sl_check_alloc(seen, err));
     const sl_rc rc = select_best_hits(resolver, seen, err);
@@ -559,7 +558,7 @@ static sl_rc build_selection_from_arguments(struct sl *sl, struct sl_production 
     for (size_t i = 0; rc == SL_OK && i < count; i++)
         rc = select_by_argument(&resolver, args[i], err);
     if (rc == SL_OK)
-        rc = search_and_select_terms(&resolver, err);
+        rc = resolve_search_terms(&resolver, err);
     resolver_clear(&resolver);
     SL_TRY(sl_selection_io_status(ret, err));
     return rc;
@@ -610,11 +609,11 @@ static sl_rc offer_complete_roll(struct sl *sl, const struct sl_production *prod
     return SL_OK;
 }
 
-static sl_rc load_journal_and_rename_proxy_rolls(struct sl *sl, struct sl_production *prod,
-                                                 const struct sl_restore *job, bool thorough,
-                                                 struct sl_selection *ret, struct sl_err *err)
+static sl_rc load_journal_for_selection(struct sl *sl, struct sl_production *prod,
+                                        const struct sl_restore *job, bool thorough,
+                                        struct sl_selection *ret, struct sl_err *err)
 {
-    SL_TRY(sl_production_load_and_sync_journal(sl, prod, thorough, &ret->journal, err));
+    SL_TRY(sl_production_load_journal(sl, prod, thorough, &ret->journal, err));
     if (!job->proxies)
         return SL_OK;
     ret->proxies = ret->in_folders = true;
@@ -626,24 +625,23 @@ static sl_rc load_journal_and_rename_proxy_rolls(struct sl *sl, struct sl_produc
                               "  to restore the originals, leave out --proxies"));
 }
 
-sl_rc sl_selection_load_journal_and_select(struct sl *sl, struct sl_production *prod,
-                                           const struct sl_restore *job, struct sl_selection *ret,
-                                           struct sl_err *err)
+sl_rc sl_selection_resolve(struct sl *sl, struct sl_production *prod, const struct sl_restore *job,
+                           struct sl_selection *ret, struct sl_err *err)
 {
     bool unchanged = true;
 
-    SL_TRY(load_journal_and_rename_proxy_rolls(sl, prod, job, false, ret, err));
+    SL_TRY(load_journal_for_selection(sl, prod, job, false, ret, err));
     SL_TRY(build_selection_from_arguments(sl, prod, job, ret, err));
     SL_TRY(refetch_selected_entries(prod, ret, &unchanged, err));
     /* A keeper's copy disagrees with the cache, so read the whole journal from the keepers and
      * resolve the arguments again. */
     if (!unchanged) {
-        clear_rolls_and_paths(ret);
+        clear_contents(ret);
         sl_journal_free(SL_TAKE(ret->journal));
-        SL_TRY(load_journal_and_rename_proxy_rolls(sl, prod, job, true, ret, err));
+        SL_TRY(load_journal_for_selection(sl, prod, job, true, ret, err));
         SL_TRY(build_selection_from_arguments(sl, prod, job, ret, err));
     }
-    SL_TRY(sl_selection_withhold_or_swap_misread(sl, prod, job->used_in_count > 0, ret, err));
+    SL_TRY(sl_selection_resolve_misread(sl, prod, job->used_in_count > 0, ret, err));
     for (size_t i = 0; i < ret->rolls.count && !ret->proxies; i++) {
         struct sl_selection_roll r = sl_selection_roll_at(ret, i);
         if (!r.all_files || !r.named)

@@ -23,7 +23,7 @@ struct sl_selection_roll {
     /* another locker has a roll with this name, so its folder is "camera/A001" */
     bool name_is_shared;
     uint32_t group; /* group number of its paths */
-    /* number of its paths; without duplicates after sl_selection_dedupe_and_total() */
+    /* number of its paths; without duplicates after sl_selection_finish() */
     size_t count;
     size_t single_row;     /* the row of its path, if there is exactly one */
     uint64_t files, bytes; /* size of the selection */
@@ -36,7 +36,7 @@ struct sl_selection {
     /* of struct sl_selection_roll; paged, because an argument may match every roll */
     struct sl_table rolls;
     /* by journal index: the roll's position in `rolls`, plus 1; valid until
-     * sl_selection_dedupe_and_total() */
+     * sl_selection_finish() */
     struct sl_table positions;
     bool in_folders; /* each roll gets its own folder, even if there is only one */
     bool proxies;    /* the journal has its proxy rolls under the names of their originals */
@@ -46,9 +46,8 @@ struct sl_selection {
 
 /* Resolve the job's arguments. The caller clears *ret, even after a failure. SL_E_MISSING: an
  * argument matches nothing, and the message suggests similar names. */
-sl_rc sl_selection_load_journal_and_select(struct sl *sl, struct sl_production *prod,
-                                           const struct sl_restore *job, struct sl_selection *ret,
-                                           struct sl_err *err);
+sl_rc sl_selection_resolve(struct sl *sl, struct sl_production *prod, const struct sl_restore *job,
+                           struct sl_selection *ret, struct sl_err *err);
 /* Return an empty selection. `pager` must outlive it. */
 struct sl_selection sl_selection_empty(struct sl_pager *pager);
 void sl_selection_clear(struct sl_selection *selection);
@@ -62,12 +61,11 @@ sl_rc sl_selection_add_roll(struct sl_selection *selection, const struct sl_roll
                             struct sl_err *err);
 /* Removes each misread roll whose files are also selected from its good roll, and sets `withheld`
  * in the others, unless they are `numbered` (selection_misread.c). */
-sl_rc sl_selection_withhold_or_swap_misread(struct sl *sl, const struct sl_production *prod,
-                                            bool for_cut, struct sl_selection *selection,
-                                            struct sl_err *err);
+sl_rc sl_selection_resolve_misread(struct sl *sl, const struct sl_production *prod, bool for_cut,
+                                   struct sl_selection *selection, struct sl_err *err);
 /* Finish the selection: compute its size, and choose each roll's folder. */
-sl_rc sl_selection_dedupe_and_total(struct sl *sl, const struct sl_production *prod,
-                                    struct sl_selection *selection, struct sl_err *err);
+sl_rc sl_selection_finish(struct sl *sl, const struct sl_production *prod,
+                          struct sl_selection *selection, struct sl_err *err);
 /* Return the selection's roll number `index`, as its selection record or as the journal has it. */
 struct sl_selection_roll sl_selection_roll_at(const struct sl_selection *selection, size_t index);
 struct sl_roll sl_selection_journal_roll(const struct sl_selection *selection, size_t index);

@@ -30,16 +30,15 @@ static bool is_covered_by_good_roll(const struct sl_selection *selection,
     return true;
 }
 
-sl_rc sl_selection_withhold_or_swap_misread(struct sl *sl, const struct sl_production *prod,
-                                            bool for_cut, struct sl_selection *selection,
-                                            struct sl_err *err)
+sl_rc sl_selection_resolve_misread(struct sl *sl, const struct sl_production *prod, bool for_cut,
+                                   struct sl_selection *selection, struct sl_err *err)
 {
     SL_TRY(sl_name_index_build(&selection->paths, err));
     for (size_t i = 0; i < selection->rolls.count; i++) {
         struct sl_selection_roll r = sl_selection_roll_at(selection, i);
         const struct sl_roll roll = sl_selection_journal_roll(selection, i);
         struct sl_misread m;
-        SL_TRY(sl_misread_detect_and_find_good(sl, prod, selection->journal, &roll, &m, err));
+        SL_TRY(sl_misread_assess(sl, prod, selection->journal, &roll, &m, err));
         if (m.is_misread && r.numbered)
             sl_misread_warn(sl, &roll, &m);
         if (!m.is_misread || r.numbered)

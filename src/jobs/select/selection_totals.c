@@ -69,9 +69,8 @@ static void drop_files_also_in_roll(struct sl_selection *selection, struct sl_se
 
 /* Sets *only_files if every path is a file, in which case the totals are complete without reading a
  * manifest. */
-static sl_rc total_distinct_paths_and_bytes(const struct sl_selection *selection,
-                                            struct sl_selection_roll *r, bool *only_files,
-                                            struct sl_err *err)
+static sl_rc total_distinct_paths(const struct sl_selection *selection, struct sl_selection_roll *r,
+                                  bool *only_files, struct sl_err *err)
 {
     size_t last = 0;
     struct path_iterator p;
@@ -115,7 +114,7 @@ static sl_rc compute_roll_totals(struct sl *sl, const struct sl_production *prod
     r.files = r.all_files ? roll.files : 0;
     r.bytes = r.all_files ? roll.bytes : 0;
     if (!r.all_files)
-        SL_TRY(total_distinct_paths_and_bytes(selection, &r, &only_files, err));
+        SL_TRY(total_distinct_paths(selection, &r, &only_files, err));
     sl_table_set(&selection->rolls, index, &r);
     if (only_files)
         return SL_OK;
@@ -211,13 +210,13 @@ static sl_rc mark_shared_roll_names(struct sl_selection *selection, struct sl_er
     return SL_OK;
 }
 
-sl_rc sl_selection_dedupe_and_total(struct sl *sl, const struct sl_production *prod,
-                                    struct sl_selection *selection, struct sl_err *err)
+sl_rc sl_selection_finish(struct sl *sl, const struct sl_production *prod,
+                          struct sl_selection *selection, struct sl_err *err)
 {
     size_t count = 0;
 
     sl_table_clear(&selection->positions);
-    /* `count` is 0 until the paths are sorted, which sl_selection_withhold_or_swap_misread() may
+    /* `count` is 0 until the paths are sorted, which sl_selection_resolve_misread() may
      * have done already. */
     if (selection->paths.count == 0)
         SL_TRY(sl_name_index_build(&selection->paths, err));

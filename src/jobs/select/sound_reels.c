@@ -37,7 +37,7 @@ void sl_sound_reels_clear(struct sl_sound_reels *s)
 }
 
 /* Returns the next character in lower case, or 0 at the end. Skips ASCII punctuation. */
-static int next_letter_or_digit(const char **text)
+static int next_alphanumeric(const char **text)
 {
     while (**text != '\0') {
         const int c = (unsigned char)*(*text)++;
@@ -53,8 +53,8 @@ static int next_letter_or_digit(const char **text)
  * town 2.mov". */
 static bool is_reel_made_from(const char *reel, const char *name)
 {
-    for (int c; (c = next_letter_or_digit(&reel)) != 0;)
-        if (c != next_letter_or_digit(&name))
+    for (int c; (c = next_alphanumeric(&reel)) != 0;)
+        if (c != next_alphanumeric(&name))
             return false;
     return true;
 }
@@ -97,8 +97,8 @@ bool sl_sound_reels_is_separate(const struct sl_sound_reels *s, const struct sl_
 }
 
 /* Sets *found, and reports the sound unless an earlier reference has done so. */
-static sl_rc report_take_or_sound_roll(struct sl_sound_reels *s, const struct sl_cut_reference *ref,
-                                       bool list_if_missing, bool *found, struct sl_err *err)
+static sl_rc report_sound(struct sl_sound_reels *s, const struct sl_cut_reference *ref,
+                          bool list_if_missing, bool *found, struct sl_err *err)
 {
     const size_t row = sl_name_index_lower_bound(&s->reels, SOUND_ONLY, sl_view_of(ref->reel));
     const bool clip_is_certain = s->match->reason == SL_USED_CERTAIN;
@@ -132,8 +132,8 @@ static sl_rc report_take_or_sound_roll(struct sl_sound_reels *s, const struct sl
     return state.reported ? s->report(s->ctx, &sound, err) : SL_OK;
 }
 
-sl_rc sl_sound_reels_report_sound_and_clip(struct sl_sound_reels *s, struct sl_cut_reference *ref,
-                                           struct sl_err *err)
+sl_rc sl_sound_reels_report_media(struct sl_sound_reels *s, struct sl_cut_reference *ref,
+                                  struct sl_err *err)
 {
     const enum sl_used_reason reason = s->match->reason;
     /* Otherwise the name is only a scene and take, such as "12A-1". */
@@ -142,8 +142,7 @@ sl_rc sl_sound_reels_report_sound_and_clip(struct sl_sound_reels *s, struct sl_c
     const bool is_other_take = is_recorder_file(first_chosen_clip(s->match));
     bool found = false;
 
-    SL_TRY(
-        report_take_or_sound_roll(s, ref, names_clip && reason != SL_USED_OTHER_CARD, &found, err));
+    SL_TRY(report_sound(s, ref, names_clip && reason != SL_USED_OTHER_CARD, &found, err));
     if (found && !names_clip)
         return SL_OK;
     /* A sound roll says nothing about the camera's card. A reel that is not stored and raises a

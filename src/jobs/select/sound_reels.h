@@ -23,5 +23,5 @@ void sl_sound_reels_clear(struct sl_sound_reels *s);
 /* Returns whether the reel of `ref`, which `match` has just resolved, may be other media. */
 bool sl_sound_reels_is_separate(const struct sl_sound_reels *s, const struct sl_cut_reference *ref);
 /* For such a reference, reports the take or else its sound roll, and then the camera clip. */
-sl_rc sl_sound_reels_report_sound_and_clip(struct sl_sound_reels *s, struct sl_cut_reference *ref,
-                                           struct sl_err *err);
+sl_rc sl_sound_reels_report_media(struct sl_sound_reels *s, struct sl_cut_reference *ref,
+                                  struct sl_err *err);

@@ -140,8 +140,8 @@ static enum sl_used_result result_for_reason(enum sl_used_reason reason)
                                                                          : SL_USED_MISSING;
 }
 
-static sl_rc report_media_and_select_files(struct selector *s, const struct sl_cut_reference *ref,
-                                           struct sl_err *err)
+static sl_rc add_used_media(struct selector *s, const struct sl_cut_reference *ref,
+                            struct sl_err *err)
 {
     const enum sl_used_reason reason = s->match.reason;
     const struct media_origin origin = { s->match.origin != 0, s->match.card_known,
@@ -201,7 +201,7 @@ static sl_rc report_unless_redundant(void *ctx, const struct sl_cut_reference *r
     struct selector *s = ctx;
 
     SL_TRY(sl_selection_io_status(s->from, err));
-    return is_redundant_reference(s, ref) ? SL_OK : report_media_and_select_files(s, ref, err);
+    return is_redundant_reference(s, ref) ? SL_OK : add_used_media(s, ref, err);
 }
 
 static bool is_clip_shared(const struct selector *s, const struct media_origin *origin,
@@ -256,7 +256,7 @@ static sl_rc select_used_clips(struct sl *sl, const struct sl_restore *job, stru
         SL_TRY(sl_check_cancelled(sl, err));
         SL_TRY(sl_clip_match_resolve_reference(&s->match, &s->reference, err));
         SL_TRY(sl_sound_reels_is_separate(&reels, &s->reference)
-                   ? sl_sound_reels_report_sound_and_clip(&reels, &s->reference, err)
+                   ? sl_sound_reels_report_media(&reels, &s->reference, err)
                    : report_unless_redundant(s, &s->reference, err));
     }
     mark_shared_clips_ambiguous(s);

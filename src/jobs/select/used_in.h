@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * `--used-in`: reduces a selection to the clips that cuts use. A command calls
- * sl_used_in_keep_clips_of_cuts() and sl_selection_dedupe_and_total(), delivers the selected files,
+ * sl_used_in_keep_clips_of_cuts() and sl_selection_finish(), delivers the selected files,
  * and ends with sl_used_in_fail_if_video_missing().
  */
 #pragma once

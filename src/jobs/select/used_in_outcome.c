@@ -56,7 +56,7 @@ struct tally {
 };
 
 /* The error message names only the first clip. The report lists all of them. */
-static const char *format_first_and_count(struct tally t, char *text, size_t size)
+static const char *format_clip_summary(struct tally t, char *text, size_t size)
 {
     if (t.count > 1)
         (void)snprintf(text, size, _("%s and %zu more"), sl_printable(t.first).text, t.count - 1);
@@ -88,14 +88,14 @@ sl_rc sl_used_in_fail_if_video_missing(struct sl_cut_report *report, sl_rc resto
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("clips-missing", .code = "clips-missing"),
                           _("video of the cut is missing: %s\n"
                             "  check for renamed clips, and send the list to the production team"),
-                          format_first_and_count(missing, text, sizeof text));
+                          format_clip_summary(missing, text, sizeof text));
     }
     if (doubtful.count > 0)
         return sl_fail_as(
             err, SL_E_MISSING, SL_TAG("clips-doubtful", .code = "clips-missing"),
             _("video of the cut may be from a card that is not stored: %s\n"
               "  a clip with the same name was found: check its picture when you relink"),
-            format_first_and_count(doubtful, text, sizeof text));
+            format_clip_summary(doubtful, text, sizeof text));
     for (size_t i = 0; i < report->file_count; i++)
         if (report->files[i].references == 0)
             return sl_fail_as(
@@ -109,5 +109,5 @@ sl_rc sl_used_in_fail_if_video_missing(struct sl_cut_report *report, sl_rc resto
         err, SL_E_BROKEN, SL_TAG("not-uploaded", .code = "not-uploaded"),
         _("not uploaded yet: the originals of %s\n"
           "  work with the proxy clips for now, and run the same command again later"),
-        format_first_and_count(waiting, text, sizeof text));
+        format_clip_summary(waiting, text, sizeof text));
 }

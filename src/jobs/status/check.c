@@ -143,7 +143,7 @@ static bool is_roll_requested(const struct check_run *run, const struct sl_roll 
 
 /* Returns true if the card is safe to format, or if the roll is of a plain folder and is safely
  * stored. */
-static bool is_safe_or_kept(const struct sl_checked *result)
+static bool is_safely_stored(const struct sl_checked *result)
 {
     return result->verdict.safe || result->verdict.kept;
 }
@@ -151,7 +151,7 @@ static bool is_safe_or_kept(const struct sl_checked *result)
 static void change_safe_verdict_to_unsafe(struct sl_checked *result, const char *kind,
                                           const struct sl_err *reason)
 {
-    if (!is_safe_or_kept(result))
+    if (!is_safely_stored(result))
         return;
     sl_verdict_override_as_unsafe(&result->verdict, kind, _("not yet safe"), reason);
     result->unplugged = (struct sl_unplugged){ 0 };
@@ -159,8 +159,7 @@ static void change_safe_verdict_to_unsafe(struct sl_checked *result, const char 
 
 /* Fills run->result. An unsafe or damaged roll is not a failure; being unable to reach a verdict
  * is. */
-static sl_rc verify_roll_and_set_verdict(struct check_run *run, const struct sl_roll *roll,
-                                         struct sl_err *err)
+static sl_rc assess_roll(struct check_run *run, const struct sl_roll *roll, struct sl_err *err)
 {
     struct sl_misread misread = { 0 };
     struct sl_err cause = { 0 };
@@ -185,11 +184,10 @@ static sl_rc verify_roll_and_set_verdict(struct check_run *run, const struct sl_
         change_safe_verdict_to_unsafe(run->result, "journal", &cause);
     }
     /* The roll is safe, so its offload no longer needs to be resumed. */
-    if (!run->use_known_results && is_safe_or_kept(run->result))
+    if (!run->use_known_results && is_safely_stored(run->result))
         (void)sl_state_delete_by_roll_id(run->args->home, run->args->vault, &roll->id, NULL);
     if (roll->misread || !run->use_known_results)
-        SL_TRY(sl_misread_detect_and_find_good(run->sl, run->prod, run->args->journal, roll,
-                                               &misread, err));
+        SL_TRY(sl_misread_assess(run->sl, run->prod, run->args->journal, roll, &misread, err));
     /* The roll only looks misread and may come from another card, so it keeps its verdict. */
     if (misread.is_misread && !roll->misread)
         sl_misread_warn(run->sl, roll, &misread);
@@ -204,7 +202,7 @@ static sl_rc verify_roll_and_set_verdict(struct check_run *run, const struct sl_
 
 static bool makes_card_unsafe(const struct sl_checked *result)
 {
-    return !is_safe_or_kept(result) && result->good_roll[0] == '\0';
+    return !is_safely_stored(result) && result->good_roll[0] == '\0';
 }
 
 static sl_rc report_roll_result(struct check_run *run, struct sl_err *err)
@@ -244,15 +242,15 @@ static sl_rc mark_earlier_rolls_of_card_unsafe(struct check_run *run, struct sl_
 
 /* A card is not safe while a later offload of it is unsafe, so all rolls with one name are checked
  * before any is reported. */
-static sl_rc verify_and_report_same_name_rolls(struct check_run *run, size_t first, size_t end,
-                                               struct sl_err *err)
+static sl_rc audit_same_name_rolls(struct check_run *run, size_t first, size_t end,
+                                   struct sl_err *err)
 {
     SL_AUTO_CLEAR(paged) results = { .pager = run->args->journal->pager };
     bool any_safe = false;
 
     for (size_t i = first; i < end; i++) {
         const struct sl_roll roll = sl_journal_roll_at(run->args->journal, i);
-        SL_TRY(verify_roll_and_set_verdict(run, &roll, err));
+        SL_TRY(assess_roll(run, &roll, err));
         if (end - first == 1) /* A result is large, and the usual single one need not wait. */
             return report_roll_result(run, err);
         SL_TRY(sl_paged_append(&results, run->result, sizeof *run->result, err));
@@ -296,8 +294,7 @@ static bool are_rolls_put_away(const struct check_run *run, uint32_t put_away, s
     return put_away != 0;
 }
 
-static sl_rc verify_and_report_requested_rolls(struct check_run *run, size_t count,
-                                               struct sl_err *err)
+static sl_rc audit_requested_rolls(struct check_run *run, size_t count, struct sl_err *err)
 {
     const uint32_t put_away = run->query == NULL ? sl_disk_sets_put_away(run->args->journal) : 0;
 
@@ -308,17 +305,17 @@ static sl_rc verify_and_report_requested_rolls(struct check_run *run, size_t cou
         if (are_rolls_put_away(run, put_away, i, end)) {
             run->put_away_count += end - i;
         } else if (end > i + 1) {
-            SL_TRY(verify_and_report_same_name_rolls(run, i, end, err));
+            SL_TRY(audit_same_name_rolls(run, i, end, err));
         } else if (is_roll_requested(run, &roll)) {
-            SL_TRY(verify_roll_and_set_verdict(run, &roll, err));
+            SL_TRY(assess_roll(run, &roll, err));
             SL_TRY(report_roll_result(run, err));
         }
     }
     return SL_OK;
 }
 
-static sl_rc check_journal_and_rolls(struct check_run *run,
-                                     struct sl_checked_journal *journal_result, struct sl_err *err)
+static sl_rc audit_production(struct check_run *run, struct sl_checked_journal *journal_result,
+                              struct sl_err *err)
 {
     const struct sl_journal *j = run->args->journal;
 
@@ -329,7 +326,7 @@ static sl_rc check_journal_and_rolls(struct check_run *run,
     }
     /* Untrusted rolls are checked only if the user names them. Otherwise the thief of a kit could
      * make every check fail. */
-    SL_TRY(verify_and_report_requested_rolls(
+    SL_TRY(audit_requested_rolls(
         run, run->query != NULL ? sl_journal_total_roll_count(j) : sl_journal_trusted_roll_count(j),
         err));
     if (run->put_away_count > 0)
@@ -425,7 +422,7 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *c
     SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     if (job->recall && job->roll != NULL && prod.vault->journal_identity == NULL)
         return report_unsafe_from_local_state(&prod, job->roll, callback, ctx, err);
-    SL_TRY(sl_production_load_and_sync_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     sl_quorum_format_too_few_accepted_warning(prod.vault, j, &unlock_problem);
     if (!job->recall)
         sl_misplaced_files_warn(sl, j);
@@ -456,7 +453,7 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *c
     SL_TRY(sl_check_alloc(run.result, err));
     sl_rc rc = run.query != NULL ? find_rolls_by_number(&args, run.query, &run.card, err) : SL_OK;
     if (rc == SL_OK)
-        rc = check_journal_and_rolls(&run, &journal_result, err);
+        rc = audit_production(&run, &journal_result, err);
     if (job->journal != NULL)
         *job->journal = journal_result;
     sl_same_card_clear(&run.card);

@@ -194,7 +194,7 @@ static struct sl_survey_roll apply_answers(const struct holdings_query *q, size_
                                     .unsure = at->members & ~(holders | empty | exact) };
 }
 
-static sl_rc apply_and_record_answers(struct holdings_query *q, struct sl_err *err)
+static sl_rc adopt_answers(struct holdings_query *q, struct sl_err *err)
 {
     struct sl_ledger_seen_roll changes[ROLLS_PER_SAVE];
     uint32_t lacking = 0, has_lost = 0;
@@ -234,8 +234,8 @@ static sl_rc apply_and_record_answers(struct holdings_query *q, struct sl_err *e
 /* Every name in a listing is looked up, which is faster in memory. A long journal first releases
  * some of its memory, because the keepers' threads cannot use the gaps that loading it left in the
  * heap. */
-static struct sl_inventory_args shrink_journal_and_budget_listing(const struct sl_production *prod,
-                                                                  const struct sl_journal *j)
+static struct sl_inventory_args reserve_listing_memory(const struct sl_production *prod,
+                                                       const struct sl_journal *j)
 {
     const size_t connection_bytes = sl_handle_pool_estimate_memory(prod->vault, 1);
 
@@ -258,7 +258,7 @@ sl_rc sl_holdings_query_keepers(const struct sl_production *prod, struct sl_jour
                                 .status = status,
                                 .survey = survey,
                                 .holdings = ret,
-                                .inventory_args = shrink_journal_and_budget_listing(prod, j) };
+                                .inventory_args = reserve_listing_memory(prod, j) };
     const size_t limit = prod->vault->net.connections;
     const struct sl_connector_query request = { .keepers = UINT32_MAX,
                                                 .workers_per_keeper = 1,
@@ -275,7 +275,7 @@ sl_rc sl_holdings_query_keepers(const struct sl_production *prod, struct sl_jour
     sl_connector_query_keepers(&j->handle_pool->connector, &request, &results);
     fill_keeper_reports(&q, &results);
     sl_holdings_locate_disks(status, survey, ret);
-    const sl_rc rc = apply_and_record_answers(&q, err);
+    const sl_rc rc = adopt_answers(&q, err);
     for (size_t k = 0; k < j->keeper_count; k++)
         sl_table_clear(&q.answers[k]);
     return rc;

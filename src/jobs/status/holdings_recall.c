@@ -92,7 +92,7 @@ static uint32_t find_keepers_sharing_a_disk(const struct sl_survey *survey)
 
 /* A set is stored away if it is full. The yearly repair goes set by set, so a set also counts as
  * stored while only disks of other sets are connected (SHOOT-9). */
-static void find_stored_and_spare_disks(struct sl_survey *survey, struct sl_holdings *h)
+static void classify_absent_disks(struct sl_survey *survey, struct sl_holdings *h)
 {
     const struct sl_vault *v = survey->journal->vault;
     const struct sl_disk_sets sets = sl_disk_sets_read(survey->journal);
@@ -134,6 +134,6 @@ void sl_holdings_locate_disks(const struct sl_status *status, struct sl_survey *
                                 find_keepers_sharing_a_disk(survey), now);
     h->disks.unplugged = survey->unplugged =
         sl_keepers_find_unplugged(j->os, j->vault, status->lines);
-    find_stored_and_spare_disks(survey, h);
+    classify_absent_disks(survey, h);
     h->disks.stored = survey->stored | survey->spare;
 }

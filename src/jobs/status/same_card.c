@@ -50,7 +50,7 @@ static void merge_groups(struct roll_groups *groups, size_t a, size_t b)
             groups->rolls[i].group = group_a;
 }
 
-static uint64_t hash_path_and_time(const struct sl_manifest_line *line)
+static uint64_t hash_file_identity(const struct sl_manifest_line *line)
 {
     const int64_t time = line->size < SMALL_FILE_BYTES ? line->mtime_s % QUARTER_HOUR_S : 0;
     const struct sl_view pieces[] = { { line->path, line->path_bytes },
@@ -74,7 +74,7 @@ static sl_rc collect_card_file(void *ctx, const struct sl_manifest_line *line, s
     groups->too_many_files = groups->file_count == FILES_MAX;
     if (groups->too_many_files)
         return SL_OK;
-    file.name_hash = hash_path_and_time(line);
+    file.name_hash = hash_file_identity(line);
     if (line->until == line->size)
         memcpy(&file.content_hash, line->sha256, sizeof file.content_hash);
     SL_TRY(sl_array_grow(&array, groups->file_count, &groups->file_capacity, sizeof file, err));

@@ -88,8 +88,8 @@ static sl_rc estimate_max_roll_size(const struct sl_journal *j, const struct sl_
     return SL_OK;
 }
 
-static sl_rc compute_roll_sizes_and_verdicts(struct sl *sl, const struct sl_production *prod,
-                                             struct sl_status_rolls *rolls, struct sl_err *err)
+static sl_rc summarise_rolls(struct sl *sl, const struct sl_production *prod,
+                             struct sl_status_rolls *rolls, struct sl_err *err)
 {
     struct sl_journal *j = rolls->journal;
     struct sl_err unlock_problem = { 0 };
@@ -237,9 +237,7 @@ sl_rc sl_status_old_key_use(const struct sl_status_rolls *rolls, struct sl_old_k
                             struct sl_err *err)
 {
     *ret = (struct sl_old_key_use){ 0 };
-    return rolls->journal != NULL
-               ? sl_old_kits_list_kits_and_exposed_rolls(rolls->journal, ret, err)
-               : SL_OK;
+    return rolls->journal != NULL ? sl_old_kits_list_use(rolls->journal, ret, err) : SL_OK;
 }
 
 sl_rc sl_status_exposure(const struct sl_status_rolls *rolls, struct sl_exposure *ret,
@@ -252,8 +250,8 @@ sl_rc sl_status_exposure(const struct sl_status_rolls *rolls, struct sl_exposure
 
 /* ---- The status of the spool, the trustees and the journal ---- */
 
-static sl_rc count_spooled_and_unfinished(const struct sl_production *prod,
-                                          struct sl_status *status, struct sl_err *err)
+static sl_rc count_pending_work(const struct sl_production *prod, struct sl_status *status,
+                                struct sl_err *err)
 {
     SL_AUTO_FREE(spool) *spool = NULL;
 
@@ -340,7 +338,7 @@ static sl_rc fill_trustee_status(const struct sl_production *prod, struct sl_jou
 
     if (prod->vault->quorum_bytes == 0)
         return SL_OK;
-    SL_TRY(sl_quorum_count_and_test_acceptances(prod->vault, j, &acceptances, err));
+    SL_TRY(sl_quorum_tally_acceptances(prod->vault, j, &acceptances, err));
     status->quorum = acceptances.quorum.need;
     status->trustee_count = acceptances.quorum.count;
     status->accepted = acceptances.count;
@@ -405,7 +403,7 @@ static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool
                                  struct sl_status *status, struct sl_status_rolls *rolls,
                                  struct sl_err *err)
 {
-    SL_TRY(sl_production_load_and_sync_journal(sl, prod, list_all, &rolls->journal, err));
+    SL_TRY(sl_production_load_journal(sl, prod, list_all, &rolls->journal, err));
     /* Read the settings again, because the journal may have added or moved keepers. */
     fill_production_settings(prod, status);
     sl_samples_warn_of_counterfeits(prod->vault, &prod->reporter);
@@ -422,7 +420,7 @@ static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool
     sl_keepers_group_by_shared_risk(prod->vault, status->lines, rolls->survey.locations,
                                     status->raids, &status->raid_count);
     SL_TRY(sl_holdings_evaluate_raids(&rolls->holdings, &rolls->survey, status, err));
-    return compute_roll_sizes_and_verdicts(sl, prod, rolls, err);
+    return summarise_rolls(sl, prod, rolls, err);
 }
 
 static sl_rc collect_status_without_journal(struct sl *sl, struct sl_production *prod,
@@ -479,9 +477,9 @@ sl_rc sl_status_report_rotation(struct sl *sl, struct sl_production *prod, struc
 
 enum depth { WITHOUT_JOURNAL, SPOT_CHECK, LIST_ALL };
 
-static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at, enum depth depth,
-                                     struct sl_status *status, sl_status_shown *show, void *ctx,
-                                     struct sl_err *err)
+static sl_rc run_status(struct sl *sl, const struct sl_home_at *at, enum depth depth,
+                        struct sl_status *status, sl_status_shown *show, void *ctx,
+                        struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_CLEAR(status_rolls) rolls = { .status = status };
@@ -503,7 +501,7 @@ static sl_rc collect_and_show_status(struct sl *sl, const struct sl_home_at *at,
         sl_warn(sl, SL_TAG("key-revoked"),
                 _("the administrator revoked the key of this key folder, so nothing that it "
                   "writes is trusted"));
-    SL_TRY(count_spooled_and_unfinished(&prod, status, err));
+    SL_TRY(count_pending_work(&prod, status, err));
     if (status->waiting_objects > 0)
         sl_spool_warn_if_in_memory(prod.home, prod.vault, &prod.reporter);
     if (!rolls.holdings.disks.known_only)
@@ -526,8 +524,7 @@ sl_rc sl_status_show(struct sl *sl, const struct sl_home_at *at, bool list_all,
 {
     struct sl_status status;
 
-    return collect_and_show_status(sl, at, list_all ? LIST_ALL : SPOT_CHECK, &status, show, ctx,
-                                   err);
+    return run_status(sl, at, list_all ? LIST_ALL : SPOT_CHECK, &status, show, ctx, err);
 }
 
 sl_rc sl_status_show_without_journal(struct sl *sl, const struct sl_home_at *at,
@@ -535,7 +532,7 @@ sl_rc sl_status_show_without_journal(struct sl *sl, const struct sl_home_at *at,
 {
     struct sl_status status;
 
-    return collect_and_show_status(sl, at, WITHOUT_JOURNAL, &status, show, ctx, err);
+    return run_status(sl, at, WITHOUT_JOURNAL, &status, show, ctx, err);
 }
 
 /* ---- The status with all rolls in one array ---- */
@@ -561,7 +558,7 @@ static sl_rc copy_rolls_into_status(void *ctx, const struct sl_status *status,
 static sl_rc collect_status_with_rolls(struct sl *sl, const struct sl_home_at *at, enum depth depth,
                                        struct sl_status *ret, struct sl_err *err)
 {
-    const sl_rc rc = collect_and_show_status(sl, at, depth, ret, copy_rolls_into_status, ret, err);
+    const sl_rc rc = run_status(sl, at, depth, ret, copy_rolls_into_status, ret, err);
 
     if (rc != SL_OK)
         sl_status_clear(ret);

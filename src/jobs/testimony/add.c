@@ -120,8 +120,7 @@ static sl_rc choose_locker(struct add_run *run, bool any_plain, struct sl_err *e
                                               err);
 }
 
-static sl_rc open_and_choose_reader_and_locker(struct add_run *run, bool any_plain,
-                                               struct sl_err *err)
+static sl_rc prepare_submission(struct add_run *run, bool any_plain, struct sl_err *err)
 {
     SL_TRY(sl_production_open(run->sl, &run->job->at, &run->prod, err));
     SL_TRY(sl_production_state_read(run->sl, &run->prod, SL_READ_IF_REACHABLE, &run->state, err));
@@ -225,7 +224,7 @@ sl_rc sl_record_tell(struct sl *sl, const struct sl_record_add *job, sl_record_e
         SL_TRY(sl_testimony_is_encrypted_file(sl, job->files[i], &encrypted[i], err));
         any_plain |= !encrypted[i] && !sl_stream_is_stdio_path(job->files[i]);
     }
-    SL_TRY(open_and_choose_reader_and_locker(&run, any_plain, err));
+    SL_TRY(prepare_submission(&run, any_plain, err));
     SL_TRY(submit_plain_inputs(&run, encrypted, err));
     for (size_t i = 0; i < job->file_count; i++)
         if (encrypted[i])

@@ -28,8 +28,8 @@ static bool has_kind(const struct sl_testimony_entry *item, const char *kind)
 
 /* Collects the testimony's attachments, and notes whether another trusted testimony has the same
  * id. */
-static void link_files_and_flag_duplicate_id(const struct sl_testimony_entries *entries,
-                                             struct sl_testimony_item *testimony)
+static void link_related_entries(const struct sl_testimony_entries *entries,
+                                 struct sl_testimony_item *testimony)
 {
     for (size_t i = 0; i < entries->count; i++) {
         const struct sl_testimony_entry *item = &entries->at[i];
@@ -54,7 +54,7 @@ sl_rc sl_testimony_list_from_entries(const struct sl_testimony_entries *entries,
             continue;
         struct sl_testimony_item *testimony = &ret->at[ret->count++];
         testimony->submission = &entries->at[i];
-        link_files_and_flag_duplicate_id(entries, testimony);
+        link_related_entries(entries, testimony);
         SL_TRY(sl_consent_apply_reviews(entries, testimony, err));
     }
     return SL_OK;

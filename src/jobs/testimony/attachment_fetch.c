@@ -61,8 +61,8 @@ static sl_rc begin_attachment_output(void *ctx, uint64_t bytes, struct sl_err *e
                                        fetch->reader != NULL ? plain_bytes : bytes, err);
 }
 
-static sl_rc hash_and_write_plaintext(struct attachment_fetch *fetch, struct sl_view bytes,
-                                      struct sl_err *err)
+static sl_rc consume_plaintext(struct attachment_fetch *fetch, struct sl_view bytes,
+                               struct sl_err *err)
 {
     sl_sha256_update(fetch->hash, bytes);
     return fetch->output != NULL ? sl_export_output_write(fetch->output, bytes, err) : SL_OK;
@@ -73,14 +73,14 @@ static sl_rc write_attachment_bytes(void *ctx, struct sl_view bytes, struct sl_e
     struct attachment_fetch *fetch = ctx;
 
     if (fetch->reader == NULL)
-        return hash_and_write_plaintext(fetch, bytes, err);
+        return consume_plaintext(fetch, bytes, err);
     SL_TRY(sl_age_reader_push(fetch->reader, bytes, &fetch->plain, err));
-    SL_TRY(hash_and_write_plaintext(fetch, sl_buf_view(&fetch->plain), err));
+    SL_TRY(consume_plaintext(fetch, sl_buf_view(&fetch->plain), err));
     fetch->plain.len = 0;
     return SL_OK;
 }
 
-static sl_rc finish_and_verify_hash(struct attachment_fetch *fetch, struct sl_err *err)
+static sl_rc finish_attachment(struct attachment_fetch *fetch, struct sl_err *err)
 {
     struct sl_view expected_hex = sl_testimony_get_field(&fetch->file->content, "sha256");
     char actual_hex[SL_HEX_LEN(SL_SHA256_BYTES) + 1] = "";
@@ -88,7 +88,7 @@ static sl_rc finish_and_verify_hash(struct attachment_fetch *fetch, struct sl_er
 
     if (fetch->reader != NULL) {
         SL_TRY(sl_age_reader_finish(fetch->reader, &fetch->plain, err));
-        SL_TRY(hash_and_write_plaintext(fetch, sl_buf_view(&fetch->plain), err));
+        SL_TRY(consume_plaintext(fetch, sl_buf_view(&fetch->plain), err));
     }
     sl_sha256_get_digest(fetch->hash, sum);
     sl_hex_encode((struct sl_view){ sum, sizeof sum }, actual_hex);
@@ -113,11 +113,10 @@ static sl_rc init_attachment_fetch(struct attachment_fetch *fetch, const struct 
     return sl_age_reader_new(&key_provider, &fetch->reader, err);
 }
 
-static sl_rc fetch_and_verify_attachment(struct sl_testimony_record *record,
-                                         const struct sl_testimony_entry *file,
-                                         const struct sl_roll *roll,
-                                         struct sl_export_output *output, const char *name,
-                                         struct sl_err *err)
+static sl_rc fetch_verified_attachment(struct sl_testimony_record *record,
+                                       const struct sl_testimony_entry *file,
+                                       const struct sl_roll *roll, struct sl_export_output *output,
+                                       const char *name, struct sl_err *err)
 {
     AUTO_ATTACHMENT_FETCH fetch = { .output = output, .name = name, .file = file };
     char path[SL_ATTACHMENT_NAME_TEXT + 4];
@@ -144,7 +143,7 @@ static sl_rc fetch_and_verify_attachment(struct sl_testimony_record *record,
     sl_rc rc = sl_restore_stream_file(&args, &sink, result, err);
     free(result);
     if (rc == SL_OK)
-        rc = finish_and_verify_hash(&fetch, err);
+        rc = finish_attachment(&fetch, err);
     return rc == SL_OK ? rc : sl_note(err, rc, _("fetching '%s'"), name);
 }
 
@@ -160,7 +159,7 @@ sl_rc sl_testimony_fetch_attachment(struct sl_testimony_record *record,
 
     for (size_t nth = 1;
          found && sl_testimony_find_attachment_roll(record->journal, file, nth, &next) &&
-         fetch_and_verify_attachment(record, file, &roll, NULL, name, NULL) != SL_OK;
+         fetch_verified_attachment(record, file, &roll, NULL, name, NULL) != SL_OK;
          nth++)
         roll = next;
     SL_TRY(sl_journal_io_status(record->journal, err));
@@ -169,7 +168,7 @@ sl_rc sl_testimony_fetch_attachment(struct sl_testimony_record *record,
                        _("the attached file '%s' was not uploaded with its testimony, or is in a "
                          "locker that is locked here"),
                        name);
-    return fetch_and_verify_attachment(record, file, &roll, output, name, err);
+    return fetch_verified_attachment(record, file, &roll, output, name, err);
 }
 
 /* The entry's writer chose the name and may be hostile. Only NUMBER.EXTENSION is accepted, so that

@@ -226,8 +226,8 @@ static void report_removed_characters(struct sl_testimony_draft *draft,
 }
 
 /* Returns SL_E_USAGE if the text is too long or contains invalid characters. */
-static sl_rc clean_and_append_text(struct sl_testimony_draft *draft, struct sl_view text,
-                                   const char *name, struct sl_err *err)
+static sl_rc append_clean_text(struct sl_testimony_draft *draft, struct sl_view text,
+                               const char *name, struct sl_err *err)
 {
     struct sl_text_removed_chars removed;
     SL_AUTO_WIPED cleaned = { 0 };
@@ -261,7 +261,7 @@ sl_rc sl_testimony_draft_add_text(struct sl_testimony_draft *draft, struct sl_vi
     struct sl_err cause = { 0 };
     int fd = -1;
 
-    sl_rc rc = clean_and_append_text(draft, text, name, &cause);
+    sl_rc rc = append_clean_text(draft, text, name, &cause);
     if (rc != SL_E_USAGE)
         return rc == SL_OK ? rc : sl_fail_from(err, rc, &cause);
     SL_TRY(sl_testimony_new_ram_attachment(draft, "x.txt", &fd, err));
@@ -281,7 +281,7 @@ sl_rc sl_record_text(struct sl *sl, const char *path, char ret[SL_RECORD_TEXT], 
     SL_TRY(sl_testimony_wiped_buf_new(TEXT_READ_MAX, &file, err));
     SL_TRY(sl_testimony_wiped_buf_new(SL_TESTIMONY_TEXT_MAX, &draft.text, err));
     SL_TRY(sl_file_read(sl, path, _("text"), &file, err));
-    SL_TRY(clean_and_append_text(&draft, sl_buf_view(&file), sl_printable(path).text, err));
+    SL_TRY(append_clean_text(&draft, sl_buf_view(&file), sl_printable(path).text, err));
     memcpy(ret, draft.text.at, draft.text.len);
     ret[draft.text.len] = '\0';
     return SL_OK;
@@ -328,7 +328,7 @@ sl_rc sl_testimony_draft_add_input(struct sl_testimony_draft *draft, const char 
     SL_TRY(sl_testimony_wiped_buf_new(TEXT_READ_MAX, &text, err));
     sl_rc rc = sl_file_read(draft->sl, path, _("text"), &text, &cause);
     if (rc == SL_OK)
-        rc = clean_and_append_text(draft, sl_buf_view(&text), sl_printable(path).text, &cause);
+        rc = append_clean_text(draft, sl_buf_view(&text), sl_printable(path).text, &cause);
     if (rc != SL_E_USAGE && rc != SL_E_BROKEN)
         return rc == SL_OK ? rc : sl_fail_from(err, rc, &cause);
     SL_TRY(attach_file(draft, path, err));

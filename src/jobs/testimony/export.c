@@ -161,8 +161,8 @@ static sl_rc select_testimonies_with_consent(struct exporter *e, struct sl_err *
 /* Returns true if an unreviewed testimony adds to this one, and so may correct it. A reviewed
  * addition that is left out only causes a warning and is not mentioned in the export, because its
  * author may have refused consent. */
-static bool warn_of_additions_and_find_unreviewed(const struct exporter *e,
-                                                  const struct sl_testimony_item *original)
+static bool report_omitted_additions(const struct exporter *e,
+                                     const struct sl_testimony_item *original)
 {
     const struct sl_testimony_list *list = &e->record.testimonies;
     const struct sl_view id = original->submission->id;
@@ -209,8 +209,8 @@ static int compare_by_timestamp_then_event(const void *a, const void *b)
 
 /* A funder gets only the summary, with the summary's own timestamp. The original text's timestamp
  * could be used to identify that text. */
-static sl_rc find_text_or_summary_timestamp(const struct exporter *e, struct export_item *item,
-                                            struct sl_err *err)
+static sl_rc find_exported_timestamp(const struct exporter *e, struct export_item *item,
+                                     struct sl_err *err)
 {
     struct sl_timestamps_hashes hashes;
     int64_t unverified_time = e->job->court ? item->view.line.dated_unchecked : 0;
@@ -229,12 +229,12 @@ static sl_rc find_text_or_summary_timestamp(const struct exporter *e, struct exp
     return SL_OK;
 }
 
-static sl_rc sort_and_describe_testimonies(struct exporter *e, struct sl_err *err)
+static sl_rc build_export_list(struct exporter *e, struct sl_err *err)
 {
     for (size_t i = 0; i < e->count; i++) {
         SL_TRY(sl_testimony_convert_to_api_struct(&e->record, e->selected[i].testimony,
                                                   &e->selected[i].view, err));
-        SL_TRY(find_text_or_summary_timestamp(e, &e->selected[i], err));
+        SL_TRY(find_exported_timestamp(e, &e->selected[i], err));
     }
     qsort(e->selected, e->count, sizeof *e->selected, compare_by_timestamp_then_event);
     e->view_items = calloc(e->count + 1, sizeof *e->view_items);
@@ -245,8 +245,7 @@ static sl_rc sort_and_describe_testimonies(struct exporter *e, struct sl_err *er
             (struct sl_export_view_item){ .line = line,
                                           .verified_day = e->selected[i].verified_day.text };
         e->view_items[i].unverified_day = e->selected[i].unverified_day.text;
-        e->view_items[i].amended =
-            warn_of_additions_and_find_unreviewed(e, e->selected[i].testimony);
+        e->view_items[i].amended = report_omitted_additions(e, e->selected[i].testimony);
         e->result->amended += e->view_items[i].amended ? 1 : 0;
         for (size_t k = 0; k < e->count; k++)
             if (line->about[0] != '\0' && strcmp(line->about, e->selected[k].view.line.id) == 0)
@@ -398,7 +397,7 @@ sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
     SL_TRY(select_testimonies_with_consent(&e, err));
     for (size_t i = 0; i < e.count; i++)
         sl_consent_warn_of_rejected_withdrawal(sl, &e.record.entries, e.selected[i].testimony);
-    SL_TRY(sort_and_describe_testimonies(&e, err));
+    SL_TRY(build_export_list(&e, err));
     SL_TRY(sl_export_proofs_init(&e.record, &output, job->court, &e.proofs, err));
     const struct sl_production_state state =
         sl_production_state_of(&e.record.prod, e.record.journal);

@@ -50,7 +50,7 @@ static void put_quoted_without_formula(struct sl_writer *writer, const char *tex
     put_raw(writer, "\"");
 }
 
-static void put_csv_cell_and_comma(struct sl_writer *writer, const char *text)
+static void put_csv_cell(struct sl_writer *writer, const char *text)
 {
     put_quoted_without_formula(writer, text, SL_CSV_NAME);
     put_raw(writer, ",");
@@ -119,16 +119,16 @@ sl_rc sl_export_view_write_csv(const struct sl_export_views *views, struct sl_bu
     for (size_t i = 0; i < views->count; i++) {
         const struct sl_record_line *line = views->items[i].line;
         const char *code = "";
-        const char *act = sl_export_view_abuse_text_and_code(line->as.act, &code);
+        const char *act = sl_export_view_describe_abuse(line->as.act, &code);
         sl_record_solar(line->as.date, solar);
         put_number_unless_zero(&writer, (unsigned)i + 1);
         put_raw(&writer, ",");
-        put_csv_cell_and_comma(&writer, line->as.date);
-        put_csv_cell_and_comma(&writer, line->as.until);
-        put_csv_cell_and_comma(&writer, solar);
-        put_csv_cell_and_comma(&writer, act);
-        put_csv_cell_and_comma(&writer, code);
-        put_csv_cell_and_comma(&writer, line->as.who);
+        put_csv_cell(&writer, line->as.date);
+        put_csv_cell(&writer, line->as.until);
+        put_csv_cell(&writer, solar);
+        put_csv_cell(&writer, act);
+        put_csv_cell(&writer, code);
+        put_csv_cell(&writer, line->as.who);
         put_quoted_without_formula(&writer, views->for_court ? line->text : line->as.summary,
                                    SL_CSV_PROSE);
         put_raw(&writer, ",");

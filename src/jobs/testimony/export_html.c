@@ -21,7 +21,7 @@ static const char HTML_HEAD[] =
     "img{max-width:100%;max-height:24em}small{word-break:break-all;color:#444}\n"
     "</style>\n";
 
-const char *sl_export_view_abuse_text_and_code(const char *act_name, const char **code)
+const char *sl_export_view_describe_abuse(const char *act_name, const char **code)
 {
     struct sl_record_act act;
 
@@ -136,7 +136,7 @@ static void put_testimony_section(struct sl_writer *writer, const struct sl_expo
 
     (void)snprintf(text, sizeof text, "<section><h2>%zu. ", i + 1);
     put_raw(writer, text);
-    put_html_escaped(writer, sl_export_view_abuse_text_and_code(line->as.act, &code));
+    put_html_escaped(writer, sl_export_view_describe_abuse(line->as.act, &code));
     put_raw(writer, "</h2>\n");
     put_event_dates(writer, &line->as);
     put_html_paragraph(writer, line->as.who);

@@ -62,7 +62,7 @@ sl_rc sl_export_output_open_encrypted_tar(struct sl *sl, const struct sl_product
     SL_TRY(sl_file_read_contact(sl, contact_path, &contact, err));
     SL_TRY(sl_recipient_check_not_revoked(sl, state, contact.contact.sign_key, err));
     SL_TRY(sl_file_must_be_new(sl, path, err));
-    SL_TRY(sl_stream_out_init_and_check_path(sl, path, false, &ret->out, err));
+    SL_TRY(sl_stream_out_prepare(sl, path, false, &ret->out, err));
     SL_TRY(sl_stream_out_open(sl, &ret->out, err));
     SL_TRY(sl_age_header_create_with_new_key(&contact.contact.recipient, 1, &header, &key, err));
     sl_rc rc = sl_age_writer_new(sl_buf_view(&header), &key, false, &ret->writer, err);
@@ -86,8 +86,7 @@ static sl_rc write_to_fd(struct sl_export_output *output, struct sl_view in, str
     return SL_OK;
 }
 
-static sl_rc encrypt_and_write(struct sl_export_output *output, struct sl_view in,
-                               struct sl_err *err)
+static sl_rc write_encrypted(struct sl_export_output *output, struct sl_view in, struct sl_err *err)
 {
     while (in.len > 0) {
         struct sl_view chunk = { in.at, in.len < CHUNK_BYTES ? in.len : CHUNK_BYTES };
@@ -112,7 +111,7 @@ static sl_rc create_file_in_folder(struct sl_export_output *output, const char *
     if ((size_t)snprintf(path, sizeof path, "%s/%s", output->dir, name) >= sizeof path)
         return sl_fail(err, SL_E_USAGE, _("the path of the folder is too long"));
     SL_TRY(sl_file_must_be_new(output->sl, path, err));
-    SL_TRY(sl_stream_out_init_and_check_path(output->sl, path, false, &output->out, err));
+    SL_TRY(sl_stream_out_prepare(output->sl, path, false, &output->out, err));
     output->out.private = true;
     return sl_stream_out_open(output->sl, &output->out, err);
 }
@@ -129,7 +128,7 @@ sl_rc sl_export_output_begin_file(struct sl_export_output *output, const char *n
     if (output->writer == NULL)
         return create_file_in_folder(output, name, err);
     SL_TRY(sl_tar_write_headers(&entry, &header, err));
-    return encrypt_and_write(output, sl_buf_view(&header), err);
+    return write_encrypted(output, sl_buf_view(&header), err);
 }
 
 sl_rc sl_export_output_write(struct sl_export_output *output, struct sl_view bytes,
@@ -137,7 +136,7 @@ sl_rc sl_export_output_write(struct sl_export_output *output, struct sl_view byt
 {
     if (output->uses_fd)
         return write_to_fd(output, bytes, err);
-    return output->writer != NULL ? encrypt_and_write(output, bytes, err)
+    return output->writer != NULL ? write_encrypted(output, bytes, err)
                                   : sl_stream_out_write(output->sl, &output->out, bytes, err);
 }
 
@@ -148,9 +147,9 @@ sl_rc sl_export_output_end_file(struct sl_export_output *output, struct sl_err *
     if (output->uses_fd)
         return SL_OK;
     if (output->writer != NULL)
-        return encrypt_and_write(output, (struct sl_view){ zeros, sl_tar_padding(output->bytes) },
-                                 err);
-    SL_TRY(sl_stream_out_sync_and_rename(&output->out, err));
+        return write_encrypted(output, (struct sl_view){ zeros, sl_tar_padding(output->bytes) },
+                               err);
+    SL_TRY(sl_stream_out_commit(&output->out, err));
     sl_stream_out_clear(&output->out);
     output->out = (struct sl_stream_out){ .fd = -1 };
     return SL_OK;
@@ -170,8 +169,8 @@ sl_rc sl_export_output_finish(struct sl_export_output *output, struct sl_err *er
 
     if (output->writer == NULL)
         return SL_OK;
-    SL_TRY(encrypt_and_write(output, (struct sl_view){ zeros, sizeof zeros }, err));
+    SL_TRY(write_encrypted(output, (struct sl_view){ zeros, sizeof zeros }, err));
     SL_TRY(sl_age_writer_finish(output->writer, &output->ciphertext, err));
     SL_TRY(sl_stream_out_write(output->sl, &output->out, sl_buf_view(&output->ciphertext), err));
-    return sl_stream_out_sync_and_rename(&output->out, err);
+    return sl_stream_out_commit(&output->out, err);
 }

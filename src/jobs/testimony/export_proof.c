@@ -32,10 +32,10 @@ void sl_export_proofs_clear(struct sl_export_proofs *proofs)
     *proofs = (struct sl_export_proofs){ 0 };
 }
 
-static sl_rc write_salt_and_body_file(struct sl_export_proofs *proofs,
-                                      const struct sl_testimony_entry *item,
-                                      const struct sl_timestamps_hashes *hashes, const char *name,
-                                      struct sl_err *err)
+static sl_rc write_salted_body_file(struct sl_export_proofs *proofs,
+                                    const struct sl_testimony_entry *item,
+                                    const struct sl_timestamps_hashes *hashes, const char *name,
+                                    struct sl_err *err)
 {
     SL_AUTO_WIPED bytes = { 0 };
     char path[SL_ATTACHMENT_NAME_TEXT + 32];
@@ -113,7 +113,7 @@ sl_rc sl_export_proofs_write_if_timestamped(struct sl_export_proofs *proofs,
     SL_TRY(sl_array_grow(&array, proofs->count, &proofs->capacity, sizeof *proofs->at, err));
     proofs->at = array;
     proofs->at[proofs->count++] = proof;
-    return write_salt_and_body_file(proofs, item, &proof.hashes, name, err);
+    return write_salted_body_file(proofs, item, &proof.hashes, name, err);
 }
 
 /* If the person who requested a timestamp could not read the text, the page of hashes has only the

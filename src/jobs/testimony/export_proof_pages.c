@@ -51,9 +51,8 @@ static void collect_used_timestamp_pages(struct sl_export_proofs *proofs)
 
 /* ---- Merging two timestamped pages of the same day ---- */
 
-static const struct sl_timestamps_entry **
-verified_or_unverified_slot(struct sl_export_proof_item *proof,
-                            const struct sl_timestamps_entry *page)
+static const struct sl_timestamps_entry **date_slot_for(struct sl_export_proof_item *proof,
+                                                        const struct sl_timestamps_entry *page)
 {
     return page->verified_time > 0 ? &proof->date.verified : &proof->date.unverified;
 }
@@ -72,7 +71,7 @@ static bool same_day_page_covers_all_texts(struct sl_export_proofs *proofs,
         const struct sl_timestamps_hashes *hashes = &proofs->at[i].hashes;
         const uint8_t *line =
             sl_timestamp_page_has_line(&from->data, hashes->text) ? hashes->text : hashes->entry;
-        if (*verified_or_unverified_slot(&proofs->at[i], from) == from &&
+        if (*date_slot_for(&proofs->at[i], from) == from &&
             !sl_timestamp_page_has_line(&to->data, line))
             return false;
     }
@@ -89,8 +88,8 @@ static bool replace_with_same_day_page(struct sl_export_proofs *proofs, size_t p
         if (!same_day_page_covers_all_texts(proofs, from, proofs->pages[k]))
             continue;
         for (size_t i = 0; i < proofs->count; i++)
-            if (*verified_or_unverified_slot(&proofs->at[i], from) == from)
-                *verified_or_unverified_slot(&proofs->at[i], from) = proofs->pages[k];
+            if (*date_slot_for(&proofs->at[i], from) == from)
+                *date_slot_for(&proofs->at[i], from) = proofs->pages[k];
         return true;
     }
     return false;

@@ -35,4 +35,4 @@ sl_rc sl_export_view_write_csv(const struct sl_export_views *views, struct sl_bu
 /* The script with which a court verifies the timestamps: src/jobs/testimony/check.sh. */
 extern const char sl_record_check_sh[];
 /* The description of an act (kind of abuse), in the user's language. */
-const char *sl_export_view_abuse_text_and_code(const char *act_name, const char **code);
+const char *sl_export_view_describe_abuse(const char *act_name, const char **code);

@@ -129,8 +129,8 @@ static sl_rc importer_init(struct sl_testimony_draft *draft, struct importer *im
     return sl_age_reader_new(&key_provider, &importer->reader, err);
 }
 
-static sl_rc decrypt_and_extract_chunk(struct importer *importer, struct sl_view in,
-                                       struct sl_err *err)
+static sl_rc extract_encrypted_chunk(struct importer *importer, struct sl_view in,
+                                     struct sl_err *err)
 {
     SL_TRY(in.len > 0 ? sl_age_reader_push(importer->reader, in, &importer->plaintext, err)
                       : sl_age_reader_finish(importer->reader, &importer->plaintext, err));
@@ -141,7 +141,7 @@ static sl_rc decrypt_and_extract_chunk(struct importer *importer, struct sl_view
 
 static sl_rc finish_import(struct importer *importer, struct sl_err *err)
 {
-    SL_TRY(decrypt_and_extract_chunk(importer, (struct sl_view){ 0 }, err));
+    SL_TRY(extract_encrypted_chunk(importer, (struct sl_view){ 0 }, err));
     SL_TRY(sl_tar_reader_finish(&importer->extractor.tar, err));
     return importer->extractor.has_files ? SL_OK
                                          : sl_fail(err, SL_E_BROKEN, _("the file is empty"));
@@ -155,7 +155,7 @@ static sl_rc decrypt_tar_bytes_into_draft(struct sl_testimony_draft *draft, stru
     SL_TRY(importer_init(draft, &importer, err));
     while (rest.len > 0) {
         struct sl_view chunk = { rest.at, rest.len < CHUNK_BYTES ? rest.len : CHUNK_BYTES };
-        SL_TRY(decrypt_and_extract_chunk(&importer, chunk, err));
+        SL_TRY(extract_encrypted_chunk(&importer, chunk, err));
         rest = (struct sl_view){ rest.at + chunk.len, rest.len - chunk.len };
     }
     return finish_import(&importer, err);
@@ -188,7 +188,7 @@ static sl_rc decrypt_tar_stream_into_draft(struct sl_testimony_draft *draft,
     while (got > 0) {
         SL_TRY(sl_stream_in_read(draft->sl, in, chunk, sizeof chunk, &got, err));
         if (got > 0)
-            SL_TRY(decrypt_and_extract_chunk(&importer, (struct sl_view){ chunk, got }, err));
+            SL_TRY(extract_encrypted_chunk(&importer, (struct sl_view){ chunk, got }, err));
     }
     return finish_import(&importer, err);
 }

@@ -242,7 +242,7 @@ bool sl_testimony_attachment_name(const struct sl_testimony_entry *file,
 
 /* Write one testimony entry in a session of its own (TELL-5). Locker -1 encrypts it to this key
  * folder's owner. `text` may be empty. */
-sl_rc sl_testimony_encrypt_and_send_entry(struct sl *sl, struct sl_production *prod,
-                                          const struct sl_journal *j, int locker,
-                                          const struct sl_testimony_field *fields, size_t count,
-                                          struct sl_view text, struct sl_err *err);
+sl_rc sl_testimony_submit_entry(struct sl *sl, struct sl_production *prod,
+                                const struct sl_journal *j, int locker,
+                                const struct sl_testimony_field *fields, size_t count,
+                                struct sl_view text, struct sl_err *err);

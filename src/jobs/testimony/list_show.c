@@ -35,15 +35,15 @@ sl_rc sl_testimony_record_load(struct sl *sl, const struct sl_home_at *at,
                          "  a person with access must run this command with their own key folder"));
     SL_TRY(sl_production_open(sl, at, &ret->prod, err));
     sl_received_allow_reading_copies(sl, &ret->prod, SL_RECEIVED_ALWAYS);
-    SL_TRY(sl_production_load_and_sync_journal(sl, &ret->prod, false, &ret->journal, err));
+    SL_TRY(sl_production_load_journal(sl, &ret->prod, false, &ret->journal, err));
     SL_TRY(sl_testimony_keys_add_as_lockers(&ret->prod, ret->journal, NULL, err));
     SL_TRY(sl_testimony_entries_read(sl, &ret->prod, ret->journal, &ret->entries, err));
     SL_TRY(sl_testimony_list_from_entries(&ret->entries, &ret->testimonies, err));
     SL_TRY(sl_production_home_path(at, home, sizeof home, err));
     SL_TRY(sl_timestamps_read_authorities(sl, home, &ret->authorities, err));
     ret->saved_roots = (struct sl_timestamp_roots){ .sl = sl, .prod = &ret->prod };
-    return sl_timestamps_read_and_verify_all(ret->journal, sl_buf_view(&ret->authorities.roots),
-                                             &ret->saved_roots, &ret->timestamps, err);
+    return sl_timestamps_load(ret->journal, sl_buf_view(&ret->authorities.roots), &ret->saved_roots,
+                              &ret->timestamps, err);
 }
 
 static sl_rc report_testimony(struct sl *sl, const struct sl_testimony_record *record,

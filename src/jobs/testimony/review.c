@@ -242,10 +242,10 @@ static bool is_own_key_revoked(const struct sl_vault *v, const struct sl_journal
 }
 
 /* Returns SL_E_RETRY if the testimony may be at a keeper that is unreachable. */
-static sl_rc load_and_find_testimony(struct sl *sl, const struct sl_record_sorting *job,
-                                     struct sl_testimony_record *record,
-                                     const struct sl_testimony_item **ret, size_t *count,
-                                     struct sl_err *err)
+static sl_rc load_testimony_to_review(struct sl *sl, const struct sl_record_sorting *job,
+                                      struct sl_testimony_record *record,
+                                      const struct sl_testimony_item **ret, size_t *count,
+                                      struct sl_err *err)
 {
     SL_TRY(sl_testimony_record_load(sl, &job->at, record, err));
     if (is_own_key_revoked(record->prod.vault, record->journal))
@@ -272,7 +272,7 @@ sl_rc sl_record_sort_as(struct sl *sl, const struct sl_record_sorting *job, stru
 
     if (job->may != NULL)
         SL_TRY(validate_consent(job->may, err));
-    sl_rc rc = load_and_find_testimony(sl, job, &record, &testimony, &count, &cause);
+    sl_rc rc = load_testimony_to_review(sl, job, &record, &testimony, &count, &cause);
     if (rc == SL_E_RETRY && job->may != NULL && record.prod.vault != NULL &&
         sl_consent_parse(job->may) != SL_CONSENT_ALL)
         return withdraw_by_id_prefix(sl, &record.prod, job, &cause, err);

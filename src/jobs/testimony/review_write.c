@@ -54,9 +54,9 @@ static sl_rc write_review_entry(struct sl *sl, struct sl_testimony_record *recor
         { "until", sl_view_of(strcmp(review->until, review->date) == 0 ? "" : review->until) },
         { "who", sl_view_of(review->who) },
     };
-    return sl_testimony_encrypt_and_send_entry(
-        sl, &record->prod, record->journal, submission->locker, fields,
-        sizeof fields / sizeof *fields, sl_view_of(review->summary), err);
+    return sl_testimony_submit_entry(sl, &record->prod, record->journal, submission->locker, fields,
+                                     sizeof fields / sizeof *fields, sl_view_of(review->summary),
+                                     err);
 }
 
 /* A review counts only in the locker of its testimony, so it cannot be written to a replacement
@@ -119,9 +119,9 @@ static sl_rc publish_consent_limit(struct sl *sl, struct sl_production *prod, in
                                                  { "what", sl_view_of("sorted") },
                                                  { "may", sl_view_of(consent) },
                                                  { "prefix", prefix } };
-    sl_rc rc = sl_testimony_encrypt_and_send_entry(sl, prod, NULL, locker, fields,
-                                                   sizeof fields / sizeof *fields,
-                                                   (struct sl_view){ 0 }, &cause);
+    sl_rc rc =
+        sl_testimony_submit_entry(sl, prod, NULL, locker, fields, sizeof fields / sizeof *fields,
+                                  (struct sl_view){ 0 }, &cause);
     return rc == SL_OK || rc == SL_E_RETRY ? SL_OK : sl_fail_from(err, rc, &cause);
 }
 

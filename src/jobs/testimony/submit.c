@@ -61,10 +61,10 @@ static sl_rc write_testimony_entry(struct sl_entry_writer *writer, const struct 
     return sl_entry_writer_add(writer, &content, err);
 }
 
-sl_rc sl_testimony_encrypt_and_send_entry(struct sl *sl, struct sl_production *prod,
-                                          const struct sl_journal *j, int locker,
-                                          const struct sl_testimony_field *fields, size_t count,
-                                          struct sl_view text, struct sl_err *err)
+sl_rc sl_testimony_submit_entry(struct sl *sl, struct sl_production *prod,
+                                const struct sl_journal *j, int locker,
+                                const struct sl_testimony_field *fields, size_t count,
+                                struct sl_view text, struct sl_err *err)
 {
     SL_AUTO_FREE(entry_writer) *writer = NULL;
     struct entry_keys keys = { 0 };
@@ -75,7 +75,7 @@ sl_rc sl_testimony_encrypt_and_send_entry(struct sl *sl, struct sl_production *p
         sl_age_identity_to_recipient(prod->vault->person, &keys.recipient);
     SL_TRY(sl_entry_writer_open_date_only(sl, prod->home, prod->vault, j, &writer, err));
     SL_TRY(write_testimony_entry(writer, &keys, fields, count, text, err));
-    SL_TRY(sl_entry_writer_end_and_spool(writer, err));
+    SL_TRY(sl_entry_writer_commit(writer, err));
     SL_TRY(sl_entry_writer_send(writer, err));
     return sl_entry_writer_check_delivered(writer, err);
 }
@@ -124,7 +124,7 @@ static sl_rc write_draft_entries(struct sl_testimony_draft *draft, struct sl_ent
                                  sl_buf_view(&draft->text), err));
     for (size_t i = 0; i < draft->file_count; i++)
         SL_TRY(write_attachment_entry(draft, writer, keys, &draft->files[i], err));
-    return sl_entry_writer_end_and_spool(writer, err);
+    return sl_entry_writer_commit(writer, err);
 }
 
 /* ---- Uploading the attachments ---- */

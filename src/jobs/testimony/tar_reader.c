@@ -74,7 +74,7 @@ static bool is_zero_block(const uint8_t block[SL_TAR_BLOCK])
     return true;
 }
 
-static sl_rc parse_header_or_end_block(struct sl_tar_reader *reader, struct sl_err *err)
+static sl_rc consume_header_block(struct sl_tar_reader *reader, struct sl_err *err)
 {
     struct tar_header header;
 
@@ -119,7 +119,7 @@ sl_rc sl_tar_reader_put(struct sl_tar_reader *reader, struct sl_view in, struct 
             memcpy(reader->header + reader->header_len, chunk.at, chunk.len);
             reader->header_len += chunk.len;
             if (reader->header_len == SL_TAR_BLOCK)
-                SL_TRY(parse_header_or_end_block(reader, err));
+                SL_TRY(consume_header_block(reader, err));
         }
     }
     return SL_OK;

@@ -56,8 +56,8 @@ struct hash_list {
 
 /* All hashes of one text go on the same page (the list of hashes that is timestamped). If they do
  * not fit, the text is counted as left for the next run. */
-static bool count_text_as_included_or_deferred(struct timestamp_run *run,
-                                               const struct hash_list *list, size_t hash_count)
+static bool try_include_text(struct timestamp_run *run, const struct hash_list *list,
+                             size_t hash_count)
 {
     if (list->count + hash_count > SL_TIMESTAMP_LINES) {
         run->result->left++;
@@ -96,7 +96,7 @@ static sl_rc add_undated_readable_hashes(struct timestamp_run *run, struct hash_
         const bool needs_entry_hash =
             sl_timestamps_find_earliest(&run->record.timestamps, &hashes, SL_BY_ENTRY_HASH)
                 .verified == NULL;
-        if (!count_text_as_included_or_deferred(run, list, needs_entry_hash ? 2 : 1))
+        if (!try_include_text(run, list, needs_entry_hash ? 2 : 1))
             continue;
         count_unverified_timestamp(run, &hashes, SL_BY_TEXT_HASH | SL_BY_ENTRY_HASH);
         if (needs_entry_hash)
@@ -118,7 +118,7 @@ static sl_rc add_undated_locked_hashes(struct timestamp_run *run, struct hash_li
         SL_TRY(sl_timestamps_hash_entry(run->record.prod.vault, entries->locked[i], &hashes, err));
         if (sl_timestamps_find_earliest(&run->record.timestamps, &hashes, SL_BY_ENTRY_HASH)
                     .verified != NULL ||
-            !count_text_as_included_or_deferred(run, list, 1))
+            !try_include_text(run, list, 1))
             continue;
         count_unverified_timestamp(run, &hashes, SL_BY_ENTRY_HASH);
         memcpy(list->at[list->count++], hashes.entry, sizeof hashes.entry);
@@ -212,7 +212,7 @@ static bool add_root_certificate(struct sl_timestamp_page *page, struct sl_view 
 
 /* Replies come before certificates, because earlier releases number an export's reply files by
  * position. Space is reserved for each reply's root certificate. */
-static void add_replies_and_roots(struct timestamp_run *run, const bool valid[SL_AUTHORITIES_MAX])
+static void add_proofs(struct timestamp_run *run, const bool valid[SL_AUTHORITIES_MAX])
 {
     struct sl_timestamp_page *page = &run->page.data;
     struct sl_view roots[SL_AUTHORITIES_MAX];
@@ -282,7 +282,7 @@ static void keep_replies_with_confirmed_time(struct timestamp_run *run)
         local_clock_agrees |= clocks_agree(run->times[i], now.tv_sec);
         valid[i] = true;
     }
-    add_replies_and_roots(run, valid);
+    add_proofs(run, valid);
     if (run->page.data.proof_count > 0 && !local_clock_agrees)
         sl_warn(run->sl, NULL,
                 _("this machine's date, %s, differs from the timestamp authorities' date, which is "
@@ -341,7 +341,7 @@ static sl_rc republish_timestamps_with_root_certs(struct timestamp_run *run, str
 
 /* Verifying the page also checks that the signers are two different authorities: one company may
  * answer at two addresses. */
-static sl_rc verify_and_publish_timestamps(struct timestamp_run *run, struct sl_err *err)
+static sl_rc publish_verified_timestamps(struct timestamp_run *run, struct sl_err *err)
 {
     if (run->page.data.proof_count == 0)
         return sl_fail(err, SL_E_RETRY,
@@ -384,5 +384,5 @@ sl_rc sl_record_date(struct sl *sl, const struct sl_home_at *at, struct sl_recor
                 run->unverified_count, sl_timestamps_format_day(run->earliest_unverified).text);
     SL_TRY(request_from_all_authorities(run, err));
     keep_replies_with_confirmed_time(run);
-    return verify_and_publish_timestamps(run, err);
+    return publish_verified_timestamps(run, err);
 }

@@ -92,9 +92,9 @@ void sl_timestamps_entry_clear(struct sl_timestamps_entry *page)
 
 /* A root certificate in the journal entry is never trusted, because any member can write one. It is
  * only passed on to exports (DATED-7). */
-static sl_rc verify_reply_and_save_root(struct sl_timestamps_entry *page, size_t reply_index,
-                                        struct sl_view roots,
-                                        struct sl_timestamp_roots *saved_roots, struct sl_err *err)
+static sl_rc assess_reply(struct sl_timestamps_entry *page, size_t reply_index,
+                          struct sl_view roots, struct sl_timestamp_roots *saved_roots,
+                          struct sl_err *err)
 {
     const struct sl_view bytes = page->data.proofs[reply_index].bytes;
     struct sl_timestamps_reply *reply = &page->replies[reply_index];
@@ -134,7 +134,7 @@ sl_rc sl_timestamps_verify_page(struct sl_timestamps_entry *page, struct sl_view
         const struct sl_timestamps_reply *reply = &page->replies[i];
         if (page->data.proofs[i].kind != SL_TIMESTAMP_RFC3161)
             continue;
-        SL_TRY(verify_reply_and_save_root(page, i, roots, saved_roots, err));
+        SL_TRY(assess_reply(page, i, roots, saved_roots, err));
         if (reply->state == SL_REPLY_VERIFIED)
             add_authority_with_earliest_time(&verified, &reply->stamp);
         if (reply->state != SL_REPLY_NONE)
@@ -158,9 +158,9 @@ void sl_timestamps_clear(struct sl_timestamps *timestamps)
 
 /* Untrusted entries are read too: a timestamp depends on the authorities' signatures, whoever wrote
  * the entry (DATED-5). */
-sl_rc sl_timestamps_read_and_verify_all(struct sl_journal *j, struct sl_view roots,
-                                        struct sl_timestamp_roots *saved_roots,
-                                        struct sl_timestamps *ret, struct sl_err *err)
+sl_rc sl_timestamps_load(struct sl_journal *j, struct sl_view roots,
+                         struct sl_timestamp_roots *saved_roots, struct sl_timestamps *ret,
+                         struct sl_err *err)
 {
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
@@ -218,7 +218,7 @@ sl_rc sl_timestamps_hash_testimony(const struct sl_vault *v, const struct sl_tes
 
 /* Several entries may hold the same timestamped page of hashes. A trusted entry ranks highest, so
  * that a revoked key cannot replace the page with a damaged copy. */
-static unsigned rank_page_by_trust_and_roots(const struct sl_timestamps_entry *page)
+static unsigned rank_page(const struct sl_timestamps_entry *page)
 {
     unsigned roots = 0;
 
@@ -227,9 +227,9 @@ static unsigned rank_page_by_trust_and_roots(const struct sl_timestamps_entry *p
     return roots + (page->trusted ? SL_TIMESTAMP_PROOFS_MAX : 0);
 }
 
-static bool is_earlier_or_better_proof_page(const struct sl_timestamps_entry *page,
-                                            const struct sl_timestamps_entry *other,
-                                            const struct sl_timestamps_hashes *hashes)
+static bool is_better_proof_page(const struct sl_timestamps_entry *page,
+                                 const struct sl_timestamps_entry *other,
+                                 const struct sl_timestamps_hashes *hashes)
 {
     if (other == NULL || sl_timestamps_verified_or_claimed_time(page) !=
                              sl_timestamps_verified_or_claimed_time(other))
@@ -240,7 +240,7 @@ static bool is_earlier_or_better_proof_page(const struct sl_timestamps_entry *pa
     const bool has_text_hash = sl_timestamp_page_has_line(&page->data, hashes->text);
     return has_text_hash != sl_timestamp_page_has_line(&other->data, hashes->text)
                ? has_text_hash
-               : rank_page_by_trust_and_roots(page) > rank_page_by_trust_and_roots(other);
+               : rank_page(page) > rank_page(other);
 }
 
 struct sl_timestamps_match sl_timestamps_find_earliest(const struct sl_timestamps *timestamps,
@@ -257,7 +257,7 @@ struct sl_timestamps_match sl_timestamps_find_earliest(const struct sl_timestamp
               sl_timestamp_page_has_line(&page->data, hashes->text)) ||
              ((hash_kinds & SL_BY_ENTRY_HASH) != 0 &&
               sl_timestamp_page_has_line(&page->data, hashes->entry))) &&
-            is_earlier_or_better_proof_page(page, *best, hashes))
+            is_better_proof_page(page, *best, hashes))
             *best = page;
     }
     if (found.verified != NULL && found.unverified != NULL &&

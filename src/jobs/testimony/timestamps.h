@@ -66,9 +66,9 @@ struct sl_timestamps {
     size_t count, capacity;
 };
 /* Read all timestamped pages from the journal. The caller clears *ret, even after a failure. */
-sl_rc sl_timestamps_read_and_verify_all(struct sl_journal *j, struct sl_view roots,
-                                        struct sl_timestamp_roots *saved_roots,
-                                        struct sl_timestamps *ret, struct sl_err *err);
+sl_rc sl_timestamps_load(struct sl_journal *j, struct sl_view roots,
+                         struct sl_timestamp_roots *saved_roots, struct sl_timestamps *ret,
+                         struct sl_err *err);
 void sl_timestamps_clear(struct sl_timestamps *timestamps);
 
 struct sl_testimony_entry;

@@ -137,8 +137,8 @@ static sl_rc check_content_against_proof(struct sl_verify_state *v, struct expor
 /* Returns the first page that has the proof's hash and was signed by two authorities, or else the
  * one with the most signers, or NULL. Every page with one of the proof's hashes is marked as
  * used. */
-static const struct sl_verify_page *
-find_best_timestamp_and_mark_used(struct sl_verify_state *v, const struct sl_verify_proof *proof)
+static const struct sl_verify_page *use_best_timestamp(struct sl_verify_state *v,
+                                                       const struct sl_verify_proof *proof)
 {
     const struct sl_verify_page *best = NULL;
 
@@ -155,8 +155,7 @@ find_best_timestamp_and_mark_used(struct sl_verify_state *v, const struct sl_ver
 
 /* Returns why the item does not belong in its folder, or NULL. The first item of a folder sets the
  * statement's id, and the first of the export decides between summaries and originals. */
-static const char *add_to_statement_or_explain_mismatch(struct statements *all,
-                                                        const struct export_item *item)
+static const char *try_add_to_statement(struct statements *all, const struct export_item *item)
 {
     struct statement *s = &all->at[all->count - 1];
 
@@ -191,10 +190,10 @@ static sl_rc verify_export_item(struct sl_verify_state *v, struct statements *al
     SL_TRY(check_content_against_proof(v, &item, &fault, err));
     if (fault != NULL)
         return sl_verify_report_wrong(v, item.path, fault, err);
-    const struct sl_verify_page *page = find_best_timestamp_and_mark_used(v, &item.proof);
+    const struct sl_verify_page *page = use_best_timestamp(v, &item.proof);
     if (page == NULL)
         return sl_verify_report_wrong(v, item.path, _("it is not what was dated"), err);
-    fault = add_to_statement_or_explain_mismatch(all, &item);
+    fault = try_add_to_statement(all, &item);
     /* A timestamp counts only if two authorities have signed it (DATED-5). */
     if (fault == NULL && page->count < 2)
         fault = page->count == 0 ? _("nobody whom this machine knows has dated it")
@@ -333,7 +332,7 @@ sl_rc sl_record_verify(struct sl *sl, const struct sl_record_verify *job,
                          "  if the export came as one file, decrypt and unpack it first"),
                        sl_printable(job->folder).text);
     SL_TRY(read_root_certificates(&v, job->roots, err));
-    SL_TRY(sl_verify_collect_and_check_file_names(&v, err));
+    SL_TRY(sl_verify_scan_folder(&v, err));
     SL_TRY(sl_verify_timestamp_pages(&v, err));
     SL_TRY(verify_all_statements(&v, err));
     return ret->wrong == 0

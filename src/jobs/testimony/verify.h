@@ -82,7 +82,7 @@ struct sl_verify_state {
 /* ---- verify_folder.c: step 1, and what all steps share ---- */
 
 /* Fill v->names, and report every file that is unsigned or does not belong in an export. */
-sl_rc sl_verify_collect_and_check_file_names(struct sl_verify_state *v, struct sl_err *err);
+sl_rc sl_verify_scan_folder(struct sl_verify_state *v, struct sl_err *err);
 /* Open a regular file of the export, or return SL_E_MISSING. Neither follows a link nor blocks. */
 sl_rc sl_verify_open_file(const struct sl_verify_state *v, const char *path, int *ret,
                           struct sl_err *err);

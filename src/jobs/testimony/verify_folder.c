@@ -118,9 +118,8 @@ static sl_rc add_export_name(struct sl_verify_state *v, const struct sl_verify_n
     return SL_OK;
 }
 
-static sl_rc record_or_report_export_file(struct sl_verify_state *v, const struct sl_fd *folder,
-                                          const char *path, const char *base_name,
-                                          struct sl_err *err)
+static sl_rc visit_export_file(struct sl_verify_state *v, const struct sl_fd *folder,
+                               const char *path, const char *base_name, struct sl_err *err)
 {
     const struct sl_verify_name name = sl_verify_classify_path(path, false);
 
@@ -172,7 +171,7 @@ static sl_rc scan_export_folder(struct sl_verify_state *v, const struct sl_fd *f
                                _("the file of root certificates comes from the export itself, so "
                                  "it cannot be trusted\n"
                                  "  get the certificates from the timestamp authorities"));
-            SL_TRY(record_or_report_export_file(v, folder, path, entry.name, err));
+            SL_TRY(visit_export_file(v, folder, path, entry.name, err));
         } else {
             const struct sl_verify_name name = sl_verify_classify_path(path, true);
             if (name.kind == SL_VERIFY_PATH_UNKNOWN) {
@@ -201,7 +200,7 @@ static int compare_pages_first_then_number(const void *a, const void *b)
     return strcmp(x->item, y->item);
 }
 
-sl_rc sl_verify_collect_and_check_file_names(struct sl_verify_state *v, struct sl_err *err)
+sl_rc sl_verify_scan_folder(struct sl_verify_state *v, struct sl_err *err)
 {
     static const char *const REQUIRED_FILES[] = { "index.html", "table.csv" };
 

@@ -123,15 +123,14 @@ static sl_rc import_ack_files(struct ack_import *import, const struct sl_home_at
                               struct sl_err *err)
 {
     SL_TRY(sl_production_open_requiring_role(import->sl, at, SL_ROLE_ADMIN, &import->prod, err));
-    SL_TRY(sl_production_load_and_sync_journal(import->sl, &import->prod, false, &import->journal,
-                                               err));
-    SL_TRY(sl_quorum_count_and_test_acceptances(import->prod.vault, import->journal,
-                                                &import->acceptances, err));
+    SL_TRY(sl_production_load_journal(import->sl, &import->prod, false, &import->journal, err));
+    SL_TRY(sl_quorum_tally_acceptances(import->prod.vault, import->journal, &import->acceptances,
+                                       err));
     for (size_t i = 0; i < count; i++)
         SL_TRY(import_ack_file(import, files[i], &ret[i], err));
     if (import->writer == NULL)
         return SL_OK;
-    SL_TRY(sl_entry_writer_end_and_spool(import->writer, err));
+    SL_TRY(sl_entry_writer_commit(import->writer, err));
     SL_TRY(sl_entry_writer_send(import->writer, err));
     return sl_entry_writer_check_delivered(import->writer, err);
 }

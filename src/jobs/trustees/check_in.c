@@ -18,7 +18,7 @@ sl_rc sl_say_alive(struct sl *sl, const struct sl_home_at *at, struct sl_err *er
     struct sl_err cause = { 0 };
 
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
-    sl_rc rc = sl_production_load_and_sync_journal(sl, &prod, false, &j, &cause);
+    sl_rc rc = sl_production_load_journal(sl, &prod, false, &j, &cause);
     if (rc == SL_E_CANCELLED || rc == SL_E_SYSTEM)
         return sl_fail_from(err, rc, &cause);
     if (rc == SL_OK && sl_production_is_own_key_revoked(prod.vault, j))
@@ -29,5 +29,5 @@ sl_rc sl_say_alive(struct sl *sl, const struct sl_home_at *at, struct sl_err *er
     sl_random_bytes(check_in.duress_field, sizeof check_in.duress_field);
     SL_TRY(sl_check_in_body_write(&check_in, &journal_body, err));
     content.journal_body = sl_buf_view(&journal_body);
-    return sl_signers_publish_entry_and_announce_key(sl, &prod, j, &content, err);
+    return sl_signers_publish_entry(sl, &prod, j, &content, err);
 }

@@ -124,7 +124,7 @@ static sl_rc find_ways_to_unlock_again(struct sl *sl, struct sl_production *prod
     ret->still_granted = is_locker_granted_to_me(prod->vault, j, locker);
     unlock.journal = j;
     if (prod->vault->quorum_bytes > 0) {
-        SL_TRY(sl_unlock_load_requests_and_answers(&unlock, err));
+        SL_TRY(sl_unlock_load(&unlock, err));
         ret->still_answered = sl_combiner_count_missing_approvals(&unlock.answers) == 0;
         ret->still_asked = !ret->still_answered && sl_unlock_find_pending_request(
                                                        &unlock, sl_members_unix_time(sl)) != NULL;
@@ -143,12 +143,12 @@ sl_rc sl_close_locker(struct sl *sl, const struct sl_home_at *at, const char *lo
 
     *ret = (struct sl_closed_locker){ 0 };
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
-    if (sl_later_lockers_find_or_load_by_name(&prod, NULL, locker, false, &index, NULL) != SL_OK) {
+    if (sl_later_lockers_resolve_name(&prod, NULL, locker, false, &index, NULL) != SL_OK) {
         /* The journal may grant a locker that this key folder has not seen yet. */
         SL_AUTO_FREE(journal) *j = NULL;
-        if (sl_production_load_and_sync_journal(sl, &prod, false, &j, &cause) != SL_OK)
+        if (sl_production_load_journal(sl, &prod, false, &j, &cause) != SL_OK)
             sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
-        SL_TRY(sl_later_lockers_find_or_load_by_name(&prod, j, locker, false, &index, err));
+        SL_TRY(sl_later_lockers_resolve_name(&prod, j, locker, false, &index, err));
     }
     if (sl_vault_is_admin_without_trustees(prod.vault))
         return sl_fail_as(err, SL_E_REFUSED, SL_TAG("no-trustees"),

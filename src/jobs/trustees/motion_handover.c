@@ -239,7 +239,7 @@ static sl_rc reshare_own_share(struct sl *sl, struct sl_production *prod, struct
     sl_share_clear(&share);
     SL_TRY(rc);
     content.journal_body = sl_buf_view(&body);
-    return sl_signers_publish_entry_and_announce_key(sl, prod, j, &content, err);
+    return sl_signers_publish_entry(sl, prod, j, &content, err);
 }
 
 /* ---- handing over to the new trustees ---- */
@@ -376,7 +376,7 @@ static sl_rc publish_handover_vote(struct sl *sl, struct sl_production *prod, st
     SL_TRY(rc);
     SL_TRY(record_only_allowed_handover(prod, &handover->new_quorum.block, err));
     content.journal_body = sl_buf_view(&body);
-    return sl_signers_publish_entry_and_announce_key(sl, prod, j, &content, err);
+    return sl_signers_publish_entry(sl, prod, j, &content, err);
 }
 
 /* ---- `approve` for a motion that has passed ---- */

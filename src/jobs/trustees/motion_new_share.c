@@ -45,10 +45,9 @@ static sl_rc find_appointing_motion(const struct sl_journal *j, const struct sl_
 
 /* Once an old trustee has handed over, an already stored share is used. It is not combined again,
  * because a dealer may have published invalid pieces since. */
-static sl_rc load_or_combine_share(const struct sl_production *prod,
-                                   const struct sl_motion_handover *handover,
-                                   struct sl_quorum *new_quorum, struct sl_share *ret,
-                                   struct sl_err *err)
+static sl_rc obtain_share(const struct sl_production *prod,
+                          const struct sl_motion_handover *handover, struct sl_quorum *new_quorum,
+                          struct sl_share *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *bytes = NULL;
 
@@ -63,9 +62,8 @@ static sl_rc load_or_combine_share(const struct sl_production *prod,
 
 /* DEAL-6: if a share is already stored, it must belong to this new quorum. Otherwise nothing is
  * accepted. */
-static sl_rc store_share_or_verify_existing(struct sl_production *prod,
-                                            const struct sl_quorum *new_quorum,
-                                            const struct sl_share *share, struct sl_err *err)
+static sl_rc ensure_share_stored(struct sl_production *prod, const struct sl_quorum *new_quorum,
+                                 const struct sl_share *share, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *bytes = NULL;
     SL_AUTO_CLEAR(share) stored = { 0 };
@@ -82,22 +80,22 @@ static sl_rc store_share_or_verify_existing(struct sl_production *prod,
                                err);
 }
 
-static sl_rc store_share_and_accept(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                                    const struct sl_motion_handover *handover,
-                                    const struct sl_quorum *new_quorum,
-                                    const struct sl_share *share, struct sl_err *err)
+static sl_rc accept_share(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                          const struct sl_motion_handover *handover,
+                          const struct sl_quorum *new_quorum, const struct sl_share *share,
+                          struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_VOTE_BYTES_MAX);
     struct sl_entry_content content = { .kind = SL_ENTRY_VOTE };
 
-    SL_TRY(store_share_or_verify_existing(prod, new_quorum, share, err));
+    SL_TRY(ensure_share_stored(prod, new_quorum, share, err));
     if ((handover->new_quorum.accepted >> share->number & 1) != 0 &&
         sl_quorum_equal(&handover->new_quorum.block, new_quorum))
         return SL_OK;
     SL_TRY(sl_vote_create_and_sign(new_quorum, share, &prod->vault->sign_key,
                                    handover->motion->parsed.hash, new_quorum, &body, err));
     content.journal_body = sl_buf_view(&body);
-    return sl_signers_publish_entry_and_announce_key(sl, prod, j, &content, err);
+    return sl_signers_publish_entry(sl, prod, j, &content, err);
 }
 
 sl_rc sl_motion_accept_new_share(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
@@ -121,7 +119,7 @@ sl_rc sl_motion_accept_new_share(struct sl *sl, struct sl_production *prod, stru
               "  nothing was accepted, so you have no share as a new trustee: tell the "
               "other trustees"),
             handover.dealing_error.text);
-    sl_rc rc = load_or_combine_share(prod, &handover, &new_quorum, &share, err);
+    sl_rc rc = obtain_share(prod, &handover, &new_quorum, &share, err);
     if (rc == SL_E_MISSING) {
         SL_TRY(sl_motion_handover_describe(prod->vault, j, motion, &line, err));
         return sl_fail_as(
@@ -132,7 +130,7 @@ sl_rc sl_motion_accept_new_share(struct sl *sl, struct sl_production *prod, stru
             line.waits_for);
     }
     SL_TRY(rc);
-    rc = store_share_and_accept(sl, prod, j, &handover, &new_quorum, &share, err);
+    rc = accept_share(sl, prod, j, &handover, &new_quorum, &share, err);
     if (rc != SL_OK && rc != SL_E_RETRY)
         return rc;
     ret->number = share.number;

@@ -331,7 +331,7 @@ sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
 
     *ret = (struct sl_order_settled){ 0 };
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &takeover.prod, err));
-    SL_TRY(sl_production_load_and_sync_journal(sl, &takeover.prod, true, &takeover.journal, err));
+    SL_TRY(sl_production_load_journal(sl, &takeover.prod, true, &takeover.journal, err));
     SL_TRY(find_replaced_admins(&takeover, err));
     SL_TRY(find_cancellable_admin_sessions(&takeover, err));
     SL_TRY(report_old_admin_changes(&takeover, err));

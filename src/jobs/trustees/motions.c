@@ -189,7 +189,7 @@ static sl_rc publish_motion(struct sl *sl, struct sl_production *prod, struct sl
             err, SL_E_REFUSED, SL_TAG("key-revoked"),
             _("the key of this key folder was revoked, so the trustees would not see its motion\n"
               "  call one of them, or anybody else in the production"));
-    return sl_signers_publish_entry_and_announce_key(sl, prod, j, &content, err);
+    return sl_signers_publish_entry(sl, prod, j, &content, err);
 }
 
 /* Describes a motion that is not in the journal yet, as if it had been proposed. */
@@ -324,7 +324,7 @@ static sl_rc publish_vote(struct sl *sl, struct sl_production *prod, struct sl_j
     sl_share_clear(&share);
     SL_TRY(rc);
     content.journal_body = sl_buf_view(&body);
-    return sl_signers_publish_entry_and_announce_key(sl, prod, j, &content, err);
+    return sl_signers_publish_entry(sl, prod, j, &content, err);
 }
 
 /* DEAL-7: a trustee who has handed over to new trustees may no longer vote for an administrator. */
@@ -344,11 +344,9 @@ static sl_rc check_can_vote(struct sl *sl, const struct sl_vault *v, const struc
                : SL_OK;
 }
 
-sl_rc sl_motion_vote_or_continue_handover(struct sl *sl, struct sl_production *prod,
-                                          struct sl_journal *j,
-                                          const struct sl_journal_motion *motion,
-                                          const struct sl_answer_job *job, struct sl_answered *ret,
-                                          struct sl_err *err)
+sl_rc sl_motion_answer(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                       const struct sl_journal_motion *motion, const struct sl_answer_job *job,
+                       struct sl_answered *ret, struct sl_err *err)
 {
     struct sl_order_shown line;
 

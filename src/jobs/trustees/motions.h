@@ -30,8 +30,6 @@ sl_rc sl_motion_propose(struct sl *sl, struct sl_production *prod, struct sl_jou
 
 /* Casts this trustee's vote for the motion. With SL_E_REFUSED, `err` says why this home does not
  * vote. Returns SL_E_RETRY if the vote reached no keeper. */
-sl_rc sl_motion_vote_or_continue_handover(struct sl *sl, struct sl_production *prod,
-                                          struct sl_journal *j,
-                                          const struct sl_journal_motion *motion,
-                                          const struct sl_answer_job *job, struct sl_answered *ret,
-                                          struct sl_err *err);
+sl_rc sl_motion_answer(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                       const struct sl_journal_motion *motion, const struct sl_answer_job *job,
+                       struct sl_answered *ret, struct sl_err *err);

@@ -120,9 +120,8 @@ static sl_rc find_request_subject(struct sl_subject_sources *sources, const stru
     return rc == SL_E_MISSING && file_text.len > 0 ? sl_fail_from(err, rc, &cause) : rc;
 }
 
-sl_rc sl_subject_find_locker_or_statement(struct sl_subject_sources *sources,
-                                          const struct sl_request *r, struct sl_view file_text,
-                                          struct sl_subject *ret, struct sl_err *err)
+sl_rc sl_subject_find(struct sl_subject_sources *sources, const struct sl_request *r,
+                      struct sl_view file_text, struct sl_subject *ret, struct sl_err *err)
 {
     *ret = (struct sl_subject){
         .name = "?",

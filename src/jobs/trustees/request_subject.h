@@ -26,6 +26,5 @@ struct sl_subject {
 
 /* Finds the subject of a request. `file_text` is the content of the file that contained the
  * request, or empty if it came from the journal. */
-sl_rc sl_subject_find_locker_or_statement(struct sl_subject_sources *sources,
-                                          const struct sl_request *r, struct sl_view file_text,
-                                          struct sl_subject *ret, struct sl_err *err);
+sl_rc sl_subject_find(struct sl_subject_sources *sources, const struct sl_request *r,
+                      struct sl_view file_text, struct sl_subject *ret, struct sl_err *err);

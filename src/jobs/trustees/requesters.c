@@ -223,7 +223,7 @@ static int compare_by_request_hash(const void *a, const void *b)
     return cmp != 0 ? cmp : compare_by_rank_then_newest(a, b);
 }
 
-static int compare_by_author_and_hash(const void *a, const void *b)
+static int compare_by_author_then_hash(const void *a, const void *b)
 {
     const struct sl_requester_entry *x = a, *y = b;
     int cmp = memcmp(x->author, y->author, SL_SIGN_PUBLIC_BYTES);
@@ -278,7 +278,7 @@ sl_rc sl_requesters_list_ranked_requests(const struct sl_journal *j, uint32_t ki
 
     /* A request that one person repeated counts once. Each person's requests are then ranked, the
      * newest first. */
-    qsort(rows, found, sizeof *rows, compare_by_author_and_hash);
+    qsort(rows, found, sizeof *rows, compare_by_author_then_hash);
     found = remove_duplicate_requests(rows, found, false);
     qsort(rows, found, sizeof *rows, compare_by_author_then_newest);
     number_requests_per_author(rows, found);

@@ -70,9 +70,9 @@ static void describe_check_in_timer(const struct sl_check_in_timer *timer,
 }
 
 /* The timer has about 12 KiB, which is too large for the stack. The caller frees *ret. */
-static sl_rc alloc_and_read_timer(struct sl *sl, const struct sl_production *prod,
-                                  const uint8_t hash[SL_SHA256_BYTES],
-                                  struct sl_check_in_timer **ret, struct sl_err *err)
+static sl_rc load_timer(struct sl *sl, const struct sl_production *prod,
+                        const uint8_t hash[SL_SHA256_BYTES], struct sl_check_in_timer **ret,
+                        struct sl_err *err)
 {
     struct sl_check_in_timer *timer = calloc(1, sizeof *timer);
 
@@ -95,7 +95,7 @@ sl_rc sl_trustee_check_in_advance_timer(struct sl *sl, const struct sl_productio
     struct sl_check_in_timer *timer = NULL;
     struct timespec now = { 0 };
 
-    SL_TRY(alloc_and_read_timer(sl, prod, hash, &timer, err));
+    SL_TRY(load_timer(sl, prod, hash, &timer, err));
     /* The longest waiting period ever seen is kept, because a keeper may hide the entry that set
      * it. */
     timer->wait_days = wait->days > timer->wait_days ? wait->days : timer->wait_days;
@@ -115,7 +115,7 @@ sl_rc sl_trustee_check_in_describe_timer(struct sl *sl, const struct sl_producti
 {
     struct sl_check_in_timer *timer = NULL;
 
-    SL_TRY(alloc_and_read_timer(sl, prod, hash, &timer, err));
+    SL_TRY(load_timer(sl, prod, hash, &timer, err));
     if (timer->wait_days > 0)
         describe_check_in_timer(timer, line);
     free(timer);

@@ -67,9 +67,8 @@ sl_rc sl_history_get_answer(const struct sl_production *prod, const struct sl_re
     return SL_OK;
 }
 
-sl_rc sl_history_get_answer_or_mark_shown(const struct sl_production *prod,
-                                          const struct sl_request *r, enum sl_history_answer *ret,
-                                          struct sl_err *err)
+sl_rc sl_history_note_shown(const struct sl_production *prod, const struct sl_request *r,
+                            enum sl_history_answer *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *record = NULL;
     char id[SL_ID_TEXT], legacy_name[SL_ID_TEXT + sizeof LEGACY_PREFIX];
@@ -97,8 +96,8 @@ struct lister {
     void *ctx;
 };
 
-static void report_recorded_hash_and_id(void *ctx, const uint8_t hash[SL_SHA256_BYTES],
-                                        struct sl_view record)
+static void report_recorded_request(void *ctx, const uint8_t hash[SL_SHA256_BYTES],
+                                    struct sl_view record)
 {
     const struct lister *lister = ctx;
     char hash_hex[SL_REQUEST_ID_TEXT] = "", id[SL_ID_TEXT] = "";
@@ -117,5 +116,5 @@ sl_rc sl_history_list_requests(const struct sl_production *prod, sl_history_each
     struct lister lister = { each, ctx };
 
     return sl_request_notes_list(prod->home, prod->vault, SL_REQUEST_NOTE_ANSWER,
-                                 report_recorded_hash_and_id, &lister, err);
+                                 report_recorded_request, &lister, err);
 }

@@ -23,9 +23,8 @@ sl_rc sl_history_record_answer(const struct sl_production *prod, const struct sl
                                enum sl_history_answer answer, struct sl_err *err);
 /* Sets *ret to the earlier answer to a request that is being shown, and records that it was shown
  * if that is new. */
-sl_rc sl_history_get_answer_or_mark_shown(const struct sl_production *prod,
-                                          const struct sl_request *r, enum sl_history_answer *ret,
-                                          struct sl_err *err);
+sl_rc sl_history_note_shown(const struct sl_production *prod, const struct sl_request *r,
+                            enum sl_history_answer *ret, struct sl_err *err);
 
 /* Reads the earlier answer, and records nothing. SL_E_MISSING: the request was never shown. */
 sl_rc sl_history_get_answer(const struct sl_production *prod, const struct sl_request *r,

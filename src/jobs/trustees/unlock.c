@@ -48,7 +48,7 @@ static void describe_trustee_answers(const struct sl_unlock_state *unlock, struc
     }
 }
 
-static void fill_request_id_and_code(const struct sl_unlock_request *r, struct sl_opening *ret)
+static void describe_request(const struct sl_unlock_request *r, struct sl_opening *ret)
 {
     sl_history_request_hash_hex(&r->request, ret->request);
     sl_verification_code_compute("request", sl_buf_view(&r->bytes), ret->words);
@@ -56,8 +56,8 @@ static void fill_request_id_and_code(const struct sl_unlock_request *r, struct s
 
 /* Combines a quorum of valid approvals into the locker's private key, checks it against the public
  * key, and stores it in the key folder. */
-static sl_rc combine_and_store_key(struct sl_unlock_state *unlock, struct sl_opening *ret,
-                                   struct sl_err *err)
+static sl_rc complete_unlock(struct sl_unlock_state *unlock, struct sl_opening *ret,
+                             struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *identity = NULL;
 
@@ -111,9 +111,8 @@ static sl_rc fail_no_pending_request(const struct sl_unlock_state *unlock,
     return sl_set_error_kind(err, SL_E_USAGE, "no-reason");
 }
 
-static sl_rc send_request_or_report_pending(struct sl_unlock_state *unlock,
-                                            const struct sl_open *job, struct sl_opening *ret,
-                                            struct sl_err *err)
+static sl_rc ensure_request_sent(struct sl_unlock_state *unlock, const struct sl_open *job,
+                                 struct sl_opening *ret, struct sl_err *err)
 {
     int64_t now = sl_members_unix_time(unlock->sl);
     const struct sl_unlock_request *pending = sl_unlock_find_pending_request(unlock, now);
@@ -136,23 +135,23 @@ static sl_rc send_request_or_report_pending(struct sl_unlock_state *unlock,
         /* With SL_E_RETRY, the request waits in the spool, so it counts as made. */
         if (rc != SL_OK && rc != SL_E_RETRY)
             return rc;
-        fill_request_id_and_code(&unlock->requests[unlock->count - 1], ret);
+        describe_request(&unlock->requests[unlock->count - 1], ret);
         ret->asked = true;
         return rc;
     }
-    fill_request_id_and_code(pending, ret);
+    describe_request(pending, ret);
     if (job->out != NULL)
         return sl_unlock_write_request_file(unlock, pending, job->out, err);
     return fail_waiting_for_trustees(unlock, ret, err);
 }
 
-static sl_rc unlock_or_request(struct sl_unlock_state *unlock, const struct sl_open *job,
-                               struct sl_opening *ret, struct sl_err *err)
+static sl_rc advance_unlock(struct sl_unlock_state *unlock, const struct sl_open *job,
+                            struct sl_opening *ret, struct sl_err *err)
 {
     /* The first error in an answer file is kept for later, so that the other files still count. */
     sl_rc first_rc = SL_OK;
 
-    SL_TRY(sl_unlock_load_requests_and_answers(unlock, err));
+    SL_TRY(sl_unlock_load(unlock, err));
     for (size_t i = 0; i < job->in_count; i++) {
         struct sl_err cause = { 0 };
         sl_rc rc = sl_unlock_import_answers(unlock, job->in[i], &cause);
@@ -165,13 +164,13 @@ static sl_rc unlock_or_request(struct sl_unlock_state *unlock, const struct sl_o
     }
     describe_trustee_answers(unlock, ret);
     if (sl_combiner_count_missing_approvals(&unlock->answers) > 0)
-        return first_rc == SL_OK ? send_request_or_report_pending(unlock, job, ret, err) : first_rc;
+        return first_rc == SL_OK ? ensure_request_sent(unlock, job, ret, err) : first_rc;
     if (first_rc != SL_OK)
         sl_warn(unlock->sl, SL_CAUSE(err), "%s", err->text);
     if (job->in_count > 0)
         SL_TRY(sl_locker_keys_remove_lock_mark(unlock->prod->home, unlock->prod->vault,
                                                unlock->locker, err));
-    return combine_and_store_key(unlock, ret, err);
+    return complete_unlock(unlock, ret, err);
 }
 
 /* Appends the file's text to *ret, without trailing newlines and followed by NUL. */
@@ -202,8 +201,8 @@ static sl_rc read_reason_file(struct sl *sl, const char *path, struct sl_buf *re
 
 /* The journal is loaded if needed. Only the journal knows statements, and lockers created after
  * setup that this key folder has not used yet. */
-static sl_rc find_locker_in_vault_or_journal(struct sl_unlock_state *unlock, const char *name,
-                                             struct sl_journal **j, struct sl_err *err)
+static sl_rc resolve_locker(struct sl_unlock_state *unlock, const char *name, struct sl_journal **j,
+                            struct sl_err *err)
 {
     struct sl_production *prod = unlock->prod;
     const bool may_request = prod->vault->role != SL_ROLE_TRUSTEE;
@@ -215,13 +214,12 @@ static sl_rc find_locker_in_vault_or_journal(struct sl_unlock_state *unlock, con
         SL_TRY(sl_production_load_journal_or_mail(unlock->sl, prod, j, err));
         SL_TRY(sl_testimony_keys_add_as_lockers(prod, *j, name, err));
     }
-    if (sl_later_lockers_find_or_load_by_name(prod, NULL, name, may_request, &unlock->locker,
-                                              NULL) == SL_OK)
+    if (sl_later_lockers_resolve_name(prod, NULL, name, may_request, &unlock->locker, NULL) ==
+        SL_OK)
         return SL_OK;
     if (*j == NULL && sl_production_load_journal_or_mail(unlock->sl, prod, j, &cause) != SL_OK)
         sl_warn(unlock->sl, SL_CAUSE(&cause), "%s", cause.text);
-    SL_TRY(
-        sl_later_lockers_find_or_load_by_name(prod, *j, name, may_request, &unlock->locker, err));
+    SL_TRY(sl_later_lockers_resolve_name(prod, *j, name, may_request, &unlock->locker, err));
     /* The caller must load the journal again, so that any grant of the newly found locker is
      * imported. */
     sl_journal_free(SL_TAKE(*j));
@@ -254,7 +252,7 @@ sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening
     if (job->out != NULL)
         SL_TRY(sl_file_must_be_new(sl, job->out, err));
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &prod, err));
-    SL_TRY(find_locker_in_vault_or_journal(&unlock, job->locker, &j, err));
+    SL_TRY(resolve_locker(&unlock, job->locker, &j, err));
     ret->open = ret->was_open = prod.vault->locker_identities[unlock.locker] != NULL;
     if (ret->was_open)
         return SL_OK;
@@ -278,7 +276,7 @@ sl_rc sl_open_locker(struct sl *sl, const struct sl_open *job, struct sl_opening
         ret->open = ret->was_open = true;
         return SL_OK;
     }
-    SL_TRY(sl_later_lockers_find_or_load_by_name(&prod, j, job->locker, true, &unlock.locker, err));
+    SL_TRY(sl_later_lockers_resolve_name(&prod, j, job->locker, true, &unlock.locker, err));
     unlock.journal = j;
-    return unlock_or_request(&unlock, job, ret, err);
+    return advance_unlock(&unlock, job, ret, err);
 }

@@ -133,8 +133,8 @@ bool sl_unlock_is_answer_key_lost(const struct sl_unlock_state *unlock, int64_t 
 
 /* Returns SL_OK if the answer is counted now, or was counted before. With SL_E_REFUSED, `err` says
  * why it does not count. */
-static sl_rc verify_and_count_answer(struct sl_unlock_state *unlock, struct sl_view bytes,
-                                     struct sl_answer *answer, struct sl_err *err)
+static sl_rc tally_answer(struct sl_unlock_state *unlock, struct sl_view bytes,
+                          struct sl_answer *answer, struct sl_err *err)
 {
     SL_TRY(sl_answer_read(bytes, answer, err));
     const struct sl_unlock_request *r = find_request_by_hash(unlock, answer->request);
@@ -160,7 +160,7 @@ static sl_rc verify_and_count_answer(struct sl_unlock_state *unlock, struct sl_v
     return rc;
 }
 
-static sl_rc load_and_count_journal_answers(struct sl_unlock_state *unlock, struct sl_err *err)
+static sl_rc tally_journal_answers(struct sl_unlock_state *unlock, struct sl_err *err)
 {
     const struct sl_journal_entry *e = NULL;
 
@@ -174,14 +174,14 @@ static sl_rc load_and_count_journal_answers(struct sl_unlock_state *unlock, stru
         sl_rc rc = sl_journal_fetch_and_decrypt_body_with(unlock->journal, e, r->answer_key, &body,
                                                           &cause);
         if (rc == SL_OK)
-            rc = verify_and_count_answer(unlock, sl_buf_view(&body), &answer, &cause);
+            rc = tally_answer(unlock, sl_buf_view(&body), &answer, &cause);
         if (rc == SL_E_SYSTEM)
             return sl_fail_from(err, rc, &cause);
     }
     return SL_OK;
 }
 
-static sl_rc load_and_count_saved_answer(void *ctx, const char *name, struct sl_err *err)
+static sl_rc tally_saved_answer(void *ctx, const char *name, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *bytes = NULL;
     struct sl_unlock_state *unlock = ctx;
@@ -192,11 +192,11 @@ static sl_rc load_and_count_saved_answer(void *ctx, const char *name, struct sl_
     sl_rc rc = sl_secret_file_load(unlock->prod->home, unlock->prod->vault, SL_SECRET_DIR_REQUESTS,
                                    name, &bytes, err);
     if (rc == SL_OK)
-        rc = verify_and_count_answer(unlock, sl_secret_expose(bytes), &answer, err);
+        rc = tally_answer(unlock, sl_secret_expose(bytes), &answer, err);
     return sl_only_io_error(rc);
 }
 
-sl_rc sl_unlock_load_requests_and_answers(struct sl_unlock_state *unlock, struct sl_err *err)
+sl_rc sl_unlock_load(struct sl_unlock_state *unlock, struct sl_err *err)
 {
     const struct sl_vault *v = unlock->prod->vault;
     const struct sl_locker_info *l = &v->lockers[unlock->locker];
@@ -208,9 +208,9 @@ sl_rc sl_unlock_load_requests_and_answers(struct sl_unlock_state *unlock, struct
     SL_TRY(sl_secret_files_list(unlock->prod->home, v, SL_SECRET_DIR_REQUESTS, load_saved_request,
                                 unlock, err));
     SL_TRY(load_journal_requests(unlock, err));
-    SL_TRY(sl_secret_files_list(unlock->prod->home, v, SL_SECRET_DIR_REQUESTS,
-                                load_and_count_saved_answer, unlock, err));
-    return load_and_count_journal_answers(unlock, err);
+    SL_TRY(sl_secret_files_list(unlock->prod->home, v, SL_SECRET_DIR_REQUESTS, tally_saved_answer,
+                                unlock, err));
+    return tally_journal_answers(unlock, err);
 }
 
 /* ---- answers that arrive as files ---- */
@@ -230,7 +230,7 @@ static sl_rc decrypt_answer(const struct sl_unlock_state *unlock, struct sl_view
 
 /* Returns true for an answer to an unknown request, or a trustee's signing key. Both occur in
  * acknowledgements, which the administrator's key also decrypts. */
-static bool is_unrelated_answer_or_signing_key(struct sl_unlock_state *unlock, struct sl_view bytes)
+static bool is_acknowledgement_part(struct sl_unlock_state *unlock, struct sl_view bytes)
 {
     struct sl_signing_key_body signing_key;
     struct sl_answer answer;
@@ -249,8 +249,8 @@ static sl_rc import_encrypted_answer(struct sl_unlock_state *unlock, struct sl_v
     char id[SL_ID_TEXT], name[FILE_NAME_BYTES];
 
     sl_rc rc = decrypt_answer(unlock, encrypted, &bytes, err);
-    *unrelated = rc == SL_E_REFUSED ||
-                 (rc == SL_OK && is_unrelated_answer_or_signing_key(unlock, sl_buf_view(&bytes)));
+    *unrelated =
+        rc == SL_E_REFUSED || (rc == SL_OK && is_acknowledgement_part(unlock, sl_buf_view(&bytes)));
     if (rc == SL_E_REFUSED)
         return sl_fail_as(
             err, rc, SL_TAG("answer-for-other"),
@@ -259,7 +259,7 @@ static sl_rc import_encrypted_answer(struct sl_unlock_state *unlock, struct sl_v
               "  locking a locker deletes its earlier requests: ask again"),
             unlock->prod->vault->lockers[unlock->locker].alias);
     SL_TRY(rc);
-    SL_TRY(verify_and_count_answer(unlock, sl_buf_view(&bytes), &answer, err));
+    SL_TRY(tally_answer(unlock, sl_buf_view(&bytes), &answer, err));
     const struct sl_unlock_request *r = find_request_by_hash(unlock, answer.request);
     sl_id_text(&r->request.id, id);
     (void)snprintf(name, sizeof name, "a-%s-%u", id, answer.number);
@@ -410,7 +410,7 @@ sl_rc sl_unlock_send_new_request(struct sl_unlock_state *unlock, const char *rea
     (void)snprintf(r.reason, sizeof r.reason, "%s", reason);
     r.expires = expires;
     /* The key is stored before the request is sent, because the answers are useless without it. */
-    SL_TRY(sl_unlock_generate_and_save_answer_key(unlock->prod, &r, err));
+    SL_TRY(sl_unlock_create_answer_key(unlock->prod, &r, err));
     SL_TRY(sl_request_write_and_sign(&r, &unlock->prod->vault->sign_key, &bytes, err));
     SL_TRY(add_own_request(unlock, sl_buf_view(&bytes), err));
     const struct sl_unlock_request *added = find_request_by_hash(unlock, r.hash);

@@ -34,7 +34,7 @@ struct sl_unlock_state { /* all of this person's requests for one locker */
 };
 /* Finds the locker and the quorum, checks the locker's proof, and collects the requests and
  * answers. The caller clears *unlock, also after a failure. */
-sl_rc sl_unlock_load_requests_and_answers(struct sl_unlock_state *unlock, struct sl_err *err);
+sl_rc sl_unlock_load(struct sl_unlock_state *unlock, struct sl_err *err);
 void sl_unlock_state_clear(struct sl_unlock_state *unlock);
 
 /* Reads the answers in a file, and stores the valid ones. Returns SL_E_REFUSED if an answer is
@@ -64,8 +64,8 @@ sl_rc sl_unlock_write_request_file(struct sl_unlock_state *unlock,
 /* ---- request keys stored in the home (unlock_keys.c) ---- */
 
 /* Generates and stores a key for the answers to this request, and puts its recipient in *r. */
-sl_rc sl_unlock_generate_and_save_answer_key(struct sl_production *prod, struct sl_request *r,
-                                             struct sl_err *err);
+sl_rc sl_unlock_create_answer_key(struct sl_production *prod, struct sl_request *r,
+                                  struct sl_err *err);
 /* Finds the key that decrypts the answers to a parsed request. Fails only on a disk error. */
 sl_rc sl_unlock_find_answer_key(struct sl_production *prod, struct sl_unlock_request *r,
                                 struct sl_err *err);

@@ -42,8 +42,8 @@ static void format_public_key(const struct sl_age_identity *identity,
     sl_age_recipient_to_text(&r, ret);
 }
 
-sl_rc sl_unlock_generate_and_save_answer_key(struct sl_production *prod, struct sl_request *r,
-                                             struct sl_err *err)
+sl_rc sl_unlock_create_answer_key(struct sl_production *prod, struct sl_request *r,
+                                  struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *key = NULL;
     SL_AUTO_FREE(secret) *text = NULL;

@@ -73,9 +73,9 @@ static sl_rc move_damaged_file(const struct update *u, struct update_worker *w,
     return SL_OK;
 }
 
-static sl_rc store_and_verify(const struct update *u, struct update_worker *w,
-                              const struct sl_object *name, const uint8_t *content,
-                              struct sl_err *err)
+static sl_rc store_verified_copy(const struct update *u, struct update_worker *w,
+                                 const struct sl_object *name, const uint8_t *content,
+                                 struct sl_err *err)
 {
     const struct sl_view bytes = { content, sl_object_bytes(name->kind) };
     struct sl_put_args put = { .name = *name,
@@ -156,7 +156,7 @@ sl_rc sl_update_copy_shard(const struct update *u, struct update_worker *w, size
     if (presence != SL_PRESENCE_MISSING)
         SL_TRY(move_damaged_file(u, w, &name, err));
     if (u->heads != NULL && !u->is_read_back && rebuild_shard(u, w, pack))
-        return store_and_verify(u, w, &name, w->buffer, err);
+        return store_verified_copy(u, w, &name, w->buffer, err);
     w->result.has_gaps = true;
     w->result.needs_member |= u->heads == NULL;
     return SL_OK;
@@ -190,5 +190,5 @@ sl_rc sl_update_copy_entry(const struct update *u, struct update_worker *w,
     }
     if (presence != SL_PRESENCE_MISSING)
         SL_TRY(move_damaged_file(u, w, &name, err));
-    return store_and_verify(u, w, &name, supplement->entry, err);
+    return store_verified_copy(u, w, &name, supplement->entry, err);
 }

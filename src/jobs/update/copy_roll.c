@@ -134,7 +134,7 @@ static sl_rc copy_session_entries(struct update *u, const struct sl_roll_parts *
     return SL_OK;
 }
 
-static sl_rc copy_entries_and_parts(struct update *u, struct copy_result *total, struct sl_err *err)
+static sl_rc copy_roll_objects(struct update *u, struct copy_result *total, struct sl_err *err)
 {
     SL_AUTO_CLEAR(roll_parts) parts = { 0 };
 
@@ -157,7 +157,7 @@ void sl_update_copy_roll(struct update *u, struct copy_result *ret)
 {
     struct sl_err cause = { 0 };
 
-    if (copy_entries_and_parts(u, ret, &cause) != SL_OK)
+    if (copy_roll_objects(u, ret, &cause) != SL_OK)
         ret->failure = cause;
     (void)collect_results(u, ret);
 }

@@ -10,9 +10,8 @@
 /* Adds one sentence to the verdict, truncated to the length of a reason. Sentences beyond
  * SL_REASON_MAX are only counted, so add the most important first. With a reason code in `code`,
  * the sentence is a reason that prevents "safe to format"; with NULL it is a remark. */
-void sl_verdict_add_reason_or_remark(struct sl_verdict *v, const char *code,
-                                     const struct sl_tag *tag, const char *fmt, ...)
-    SL_PRINTF(4, 5);
+void sl_verdict_add_message(struct sl_verdict *v, const char *code, const struct sl_tag *tag,
+                            const char *fmt, ...) SL_PRINTF(4, 5);
 
 /* Counts the keepers whose copies are verified, and adds a sentence for each problem of the others.
  * Returns the number of different disks that hold verified copies. */

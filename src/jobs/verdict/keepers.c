@@ -36,7 +36,7 @@ uint32_t sl_verdict_verified_keepers(const struct sl_verdict_facts *f)
 static void add_disk_remarks(const struct sl_domain_counts *c, struct sl_verdict *v)
 {
     if (c->declared > 0)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, NULL, SL_TAG("disks-declared"),
             N_("not checked: whether %u keeper really is on the disk that you declared "
                "with device=",
@@ -45,13 +45,13 @@ static void add_disk_remarks(const struct sl_domain_counts *c, struct sl_verdict
                c->declared),
             c->declared);
     if (c->contradicted > 0)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, NULL, SL_TAG("disk-seems-shared"),
             _("this machine detects that %u of these keepers share a disk: if so, "
               "losing that disk loses all of them"),
             c->contradicted);
     if (c->shared > 0)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, NULL, SL_TAG("disk-shared"),
             N_("%u keeper shares a disk or server with another, so both count as one; "
                "if they are separate, declare device= for each",
@@ -60,7 +60,7 @@ static void add_disk_remarks(const struct sl_domain_counts *c, struct sl_verdict
                c->shared),
             c->shared);
     if (c->unknown > 0 && v->proved > 1)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, NULL, SL_TAG("disk-unidentified", .count = SL_NUMBER(c->unknown)),
             N_("the disk of %u keeper cannot be identified: it may be shared with any "
                "other keeper, so it does not count as another disk; declare the disk "
@@ -101,7 +101,7 @@ static unsigned count_relied_on_declared_disks(const struct sl_verdict_facts *f)
 static void add_shared_disk_remark(unsigned disks, struct sl_verdict *v)
 {
     if (disks < v->proved)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, NULL, SL_TAG("unplugged-together"),
             _("some keepers are on one disk, or were unplugged together, so they count "
               "as one: unplug only one disk at a time"));
@@ -126,7 +126,7 @@ static unsigned count_verified_disks(const struct sl_verdict_facts *f, struct sl
     return sl_domain_count_independent(verified, count, c);
 }
 
-static unsigned count_disks_and_fill_verdict(const struct sl_verdict_facts *f, struct sl_verdict *v)
+static unsigned judge_verified_disks(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
     unsigned declared_uncached = 0, declared_off_card = 0;
     struct sl_domain_counts c = { 0 };
@@ -152,7 +152,7 @@ static unsigned count_disks_and_fill_verdict(const struct sl_verdict_facts *f, s
     if (f->guided)
         return disks;
     if (declared_uncached > 0)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, NULL, SL_TAG("disks-declared"),
             N_("not checked: whether ZFS really does not cache the files of %u keeper "
                "in memory, as you declared with primarycache=",
@@ -161,13 +161,13 @@ static unsigned count_disks_and_fill_verdict(const struct sl_verdict_facts *f, s
                declared_uncached),
             declared_uncached);
     if (declared_off_card > 0 && f->basis != SL_BASIS_OFFLOAD)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, NULL, SL_TAG("keepers-seem-on-card"),
             _("the machine that offloaded the card detected keepers on the card's own "
               "disk (%u): they count only because of what was declared with device="),
             declared_off_card);
     else if (declared_off_card > 0)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, NULL, SL_TAG("keepers-seem-on-card"),
             N_("this machine detects %u keeper on the card's own disk: it counts only because you "
                "declared (device=) that formatting the card does not erase it",
@@ -181,13 +181,13 @@ static unsigned count_disks_and_fill_verdict(const struct sl_verdict_facts *f, s
 static void explain_too_few_disks(unsigned disks, struct sl_verdict *v)
 {
     if (disks == 0)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, "too-few", SL_TAG("none-verified", .needed = SL_NUMBER(v->need + 1)),
             _("no keeper's copy is verified; %u keepers on different disks are needed, "
               "so that one can be lost"),
             v->need + 1);
     else
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, "too-few",
             SL_TAG("too-few-verified", .count = SL_NUMBER(disks), .needed = SL_NUMBER(v->need + 1)),
             N_("the copies are verified on only %u disk; %u keepers on different disks "
@@ -229,7 +229,7 @@ static void explain_unverified_copy(const struct sl_verdict_facts *f,
                                     struct sl_verdict *v)
 {
     if (f->basis == SL_BASIS_OFFLOAD)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, code, SL_TAG("keeper-unverified", .keeper = k->keeper.info->alias),
             code == NULL ? _("keeper '%s' did not confirm that it still has the data from an "
                              "earlier run; to verify it, run: safelight check ROLL")
@@ -238,7 +238,7 @@ static void explain_unverified_copy(const struct sl_verdict_facts *f,
             k->keeper.info->alias);
     else if (f->basis != SL_BASIS_WRITE_ONLY)
         /* A write-only machine asks no keeper, so it has nothing to report. */
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, code,
             SL_TAG(k->unreachable ? "keeper-unreachable" : "keeper-unverified",
                    .keeper = k->keeper.info->alias),
@@ -254,22 +254,22 @@ static void explain_missing_data(const struct sl_verdict_facts *f, const struct 
     const char *alias = k->keeper.info->alias;
 
     if (f->basis == SL_BASIS_OFFLOAD)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, code, SL_TAG("keeper-missing", .keeper = alias),
             _("keeper '%s' is missing part of this roll: it lost data, an earlier run left it out, "
               "both it and the spool were full, or data that waited in the spool is gone"),
             alias);
     else if (f->lost_packs > 0)
         /* Do not suggest `keeper fill`, which would fail for packs that cannot be rebuilt. */
-        sl_verdict_add_reason_or_remark(v, code, SL_TAG("keeper-missing", .keeper = alias),
-                                        _("keeper '%s' is missing part of this roll"), alias);
+        sl_verdict_add_message(v, code, SL_TAG("keeper-missing", .keeper = alias),
+                               _("keeper '%s' is missing part of this roll"), alias);
     else if (k->shards + k->entries > 0)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, code, SL_TAG("keeper-missing", .keeper = alias),
             _("keeper '%s' is missing %s; to refill it, run: safelight keeper fill %s"), alias,
             sl_amount_format_objects(k->shards, k->entries).text, sl_shell_quoted(alias).text);
     else
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, code, SL_TAG("keeper-missing", .keeper = alias),
             _("keeper '%s' was added later and has not been filled yet; run: safelight "
               "keeper fill %s"),
@@ -288,7 +288,7 @@ static void explain_copy_state(const struct sl_verdict_facts *f, const struct sl
     case SL_COPY_CACHED:
         /* Only a user who may read a container file can empty its cache, so the message suggests a
          * command for root. */
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, code,
             SL_TAG(k->from_earlier_run       ? "keeper-unverified"
                    : k->keeper.location->zfs ? "keeper-cached"
@@ -308,7 +308,7 @@ static void explain_copy_state(const struct sl_verdict_facts *f, const struct sl
             alias);
         break;
     case SL_COPY_ACCEPTED:
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, code, SL_TAG("keeper-unverified", .keeper = alias),
             _("keeper '%s' accepted the data, but this write-only machine cannot verify "
               "it: a member can verify it with `safelight check ROLL`"),
@@ -318,9 +318,9 @@ static void explain_copy_state(const struct sl_verdict_facts *f, const struct sl
     case SL_COPY_UNREACHABLE: explain_unverified_copy(f, k, code, v); break;
     case SL_COPY_MISSING: explain_missing_data(f, k, code, v); break;
     case SL_COPY_ALTERED:
-        sl_verdict_add_reason_or_remark(v, code, SL_TAG("keeper-damaged", .keeper = alias),
-                                        _("keeper '%s' holds altered data: %s"), alias,
-                                        sl_amount_format_objects(k->shards, k->entries).text);
+        sl_verdict_add_message(v, code, SL_TAG("keeper-damaged", .keeper = alias),
+                               _("keeper '%s' holds altered data: %s"), alias,
+                               sl_amount_format_objects(k->shards, k->entries).text);
         break;
     }
 }
@@ -328,7 +328,7 @@ static void explain_copy_state(const struct sl_verdict_facts *f, const struct sl
 static void explain_fuse_cache(const struct sl_verdict_facts *f, const struct sl_keeper_facts *k,
                                const char *code, struct sl_verdict *v)
 {
-    sl_verdict_add_reason_or_remark(
+    sl_verdict_add_message(
         v, code, SL_TAG("keeper-cached", .keeper = k->keeper.info->alias),
         f->basis == SL_BASIS_OFFLOAD && code != NULL
             ? _("keeper '%s' is on NTFS, or mounted through FUSE, so only unplugging can prove its "
@@ -345,7 +345,7 @@ static void explain_spooled_objects(const struct sl_verdict_facts *f,
 {
     bool suggest_repeat = code != NULL && f->basis == SL_BASIS_OFFLOAD;
 
-    sl_verdict_add_reason_or_remark(
+    sl_verdict_add_message(
         v, code, SL_TAG("keeper-spooled", .keeper = k->keeper.info->alias),
         N_("%" PRIu64 " object waits in the spool until its copy at keeper '%s' is "
            "verified; when the keeper works again,%s run: safelight send%s",
@@ -363,7 +363,7 @@ static void explain_keeper_problems(const struct sl_verdict_facts *f,
     const char *alias = k->keeper.info->alias;
 
     if (k->counterfeit) {
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, enough ? NULL : "counterfeit", SL_TAG("counterfeit", .keeper = alias),
             _("disk '%s' is counterfeit or broken: new data overwrites older data; keep earlier "
               "cards too; the administrator replaces the disk with: safelight keeper add "
@@ -372,7 +372,7 @@ static void explain_keeper_problems(const struct sl_verdict_facts *f,
         return;
     }
     if (k->left_out || k->card_relation == SL_DOMAIN_ON_CARD) {
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, NULL, SL_TAG(k->left_out ? "keeper-left-out" : "keeper-on-card", .keeper = alias),
             k->left_out ? _("keeper '%s' was left out, as you requested")
                         : _("keeper '%s' does not count: it is on the same disk as the "
@@ -385,7 +385,7 @@ static void explain_keeper_problems(const struct sl_verdict_facts *f,
     if (f->guided && (k->pull == SL_PULL_RETURNED || !sl_copy_is_lost(k->state)))
         sl_verdict_explain_unplug_state(f, k, enough, v);
     else if (f->cannot_bypass_cache && k->state == SL_COPY_CACHED)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, NULL, SL_TAG("keeper-cached", .keeper = alias),
             _("the copy at keeper '%s' was read back and matches, but Windows may have "
               "read it from its cache"),
@@ -395,7 +395,7 @@ static void explain_keeper_problems(const struct sl_verdict_facts *f,
     else if (k->spooled == 0 || k->state != SL_COPY_UNREACHABLE)
         explain_copy_state(f, k, blocking_reason_code(f, k, k->state, enough), v);
     if (k->reused_state != SL_COPY_VERIFIED)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, blocking_reason_code(f, k, k->reused_state, enough),
             SL_TAG("keeper-unverified", .keeper = alias),
             _("part of this card is stored in earlier rolls, and that part is not verified at "
@@ -432,7 +432,7 @@ bool sl_verdict_has_too_few_disks(const struct sl_verdict_facts *f)
 
 unsigned sl_verdict_count_disks_add_reasons(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
-    unsigned disks = count_disks_and_fill_verdict(f, v);
+    unsigned disks = judge_verified_disks(f, v);
     const bool copied = has_enough_cached_copies(f);
 
     if (sl_verdict_has_too_few_disks(f))

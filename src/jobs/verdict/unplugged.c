@@ -41,14 +41,14 @@ static void explain_failed_read_back(const struct sl_keeper_facts *k, bool enoug
     /* Lost or altered data always prevents "safe to format", because this machine can send it again
      * (SAFE-14). */
     if (sl_copy_is_lost(k->state))
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, k->state == SL_COPY_ALTERED ? "keeper-lies" : "keeper-lacks",
             SL_TAG("keeper-lost-data", .keeper = k->keeper.info->alias),
             _("the disk of keeper '%s' lost or altered data while it was unplugged: run "
               "the same offload again, and replace the disk if this happens twice"),
             k->keeper.info->alias);
     else if (k->state != SL_COPY_VERIFIED)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, enough ? NULL : "not-read-back",
             SL_TAG("keeper-not-read-back", .keeper = k->keeper.info->alias),
             _("keeper '%s' does not count: its disk was not read back to the end"),
@@ -66,24 +66,24 @@ void sl_verdict_explain_unplug_state(const struct sl_verdict_facts *f,
         return;
     switch (k->pull) {
     case SL_PULL_NONE:
-        sl_verdict_add_reason_or_remark(
-            v, enough ? NULL : "not-pulled", SL_TAG("keeper-not-pulled", .keeper = alias),
-            _("keeper '%s' does not count: its disk was not unplugged"), alias);
+        sl_verdict_add_message(v, enough ? NULL : "not-pulled",
+                               SL_TAG("keeper-not-pulled", .keeper = alias),
+                               _("keeper '%s' does not count: its disk was not unplugged"), alias);
         break;
     case SL_PULL_NOT_ASKED:
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, enough ? NULL : "waits", SL_TAG("keeper-not-written", .keeper = alias),
             _("keeper '%s' does not count: part of its copy could not be written in time"), alias);
         break;
     case SL_PULL_UNRESPONSIVE:
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, enough ? NULL : "unresponsive", SL_TAG("keeper-unresponsive", .keeper = alias),
             _("keeper '%s' does not count: it could not store a test file while another "
               "disk or the card was unplugged, so it is full, or on that same disk"),
             alias);
         break;
     case SL_PULL_GONE:
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, enough ? NULL : "not-back", SL_TAG("keeper-not-back", .keeper = alias),
             _("keeper '%s' does not count: its disk was not plugged in again"), alias);
         break;
@@ -100,14 +100,14 @@ void sl_verdict_add_reason_if_cached(const struct sl_verdict_facts *f, struct sl
     if (!f->cannot_bypass_cache || f->guided || f->basis > SL_BASIS_PAST_RESULTS)
         return;
     if (f->basis == SL_BASIS_OFFLOAD)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, "no-proof", SL_TAG("unplugging-needed"),
             _("on Windows, a copy is proved only after the card and the disks were "
               "unplugged: run the same offload again with --unplug, or on Linux"));
     else if (cached || !f->was_guided)
         /* The overview of all rolls reads no copy, so it does not get here for the roll of a guided
          * offload, and can repeat that offload's conditional verdict. */
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, "no-proof", SL_TAG("unplugging-needed"),
             _("on Windows, this command cannot prove that the copies are on the disks: "
               "offload the card with --unplug, or run 'safelight check' on Linux"));
@@ -149,7 +149,7 @@ struct sl_unplugged sl_verdict_add_unplug_condition(const struct sl_verdict_fact
         v->said_disks = ret.disks;
     if (v->said_disks == 0)
         v->said_disks = 1;
-    sl_verdict_add_reason_or_remark(
+    sl_verdict_add_message(
         v, NULL, SL_TAG("unplugging-claimed"),
         _("not checked: whether the card and the disks were really unplugged, and "
           "whether the whole card was offered as one drive; the person who offloaded it "

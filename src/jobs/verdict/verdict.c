@@ -190,8 +190,8 @@ void sl_verdict_reasons_from_flags(struct sl_verdict_facts *f, uint32_t flags)
 
 /* ---- Composing the messages ---- */
 
-void sl_verdict_add_reason_or_remark(struct sl_verdict *v, const char *code,
-                                     const struct sl_tag *tag, const char *fmt, ...)
+void sl_verdict_add_message(struct sl_verdict *v, const char *code, const struct sl_tag *tag,
+                            const char *fmt, ...)
 {
     const bool is_reason = code != NULL;
     unsigned *count = is_reason ? &v->reason_count : &v->remark_count;
@@ -227,14 +227,13 @@ static void add_reason_messages(const struct sl_verdict_facts *f, enum sl_verdic
 
     for (unsigned i = 0; i < f->message_count; i++)
         if (f->messages[i].reason == reason) {
-            sl_verdict_add_reason_or_remark(v, info.code,
-                                            SL_CAUSE(SL_MESSAGE_AS_ERROR(f->messages[i].text)),
-                                            "%s", f->messages[i].text);
+            sl_verdict_add_message(v, info.code, SL_CAUSE(SL_MESSAGE_AS_ERROR(f->messages[i].text)),
+                                   "%s", f->messages[i].text);
             has_message = true;
         }
     if (!has_message && info.code != NULL)
-        sl_verdict_add_reason_or_remark(v, info.code, SL_TAG(info.kind), "%s",
-                                        info.message != NULL ? info.message : info.code);
+        sl_verdict_add_message(v, info.code, SL_TAG(info.kind), "%s",
+                               info.message != NULL ? info.message : info.code);
 }
 
 /* The text never claims that remote keepers are safe from a raid. They may be in the same room, and
@@ -324,7 +323,7 @@ void sl_verdict_override_as_unsafe(struct sl_verdict *v, const char *code, const
     v->safe = v->kept = false;
     v->said_disks = 0;
     v->place[0] = '\0';
-    sl_verdict_add_reason_or_remark(v, code, SL_CAUSE(message), "%s", message->text);
+    sl_verdict_add_message(v, code, SL_CAUSE(message), "%s", message->text);
     (void)snprintf(v->margin, sizeof v->margin, "%s", summary);
     compose_verdict_sentence(v, false, false);
 }
@@ -336,19 +335,19 @@ sl_rc sl_verdict_fail(struct sl_err *err, sl_rc rc, const struct sl_verdict *v)
 
 /* ---- Deciding the verdict ---- */
 
-static void add_card_and_roll_reasons(const struct sl_verdict_facts *f, struct sl_verdict *v)
+static void add_footage_reasons(const struct sl_verdict_facts *f, struct sl_verdict *v)
 {
     for (unsigned reason = 0; reason < SL_UNSAFE_COUNT; reason++)
         if ((f->reasons >> reason & 1) != 0)
             add_reason_messages(f, reason, v);
     if (f->lost_packs > 0)
-        sl_verdict_add_reason_or_remark(v, "damaged", SL_TAG("cannot-rebuild"),
-                                        _("%s cannot be rebuilt from the reachable keepers"),
-                                        sl_amount_format_items(f->lost_packs, 0).text);
+        sl_verdict_add_message(v, "damaged", SL_TAG("cannot-rebuild"),
+                               _("%s cannot be rebuilt from the reachable keepers"),
+                               sl_amount_format_items(f->lost_packs, 0).text);
     if (f->lost_entries > 0)
-        sl_verdict_add_reason_or_remark(v, "damaged", SL_TAG("cannot-rebuild"),
-                                        _("%s cannot be read from any reachable keeper"),
-                                        sl_amount_format_items(0, f->lost_entries).text);
+        sl_verdict_add_message(v, "damaged", SL_TAG("cannot-rebuild"),
+                               _("%s cannot be read from any reachable keeper"),
+                               sl_amount_format_items(0, f->lost_entries).text);
 }
 
 /* A roll of proxy clips is never the whole card, so that reason alone does not prevent the verdict
@@ -369,18 +368,18 @@ struct sl_unplugged sl_verdict_decide(const struct sl_verdict_facts *f, struct s
     v->reason_count = v->more_reasons = v->remark_count = v->more_remarks = 0;
     v->need = f->need;
     v->left_out = f->basis == SL_BASIS_DRY_RUN;
-    add_card_and_roll_reasons(f, v);
+    add_footage_reasons(f, v);
     sl_verdict_add_reason_if_cached(f, v);
     add_reason_messages(f, SL_REMARK, v);
     const unsigned disks = sl_verdict_count_disks_add_reasons(f, v);
     const bool enough = disks > f->need;
     if (f->basis == SL_BASIS_WRITE_ONLY)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, "cannot-prove", SL_TAG("backup-unconfirmed"),
             _("to learn whether the card may be formatted, run the same offload again "
               "with the card, or ask a member to run: safelight check"));
     if (f->basis == SL_BASIS_PAST_RESULTS && v->reason_count > 0 && !f->cannot_bypass_cache)
-        sl_verdict_add_reason_or_remark(
+        sl_verdict_add_message(
             v, "repeated", SL_TAG("verified-earlier"),
             _("this result is based on earlier verification; to verify what the keepers "
               "hold now, run: safelight check"));
