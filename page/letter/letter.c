@@ -56,7 +56,7 @@ PAGE_CALL(page_read_letter)
 
 /* Reads and validates a field. It drops the spaces and invisible marks that keyboards and address
  * books put around a name or a phone number. */
-static enum sl_joint_fault read_and_validate_form_field(unsigned slot, struct sl_buf *ret)
+static enum sl_joint_fault parse_form_field(unsigned slot, struct sl_buf *ret)
 {
     SL_AUTO_CLEAR(buf) normalised = sl_buf_upto(FIELD_BYTES_MAX);
 
@@ -75,7 +75,7 @@ static enum sl_joint_fault read_and_validate_form_field(unsigned slot, struct sl
                               : sl_joint_validate_contact)(sl_buf_view(ret));
 }
 
-static bool read_form_field_or_report_error(unsigned slot, struct sl_buf *ret)
+static bool require_form_field(unsigned slot, struct sl_buf *ret)
 {
     static const char *const codes[][4] = {
         [SLOT_NAME] = { [SL_JOINT_EMPTY] = "no-name",
@@ -85,7 +85,7 @@ static bool read_form_field_or_report_error(unsigned slot, struct sl_buf *ret)
                            [SL_JOINT_TOO_LONG] = "long",
                            [SL_JOINT_BAD_CHARACTER] = "sign" },
     };
-    enum sl_joint_fault fault = read_and_validate_form_field(slot, ret);
+    enum sl_joint_fault fault = parse_form_field(slot, ret);
 
     if (fault == SL_JOINT_VALID)
         return true;
@@ -101,8 +101,7 @@ PAGE_CALL(page_encode_signer)
     SL_AUTO_CLEAR(buf) name = sl_buf_upto(FIELD_BYTES_MAX), contact = sl_buf_upto(FIELD_BYTES_MAX);
     uint8_t plaintext[SL_JOINT_PLAIN_BYTES];
 
-    if (!read_form_field_or_report_error(SLOT_NAME, &name) ||
-        !read_form_field_or_report_error(SLOT_CONTACT, &contact))
+    if (!require_form_field(SLOT_NAME, &name) || !require_form_field(SLOT_CONTACT, &contact))
         return;
     struct sl_joint_name signer = { .name = sl_buf_view(&name), .contact = sl_buf_view(&contact) };
     memcpy(signer.letter_hash, shown_letter.hash, sizeof signer.letter_hash);

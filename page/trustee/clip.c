@@ -60,8 +60,7 @@ PAGE_CALL(page_decrypt_clip_begin)
     clip.file_bytes = (uint64_t)trustee_parse_input_number(0);
     clip.has_output = false;
     clip.error_code = "not-clip";
-    (void)trustee_ok_or_report_error(sl_age_reader_new(&key_provider, &clip.reader, NULL),
-                                     "failed");
+    (void)trustee_require_ok(sl_age_reader_new(&key_provider, &clip.reader, NULL), "failed");
 }
 
 /* Invitations are encrypted to the same key as clips. A user who mistakes one for a clip must not
@@ -80,7 +79,7 @@ static void pass_plaintext_to_script(sl_rc rc, struct sl_view plaintext)
         if (has_safelight_magic(plaintext))
             return trustee_report_error("no-clip");
     }
-    if (trustee_ok_or_report_error(rc, clip.error_code))
+    if (trustee_require_ok(rc, clip.error_code))
         page_pass_bytes_to_script("plain", plaintext);
 }
 

@@ -57,7 +57,7 @@ static void report_proposed_admin(const struct sl_motion_text *motion)
 /* ---- parsing a motion ---- */
 
 /* Returns NULL if this trustee's quorum can vote on the motion, and otherwise an error code. */
-static const char *read_and_check_motion(struct sl_view input, struct sl_motion_text *motion)
+static const char *load_motion(struct sl_view input, struct sl_motion_text *motion)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX),
                        text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
@@ -88,8 +88,7 @@ PAGE_CALL(page_read_motion)
     const char *error_code = motion != NULL ? NULL : "memory";
 
     if (error_code == NULL)
-        error_code = page_get_input(0).len > 0 ? read_and_check_motion(page_get_input(0), motion)
-                                               : "nothing";
+        error_code = page_get_input(0).len > 0 ? load_motion(page_get_input(0), motion) : "nothing";
     if (error_code == NULL && motion->replaces_trustees &&
         report_proposed_trustees(motion, NULL) != SL_OK)
         error_code = "failed";

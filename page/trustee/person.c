@@ -30,7 +30,7 @@ void trustee_report_error(const char *code)
     page_pass_text_to_script("wrong", code);
 }
 
-bool trustee_ok_or_report_error(sl_rc rc, const char *code)
+bool trustee_require_ok(sl_rc rc, const char *code)
 {
     if (rc != SL_OK)
         trustee_report_error(rc == SL_E_SYSTEM ? "memory" : code);
@@ -58,11 +58,11 @@ void trustee_pass_key_file_to_script(void)
 {
     SL_AUTO_CLEAR(buf) key_file = sl_buf_upto(KEY_FILE_MAX);
 
-    if (trustee_ok_or_report_error(
+    if (trustee_require_ok(
             sl_buf_put(&key_file, sl_buf_view(&current_trustee.encrypted_identity), NULL),
             "failed") &&
-        trustee_ok_or_report_error(
-            sl_buf_put(&key_file, sl_buf_view(&current_trustee.invitation), NULL), "failed"))
+        trustee_require_ok(sl_buf_put(&key_file, sl_buf_view(&current_trustee.invitation), NULL),
+                           "failed"))
         page_pass_bytes_to_script("key", sl_buf_view(&key_file));
 }
 
@@ -110,7 +110,7 @@ static sl_rc report_contact_file(struct sl_err *err)
 /* Reports the contact file of the key that is open. */
 PAGE_CALL(page_make_contact)
 {
-    (void)trustee_ok_or_report_error(report_contact_file(NULL), "name");
+    (void)trustee_require_ok(report_contact_file(NULL), "name");
 }
 
 /* Generates the keys of a new person, whose name is in input slot 0, and reports the contact
@@ -123,7 +123,7 @@ PAGE_CALL(page_create_identity)
     if (name.len > SL_PERSON_NAME_MAX || memchr(name.at, '\0', name.len) != NULL)
         return trustee_report_error("name");
     memcpy(current_trustee.name, name.at, name.len);
-    if (trustee_ok_or_report_error(sl_age_identity_new(&current_trustee.identity, NULL), "failed"))
+    if (trustee_require_ok(sl_age_identity_new(&current_trustee.identity, NULL), "failed"))
         page_make_contact();
 }
 
@@ -161,9 +161,8 @@ PAGE_CALL(page_lock)
     if (page_get_input(0).len == 0 || page_get_input(0).len > SL_AGE_PASSPHRASE_MAX ||
         sl_passphrase_describe_weakness(page_get_input(0)) != NULL)
         return trustee_report_error("weak");
-    if (trustee_ok_or_report_error(sl_secret_copy(page_get_input(0), &passphrase, NULL),
-                                   "failed") &&
-        trustee_ok_or_report_error(encrypt_identity(passphrase, NULL), "failed"))
+    if (trustee_require_ok(sl_secret_copy(page_get_input(0), &passphrase, NULL), "failed") &&
+        trustee_require_ok(encrypt_identity(passphrase, NULL), "failed"))
         trustee_pass_key_file_to_script();
 }
 
@@ -205,14 +204,14 @@ static const char *decrypt_identity(struct sl_view encrypted)
 
 /* A key file holds up to two age files: first the identity, then the invitation that was accepted.
  * Returns NULL on success, and otherwise an error code. */
-static const char *load_identity_or_invitation(const struct sl_age_scan_file *file)
+static const char *load_key_file_part(const struct sl_age_scan_file *file)
 {
     const char *error_code = NULL;
 
     if (current_trustee.identity == NULL)
         return file->needs_passphrase ? decrypt_identity(file->bytes) : "not-key";
     if (current_trustee.vault == NULL)
-        error_code = trustee_decrypt_and_load_invitation(file->bytes, NULL);
+        error_code = trustee_load_invitation(file->bytes, NULL);
     return error_code == NULL || strcmp(error_code, "memory") == 0 ? error_code : "key-cut";
 }
 
@@ -229,7 +228,7 @@ PAGE_CALL(page_unlock)
         if (!file->armored)
             continue;
         rc = file->state == SL_AGE_SCAN_WHOLE ? SL_OK : SL_E_USAGE;
-        const char *error_code = rc == SL_OK ? load_identity_or_invitation(file) : NULL;
+        const char *error_code = rc == SL_OK ? load_key_file_part(file) : NULL;
         if (error_code != NULL)
             return trustee_report_error(error_code);
     }
@@ -255,8 +254,8 @@ PAGE_CALL(page_show_recovery_phrase)
     char text[SL_RECOVERY_PHRASE_LENGTH * 5 + 1];
     size_t used = 0;
 
-    if (!trustee_ok_or_report_error(
-            sl_age_identity_copy_secret(current_trustee.identity, &key, NULL), "failed"))
+    if (!trustee_require_ok(sl_age_identity_copy_secret(current_trustee.identity, &key, NULL),
+                            "failed"))
         return;
     sl_recovery_phrase_encode(sl_secret_expose(key).at, numbers);
     for (size_t i = 0; i < SL_RECOVERY_PHRASE_LENGTH; i++)
@@ -273,7 +272,7 @@ static bool parse_recovery_phrase(struct sl_view text, unsigned ret[SL_RECOVERY_
 {
     struct sl_phrase_sheet sheet = { 0 };
 
-    if (!trustee_ok_or_report_error(sl_phrase_sheet_add_text(&sheet, text, NULL), "few-numbers"))
+    if (!trustee_require_ok(sl_phrase_sheet_add_text(&sheet, text, NULL), "few-numbers"))
         return false;
     bool complete = sheet.count == SL_RECOVERY_PHRASE_LENGTH;
     if (complete) {
@@ -306,8 +305,8 @@ PAGE_CALL(page_recover)
     if (!is_valid)
         return trustee_report_error(
             order == SL_PHRASE_NO_ORDER ? "wrong-numbers" : sl_phrase_order_reason_code(order));
-    (void)trustee_ok_or_report_error(sl_age_identity_from_bytes((struct sl_view){ key, sizeof key },
-                                                                &current_trustee.identity, NULL),
-                                     "wrong-numbers");
+    (void)trustee_require_ok(sl_age_identity_from_bytes((struct sl_view){ key, sizeof key },
+                                                        &current_trustee.identity, NULL),
+                             "wrong-numbers");
     sl_wipe(key, sizeof key);
 }

@@ -77,7 +77,7 @@ static void classify_plain_text(void)
     SL_AUTO_CLEAR(buf) normalised = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     struct sl_text_class class;
 
-    if (!trustee_ok_or_report_error(trustee_read_normalised_input(&normalised), "unknown"))
+    if (!trustee_require_ok(trustee_read_normalised_input(&normalised), "unknown"))
         return;
     struct sl_view text = sl_buf_view(&normalised);
     if (text.len == 0 || memchr(text.at, '\0', text.len) != NULL ||
@@ -111,7 +111,7 @@ PAGE_CALL(page_classify_file)
     const bool is_armored = sl_armor_detect(file);
     if (sl_text_is_binary_age_file(file) || (is_armored && file.len > ARMORED_INVITATION_MAX))
         return report_kind("clip");
-    if (!trustee_ok_or_report_error(sl_age_scan_list(file, &scan, NULL), "unknown"))
+    if (!trustee_require_ok(sl_age_scan_list(file, &scan, NULL), "unknown"))
         return;
     const struct sl_age_scan_file *first = sl_age_scan_first_armored(&scan);
     const bool is_whole = first != NULL && first->state == SL_AGE_SCAN_WHOLE;

@@ -29,7 +29,7 @@ void trustee_clear_text(void)
 
 /* ---- reading the text to sign ---- */
 
-static sl_rc parse_and_report_release(struct sl_view text)
+static sl_rc report_release(struct sl_view text)
 {
     SL_AUTO_FREE(release) *release = NULL;
 
@@ -46,7 +46,7 @@ static sl_rc parse_and_report_release(struct sl_view text)
 static sl_rc report_text_kind(struct sl_view text, const struct sl_text_class *class)
 {
     if (class->kind == SL_KIND_RELEASE)
-        return parse_and_report_release(text);
+        return report_release(text);
     if (class->kind == SL_KIND_WITHDRAWAL) {
         page_pass_text_to_script("kind",
                                  class->withdrawal.is_objection ? "objection" : "withdrawal");
@@ -86,20 +86,20 @@ PAGE_CALL(page_read_text_request)
     signing.checked = false;
     if (page_get_input(0).len == 0)
         return trustee_report_error("nothing");
-    if (!trustee_ok_or_report_error(trustee_read_normalised_input(&signing.text), "not-text"))
+    if (!trustee_require_ok(trustee_read_normalised_input(&signing.text), "not-text"))
         return;
     struct sl_view text = sl_buf_view(&signing.text);
     sl_rc rc = sl_letter_classify_for_signing(text, class, NULL);
-    if (!trustee_ok_or_report_error(rc, choose_refusal_code(class->kind)))
+    if (!trustee_require_ok(rc, choose_refusal_code(class->kind)))
         return;
     if (class->kind == SL_KIND_SIGNERS)
         return trustee_report_error("is-voice");
     if (class->kind == SL_KIND_JOINT_LETTER &&
-        !trustee_ok_or_report_error(
+        !trustee_require_ok(
             sl_joint_check_letter_locker_key(current_trustee.vault, &class->promise, NULL),
             "other-key"))
         return;
-    if (!trustee_ok_or_report_error(report_text_kind(text, class), "not-text"))
+    if (!trustee_require_ok(report_text_kind(text, class), "not-text"))
         return;
     signing.checked = class->kind != SL_KIND_NAME_LIST;
     sl_signers_fingerprint(text, fingerprint);
@@ -136,7 +136,7 @@ PAGE_CALL(page_check_signers)
         return trustee_report_error("other-voice");
     if ((signing.signers.present >> signers_state.own_number & 1) == 0)
         return trustee_report_error("no-line");
-    if (trustee_ok_or_report_error(get_trustee_signing_key(&key), "wrong-line"))
+    if (trustee_require_ok(get_trustee_signing_key(&key), "wrong-line"))
         sl_secret_free(key.bytes);
 }
 
@@ -152,14 +152,14 @@ PAGE_CALL(page_list_letter)
 
     sl_buf_clear(&signing.letter);
     signing.letter = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
-    if (!trustee_ok_or_report_error(trustee_read_normalised_input(&signing.letter), "other-letter"))
+    if (!trustee_require_ok(trustee_read_normalised_input(&signing.letter), "other-letter"))
         return;
     struct sl_view letter = sl_buf_view(&signing.letter);
     sl_sha256_of(letter, hash);
     if (!sl_constant_time_equal(hash, list->letter_hash, sizeof hash) ||
         sl_classify_text(letter, &class, NULL) != SL_OK || class.kind != SL_KIND_JOINT_LETTER)
         return trustee_report_error("other-letter");
-    (void)trustee_ok_or_report_error(
+    (void)trustee_require_ok(
         sl_joint_check_list_keeps_promise(current_trustee.vault, list, &class.promise, NULL),
         "bad-list");
 }
@@ -198,7 +198,7 @@ PAGE_CALL(page_sign)
 
     if (!signing.checked)
         return trustee_report_error("not-text");
-    if (!trustee_ok_or_report_error(get_trustee_signing_key(&key), "wrong-line"))
+    if (!trustee_require_ok(get_trustee_signing_key(&key), "wrong-line"))
         return;
     sl_ssh_sign(&key, sl_buf_view(&signing.text), &signature);
     sl_secret_free(key.bytes);

@@ -29,7 +29,7 @@ struct decrypted_invitation {
     struct sl_setup_entry setup;
 };
 
-static const char *load_vault_and_share(const struct decrypted_invitation *invitation)
+static const char *load_trustee_state(const struct decrypted_invitation *invitation)
 {
     struct sl_vault *vault = current_trustee.vault;
 
@@ -46,8 +46,8 @@ static const char *load_vault_and_share(const struct decrypted_invitation *invit
     return rc == SL_OK ? NULL : rc == SL_E_SYSTEM ? "memory" : "bad-share";
 }
 
-static const char *decrypt_and_check_invitation(struct sl_view encrypted,
-                                                struct decrypted_invitation *invitation)
+static const char *decrypt_own_invitation(struct sl_view encrypted,
+                                          struct decrypted_invitation *invitation)
 {
     struct sl_age_identity *const identities[] = { current_trustee.identity };
     uint8_t own_public_key[SL_SIGN_PUBLIC_BYTES];
@@ -79,14 +79,14 @@ static const char *decrypt_and_check_invitation(struct sl_view encrypted,
     return invitation->fields.forwarded && !is_self_issued ? "bad-invitation" : NULL;
 }
 
-static const char *decrypt_and_store_invitation(struct sl_view encrypted,
-                                                struct decrypted_invitation *invitation,
-                                                char *verification_code)
+static const char *adopt_invitation(struct sl_view encrypted,
+                                    struct decrypted_invitation *invitation,
+                                    char *verification_code)
 {
-    const char *error_code = decrypt_and_check_invitation(encrypted, invitation);
+    const char *error_code = decrypt_own_invitation(encrypted, invitation);
 
     if (error_code == NULL)
-        error_code = load_vault_and_share(invitation);
+        error_code = load_trustee_state(invitation);
     if (error_code == NULL &&
         trustee_append_armored(encrypted, &current_trustee.invitation, NULL) != SL_OK)
         error_code = "memory";
@@ -96,7 +96,7 @@ static const char *decrypt_and_store_invitation(struct sl_view encrypted,
     return error_code;
 }
 
-const char *trustee_decrypt_and_load_invitation(struct sl_view encrypted, char *verification_code)
+const char *trustee_load_invitation(struct sl_view encrypted, char *verification_code)
 {
     /* The struct is too large for a page's stack. */
     struct decrypted_invitation *invitation = calloc(1, sizeof *invitation);
@@ -106,7 +106,7 @@ const char *trustee_decrypt_and_load_invitation(struct sl_view encrypted, char *
     sl_share_clear(&current_trustee.share);
     current_trustee.invitation.len = 0;
     if (invitation != NULL && sl_vault_new(&current_trustee.vault, NULL) == SL_OK)
-        error_code = decrypt_and_store_invitation(encrypted, invitation, verification_code);
+        error_code = adopt_invitation(encrypted, invitation, verification_code);
     if (invitation != NULL)
         sl_secret_free(invitation->plaintext);
     free(invitation);
@@ -125,12 +125,12 @@ PAGE_CALL(page_read_invitation)
 
     if (page_get_input(0).len == 0)
         return trustee_report_error("nothing");
-    if (!trustee_ok_or_report_error(sl_age_scan_list(page_get_input(0), &scan, NULL), "unknown"))
+    if (!trustee_require_ok(sl_age_scan_list(page_get_input(0), &scan, NULL), "unknown"))
         return;
     for (size_t i = 0; i < scan.count && error_code != NULL; i++)
         if (scan.files[i].armored)
             error_code = scan.files[i].state == SL_AGE_SCAN_WHOLE
-                             ? trustee_decrypt_and_load_invitation(scan.files[i].bytes, code)
+                             ? trustee_load_invitation(scan.files[i].bytes, code)
                              : "cut";
     if (error_code != NULL)
         return trustee_report_error(error_code);
@@ -146,9 +146,9 @@ PAGE_CALL(page_accept)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto((size_t)SL_ACK_TEXTS * SL_ARMOR_TEXT_MAX);
 
-    if (!trustee_ok_or_report_error(sl_invitation_write_ack_text(
-                                        current_trustee.vault, &current_trustee.share, &text, NULL),
-                                    "failed"))
+    if (!trustee_require_ok(sl_invitation_write_ack_text(current_trustee.vault,
+                                                         &current_trustee.share, &text, NULL),
+                            "failed"))
         return;
     page_pass_bytes_to_script("text", sl_buf_view(&text));
     trustee_pass_key_file_to_script();
@@ -210,7 +210,7 @@ static void report_unix_time(const char *name, int64_t seconds)
 
 /* Reports the statement's day and author, but only as far as the statement itself commits to them
  * (LTEXT-5). */
-static void report_statement_day_and_author(const struct sl_locker_text *locker_text)
+static void report_statement_origin(const struct sl_locker_text *locker_text)
 {
     char id[SL_HEX_LEN(SL_ID_BYTES) + 1] = "", code[SL_VERIFICATION_CODE_BYTES],
                                       numbers[SL_WORDS_TEXT];
@@ -237,7 +237,7 @@ static void report_requested_locker(void)
         return page_pass_text_to_script("locker",
                                         current_trustee.vault->lockers[pending.locker_index].alias);
     if (pending.text.is_statement)
-        return report_statement_day_and_author(&pending.text);
+        return report_statement_origin(&pending.text);
     page_pass_text_to_script("locker", pending.text.name);
     page_pass_text_to_script("later", "");
 }
@@ -265,7 +265,7 @@ PAGE_CALL(page_read_request)
                                              (size_t)trustee_parse_input_number(2), &bytes, NULL);
     if (rc == SL_E_MISSING || rc == SL_E_USAGE)
         return trustee_report_error("not-request");
-    if (!trustee_ok_or_report_error(rc, "cut"))
+    if (!trustee_require_ok(rc, "cut"))
         return;
     const char *error_code = validate_unlock_request(sl_buf_view(&bytes), page_get_input(0));
     if (error_code == NULL &&
@@ -311,7 +311,7 @@ PAGE_CALL(page_answer_request)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ARMOR_TEXT_MAX);
 
-    if (trustee_ok_or_report_error(write_encrypted_answer(page_get_input(0).len > 0, &text, NULL),
-                                   "bad-request"))
+    if (trustee_require_ok(write_encrypted_answer(page_get_input(0).len > 0, &text, NULL),
+                           "bad-request"))
         page_pass_bytes_to_script("text", sl_buf_view(&text));
 }

@@ -24,7 +24,7 @@ extern struct trustee current_trustee;
 void trustee_report_error(const char *code);
 /* Returns true if rc is SL_OK. Otherwise reports `code`, or a lack of memory if rc is
  * SL_E_SYSTEM. */
-bool trustee_ok_or_report_error(sl_rc rc, const char *code);
+bool trustee_require_ok(sl_rc rc, const char *code);
 
 /* Parses the decimal number in this input slot. */
 int64_t trustee_parse_input_number(unsigned slot);
@@ -45,7 +45,7 @@ void trustee_report_verification_code(const char *code);
 /* Decrypts and validates an invitation. If it is valid, stores it in current_trustee and returns
  * NULL. Otherwise returns the error code. `verification_code`, if not NULL, receives its
  * verification code. */
-const char *trustee_decrypt_and_load_invitation(struct sl_view encrypted, char *verification_code);
+const char *trustee_load_invitation(struct sl_view encrypted, char *verification_code);
 
 /* Discards the clip that is being decrypted, and its key. */
 void trustee_free_clip_reader(void);

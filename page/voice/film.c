@@ -29,7 +29,7 @@ static struct {
 
 /* ---- verifying the signatures of the film's file list, RELEASE.txt ---- */
 
-static sl_rc verify_and_load_release(struct sl_err *err)
+static sl_rc load_verified_release(struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_LETTER_FILE_MAX),
                        text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
@@ -67,7 +67,7 @@ PAGE_CALL(page_film_begin_check)
     memset(&film, 0, sizeof film);
     sl_rc rc = sl_sha256_new(&film.file_hasher, &err);
     if (rc == SL_OK)
-        rc = verify_and_load_release(&err);
+        rc = load_verified_release(&err);
     if (rc != SL_OK)
         return page_report_outcome(rc, err.text);
     for (size_t i = 0; film.release != NULL && i < film.release->file_count; i++)
@@ -212,7 +212,7 @@ static void count_withdrawal_signatures(void)
         film.signers.need, signer_mask, find_withdrawal_signers(SLOT_OBJECTION, &expected));
 }
 
-static void count_altered_and_missing_files(void)
+static void count_faulty_files(void)
 {
     struct sl_release_facts *facts = &film.facts;
 
@@ -265,7 +265,7 @@ PAGE_CALL(page_film_verdict)
     struct sl_release_facts *facts = &film.facts;
     char sentence[SL_RELEASE_VERDICT_SIZE];
 
-    count_altered_and_missing_files();
+    count_faulty_files();
     facts->first_altered = film.first_altered;
     facts->first_unlisted = film.first_unlisted;
     if (film.release != NULL)

@@ -200,7 +200,7 @@ async function listRolls(library: Library, kept: RollFiles, resumed?: string) {
     }
 }
 
-async function listLockersAndRolls(key: Key) {
+async function listFootage(key: Key) {
     for (;;) {
         moment();
         const list = await run("rolls", {}, key);
@@ -218,7 +218,7 @@ async function listLockersAndRolls(key: Key) {
  * @param resumed the path of a clip to play
  */
 export async function showFootage(key: Key, scope = "", resumed?: string) {
-    const list = await listLockersAndRolls(key), { entries = [] } = list;
+    const list = await listFootage(key), { entries = [] } = list;
     noteAbsentRolls(entries);
     const locked = entries.filter((one) => one.type === "locker" && !one.readable)
         .map((one) => pathOf(one, "path"));

@@ -72,20 +72,20 @@ export function startSave(save: Save) {
     return awaitStart(starting);
 }
 
-async function askDiskAndSave(request: SaveRequest, key: Key) {
+async function saveToChosenDisk(request: SaveRequest, key: Key) {
     const disk = await host.footage.destination(request, key);
     if (disk !== BACK)
         await startSave({ request, disk, key });
 }
 
 export function saveRoll(roll: Roll, key: Key) {
-    return askDiskAndSave({ job: "restore", fields: { what: roll.path, name: bytesOf(roll.name) },
+    return saveToChosenDisk({ job: "restore", fields: { what: roll.path, name: bytesOf(roll.name) },
         title: () => roll.name, bytes: roll.bytes }, key);
 }
 
 /** The clip goes where a save of its whole roll would put it. */
 export function saveClip(clip: Clip, key: Key) {
-    return askDiskAndSave({ job: "restore", title: () => clip.name, bytes: clip.bytes,
+    return saveToChosenDisk({ job: "restore", title: () => clip.name, bytes: clip.bytes,
         fields: { what: clip.path, name: clip.path.split("/")[1] },
         clip: clip.isSequence ? undefined : clip }, key);
 }
@@ -100,7 +100,7 @@ async function saveProxies(key: Key) {
             big(_("To save originals, click “Save the roll” beside a roll.")), back(done)]);
     if (!answer.bytes)
         return trouble(() => _("It was not saved"), answer);
-    return askDiskAndSave({ job: "restore-proxies", fields: {}, title: () => _("the proxy clips"),
+    return saveToChosenDisk({ job: "restore-proxies", fields: {}, title: () => _("the proxy clips"),
         bytes: answer.bytes }, key);
 }
 
@@ -132,7 +132,7 @@ async function saveCut(key: Key) {
         const fields = { upload: new Blob([bytes || ""]) };
         const answer: Restored = bytes ? await run("try-cut", fields, key) : { exit: 2 };
         if (answer.files)
-            return askDiskAndSave({ job: "restore-cut", fields, bytes: answer.bytes ?? 0,
+            return saveToChosenDisk({ job: "restore-cut", fields, bytes: answer.bytes ?? 0,
                 title: () => _("the originals of the cut") }, key);
         problem = answer;
     }

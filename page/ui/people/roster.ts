@@ -14,7 +14,7 @@ import { type Holder, type ListedKit, type ListedPerson } from "./answers";
 import { makeCrewKit } from "./kit";
 import { dayOf, failureBox } from "./parts";
 import { afterSeizure, oldKitNames } from "./seizure";
-import { confirmAndRevoke, grantLockers, lockersToGrant } from "./team_changes";
+import { askToRevoke, grantLockers, lockersToGrant } from "./team_changes";
 import { isAdministrator, type StartTask, type Team, type TeamTask } from "./team_state";
 
 export function initialOf(name: string, tone: Tone = "") {
@@ -79,7 +79,7 @@ async function manageHolder(one: ListedPerson | ListedKit, team: Team) {
         choice("taken", "alert", _("It was taken or lost, or I am not sure"),
             _("Revoke it, and protect future cards."), () => done(() => afterSeizure(key, one))),
         choice("unused", "x", _("It is safe, but no longer needed"), _("Only revoke it."),
-            () => done(() => confirmAndRevoke(one, key))), back(done)]);
+            () => done(() => askToRevoke(one, key))), back(done)]);
     return task !== BACK && task(team);
 }
 

@@ -26,7 +26,7 @@ import { takeOffice } from "./propose";
 import { readLockers } from "./request";
 import { distinctName, holderRole } from "./roster";
 import {
-    confirmAndRevoke, grantLockers, replaceAdministrator, replaceTrustee,
+    askToRevoke, grantLockers, replaceAdministrator, replaceTrustee,
 } from "./team_changes";
 import { loadTeam, mayTakeOffice } from "./team_state";
 
@@ -126,7 +126,7 @@ function stepList(answer: Seizure, { people, kits }: Holders, keepers: Keeper[],
         "revoke-kit": kits.filter((one) => remains(one) && oldKitNames(answer).includes(one.alias))
             .map((one) => button("revoke-" + one.key,
                 make("span", {}, _("Revoke"), ": ", named(one.alias)), () => done(async () =>
-                    Object.assign(one, { revoked: await confirmAndRevoke(one, key) })))),
+                    Object.assign(one, { revoked: await askToRevoke(one, key) })))),
     };
     return make("ol task-steps", {}, [...new Set(answer.steps.map((one) => one.step))].map((step) =>
         make("li", { "data-step": step }, big(seizureStepText(step)), actions(buttons[step]))));

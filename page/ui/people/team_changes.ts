@@ -29,7 +29,7 @@ import { isAdministrator, type Team } from "./team_state";
  * @param holder a member or a kit
  * @returns it was revoked
  */
-export async function confirmAndRevoke(holder: Holder, key: Key): Promise<boolean> {
+export async function askToRevoke(holder: Holder, key: Key): Promise<boolean> {
     const kit = holder.role === "kit";
     if (!await question<boolean>("confirm-revoke", (done) => [
         heading(say(_("Revoke the key of %s?"), holder.alias)),

@@ -100,7 +100,7 @@ export function tickedStored() {
         .map((box) => box.value);
 }
 
-function askKeyFolderAndName(film: { name: string, lockers: string[] }) {
+function askFilmDetails(film: { name: string, lockers: string[] }) {
     let chooser: View, problem: View | undefined;
     return question<KeyFolder | Back>("key-folder", (done) => {
         const choose = (disk?: Disk) => {
@@ -133,7 +133,7 @@ async function passphraseFor(folder: KeyFolder): Promise<string | Back> {
 export async function startChecklist(situation: Situation) {
     const film = { name: freeFilmName(), lockers: ["camera"] };
     for (;;) {
-        const folder = await askKeyFolderAndName(film);
+        const folder = await askFilmDetails(film);
         if (folder === BACK)
             return go(startNewFilm);
         const allowed = !folder.disk || await host.setup.allow([folder.disk]);
