@@ -160,8 +160,8 @@ static void last_yes__takes_its_first_letter_for_it(void)
 {
     struct sl_cli c = fresh("y\nn\n");
 
-    CHECK_EQ(sl_cli_require_y_or_yes(&c, "Found it", NULL), SL_OK);
-    CHECK_EQ(sl_cli_require_y_or_yes(&c, "Found it", NULL), SL_E_CANCELLED);
+    CHECK_EQ(sl_cli_require_short_yes(&c, "Found it", NULL), SL_OK);
+    CHECK_EQ(sl_cli_require_short_yes(&c, "Found it", NULL), SL_E_CANCELLED);
 }
 
 static ssize_t type_secretly(void *self, const char *prompt, void *to, size_t room)

@@ -17,7 +17,7 @@ static sl_rc find_invited_person(struct sl_checklist_cmd *cmd, struct sl_checkli
 {
     *ret = sl_checklist_find_person(cmd->list, cmd->job->subject);
     if (*ret == NULL || (*ret)->role == SL_CHECKLIST_KIT_USER)
-        return sl_checklist_fail_no_person_or_keeper(cmd->job->subject, err);
+        return sl_checklist_fail_no_row(cmd->job->subject, err);
     if ((*ret)->progress.invitation_code[0] != '\0')
         return SL_OK;
     return sl_fail_as(err, SL_E_REFUSED, SL_TAG("setup-not-ready", .code = "not-ready"),
@@ -73,7 +73,7 @@ sl_rc sl_checklist_confirm_code(struct sl_checklist_cmd *cmd, struct sl_err *err
     return SL_OK;
 }
 
-sl_rc sl_checklist_reject_key_and_halt_setup(struct sl_checklist_cmd *cmd, struct sl_err *err)
+sl_rc sl_checklist_mark_compromised(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     struct sl_checklist_person *person = NULL;
 
@@ -103,7 +103,7 @@ static void reset_keeper_for_restart(struct sl_checklist_keeper *k, struct sl_se
 
 /* Once kits were allowed, the old production may have footage. So its keys are kept, and the new
  * production gets another name. */
-static void keep_old_and_name_new_production(struct sl_checklist_cmd *cmd)
+static void retire_old_production(struct sl_checklist_cmd *cmd)
 {
     struct sl_checklist *list = cmd->list;
 
@@ -138,7 +138,7 @@ sl_rc sl_checklist_restart_with_new_production(struct sl_checklist_cmd *cmd, str
     sl_journal_free(SL_TAKE(cmd->journal));
     sl_production_clear(&cmd->prod);
     if (list->hold_lifted)
-        keep_old_and_name_new_production(cmd);
+        retire_old_production(cmd);
     list->discarding = !list->hold_lifted;
     list->created = list->hold_lifted = list->compromised = list->unreachable = false;
     list->answer_count = 0;

@@ -185,7 +185,7 @@ sl_rc sl_checklist_create_production(struct sl_checklist_cmd *cmd, struct sl_err
     cmd->list->creating = true;
     /* Saving puts the production on hold before it exists, so that nothing is encrypted to
      * unconfirmed trustees. */
-    SL_TRY(sl_checklist_save_set_hold_and_prune(cmd, err));
+    SL_TRY(sl_checklist_commit(cmd, err));
 
     struct init_args *args = calloc(1, sizeof *args);
     SL_TRY(sl_check_alloc(args, err));
@@ -196,7 +196,7 @@ sl_rc sl_checklist_create_production(struct sl_checklist_cmd *cmd, struct sl_err
     if (rc != SL_OK) {
         /* `init` may have created the production although it failed. */
         if (sl_checklist_open_production(cmd, NULL) == SL_OK)
-            (void)sl_checklist_save_set_hold_and_prune(cmd, NULL);
+            (void)sl_checklist_commit(cmd, NULL);
         return rc;
     }
     SL_TRY(sl_checklist_open_production(cmd, err));

@@ -31,7 +31,7 @@ typedef sl_rc sl_checklist_step(struct sl_checklist_cmd *cmd, struct sl_err *err
 sl_checklist_step sl_checklist_load;
 /* Stores the list, and then makes the production's hold (which blocks its use) and the home's other
  * files agree with it. */
-sl_checklist_step sl_checklist_save_set_hold_and_prune;
+sl_checklist_step sl_checklist_commit;
 sl_checklist_step sl_checklist_delete;
 struct sl_checklist_file_names {
     char contact[SL_ID_TEXT + 8];    /* exists only in memory */
@@ -44,14 +44,14 @@ struct sl_checklist_file_names sl_checklist_file_names_of(const struct sl_checkl
 /* ---- rows.c ---- */
 
 sl_checklist_step sl_checklist_new_with_defaults, sl_checklist_change_settings,
-    sl_checklist_add_person, sl_checklist_remove_person_or_keeper;
+    sl_checklist_add_person, sl_checklist_remove_row;
 /* Returns NULL if no person has that name. */
 struct sl_checklist_person *sl_checklist_find_person(struct sl_checklist *list, const char *name);
 /* Returns NULL if no keeper has that name. */
 struct sl_checklist_keeper *sl_checklist_find_keeper(struct sl_checklist *list, const char *name);
 struct sl_checklist_person *sl_checklist_find_key_owner(struct sl_checklist *list,
                                                         const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
-sl_rc sl_checklist_fail_no_person_or_keeper(const char *name, struct sl_err *err);
+sl_rc sl_checklist_fail_no_row(const char *name, struct sl_err *err);
 bool sl_checklist_names_alike(const char *a, const char *b);
 /* Writes "name-2", with the name shortened if necessary. */
 void sl_checklist_numbered_name(const char *name, unsigned number, char ret[SL_ALIAS_MAX + 1]);
@@ -63,11 +63,11 @@ sl_rc sl_checklist_check_not_created(const struct sl_checklist *list, struct sl_
 /* ---- keepers.c ---- */
 
 #define SL_CHECKLIST_SPEC_BYTES (SL_ALIAS_MAX + SL_KEEPER_URL_MAX + 2 * SL_KEEPER_LABELS_MAX + 8u)
-sl_checklist_step sl_checklist_add_or_update_keeper;
+sl_checklist_step sl_checklist_set_keeper;
 sl_rc sl_checklist_import_keeper_invitation(struct sl_checklist_cmd *cmd, struct sl_view invitation,
                                             struct sl_err *err);
 /* Fills in the report's raids, and the number of keepers needed to restore. */
-sl_checklist_step sl_checklist_assess_raids_and_need;
+sl_checklist_step sl_checklist_assess_raids;
 
 /* ---- create.c ---- */
 
@@ -85,13 +85,13 @@ sl_rc sl_checklist_encode_contact(const struct sl_checklist_person *person, stru
 sl_checklist_step sl_checklist_update_from_journal;
 /* Invites the editors whose contact files are here. Without trustees, grants them the lockers once
  * they are confirmed. */
-sl_checklist_step sl_checklist_invite_or_grant_editors;
+sl_checklist_step sl_checklist_admit_editors;
 sl_rc sl_checklist_revoke_editor(struct sl_checklist_cmd *cmd, struct sl_checklist_person *person,
                                  struct sl_err *err);
 
 /* ---- calls.c ---- */
 
-sl_checklist_step sl_checklist_confirm_code, sl_checklist_reject_key_and_halt_setup,
+sl_checklist_step sl_checklist_confirm_code, sl_checklist_mark_compromised,
     sl_checklist_restart_with_new_production;
 sl_rc sl_checklist_check_not_compromised(const struct sl_checklist *list, struct sl_err *err);
 
@@ -109,9 +109,8 @@ sl_rc sl_checklist_import_contact(struct sl_checklist_cmd *cmd, struct sl_view b
                                   bool is_only_contact_in_file, struct sl_err *err);
 sl_rc sl_checklist_import_request(struct sl_checklist_cmd *cmd, struct sl_view bytes,
                                   struct sl_err *err);
-sl_rc sl_checklist_import_acceptances_and_answers(struct sl_checklist_cmd *cmd,
-                                                  const struct sl_buf *texts, size_t count,
-                                                  struct sl_err *err);
+sl_rc sl_checklist_import_replies(struct sl_checklist_cmd *cmd, const struct sl_buf *texts,
+                                  size_t count, struct sl_err *err);
 /* A request has become ready for the trustees, so each of them is to be asked. */
 void sl_checklist_reset_trustee_answers(struct sl_checklist *list);
 
@@ -148,5 +147,5 @@ enum sl_outgoing_file sl_checklist_file_to_send(const struct sl_checklist_cmd *c
 
 /* ---- send.c, report.c ---- */
 
-sl_checklist_step sl_checklist_write_message_and_attachment, sl_checklist_mark_sent;
+sl_checklist_step sl_checklist_write_message, sl_checklist_mark_sent;
 sl_checklist_step sl_checklist_fill_report;

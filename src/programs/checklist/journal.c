@@ -122,9 +122,8 @@ static sl_rc invite_editor(struct sl_checklist_cmd *cmd, struct sl_checklist_per
 
 /* Grants only "camera" and "sound". Other lockers may hold interviews or testimony, so each needs a
  * decision of its own. */
-static sl_rc grant_camera_and_sound_lockers(struct sl_checklist_cmd *cmd,
-                                            struct sl_checklist_person *person, const char *contact,
-                                            struct sl_err *err)
+static sl_rc grant_default_lockers(struct sl_checklist_cmd *cmd, struct sl_checklist_person *person,
+                                   const char *contact, struct sl_err *err)
 {
     for (size_t i = 0; i < cmd->list->locker_count; i++) {
         const struct sl_grant job = { .at = cmd->at,
@@ -143,8 +142,8 @@ static sl_rc grant_camera_and_sound_lockers(struct sl_checklist_cmd *cmd,
     return SL_OK;
 }
 
-static sl_rc invite_or_grant_editor(struct sl_checklist_cmd *cmd,
-                                    struct sl_checklist_person *person, struct sl_err *err)
+static sl_rc admit_editor(struct sl_checklist_cmd *cmd, struct sl_checklist_person *person,
+                          struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_ARMOR_TEXT_MAX);
     const struct sl_checklist_file_names file = sl_checklist_file_names_of(cmd, person);
@@ -158,12 +157,12 @@ static sl_rc invite_or_grant_editor(struct sl_checklist_cmd *cmd,
                                             { 0 } };
     __attribute__((unused)) SL_AUTO_CLEAR(memory_files) registered =
         sl_memory_files_register(cmd->sl, files);
-    SL_TRY(person->progress.confirmed ? grant_camera_and_sound_lockers(cmd, person, contact, err)
+    SL_TRY(person->progress.confirmed ? grant_default_lockers(cmd, person, contact, err)
                                       : invite_editor(cmd, person, contact, err));
-    return sl_checklist_save_set_hold_and_prune(cmd, err);
+    return sl_checklist_commit(cmd, err);
 }
 
-sl_rc sl_checklist_invite_or_grant_editors(struct sl_checklist_cmd *cmd, struct sl_err *err)
+sl_rc sl_checklist_admit_editors(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     struct sl_checklist *list = cmd->list;
 
@@ -175,7 +174,7 @@ sl_rc sl_checklist_invite_or_grant_editors(struct sl_checklist_cmd *cmd, struct 
             (list->situation == SL_SITUATION_ALONE && progress->confirmed && !progress->equipped);
         if (person->role == SL_CHECKLIST_EDITOR && person->has_contact && !progress->revoked &&
             needs_action)
-            SL_TRY(invite_or_grant_editor(cmd, person, err));
+            SL_TRY(admit_editor(cmd, person, err));
     }
     return SL_OK;
 }

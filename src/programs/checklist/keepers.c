@@ -56,9 +56,8 @@ static sl_rc parse_keeper_address(const char *name, const char *address, const c
 
 /* Makes all of the checks of `init` that need no connection, because `init` may run only days
  * later. */
-static sl_rc set_address_and_credentials(struct sl_checklist_cmd *cmd,
-                                         struct sl_checklist_keeper *row, const char *address,
-                                         struct sl_err *err)
+static sl_rc configure_keeper(struct sl_checklist_cmd *cmd, struct sl_checklist_keeper *row,
+                              const char *address, struct sl_err *err)
 {
     SL_AUTO_FREE(vault) *v = NULL;
     const struct sl_keeper_kind *kind = NULL;
@@ -100,7 +99,7 @@ static sl_rc set_address_and_credentials(struct sl_checklist_cmd *cmd,
     return SL_OK;
 }
 
-sl_rc sl_checklist_add_or_update_keeper(struct sl_checklist_cmd *cmd, struct sl_err *err)
+sl_rc sl_checklist_set_keeper(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     const struct sl_checklist_job *job = cmd->job;
     const size_t len = strcspn(job->subject, "=");
@@ -113,7 +112,7 @@ sl_rc sl_checklist_add_or_update_keeper(struct sl_checklist_cmd *cmd, struct sl_
     SL_TRY(find_or_add_keeper(cmd->list, name, &row, err));
     SL_TRY(sl_checklist_parse_language(job->language, &row->language, err));
     if (job->subject[len] == '=')
-        return set_address_and_credentials(cmd, row, job->subject + len + 1, err);
+        return configure_keeper(cmd, row, job->subject + len + 1, err);
     if (job->access != NULL || (job->labels != NULL && row->info.url[0] != '\0'))
         return sl_fail(err, SL_E_USAGE, _("give the keeper with its address, as NAME=PLACE"));
     if (job->labels == NULL)
@@ -232,7 +231,7 @@ static unsigned default_keepers_needed(const struct sl_checklist_report *report,
     return need;
 }
 
-sl_rc sl_checklist_assess_raids_and_need(struct sl_checklist_cmd *cmd, struct sl_err *err)
+sl_rc sl_checklist_assess_raids(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     SL_AUTO_FREE(vault) *v = NULL;
     const struct sl_checklist *list = cmd->list;

@@ -174,7 +174,7 @@ sl_rc sl_checklist_fill_report(struct sl_checklist_cmd *cmd, struct sl_err *err)
          report->keeper_count++)
         describe_keeper(&list->keepers[report->keeper_count],
                         &report->keepers[report->keeper_count]);
-    SL_TRY(sl_checklist_assess_raids_and_need(cmd, err));
+    SL_TRY(sl_checklist_assess_raids(cmd, err));
     if (!list->created)
         list_missing_for_create(list, report);
     list_missing_for_kit(list, report);

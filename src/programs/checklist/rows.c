@@ -37,7 +37,7 @@ struct sl_checklist_person *sl_checklist_find_key_owner(struct sl_checklist *lis
     return NULL;
 }
 
-sl_rc sl_checklist_fail_no_person_or_keeper(const char *name, struct sl_err *err)
+sl_rc sl_checklist_fail_no_row(const char *name, struct sl_err *err)
 {
     return sl_fail_as(err, SL_E_MISSING, SL_CODE("no-such-row"),
                       _("the checklist has no row '%s' to which this applies\n"
@@ -228,14 +228,14 @@ sl_rc sl_checklist_add_person(struct sl_checklist_cmd *cmd, struct sl_err *err)
     return sl_checklist_parse_language(job->language, &person->language, err);
 }
 
-sl_rc sl_checklist_remove_person_or_keeper(struct sl_checklist_cmd *cmd, struct sl_err *err)
+sl_rc sl_checklist_remove_row(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     struct sl_checklist *list = cmd->list;
     struct sl_checklist_person *person = sl_checklist_find_person(list, cmd->job->subject);
     struct sl_checklist_keeper *k = sl_checklist_find_keeper(list, cmd->job->subject);
 
     if (person == NULL && k == NULL)
-        return sl_checklist_fail_no_person_or_keeper(cmd->job->subject, err);
+        return sl_checklist_fail_no_row(cmd->job->subject, err);
     if (person == NULL || person->role == SL_CHECKLIST_TRUSTEE)
         SL_TRY(sl_checklist_check_not_created(list, err));
     if (person == NULL) {

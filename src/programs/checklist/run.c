@@ -12,14 +12,14 @@
 static sl_checklist_step *const STEPS[SL_CHECKLIST_CLOSE + 1] = {
     [SL_CHECKLIST_SET] = sl_checklist_change_settings,
     [SL_CHECKLIST_PERSON] = sl_checklist_add_person,
-    [SL_CHECKLIST_KEEPER] = sl_checklist_add_or_update_keeper,
-    [SL_CHECKLIST_REMOVE] = sl_checklist_remove_person_or_keeper,
+    [SL_CHECKLIST_KEEPER] = sl_checklist_set_keeper,
+    [SL_CHECKLIST_REMOVE] = sl_checklist_remove_row,
     [SL_CHECKLIST_TAKE] = sl_checklist_import_file,
     [SL_CHECKLIST_CREATE] = sl_checklist_create_production,
-    [SL_CHECKLIST_MESSAGE] = sl_checklist_write_message_and_attachment,
+    [SL_CHECKLIST_MESSAGE] = sl_checklist_write_message,
     [SL_CHECKLIST_SENT] = sl_checklist_mark_sent,
     [SL_CHECKLIST_CONFIRM] = sl_checklist_confirm_code,
-    [SL_CHECKLIST_DIFFER] = sl_checklist_reject_key_and_halt_setup,
+    [SL_CHECKLIST_DIFFER] = sl_checklist_mark_compromised,
     [SL_CHECKLIST_RESTART] = sl_checklist_restart_with_new_production,
 };
 
@@ -80,18 +80,18 @@ static bool action_needs_journal(const struct sl_checklist_cmd *cmd)
 
 /* If an editor cannot be invited yet, only `setup create` fails. Other actions just warn, so that
  * the checklist stays usable. */
-static sl_rc admit_editors_or_warn(struct sl_checklist_cmd *cmd, struct sl_err *err)
+static sl_rc try_admit_editors(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     struct sl_err cause = { 0 };
 
     if (cmd->job->action == SL_CHECKLIST_CREATE)
-        return sl_checklist_invite_or_grant_editors(cmd, err);
-    if (action_needs_journal(cmd) && sl_checklist_invite_or_grant_editors(cmd, &cause) != SL_OK)
+        return sl_checklist_admit_editors(cmd, err);
+    if (action_needs_journal(cmd) && sl_checklist_admit_editors(cmd, &cause) != SL_OK)
         sl_warn(cmd->sl, SL_CAUSE(&cause), "%s", cause.text);
     return sl_check_cancelled(cmd->sl, err);
 }
 
-static sl_rc open_checklist_and_run_action(struct sl_checklist_cmd *cmd, struct sl_err *err)
+static sl_rc run_checklist(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     const enum sl_checklist_action action = cmd->job->action;
 
@@ -99,11 +99,11 @@ static sl_rc open_checklist_and_run_action(struct sl_checklist_cmd *cmd, struct 
     if (action_needs_journal(cmd))
         SL_TRY(sl_checklist_update_from_journal(cmd, err));
     /* Saving also finishes the work of an interrupted command. */
-    SL_TRY(sl_checklist_save_set_hold_and_prune(cmd, err));
+    SL_TRY(sl_checklist_commit(cmd, err));
     if (STEPS[action] != NULL)
         SL_TRY(STEPS[action](cmd, err));
-    SL_TRY(sl_checklist_save_set_hold_and_prune(cmd, err));
-    SL_TRY(admit_editors_or_warn(cmd, err));
+    SL_TRY(sl_checklist_commit(cmd, err));
+    SL_TRY(try_admit_editors(cmd, err));
     SL_TRY(sl_checklist_fill_report(cmd, err));
     return action == SL_CHECKLIST_CLOSE ? sl_checklist_delete(cmd, err) : SL_OK;
 }
@@ -122,7 +122,7 @@ sl_rc sl_checklist_run(struct sl *sl, const struct sl_checklist_job *job,
     SL_TRY(sl_check_alloc(cmd.report, err));
     /* Remember the passphrase, so that the commands that the steps run do not ask for it again. */
     sl_keep_passphrase(sl);
-    const sl_rc rc = open_checklist_and_run_action(&cmd, err);
+    const sl_rc rc = run_checklist(&cmd, err);
     sl_journal_free(cmd.journal);
     sl_production_clear(&cmd.prod);
     sl_checklist_free(cmd.list);

@@ -20,15 +20,14 @@ struct recipient {
     enum sl_outgoing_file outgoing;
 };
 
-static sl_rc find_recipient_and_file_to_send(struct sl_checklist_cmd *cmd, struct recipient *ret,
-                                             struct sl_err *err)
+static sl_rc plan_message(struct sl_checklist_cmd *cmd, struct recipient *ret, struct sl_err *err)
 {
     const char *name = cmd->job->subject;
 
     *ret = (struct recipient){ sl_checklist_find_person(cmd->list, name),
                                sl_checklist_find_keeper(cmd->list, name), SL_OUTGOING_NONE };
     if (ret->person == NULL && ret->keeper == NULL)
-        return sl_checklist_fail_no_person_or_keeper(name, err);
+        return sl_checklist_fail_no_row(name, err);
     SL_TRY(sl_checklist_check_not_compromised(cmd->list, err));
     if (ret->person != NULL)
         ret->outgoing = sl_checklist_file_to_send(cmd, ret->person);
@@ -120,11 +119,11 @@ static sl_rc write_file_to_send(struct sl_checklist_cmd *cmd, const struct recip
     return sl_file_write_new(cmd->sl, out, sl_buf_view(&file), err);
 }
 
-sl_rc sl_checklist_write_message_and_attachment(struct sl_checklist_cmd *cmd, struct sl_err *err)
+sl_rc sl_checklist_write_message(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     struct recipient to;
 
-    SL_TRY(find_recipient_and_file_to_send(cmd, &to, err));
+    SL_TRY(plan_message(cmd, &to, err));
     if (to.person != NULL)
         compose_person_message(cmd, to.person, to.outgoing);
     else
@@ -137,7 +136,7 @@ sl_rc sl_checklist_mark_sent(struct sl_checklist_cmd *cmd, struct sl_err *err)
     const struct sl_checklist_tally tally = sl_checklist_count_trustees(cmd->list);
     struct recipient to;
 
-    SL_TRY(find_recipient_and_file_to_send(cmd, &to, err));
+    SL_TRY(plan_message(cmd, &to, err));
     if (to.person == NULL) {
         to.keeper->asked = true;
         return SL_OK;

@@ -91,7 +91,7 @@ struct sl_checklist_file_names sl_checklist_file_names_of(const struct sl_checkl
 }
 
 /* A trustee's invitation holds a share, so it stays only until the trustee has it. */
-static bool is_checklist_or_open_invitation(const void *ctx, const char *name)
+static bool is_file_still_needed(const void *ctx, const char *name)
 {
     const struct sl_checklist_cmd *cmd = ctx;
 
@@ -116,7 +116,7 @@ static sl_rc delete_abandoned_production(struct sl_checklist_cmd *cmd, struct sl
     return write_checklist_if_changed(cmd, err);
 }
 
-sl_rc sl_checklist_save_set_hold_and_prune(struct sl_checklist_cmd *cmd, struct sl_err *err)
+sl_rc sl_checklist_commit(struct sl_checklist_cmd *cmd, struct sl_err *err)
 {
     struct sl_checklist *list = cmd->list;
 
@@ -131,7 +131,7 @@ sl_rc sl_checklist_save_set_hold_and_prune(struct sl_checklist_cmd *cmd, struct 
                                  : list->hold_lifted ? SL_SETUP_HOLD_NONE
                                                      : SL_SETUP_HOLD_UNCONFIRMED,
                                  err));
-    return sl_setup_files_prune(cmd->home, is_checklist_or_open_invitation, cmd, err);
+    return sl_setup_files_prune(cmd->home, is_file_still_needed, cmd, err);
 }
 
 static bool is_not_checklist_file(const void *, const char *name)

@@ -107,8 +107,7 @@ static void import_texts_of_kind(struct file_import *import, enum sl_armor_text_
 
     if (kind == SL_ARMOR_TEXT_ANSWER && count > 0)
         keep_first_error_warn_of_rest(
-            import, sl_checklist_import_acceptances_and_answers(import->cmd, texts, count, &cause),
-            &cause);
+            import, sl_checklist_import_replies(import->cmd, texts, count, &cause), &cause);
     for (size_t i = 0; i < count; i++) {
         if (kind == SL_ARMOR_TEXT_CONTACT)
             keep_first_error_warn_of_rest(import,
@@ -152,8 +151,7 @@ static sl_rc carry_reply_file_to_keepers(void *ctx, const struct sl_age_scan_fil
     return sl_checklist_update_from_journal(cmd, err);
 }
 
-static sl_rc import_all_texts_and_save_checklist(struct sl_checklist_cmd *cmd, struct sl_view file,
-                                                 struct sl_err *err)
+static sl_rc import_all_texts(struct sl_checklist_cmd *cmd, struct sl_view file, struct sl_err *err)
 {
     struct file_import import = { .cmd = cmd, .file = file };
     const struct sl_age_scanner replies = { carry_reply_file_to_keepers, cmd, .binary_only = true };
@@ -164,7 +162,7 @@ static sl_rc import_all_texts_and_save_checklist(struct sl_checklist_cmd *cmd, s
     import_texts_of_kind(&import, SL_ARMOR_TEXT_ANSWER);
     keep_first_error_warn_of_rest(&import, import_keeper_invitation(&import, &cause), &cause);
     keep_first_error_warn_of_rest(&import, sl_age_scan_each(replies, file, &cause), &cause);
-    SL_TRY(sl_checklist_save_set_hold_and_prune(cmd, err));
+    SL_TRY(sl_checklist_commit(cmd, err));
     if (import.first_error.rc != SL_OK)
         return sl_fail_from(err, import.first_error.rc, &import.first_error);
     return SL_OK;
@@ -180,7 +178,7 @@ sl_rc sl_checklist_import_file(struct sl_checklist_cmd *cmd, struct sl_err *err)
         rc = sl_set_error_kind(err, SL_E_USAGE, "unknown-file");
     SL_TRY(rc);
     if (file.bytes.len > 0)
-        rc = import_all_texts_and_save_checklist(cmd, file.bytes, err);
+        rc = import_all_texts(cmd, file.bytes, err);
     if (rc == SL_OK ? cmd->report->imported_count == 0
                     : err != NULL && strcmp(err->kind, "damaged") == 0)
         SL_TRY(sl_incoming_refuse_container(sl_printable(cmd->job->subject).text, file.bytes, err));

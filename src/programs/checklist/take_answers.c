@@ -143,8 +143,7 @@ static sl_rc store_trustee_answer(struct sl_checklist_cmd *cmd, struct sl_view t
     if (from == NULL)
         from = sl_checklist_find_person(list, cmd->job->owner);
     if (from == NULL || from->role != SL_CHECKLIST_TRUSTEE)
-        return sl_checklist_fail_no_person_or_keeper(from != NULL ? from->name : cmd->job->owner,
-                                                     err);
+        return sl_checklist_fail_no_row(from != NULL ? from->name : cmd->job->owner, err);
     if (list->answer_count == SL_CHECKLIST_ANSWERS_MAX)
         return sl_fail_as(err, SL_E_REFUSED, SL_TAG("limit-reached", .code = "too-many"),
                           _("a checklist holds at most %u answers: send this one to the editor "
@@ -157,9 +156,8 @@ static sl_rc store_trustee_answer(struct sl_checklist_cmd *cmd, struct sl_view t
     return SL_OK;
 }
 
-sl_rc sl_checklist_import_acceptances_and_answers(struct sl_checklist_cmd *cmd,
-                                                  const struct sl_buf *texts, size_t count,
-                                                  struct sl_err *err)
+sl_rc sl_checklist_import_replies(struct sl_checklist_cmd *cmd, const struct sl_buf *texts,
+                                  size_t count, struct sl_err *err)
 {
     __attribute__((cleanup(acceptance_files_clear))) struct acceptance_files acks = { 0 };
     struct sl_checklist_person *from = NULL;

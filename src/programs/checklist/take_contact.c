@@ -57,8 +57,8 @@ static sl_rc check_contact_key_allowed(const struct sl_checklist_cmd *cmd,
                         "  ask for a contact file with a new key, by another route"));
 }
 
-static sl_rc revoke_old_key_or_restart_setup(struct sl_checklist_cmd *cmd,
-                                             struct sl_checklist_person *person, struct sl_err *err)
+static sl_rc retire_old_key(struct sl_checklist_cmd *cmd, struct sl_checklist_person *person,
+                            struct sl_err *err)
 {
     const bool restarts = cmd->list->created && person->role == SL_CHECKLIST_TRUSTEE;
 
@@ -114,12 +114,12 @@ sl_rc sl_checklist_import_contact(struct sl_checklist_cmd *cmd, struct sl_view b
     person = owner != NULL ? sl_checklist_find_person(cmd->list, owner)
                            : find_person_by_similar_name(cmd->list, contact.name);
     if (owner != NULL && (person == NULL || person->role == SL_CHECKLIST_KIT_USER))
-        return sl_checklist_fail_no_person_or_keeper(owner, err);
+        return sl_checklist_fail_no_row(owner, err);
     /* If a mail has several new contact files, --for applies only to the first. */
     if (person == NULL || was_just_imported(cmd->report, person->name))
         return sl_checklist_fail_unknown_sender(cmd, "contact", err);
     if (person->has_contact)
-        SL_TRY(revoke_old_key_or_restart_setup(cmd, person, err));
+        SL_TRY(retire_old_key(cmd, person, err));
     person->contact = contact;
     person->has_contact = person->asked = true;
     person->progress = (struct sl_checklist_progress){ 0 };

@@ -102,7 +102,7 @@ static struct sl_json_writer *begin_preview_json(struct preview *preview, const 
 }
 
 /* Closes the JSON object, and returns SL_E_CANCELLED so that no answer is sent. */
-static sl_rc end_preview_and_cancel(struct sl_json_writer *writer, struct sl_err *err)
+static sl_rc end_preview(struct sl_json_writer *writer, struct sl_err *err)
 {
     sl_json_end(writer);
     return sl_fail(err, SL_E_CANCELLED, "%s", _("no answer was given"));
@@ -118,7 +118,7 @@ static sl_rc preview_unlock_request(void *ctx, const struct sl_request_line *req
     sl_cli_describe_unlock_request(request, subject, &text);
     sl_cli_print(&preview->c->out, "%s", text.text);
     sl_cli_unlock_request_json(writer, request, subject);
-    return end_preview_and_cancel(writer, err);
+    return end_preview(writer, err);
 }
 
 static sl_rc preview_text_to_sign(void *ctx, const struct sl_text_line *request, struct sl_err *err)
@@ -130,7 +130,7 @@ static sl_rc preview_text_to_sign(void *ctx, const struct sl_text_line *request,
     struct sl_json_writer *writer = begin_preview_json(preview, "would_sign");
     sl_cli_print(&preview->c->out, "%s", (const char *)text.at);
     sl_cli_text_to_sign_json(writer, request);
-    return end_preview_and_cancel(writer, err);
+    return end_preview(writer, err);
 }
 
 static sl_rc preview_motion(void *ctx, const struct sl_order_shown *motion, struct sl_err *err)
@@ -140,7 +140,7 @@ static sl_rc preview_motion(void *ctx, const struct sl_order_shown *motion, stru
 
     sl_cli_print_motion(motion, &preview->c->out, false);
     sl_cli_motion_json(writer, motion);
-    return end_preview_and_cancel(writer, err);
+    return end_preview(writer, err);
 }
 
 static sl_rc dry_run_approval(struct sl_cli *c, struct sl_answer_job job, struct sl_err *err)
@@ -230,7 +230,7 @@ static void report_unlock_answer(struct sl_cli *c, const char *command,
     sl_cli_unlock_request_json(writer, &result->line, &result->subject);
 }
 
-sl_rc sl_cli_run_approve_or_refuse(struct sl_cli *c, bool approve, struct sl_err *err)
+sl_rc sl_cli_run_answer_command(struct sl_cli *c, bool approve, struct sl_err *err)
 {
     struct answer_args args = { .command = approve ? "approve" : "refuse",
                                 .skip_confirmation = !approve };

@@ -99,11 +99,10 @@ const char *sl_cli_only_key_json_value(enum sl_only_key key); /* the value for J
 /* Returns the number of keepers that are not marked as permanently lost. */
 unsigned sl_cli_count_keepers_not_lost(const struct sl_status *status);
 /* Reports what each raid would leave, what is left now, and what to do next. */
-void sl_cli_print_raid_risks_and_next_steps(struct sl_cli *c, const struct sl_status *status,
-                                            const struct sl_status_rolls *rolls);
-void sl_cli_raid_risks_and_next_steps_json(const struct sl_cli *c, struct sl_json_writer *writer,
-                                           const struct sl_status *status,
-                                           const struct sl_status_rolls *rolls);
+void sl_cli_print_raid_outlook(struct sl_cli *c, const struct sl_status *status,
+                               const struct sl_status_rolls *rolls);
+void sl_cli_raid_outlook_json(const struct sl_cli *c, struct sl_json_writer *writer,
+                              const struct sl_status *status, const struct sl_status_rolls *rolls);
 
 /* Writes the kits that are older than a replaced locker as the JSON array "old_kits". */
 struct sl_old_key_use;
@@ -126,12 +125,12 @@ sl_rc sl_cli_require_full_yes_if_terminal(struct sl_cli *c, const char *question
                                           const char *cancel_message, struct sl_err *err);
 
 /* Implements both `trustee` and `person`. */
-sl_rc sl_cli_run_person_or_trustee(struct sl_cli *c, bool trustee, struct sl_err *err);
+sl_rc sl_cli_run_person_command(struct sl_cli *c, bool trustee, struct sl_err *err);
 /* Implements both `person list` and `kit list`. Adds an array to the open JSON object. */
-sl_rc sl_cli_list_members_or_kits(struct sl_cli *c, struct sl_json_writer *writer, bool kits,
-                                  struct sl_err *err);
+sl_rc sl_cli_list_key_holders(struct sl_cli *c, struct sl_json_writer *writer, bool kits,
+                              struct sl_err *err);
 /* Implements both `approve` and `refuse`. */
-sl_rc sl_cli_run_approve_or_refuse(struct sl_cli *c, bool approve, struct sl_err *err);
+sl_rc sl_cli_run_answer_command(struct sl_cli *c, bool approve, struct sl_err *err);
 
 /* One invitation, as `init` and `invite` print it. The advice to compare verification codes follows
  * once, after all invitations. */
@@ -158,8 +157,8 @@ void sl_cli_invitation_json(struct sl_json_writer *writer,
 void sl_cli_print_quorum(struct sl_cli_out *o, unsigned quorum, unsigned trustees);
 
 /* Prints the verdict of sl_check_rolls() on each roll, for `check` and for `status ROLL`. */
-sl_rc sl_cli_check_rolls_and_show_verdicts(struct sl_cli *c, struct sl_check *job,
-                                           const char *command, struct sl_err *err);
+sl_rc sl_cli_show_roll_verdicts(struct sl_cli *c, struct sl_check *job, const char *command,
+                                struct sl_err *err);
 
 /* Describes a request: as text with all untrusted content escaped, or as fields of an open JSON
  * object. */

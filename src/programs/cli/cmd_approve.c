@@ -50,5 +50,5 @@ const char *sl_cmd_approve_help(void)
 
 sl_rc sl_cmd_approve(struct sl_cli *c, struct sl_err *err)
 {
-    return sl_cli_run_approve_or_refuse(c, true, err);
+    return sl_cli_run_answer_command(c, true, err);
 }

@@ -53,7 +53,7 @@ static const char *keeper_state_text(const struct sl_checked *r, const struct sl
 
 /* Prints which offload made this roll, because the camera may have recorded more on the card since
  * then. A write-only machine does not know the date of the offload. */
-static void print_roll_author_and_date(struct sl_cli_out *o, const struct sl_checked *r)
+static void print_roll_origin(struct sl_cli_out *o, const struct sl_checked *r)
 {
     if (r->verdict.number[0] != '\0')
         sl_cli_print_wrapped(o, _("  roll number %s, offloaded by %s\n"), r->verdict.number,
@@ -84,7 +84,7 @@ static void print_checked_roll(struct sl_cli_out *o, const struct sl_checked *r,
                                const char *heading)
 {
     sl_cli_print(o, "%s\n", heading);
-    print_roll_author_and_date(o, r);
+    print_roll_origin(o, r);
     for (unsigned i = 0; i < r->keeper_count; i++)
         if ((r->other_sets >> i & 1) == 0)
             sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(r->keepers[i].alias).text,
@@ -256,8 +256,8 @@ static bool is_error_unrelated_to_roll(sl_rc rc, const struct sl_err *err)
            (rc == SL_E_MISSING && strcmp(err->kind, "no-roll") != 0);
 }
 
-sl_rc sl_cli_check_rolls_and_show_verdicts(struct sl_cli *c, struct sl_check *job,
-                                           const char *command, struct sl_err *err)
+sl_rc sl_cli_show_roll_verdicts(struct sl_cli *c, struct sl_check *job, const char *command,
+                                struct sl_err *err)
 {
     struct check_output output = { .out = &c->out,
                                    .writer = sl_cli_json_begin(&c->out, command),
@@ -295,5 +295,5 @@ sl_rc sl_cmd_check(struct sl_cli *c, struct sl_err *err)
     sl_cli_set_verdict_line(&c->out, &(struct sl_verdict_line){ 0 });
     SL_TRY(sl_cli_parse_options(c, NULL, err));
     SL_TRY(sl_cli_get_args(c, 0, 1, "[ROLL]", &job.roll, err));
-    return sl_cli_check_rolls_and_show_verdicts(c, &job, "check", err);
+    return sl_cli_show_roll_verdicts(c, &job, "check", err);
 }

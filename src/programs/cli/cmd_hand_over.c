@@ -42,7 +42,7 @@ const char *sl_cmd_hand_over_help(void)
 
 /* Returns the names of the --used-in files, separated by commas. Without such files, it returns the
  * WHAT arguments. */
-static struct sl_cli_safe_text join_cut_or_selection_names(const struct sl_hand_over *job)
+static struct sl_cli_safe_text format_selection_names(const struct sl_hand_over *job)
 {
     const char *const *names = job->used_in_count > 0 ? job->used_in : job->words;
     const size_t count = job->used_in_count > 0 ? job->used_in_count : job->word_count;
@@ -56,8 +56,7 @@ static struct sl_cli_safe_text join_cut_or_selection_names(const struct sl_hand_
 static void print_hand_over_result(struct sl_cli *c, const struct sl_hand_over *job,
                                    const struct sl_handed_over *result)
 {
-    struct sl_cli_safe_text selection = join_cut_or_selection_names(job),
-                            out = sl_cli_escape(job->out);
+    struct sl_cli_safe_text selection = format_selection_names(job), out = sl_cli_escape(job->out);
 
     if (result->tars > 0)
         sl_cli_print(&c->out,

@@ -18,7 +18,7 @@ const char *sl_cmd_identify_help(void)
              "genuine. A FILE of - is standard input.\n");
 }
 
-static void show_identified_kind_and_name(void *ctx, const char *kind, const char *name)
+static void show_identification(void *ctx, const char *kind, const char *name)
 {
     struct sl_cli_out *out = ctx;
     struct sl_json_writer *writer = sl_cli_json_begin(out, "identify");
@@ -38,7 +38,7 @@ sl_rc sl_cmd_identify(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_get_args(c, 1, 1, "FILE", &path, err));
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "identify");
     sl_json_begin_array(writer, "found");
-    const sl_rc rc = sl_identify_file(c->sl, path, show_identified_kind_and_name, &c->out, err);
+    const sl_rc rc = sl_identify_file(c->sl, path, show_identification, &c->out, err);
     sl_json_end(writer);
     return rc;
 }

@@ -217,7 +217,7 @@ static sl_rc run_interactive_init(struct sl_cli *c, const struct sl_init *given,
     if (!given->dry_run)
         SL_TRY(sl_cli_init_offer_resume(c, &plan, &resume, err));
     if (resume)
-        return sl_cli_init_back_up_home_and_make_kit(c, &plan, err);
+        return sl_cli_init_distribute_keys(c, &plan, err);
     SL_TRY(sl_cli_init_ask_plan(c, &plan, err));
     if (plan.home[0] != '\0')
         plan.job.at.home = plan.home;
@@ -229,9 +229,8 @@ static sl_rc run_interactive_init(struct sl_cli *c, const struct sl_init *given,
         SL_TRY(sl_cli_recovery_store_record_if_wanted(c, store_recovery, true,
                                                       sl_cli_json_begin(&c->out, "init"), err));
     }
-    return plan.home[0] != '\0' && !given->dry_run
-               ? sl_cli_init_back_up_home_and_make_kit(c, &plan, err)
-               : SL_OK;
+    return plan.home[0] != '\0' && !given->dry_run ? sl_cli_init_distribute_keys(c, &plan, err)
+                                                   : SL_OK;
 }
 
 static bool has_no_setup_options(const struct sl_init *job)

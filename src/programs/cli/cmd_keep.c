@@ -113,8 +113,7 @@ static void print_raw_bytes(void *ctx, const void *bytes, size_t count)
 
 /* Only the line of credentials goes to standard output, so that the user can redirect it into a
  * file. */
-static sl_rc create_and_print_credentials(struct sl_cli *c, const struct keep_args *args,
-                                          struct sl_err *err)
+static sl_rc run_invite(struct sl_cli *c, const struct keep_args *args, struct sl_err *err)
 {
     struct sl_keep_invite job = { args->root, args->address, args->name, args->quota };
     SL_AUTO_CLEAR(keep_invited) invitation = { 0 };
@@ -135,8 +134,8 @@ static sl_rc create_and_print_credentials(struct sl_cli *c, const struct keep_ar
     return SL_OK;
 }
 
-static sl_rc renew_and_print_credentials(struct sl_cli *c, const struct keep_args *args,
-                                         const char *name, struct sl_err *err)
+static sl_rc run_renew(struct sl_cli *c, const struct keep_args *args, const char *name,
+                       struct sl_err *err)
 {
     SL_AUTO_CLEAR(keep_invited) invitation = { 0 };
 
@@ -234,11 +233,11 @@ sl_rc sl_cmd_keep(struct sl_cli *c, struct sl_err *err)
     unsigned operand_count = subcommand == SUB_REVOKE || subcommand == SUB_RENEW ? 1 : 0;
     SL_TRY(sl_cli_get_args(c, operand_count, operand_count, "NAME", &name, err));
     switch (subcommand) {
-    case SUB_INVITE: return create_and_print_credentials(c, &args, err);
+    case SUB_INVITE: return run_invite(c, &args, err);
     case SUB_LIST: return list_hosted_productions(c, &args, err);
     case SUB_PAGE: return print_status_page_address(c, &args, err);
     case SUB_REVOKE: return revoke_hosted_production(c, &args, name, err);
-    case SUB_RENEW: return renew_and_print_credentials(c, &args, name, err);
+    case SUB_RENEW: return run_renew(c, &args, name, err);
     default: return run_keeper_server(c, &args, err);
     }
 }

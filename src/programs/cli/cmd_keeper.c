@@ -318,8 +318,8 @@ static sl_rc confirm_fill_without_room(void *ctx, struct sl_err *err)
 
     if (!sl_cli_can_ask(&c->out)) /* A script that adds a copy must keep working. */
         return SL_OK;
-    return sl_cli_require_y_or_yes(c, _("type yes to fill this disk with the earlier rolls anyway"),
-                                   err);
+    return sl_cli_require_short_yes(
+        c, _("type yes to fill this disk with the earlier rolls anyway"), err);
 }
 
 static sl_rc add_or_fill_keeper(struct sl_cli *c, const struct keeper_args *args,

@@ -132,8 +132,7 @@ static void print_trust_decision(struct sl_cli_out *o, enum sl_decision decision
             _("  nothing was deleted; to accept an item after all: safelight kit believe ID\n"));
 }
 
-static sl_rc accept_or_reject_untrusted_entries(struct sl_cli *c, const struct kit_args *args,
-                                                struct sl_err *err)
+static sl_rc run_trust_decision(struct sl_cli *c, const struct kit_args *args, struct sl_err *err)
 {
     static const char *const DECISION_NAMES[] = { "", "accept", "reject", "reject-all",
                                                   "reject-unknown" };
@@ -168,7 +167,7 @@ static sl_rc list_kits(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_json_writer *writer = sl_cli_json_begin_subcommand(&c->out, "kit", "list");
 
-    return sl_cli_list_members_or_kits(c, writer, true, err);
+    return sl_cli_list_key_holders(c, writer, true, err);
 }
 
 static sl_rc parse_kit_options(struct sl_cli *c, struct kit_args *args, struct sl_err *err)
@@ -230,7 +229,7 @@ sl_rc sl_cmd_kit(struct sl_cli *c, struct sl_err *err)
     if (args.again)
         return sl_fail(err, SL_E_USAGE, _("--again can only be used with: kit revoke NAME"));
     if (is_trust_decision)
-        return accept_or_reject_untrusted_entries(c, &args, err);
+        return run_trust_decision(c, &args, err);
     if (strcmp(first, "list") == 0 && job->locker_count == 1 && job->out == NULL)
         return list_kits(c, err);
     if (job->out == NULL)

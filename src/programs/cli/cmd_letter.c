@@ -154,5 +154,5 @@ sl_rc sl_cmd_letter(struct sl_cli *c, struct sl_err *err)
                                            rules[i].option, SUBCOMMANDS[subcommand], err));
     names_job->out = make_job.out;
     return subcommand == SUB_MAKE ? create_joint_letter(c, &make_job, err)
-                                  : sl_cli_letter_count_or_review_names(c, &names, err);
+                                  : sl_cli_letter_names(c, &names, err);
 }

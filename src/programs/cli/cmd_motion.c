@@ -241,8 +241,7 @@ static sl_rc list_motions(struct sl_cli *c, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc show_and_export_motion(struct sl_cli *c, const char *id, const char *out,
-                                    struct sl_err *err)
+static sl_rc export_motion(struct sl_cli *c, const char *id, const char *out, struct sl_err *err)
 {
     struct sl_order_shown motion = { 0 };
 
@@ -429,7 +428,7 @@ sl_rc sl_cmd_motion(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_check_option_allowed(out != NULL, strcmp(operands[0], "show") == 0, "--out",
                                        operands[0], err));
     if (strcmp(operands[0], "show") == 0 && count == 2 && undo_count == UINT_MAX && !dry_run)
-        return show_and_export_motion(c, operands[1], out, err);
+        return export_motion(c, operands[1], out, err);
     if (strcmp(operands[0], "settle") == 0 && count == 1)
         return revoke_previous_admin(c, undo_count, dry_run, err);
     if (strcmp(operands[0], "maker") == 0 && count == 2 && undo_count == UINT_MAX)

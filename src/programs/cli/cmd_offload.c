@@ -226,9 +226,8 @@ static void withdraw_verdicts_if_counterfeit(struct card_queue *q, const char *r
 
 /* Records and prints the result of one card. If the queue has only one card, main() prints its
  * error. */
-static sl_rc record_and_print_card_result(void *ctx, const struct sl_queued *,
-                                          const struct sl_verdict *v, const struct sl_err *outcome,
-                                          struct sl_err *err)
+static sl_rc on_card_done(void *ctx, const struct sl_queued *, const struct sl_verdict *v,
+                          const struct sl_err *outcome, struct sl_err *err)
 {
     struct card_queue *q = ctx;
     struct sl_cli_out *o = &q->cli->out;
@@ -373,8 +372,7 @@ static sl_rc run_offload_queue(struct card_queue *q, const struct sl_offload *jo
     struct sl_json_writer *writer = sl_cli_json_begin(&q->cli->out, "offload");
 
     update_verdict_line(q);
-    sl_rc rc =
-        sl_offload_queue(q->cli->sl, job, q->cards, q->count, record_and_print_card_result, q, err);
+    sl_rc rc = sl_offload_queue(q->cli->sl, job, q->cards, q->count, on_card_done, q, err);
     sl_cli_erase_progress(&q->cli->out);
     if (rc != SL_OK)
         withdraw_verdicts_if_counterfeit(q, err->kind);
@@ -411,7 +409,7 @@ static sl_rc confirm_storing_trash(struct sl_cli *c, const struct sl_offload *jo
         (void)snprintf(question, sizeof question,
                        _("store the deleted files in roll %s too? Type yes or no"),
                        sl_cli_escape(args->rolls[i]).text);
-        SL_TRY(sl_cli_require_y_or_yes(c, question, err));
+        SL_TRY(sl_cli_require_short_yes(c, question, err));
     }
     return SL_OK;
 }
@@ -537,8 +535,7 @@ static sl_rc offload_detected_cards(struct sl_cli *c, const struct sl_offload *b
     struct sl_offload job = *base_job;
     const char *cards[SL_CLI_CARDS_MAX], *rolls[SL_CLI_CARDS_MAX];
 
-    SL_TRY(sl_cli_find_cards_and_ask_roll_names(c, given->roll_count > 0 ? given->rolls[0] : NULL,
-                                                &detected, err));
+    SL_TRY(sl_cli_choose_cards(c, given->roll_count > 0 ? given->rolls[0] : NULL, &detected, err));
     for (unsigned i = 0; i < detected.count; i++) {
         cards[i] = detected.cards[i].folder;
         rolls[i] = detected.cards[i].roll;

@@ -74,5 +74,5 @@ const char *sl_cmd_person_help(void)
 
 sl_rc sl_cmd_person(struct sl_cli *c, struct sl_err *err)
 {
-    return sl_cli_run_person_or_trustee(c, false, err);
+    return sl_cli_run_person_command(c, false, err);
 }

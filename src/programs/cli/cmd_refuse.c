@@ -22,5 +22,5 @@ const char *sl_cmd_refuse_help(void)
 
 sl_rc sl_cmd_refuse(struct sl_cli *c, struct sl_err *err)
 {
-    return sl_cli_run_approve_or_refuse(c, false, err);
+    return sl_cli_run_answer_command(c, false, err);
 }

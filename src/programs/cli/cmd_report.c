@@ -82,7 +82,7 @@ struct report_output {
     struct sl_verdict_line cards;
 };
 
-static void add_roll_to_json_and_verdict(void *ctx, const struct sl_report_roll *roll)
+static void record_roll(void *ctx, const struct sl_report_roll *roll)
 {
     struct report_output *output = ctx;
     const struct sl_verdict *v = roll->verdict;
@@ -141,7 +141,7 @@ static void show_multi_roll_totals(struct report_output *output,
 sl_rc sl_cmd_report(struct sl_cli *c, struct sl_err *err)
 {
     struct report_output output = { .c = c };
-    struct sl_report_rolls job = { .each = add_roll_to_json_and_verdict, .who = &output };
+    struct sl_report_rolls job = { .each = record_roll, .who = &output };
     struct sl_report_rolls_got result = { 0 };
     const struct sl_cli_option options[] = {
         { "day", .text = &job.day },

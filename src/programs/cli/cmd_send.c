@@ -154,7 +154,7 @@ static void print_spool_result(struct sl_cli *c, const struct sl_sent *sent)
           "the same offload again, with the card plugged in\n"));
 }
 
-static sl_rc update_disks_and_send_spool(struct sl_cli *c, struct sl_send job, struct sl_err *err)
+static sl_rc run_send(struct sl_cli *c, struct sl_send job, struct sl_err *err)
 {
     struct sl_sent sent = { 0 };
     struct sl_updated updated = { 0 };
@@ -213,7 +213,7 @@ sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
             return sl_fail(
                 err, SL_E_USAGE,
                 _("the options for parcels cannot be used with --disk, --stay or --new-kit"));
-        return sl_cli_make_parcels_or_mark_arrived(c, &parcels, err);
+        return sl_cli_send_parcels(c, &parcels, err);
     }
     sl_cli_set_verdict_line(&c->out, &(struct sl_verdict_line){ 0 });
     SL_TRY(parsed);
@@ -224,5 +224,5 @@ sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
             _("--disk only writes to a disk: it cannot be used with --stay or --new-kit"));
     if (disk != NULL)
         return copy_spool_to_disk(c, disk, err);
-    return update_disks_and_send_spool(c, job, err);
+    return run_send(c, job, err);
 }

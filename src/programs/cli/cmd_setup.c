@@ -85,8 +85,7 @@ static sl_rc check_setup_options_allowed(const struct sl_checklist_job *job, str
     return SL_OK;
 }
 
-static sl_rc parse_setup_action_and_subject(struct sl_cli *c, struct sl_checklist_job *job,
-                                            struct sl_err *err)
+static sl_rc parse_setup_args(struct sl_cli *c, struct sl_checklist_job *job, struct sl_err *err)
 {
     unsigned action = SL_CHECKLIST_SHOW;
 
@@ -131,7 +130,7 @@ sl_rc sl_cmd_setup(struct sl_cli *c, struct sl_err *err)
     job.at = c->at;
     job.need = need != UINT_MAX ? &need : NULL;
     job.quorum = quorum != UINT_MAX ? &quorum : NULL;
-    SL_TRY(parse_setup_action_and_subject(c, &job, err));
+    SL_TRY(parse_setup_args(c, &job, err));
     SL_TRY(check_setup_options_allowed(&job, err));
     SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job.out, err));
 

@@ -362,7 +362,7 @@ static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_e
             sl_cli_escape(s->production).text, s->need, sl_cli_count_keepers_not_lost(s),
             s->locker_count);
     sl_status_keepers_print(o, s, view.rolls);
-    sl_cli_print_raid_risks_and_next_steps(c, s, view.rolls);
+    sl_cli_print_raid_outlook(c, s, view.rolls);
     print_trustees(o, s);
     sl_cli_warn_if_only_key(c, s->only_key);
     if (needs_landlock_warning(s))
@@ -524,7 +524,7 @@ static void write_status_json(const struct sl_cli *c, struct sl_json_writer *wri
     sl_json_put_u64(writer, "over_heads", s->over_heads);
     sl_json_put_u64(writer, "namesakes", s->namesakes);
     write_trustees_json(writer, s);
-    sl_cli_raid_risks_and_next_steps_json(c, writer, s, view.rolls);
+    sl_cli_raid_outlook_json(c, writer, s, view.rolls);
     if (sl_status_get_disks(view.rolls)->known_only)
         sl_json_put_bool(writer, "known_only", true);
     else if (s->can_read)
@@ -591,6 +591,6 @@ sl_rc sl_cmd_status(struct sl_cli *c, struct sl_err *err)
                          "  to verify one roll again: safelight check %s"),
                        sl_shell_quoted(job.roll).text);
     if (job.roll != NULL)
-        return sl_cli_check_rolls_and_show_verdicts(c, &job, "status", err);
+        return sl_cli_show_roll_verdicts(c, &job, "status", err);
     return sl_status_show(c->sl, &c->at, fetch_all, show_status, c, err);
 }

@@ -61,5 +61,5 @@ const char *sl_cmd_trustee_help(void)
 
 sl_rc sl_cmd_trustee(struct sl_cli *c, struct sl_err *err)
 {
-    return sl_cli_run_person_or_trustee(c, true, err);
+    return sl_cli_run_person_command(c, true, err);
 }

@@ -134,8 +134,8 @@ static void write_unlock_json(struct sl_json_writer *writer, const struct sl_ope
 
 /* Only a new request needs a reason, and only the unlocked key folder shows whether a request is
  * pending. So try without a reason first, and ask the user for one if it is needed. */
-static sl_rc request_or_collect_approvals(struct sl_cli *c, const struct sl_open *job,
-                                          struct sl_opening *ret, struct sl_err *err)
+static sl_rc unlock_asking_reason(struct sl_cli *c, const struct sl_open *job,
+                                  struct sl_opening *ret, struct sl_err *err)
 {
     char typed[SL_CLI_ANSWER_BYTES];
     struct sl_open with_reason = *job;
@@ -160,7 +160,7 @@ sl_rc sl_cmd_unlock(struct sl_cli *c, struct sl_err *err)
 
     SL_TRY(parse_unlock_options(c, &job, err));
     SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job.out, err));
-    sl_rc rc = request_or_collect_approvals(c, &job, &state, err);
+    sl_rc rc = unlock_asking_reason(c, &job, &state, err);
     bool request_written = rc == SL_OK && job.out != NULL && !state.open;
     sl_cli_erase_progress(&c->out);
     if (rc == SL_OK || (rc != SL_E_USAGE && state.trustee_count > 0)) {

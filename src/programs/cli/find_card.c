@@ -149,8 +149,8 @@ static sl_rc ask_roll_name(struct sl_cli *c, const char *suggested_name, struct 
     return SL_OK;
 }
 
-sl_rc sl_cli_find_cards_and_ask_roll_names(struct sl_cli *c, const char *first_roll_name,
-                                           struct sl_cli_found_cards *ret, struct sl_err *err)
+sl_rc sl_cli_choose_cards(struct sl_cli *c, const char *first_roll_name,
+                          struct sl_cli_found_cards *ret, struct sl_err *err)
 {
     struct roll_names names = { .found = ret };
 
@@ -159,7 +159,7 @@ sl_rc sl_cli_find_cards_and_ask_roll_names(struct sl_cli *c, const char *first_r
     if (ret->count == 1)
         print_card_summary(&c->out, &ret->cards[0]);
     if (c->at.kit == NULL)
-        SL_TRY(sl_cli_find_or_ask_for_kit(c, ret->cards[0].folder, ret->kit, err));
+        SL_TRY(sl_cli_choose_kit(c, ret->cards[0].folder, ret->kit, err));
     if (ret->kit[0] != '\0')
         sl_cli_print_wrapped_stderr(&c->out,
                                     N_("the card will be encrypted with the kit '%s'\n",

@@ -30,8 +30,8 @@ struct sl_cli_found_cards {
  * name given on the command line for the first card, or NULL. Returns SL_E_MISSING if no card has
  * clips, or if there is no kit or production to write with. The caller must clear *ret, even after
  * a failure. */
-sl_rc sl_cli_find_cards_and_ask_roll_names(struct sl_cli *c, const char *first_roll_name,
-                                           struct sl_cli_found_cards *ret, struct sl_err *err);
+sl_rc sl_cli_choose_cards(struct sl_cli *c, const char *first_roll_name,
+                          struct sl_cli_found_cards *ret, struct sl_err *err);
 void sl_cli_found_cards_clear(struct sl_cli_found_cards *found);
 
 /* Returns whether a possible card other than these is connected now: one that was skipped, or

@@ -137,18 +137,18 @@ static sl_rc fail_with_suggested_commands(const struct key_menu *menu, struct sl
 }
 
 /* These commands run on set, where a home that can decrypt should not be. They should use a kit. */
-static bool is_offload_or_send_command(const struct sl_cli_command *command)
+static bool is_on_set_command(const struct sl_cli_command *command)
 {
     return strcmp(command->name, "offload") == 0 || strcmp(command->name, "send") == 0;
 }
 
-sl_rc sl_cli_offer_plugged_homes_and_retry(struct sl_cli *c, const struct sl_cli_command *command,
-                                           struct sl_err *err)
+sl_rc sl_cli_retry_with_plugged_home(struct sl_cli *c, const struct sl_cli_command *command,
+                                     struct sl_err *err)
 {
     struct key_menu homes = { .cli = c };
     unsigned choice = 0;
 
-    if (is_offload_or_send_command(command) ||
+    if (is_on_set_command(command) ||
         sl_plugged_homes(c->sl, add_home_to_menu, &homes, NULL) != SL_OK || homes.count == 0)
         return err->rc;
     if (c->home_given || !sl_cli_can_ask(&c->out))
@@ -180,8 +180,8 @@ static sl_rc add_kit_to_menu(void *ctx, const char *path, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_cli_find_or_ask_for_kit(struct sl_cli *c, const char *card, char ret[SL_KIT_PATH_BYTES],
-                                 struct sl_err *err)
+sl_rc sl_cli_choose_kit(struct sl_cli *c, const char *card, char ret[SL_KIT_PATH_BYTES],
+                        struct sl_err *err)
 {
     struct key_menu kits = { .cli = c };
     unsigned choice = 0;

@@ -11,10 +11,10 @@
 /* Called after `command` found no production here. If a home is on a connected disk and the user
  * agrees, runs `command` again with that home. If nobody can be asked, the error shows the command
  * to run. Otherwise *err is unchanged. */
-sl_rc sl_cli_offer_plugged_homes_and_retry(struct sl_cli *c, const struct sl_cli_command *command,
-                                           struct sl_err *err);
+sl_rc sl_cli_retry_with_plugged_home(struct sl_cli *c, const struct sl_cli_command *command,
+                                     struct sl_err *err);
 
 /* Finds the kit for offloading `card`, as sl_kit_find() does, but asks the user to choose if there
  * are several. */
-sl_rc sl_cli_find_or_ask_for_kit(struct sl_cli *c, const char *card, char ret[SL_KIT_PATH_BYTES],
-                                 struct sl_err *err);
+sl_rc sl_cli_choose_kit(struct sl_cli *c, const char *card, char ret[SL_KIT_PATH_BYTES],
+                        struct sl_err *err);

@@ -104,7 +104,7 @@ static sl_rc validate_disk_choice(void *ctx, const char *typed, struct sl_err *e
     return sl_fail(err, SL_E_USAGE, _("type a number from %u to %u"), 0u, menu->count);
 }
 
-static sl_rc reject_empty_or_yes_as_label(void *ctx, const char *typed, struct sl_err *err)
+static sl_rc validate_disk_label(void *ctx, const char *typed, struct sl_err *err)
 {
     (void)ctx;
     if (typed[0] != '\0' && sl_cli_parse_yes(typed) == SL_CLI_ANSWER_OTHER)
@@ -136,7 +136,7 @@ static sl_rc confirm_disk_is_separate(struct disk_menu *menu, const struct copy_
           "written on it. If not, press Ctrl-C.\n"));
     (void)snprintf(question, sizeof question, _("label on the disk of '%s'"),
                    sl_cli_escape(disk->folder).text);
-    return sl_cli_ask(menu->cli, question, NULL, reject_empty_or_yes_as_label, NULL, typed, err);
+    return sl_cli_ask(menu->cli, question, NULL, validate_disk_label, NULL, typed, err);
 }
 
 /* Returns the menu number of the disk that the user chose earlier, or 0 if it is not listed. */
@@ -212,7 +212,7 @@ static sl_rc copy_home_to_second_disk(struct sl_cli *c, const struct sl_cli_init
 
 /* ---- writing down the recovery phrase instead of copying the key folder ---- */
 
-static sl_rc validate_yes_or_empty(void *ctx, const char *typed, struct sl_err *err)
+static sl_rc validate_optional_yes(void *ctx, const char *typed, struct sl_err *err)
 {
     (void)ctx;
     if (typed[0] == '\0' || sl_cli_parse_yes(typed) != SL_CLI_ANSWER_OTHER)
@@ -222,7 +222,7 @@ static sl_rc validate_yes_or_empty(void *ctx, const char *typed, struct sl_err *
 
 /* Shows the recovery phrase to be written down, then has the user type it from the paper until it
  * is correct. */
-static sl_rc show_and_test_recovery_phrase(struct sl_cli *c, struct sl_err *err)
+static sl_rc guide_phrase_backup(struct sl_cli *c, struct sl_err *err)
 {
     const struct sl_words_from terminal = { .fd = -1 };
 
@@ -259,12 +259,12 @@ static sl_rc offer_phrase_as_key_backup(struct sl_cli *c, const struct sl_cli_in
                    "instead of making a copy on a second USB stick.\n"));
     SL_TRY(sl_cli_ask(
         c, _("type yes to write down the recovery phrase, or press Enter to make the copy"), NULL,
-        validate_yes_or_empty, NULL, typed, err));
+        validate_optional_yes, NULL, typed, err));
     if (typed[0] == '\0')
         return SL_OK;
     c->at.home = plan->home;
     c->at.production = plan->production;
-    sl_rc rc = show_and_test_recovery_phrase(c, err);
+    sl_rc rc = guide_phrase_backup(c, err);
     c->at = saved_at;
     *ret = rc == SL_OK;
     return rc;
@@ -304,10 +304,9 @@ static sl_rc make_kit_for_this_machine(struct sl_cli *c, const struct sl_cli_ini
 
 /* Makes sure that the home is not the film's only key: copies it and sets `copy_path`, or has the
  * recovery phrase written down. */
-static sl_rc copy_home_or_write_down_phrase(struct sl_cli *c, const struct sl_cli_init_plan *plan,
-                                            struct sl_home_held *home,
-                                            char copy_path[SL_KIT_PATH_BYTES], bool *phrase_written,
-                                            struct sl_err *err)
+static sl_rc back_up_key(struct sl_cli *c, const struct sl_cli_init_plan *plan,
+                         struct sl_home_held *home, char copy_path[SL_KIT_PATH_BYTES],
+                         bool *phrase_written, struct sl_err *err)
 {
     sl_rc rc = SL_OK;
 
@@ -325,14 +324,14 @@ static sl_rc copy_home_or_write_down_phrase(struct sl_cli *c, const struct sl_cl
           "  when you have a second USB stick, run again: safelight init"));
 }
 
-static sl_rc back_up_key_and_make_kit(struct sl_cli *c, struct sl_cli_init_plan *plan,
-                                      struct sl_home_held *home, struct sl_err *err)
+static sl_rc distribute_keys(struct sl_cli *c, struct sl_cli_init_plan *plan,
+                             struct sl_home_held *home, struct sl_err *err)
 {
     char copy_path[SL_KIT_PATH_BYTES] = "";
     bool phrase_written = false;
     struct stat st;
 
-    SL_TRY(copy_home_or_write_down_phrase(c, plan, home, copy_path, &phrase_written, err));
+    SL_TRY(back_up_key(c, plan, home, copy_path, &phrase_written, err));
     const struct sl_os *os = c->out.os;
     /* The user may have unplugged the first stick to free a port. Then the kit is made from the
      * copy. */
@@ -360,8 +359,8 @@ static sl_rc back_up_key_and_make_kit(struct sl_cli *c, struct sl_cli_init_plan 
     return SL_OK;
 }
 
-sl_rc sl_cli_init_back_up_home_and_make_kit(struct sl_cli *c, struct sl_cli_init_plan *plan,
-                                            struct sl_err *err)
+sl_rc sl_cli_init_distribute_keys(struct sl_cli *c, struct sl_cli_init_plan *plan,
+                                  struct sl_err *err)
 {
     struct sl_home_held *home = NULL;
     struct sl_home_at at = c->at;
@@ -371,7 +370,7 @@ sl_rc sl_cli_init_back_up_home_and_make_kit(struct sl_cli *c, struct sl_cli_init
     /* The message that the production was created must appear before the next question. */
     SL_TRY(sl_cli_flush(&c->out, err));
     SL_TRY(sl_home_hold(c->sl, &at, &home, err));
-    sl_rc rc = back_up_key_and_make_kit(c, plan, home, err);
+    sl_rc rc = distribute_keys(c, plan, home, err);
     sl_home_held_free(home);
     return rc;
 }

@@ -8,11 +8,11 @@
 
 #include "cli/init_questions.h"
 
-sl_rc sl_cli_init_back_up_home_and_make_kit(struct sl_cli *c, struct sl_cli_init_plan *plan,
-                                            struct sl_err *err);
+sl_rc sl_cli_init_distribute_keys(struct sl_cli *c, struct sl_cli_init_plan *plan,
+                                  struct sl_err *err);
 
 /* Looks for a home on a connected disk for which this machine has no kit, as an interrupted run
  * leaves it. Sets *ret if the user wants to continue with it; `plan` then holds what
- * sl_cli_init_back_up_home_and_make_kit() needs. */
+ * sl_cli_init_distribute_keys() needs. */
 sl_rc sl_cli_init_offer_resume(struct sl_cli *c, struct sl_cli_init_plan *plan, bool *ret,
                                struct sl_err *err);

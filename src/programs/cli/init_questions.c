@@ -158,7 +158,7 @@ sl_rc sl_cli_init_print_unmounted_disks(struct sl_cli *c, struct sl_err *err)
     return sl_plugged_unmounted(c->sl, print_unmounted_disk, &c->out, err);
 }
 
-static sl_rc list_disks_and_require_two(struct planner *p, struct sl_err *err)
+static sl_rc find_enough_disks(struct planner *p, struct sl_err *err)
 {
     SL_TRY(sl_plugged_list(p->cli->sl, add_disk_to_menu_if_usable, p, err));
     SL_TRY(sl_cli_init_print_unmounted_disks(p->cli, err));
@@ -239,7 +239,7 @@ static sl_rc ask_number(struct planner *p, const char *question, unsigned sugges
     return SL_OK;
 }
 
-static sl_rc ask_trustees_and_quorum(struct planner *p, struct sl_err *err)
+static sl_rc ask_trustee_settings(struct planner *p, struct sl_err *err)
 {
     struct sl_cli_init_plan *plan = p->plan;
     char typed[SL_CLI_ANSWER_BYTES], question[80];
@@ -671,8 +671,8 @@ sl_rc sl_cli_init_ask_plan(struct sl_cli *c, struct sl_cli_init_plan *ret, struc
 {
     struct planner p = { .cli = c, .plan = ret };
 
-    SL_TRY(list_disks_and_require_two(&p, err));
-    SL_TRY(ask_trustees_and_quorum(&p, err));
+    SL_TRY(find_enough_disks(&p, err));
+    SL_TRY(ask_trustee_settings(&p, err));
     SL_TRY(ask_which_disk_holds_key(&p, err));
     SL_TRY(ask_key_copy_disk(&p, err));
     SL_TRY(ask_keeper_disks(&p, err));
@@ -683,7 +683,7 @@ sl_rc sl_cli_init_ask_plan(struct sl_cli *c, struct sl_cli_init_plan *ret, struc
                       validate_production_name, &p, ret->production, err));
     SL_TRY(build_init_args(&p, err));
     print_equivalent_commands(&p);
-    SL_TRY(sl_cli_require_y_or_yes(
+    SL_TRY(sl_cli_require_short_yes(
         c, _("Nothing has been written yet. Type yes to create the production"), err));
     for (unsigned i = 0; i < p.keeper_count && !ret->job.dry_run; i++)
         SL_TRY(sl_plugged_test(c->sl, keeper_disk(&p, i)->folder, err));

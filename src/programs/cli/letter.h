@@ -13,5 +13,5 @@ struct sl_cli_letter_names_args { /* the arguments of `letter names` */
     const char *signers_file;
     bool list;
 };
-sl_rc sl_cli_letter_count_or_review_names(struct sl_cli *c, struct sl_cli_letter_names_args *args,
-                                          struct sl_err *err);
+sl_rc sl_cli_letter_names(struct sl_cli *c, struct sl_cli_letter_names_args *args,
+                          struct sl_err *err);

@@ -148,8 +148,8 @@ static sl_rc parse_signer_decision(void *ctx, const char *typed, struct sl_err *
         _("type keep (the name stays on the letter), strike (remove the name), or later"));
 }
 
-static sl_rc ask_keep_or_strike_signer(void *ctx, const struct sl_joint_line *signer,
-                                       enum sl_joint_answer *ret, struct sl_err *err)
+static sl_rc ask_signer_decision(void *ctx, const struct sl_joint_line *signer,
+                                 enum sl_joint_answer *ret, struct sl_err *err)
 {
     struct name_printer *printer = ctx;
     struct sl_cli_out *o = &printer->cli->out;
@@ -212,8 +212,8 @@ static void report_name_totals(struct name_printer *printer,
     sl_cli_json_name(printer->writer, "out", "out64", result->written ? args->job.out : NULL);
 }
 
-sl_rc sl_cli_letter_count_or_review_names(struct sl_cli *c, struct sl_cli_letter_names_args *args,
-                                          struct sl_err *err)
+sl_rc sl_cli_letter_names(struct sl_cli *c, struct sl_cli_letter_names_args *args,
+                          struct sl_err *err)
 {
     struct sl_joint_names *job = &args->job;
     const bool has_decisions =
@@ -235,7 +235,7 @@ sl_rc sl_cli_letter_count_or_review_names(struct sl_cli *c, struct sl_cli_letter
     job->who = &printer;
     job->each = args->list ? print_joint_letter_signer : NULL;
     job->ask =
-        !has_decisions && !args->list && sl_cli_can_ask(&c->out) ? ask_keep_or_strike_signer : NULL;
+        !has_decisions && !args->list && sl_cli_can_ask(&c->out) ? ask_signer_decision : NULL;
     if (args->list)
         sl_json_begin_array(printer.writer, "names");
     sl_rc rc = sl_open_joint_names(c->sl, job, &result, err);

@@ -104,7 +104,7 @@ static sl_rc run_command(struct sl_cli *c, struct sl_err *err)
     c->command = command->name;
     sl_rc rc = sl_cli_run_inhibiting_sleep(c, command, err);
     if (rc == SL_E_MISSING && strcmp(err->kind, "no-home") == 0)
-        rc = sl_cli_offer_plugged_homes_and_retry(c, command, err);
+        rc = sl_cli_retry_with_plugged_home(c, command, err);
     if (rc == SL_E_MISSING && strcmp(err->kind, "no-home") == 0 && c->accepts_kit) {
         size_t used = strlen(err->text);
         (void)snprintf(err->text + used, sizeof err->text - used, "\n  %s",
@@ -159,7 +159,7 @@ static void show_library_progress(void *ctx, const struct sl_progress *p)
     sl_cli_report_progress(&c->out, p);
 }
 
-static sl_rc start_library_and_run(struct sl_cli *c, struct sl_err *err)
+static sl_rc run_program(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_talk callbacks = { .who = c,
                                  .say = print_library_message,
@@ -197,7 +197,7 @@ int main(int argc, char **argv)
     (void)signal(SIGXFSZ, SIG_IGN);
     sl_cli_out_init(&c.out, os, no_colour == NULL || no_colour[0] == '\0');
     load_defaults_from_environment(&c);
-    sl_rc rc = start_library_and_run(&c, &err);
+    sl_rc rc = run_program(&c, &err);
     if (rc != SL_OK)
         sl_cli_report_final_error(&c.out, &err);
     rc = sl_cli_print_verdict_line(&c.out, rc);

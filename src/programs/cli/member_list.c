@@ -139,8 +139,7 @@ static void write_member_json(struct sl_json_writer *writer, const struct sl_per
     sl_json_end(writer);
 }
 
-static sl_rc show_listed_member_or_kit(void *ctx, const struct sl_person_line *member,
-                                       struct sl_err *err)
+static sl_rc show_key_holder(void *ctx, const struct sl_person_line *member, struct sl_err *err)
 {
     struct member_printer *printer = ctx;
 
@@ -152,13 +151,13 @@ static sl_rc show_listed_member_or_kit(void *ctx, const struct sl_person_line *m
     return sl_cli_flush_if_full(printer->out, err);
 }
 
-sl_rc sl_cli_list_members_or_kits(struct sl_cli *c, struct sl_json_writer *writer, bool kits,
-                                  struct sl_err *err)
+sl_rc sl_cli_list_key_holders(struct sl_cli *c, struct sl_json_writer *writer, bool kits,
+                              struct sl_err *err)
 {
     struct member_printer printer = { .out = &c->out, .writer = writer, .lists_kits = kits };
 
     sl_json_begin_array(writer, kits ? "kits" : "people");
-    sl_rc rc = sl_person_list(c->sl, &c->at, show_listed_member_or_kit, &printer, err);
+    sl_rc rc = sl_person_list(c->sl, &c->at, show_key_holder, &printer, err);
     sl_json_end(writer);
     /* Only the list of kits can be empty: there is always an administrator. */
     if (rc == SL_OK && printer.count == 0)

@@ -108,8 +108,7 @@ sl_rc sl_cli_flush_if_full(struct sl_cli_out *o, struct sl_err *err)
 }
 
 SL_PRINTF(3, 0)
-static void format_wrap_and_print(struct sl_cli_out *o, bool wrap_sentences, const char *fmt,
-                                  va_list ap)
+static void print_wrapped(struct sl_cli_out *o, bool wrap_sentences, const char *fmt, va_list ap)
 {
     SL_AUTO_CLEAR(buf) lines = sl_buf_upto(STDOUT_BUFFER_MAX);
     const struct sl_cli_wrap_layout text_layout = { o->columns, SL_CLI_WRAP_INDENT };
@@ -147,7 +146,7 @@ void sl_cli_print(struct sl_cli_out *o, const char *fmt, ...)
     va_list ap;
 
     va_start(ap, fmt);
-    format_wrap_and_print(o, false, fmt, ap);
+    print_wrapped(o, false, fmt, ap);
     va_end(ap);
 }
 
@@ -156,7 +155,7 @@ void sl_cli_print_wrapped(struct sl_cli_out *o, const char *fmt, ...)
     va_list ap;
 
     va_start(ap, fmt);
-    format_wrap_and_print(o, true, fmt, ap);
+    print_wrapped(o, true, fmt, ap);
     va_end(ap);
 }
 

@@ -85,8 +85,8 @@ static void print_wrapped_message_to_stderr(struct sl_cli_out *o, const char *pr
 
 /* Returns whether this warning was already printed, and remembers it if not. Without this, a run
  * over many rolls would warn about the same unreachable keeper for each roll. */
-static bool test_and_mark_warning_printed(struct sl_cli_out *o, const char *text,
-                                          const struct sl_meaning *meaning)
+static bool track_repeated_warning(struct sl_cli_out *o, const char *text,
+                                   const struct sl_meaning *meaning)
 {
     struct sl_view warning = { (const uint8_t *)text, strlen(text) + 1 };
 
@@ -111,7 +111,7 @@ void sl_cli_report_message(struct sl_cli_out *o, enum sl_level level, const char
 
     if ((level == SL_SAY_DETAIL && !o->verbose) || (level != SL_SAY_WARNING && o->quiet))
         return;
-    if (level == SL_SAY_WARNING && test_and_mark_warning_printed(o, text, meaning))
+    if (level == SL_SAY_WARNING && track_repeated_warning(o, text, meaning))
         return;
     if (o->progress == SL_CLI_PROGRESS_JSON)
         print_json_message_to_stderr(o, level_names[level], text, meaning);

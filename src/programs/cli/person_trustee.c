@@ -61,8 +61,7 @@ static void report_contact(struct sl_cli *c, const struct person_args *args, con
     sl_json_put_string(args->writer, "recipient", person->recipient);
 }
 
-static sl_rc create_keys_and_contact_file(struct sl_cli *c, const struct person_args *args,
-                                          struct sl_err *err)
+static sl_rc run_new_contact(struct sl_cli *c, const struct person_args *args, struct sl_err *err)
 {
     struct sl_person_new job = { .at = c->at, .name = args->name, .out = args->out };
     struct sl_contact_shown contact = { 0 };
@@ -333,7 +332,7 @@ static sl_rc run_write_trustee_page(struct sl_cli *c, const struct person_args *
 static sl_rc run_list_members(struct sl_cli *c, const struct person_args *args, struct sl_err *err)
 {
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
-    return sl_cli_list_members_or_kits(c, args->writer, false, err);
+    return sl_cli_list_key_holders(c, args->writer, false, err);
 }
 
 static void print_revocation(struct sl_cli *c, const char *name, const struct sl_member_revoked *r)
@@ -446,11 +445,11 @@ static sl_rc parse_person_args(struct sl_cli *c, struct person_args *args, unsig
     return check_subcommand_options(c, args, *subcommand, err);
 }
 
-sl_rc sl_cli_run_person_or_trustee(struct sl_cli *c, bool trustee, struct sl_err *err)
+sl_rc sl_cli_run_person_command(struct sl_cli *c, bool trustee, struct sl_err *err)
 {
     static sl_rc (*const handlers[])(struct sl_cli *, const struct person_args *,
-                                     struct sl_err *) = { create_keys_and_contact_file,
-                                                          run_accept_invitation, run_show_contact };
+                                     struct sl_err *) = { run_new_contact, run_accept_invitation,
+                                                          run_show_contact };
     struct person_args args = { .is_trustee = trustee, .recovery.fd = -1 };
     unsigned subcommand = SUB_NEW;
 

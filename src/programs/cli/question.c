@@ -131,7 +131,7 @@ sl_rc sl_cli_ask_text(struct sl_cli *c, const char *question, size_t max,
     return sl_cli_ask(c, question, NULL, validate_text_length, &max, ret, err);
 }
 
-sl_rc sl_cli_require_y_or_yes(struct sl_cli *c, const char *question, struct sl_err *err)
+sl_rc sl_cli_require_short_yes(struct sl_cli *c, const char *question, struct sl_err *err)
 {
     char typed[SL_CLI_ANSWER_BYTES];
 

@@ -44,7 +44,7 @@ enum sl_cli_answer sl_cli_parse_yes(const char *typed);
 
 /* Asks for the final confirmation before anything is written. Returns SL_E_CANCELLED unless the
  * user types yes or its first letter. */
-sl_rc sl_cli_require_y_or_yes(struct sl_cli *c, const char *question, struct sl_err *err);
+sl_rc sl_cli_require_short_yes(struct sl_cli *c, const char *question, struct sl_err *err);
 
 /* Parses numbers from `min` to `max`, in Persian, Arabic or ASCII digits, separated by spaces or
  * commas. Returns how many were stored in ret[0..capacity), or 0 if the text contains anything else

@@ -95,7 +95,7 @@ static sl_rc ask_to_run_unplug_test(void *ctx, const char *folder, bool *ret, st
     return SL_OK;
 }
 
-static void print_unplug_or_replug_prompt(void *ctx, enum sl_disktest_step step)
+static void print_disk_prompt(void *ctx, enum sl_disktest_step step)
 {
     struct sl_cli *c = ctx;
 
@@ -208,7 +208,7 @@ sl_rc sl_cli_rehearse_disks(struct sl_cli *c, const char *report_folder, unsigne
         .dry_run = dry_run,
         .capacity = capacity,
         .may_pull = sl_cli_can_ask(&c->out) ? ask_to_run_unplug_test : NULL,
-        .instruct = print_unplug_or_replug_prompt,
+        .instruct = print_disk_prompt,
         .ctx = c,
     };
     char report[SL_PATH_MAX];

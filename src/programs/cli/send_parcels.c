@@ -31,7 +31,7 @@ struct plan_printer {
     bool courier;
 };
 
-static void print_planned_parcel_count_and_size(void *ctx, size_t parcels, uint64_t bytes)
+static void print_parcel_plan(void *ctx, size_t parcels, uint64_t bytes)
 {
     const struct plan_printer *printer = ctx;
     struct sl_cli *c = printer->cli;
@@ -177,7 +177,7 @@ static sl_rc make_parcels(struct sl_cli *c, const struct sl_cli_parcel_options *
                                    .again = options->again,
                                    .courier = options->courier,
                                    .dry_run = options->dry_run,
-                                   .planned = print_planned_parcel_count_and_size,
+                                   .planned = print_parcel_plan,
                                    .ctx = &printer };
 
     if (optind < c->argc)
@@ -220,9 +220,8 @@ bool sl_cli_has_parcel_option(const struct sl_cli_parcel_options *options)
     return has_packing_option(options) || options->arrived;
 }
 
-sl_rc sl_cli_make_parcels_or_mark_arrived(struct sl_cli *c,
-                                          const struct sl_cli_parcel_options *options,
-                                          struct sl_err *err)
+sl_rc sl_cli_send_parcels(struct sl_cli *c, const struct sl_cli_parcel_options *options,
+                          struct sl_err *err)
 {
     SL_AUTO_CLEAR(parcels_sent) sent = { 0 };
 

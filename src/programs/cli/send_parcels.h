@@ -12,6 +12,5 @@ struct sl_cli_parcel_options {
 };
 
 bool sl_cli_has_parcel_option(const struct sl_cli_parcel_options *options);
-sl_rc sl_cli_make_parcels_or_mark_arrived(struct sl_cli *c,
-                                          const struct sl_cli_parcel_options *options,
-                                          struct sl_err *err);
+sl_rc sl_cli_send_parcels(struct sl_cli *c, const struct sl_cli_parcel_options *options,
+                          struct sl_err *err);

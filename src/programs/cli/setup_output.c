@@ -155,8 +155,8 @@ static void write_person_json(struct sl_json_writer *writer,
     sl_json_end(writer);
 }
 
-static void write_keepers_and_raids_json(struct sl_json_writer *writer,
-                                         const struct sl_checklist_report *report)
+static void write_storage_json(struct sl_json_writer *writer,
+                               const struct sl_checklist_report *report)
 {
     const struct sl_cli_raid_keepers keepers = get_keepers_for_raid_advice(report);
 
@@ -205,7 +205,7 @@ void sl_cli_setup_checklist_json(struct sl_json_writer *writer,
     for (unsigned i = 0; i < report->person_count; i++)
         write_person_json(writer, &report->people[i]);
     sl_json_end(writer);
-    write_keepers_and_raids_json(writer, report);
+    write_storage_json(writer, report);
     if (report->message[0] != '\0')
         sl_json_put_string(writer, "message", report->message);
 }

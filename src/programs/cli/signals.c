@@ -107,7 +107,7 @@ static void print_progress_on_signal(int signal_number)
     errno = saved_errno;
 }
 
-static void erase_progress_and_suspend(int signal_number)
+static void suspend_process(int signal_number)
 {
     int saved_errno = errno;
 
@@ -139,6 +139,6 @@ void sl_cli_signals_install(struct sl *sl, const struct sl_os *os)
     install_handler(SIGTERM, request_stop_on_signal, (int)SA_RESETHAND, false);
     install_handler(SIGHUP, request_stop_on_signal, (int)SA_RESETHAND, true);
     install_handler(SIGUSR1, print_progress_on_signal, SA_RESTART, false);
-    install_handler(SIGTSTP, erase_progress_and_suspend, SA_RESTART, true);
+    install_handler(SIGTSTP, suspend_process, SA_RESTART, true);
     sl_cli_signals_block(false);
 }

@@ -37,8 +37,8 @@ static const char *describe_keeper(const struct sl_status *s, const struct sl_st
                                           : _("reachable");
 }
 
-static void print_rolls_and_dates(struct sl_cli_out *o, const struct sl_status *s,
-                                  const struct sl_status_disks *disks, unsigned i)
+static void print_holdings(struct sl_cli_out *o, const struct sl_status *s,
+                           const struct sl_status_disks *disks, unsigned i)
 {
     const struct sl_rotation_disk *d = &disks->rotation.disks[i];
     const unsigned rolls = d->verified + d->copied + d->lacks + d->unknown;
@@ -96,7 +96,7 @@ void sl_status_keepers_print(struct sl_cli_out *o, const struct sl_status *s,
     for (unsigned i = 0; i < s->keeper_count; i++) {
         sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(s->keepers[i].alias).text,
                      describe_keeper(s, disks, i));
-        print_rolls_and_dates(o, s, disks, i);
+        print_holdings(o, s, disks, i);
         print_keeper_details(o, &s->lines[i]);
         if (health == NULL || s->keepers[i].lost)
             continue;

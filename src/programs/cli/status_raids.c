@@ -205,8 +205,8 @@ static void print_unreachable_keepers(struct sl_cli *c, const struct sl_status *
                                "offloaded again\n"));
 }
 
-void sl_cli_print_raid_risks_and_next_steps(struct sl_cli *c, const struct sl_status *status,
-                                            const struct sl_status_rolls *rolls)
+void sl_cli_print_raid_outlook(struct sl_cli *c, const struct sl_status *status,
+                               const struct sl_status_rolls *rolls)
 {
     const struct step_sink sink = { c, print_next_step, &c->out };
     const struct sl_status_disks *disks = sl_status_get_disks(rolls);
@@ -237,9 +237,8 @@ static void write_next_step_json(void *ctx, const char *command, const char *act
     sl_cli_json_message(ctx, NULL, command);
 }
 
-void sl_cli_raid_risks_and_next_steps_json(const struct sl_cli *c, struct sl_json_writer *writer,
-                                           const struct sl_status *status,
-                                           const struct sl_status_rolls *rolls)
+void sl_cli_raid_outlook_json(const struct sl_cli *c, struct sl_json_writer *writer,
+                              const struct sl_status *status, const struct sl_status_rolls *rolls)
 {
     const struct step_sink sink = { c, write_next_step_json, writer };
     const struct sl_status_disks *disks = sl_status_get_disks(rolls);

@@ -72,8 +72,7 @@ static void warn_about_plaintext_traces(struct sl_cli *c, const struct sl_record
 }
 
 /* Warns before the statement is written, because an adversary could use it as a confession. */
-static sl_rc warn_and_confirm_statement_risk(struct sl_cli *c, const char *reader,
-                                             struct sl_err *err)
+static sl_rc confirm_statement_risk(struct sl_cli *c, const char *reader, struct sl_err *err)
 {
     sl_cli_print_wrapped_stderr(
         &c->out,
@@ -81,7 +80,7 @@ static sl_rc warn_and_confirm_statement_risk(struct sl_cli *c, const char *reade
           "about the film. The safest statement is one that is never written.\n"));
     if (strcmp(reader, "trustees") != 0 || !sl_cli_can_ask(&c->out))
         return SL_OK;
-    return sl_cli_require_y_or_yes(
+    return sl_cli_require_short_yes(
         c, _("if you are silenced, may the trustees show your statement? Type yes"), err);
 }
 
@@ -108,7 +107,7 @@ sl_rc sl_cli_testimony_add(struct sl_cli *c, const struct sl_cli_testimony_args 
         SL_TRY(sl_cli_get_one_or_more_args(c, "FILE...", &job.files, &job.file_count, err));
     job.typed = reads_from_terminal(&job);
     if (job.reader != NULL && c->at.kit == NULL)
-        SL_TRY(warn_and_confirm_statement_risk(c, job.reader, err));
+        SL_TRY(confirm_statement_risk(c, job.reader, err));
     if (job.typed)
         print_witness_instructions(c);
     sl_json_begin_array(writer, "told");

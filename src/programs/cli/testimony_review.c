@@ -200,8 +200,8 @@ static sl_rc ask_choice(struct review_form *form, const char *question, const ch
     return SL_OK;
 }
 
-static sl_rc ask_source_and_consent(struct review_form *form, struct sl_record_sorted *review,
-                                    struct sl_err *err)
+static sl_rc ask_consent(struct review_form *form, struct sl_record_sorted *review,
+                         struct sl_err *err)
 {
     static const char *const sources[] = { "unheard", "self", "colleague", "public" };
     static const char *const audiences[] = { "", "court", "fund", "court,fund" };
@@ -258,7 +258,7 @@ static sl_rc ask_review_questions(struct review_form *form, const struct sl_reco
     /* Consent for the files is removed here, because a separate question asks for it. */
     if (strstr(old_audience, "files") != NULL)
         review->may = strstr(old_audience, "court") != NULL ? "court,fund" : "fund";
-    SL_TRY(ask_source_and_consent(form, review, err));
+    SL_TRY(ask_consent(form, review, err));
     return testimony->file_count > 0 && strstr(review->may, "fund") != NULL
                ? ask_consent_for_files(form, old_audience, review, err)
                : SL_OK;
@@ -285,8 +285,8 @@ static sl_rc apply_review_options(struct review_form *form, struct sl_record_sor
     return SL_OK;
 }
 
-static sl_rc fill_review_by_prompt_or_options(void *ctx, const struct sl_record_line *testimony,
-                                              struct sl_record_sorted *review, struct sl_err *err)
+static sl_rc fill_review(void *ctx, const struct sl_record_line *testimony,
+                         struct sl_record_sorted *review, struct sl_err *err)
 {
     struct review_form *form = ctx;
 
@@ -301,9 +301,7 @@ sl_rc sl_cli_testimony_review(struct sl_cli *c, const struct sl_cli_testimony_ar
     const bool has_options = args->date != NULL || args->until != NULL || args->act != NULL ||
                              args->affected_person != NULL || args->summary != NULL ||
                              args->spoken_with != NULL || args->audience != NULL;
-    struct sl_record_sorting job = {
-        .at = c->at, .id = id, .ask = fill_review_by_prompt_or_options, .who = &form
-    };
+    struct sl_record_sorting job = { .at = c->at, .id = id, .ask = fill_review, .who = &form };
 
     job.may = args->audience != NULL && strcmp(args->audience, "nobody") == 0 ? "" : args->audience;
     form.interactive = !has_options;

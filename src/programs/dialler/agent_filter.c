@@ -51,7 +51,7 @@ static bool is_ssh_login_request_for_user(struct sl_view data, const char *user)
            sl_view_is(method, "publickey") && has_signature == 1;
 }
 
-bool sl_agent_request_is_list_or_login(struct sl_view request, const char *user)
+bool sl_agent_request_is_allowed(struct sl_view request, const char *user)
 {
     struct sl_cur c = sl_cur_over(request);
     const uint8_t type = sl_cur_u8(&c);

@@ -65,7 +65,7 @@ void sl_agent_relay_allowed_requests(int stream, int agent, const char *user)
             return;
         const struct sl_view body = { request.at + SL_AGENT_HEADER_BYTES,
                                       request.len - SL_AGENT_HEADER_BYTES };
-        if (sl_agent_request_is_list_or_login(body, user) &&
+        if (sl_agent_request_is_allowed(body, user) &&
             !(sl_socket_send_all(agent, request) && wait_for_reply(stream, agent) &&
               receive_ssh_agent_message(agent, REPLY_BYTES_MAX, &reply)))
             return;

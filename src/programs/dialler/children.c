@@ -21,7 +21,7 @@
 #define INHERITED_FDS     3
 
 /* Moves `fds` to SL_HELPER_SOCKET and the numbers after it, and closes all later descriptors. */
-static bool renumber_fds_and_close_others(const int fds[INHERITED_FDS])
+static bool keep_only_fds(const int fds[INHERITED_FDS])
 {
     const int end = SL_HELPER_SOCKET + INHERITED_FDS;
     int copies[INHERITED_FDS];
@@ -54,7 +54,7 @@ static pid_t fork_child_with_socket(int helper_fd, int exec_error_fd, struct sl_
     const pid_t pid = fork();
     if (pid == 0) {
         if (prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0) != 0 || getppid() != parent ||
-            !renumber_fds_and_close_others((const int[]){ helper_fd, theirs.fd, exec_error_fd }))
+            !keep_only_fds((const int[]){ helper_fd, theirs.fd, exec_error_fd }))
             _exit(EXIT_FAILURE);
         ours.fd = theirs.fd = -1;
     } else if (pid > 0) {
@@ -88,7 +88,7 @@ int sl_dial_child_start_program(const struct sl_program_command *program, int he
     }
     sl_fd_clear(&error_out);
     if (sl_socket_receive_packet(error_in.fd, &error, sizeof error, NULL, 0))
-        (void)sl_dial_child_kill_and_reap(ret);
+        (void)sl_dial_child_stop(ret);
     return error;
 }
 
@@ -107,7 +107,7 @@ int sl_dial_child_start_worker(sl_dial_task *task, const struct sl_dial_target *
     _exit(EXIT_SUCCESS);
 }
 
-bool sl_dial_child_kill_and_reap(struct sl_dial_child *child)
+bool sl_dial_child_stop(struct sl_dial_child *child)
 {
     int status = 0;
 

@@ -23,4 +23,4 @@ int sl_dial_child_start_worker(sl_dial_task *task, const struct sl_dial_target *
                                unsigned timeout_ms, struct sl_dial_child *ret);
 
 /* Kills and reaps the child, if there is one. Returns true if its time had run out. */
-bool sl_dial_child_kill_and_reap(struct sl_dial_child *child);
+bool sl_dial_child_stop(struct sl_dial_child *child);

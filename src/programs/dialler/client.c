@@ -55,14 +55,14 @@ int sl_dial_client_start_network_process(const struct sl_program_command *progra
 
 void sl_dial_client_free(struct sl_dial_client *client)
 {
-    (void)sl_dial_child_kill_and_reap(&client->network);
-    (void)sl_dial_child_kill_and_reap(&client->worker);
+    (void)sl_dial_child_stop(&client->network);
+    (void)sl_dial_child_stop(&client->worker);
     sl_fd_clear(&client->reports);
     free(client);
 }
 
 /* Sends the result of a request. The descriptor `fd` is attached only if `error` is 0. */
-static bool send_error_or_descriptor(int to, int error, int fd)
+static bool send_result(int to, int error, int fd)
 {
     const struct sl_dial_answer answer = { error };
 
@@ -77,7 +77,7 @@ static void connect_in_worker(const struct sl_dial_target *target)
     int error = sl_dial_resolve(target->host, target->port, &addresses);
     if (error == 0)
         error = sl_dial_connect_to_fastest_address(&addresses, &connection);
-    (void)send_error_or_descriptor(SL_DIALLER_SOCKET, error, connection);
+    (void)send_result(SL_DIALLER_SOCKET, error, connection);
 }
 
 static void relay_agent_in_worker(const struct sl_dial_target *target)
@@ -89,7 +89,7 @@ static void relay_agent_in_worker(const struct sl_dial_target *target)
     int error = sl_agent_connect(target->agent, &agent);
     if (error == 0 && !sl_socket_pair(SOCK_STREAM, &ours, &theirs))
         error = errno;
-    if (!send_error_or_descriptor(SL_DIALLER_SOCKET, error, theirs.fd) || error != 0)
+    if (!send_result(SL_DIALLER_SOCKET, error, theirs.fd) || error != 0)
         return;
     sl_fd_clear(&theirs);
     sl_agent_relay_allowed_requests(ours.fd, agent.fd, target->user);
@@ -106,7 +106,7 @@ static uint64_t now_ms(void)
 static bool stop_worker(struct sl_dial_client *client)
 {
     client->state = IDLE;
-    return sl_dial_child_kill_and_reap(&client->worker);
+    return sl_dial_child_stop(&client->worker);
 }
 
 static int start_connect_worker(struct sl_dial_client *client, unsigned ms)
@@ -172,10 +172,10 @@ static bool forward_worker_answer(struct sl_dial_client *client)
         if (answer.error == 0)
             client->login_end_ms = now_ms() + SL_DIAL_LOGIN_MS;
     }
-    return send_error_or_descriptor(client->network.socket.fd, answer.error, stream.fd);
+    return send_result(client->network.socket.fd, answer.error, stream.fd);
 }
 
-static bool serve_connect_or_agent_request(struct sl_dial_client *client)
+static bool serve_request(struct sl_dial_client *client)
 {
     struct sl_dial_request request;
 
@@ -186,7 +186,7 @@ static bool serve_connect_or_agent_request(struct sl_dial_client *client)
     const int error = request.type == SL_DIAL_AGENT
                           ? start_agent_relay(client)
                           : start_connect_worker(client, request.timeout_ms);
-    return error == 0 || send_error_or_descriptor(client->network.socket.fd, error, -1);
+    return error == 0 || send_result(client->network.socket.fd, error, -1);
 }
 
 static struct pollfd pollfd_for_child(const struct sl_dial_child *child)
@@ -208,7 +208,7 @@ bool sl_dial_client_dispatch_poll_events(struct sl_dial_client *client,
     if (events[REPORTS].revents != 0)
         return false;
     if (events[NETWORK].revents != 0)
-        return serve_connect_or_agent_request(client);
+        return serve_request(client);
     if (events[WORKER].revents == 0)
         return true;
     if (client->state != RELAYING)

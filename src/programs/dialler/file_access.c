@@ -16,7 +16,7 @@
 /* Returns the path to allow for resolv.conf. A Landlock rule follows one inode, and the file is
  * replaced when the laptop joins another network. So its whole folder is allowed, unless that is a
  * top-level folder such as /run, under which cards are mounted. */
-static void find_resolv_conf_or_its_folder(char ret[PATH_MAX])
+static void find_resolver_path(char ret[PATH_MAX])
 {
     if (realpath("/etc/resolv.conf", ret) == NULL)
         ret[0] = '\0';
@@ -31,7 +31,7 @@ bool sl_dial_restrict_files(const struct sl_program_command *network_program)
 
     if (SL_SANITIZED) /* Sanitizers need to read /proc and to write logs. */
         return true;
-    find_resolv_conf_or_its_folder(resolver_settings);
+    find_resolver_path(resolver_settings);
     const struct sl_landlock_path rules[] = {
         { .path = "/usr" },
         { .path = "/etc" },

@@ -25,7 +25,7 @@ struct dialler {
 };
 
 /* Returns how many clients the limit on descriptors allows. poll() obeys that limit too. */
-static size_t raise_fd_limit_and_get_max_clients(void)
+static size_t maximise_client_limit(void)
 {
     const rlim_t spare = 16;
     struct rlimit limit;
@@ -38,7 +38,7 @@ static size_t raise_fd_limit_and_get_max_clients(void)
     return clients < CLIENTS_MAX ? clients : CLIENTS_MAX;
 }
 
-static void receive_target_and_start_client(struct dialler *d, size_t capacity)
+static void accept_client(struct dialler *d, size_t capacity)
 {
     struct sl_dial_target target;
     int fds[2];
@@ -80,7 +80,7 @@ static bool run_event_loop(struct dialler *d, size_t capacity)
             }
         }
         if (d->events[0].revents != 0)
-            receive_target_and_start_client(d, capacity);
+            accept_client(d, capacity);
     }
 }
 
@@ -96,7 +96,7 @@ int main(void)
     const struct sl_hello hello = sl_hello_create(confined);
     if (!sl_socket_send_packet(SL_HELPER_SOCKET, &hello, sizeof hello, NULL, 0) || !confined)
         return EXIT_FAILURE;
-    const bool finished = run_event_loop(&d, raise_fd_limit_and_get_max_clients());
+    const bool finished = run_event_loop(&d, maximise_client_limit());
     while (d.count > 0)
         sl_dial_client_free(d.clients[--d.count]);
     return finished ? EXIT_SUCCESS : EXIT_FAILURE;

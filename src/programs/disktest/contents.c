@@ -48,8 +48,7 @@ static sl_rc record_root_if_same_device(void *ctx, const char *root, struct sl_e
     return SL_OK;
 }
 
-static sl_rc detect_footage_and_largest_file(struct sl *sl, struct sl_disktest_contents *contents,
-                                             struct sl_err *err)
+static sl_rc survey_files(struct sl *sl, struct sl_disktest_contents *contents, struct sl_err *err)
 {
     SL_AUTO_FREE(card) *card = NULL;
     SL_AUTO_FREE(card_walk) *walk = NULL;
@@ -95,7 +94,7 @@ sl_rc sl_disktest_scan_contents(struct sl *sl, const char *folder, int fd,
         return sl_fail_errno(err, _("cannot open '%s'"), sl_printable(folder).text);
     (void)snprintf(ret->root, sizeof ret->root, "%s", folder);
     SL_TRY(sl_plugged_folders(sl, record_root_if_same_device, &search, err));
-    SL_TRY(detect_footage_and_largest_file(sl, ret, err));
+    SL_TRY(survey_files(sl, ret, err));
     ret->has_footage |= sl_card_folder_might_be_on_card(sl->os, fd);
     return SL_OK;
 }

@@ -21,7 +21,7 @@ static uint64_t get_test_file_size(const struct sl_disktest *test)
 
 /* A driver can give its file system any name, which might identify the user. So only these known
  * names appear in the report. */
-static const char *known_file_system_or_unknown(const char *type)
+static const char *reportable_file_system(const char *type)
 {
     static const char *const known[] = { "exfat", "vfat",  "fat",  "fat32",  "ntfs",
                                          "refs",  "udf",   "ext2", "ext3",   "ext4",
@@ -72,8 +72,8 @@ static sl_rc plan_capacity_test(struct sl_disktest_work *work, bool empty, uint6
 }
 
 /* Opens the disk and records its file system, partitions and contents. Nothing is written. */
-static sl_rc open_disk_and_collect_facts(struct sl_disktest_work *work,
-                                         struct sl_disktest_contents *contents, struct sl_err *err)
+static sl_rc inspect_disk(struct sl_disktest_work *work, struct sl_disktest_contents *contents,
+                          struct sl_err *err)
 {
     const struct sl_os *os = work->os;
     const uint64_t needed = get_test_file_size(work->test) + MARGIN_BYTES;
@@ -93,7 +93,7 @@ static sl_rc open_disk_and_collect_facts(struct sl_disktest_work *work,
     const ssize_t partitions = os->volumes(os->self, fd, volumes, SL_OS_VOLUMES_MAX);
     work->test->probes->file_system(os, fd, type);
 
-    f->file_system = known_file_system_or_unknown(type);
+    f->file_system = reportable_file_system(type);
     f->results[SL_DISK_IDENTITY] = devices[0] != '\0' ? SL_DISK_PASSED : SL_DISK_UNKNOWN;
     f->results[SL_DISK_PARTITIONS] = partitions >= 0 ? SL_DISK_PASSED : SL_DISK_UNKNOWN;
     f->partitions = partitions > 0 ? (unsigned)partitions : 0;
@@ -135,7 +135,7 @@ static sl_rc test_cache_bypass_on_largest_file(struct sl_disktest_work *work,
 
 /* The disk is inspected again after the question, because the user may swap the USB stick or copy
  * files to it before answering. */
-static sl_rc offer_and_run_unplug_test(struct sl_disktest_work *work, struct sl_err *err)
+static sl_rc offer_unplug_test(struct sl_disktest_work *work, struct sl_err *err)
 {
     struct sl_disktest_contents contents;
     bool agreed = false;
@@ -145,7 +145,7 @@ static sl_rc offer_and_run_unplug_test(struct sl_disktest_work *work, struct sl_
     if (!agreed)
         return SL_OK;
     work->facts->results[SL_DISK_PULL] = SL_DISK_UNKNOWN;
-    SL_TRY(open_disk_and_collect_facts(work, &contents, err));
+    SL_TRY(inspect_disk(work, &contents, err));
     if (!work->facts->spare || !sl_disktest_create_work_dir(work))
         return SL_OK;
     const sl_rc rc = work->os->fsync(work->os->self, work->parent.fd) == 0
@@ -174,9 +174,8 @@ static sl_rc test_disk_by_writing(struct sl_disktest_work *work, struct sl_err *
 
 /* `buffers` has space for two chunks of SL_DISK_CHUNK bytes. If it is NULL, the disk is only
  * inspected. */
-static sl_rc inspect_and_test_disk(struct sl *sl, const struct sl_disktest *test,
-                                   struct sl_disktest_disk *disk, uint8_t *buffers,
-                                   struct sl_err *err)
+static sl_rc examine_disk(struct sl *sl, const struct sl_disktest *test,
+                          struct sl_disktest_disk *disk, uint8_t *buffers, struct sl_err *err)
 {
     SL_AUTO_CLEAR(disktest_work) work = { .sl = sl,
                                           .os = sl->os,
@@ -188,7 +187,7 @@ static sl_rc inspect_and_test_disk(struct sl *sl, const struct sl_disktest *test
                                           .dir = { sl->os, -1 } };
     struct sl_disktest_contents contents = { 0 };
 
-    SL_TRY(open_disk_and_collect_facts(&work, &contents, err));
+    SL_TRY(inspect_disk(&work, &contents, err));
     if (buffers == NULL)
         return SL_OK;
     work.pattern = buffers;
@@ -203,7 +202,7 @@ static sl_rc inspect_and_test_disk(struct sl *sl, const struct sl_disktest *test
     if (!disk->facts.spare || test->may_pull == NULL || test->capacity ||
         disk->facts.results[SL_DISK_REMOVE] != SL_DISK_PASSED)
         return SL_OK;
-    return offer_and_run_unplug_test(&work, err);
+    return offer_unplug_test(&work, err);
 }
 
 /* Each argument is a list of device names, such as "sda+sdb". */
@@ -236,14 +235,14 @@ static void assign_physical_disk_numbers(const struct sl_disktest *test)
 sl_rc sl_disktest_run(struct sl *sl, const struct sl_disktest *test, struct sl_err *err)
 {
     for (size_t i = 0; i < test->count; i++)
-        SL_TRY(inspect_and_test_disk(sl, test, &test->disks[i], NULL, err));
+        SL_TRY(examine_disk(sl, test, &test->disks[i], NULL, err));
     assign_physical_disk_numbers(test);
     if (test->dry_run)
         return SL_OK;
     uint8_t *buffers = sl_aligned_alloc_small_pages((size_t)2 * SL_DISK_CHUNK);
     sl_rc rc = sl_check_alloc(buffers, err);
     for (size_t i = 0; rc == SL_OK && i < test->count; i++)
-        rc = inspect_and_test_disk(sl, test, &test->disks[i], buffers, err);
+        rc = examine_disk(sl, test, &test->disks[i], buffers, err);
     free(buffers);
     return rc;
 }

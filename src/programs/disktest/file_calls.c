@@ -54,8 +54,8 @@ static bool test_file_locking(const struct sl_disktest_work *work)
     return os->lock(os->self, second.fd) == 0;
 }
 
-static sl_rc write_and_flush_test_file(struct sl_disktest_work *work, uint64_t bytes,
-                                       struct sl_err *err)
+static sl_rc write_durable_test_file(struct sl_disktest_work *work, uint64_t bytes,
+                                     struct sl_err *err)
 {
     const struct sl_os *os = work->os;
     SL_AUTO_FD file = { os, sl_disktest_create_file(work, SL_DISK_TEST_FILE) };
@@ -98,7 +98,7 @@ sl_rc sl_disktest_test_file_operations(struct sl_disktest_work *work, uint64_t b
                                         !create_empty_file(work, "once") && errno == EEXIST);
     (void)sl_disktest_record_result(work, SL_DISK_RENAME, test_renaming(work));
     (void)sl_disktest_record_result(work, SL_DISK_LOCK, test_file_locking(work));
-    SL_TRY(write_and_flush_test_file(work, bytes, err));
+    SL_TRY(write_durable_test_file(work, bytes, err));
     return work->facts->results[SL_DISK_FLUSH] == SL_DISK_PASSED
                ? read_back_test_file(work, bytes, err)
                : SL_OK;

@@ -107,8 +107,8 @@ static sl_rc try_open_work_dir(void *ctx, const char *root, struct sl_err *err)
 /* Waits until some disk has the work folder or, if `present` is false, until no disk has it. On
  * return the folder is open if it exists. It is closed during the wait, so that the system can
  * unmount the stick. */
-static sl_rc wait_for_stick_plugged_or_pulled(struct sl_disktest_work *work, bool present,
-                                              unsigned timeout_ms, struct sl_err *err)
+static sl_rc wait_for_stick_state(struct sl_disktest_work *work, bool present, unsigned timeout_ms,
+                                  struct sl_err *err)
 {
     const uint64_t start = now_ms(work->os);
 
@@ -130,14 +130,14 @@ sl_rc sl_disktest_test_unplug_during_write(struct sl_disktest_work *work, struct
     SL_TRY(write_files_until_unplugged(work, &interrupted, err));
     /* Wait until the stick is unmounted. Before that, its files could be read from the cache. */
     if (interrupted)
-        SL_TRY(wait_for_stick_plugged_or_pulled(work, false, UNPLUG_TIMEOUT_MS, err));
+        SL_TRY(wait_for_stick_state(work, false, UNPLUG_TIMEOUT_MS, err));
     if (work->dir.fd >= 0) {
         sl_warn(work->sl, SL_TAG("disk-test-unknown"),
                 _("the USB stick was not seen to be pulled out: leave it plugged in now"));
         return SL_OK;
     }
     work->test->instruct(work->test->ctx, SL_DISK_PLUG_IN);
-    SL_TRY(wait_for_stick_plugged_or_pulled(work, true, REPLUG_TIMEOUT_MS, err));
+    SL_TRY(wait_for_stick_state(work, true, REPLUG_TIMEOUT_MS, err));
     if (work->dir.fd < 0) {
         sl_warn(work->sl, SL_TAG("disk-test-unknown"),
                 _("the USB stick was not found again: if it is plugged in and open, it has lost "

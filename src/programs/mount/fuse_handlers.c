@@ -200,7 +200,7 @@ static char *acquire_read_buffer(size_t size)
     return buffer != NULL ? buffer : malloc(size > READ_BUFFER_BYTES ? size : READ_BUFFER_BYTES);
 }
 
-static void wipe_and_release_buffer(char *buffer, size_t size)
+static void recycle_buffer(char *buffer, size_t size)
 {
     if (buffer != NULL)
         explicit_bzero(buffer, size);
@@ -222,7 +222,7 @@ static void reply_with_file_data(fuse_req_t req, fuse_ino_t id, size_t size, off
         (void)fuse_reply_buf(req, to, got);
     else
         (void)fuse_reply_err(req, rc_to_errno(rc));
-    wipe_and_release_buffer(to, size);
+    recycle_buffer(to, size);
 }
 
 static void free_read_ahead_on_close(fuse_req_t req, fuse_ino_t id, struct fuse_file_info *fi)

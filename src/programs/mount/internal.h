@@ -13,8 +13,7 @@
 
 /* mount_point.c: checks that `dir` is an empty folder with nothing mounted on it. Unmounts anything
  * that a killed mount left there. */
-sl_rc sl_mount_clear_stale_and_check_dir(const struct sl_os *os, const char *dir,
-                                         struct sl_err *err);
+sl_rc sl_mount_prepare_dir(const struct sl_os *os, const char *dir, struct sl_err *err);
 
 /* fuse_handlers.c: the handlers for the kernel's FUSE requests. */
 struct fuse_lowlevel_ops;

@@ -133,7 +133,7 @@ struct footage_counts {
     uint64_t lockers, rolls;
 };
 
-static bool count_locker_and_rolls(void *ctx, uint64_t number, const struct sl_look_thing *info)
+static bool tally_locker(void *ctx, uint64_t number, const struct sl_look_thing *info)
 {
     struct footage_counts *c = ctx;
 
@@ -148,7 +148,7 @@ static sl_rc serve_fuse_then_unmount(struct mount_state *m, struct sl_err *err)
     struct sl_threads *loop_thread = NULL, *wake_thread = NULL;
     struct footage_counts c = { .m = m };
 
-    SL_TRY(sl_look_names(m->reader, SL_LOOK_TOP, 0, count_locker_and_rolls, &c, err));
+    SL_TRY(sl_look_names(m->reader, SL_LOOK_TOP, 0, tally_locker, &c, err));
     SL_TRY(sl_threads_start(1, run_fuse_loop, NULL, m, &loop_thread, err));
     sl_rc rc = m->job->ready != NULL ? m->job->ready(m->job->who, c.lockers, c.rolls, err) : SL_OK;
     while (rc == SL_OK && !__atomic_load_n(&m->loop_ended, __ATOMIC_ACQUIRE) &&
@@ -168,7 +168,7 @@ sl_rc sl_mount_serve(struct sl *sl, const struct sl_mount *job, struct sl_err *e
     struct mount_state m = { .sl = sl, .job = job };
     const struct sl_os *os = sl_context_os(sl);
 
-    SL_TRY(sl_mount_clear_stale_and_check_dir(os, job->dir, err));
+    SL_TRY(sl_mount_prepare_dir(os, job->dir, err));
     SL_TRY(check_fuse_device_exists(os, err));
     SL_TRY(sl_look_open(sl, &job->look, &m.reader, err));
     sl_rc rc = mount_fuse_session(&m, err);

@@ -40,8 +40,7 @@ static sl_rc check_folder_is_empty(const struct sl_os *os, int fd, const char *d
                               sl_shell_quoted(dir).text);
 }
 
-sl_rc sl_mount_clear_stale_and_check_dir(const struct sl_os *os, const char *dir,
-                                         struct sl_err *err)
+sl_rc sl_mount_prepare_dir(const struct sl_os *os, const char *dir, struct sl_err *err)
 {
     SL_AUTO_FD f = { os, open_folder(os, dir) };
     struct stat dir_stat, parent_stat;

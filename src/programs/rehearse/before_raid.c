@@ -97,7 +97,7 @@ static sl_rc copy_user_card(struct sl_rehearsal *r, int dir, struct sl_err *err)
     return SL_OK;
 }
 
-sl_rc sl_rehearse_create_and_hash_card(struct sl_rehearsal *r, struct sl_err *err)
+sl_rc sl_rehearse_prepare_card(struct sl_rehearsal *r, struct sl_err *err)
 {
     SL_AUTO_FD dir = { r->os, -1 };
     char size_text[32];
@@ -130,7 +130,7 @@ static void report_verdict_reasons(const struct sl_rehearsal *r, enum sl_level l
 
 /* The verdict "do not format" fails the rehearsal, unless the work folder's file system cannot
  * bypass its cache. No copy can be verified on such a file system. */
-static sl_rc expect_safe_and_complete_offload(struct sl_rehearsal *r, sl_rc rc, struct sl_err *err)
+static sl_rc expect_good_offload(struct sl_rehearsal *r, sl_rc rc, struct sl_err *err)
 {
     const struct sl_verdict *v = &r->verdict;
 
@@ -161,7 +161,7 @@ static sl_rc expect_safe_and_complete_offload(struct sl_rehearsal *r, sl_rc rc, 
 }
 
 /* Offloads a small audio card to the second locker, which stays locked for the whole rehearsal. */
-static sl_rc create_and_offload_audio_card(struct sl_rehearsal *r, struct sl_err *err)
+static sl_rc offload_sample_audio(struct sl_rehearsal *r, struct sl_err *err)
 {
     SL_AUTO_FD dir = { r->os, -1 };
     SL_AUTO_FD file = { r->os, -1 };
@@ -194,19 +194,18 @@ sl_rc sl_rehearse_offload(struct sl_rehearsal *r, struct sl_err *err)
     const struct sl_offload job = {
         .at = r->on_set, .card = card.path, .locker = SL_CAMERA_LOCKER, .roll = SL_CAMERA_ROLL
     };
-    SL_TRY(
-        expect_safe_and_complete_offload(r, sl_offload_card(r->sl, &job, &r->verdict, err), err));
+    SL_TRY(expect_good_offload(r, sl_offload_card(r->sl, &job, &r->verdict, err), err));
     sl_log(r->sl, SL_SAY_INFO,
            _("verdict of the simulated offload: %s\n"
              "  a rehearsal is not a backup: this verdict does not apply to any real card"),
            r->verdict.sentence);
     sl_story_print_offload(r);
-    return create_and_offload_audio_card(r, err);
+    return offload_sample_audio(r, err);
 }
 
 /* ---- checking what a raider would find ---- */
 
-static sl_rc expect_only_shards_and_entries(struct sl_rehearsal *r, struct sl_err *err)
+static sl_rc expect_only_objects(struct sl_rehearsal *r, struct sl_err *err)
 {
     struct sl_raid_keeper_view *view = &r->keeper_view;
 
@@ -317,7 +316,7 @@ sl_rc sl_rehearse_expect_nobody_can_decrypt(struct sl_rehearsal *r, struct sl_er
 {
     SL_AUTO_CLEAR(raid_keys) keys = { 0 };
 
-    SL_TRY(expect_only_shards_and_entries(r, err));
+    SL_TRY(expect_only_objects(r, err));
     SL_TRY(expect_no_keys_on_set(r, &keys, err));
     return expect_nobody_can_unlock(r, &keys, err);
 }

@@ -41,7 +41,7 @@ struct copier {
     uint8_t chunk[CHUNK_BYTES];
 };
 
-static sl_rc set_metadata_and_leave_folder(struct copier *c, struct sl_err *err)
+static sl_rc finish_folder_copy(struct copier *c, struct sl_err *err)
 {
     SL_AUTO_FD fd = { c->os, -1 };
     const struct open_folder *f = &c->stack[c->depth - 1];
@@ -80,7 +80,7 @@ static sl_rc open_parent_folder(struct copier *c, int *ret, const char **name, s
     return sl_tree_open_folder(c->os, c->dir, parent, ret, err);
 }
 
-static sl_rc create_and_enter_folder_copy(struct copier *c, struct sl_err *err)
+static sl_rc begin_folder_copy(struct copier *c, struct sl_err *err)
 {
     const struct sl_card_item *item = &c->item;
     SL_AUTO_FD parent = { c->os, -1 };
@@ -118,7 +118,7 @@ static sl_rc copy_file_contents(struct copier *c, int to, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc copy_file_with_mode_and_time(struct copier *c, struct sl_err *err)
+static sl_rc copy_file_with_metadata(struct copier *c, struct sl_err *err)
 {
     SL_AUTO_FD parent = { c->os, -1 };
     SL_AUTO_FD to = { c->os, -1 };
@@ -138,7 +138,7 @@ static sl_rc copy_file_with_mode_and_time(struct copier *c, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc copy_card_files_and_folders(struct copier *c, struct sl_err *err)
+static sl_rc copy_card_tree(struct copier *c, struct sl_err *err)
 {
     SL_AUTO_FREE(card_walk) *walk = NULL;
     bool more = true;
@@ -149,16 +149,16 @@ static sl_rc copy_card_files_and_folders(struct copier *c, struct sl_err *err)
         if (!more)
             break;
         while (c->depth > 0 && !is_item_in_current_folder(c))
-            SL_TRY(set_metadata_and_leave_folder(c, err));
+            SL_TRY(finish_folder_copy(c, err));
         if (c->item.type == SL_CARD_FOLDER)
-            SL_TRY(create_and_enter_folder_copy(c, err));
+            SL_TRY(begin_folder_copy(c, err));
         else if (c->item.type == SL_CARD_FILE)
-            SL_TRY(copy_file_with_mode_and_time(c, err));
+            SL_TRY(copy_file_with_metadata(c, err));
         else
             c->totals.left_out++;
     }
     while (c->depth > 0)
-        SL_TRY(set_metadata_and_leave_folder(c, err));
+        SL_TRY(finish_folder_copy(c, err));
     return SL_OK;
 }
 
@@ -175,7 +175,7 @@ sl_rc sl_card_copy(const struct sl_os *os, struct sl_card *card, int dir,
     c->dir = dir;
     c->on_progress = on_progress;
     c->ctx = ctx;
-    sl_rc rc = copy_card_files_and_folders(c, err);
+    sl_rc rc = copy_card_tree(c, err);
     if (rc == SL_OK)
         *ret = c->totals;
     free(c);

@@ -92,8 +92,7 @@ static sl_rc remove_files_until_subfolder(const struct sl_os *os, int folder,
 }
 
 /* Removes the empty folder `path`, and shortens `path` to its parent. */
-static sl_rc remove_folder_and_ascend(const struct sl_os *os, int dir, char *path,
-                                      struct sl_err *err)
+static sl_rc pop_empty_folder(const struct sl_os *os, int dir, char *path, struct sl_err *err)
 {
     SL_AUTO_FD parent = { os, -1 };
     char *slash = strrchr(path, '/');
@@ -136,7 +135,7 @@ sl_rc sl_tree_remove(const struct sl_os *os, int dir, const char *name, bool kee
         } else if (len == root_len) {
             break;
         } else {
-            SL_TRY(remove_folder_and_ascend(os, dir, path, err));
+            SL_TRY(pop_empty_folder(os, dir, path, err));
         }
     }
     if (!keep_root && os->unlinkat(os->self, dir, name, AT_REMOVEDIR) != 0)
@@ -227,8 +226,8 @@ struct walk {
 static sl_rc walk_folder(struct walk *w, int dir, const char *name, unsigned depth,
                          struct sl_err *err);
 
-static sl_rc recurse_or_call_file_callback(struct walk *w, int folder, const char *name,
-                                           unsigned depth, struct sl_err *err)
+static sl_rc visit_entry(struct walk *w, int folder, const char *name, unsigned depth,
+                         struct sl_err *err)
 {
     size_t len = strlen(w->path);
     struct stat st;
@@ -261,7 +260,7 @@ static sl_rc walk_folder(struct walk *w, int dir, const char *name, unsigned dep
     SL_TRY(sl_tree_open_folder(w->os, dir, name, &folder.fd, err));
     while ((count = w->os->list(w->os->self, folder.fd, names, LIST_BATCH)) > 0) {
         for (ssize_t i = 0; i < count; i++)
-            SL_TRY(recurse_or_call_file_callback(w, folder.fd, names[i].name, depth, err));
+            SL_TRY(visit_entry(w, folder.fd, names[i].name, depth, err));
     }
     return count < 0 ? sl_fail_errno(err, _("a folder cannot be listed")) : SL_OK;
 }

@@ -125,7 +125,7 @@ struct sl_work_path sl_rehearse_work_path(const struct sl_rehearsal *r, const ch
 
 /* before_raid.c: prepare the card, offload it, and check that no keeper, laptop or single person
  * can read it. */
-sl_rc sl_rehearse_create_and_hash_card(struct sl_rehearsal *r, struct sl_err *err);
+sl_rc sl_rehearse_prepare_card(struct sl_rehearsal *r, struct sl_err *err);
 sl_rc sl_rehearse_offload(struct sl_rehearsal *r, struct sl_err *err);
 sl_rc sl_rehearse_expect_nobody_can_decrypt(struct sl_rehearsal *r, struct sl_err *err);
 
@@ -166,7 +166,7 @@ sl_rc sl_rehearse_receive_parcels(struct sl_rehearsal *r, struct sl_err *err);
 
 /* results.c: report the results. Returns SL_OK if everything matches, otherwise SL_E_BROKEN with
  * the differences. */
-sl_rc sl_rehearse_print_and_check_results(const struct sl_rehearsal *r, struct sl_err *err);
+sl_rc sl_rehearse_report_results(const struct sl_rehearsal *r, struct sl_err *err);
 /* Returns whether the restore reported the keeper whose data this raid altered. */
 bool sl_rehearse_tampering_detected(const struct sl_raid *raid);
 /* Format a size such as "412.3 MB", in decimal units, as on camera cards. */
@@ -175,7 +175,7 @@ const char *sl_rehearse_format_size(uint64_t bytes, char ret[32]);
 /* release.c: a festival receives the film-makers' signers file. Later it receives the film,
  * and then a coerced withdrawal that has no effect. */
 sl_rc sl_rehearse_export_signers(struct sl_rehearsal *r, struct sl_err *err);
-sl_rc sl_rehearse_release_and_forced_withdrawal(struct sl_rehearsal *r, struct sl_err *err);
+sl_rc sl_rehearse_release(struct sl_rehearsal *r, struct sl_err *err);
 
 /* Progress reporting for passes over the card's bytes. `ctx` is the rehearsal. */
 void sl_rehearse_start_progress(struct sl_rehearsal *r, const char *task, uint64_t bytes,

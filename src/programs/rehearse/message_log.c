@@ -13,7 +13,7 @@
 #define LOG_BYTES_MAX (1u << 20)
 
 /* A message that does not fit in the log is reported at once, so that none is lost. */
-static void hold_or_forward_message(void *ctx, enum sl_level level, const char *text)
+static void route_message(void *ctx, enum sl_level level, const char *text)
 {
     struct sl_message_log *log = ctx;
     const struct sl_view message = { (const uint8_t *)text, strlen(text) + 1 };
@@ -35,7 +35,7 @@ static void forward_progress(void *ctx, const struct sl_progress *progress)
 
 void sl_message_log_start_holding_back(struct sl_message_log *log, struct sl *sl)
 {
-    const struct sl_talk callbacks = { log, hold_or_forward_message, forward_progress };
+    const struct sl_talk callbacks = { log, route_message, forward_progress };
 
     *log = (struct sl_message_log){ .sl = sl, .messages = sl_buf_upto(LOG_BYTES_MAX) };
     log->caller = sl_callbacks_replace(sl, &callbacks);

@@ -124,8 +124,7 @@ static void report_unlock(struct sl_rehearsal *r, const struct sl_raid *raid)
                sl_rehearse_alias(raid->false_trustee), sl_rehearse_alias(raid->approvers[1]));
 }
 
-static sl_rc unlock_restore_and_compare(struct sl_rehearsal *r, struct sl_raid *raid,
-                                        struct sl_err *err)
+static sl_rc rehearse_recovery(struct sl_rehearsal *r, struct sl_raid *raid, struct sl_err *err)
 {
     struct sl_snapshot_job snapshot_job = { r->os, r->work_dir.fd, SL_WORK_SNAPSHOT,
                                             sl_rehearse_report_bytes_read, r };
@@ -194,7 +193,7 @@ sl_rc sl_rehearse_restore_after_partial_raids(struct sl_rehearsal *r, struct sl_
         if (i + 1 < SL_REHEARSE_LAST)
             SL_TRY(save_pre_raid_state(r, err));
         SL_TRY(simulate_raid(r, &r->rounds[i], err));
-        SL_TRY(unlock_restore_and_compare(r, &r->rounds[i], err));
+        SL_TRY(rehearse_recovery(r, &r->rounds[i], err));
     }
     return SL_OK;
 }
@@ -230,5 +229,5 @@ sl_rc sl_rehearse_restore_after_total_raid(struct sl_rehearsal *r, struct sl_err
     SL_TRY(simulate_seizure_of_every_disk(r, err));
     sl_story_print_losses(r, raid);
     SL_TRY(sl_rehearse_receive_parcels(r, err));
-    return unlock_restore_and_compare(r, raid, err);
+    return rehearse_recovery(r, raid, err);
 }

@@ -22,14 +22,14 @@ static void forward_message_as_detail(void *ctx, enum sl_level level, const char
 static sl_rc run_rehearsal_steps(struct sl_rehearsal *r, struct sl_err *err)
 {
     sl_rc (*const steps[])(struct sl_rehearsal * r, struct sl_err * err) = {
-        sl_rehearse_create_and_hash_card,
+        sl_rehearse_prepare_card,
         sl_rehearse_set_up_production,
         sl_rehearse_export_signers,
         sl_rehearse_offload,
         sl_rehearse_send_parcels,
         sl_rehearse_expect_nobody_can_decrypt,
         sl_rehearse_restore_after_partial_raids,
-        sl_rehearse_release_and_forced_withdrawal,
+        sl_rehearse_release,
         sl_rehearse_restore_after_total_raid,
     };
 
@@ -37,7 +37,7 @@ static sl_rc run_rehearsal_steps(struct sl_rehearsal *r, struct sl_err *err)
         SL_TRY(steps[i](r, err));
         SL_TRY(sl_check_cancelled(r->sl, err));
     }
-    SL_TRY(sl_rehearse_print_and_check_results(r, err));
+    SL_TRY(sl_rehearse_report_results(r, err));
     sl_log(r->sl, SL_SAY_INFO,
            _("rehearsal passed: the footage was restored bit for bit four times, and forcing the "
              "director to withdraw the film had no effect"));
@@ -46,7 +46,7 @@ static sl_rc run_rehearsal_steps(struct sl_rehearsal *r, struct sl_err *err)
 
 /* The folder remains if the user gave --keep, or if the rehearsal failed, so that the failure can
  * be examined. */
-static sl_rc remove_or_keep_work_dir(struct sl_rehearsal *r, sl_rc rc, struct sl_err *err)
+static sl_rc dispose_of_work_dir(struct sl_rehearsal *r, sl_rc rc, struct sl_err *err)
 {
     bool failed = rc != SL_OK && rc != SL_E_CANCELLED;
     struct sl_err remove_err = { 0 };
@@ -72,14 +72,14 @@ static sl_rc remove_or_keep_work_dir(struct sl_rehearsal *r, sl_rc rc, struct sl
                    sl_printable(r->work_dir.path).text);
 }
 
-static sl_rc rehearse_and_clean_up(struct sl_rehearsal *r, struct sl_err *err)
+static sl_rc run_rehearsal(struct sl_rehearsal *r, struct sl_err *err)
 {
     if (r->printer != NULL && !r->printer->verbose)
         sl_message_log_start_holding_back(&r->log, r->sl);
     sl_story_print_title(r);
     sl_rc rc = run_rehearsal_steps(r, err);
     sl_message_log_stop_holding_back(&r->log, rc != SL_OK && rc != SL_E_CANCELLED);
-    SL_TRY(remove_or_keep_work_dir(r, rc, err));
+    SL_TRY(dispose_of_work_dir(r, rc, err));
     sl_story_print_success(r);
     return SL_OK;
 }
@@ -102,7 +102,7 @@ sl_rc sl_rehearse_all_with_summary(struct sl *sl, const struct sl_rehearse *job,
         rc = sl_rehearse_create_work_dir(r, err);
     if (rc == SL_OK) {
         sl_rehearse_set_home_paths(r);
-        rc = rehearse_and_clean_up(r, err);
+        rc = run_rehearsal(r, err);
     } else if (r->work_dir.created && r->work_dir.fd >= 0)
         (void)sl_rehearse_remove_work_dir(r, NULL);
     if (r->work_dir.fd >= 0)

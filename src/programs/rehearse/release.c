@@ -182,7 +182,7 @@ static sl_rc verify_release_as_festival(struct sl_rehearsal *r, const char *film
     return sl_note(err, rc, _("the festival checks the film"));
 }
 
-sl_rc sl_rehearse_release_and_forced_withdrawal(struct sl_rehearsal *r, struct sl_err *err)
+sl_rc sl_rehearse_release(struct sl_rehearsal *r, struct sl_err *err)
 {
     struct sl_release_checked result;
 

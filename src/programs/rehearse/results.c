@@ -252,7 +252,7 @@ static void print_results_table(const struct sl_rehearsal *r)
     sl_log(r->sl, SL_SAY_INFO, "%s", last.text);
 }
 
-sl_rc sl_rehearse_print_and_check_results(const struct sl_rehearsal *r, struct sl_err *err)
+sl_rc sl_rehearse_report_results(const struct sl_rehearsal *r, struct sl_err *err)
 {
     struct table faults = { 0 };
 

@@ -254,8 +254,8 @@ static sl_rc write_sidecar(const struct sl_os *os, int dir, const struct sidecar
 
 /* ---- setting times and modes ---- */
 
-static sl_rc set_sample_time_and_mode(const struct sl_os *os, int dir, const char *path,
-                                      size_t number, bool is_folder, struct sl_err *err)
+static sl_rc set_sample_metadata(const struct sl_os *os, int dir, const char *path, size_t number,
+                                 bool is_folder, struct sl_err *err)
 {
     SL_AUTO_FD fd = { os, -1 };
     struct timespec t = { FIRST_MTIME + (time_t)number * 97, (long)number * 7654321 };
@@ -297,10 +297,10 @@ sl_rc sl_sample_create_card(const struct sl_os *os, int dir, const char *path, u
     /* Set times and modes last, and a folder's contents before the folder, because writing in a
      * folder changes its time. */
     for (size_t i = 0; i < CLIP_COUNT; i++)
-        SL_TRY(set_sample_time_and_mode(os, dir, CLIPS[i].path, number++, false, err));
+        SL_TRY(set_sample_metadata(os, dir, CLIPS[i].path, number++, false, err));
     for (size_t i = 0; i < SIDECAR_COUNT; i++)
-        SL_TRY(set_sample_time_and_mode(os, dir, SIDECARS[i].path, number++, false, err));
+        SL_TRY(set_sample_metadata(os, dir, SIDECARS[i].path, number++, false, err));
     for (size_t i = FOLDER_COUNT; i-- > 0;)
-        SL_TRY(set_sample_time_and_mode(os, dir, FOLDERS[i], number++, true, err));
+        SL_TRY(set_sample_metadata(os, dir, FOLDERS[i], number++, true, err));
     return SL_OK;
 }

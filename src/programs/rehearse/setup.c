@@ -146,8 +146,8 @@ static sl_rc invite_editor(struct sl_rehearsal *r, const struct contact_codes *c
                              err);
 }
 
-static sl_rc accept_invitation_and_check_code(struct sl_rehearsal *r, enum sl_actor person,
-                                              const char *expected_code, struct sl_err *err)
+static sl_rc rehearse_acceptance(struct sl_rehearsal *r, enum sl_actor person,
+                                 const char *expected_code, struct sl_err *err)
 {
     struct sl_accepted accepted;
 
@@ -242,12 +242,12 @@ sl_rc sl_rehearse_set_up_production(struct sl_rehearsal *r, struct sl_err *err)
         enum sl_actor person = SL_ACTOR_ANA + i;
         SL_TRY(require_same_code(result.invitations[i].card_words, contacts.codes[person], person,
                                  err));
-        SL_TRY(accept_invitation_and_check_code(r, person, result.invitations[i].words, err));
+        SL_TRY(rehearse_acceptance(r, person, result.invitations[i].words, err));
         if (i + 2 == SL_REHEARSE_QUORUM) /* The quorum still lacks exactly one acceptance. */
             SL_TRY(expect_kit_refused(r, i + 1, err));
     }
     SL_TRY(invite_editor(r, &contacts, &editor, err));
-    SL_TRY(accept_invitation_and_check_code(r, SL_ACTOR_EDITOR, editor.words, err));
+    SL_TRY(rehearse_acceptance(r, SL_ACTOR_EDITOR, editor.words, err));
     SL_TRY(expect_kit_created(r, err));
     sl_log(r->sl, SL_SAY_INFO,
            _("the footage goes into two lockers (sets of footage, each with its own key): "

@@ -222,8 +222,8 @@ static sl_rc hash_file(struct tree_scanner *scanner, uint8_t ret[SL_SHA256_BYTES
     return SL_OK;
 }
 
-static sl_rc scan_and_hash_next_item(struct tree_scanner *scanner, struct sl_snapshot_record *ret,
-                                     bool *more, struct sl_err *err)
+static sl_rc scan_next_item(struct tree_scanner *scanner, struct sl_snapshot_record *ret,
+                            bool *more, struct sl_err *err)
 {
     do {
         SL_TRY(sl_card_walk_next(scanner->walk, &scanner->item, more, err));
@@ -263,7 +263,7 @@ sl_rc sl_snapshot_create(const struct sl_snapshot_job *job, const char *path,
     SL_TRY(open_tree_scanner(job, path, &scanner, err));
     SL_TRY(open_snapshot_file(job->os, job->dir, job->file, O_RDWR | O_CREAT | O_EXCL, &file, err));
     for (;;) {
-        SL_TRY(scan_and_hash_next_item(scanner, &record, &more, err));
+        SL_TRY(scan_next_item(scanner, &record, &more, err));
         if (!more)
             break;
         add_to_totals(&totals, &record);
@@ -389,7 +389,7 @@ static sl_rc diff_next_path(struct merge *m, struct sl_snapshot_diff *diff, stru
     if (cmp <= 0)
         SL_TRY(read_next_record(m->file, &m->expected, &m->has_expected, err));
     if (cmp >= 0)
-        SL_TRY(scan_and_hash_next_item(m->scanner, &m->actual, &m->has_actual, err));
+        SL_TRY(scan_next_item(m->scanner, &m->actual, &m->has_actual, err));
     return SL_OK;
 }
 
@@ -406,7 +406,7 @@ sl_rc sl_snapshot_compare(const struct sl_snapshot_job *job, const char *path,
     m.file = file;
     m.scanner = scanner;
     SL_TRY(read_next_record(file, &m.expected, &m.has_expected, err));
-    SL_TRY(scan_and_hash_next_item(scanner, &m.actual, &m.has_actual, err));
+    SL_TRY(scan_next_item(scanner, &m.actual, &m.has_actual, err));
     while (m.has_expected || m.has_actual)
         SL_TRY(diff_next_path(&m, &diff, err));
     /* Links and special files are never restored, so any that appear here are extra. */

@@ -209,8 +209,8 @@ struct locker_counts {
     unsigned unlocked, locked;
 };
 
-static sl_rc count_unlocked_camera_or_locked_audio(void *ctx, const struct sl_locker_line *locker,
-                                                   struct sl_err *err)
+static sl_rc count_expected_locker_state(void *ctx, const struct sl_locker_line *locker,
+                                         struct sl_err *err)
 {
     struct locker_counts *counts = ctx;
 
@@ -232,8 +232,8 @@ sl_rc sl_rehearse_expect_audio_locked(struct sl_rehearsal *r, struct sl_err *err
     struct sl_opening state = { 0 };
     struct sl_err cause = { 0 };
 
-    SL_TRY(sl_locker_list(r->quiet, &r->at[SL_ACTOR_EDITOR], count_unlocked_camera_or_locked_audio,
-                          &counts, err));
+    SL_TRY(sl_locker_list(r->quiet, &r->at[SL_ACTOR_EDITOR], count_expected_locker_state, &counts,
+                          err));
     if (counts.unlocked != 1 || counts.locked != 1)
         return sl_fail(err, SL_E_BROKEN,
                        _("in the rehearsal, the editor's key folder should list only locker '%s' "

@@ -104,7 +104,7 @@ static bool can_read_past_cache(const struct sl_os *os, int dir, const struct sl
 
 /* Finds out whether the work folder supports hard links, and whether reads there can bypass the
  * cache, as verifying a copy requires. */
-static sl_rc probe_links_and_cache_bypass(struct sl_rehearsal *r, struct sl_err *err)
+static sl_rc probe_file_system(struct sl_rehearsal *r, struct sl_err *err)
 {
     static const uint8_t zeroes[PROBE_BYTES];
     const struct sl_os *os = r->os;
@@ -145,7 +145,7 @@ sl_rc sl_rehearse_create_work_dir(struct sl_rehearsal *r, struct sl_err *err)
         return sl_fail_errno(err, _("cannot open '%s'"), sl_printable(r->work_dir.path).text);
     if (!r->work_dir.created)
         SL_TRY(require_empty_work_dir(r, err));
-    return probe_links_and_cache_bypass(r, err);
+    return probe_file_system(r, err);
 }
 
 /* Estimates the space that the card takes at all keepers together. It is rounded up to whole packs,

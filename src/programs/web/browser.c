@@ -136,10 +136,10 @@ void sl_web_browser_clear(struct web_browser *browser)
         return;
     /* On Windows, a file that is still open can keep the folder from being removed. */
     web_runtime_mark_window_closed(browser->runtime, browser->folder);
-    web_runtime_delete_or_unmount(browser->runtime, browser->folder);
+    web_runtime_remove_item(browser->runtime, browser->folder);
     sl_fd_clear(&browser->folder_lock);
     if (browser->snap_runtime.dir.os != NULL) {
-        web_runtime_delete_or_unmount(&browser->snap_runtime, browser->folder);
+        web_runtime_remove_item(&browser->snap_runtime, browser->folder);
         sl_fd_clear(&browser->snap_folder_lock);
         sl_web_runtime_clear(&browser->snap_runtime);
     }

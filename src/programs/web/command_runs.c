@@ -34,7 +34,7 @@ void web_run_clear(struct web_server *server, struct web_run *run)
 
     sl_child_clear(&run->child);
     web_run_temp_file_name(run, name);
-    web_runtime_delete_or_unmount(server->runtime, name);
+    web_runtime_remove_item(server->runtime, name);
     web_upload_remove(server, run);
     if (run->result.len > 0)
         sl_wipe(run->result.at, run->result.len);
@@ -71,7 +71,7 @@ void web_run_detach_window(struct web_run *run)
 
 /* ---- collecting a run's output ---- */
 
-static void parse_progress_warnings_and_prompts(struct web_run *run, struct sl_view data)
+static void parse_stderr_lines(struct web_run *run, struct sl_view data)
 {
     while (data.len > 0) {
         bool line_complete = memchr(data.at, '\n', data.len) != NULL;
@@ -107,7 +107,7 @@ static void read_child_output(const struct sl_os *os, struct web_run *run, int f
            (got = os->read(os->self, fd, buffer, sizeof buffer)) > 0) {
         const struct sl_view data = { buffer, (size_t)got };
         if (fd == run->child.process.stderr_fd)
-            parse_progress_warnings_and_prompts(run, data);
+            parse_stderr_lines(run, data);
         else
             append_to_result(run, data);
         sl_wipe(buffer, data.len);
@@ -124,7 +124,7 @@ static void reveal_runs_with_same_key(struct web_server *server, const struct we
             run->session = server->session;
 }
 
-void web_run_poll_output_and_exit(struct web_server *server, struct web_run *run)
+void web_run_poll(struct web_server *server, struct web_run *run)
 {
     if (run->ended)
         return;
@@ -275,7 +275,7 @@ unsigned web_handle_run_result(const struct web_request *request)
 
     if (run == NULL)
         return 404;
-    web_run_poll_output_and_exit(request->server, run);
+    web_run_poll(request->server, run);
     if (!run->ended)
         return 202;
     request->reply->body = sl_buf_upto(RESULT_MAX);
@@ -302,7 +302,7 @@ unsigned web_handle_exchange(const struct web_request *request)
         (void)sl_os_write_all(request->server->os, run->child.process.stdin_fd, input.at,
                               input.len);
     }
-    web_run_poll_output_and_exit(request->server, run);
+    web_run_poll(request->server, run);
     if (run->result.len == 0)
         return run->ended ? 410 : 202;
     run->awaits_reply = run->result.at[run->result.len - 1] != '\n';

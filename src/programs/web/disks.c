@@ -101,7 +101,7 @@ bool web_is_on_connected_disk(const struct web_server *server, const char *path)
 
 /* Returns whether a disk was mounted. Comparing the ids also detects a card that replaced another
  * at the same folder between two polls. */
-static bool refresh_mounts_and_detect_new(struct web_server *server)
+static bool poll_new_mounts(struct web_server *server)
 {
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
     SL_AUTO_CLEAR(buf) current = sl_buf_upto(LIST_MAX);
@@ -121,7 +121,7 @@ static bool refresh_mounts_and_detect_new(struct web_server *server)
 
 /* Returns whether a removable volume was plugged in. This finds disks that fail to mount, which
  * never appear in the mount table. */
-static bool refresh_volumes_and_detect_new(struct web_server *server)
+static bool poll_new_volumes(struct web_server *server)
 {
     SL_AUTO_CLEAR(buf) current = sl_buf_upto(LIST_MAX);
     struct sl_os_removable volumes[SL_OS_VOLUMES_MAX];
@@ -143,11 +143,11 @@ static bool refresh_volumes_and_detect_new(struct web_server *server)
 void web_detect_disk_changes(struct web_server *server)
 {
     const unsigned changes_before = server->mount_changes;
-    bool added = refresh_mounts_and_detect_new(server);
+    bool added = poll_new_mounts(server);
 
     if (server->mount_changes != changes_before ||
         server->os->monotonic_ns(server->os->self) - server->volumes_ns >= VOLUME_POLL_NS)
-        added |= refresh_volumes_and_detect_new(server);
+        added |= poll_new_volumes(server);
     for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
         run->superseded |= run->disk_removed && added;
 }

@@ -155,11 +155,11 @@ bool web_decode_base64_field(const struct sl_json *fields, const char *key,
 web_route web_reply_with_session_state, web_handle_close_window, web_handle_lock;
 /* Creates a window for this start token. Returns NULL if the token is invalid or already used. */
 struct web_window *web_window_create_for_token(struct web_server *server, struct sl_view token);
-struct web_window *web_window_find_and_touch(struct web_server *server, struct sl_view key);
+struct web_window *web_window_use(struct web_server *server, struct sl_view key);
 int64_t web_now_s(const struct web_server *server);
 /* Polls the runs, the disks and the clock. Takes the spinlock. Returns false when the server is not
  * needed any more. */
-bool web_poll_and_check_still_needed(struct web_server *server);
+bool web_poll_server(struct web_server *server);
 
 /* ---- disks.c ---- */
 
@@ -188,7 +188,7 @@ bool web_run_is_visible(const struct web_server *server, const struct web_run *r
                         const struct web_window *window);
 /* Writes the name of the run's file or mount point in the runtime folder. */
 void web_run_temp_file_name(const struct web_run *run, char ret[WEB_NAME_TEXT]);
-void web_run_poll_output_and_exit(struct web_server *server, struct web_run *run);
+void web_run_poll(struct web_server *server, struct web_run *run);
 void web_run_interrupt(struct web_run *run);
 /* Detaches a run from its window: nobody is waiting for it any more. */
 void web_run_detach_window(struct web_run *run);
@@ -238,7 +238,7 @@ void web_warnings_clear(struct web_warnings *warnings);
 
 /* ---- keys.c; called without the spinlock ---- */
 
-web_route web_handle_list_kits_and_homes, web_rate_or_suggest_passphrase;
+web_route web_handle_list_keys, web_handle_passphrase;
 
 /* ---- clip.c; called without the spinlock ---- */
 

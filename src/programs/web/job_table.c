@@ -305,7 +305,7 @@ static bool append_keeper_args(const struct args_builder *builder)
 /* Appends the run's own path in the runtime folder. `kind` is "folder" for its mount point, "file"
  * for its output, or "text" for an input file. A text goes into a file because an argument would be
  * visible in the process list. */
-static bool prepare_and_append_temp_path(const struct args_builder *builder, const char *kind)
+static bool expand_temp_path(const struct args_builder *builder, const char *kind)
 {
     const struct web_server *server = builder->request->server;
     char name[WEB_NAME_TEXT];
@@ -326,7 +326,7 @@ static bool prepare_and_append_temp_path(const struct args_builder *builder, con
 /* Appends the path of a file that the window has sent (upload.c). `number` is "" for the first. */
 static bool append_upload_path(const struct args_builder *builder, const char *number)
 {
-    return prepare_and_append_temp_path(builder, "file") && append_text(builder, ".") &&
+    return expand_temp_path(builder, "file") && append_text(builder, ".") &&
            append_text(builder, number[0] != '\0' ? number : "0");
 }
 
@@ -349,7 +349,7 @@ static bool append_contact_args(const struct args_builder *builder)
 
 /* The home may not exist yet when the first kit is written to it. If it cannot be created, the
  * command reports the error. */
-static bool create_and_append_home(const struct args_builder *builder)
+static bool expand_home(const struct args_builder *builder)
 {
     SL_AUTO_FREE(home) *home = NULL;
 
@@ -376,7 +376,7 @@ static bool is_allowed_parcel_source(const struct web_server *server, const char
             web_path_has_no_dotdot(path));
 }
 
-static bool validate_and_expand_placeholder(const struct args_builder *builder, const char *key)
+static bool expand_placeholder(const struct args_builder *builder, const char *key)
 {
     const struct web_server *server = builder->request->server;
     char value[SL_PATH_MAX + 1];
@@ -384,9 +384,9 @@ static bool validate_and_expand_placeholder(const struct args_builder *builder, 
     if (strcmp(key, "keepers") == 0)
         return append_keeper_args(builder);
     if (strcmp(key, "home") == 0)
-        return create_and_append_home(builder);
+        return expand_home(builder);
     if (strcmp(key, "folder") == 0 || strcmp(key, "file") == 0 || strcmp(key, "text") == 0)
-        return prepare_and_append_temp_path(builder, key);
+        return expand_temp_path(builder, key);
     if (strncmp(key, "upload", strlen("upload")) == 0)
         return append_upload_path(builder, key + strlen("upload"));
     if (strcmp(key, "contacts") == 0)
@@ -464,7 +464,7 @@ static bool expand_arg_pattern(const struct args_builder *builder, const char *p
             break;
         field = sl_view_until(&field, '?');
         (void)snprintf(key, sizeof key, "%.*s", (int)field.len, field.at);
-        if (!validate_and_expand_placeholder(builder, key))
+        if (!expand_placeholder(builder, key))
             return false;
     }
     return end_arg(builder);
@@ -484,7 +484,7 @@ static bool is_allowed_key_path(const struct web_request *request, const char *p
     return web_path_has_no_dotdot(path) && web_is_on_connected_disk(request->server, path);
 }
 
-static bool append_kit_or_home_args(const struct args_builder *builder)
+static bool append_key_args(const struct args_builder *builder)
 {
     const struct web_request *request = builder->request;
     char production[SL_PATH_MAX + 1], *key_path = builder->run->key_path;
@@ -524,8 +524,7 @@ static bool append_common_options(const struct args_builder *builder)
     for (unsigned i = 0; i < WEB_EXTRA_OPTIONS_MAX && ok; i++)
         ok = settings->extra_options[i][0] == '\0' ||
              append_arg(builder, settings->extra_options[i], "");
-    return ok &&
-           ((builder->run->job->flags & WEB_KEYLESS) != 0 || append_kit_or_home_args(builder));
+    return ok && ((builder->run->job->flags & WEB_KEYLESS) != 0 || append_key_args(builder));
 }
 
 bool web_job_build_command(const struct web_request *request, struct web_run *run,

@@ -107,7 +107,7 @@ static sl_rc write_drive_label_json(void *ctx, const char *disk, struct sl_err *
     return SL_OK;
 }
 
-unsigned web_handle_list_kits_and_homes(const struct web_request *request)
+unsigned web_handle_list_keys(const struct web_request *request)
 {
     SL_AUTO_FREE(home) *home = NULL;
     const struct web_server *server = request->server;
@@ -146,7 +146,7 @@ unsigned web_handle_list_kits_and_homes(const struct web_request *request)
 /* Checks the strength of the passphrase in the request, or suggests a random one if there is none.
  * The window needs this check because a command accepts a weak passphrase from a pipe, with only a
  * warning. */
-unsigned web_rate_or_suggest_passphrase(const struct web_request *request)
+unsigned web_handle_passphrase(const struct web_request *request)
 {
     char passphrase[SL_VERIFICATION_CODE_BYTES];
 

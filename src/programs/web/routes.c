@@ -33,9 +33,9 @@ static const struct route {
     { "/leave", web_handle_close_window, false },
     { "/lock", web_handle_lock, false },
     { "/keep-one", web_handle_keep_one_passphrase, false },
-    { "/keys", web_handle_list_kits_and_homes, true },
+    { "/keys", web_handle_list_keys, true },
     { "/ticket", web_handle_issue_file_access_ticket, true },
-    { "/passphrase", web_rate_or_suggest_passphrase, true },
+    { "/passphrase", web_handle_passphrase, true },
     { "/reply", web_handle_step_reply, false },
     { "/exchange", web_handle_exchange, false },
 };
@@ -61,8 +61,8 @@ bool web_decode_base64_field(const struct sl_json *fields, const char *key,
 
 /* Returns 0 if the request may proceed, or else an HTTP status. Checking the Host header prevents
  * DNS rebinding, in which an attacker's name resolves to 127.0.0.1. */
-static unsigned check_origin_and_account(const struct web_server *server,
-                                         const struct sl_httpd_request *http)
+static unsigned check_requester(const struct web_server *server,
+                                const struct sl_httpd_request *http)
 {
     char origin[SL_HTTPD_LISTEN_TEXT];
     unsigned port = server->port;
@@ -106,10 +106,8 @@ static unsigned serve_practice(const struct web_server *server, struct sl_view t
     return set_reply_text(reply, sl_app_page_text);
 }
 
-static unsigned serve_page_or_ticket_file(struct web_server *server,
-                                          const struct sl_httpd_request *http,
-                                          struct http_exchange *exchange,
-                                          struct sl_httpd_reply *reply)
+static unsigned serve_get(struct web_server *server, const struct sl_httpd_request *http,
+                          struct http_exchange *exchange, struct sl_httpd_reply *reply)
 {
     struct sl_view rest = http->target;
 
@@ -126,17 +124,15 @@ static unsigned serve_page_or_ticket_file(struct web_server *server,
 
 /* Authenticates the window and finds the route. Returns 0 if the body should now be read, or else
  * the reply's HTTP status. */
-static unsigned authenticate_and_route_post(struct web_server *server,
-                                            const struct sl_httpd_request *http,
-                                            struct http_exchange *exchange,
-                                            struct sl_httpd_reply *reply)
+static unsigned admit_post(struct web_server *server, const struct sl_httpd_request *http,
+                           struct http_exchange *exchange, struct sl_httpd_reply *reply)
 {
     bool is_new_window = sl_view_is(http->target, "/enter");
 
     sl_spinlock_lock(server->os, &server->spinlock);
     const struct web_window *window = is_new_window
                                           ? web_window_create_for_token(server, http->token)
-                                          : web_window_find_and_touch(server, http->token);
+                                          : web_window_use(server, http->token);
     if (window != NULL)
         memcpy(exchange->key, window->key, sizeof exchange->key);
     sl_spinlock_unlock(&server->spinlock);
@@ -157,10 +153,10 @@ static unsigned authenticate_and_route_post(struct web_server *server,
     return 0;
 }
 
-static void check_and_route_request(void *ctx, const struct sl_httpd_request *http, void **state,
-                                    struct sl_httpd_reply *reply)
+static void admit_request(void *ctx, const struct sl_httpd_request *http, void **state,
+                          struct sl_httpd_reply *reply)
 {
-    reply->status = check_origin_and_account(ctx, http);
+    reply->status = check_requester(ctx, http);
     reply->omit_headers = reply->status != 0;
     if (reply->omit_headers)
         return;
@@ -168,9 +164,9 @@ static void check_and_route_request(void *ctx, const struct sl_httpd_request *ht
     if (*state == NULL)
         reply->status = 503;
     else if (strcmp(http->method, "GET") == 0)
-        reply->status = serve_page_or_ticket_file(ctx, http, *state, reply);
+        reply->status = serve_get(ctx, http, *state, reply);
     else if (strcmp(http->method, "POST") == 0)
-        reply->status = authenticate_and_route_post(ctx, http, *state, reply);
+        reply->status = admit_post(ctx, http, *state, reply);
     else
         reply->status = 405;
     reply->allow = reply->status == 405 ? "GET, POST" : NULL;
@@ -182,7 +178,7 @@ static unsigned dispatch_to_route(struct http_exchange *exchange, struct web_req
     unsigned status = 401;
 
     sl_spinlock_lock(server->os, &server->spinlock);
-    request->window = web_window_find_and_touch(server, sl_view_of(exchange->key));
+    request->window = web_window_use(server, sl_view_of(exchange->key));
     bool may_block = request->window != NULL && exchange->route->may_block;
     if (may_block) {
         exchange->settings = request->window->settings;
@@ -197,7 +193,7 @@ static unsigned dispatch_to_route(struct http_exchange *exchange, struct web_req
 
 /* The body begins with one line of JSON. The rest goes to the command unchanged, and is never
  * parsed here. */
-static void parse_body_and_run_route(void *ctx, void *state, struct sl_httpd_reply *reply)
+static void serve_post(void *ctx, void *state, struct sl_httpd_reply *reply)
 {
     SL_AUTO_FREE(json) *fields = NULL;
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(REPLY_MAX);
@@ -247,6 +243,6 @@ static void free_request_state(void *, void *state)
 
 struct sl_httpd_handler web_make_http_handler(struct web_server *server)
 {
-    return (struct sl_httpd_handler){ server, check_and_route_request, parse_body_and_run_route,
-                                      read_ticket_file, free_request_state };
+    return (struct sl_httpd_handler){ server, admit_request, serve_post, read_ticket_file,
+                                      free_request_state };
 }

@@ -91,7 +91,7 @@ static void overwrite_with_zeros(const struct web_runtime *runtime, const char *
 
 /* Never deletes inside a mount. A mount that outlived its server is unmounted, which leaves an
  * empty folder to remove. */
-void web_runtime_delete_or_unmount(const struct web_runtime *runtime, const char *name)
+void web_runtime_remove_item(const struct web_runtime *runtime, const char *name)
 {
     const struct sl_os *os = runtime->dir.os;
     char path[WEB_PATH_TEXT];
@@ -132,7 +132,7 @@ static bool remove_if_leftover(const struct web_runtime *runtime, const char *na
     bool in_use = starts_with(name, "window-") && web_runtime_is_window_locked(runtime, name);
 
     if (strchr(name, '-') != NULL && !in_use)
-        web_runtime_delete_or_unmount(runtime, name);
+        web_runtime_remove_item(runtime, name);
     return false;
 }
 

@@ -48,7 +48,7 @@ void sl_web_runtime_clear(struct web_runtime *runtime);
 sl_rc web_runtime_write_file(const struct web_runtime *runtime, const char *name,
                              struct sl_view bytes, struct sl_err *err);
 /* Removes one of the items listed above, of any type. */
-void web_runtime_delete_or_unmount(const struct web_runtime *runtime, const char *name);
+void web_runtime_remove_item(const struct web_runtime *runtime, const char *name);
 /* Removes what finished runs left behind. The caller holds the `turn` lock, and is the server
  * unless this is a snap's folder of profiles. */
 void web_runtime_remove_leftovers(const struct web_runtime *runtime);

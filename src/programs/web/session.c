@@ -90,7 +90,7 @@ struct web_window *web_window_create_for_token(struct web_server *server, struct
     return window;
 }
 
-struct web_window *web_window_find_and_touch(struct web_server *server, struct sl_view key)
+struct web_window *web_window_use(struct web_server *server, struct sl_view key)
 {
     for (struct web_window *window = server->windows; window < server->windows + WEB_WINDOWS_MAX;
          window++)
@@ -133,7 +133,7 @@ static bool is_window_gone(const struct web_server *server, const struct web_win
            (silent && !web_runtime_is_window_locked(server->runtime, folder));
 }
 
-static unsigned prune_and_count_windows(struct web_server *server)
+static unsigned sweep_windows(struct web_server *server)
 {
     unsigned count = 0;
 
@@ -151,16 +151,16 @@ static unsigned prune_and_count_windows(struct web_server *server)
 
 /* ---- polling the runs, and reporting their state to the windows ---- */
 
-bool web_poll_and_check_still_needed(struct web_server *server)
+bool web_poll_server(struct web_server *server)
 {
     sl_spinlock_lock(server->os, &server->spinlock);
     web_detect_disk_changes(server);
     end_session_if_idle(server);
-    bool needed = prune_and_count_windows(server) > 0;
+    bool needed = sweep_windows(server) > 0;
     for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++) {
         if (run->id == 0)
             continue;
-        web_run_poll_output_and_exit(server, run);
+        web_run_poll(server, run);
         bool shared = (run->job->flags & WEB_SHARED) != 0;
         needed |= !run->ended || (shared && !run->result_fetched && !run->superseded);
         if (run->ended && !shared && run->window == NULL)
@@ -217,7 +217,7 @@ unsigned web_reply_with_session_state(const struct web_request *request)
                      !web_system_get_features().remote_keepers);
     sl_json_put_u64(request->writer, "plugs", server->mount_changes);
     sl_json_put_u64(request->writer, "volume_changes", server->volume_changes);
-    sl_json_put_u64(request->writer, "windows", prune_and_count_windows(server));
+    sl_json_put_u64(request->writer, "windows", sweep_windows(server));
     web_warnings_write_json(request->writer, &request->window->warnings);
     web_warnings_clear(&request->window->warnings);
     sl_json_begin_array(request->writer, "runs");

@@ -97,6 +97,6 @@ void web_upload_remove(const struct web_server *server, struct web_run *run)
     sl_buf_clear(&run->piped_upload);
     for (unsigned i = 0; i < run->upload_count; i++) {
         format_upload_name(run, i, name);
-        web_runtime_delete_or_unmount(server->runtime, name);
+        web_runtime_remove_item(server->runtime, name);
     }
 }

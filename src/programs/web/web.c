@@ -112,7 +112,7 @@ static sl_rc start_server(struct web_process *process, struct sl_err *err)
 
     web_runtime_remove_leftovers(&process->runtime);
     SL_TRY(offer_app_on_failure(process, web_system_prepare(process->server.os, err), err));
-    (void)web_poll_and_check_still_needed(&process->server);
+    (void)web_poll_server(&process->server);
     (void)snprintf(address, sizeof address, "127.0.0.1:%u", process->server.options->port);
     sl_rc rc = sl_httpd_start(process->server.os, address, (struct sl_view){ 0 }, &handler,
                               &process->httpd, err);
@@ -128,7 +128,7 @@ static sl_rc start_server(struct web_process *process, struct sl_err *err)
                                     err);
 }
 
-static void generate_token_and_address(struct web_process *process)
+static void generate_start_address(struct web_process *process)
 {
     web_token_generate(process->token);
     (void)snprintf(process->address, sizeof process->address, "http://127.0.0.1:%u%s%s",
@@ -141,7 +141,7 @@ static sl_rc start_browser(struct web_process *process, const struct web_launch 
                            struct sl_err *err)
 {
     process->browser = (struct web_browser){ .launch = launch, .runtime = &process->runtime };
-    generate_token_and_address(process);
+    generate_start_address(process);
     SL_TRY(
         web_browser_create_profile(&process->browser, process->server.port, process->address, err));
     memcpy(process->settings.profile, process->browser.folder, sizeof process->settings.profile);
@@ -150,7 +150,7 @@ static sl_rc start_browser(struct web_process *process, const struct web_launch 
 }
 
 /* Returns false if the browser never used its start token. */
-static bool close_browser_and_test_if_connected(struct web_process *process)
+static bool finish_browser_attempt(struct web_process *process)
 {
     bool connected = !web_runtime_consume_token(&process->runtime, sl_view_of(process->token),
                                                 &process->settings);
@@ -173,7 +173,7 @@ static sl_rc start_next_browser(struct web_process *process, struct sl_err *err)
         const sl_rc rc = start_browser(process, launch, err);
         if (rc == SL_OK)
             return SL_OK;
-        (void)close_browser_and_test_if_connected(process);
+        (void)finish_browser_attempt(process);
         if (process->launches_tried == process->launches.count)
             return offer_app_on_failure(process, rc, err);
         warn_of_next_attempt(process, launch->program);
@@ -182,7 +182,7 @@ static sl_rc start_next_browser(struct web_process *process, struct sl_err *err)
 
 /* Holds the start/stop lock throughout, so that the server that we find cannot exit before our
  * token is stored. */
-static sl_rc ensure_server_and_open_window(struct web_process *process, struct sl_err *err)
+static sl_rc open_window(struct web_process *process, struct sl_err *err)
 {
     SL_AUTO_FD start_stop_lock = { process->server.os, -1 };
     const struct sl_web *options = process->server.options;
@@ -199,7 +199,7 @@ static sl_rc ensure_server_and_open_window(struct web_process *process, struct s
                 port);
     if (options->print == NULL)
         return start_next_browser(process, err);
-    generate_token_and_address(process);
+    generate_start_address(process);
     SL_TRY(web_runtime_store_token(&process->runtime, process->token, &process->settings, err));
     return options->print(options->who, process->address, err);
 }
@@ -208,14 +208,14 @@ static sl_rc ensure_server_and_open_window(struct web_process *process, struct s
 
 /* Cleans up after a browser that has ended, and tries the next if it never showed the window. The
  * lock keeps the server from exiting between the old token and the new one. */
-static sl_rc close_or_replace_browser(struct web_process *process, struct sl_err *err)
+static sl_rc handle_browser_exit(struct web_process *process, struct sl_err *err)
 {
     SL_AUTO_FD start_stop_lock = { process->server.os, -1 };
     const char *program = process->browser.launch->program;
     const sl_rc locked =
         web_runtime_acquire_start_stop_lock(&process->runtime, &start_stop_lock, err);
 
-    if (close_browser_and_test_if_connected(process))
+    if (finish_browser_attempt(process))
         return SL_OK;
     SL_TRY(locked);
     if (process->launches_tried < process->launches.count) {
@@ -240,16 +240,14 @@ static bool is_practising(const struct web_process *process)
 
 /* Returns whether the server can exit. If so, *start_stop_lock stays held, so that no new window
  * joins a server that is exiting. */
-static bool poll_and_lock_if_server_can_exit(struct web_process *process,
-                                             struct sl_fd *start_stop_lock)
+static bool try_begin_exit(struct web_process *process, struct sl_fd *start_stop_lock)
 {
     sl_httpd_enforce_deadlines(process->httpd);
-    if (web_poll_and_check_still_needed(&process->server) || is_practising(process) ||
+    if (web_poll_server(&process->server) || is_practising(process) ||
         web_runtime_has_unused_token(&process->runtime))
         return false;
     if (web_runtime_acquire_start_stop_lock(&process->runtime, start_stop_lock, NULL) == SL_OK &&
-        !web_runtime_has_unused_token(&process->runtime) &&
-        !web_poll_and_check_still_needed(&process->server))
+        !web_runtime_has_unused_token(&process->runtime) && !web_poll_server(&process->server))
         return true;
     sl_fd_clear(start_stop_lock);
     return false;
@@ -257,7 +255,7 @@ static bool poll_and_lock_if_server_can_exit(struct web_process *process,
 
 /* First interrupts every run and waits until it has reported what it stored. After that, no video
  * request can still be blocked on a mount, and the HTTP server can stop. */
-static void stop_runs_and_server(struct web_process *process, struct sl_fd *start_stop_lock)
+static void shut_down(struct web_process *process, struct sl_fd *start_stop_lock)
 {
     struct web_server *server = &process->server;
 
@@ -270,7 +268,7 @@ static void stop_runs_and_server(struct web_process *process, struct sl_fd *star
             if (run->id == 0)
                 continue;
             web_run_interrupt(run);
-            web_run_poll_output_and_exit(server, run);
+            web_run_poll(server, run);
             any_running |= !run->ended;
         }
         sl_spinlock_unlock(&server->spinlock);
@@ -295,8 +293,8 @@ static sl_rc poll_until_no_longer_needed(struct web_process *process, struct sl_
     while (sl_check_cancelled(process->server.sl, NULL) == SL_OK) {
         if (browser->launch != NULL &&
             !web_browser_poll_running(browser, process->token, process->server.options->practice))
-            rc = close_or_replace_browser(process, err);
-        if (process->httpd != NULL ? poll_and_lock_if_server_can_exit(process, start_stop_lock)
+            rc = handle_browser_exit(process, err);
+        if (process->httpd != NULL ? try_begin_exit(process, start_stop_lock)
                                    : browser->launch == NULL)
             break;
         os->sleep_ms(os->self, WEB_POLL_MS);
@@ -304,7 +302,7 @@ static sl_rc poll_until_no_longer_needed(struct web_process *process, struct sl_
     return rc;
 }
 
-static sl_rc set_up_and_open_window(struct web_process *process, struct sl_err *err)
+static sl_rc launch_window(struct web_process *process, struct sl_err *err)
 {
     const struct web_server *server = &process->server;
 
@@ -320,7 +318,7 @@ static sl_rc set_up_and_open_window(struct web_process *process, struct sl_err *
         rc = web_system_open_runtime_dir(server->os, server->options->runtime, &process->runtime,
                                          err);
     SL_TRY(offer_app_on_failure(process, rc, err));
-    return ensure_server_and_open_window(process, err);
+    return open_window(process, err);
 }
 
 /* Opens a window, and serves all windows if no other process does. Returns when this process is no
@@ -341,15 +339,15 @@ sl_rc sl_web_open(struct sl *sl, const struct sl_web *options, struct sl_web_don
     process->server.session = 1;
     process->server_lock = (struct sl_fd){ os, -1 };
     atomic_flag_clear(&process->server.spinlock.locked);
-    sl_rc rc = set_up_and_open_window(process, err);
+    sl_rc rc = launch_window(process, err);
     if (rc == SL_OK)
         rc = poll_until_no_longer_needed(process, &start_stop_lock, err);
     if (rc == SL_OK)
         *ret = (struct sl_web_done){ process->server.port, process->httpd != NULL };
     if (process->browser.folder[0] != '\0')
-        (void)close_browser_and_test_if_connected(process);
+        (void)finish_browser_attempt(process);
     if (process->httpd != NULL)
-        stop_runs_and_server(process, &start_stop_lock);
+        shut_down(process, &start_stop_lock);
     sl_fd_clear(&process->server_lock);
     sl_buf_clear(&process->server.mounts);
     sl_buf_clear(&process->server.volumes);
