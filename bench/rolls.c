@@ -251,8 +251,7 @@ int main(int argc, char **argv)
     size_t bytes = kit != NULL ? fread(file, 1, sizeof file, kit) : 0;
     if (kit == NULL || fclose(kit) != 0)
         fail(argv[1]);
-    MUST(sl_home_decrypt_and_parse_kit(f.os, (struct sl_view){ file, bytes }, NULL, &words,
-                                       &f.vault, &err));
+    MUST(sl_home_unlock_kit(f.os, (struct sl_view){ file, bytes }, NULL, &words, &f.vault, &err));
     unsigned long first = strtoul(argv[2], NULL, 10), count = strtoul(argv[3], NULL, 10);
     for (unsigned long i = first; i < first + count; i++) {
         char name[32];

@@ -43,7 +43,7 @@ TUNING = {
     f"{BASE}/hex.c": ["-eva-subdivide-non-linear-function=sl_hex_digit_value:1000",
                       "-eva-slevel-function=decode_hex:200"],
     f"{FORMAT}/control_bodies.c": [
-        "-eva-slevel-function=read_key_and_sessions:8,validate_session_list:0"],
+        "-eva-slevel-function=read_key_sessions:8,validate_session_list:0"],
 }
 
 

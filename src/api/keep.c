@@ -148,7 +148,7 @@ sl_rc sl_keep_renew_one(struct sl *sl, const char *root, const char *name,
     struct sl_keep_invited result = { 0 };
 
     SL_TRY(fail_if_root_not_given(root, err));
-    SL_TRY(sl_keepd_replace_tokens_and_unrevoke(sl->os, root, name, &result.words, err));
+    SL_TRY(sl_keepd_renew_invitation(sl->os, root, name, &result.words, err));
     (void)snprintf(result.name, sizeof result.name, "%.64s", name);
     *ret = result;
     return SL_OK;

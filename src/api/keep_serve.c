@@ -32,8 +32,8 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
         return sl_fail(err, SL_E_USAGE,
                        _("give the storage folder and the address to listen on: --root DIR "
                          "--listen ADDR:PORT"));
-    SL_TRY(sl_keepd_create_and_start(sl->os, job->root, job->listen, job->quota, &server, err));
-    sl_keepd_get_usage_and_health(server, &state);
+    SL_TRY(sl_keepd_start(sl->os, job->root, job->listen, job->quota, &server, err));
+    sl_keepd_get_status(server, &state);
     sl_warn_unlocked(sl);
     if (state.disk_errors > 0)
         warn_of_disk_errors(sl, server, state.disk_errors);
@@ -71,7 +71,7 @@ sl_rc sl_keep_serve(struct sl *sl, const struct sl_keep *job, struct sl_kept *re
     while (sl_check_cancelled(sl, NULL) == SL_OK) {
         sl->os->sleep_ms(sl->os->self, TICK_MS);
         sl_keepd_run_periodic_checks(server);
-        sl_keepd_get_usage_and_health(server, &state);
+        sl_keepd_get_status(server, &state);
         if (state.disk_errors > reported_errors)
             warn_of_disk_errors(sl, server, state.disk_errors);
         reported_errors = state.disk_errors;

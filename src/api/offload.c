@@ -365,7 +365,7 @@ void sl_offload_done(struct sl *sl)
                                         "ledger");
     (void)sl_state_delete_retired(pending->prod.home, pending->prod.vault, NULL);
     if (spool != NULL)
-        (void)sl_spool_prune_and_compact_ledger(spool, NULL);
+        (void)sl_spool_tidy(spool, NULL);
 }
 
 /* ---- Reporting on the cards of a queue ---- */

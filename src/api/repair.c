@@ -57,7 +57,7 @@ static sl_rc clear_given_up_flag_of_whole_rolls(struct sl *sl, const struct sl_s
                  "production's health"),
                roll.number);
     }
-    sl_findings_save_or_warn(j->findings);
+    sl_findings_try_save(j->findings);
     return SL_OK;
 }
 
@@ -70,7 +70,7 @@ static sl_rc lower_given_up_entry_count(const struct sl_survey *survey, struct s
     if (survey->unreadable_entries >= sl_findings_given_up_entry_count(findings))
         return SL_OK;
     SL_TRY(sl_findings_set_given_up_entry_count(findings, survey->unreadable_entries, err));
-    sl_findings_save_or_warn(findings);
+    sl_findings_try_save(findings);
     return SL_OK;
 }
 
@@ -164,7 +164,7 @@ static sl_rc save_why_repairs_failed(const struct sl_production *prod, const str
         }
         sl_findings_set_obstacle(j->findings, i, keeper->obstacle);
     }
-    sl_findings_save_or_warn(j->findings);
+    sl_findings_try_save(j->findings);
     return SL_OK;
 }
 

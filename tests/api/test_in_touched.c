@@ -289,15 +289,14 @@ static void age_state(struct world *w)
     while (former + 1 < count && formers[former].time_shift_s != 0)
         former++;
     const struct sl_id *locker = &o.vault->lockers[0].id;
-    CHECK_EQ(sl_state_lock_slot_and_load(o.home, o.vault, id.card, locker, "A001", &place, &found,
-                                         &state, &bytes, slips, &slip_count, NULL),
+    CHECK_EQ(sl_state_acquire(o.home, o.vault, id.card, locker, "A001", &place, &found, &state,
+                              &bytes, slips, &slip_count, NULL),
              SL_OK);
     CHECK(found == SL_STATE_RESUMABLE && state.complete && state.stable_digest);
     CHECK_EQ(sl_state_delete(place, NULL), SL_OK);
     sl_state_slot_free(place);
-    CHECK_EQ(sl_state_lock_slot_and_load(o.home, o.vault, formers[former].card, locker, "A001",
-                                         &place, &found, &none, &no_bytes, slips + slip_count,
-                                         &no_slips, NULL),
+    CHECK_EQ(sl_state_acquire(o.home, o.vault, formers[former].card, locker, "A001", &place, &found,
+                              &none, &no_bytes, slips + slip_count, &no_slips, NULL),
              SL_OK);
     old_digest(w, state.digest);
     state.stable_digest = false;

@@ -34,11 +34,10 @@ static void place_start(struct place *p, uint64_t quota)
 {
     *p = (struct place){ 0 };
     folder_new(NULL, p->folder);
-    if (sl_keepd_create_and_start(sl_os_real(), p->folder, "127.0.0.1:0", 0, &p->daemon, NULL) !=
-            SL_OK ||
+    if (sl_keepd_start(sl_os_real(), p->folder, "127.0.0.1:0", 0, &p->daemon, NULL) != SL_OK ||
         sl_keepd_invite(sl_os_real(), p->folder, "film", quota, &p->invited, NULL) != SL_OK)
         exit(EXIT_FAILURE);
-    sl_keepd_get_usage_and_health(p->daemon, &p->state);
+    sl_keepd_get_status(p->daemon, &p->state);
     place_url(p, 0);
 }
 
@@ -345,9 +344,9 @@ static bool put_on_a_bad_disk(enum fault_how how, uint64_t at, int why)
 
     folder_new(NULL, p.folder);
     os_fault_start(&f, FAULT_WRITES & ~FAULT_BIT(CALL_OPEN), how, 0, why);
-    CHECK_EQ(sl_keepd_create_and_start(&f.os, p.folder, "127.0.0.1:0", 0, &p.daemon, NULL), SL_OK);
+    CHECK_EQ(sl_keepd_start(&f.os, p.folder, "127.0.0.1:0", 0, &p.daemon, NULL), SL_OK);
     CHECK_EQ(sl_keepd_invite(sl_os_real(), p.folder, "film", 0, &p.invited, NULL), SL_OK);
-    sl_keepd_get_usage_and_health(p.daemon, &p.state);
+    sl_keepd_get_status(p.daemon, &p.state);
     place_url(&p, 0);
     SL_AUTO_FREE(secret) *words = words_of(&p, "raw");
     CHECK_EQ(reach(&p, words, true, &k, NULL), SL_OK);
@@ -360,9 +359,8 @@ static bool put_on_a_bad_disk(enum fault_how how, uint64_t at, int why)
     sl_keeper_free(k);
     k = NULL;
     sl_keepd_free(p.daemon);
-    CHECK_EQ(sl_keepd_create_and_start(sl_os_real(), p.folder, "127.0.0.1:0", 0, &p.daemon, NULL),
-             SL_OK);
-    sl_keepd_get_usage_and_health(p.daemon, &p.state);
+    CHECK_EQ(sl_keepd_start(sl_os_real(), p.folder, "127.0.0.1:0", 0, &p.daemon, NULL), SL_OK);
+    sl_keepd_get_status(p.daemon, &p.state);
     place_url(&p, 0);
     CHECK_EQ(reach(&p, words, false, &k, NULL), SL_OK);
     sl_rc got = object_get(k, &o, 0);

@@ -276,12 +276,12 @@ static void a_file__with_a_wrong_signature_or_from_a_stranger_is_refused(void)
     sl_secret_free(in.o.vault->sign_key.bytes);
     inside_must(&in, sl_sign_key_new(&in.o.vault->sign_key, &in.err), "key");
     inside_must(&in,
-                sl_mail_compress_and_sign(sl_buf_view(&m.content), &in.o.vault->sign_key, &packed,
-                                          digest, &in.err),
+                sl_mail_encode_signed(sl_buf_view(&m.content), &in.o.vault->sign_key, &packed,
+                                      digest, &in.err),
                 "pack");
     CHECK_EQ(packed.len % 65536, 0);
     memcpy(packed.at + 12, m.sender, sizeof m.sender);
-    CHECK_EQ(sl_mail_verify_and_parse(sl_buf_view(&packed), &again, &in.err), SL_E_BROKEN);
+    CHECK_EQ(sl_mail_decode_signed(sl_buf_view(&packed), &again, &in.err), SL_E_BROKEN);
     CHECK_EQ(sl_mail_file_sign_encrypt_write(in.sl, path, in.o.vault, sl_buf_view(&m.content),
                                              digest, &bytes, &in.err),
              SL_OK);

@@ -472,9 +472,7 @@ static void request__of_who_may_not_ask_is_refused_whoever_vouches(void)
     CHECK_EQ(team_kit(&c, NULL, false), SL_OK);
     inside_enter(&t2, &c, "t2");
     CHECK_EQ(sl_file_read(t2.sl, team_paper(&c, "set", "kit"), "kit", &file, NULL), SL_OK);
-    CHECK_EQ(
-        sl_home_decrypt_and_parse_kit(sl_os_real(), sl_buf_view(&file), &none, NULL, &kit, NULL),
-        SL_OK);
+    CHECK_EQ(sl_home_unlock_kit(sl_os_real(), sl_buf_view(&file), &none, NULL, &kit, NULL), SL_OK);
     request_by(&c, &kit->sign_key);
     CHECK_EQ(say_by_hand(&c, NULL, "t1", "stranger", true), SL_E_REFUSED);
     CHECK(world_said(&c.w, "may not make requests"));

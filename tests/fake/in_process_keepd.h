@@ -149,7 +149,7 @@ static inline struct sl_httpd *near_daemon(unsigned number, struct sl_err *err)
     (void)snprintf(root, sizeof root, "/keepers/%u", number);
     (void)snprintf(listen, sizeof listen, NEAR_HOST "%u" NEAR_PORT, number);
     if (near.daemons[number] == NULL &&
-        sl_keepd_create_and_start(near.os, root, listen, 0, &near.daemons[number], err) != SL_OK)
+        sl_keepd_start(near.os, root, listen, 0, &near.daemons[number], err) != SL_OK)
         return NULL;
     return near.servers[number];
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Replaces keeper/remote_transport.c: the bytes of a call go to
- * sl_serve_receive_run_and_answer_call() in the same thread. The clients then use the test's clock,
+ * sl_serve_one_call() in the same thread. The clients then use the test's clock,
  * and the sanitizers watch them. Include this in one file of a program that links client/.
  */
 #pragma once
@@ -101,7 +101,7 @@ ssize_t sl_transport_send(struct sl_transport *t, struct sl_view bytes, unsigned
 ssize_t sl_transport_receive(struct sl_transport *t, uint8_t *to, size_t count, unsigned)
 {
     if (!t->ended && t->calls.bytes.len > 0)
-        t->ended = !sl_serve_receive_run_and_answer_call(&t->server);
+        t->ended = !sl_serve_one_call(&t->server);
     return t->ended ? -1 : (ssize_t)queue_take(&t->replies, to, count);
 }
 

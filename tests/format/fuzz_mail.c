@@ -17,7 +17,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 
     if (fixed.os.random == NULL)
         fixed_start();
-    (void)sl_mail_verify_and_parse(view_of(data, size), &unpacked, &err);
+    (void)sl_mail_decode_signed(view_of(data, size), &unpacked, &err);
     if (sl_buf_put(&content, view_of(data, size), &err) != SL_OK ||
         sl_mail_parse_content(&content, &m, &err) != SL_OK)
         return 0;

@@ -160,7 +160,7 @@ static inline void people_bytes(const struct people *s, struct sl_buf *out)
     const struct sl_invitation *i = &s->invitation;
     struct sl_writer p = sl_writer_to(out, NULL);
 
-    sl_writer_magic_and_version(&p, "SLINVIT\n", i->forwarded ? 2 : 1);
+    sl_writer_versioned_magic(&p, "SLINVIT\n", i->forwarded ? 2 : 1);
     sl_writer_u32(&p, (uint32_t)i->role);
     sl_writer_bytes(&p, i->invitee, sizeof i->invitee);
     if (i->forwarded)

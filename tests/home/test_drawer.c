@@ -164,8 +164,8 @@ static struct sl_state_slot *begin(uint8_t card, const char *roll, bool leave)
     size_t count = 0;
 
     memset(hash, card, sizeof hash);
-    CHECK_EQ(sl_state_lock_slot_and_load(home, vault, hash, &vault->lockers[0].id, roll, &p, &found,
-                                         &state, &bytes, slips, &count, NULL),
+    CHECK_EQ(sl_state_acquire(home, vault, hash, &vault->lockers[0].id, roll, &p, &found, &state,
+                              &bytes, slips, &count, NULL),
              SL_OK);
     state.next_part = 1;
     CHECK_EQ(sl_state_save(p, &state, NULL, 0, NULL), SL_OK);

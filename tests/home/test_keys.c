@@ -262,12 +262,11 @@ static void kit__reads_what_it_wrote_and_has_a_folder_that_says_nothing(void)
 
     CHECK_EQ(sl_home_encode_vault_file(v, NULL, 4, &plain, NULL), SL_OK);
     CHECK_EQ(sl_home_encode_vault_file(v, words, 4, &locked, NULL), SL_OK);
-    CHECK_EQ(sl_home_decrypt_and_parse_kit(sl_os_real(), sl_secret_expose(plain), &NOWHERE, &got,
-                                           &clear, NULL),
-             SL_OK);
+    CHECK_EQ(
+        sl_home_unlock_kit(sl_os_real(), sl_secret_expose(plain), &NOWHERE, &got, &clear, NULL),
+        SL_OK);
     CHECK(got == NULL);
-    CHECK_EQ(sl_home_decrypt_and_parse_kit(sl_os_real(), sl_secret_expose(locked), &from, &got,
-                                           &sealed, NULL),
+    CHECK_EQ(sl_home_unlock_kit(sl_os_real(), sl_secret_expose(locked), &from, &got, &sealed, NULL),
              SL_OK);
     CHECK(got != NULL);
     CHECK(clear != NULL && sealed != NULL && strcmp(clear->folder, sealed->folder) == 0);
@@ -277,8 +276,7 @@ static void kit__reads_what_it_wrote_and_has_a_folder_that_says_nothing(void)
     CHECK(memmem(bytes.at, bytes.len, v->keepers[0].url, strlen(v->keepers[0].url)) == NULL);
     (void)words_file("open barley\n");
     struct sl_vault *none = NULL;
-    CHECK_EQ(sl_home_decrypt_and_parse_kit(sl_os_real(), bytes, &from, NULL, &none, &err),
-             SL_E_REFUSED);
+    CHECK_EQ(sl_home_unlock_kit(sl_os_real(), bytes, &from, NULL, &none, &err), SL_E_REFUSED);
     CHECK(none == NULL && strstr(err.text, "kit") != NULL);
 }
 
@@ -292,25 +290,21 @@ static void kit__is_no_home_and_no_other_file(void)
     struct sl_err err = { 0 };
     struct sl_view junk = { (const uint8_t *)"hello", 5 };
 
-    CHECK_EQ(sl_home_decrypt_and_parse_kit(sl_os_real(), junk, &NOWHERE, NULL, &none, &err),
-             SL_E_BROKEN);
+    CHECK_EQ(sl_home_unlock_kit(sl_os_real(), junk, &NOWHERE, NULL, &none, &err), SL_E_BROKEN);
     CHECK(strstr(err.text, "safelight kit") != NULL);
     CHECK_EQ(sl_home_encode_vault_file(maker, NULL, 4, &text, NULL), SL_OK);
-    CHECK_EQ(sl_home_decrypt_and_parse_kit(sl_os_real(), sl_secret_expose(text), &NOWHERE, NULL,
-                                           &none, &err),
+    CHECK_EQ(sl_home_unlock_kit(sl_os_real(), sl_secret_expose(text), &NOWHERE, NULL, &none, &err),
              SL_E_BROKEN);
     sl_secret_free(SL_TAKE(text));
     CHECK_EQ(sl_age_identity_new(&reads->journal_identity, NULL), SL_OK);
     sl_age_identity_to_recipient(reads->journal_identity, &reads->journal_recipient);
     CHECK_EQ(sl_home_encode_vault_file(reads, NULL, 4, &text, NULL), SL_OK);
-    CHECK_EQ(sl_home_decrypt_and_parse_kit(sl_os_real(), sl_secret_expose(text), &NOWHERE, NULL,
-                                           &none, &err),
+    CHECK_EQ(sl_home_unlock_kit(sl_os_real(), sl_secret_expose(text), &NOWHERE, NULL, &none, &err),
              SL_E_BROKEN);
     CHECK(none == NULL && strstr(err.text, "contains decryption keys") != NULL);
     struct sl_view cut = sl_secret_expose(text);
     cut.len /= 2;
-    CHECK_EQ(sl_home_decrypt_and_parse_kit(sl_os_real(), cut, &NOWHERE, NULL, &none, &err),
-             SL_E_BROKEN);
+    CHECK_EQ(sl_home_unlock_kit(sl_os_real(), cut, &NOWHERE, NULL, &none, &err), SL_E_BROKEN);
     CHECK(none == NULL);
 }
 

@@ -186,8 +186,8 @@ static void passphrase__a_wrong_one_may_be_typed_again(void)
     forget();
     typed.answer[0] = "aples";
     typed.answer[1] = "apples";
-    CHECK_EQ(sl_passphrase_read_and_check(&machine, &NOWHERE, sl_passphrase_home_prompt(),
-                                          opens_apples, &tried, &s, NULL),
+    CHECK_EQ(sl_passphrase_read_verified(&machine, &NOWHERE, sl_passphrase_home_prompt(),
+                                         opens_apples, &tried, &s, NULL),
              SL_OK);
     CHECK(strcmp(typed.prompt[0], "your passphrase: ") == 0);
     CHECK(strcmp(typed.prompt[1], "wrong passphrase; your passphrase: ") == 0);
@@ -204,7 +204,7 @@ static void passphrase__is_not_asked_for_without_end(void)
     forget();
     for (unsigned i = 0; i < 8; i++)
         typed.answer[i] = "pears";
-    CHECK_EQ(sl_passphrase_read_and_check(&machine, &NOWHERE, "p", opens_apples, &tried, &s, NULL),
+    CHECK_EQ(sl_passphrase_read_verified(&machine, &NOWHERE, "p", opens_apples, &tried, &s, NULL),
              SL_E_REFUSED);
     CHECK_EQ(tried, SL_PASSPHRASE_TRIES);
     CHECK(s == NULL);
@@ -217,7 +217,7 @@ static void passphrase__a_named_source_is_tried_once(void)
     unsigned tried = 0;
 
     forget();
-    CHECK_EQ(sl_passphrase_read_and_check(&machine, &from, "p", opens_apples, &tried, &s, NULL),
+    CHECK_EQ(sl_passphrase_read_verified(&machine, &from, "p", opens_apples, &tried, &s, NULL),
              SL_E_REFUSED);
     CHECK_EQ(tried, 1);
     CHECK_EQ(typed.asked, 0);

@@ -10,7 +10,7 @@
 static uint8_t card[SL_SHA256_BYTES] = { 1, 2, 3 };
 static uint8_t slip_bytes[2][SL_STORED_ENTRY_BYTES];
 
-struct opened { /* what sl_state_lock_slot_and_load() gives */
+struct opened { /* what sl_state_acquire() gives */
     struct sl_state_slot *place;
     enum sl_state_found found;
     struct sl_roll_state state;
@@ -24,8 +24,8 @@ static sl_rc open_as(struct opened *o, const struct sl_vault *v, const uint8_t *
                      const struct sl_id *locker, const char *roll)
 {
     *o = (struct opened){ 0 };
-    return sl_state_lock_slot_and_load(home, v, which, locker, roll, &o->place, &o->found,
-                                       &o->state, &o->bytes, o->slips, &o->count, &o->err);
+    return sl_state_acquire(home, v, which, locker, roll, &o->place, &o->found, &o->state,
+                            &o->bytes, o->slips, &o->count, &o->err);
 }
 
 static sl_rc open_it(struct opened *o)

@@ -36,15 +36,14 @@ static void daemon__starts_stops_and_starts_again_with_one_identity(void)
     struct sl_keepd *k = NULL, *second = NULL;
 
     folder_new(NULL, folder);
-    CHECK_EQ(sl_keepd_create_and_start(sl_os_real(), folder, "127.0.0.1:0", 0, &k, NULL), SL_OK);
-    CHECK_EQ(sl_keepd_create_and_start(sl_os_real(), folder, "127.0.0.1:0", 0, &second, NULL),
-             SL_E_REFUSED);
+    CHECK_EQ(sl_keepd_start(sl_os_real(), folder, "127.0.0.1:0", 0, &k, NULL), SL_OK);
+    CHECK_EQ(sl_keepd_start(sl_os_real(), folder, "127.0.0.1:0", 0, &second, NULL), SL_E_REFUSED);
     sl_keepd_run_periodic_checks(k);
-    sl_keepd_get_usage_and_health(k, &first);
+    sl_keepd_get_status(k, &first);
     CHECK(first.healthy && first.objects == 0 && first.used == 0);
     sl_keepd_free(k);
-    CHECK_EQ(sl_keepd_create_and_start(sl_os_real(), folder, "[::1]:0", 0, &k, NULL), SL_OK);
-    sl_keepd_get_usage_and_health(k, &again);
+    CHECK_EQ(sl_keepd_start(sl_os_real(), folder, "[::1]:0", 0, &k, NULL), SL_OK);
+    sl_keepd_get_status(k, &again);
     CHECK(memcmp(first.fingerprint, again.fingerprint, sizeof first.fingerprint) == 0);
     sl_keepd_free(k);
     folder_remove(folder);
@@ -65,7 +64,7 @@ static void run_once(const char *root, const char *listen)
 {
     struct sl_keepd *k = NULL;
 
-    CHECK_EQ(sl_keepd_create_and_start(sl_os_real(), root, listen, 0, &k, NULL), SL_OK);
+    CHECK_EQ(sl_keepd_start(sl_os_real(), root, listen, 0, &k, NULL), SL_OK);
     sl_keepd_free(k);
 }
 
@@ -98,8 +97,7 @@ static void daemon__refuses_a_damaged_identity(void)
 
     folder_new(NULL, folder);
     CHECK_EQ(folder_write(folder_path(folder, "identity.pem"), "junk", 4), 0);
-    CHECK_EQ(sl_keepd_create_and_start(sl_os_real(), folder, "127.0.0.1:0", 0, &k, NULL),
-             SL_E_BROKEN);
+    CHECK_EQ(sl_keepd_start(sl_os_real(), folder, "127.0.0.1:0", 0, &k, NULL), SL_E_BROKEN);
     CHECK(k == NULL);
     folder_remove(folder);
 }

@@ -378,7 +378,7 @@ static void place__comes_from_the_address_the_dialler_and_the_pin(void)
         sl_keeper_get_location(k, &place);
         CHECK_EQ(place.is_remote, rows[i].names != NULL);
         CHECK_EQ(place.no_response, rows[i].peer.address[0] == '\0');
-        CHECK_EQ(sl_domain_share_disk_or_host(place.disk, "net:keeper.test"), place.is_remote);
+        CHECK_EQ(sl_domain_locations_overlap(place.disk, "net:keeper.test"), place.is_remote);
         CHECK(strcmp(place.disk + strcspn(place.disk, "+"),
                      rows[i].names != NULL ? rows[i].names : "") == 0);
     }
@@ -394,7 +394,7 @@ static void place__keeps_the_first_address(void)
     script_content(8);
     CHECK_EQ(get(k), SL_OK);
     sl_keeper_get_location(k, &place);
-    CHECK(script.reports == 2 && sl_domain_share_disk_or_host(place.disk, "net:192.0.2.1"));
+    CHECK(script.reports == 2 && sl_domain_locations_overlap(place.disk, "net:192.0.2.1"));
 }
 
 int main(void)

@@ -52,8 +52,7 @@ static void names__are_known_where_a_list_says_no_lengths(void)
         if (k == NULL)
             continue;
         CHECK_EQ(object_put(k, &o, 0, &err), SL_OK);
-        CHECK_EQ(sl_object_names_list_and_check_sizes(k, SL_OBJECT_ENTRY, note, names, &err),
-                 SL_OK);
+        CHECK_EQ(sl_object_names_list_checked(k, SL_OBJECT_ENTRY, note, names, &err), SL_OK);
         if (err.text[0] != '\0')
             printf("# %s\n", err.text);
         CHECK_EQ(sl_object_names_contain(&names[true], o.name), cut == 0);

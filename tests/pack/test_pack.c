@@ -204,7 +204,7 @@ static void pack__never_looks_again_at_what_it_called_spent(void)
         uint64_t right = 0;
         spent_bytes = 0;
         CHECK_EQ(opened(p, &head, &o, NULL), SL_OK);
-        CHECK(into != NULL && sl_pack_decrypt_and_release_input(o, into, spoil, p, NULL) == SL_OK);
+        CHECK(into != NULL && sl_pack_decrypt_consuming(o, into, spoil, p, NULL) == SL_OK);
         while (into != NULL && right < all && into[right] == byte_at(right))
             right++;
         CHECK_EQ(right, all);

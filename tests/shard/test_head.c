@@ -416,7 +416,7 @@ static void shards__made_together_are_those_made_apart(void)
             (struct sl_shard_output){ { &w.key, 7, numbers[i] },
                                       numbers[i] < 3 ? all + numbers[i] * slice : more[i > 0],
                                       heads[i] };
-    sl_shard_encode_and_tag_all(w.aead, code, all, more, shards, sizeof numbers);
+    sl_shard_build_all(w.aead, code, all, more, shards, sizeof numbers);
     sl_shard_coder_encode_payload(code, all, again);
     CHECK(memcmp(more[0], again[0], 2 * slice) == 0);
     for (size_t i = 0; i < sizeof numbers; i++) {
@@ -441,17 +441,16 @@ static void shards__made_again_are_those_that_were_tagged(void)
     for (size_t i = 0; i < sizeof numbers; i++)
         shards[i] = (struct sl_shard_output){ { &w.key, 7, numbers[i] }, NULL, heads[i] };
     for (size_t i = 0; i < sizeof numbers; i++) {
-        CHECK_EQ(
-            sl_shard_make_headers_and_test_decode(w.aead, 3, all, shards, sizeof numbers, i, NULL),
-            SL_OK);
-        CHECK_EQ(sl_shard_recompute_and_verify(3, all, &shards[i], w.copy, NULL), SL_OK);
+        CHECK_EQ(sl_shard_make_verified_headers(w.aead, 3, all, shards, sizeof numbers, i, NULL),
+                 SL_OK);
+        CHECK_EQ(sl_shard_recompute(3, all, &shards[i], w.copy, NULL), SL_OK);
         CHECK_EQ(sl_shard_verify(w.aead, &shards[i].id, of(w.copy, SL_SHARD_BYTES), NULL, NULL),
                  SL_OK);
         CHECK_EQ(sl_shard_rebuild_slice(3, data, from, numbers[i], apart, NULL), SL_OK);
         CHECK(memcmp(w.copy + SL_SHARD_HEADER_BYTES, apart, slice) == 0);
     }
     all[2 * slice - 1] ^= 4;
-    CHECK_EQ(sl_shard_recompute_and_verify(3, all, &shards[0], w.copy, &err), SL_E_BROKEN);
+    CHECK_EQ(sl_shard_recompute(3, all, &shards[0], w.copy, &err), SL_E_BROKEN);
     CHECK(strstr(err.text, "memory is failing") != NULL);
     free(all);
 }

@@ -17,14 +17,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct ledger_row row;
     uint8_t altered[ROW_BYTES];
 
-    if (!decode_row_and_verify_mac(&ledger, (struct sl_view){ data, size }, &row))
+    if (!decode_row_with_mac(&ledger, (struct sl_view){ data, size }, &row))
         return 0;
     if (size != ROW_BYTES || row.number == 0)
         abort();
     for (size_t i = 0; i < size; i++) {
         memcpy(altered, data, size);
         altered[i] ^= 1;
-        if (decode_row_and_verify_mac(&ledger, (struct sl_view){ altered, size }, &row))
+        if (decode_row_with_mac(&ledger, (struct sl_view){ altered, size }, &row))
             abort();
     }
     return 0;

@@ -137,7 +137,7 @@ static void knows_all_that_it_knew(unsigned still_kept)
     CHECK_EQ(sl_spool_count_unverified(s, keepers[0], &count, NULL), SL_OK);
     CHECK_EQ(count, still_kept);
     /* three have proved it, and two suffice */
-    CHECK_EQ(sl_spool_prune_and_compact_ledger(s, NULL), SL_OK);
+    CHECK_EQ(sl_spool_tidy(s, NULL), SL_OK);
     CHECK_EQ(sl_spool_count_unverified(s, keepers[0], &count, NULL), SL_OK);
     CHECK_EQ(count, 0);
     sl_spool_free(s);

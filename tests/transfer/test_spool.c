@@ -54,9 +54,7 @@ static unsigned take_all(struct sl_spool *s, unsigned keeper, unsigned *bad, str
             }
             CHECK_EQ(got.len, sl_object_bytes(names[i].kind));
             equal = memcmp(got.at, bytes, got.len) == 0;
-            CHECK_EQ(
-                sl_spool_record_state_and_remove(s, SL_COPY_VERIFIED, &group, id, &names[i], NULL),
-                SL_OK);
+            CHECK_EQ(sl_spool_dequeue(s, SL_COPY_VERIFIED, &group, id, &names[i], NULL), SL_OK);
             *last = names[i];
             good++;
         }
@@ -228,8 +226,7 @@ static void spool__lets_one_go_and_leaves_the_others(void)
              SL_OK);
     CHECK(got.len == sizeof slip && memcmp(got.at, slip, sizeof slip) == 0);
     CHECK(sl_spool_count_waiting(s, keeper, &waiting, NULL) == SL_OK && waiting == 2);
-    CHECK_EQ(sl_spool_record_state_and_remove(s, SL_COPY_VERIFIED, &group, keeper, &names[1], NULL),
-             SL_OK);
+    CHECK_EQ(sl_spool_dequeue(s, SL_COPY_VERIFIED, &group, keeper, &names[1], NULL), SL_OK);
     CHECK(sl_spool_count_waiting(s, keeper, &waiting, NULL) == SL_OK && waiting == 1);
     CHECK_EQ(sl_spool_read_and_verify(s, keeper, false, &names[1], room, &got, &group, NULL),
              SL_E_MISSING);
@@ -269,18 +266,17 @@ static void spool__knows_what_became_of_each(void)
     CHECK_EQ(sl_spool_put(s, keeper, &o, &piece, 1, NULL), SL_OK);
     CHECK_EQ(sl_spool_move_to_unverified(s, &other, keeper, &o, &piece, 1, NULL), SL_OK);
     CHECK_EQ(waiting(s, 0), 0);
-    CHECK_EQ(sl_spool_record_state_and_remove(s, SL_COPY_VERIFIED, &group, keeper, &o, NULL),
-             SL_OK);
+    CHECK_EQ(sl_spool_dequeue(s, SL_COPY_VERIFIED, &group, keeper, &o, NULL), SL_OK);
     CHECK_EQ(fate(s, &o), SL_COPY_VERIFIED);
     /* Sent again, and found to be spoilt: what was proved once counts no more. */
     CHECK_EQ(sl_spool_put(s, keeper, &o, &piece, 1, NULL), SL_OK);
-    CHECK_EQ(sl_spool_record_state_and_remove(s, SL_COPY_MISSING, &group, keeper, &o, NULL), SL_OK);
+    CHECK_EQ(sl_spool_dequeue(s, SL_COPY_MISSING, &group, keeper, &o, NULL), SL_OK);
     CHECK_EQ(fate(s, &o), SL_COPY_MISSING);
     o = put(s, 0, SL_OBJECT_ENTRY);
-    CHECK_EQ(sl_spool_record_state_and_remove(s, SL_COPY_CACHED, &group, keeper, &o, NULL), SL_OK);
+    CHECK_EQ(sl_spool_dequeue(s, SL_COPY_CACHED, &group, keeper, &o, NULL), SL_OK);
     CHECK_EQ(fate(s, &o), SL_COPY_CACHED);
     o = put(s, 0, SL_OBJECT_ENTRY);
-    CHECK_EQ(sl_spool_record_state_and_remove(s, SL_COPY_MISSING, &group, keeper, &o, NULL), SL_OK);
+    CHECK_EQ(sl_spool_dequeue(s, SL_COPY_MISSING, &group, keeper, &o, NULL), SL_OK);
     CHECK_EQ(fate(s, &o), SL_COPY_MISSING);
 }
 
@@ -353,16 +349,14 @@ static void send_from_hand(struct sl_spool *s, const struct sl_spool_entry *all)
     struct sl_id group;
 
     CHECK_EQ(sl_spool_put_batch(s, all, 2 * TOGETHER, NULL), SL_OK);
-    CHECK_EQ(sl_spool_lock_and_load_batches(s, NULL), SL_OK);
+    CHECK_EQ(sl_spool_claim_batches(s, NULL), SL_OK);
     CHECK_EQ(sl_spool_clone_handle(s, &hand, NULL), SL_OK);
     for (unsigned i = 0; i < 2 * (TOGETHER - 1); i += 2) {
         const struct sl_id *id = &all[i].keeper;
         CHECK_EQ(sl_spool_read_and_verify(hand, id, false, &all[i].name, room, &got, &group, NULL),
                  SL_OK);
         CHECK(got.len == SL_STORED_ENTRY_BYTES && memcmp(got.at, all[i].bytes, got.len) == 0);
-        CHECK_EQ(sl_spool_record_state_and_remove(hand, SL_COPY_VERIFIED, &group, id, &all[i].name,
-                                                  NULL),
-                 SL_OK);
+        CHECK_EQ(sl_spool_dequeue(hand, SL_COPY_VERIFIED, &group, id, &all[i].name, NULL), SL_OK);
         CHECK(!sl_spool_has(s, id, false, &all[i].name));
         CHECK(sl_spool_has(s, &all[i + 1].keeper, false, &all[i + 1].name));
     }

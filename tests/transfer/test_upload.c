@@ -153,7 +153,7 @@ static void queue__owes_no_less_for_a_late_proof(void)
     CHECK_EQ(sl_spool_put_unverified(l->spool, &p.group, &l->info->id, &p.name, p.pieces, 1, NULL),
              SL_OK);
     CHECK(sl_spool_has(l->spool, &l->info->id, true, &p.name));
-    sl_upload_item_update_spool_and_stats(&c.s, &p);
+    sl_upload_item_record_delivery(&c.s, &p);
     CHECK(!sl_spool_has(l->spool, &l->info->id, true, &p.name));
     CHECK_EQ(l->status.pending_bytes, 2 * sizeof bytes);
     sl_upload_queue_count_sent_clear_stall(&c.s, l, SL_OBJECT_SHARD);

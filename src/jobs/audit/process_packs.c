@@ -134,7 +134,7 @@ sl_rc sl_audit_start(struct audit *audit, const struct sl_audit_args *args, stru
 void sl_audit_finish(struct audit *audit)
 {
     if (audit->args != NULL)
-        sl_findings_save_or_warn(audit->args->journal->findings);
+        sl_findings_try_save(audit->args->journal->findings);
     sl_fetcher_free(audit->fetcher);
     sl_mutex_free(audit->mutex);
 

@@ -142,7 +142,7 @@ void sl_repair_save_progress(struct repair *r)
         if (sl_journal_io_status(r->audit.args->journal, NULL) == SL_OK)
             sl_findings_set_round(r->findings, i, &c->round);
     }
-    sl_findings_save_or_warn(r->findings);
+    sl_findings_try_save(r->findings);
     r->saved_ns = now_ns(r);
 }
 

@@ -358,9 +358,8 @@ static sl_rc send_entries_to_keeper(void *ctx, size_t slot, unsigned worker, str
         rc = create_keeper_folders_for_entries(writer, slot, k, err);
     }
     for (size_t i = 0; i < writer->count && rc == SL_OK; i++)
-        rc = sl_put_from_spool_and_dequeue(spool, k, &writer->vault->keepers[slot].id,
-                                           &writer->entries[i].names[slot], buffer, &copy_state,
-                                           err);
+        rc = sl_put_move_from_spool(spool, k, &writer->vault->keepers[slot].id,
+                                    &writer->entries[i].names[slot], buffer, &copy_state, err);
     free(buffer);
     return rc;
 }
@@ -436,8 +435,8 @@ static void unspool_for_resting_disks(struct sl_entry_writer *writer)
         const struct sl_id *keeper = &writer->vault->keepers[k].id;
         for (size_t i = 0; (writer->not_awaited >> k & 1) != 0 && i < writer->count; i++)
             if (sl_spool_has(writer->spool, keeper, false, &writer->entries[i].names[k]))
-                (void)sl_spool_record_state_and_remove(writer->spool, SL_COPY_MISSING, &no_group,
-                                                       keeper, &writer->entries[i].names[k], NULL);
+                (void)sl_spool_dequeue(writer->spool, SL_COPY_MISSING, &no_group, keeper,
+                                       &writer->entries[i].names[k], NULL);
     }
 }
 
@@ -445,7 +444,7 @@ sl_rc sl_entry_writer_send(struct sl_entry_writer *writer, struct sl_err *err)
 {
     struct sl_reporter reporter = sl_production_reporter(writer->sl);
 
-    SL_TRY(sl_spool_lock_and_load_batches(writer->spool, err));
+    SL_TRY(sl_spool_claim_batches(writer->spool, err));
     sl_connector_init(&writer->connector, sl_context_os(writer->sl), writer->vault,
                       SL_TIMEOUT_INTERACTIVE);
     writer->connector.reporter = &reporter;
@@ -458,7 +457,7 @@ sl_rc sl_entry_writer_send(struct sl_entry_writer *writer, struct sl_err *err)
         sl_warn(writer->sl, SL_CAUSE(&cause), "%s", cause.text);
     unspool_for_resting_disks(writer);
     SL_TRY(sl_check_cancelled(writer->sl, err));
-    if (sl_spool_prune_and_compact_ledger(writer->spool, &cause) != SL_OK)
+    if (sl_spool_tidy(writer->spool, &cause) != SL_OK)
         sl_warn(writer->sl, SL_CAUSE(&cause), "%s", cause.text);
     return SL_OK;
 }
@@ -479,8 +478,8 @@ static bool unspool_refused_if_delivered(struct sl_entry_writer *writer,
     /* If the entry cannot be removed from the spool now, the next command removes it. */
     for (size_t i = 0; i < count && undelivered < count; i++)
         if ((writer->refused >> i & 1) != 0)
-            (void)sl_spool_record_state_and_remove(writer->spool, SL_COPY_MISSING, &no_group,
-                                                   &keepers[i].id, &queued->names[i], NULL);
+            (void)sl_spool_dequeue(writer->spool, SL_COPY_MISSING, &no_group, &keepers[i].id,
+                                   &queued->names[i], NULL);
     return undelivered < count;
 }
 

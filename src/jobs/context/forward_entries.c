@@ -51,13 +51,11 @@ static sl_rc send_spooled_entry(struct forwarder *fwd, size_t keeper_index,
     enum sl_copy_state copy_state;
     bool present = false;
 
-    sl_rc rc =
-        sl_put_from_spool_and_dequeue(fwd->spool, k, keeper, name, fwd->buffer, &copy_state, err);
+    sl_rc rc = sl_put_move_from_spool(fwd->spool, k, keeper, name, fwd->buffer, &copy_state, err);
     if (rc == SL_E_REFUSED && copy_state == SL_COPY_SPOOLED && !fwd->has_unfinished_rolls &&
         fwd->vault->role != SL_ROLE_ADMIN && !has_read_received_copy(fwd) &&
         sl_keeper_has_object(k, name, &present, NULL) == SL_OK && present)
-        return sl_spool_record_state_and_remove(fwd->spool, SL_COPY_ACCEPTED, &no_group, keeper,
-                                                name, err);
+        return sl_spool_dequeue(fwd->spool, SL_COPY_ACCEPTED, &no_group, keeper, name, err);
     fwd->sent += rc == SL_OK && copy_state != SL_COPY_SPOOLED ? 1 : 0;
     return rc;
 }
@@ -84,8 +82,7 @@ static void unspool_entries_held_elsewhere(struct forwarder *fwd, size_t keeper_
             continue;
         sl_object_derive_name_wrapped(&s.name_key, SL_OBJECT_ENTRY, keeper, e.number, 0, 0, &name);
         if (sl_spool_has(fwd->spool, keeper, false, &name))
-            (void)sl_spool_record_state_and_remove(fwd->spool, SL_COPY_MISSING, &no_group, keeper,
-                                                   &name, NULL);
+            (void)sl_spool_dequeue(fwd->spool, SL_COPY_MISSING, &no_group, keeper, &name, NULL);
     }
 }
 

@@ -72,7 +72,7 @@ sl_rc sl_mail_file_load(struct sl *sl, const char *path, const struct sl_vault *
         return fail_other_production(path, v, err);
     if (rc != SL_OK)
         return rc == SL_E_SYSTEM ? rc : fail_damaged_file(path, err);
-    rc = sl_mail_verify_and_parse(sl_buf_view(&packed), &m, err);
+    rc = sl_mail_decode_signed(sl_buf_view(&packed), &m, err);
     /* Keep the decoder's own message, which may say that the file's version is too new. */
     if (rc != SL_OK)
         return sl_note(err, rc, _("reading '%s'"), sl_printable(path).text);
@@ -91,7 +91,7 @@ sl_rc sl_mail_file_sign_encrypt_write(struct sl *sl, const char *path, const str
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(FILE_MAX), packed = sl_buf_upto(SL_MAIL_PACKED_MAX);
 
-    SL_TRY(sl_mail_compress_and_sign(content, &v->sign_key, &packed, digest, err));
+    SL_TRY(sl_mail_encode_signed(content, &v->sign_key, &packed, digest, err));
     SL_TRY(sl_age_encrypt(&v->journal_recipient, 1, sl_buf_view(&packed), &file, err));
     SL_TRY(sl_file_write_new(sl, path, sl_buf_view(&file), err));
     *bytes = file.len;
@@ -133,11 +133,11 @@ static sl_rc read_saved_journal_copy(const struct sl_seen_folder *f, struct sl_m
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
     sl_sign_get_public_key(&f->vault->sign_key, own_key);
-    sl_rc rc = sl_seen_folder_read_and_decrypt(f, COPY_NAME, &packed, err);
+    sl_rc rc = sl_seen_folder_load(f, COPY_NAME, &packed, err);
     if (rc == SL_E_MISSING)
         return SL_OK;
     if (rc == SL_OK)
-        rc = sl_mail_verify_and_parse(sl_buf_view(&packed), &copy, err);
+        rc = sl_mail_decode_signed(sl_buf_view(&packed), &copy, err);
     if (rc == SL_E_SYSTEM || rc == SL_E_RETRY)
         return rc;
     if (rc != SL_OK || !sl_constant_time_equal(copy.sender, own_key, sizeof own_key)) {
@@ -178,9 +178,9 @@ sl_rc sl_mail_copy_update(const struct sl_production *prod, const struct sl_mail
     SL_TRY(sl_seen_folder_lock(&f, err));
     SL_TRY(read_saved_journal_copy(&f, &old, err));
     SL_TRY(sl_mail_merge(&new, &old, &merged, NULL, err));
-    SL_TRY(sl_mail_compress_and_sign(sl_buf_view(&merged.content), &prod->vault->sign_key, &packed,
-                                     digest, err));
-    return sl_seen_folder_encrypt_and_replace(&f, COPY_NAME, sl_buf_view(&packed), err);
+    SL_TRY(sl_mail_encode_signed(sl_buf_view(&merged.content), &prod->vault->sign_key, &packed,
+                                 digest, err));
+    return sl_seen_folder_save(&f, COPY_NAME, sl_buf_view(&packed), err);
 }
 
 sl_rc sl_mail_copy_delete(const struct sl_production *prod, struct sl_err *err)

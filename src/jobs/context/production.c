@@ -98,8 +98,8 @@ static sl_rc open_kit(struct sl *sl, const struct sl_home_at *at, struct sl_prod
     SL_AUTO_FREE(secret) *file = NULL;
 
     SL_TRY(sl_incoming_read_kit(sl, at->kit, &file, NULL, err));
-    sl_rc rc = sl_home_decrypt_and_parse_kit(sl_context_os(sl), sl_secret_expose(file), &at->from,
-                                             &ret->passphrase, &ret->vault, err);
+    sl_rc rc = sl_home_unlock_kit(sl_context_os(sl), sl_secret_expose(file), &at->from,
+                                  &ret->passphrase, &ret->vault, err);
     /* People copy kit files around, so a damaged one is a usage error: the user must obtain it
      * again. */
     if (rc == SL_E_BROKEN)

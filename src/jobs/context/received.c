@@ -140,9 +140,9 @@ sl_rc sl_received_reject_keeper_folder(struct sl *sl, struct sl_production *prod
         return sl_fail(err, SL_E_USAGE, _("the location of keeper '%s' contains a line break"),
                        sl_printable(path).text);
     for (size_t i = 0; i < v->keeper_count; i++)
-        SL_TRY(sl_keeper_require_absent_or_received_copy(os, path, &v->keepers[i].id, err));
+        SL_TRY(sl_keeper_refuse_original_folder(os, path, &v->keepers[i].id, err));
     if (sl_named_folder_find_keepers(sl, v, path, &named, NULL) == SL_OK && named.count > 0)
-        return sl_keeper_require_absent_or_received_copy(os, named.root, &named.ids[0], err);
+        return sl_keeper_refuse_original_folder(os, named.root, &named.ids[0], err);
     return sl_check_cancelled(sl, err);
 }
 
@@ -217,8 +217,7 @@ bool sl_received_is_any_copy_available(struct sl *sl, const struct sl_production
         SL_AUTO_FREE(keeper) *k = NULL;
         struct sl_keeper_config config;
         sl_vault_keeper_config(sl_context_os(sl), prod->vault, i, &config);
-        if (sl_keeper_find_and_open_received_copies(&config, &folders, &k, NULL) == SL_OK &&
-            k != NULL)
+        if (sl_keeper_open_received_copies(&config, &folders, &k, NULL) == SL_OK && k != NULL)
             return true;
     }
     return sl_received_keepers_replaced_by_copy(prod->vault) != 0;

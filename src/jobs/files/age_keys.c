@@ -275,9 +275,9 @@ static sl_rc add_encrypted_identities(const struct sl *sl, const struct sl_unsea
                          "  decrypt it first: safelight decrypt"));
     (void)snprintf(prompt, sizeof prompt, _("passphrase of the private key file '%s'"), file_name);
     struct decrypt_context decrypt = { file, &text };
-    SL_TRY(sl_passphrase_read_and_check(sl_context_os(sl), &job->from, prompt,
-                                        decrypt_key_file_with_passphrase, &decrypt, &passphrase,
-                                        err));
+    SL_TRY(sl_passphrase_read_verified(sl_context_os(sl), &job->from, prompt,
+                                       decrypt_key_file_with_passphrase, &decrypt, &passphrase,
+                                       err));
     SL_TRY(normalize_secret_text(sl_secret_expose(text), file_name, &plain, &file, err));
     return add_identities_from_text(ids, file, file_name, err);
 }

@@ -222,9 +222,9 @@ static sl_rc unwrap_key_with_passphrase(struct unlock_state *state, struct sl_vi
             _("the file is encrypted with a passphrase, so a private key cannot decrypt it\n"
               "  run the command without -i"));
     struct header_context attempt = { header, key };
-    return sl_passphrase_read_and_check(sl_context_os(state->sl), &state->job->from,
-                                        _("passphrase of the file"), unwrap_age_key_with_passphrase,
-                                        &attempt, &passphrase, err);
+    return sl_passphrase_read_verified(sl_context_os(state->sl), &state->job->from,
+                                       _("passphrase of the file"), unwrap_age_key_with_passphrase,
+                                       &attempt, &passphrase, err);
 }
 
 static sl_rc unlock_with_identities(struct unlock_state *state, struct sl_view header,

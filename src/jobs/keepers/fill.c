@@ -137,9 +137,9 @@ static sl_rc fill_keeper_from_its_received_copy(struct sl *sl, const struct sl_v
     struct sl_keeper_config config;
 
     sl_vault_keeper_config(sl_context_os(sl), v, keeper_index, &config);
-    SL_TRY(sl_keeper_find_and_open_received_copies(&config, folders, &listed, err));
+    SL_TRY(sl_keeper_open_received_copies(&config, folders, &listed, err));
     if (listed != NULL)
-        SL_TRY(sl_keeper_find_and_open_received_copies(&config, folders, &from, err));
+        SL_TRY(sl_keeper_open_received_copies(&config, folders, &from, err));
     if (from == NULL || sl_keeper_open(&config, &to, NULL) != SL_OK)
         return SL_OK;
     options->quick = false;

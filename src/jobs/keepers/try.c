@@ -40,8 +40,7 @@ static sl_rc parse_server_address(struct sl *sl, const struct sl_keeper_trial *j
     struct sl_buf plain = sl_buf_fixed(sl_secret_fill(buffer), SL_TEXT_OUTPUT_MAX(text.len));
     SL_TRY(sl_text_normalise(text, &plain, err));
     SL_TRY(sl_pasted_address_parse(sl_buf_view(&plain), kind, ret, err));
-    return sl_pasted_address_add_account_and_folder(ret, or_empty(job->account),
-                                                    or_empty(job->folder), err);
+    return sl_pasted_address_complete(ret, or_empty(job->account), or_empty(job->folder), err);
 }
 
 static bool has_credential(const struct sl_secret *credentials, const char *name)

@@ -41,8 +41,8 @@ static sl_rc change_kit_passphrase(struct sl *sl, const struct sl_passphrase_new
             _("'%s' is a saved mail, and changing the kit would overwrite it\n"
               "  save the attached kit as a file, and change the passphrase of that file"),
             sl_printable(job->at.kit).text);
-    sl_rc rc = sl_home_decrypt_and_parse_kit(sl_context_os(sl), sl_secret_expose(file),
-                                             &job->at.from, NULL, &kit, err);
+    sl_rc rc = sl_home_unlock_kit(sl_context_os(sl), sl_secret_expose(file), &job->at.from, NULL,
+                                  &kit, err);
     if (rc != SL_OK)
         return sl_note(err, rc == SL_E_BROKEN ? SL_E_USAGE : rc, _("reading '%s'"),
                        sl_printable(job->at.kit).text);

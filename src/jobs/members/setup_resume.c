@@ -136,8 +136,7 @@ sl_rc sl_setup_discard_old_spool(const struct setup_run *run, struct sl_home *ho
         size_t count = 0;
         SL_TRY(sl_spool_list_names(spool, keeper, false, NULL, &entry, 1, &count, err));
         while (count > 0) {
-            SL_TRY(sl_spool_record_state_and_remove(spool, SL_COPY_MISSING, &none, keeper, &entry,
-                                                    err));
+            SL_TRY(sl_spool_dequeue(spool, SL_COPY_MISSING, &none, keeper, &entry, err));
             SL_TRY(sl_spool_list_names(spool, keeper, false, NULL, &entry, 1, &count, err));
         }
     }

@@ -39,8 +39,7 @@ sl_rc sl_offload_recompute_shard(void *ctx, const struct sl_upload_request *uplo
     const struct pack_buffer *buffer = upload->memory;
     const struct sl_shard_output shard = shard_output_for_slot(ctx, buffer, slot);
 
-    SL_TRY(
-        sl_shard_recompute_and_verify(buffer->pack->need, buffer->pack->payload, &shard, to, err));
+    SL_TRY(sl_shard_recompute(buffer->pack->need, buffer->pack->payload, &shard, to, err));
     return sl_offload_record_shard_checksum_if_needed(
         ctx, upload, slot, &(struct sl_view){ to, SL_SHARD_BYTES }, 1, err);
 }
@@ -69,11 +68,11 @@ sl_rc sl_offload_encrypt_stage(void *ctx, void *item, struct sl_pipeline *pipeli
     /* With lazy parity, this call also test-decodes the k shards that check.c would otherwise
      * choose. */
     if (o->lazy_parity)
-        SL_TRY(sl_shard_make_headers_and_test_decode(*cipher, buffer->pack->need,
-                                                     buffer->pack->payload, shards, o->slot_count,
-                                                     buffer->pack->header.number, err));
+        SL_TRY(sl_shard_make_verified_headers(*cipher, buffer->pack->need, buffer->pack->payload,
+                                              shards, o->slot_count, buffer->pack->header.number,
+                                              err));
     else
-        sl_shard_encode_and_tag_all(*cipher, o->erasure_code, buffer->pack->payload, parity, shards,
-                                    o->slot_count);
+        sl_shard_build_all(*cipher, o->erasure_code, buffer->pack->payload, parity, shards,
+                           o->slot_count);
     return sl_pipeline_push(pipeline, buffer, err);
 }

@@ -209,7 +209,7 @@ static sl_rc start_upload_queues(struct offload *o, struct sl_err *err)
         args.queues[i] = o->slots[i].queue;
     if (o->spool == NULL)
         SL_TRY(sl_spool_open(args.home, args.vault, &o->spool, err));
-    return sl_uploader_create_and_start(&args, &o->uploader, err);
+    return sl_uploader_start(&args, &o->uploader, err);
 }
 
 static sl_rc copy_card(struct offload *o, bool resuming, struct sl_err *err)
@@ -335,7 +335,7 @@ static sl_rc finish_offload(struct offload *o, struct sl_err *err)
     if (o->args->proxy_run == NULL)
         (void)sl_counterfeit_reread_samples(o, o->choice.used, SL_SAMPLES_ENDS);
     /* A failure here leaves only harmless leftovers in the spool. */
-    (void)sl_spool_prune_and_compact_ledger(o->spool, NULL);
+    (void)sl_spool_tidy(o->spool, NULL);
     sl_offload_recount_copies(o);
     /* Report the final state, because some programs read only the last progress report. */
     sl_offload_report_progress(o);
@@ -390,7 +390,7 @@ static void delete_resume_state(struct offload *o)
     struct sl_err cause = { 0 };
 
     if (sl_state_delete(o->state_file, &cause) == SL_OK) {
-        (void)sl_spool_prune_and_compact_ledger(o->spool, NULL);
+        (void)sl_spool_tidy(o->spool, NULL);
         return;
     }
     sl_reporter_warn(o->args->reporter, SL_TAG("key-not-updated", .cause = &cause),

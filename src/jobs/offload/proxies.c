@@ -68,7 +68,7 @@ static void delete_unneeded_spool_files(const struct sl_proxy_roll *proxies)
 
     /* A failure here leaves only harmless leftovers in the spool. */
     if (sl_spool_open(proxies->args.home, proxies->args.vault, &spool, NULL) == SL_OK)
-        (void)sl_spool_prune_and_compact_ledger(spool, NULL);
+        (void)sl_spool_tidy(spool, NULL);
 }
 
 /* The progress file is saved before the resume state is deleted. After a crash, one of them

@@ -17,9 +17,9 @@ static sl_rc open_resume_state(struct offload *o, const uint8_t card[SL_SHA256_B
 {
     const struct sl_vault *v = o->args->vault;
 
-    return sl_state_lock_slot_and_load(o->args->home, v, card, &v->lockers[o->args->locker].id,
-                                       o->args->roll, &o->state_file, &ret->found, &o->state,
-                                       ret->bytes, ret->entries, &ret->entry_count, err);
+    return sl_state_acquire(o->args->home, v, card, &v->lockers[o->args->locker].id, o->args->roll,
+                            &o->state_file, &ret->found, &o->state, ret->bytes, ret->entries,
+                            &ret->entry_count, err);
 }
 
 /* If a resume state exists for one of these card identities, opens it instead of the empty state
@@ -111,7 +111,7 @@ bool sl_offload_peek_resume_state(const struct offload *o, struct sl_roll_state 
 
     *ret = (struct sl_roll_state){ 0 };
     /* An error occurs again when the state is opened for the run, which reports it. */
-    const sl_rc rc = sl_state_lock_slot_and_load(
+    const sl_rc rc = sl_state_acquire(
         o->args->home, v, o->identity.card, &v->lockers[o->args->locker].id, o->args->roll, &slot,
         &saved.found, ret, &bytes, saved.entries, &saved.entry_count, NULL);
     sl_secret_free(SL_TAKE(ret->sessions));

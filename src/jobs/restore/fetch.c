@@ -132,9 +132,9 @@ static sl_rc decrypt_from_shards(struct pack_fetch *fetch, const unsigned *chose
     select_shards_to_decode(fetch, chosen, shard_numbers, from);
     SL_TRY(sl_restore_decryptor_for_shards(&p, shard_numbers, from, &slices, &decryptor, err));
     if (fetch->consumes_shards)
-        return sl_pack_decrypt_and_release_input(decryptor, fetch->pack_job->content,
-                                                 release_shard_memory_range,
-                                                 &fetch->pack_job->fetched, err);
+        return sl_pack_decrypt_consuming(decryptor, fetch->pack_job->content,
+                                         release_shard_memory_range, &fetch->pack_job->fetched,
+                                         err);
     return sl_pack_decrypt_into(decryptor, fetch->wanted.from,
                                 fetch->wanted.until - fetch->wanted.from,
                                 fetch->pack_job->content + fetch->wanted.from, err);

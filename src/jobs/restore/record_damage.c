@@ -53,12 +53,12 @@ void sl_restore_record_damaged_shard(const struct sl_journal *j, const struct sl
 {
     sl_findings_set_damaged(j->findings, SL_FOUND_DAMAGED_SHARD, keeper_index,
                             findings_key_of_pack(pack), true);
-    sl_findings_save_or_warn(j->findings);
+    sl_findings_try_save(j->findings);
 }
 
 void sl_restore_record_disputed_pack(const struct sl_journal *j, const struct sl_pack_ref *pack)
 {
     if (!sl_restore_is_pack_disputed(j, pack))
         sl_findings_set_pack_disputed(j->findings, findings_key_of_pack(pack), true);
-    sl_findings_save_or_warn(j->findings);
+    sl_findings_try_save(j->findings);
 }

@@ -50,7 +50,7 @@ void sl_restore_finish(struct restore **owner)
                            "keepers do not have enough of it\n"
                            "  connect the keepers, and run: safelight send"));
 
-    sl_findings_save_or_warn(r->args->journal->findings);
+    sl_findings_try_save(r->args->journal->findings);
     sl_restore_discard_open_files(r);
     sl_restore_discard_open_file(r, r->continued_file);
     sl_restore_plan_free(r->plan);

@@ -85,7 +85,7 @@ static uint32_t find_keepers_sharing_a_disk(const struct sl_survey *survey)
 
     for (size_t a = 0; a < survey->journal->keeper_count; a++)
         for (size_t b = 0; b < a; b++)
-            if (sl_domain_share_disk_or_host(survey->locations[a].disk, survey->locations[b].disk))
+            if (sl_domain_locations_overlap(survey->locations[a].disk, survey->locations[b].disk))
                 sharing |= 1u << a | 1u << b;
     return sharing;
 }

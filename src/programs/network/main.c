@@ -37,7 +37,7 @@ int main(void)
     if (sl_crypto_init(os, NULL) != SL_OK || sl_net_init_libraries(NULL) != SL_OK ||
         !sl_hello_start_sandboxed())
         return 1;
-    while (sl_serve_receive_run_and_answer_call(&server)) {
+    while (sl_serve_one_call(&server)) {
     }
     sl_serve_state_clear(&server);
     return 0;

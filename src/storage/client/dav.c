@@ -470,8 +470,8 @@ static sl_rc build_base_url(struct dav_keeper *d, const struct sl_net_url *u, bo
 }
 
 /* Sets up the handle from the URL, labels and credentials, without using the network. */
-static sl_rc load_dav_url_tls_and_logins(struct dav_keeper *d,
-                                         const struct sl_keeper_config *config, struct sl_err *err)
+static sl_rc configure_dav(struct dav_keeper *d, const struct sl_keeper_config *config,
+                           struct sl_err *err)
 {
     struct sl_net_url u = { 0 };
     bool proxied = config->net != NULL && config->net->proxy[0] != '\0';
@@ -529,7 +529,7 @@ static sl_rc check_folder_exists(struct dav_keeper *d, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc create_folder_and_test_no_overwrite(struct dav_keeper *d, struct sl_err *err)
+static sl_rc set_up_folder(struct dav_keeper *d, struct sl_err *err)
 {
     char path[SL_DAV_PATH_TEXT];
 
@@ -548,9 +548,8 @@ static sl_rc dav_open(struct sl_keeper *k, const struct sl_keeper_config *config
 
     d->os = config->os;
     d->settings = config->net;
-    SL_TRY(load_dav_url_tls_and_logins(d, config, err));
-    SL_TRY(config->create ? create_folder_and_test_no_overwrite(d, err)
-                          : check_folder_exists(d, err));
+    SL_TRY(configure_dav(d, config, err));
+    SL_TRY(config->create ? set_up_folder(d, err) : check_folder_exists(d, err));
     sl_net_get_peer_fingerprint(d->net, &peer);
     sl_client_save_responding_server_key(k, &peer);
     return SL_OK;

@@ -113,7 +113,7 @@ sl_rc sl_dav_measure_speed(struct sl_keeper *k, struct sl_view bytes, uint8_t *r
 
 /* Temporary files (t/): create the folder if it is missing, and remove files that others left there
  * more than a day ago. */
-sl_rc sl_dav_create_or_clean_temp_dir(struct dav_keeper *d, struct sl_err *err);
+sl_rc sl_dav_prepare_temp_dir(struct dav_keeper *d, struct sl_err *err);
 void sl_dav_remove_stale_temps(struct dav_keeper *d);
 /* Generates a random path "/<folder>/t/<32 hex>". */
 void sl_dav_random_temp_path(const struct dav_keeper *d, char ret[SL_DAV_PATH_TEXT]);

@@ -160,8 +160,8 @@ struct temp_scan {
     size_t count;
 };
 
-static sl_rc collect_temp_file_or_lock(void *ctx, const struct sl_dav_resource *resource,
-                                       struct sl_err *err)
+static sl_rc collect_temp_item(void *ctx, const struct sl_dav_resource *resource,
+                               struct sl_err *err)
 {
     struct temp_scan *scan = ctx;
     char name[SL_ID_TEXT + 2];
@@ -192,8 +192,8 @@ void sl_dav_remove_stale_temps(struct dav_keeper *d)
 
     sl_dav_build_path(d, "t/", path);
     build_server_path(d, path, scan.server_path);
-    if (sl_dav_propfind(d, SL_ACCESS_WRITE, path, true, collect_temp_file_or_lock, &scan, &now_s,
-                        NULL) != SL_OK)
+    if (sl_dav_propfind(d, SL_ACCESS_WRITE, path, true, collect_temp_item, &scan, &now_s, NULL) !=
+        SL_OK)
         return;
     for (size_t i = 0; i < scan.count; i++) {
         if (now_s < 0 || now_s - scan.found[i].modified_s <= TEMP_MAX_AGE_S)
@@ -204,7 +204,7 @@ void sl_dav_remove_stale_temps(struct dav_keeper *d)
     }
 }
 
-sl_rc sl_dav_create_or_clean_temp_dir(struct dav_keeper *d, struct sl_err *err)
+sl_rc sl_dav_prepare_temp_dir(struct dav_keeper *d, struct sl_err *err)
 {
     char path[SL_DAV_PATH_TEXT];
     bool existed = false;

@@ -91,8 +91,8 @@ static void copy_propstat_to_resource(struct parser *parser)
         parser->resource.modified_s = parser->pending.modified_s;
 }
 
-static void apply_href_status_or_propstat(struct parser *parser, const char *xmlns,
-                                          const char *name, struct sl_view text)
+static void apply_response_element(struct parser *parser, const char *xmlns, const char *name,
+                                   struct sl_view text)
 {
     if (is_dav_element(xmlns, name, "href") && text.len <= SL_DAV_HREF_MAX &&
         (text.len == 0 || memchr(text.at, '\0', text.len) == NULL)) {
@@ -124,7 +124,7 @@ static sl_rc parse_multistatus_element(void *ctx, const char *xmlns, const char 
     if (depth == DEPTH_PROP && is_dav_element(xmlns, name, "status"))
         parser->propstat_failed = !is_success_status(text);
     if (depth == DEPTH_PROPSTAT)
-        apply_href_status_or_propstat(parser, xmlns, name, text);
+        apply_response_element(parser, xmlns, name, text);
     if (depth == DEPTH_RESPONSE && !parser->response_failed)
         return parser->each(parser->ctx, &parser->resource, err);
     return SL_OK;

@@ -106,8 +106,8 @@ static sl_rc check_complete_response(const struct dav_keeper *d, const struct sl
 
 /* Downloads the whole object and compares it with c->pieces. Returns SL_E_BROKEN if the content or
  * length differs. */
-static sl_rc download_and_compare(struct dav_keeper *d, const struct sl_object *o,
-                                  struct comparison *c, struct sl_err *err)
+static sl_rc compare_by_download(struct dav_keeper *d, const struct sl_object *o,
+                                 struct comparison *c, struct sl_err *err)
 {
     size_t bytes = sl_object_bytes(o->kind);
     struct sl_net_response response = { 0 };
@@ -221,9 +221,8 @@ sl_rc sl_dav_read_back(struct sl_keeper *k, const struct sl_object *name, uint8_
 
 /* ---- uploading an object under a temporary name, and moving it into place ---- */
 
-static sl_rc upload_once_and_check_size(struct dav_keeper *d, const char *temp_path,
-                                        const struct sl_view *pieces, size_t count,
-                                        struct sl_err *err)
+static sl_rc attempt_upload(struct dav_keeper *d, const char *temp_path,
+                            const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
     size_t bytes = sl_pieces_total_bytes(pieces, count);
     struct sl_dav_resource resource;
@@ -257,7 +256,7 @@ static sl_rc upload_temp_file_with_retries(struct dav_keeper *d, const struct sl
     for (unsigned attempt = 1;; attempt++) {
         uint64_t start_ns = d->os->monotonic_ns(d->os->self);
         sl_dav_random_temp_path(d, temp_path);
-        sl_rc rc = upload_once_and_check_size(d, temp_path, pieces, count, err);
+        sl_rc rc = attempt_upload(d, temp_path, pieces, count, err);
         if (rc == SL_OK)
             return rc;
         timeouts += d->os->monotonic_ns(d->os->self) - start_ns >= timeout_ns;
@@ -292,7 +291,7 @@ static sl_rc check_stored_object_is_identical(struct dav_keeper *d, const struct
                                               struct sl_err *err)
 {
     struct comparison c = { .pieces = pieces, .count = count };
-    sl_rc rc = download_and_compare(d, o, &c, err);
+    sl_rc rc = compare_by_download(d, o, &c, err);
 
     /* A write-only account can check only the length. This does not count as a verification. */
     if (is_read_forbidden(rc, c.status))
@@ -397,7 +396,7 @@ sl_rc sl_dav_put(struct sl_keeper *k, const struct sl_object *name, const struct
     char temp_path[SL_DAV_PATH_TEXT];
     bool moved = false;
 
-    SL_TRY(sl_dav_create_or_clean_temp_dir(d, err));
+    SL_TRY(sl_dav_prepare_temp_dir(d, err));
     SL_TRY(upload_temp_file_with_retries(d, pieces, count, temp_path, err));
     sl_rc rc = move_to_final_name(d, name, temp_path, pieces, count, &moved, err);
     if (!moved && rc != SL_E_CANCELLED)

@@ -71,7 +71,7 @@ sl_rc sl_dav_test_no_overwrite(struct dav_keeper *d, struct sl_err *err)
 {
     char first[SL_DAV_PATH_TEXT], second[SL_DAV_PATH_TEXT], target[SL_DAV_PATH_TEXT];
 
-    SL_TRY(sl_dav_create_or_clean_temp_dir(d, err));
+    SL_TRY(sl_dav_prepare_temp_dir(d, err));
     sl_dav_random_temp_path(d, first);
     sl_dav_random_temp_path(d, second);
     sl_dav_random_temp_path(d, target);
@@ -141,7 +141,7 @@ sl_rc sl_dav_test_permissions(struct sl_keeper *k, struct sl_keeper_permissions 
     bool same = false;
 
     SL_TRY(test_list_permission(d, p, err));
-    sl_rc rc = sl_dav_create_or_clean_temp_dir(d, err);
+    sl_rc rc = sl_dav_prepare_temp_dir(d, err);
     if (rc != SL_OK && !is_server_refusal(rc))
         return rc;
     sl_dav_random_temp_path(d, probe);
@@ -173,7 +173,7 @@ sl_rc sl_dav_measure_speed(struct sl_keeper *k, struct sl_view bytes, uint8_t *r
     struct sl_dav_resource resource;
     char probe[SL_DAV_PATH_TEXT];
 
-    sl_rc rc = sl_dav_create_or_clean_temp_dir(d, err);
+    sl_rc rc = sl_dav_prepare_temp_dir(d, err);
     if (rc != SL_OK && is_server_refusal(rc) && err != NULL)
         ret->refusal = *err;
     if (rc != SL_OK)

@@ -164,9 +164,8 @@ static void keep_free(struct sl_keeper *keeper)
     free(k);
 }
 
-static sl_rc set_base_url_and_certificate_pin(struct keep_keeper *k,
-                                              const struct sl_keeper_config *config,
-                                              struct sl_err *err)
+static sl_rc set_endpoint(struct keep_keeper *k, const struct sl_keeper_config *config,
+                          struct sl_err *err)
 {
     char server[SL_ENDPOINT_TEXT];
     struct sl_endpoint e;
@@ -249,7 +248,7 @@ static sl_rc keep_open(struct sl_keeper *keeper, const struct sl_keeper_config *
 
     k->os = config->os;
     k->folder = *config->folder;
-    SL_TRY(set_base_url_and_certificate_pin(k, config, err));
+    SL_TRY(set_endpoint(k, config, err));
     SL_TRY(load_tokens(k, config->credentials, err));
     SL_TRY(sl_net_new(config->os, config->net, &k->trust, &k->net, err));
     if (config->create)
@@ -402,8 +401,8 @@ static sl_rc forward_object_unless_probe(void *ctx, const struct sl_object *name
     return l->each(l->ctx, name, bytes, err);
 }
 
-static sl_rc fetch_and_report_listing_page(struct keep_keeper *k, struct sl_keep_target *target,
-                                           struct listing *l, bool *more, struct sl_err *err)
+static sl_rc list_one_page(struct keep_keeper *k, struct sl_keep_target *target, struct listing *l,
+                           bool *more, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) page = sl_buf_upto(SL_KEEP_PAGE_BYTES);
     struct keep_request request = { .method = "GET", .target = *target, .append_to = &page };
@@ -433,7 +432,7 @@ static sl_rc keep_list(struct sl_keeper *keeper, enum sl_object_kind kind, sl_ke
 
     target.object.kind = kind;
     while (more)
-        SL_TRY(fetch_and_report_listing_page(k, &target, &l, &more, err));
+        SL_TRY(list_one_page(k, &target, &l, &more, err));
     *foreign_count = 0; /* The server lists only valid object names. */
     return SL_OK;
 }

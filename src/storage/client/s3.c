@@ -46,8 +46,8 @@ static bool is_bucket_name(const char *at, size_t len)
     return len >= 3 && len <= 63 && strspn(at, ALLOWED) >= len && at[0] != '.';
 }
 
-static sl_rc parse_bucket_and_prefix(struct s3_keeper *k, const struct sl_net_url *u,
-                                     const struct sl_id *folder, struct sl_err *err)
+static sl_rc parse_bucket_path(struct s3_keeper *k, const struct sl_net_url *u,
+                               const struct sl_id *folder, struct sl_err *err)
 {
     const char *bucket = u->path[0] == '/' ? u->path + 1 : "";
     size_t len = strcspn(bucket, "/");
@@ -69,8 +69,7 @@ static sl_rc parse_bucket_and_prefix(struct s3_keeper *k, const struct sl_net_ur
     return SL_OK;
 }
 
-static sl_rc parse_style_region_and_lock_labels(struct s3_keeper *k, const char *labels,
-                                                struct sl_err *err)
+static sl_rc parse_s3_labels(struct s3_keeper *k, const char *labels, struct sl_err *err)
 {
     char style[16], days[16], region[SL_S3_REGION_MAX + 2];
 
@@ -120,16 +119,15 @@ static sl_rc build_host_header(struct s3_keeper *k, const struct sl_net_url *u, 
     return SL_OK;
 }
 
-static sl_rc load_s3_bucket_and_tls_settings(struct s3_keeper *k,
-                                             const struct sl_keeper_config *config,
-                                             struct sl_err *err)
+static sl_rc configure_s3(struct s3_keeper *k, const struct sl_keeper_config *config,
+                          struct sl_err *err)
 {
     struct sl_s3_key keys = { 0 };
     struct sl_endpoint e;
 
     SL_TRY(sl_endpoint_from_config(config, &e, err));
-    SL_TRY(parse_bucket_and_prefix(k, &e.url, config->folder, err));
-    SL_TRY(parse_style_region_and_lock_labels(k, config->labels, err));
+    SL_TRY(parse_bucket_path(k, &e.url, config->folder, err));
+    SL_TRY(parse_s3_labels(k, config->labels, err));
     if (!sl_s3_find_credentials(k, S3_ROLE_ANY, &keys))
         return sl_fail(err, SL_E_USAGE,
                        _("an S3 keeper requires an access-key and a secret-key\n"
@@ -179,7 +177,7 @@ static sl_rc s3_open(struct sl_keeper *keeper, const struct sl_keeper_config *co
     k->os = config->os;
     k->settings = config->net;
     k->credentials = config->credentials;
-    SL_TRY(load_s3_bucket_and_tls_settings(k, config, err));
+    SL_TRY(configure_s3(k, config, err));
     return config->create ? test_bucket_access(k, err) : SL_OK;
 }
 

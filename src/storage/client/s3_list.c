@@ -99,8 +99,8 @@ static sl_rc add_object_to_page(struct page_parser *parser, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc apply_listing_item_or_paging_field(struct page_parser *parser, const char *name,
-                                                struct sl_view text, struct sl_err *err)
+static sl_rc apply_listing_element(struct page_parser *parser, const char *name,
+                                   struct sl_view text, struct sl_err *err)
 {
     if (strcmp(name, "Contents") == 0)
         return add_object_to_page(parser, err);
@@ -140,7 +140,7 @@ static sl_rc parse_s3_listing_element(void *ctx, const char *xmlns, const char *
         return SL_OK;
     if (depth == 2) {
         parser->in_contents = false;
-        return apply_listing_item_or_paging_field(parser, name, text, err);
+        return apply_listing_element(parser, name, text, err);
     }
     if (depth == 3 && parser->in_contents && strcmp(name, "Key") == 0) {
         parser->has_key = true;
@@ -212,8 +212,7 @@ static sl_rc fetch_listing_page(struct listing *l, struct s3_page *ret, struct s
     return sl_s3_page_parse(sl_buf_view(&body), l->keeper->root, l->kind, ret, err);
 }
 
-static sl_rc check_order_and_report_objects(struct listing *l, const struct s3_page *p,
-                                            struct sl_err *err)
+static sl_rc report_objects_in_order(struct listing *l, const struct s3_page *p, struct sl_err *err)
 {
     for (size_t i = 0; i < p->count; i++) {
         const struct s3_entry *e = &p->entries[i];
@@ -249,7 +248,7 @@ static sl_rc list_all_pages(struct listing *l, struct sl_err *err)
     for (bool more = true; more;) {
         struct s3_page p = { 0 };
         SL_TRY(fetch_listing_page(l, &p, err));
-        sl_rc rc = check_order_and_report_objects(l, &p, err);
+        sl_rc rc = report_objects_in_order(l, &p, err);
         l->foreign_count += p.foreign_count;
         more = p.has_more;
         if (rc == SL_OK && more)

@@ -143,7 +143,7 @@ static sl_rc read_range(struct s3_keeper *k, const struct sl_object *name, uint6
 /* A response shows an object's storage class, and whether a lifecycle rule will delete it. An
  * object that will expire, or that takes days to retrieve from archive storage, does not count as
  * stored. */
-static sl_rc reject_expiring_or_archived(const struct s3_response *response, struct sl_err *err)
+static sl_rc require_lasting_storage(const struct s3_response *response, struct sl_err *err)
 {
     if (response->http.expires[0] != '\0')
         return sl_fail(err, SL_E_SYSTEM,
@@ -162,8 +162,8 @@ static sl_rc reject_expiring_or_archived(const struct s3_response *response, str
 
 /* Checks an object's length, and gets its ETag. A failed HEAD has no body that explains the error,
  * so a GET for one byte follows and decides the result. */
-static sl_rc check_object_size_and_get_etag(struct s3_keeper *k, const struct sl_object *name,
-                                            struct s3_response *ret, struct sl_err *err)
+static sl_rc stat_complete_object(struct s3_keeper *k, const struct sl_object *name,
+                                  struct s3_response *ret, struct sl_err *err)
 {
     char key[S3_KEY_TEXT];
     uint8_t byte = 0;
@@ -175,7 +175,7 @@ static sl_rc check_object_size_and_get_etag(struct s3_keeper *k, const struct sl
         memcpy(k->readable_key, key, sizeof key);
         if (ret->http.length != sl_object_bytes(name->kind))
             return fail_wrong_length(name, err);
-        return reject_expiring_or_archived(ret, err);
+        return require_lasting_storage(ret, err);
     }
     const sl_rc rc = read_range(k, name, 0, 1, &byte, ret, err);
     if (rc == SL_E_REFUSED && sl_s3_is_denied(ret) && does_denial_mean_missing(k, key, name->kind))
@@ -189,12 +189,12 @@ sl_rc sl_s3_get(struct sl_keeper *keeper, const struct sl_object *name, uint64_t
     struct s3_keeper *k = as_s3_keeper(keeper);
     struct s3_response response = { 0 };
     struct sl_err ignored = { 0 };
-    sl_rc rc = count == 0 ? check_object_size_and_get_etag(k, name, &response, err)
+    sl_rc rc = count == 0 ? stat_complete_object(k, name, &response, err)
                           : read_range(k, name, from, count, to, &response, err);
 
     if (rc == SL_E_REFUSED && sl_s3_is_denied(&response) && count > 0 &&
         k->readable_key[0] != '\0' &&
-        check_object_size_and_get_etag(k, name, &response, &ignored) == SL_E_MISSING)
+        stat_complete_object(k, name, &response, &ignored) == SL_E_MISSING)
         rc = fail_missing_or_denied(name, err);
     return rc;
 }
@@ -227,10 +227,10 @@ bool sl_s3_etag_matches(const struct sl_net_response *http, const struct sl_view
 enum match_result { MATCH_EQUAL, MATCH_DIFFERENT, MATCH_FORBIDDEN };
 
 /* Downloads the object in chunks of the size of `scratch`, and compares it with `pieces`. */
-static sl_rc download_and_compare(struct s3_keeper *k, const struct sl_object *name,
-                                  const struct sl_view *pieces, size_t count,
-                                  struct sl_aligned_memory scratch, enum match_result *ret,
-                                  struct sl_err *err)
+static sl_rc compare_by_download(struct s3_keeper *k, const struct sl_object *name,
+                                 const struct sl_view *pieces, size_t count,
+                                 struct sl_aligned_memory scratch, enum match_result *ret,
+                                 struct sl_err *err)
 {
     uint64_t bytes = sl_object_bytes(name->kind);
     struct s3_response response = { 0 };
@@ -261,7 +261,7 @@ static sl_rc compare_stored_object(struct s3_keeper *k, const struct sl_object *
                                    struct sl_err *err)
 {
     struct s3_response response = { 0 };
-    sl_rc rc = check_object_size_and_get_etag(k, name, &response, err);
+    sl_rc rc = stat_complete_object(k, name, &response, err);
 
     if (rc == SL_E_REFUSED && sl_s3_is_denied(&response)) {
         *ret = MATCH_FORBIDDEN;
@@ -273,7 +273,7 @@ static sl_rc compare_stored_object(struct s3_keeper *k, const struct sl_object *
         *ret = MATCH_EQUAL;
         return SL_OK;
     }
-    SL_TRY(download_and_compare(k, name, pieces, count, scratch, ret, err));
+    SL_TRY(compare_by_download(k, name, pieces, count, scratch, ret, err));
     /* If this store's ETags are known to be MD5s, a different ETag shows different content even
      * when reading is forbidden. */
     if (*ret == MATCH_FORBIDDEN && k->keeper.etag_is_md5 && etag_looks_like_md5(response.http.etag))
@@ -288,7 +288,7 @@ sl_rc sl_s3_get_md5_from_etag(struct sl_keeper *k, const struct sl_object *name,
                               struct sl_err *err)
 {
     struct s3_response response = { 0 };
-    sl_rc rc = check_object_size_and_get_etag(as_s3_keeper(k), name, &response, err);
+    sl_rc rc = stat_complete_object(as_s3_keeper(k), name, &response, err);
 
     ret->forbidden = rc == SL_E_REFUSED && sl_s3_is_denied(&response);
     if (rc != SL_OK)
@@ -432,7 +432,7 @@ sl_rc sl_s3_put(struct sl_keeper *keeper, const struct sl_object *name,
     }
     if (!s3_is_success(&response))
         return sl_s3_fail_response(k, &response, _("store an object"), err);
-    SL_TRY(reject_expiring_or_archived(&response, err));
+    SL_TRY(require_lasting_storage(&response, err));
     if (response.http.etag[0] == '\0')
         return sl_fail(
             err, SL_E_BROKEN,

@@ -70,8 +70,8 @@ static enum sl_keeper_permission permission_unless_busy(const struct s3_response
                : SL_PERMISSION_NO;
 }
 
-static sl_rc test_write_and_overwrite(struct probe *p, struct sl_keeper_permissions *ret,
-                                      struct sl_err *err)
+static sl_rc test_write_permissions(struct probe *p, struct sl_keeper_permissions *ret,
+                                    struct sl_err *err)
 {
     struct s3_keeper *k = p->keeper;
     struct s3_response response = { 0 };
@@ -245,7 +245,7 @@ sl_rc sl_s3_test_permissions(struct sl_keeper *keeper, struct sl_keeper_permissi
     struct probe p;
 
     init_test_object_with_random_key(as_s3_keeper(keeper), &p);
-    SL_TRY(test_write_and_overwrite(&p, ret, err));
+    SL_TRY(test_write_permissions(&p, ret, err));
     SL_TRY(test_read_permission(&p, ret, err));
     SL_TRY(test_list_permission(p.keeper, ret, err));
     SL_TRY(test_verify_permission(&p, ret, err));

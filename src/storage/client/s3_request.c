@@ -141,7 +141,7 @@ static sl_rc fail_http_status(const struct s3_response *response, const char *ac
 }
 
 /* Recognises the temporary errors with status 400: data that was lost or changed in transit. */
-static bool is_lost_or_damaged_body_error(const struct s3_response *response)
+static bool is_transit_error(const struct s3_response *response)
 {
     return response->http.status == 400 &&
            (strcmp(response->code, "RequestTimeout") == 0 ||
@@ -160,7 +160,7 @@ static bool is_session_token_error(const struct s3_response *response)
 bool sl_s3_is_unexplained_bad_request(const struct s3_response *response)
 {
     return response->http.status == 400 && !response->reason.is_limit &&
-           !is_lost_or_damaged_body_error(response) && !is_session_token_error(response) &&
+           !is_transit_error(response) && !is_session_token_error(response) &&
            strcmp(response->code, "AuthorizationHeaderMalformed") != 0;
 }
 
@@ -205,7 +205,7 @@ static sl_rc fail_error_code(const struct s3_keeper *k, const struct s3_response
     if ((response->http.status >= 300 && response->http.status <= 399) ||
         response->endpoint[0] != '\0' || strcmp(code, "AuthorizationHeaderMalformed") == 0)
         return fail_wrong_endpoint(k, response, err);
-    if (is_lost_or_damaged_body_error(response))
+    if (is_transit_error(response))
         return sl_fail(err, SL_E_RETRY,
                        _("the data was incomplete or damaged when it reached the server (%s)"),
                        code);
@@ -339,8 +339,8 @@ static sl_rc send_signed_request(struct s3_keeper *k, const struct s3_call *call
     return SL_OK;
 }
 
-static sl_rc sign_and_send(struct s3_keeper *k, const struct s3_call *call, struct s3_response *ret,
-                           struct sl_err *err)
+static sl_rc attempt_request(struct s3_keeper *k, const struct s3_call *call,
+                             struct s3_response *ret, struct sl_err *err)
 {
     struct s3_response response = { 0 };
     struct sl_s3_signed_request *s = malloc(sizeof *s);
@@ -376,7 +376,7 @@ sl_rc sl_s3_send_request(struct s3_keeper *k, const struct s3_call *call, struct
         if (call->append_to != NULL)
             call->append_to->len = start;
         woke_ns = sl_net_last_wake_ns(k->os, k->settings);
-        SL_TRY(sign_and_send(k, call, &response, err));
+        SL_TRY(attempt_request(k, call, &response, err));
     } while ((response.http.status == 400 || response.http.status == 403) &&
              sl_net_last_wake_ns(k->os, k->settings) != woke_ns);
     *ret = response;

@@ -196,8 +196,8 @@ static void hash_request(const struct sl_s3_request *request, const struct canon
 
 /* Derives the signing key for the day, region and service, and signs `text`. The intermediate keys
  * can sign any request on that day, so they are wiped. */
-static void derive_sigv4_key_and_sign(const struct sl_s3_key *key, const struct canonical_parts *p,
-                                      const char *text, uint8_t ret[SL_SHA256_BYTES])
+static void compute_sigv4_signature(const struct sl_s3_key *key, const struct canonical_parts *p,
+                                    const char *text, uint8_t ret[SL_SHA256_BYTES])
 {
     uint8_t first[4 + SL_S3_KEY_MAX] = "AWS4", step[2][SL_SHA256_BYTES];
     char day[9];
@@ -214,10 +214,9 @@ static void derive_sigv4_key_and_sign(const struct sl_s3_key *key, const struct 
     sl_wipe(step, sizeof step);
 }
 
-static sl_rc sign_and_format_auth_headers(const struct sl_s3_key *key,
-                                          const struct sl_s3_request *request,
-                                          const struct canonical_parts *p,
-                                          struct sl_s3_signed_request *ret, struct sl_err *err)
+static sl_rc build_auth_headers(const struct sl_s3_key *key, const struct sl_s3_request *request,
+                                const struct canonical_parts *p, struct sl_s3_signed_request *ret,
+                                struct sl_err *err)
 {
     char request_hash[2 * SL_SHA256_BYTES + 1] = "", signature[2 * SL_SHA256_BYTES + 1] = "";
     char text[sizeof ALGORITHM + SL_S3_TIMESTAMP_TEXT + sizeof p->scope + sizeof request_hash + 4];
@@ -225,7 +224,7 @@ static sl_rc sign_and_format_auth_headers(const struct sl_s3_key *key,
 
     hash_request(request, p, request_hash);
     (void)snprintf(text, sizeof text, ALGORITHM "\n%s\n%s\n%s", p->stamp, p->scope, request_hash);
-    derive_sigv4_key_and_sign(key, p, text, mac);
+    compute_sigv4_signature(key, p, text, mac);
     sl_hex_encode((struct sl_view){ mac, sizeof mac }, signature);
     int target_len =
         snprintf(ret->target, sizeof ret->target, "%s%s%.*s", p->path, p->query.len > 0 ? "?" : "",
@@ -261,5 +260,5 @@ sl_rc sl_s3_sign(const struct sl_s3_key *key, const struct sl_s3_request *reques
     if (key->token.len >= SL_S3_VALUE_TEXT)
         return fail_too_long(err);
     SL_TRY(build_canonical_parts(request, key, &p, err));
-    return sign_and_format_auth_headers(key, request, &p, ret, err);
+    return build_auth_headers(key, request, &p, ret, err);
 }

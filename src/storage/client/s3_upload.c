@@ -68,9 +68,9 @@ static void add_object_lock_headers(const struct s3_keeper *k, struct header_val
     add_header(call, "x-amz-object-lock-retain-until-date", values->retain_until);
 }
 
-static sl_rc send_with_checksum_and_lock(struct s3_keeper *k, const struct s3_call *call,
-                                         enum s3_checksum checksum, struct s3_response *ret,
-                                         struct sl_err *err)
+static sl_rc send_with_upload_headers(struct s3_keeper *k, const struct s3_call *call,
+                                      enum s3_checksum checksum, struct s3_response *ret,
+                                      struct sl_err *err)
 {
     struct s3_call extended = *call;
     struct header_values values;
@@ -87,10 +87,10 @@ sl_rc sl_s3_upload_negotiating_checksum(struct s3_keeper *k, const struct s3_cal
 
     if (k->lock_days > 0 && k->checksum == S3_CHECKSUM_NONE)
         k->checksum = S3_CHECKSUM_SHA256;
-    SL_TRY(send_with_checksum_and_lock(k, call, k->checksum, ret, err));
+    SL_TRY(send_with_upload_headers(k, call, k->checksum, ret, err));
     for (int checksum = (int)k->checksum + 1;
          checksum <= S3_CHECKSUM_MD5 && sl_s3_is_unexplained_bad_request(ret); checksum++) {
-        SL_TRY(send_with_checksum_and_lock(k, call, (enum s3_checksum)checksum, &response, err));
+        SL_TRY(send_with_upload_headers(k, call, (enum s3_checksum)checksum, &response, err));
         if (sl_s3_is_unexplained_bad_request(&response))
             continue; /* If every checksum is rejected, the first error is reported. */
         k->checksum = (enum s3_checksum)checksum;

@@ -58,7 +58,7 @@ static bool receive_job(struct sl_serve_state *s, struct sl_serve_job *job)
     return true;
 }
 
-bool sl_serve_receive_run_and_answer_call(struct sl_serve_state *s)
+bool sl_serve_one_call(struct sl_serve_state *s)
 {
     __attribute__((cleanup(job_clear))) struct sl_serve_job job = { .reply.type = SL_REPLY_DONE };
     struct sl_remote_reply *reply = &job.reply;

@@ -27,7 +27,7 @@ struct sl_serve_state { /* set the first five members, and leave the others zero
 };
 
 /* Receives one call, carries it out and replies. Returns false if the process should end. */
-bool sl_serve_receive_run_and_answer_call(struct sl_serve_state *s);
+bool sl_serve_one_call(struct sl_serve_state *s);
 /* Closes the keeper. */
 void sl_serve_state_clear(struct sl_serve_state *s);
 

@@ -66,8 +66,7 @@ static sl_rc send_batch_of_object_names(struct batch *b, struct sl_err *err)
                : sl_fail(err, SL_E_CANCELLED, _("stopped"));
 }
 
-static sl_rc batch_name_and_send_if_full(void *ctx, const struct sl_object *name, uint64_t bytes,
-                                         struct sl_err *err)
+static sl_rc batch_name(void *ctx, const struct sl_object *name, uint64_t bytes, struct sl_err *err)
 {
     struct batch *b = ctx;
 
@@ -79,8 +78,8 @@ static sl_rc batch_name_and_send_if_full(void *ctx, const struct sl_object *name
 static sl_rc list_in_batches(struct sl_serve_state *s, struct sl_serve_job *job, struct sl_err *err)
 {
     struct batch batch = { .server = s };
-    sl_rc rc = s->keeper->kind->list(s->keeper, job->call.object_kind, batch_name_and_send_if_full,
-                                     &batch, &job->reply.number, err);
+    sl_rc rc = s->keeper->kind->list(s->keeper, job->call.object_kind, batch_name, &batch,
+                                     &job->reply.number, err);
 
     SL_TRY(send_batch_of_object_names(&batch, err));
     return rc;

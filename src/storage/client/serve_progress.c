@@ -23,7 +23,7 @@ bool sl_serve_send_reply_with_progress(struct sl_serve_state *s, struct sl_remot
 
 /* Every wait in net/ and ssh/ polls this cancellation callback, so it also sends a heartbeat to the
  * main process. Returns true if that process is gone. */
-static bool send_heartbeat_and_check_disconnected(void *ctx)
+static bool poll_disconnected(void *ctx)
 {
     struct sl_serve_state *s = ctx;
     const uint64_t now = s->os->monotonic_ns(s->os->self);
@@ -48,7 +48,7 @@ static bool request_bandwidth_from_main(void *ctx, bool is_upload, size_t bytes)
     struct sl_serve_state *s = ctx;
     const size_t chunk_max = sl_net_chunk_bytes_for_rate(&s->settings, is_upload);
 
-    while (bytes > 0 && !send_heartbeat_and_check_disconnected(s)) {
+    while (bytes > 0 && !poll_disconnected(s)) {
         struct sl_remote_reply request = { .type = SL_REPLY_BANDWIDTH,
                                            .is_upload = is_upload,
                                            .requested_bytes =
@@ -82,7 +82,7 @@ void sl_serve_configure_network(struct sl_serve_state *s, const struct sl_remote
     settings->sandbox = s->sandbox;
     settings->progress_ns = &s->progress_ns;
     settings->acked_bytes = &s->acked_bytes;
-    settings->is_cancelled = send_heartbeat_and_check_disconnected;
+    settings->is_cancelled = poll_disconnected;
     settings->on_stall = save_stalled_seconds;
     settings->throttle = request_bandwidth_from_main;
     settings->ctx = settings->stall_ctx = s;

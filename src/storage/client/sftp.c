@@ -34,7 +34,7 @@ static sl_rc load_private_key(struct sftp_keeper *k, enum sftp_role role, struct
     return rc == SL_E_USAGE ? sl_sftp_fail_not_base64("key", err) : rc;
 }
 
-static bool reader_and_writer_share_login(const struct sl_secret *credentials)
+static bool roles_share_login(const struct sl_secret *credentials)
 {
     static const char *const names[] = { "key", "key-words", "password" };
     bool same = true;
@@ -45,9 +45,9 @@ static bool reader_and_writer_share_login(const struct sl_secret *credentials)
     return same;
 }
 
-static sl_rc load_ssh_keys_and_known_hosts(struct sftp_keeper *k, struct sl_err *err)
+static sl_rc load_ssh_credentials(struct sftp_keeper *k, struct sl_err *err)
 {
-    k->has_one_login = reader_and_writer_share_login(k->credentials);
+    k->has_one_login = roles_share_login(k->credentials);
     SL_TRY(load_private_key(k, SFTP_WRITER, err));
     SL_TRY(k->has_one_login ? SL_OK : load_private_key(k, SFTP_READER, err));
     return sl_sftp_decode_known_hosts(k->credentials, &k->known_hosts, err);
@@ -114,8 +114,8 @@ static sl_rc ensure_connected(struct sftp_keeper *k, enum sftp_role role, struct
     return SL_OK;
 }
 
-sl_rc sl_sftp_connect_and_run_with_retries(struct sftp_keeper *k, enum sftp_role role, sftp_job job,
-                                           void *arg, struct sl_err *err)
+sl_rc sl_sftp_run_with_retries(struct sftp_keeper *k, enum sftp_role role, sftp_job job, void *arg,
+                               struct sl_err *err)
 {
     unsigned timeout_ms =
         k->net != NULL && k->net->stall_ms > 0 ? k->net->stall_ms : SL_NET_STALL_MS;
@@ -209,16 +209,15 @@ static void sftp_free(struct sl_keeper *keeper)
     free(k);
 }
 
-static sl_rc load_sftp_url_and_credentials(struct sftp_keeper *k,
-                                           const struct sl_keeper_config *config,
-                                           struct sl_err *err)
+static sl_rc configure_sftp(struct sftp_keeper *k, const struct sl_keeper_config *config,
+                            struct sl_err *err)
 {
     k->os = config->os;
     k->net = config->net;
     k->credentials = config->credentials;
     SL_TRY(parse_server_url(k, config, err));
     sl_keeper_get_label(config->labels, "host-key", k->host_key, sizeof k->host_key);
-    return load_ssh_keys_and_known_hosts(k, err);
+    return load_ssh_credentials(k, err);
 }
 
 static sl_rc sftp_open(struct sl_keeper *k, const struct sl_keeper_config *config,
@@ -226,9 +225,9 @@ static sl_rc sftp_open(struct sl_keeper *k, const struct sl_keeper_config *confi
 {
     bool create = config->create;
 
-    SL_TRY(load_sftp_url_and_credentials(as_sftp_keeper(k), config, err));
-    return sl_sftp_connect_and_run_with_retries(
-        as_sftp_keeper(k), create ? SFTP_WRITER : SFTP_READER, find_or_create_folder, &create, err);
+    SL_TRY(configure_sftp(as_sftp_keeper(k), config, err));
+    return sl_sftp_run_with_retries(as_sftp_keeper(k), create ? SFTP_WRITER : SFTP_READER,
+                                    find_or_create_folder, &create, err);
 }
 
 static sl_rc fetch_home_dir(struct sftp_keeper *k, void *arg, struct sl_err *err)
@@ -245,9 +244,9 @@ sl_rc sl_sftp_find_home_dir(const struct sl_keeper_config *config, struct sl_net
 
     if (k == NULL)
         return sl_fail_memory(err);
-    sl_rc rc = load_sftp_url_and_credentials(k, config, err);
+    sl_rc rc = configure_sftp(k, config, err);
     if (rc == SL_OK)
-        rc = sl_sftp_connect_and_run_with_retries(k, SFTP_WRITER, fetch_home_dir, ret, err);
+        rc = sl_sftp_run_with_retries(k, SFTP_WRITER, fetch_home_dir, ret, err);
     sftp_free(&k->keeper);
     return rc;
 }
@@ -270,8 +269,7 @@ static sl_rc sftp_put(struct sl_keeper *k, const struct sl_object *name,
 {
     struct sftp_upload upload = make_upload_args(name, pieces, count);
 
-    return sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_WRITER, sl_sftp_put,
-                                                &upload, err);
+    return sl_sftp_run_with_retries(as_sftp_keeper(k), SFTP_WRITER, sl_sftp_put, &upload, err);
 }
 
 struct range_read {
@@ -309,8 +307,8 @@ static sl_rc classify_read_error(const struct sftp_keeper *k, sl_rc rc, struct s
 static sl_rc fetch_range(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
     struct range_read *range = arg;
-    sl_rc rc = sl_sftp_check_size_and_read_range(k, range->name, range->length, range->from,
-                                                 range->count, range->to, err);
+    sl_rc rc = sl_sftp_read_range(k, range->name, range->length, range->from, range->count,
+                                  range->to, err);
 
     rc = classify_read_error(k, rc, err);
     range->forbidden = rc == SL_E_SYSTEM && sl_ssh_was_permission_denied(k->ssh);
@@ -325,8 +323,7 @@ static sl_rc sftp_get(struct sl_keeper *k, const struct sl_object *name, uint64_
     };
 
     sl_object_name_text(name, range.name);
-    return sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_READER, fetch_range, &range,
-                                                err);
+    return sl_sftp_run_with_retries(as_sftp_keeper(k), SFTP_READER, fetch_range, &range, err);
 }
 
 static sl_rc sftp_read_back(struct sl_keeper *k, const struct sl_object *name, uint8_t *to,
@@ -336,8 +333,7 @@ static sl_rc sftp_read_back(struct sl_keeper *k, const struct sl_object *name, u
     struct range_read range = { .length = bytes, .count = bytes, .to = to };
 
     sl_object_name_text(name, range.name);
-    sl_rc rc = sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_READER, fetch_range,
-                                                    &range, err);
+    sl_rc rc = sl_sftp_run_with_retries(as_sftp_keeper(k), SFTP_READER, fetch_range, &range, err);
     *forbidden = range.forbidden;
     return range.forbidden ? SL_OK : rc;
 }
@@ -354,8 +350,8 @@ static sl_rc fetch_free_space(struct sftp_keeper *k, void *arg, struct sl_err *e
 
 static sl_rc sftp_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
 {
-    return sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_WRITER, fetch_free_space,
-                                                free_bytes, err);
+    return sl_sftp_run_with_retries(as_sftp_keeper(k), SFTP_WRITER, fetch_free_space, free_bytes,
+                                    err);
 }
 
 static sl_rc clear_wanted_name_if_listed(void *ctx, const struct sl_ssh_dir_entry *dir_entry,
@@ -390,14 +386,13 @@ static sl_rc test_write_permission(struct sftp_keeper *k, void *arg, struct sl_e
     struct permission_test *test = arg;
 
     sl_keeper_random_temp_name(test->temp);
-    test->permissions.write =
-        sl_sftp_write_temp_and_remove_stale(k, test->temp, &one, 1, NULL) == SL_OK
-            ? SL_PERMISSION_YES
-            : SL_PERMISSION_NO;
+    test->permissions.write = sl_sftp_write_temp(k, test->temp, &one, 1, NULL) == SL_OK
+                                  ? SL_PERMISSION_YES
+                                  : SL_PERMISSION_NO;
     return check_still_connected(k, err);
 }
 
-static sl_rc test_read_and_list(struct sftp_keeper *k, void *arg, struct sl_err *err)
+static sl_rc test_read_permissions(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
     struct permission_test *test = arg;
     char folder[SFTP_PATH_TEXT];
@@ -409,10 +404,9 @@ static sl_rc test_read_and_list(struct sftp_keeper *k, void *arg, struct sl_err 
         sl_ssh_list_folders(k->ssh, paths, 1, clear_wanted_name_if_listed, &unseen, NULL) == SL_OK;
     if (test->permissions.write == SL_PERMISSION_YES) {
         can_list &= unseen == NULL;
-        bool can_read =
-            sl_sftp_check_size_and_read_range(k, test->temp, sizeof read_buffer, 0,
-                                              sizeof read_buffer, read_buffer, NULL) == SL_OK &&
-            memcmp(read_buffer, PROBE, sizeof read_buffer) == 0;
+        bool can_read = sl_sftp_read_range(k, test->temp, sizeof read_buffer, 0, sizeof read_buffer,
+                                           read_buffer, NULL) == SL_OK &&
+                        memcmp(read_buffer, PROBE, sizeof read_buffer) == 0;
         test->permissions.read = test->permissions.verify =
             can_read ? SL_PERMISSION_YES : SL_PERMISSION_NO;
     }
@@ -421,7 +415,7 @@ static sl_rc test_read_and_list(struct sftp_keeper *k, void *arg, struct sl_err 
 }
 
 /* An account that can delete a file and create it again can in effect overwrite it. */
-static sl_rc test_delete_and_overwrite(struct sftp_keeper *k, void *arg, struct sl_err *err)
+static sl_rc test_erase_permissions(struct sftp_keeper *k, void *arg, struct sl_err *err)
 {
     struct sl_view two = { OTHER_PROBE, sizeof OTHER_PROBE };
     struct permission_test *test = arg;
@@ -431,7 +425,7 @@ static sl_rc test_delete_and_overwrite(struct sftp_keeper *k, void *arg, struct 
     test->permissions.remove =
         sl_ssh_remove(k->ssh, path, NULL) == SL_OK ? SL_PERMISSION_YES : SL_PERMISSION_NO;
     if (test->permissions.remove == SL_PERMISSION_YES &&
-        sl_sftp_write_temp_and_remove_stale(k, test->temp, &two, 1, NULL) == SL_OK) {
+        sl_sftp_write_temp(k, test->temp, &two, 1, NULL) == SL_OK) {
         test->permissions.overwrite = SL_PERMISSION_YES;
         (void)sl_ssh_remove(k->ssh, path, NULL);
     }
@@ -444,14 +438,14 @@ static sl_rc sftp_test_permissions(struct sl_keeper *k, struct sl_keeper_permiss
     struct permission_test test = { .permissions = { .overwrite = SL_PERMISSION_NO,
                                                      .remove = SL_PERMISSION_NO } };
 
-    sl_rc rc = sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_WRITER,
-                                                    test_write_permission, &test, err);
+    sl_rc rc =
+        sl_sftp_run_with_retries(as_sftp_keeper(k), SFTP_WRITER, test_write_permission, &test, err);
     if (rc == SL_OK)
-        rc = sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_READER,
-                                                  test_read_and_list, &test, err);
+        rc = sl_sftp_run_with_retries(as_sftp_keeper(k), SFTP_READER, test_read_permissions, &test,
+                                      err);
     if (rc == SL_OK && test.permissions.write == SL_PERMISSION_YES)
-        rc = sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_WRITER,
-                                                  test_delete_and_overwrite, &test, err);
+        rc = sl_sftp_run_with_retries(as_sftp_keeper(k), SFTP_WRITER, test_erase_permissions, &test,
+                                      err);
     if (rc == SL_OK)
         *ret = test.permissions;
     return rc;
@@ -470,8 +464,7 @@ static sl_rc time_probe_write(struct sftp_keeper *k, void *arg, struct sl_err *e
 
     sl_keeper_random_temp_name(test->temp);
     uint64_t start_ns = k->os->monotonic_ns(k->os->self);
-    if (sl_sftp_write_temp_and_remove_stale(k, test->temp, &test->bytes, 1, &test->speed.refusal) ==
-        SL_OK)
+    if (sl_sftp_write_temp(k, test->temp, &test->bytes, 1, &test->speed.refusal) == SL_OK)
         test->speed.write_ns = k->os->monotonic_ns(k->os->self) - start_ns;
     /* A refused write is not an error here. sftp_test_permissions() examines the permissions. */
     return check_still_connected(k, err);
@@ -482,8 +475,8 @@ static sl_rc time_probe_read(struct sftp_keeper *k, void *arg, struct sl_err *er
     struct speed_test *test = arg;
     uint64_t start_ns = k->os->monotonic_ns(k->os->self);
 
-    if (sl_sftp_check_size_and_read_range(k, test->temp, SL_SHARD_BYTES, 0, SL_SHARD_BYTES,
-                                          test->read_buffer, NULL) == SL_OK)
+    if (sl_sftp_read_range(k, test->temp, SL_SHARD_BYTES, 0, SL_SHARD_BYTES, test->read_buffer,
+                           NULL) == SL_OK)
         test->speed.read_ns = k->os->monotonic_ns(k->os->self) - start_ns;
     return check_still_connected(k, err);
 }
@@ -503,14 +496,13 @@ static sl_rc sftp_measure_speed(struct sl_keeper *k, struct sl_view bytes, uint8
 {
     struct speed_test test = { .bytes = bytes, .read_buffer = read_buffer };
 
-    sl_rc rc = sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_WRITER,
-                                                    time_probe_write, &test, err);
+    sl_rc rc =
+        sl_sftp_run_with_retries(as_sftp_keeper(k), SFTP_WRITER, time_probe_write, &test, err);
     if (rc == SL_OK && test.speed.write_ns > 0) {
-        rc = sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_READER, time_probe_read,
-                                                  &test, err);
+        rc = sl_sftp_run_with_retries(as_sftp_keeper(k), SFTP_READER, time_probe_read, &test, err);
         if (rc == SL_OK)
-            rc = sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_WRITER,
-                                                      remove_speed_test_file, &test, err);
+            rc = sl_sftp_run_with_retries(as_sftp_keeper(k), SFTP_WRITER, remove_speed_test_file,
+                                          &test, err);
     }
     if (rc == SL_OK)
         *ret = test.speed;
@@ -534,11 +526,11 @@ static sl_rc describe_fsync_support(struct sftp_keeper *k, void *arg, struct sl_
 static sl_rc sftp_describe_fsync_support(struct sl_keeper *k, struct sl_keeper_note *ret,
                                          struct sl_err *err)
 {
-    return sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_WRITER,
-                                                describe_fsync_support, ret, err);
+    return sl_sftp_run_with_retries(as_sftp_keeper(k), SFTP_WRITER, describe_fsync_support, ret,
+                                    err);
 }
 
-static sl_rc remove_temp_and_keeper_folders(struct sftp_keeper *k, void *, struct sl_err *err)
+static sl_rc remove_keeper_folders(struct sftp_keeper *k, void *, struct sl_err *err)
 {
     char path[SFTP_PATH_TEXT];
 
@@ -549,8 +541,8 @@ static sl_rc remove_temp_and_keeper_folders(struct sftp_keeper *k, void *, struc
 
 static void sftp_remove_folder(struct sl_keeper *k)
 {
-    (void)sl_sftp_connect_and_run_with_retries(as_sftp_keeper(k), SFTP_WRITER,
-                                               remove_temp_and_keeper_folders, NULL, NULL);
+    (void)sl_sftp_run_with_retries(as_sftp_keeper(k), SFTP_WRITER, remove_keeper_folders, NULL,
+                                   NULL);
 }
 
 const struct sl_client sl_sftp_client = {

@@ -38,8 +38,8 @@ struct sftp_keeper {
 
 /* Runs a job on the server, and retries it with back-off when the connection is lost. */
 typedef sl_rc (*sftp_job)(struct sftp_keeper *k, void *arg, struct sl_err *err);
-sl_rc sl_sftp_connect_and_run_with_retries(struct sftp_keeper *k, enum sftp_role role, sftp_job job,
-                                           void *arg, struct sl_err *err);
+sl_rc sl_sftp_run_with_retries(struct sftp_keeper *k, enum sftp_role role, sftp_job job, void *arg,
+                               struct sl_err *err);
 
 /* Builds the path `base`/`relative_path`. */
 void sl_sftp_build_path(const struct sftp_keeper *k, const char *relative_path,
@@ -53,16 +53,14 @@ struct sftp_upload {
     size_t count;
     bool forbidden; /* a comparison failed because this account may not read */
 };
-/* Stores an object. This is a job for sl_sftp_connect_and_run_with_retries(), and `arg` is a struct
+/* Stores an object. This is a job for sl_sftp_run_with_retries(), and `arg` is a struct
  * sftp_upload. */
 sl_rc sl_sftp_put(struct sftp_keeper *k, void *arg, struct sl_err *err);
 /* Writes a test file or an object to `temp` ("t/..."), creating t/ if it is missing. */
-sl_rc sl_sftp_write_temp_and_remove_stale(struct sftp_keeper *k, const char *temp,
-                                          const struct sl_view *pieces, size_t count,
-                                          struct sl_err *err);
-sl_rc sl_sftp_check_size_and_read_range(struct sftp_keeper *k, const char *relative_path,
-                                        uint64_t expected_size, uint64_t from, size_t count,
-                                        uint8_t *to, struct sl_err *err);
+sl_rc sl_sftp_write_temp(struct sftp_keeper *k, const char *temp, const struct sl_view *pieces,
+                         size_t count, struct sl_err *err);
+sl_rc sl_sftp_read_range(struct sftp_keeper *k, const char *relative_path, uint64_t expected_size,
+                         uint64_t from, size_t count, uint8_t *to, struct sl_err *err);
 
 sl_rc sl_sftp_list(struct sl_keeper *k, enum sl_object_kind kind, sl_keeper_object_fn each,
                    void *ctx, uint64_t *foreign_count, struct sl_err *err);

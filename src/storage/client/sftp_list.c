@@ -115,12 +115,12 @@ static void select_next_subfolders_to_list(struct listing *listing)
 static sl_rc list_objects(struct sftp_keeper *k, struct listing *listing, sl_keeper_object_fn each,
                           void *ctx, struct sl_err *err)
 {
-    SL_TRY(sl_sftp_connect_and_run_with_retries(k, SFTP_READER, list_prefix_folders, listing, err));
+    SL_TRY(sl_sftp_run_with_retries(k, SFTP_READER, list_prefix_folders, listing, err));
     listing->foreign_count += listing->foreign_in_job;
     for (select_next_subfolders_to_list(listing); listing->group_count > 0;
          select_next_subfolders_to_list(listing)) {
-        SL_TRY(sl_sftp_connect_and_run_with_retries(
-            k, SFTP_READER, collect_objects_of_selected_folders, listing, err));
+        SL_TRY(sl_sftp_run_with_retries(k, SFTP_READER, collect_objects_of_selected_folders,
+                                        listing, err));
         listing->foreign_count += listing->foreign_in_job;
         for (size_t i = 0; i < listing->found_count; i++) {
             const struct listed_object *object = (const struct listed_object *)listing->found + i;

@@ -82,9 +82,8 @@ static sl_rc ensure_remote_folder(struct sftp_keeper *k, const char *relative_pa
     return rc == SL_E_REFUSED ? SL_OK : rc;
 }
 
-sl_rc sl_sftp_write_temp_and_remove_stale(struct sftp_keeper *k, const char *temp,
-                                          const struct sl_view *pieces, size_t count,
-                                          struct sl_err *err)
+sl_rc sl_sftp_write_temp(struct sftp_keeper *k, const char *temp, const struct sl_view *pieces,
+                         size_t count, struct sl_err *err)
 {
     char path[SFTP_PATH_TEXT];
     uint32_t now = 0;
@@ -126,9 +125,8 @@ static void copy_block(void *to, size_t at, struct sl_view bytes)
     memcpy((uint8_t *)to + at, bytes.at, bytes.len);
 }
 
-sl_rc sl_sftp_check_size_and_read_range(struct sftp_keeper *k, const char *relative_path,
-                                        uint64_t expected_size, uint64_t from, size_t count,
-                                        uint8_t *to, struct sl_err *err)
+sl_rc sl_sftp_read_range(struct sftp_keeper *k, const char *relative_path, uint64_t expected_size,
+                         uint64_t from, size_t count, uint8_t *to, struct sl_err *err)
 {
     return read_range_to_sink(k, relative_path, expected_size, from, count,
                               (struct sl_ssh_sink){ copy_block, to }, err);
@@ -149,8 +147,8 @@ static void count_block_if_equal_to_upload(void *ctx, size_t at, struct sl_view 
         sl_pieces_match_at(c->upload->pieces, c->upload->count, at, bytes) ? bytes.len : 0;
 }
 
-static sl_rc download_and_compare(struct sftp_keeper *k, struct sftp_upload *upload,
-                                  struct sl_err *err)
+static sl_rc compare_by_download(struct sftp_keeper *k, struct sftp_upload *upload,
+                                 struct sl_err *err)
 {
     struct comparison c = { .upload = upload };
     size_t bytes = sl_object_bytes(upload->kind);
@@ -185,7 +183,7 @@ static sl_rc check_stored_length(struct sftp_keeper *k, const struct sftp_upload
 static sl_rc check_stored_object_is_identical(struct sftp_keeper *k, struct sftp_upload *upload,
                                               struct sl_err *err)
 {
-    sl_rc rc = download_and_compare(k, upload, err);
+    sl_rc rc = compare_by_download(k, upload, err);
 
     if (upload->forbidden)
         rc = check_stored_length(k, upload, err);
@@ -250,7 +248,7 @@ sl_rc sl_sftp_put(struct sftp_keeper *k, void *arg, struct sl_err *err)
     sl_rc rc = sl_ssh_stat(k->ssh, path, &st, err);
     if (rc == SL_E_MISSING) {
         sl_keeper_random_temp_name(temp);
-        SL_TRY(sl_sftp_write_temp_and_remove_stale(k, temp, upload->pieces, upload->count, err));
+        SL_TRY(sl_sftp_write_temp(k, temp, upload->pieces, upload->count, err));
         rc = rename_to_final_name(k, temp, upload, err);
         /* Another writer created this name first. */
         if (rc == SL_E_REFUSED && !sl_ssh_is_connection_lost(k->ssh))

@@ -301,8 +301,8 @@ static sl_rc validate_trusted_body(const struct sl_revocation_body *body, struct
     return SL_OK;
 }
 
-static sl_rc write_key_and_sessions(const struct sl_revocation_body *r, const char *magic,
-                                    struct sl_buf *out, struct sl_err *err)
+static sl_rc write_key_sessions(const struct sl_revocation_body *r, const char *magic,
+                                struct sl_buf *out, struct sl_err *err)
 {
     struct sl_writer writer = sl_writer_to(out, err);
 
@@ -322,19 +322,19 @@ static sl_rc write_key_and_sessions(const struct sl_revocation_body *r, const ch
 sl_rc sl_revocation_body_write(const struct sl_revocation_body *r, struct sl_buf *out,
                                struct sl_err *err)
 {
-    return write_key_and_sessions(r, REVOKED_MAGIC, out, err);
+    return write_key_sessions(r, REVOKED_MAGIC, out, err);
 }
 
 sl_rc sl_trusted_body_write(const struct sl_revocation_body *body, struct sl_buf *out,
                             struct sl_err *err)
 {
     SL_TRY(validate_trusted_body(body, err));
-    return write_key_and_sessions(body, TRUSTED_MAGIC, out, err);
+    return write_key_sessions(body, TRUSTED_MAGIC, out, err);
 }
 
 /* A failure leaves *r partly filled, so the caller must discard it. */
-static sl_rc read_key_and_sessions(struct sl_view in, const char *magic,
-                                   struct sl_revocation_body *r, struct sl_err *err)
+static sl_rc read_key_sessions(struct sl_view in, const char *magic, struct sl_revocation_body *r,
+                               struct sl_err *err)
 {
     const char *what = _("the journal entry that revokes a key");
     struct sl_cur c = sl_cur_over(in);
@@ -361,7 +361,7 @@ sl_rc sl_revocation_body_read(struct sl_view in, struct sl_revocation_body *ret,
 {
     struct sl_revocation_body r = { 0 }; /* This struct takes about 56 KiB of stack. */
 
-    SL_TRY(read_key_and_sessions(in, REVOKED_MAGIC, &r, err));
+    SL_TRY(read_key_sessions(in, REVOKED_MAGIC, &r, err));
     *ret = r;
     return SL_OK;
 }
@@ -370,7 +370,7 @@ sl_rc sl_trusted_body_read(struct sl_view in, struct sl_revocation_body *ret, st
 {
     struct sl_revocation_body body = { 0 }; /* This struct takes about 56 KiB of stack. */
 
-    SL_TRY(read_key_and_sessions(in, TRUSTED_MAGIC, &body, err));
+    SL_TRY(read_key_sessions(in, TRUSTED_MAGIC, &body, err));
     SL_TRY(validate_trusted_body(&body, err));
     *ret = body;
     return SL_OK;

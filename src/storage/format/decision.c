@@ -9,7 +9,7 @@
 
 #define MAGIC "SLDECID\n"
 
-static sl_rc validate_suite_and_decision(uint16_t suite, uint16_t decision, struct sl_err *err)
+static sl_rc validate_decision(uint16_t suite, uint16_t decision, struct sl_err *err)
 {
     /* An unknown cipher suite or decision is refused (DEED-30). */
     if (suite != SL_SUITE_ED25519 || decision < SL_DECISION_ACCEPT ||
@@ -24,7 +24,7 @@ sl_rc sl_decision_write(const struct sl_decision_body *d, struct sl_buf *out, st
 {
     struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(validate_suite_and_decision(SL_SUITE_ED25519, d->decision, err));
+    SL_TRY(validate_decision(SL_SUITE_ED25519, d->decision, err));
     sl_writer_magic(&writer, MAGIC);
     sl_writer_u16(&writer, SL_SUITE_ED25519);
     sl_writer_u16(&writer, d->decision);
@@ -46,7 +46,7 @@ sl_rc sl_decision_read(struct sl_view in, struct sl_decision_body *ret, struct s
     sl_cur_copy(&c, d.key, sizeof d.key);
     sl_cur_copy(&c, d.entry, sizeof d.entry);
     SL_TRY(sl_cur_end(&c, what, err)); /* The body must end after its last field (DEED-2). */
-    SL_TRY(validate_suite_and_decision(suite, d.decision, err));
+    SL_TRY(validate_decision(suite, d.decision, err));
     *ret = d;
     return SL_OK;
 }

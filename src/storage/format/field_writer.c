@@ -84,7 +84,7 @@ struct sl_buf sl_buf_fixed(uint8_t *at, size_t len)
     return (struct sl_buf){ .at = at, .cap = len, .limit = len };
 }
 
-void sl_writer_magic_and_version(struct sl_writer *writer, const char *magic, uint32_t version)
+void sl_writer_versioned_magic(struct sl_writer *writer, const char *magic, uint32_t version)
 {
     sl_writer_bytes(writer, magic, SL_MAGIC_BYTES);
     sl_writer_u32(writer, version);
@@ -93,7 +93,7 @@ void sl_writer_magic_and_version(struct sl_writer *writer, const char *magic, ui
 /* Writes the magic, followed by SL_FORMAT_VERSION. */
 void sl_writer_magic(struct sl_writer *writer, const char *magic)
 {
-    sl_writer_magic_and_version(writer, magic, SL_FORMAT_VERSION);
+    sl_writer_versioned_magic(writer, magic, SL_FORMAT_VERSION);
 }
 
 sl_rc sl_field_read_magic_upto(struct sl_cur *c, const char *magic, uint32_t newest,

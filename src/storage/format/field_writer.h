@@ -41,7 +41,7 @@ struct sl_buf sl_buf_fixed(uint8_t *at, size_t len);
 #define SL_FORMAT_VERSION 1u
 
 void sl_writer_magic(struct sl_writer *writer, const char *magic);
-void sl_writer_magic_and_version(struct sl_writer *writer, const char *magic, uint32_t version);
+void sl_writer_versioned_magic(struct sl_writer *writer, const char *magic, uint32_t version);
 /* Reads and checks the magic and version. Call it first, so that an unknown version is reported
  * before any wrong length. `what` is the translated name of the structure, for messages ("pack
  * header"). */

@@ -169,7 +169,7 @@ static sl_rc validate_keepers(const struct sl_invitation *inv, const struct sl_s
 }
 
 /* The reader and the writer both call this before they loop over the invitation's arrays. */
-static sl_rc validate_role_and_counts(const struct sl_invitation *inv, struct sl_err *err)
+static sl_rc validate_header(const struct sl_invitation *inv, struct sl_err *err)
 {
     /* An unknown role is refused (PEOPLE-9). */
     if (inv->role != SL_INVITED_TRUSTEE && inv->role != SL_INVITED_MEMBER &&
@@ -214,9 +214,9 @@ static sl_rc validate_invitation(const struct sl_invitation *inv, struct sl_setu
 static void write_fields(struct sl_writer *writer, const struct sl_invitation *inv,
                          const uint8_t signer[SL_SIGN_PUBLIC_BYTES])
 {
-    sl_writer_magic_and_version(writer, MAGIC,
-                                (inv->forwarded ? VERSION_FORWARDED : SL_FORMAT_VERSION) +
-                                    (inv->bundle.len > 0 ? VERSION_BUNDLE_OFFSET : 0));
+    sl_writer_versioned_magic(writer, MAGIC,
+                              (inv->forwarded ? VERSION_FORWARDED : SL_FORMAT_VERSION) +
+                                  (inv->bundle.len > 0 ? VERSION_BUNDLE_OFFSET : 0));
     sl_writer_u32(writer, (uint32_t)inv->role);
     sl_writer_bytes(writer, inv->invitee, sizeof inv->invitee);
     if (inv->forwarded)
@@ -263,7 +263,7 @@ sl_rc sl_invitation_write(const struct sl_invitation *inv, const struct sl_sign_
     uint8_t hash[SL_SHA256_BYTES], public[SL_SIGN_PUBLIC_BYTES], signature[SL_SIGNATURE_BYTES];
     struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(validate_role_and_counts(inv, err));
+    SL_TRY(validate_header(inv, err));
     SL_TRY(validate_invitation(inv, &setup, err));
     sl_sign_get_public_key(sign_key, public);
     /* Only the administrator may sign an invitation that is not forwarded (PEOPLE-17). */
@@ -296,18 +296,18 @@ static sl_rc read_fields(struct sl_cur *c, struct sl_invitation *inv, struct sl_
     if (c->failed)
         return sl_cur_end(c, _("an invitation"), err);
     /* Each count is checked before its loop, so that no array overflows. */
-    SL_TRY(validate_role_and_counts(inv, err));
+    SL_TRY(validate_header(inv, err));
     for (size_t i = 0; i < inv->encrypted_key_count; i++)
         inv->encrypted_keys[i] = sl_cur_take(c, sl_cur_u16(c));
     inv->grant_count = sl_cur_u16(c);
-    SL_TRY(validate_role_and_counts(inv, err));
+    SL_TRY(validate_header(inv, err));
     for (size_t i = 0; i < inv->grant_count; i++) {
         sl_cur_copy(c, inv->grants[i].locker.bytes, SL_ID_BYTES);
         inv->grants[i].epoch = sl_cur_u32(c);
         inv->grants[i].identity = sl_cur_take(c, sl_cur_u16(c));
     }
     inv->keeper_count = sl_cur_u16(c);
-    SL_TRY(validate_role_and_counts(inv, err));
+    SL_TRY(validate_header(inv, err));
     for (size_t i = 0; i < inv->keeper_count; i++) {
         SL_TRY(sl_keeper_info_read(c, &inv->keepers[i].info, err));
         inv->keepers[i].credentials = sl_cur_take(c, sl_cur_u16(c));

@@ -107,8 +107,8 @@ sl_rc sl_mail_writer_add(struct sl_mail_writer *w, const struct sl_mail_entry *e
     return SL_OK;
 }
 
-static void hash_sender_and_frame(const uint8_t sender[SL_SIGN_PUBLIC_BYTES], struct sl_view frame,
-                                  uint8_t ret[SL_SHA256_BYTES])
+static void hash_signed_fields(const uint8_t sender[SL_SIGN_PUBLIC_BYTES], struct sl_view frame,
+                               uint8_t ret[SL_SHA256_BYTES])
 {
     const struct sl_view pieces[] = { { sender, SL_SIGN_PUBLIC_BYTES }, frame };
 
@@ -124,9 +124,8 @@ static sl_rc allocate_buffer(struct sl_buf *ret, size_t bytes, struct sl_err *er
     return SL_OK;
 }
 
-sl_rc sl_mail_compress_and_sign(struct sl_view content, const struct sl_sign_key *sender,
-                                struct sl_buf *out, uint8_t digest[SL_SHA256_BYTES],
-                                struct sl_err *err)
+sl_rc sl_mail_encode_signed(struct sl_view content, const struct sl_sign_key *sender,
+                            struct sl_buf *out, uint8_t digest[SL_SHA256_BYTES], struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) frame = { 0 };
     uint8_t key[SL_SIGN_PUBLIC_BYTES], signature[SL_SIGNATURE_BYTES];
@@ -142,7 +141,7 @@ sl_rc sl_mail_compress_and_sign(struct sl_view content, const struct sl_sign_key
     if (len > SL_MAIL_PACKED_MAX - 2 * PAD_TO)
         return fail_too_large(err);
     sl_sign_get_public_key(sender, key);
-    hash_sender_and_frame(key, sl_buf_view(&frame), digest);
+    hash_signed_fields(key, sl_buf_view(&frame), digest);
     sl_sign_message(sender, PURPOSE, (struct sl_view){ digest, SL_SHA256_BYTES }, signature);
     sl_writer_magic(&writer, MAGIC);
     sl_writer_bytes(&writer, key, sizeof key);
@@ -227,7 +226,7 @@ sl_rc sl_mail_parse_content(struct sl_buf *content, struct sl_mail *ret, struct 
     return SL_OK;
 }
 
-sl_rc sl_mail_verify_and_parse(struct sl_view packed, struct sl_mail *ret, struct sl_err *err)
+sl_rc sl_mail_decode_signed(struct sl_view packed, struct sl_mail *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) content = { 0 };
     const char *what = _("the mail file");
@@ -240,7 +239,7 @@ sl_rc sl_mail_verify_and_parse(struct sl_view packed, struct sl_mail *ret, struc
     const struct sl_view frame = read_sized_field(&c);
     SL_TRY(sl_field_read_zeros(&c, c.left, what, err));
     SL_TRY(sl_cur_end(&c, what, err));
-    hash_sender_and_frame(sender, frame, digest);
+    hash_signed_fields(sender, frame, digest);
     /* The sender's signature must be valid before anything is decompressed (MAIL-2). */
     if (!sl_sign_verify(sender, PURPOSE, (struct sl_view){ digest, sizeof digest }, signature))
         return sl_fail(err, SL_E_BROKEN, _("the signature of the mail file is wrong"));

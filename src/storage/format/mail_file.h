@@ -58,9 +58,9 @@ void sl_mail_writer_clear(struct sl_mail_writer *w);
 
 /* Compresses, signs and pads the content, and appends the result to *out. `digest` receives the
  * hash that was signed. */
-sl_rc sl_mail_compress_and_sign(struct sl_view content, const struct sl_sign_key *sender,
-                                struct sl_buf *out, uint8_t digest[SL_SHA256_BYTES],
-                                struct sl_err *err);
+sl_rc sl_mail_encode_signed(struct sl_view content, const struct sl_sign_key *sender,
+                            struct sl_buf *out, uint8_t digest[SL_SHA256_BYTES],
+                            struct sl_err *err);
 
 /* ---- reading ---- */
 
@@ -69,7 +69,7 @@ struct sl_mail {
     struct sl_buf content; /* the entries point into it */
     struct sl_mail_entry *entries;
     size_t count, capacity;
-    /* set by sl_mail_verify_and_parse() */
+    /* set by sl_mail_decode_signed() */
     uint8_t sender[SL_SIGN_PUBLIC_BYTES], digest[SL_SHA256_BYTES];
 };
 void sl_mail_clear(struct sl_mail *m);
@@ -77,7 +77,7 @@ void sl_mail_clear(struct sl_mail *m);
 /* Parses content, and takes the buffer on success. No signature is checked. */
 sl_rc sl_mail_parse_content(struct sl_buf *content, struct sl_mail *ret, struct sl_err *err);
 /* Verifies the sender's signature, decompresses and parses. It does not check who the sender is. */
-sl_rc sl_mail_verify_and_parse(struct sl_view packed, struct sl_mail *ret, struct sl_err *err);
+sl_rc sl_mail_decode_signed(struct sl_view packed, struct sl_mail *ret, struct sl_err *err);
 
 /* Verifies one entry, as sl_stored_entry_verify() does, and that it belongs to the file's
  * production. `previous` is an entry that was verified already, or NULL. The caller wipes

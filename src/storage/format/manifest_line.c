@@ -247,8 +247,7 @@ static sl_rc read_type(const struct sl_json *j, enum sl_manifest_type *ret, stru
     return SL_OK;
 }
 
-static sl_rc read_mode_and_time(const struct sl_json *j, struct sl_manifest_line *l,
-                                struct sl_err *err)
+static sl_rc read_metadata(const struct sl_json *j, struct sl_manifest_line *l, struct sl_err *err)
 {
     const struct sl_json *time = NULL;
     int64_t mode = 0, ns = 0;
@@ -400,7 +399,7 @@ sl_rc sl_manifest_line_read(struct sl_view text, struct sl_manifest_line *ret, s
     *ret = (struct sl_manifest_line){ 0 };
     SL_TRY(read_type(j, &ret->type, err));
     SL_TRY(read_path(j, ret, err));
-    SL_TRY(read_mode_and_time(j, ret, err));
+    SL_TRY(read_metadata(j, ret, err));
     SL_TRY(ret->type == SL_MANIFEST_FILE ? read_file_fields(j, ret, err)
                                          : refuse_file_fields(j, err));
     SL_TRY(read_generated_fields(j, ret, err));

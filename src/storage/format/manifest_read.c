@@ -173,8 +173,7 @@ static sl_rc check_generated_files_last(struct sl_manifest_walk *w, struct sl_er
     return SL_OK;
 }
 
-static sl_rc parse_and_validate_line(struct sl_manifest_walk *w, struct sl_view text,
-                                     struct sl_err *err)
+static sl_rc accept_line(struct sl_manifest_walk *w, struct sl_view text, struct sl_err *err)
 {
     SL_TRY(sl_manifest_line_read(text, &w->line, err));
     SL_TRY(check_generated_files_last(w, err));
@@ -189,7 +188,7 @@ static sl_rc parse_and_validate_line(struct sl_manifest_walk *w, struct sl_view 
 static sl_rc deliver_line(struct sl_manifest_walk *w, struct sl_view text, struct sl_err *err)
 {
     w->line_count++;
-    sl_rc rc = parse_and_validate_line(w, text, err);
+    sl_rc rc = accept_line(w, text, err);
     if (rc != SL_OK)
         return sl_note(err, rc, _("reading line %llu of a roll's file list"),
                        (unsigned long long)w->line_count);
@@ -274,8 +273,8 @@ static sl_rc validate_zstd_frame(struct sl_view compressed, const struct sl_part
 
 /* Decompresses the manifest and passes each line to the callback. It enforces the declared size and
  * the window limit as it goes (MANIFEST-2, MANIFEST-3). */
-static sl_rc decompress_and_walk(struct sl_manifest_walk *w, struct sl_view compressed,
-                                 struct sl_err *err)
+static sl_rc walk_compressed(struct sl_manifest_walk *w, struct sl_view compressed,
+                             struct sl_err *err)
 {
     ZSTD_inBuffer in = { .src = compressed.at, .size = compressed.len };
     size_t left = 1;
@@ -323,5 +322,5 @@ sl_rc sl_manifest_walk(struct sl_view compressed, const struct sl_part *part, un
     size_t code = ZSTD_DCtx_setParameter(w->zstd, ZSTD_d_windowLogMax, SL_MANIFEST_WINDOW_LOG);
     if (ZSTD_isError(code))
         return fail_zstd(ZSTD_getErrorName(code), err);
-    return decompress_and_walk(w, compressed, err);
+    return walk_compressed(w, compressed, err);
 }

@@ -41,7 +41,7 @@ static void *alloc_for_zstd(void *ctx, size_t bytes)
     return header + 1;
 }
 
-static void wipe_and_free_for_zstd(void *ctx, void *at)
+static void wiping_free_for_zstd(void *ctx, void *at)
 {
     struct alloc_header *header = at;
     size_t bytes = 0;
@@ -132,7 +132,7 @@ sl_rc sl_manifest_compress(struct sl_manifest_writer *w, struct sl_buf *out, str
 {
     size_t begin = out->len;
     ZSTD_CCtx *zstd =
-        ZSTD_createCCtx_advanced((ZSTD_customMem){ alloc_for_zstd, wipe_and_free_for_zstd, NULL });
+        ZSTD_createCCtx_advanced((ZSTD_customMem){ alloc_for_zstd, wiping_free_for_zstd, NULL });
 
     if (zstd == NULL)
         return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),

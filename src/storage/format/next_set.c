@@ -10,7 +10,7 @@
 
 #define MAGIC "SLNXSET\n"
 
-static sl_rc validate_set_and_stage(const struct sl_next_set_body *body, struct sl_err *err)
+static sl_rc validate_next_set(const struct sl_next_set_body *body, struct sl_err *err)
 {
     /* An impossible set or an unknown stage is refused (DEED-34). */
     if (body->set < 2 || body->set > SL_KEEPERS_MAX / 2 || body->stage < SL_CLOSING_BEGUN ||
@@ -25,7 +25,7 @@ sl_rc sl_next_set_write(const struct sl_next_set_body *body, struct sl_buf *out,
 {
     struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(validate_set_and_stage(body, err));
+    SL_TRY(validate_next_set(body, err));
     sl_writer_magic(&writer, MAGIC);
     sl_writer_u8(&writer, body->set);
     sl_writer_u8(&writer, body->stage);
@@ -42,7 +42,7 @@ sl_rc sl_next_set_read(struct sl_view in, struct sl_next_set_body *ret, struct s
     body.set = sl_cur_u8(&c);
     body.stage = sl_cur_u8(&c);
     SL_TRY(sl_cur_end(&c, what, err));
-    SL_TRY(validate_set_and_stage(&body, err));
+    SL_TRY(validate_next_set(&body, err));
     *ret = body;
     return SL_OK;
 }

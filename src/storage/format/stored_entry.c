@@ -156,8 +156,8 @@ sl_rc sl_stored_entry_parse(struct sl_view plain, struct sl_stored_entry *ret, s
 
 /* Parses the plaintext that was appended to *plain at offset `begin`. If parsing fails, those bytes
  * are wiped and removed. */
-static sl_rc parse_decrypted_or_wipe(struct sl_buf *plain, size_t begin,
-                                     struct sl_stored_entry *ret, struct sl_err *err)
+static sl_rc parse_decrypted(struct sl_buf *plain, size_t begin, struct sl_stored_entry *ret,
+                             struct sl_err *err)
 {
     struct sl_view added = { plain->at + begin, plain->len - begin };
     sl_rc rc = sl_stored_entry_parse(added, ret, err);
@@ -185,7 +185,7 @@ sl_rc sl_stored_entry_decrypt(struct sl_view in, struct sl_age_identity *const *
 
     SL_TRY(validate_length(in, err));
     SL_TRY(sl_age_decrypt(in, journal_keys, count, plain, err));
-    return parse_decrypted_or_wipe(plain, begin, ret, err);
+    return parse_decrypted(plain, begin, ret, err);
 }
 
 /* Sets *ret to the age header at the start of a complete stored entry. */
@@ -232,5 +232,5 @@ sl_rc sl_stored_entry_decrypt_with_key(struct sl_view in, const struct sl_age_ke
     SL_TRY(sl_buf_put(
         plain, (struct sl_view){ sl_secret_expose(buffer).at, ciphertext.len - SL_AGE_TAG_BYTES },
         err));
-    return parse_decrypted_or_wipe(plain, begin, ret, err);
+    return parse_decrypted(plain, begin, ret, err);
 }

@@ -31,9 +31,9 @@ static sl_rc decrypt_with_either_passphrase(const struct reencryption *job, cons
 
     *already_changed = false;
     if (c->old != NULL)
-        rc = sl_home_read_and_decrypt_file(job->home, path, c->old, ret, err);
+        rc = sl_home_read_encrypted_file(job->home, path, c->old, ret, err);
     if (rc == SL_E_REFUSED && c->new != NULL) {
-        rc = sl_home_read_and_decrypt_file(job->home, path, c->new, ret, err);
+        rc = sl_home_read_encrypted_file(job->home, path, c->new, ret, err);
         *already_changed = rc == SL_OK;
     }
     return sl_note(err, rc, _("unlocking '%s'"), path);
@@ -116,7 +116,7 @@ static sl_rc reencrypt_share(const struct reencryption *job, const struct sl_vau
     return sl_home_share_store_with_new_passphrase(job->home, v, share, job->change, err);
 }
 
-static sl_rc reencrypt_vault_and_share(void *ctx, const char *alias, struct sl_err *err)
+static sl_rc reencrypt_production(void *ctx, const char *alias, struct sl_err *err)
 {
     const struct reencryption *job = ctx;
     SL_AUTO_FREE(secret) *text = NULL;
@@ -139,7 +139,7 @@ static sl_rc reencrypt_all_files(struct reencryption *job, struct sl_err *err)
 
     if (sl_home_has_identity(job->home))
         SL_TRY(reencrypt_file(job, SL_HOME_IDENTITY_ENCRYPTED, SL_HOME_IDENTITY_PLAIN, &text, err));
-    return sl_home_list_productions(job->home, reencrypt_vault_and_share, job, err);
+    return sl_home_list_productions(job->home, reencrypt_production, job, err);
 }
 
 sl_rc sl_home_reencrypt_for_new_passphrase(struct sl_home *h,
@@ -201,7 +201,7 @@ static void try_passphrase_on_file(struct passphrase_attempt *attempt, const cha
     if (attempt->rc != SL_OK && attempt->rc != SL_E_SYSTEM &&
         sl_home_may_have_file(attempt->home, path))
         attempt->rc =
-            sl_home_read_and_decrypt_file(attempt->home, path, attempt->passphrase, &text, err);
+            sl_home_read_encrypted_file(attempt->home, path, attempt->passphrase, &text, err);
 }
 
 static sl_rc try_passphrase_on_vault(void *ctx, const char *alias, struct sl_err *err)
@@ -229,6 +229,6 @@ sl_rc sl_home_ask_passphrase(struct sl_home *h, const struct sl_passphrase_from 
 {
     if (sl_passphrase_is_noninteractive(from))
         return sl_passphrase_read(h->os, from, sl_passphrase_home_prompt(), false, ret, err);
-    return sl_passphrase_read_and_check(h->os, from, sl_passphrase_home_prompt(),
-                                        try_passphrase_on_all_files, h, ret, err);
+    return sl_passphrase_read_verified(h->os, from, sl_passphrase_home_prompt(),
+                                       try_passphrase_on_all_files, h, ret, err);
 }

@@ -281,9 +281,9 @@ sl_rc sl_home_check_empty(struct sl_home *h, struct sl_err *err)
 
 /* ---- loading and storing vault files ---- */
 
-sl_rc sl_home_read_and_decrypt_file(struct sl_home *h, const char *path,
-                                    const struct sl_secret *passphrase, struct sl_secret **ret,
-                                    struct sl_err *err)
+sl_rc sl_home_read_encrypted_file(struct sl_home *h, const char *path,
+                                  const struct sl_secret *passphrase, struct sl_secret **ret,
+                                  struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_HOME_FILE_BYTES_MAX);
 
@@ -291,16 +291,15 @@ sl_rc sl_home_read_and_decrypt_file(struct sl_home *h, const char *path,
     return sl_home_passphrase_decrypt(sl_buf_view(&file), passphrase, ret, err);
 }
 
-sl_rc sl_home_prompt_and_decrypt_file(struct sl_home *h, const char *path,
-                                      const struct sl_passphrase_from *from,
-                                      struct sl_secret **passphrase, struct sl_secret **ret,
-                                      struct sl_err *err)
+sl_rc sl_home_unlock_file(struct sl_home *h, const char *path,
+                          const struct sl_passphrase_from *from, struct sl_secret **passphrase,
+                          struct sl_secret **ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(SL_HOME_FILE_BYTES_MAX);
 
     SL_TRY(sl_filestore_read(h->store, path, &file, err));
-    return sl_home_prompt_and_decrypt(h->os, sl_buf_view(&file), from, sl_passphrase_home_prompt(),
-                                      passphrase, ret, err);
+    return sl_home_decrypt_with_prompt(h->os, sl_buf_view(&file), from, sl_passphrase_home_prompt(),
+                                       passphrase, ret, err);
 }
 
 sl_rc sl_home_read_plaintext(struct sl_home *h, const char *path, struct sl_secret **ret,
@@ -357,7 +356,7 @@ sl_rc sl_home_load_vault(struct sl_home *h, const char *alias,
                               _("the key folder '%s' has no production '%s'"), h->display_path,
                               name);
         SL_TRY(rc);
-        rc = sl_home_prompt_and_decrypt_file(h, path, from, &typed, &text, err);
+        rc = sl_home_unlock_file(h, path, from, &typed, &text, err);
         SL_TRY(sl_note(err, rc, _("unlocking production '%s'"), name));
     }
     SL_TRY(parse_vault_with_alias(text, name, ret, err));
@@ -377,7 +376,7 @@ sl_rc sl_home_load_vault_no_prompt(struct sl_home *h, const char *alias,
     sl_rc rc = sl_home_read_plaintext(h, path, &text, err);
     if (rc == SL_E_MISSING && passphrase != NULL) {
         build_production_path(path, alias, "vault.age");
-        rc = sl_home_read_and_decrypt_file(h, path, passphrase, &text, err);
+        rc = sl_home_read_encrypted_file(h, path, passphrase, &text, err);
     }
     SL_TRY(rc);
     return parse_vault_with_alias(text, alias, ret, err);

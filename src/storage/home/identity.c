@@ -50,8 +50,7 @@ sl_rc sl_home_identity_load(struct sl_home *h, const struct sl_passphrase_from *
                           _("the key folder '%s' has no personal key\n"
                             "  create one with: safelight person new, or: safelight trustee new"),
                           h->display_path);
-    sl_rc rc =
-        sl_home_prompt_and_decrypt_file(h, SL_HOME_IDENTITY_ENCRYPTED, from, &typed, &text, err);
+    sl_rc rc = sl_home_unlock_file(h, SL_HOME_IDENTITY_ENCRYPTED, from, &typed, &text, err);
     SL_TRY(sl_note(err, rc, _("unlocking the personal key in this key folder")));
     SL_TRY(sl_home_parse_identity(sl_secret_expose(text), ret, err));
     if (passphrase != NULL)
@@ -64,7 +63,7 @@ sl_rc sl_home_identity_load_no_prompt(struct sl_home *h, const struct sl_secret 
 {
     SL_AUTO_FREE(secret) *text = NULL;
 
-    SL_TRY(sl_home_read_and_decrypt_file(h, SL_HOME_IDENTITY_ENCRYPTED, passphrase, &text, err));
+    SL_TRY(sl_home_read_encrypted_file(h, SL_HOME_IDENTITY_ENCRYPTED, passphrase, &text, err));
     return sl_home_parse_identity(sl_secret_expose(text), ret, err);
 }
 
@@ -74,8 +73,8 @@ sl_rc sl_home_identity_decrypt(const struct sl_os *os, struct sl_view encrypted,
 {
     SL_AUTO_FREE(secret) *text = NULL;
 
-    SL_TRY(sl_home_prompt_and_decrypt(os, encrypted, from, sl_passphrase_home_prompt(), passphrase,
-                                      &text, err));
+    SL_TRY(sl_home_decrypt_with_prompt(os, encrypted, from, sl_passphrase_home_prompt(), passphrase,
+                                       &text, err));
     return sl_home_parse_identity(sl_secret_expose(text), ret, err);
 }
 

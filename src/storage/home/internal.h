@@ -34,15 +34,14 @@ void sl_home_production_path(const struct sl_vault *v, const char *name,
 
 /* Read a whole file of the home into guarded memory, either decrypting it with a passphrase or as
  * plaintext. */
-sl_rc sl_home_read_and_decrypt_file(struct sl_home *h, const char *path,
-                                    const struct sl_secret *passphrase, struct sl_secret **ret,
-                                    struct sl_err *err);
-/* Like sl_home_read_and_decrypt_file(), but first asks for the home's passphrase, which is returned
+sl_rc sl_home_read_encrypted_file(struct sl_home *h, const char *path,
+                                  const struct sl_secret *passphrase, struct sl_secret **ret,
+                                  struct sl_err *err);
+/* Like sl_home_read_encrypted_file(), but first asks for the home's passphrase, which is returned
  * in *passphrase. */
-sl_rc sl_home_prompt_and_decrypt_file(struct sl_home *h, const char *path,
-                                      const struct sl_passphrase_from *from,
-                                      struct sl_secret **passphrase, struct sl_secret **ret,
-                                      struct sl_err *err);
+sl_rc sl_home_unlock_file(struct sl_home *h, const char *path,
+                          const struct sl_passphrase_from *from, struct sl_secret **passphrase,
+                          struct sl_secret **ret, struct sl_err *err);
 sl_rc sl_home_read_plaintext(struct sl_home *h, const char *path, struct sl_secret **ret,
                              struct sl_err *err);
 /* Raises *work_factor to the work factor of this file, if the file exists and has a higher one. */
@@ -58,10 +57,10 @@ sl_rc sl_home_passphrase_decrypt(struct sl_view file, const struct sl_secret *pa
 
 /* Like sl_home_passphrase_decrypt(), but asks for the passphrase, and returns the correct one in
  * *passphrase. */
-sl_rc sl_home_prompt_and_decrypt(const struct sl_os *os, struct sl_view file,
-                                 const struct sl_passphrase_from *from, const char *prompt,
-                                 struct sl_secret **passphrase, struct sl_secret **ret,
-                                 struct sl_err *err);
+sl_rc sl_home_decrypt_with_prompt(const struct sl_os *os, struct sl_view file,
+                                  const struct sl_passphrase_from *from, const char *prompt,
+                                  struct sl_secret **passphrase, struct sl_secret **ret,
+                                  struct sl_err *err);
 
 /* Write and parse a person's age identity file, in which the first line that is not a comment is
  * the identity. */

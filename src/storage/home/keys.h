@@ -67,10 +67,9 @@ sl_rc sl_home_encode_vault_file(const struct sl_vault *v, const struct sl_secret
                                 unsigned work_factor, struct sl_secret **ret, struct sl_err *err);
 /* Parses a kit file, and sets the name of its folder in a home. *passphrase is as for
  * sl_home_load_vault(). SL_E_BROKEN: the file is not a kit. SL_E_REFUSED: wrong passphrase. */
-sl_rc sl_home_decrypt_and_parse_kit(const struct sl_os *os, struct sl_view file,
-                                    const struct sl_passphrase_from *from,
-                                    struct sl_secret **passphrase, struct sl_vault **ret,
-                                    struct sl_err *err);
+sl_rc sl_home_unlock_kit(const struct sl_os *os, struct sl_view file,
+                         const struct sl_passphrase_from *from, struct sl_secret **passphrase,
+                         struct sl_vault **ret, struct sl_err *err);
 
 /* ---- changing the passphrase ---- */
 

@@ -62,18 +62,17 @@ static bool is_encrypted_to_recipients(struct sl_view file)
            !needs_passphrase;
 }
 
-sl_rc sl_home_decrypt_and_parse_kit(const struct sl_os *os, struct sl_view file,
-                                    const struct sl_passphrase_from *from,
-                                    struct sl_secret **passphrase, struct sl_vault **ret,
-                                    struct sl_err *err)
+sl_rc sl_home_unlock_kit(const struct sl_os *os, struct sl_view file,
+                         const struct sl_passphrase_from *from, struct sl_secret **passphrase,
+                         struct sl_vault **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *typed = NULL;
     SL_AUTO_FREE(secret) *text = NULL;
     SL_AUTO_FREE(vault) *v = NULL;
 
     if (starts_with(file, AGE_PREFIX) && !is_encrypted_to_recipients(file)) {
-        sl_rc rc = sl_home_prompt_and_decrypt(os, file, from, _("passphrase of the kit"), &typed,
-                                              &text, err);
+        sl_rc rc = sl_home_decrypt_with_prompt(os, file, from, _("passphrase of the kit"), &typed,
+                                               &text, err);
         SL_TRY(sl_note(err, rc, _("unlocking the kit")));
         file = sl_secret_expose(text);
     }

@@ -84,10 +84,9 @@ static sl_rc compute_authentication_tag(const struct sl_vault *v, struct sl_view
 
 /* Decrypts, authenticates and parses one locker's file. *encrypted_key points into *file, which the
  * caller frees. */
-static sl_rc decrypt_and_verify_locker_file(struct sl_home *h, const struct sl_vault *v,
-                                            const char *name, struct sl_secret **file,
-                                            struct sl_later_locker *ret,
-                                            struct sl_view *encrypted_key, struct sl_err *err)
+static sl_rc load_locker_file(struct sl_home *h, const struct sl_vault *v, const char *name,
+                              struct sl_secret **file, struct sl_later_locker *ret,
+                              struct sl_view *encrypted_key, struct sl_err *err)
 {
     char tag[SL_SECRET_FILE_NAME_MAX + 1];
 
@@ -220,7 +219,7 @@ sl_rc sl_later_locker_load(struct sl_home *h, struct sl_vault *v, const struct s
     char name[SL_ID_TEXT];
 
     sl_id_text(id, name);
-    SL_TRY(decrypt_and_verify_locker_file(h, v, name, &file, &l, &encrypted_key, err));
+    SL_TRY(load_locker_file(h, v, name, &file, &l, &encrypted_key, err));
     return sl_later_locker_add_to_vault(v, &l, encrypted_key, ret, err);
 }
 
@@ -230,15 +229,15 @@ struct locker_scan {
     struct sl_err last_error;
 };
 
-static sl_rc load_and_remember_locker(void *ctx, const char *name, struct sl_err *err)
+static sl_rc remember_saved_locker(void *ctx, const char *name, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *file = NULL;
     struct locker_scan *scan = ctx;
     struct sl_later_locker l;
     struct sl_view encrypted_key;
 
-    if (decrypt_and_verify_locker_file(scan->home, scan->vault, name, &file, &l, &encrypted_key,
-                                       &scan->last_error) != SL_OK)
+    if (load_locker_file(scan->home, scan->vault, name, &file, &l, &encrypted_key,
+                         &scan->last_error) != SL_OK)
         return SL_OK;
     return put_in_remembered_lockers(scan->vault, &l, err);
 }
@@ -267,7 +266,7 @@ sl_rc sl_later_locker_load_all(struct sl_home *h, struct sl_vault *v, struct sl_
 
     if (v->person == NULL)
         return SL_OK;
-    SL_TRY(sl_secret_files_list(h, v, SL_SECRET_DIR_LOCKERS, load_and_remember_locker, &scan, err));
+    SL_TRY(sl_secret_files_list(h, v, SL_SECRET_DIR_LOCKERS, remember_saved_locker, &scan, err));
     if (v->remembered_count > 0)
         qsort(v->remembered_lockers, v->remembered_count, sizeof *v->remembered_lockers,
               compare_own_lockers_first_then_time);

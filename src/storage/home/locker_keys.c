@@ -160,8 +160,8 @@ sl_rc sl_locker_keys_remove_lock_mark(struct sl_home *h, const struct sl_vault *
  * with the key there and could not lock the locker, so the key is kept. In a person's own key
  * folder, the missing key file means that the owner locked the locker, so it is marked as
  * locked. */
-static sl_rc store_legacy_key_or_mark_locked(struct sl_home *h, const struct sl_vault *v,
-                                             int locker, struct sl_err *err)
+static sl_rc migrate_legacy_key(struct sl_home *h, const struct sl_vault *v, int locker,
+                                struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *existing = NULL;
 
@@ -188,7 +188,7 @@ sl_rc sl_locker_keys_migrate_legacy(struct sl_home *h, struct sl_vault *v,
     for (size_t i = 0; i < v->locker_count; i++) {
         if (v->locker_identities[i] == NULL)
             continue;
-        SL_TRY(store_legacy_key_or_mark_locked(h, v, (int)i, err));
+        SL_TRY(migrate_legacy_key(h, v, (int)i, err));
         sl_age_identity_free(SL_TAKE(v->locker_identities[i]));
         any_migrated = true;
     }

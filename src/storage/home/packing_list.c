@@ -53,7 +53,7 @@ static sl_rc encode_list(const struct sl_packing_list *list, struct sl_buf *out,
     struct sl_writer w = sl_writer_to(out, err);
     const size_t used = (size_t)list->pack_count * list->keeper_count;
 
-    sl_writer_magic_and_version(&w, MAGIC, VERSION);
+    sl_writer_versioned_magic(&w, MAGIC, VERSION);
     sl_writer_bytes(&w, list->roll.bytes, SL_ID_BYTES);
     sl_writer_bytes(&w, list->number, SL_ROLL_NUMBER_TEXT - 1);
     sl_writer_u64(&w, list->run);

@@ -222,9 +222,9 @@ const char *sl_passphrase_home_prompt(void)
     return _("your passphrase");
 }
 
-sl_rc sl_passphrase_read_and_check(const struct sl_os *os, const struct sl_passphrase_from *from,
-                                   const char *prompt, sl_passphrase_check_fn *check, void *ctx,
-                                   struct sl_secret **ret, struct sl_err *err)
+sl_rc sl_passphrase_read_verified(const struct sl_os *os, const struct sl_passphrase_from *from,
+                                  const char *prompt, sl_passphrase_check_fn *check, void *ctx,
+                                  struct sl_secret **ret, struct sl_err *err)
 {
     unsigned tries = sl_passphrase_is_noninteractive(from) ? 1 : SL_PASSPHRASE_TRIES;
     char retry_prompt[SL_PASSPHRASE_PROMPT_SIZE];

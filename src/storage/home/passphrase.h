@@ -42,6 +42,6 @@ const char *sl_passphrase_home_prompt(void);
  * caller owns *ret, the correct passphrase. */
 typedef sl_rc sl_passphrase_check_fn(void *ctx, const struct sl_secret *passphrase,
                                      struct sl_err *err);
-sl_rc sl_passphrase_read_and_check(const struct sl_os *os, const struct sl_passphrase_from *from,
-                                   const char *prompt, sl_passphrase_check_fn *check, void *ctx,
-                                   struct sl_secret **ret, struct sl_err *err);
+sl_rc sl_passphrase_read_verified(const struct sl_os *os, const struct sl_passphrase_from *from,
+                                  const char *prompt, sl_passphrase_check_fn *check, void *ctx,
+                                  struct sl_secret **ret, struct sl_err *err);

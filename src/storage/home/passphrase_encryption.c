@@ -54,13 +54,13 @@ static sl_rc try_decrypt_with_passphrase(void *ctx, const struct sl_secret *pass
     return sl_home_passphrase_decrypt(args->file, passphrase, args->text, err);
 }
 
-sl_rc sl_home_prompt_and_decrypt(const struct sl_os *os, struct sl_view file,
-                                 const struct sl_passphrase_from *from, const char *prompt,
-                                 struct sl_secret **passphrase, struct sl_secret **ret,
-                                 struct sl_err *err)
+sl_rc sl_home_decrypt_with_prompt(const struct sl_os *os, struct sl_view file,
+                                  const struct sl_passphrase_from *from, const char *prompt,
+                                  struct sl_secret **passphrase, struct sl_secret **ret,
+                                  struct sl_err *err)
 {
     struct decrypt_args args = { file, ret };
 
-    return sl_passphrase_read_and_check(os, from, prompt, try_decrypt_with_passphrase, &args,
-                                        passphrase, err);
+    return sl_passphrase_read_verified(os, from, prompt, try_decrypt_with_passphrase, &args,
+                                       passphrase, err);
 }

@@ -90,7 +90,7 @@ static const char *const COMMON_PATTERNS[] = {
 
 /* Converts to lower case, as a password cracker would. With `as_letter`, it also undoes
  * substitutions such as '0' for 'o'. */
-static char lowercase_and_undo_leetspeak(char c, bool as_letter)
+static char fold_char(char c, bool as_letter)
 {
     static const char symbols[] = "0134578@$!", letters[] = "oieastbasi";
     const char *at = as_letter && c != '\0' ? strchr(symbols, c) : NULL;
@@ -100,10 +100,9 @@ static char lowercase_and_undo_leetspeak(char c, bool as_letter)
     return (char)(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
 }
 
-static bool matches_ignoring_case_and_leet(char typed, char expected)
+static bool matches_when_folded(char typed, char expected)
 {
-    return lowercase_and_undo_leetspeak(typed, false) == expected ||
-           lowercase_and_undo_leetspeak(typed, true) == expected;
+    return fold_char(typed, false) == expected || fold_char(typed, true) == expected;
 }
 
 /* Returns how many leading bytes of `text` match `pattern`, which is read from index `at` in steps
@@ -113,8 +112,7 @@ static size_t pattern_match_length(struct sl_view text, const char *pattern, siz
 {
     size_t count = 0;
 
-    while (count < text.len && at < len &&
-           matches_ignoring_case_and_leet((char)text.at[count], pattern[at])) {
+    while (count < text.len && at < len && matches_when_folded((char)text.at[count], pattern[at])) {
         count++;
         at += (size_t)step; /* A step below 0 wraps to a huge index, which also ends the loop. */
     }

@@ -47,10 +47,9 @@ static void derive_from_state_key(const struct state_file *state, struct sl_view
                    (struct sl_view){ state->card_identity, SL_SHA256_BYTES }, info, ret, count);
 }
 
-static sl_rc open_folder_and_derive_state_name(struct sl_home *h, const struct sl_vault *v,
-                                               const uint8_t *card, const struct sl_id *locker,
-                                               const char *roll, struct state_file *ret,
-                                               struct sl_err *err)
+static sl_rc locate_state_file(struct sl_home *h, const struct sl_vault *v, const uint8_t *card,
+                               const struct sl_id *locker, const char *roll, struct state_file *ret,
+                               struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) info = sl_buf_upto(256);
     uint8_t name[NAME_BYTES];
@@ -141,7 +140,7 @@ sl_rc sl_proxy_state_save(struct sl_home *h, const struct sl_vault *v,
     SL_AUTO_FREE(aead) *aead = NULL;
     uint8_t header[HEADER_BYTES] = MAGIC, tag[SL_AEAD_TAG_BYTES];
 
-    SL_TRY(open_folder_and_derive_state_name(h, v, card, locker, roll, &state, err));
+    SL_TRY(locate_state_file(h, v, card, locker, roll, &state, err));
     sl_random_bytes(header + MAGIC_BYTES, RANDOM_BYTES);
     SL_TRY(derive_proxy_state_cipher(&state, header + MAGIC_BYTES, &aead, err));
     SL_TRY(sl_buf_put(&file, (struct sl_view){ header, sizeof header }, err));
@@ -163,7 +162,7 @@ sl_rc sl_proxy_state_load(struct sl_home *h, const struct sl_vault *v,
         sl_buf_upto(HEADER_BYTES + SL_PROXY_STATE_BYTES_MAX + SL_AEAD_TAG_BYTES);
     SL_AUTO_FREE(aead) *aead = NULL;
 
-    SL_TRY(open_folder_and_derive_state_name(h, v, card, locker, roll, &state, err));
+    SL_TRY(locate_state_file(h, v, card, locker, roll, &state, err));
     uint64_t bytes = 0;
     if (sl_filestore_file_size(state.store, state.name, &bytes, NULL) == SL_E_MISSING)
         SL_TRY(rename_if_exists(sl_home_os(h), &state, state.retired_name, state.name, err));
@@ -185,7 +184,7 @@ sl_rc sl_proxy_state_retire(struct sl_home *h, const struct sl_vault *v,
 {
     __attribute__((cleanup(state_file_clear))) struct state_file state = { 0 };
 
-    SL_TRY(open_folder_and_derive_state_name(h, v, card, locker, roll, &state, err));
+    SL_TRY(locate_state_file(h, v, card, locker, roll, &state, err));
     return rename_if_exists(sl_home_os(h), &state, state.name, state.retired_name, err);
 }
 
@@ -195,7 +194,7 @@ sl_rc sl_proxy_state_delete(struct sl_home *h, const struct sl_vault *v,
 {
     __attribute__((cleanup(state_file_clear))) struct state_file state = { 0 };
 
-    SL_TRY(open_folder_and_derive_state_name(h, v, card, locker, roll, &state, err));
+    SL_TRY(locate_state_file(h, v, card, locker, roll, &state, err));
     sl_rc rc = sl_filestore_remove(state.store, state.name, err);
     return rc == SL_E_MISSING ? SL_OK : rc;
 }

@@ -133,8 +133,8 @@ static void nonce_from_counter(uint64_t counter, uint8_t ret[SL_AEAD_NONCE_BYTES
         ret[i] = (uint8_t)(counter >> (8 * i));
 }
 
-static sl_rc encrypt_and_write_chunk(struct sl_scratch *s, uint64_t chunk, uint64_t nonce_counter,
-                                     const uint8_t *plain, struct sl_err *err)
+static sl_rc write_encrypted_chunk(struct sl_scratch *s, uint64_t chunk, uint64_t nonce_counter,
+                                   const uint8_t *plain, struct sl_err *err)
 {
     uint8_t nonce[SL_AEAD_NONCE_BYTES];
     const size_t len = s->chunk_bytes + SL_AEAD_TAG_BYTES;
@@ -155,9 +155,9 @@ static sl_rc encrypt_and_write_chunk(struct sl_scratch *s, uint64_t chunk, uint6
 }
 
 /* Encrypts the full tail buffer, writes it as the next chunk, and empties the buffer. */
-static sl_rc encrypt_and_flush_tail(struct sl_scratch *s, struct sl_err *err)
+static sl_rc flush_tail(struct sl_scratch *s, struct sl_err *err)
 {
-    SL_TRY(encrypt_and_write_chunk(s, s->chunk_count, s->chunk_count, s->tail.at, err));
+    SL_TRY(write_encrypted_chunk(s, s->chunk_count, s->chunk_count, s->tail.at, err));
     s->chunk_count++;
     /* The buffer holds file names, and it may be a long time before new data overwrites them. */
     sl_wipe(s->tail.at, s->tail.len);
@@ -166,8 +166,8 @@ static sl_rc encrypt_and_flush_tail(struct sl_scratch *s, struct sl_err *err)
 }
 
 /* `ret` must be large enough for the chunk and its authentication tag. */
-static sl_rc read_and_decrypt_chunk(const struct sl_scratch *s, uint64_t chunk,
-                                    uint64_t nonce_counter, uint8_t *ret, struct sl_err *err)
+static sl_rc read_encrypted_chunk(const struct sl_scratch *s, uint64_t chunk,
+                                  uint64_t nonce_counter, uint8_t *ret, struct sl_err *err)
 {
     uint8_t nonce[SL_AEAD_NONCE_BYTES];
     const size_t bytes = s->chunk_bytes, len = bytes + SL_AEAD_TAG_BYTES;
@@ -204,7 +204,7 @@ sl_rc sl_scratch_append(struct sl_scratch *s, struct sl_view bytes, struct sl_er
         bytes.at += piece.len;
         bytes.len -= piece.len;
         if (s->tail.len == s->chunk_bytes)
-            SL_TRY(encrypt_and_flush_tail(s, err));
+            SL_TRY(flush_tail(s, err));
     }
     return SL_OK;
 }
@@ -236,7 +236,7 @@ static sl_rc read_contiguous_piece(const struct sl_scratch *s, uint64_t at, uint
     if (at >= s->front.len && chunk < s->chunk_count) {
         decrypted = malloc(s->chunk_bytes + SL_AEAD_TAG_BYTES);
         SL_TRY(sl_check_alloc(decrypted, err));
-        rc = read_and_decrypt_chunk(s, chunk, chunk, decrypted, err);
+        rc = read_encrypted_chunk(s, chunk, chunk, decrypted, err);
         from = (struct sl_view){ decrypted, s->chunk_bytes };
     } else if (at >= s->front.len) {
         from = sl_buf_view(&s->tail);
@@ -286,13 +286,13 @@ static sl_rc read_spill_file(void *file, uint64_t at, uint8_t *to, size_t count,
 }
 
 /* The counter advances before the write, so that the nonce of a failed write is never reused. */
-static sl_rc encrypt_and_spill_page(void *file, uint32_t number, const uint8_t *page,
-                                    uint64_t *stamp, struct sl_err *err)
+static sl_rc spill_page(void *file, uint32_t number, const uint8_t *page, uint64_t *stamp,
+                        struct sl_err *err)
 {
     struct sl_scratch *s = file;
 
     *stamp = ++s->chunk_count;
-    return encrypt_and_write_chunk(s, number, *stamp, page, err);
+    return write_encrypted_chunk(s, number, *stamp, page, err);
 }
 
 static sl_rc read_spilled_page(void *file, uint32_t number, uint64_t stamp, uint8_t *page,
@@ -300,7 +300,7 @@ static sl_rc read_spilled_page(void *file, uint32_t number, uint64_t stamp, uint
 {
     uint8_t decrypted[SL_SPILL_PAGE_BYTES + SL_AEAD_TAG_BYTES];
 
-    sl_rc rc = read_and_decrypt_chunk(file, number, stamp, decrypted, err);
+    sl_rc rc = read_encrypted_chunk(file, number, stamp, decrypted, err);
     if (rc == SL_OK)
         memcpy(page, decrypted, SL_SPILL_PAGE_BYTES);
     sl_wipe(decrypted, sizeof decrypted);
@@ -320,7 +320,7 @@ const struct sl_spill *sl_scratch_spill_in_temp_dir(struct sl_scratch_spill *scr
                                                      .close = close_spill_file,
                                                      .append = append_to_spill_file,
                                                      .read = read_spill_file,
-                                                     .write_page = encrypt_and_spill_page,
+                                                     .write_page = spill_page,
                                                      .read_page = read_spilled_page },
                                           .os = os };
     return &scratch->spill;

@@ -49,11 +49,9 @@ sl_rc sl_secret_file_derive_name(const struct sl_vault *v, const char *prefix, c
     return SL_OK;
 }
 
-static sl_rc encrypt_and_store_secret_file(struct sl_home *h, const struct sl_vault *v,
-                                           enum sl_secret_dir dir, const char *name,
-                                           struct sl_view plain,
-                                           const struct sl_age_identity *next_owner,
-                                           struct sl_err *err)
+static sl_rc store_secret_file(struct sl_home *h, const struct sl_vault *v, enum sl_secret_dir dir,
+                               const char *name, struct sl_view plain,
+                               const struct sl_age_identity *next_owner, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) encrypted = sl_buf_upto(ENCRYPTED_BYTES_MAX);
     struct sl_age_recipient recipients[2];
@@ -76,7 +74,7 @@ sl_rc sl_secret_file_store(struct sl_home *h, const struct sl_vault *v, enum sl_
         return sl_fail(err, SL_E_REFUSED,
                        _("cannot save private data in this key folder: it has no personal key to "
                          "encrypt the data with"));
-    return encrypt_and_store_secret_file(h, v, dir, name, plain, NULL, err);
+    return store_secret_file(h, v, dir, name, plain, NULL, err);
 }
 
 sl_rc sl_secret_file_load(struct sl_home *h, const struct sl_vault *v, enum sl_secret_dir dir,
@@ -103,7 +101,7 @@ sl_rc sl_secret_file_add_recipient(struct sl_home *h, const struct sl_vault *v,
     SL_AUTO_FREE(secret) *plain = NULL;
 
     SL_TRY(sl_secret_file_load(h, v, dir, name, &plain, err));
-    return encrypt_and_store_secret_file(h, v, dir, name, sl_secret_expose(plain), next_owner, err);
+    return store_secret_file(h, v, dir, name, sl_secret_expose(plain), next_owner, err);
 }
 
 sl_rc sl_secret_file_delete(struct sl_home *h, const struct sl_vault *v, enum sl_secret_dir dir,

@@ -74,8 +74,8 @@ sl_rc sl_seen_folder_lock(struct sl_seen_folder *f, struct sl_err *err)
           "entries that it has seen"));
 }
 
-sl_rc sl_seen_folder_read_and_decrypt(const struct sl_seen_folder *f, const char *name,
-                                      struct sl_buf *plain, struct sl_err *err)
+sl_rc sl_seen_folder_load(const struct sl_seen_folder *f, const char *name, struct sl_buf *plain,
+                          struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(plain->limit + AGE_OVERHEAD_BYTES);
     struct sl_age_identity *const journal_key[] = { f->vault->journal_identity };
@@ -84,8 +84,8 @@ sl_rc sl_seen_folder_read_and_decrypt(const struct sl_seen_folder *f, const char
     return sl_age_decrypt(sl_buf_view(&file), journal_key, 1, plain, err);
 }
 
-sl_rc sl_seen_folder_encrypt_and_replace(const struct sl_seen_folder *f, const char *name,
-                                         struct sl_view plain, struct sl_err *err)
+sl_rc sl_seen_folder_save(const struct sl_seen_folder *f, const char *name, struct sl_view plain,
+                          struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(plain.len + AGE_OVERHEAD_BYTES);
 

@@ -31,8 +31,8 @@ sl_rc sl_seen_folder_lock(struct sl_seen_folder *f, struct sl_err *err);
 bool sl_seen_folder_lock_or_is_busy(struct sl_seen_folder *f, const char *name);
 
 /* Decrypts a file into `plain`, whose limit also limits the file. SL_E_MISSING: there is none. */
-sl_rc sl_seen_folder_read_and_decrypt(const struct sl_seen_folder *f, const char *name,
-                                      struct sl_buf *plain, struct sl_err *err);
+sl_rc sl_seen_folder_load(const struct sl_seen_folder *f, const char *name, struct sl_buf *plain,
+                          struct sl_err *err);
 /* Encrypts `plain`, and atomically replaces the file. */
-sl_rc sl_seen_folder_encrypt_and_replace(const struct sl_seen_folder *f, const char *name,
-                                         struct sl_view plain, struct sl_err *err);
+sl_rc sl_seen_folder_save(const struct sl_seen_folder *f, const char *name, struct sl_view plain,
+                          struct sl_err *err);

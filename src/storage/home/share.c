@@ -67,7 +67,7 @@ static sl_rc decrypt_share_file(struct sl_home *h, const struct sl_vault *v, con
     struct sl_age_identity *const identities[] = { v->person };
 
     if (passphrase != NULL)
-        return sl_home_read_and_decrypt_file(h, path, passphrase, ret, err);
+        return sl_home_read_encrypted_file(h, path, passphrase, ret, err);
     if (v->person == NULL)
         return sl_fail(
             err, SL_E_MISSING,

@@ -341,13 +341,12 @@ static sl_rc lock_first_free_slot(struct sl_state_slot *slot, const struct sl_id
     return SL_OK;
 }
 
-sl_rc sl_state_lock_slot_and_load(struct sl_home *h, const struct sl_vault *v,
-                                  const uint8_t card[SL_SHA256_BYTES], const struct sl_id *locker,
-                                  const char *roll, struct sl_state_slot **ret,
-                                  enum sl_state_found *found, struct sl_roll_state *state,
-                                  struct sl_buf *pending_bytes,
-                                  struct sl_state_pending_entry pending[SL_KEEPERS_MAX],
-                                  size_t *pending_count, struct sl_err *err)
+sl_rc sl_state_acquire(struct sl_home *h, const struct sl_vault *v,
+                       const uint8_t card[SL_SHA256_BYTES], const struct sl_id *locker,
+                       const char *roll, struct sl_state_slot **ret, enum sl_state_found *found,
+                       struct sl_roll_state *state, struct sl_buf *pending_bytes,
+                       struct sl_state_pending_entry pending[SL_KEEPERS_MAX], size_t *pending_count,
+                       struct sl_err *err)
 {
     SL_AUTO_FREE(state_slot) *slot = NULL;
     bool acquired = false;

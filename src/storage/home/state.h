@@ -90,13 +90,12 @@ enum sl_state_found {
  * *pending_bytes, which the caller clears. SL_E_RETRY: all SL_STATE_SLOTS_MAX slots are in use.
  * SL_E_SYSTEM: the home is not writable, or an existing state cannot be read. The caller owns
  * *ret. */
-sl_rc sl_state_lock_slot_and_load(struct sl_home *h, const struct sl_vault *v,
-                                  const uint8_t card[SL_SHA256_BYTES], const struct sl_id *locker,
-                                  const char *roll, struct sl_state_slot **ret,
-                                  enum sl_state_found *found, struct sl_roll_state *state,
-                                  struct sl_buf *pending_bytes,
-                                  struct sl_state_pending_entry pending[SL_KEEPERS_MAX],
-                                  size_t *pending_count, struct sl_err *err);
+sl_rc sl_state_acquire(struct sl_home *h, const struct sl_vault *v,
+                       const uint8_t card[SL_SHA256_BYTES], const struct sl_id *locker,
+                       const char *roll, struct sl_state_slot **ret, enum sl_state_found *found,
+                       struct sl_roll_state *state, struct sl_buf *pending_bytes,
+                       struct sl_state_pending_entry pending[SL_KEEPERS_MAX], size_t *pending_count,
+                       struct sl_err *err);
 /* Returns true if another card, `card`, has a state under the same locker and roll name. */
 bool sl_state_exists_for_card(const struct sl_state_slot *slot, const uint8_t card[SL_SHA256_BYTES],
                               const struct sl_id *locker, const char *roll);

@@ -100,7 +100,7 @@ static void read_roll_origin(struct sl_cur *c, struct sl_roll_state *s)
     sl_cur_copy(c, s->first_session, sizeof s->first_session);
 }
 
-static sl_rc read_sessions_and_origin(struct sl_cur *c, struct sl_roll_state *s, struct sl_err *err)
+static sl_rc read_roll_history(struct sl_cur *c, struct sl_roll_state *s, struct sl_err *err)
 {
     uint64_t count = sl_cur_u64(c);
 
@@ -215,5 +215,5 @@ sl_rc sl_state_parse(struct sl_view plain, struct sl_view pending_bytes, struct 
     s->legacy_spool_count = sl_cur_u64(&c);
     s->accepted_unverified = (uint32_t)sl_cur_u64(&c);
     s->part_entries = sl_cur_u64(&c);
-    return read_sessions_and_origin(&c, s, err);
+    return read_roll_history(&c, s, err);
 }

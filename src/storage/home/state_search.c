@@ -42,8 +42,8 @@ static sl_rc collect_state_name_with_prefix(void *ctx, const struct sl_os_entry 
 }
 
 /* A state that another offload is using is kept, and the result is SL_E_RETRY. */
-static sl_rc lock_and_delete_state(struct sl_state_slot *slot, const char *name, bool dry_run,
-                                   unsigned *deleted, struct sl_err *err)
+static sl_rc delete_state_if_unused(struct sl_state_slot *slot, const char *name, bool dry_run,
+                                    unsigned *deleted, struct sl_err *err)
 {
     bool acquired = false;
 
@@ -71,7 +71,7 @@ sl_rc sl_state_delete_by_roll_name(struct sl_home *h, const struct sl_vault *v, 
     sl_state_derive_name_prefix(&v->state_key, roll, matches.prefix);
     SL_TRY(sl_filestore_list(slot->store, "", collect_state_name_with_prefix, &matches, err));
     for (unsigned i = 0; i < matches.count; i++)
-        SL_TRY(lock_and_delete_state(slot, matches.names[i], dry_run, deleted, err));
+        SL_TRY(delete_state_if_unused(slot, matches.names[i], dry_run, deleted, err));
     return SL_OK;
 }
 
@@ -108,8 +108,7 @@ static bool header_matches_known_roll(const struct roll_scan *scan,
     return known;
 }
 
-static sl_rc match_state_file_or_count_unknown(void *ctx, const struct sl_os_entry *entry,
-                                               struct sl_err *err)
+static sl_rc scan_state_file(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
     struct roll_scan *scan = ctx;
     size_t stem_len = state_file_stem_length(entry);
@@ -139,7 +138,7 @@ static sl_rc match_state_files_to_known_rolls(struct sl_home *h, const struct sl
     if (roll != NULL)
         sl_state_derive_name_prefix(&v->state_key, roll, scan->prefix);
     scan->slot = slot;
-    SL_TRY(sl_filestore_list(slot->store, "", match_state_file_or_count_unknown, scan, err));
+    SL_TRY(sl_filestore_list(slot->store, "", scan_state_file, scan, err));
     *ret = SL_TAKE(slot);
     return SL_OK;
 }
@@ -212,7 +211,7 @@ sl_rc sl_state_delete_by_roll_id(struct sl_home *h, const struct sl_vault *v,
 
     SL_TRY(match_state_files_to_known_rolls(h, v, NULL, &scan, &slot, err));
     return scan.found[0] == '\0' ? SL_OK
-                                 : lock_and_delete_state(slot, scan.found, false, &deleted, err);
+                                 : delete_state_if_unused(slot, scan.found, false, &deleted, err);
 }
 
 static sl_rc count_if_resume_state_file(void *ctx, const struct sl_os_entry *entry,

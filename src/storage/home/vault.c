@@ -500,7 +500,7 @@ static bool parse_vault_line(struct sl_view line, struct sl_vault *v, unsigned *
 
 /* No two keepers may have the same id, shard number or alias, and no two lockers the same id and
  * epoch. */
-static bool are_keepers_and_lockers_unique(const struct sl_vault *v)
+static bool has_no_duplicates(const struct sl_vault *v)
 {
     for (size_t i = 0; i < v->keeper_count; i++)
         for (size_t k = 0; k < i; k++)
@@ -518,7 +518,7 @@ static bool are_keepers_and_lockers_unique(const struct sl_vault *v)
 
 /* The quorum's public block, the trustees, the encrypted locker keys and the test locker must be
  * all present or all absent. */
-static bool has_all_or_no_quorum_fields(const struct sl_vault *v, unsigned seen)
+static bool has_consistent_quorum_fields(const struct sl_vault *v, unsigned seen)
 {
     bool has_quorum = v->quorum_bytes > 0;
     size_t encrypted_key_count = 0;
@@ -580,11 +580,11 @@ sl_rc sl_vault_parse(struct sl_view text, struct sl_vault **ret, struct sl_err *
     /* A file has a bundle if, and only if, its version is 3 (VAULT-10). */
     if ((seen & ((1u << REQUIRED_COUNT) - 1)) != (1u << REQUIRED_COUNT) - 1 ||
         v->keeper_count <= v->need || v->locker_count == 0 ||
-        !has_all_or_no_quorum_fields(v, seen) || !successors_match_vault_version(v, is_version_2) ||
-        is_version_3 != (v->bundle.len > 0))
+        !has_consistent_quorum_fields(v, seen) ||
+        !successors_match_vault_version(v, is_version_2) || is_version_3 != (v->bundle.len > 0))
         return sl_fail_as(err, SL_E_BROKEN, SL_TAG("key-damaged"),
                           _("the production's file in the key folder is incomplete"));
-    if (!are_keepers_and_lockers_unique(v))
+    if (!has_no_duplicates(v))
         return sl_fail_as(
             err, SL_E_BROKEN, SL_TAG("key-damaged"),
             _("the production's file in the key folder lists a keeper or a locker twice"));

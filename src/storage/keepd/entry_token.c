@@ -17,11 +17,10 @@
 #define HASH_TEXT  SL_HEX_LEN(SL_SHA256_BYTES)
 #define COUNT_TEXT 16u /* The count is always stored as 16 hex digits. */
 
-sl_rc sl_keepd_derive_entry_token_and_save_hash(struct keepd_root *r, const char *id,
-                                                const uint8_t write_token[SL_KEEP_TOKEN_BYTES],
-                                                const uint8_t read_token[SL_KEEP_TOKEN_BYTES],
-                                                uint8_t token[SL_KEEP_TOKEN_BYTES],
-                                                struct sl_err *err)
+sl_rc sl_keepd_issue_entry_token(struct keepd_root *r, const char *id,
+                                 const uint8_t write_token[SL_KEEP_TOKEN_BYTES],
+                                 const uint8_t read_token[SL_KEEP_TOKEN_BYTES],
+                                 uint8_t token[SL_KEEP_TOKEN_BYTES], struct sl_err *err)
 {
     char path[KEEPD_PATH_TEXT], text[HASH_TEXT];
     uint8_t hash[SL_SHA256_BYTES];
@@ -67,8 +66,7 @@ unsigned sl_keepd_enable_entry_token(struct sl_keepd *k, struct keepd_tenant *t,
     if (!sl_constant_time_equal(hash, t->invitation.hash[KEEPD_READ], sizeof hash))
         return 403;
     sl_spinlock_lock(k->os, &k->root_lock);
-    sl_rc rc = sl_keepd_derive_entry_token_and_save_hash(&k->root, t->id, write_token, read_token,
-                                                         token, NULL);
+    sl_rc rc = sl_keepd_issue_entry_token(&k->root, t->id, write_token, read_token, token, NULL);
     sl_sha256_of((struct sl_view){ token, sizeof token }, hash);
     sl_wipe(token, sizeof token);
     if (rc == SL_OK && !atomic_load(&t->has_entry_token)) {

@@ -137,11 +137,10 @@ uint64_t sl_keepd_available_space(struct sl_keepd *k, const struct keepd_tenant 
 
 /* entry_token.c: the entry token. Derives it from the write and read tokens, and stores its hash
  * once. Returns SL_E_REFUSED if a different hash is already stored. The caller wipes `token`. */
-sl_rc sl_keepd_derive_entry_token_and_save_hash(struct keepd_root *r, const char *id,
-                                                const uint8_t write_token[SL_KEEP_TOKEN_BYTES],
-                                                const uint8_t read_token[SL_KEEP_TOKEN_BYTES],
-                                                uint8_t token[SL_KEEP_TOKEN_BYTES],
-                                                struct sl_err *err);
+sl_rc sl_keepd_issue_entry_token(struct keepd_root *r, const char *id,
+                                 const uint8_t write_token[SL_KEEP_TOKEN_BYTES],
+                                 const uint8_t read_token[SL_KEEP_TOKEN_BYTES],
+                                 uint8_t token[SL_KEEP_TOKEN_BYTES], struct sl_err *err);
 sl_rc sl_keepd_load_entry_token(const struct keepd_root *r, struct keepd_tenant *t,
                                 struct sl_err *err);
 /* Enables the entry token for a client that presents the write and read tokens. Returns an HTTP
@@ -164,7 +163,7 @@ struct keepd_operation { /* the tenant of a request, and the resources that it h
 };
 bool sl_keepd_acquire_buffer(struct keepd_operation *op);
 bool sl_keepd_lock_object_name(struct keepd_operation *op, const struct sl_object *name);
-void sl_keepd_release_buffer_lock_and_file(struct keepd_operation *op);
+void sl_keepd_release_request(struct keepd_operation *op);
 unsigned sl_keepd_put_object(struct keepd_operation *op, const struct sl_object *name);
 /* Opens an object's file as op->fd. `flags` is 0 or O_DIRECT. */
 unsigned sl_keepd_open_object(struct keepd_operation *op, const struct sl_object *name, int flags);

@@ -73,8 +73,8 @@ static sl_rc start_daemon(struct sl_keepd *k, const char *root, const char *list
     return sl_keepd_save_status_page_url(&k->root, address, k->page_secret, err);
 }
 
-sl_rc sl_keepd_create_and_start(const struct sl_os *os, const char *root, const char *listen,
-                                uint64_t quota, struct sl_keepd **ret, struct sl_err *err)
+sl_rc sl_keepd_start(const struct sl_os *os, const char *root, const char *listen, uint64_t quota,
+                     struct sl_keepd **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(keepd) *k = calloc(1, sizeof *k);
 
@@ -120,7 +120,7 @@ void sl_keepd_run_periodic_checks(struct sl_keepd *k)
     }
 }
 
-void sl_keepd_get_usage_and_health(struct sl_keepd *k, struct sl_keepd_state *ret)
+void sl_keepd_get_status(struct sl_keepd *k, struct sl_keepd_state *ret)
 {
     struct sl_os_space space = { 0 };
 

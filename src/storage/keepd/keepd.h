@@ -70,9 +70,8 @@ sl_rc sl_keepd_revoke_invitation(const struct sl_os *os, const char *root, const
 
 /* Gives the named invitation new tokens for the same stored objects, even if it was revoked. The
  * caller frees *ret. Returns SL_E_REFUSED while a daemon is running. */
-sl_rc sl_keepd_replace_tokens_and_unrevoke(const struct sl_os *os, const char *root,
-                                           const char *name, struct sl_secret **ret,
-                                           struct sl_err *err);
+sl_rc sl_keepd_renew_invitation(const struct sl_os *os, const char *root, const char *name,
+                                struct sl_secret **ret, struct sl_err *err);
 
 /* sl_keepd_get_status_page_url() gets the URL of the owner's status page, for a browser on this
  * machine. It contains a secret, so the caller wipes *ret. Returns SL_E_MISSING if the folder holds
@@ -88,8 +87,8 @@ struct sl_keepd;
 /* Opens the root (creating it and its identity if they are missing), counts its contents, and
  * starts listening. `quota` limits all productions together (0: limited only by the disk). Returns
  * SL_E_REFUSED if another daemon is running on this root. The caller owns *ret. */
-sl_rc sl_keepd_create_and_start(const struct sl_os *os, const char *root, const char *listen,
-                                uint64_t quota, struct sl_keepd **ret, struct sl_err *err);
+sl_rc sl_keepd_start(const struct sl_os *os, const char *root, const char *listen, uint64_t quota,
+                     struct sl_keepd **ret, struct sl_err *err);
 /* Stops listening, ends requests in progress (an object that is being stored is completed), and
  * frees the daemon. */
 void sl_keepd_free(struct sl_keepd *k);
@@ -109,6 +108,6 @@ struct sl_keepd_state {
     int64_t last_test_s;    /* time of the last successful write test */
     bool healthy, in_memory, as_root;
 };
-void sl_keepd_get_usage_and_health(struct sl_keepd *k, struct sl_keepd_state *ret);
+void sl_keepd_get_status(struct sl_keepd *k, struct sl_keepd_state *ret);
 /* Returns and forgets the latest error in reading the invitations, or SL_OK if there is none. */
 sl_rc sl_keepd_take_read_error(struct sl_keepd *k, struct sl_err *err);

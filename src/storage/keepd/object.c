@@ -96,7 +96,7 @@ static void close_object_file(struct keepd_operation *op)
     op->fd = -1;
 }
 
-void sl_keepd_release_buffer_lock_and_file(struct keepd_operation *op)
+void sl_keepd_release_request(struct keepd_operation *op)
 {
     struct sl_keepd *k = op->keepd;
 
@@ -128,9 +128,8 @@ static void update_mtime(struct sl_keepd *k, struct sl_filestore *store, const c
         (void)k->os->futimens(k->os->self, f.fd, now);
 }
 
-static unsigned reserve_quota_and_store_object(struct keepd_operation *op,
-                                               struct sl_filestore *store,
-                                               const struct sl_object *name)
+static unsigned store_within_quota(struct keepd_operation *op, struct sl_filestore *store,
+                                   const struct sl_object *name)
 {
     struct sl_keepd *k = op->keepd;
     size_t size = sl_object_bytes(name->kind);
@@ -162,7 +161,7 @@ unsigned sl_keepd_put_object(struct keepd_operation *op, const struct sl_object 
 
     if (rc != SL_OK)
         return sl_keepd_http_status_counting_errors(op->keepd, rc);
-    unsigned status = reserve_quota_and_store_object(op, store, name);
+    unsigned status = store_within_quota(op, store, name);
     sl_keepd_release_store(op->tenant, store);
     return status;
 }
@@ -212,7 +211,7 @@ static unsigned read_into_buffer(struct keepd_operation *op, size_t size)
 
 /* Drops the file's cached pages, and then reads it. *from_disk is set only if the pages were really
  * gone. */
-static unsigned drop_cache_and_read(struct keepd_operation *op, size_t size, bool *from_disk)
+static unsigned read_after_cache_drop(struct keepd_operation *op, size_t size, bool *from_disk)
 {
     const struct sl_os *os = op->keepd->os;
 
@@ -240,7 +239,7 @@ static unsigned read_uncached(struct keepd_operation *op, const struct sl_object
     }
     close_object_file(op); /* Direct I/O cannot be used on this file system. */
     status = sl_keepd_open_object(op, name, 0);
-    return status == 200 ? drop_cache_and_read(op, size, from_disk) : status;
+    return status == 200 ? read_after_cache_drop(op, size, from_disk) : status;
 }
 
 unsigned sl_keepd_prove_storage(struct keepd_operation *op, const struct sl_keep_target *t,
@@ -281,7 +280,7 @@ static int compare_names(const void *a, const void *b)
     return memcmp(a, b, SL_NAME_BYTES);
 }
 
-static void sort_and_truncate(struct page *p, size_t max)
+static void keep_first_names(struct page *p, size_t max)
 {
     qsort(p->names, p->count, SL_NAME_BYTES, compare_names);
     if (p->count > max) {
@@ -313,7 +312,7 @@ static sl_rc add_name_if_after_page_start(void *ctx, const struct sl_os_entry *e
     if (p->after != NULL && memcmp(o.name, p->after, SL_NAME_BYTES) <= 0)
         return SL_OK;
     if (p->count == 2 * (size_t)SL_KEEP_PAGE_NAMES)
-        sort_and_truncate(p, SL_KEEP_PAGE_NAMES);
+        keep_first_names(p, SL_KEEP_PAGE_NAMES);
     memcpy(p->names[p->count++], o.name, SL_NAME_BYTES);
     return SL_OK;
 }
@@ -357,7 +356,7 @@ static sl_rc build_listing_page(struct listing *listing, struct sl_buf *ret, str
         if (rc != SL_E_REFUSED)
             SL_TRY(rc);
     }
-    sort_and_truncate(listing->page, SL_KEEP_PAGE_NAMES);
+    keep_first_names(listing->page, SL_KEEP_PAGE_NAMES);
     return write_listing_page(listing, ret, err);
 }
 

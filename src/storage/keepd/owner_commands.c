@@ -27,8 +27,7 @@ struct listing {
     void *ctx;
 };
 
-static sl_rc load_and_report_invitation_usage(void *ctx, const struct sl_os_entry *entry,
-                                              struct sl_err *err)
+static sl_rc report_invitation_usage(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
     struct listing *l = ctx;
     SL_AUTO_FREE(filestore) *folder = NULL;
@@ -65,8 +64,7 @@ sl_rc sl_keepd_list_invitations(const struct sl_os *os, const char *root,
 
     SL_TRY(sl_keepd_root_open(os, root, false, &r, err));
     struct listing l = { .root = &r, .each = each, .ctx = ctx };
-    return sl_filestore_list(r.store, KEEPD_INVITATIONS_DIR, load_and_report_invitation_usage, &l,
-                             err);
+    return sl_filestore_list(r.store, KEEPD_INVITATIONS_DIR, report_invitation_usage, &l, err);
 }
 
 /* ---- finding and revoking an invitation ---- */
@@ -151,8 +149,8 @@ static sl_rc generate_tokens(struct keepd_root *r, const char *id,
         sl_random_bytes(token[role], sizeof token[role]);
         sl_sha256_of((struct sl_view){ token[role], sizeof token[role] }, invitation->hash[role]);
     }
-    sl_rc rc = sl_keepd_derive_entry_token_and_save_hash(
-        r, id, token[KEEPD_WRITE], token[KEEPD_READ], token[KEEPD_ENTRY], err);
+    sl_rc rc = sl_keepd_issue_entry_token(r, id, token[KEEPD_WRITE], token[KEEPD_READ],
+                                          token[KEEPD_ENTRY], err);
     for (size_t role = 0; role < KEEPD_ROLES; role++) {
         memcpy(to, labels[role], strlen(labels[role]));
         to += strlen(labels[role]);
@@ -225,9 +223,8 @@ static sl_rc remove_if_exists(const struct keepd_root *r, const char *id, const 
 /* The daemon must be stopped: it reads an invitation once, so it would go on accepting the old
  * tokens. The revocation is lifted last, so that a crash at any point cannot make a revoked token
  * valid again. */
-sl_rc sl_keepd_replace_tokens_and_unrevoke(const struct sl_os *os, const char *root,
-                                           const char *name, struct sl_secret **ret,
-                                           struct sl_err *err)
+sl_rc sl_keepd_renew_invitation(const struct sl_os *os, const char *root, const char *name,
+                                struct sl_secret **ret, struct sl_err *err)
 {
     __attribute__((cleanup(sl_keepd_root_clear))) struct keepd_root r = { .lock_fd = -1 };
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(KEEPD_TEXT_MAX);

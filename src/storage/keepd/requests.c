@@ -178,9 +178,8 @@ static unsigned open_object_for_streamed_reply(struct request_state *req,
 }
 
 /* Checks the announced length of the request's body, and chooses the buffer that receives it. */
-static unsigned check_body_length_and_set_buffer(struct request_state *req,
-                                                 const struct sl_httpd_request *http,
-                                                 struct sl_httpd_reply *reply)
+static unsigned prepare_for_body(struct request_state *req, const struct sl_httpd_request *http,
+                                 struct sl_httpd_reply *reply)
 {
     bool put = req->command == CMD_PUT, entry = req->command == CMD_ENTRY_TOKEN;
     size_t size = put ? sl_object_bytes(req->target.object.kind) : sizeof req->nonce;
@@ -215,9 +214,8 @@ static unsigned bind_invitation_to_folder(struct request_state *req)
 
 /* Handles a request as far as its headers allow. Returns 0 if *reply is filled in, and otherwise
  * the HTTP status to send. */
-static unsigned authorise_and_dispatch(struct sl_keepd *k, struct request_state *req,
-                                       const struct sl_httpd_request *http,
-                                       struct sl_httpd_reply *reply)
+static unsigned admit_request(struct sl_keepd *k, struct request_state *req,
+                              const struct sl_httpd_request *http, struct sl_httpd_reply *reply)
 {
     bool valid_target = sl_keep_target_read(http->target, &req->target, NULL) == SL_OK;
 
@@ -252,7 +250,7 @@ static unsigned authorise_and_dispatch(struct sl_keepd *k, struct request_state 
     case CMD_GET: return open_object_for_streamed_reply(req, http, reply);
     case CMD_PUT:
     case CMD_ENTRY_TOKEN:
-    case CMD_PROVE: return check_body_length_and_set_buffer(req, http, reply);
+    case CMD_PROVE: return prepare_for_body(req, http, reply);
     case CMD_BIND:
     case CMD_COUNT: break;
     }
@@ -270,10 +268,10 @@ static void begin_keeper_request(void *ctx, const struct sl_httpd_request *http,
     }
     req->op = (struct keepd_operation){ .keepd = ctx, .upload_slot = -1, .fd = -1 };
     *state = req;
-    unsigned status = authorise_and_dispatch(ctx, req, http, reply);
+    unsigned status = admit_request(ctx, req, http, reply);
     if (status == 0)
         return;
-    sl_keepd_release_buffer_lock_and_file(&req->op);
+    sl_keepd_release_request(&req->op);
     reply->omit_headers = http->token.len == 0;
     if (reply->omit_headers) {
         reply->status = status;
@@ -330,7 +328,7 @@ static void release_request_resources(void *ctx, void *state)
     if (req == NULL)
         return;
     if (req->op.tenant != NULL || req->op.fd >= 0)
-        sl_keepd_release_buffer_lock_and_file(&req->op);
+        sl_keepd_release_request(&req->op);
     sl_wipe(req, sizeof *req);
     free(req);
 }

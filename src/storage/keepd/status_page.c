@@ -54,7 +54,7 @@ sl_rc sl_keepd_render_status_page(struct sl_keepd *k, struct sl_buf *ret, struct
     struct sl_keepd_state s;
     char text[128];
 
-    sl_keepd_get_usage_and_health(k, &s);
+    sl_keepd_get_status(k, &s);
     SL_TRY(append_formatted(
         ret, err,
         "<!doctype html><html lang=\"%s\"><head><meta charset=\"utf-8\"><meta "

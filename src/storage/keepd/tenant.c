@@ -203,8 +203,8 @@ struct keepd_tenant *sl_keepd_authenticate(struct sl_keepd *k, struct sl_view to
 
 /* ---- binding an invitation to a folder ---- */
 
-static sl_rc create_and_bind_folder_under_lock(struct sl_keepd *k, struct keepd_tenant *t,
-                                               const struct sl_id *folder, struct sl_err *err)
+static sl_rc bind_folder_under_lock(struct sl_keepd *k, struct keepd_tenant *t,
+                                    const struct sl_id *folder, struct sl_err *err)
 {
     char path[KEEPD_PATH_TEXT], text[SL_ID_TEXT];
     struct sl_view bytes = { (const uint8_t *)text, SL_ID_TEXT - 1 };
@@ -230,7 +230,7 @@ sl_rc sl_keepd_create_folder_for_invitation(struct sl_keepd *k, struct keepd_ten
                                             const struct sl_id *folder, struct sl_err *err)
 {
     sl_spinlock_lock(k->os, &k->root_lock);
-    sl_rc rc = create_and_bind_folder_under_lock(k, t, folder, err);
+    sl_rc rc = bind_folder_under_lock(k, t, folder, err);
     sl_spinlock_unlock(&k->root_lock);
     return rc;
 }

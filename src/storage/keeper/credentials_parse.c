@@ -113,8 +113,7 @@ static sl_rc open_value_file(const struct parser *parser, struct sl_view path, i
     return SL_OK;
 }
 
-static sl_rc append_base64_or_defer_large_key(struct parser *parser, struct sl_view in,
-                                              struct sl_err *err)
+static sl_rc add_file_value(struct parser *parser, struct sl_view in, struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *text_buffer = NULL;
 
@@ -148,7 +147,7 @@ static sl_rc read_file_into_credential_value(struct parser *parser, struct sl_vi
     if (n == 0 || n > (ssize_t)FILE_READ_MAX)
         return fail_unsuitable_file(parser, err);
     struct sl_view in = { sl_secret_expose(bytes).at, (size_t)n };
-    return append_base64_or_defer_large_key(parser, in, err);
+    return add_file_value(parser, in, err);
 }
 
 /* If values are literal and cannot name a file, a private key is given as the base64 of its
@@ -159,7 +158,7 @@ static sl_rc append_ssh_key_given_as_base64(struct parser *parser, struct sl_vie
     SL_AUTO_FREE(secret) *key = NULL;
 
     SL_TRY(sl_secret_from_base64(base64, &key, err));
-    return append_base64_or_defer_large_key(parser, sl_secret_expose(key), err);
+    return add_file_value(parser, sl_secret_expose(key), err);
 }
 
 static struct sl_view trim_spaces(struct sl_view in)
@@ -270,8 +269,8 @@ static size_t leading_url_length(struct sl_view line)
     return sl_view_until(&line, ' ').len;
 }
 
-static sl_rc check_and_copy_url(const struct parser *parser, struct sl_view in, char *ret,
-                                size_t capacity, struct sl_err *err)
+static sl_rc set_url(const struct parser *parser, struct sl_view in, char *ret, size_t capacity,
+                     struct sl_err *err)
 {
     for (size_t i = 0; i < in.len; i++)
         if (in.at[i] <= ' ' || in.at[i] > '~')
@@ -293,7 +292,7 @@ static sl_rc check_and_copy_url(const struct parser *parser, struct sl_view in, 
 static sl_rc parse_invitation_line(struct parser *parser, struct sl_view line, size_t url_len,
                                    char *url, size_t capacity, struct sl_err *err)
 {
-    SL_TRY(check_and_copy_url(parser, (struct sl_view){ line.at, url_len }, url, capacity, err));
+    SL_TRY(set_url(parser, (struct sl_view){ line.at, url_len }, url, capacity, err));
     line.at += url_len;
     line.len -= url_len;
     while (line.len > 0) {
@@ -341,7 +340,7 @@ static sl_rc fail_key_too_large(unsigned line, struct sl_err *err)
 }
 
 /* Compacts and appends the oversized private keys, after all other credentials are parsed. */
-static sl_rc compact_and_append_large_ssh_keys(struct parser *parser, struct sl_err *err)
+static sl_rc append_large_ssh_keys(struct parser *parser, struct sl_err *err)
 {
     for (size_t i = 0; i < parser->count; i++) {
         SL_AUTO_FREE(secret) *key = NULL;
@@ -394,7 +393,7 @@ sl_rc sl_credentials_parse(const struct sl_os *os, struct sl_view text, char *ur
                       : sl_buf_put(&normalised, text, err));
     SL_TRY(parse_credential_lines(&parser, sl_buf_view(&normalised), address,
                                   capacity < sizeof address ? capacity : sizeof address, err));
-    SL_TRY(compact_and_append_large_ssh_keys(&parser, err));
+    SL_TRY(append_large_ssh_keys(&parser, err));
     SL_TRY(sl_credentials_join_sorted(parser.items, parser.count, ret, err));
     memcpy(url, address, strlen(address) + 1);
     return SL_OK;

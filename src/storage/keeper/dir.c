@@ -61,8 +61,8 @@ static sl_rc open_root(const struct sl_os *os, const char *url, const char *disp
     return SL_OK;
 }
 
-static sl_rc create_and_sync_folder(const struct sl_os *os, int root, const char *folder,
-                                    const char *display_name, struct sl_err *err)
+static sl_rc create_durable_folder(const struct sl_os *os, int root, const char *folder,
+                                   const char *display_name, struct sl_err *err)
 {
     if (os->mkdirat(os->self, root, folder, 0700) != 0 && errno != EEXIST)
         return sl_keeper_prefix_error(display_name,
@@ -124,7 +124,7 @@ static sl_rc open_at_configured_path(const struct sl_keeper_config *config,
     sl_id_text(config->folder, name);
     SL_TRY(open_root(config->os, config->url, display_name, &root.fd, err));
     SL_AUTO_FD folder = { config->os, -1 };
-    sl_rc rc = config->create ? create_and_sync_folder(config->os, root.fd, name, display_name, err)
+    sl_rc rc = config->create ? create_durable_folder(config->os, root.fd, name, display_name, err)
                               : SL_OK;
     if (rc == SL_OK)
         rc = open_folder(config->os, root.fd, name, display_name, &folder.fd, err);
@@ -166,8 +166,8 @@ static sl_rc add_found_folder_copy(void *ctx, struct dir_found_copy *copy, struc
     return SL_OK;
 }
 
-static sl_rc dir_find_and_open(struct sl_keeper *keeper, const struct sl_keeper_config *config,
-                               struct sl_err *err)
+static sl_rc dir_open(struct sl_keeper *keeper, const struct sl_keeper_config *config,
+                      struct sl_err *err)
 {
     struct dir_keeper *k = as_dir_keeper(keeper);
     SL_AUTO_FD folder = { config->os, -1 };
@@ -199,9 +199,9 @@ static sl_rc dir_find_and_open(struct sl_keeper *keeper, const struct sl_keeper_
 }
 
 /* On entry, *direct requests O_DIRECT. On return, it says whether reads bypass the page cache. */
-static sl_rc open_and_check_length(struct dir_keeper *k, const struct dir_file *file,
-                                   enum sl_object_kind kind, bool *direct, int *ret,
-                                   struct sl_err *err)
+static sl_rc open_complete_object(struct dir_keeper *k, const struct dir_file *file,
+                                  enum sl_object_kind kind, bool *direct, int *ret,
+                                  struct sl_err *err)
 {
     SL_AUTO_FD f = { k->os, -1 };
     uint64_t bytes = 0;
@@ -229,24 +229,24 @@ static sl_rc open_at_standard_path(struct dir_keeper *k, const struct sl_object 
 
     sl_object_name_text(name, file.standard_path);
     file.path = file.standard_path;
-    return open_and_check_length(k, &file, name->kind, direct, ret, err);
+    return open_complete_object(k, &file, name->kind, direct, ret, err);
 }
 
 /* Opens the object at its standard path, or else a misplaced copy of it (other_copies.h). An error
  * always describes the standard path. */
-static sl_rc open_object_or_other_copy(struct dir_keeper *k, const struct sl_object *name,
-                                       bool *direct, int *ret, struct sl_err *err)
+static sl_rc open_any_copy(struct dir_keeper *k, const struct sl_object *name, bool *direct,
+                           int *ret, struct sl_err *err)
 {
     const unsigned rejected = sl_keeper_dir_count_rejected_copies(k, name);
     struct dir_file other;
     struct sl_err cause = { 0 };
 
     if (rejected > 0 && sl_keeper_dir_find_nth_other_object_copy(k, name, rejected - 1, &other) &&
-        open_and_check_length(k, &other, name->kind, direct, ret, NULL) == SL_OK)
+        open_complete_object(k, &other, name->kind, direct, ret, NULL) == SL_OK)
         return SL_OK;
     const sl_rc rc = open_at_standard_path(k, name, direct, ret, &cause);
     if (rc == SL_OK || (sl_keeper_dir_find_nth_other_object_copy(k, name, 0, &other) &&
-                        open_and_check_length(k, &other, name->kind, direct, ret, NULL) == SL_OK))
+                        open_complete_object(k, &other, name->kind, direct, ret, NULL) == SL_OK))
         return SL_OK;
     if (err != NULL)
         *err = cause;
@@ -275,7 +275,7 @@ static sl_rc dir_get(struct sl_keeper *k, const struct sl_object *name, uint64_t
     SL_AUTO_FD f = { as_dir_keeper(k)->os, -1 };
     bool direct = false;
 
-    SL_TRY(open_object_or_other_copy(as_dir_keeper(k), name, &direct, &f.fd, err));
+    SL_TRY(open_any_copy(as_dir_keeper(k), name, &direct, &f.fd, err));
     return read_range(f.os, f.fd, name, from, count, to, err);
 }
 
@@ -305,10 +305,10 @@ static sl_rc dir_get_with_direct_io(struct sl_keeper *keeper, const struct sl_ob
 
 /* Reads the whole object and compares it with `pieces`. *direct_refused is set if the file system
  * accepted O_DIRECT in open() but refuses it now. Pass NULL for a file without O_DIRECT. */
-static sl_rc read_and_compare(struct dir_keeper *k, int fd, const struct sl_object *name,
-                              const struct sl_view *pieces, size_t count,
-                              struct sl_aligned_memory scratch, bool *direct_refused,
-                              struct sl_err *err)
+static sl_rc compare_stored_object(struct dir_keeper *k, int fd, const struct sl_object *name,
+                                   const struct sl_view *pieces, size_t count,
+                                   struct sl_aligned_memory scratch, bool *direct_refused,
+                                   struct sl_err *err)
 {
     int same = sl_pieces_match_file(k->os, fd, pieces, count, scratch);
     char text[SL_OBJECT_TEXT];
@@ -328,10 +328,10 @@ static sl_rc read_and_compare(struct dir_keeper *k, int fd, const struct sl_obje
 /* Verifies without O_DIRECT: drops the cached pages, confirms that they are gone, and reads. Only
  * clean pages can be dropped, and another run may have written the object, so fsync() comes
  * first. */
-static sl_rc drop_cache_and_verify(struct dir_keeper *k, const struct sl_object *name,
-                                   const struct sl_view *pieces, size_t count,
-                                   struct sl_aligned_memory scratch, enum sl_proof *ret,
-                                   struct sl_err *err)
+static sl_rc verify_after_cache_drop(struct dir_keeper *k, const struct sl_object *name,
+                                     const struct sl_view *pieces, size_t count,
+                                     struct sl_aligned_memory scratch, enum sl_proof *ret,
+                                     struct sl_err *err)
 {
     SL_AUTO_FD f = { k->os, -1 };
     bool direct = false;
@@ -344,7 +344,7 @@ static sl_rc drop_cache_and_verify(struct dir_keeper *k, const struct sl_object 
      * no files. */
     bool cache_dropped = !k->in_memory && (sl_os_drop_file_cache(k->os, f.fd, bytes) ||
                                            (k->zfs && k->keeper.declared_uncached));
-    SL_TRY(read_and_compare(k, f.fd, name, pieces, count, scratch, NULL, err));
+    SL_TRY(compare_stored_object(k, f.fd, name, pieces, count, scratch, NULL, err));
     *ret = cache_dropped && !k->os->cannot_bypass_cache ? SL_PROOF_DISK : SL_PROOF_MEMORY;
     return SL_OK;
 }
@@ -360,13 +360,13 @@ static sl_rc dir_verify_bypassing_cache(struct sl_keeper *keeper, const struct s
 
     SL_TRY(open_at_standard_path(k, name, &direct, &f.fd, err));
     if (direct) {
-        SL_TRY(read_and_compare(k, f.fd, name, pieces, count, scratch, &direct_refused, err));
+        SL_TRY(compare_stored_object(k, f.fd, name, pieces, count, scratch, &direct_refused, err));
         if (!direct_refused) {
             *ret = SL_PROOF_DISK;
             return SL_OK;
         }
     }
-    return drop_cache_and_verify(k, name, pieces, count, scratch, ret, err);
+    return verify_after_cache_drop(k, name, pieces, count, scratch, ret, err);
 }
 
 static sl_rc dir_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, struct sl_err *err)
@@ -490,8 +490,8 @@ sl_rc sl_keeper_dir_test_round_trip(struct sl_keeper *k, struct sl_err *err)
     return rc;
 }
 
-static sl_rc drop_cache_and_read(struct dir_keeper *k, const char *path, uint8_t *read_buffer,
-                                 struct sl_err *err)
+static sl_rc read_after_cache_drop(struct dir_keeper *k, const char *path, uint8_t *read_buffer,
+                                   struct sl_err *err)
 {
     SL_AUTO_FD f = { k->os, -1 };
     uint64_t bytes = 0;
@@ -514,7 +514,7 @@ static sl_rc dir_measure_speed(struct sl_keeper *keeper, struct sl_view bytes, u
     SL_TRY(sl_keeper_dir_explain_write_error(
         k, sl_filestore_put_if_absent(k->store, path, &bytes, 1, err), err));
     uint64_t written_ns = k->os->monotonic_ns(k->os->self);
-    sl_rc rc = drop_cache_and_read(k, path, read_buffer, err);
+    sl_rc rc = read_after_cache_drop(k, path, read_buffer, err);
     ret->write_ns = written_ns - start_ns;
     ret->read_ns = k->os->monotonic_ns(k->os->self) - written_ns;
     /* If the test file remains, a later cleanup of temporary files removes it. */
@@ -522,8 +522,8 @@ static sl_rc dir_measure_speed(struct sl_keeper *keeper, struct sl_view bytes, u
     return rc;
 }
 
-static sl_rc dir_describe_ram_disk_or_location(struct sl_keeper *k, struct sl_keeper_note *ret,
-                                               struct sl_err *err)
+static sl_rc dir_get_status_note(struct sl_keeper *k, struct sl_keeper_note *ret,
+                                 struct sl_err *err)
 {
     (void)err;
     if (as_dir_keeper(k)->in_memory)
@@ -543,7 +543,7 @@ const struct sl_keeper_kind sl_keeper_dir = {
     .scheme = "dir",
     .account_can_erase = true,
     .handle_size = sizeof(struct dir_keeper),
-    .open = dir_find_and_open,
+    .open = dir_open,
     .free = dir_free,
     .prepare_puts = sl_keeper_dir_create_folders,
     .put = sl_keeper_dir_put,
@@ -554,5 +554,5 @@ const struct sl_keeper_kind sl_keeper_dir = {
     .get_free_space = dir_get_free_space,
     .test_permissions = dir_test_permissions,
     .measure_speed = dir_measure_speed,
-    .get_status_note = dir_describe_ram_disk_or_location,
+    .get_status_note = dir_get_status_note,
 };

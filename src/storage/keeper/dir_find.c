@@ -115,7 +115,7 @@ static sl_rc search_disk_for_keeper(void *ctx, const char *folder, struct sl_err
     return SL_OK;
 }
 
-static sl_rc search_paths_and_disks(struct search *s, struct sl_err *err)
+static sl_rc search_all_locations(struct search *s, struct sl_err *err)
 {
     const struct sl_keeper_config *config = s->config;
     SL_AUTO_CLEAR(mounts) mounts = { 0 };
@@ -141,7 +141,7 @@ sl_rc sl_keeper_dir_find_copies(const struct sl_keeper_config *config, dir_copy_
     char path[sizeof s.forbidden + sizeof s.name];
 
     sl_id_text(config->folder, s.name);
-    SL_TRY(search_paths_and_disks(&s, err));
+    SL_TRY(search_all_locations(&s, err));
     if (s.seen_count > 0 || s.forbidden[0] == '\0')
         return SL_OK;
     (void)snprintf(path, sizeof path, "%s/%s", s.forbidden, s.name);
@@ -157,7 +157,7 @@ sl_rc sl_keeper_dir_find_received(const struct sl_keeper_config *config,
     sl_id_text(config->folder, s.name);
     for (size_t i = 0; i < folders->count; i++)
         SL_TRY(report_keeper_folder_at_path(&s, folders->at[i], true, err));
-    return search_paths_and_disks(&s, err);
+    return search_all_locations(&s, err);
 }
 
 /* ---- keeping one copy of a keeper's folder, and renaming the others ---- */
@@ -170,8 +170,7 @@ struct choice {
     bool do_rename;
 };
 
-static sl_rc count_or_rename_unchosen_copy(void *ctx, struct dir_found_copy *copy,
-                                           struct sl_err *err)
+static sl_rc visit_unchosen_copy(void *ctx, struct dir_found_copy *copy, struct sl_err *err)
 {
     struct choice *c = ctx;
     const struct sl_os *os = c->os;
@@ -198,8 +197,8 @@ static sl_rc count_or_rename_unchosen_copy(void *ctx, struct dir_found_copy *cop
     return SL_OK;
 }
 
-static sl_rc count_or_rename_other_copies(const struct sl_keeper_config *config, const char *root,
-                                          bool do_rename, unsigned *ret, struct sl_err *err)
+static sl_rc visit_other_copies(const struct sl_keeper_config *config, const char *root,
+                                bool do_rename, unsigned *ret, struct sl_err *err)
 {
     const struct sl_os *os = config->os;
     SL_AUTO_FD fd = { os, os->open(os->self, SL_OS_CWD, root, DIR_FLAGS, 0, 0) };
@@ -212,7 +211,7 @@ static sl_rc count_or_rename_other_copies(const struct sl_keeper_config *config,
     struct choice c = {
         .os = os, .name = name, .root = folder_id_of_fd(os, fd.fd), .do_rename = do_rename
     };
-    SL_TRY(sl_keeper_dir_find_copies(config, count_or_rename_unchosen_copy, &c, err));
+    SL_TRY(sl_keeper_dir_find_copies(config, visit_unchosen_copy, &c, err));
     if (c.chosen == 0)
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("wrong-keeper-folder"),
                           _("'%s' does not contain this keeper's data"), display_name);
@@ -223,7 +222,7 @@ static sl_rc count_or_rename_other_copies(const struct sl_keeper_config *config,
 sl_rc sl_keeper_count_duplicate_folders(const struct sl_keeper_config *config,
                                         const char *chosen_root, unsigned *ret, struct sl_err *err)
 {
-    return count_or_rename_other_copies(config, chosen_root, false, ret, err);
+    return visit_other_copies(config, chosen_root, false, ret, err);
 }
 
 sl_rc sl_keeper_rename_duplicate_folders(const struct sl_keeper_config *config,
@@ -231,5 +230,5 @@ sl_rc sl_keeper_rename_duplicate_folders(const struct sl_keeper_config *config,
 {
     /* Check that the chosen copy exists before anything is renamed. */
     SL_TRY(sl_keeper_count_duplicate_folders(config, chosen_root, ret, err));
-    return count_or_rename_other_copies(config, chosen_root, true, ret, err);
+    return visit_other_copies(config, chosen_root, true, ret, err);
 }

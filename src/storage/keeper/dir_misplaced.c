@@ -42,8 +42,7 @@ void sl_keeper_dir_forget_misplaced(struct dir_keeper *k, enum sl_object_kind ki
     *list = (struct misplaced_list){ 0 };
 }
 
-static void count_path_and_keep_first_as_example(struct sl_misplaced_count *m, const char *folder,
-                                                 const char *path)
+static void tally_path(struct sl_misplaced_count *m, const char *folder, const char *path)
 {
     char full_path[SL_KEEPER_DISPLAY_TEXT + PATH_BYTES];
 
@@ -137,8 +136,7 @@ static bool may_hold_misplaced_objects(const struct search *s, const char *name,
 
 static void find_misplaced_in_folder(struct search *s);
 
-static sl_rc record_misplaced_file_or_recurse(void *ctx, const struct sl_os_entry *entry,
-                                              struct sl_err *)
+static sl_rc visit_folder_entry(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
 {
     const struct search *s = ctx;
     const struct sl_os *os = s->keeper->os;
@@ -162,15 +160,14 @@ static sl_rc record_misplaced_file_or_recurse(void *ctx, const struct sl_os_entr
              contains_object_name(entry->name, misplaced.name))
         within_limits = add_misplaced_file(&child, misplaced);
     if (!within_limits)
-        count_path_and_keep_first_as_example(&s->keeper->unsearched,
-                                             s->keeper->copies[s->copy].name, child.path);
+        tally_path(&s->keeper->unsearched, s->keeper->copies[s->copy].name, child.path);
     return SL_OK;
 }
 
 static void find_misplaced_in_folder(struct search *s)
 {
     (void)sl_filestore_list_with_fd(s->keeper->copies[s->copy].store, s->path, &s->dir,
-                                    record_misplaced_file_or_recurse, s, NULL);
+                                    visit_folder_entry, s, NULL);
 }
 
 void sl_keeper_dir_add_folder_to_search(struct dir_keeper *k, int *folder, const char *name,
@@ -180,7 +177,7 @@ void sl_keeper_dir_add_folder_to_search(struct dir_keeper *k, int *folder, const
 
     if (k->copy_count == DIR_COPIES_MAX ||
         sl_filestore_new(k->os, *folder, &copy->store, NULL) != SL_OK) {
-        count_path_and_keep_first_as_example(&k->unsearched, name, "");
+        tally_path(&k->unsearched, name, "");
         return;
     }
     *folder = -1;
@@ -430,9 +427,8 @@ static void count_misplaced(struct dir_keeper *k, enum sl_object_kind kind,
     for (size_t i = 0; i < list->count; i++)
         if (is_best_file_of_object(list, i, &name) &&
             !is_complete_at_standard_path(k->store, &name))
-            count_path_and_keep_first_as_example(
-                list->files[i].complete ? &ret->readable : &ret->placeholders,
-                k->copies[list->files[i].copy].name, list->files[i].path);
+            tally_path(list->files[i].complete ? &ret->readable : &ret->placeholders,
+                       k->copies[list->files[i].copy].name, list->files[i].path);
 }
 
 void sl_keeper_count_misplaced_files(struct sl_keeper *keeper, struct sl_misplaced_files *ret)
@@ -446,6 +442,6 @@ void sl_keeper_count_misplaced_files(struct sl_keeper *keeper, struct sl_misplac
     count_misplaced(k, SL_OBJECT_ENTRY, ret);
     for (unsigned i = 0; i < k->copy_count; i++)
         if (k->copies[i].duplicate)
-            count_path_and_keep_first_as_example(&ret->readable, k->copies[i].name, "");
+            tally_path(&ret->readable, k->copies[i].name, "");
     ret->unsearched = k->unsearched;
 }

@@ -16,8 +16,8 @@
 
 /* Stores one file exactly as a keeper stores a shard, and then empties the test folder `name`
  * again. */
-static sl_rc write_and_remove_test_file(const struct sl_os *os, int top, const char *name,
-                                        struct sl_err *err)
+static sl_rc test_storing_file(const struct sl_os *os, int top, const char *name,
+                               struct sl_err *err)
 {
     SL_AUTO_FREE(filestore) *store = NULL;
     SL_AUTO_FD dir = { os, os->open(os->self, top, name, DIR_FLAGS, 0, 0) };
@@ -53,7 +53,7 @@ sl_rc sl_keeper_dir_write_test(const struct sl_os *os, const char *folder, struc
         return sl_file_system_explain_write_error(
             os, top.fd,
             sl_fail_errno(err, _("cannot create a test folder at the keeper's location")), err);
-    sl_rc rc = write_and_remove_test_file(os, top.fd, name, err);
+    sl_rc rc = test_storing_file(os, top.fd, name, err);
     if (os->unlinkat(os->self, top.fd, name, AT_REMOVEDIR) != 0 && rc == SL_OK)
         return sl_fail_errno(err, _("the test folder '%s' cannot be removed"), name);
     return sl_file_system_explain_write_error(os, top.fd, rc, err);

@@ -12,7 +12,7 @@
 
 /* A hosting provider may use one key for many servers. So a key seen at a public address ("pub:")
  * matches the same key at a private address ("key:"), but never another public one. */
-static bool is_same_disk_host_or_key(const char *one, const char *other, size_t len)
+static bool is_same_domain(const char *one, const char *other, size_t len)
 {
     bool is_public = strncmp(one, "pub:", PREFIX_LEN) == 0,
          other_is_public = strncmp(other, "pub:", PREFIX_LEN) == 0;
@@ -27,7 +27,7 @@ static bool is_same_disk_host_or_key(const char *one, const char *other, size_t 
 
 /* Compares two lists of names separated by '+'. With `servers_only`, only the names of servers
  * count. These contain a colon, and those of disks never do. */
-static bool lists_share_disk_or_server(const char *one, const char *other, bool servers_only)
+static bool lists_share_domain(const char *one, const char *other, bool servers_only)
 {
     for (size_t len = 0; *one != '\0'; one += len + (one[len] == '+' ? 1 : 0)) {
         len = strcspn(one, "+");
@@ -37,16 +37,16 @@ static bool lists_share_disk_or_server(const char *one, const char *other, bool 
         for (const char *at = other; *at != '\0';
              at += other_len + (at[other_len] == '+' ? 1 : 0)) {
             other_len = strcspn(at, "+");
-            if (other_len == len && is_same_disk_host_or_key(one, at, len))
+            if (other_len == len && is_same_domain(one, at, len))
                 return true;
         }
     }
     return false;
 }
 
-bool sl_domain_share_disk_or_host(const char *one, const char *other)
+bool sl_domain_locations_overlap(const char *one, const char *other)
 {
-    return lists_share_disk_or_server(one, other, false);
+    return lists_share_domain(one, other, false);
 }
 
 static bool get_device_label(const struct sl_domain_keeper *keeper, char ret[SL_DOMAIN_LABEL_TEXT])
@@ -69,7 +69,7 @@ enum sl_domain_overlap sl_domain_overlap_with_card(const struct sl_domain_keeper
                                                    const struct sl_domain_card *card)
 {
     const char *disk = keeper->location->disk;
-    bool shared = sl_domain_share_disk_or_host(disk, card->disk);
+    bool shared = sl_domain_locations_overlap(disk, card->disk);
     char label[SL_DOMAIN_LABEL_TEXT];
 
     if ((shared || disk[0] == '\0' || card->disk[0] == '\0') &&
@@ -113,7 +113,7 @@ static bool can_be_lost_together(const struct sl_domain_keeper *a, const struct 
         return true;
     if (has_label && other_has_label)
         return strcmp(one, other) == 0;
-    return same_server || lists_share_disk_or_server(a->location->disk, b->location->disk, false);
+    return same_server || lists_share_domain(a->location->disk, b->location->disk, false);
 }
 
 /* Sets bit j of ret[i] if keepers i and j are on the same server. The relation is made
@@ -124,8 +124,7 @@ static void group_by_server(const struct sl_domain_keeper *keepers, size_t count
     for (size_t i = 0; i < count; i++) {
         ret[i] = 0;
         for (size_t j = 0; j < count; j++)
-            if (lists_share_disk_or_server(keepers[i].location->disk, keepers[j].location->disk,
-                                           true))
+            if (lists_share_domain(keepers[i].location->disk, keepers[j].location->disk, true))
                 ret[i] |= 1u << j;
     }
     for (size_t via = 0; via < count; via++)
@@ -158,7 +157,7 @@ static bool shares_disk_despite_device_label(const struct sl_domain_keeper *keep
     for (size_t i = 0; i < count; i++)
         if (get_device_label(&keepers[index], one) && get_device_label(&keepers[i], other) &&
             strcmp(one, other) != 0 &&
-            sl_domain_share_disk_or_host(keepers[index].location->disk, keepers[i].location->disk))
+            sl_domain_locations_overlap(keepers[index].location->disk, keepers[i].location->disk))
             return true;
     return false;
 }

@@ -22,7 +22,7 @@ struct sl_domain_keeper { /* one keeper to be counted */
 #define SL_DOMAIN_LABEL_TEXT (SL_KEEPER_LABELS_MAX + 8u)
 
 /* Returns true if two locations have a name in common. "" (unknown) matches nothing. */
-bool sl_domain_share_disk_or_host(const char *one, const char *other);
+bool sl_domain_locations_overlap(const char *one, const char *other);
 
 /* Works out which keepers can be lost together: for such a pair, bit j of ret[i] and bit i of
  * ret[j] are set. Each keeper's own bit is always set. If the user declared device= for both, only

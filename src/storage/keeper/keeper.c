@@ -125,7 +125,7 @@ static sl_rc fail_if_keeper_has_two_copies(const struct sl_keeper *k, struct sl_
         k->display_name, k->duplicate_path);
 }
 
-static sl_rc refuse_received_or_duplicated_keeper(const struct sl_keeper *k, struct sl_err *err)
+static sl_rc refuse_unwritable_keeper(const struct sl_keeper *k, struct sl_err *err)
 {
     return k->is_received && k->read_only
                ? sl_keeper_fail_only_received_copy(k->display_name, SL_E_RETRY, err)
@@ -137,7 +137,7 @@ sl_rc sl_keeper_create_folders_for_puts(struct sl_keeper *k, const struct sl_obj
 {
     if (k->kind->prepare_puts == NULL)
         return SL_OK;
-    SL_TRY(refuse_received_or_duplicated_keeper(k, err));
+    SL_TRY(refuse_unwritable_keeper(k, err));
     return sl_keeper_add_name_to_error(k, k->kind->prepare_puts(k, names, count, err), err);
 }
 
@@ -145,7 +145,7 @@ sl_rc sl_keeper_put(struct sl_keeper *k, const struct sl_object *name, const str
                     size_t count, struct sl_err *err)
 {
     assert(sl_pieces_total_bytes(pieces, count) == sl_object_bytes(name->kind));
-    SL_TRY(refuse_received_or_duplicated_keeper(k, err));
+    SL_TRY(refuse_unwritable_keeper(k, err));
     return sl_keeper_add_name_to_error(k, k->kind->put(k, name, pieces, count, err), err);
 }
 
@@ -156,7 +156,7 @@ sl_rc sl_keeper_put_new_shard(struct sl_keeper *k, const struct sl_object *name,
     if (k->kind != &sl_keeper_dir)
         return sl_keeper_put(k, name, pieces, count, err);
     assert(name->kind == SL_OBJECT_SHARD && sl_pieces_total_bytes(pieces, count) == SL_SHARD_BYTES);
-    SL_TRY(refuse_received_or_duplicated_keeper(k, err));
+    SL_TRY(refuse_unwritable_keeper(k, err));
     return sl_keeper_add_name_to_error(
         k, sl_keeper_dir_put_new_shard(k, name, pieces, count, defer_sync, err), err);
 }
@@ -262,7 +262,7 @@ sl_rc sl_keeper_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, struct
 
 /* Joins everything that identifies a server with '+': its host name, IP address, key and pinned
  * key. */
-static void join_host_address_and_keys(const struct sl_keeper *k, char ret[SL_OS_DISK_TEXT])
+static void format_server_identity(const struct sl_keeper *k, char ret[SL_OS_DISK_TEXT])
 {
     bool add_address = k->address[0] != '\0' && strcmp(k->address, k->host) != 0;
 
@@ -304,7 +304,7 @@ void sl_keeper_get_location(struct sl_keeper *k, struct sl_keeper_location *ret)
     ret->is_remote = k->is_remote && k->has_responded;
     ret->declared_uncached = k->declared_uncached;
     if (ret->is_remote) /* A server on this machine gets no name, because its disk is unknown. */
-        join_host_address_and_keys(k, ret->disk);
+        format_server_identity(k, ret->disk);
 }
 
 sl_rc sl_keeper_test_permissions(struct sl_keeper *k, struct sl_keeper_permissions *ret,
@@ -312,7 +312,7 @@ sl_rc sl_keeper_test_permissions(struct sl_keeper *k, struct sl_keeper_permissio
 {
     struct sl_keeper_permissions p = { 0 };
 
-    SL_TRY(refuse_received_or_duplicated_keeper(k, err));
+    SL_TRY(refuse_unwritable_keeper(k, err));
     SL_TRY(sl_keeper_add_name_to_error(k, k->kind->test_permissions(k, &p, err), err));
     *ret = p;
     return SL_OK;
@@ -332,13 +332,13 @@ static void fill_with_noise(uint64_t *to, size_t count)
     }
 }
 
-static sl_rc time_and_verify_test_upload(struct sl_keeper *k, uint64_t *noise, uint8_t *read_buffer,
-                                         struct sl_keeper_speed *ret, struct sl_err *err)
+static sl_rc run_test_upload(struct sl_keeper *k, uint64_t *noise, uint8_t *read_buffer,
+                             struct sl_keeper_speed *ret, struct sl_err *err)
 {
     struct sl_view bytes = { (const uint8_t *)noise, SL_SHARD_BYTES };
 
     fill_with_noise(noise, SL_SHARD_BYTES / sizeof *noise);
-    SL_TRY(refuse_received_or_duplicated_keeper(k, err));
+    SL_TRY(refuse_unwritable_keeper(k, err));
     SL_TRY(sl_keeper_add_name_to_error(k, k->kind->measure_speed(k, bytes, read_buffer, ret, err),
                                        err));
     if (ret->read_ns > 0 && memcmp(read_buffer, bytes.at, bytes.len) != 0)
@@ -358,7 +358,7 @@ sl_rc sl_keeper_measure_speed(struct sl_keeper *k, struct sl_keeper_speed *ret, 
         rc = sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"), _("out of memory for %u bytes"),
                         SL_SHARD_BYTES);
     else
-        rc = time_and_verify_test_upload(k, noise, read_buffer, &speed, err);
+        rc = run_test_upload(k, noise, read_buffer, &speed, err);
     free(noise);
     free(read_buffer);
     if (rc == SL_OK)

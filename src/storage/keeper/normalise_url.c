@@ -12,8 +12,8 @@
 
 #define SHOWN_MAX 200u
 
-static sl_rc join_scheme_and_rest(char url[SL_KEEPER_URL_MAX + 1], const char *scheme,
-                                  const char *rest, struct sl_err *err)
+static sl_rc format_url(char url[SL_KEEPER_URL_MAX + 1], const char *scheme, const char *rest,
+                        struct sl_err *err)
 {
     int len = snprintf(url, SL_KEEPER_URL_MAX + 1, "%s%s", scheme, rest);
 
@@ -45,7 +45,7 @@ static sl_rc convert_http_url_to_webdav(char url[SL_KEEPER_URL_MAX + 1], const c
     char printable[SL_ESCAPED_BYTES(SHOWN_MAX)];
     struct sl_net_url u;
 
-    SL_TRY(join_scheme_and_rest(url, scheme, rest, err));
+    SL_TRY(format_url(url, scheme, rest, err));
     /* The parser rejects a URL with a password, so the message below can show the URL. */
     SL_TRY(sl_net_url_parse(url, &u, err));
     if (sl_keeper_is_webdav_path(rest))
@@ -69,7 +69,7 @@ static sl_rc convert_scp_address(char url[SL_KEEPER_URL_MAX + 1], const char *te
         return SL_OK;
     (void)snprintf(rest, sizeof rest, "%.*s%s", (int)(colon - text), text, colon + 1);
     if (memchr(text, '@', (size_t)(colon - text)) != NULL)
-        return join_scheme_and_rest(url, "sftp://", rest, err);
+        return format_url(url, "sftp://", rest, err);
     (void)sl_message_escape(sl_view_of(rest), printable, sizeof printable);
     return sl_fail(err, SL_E_USAGE,
                    _("the address of a folder on a server needs an account: sftp://ACCOUNT@%s"),
@@ -95,7 +95,7 @@ sl_rc sl_keeper_normalise_url(char url[SL_KEEPER_URL_MAX + 1], struct sl_err *er
             continue;
         if (schemes[i].is_http)
             return convert_http_url_to_webdav(url, schemes[i].canonical, text + len, err);
-        return join_scheme_and_rest(url, schemes[i].canonical, text + len, err);
+        return format_url(url, schemes[i].canonical, text + len, err);
     }
     bool has_sftp_prefix = strncmp(text, "sftp:", 5) == 0 && strncmp(text, "sftp://", 7) != 0;
     return url[0] == '/' || url[0] == '@'

@@ -51,8 +51,8 @@ struct listing {
     struct sl_object_names unknown_size; /* objects that the keeper listed without a length */
 };
 
-static sl_rc report_object_or_defer_if_unsized(void *ctx, const struct sl_object *name,
-                                               uint64_t bytes, struct sl_err *err)
+static sl_rc on_listed_object(void *ctx, const struct sl_object *name, uint64_t bytes,
+                              struct sl_err *err)
 {
     struct listing *l = ctx;
 
@@ -63,8 +63,8 @@ static sl_rc report_object_or_defer_if_unsized(void *ctx, const struct sl_object
 
 /* Queries each object that was listed without a length. If a truncated object counted as complete,
  * a card could wrongly be declared safe to format. */
-static sl_rc query_and_report_unsized_objects(struct sl_keeper *k, enum sl_object_kind kind,
-                                              struct listing *l, struct sl_err *err)
+static sl_rc report_unsized_objects(struct sl_keeper *k, enum sl_object_kind kind,
+                                    struct listing *l, struct sl_err *err)
 {
     for (size_t i = 0; i < l->unknown_size.count; i++) {
         struct sl_object o = { .kind = kind };
@@ -76,14 +76,14 @@ static sl_rc query_and_report_unsized_objects(struct sl_keeper *k, enum sl_objec
     return SL_OK;
 }
 
-sl_rc sl_object_names_list_and_check_sizes(struct sl_keeper *k, enum sl_object_kind kind,
-                                           sl_object_names_fn *each, void *ctx, struct sl_err *err)
+sl_rc sl_object_names_list_checked(struct sl_keeper *k, enum sl_object_kind kind,
+                                   sl_object_names_fn *each, void *ctx, struct sl_err *err)
 {
     struct listing l = { .each = each, .ctx = ctx };
 
-    sl_rc rc = sl_keeper_list(k, kind, report_object_or_defer_if_unsized, &l, NULL, err);
+    sl_rc rc = sl_keeper_list(k, kind, on_listed_object, &l, NULL, err);
     if (rc == SL_OK)
-        rc = query_and_report_unsized_objects(k, kind, &l, err);
+        rc = report_unsized_objects(k, kind, &l, err);
     sl_object_names_clear(&l.unknown_size);
     return rc;
 }

@@ -27,5 +27,5 @@ void sl_object_names_clear(struct sl_object_names *n);
  * for example after truncation by a full disk or by a person. Fails like sl_keeper_list(). */
 typedef sl_rc sl_object_names_fn(void *ctx, const struct sl_object *name, bool complete,
                                  struct sl_err *err);
-sl_rc sl_object_names_list_and_check_sizes(struct sl_keeper *k, enum sl_object_kind kind,
-                                           sl_object_names_fn *each, void *ctx, struct sl_err *err);
+sl_rc sl_object_names_list_checked(struct sl_keeper *k, enum sl_object_kind kind,
+                                   sl_object_names_fn *each, void *ctx, struct sl_err *err);

@@ -62,7 +62,7 @@ static bool add_label_if_absent(struct sl_pasted_address *p, const char *name, c
 
 /* Parses "[account@]host[:port][/path]". The path is decoded separately, because browsers show its
  * spaces and letters unescaped. */
-static sl_rc parse_host_and_path(const char *text, struct sl_net_url *u, struct sl_err *err)
+static sl_rc parse_schemeless_url(const char *text, struct sl_net_url *u, struct sl_err *err)
 {
     char server[SL_PASTED_ADDRESS_MAX];
     size_t len = strcspn(text, "/");
@@ -92,9 +92,9 @@ static sl_rc parse_scp_address(char *text, struct sl_net_url *u, struct sl_err *
 
     /* "account:password@host" also takes this branch, where the URL parser rejects it. */
     if (colon == NULL || memchr(colon, '@', strcspn(colon, "/")) != NULL)
-        return parse_host_and_path(text, u, err);
+        return parse_schemeless_url(text, u, err);
     *colon = '\0';
-    SL_TRY(parse_host_and_path(text, u, err));
+    SL_TRY(parse_schemeless_url(text, u, err));
     const char *folder = colon + 1;
     if (parse_port(folder, u))
         return SL_OK;
@@ -132,7 +132,7 @@ static sl_rc parse_ssh_arguments(char *text, struct sl_net_url *u, struct sl_err
     if (server == NULL)
         return fail_unless_address_valid(false, err);
     const char *url = strstr(server, "://");
-    SL_TRY(url != NULL ? parse_host_and_path(url + 3, u, err) : parse_scp_address(server, u, err));
+    SL_TRY(url != NULL ? parse_schemeless_url(url + 3, u, err) : parse_scp_address(server, u, err));
     return fail_unless_address_valid((port == NULL || parse_port(port, u)) &&
                                          (account == NULL || TRY_FORMAT(u->user, "%s", account)),
                                      err);
@@ -256,8 +256,8 @@ static const char *guess_protocol(struct sl_net_url *u, const char *fallback)
     return has_prefix_nocase(u->host, "sftp.") || u->port == 22 ? "sftp" : fallback;
 }
 
-static sl_rc parse_url_and_detect_protocol(char *text, const char *kind,
-                                           struct sl_pasted_address *p, struct sl_err *err)
+static sl_rc parse_pasted_url(char *text, const char *kind, struct sl_pasted_address *p,
+                              struct sl_err *err)
 {
     static const struct scheme {
         const char *prefix, *kind;
@@ -284,7 +284,7 @@ static sl_rc parse_url_and_detect_protocol(char *text, const char *kind,
     char *query = strchr(text, '?');
     if (query != NULL)
         *query++ = '\0';
-    SL_TRY(parse_host_and_path(text + strlen(s->prefix), &p->url, err));
+    SL_TRY(parse_schemeless_url(text + strlen(s->prefix), &p->url, err));
     kind = s->kind != NULL ? s->kind : guess_protocol(&p->url, kind);
     if (strcmp(kind, "s3") == 0)
         return fail_unless_address_valid(normalise_s3_address(p) &&
@@ -321,7 +321,7 @@ static sl_rc parse_address_line(char *text, const char *kind, struct sl_pasted_a
     bool scp =
         separator[0] == '@' || (separator[0] == ':' && (separator[1] < '0' || separator[1] > '9'));
     return scp && strstr(text, "://") == NULL ? parse_scp_address(text, &p->url, err)
-                                              : parse_url_and_detect_protocol(text, kind, p, err);
+                                              : parse_pasted_url(text, kind, p, err);
 }
 
 sl_rc sl_pasted_address_parse(struct sl_view text, const char *default_protocol,
@@ -343,8 +343,8 @@ sl_rc sl_pasted_address_parse(struct sl_view text, const char *default_protocol,
     return SL_OK;
 }
 
-sl_rc sl_pasted_address_add_account_and_folder(struct sl_pasted_address *p, const char *account,
-                                               const char *folder, struct sl_err *err)
+sl_rc sl_pasted_address_complete(struct sl_pasted_address *p, const char *account,
+                                 const char *folder, struct sl_err *err)
 {
     if (folder[0] == '/' && strcmp(p->url.path, SL_SFTP_HOME) == 0)
         p->url.path[0] = '\0';

@@ -22,8 +22,8 @@ struct sl_pasted_address {
 sl_rc sl_pasted_address_parse(struct sl_view text, const char *default_protocol,
                               struct sl_pasted_address *ret, struct sl_err *err);
 /* Sets the account, and appends a folder or bucket to the path. Either may be "". */
-sl_rc sl_pasted_address_add_account_and_folder(struct sl_pasted_address *p, const char *account,
-                                               const char *folder, struct sl_err *err);
+sl_rc sl_pasted_address_complete(struct sl_pasted_address *p, const char *account,
+                                 const char *folder, struct sl_err *err);
 /* Writes the address as a keeper's URL and labels. */
 sl_rc sl_pasted_address_to_keeper(const struct sl_pasted_address *p, struct sl_keeper_info *ret,
                                   struct sl_err *err);

@@ -57,9 +57,8 @@ static sl_rc find_parcel_label(const struct sl_os *os, int root, const char *kee
 
 /* `tar` leaves no mark. But it unpacks the labels beside the folder, and does not create the folder
  * "t" that every write to a keeper uses. */
-static sl_rc detect_received_or_untarred_folder(const struct sl_os *os, int root, int folder,
-                                                const char *name, enum origin *ret,
-                                                struct sl_err *err)
+static sl_rc detect_received_copy(const struct sl_os *os, int root, int folder, const char *name,
+                                  enum origin *ret, struct sl_err *err)
 {
     char early_mark[EARLY_MARK_SIZE];
     bool marked = false, written = false, has_label = false;
@@ -87,14 +86,14 @@ sl_rc sl_keeper_dir_check_not_received(const struct sl_os *os, int root, int fol
 {
     enum origin origin = FROM_KEEPER;
 
-    SL_TRY(detect_received_or_untarred_folder(os, root, folder, name, &origin, err));
+    SL_TRY(detect_received_copy(os, root, folder, name, &origin, err));
     return origin == FROM_KEEPER
                ? SL_OK
                : sl_keeper_fail_only_received_copy(display_name, SL_E_MISSING, err);
 }
 
-sl_rc sl_keeper_require_absent_or_received_copy(const struct sl_os *os, const char *root,
-                                                const struct sl_id *id, struct sl_err *err)
+sl_rc sl_keeper_refuse_original_folder(const struct sl_os *os, const char *root,
+                                       const struct sl_id *id, struct sl_err *err)
 {
     SL_AUTO_FD dir = { os, os->open(os->self, SL_OS_CWD, root, DIR_FLAGS, 0, 0) };
     SL_AUTO_FD folder = { os, -1 };
@@ -108,7 +107,7 @@ sl_rc sl_keeper_require_absent_or_received_copy(const struct sl_os *os, const ch
         return errno == ENOENT ? SL_OK
                                : sl_fail_errno(err, _("cannot open folder '%s'"),
                                                sl_received_path_display(root).text);
-    SL_TRY(detect_received_or_untarred_folder(os, dir.fd, folder.fd, name, &origin, err));
+    SL_TRY(detect_received_copy(os, dir.fd, folder.fd, name, &origin, err));
     if (origin == FROM_RECEIVE)
         return SL_OK;
     return sl_fail_as(err, SL_E_USAGE, SL_TAG("place-taken"),
@@ -143,9 +142,9 @@ static sl_rc add_received_copy(void *ctx, struct dir_found_copy *copy, struct sl
     return sl_check_alloc(search->keeper->store, err);
 }
 
-sl_rc sl_keeper_find_and_open_received_copies(const struct sl_keeper_config *config,
-                                              const struct sl_received_folders *folders,
-                                              struct sl_keeper **ret, struct sl_err *err)
+sl_rc sl_keeper_open_received_copies(const struct sl_keeper_config *config,
+                                     const struct sl_received_folders *folders,
+                                     struct sl_keeper **ret, struct sl_err *err)
 {
     struct received_search search = { .config = config };
 
@@ -164,7 +163,7 @@ static sl_rc find_received_copy_in_folder(const struct sl_os *os, const char *ro
     struct sl_received_folders folders = { .count = 1 };
 
     (void)snprintf(folders.at[0], sizeof folders.at[0], "%s", root);
-    return sl_keeper_find_and_open_received_copies(&config, &folders, ret, err);
+    return sl_keeper_open_received_copies(&config, &folders, ret, err);
 }
 
 sl_rc sl_keeper_open_received_or_original(const struct sl_os *os, const char *root,
@@ -189,7 +188,7 @@ static sl_rc store_received_marker_file(struct sl_keeper *k, struct sl_err *err)
     return marked ? SL_OK : sl_filestore_put_if_absent(dir->store, MARK_NAME, &text, 1, err);
 }
 
-static bool create_and_sync_empty_marker_file(const struct sl_os *os, int root, const char *name)
+static bool create_durable_marker(const struct sl_os *os, int root, const char *name)
 {
     SL_AUTO_FD file = { os, os->open(os->self, root, name, O_WRONLY | O_CREAT | O_EXCL, 0600,
                                      DIR_RESOLVE_FLAGS) };
@@ -207,12 +206,12 @@ sl_rc sl_keeper_open_received(const struct sl_os *os, const char *root, const st
 
     sl_id_text(id, name);
     (void)snprintf(early_mark, sizeof early_mark, EARLY_MARK_FORMAT, name);
-    SL_TRY(sl_keeper_require_absent_or_received_copy(os, root, id, err));
+    SL_TRY(sl_keeper_refuse_original_folder(os, root, id, err));
     SL_TRY(find_received_copy_in_folder(os, root, id, &k, err));
     if (create)
         dir.fd = os->open(os->self, SL_OS_CWD, root, DIR_FLAGS, 0, 0);
     if (create && k == NULL) {
-        if (dir.fd < 0 || !create_and_sync_empty_marker_file(os, dir.fd, early_mark) ||
+        if (dir.fd < 0 || !create_durable_marker(os, dir.fd, early_mark) ||
             (os->mkdirat(os->self, dir.fd, name, 0700) != 0 && errno != EEXIST) ||
             os->fsync(os->self, dir.fd) != 0)
             return sl_keeper_prefix_error(sl_received_path_display(root).text,

@@ -24,8 +24,8 @@ sl_rc sl_keeper_open_received(const struct sl_os *os, const char *root, const st
                               bool create, struct sl_keeper **ret, struct sl_err *err);
 
 /* Returns SL_E_USAGE if `root` has a folder of keeper `id` that `receive` did not create. */
-sl_rc sl_keeper_require_absent_or_received_copy(const struct sl_os *os, const char *root,
-                                                const struct sl_id *id, struct sl_err *err);
+sl_rc sl_keeper_refuse_original_folder(const struct sl_os *os, const char *root,
+                                       const struct sl_id *id, struct sl_err *err);
 
 #define SL_RECEIVED_FOLDERS_MAX 8u
 
@@ -36,9 +36,9 @@ struct sl_received_folders { /* absolute paths, the newest first */
 
 /* Opens one read-only handle for all received copies of a keeper: those in `folders`, and those
  * that the search for the keeper itself passes over. *ret stays NULL if there is none. */
-sl_rc sl_keeper_find_and_open_received_copies(const struct sl_keeper_config *config,
-                                              const struct sl_received_folders *folders,
-                                              struct sl_keeper **ret, struct sl_err *err);
+sl_rc sl_keeper_open_received_copies(const struct sl_keeper_config *config,
+                                     const struct sl_received_folders *folders,
+                                     struct sl_keeper **ret, struct sl_err *err);
 
 /* Opens the keeper `id` in `root`, or its received copy, for a caller that only reads. */
 sl_rc sl_keeper_open_received_or_original(const struct sl_os *os, const char *root,

@@ -41,7 +41,7 @@ void sl_remote_clear(struct sl_remote *r)
     r->is_open = false;
 }
 
-void sl_remote_drop_dead_or_noisy_process(struct sl_remote *r)
+void sl_remote_drop_faulty_process(struct sl_remote *r)
 {
     uint8_t byte = 0;
 
@@ -83,7 +83,7 @@ static sl_rc fail_process_died(struct exchange *x, struct sl_err *err)
 static sl_rc send_all(struct exchange *x, const void *from, size_t count, struct sl_err *err)
 {
     for (struct sl_view left = { from, count }; left.len > 0;) {
-        SL_TRY(sl_remote_deadline_fail_if_late_or_stopped(&x->deadline, err));
+        SL_TRY(sl_remote_deadline_enforce(&x->deadline, err));
         ssize_t sent = sl_transport_send(x->remote->transport, left, SL_REMOTE_TICK_MS);
         if (sent < 0)
             return fail_process_died(x, err);
@@ -95,7 +95,7 @@ static sl_rc send_all(struct exchange *x, const void *from, size_t count, struct
 static sl_rc receive_all(struct exchange *x, void *to, size_t count, struct sl_err *err)
 {
     for (size_t done = 0; done < count;) {
-        SL_TRY(sl_remote_deadline_fail_if_late_or_stopped(&x->deadline, err));
+        SL_TRY(sl_remote_deadline_enforce(&x->deadline, err));
         ssize_t got = sl_transport_receive(x->remote->transport, (uint8_t *)to + done, count - done,
                                            SL_REMOTE_TICK_MS);
         if (got < 0)
@@ -119,7 +119,7 @@ static sl_rc start_network_process(struct exchange *x, struct sl_err *err)
     sl_remote_deadline_reset_idle_timers(&x->deadline);
     while ((got = sl_transport_receive_dialler_report(r->transport, &started, SL_REMOTE_TICK_MS)) ==
            0)
-        SL_TRY(sl_remote_deadline_fail_if_late_or_stopped(&x->deadline, err));
+        SL_TRY(sl_remote_deadline_enforce(&x->deadline, err));
     if (got < 0)
         return fail_process_died(x, err);
     if (started.error != 0)
@@ -182,8 +182,8 @@ static sl_rc receive_reply(struct exchange *x, struct sl_remote_reply *ret, stru
 
 /* Waits until the shared rate limit allows the requested bytes. A network process may ask for only
  * one small chunk at a time, so that it cannot stall the other keepers. */
-static sl_rc wait_and_grant_bandwidth(struct exchange *x, const struct sl_remote_reply *reply,
-                                      struct sl_err *err)
+static sl_rc grant_bandwidth(struct exchange *x, const struct sl_remote_reply *reply,
+                             struct sl_err *err)
 {
     const struct sl_net_settings *settings = x->remote->settings;
     const uint8_t granted = 1;
@@ -227,7 +227,7 @@ static bool has_valid_payload_length(const struct sl_remote_call_header *call,
 
 /* All bytes are read even after a difference, so that a hostile network process cannot learn where
  * its guess was wrong. */
-static sl_rc receive_and_compare(struct exchange *x, size_t bytes, struct sl_err *err)
+static sl_rc compare_incoming_bytes(struct exchange *x, size_t bytes, struct sl_err *err)
 {
     const struct sl_remote_request *request = x->request;
     bool same = bytes > 0;
@@ -257,7 +257,7 @@ static sl_rc record_server_ip_from_dialler(struct exchange *x, struct sl_err *er
             r->address[strspn(r->address, "0123456789abcdef.:")] = '\0';
         }
         r->connected = true;
-        SL_TRY(sl_remote_deadline_fail_if_late_or_stopped(&x->deadline, err));
+        SL_TRY(sl_remote_deadline_enforce(&x->deadline, err));
     }
     return SL_OK;
 }
@@ -276,7 +276,7 @@ static sl_rc call_network_process(struct exchange *x, struct sl_err *err)
         SL_TRY(receive_reply(x, &reply, err));
         SL_TRY(record_server_ip_from_dialler(x, err));
         if (reply.type == SL_REPLY_BANDWIDTH)
-            SL_TRY(wait_and_grant_bandwidth(x, &reply, err));
+            SL_TRY(grant_bandwidth(x, &reply, err));
         else if (reply.type == SL_REPLY_NAMES)
             SL_TRY(report_listed_names(x, reply.names, err));
         else
@@ -286,7 +286,7 @@ static sl_rc call_network_process(struct exchange *x, struct sl_err *err)
         !sl_untrusted_text_sanitise(reply.text, x->result->text, sizeof x->result->text))
         return sl_remote_fail_bad_reply(err);
     SL_TRY(request->to != NULL ? receive_all(x, request->to, reply.payload_bytes, err)
-                               : receive_and_compare(x, reply.payload_bytes, err));
+                               : compare_incoming_bytes(x, reply.payload_bytes, err));
     reply.text = (struct sl_view){ 0 };
     x->result->reply = reply;
     return SL_OK;
@@ -319,7 +319,7 @@ sl_rc sl_remote_call(struct sl_remote *r, const struct sl_remote_request *reques
 
     *ret = (struct sl_remote_result){ 0 };
     x.deadline.ends_after_sleep = request->repeatable;
-    SL_TRY(sl_remote_deadline_fail_if_late_or_stopped(&x.deadline, err));
+    SL_TRY(sl_remote_deadline_enforce(&x.deadline, err));
     sl_rc rc = call_network_process(&x, err);
     if (rc != SL_OK) {
         sl_remote_clear(r);

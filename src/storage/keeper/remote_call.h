@@ -53,7 +53,7 @@ sl_rc sl_remote_init(const struct sl_keeper_config *config, struct sl_remote *re
 /* Kills the process, if there is one. */
 void sl_remote_clear(struct sl_remote *r);
 /* Stops the process if it has died, or has sent something since its last call. */
-void sl_remote_drop_dead_or_noisy_process(struct sl_remote *r);
+void sl_remote_drop_faulty_process(struct sl_remote *r);
 /* Returns a request with the keeper's address, labels, folder and credentials, and the proxy. */
 struct sl_remote_request sl_remote_make_keeper_request(enum sl_remote_operation operation,
                                                        const struct sl_keeper_config *config);

@@ -78,7 +78,7 @@ static void warn_of_stall(struct sl_remote_deadline *d, uint64_t seconds)
                        (unsigned)seconds);
 }
 
-static void add_time_spent_and_detect_sleep(struct sl_remote_deadline *d)
+static void update_elapsed_time(struct sl_remote_deadline *d)
 {
     const struct sl_remote *r = d->remote;
     const uint64_t now = now_ns(r);
@@ -94,7 +94,7 @@ static void add_time_spent_and_detect_sleep(struct sl_remote_deadline *d)
     }
 }
 
-sl_rc sl_remote_deadline_fail_if_late_or_stopped(struct sl_remote_deadline *d, struct sl_err *err)
+sl_rc sl_remote_deadline_enforce(struct sl_remote_deadline *d, struct sl_err *err)
 {
     const struct sl_remote *r = d->remote;
     char server[SL_ENDPOINT_TEXT];
@@ -102,7 +102,7 @@ sl_rc sl_remote_deadline_fail_if_late_or_stopped(struct sl_remote_deadline *d, s
     if (sl_net_is_cancelled(r->settings))
         return sl_fail(err, SL_E_CANCELLED, _("stopped while communicating with '%s'"),
                        sl_endpoint_format(&r->endpoint, server));
-    add_time_spent_and_detect_sleep(d);
+    update_elapsed_time(d);
     /* If only the main process was suspended, the network process does not notice it. So the main
      * process detects the stale connection here. */
     if (d->slept && d->ends_after_sleep &&
@@ -138,7 +138,7 @@ void sl_remote_deadline_record_progress(struct sl_remote_deadline *d,
 {
     const struct sl_net_settings *settings = d->remote->settings;
 
-    add_time_spent_and_detect_sleep(d);
+    update_elapsed_time(d);
     d->reports++;
     d->last_reply_ns = d->spent_ns;
     if (report->activity == SL_ACTIVITY_DATA)

@@ -7,7 +7,7 @@
 
 #include "keeper/remote_call.h"
 
-/* the longest wait between two calls of sl_remote_deadline_fail_if_late_or_stopped() */
+/* the longest wait between two calls of sl_remote_deadline_enforce() */
 #define SL_REMOTE_TICK_MS 100u
 
 struct sl_remote_deadline {
@@ -23,7 +23,7 @@ struct sl_remote_deadline {
 /* `bytes` is how much the call has to transfer. */
 struct sl_remote_deadline sl_remote_deadline_begin(const struct sl_remote *r, uint64_t bytes);
 /* Call this before each wait. Fails with SL_E_CANCELLED or SL_E_RETRY. */
-sl_rc sl_remote_deadline_fail_if_late_or_stopped(struct sl_remote_deadline *d, struct sl_err *err);
+sl_rc sl_remote_deadline_enforce(struct sl_remote_deadline *d, struct sl_err *err);
 /* Records a sign of life. The time since the last check was an intended pause, not a suspend. */
 void sl_remote_deadline_reset_idle_timers(struct sl_remote_deadline *d);
 /* Passes a progress report on to the counters and the stall callback in struct sl_net_settings. It

@@ -25,8 +25,7 @@
 /* The IP address comes from the dialler, and the pinned key from the keeper's settings. The
  * untrusted network process can only add a key as a further identifier. That may make two servers
  * count as one, but never one as two. */
-static void record_server_address_and_keys(struct remote_keeper *k,
-                                           const struct sl_remote_reply *reply)
+static void record_server_identity(struct remote_keeper *k, const struct sl_remote_reply *reply)
 {
     const struct sl_remote *r = &k->remote;
     char pin[SL_NET_KEY_TEXT] = "";
@@ -83,7 +82,7 @@ static sl_rc call_network_process(struct remote_keeper *k, struct sl_remote_requ
     request.repeatable = !k->remote.settings->optional;
     sl_rc rc = call_unless_login_rejected(k, &request, ret, &cause);
 
-    record_server_address_and_keys(k, &ret->reply);
+    record_server_identity(k, &ret->reply);
     k->remote.is_open |= request.call.operation == SL_OP_OPEN && rc == SL_OK;
     return rc == SL_OK ? SL_OK : sl_refusal_convert_error(&request.call, rc, &cause, err);
 }
@@ -95,7 +94,7 @@ static sl_rc reopen_if_needed(struct remote_keeper *k, struct sl_remote_result *
 {
     struct sl_err cause = { 0 };
 
-    sl_remote_drop_dead_or_noisy_process(&k->remote);
+    sl_remote_drop_faulty_process(&k->remote);
     if (k->remote.is_open)
         return SL_OK;
     sl_rc rc =
@@ -410,8 +409,8 @@ static sl_rc keep_get_cache_not_bypassed_warning(struct sl_keeper *k, struct sl_
 
 /* Every member receives the entry token, so the main process derives it itself. A hostile network
  * process could return the write token instead. */
-static sl_rc keep_enable_and_derive_entry_token(struct sl_keeper *k, struct sl_secret **ret,
-                                                struct sl_err *err)
+static sl_rc keep_obtain_entry_token(struct sl_keeper *k, struct sl_secret **ret,
+                                     struct sl_err *err)
 {
     const struct sl_keeper_config *config = &as_remote_keeper(k)->config;
     uint8_t tokens[2][SL_KEEP_TOKEN_BYTES];
@@ -451,7 +450,7 @@ const struct sl_keeper_kind sl_keeper_keep = {
     .has_object = remote_has_object,
     .get_free_space = remote_get_free_space,
     .get_status_note = keep_get_cache_not_bypassed_warning,
-    .enable_entry_token = keep_enable_and_derive_entry_token,
+    .enable_entry_token = keep_obtain_entry_token,
 };
 
 const struct sl_keeper_kind sl_keeper_s3 = {

@@ -12,9 +12,9 @@
 /* ---- keep://: a MAC over a fresh nonce ---- */
 
 /* *ret is SL_PROOF_NONE if the server refuses to give this token a proof. */
-static sl_rc request_and_check_mac(struct sl_keeper *keeper, const struct sl_object *name,
-                                   const struct sl_view *pieces, size_t count, enum sl_proof *ret,
-                                   struct sl_err *err)
+static sl_rc verify_by_mac(struct sl_keeper *keeper, const struct sl_object *name,
+                           const struct sl_view *pieces, size_t count, enum sl_proof *ret,
+                           struct sl_err *err)
 {
     struct remote_keeper *k = as_remote_keeper(keeper);
     const struct sl_keep_target target = { .kind = SL_KEEP_OBJECT,
@@ -56,12 +56,12 @@ sl_rc sl_remote_verify_by_mac(struct sl_keeper *k, const struct sl_object *name,
                               const struct sl_view *pieces, size_t count, struct sl_aligned_memory,
                               enum sl_proof *ret, struct sl_err *err)
 {
-    SL_TRY(request_and_check_mac(k, name, pieces, count, ret, err));
+    SL_TRY(verify_by_mac(k, name, pieces, count, ret, err));
     if (*ret == SL_PROOF_NONE && as_remote_keeper(k)->write_only) {
         if (k->avoid_reupload)
             return check_object_exists(k, name, err);
         SL_TRY(k->kind->put(k, name, pieces, count, err));
-        SL_TRY(request_and_check_mac(k, name, pieces, count, ret, err));
+        SL_TRY(verify_by_mac(k, name, pieces, count, ret, err));
     }
     if (*ret == SL_PROOF_NONE)
         return sl_fail(err, SL_E_REFUSED,

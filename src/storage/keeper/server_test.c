@@ -14,9 +14,8 @@
 
 /* ---- servers whose key is not trusted yet ---- */
 
-static sl_rc fetch_fingerprint_and_fail_untrusted(const struct sl_keeper_config *config,
-                                                  const char *label, const char *reason,
-                                                  char *fingerprint, struct sl_err *err)
+static sl_rc fail_untrusted_server(const struct sl_keeper_config *config, const char *label,
+                                   const char *reason, char *fingerprint, struct sl_err *err)
 {
     SL_TRY(sl_remote_fetch_fingerprint(config, fingerprint, err));
     return sl_fail_as(err, SL_E_REFUSED, SL_TAG("server-untrusted", .code = reason),
@@ -48,8 +47,8 @@ static sl_rc test_server_accepts_each_token(struct sl_keeper_config config, stru
     return SL_OK;
 }
 
-static sl_rc test_write_and_read(struct sl_keeper_config config, struct sl_server_test_result *ret,
-                                 struct sl_err *err)
+static sl_rc test_round_trip(struct sl_keeper_config config, struct sl_server_test_result *ret,
+                             struct sl_err *err)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
     struct sl_keeper_speed speed = { 0 };
@@ -80,12 +79,11 @@ static sl_rc make_sftp_path_absolute(const struct sl_keeper_config *config,
         (given.path[len] != '/' && given.path[len] != '\0'))
         return SL_OK;
     SL_TRY(sl_remote_find_sftp_home_dir(config, &address->url, err));
-    return sl_pasted_address_add_account_and_folder(address, "", given.path + len, err);
+    return sl_pasted_address_complete(address, "", given.path + len, err);
 }
 
-static sl_rc test_server_trust_and_access(struct sl_keeper_config config,
-                                          struct sl_pasted_address *address,
-                                          struct sl_server_test_result *ret, struct sl_err *err)
+static sl_rc test_server(struct sl_keeper_config config, struct sl_pasted_address *address,
+                         struct sl_server_test_result *ret, struct sl_err *err)
 {
     struct sl_keeper_info info = { 0 };
     struct sl_id folder;
@@ -98,14 +96,12 @@ static sl_rc test_server_trust_and_access(struct sl_keeper_config config,
     if (strcmp(address->url.scheme, "keep") == 0)
         return test_server_accepts_each_token(config, err);
     if (sl_keeper_is_sftp_without_host_key(&info))
-        return fetch_fingerprint_and_fail_untrusted(&config, "host-key", "unknown-key",
-                                                    ret->fingerprint, err);
+        return fail_untrusted_server(&config, "host-key", "unknown-key", ret->fingerprint, err);
     SL_TRY(make_sftp_path_absolute(&config, address, err));
     SL_TRY(sl_pasted_address_to_keeper(address, &info, err));
-    sl_rc rc = test_write_and_read(config, ret, err);
+    sl_rc rc = test_round_trip(config, ret, err);
     if (rc != SL_OK && strcmp(err->kind, "unknown-cert") == 0)
-        return fetch_fingerprint_and_fail_untrusted(&config, "pin", "unknown-cert",
-                                                    ret->fingerprint, err);
+        return fail_untrusted_server(&config, "pin", "unknown-cert", ret->fingerprint, err);
     return rc;
 }
 
@@ -115,7 +111,7 @@ sl_rc sl_server_test_run(const struct sl_keeper_config *config, struct sl_pasted
     struct sl_err cause = { 0 };
 
     *ret = (struct sl_server_test_result){ 0 };
-    sl_rc rc = test_server_trust_and_access(*config, address, ret, &cause);
+    sl_rc rc = test_server(*config, address, ret, &cause);
     if (cause.kind[0] == '\0' && rc != SL_E_CANCELLED)
         (void)sl_set_error_kind(&cause, rc, rc == SL_E_RETRY ? "unreachable" : "unusable");
     if (rc != SL_OK && err != NULL)

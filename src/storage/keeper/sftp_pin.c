@@ -17,7 +17,7 @@
 
 /* Returns true if the role has a key or a password. A login takes both from one role, and never
  * mixes roles. */
-static bool has_ssh_key_or_password(const struct sl_secret *credentials, enum sl_access_role role)
+static bool has_ssh_login(const struct sl_secret *credentials, enum sl_access_role role)
 {
     struct sl_view value;
 
@@ -36,7 +36,7 @@ struct sl_view sl_sftp_get_credential(const struct sl_secret *credentials, enum 
     struct sl_view ret = { 0 };
     size_t i = 0;
 
-    while (i < 2 && !has_ssh_key_or_password(credentials, preference[role][i]))
+    while (i < 2 && !has_ssh_login(credentials, preference[role][i]))
         i++;
     (void)sl_credentials_get(credentials, preference[role][i], name, &ret);
     return ret;

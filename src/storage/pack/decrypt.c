@@ -187,9 +187,8 @@ sl_rc sl_pack_decrypt_into(struct sl_pack_decryptor *dec, uint64_t offset, uint6
     return SL_OK;
 }
 
-sl_rc sl_pack_decrypt_and_release_input(struct sl_pack_decryptor *dec, uint8_t *to,
-                                        sl_pack_consumed_fn *on_consumed, void *ctx,
-                                        struct sl_err *err)
+sl_rc sl_pack_decrypt_consuming(struct sl_pack_decryptor *dec, uint8_t *to,
+                                sl_pack_consumed_fn *on_consumed, void *ctx, struct sl_err *err)
 {
     for (size_t stripe = 0; stripe < SLICE_CHUNKS; stripe++) {
         if (stripe > OVERLAP_CHUNKS)

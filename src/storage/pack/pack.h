@@ -99,13 +99,12 @@ sl_rc sl_pack_decrypt_range(struct sl_pack_decryptor *dec, uint64_t offset, uint
 sl_rc sl_pack_decrypt_into(struct sl_pack_decryptor *dec, uint64_t offset, uint64_t bytes,
                            uint8_t *to, struct sl_err *err);
 
-/* sl_pack_decrypt_and_release_input() decrypts all of the content into `to`. As it proceeds, it
+/* sl_pack_decrypt_consuming() decrypts all of the content into `to`. As it proceeds, it
  * reports to `on_consumed` which range of every slice will not be read again, so that this memory
  * can be released for the content. */
 typedef void sl_pack_consumed_fn(void *ctx, size_t at, size_t bytes);
-sl_rc sl_pack_decrypt_and_release_input(struct sl_pack_decryptor *dec, uint8_t *to,
-                                        sl_pack_consumed_fn *on_consumed, void *ctx,
-                                        struct sl_err *err);
+sl_rc sl_pack_decrypt_consuming(struct sl_pack_decryptor *dec, uint8_t *to,
+                                sl_pack_consumed_fn *on_consumed, void *ctx, struct sl_err *err);
 
 /* Decrypts everything after the first `content_bytes`, and checks that it is all zeros. */
 sl_rc sl_pack_verify_padding(struct sl_pack_decryptor *dec, uint64_t content_bytes,

@@ -25,8 +25,7 @@ static sl_rc read_at(const struct sl_parcel_reader *reader, uint64_t offset, uin
 }
 
 /* Records where object number `index` starts, and returns where it ends. */
-static uint64_t set_object_offset_and_get_end(struct sl_parcel_reader *reader, size_t index,
-                                              uint64_t offset)
+static uint64_t place_object(struct sl_parcel_reader *reader, size_t index, uint64_t offset)
 {
     const uint64_t end =
         offset + SL_TAR_BLOCK + sl_object_bytes(reader->label.objects[index].object.kind);
@@ -60,7 +59,7 @@ static sl_rc read_label(struct sl_parcel_reader *reader, struct sl_view first_bl
         return sl_fail_memory(err);
     uint64_t offset = bytes;
     for (size_t i = 0; i < label->object_count; i++)
-        offset = set_object_offset_and_get_end(reader, i, offset);
+        offset = place_object(reader, i, offset);
     return SL_OK;
 }
 
@@ -94,7 +93,7 @@ static sl_rc list_objects_by_scanning_tar_headers(struct sl_parcel_reader *reade
     do {
         SL_TRY(read_at(reader, offset, buffer, sizeof buffer, &got, err));
         if (find_next_object_tar_header(got, &offset, &label->objects[label->object_count]))
-            offset = set_object_offset_and_get_end(reader, label->object_count++, offset);
+            offset = place_object(reader, label->object_count++, offset);
     } while (got.len == sizeof buffer && offset < largest_parcel &&
              label->object_count < label->capacity);
     return SL_OK;
@@ -119,7 +118,7 @@ static sl_rc identify_by_last_object(struct sl_parcel_reader *reader, struct sl_
     return SL_OK;
 }
 
-static sl_rc identify_and_locate_objects(struct sl_parcel_reader *reader, struct sl_err *err)
+static sl_rc index_parcel(struct sl_parcel_reader *reader, struct sl_err *err)
 {
     uint8_t buffer[SL_PARCEL_IDENTIFY_BYTES] = { 0 };
     struct sl_view start;
@@ -150,7 +149,7 @@ sl_rc sl_parcel_reader_open(const struct sl_os *os, int dir, const char *path,
         if (reader.file.fd < 0 || os->fstat(os->self, reader.file.fd, &st) != 0)
             return sl_fail_errno(err, _("cannot open '%s'"), reader.display_name);
         reader.file_bytes = (uint64_t)st.st_size;
-        SL_TRY(identify_and_locate_objects(&reader, err));
+        SL_TRY(index_parcel(&reader, err));
     }
     *ret = reader;
     reader = (struct sl_parcel_reader){ 0 };

@@ -51,7 +51,7 @@ sl_rc sl_shard_coder_new(unsigned need, const uint8_t *have, const uint8_t *want
     uint8_t from[SL_NEED_MAX], computed[SL_SHARDS_MAX], rows[SL_SHARDS_MAX * SL_NEED_MAX];
     size_t computed_count = 0;
 
-    SL_TRY(sl_shard_require_distinct_and_copy_numbers(need, have, from, err));
+    SL_TRY(sl_shard_copy_valid_numbers(need, have, from, err));
     if (count > SL_SHARDS_MAX)
         return sl_fail(err, SL_E_USAGE, _("cannot make %zu shards at once: the maximum is %u"),
                        count, SL_SHARDS_MAX);

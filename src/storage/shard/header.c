@@ -64,7 +64,7 @@ static void derive_tag_key(const struct sl_shard_id *id, uint8_t ret[SL_AEAD_KEY
                    (struct sl_view){ info, sizeof info }, ret, SL_AEAD_KEY_BYTES);
 }
 
-static void derive_and_set_tag_key(struct sl_aead *aead, const struct sl_shard_id *id)
+static void set_tag_key(struct sl_aead *aead, const struct sl_shard_id *id)
 {
     uint8_t key[SL_AEAD_KEY_BYTES];
 
@@ -106,8 +106,8 @@ static void init_shard_header(uint8_t header[SL_SHARD_HEADER_BYTES])
 
 /* Stores the leaf's tag in the header. After the last leaf, it also computes the tag of the header
  * itself. */
-static void tag_leaf_and_header_if_last(struct sl_aead *aead, const uint8_t *bytes, unsigned leaf,
-                                        uint8_t header[SL_SHARD_HEADER_BYTES])
+static void tag_leaf(struct sl_aead *aead, const uint8_t *bytes, unsigned leaf,
+                     uint8_t header[SL_SHARD_HEADER_BYTES])
 {
     const struct sl_view data = { bytes, sl_shard_leaf_bytes(leaf) };
     uint8_t tag[SL_SHARD_TAG_BYTES];
@@ -122,15 +122,15 @@ static void tag_leaf_and_header_if_last(struct sl_aead *aead, const uint8_t *byt
 void sl_shard_header_make(struct sl_aead *aead, const struct sl_shard_id *id, const uint8_t *slice,
                           uint8_t ret[SL_SHARD_HEADER_BYTES])
 {
-    derive_and_set_tag_key(aead, id);
+    set_tag_key(aead, id);
     init_shard_header(ret);
     for (unsigned leaf = 0; leaf < SL_LEAVES; leaf++)
-        tag_leaf_and_header_if_last(aead, slice + (size_t)leaf * SL_LEAF_BYTES, leaf, ret);
+        tag_leaf(aead, slice + (size_t)leaf * SL_LEAF_BYTES, leaf, ret);
 }
 
-void sl_shard_encode_and_tag_all(struct sl_aead *aead, const struct sl_shard_coder *c,
-                                 const uint8_t *payload, uint8_t *const *parity,
-                                 const struct sl_shard_output *shards, size_t count)
+void sl_shard_build_all(struct sl_aead *aead, const struct sl_shard_coder *c,
+                        const uint8_t *payload, uint8_t *const *parity,
+                        const struct sl_shard_output *shards, size_t count)
 {
     uint8_t keys[SL_KEEPERS_MAX][SL_AEAD_KEY_BYTES];
 
@@ -144,8 +144,7 @@ void sl_shard_encode_and_tag_all(struct sl_aead *aead, const struct sl_shard_cod
                                     sl_shard_leaf_bytes(leaf));
         for (size_t i = 0; i < count; i++) {
             sl_aead_set_key(aead, keys[i]);
-            tag_leaf_and_header_if_last(aead, shards[i].slice + (size_t)leaf * SL_LEAF_BYTES, leaf,
-                                        shards[i].header);
+            tag_leaf(aead, shards[i].slice + (size_t)leaf * SL_LEAF_BYTES, leaf, shards[i].header);
         }
     }
     sl_wipe(keys, sizeof keys);
@@ -202,9 +201,9 @@ static sl_rc leaf_stripe_init(struct leaf_stripe *stripe, const struct sl_shard_
 
 /* Computes this leaf of every shard, and decodes the data again from `need` shards, starting at
  * index `first`. Returns false if the result differs from the payload. */
-static bool encode_and_verify_stripe(struct leaf_stripe *stripe, const uint8_t *payload,
-                                     unsigned leaf, const struct sl_shard_output *shards,
-                                     size_t count, size_t first)
+static bool encode_verified_stripe(struct leaf_stripe *stripe, const uint8_t *payload,
+                                   unsigned leaf, const struct sl_shard_output *shards,
+                                   size_t count, size_t first)
 {
     const uint8_t *data[SL_NEED_MAX], *from[SL_NEED_MAX];
     const size_t bytes = sl_shard_leaf_bytes(leaf);
@@ -224,10 +223,9 @@ static bool encode_and_verify_stripe(struct leaf_stripe *stripe, const uint8_t *
     return same;
 }
 
-sl_rc sl_shard_make_headers_and_test_decode(struct sl_aead *aead, unsigned need,
-                                            const uint8_t *payload,
-                                            const struct sl_shard_output *shards, size_t count,
-                                            size_t first, struct sl_err *err)
+sl_rc sl_shard_make_verified_headers(struct sl_aead *aead, unsigned need, const uint8_t *payload,
+                                     const struct sl_shard_output *shards, size_t count,
+                                     size_t first, struct sl_err *err)
 {
     __attribute__((cleanup(leaf_stripe_clear))) struct leaf_stripe stripe = { .need = need };
 
@@ -236,19 +234,18 @@ sl_rc sl_shard_make_headers_and_test_decode(struct sl_aead *aead, unsigned need,
     for (size_t i = 0; i < count; i++)
         init_shard_header(shards[i].header);
     for (unsigned leaf = 0; leaf < SL_LEAVES; leaf++) {
-        if (!encode_and_verify_stripe(&stripe, payload, leaf, shards, count, first))
+        if (!encode_verified_stripe(&stripe, payload, leaf, shards, count, first))
             return fail_faulty_memory(err);
         for (size_t i = 0; i < count; i++) {
-            derive_and_set_tag_key(aead, &shards[i].id);
-            tag_leaf_and_header_if_last(aead, stripe.leaves[i], leaf, shards[i].header);
+            set_tag_key(aead, &shards[i].id);
+            tag_leaf(aead, stripe.leaves[i], leaf, shards[i].header);
         }
     }
     return SL_OK;
 }
 
-sl_rc sl_shard_recompute_and_verify(unsigned need, const uint8_t *payload,
-                                    const struct sl_shard_output *shard, uint8_t *to,
-                                    struct sl_err *err)
+sl_rc sl_shard_recompute(unsigned need, const uint8_t *payload, const struct sl_shard_output *shard,
+                         uint8_t *to, struct sl_err *err)
 {
     SL_AUTO_FREE(shard_coder) *coder = NULL;
     SL_AUTO_FREE(aead) *aead = NULL;
@@ -257,7 +254,7 @@ sl_rc sl_shard_recompute_and_verify(unsigned need, const uint8_t *payload,
 
     SL_TRY(sl_aead_new(&aead, err));
     SL_TRY(sl_shard_coder_new(need, NULL, &shard->id.number, 1, &coder, err));
-    sl_shard_encode_and_tag_all(aead, coder, payload, &slice, &recomputed, 1);
+    sl_shard_build_all(aead, coder, payload, &slice, &recomputed, 1);
     return memcmp(to, shard->header, SL_SHARD_HEADER_BYTES) == 0 ? SL_OK : fail_faulty_memory(err);
 }
 
@@ -312,10 +309,10 @@ static sl_rc parse_header(const struct sl_shard_id *id, struct sl_view in,
     return SL_OK;
 }
 
-/* The caller must have called derive_and_set_tag_key() for this shard. */
-static sl_rc parse_and_verify_header(struct sl_aead *aead, const struct sl_shard_id *id,
-                                     struct sl_view in, struct sl_shard_header *ret,
-                                     struct sl_err *err)
+/* The caller must have called set_tag_key() for this shard. */
+static sl_rc read_verified_header(struct sl_aead *aead, const struct sl_shard_id *id,
+                                  struct sl_view in, struct sl_shard_header *ret,
+                                  struct sl_err *err)
 {
     struct sl_shard_header header;
 
@@ -333,8 +330,8 @@ static sl_rc parse_and_verify_header(struct sl_aead *aead, const struct sl_shard
 sl_rc sl_shard_header_verify(struct sl_aead *aead, const struct sl_shard_id *id, struct sl_view in,
                              struct sl_shard_header *ret, struct sl_err *err)
 {
-    derive_and_set_tag_key(aead, id);
-    return parse_and_verify_header(aead, id, in, ret, err);
+    set_tag_key(aead, id);
+    return read_verified_header(aead, id, in, ret, err);
 }
 
 static sl_rc fail_altered_leaf(const struct sl_shard_id *id, unsigned leaf, struct sl_err *err)
@@ -356,13 +353,13 @@ sl_rc sl_shard_verify_leaf(struct sl_aead *aead, const struct sl_shard_id *id,
         return sl_fail(err, SL_E_BROKEN,
                        _("piece %u of shard %u of pack %llu is %zu bytes, not %u"), leaf,
                        id->number, (unsigned long long)id->pack, in.len, sl_shard_leaf_bytes(leaf));
-    derive_and_set_tag_key(aead, id);
+    set_tag_key(aead, id);
     return is_tag_valid(aead, leaf, in, header->tags[leaf]) ? SL_OK
                                                             : fail_altered_leaf(id, leaf, err);
 }
 
 /* Returns a mask with one bit for each leaf that does not match its tag. The caller must have
- * called derive_and_set_tag_key() for this shard. */
+ * called set_tag_key() for this shard. */
 static uint64_t find_altered_leaves(struct sl_aead *aead, const struct sl_shard_header *header,
                                     struct sl_view object)
 {
@@ -387,9 +384,9 @@ sl_rc sl_shard_verify(struct sl_aead *aead, const struct sl_shard_id *id, struct
     if (object.len != SL_SHARD_BYTES) /* A stored shard has exactly 4 MiB (SHARD-4). */
         return sl_fail(err, SL_E_BROKEN, _("shard %u of pack %llu is %zu bytes, not %u"),
                        id->number, (unsigned long long)id->pack, object.len, SL_SHARD_BYTES);
-    derive_and_set_tag_key(aead, id);
-    SL_TRY(parse_and_verify_header(aead, id, (struct sl_view){ object.at, SL_SHARD_HEADER_BYTES },
-                                   &header, err));
+    set_tag_key(aead, id);
+    SL_TRY(read_verified_header(aead, id, (struct sl_view){ object.at, SL_SHARD_HEADER_BYTES },
+                                &header, err));
     *altered_leaves = find_altered_leaves(aead, &header, object);
     return *altered_leaves == 0
                ? SL_OK
@@ -401,7 +398,7 @@ uint64_t sl_shard_find_valid_leaves_mask(struct sl_aead *aead, const struct sl_s
 {
     uint64_t valid = 0;
 
-    derive_and_set_tag_key(aead, id);
+    set_tag_key(aead, id);
     for (unsigned i = 0; i < SL_LEAVES; i++) {
         const struct sl_view leaf = { object + sl_shard_leaf_offset(i), sl_shard_leaf_bytes(i) };
         const uint8_t *tag = object + LEAF_TAGS_OFFSET + (size_t)i * SL_SHARD_TAG_BYTES;

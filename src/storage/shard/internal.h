@@ -9,11 +9,11 @@
 /* Checks that have[0..need) can be decoded from, and copies it to ret[0..need). Returns SL_E_USAGE
  * unless `need` is in 1..SL_NEED_MAX and the numbers are distinct. A NULL `have` means
  * 0..need-1. */
-sl_rc sl_shard_require_distinct_and_copy_numbers(unsigned need, const uint8_t *have, uint8_t *ret,
-                                                 struct sl_err *err);
+sl_rc sl_shard_copy_valid_numbers(unsigned need, const uint8_t *have, uint8_t *ret,
+                                  struct sl_err *err);
 
 /* Writes `count` rows of `need` coefficients, which compute the shards in `want` from the shards
- * have[0..need). sl_shard_require_distinct_and_copy_numbers() must have accepted `have`. */
+ * have[0..need). sl_shard_copy_valid_numbers() must have accepted `have`. */
 void sl_shard_build_coding_matrix(unsigned need, const uint8_t *have, const uint8_t *want,
                                   size_t count, uint8_t *ret);
 

@@ -13,8 +13,8 @@
 
 #include "base/message.h"
 
-sl_rc sl_shard_require_distinct_and_copy_numbers(unsigned need, const uint8_t *have, uint8_t *ret,
-                                                 struct sl_err *err)
+sl_rc sl_shard_copy_valid_numbers(unsigned need, const uint8_t *have, uint8_t *ret,
+                                  struct sl_err *err)
 {
     bool seen[SL_SHARDS_MAX] = { false };
 

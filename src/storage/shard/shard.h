@@ -110,7 +110,7 @@ uint32_t sl_shard_leaf_offset(unsigned leaf);
 void sl_shard_header_make(struct sl_aead *aead, const struct sl_shard_id *id, const uint8_t *slice,
                           uint8_t ret[SL_SHARD_HEADER_BYTES]);
 
-/* sl_shard_encode_and_tag_all() combines sl_shard_coder_encode_payload() into `parity` with
+/* sl_shard_build_all() combines sl_shard_coder_encode_payload() into `parity` with
  * sl_shard_header_make() for each of `shards`. It works leaf by leaf, so that each leaf is tagged
  * while it is in the core's cache. */
 struct sl_shard_output {
@@ -118,22 +118,20 @@ struct sl_shard_output {
     const uint8_t *slice; /* in the payload, or one of `parity` */
     uint8_t *header;
 };
-void sl_shard_encode_and_tag_all(struct sl_aead *aead, const struct sl_shard_coder *c,
-                                 const uint8_t *payload, uint8_t *const *parity,
-                                 const struct sl_shard_output *shards, size_t count);
+void sl_shard_build_all(struct sl_aead *aead, const struct sl_shard_coder *c,
+                        const uint8_t *payload, uint8_t *const *parity,
+                        const struct sl_shard_output *shards, size_t count);
 
 /* Computes only the headers, for when there is no memory for the parity slices; `slice` is ignored.
  * Before tagging, it decodes the data from `need` of the shards, starting at index `first` and
  * wrapping around. Returns SL_E_BROKEN if the result differs from the payload. */
-sl_rc sl_shard_make_headers_and_test_decode(struct sl_aead *aead, unsigned need,
-                                            const uint8_t *payload,
-                                            const struct sl_shard_output *shards, size_t count,
-                                            size_t first, struct sl_err *err);
-/* After sl_shard_make_headers_and_test_decode(), recomputes one complete shard (SL_SHARD_BYTES)
+sl_rc sl_shard_make_verified_headers(struct sl_aead *aead, unsigned need, const uint8_t *payload,
+                                     const struct sl_shard_output *shards, size_t count,
+                                     size_t first, struct sl_err *err);
+/* After sl_shard_make_verified_headers(), recomputes one complete shard (SL_SHARD_BYTES)
  * into `to`. Returns SL_E_BROKEN if it does not match the earlier tags. */
-sl_rc sl_shard_recompute_and_verify(unsigned need, const uint8_t *payload,
-                                    const struct sl_shard_output *shard, uint8_t *to,
-                                    struct sl_err *err);
+sl_rc sl_shard_recompute(unsigned need, const uint8_t *payload, const struct sl_shard_output *shard,
+                         uint8_t *to, struct sl_err *err);
 
 /* Verifies only a header (the first SL_SHARD_HEADER_BYTES bytes of a shard). SL_E_BROKEN describes
  * the defect, and names an unknown version. *ret is unchanged on failure. */

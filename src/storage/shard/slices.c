@@ -17,7 +17,7 @@ sl_rc sl_shard_slices_init(unsigned need, const uint8_t *have, const uint8_t *co
 {
     uint8_t given[SL_NEED_MAX], rows[SL_NEED_MAX];
 
-    SL_TRY(sl_shard_require_distinct_and_copy_numbers(need, have, given, err));
+    SL_TRY(sl_shard_copy_valid_numbers(need, have, given, err));
     ret->need = need;
     memset(ret->input_index, MISSING, sizeof ret->input_index);
     for (unsigned i = 0; i < need; i++) {
@@ -37,8 +37,8 @@ sl_rc sl_shard_slices_init(unsigned need, const uint8_t *have, const uint8_t *co
 
 /* Reads a range that is within one slice. If the slice is missing, the range is decoded from the
  * others. */
-static void read_or_decode_slice(const struct sl_shard_slices *s, unsigned slice, size_t at,
-                                 uint8_t *to, size_t len)
+static void read_slice_range(const struct sl_shard_slices *s, unsigned slice, size_t at,
+                             uint8_t *to, size_t len)
 {
     uint8_t *in[SL_NEED_MAX];
 
@@ -69,7 +69,7 @@ sl_rc sl_shard_slices_read_payload(const struct sl_shard_slices *s, uint64_t at,
     *ret = (struct sl_view){ scratch, len };
     for (; len > 0; slice++, slice_offset = 0) {
         size_t run = SL_SLICE_BYTES - slice_offset < len ? SL_SLICE_BYTES - slice_offset : len;
-        read_or_decode_slice(s, (unsigned)slice, slice_offset, scratch, run);
+        read_slice_range(s, (unsigned)slice, slice_offset, scratch, run);
         scratch += run;
         len -= run;
     }

@@ -253,7 +253,7 @@ static bool should_skip_slow_keepers(const struct query_run *r)
 
 /* Call this only if every keeper has its own thread. Otherwise a keeper may seem slow just because
  * its query waited for a free thread. */
-static void wait_or_cancel_slow_keepers(struct query_run *r)
+static void await_responsive_keepers(struct query_run *r)
 {
     sl_mutex_lock(r->mutex);
     while (r->pending > 0 && !r->skip_rest) {
@@ -288,7 +288,7 @@ void sl_connector_query_keepers(struct sl_connector *connector,
         (void)sl_threads_start(thread_count < SL_THREADS_MAX ? thread_count : SL_THREADS_MAX,
                                run_query_worker, NULL, &r, &threads, NULL);
     if (threads != NULL && thread_count >= r.count)
-        wait_or_cancel_slow_keepers(&r);
+        await_responsive_keepers(&r);
     else
         run_query_worker(&r, 0);
     sl_threads_join(threads);

@@ -59,9 +59,9 @@ enum sl_copy_state sl_copy_state_from_error(sl_rc rc)
 
 /* ---- Verifying one object ---- */
 
-static sl_rc read_back_and_compare(struct sl_keeper *k, const struct sl_object *name,
-                                   struct sl_view bytes, struct sl_aligned_memory scratch,
-                                   enum sl_proof *ret, struct sl_err *err)
+static sl_rc verify_by_reading_back(struct sl_keeper *k, const struct sl_object *name,
+                                    struct sl_view bytes, struct sl_aligned_memory scratch,
+                                    enum sl_proof *ret, struct sl_err *err)
 {
     assert(bytes.at != NULL);
     for (size_t at = 0; at < bytes.len;) {
@@ -85,7 +85,7 @@ sl_rc sl_fetch_verify_object(struct sl_keeper *k, const struct sl_object *name,
 
     if ((rc == SL_E_REFUSED && !sl_keeper_has_other_copy(k, name)) ||
         (rc == SL_OK && proof == SL_PROOF_NONE))
-        rc = read_back_and_compare(k, name, expected, scratch, &proof, err);
+        rc = verify_by_reading_back(k, name, expected, scratch, &proof, err);
     if (rc == SL_OK)
         *ret = sl_proof_is_sufficient(proof) ? SL_COPY_VERIFIED : SL_COPY_CACHED;
     return rc;
@@ -115,9 +115,8 @@ void sl_fetch_worker_clear(struct sl_fetcher *fetcher, struct fetch_worker *work
 }
 
 /* Fetches the shard's header, and then each range of adjacent leaves in one request. */
-static sl_rc fetch_and_verify_leaves(struct fetch_worker *worker,
-                                     const struct shard_request *request,
-                                     const struct sl_object *name, uint8_t *to, struct sl_err *err)
+static sl_rc fetch_verified_leaves(struct fetch_worker *worker, const struct shard_request *request,
+                                   const struct sl_object *name, uint8_t *to, struct sl_err *err)
 {
     struct sl_shard_id id = { &worker->tag_key, request->pack.number, request->number };
     struct sl_shard_header header;
@@ -142,10 +141,8 @@ static sl_rc fetch_and_verify_leaves(struct fetch_worker *worker,
     return SL_OK;
 }
 
-static sl_rc fetch_and_verify_whole_shard(struct fetch_worker *worker,
-                                          const struct shard_request *request,
-                                          const struct sl_object *name, uint8_t *to,
-                                          struct sl_err *err)
+static sl_rc fetch_verified_shard(struct fetch_worker *worker, const struct shard_request *request,
+                                  const struct sl_object *name, uint8_t *to, struct sl_err *err)
 {
     struct sl_shard_id id = { &worker->tag_key, request->pack.number, request->number };
 
@@ -155,22 +152,20 @@ static sl_rc fetch_and_verify_whole_shard(struct fetch_worker *worker,
 
 /* A remote read bypasses our page cache, so it verifies the copy. A local read may be cached and
  * does not. */
-static sl_rc fetch_verified_shard_or_leaves(struct fetch_worker *worker,
-                                            const struct shard_request *request,
-                                            const struct sl_object *name, uint8_t *to,
-                                            enum sl_copy_state *ret, struct sl_err *err)
+static sl_rc fetch_requested_data(struct fetch_worker *worker, const struct shard_request *request,
+                                  const struct sl_object *name, uint8_t *to,
+                                  enum sl_copy_state *ret, struct sl_err *err)
 {
     sl_keyring_unwrap(&request->pack.tag_key, sl_secret_fill(worker->tag_key.bytes));
-    SL_TRY(request->leaves != 0 ? fetch_and_verify_leaves(worker, request, name, to, err)
-                                : fetch_and_verify_whole_shard(worker, request, name, to, err));
+    SL_TRY(request->leaves != 0 ? fetch_verified_leaves(worker, request, name, to, err)
+                                : fetch_verified_shard(worker, request, name, to, err));
     *ret = sl_keeper_is_remote(worker->keeper) ? SL_COPY_VERIFIED : SL_COPY_CACHED;
     return SL_OK;
 }
 
-static sl_rc fetch_uncached_and_verify_shard(struct fetch_worker *worker,
-                                             const struct shard_request *request,
-                                             const struct sl_object *name, uint8_t *to,
-                                             enum sl_copy_state *ret, struct sl_err *err)
+static sl_rc fetch_shard_uncached(struct fetch_worker *worker, const struct shard_request *request,
+                                  const struct sl_object *name, uint8_t *to,
+                                  enum sl_copy_state *ret, struct sl_err *err)
 {
     const struct sl_shard_id id = { &worker->tag_key, request->pack.number, request->number };
     enum sl_proof proof = SL_PROOF_NONE;
@@ -181,7 +176,7 @@ static sl_rc fetch_uncached_and_verify_shard(struct fetch_worker *worker,
         rc = sl_shard_verify(worker->aead, &id, (struct sl_view){ to, SL_SHARD_BYTES }, NULL, err);
     /* A misplaced file can supply the bytes, but verifies nothing. */
     if (rc != SL_OK && sl_keeper_has_other_copy(worker->keeper, name))
-        return fetch_verified_shard_or_leaves(worker, request, name, to, ret, err);
+        return fetch_requested_data(worker, request, name, to, ret, err);
     SL_TRY(rc);
     *ret = sl_proof_is_sufficient(proof) ? SL_COPY_VERIFIED : SL_COPY_CACHED;
     return SL_OK;
@@ -202,8 +197,7 @@ static sl_rc compare_shard_with_expected(struct fetch_worker *worker,
     const sl_rc rc = sl_fetch_verify_object(worker->keeper, name, bytes, scratch, &ret->state, err);
     if (rc != SL_E_BROKEN)
         return rc;
-    const sl_rc read_rc =
-        fetch_verified_shard_or_leaves(worker, request, name, buffer, &unused, &cause);
+    const sl_rc read_rc = fetch_requested_data(worker, request, name, buffer, &unused, &cause);
     if (read_rc != SL_OK && sl_copy_state_from_error(read_rc) == SL_COPY_UNREACHABLE)
         return sl_fail_from(err, read_rc, &cause);
     ret->contradicts |= read_rc == SL_OK && memcmp(buffer, request->expected, SL_SHARD_BYTES) != 0;
@@ -212,9 +206,9 @@ static sl_rc compare_shard_with_expected(struct fetch_worker *worker,
 
 /* A shard may be stored under any of several names, one for each attempt to store it. The first
  * valid copy is used; if there is none, the worst error is returned. */
-static sl_rc fetch_or_verify_under_any_name(struct sl_fetcher *fetcher, struct fetch_worker *worker,
-                                            const struct shard_request *request, uint8_t *buffer,
-                                            struct sl_shard_result *ret)
+static sl_rc try_each_shard_name(struct sl_fetcher *fetcher, struct fetch_worker *worker,
+                                 const struct shard_request *request, uint8_t *buffer,
+                                 struct sl_shard_result *ret)
 {
     const bool uncached = fetcher->args.uncached && request->leaves == 0;
     sl_rc worst = SL_E_MISSING;
@@ -229,10 +223,9 @@ static sl_rc fetch_or_verify_under_any_name(struct sl_fetcher *fetcher, struct f
         do {
             rc = request->expected != NULL
                      ? compare_shard_with_expected(worker, request, &name, buffer, ret, &cause)
-                 : uncached ? fetch_uncached_and_verify_shard(worker, request, &name, buffer,
-                                                              &ret->state, &cause)
-                            : fetch_verified_shard_or_leaves(worker, request, &name, buffer,
-                                                             &ret->state, &cause);
+                 : uncached
+                     ? fetch_shard_uncached(worker, request, &name, buffer, &ret->state, &cause)
+                     : fetch_requested_data(worker, request, &name, buffer, &ret->state, &cause);
         } while ((rc == SL_E_BROKEN || rc == SL_E_SYSTEM) &&
                  sl_keeper_switch_to_next_object_copy(worker->keeper, &name));
         /* A good received copy must not hide the damage at the keeper. */
@@ -289,9 +282,9 @@ static void mark_keeper_unreachable(struct sl_fetcher *fetcher, unsigned keeper_
                                            SL_E_RETRY, &cause);
 }
 
-void sl_fetch_or_verify_shard(struct sl_fetcher *fetcher, struct fetch_worker *worker,
-                              const struct shard_request *request, uint8_t *buffer,
-                              struct sl_shard_result *ret)
+void sl_fetch_run_request(struct sl_fetcher *fetcher, struct fetch_worker *worker,
+                          const struct shard_request *request, uint8_t *buffer,
+                          struct sl_shard_result *ret)
 {
     struct sl_shard_result result = { .asked = true, .finished = true };
     struct sl_err cause = { 0 };
@@ -308,7 +301,7 @@ void sl_fetch_or_verify_shard(struct sl_fetcher *fetcher, struct fetch_worker *w
         sl_keep_first_error(&result.first_error, &cause);
         result.state = SL_COPY_UNREACHABLE;
     } else {
-        rc = fetch_or_verify_under_any_name(fetcher, worker, request, buffer, &result);
+        rc = try_each_shard_name(fetcher, worker, request, buffer, &result);
         if (rc != SL_OK)
             result.state = sl_copy_state_from_error(rc);
     }
@@ -418,7 +411,7 @@ static void run_request_in_this_thread(struct sl_fetcher *fetcher,
 {
     struct fetch_worker worker = { 0 };
 
-    sl_fetch_or_verify_shard(fetcher, &worker, request, buffer, ret);
+    sl_fetch_run_request(fetcher, &worker, request, buffer, ret);
     sl_fetch_worker_clear(fetcher, &worker, request->keeper_index);
 }
 

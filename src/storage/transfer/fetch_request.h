@@ -56,9 +56,9 @@ struct sl_fetcher {
 
 /* fetch.c: callable from any thread. `buffer` has SL_SHARD_BYTES, for the shard or as scratch space
  * to verify it. */
-void sl_fetch_or_verify_shard(struct sl_fetcher *fetcher, struct fetch_worker *worker,
-                              const struct shard_request *request, uint8_t *buffer,
-                              struct sl_shard_result *ret);
+void sl_fetch_run_request(struct sl_fetcher *fetcher, struct fetch_worker *worker,
+                          const struct shard_request *request, uint8_t *buffer,
+                          struct sl_shard_result *ret);
 void sl_fetch_worker_clear(struct sl_fetcher *fetcher, struct fetch_worker *worker,
                            unsigned keeper_index);
 sl_rc sl_fetch_worker_connect(struct sl_fetcher *fetcher, struct fetch_worker *worker,

@@ -23,7 +23,7 @@ struct fetch_job {
 
 /* ---- The worker threads ---- */
 
-static bool has_free_buffer_and_connection(const struct sl_fetcher *fetcher)
+static bool can_start_request(const struct sl_fetcher *fetcher)
 {
     unsigned max_connections = fetcher->vault->net.connections;
 
@@ -40,7 +40,7 @@ static struct fetch_job *next_runnable_job(const struct fetch_queue *queue)
     while (job != NULL && fetcher->free_buffers <= fetcher->args.reserved_buffers &&
            job->request.pack.sequence != fetcher->priority_sequence)
         job = job->next;
-    return has_free_buffer_and_connection(fetcher) ? job : NULL;
+    return can_start_request(fetcher) ? job : NULL;
 }
 
 static bool should_wake_worker(const void *ctx)
@@ -66,8 +66,8 @@ static void release_buffer(struct sl_fetcher *fetcher, uint8_t *buffer)
         fetcher->buffers[fetcher->free_buffers++] = buffer;
 }
 
-static void record_time_and_hand_over_shard(struct sl_fetcher *fetcher, struct fetch_queue *queue,
-                                            struct fetch_job *job, uint8_t *buffer, uint64_t ns)
+static void complete_request(struct sl_fetcher *fetcher, struct fetch_queue *queue,
+                             struct fetch_job *job, uint8_t *buffer, uint64_t ns)
 {
     bool has_shard = sl_shard_result_is_valid(&job->result) && job->request.expected == NULL;
 
@@ -84,8 +84,8 @@ static void record_time_and_hand_over_shard(struct sl_fetcher *fetcher, struct f
 }
 
 /* The caller holds the mutex, which is released while the keeper answers. */
-static void dequeue_and_run_shard_request(struct sl_fetcher *fetcher, struct fetch_worker *worker,
-                                          struct fetch_queue *queue, struct fetch_job *job)
+static void run_queued_request(struct sl_fetcher *fetcher, struct fetch_worker *worker,
+                               struct fetch_queue *queue, struct fetch_job *job)
 {
     uint8_t *buffer = fetcher->buffers[--fetcher->free_buffers];
     struct shard_request request = job->request;
@@ -97,7 +97,7 @@ static void dequeue_and_run_shard_request(struct sl_fetcher *fetcher, struct fet
     fetcher->active++;
     sl_mutex_unlock(fetcher->mutex);
     uint64_t start_ns = fetcher->os->monotonic_ns(fetcher->os->self);
-    sl_fetch_or_verify_shard(fetcher, worker, &request, buffer, &result);
+    sl_fetch_run_request(fetcher, worker, &request, buffer, &result);
     uint64_t ns = fetcher->os->monotonic_ns(fetcher->os->self) - start_ns;
     /* Connections are limited, so release this one for another worker. */
     if (fetcher->vault->net.connections > 0)
@@ -106,7 +106,7 @@ static void dequeue_and_run_shard_request(struct sl_fetcher *fetcher, struct fet
     queue->active--;
     fetcher->active--;
     job->result = result;
-    record_time_and_hand_over_shard(fetcher, queue, job, buffer, ns);
+    complete_request(fetcher, queue, job, buffer, ns);
 }
 
 /* Each worker needs a connection, which costs memory. With --low-memory there are only as many
@@ -139,7 +139,7 @@ static void run_fetch_worker(void *ctx, size_t thread_index)
     while (!fetcher->quit) {
         struct fetch_job *job = next_runnable_job(queue);
         if (job != NULL)
-            dequeue_and_run_shard_request(fetcher, &worker, queue, job);
+            run_queued_request(fetcher, &worker, queue, job);
         else
             sl_mutex_wait_until(fetcher->mutex, should_wake_worker, queue, 0);
     }

@@ -115,8 +115,8 @@ static struct sl_finding_keeper_record *find_or_add_keeper_record(struct sl_find
 /* If the list has no space for a keeper's damage, all copies at that keeper are distrusted instead.
  * A dispute that does not fit is dropped, because the recorded ones already make the health
  * "disputed". */
-static void insert_or_mark_overflow(const struct sl_findings *f, struct sl_finding_list *l,
-                                    const struct sl_finding_row *row)
+static void add_finding(const struct sl_findings *f, struct sl_finding_list *l,
+                        const struct sl_finding_row *row)
 {
     const struct sl_os *os = sl_home_os(f->home);
     struct timespec now = { 0 };
@@ -156,14 +156,14 @@ static sl_rc read_findings_file(const struct sl_findings *f, struct sl_finding_l
 
     sl_rc rc = sl_seen_folder_open(&folder, f->home, f->vault, false, err);
     if (rc == SL_OK)
-        rc = sl_seen_folder_read_and_decrypt(&folder, FILE_NAME, &plain, err);
+        rc = sl_seen_folder_load(&folder, FILE_NAME, &plain, err);
     if (rc == SL_OK)
         return sl_finding_list_read(sl_buf_view(&plain), ret, err);
     return rc == SL_E_MISSING ? SL_OK : rc;
 }
 
 /* Locks the mutex, and loads the file at the first use. */
-static void lock_mutex_and_load_once(struct sl_findings *f)
+static void acquire_findings(struct sl_findings *f)
 {
     struct sl_err cause = { 0 };
 
@@ -190,7 +190,7 @@ static void apply_unsaved_changes_to_list(struct sl_findings *f, struct sl_findi
             erase_row(to, &f->stored.rows[i]);
     for (size_t i = 0; i < f->current.count; i++)
         if (!has_row_in_range(&f->stored, &f->current.rows[i], 1))
-            insert_or_mark_overflow(f, to, &f->current.rows[i]);
+            add_finding(f, to, &f->current.rows[i]);
     for (size_t i = 0; i < f->vault->keeper_count; i++) {
         const struct sl_finding_keeper_record *ours =
             find_or_add_keeper_record(&f->current, &f->vault->keepers[i].id);
@@ -205,7 +205,7 @@ static void apply_unsaved_changes_to_list(struct sl_findings *f, struct sl_findi
     }
 }
 
-static sl_rc merge_with_file_and_save(struct sl_findings *f, struct sl_err *err)
+static sl_rc merge_into_file(struct sl_findings *f, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_FINDINGS_BYTES_MAX);
     SL_AUTO_CLEAR(seen_folder) folder = { 0 };
@@ -222,7 +222,7 @@ static sl_rc merge_with_file_and_save(struct sl_findings *f, struct sl_err *err)
         SL_TRY(copy_list(&f->stored, &merged, err));
     apply_unsaved_changes_to_list(f, &merged);
     SL_TRY(sl_finding_list_write(&merged, &plain, err));
-    SL_TRY(sl_seen_folder_encrypt_and_replace(&folder, FILE_NAME, sl_buf_view(&plain), err));
+    SL_TRY(sl_seen_folder_save(&folder, FILE_NAME, sl_buf_view(&plain), err));
     SL_TRY(copy_list(&merged, &f->current, err));
     SL_TRY(copy_list(&merged, &f->stored, err));
     f->changed = false;
@@ -235,12 +235,12 @@ sl_rc sl_findings_save(struct sl_findings *f, struct sl_err *err)
     if (f == NULL)
         return SL_OK;
     sl_mutex_lock(f->mutex);
-    const sl_rc rc = f->changed ? merge_with_file_and_save(f, err) : SL_OK;
+    const sl_rc rc = f->changed ? merge_into_file(f, err) : SL_OK;
     sl_mutex_unlock(f->mutex);
     return rc;
 }
 
-void sl_findings_save_or_warn(struct sl_findings *f)
+void sl_findings_try_save(struct sl_findings *f)
 {
     struct sl_err cause = { 0 };
 
@@ -287,10 +287,10 @@ static void set_finding(struct sl_findings *f, const struct sl_id *keeper,
 {
     const struct sl_finding_row row = { *keeper, (uint8_t)kind, item };
 
-    lock_mutex_and_load_once(f);
+    acquire_findings(f);
     f->changed |= has_row_in_range(&f->current, &row, 1) != present;
     if (present)
-        insert_or_mark_overflow(f, &f->current, &row);
+        add_finding(f, &f->current, &row);
     else
         erase_row(&f->current, &row);
     sl_mutex_unlock(f->mutex);
@@ -301,7 +301,7 @@ static bool has_finding(struct sl_findings *f, const struct sl_id *keeper,
 {
     const struct sl_finding_row row = { *keeper, (uint8_t)kind, first };
 
-    lock_mutex_and_load_once(f);
+    acquire_findings(f);
     const bool found = has_row_in_range(&f->current, &row, count);
     sl_mutex_unlock(f->mutex);
     return found;
@@ -421,7 +421,7 @@ uint64_t sl_findings_given_up_entry_count(struct sl_findings *f)
 
     if (f == NULL)
         return 0;
-    lock_mutex_and_load_once(f);
+    acquire_findings(f);
     const uint64_t count = has_row_in_range(&f->current, &first, UINT64_MAX)
                                ? f->current.rows[lower_bound(&f->current, &first)].item.number
                                : 0;
@@ -448,14 +448,13 @@ void sl_findings_set_obstacle(struct sl_findings *f, size_t keeper_index,
                     (struct sl_item_id){ .number = i }, i == (unsigned)obstacle);
 }
 
-static struct sl_finding_keeper_record get_keeper_round_and_overflow_time(struct sl_findings *f,
-                                                                          size_t keeper_index)
+static struct sl_finding_keeper_record get_keeper_record(struct sl_findings *f, size_t keeper_index)
 {
     struct sl_finding_keeper_record record = { 0 };
 
     if (f == NULL)
         return record;
-    lock_mutex_and_load_once(f);
+    acquire_findings(f);
     const struct sl_finding_keeper_record *k =
         find_or_add_keeper_record(&f->current, &f->vault->keepers[keeper_index].id);
     if (k != NULL)
@@ -469,7 +468,7 @@ uint32_t sl_findings_keepers_with_dropped_findings(struct sl_findings *f)
     uint32_t keepers = 0;
 
     for (size_t i = 0; f != NULL && i < f->vault->keeper_count; i++) {
-        const struct sl_finding_keeper_record k = get_keeper_round_and_overflow_time(f, i);
+        const struct sl_finding_keeper_record k = get_keeper_record(f, i);
         if (k.overflowed_at != 0 && k.overflowed_at >= k.round.verified_since)
             keepers |= 1u << i;
     }
@@ -478,7 +477,7 @@ uint32_t sl_findings_keepers_with_dropped_findings(struct sl_findings *f)
 
 struct sl_verify_round sl_findings_get_round(struct sl_findings *f, size_t keeper_index)
 {
-    return get_keeper_round_and_overflow_time(f, keeper_index).round;
+    return get_keeper_record(f, keeper_index).round;
 }
 
 void sl_findings_set_round(struct sl_findings *f, size_t keeper_index,
@@ -486,7 +485,7 @@ void sl_findings_set_round(struct sl_findings *f, size_t keeper_index,
 {
     if (f == NULL)
         return;
-    lock_mutex_and_load_once(f);
+    acquire_findings(f);
     struct sl_finding_keeper_record *k =
         find_or_add_keeper_record(&f->current, &f->vault->keepers[keeper_index].id);
     if (k != NULL)

@@ -63,7 +63,7 @@ SL_OWNED(findings)
  * memory, for the next call. */
 sl_rc sl_findings_save(struct sl_findings *f, struct sl_err *err);
 /* The same, for a command that goes on if the home is not writable: it warns once instead. */
-void sl_findings_save_or_warn(struct sl_findings *f);
+void sl_findings_try_save(struct sl_findings *f);
 
 /* ---- damage ---- */
 

@@ -201,7 +201,7 @@ static sl_rc merge_sorted_runs_into_buckets(struct sl_inventory *inv,
     return SL_OK;
 }
 
-static sl_rc merge_or_reload_runs(struct sl_inventory *inv, struct sl_err *err)
+static sl_rc finish_spilled_runs(struct sl_inventory *inv, struct sl_err *err)
 {
     uint64_t *bucket_starts = calloc(BUCKETS + 1, sizeof *bucket_starts);
 
@@ -221,7 +221,7 @@ static sl_rc merge_or_reload_runs(struct sl_inventory *inv, struct sl_err *err)
 
 sl_rc sl_inventory_sort_for_lookup(struct sl_inventory *inv, struct sl_err *err)
 {
-    sl_rc rc = inv->run_count > 0 ? merge_or_reload_runs(inv, err) : SL_OK;
+    sl_rc rc = inv->run_count > 0 ? finish_spilled_runs(inv, err) : SL_OK;
 
     sl_object_names_sort(&inv->in_memory);
     return rc;
@@ -246,8 +246,7 @@ sl_rc sl_inventory_fill_from_keeper(struct sl_inventory *inv, struct sl_keeper *
                                     enum sl_object_kind kind, struct sl_err *err)
 {
     struct keeper_listing listing = { inv, k };
-    sl_rc rc = sl_object_names_list_and_check_sizes(k, kind, add_listed_object_to_inventory,
-                                                    &listing, err);
+    sl_rc rc = sl_object_names_list_checked(k, kind, add_listed_object_to_inventory, &listing, err);
     sl_rc finish_rc = sl_inventory_sort_for_lookup(inv, rc == SL_OK ? err : NULL);
 
     return rc != SL_OK ? rc : finish_rc;

@@ -125,8 +125,8 @@ static void encode_row_with_mac(const struct sl_ledger *l, const struct ledger_r
 }
 
 /* Returns false if the row was only partly written, or was altered. */
-static bool decode_row_and_verify_mac(const struct sl_ledger *l, struct sl_view in,
-                                      struct ledger_row *ret)
+static bool decode_row_with_mac(const struct sl_ledger *l, struct sl_view in,
+                                struct ledger_row *ret)
 {
     struct sl_cur c = sl_cur_over(in);
     uint8_t expected[ROW_BYTES];
@@ -231,7 +231,7 @@ static sl_rc read_new_rows(struct sl_ledger *l, struct ledger_section *section,
         if (got < 0)
             return fail_ledger_io(err);
         for (size_t at = 0; at + ROW_BYTES <= (size_t)got; at += ROW_BYTES) {
-            if (decode_row_and_verify_mac(l, (struct sl_view){ buffer + at, ROW_BYTES }, &row))
+            if (decode_row_with_mac(l, (struct sl_view){ buffer + at, ROW_BYTES }, &row))
                 SL_TRY(add_row_in_memory(section, &row, err));
             else if (memcmp(buffer + at, ZERO_ROW, ROW_BYTES) != 0)
                 section->altered_count++;
@@ -260,8 +260,8 @@ static sl_rc add_file_to_section_if_new(struct ledger_section *section, const ch
     return SL_OK;
 }
 
-static sl_rc find_files_and_read_new_rows(struct sl_ledger *l, struct ledger_section *section,
-                                          bool *gone, struct sl_err *err)
+static sl_rc refresh_section(struct sl_ledger *l, struct ledger_section *section, bool *gone,
+                             struct sl_err *err)
 {
     struct sl_os_entry e[NAMES_PER_CALL];
     ssize_t count = 0;
@@ -289,7 +289,7 @@ static sl_rc read_rows_of_other_processes(struct sl_ledger *l, struct ledger_sec
 
     for (unsigned scans = 0; gone && scans < SCANS_MAX; scans++) {
         gone = false;
-        SL_TRY(find_files_and_read_new_rows(l, section, &gone, err));
+        SL_TRY(refresh_section(l, section, &gone, err));
     }
     if (section->rows.all.count + section->altered_count != before)
         SL_TRY(detect_missing_rows(section, err));
@@ -313,8 +313,8 @@ static void close_own_file(struct ledger_section *section)
 }
 
 /* Creates a file with a new random name, and locks it, so that other processes do not delete it. */
-static sl_rc create_and_lock_own_file(struct sl_ledger *l, struct ledger_section *section,
-                                      struct sl_err *err)
+static sl_rc create_own_file(struct sl_ledger *l, struct ledger_section *section,
+                             struct sl_err *err)
 {
     char id[SL_ID_TEXT];
     struct sl_id name;
@@ -337,16 +337,15 @@ static sl_rc create_and_lock_own_file(struct sl_ledger *l, struct ledger_section
 
 /* Appends `rows` to this command's file, or all of the section's rows if `rows` is NULL. After an
  * error it is unknown how much reached the disk, so the next call starts a new file. */
-static sl_rc append_rows_to_file_and_sync(struct sl_ledger *l, struct ledger_section *section,
-                                          const struct ledger_row *rows, size_t count,
-                                          struct sl_err *err)
+static sl_rc persist_rows(struct sl_ledger *l, struct ledger_section *section,
+                          const struct ledger_row *rows, size_t count, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) out = sl_buf_upto(ROWS_PER_CALL * ROW_BYTES);
     uint8_t row[ROW_BYTES];
     int rc = 0;
 
     if (section->own_file.fd < 0)
-        SL_TRY(create_and_lock_own_file(l, section, err));
+        SL_TRY(create_own_file(l, section, err));
     for (size_t i = 0; i < count && rc == 0; i++) {
         const struct ledger_row source =
             rows != NULL ? rows[i] : sl_ledger_rows_get(&section->rows, i);
@@ -485,7 +484,7 @@ static sl_rc append_facts_belonging_to_section(struct sl_ledger *l, struct ledge
             row_count++;
         }
     if (rc == SL_OK && row_count > 0)
-        rc = append_rows_to_file_and_sync(l, section, rows, row_count, err);
+        rc = persist_rows(l, section, rows, row_count, err);
     for (size_t i = 0; i < row_count && rc == SL_OK; i++)
         rc = add_row_in_memory(section, &rows[i], err);
     free(rows);
@@ -515,7 +514,7 @@ sl_rc sl_ledger_add_legacy_facts(struct sl_ledger *l, const struct sl_legacy_fac
     SL_TRY(sl_check_alloc(rows, err));
     for (size_t i = 0; i < count; i++)
         rows[i] = row_from_fact(l, &facts[i].fact, 1, facts[i].when);
-    *saved = append_rows_to_file_and_sync(l, section, rows, count, NULL) == SL_OK;
+    *saved = persist_rows(l, section, rows, count, NULL) == SL_OK;
     sl_rc rc = SL_OK;
     for (size_t i = 0; i < count && rc == SL_OK; i++)
         rc = add_row_in_memory(section, &rows[i], err);
@@ -609,7 +608,7 @@ static sl_rc merge_section_files(struct sl_ledger *l, struct ledger_section *sec
 {
     close_own_file(section);
     SL_TRY(read_rows_of_other_processes(l, section, err));
-    SL_TRY(append_rows_to_file_and_sync(l, section, NULL, section->rows.all.count, err));
+    SL_TRY(persist_rows(l, section, NULL, section->rows.all.count, err));
     for (size_t i = 0; i < section->file_count; i++)
         remove_file_if_idle(l, &section->files[i]);
     section->file_count = 0;

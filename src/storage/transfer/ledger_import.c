@@ -185,8 +185,7 @@ static sl_rc import_legacy_roll_states(struct importer *importer, const char *na
     return SL_OK;
 }
 
-static sl_rc import_legacy_roll_or_keeper_file(void *ctx, const struct sl_os_entry *e,
-                                               struct sl_err *err)
+static sl_rc import_legacy_file(void *ctx, const struct sl_os_entry *e, struct sl_err *err)
 {
     struct importer *importer = ctx;
     SL_AUTO_CLEAR(buf) in = sl_buf_upto(FILE_BYTES_MAX);
@@ -230,8 +229,8 @@ static sl_rc write_facts_to_ledger(struct importer *importer, struct sl_ledger *
 
 /* A file that cannot be deleted is imported again later. That is harmless, because it gives the
  * same rows, which count as older than all others. */
-static sl_rc import_and_delete_files(struct sl_ledger *l, struct importer *importer,
-                                     sl_filestore_visit_fn import_file, struct sl_err *err)
+static sl_rc migrate_files(struct sl_ledger *l, struct importer *importer,
+                           sl_filestore_visit_fn import_file, struct sl_err *err)
 {
     const struct sl_os *os = sl_home_os(importer->home);
     bool saved = true;
@@ -256,7 +255,7 @@ static sl_rc import_legacy_verified_group_folders(struct sl_ledger *l, struct im
 
     for (unsigned i = 0; i < 256; i++) {
         (void)snprintf(importer->folder, sizeof importer->folder, "%02x", i & 255u);
-        SL_TRY(import_and_delete_files(l, importer, import_legacy_verified_group, err));
+        SL_TRY(migrate_files(l, importer, import_legacy_verified_group, err));
         (void)os->unlinkat(os->self, sl_filestore_dir_fd(importer->store), importer->folder,
                            AT_REMOVEDIR);
     }
@@ -280,10 +279,9 @@ sl_rc sl_ledger_import_legacy_files(struct sl_ledger *l, struct sl_home *h,
         SL_TRY(sl_filestore_new(os, dir.fd, &store, err));
         dir.fd = -1; /* The file store now owns the descriptor. */
         struct importer importer = { .home = h, .vault = v, .store = store };
-        SL_TRY(i == 0 ? import_and_delete_files(l, &importer, import_legacy_sent_receipt, err)
-               : i == 1
-                   ? import_legacy_verified_group_folders(l, &importer, err)
-                   : import_and_delete_files(l, &importer, import_legacy_roll_or_keeper_file, err));
+        SL_TRY(i == 0   ? migrate_files(l, &importer, import_legacy_sent_receipt, err)
+               : i == 1 ? import_legacy_verified_group_folders(l, &importer, err)
+                        : migrate_files(l, &importer, import_legacy_file, err));
         if (i < 2 && (production_dir.fd >= 0 ||
                       sl_home_open_subfolder(h, v, ".", &production_dir.fd, NULL) == SL_OK))
             (void)os->unlinkat(os->self, production_dir.fd, folders[i], AT_REMOVEDIR);

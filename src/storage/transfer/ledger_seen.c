@@ -29,8 +29,7 @@ static enum sl_copy_state find_state(struct sl_ledger *l, const struct sl_id *ke
     return state;
 }
 
-static void record_and_compact(struct sl_ledger *l, const struct sl_ledger_fact *facts,
-                               size_t count)
+static void save_facts(struct sl_ledger *l, const struct sl_ledger_fact *facts, size_t count)
 {
     if (count > 0 && sl_ledger_record(l, facts, count, NULL) == SL_OK)
         (void)sl_ledger_compact(l, false, NULL);
@@ -75,7 +74,7 @@ void sl_ledger_seen_save_rolls(struct sl_home *h, const struct sl_vault *v,
                 facts[changes++] =
                     (struct sl_ledger_fact){ state, keeper, SL_SUBJECT_LISTED, rolls[i].last_part };
         }
-    record_and_compact(l, facts, changes);
+    save_facts(l, facts, changes);
     free(facts);
 }
 
@@ -119,7 +118,7 @@ void sl_ledger_seen_save_keepers(struct sl_home *h, const struct sl_vault *v, ui
             facts[changes++] =
                 (struct sl_ledger_fact){ state, &v->keepers[k].id, SL_SUBJECT_LISTED, NULL };
     }
-    record_and_compact(l, facts, changes);
+    save_facts(l, facts, changes);
 }
 
 void sl_ledger_seen_coverage_name(const uint8_t last_part[SL_SHA256_BYTES],

@@ -18,8 +18,7 @@ static sl_rc record_facts_in_ledger(struct sl_home *h, const struct sl_vault *v,
 
 /* Opens the ledger, and reads the rows that other processes have written since this command
  * began. */
-static sl_rc open_and_refresh_ledger(struct sl_home *h, const struct sl_vault *v,
-                                     struct sl_ledger **ret)
+static sl_rc open_fresh_ledger(struct sl_home *h, const struct sl_vault *v, struct sl_ledger **ret)
 {
     uint32_t last = 0;
 
@@ -29,14 +28,14 @@ static sl_rc open_and_refresh_ledger(struct sl_home *h, const struct sl_vault *v
 
 /* Returns true if the ledger records this state for the keeper, and also if the ledger cannot be
  * read. */
-static bool keeper_has_state_or_ledger_unreadable(struct sl_home *h, const struct sl_vault *v,
-                                                  enum sl_copy_state state,
-                                                  const struct sl_id *keeper, int64_t *when)
+static bool keeper_may_have_state(struct sl_home *h, const struct sl_vault *v,
+                                  enum sl_copy_state state, const struct sl_id *keeper,
+                                  int64_t *when)
 {
     SL_AUTO_FREE(ledger) *l = NULL;
     enum sl_copy_state ret;
 
-    return open_and_refresh_ledger(h, v, &l) != SL_OK ||
+    return open_fresh_ledger(h, v, &l) != SL_OK ||
            sl_ledger_find_state(l, SL_STATE_BIT(state), keeper, SL_SUBJECT_KEEPER, NULL, &ret,
                                 when);
 }
@@ -56,7 +55,7 @@ int64_t sl_ledger_keeper_verified_time(struct sl_home *h, const struct sl_vault 
 {
     int64_t when = 0;
 
-    (void)keeper_has_state_or_ledger_unreadable(h, v, SL_COPY_VERIFIED, keeper, &when);
+    (void)keeper_may_have_state(h, v, SL_COPY_VERIFIED, keeper, &when);
     return when;
 }
 
@@ -79,7 +78,7 @@ sl_rc sl_ledger_mark_unverified_send(struct sl_home *h, const struct sl_vault *v
 bool sl_ledger_has_unverified_send(struct sl_home *h, const struct sl_vault *v,
                                    const struct sl_id *keeper)
 {
-    return keeper_has_state_or_ledger_unreadable(h, v, SL_COPY_ACCEPTED, keeper, NULL);
+    return keeper_may_have_state(h, v, SL_COPY_ACCEPTED, keeper, NULL);
 }
 
 /* ---- Reading and saving each keeper's state for one roll ---- */
@@ -124,7 +123,7 @@ sl_ledger_get_roll_keeper_states(struct sl_home *h, const struct sl_vault *v,
 {
     SL_AUTO_FREE(ledger) *l = NULL;
 
-    return open_and_refresh_ledger(h, v, &l) == SL_OK
+    return open_fresh_ledger(h, v, &l) == SL_OK
                ? read_roll_keeper_states(v, l, last_part)
                : (struct sl_ledger_roll_record){ .failed = UINT32_MAX };
 }

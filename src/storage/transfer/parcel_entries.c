@@ -32,8 +32,7 @@ struct parcel_walk {
 };
 
 /* Files and subfolders that cannot be read are skipped here. `receive` reports them. */
-static sl_rc visit_parcel_file_or_recurse(void *ctx, const struct sl_os_entry *entry,
-                                          struct sl_err *err)
+static sl_rc visit_folder_entry(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
     SL_AUTO_CLEAR(parcel_reader) parcel = { 0 };
     struct parcel_walk walk = *(struct parcel_walk *)ctx;
@@ -48,7 +47,7 @@ static sl_rc visit_parcel_file_or_recurse(void *ctx, const struct sl_os_entry *e
         return SL_OK;
     walk.folder = path;
     if (S_ISDIR(st.st_mode) && ++walk.depth < DEPTH_MAX)
-        (void)sl_filestore_list(walk.store, path, visit_parcel_file_or_recurse, &walk, err);
+        (void)sl_filestore_list(walk.store, path, visit_folder_entry, &walk, err);
     else if (sl_parcel_reader_open(walk.os, dir, path, &parcel, NULL) == SL_OK &&
              parcel.type == SL_PARCEL_FILE_PARCEL)
         *walk.result = walk.visit(walk.ctx, path, &parcel, err);
@@ -71,7 +70,7 @@ static sl_rc visit_parcels(struct parcel_walk walk, const char *folder, struct s
     walk.store = *store;
     walk.folder = "";
     walk.result = &result;
-    return sl_filestore_list(*store, "", visit_parcel_file_or_recurse, &walk, err);
+    return sl_filestore_list(*store, "", visit_folder_entry, &walk, err);
 }
 
 static sl_rc collect_keeper_ids_of_parcel_entries(void *ctx, const char *,

@@ -60,10 +60,9 @@ struct sl_put_buffer *sl_put_buffer_new(void)
     return aligned_alloc(SL_KEEPER_SCRATCH_ALIGN, sizeof(struct sl_put_buffer));
 }
 
-sl_rc sl_put_from_spool_and_dequeue(struct sl_spool *s, struct sl_keeper *k,
-                                    const struct sl_id *keeper, const struct sl_object *name,
-                                    struct sl_put_buffer *buffer, enum sl_copy_state *ret,
-                                    struct sl_err *err)
+sl_rc sl_put_move_from_spool(struct sl_spool *s, struct sl_keeper *k, const struct sl_id *keeper,
+                             const struct sl_object *name, struct sl_put_buffer *buffer,
+                             enum sl_copy_state *ret, struct sl_err *err)
 {
     struct sl_err cause = { 0 };
     struct sl_view bytes;
@@ -83,5 +82,5 @@ sl_rc sl_put_from_spool_and_dequeue(struct sl_spool *s, struct sl_keeper *k,
     SL_TRY(sl_put_and_verify(k, &args, ret, err));
     return *ret == SL_COPY_ACCEPTED
                ? sl_spool_move_to_unverified(s, &group, keeper, name, &bytes, 1, err)
-               : sl_spool_record_state_and_remove(s, *ret, &group, keeper, name, err);
+               : sl_spool_dequeue(s, *ret, &group, keeper, name, err);
 }

@@ -47,10 +47,9 @@ struct sl_put_buffer { /* allocate with sl_put_buffer_new(), release with free()
     uint8_t object[SL_SPOOL_BUFFER_BYTES];
 };
 struct sl_put_buffer *sl_put_buffer_new(void);
-sl_rc sl_put_from_spool_and_dequeue(struct sl_spool *s, struct sl_keeper *k,
-                                    const struct sl_id *keeper, const struct sl_object *name,
-                                    struct sl_put_buffer *buffer, enum sl_copy_state *ret,
-                                    struct sl_err *err);
+sl_rc sl_put_move_from_spool(struct sl_spool *s, struct sl_keeper *k, const struct sl_id *keeper,
+                             const struct sl_object *name, struct sl_put_buffer *buffer,
+                             enum sl_copy_state *ret, struct sl_err *err);
 
 static inline enum sl_copy_state sl_copy_state_from_proof(enum sl_proof proof)
 {

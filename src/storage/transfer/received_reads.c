@@ -53,14 +53,13 @@ static sl_rc open_received_copies(const struct sl_connector *connector, size_t k
                                                 ret, err);
     if (settings->use == SL_RECEIVED_ONLY)
         config.keeper_count = 0; /* The connected disks are not searched. */
-    return sl_keeper_find_and_open_received_copies(&config, &settings->folders, ret, err);
+    return sl_keeper_open_received_copies(&config, &settings->folders, ret, err);
 }
 
 /* Opening a server may send nothing, so its first handle asks for an object. An address that failed
  * is not tried again, because every handle would wait for it. */
-static sl_rc open_keeper_or_flag_replaced_by_copy(const struct sl_connector *connector,
-                                                  size_t keeper_index, struct sl_keeper **ret,
-                                                  struct sl_err *err)
+static sl_rc try_open_original_keeper(const struct sl_connector *connector, size_t keeper_index,
+                                      struct sl_keeper **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(keeper) *k = NULL;
     struct sl_keeper_tracker *tracker = connector->vault->keeper_tracker;
@@ -105,7 +104,7 @@ sl_rc sl_connector_open_keeper(const struct sl_connector *connector, size_t keep
                           sl_received_path_display(tracker->received.folders.at[0]).text);
     if (received == NULL)
         return sl_connector_open_ignoring_received(connector, keeper_index, ret, err);
-    SL_TRY(open_keeper_or_flag_replaced_by_copy(connector, keeper_index, &real, err));
+    SL_TRY(try_open_original_keeper(connector, keeper_index, &real, err));
     if (real != NULL && use == SL_RECEIVED_ALWAYS)
         SL_TRY(sl_keeper_set_fallback(real, SL_TAKE(received),
                                       &tracker->received_states[keeper_index].supplemented, err));

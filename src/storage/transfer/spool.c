@@ -220,9 +220,8 @@ static sl_rc delete_object(struct sl_spool *s, const struct sl_id *keeper, bool 
     return rc == SL_E_MISSING ? SL_OK : rc;
 }
 
-sl_rc sl_spool_record_state_and_remove(struct sl_spool *s, enum sl_copy_state state,
-                                       const struct sl_id *group, const struct sl_id *keeper,
-                                       const struct sl_object *name, struct sl_err *err)
+sl_rc sl_spool_dequeue(struct sl_spool *s, enum sl_copy_state state, const struct sl_id *group,
+                       const struct sl_id *keeper, const struct sl_object *name, struct sl_err *err)
 {
     const struct sl_ledger_fact facts[] = { { state, keeper, SL_SUBJECT_OBJECT, name->name },
                                             { state, keeper, SL_SUBJECT_GROUP, group->bytes } };
@@ -272,7 +271,7 @@ sl_rc sl_spool_move_to_unverified(struct sl_spool *s, const struct sl_id *group,
                                   const struct sl_view *pieces, size_t count, struct sl_err *err)
 {
     SL_TRY(write_spool_file_with_checksum(s, group, keeper, true, name, pieces, count, err));
-    return sl_spool_record_state_and_remove(s, SL_COPY_ACCEPTED, group, keeper, name, err);
+    return sl_spool_dequeue(s, SL_COPY_ACCEPTED, group, keeper, name, err);
 }
 
 /* A ledger that does not know the object is read again, because another process may have sent the
@@ -483,8 +482,8 @@ sl_rc sl_spool_list_names(struct sl_spool *s, const struct sl_id *keeper, bool u
 /* ---- Reading one object ---- */
 
 /* The group id after the checksum is optional, because spool files of earlier versions lack it. */
-static sl_rc verify_checksum_and_read_group(struct sl_view content, const struct sl_object *name,
-                                            struct sl_id *group, struct sl_err *err)
+static sl_rc read_verified_trailer(struct sl_view content, const struct sl_object *name,
+                                   struct sl_id *group, struct sl_err *err)
 {
     uint8_t hash[SL_SHA256_BYTES];
     size_t len = sl_object_bytes(name->kind);
@@ -526,8 +525,7 @@ sl_rc sl_spool_read_and_verify(struct sl_spool *s, const struct sl_id *keeper, b
         file_bytes = 0;
     SL_TRY(sl_filestore_read_into(s->store, path, to, (size_t)file_bytes,
                                   file_bytes > 0 ? err : NULL));
-    SL_TRY(verify_checksum_and_read_group((struct sl_view){ to, (size_t)file_bytes }, name, group,
-                                          err));
+    SL_TRY(read_verified_trailer((struct sl_view){ to, (size_t)file_bytes }, name, group, err));
     *bytes = (struct sl_view){ to, sl_object_bytes(name->kind) };
     return SL_OK;
 }
@@ -599,7 +597,7 @@ static sl_rc delete_objects_verified_elsewhere(struct name_list *n, void *ctx, s
     return SL_OK;
 }
 
-sl_rc sl_spool_prune_and_compact_ledger(struct sl_spool *s, struct sl_err *err)
+sl_rc sl_spool_tidy(struct sl_spool *s, struct sl_err *err)
 {
     struct cleanup_state cleanup = { .spool = s };
     bool has_unfinished = false;

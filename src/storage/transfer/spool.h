@@ -59,11 +59,11 @@ struct sl_spool_entry {
 };
 sl_rc sl_spool_put_batch(struct sl_spool *s, const struct sl_spool_entry *entries, size_t count,
                          struct sl_err *err);
-/* sl_spool_lock_and_load_batches() locks the batches that this handle stored, so that they can be
+/* sl_spool_claim_batches() locks the batches that this handle stored, so that they can be
  * sent directly from their files while other commands leave them alone.
  * sl_spool_queue_unsent_batch_rows() then moves whatever was not accepted into each keeper's queue.
  * In between, functions that cover the whole spool do not see the batches. */
-sl_rc sl_spool_lock_and_load_batches(struct sl_spool *s, struct sl_err *err);
+sl_rc sl_spool_claim_batches(struct sl_spool *s, struct sl_err *err);
 sl_rc sl_spool_queue_unsent_batch_rows(struct sl_spool *s, struct sl_err *err);
 /* Returns a handle for another thread that shares the same batches. `from` must outlive it. The
  * caller owns *ret. */
@@ -77,7 +77,7 @@ sl_rc sl_spool_queue_leftover_batches(struct sl_spool *s, struct sl_err *err);
 sl_rc sl_spool_delete_unverified(struct sl_spool *s, const struct sl_id *keeper,
                                  const struct sl_object *name, struct sl_err *err);
 /* Records the keepers whose copies were verified, for a group that still has objects here. With k+1
- * of them, sl_spool_prune_and_compact_ledger() deletes the group's accepted but unverified objects.
+ * of them, sl_spool_tidy() deletes the group's accepted but unverified objects.
  * If this is not recorded, they are merely kept longer. */
 sl_rc sl_spool_record_group_verified_in_ledger(struct sl_spool *s, const struct sl_id *group,
                                                const struct sl_id *const *keepers, size_t count,
@@ -151,9 +151,9 @@ sl_rc sl_spool_read_and_verify(struct sl_spool *s, const struct sl_id *keeper, b
  *     kept here.
  *   - It was accepted but cannot be verified.
  *   - It is lost. This is recorded before the file is removed. */
-sl_rc sl_spool_record_state_and_remove(struct sl_spool *s, enum sl_copy_state state,
-                                       const struct sl_id *group, const struct sl_id *keeper,
-                                       const struct sl_object *name, struct sl_err *err);
+sl_rc sl_spool_dequeue(struct sl_spool *s, enum sl_copy_state state, const struct sl_id *group,
+                       const struct sl_id *keeper, const struct sl_object *name,
+                       struct sl_err *err);
 /* Removes an accepted but unverifiable object from the queue, and keeps it as
  * sl_spool_put_unverified() does. `pieces` are its bytes. */
 sl_rc sl_spool_move_to_unverified(struct sl_spool *s, const struct sl_id *group,
@@ -172,4 +172,4 @@ enum sl_copy_state sl_spool_object_state(struct sl_spool *s, const struct sl_id 
 
 /* Deletes copies that are not needed any more. If the spool is empty and no roll is unfinished, the
  * ledger also drops its facts about unfinished rolls. */
-sl_rc sl_spool_prune_and_compact_ledger(struct sl_spool *s, struct sl_err *err);
+sl_rc sl_spool_tidy(struct sl_spool *s, struct sl_err *err);

@@ -213,8 +213,8 @@ static sl_rc lock_with_retries(const struct sl_os *os, int fd, unsigned tries, s
     return SL_OK;
 }
 
-static sl_rc lock_and_load_file(struct sl_spool *s, struct sl_spool_batch *batch, size_t file,
-                                unsigned tries, struct sl_err *err)
+static sl_rc claim_file(struct sl_spool *s, struct sl_spool_batch *batch, size_t file,
+                        unsigned tries, struct sl_err *err)
 {
     SL_AUTO_FD f = { s->os, -1 };
     size_t before = batch->count;
@@ -242,13 +242,13 @@ static sl_rc lock_and_load_file(struct sl_spool *s, struct sl_spool_batch *batch
     return SL_OK;
 }
 
-sl_rc sl_spool_lock_and_load_batches(struct sl_spool *s, struct sl_err *err)
+sl_rc sl_spool_claim_batches(struct sl_spool *s, struct sl_err *err)
 {
     struct sl_spool_batch *batch = s->batch;
 
     for (size_t i = 0; batch != NULL && i < batch->file_count; i++)
         if (batch->files[i].fd.fd < 0)
-            SL_TRY(lock_and_load_file(s, batch, i, LOCK_TRIES, err));
+            SL_TRY(claim_file(s, batch, i, LOCK_TRIES, err));
     return SL_OK;
 }
 
@@ -332,8 +332,7 @@ static sl_rc delete_finished_file(struct sl_spool *s, struct batch_file *f, stru
 
 /* Moves unsent entries to their keepers' queues, and deletes the batch files. A file with a row
  * that fails is kept, and does not stop the others. */
-static sl_rc queue_unsent_and_delete_batch(struct sl_spool *s, struct sl_spool_batch *batch,
-                                           struct sl_err *err)
+static sl_rc retire_batch(struct sl_spool *s, struct sl_spool_batch *batch, struct sl_err *err)
 {
     uint8_t *buffer = calloc(1, SL_STORED_ENTRY_BYTES);
     struct sl_err cause = { 0 };
@@ -358,7 +357,7 @@ static sl_rc queue_unsent_and_delete_batch(struct sl_spool *s, struct sl_spool_b
 
 sl_rc sl_spool_queue_unsent_batch_rows(struct sl_spool *s, struct sl_err *err)
 {
-    return s->batch != NULL ? queue_unsent_and_delete_batch(s, s->batch, err) : SL_OK;
+    return s->batch != NULL ? retire_batch(s, s->batch, err) : SL_OK;
 }
 
 /* ---- Batches that other commands left ---- */
@@ -385,8 +384,8 @@ static sl_rc queue_entries_of_leftover_batch(struct sl_spool *s, const char *pat
 
     SL_TRY(sl_check_alloc(batch, err));
     SL_TRY(add_batch_file(s, batch, path, err));
-    SL_TRY(lock_and_load_file(s, batch, 0, 0, err));
-    return queue_unsent_and_delete_batch(s, batch, err);
+    SL_TRY(claim_file(s, batch, 0, 0, err));
+    return retire_batch(s, batch, err);
 }
 
 sl_rc sl_spool_queue_leftover_batches(struct sl_spool *s, struct sl_err *err)

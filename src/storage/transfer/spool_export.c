@@ -109,8 +109,8 @@ static bool has_free_space(const struct exporter *exporter, const struct sl_obje
 
 /* Gives the file its fixed time and reads it back, bypassing the page cache if the system allows
  * that. */
-static sl_rc mask_file_time_and_read_back(const struct exporter *exporter, const char *path,
-                                          const struct sl_view *bytes, struct sl_err *err)
+static sl_rc finish_exported_file(const struct exporter *exporter, const char *path,
+                                  const struct sl_view *bytes, struct sl_err *err)
 {
     const struct timespec times[2] = { { .tv_sec = FIXED_FILE_TIME },
                                        { .tv_sec = FIXED_FILE_TIME } };
@@ -150,7 +150,7 @@ static sl_rc copy_spooled_object_to_disk(struct exporter *exporter, const struct
         return SL_OK;
     }
     if (rc == SL_OK)
-        rc = mask_file_time_and_read_back(exporter, path, &bytes, &cause);
+        rc = finish_exported_file(exporter, path, &bytes, &cause);
     if (rc != SL_OK)
         return sl_fail_as(
             err, rc, SL_CAUSE(&cause),

@@ -103,7 +103,7 @@ struct queue_scan {
 
 /* A scan collects twice as many objects as it keeps before it calls this, so that the list is not
  * sorted for every object. */
-static void sort_and_keep_oldest(struct sl_spool_iter *iter)
+static void keep_oldest(struct sl_spool_iter *iter)
 {
     qsort(iter->items, iter->count, sizeof *iter->items, compare_by_age);
     iter->count = iter->count < OBJECTS_PER_SCAN ? iter->count : OBJECTS_PER_SCAN;
@@ -129,7 +129,7 @@ static sl_rc collect_queued_object(void *ctx, const struct sl_object *name, cons
     iter->items = at;
     iter->items[iter->count++] = item;
     if (iter->count == 2 * (size_t)OBJECTS_PER_SCAN)
-        sort_and_keep_oldest(iter);
+        keep_oldest(iter);
     return SL_OK;
 }
 
@@ -141,7 +141,7 @@ static sl_rc load_oldest_objects(struct sl_spool *s, const struct sl_id *keeper,
     iter->count = iter->next = 0;
     SL_TRY(sl_spool_for_each_object(s, keeper, collect_queued_object, &scan, err));
     if (iter->count > 0)
-        sort_and_keep_oldest(iter);
+        keep_oldest(iter);
     return SL_OK;
 }
 

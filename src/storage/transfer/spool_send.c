@@ -29,8 +29,7 @@ static void discard_spooled_object(struct sl_uploader *up, struct upload_queue *
     if (up->args.vault->journal_identity == NULL ||
         sl_ledger_mark_unverified_send(up->args.home, up->args.vault, &queue->info->id, NULL) ==
             SL_OK)
-        (void)sl_spool_record_state_and_remove(queue->spool, SL_COPY_MISSING, &none,
-                                               &queue->info->id, name, NULL);
+        (void)sl_spool_dequeue(queue->spool, SL_COPY_MISSING, &none, &queue->info->id, name, NULL);
 }
 
 static sl_rc read_item_from_spool(struct upload_item *item, bool unverified, uint8_t *buffer,
@@ -118,7 +117,7 @@ static void send_spooled_object(struct sl_uploader *up, struct upload_queue *que
     }
     if (rc == SL_OK) {
         sl_upload_queue_count_sent_clear_stall(up, queue, name->kind);
-        sl_upload_item_update_spool_and_stats(up, &item);
+        sl_upload_item_record_delivery(up, &item);
     } else if (rc != SL_E_CANCELLED) {
         sl_upload_queue_record_failure(up, queue, rc, &cause);
     }
@@ -128,8 +127,8 @@ static void send_spooled_object(struct sl_uploader *up, struct upload_queue *que
 
 /* Returns false if this keeper's copies still cannot be verified, so that its other objects need
  * not be tried. */
-static bool verify_or_resend_accepted_object(struct sl_uploader *up, struct upload_queue *queue,
-                                             const struct sl_object *name, uint8_t *buffer)
+static bool settle_accepted_object(struct sl_uploader *up, struct upload_queue *queue,
+                                   const struct sl_object *name, uint8_t *buffer)
 {
     struct upload_item item = {
         .queue = queue, .name = *name, .piece_count = 1, .state = ITEM_SPOOLED
@@ -148,7 +147,7 @@ static bool verify_or_resend_accepted_object(struct sl_uploader *up, struct uplo
     /* The object stays in the spool until enough other keepers' copies are verified. */
     if (rc != SL_OK || item.result != SL_COPY_VERIFIED)
         return false;
-    sl_upload_item_update_spool_and_stats(up, &item);
+    sl_upload_item_record_delivery(up, &item);
     return true;
 }
 
@@ -195,13 +194,13 @@ static void verify_next_accepted_objects(struct sl_uploader *up, struct upload_q
                               &count, NULL);
     for (size_t i = 0; i < count && more && can_send_more(up, queue); i++) {
         queue->verify_after = names[i];
-        more = verify_or_resend_accepted_object(up, queue, &names[i], buffer);
+        more = settle_accepted_object(up, queue, &names[i], buffer);
     }
     *end = count == 0 || !more;
 }
 
-void sl_upload_queue_send_or_verify_spool(struct sl_uploader *up, struct upload_queue *queue,
-                                          uint8_t *buffer)
+void sl_upload_queue_work_on_spool(struct sl_uploader *up, struct upload_queue *queue,
+                                   uint8_t *buffer)
 {
     struct sl_err cause = { 0 };
     bool verifying = queue->pass == VERIFY_PASS, end = false;
@@ -373,8 +372,8 @@ static bool has_active_uploads(const struct sl_uploader *up)
 }
 
 /* The caller holds the mutex, which is released while waiting and reporting. */
-static sl_rc wait_and_report_progress(struct sl_uploader *up, const struct sl_sent *baseline,
-                                      struct sl_err *err)
+static sl_rc wait_with_progress(struct sl_uploader *up, const struct sl_sent *baseline,
+                                struct sl_err *err)
 {
     /* Wake the queues' threads, so that each can check whether it is time to retry its keeper. */
     if (up->args.wait_for_all || up->retrying)
@@ -386,7 +385,7 @@ static sl_rc wait_and_report_progress(struct sl_uploader *up, const struct sl_se
     if (up->args.on_waiting != NULL)
         up->args.on_waiting(up->args.ctx);
     if (up->args.wait_for_all)
-        sl_uploader_report_outage_and_eta(up);
+        sl_uploader_report_connection(up);
     sl_rc rc = sl_reporter_check_cancelled(up->args.reporter, err);
     sl_mutex_lock(up->args.mutex);
     return rc;
@@ -412,13 +411,13 @@ static sl_rc wait_for_queues(struct sl_uploader *up, const struct sl_sent *basel
 {
     for (;;) {
         while (has_active_uploads(up))
-            SL_TRY(wait_and_report_progress(up, baseline, err));
+            SL_TRY(wait_with_progress(up, baseline, err));
         uint32_t needed = queues_worth_waiting_for(up);
         up->retrying = needed != 0;
         if (needed == 0 && !has_active_uploads(up))
             return sl_uploader_get_error(up, err);
         while (needed != 0 && sl_upload_queues_to_retry(up) == needed && !has_active_uploads(up))
-            SL_TRY(wait_and_report_progress(up, baseline, err));
+            SL_TRY(wait_with_progress(up, baseline, err));
     }
 }
 
@@ -467,12 +466,12 @@ static sl_rc send_whole_spool(const struct sl_uploader_args *args, struct sl_sen
 {
     SL_AUTO_FREE(uploader) *up = NULL;
 
-    SL_TRY(sl_uploader_create_and_start(args, &up, err));
+    SL_TRY(sl_uploader_start(args, &up, err));
     do {
         SL_TRY(sl_uploader_wait_for_uploads(up, err));
     } while (requeue_if_spool_not_empty(up));
     sl_uploader_stop(up);
-    SL_TRY(sl_spool_prune_and_compact_ledger(up->spool, err));
+    SL_TRY(sl_spool_tidy(up->spool, err));
     sl_uploader_update_spooled_counts(up);
     *ret = up->sent;
     return SL_OK;

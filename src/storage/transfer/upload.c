@@ -70,8 +70,8 @@ static void release_request_memory(struct sl_uploader *up, struct upload_item *i
 /* Once k+1 copies of a pack or entry are verified, the spool need not keep what other keepers
  * accepted without verification. While the spool still has any of its objects, the ledger records
  * the verified keepers. Errors are ignored, because they only keep objects longer. */
-static void prune_spool_and_record_verified(struct sl_uploader *up, struct sl_spool *spool,
-                                            const struct submission *submission)
+static void note_verified_copies(struct sl_uploader *up, struct sl_spool *spool,
+                                 const struct submission *submission)
 {
     const struct sl_id *verified[SL_KEEPERS_MAX];
     bool enough = (unsigned)__builtin_popcount(submission->verified) > up->args.vault->need;
@@ -101,7 +101,7 @@ void sl_upload_item_release(struct sl_uploader *up, struct sl_spool *spool,
         link = &(*link)->next;
     *link = submission->next;
     sl_mutex_unlock(up->args.mutex);
-    prune_spool_and_record_verified(up, spool, submission);
+    note_verified_copies(up, spool, submission);
     sl_mutex_lock(up->args.mutex);
     free(submission);
 }
@@ -186,7 +186,7 @@ static void copy_item_to_buffer(struct sl_uploader *up, struct upload_item *item
     release_request_memory(up, item);
 }
 
-void sl_upload_item_notify_and_release(struct sl_uploader *up, struct upload_item *item)
+void sl_upload_item_retire(struct sl_uploader *up, struct upload_item *item)
 {
     if (item->state != ITEM_SPOOLED)
         sl_upload_item_notify_submitter(up, item, item->result);
@@ -197,8 +197,8 @@ void sl_upload_item_notify_and_release(struct sl_uploader *up, struct upload_ite
 
 /* Uploads the item, or spools it if its keeper is unreachable. The caller holds the mutex, which is
  * released during the transfer. */
-static void upload_or_spool_and_release(struct sl_uploader *up, struct upload_queue *queue,
-                                        struct upload_item *item)
+static void dispatch_item(struct sl_uploader *up, struct upload_queue *queue,
+                          struct upload_item *item)
 {
     bool unreachable = queue->status.state == SL_UPLOAD_UNREACHABLE,
          is_shard = item->submission->request.kind == SL_OBJECT_SHARD;
@@ -211,7 +211,7 @@ static void upload_or_spool_and_release(struct sl_uploader *up, struct upload_qu
         item->buffer = acquire_buffer(up);
     if (!sl_upload_item_generate_shard(up, item, item->buffer)) {
         item->result = SL_COPY_MISSING;
-        sl_upload_item_notify_and_release(up, item);
+        sl_upload_item_retire(up, item);
         return;
     }
     queue->current = item;
@@ -231,7 +231,7 @@ static void upload_or_spool_and_release(struct sl_uploader *up, struct upload_qu
     if (item->batched)
         sl_upload_batch_add_item(item);
     else
-        sl_upload_item_notify_and_release(up, item);
+        sl_upload_item_retire(up, item);
 }
 
 static unsigned probe_interval_ms(const struct sl_uploader *up, const struct upload_queue *queue)
@@ -291,20 +291,20 @@ static void run_upload_queue(struct sl_uploader *up, struct upload_queue *queue)
 {
     while (!up->quit) {
         if (sl_upload_batch_is_due(up, queue)) {
-            sl_upload_batch_sync_and_release(up, queue);
+            sl_upload_batch_commit(up, queue);
             continue;
         }
         struct upload_item *item =
             has_sendable_item(up, queue) ? sl_upload_list_pop(&queue->items) : NULL;
         bool unreachable = queue->status.state == SL_UPLOAD_UNREACHABLE;
         if (item != NULL) {
-            upload_or_spool_and_release(up, queue, item);
+            dispatch_item(up, queue, item);
         } else if (unreachable) {
             sl_mutex_wait(up->args.mutex, probe_interval_ms(up, queue));
             resume_queue_if_keeper_is_back(up, queue);
         } else if (queue->backlog != BACKLOG_NONE && sl_uploader_has_spare_buffer(up)) {
             uint8_t *buffer = acquire_buffer(up);
-            sl_upload_queue_send_or_verify_spool(up, queue, buffer);
+            sl_upload_queue_work_on_spool(up, queue, buffer);
             release_buffer(up, buffer);
         } else {
             sl_mutex_wait_until(up->args.mutex, should_wake_worker,
@@ -313,7 +313,7 @@ static void run_upload_queue(struct sl_uploader *up, struct upload_queue *queue)
     }
 }
 
-static void run_queue_or_spill_thread(void *ctx, size_t index)
+static void run_uploader_thread(void *ctx, size_t index)
 {
     struct sl_uploader *up = ctx;
 
@@ -364,7 +364,7 @@ sl_rc sl_uploader_submit(struct sl_uploader *up, const struct sl_upload_request 
         struct upload_queue *queue = &up->queues[i];
         queue->status.pending_bytes += sl_object_bytes(request->kind);
         if (up->args.one_thread)
-            upload_or_spool_and_release(up, queue, &submission->items[i]);
+            dispatch_item(up, queue, &submission->items[i]);
         else
             sl_upload_list_append(queue->status.state == SL_UPLOAD_BEHIND ? &up->to_spool
                                                                           : &queue->items,
@@ -473,7 +473,7 @@ static void signal_workers_to_quit(void *ctx)
 }
 
 /* With one_thread, all queues share the first queue's scratch buffer and spool handle. */
-static bool owns_scratch_and_spool(const struct sl_uploader *up, const struct upload_queue *queue)
+static bool owns_resources(const struct sl_uploader *up, const struct upload_queue *queue)
 {
     return queue->index == 0 || !up->args.one_thread;
 }
@@ -499,7 +499,7 @@ static sl_rc init_upload_queue(struct sl_uploader *up, unsigned index, struct sl
     queue->connector.net.on_stall = NULL;
     /* An error is ignored, because the count is only for the progress display. */
     (void)sl_spool_waiting_bytes(up->spool, &queue->info->id, &queue->status.pending_bytes, NULL);
-    if (!owns_scratch_and_spool(up, queue)) {
+    if (!owns_resources(up, queue)) {
         queue->scratch = up->queues[0].scratch;
         queue->spool = up->queues[0].spool;
         return SL_OK;
@@ -537,7 +537,7 @@ static sl_rc send_spool_in_this_thread(struct sl_uploader *up, struct sl_err *er
         sl_mutex_lock(up->args.mutex);
         while (queue->backlog != BACKLOG_NONE && queue->status.state != SL_UPLOAD_UNREACHABLE &&
                !sl_uploader_is_stopped(up))
-            sl_upload_queue_send_or_verify_spool(up, queue, up->buffers[0]);
+            sl_upload_queue_work_on_spool(up, queue, up->buffers[0]);
         sl_mutex_unlock(up->args.mutex);
         SL_TRY(sl_reporter_check_cancelled(up->args.reporter, err));
     }
@@ -545,8 +545,8 @@ static sl_rc send_spool_in_this_thread(struct sl_uploader *up, struct sl_err *er
     return SL_OK;
 }
 
-sl_rc sl_uploader_create_and_start(const struct sl_uploader_args *args, struct sl_uploader **ret,
-                                   struct sl_err *err)
+sl_rc sl_uploader_start(const struct sl_uploader_args *args, struct sl_uploader **ret,
+                        struct sl_err *err)
 {
     SL_AUTO_FREE(uploader) *up = calloc(1, sizeof *up);
 
@@ -568,8 +568,8 @@ sl_rc sl_uploader_create_and_start(const struct sl_uploader_args *args, struct s
     if (args->one_thread)
         SL_TRY(send_spool_in_this_thread(up, err));
     else
-        SL_TRY(sl_threads_start(args->queue_count + 1, run_queue_or_spill_thread,
-                                signal_workers_to_quit, up, &up->threads, err));
+        SL_TRY(sl_threads_start(args->queue_count + 1, run_uploader_thread, signal_workers_to_quit,
+                                up, &up->threads, err));
     *ret = SL_TAKE(up);
     return SL_OK;
 }
@@ -602,7 +602,7 @@ void sl_uploader_free(struct sl_uploader *up)
         sl_keeper_free(queue->keeper);
         sl_connector_clear(&queue->connector);
         sl_spool_iter_clear(&queue->iter);
-        if (owns_scratch_and_spool(up, queue)) {
+        if (owns_resources(up, queue)) {
             sl_spool_free(queue->spool);
             free(queue->scratch.at);
         }

@@ -108,8 +108,8 @@ struct sl_uploader;
 
 /* Starts the upload. Spooled objects are sent straight away; with one_thread, before this returns.
  * The caller owns *ret. */
-sl_rc sl_uploader_create_and_start(const struct sl_uploader_args *args, struct sl_uploader **ret,
-                                   struct sl_err *err);
+sl_rc sl_uploader_start(const struct sl_uploader_args *args, struct sl_uploader **ret,
+                        struct sl_err *err);
 /* Stops all queues immediately, abandoning transfers in progress. */
 void sl_uploader_stop(struct sl_uploader *up);
 void sl_uploader_free(struct sl_uploader *up);

@@ -48,15 +48,15 @@ static bool sync_batch(struct sl_uploader *up, struct upload_queue *queue)
     return rc == SL_OK;
 }
 
-void sl_upload_batch_sync_and_release(struct sl_uploader *up, struct upload_queue *queue)
+void sl_upload_batch_commit(struct sl_uploader *up, struct upload_queue *queue)
 {
     sl_mutex_unlock(up->args.mutex);
     const bool durable = sync_batch(up, queue);
     for (struct upload_item *item = queue->batch.head; item != NULL; item = item->next)
-        sl_upload_item_finish_or_spool(up, item, durable);
+        sl_upload_item_settle(up, item, durable);
     sl_mutex_lock(up->args.mutex);
     for (struct upload_item *item; (item = sl_upload_list_pop(&queue->batch)) != NULL;)
-        sl_upload_item_notify_and_release(up, item);
+        sl_upload_item_retire(up, item);
     queue->batch_count = 0;
     queue->batch_in_doubt = false;
     sl_mutex_wake_all(up->args.mutex);

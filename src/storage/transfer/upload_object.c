@@ -62,11 +62,10 @@ static void notify_scheduler_of_upload(void *ctx)
     const struct put_context *context = ctx;
 
     if (needs_scheduler_turn(context->up, context->item))
-        sl_scheduler_count_shard_and_pause_turn(context->up, context->item->queue);
+        sl_scheduler_note_shard_sent(context->up, context->item->queue);
 }
 
-static sl_rc upload_and_verify_item(struct sl_uploader *up, struct upload_item *item,
-                                    struct sl_err *err)
+static sl_rc put_item(struct sl_uploader *up, struct upload_item *item, struct sl_err *err)
 {
     const struct sl_upload_request *request =
         item->submission != NULL ? &item->submission->request : NULL;
@@ -113,7 +112,7 @@ static void wait_for_connection_slot(struct sl_uploader *up, const struct upload
     sl_mutex_unlock(up->args.mutex);
 }
 
-static void disconnect_and_free_slot(struct sl_uploader *up, struct upload_queue *queue)
+static void release_connection(struct sl_uploader *up, struct upload_queue *queue)
 {
     if (!has_connection_limit(up, queue))
         return;
@@ -191,14 +190,14 @@ sl_rc sl_upload_item_send_with_retries(struct sl_uploader *up, struct upload_ite
                          __ATOMIC_RELAXED);
         sl_rc rc = sl_upload_queue_connect(queue, err);
         if (rc == SL_OK)
-            rc = upload_and_verify_item(up, item, err);
+            rc = put_item(up, item, err);
         if (rc == SL_OK)
             update_keeper_location(up, queue);
         queue->can_batch =
             rc == SL_OK && up->args.batch_max > 0 && sl_keeper_can_defer_sync(queue->keeper);
         queue->batch_in_doubt |= rc != SL_OK && queue->batch_count > 0;
         __atomic_store_n(&queue->busy_since_ns, 0, __ATOMIC_RELAXED);
-        disconnect_and_free_slot(up, queue);
+        release_connection(up, queue);
         if (rc != SL_OK && needs_scheduler_turn(up, item))
             sl_scheduler_mark_idle(up, queue);
         /* Callers take SL_E_BROKEN to mean damage on this machine's own disk. */
@@ -265,9 +264,8 @@ static bool is_keeper_on_card(const struct sl_uploader *up, const struct upload_
 /* An object that the keeper accepted without verification is kept until k+1 other copies are
  * verified. Before an unverified object leaves the queue, a home that records verifications must
  * note that an empty spool no longer proves anything about this keeper. */
-static sl_rc keep_as_unverified_or_remove_from_spool(struct sl_uploader *up,
-                                                     struct upload_item *item, bool on_card,
-                                                     bool has_enough_verified, struct sl_err *err)
+static sl_rc dequeue_from_spool(struct sl_uploader *up, struct upload_item *item, bool on_card,
+                                bool has_enough_verified, struct sl_err *err)
 {
     const struct sl_id none = { { 0 } }, *keeper = &item->queue->info->id;
     struct sl_spool *spool = item->queue->spool;
@@ -279,9 +277,8 @@ static sl_rc keep_as_unverified_or_remove_from_spool(struct sl_uploader *up,
     if (only_accepted && !has_enough_verified)
         return (spooled ? sl_spool_move_to_unverified : sl_spool_put_unverified)(
             spool, &item->group, keeper, &item->name, item->pieces, item->piece_count, err);
-    return spooled ? sl_spool_record_state_and_remove(spool, item->result,
-                                                      on_card ? &none : &item->group, keeper,
-                                                      &item->name, err)
+    return spooled ? sl_spool_dequeue(spool, item->result, on_card ? &none : &item->group, keeper,
+                                      &item->name, err)
                    : SL_OK;
 }
 
@@ -313,7 +310,7 @@ static void set_keeper_result_in_submission(struct submission *submission,
     submission->unverified |= kept_in_spool ? bit : 0;
 }
 
-void sl_upload_item_update_spool_and_stats(struct sl_uploader *up, struct upload_item *item)
+void sl_upload_item_record_delivery(struct sl_uploader *up, struct upload_item *item)
 {
     struct upload_queue *queue = item->queue;
     struct submission *submission = item->submission;
@@ -324,7 +321,7 @@ void sl_upload_item_update_spool_and_stats(struct sl_uploader *up, struct upload
     bool enough = submission != NULL &&
                   (unsigned)__builtin_popcount(submission->verified) > up->args.vault->need;
     sl_mutex_unlock(up->args.mutex);
-    sl_rc rc = keep_as_unverified_or_remove_from_spool(up, item, on_card, enough, &cause);
+    sl_rc rc = dequeue_from_spool(up, item, on_card, enough, &cause);
     if (rc != SL_OK && submission == NULL) {
         sl_upload_queue_record_failure(up, queue, rc, &cause);
         return;
@@ -346,13 +343,13 @@ void sl_upload_item_update_spool_and_stats(struct sl_uploader *up, struct upload
     sl_mutex_unlock(up->args.mutex);
 }
 
-void sl_upload_item_finish_or_spool(struct sl_uploader *up, struct upload_item *item, bool durable)
+void sl_upload_item_settle(struct sl_uploader *up, struct upload_item *item, bool durable)
 {
     struct upload_queue *queue = item->queue;
 
     if (durable) {
         sl_upload_queue_count_sent_clear_stall(up, queue, item->name.kind);
-        sl_upload_item_update_spool_and_stats(up, item);
+        sl_upload_item_record_delivery(up, item);
     } else if (item->state != ITEM_SPOOLED &&
                !sl_upload_item_write_to_spool(up, queue->spool, item)) {
         item->result = SL_COPY_MISSING;
@@ -375,5 +372,5 @@ void sl_upload_item_send_or_spool(struct sl_uploader *up, struct upload_item *it
         sl_upload_queue_record_failure(up, item->queue, rc, &cause);
     }
     if (!item->batched)
-        sl_upload_item_finish_or_spool(up, item, rc == SL_OK);
+        sl_upload_item_settle(up, item, rc == SL_OK);
 }

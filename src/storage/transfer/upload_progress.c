@@ -100,7 +100,7 @@ static void report_outage_change(struct sl_uploader *up, uint64_t now)
 
 /* ---- Reporting what remote keepers hold ---- */
 
-static void collect_rate_and_backlogs(struct sl_uploader *up, struct sl_upload_estimate *estimate)
+static void collect_eta_inputs(struct sl_uploader *up, struct sl_upload_estimate *estimate)
 {
     struct upload_monitor *monitor = &up->monitor;
 
@@ -122,7 +122,7 @@ static void report_time_left(struct sl_uploader *up, uint64_t now)
     char proxies[SL_ESTIMATE_TEXT], originals[SL_ESTIMATE_TEXT];
     struct sl_upload_estimate estimate;
 
-    collect_rate_and_backlogs(up, &estimate);
+    collect_eta_inputs(up, &estimate);
     monitor->next_estimate_ns = now + ESTIMATE_INTERVAL_NS;
     bool restorable = sl_estimate_format_proxy_time_left(&estimate, monitor->had_proxies, proxies);
     sl_estimate_format_originals_time_left(&estimate, originals);
@@ -135,7 +135,7 @@ static void report_time_left(struct sl_uploader *up, uint64_t now)
     report_info(up, originals);
 }
 
-void sl_uploader_report_outage_and_eta(struct sl_uploader *up)
+void sl_uploader_report_connection(struct sl_uploader *up)
 {
     struct upload_monitor *monitor = &up->monitor;
     uint64_t now = up->args.os->monotonic_ns(up->args.os->self);

@@ -143,7 +143,7 @@ void sl_upload_item_notify_submitter(struct sl_uploader *up, struct upload_item 
 void sl_upload_item_release(struct sl_uploader *up, struct sl_spool *spool,
                             struct upload_item *item);
 /* Does both for an item that its queue has finished, and frees its buffer for reuse. */
-void sl_upload_item_notify_and_release(struct sl_uploader *up, struct upload_item *item);
+void sl_upload_item_retire(struct sl_uploader *up, struct upload_item *item);
 /* Returns whether a buffer is free for work that can wait. Call it with the mutex held. */
 bool sl_uploader_has_spare_buffer(const struct sl_uploader *up);
 /* Generates the shard in `buffer` if the item has no pieces. Call it with the mutex held, which it
@@ -164,7 +164,7 @@ void sl_upload_queue_set_error(struct upload_queue *queue, const struct sl_err *
  * afterwards, the item is stored, but that update must wait for the sync. */
 void sl_upload_item_send_or_spool(struct sl_uploader *up, struct upload_item *item);
 /* Updates the spool and the submission for an item that is durable at its keeper, or is not. */
-void sl_upload_item_finish_or_spool(struct sl_uploader *up, struct upload_item *item, bool durable);
+void sl_upload_item_settle(struct sl_uploader *up, struct upload_item *item, bool durable);
 /* Writes an item to the spool and reports this. Returns false if the spool cannot store it. */
 bool sl_upload_item_write_to_spool(struct sl_uploader *up, struct sl_spool *spool,
                                    struct upload_item *item);
@@ -174,7 +174,7 @@ sl_rc sl_upload_item_send_with_retries(struct sl_uploader *up, struct upload_ite
                                        struct sl_err *err);
 /* Removes an accepted object from the spool or, if it is unverified, keeps it there until k+1 other
  * keepers' copies are verified. */
-void sl_upload_item_update_spool_and_stats(struct sl_uploader *up, struct upload_item *item);
+void sl_upload_item_record_delivery(struct sl_uploader *up, struct upload_item *item);
 /* Subtracts an accepted object from the pending bytes. */
 void sl_upload_queue_count_sent_clear_stall(struct sl_uploader *up, struct upload_queue *queue,
                                             enum sl_object_kind kind);
@@ -190,15 +190,15 @@ void sl_upload_queue_record_failure(struct sl_uploader *up, struct upload_queue 
 bool sl_upload_batch_wants_item(const struct sl_uploader *up, const struct upload_item *item);
 void sl_upload_batch_add_item(struct upload_item *item);
 bool sl_upload_batch_is_due(const struct sl_uploader *up, const struct upload_queue *queue);
-void sl_upload_batch_sync_and_release(struct sl_uploader *up, struct upload_queue *queue);
+void sl_upload_batch_commit(struct sl_uploader *up, struct upload_queue *queue);
 
 /* spool_send.c: sends some spooled objects. Call it with the mutex held, which it releases
  * temporarily. */
-void sl_upload_queue_send_or_verify_spool(struct sl_uploader *up, struct upload_queue *queue,
-                                          uint8_t *buffer);
+void sl_upload_queue_work_on_spool(struct sl_uploader *up, struct upload_queue *queue,
+                                   uint8_t *buffer);
 
 /* upload_progress.c: call this without the mutex */
-void sl_uploader_report_outage_and_eta(struct sl_uploader *up);
+void sl_uploader_report_connection(struct sl_uploader *up);
 /* Returns true if no data reaches any keeper, in which case no single keeper is at fault. */
 bool sl_uploader_is_network_down(const struct sl_uploader *up);
 

@@ -172,7 +172,7 @@ void sl_scheduler_mark_uploading(struct sl_uploader *up, struct upload_queue *qu
     sl_mutex_unlock(up->args.mutex);
 }
 
-void sl_scheduler_count_shard_and_pause_turn(struct sl_uploader *up, struct upload_queue *queue)
+void sl_scheduler_note_shard_sent(struct sl_uploader *up, struct upload_queue *queue)
 {
     sl_mutex_lock(up->args.mutex);
     uint64_t duration_ns = now_ns(up) - queue->turn.since_ns;
@@ -191,7 +191,7 @@ void sl_scheduler_mark_idle(struct sl_uploader *up, struct upload_queue *queue)
     sl_mutex_unlock(up->args.mutex);
 }
 
-void sl_scheduler_measure_and_tune_limit(struct sl_uploader *up, uint64_t elapsed_ns)
+void sl_scheduler_update_limit(struct sl_uploader *up, uint64_t elapsed_ns)
 {
     unsigned active = 0;
     uint64_t bytes = 0;

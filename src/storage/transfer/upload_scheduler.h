@@ -60,9 +60,9 @@ bool sl_scheduler_wait_for_turn(struct sl_uploader *up, struct upload_queue *que
 /* Records that the queue starts sending without waiting for its turn. */
 void sl_scheduler_mark_uploading(struct sl_uploader *up, struct upload_queue *queue);
 /* Records that the keeper has received the bytes. */
-void sl_scheduler_count_shard_and_pause_turn(struct sl_uploader *up, struct upload_queue *queue);
+void sl_scheduler_note_shard_sent(struct sl_uploader *up, struct upload_queue *queue);
 /* Records that the queue has nothing more to send, or no connection. */
 void sl_scheduler_mark_idle(struct sl_uploader *up, struct upload_queue *queue);
 
 /* Measures the throughput. Call it about once a second, with the mutex held. */
-void sl_scheduler_measure_and_tune_limit(struct sl_uploader *up, uint64_t elapsed_ns);
+void sl_scheduler_update_limit(struct sl_uploader *up, uint64_t elapsed_ns);

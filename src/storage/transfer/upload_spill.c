@@ -203,7 +203,7 @@ void sl_uploader_run_spill_thread(struct sl_uploader *up)
             sl_net_record_wake_if_clock_jumped(&up->args.vault->net, waited_from, now);
         waited_from = 0;
         if (now - up->measured_ns >= CHECK_INTERVAL_MS * UINT64_C(1000000)) {
-            sl_scheduler_measure_and_tune_limit(up, now - up->measured_ns);
+            sl_scheduler_update_limit(up, now - up->measured_ns);
             up->measured_ns = now;
         }
         if (divert_stalled_queues_to_spool(up, now))

@@ -128,8 +128,8 @@ void sl_cache_file_writer_free(struct sl_cache_file_writer *file)
     free(file);
 }
 
-static sl_rc encrypt_and_write_chunk(struct sl_cache_file_writer *file, uint32_t chunk, bool last,
-                                     struct sl_view plain, struct sl_err *err)
+static sl_rc write_encrypted_chunk(struct sl_cache_file_writer *file, uint32_t chunk, bool last,
+                                   struct sl_view plain, struct sl_err *err)
 {
     sl_age_chunk_encrypt(file->cipher, chunk, last, plain.at, plain.len, file->ciphertext);
     if (sl_os_pwrite_all(file->os, file->fd, file->ciphertext, plain.len + SL_AGE_TAG_BYTES,
@@ -146,8 +146,8 @@ static sl_rc flush_chunk(struct sl_cache_file_writer *file, struct pending_chunk
         return SL_OK;
     memset(pending->bytes.at + pending->bytes.len, 0, SL_AGE_CHUNK_BYTES - pending->bytes.len);
     pending->bytes.len = 0;
-    return encrypt_and_write_chunk(file, pending->chunk, false,
-                                   (struct sl_view){ pending->bytes.at, SL_AGE_CHUNK_BYTES }, err);
+    return write_encrypted_chunk(file, pending->chunk, false,
+                                 (struct sl_view){ pending->bytes.at, SL_AGE_CHUNK_BYTES }, err);
 }
 
 /* Ensures that the pending chunk has `bytes` free bytes, starting a new chunk if necessary. `bytes`
@@ -214,7 +214,7 @@ sl_rc sl_cache_file_flush_and_write_index(struct sl_cache_file_writer *file, str
     for (uint32_t i = 0; i < file->row_chunk_count; i++)
         sl_writer_u32(&writer, file->row_chunks[i]);
     SL_TRY(sl_writer_finish(&writer));
-    return encrypt_and_write_chunk(file, file->chunk_count, true, sl_buf_view(&out), err);
+    return write_encrypted_chunk(file, file->chunk_count, true, sl_buf_view(&out), err);
 }
 
 /* ---- reading a cache file ---- */
@@ -241,8 +241,8 @@ struct sl_cache_file {
 };
 
 /* Reads a chunk into `at` and decrypts it in place. `bytes` includes the authentication tag. */
-static sl_rc read_and_decrypt_chunk(const struct sl_cache_file *file, uint8_t *at, uint32_t chunk,
-                                    bool last, size_t bytes, struct sl_err *err)
+static sl_rc read_encrypted_chunk(const struct sl_cache_file *file, uint8_t *at, uint32_t chunk,
+                                  bool last, size_t bytes, struct sl_err *err)
 {
     ssize_t got = sl_os_pread_all(file->os, file->fd, at, bytes, chunk_offset(chunk));
 
@@ -259,8 +259,8 @@ static sl_rc decrypt_chunk_into_secret(const struct sl_cache_file *file, struct 
 {
     if (*buffer == NULL)
         SL_TRY(sl_secret_new_zeroed(SL_AGE_ENCRYPTED_CHUNK_BYTES, buffer, err));
-    return read_and_decrypt_chunk(file, sl_secret_fill(*buffer), chunk, false,
-                                  SL_AGE_ENCRYPTED_CHUNK_BYTES, err);
+    return read_encrypted_chunk(file, sl_secret_fill(*buffer), chunk, false,
+                                SL_AGE_ENCRYPTED_CHUNK_BYTES, err);
 }
 
 static sl_rc read_header_and_derive_cipher(struct sl_cache_file *file, const struct sl_vault *v,
@@ -301,7 +301,7 @@ static sl_rc read_chunk_index(struct sl_cache_file *file, struct sl_err *err)
         return sl_fail(err, SL_E_BROKEN, _("the journal's cache file is too large"));
     file->chunk_count = file->cached_rows.chunk = file->cached_body.chunk = (uint32_t)chunk_count;
     size_t last = (size_t)(bytes - chunk_count * SL_AGE_ENCRYPTED_CHUNK_BYTES);
-    SL_TRY(read_and_decrypt_chunk(file, end, file->chunk_count, true, last, err));
+    SL_TRY(read_encrypted_chunk(file, end, file->chunk_count, true, last, err));
 
     struct sl_cur c = sl_cur_over((struct sl_view){ end, last - SL_AGE_TAG_BYTES });
     file->row_chunk_count = sl_cur_u32(&c);

@@ -72,8 +72,7 @@ sl_rc sl_listing_read(struct sl_keeper *k, struct sl_pager *pager, struct entry_
     r.listing->rows = sl_table_new(pager, ROW_BYTES);
     r.listing->prefix_index = sl_table_new_numbers(pager);
     r.listing->compact_states = sl_table_new(pager, 1);
-    sl_rc rc =
-        sl_object_names_list_and_check_sizes(k, SL_OBJECT_ENTRY, append_name_to_listing, &r, err);
+    sl_rc rc = sl_object_names_list_checked(k, SL_OBJECT_ENTRY, append_name_to_listing, &r, err);
     if (rc == SL_OK)
         rc = sl_table_add_rows(&r.listing->rows, r.rows, r.count, err);
     if (rc == SL_OK)

@@ -38,7 +38,7 @@ static sl_rc read_remembered_file(const struct sl_seen_folder *f, struct sl_entr
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_ENTRY_SET_BYTES_MAX);
 
-    SL_TRY(sl_seen_folder_read_and_decrypt(f, FILE_NAME, &plain, err));
+    SL_TRY(sl_seen_folder_load(f, FILE_NAME, &plain, err));
     return sl_entry_set_read(sl_buf_view(&plain), ret, err);
 }
 
@@ -127,7 +127,7 @@ static sl_rc merge_into_remembered_file(struct sl_home *home, const struct sl_va
     }
     SL_TRY(sl_entry_set_merge(all, &(struct sl_entry_set){ .bundle_ids = old.bundle_ids }, err));
     SL_TRY(sl_entry_set_write(all, &plain, err));
-    return sl_seen_folder_encrypt_and_replace(&f, FILE_NAME, sl_buf_view(&plain), err);
+    return sl_seen_folder_save(&f, FILE_NAME, sl_buf_view(&plain), err);
 }
 
 /* Saves the entries that sl_spare_select_copies_to_save() selected. If that selection is not

@@ -141,7 +141,7 @@ static sl_rc load_record_file(const struct sl_seen_folder *folder, const char *n
 {
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_ROLLBACK_BYTES_MAX);
 
-    SL_TRY(sl_seen_folder_read_and_decrypt(folder, name, &plain, err));
+    SL_TRY(sl_seen_folder_load(folder, name, &plain, err));
     return sl_rollback_record_read(sl_buf_view(&plain), v->production, ret, err);
 }
 
@@ -152,7 +152,7 @@ static sl_rc save_record_file(const struct sl_seen_folder *folder, const char *n
     SL_AUTO_CLEAR(buf) plain = sl_buf_upto(SL_ROLLBACK_BYTES_MAX);
 
     SL_TRY(sl_rollback_record_write(record, v->production, &plain, err));
-    return sl_seen_folder_encrypt_and_replace(folder, name, sl_buf_view(&plain), err);
+    return sl_seen_folder_save(folder, name, sl_buf_view(&plain), err);
 }
 
 /* ---- merging the saved record with the loaded journal ---- */
