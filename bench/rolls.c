@@ -93,7 +93,7 @@ static void write_entry(struct film *f, struct sl_entry_args *in, struct sl_view
 
     MUST(sl_stored_entry_salt_body(care, &salted, in->journal_body_hash, &err));
     in->journal_body = sl_buf_view(&salted);
-    MUST(sl_session_writer_sign_and_encrypt(f->session, in, &out, &err));
+    MUST(sl_session_writer_make_entry(f->session, in, &out, &err));
     memcpy(hash, out.hash, SL_SHA256_BYTES);
     for (size_t i = 0; i < out.count; i++)
         put(f, i, &out.names[i], out.copies + i * SL_STORED_ENTRY_BYTES, SL_STORED_ENTRY_BYTES);

@@ -105,7 +105,7 @@ PAGE_CALL(page_encode_signer)
         return;
     struct sl_joint_name signer = { .name = sl_buf_view(&name), .contact = sl_buf_view(&contact) };
     memcpy(signer.letter_hash, shown_letter.hash, sizeof signer.letter_hash);
-    if (!shown_letter.is_verified || !sl_joint_name_and_contact_write(&signer, plaintext))
+    if (!shown_letter.is_verified || !sl_joint_signer_write(&signer, plaintext))
         return page_pass_text_to_script("wrong", "failed");
     page_pass_bytes_to_script("plain", (struct sl_view){ plaintext, sizeof plaintext });
     sl_wipe(plaintext, sizeof plaintext);

@@ -28,7 +28,7 @@ static void report_kind(const char *kind)
 static bool contains_text(struct sl_view file, enum sl_armor_text_kind kind)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
-    sl_rc rc = sl_armor_text_find_and_decode(kind, file, 0, &bytes, NULL);
+    sl_rc rc = sl_armor_text_extract(kind, file, 0, &bytes, NULL);
 
     return rc == SL_OK || rc == SL_E_BROKEN;
 }
@@ -96,7 +96,7 @@ static bool has_intact_request(struct sl_view file)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
 
-    return sl_armor_text_find_and_decode(SL_ARMOR_TEXT_REQUEST, file, 0, &bytes, NULL) == SL_OK;
+    return sl_armor_text_extract(SL_ARMOR_TEXT_REQUEST, file, 0, &bytes, NULL) == SL_OK;
 }
 
 /* Reports the kind of the file whose beginning is in input slot 0. The kind "encrypted" becomes

@@ -179,8 +179,8 @@ static const char *validate_unlock_request(struct sl_view bytes, struct sl_view 
         return "bad-request";
     if (!sl_constant_time_equal(request->production, vault->production, sizeof vault->production))
         return "other-film";
-    sl_rc rc = sl_locker_text_find_and_verify(message, &current_trustee.quorum, request,
-                                              &pending.text, NULL);
+    sl_rc rc = sl_locker_text_find_verified(message, &current_trustee.quorum, request,
+                                            &pending.text, NULL);
     if (rc == SL_E_REFUSED || rc == SL_E_SYSTEM)
         return rc == SL_E_SYSTEM ? "memory" : "bad-request";
     pending.locker_index =
@@ -261,8 +261,8 @@ PAGE_CALL(page_read_request)
     char code[SL_VERIFICATION_CODE_BYTES];
 
     pending.request = (struct sl_request){ 0 };
-    sl_rc rc = sl_armor_text_find_and_decode(SL_ARMOR_TEXT_REQUEST, page_get_input(0),
-                                             (size_t)trustee_parse_input_number(2), &bytes, NULL);
+    sl_rc rc = sl_armor_text_extract(SL_ARMOR_TEXT_REQUEST, page_get_input(0),
+                                     (size_t)trustee_parse_input_number(2), &bytes, NULL);
     if (rc == SL_E_MISSING || rc == SL_E_USAGE)
         return trustee_report_error("not-request");
     if (!trustee_require_ok(rc, "cut"))

@@ -194,8 +194,8 @@ static uint32_t find_withdrawal_signers(unsigned slot, const struct sl_withdrawa
              ? sl_withdrawal_write(expected, &file, NULL)
              : sl_text_convert_if_utf16(page_get_input(slot), &file, NULL)) == SL_OK &&
         page_collect_signatures(slot, &film.signers, sl_buf_view(&file), &found, NULL) == SL_OK)
-        (void)sl_withdrawal_verify_and_get_signers(&film.signers, sl_buf_view(&file),
-                                                   found.signatures, expected, &signer_mask, NULL);
+        (void)sl_withdrawal_verified_signers(&film.signers, sl_buf_view(&file), found.signatures,
+                                             expected, &signer_mask, NULL);
     return signer_mask;
 }
 

@@ -41,7 +41,7 @@ static void report_armored_texts_of_kind(struct file_scan *scan, enum sl_armor_t
         SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
         struct sl_contact_info contact = { 0 };
         char id[SL_REQUEST_ID_TEXT] = "";
-        sl_rc rc = sl_armor_text_find_and_decode(kind, scan->file, n, &bytes, NULL);
+        sl_rc rc = sl_armor_text_extract(kind, scan->file, n, &bytes, NULL);
         if (rc == SL_E_MISSING || rc == SL_E_USAGE)
             return;
         if (rc == SL_OK && kind == SL_ARMOR_TEXT_CONTACT)

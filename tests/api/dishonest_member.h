@@ -85,7 +85,7 @@ static inline void inside_ask(struct inside *in, const struct sl_locker_key *l,
     sl_age_recipient_to_text(&mine, r->recipient);
     (void)snprintf(r->reason, sizeof r->reason, "the cut");
     *bytes = sl_buf_upto(SL_REQUEST_BYTES_MAX);
-    inside_must(in, sl_request_write_and_sign(r, key, bytes, &in->err), "request");
+    inside_must(in, sl_request_write_signed(r, key, bytes, &in->err), "request");
 }
 
 /* Put a request into the journal. */

@@ -216,8 +216,7 @@ static inline void hostile_entry(struct hostile *h, const struct sl_part *part)
         "care body");
     in.encrypted_body = sl_buf_view(&sealed);
     in.journal_body = sl_buf_view(&salted);
-    insider_must(&h->in, sl_session_writer_sign_and_encrypt(h->writing, &in, &out, &h->in.err),
-                 "entry");
+    insider_must(&h->in, sl_session_writer_make_entry(h->writing, &in, &out, &h->in.err), "entry");
     hostile_send(h, &out);
     memcpy(h->last_hash, out.hash, sizeof h->last_hash);
 }

@@ -196,7 +196,7 @@ static sl_rc read_text(struct team *c, const char *who)
            (j->control.at[at].kind != SL_ENTRY_TEXT || j->control.at[at].fields->is_signers_file))
         at++;
     world_must(at < j->control.count, "the text");
-    sl_rc rc = sl_journal_fetch_and_decrypt_body(j, &j->control.at[at], &body, NULL);
+    sl_rc rc = sl_journal_fetch_body(j, &j->control.at[at], &body, NULL);
     inside_leave(&in);
     return rc;
 }

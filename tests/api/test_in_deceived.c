@@ -432,8 +432,7 @@ static void begin_session(struct hostile *h, const struct sl_name_key *names, si
     insider_must(&h->in,
                  sl_session_writer_new_with_name_key(sl_os_real(), v, names, &writing, &h->in.err),
                  "new");
-    insider_must(&h->in, sl_session_writer_sign_and_encrypt(writing, &in, &out, &h->in.err),
-                 "entry");
+    insider_must(&h->in, sl_session_writer_make_entry(writing, &in, &out, &h->in.err), "entry");
     if (given < v->keeper_count)
         hostile_put(
             h, given, &out.names[given],

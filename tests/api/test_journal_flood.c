@@ -299,8 +299,8 @@ static void false_answer__is_named_before_and_after_the_true_one(void)
     for (unsigned first = 0; first < 2; first++) {
         struct sl_combiner g;
         CHECK_EQ(sl_combiner_init(&in.quorum, &locker, &g, NULL), SL_OK);
-        (void)sl_combiner_verify_and_add_answer(&g, &r, &answers[first], NULL);
-        (void)sl_combiner_verify_and_add_answer(&g, &r, &answers[1 - first], NULL);
+        (void)sl_combiner_add_answer(&g, &r, &answers[first], NULL);
+        (void)sl_combiner_add_answer(&g, &r, &answers[1 - first], NULL);
         CHECK(g.approved == 1u << 1 && g.cheaters == 1u << 1);
     }
     sl_buf_clear(&bytes);

@@ -263,9 +263,9 @@ static void hand_over_as_well(struct heirs *h)
     CHECK_EQ(handing.next_step, SL_HANDOVER_STEP_HAND_OVER);
     inside_must(&t1, sl_quorum_load_own_share(&t1.o, &share, &t1.err), "share");
     inside_must(&t1,
-                sl_vote_create_and_sign(&handing.old_quorum->block, &share, &t1.o.vault->sign_key,
-                                        handing.motion->parsed.hash, &handing.new_quorum.block,
-                                        &body, &t1.err),
+                sl_vote_create(&handing.old_quorum->block, &share, &t1.o.vault->sign_key,
+                               handing.motion->parsed.hash, &handing.new_quorum.block, &body,
+                               &t1.err),
                 "a second yes");
     inside_say(&t1, &(struct sl_entry_content){ .kind = SL_ENTRY_VOTE,
                                                 .journal_body = sl_buf_view(&body) });

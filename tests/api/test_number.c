@@ -188,8 +188,7 @@ static void write_roll(struct world *w, const char *name, const uint8_t left[SL_
         sl_stored_entry_salt_body(sl_buf_view(&body), &salted, in.journal_body_hash, &h.in.err),
         "care");
     in.journal_body = sl_buf_view(&salted);
-    insider_must(&h.in, sl_session_writer_sign_and_encrypt(h.writing, &in, &out, &h.in.err),
-                 "entry");
+    insider_must(&h.in, sl_session_writer_make_entry(h.writing, &in, &out, &h.in.err), "entry");
     hostile_send(&h, &out);
     hostile_folder(&h, "\"path\":\"CLIP\"");
     hostile_part(&h, name, 0, true, false);

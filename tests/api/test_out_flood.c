@@ -24,8 +24,7 @@ static void flood(struct world *w, unsigned count)
         char folder[1024];
         insider_must(&in, sl_sign_key_new(&as->sign_key, &in.err), "key");
         insider_must(&in, sl_session_writer_new(sl_os_real(), as, &session, &in.err), "session");
-        insider_must(&in, sl_session_writer_sign_and_encrypt(session, &says, &out, &in.err),
-                     "entry");
+        insider_must(&in, sl_session_writer_make_entry(session, &says, &out, &in.err), "entry");
         const char *path = insider_path(&in, 1, &out.names[0]);
         (void)snprintf(folder, sizeof folder, "%.*s", (int)(strrchr(path, '/') - path), path);
         (void)mkdir(folder, 0700);

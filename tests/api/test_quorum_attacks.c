@@ -212,8 +212,7 @@ static void lie(struct team *c, const char *who)
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
         if (sl_journal_entry_at(j, i).kind != SL_ENTRY_REQUEST)
             continue;
-        CHECK_EQ(sl_journal_fetch_and_decrypt_body(j, COPY(sl_journal_entry_at(j, i)), &body, NULL),
-                 SL_OK);
+        CHECK_EQ(sl_journal_fetch_body(j, COPY(sl_journal_entry_at(j, i)), &body, NULL), SL_OK);
         CHECK_EQ(sl_request_read_and_verify(sl_buf_view(&body), &r, NULL), SL_OK);
         found = true;
     }
@@ -519,7 +518,7 @@ static void ask_under(struct team *c, const struct sl_id *id, const char *locker
     inside_sealed(&ana, locker, &l);
     inside_ask(&ana, &l, &ana.o.vault->sign_key, &r, &none);
     r.id = *id;
-    CHECK_EQ(sl_request_write_and_sign(&r, &ana.o.vault->sign_key, &bytes, NULL), SL_OK);
+    CHECK_EQ(sl_request_write_signed(&r, &ana.o.vault->sign_key, &bytes, NULL), SL_OK);
     inside_say_request(&ana, &r, &bytes);
     sl_hex_encode((struct sl_view){ r.hash, sizeof r.hash }, ret);
     ret[SL_REQUEST_ID_TEXT - 1] = '\0';

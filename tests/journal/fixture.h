@@ -58,7 +58,7 @@ static inline void writer_raw(const struct writer *p, struct sl_session_writer *
 {
     SL_AUTO_CLEAR(encrypted_entry) out = { 0 };
 
-    CHECK_EQ(sl_session_writer_sign_and_encrypt(w, in, &out, NULL), SL_OK);
+    CHECK_EQ(sl_session_writer_make_entry(w, in, &out, NULL), SL_OK);
     if (hash != NULL)
         memcpy(hash, out.hash, SL_SHA256_BYTES);
     for (size_t i = 0; i < out.count; i++) {
@@ -143,7 +143,7 @@ static inline void writer_second(const struct writer *p, struct sl_session_write
     struct sl_object name;
     uint64_t number = w->next_number;
 
-    CHECK_EQ(sl_session_writer_sign_and_encrypt(w, &in, &out, NULL), SL_OK);
+    CHECK_EQ(sl_session_writer_make_entry(w, &in, &out, NULL), SL_OK);
     sl_object_derive_name(&w->name_key, SL_OBJECT_ENTRY, &at->id, number, 0, 1, &name);
     CHECK_EQ(fake_reach(sl_os_real(), at->url, &at->id, true, &k, NULL), SL_OK);
     struct sl_view stored_entry = { out.copies + SL_STORED_ENTRY_BYTES, SL_STORED_ENTRY_BYTES };

@@ -11,7 +11,7 @@ static inline void flood_put(const struct writer *p, struct sl_session_writer *w
 {
     SL_AUTO_CLEAR(encrypted_entry) out = { 0 };
 
-    CHECK_EQ(sl_session_writer_sign_and_encrypt(w, in, &out, NULL), SL_OK);
+    CHECK_EQ(sl_session_writer_make_entry(w, in, &out, NULL), SL_OK);
     for (size_t i = 0; i < out.count; i++) {
         char text[SL_OBJECT_TEXT], id[SL_ID_TEXT], path[FOLDER_TEXT * 3];
         if ((to >> i & 1) == 0)

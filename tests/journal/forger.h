@@ -116,8 +116,8 @@ static inline void approval(const struct trustees *by, unsigned number,
                             struct sl_buf *body)
 {
     body->len = 0;
-    CHECK_EQ(sl_vote_create_and_sign(&by->quorum, &by->shares[number - 1], &by->keys[number - 1],
-                                     motion, block, body, NULL),
+    CHECK_EQ(sl_vote_create(&by->quorum, &by->shares[number - 1], &by->keys[number - 1], motion,
+                            block, body, NULL),
              SL_OK);
 }
 

@@ -159,8 +159,8 @@ static inline sl_rc cast_yes(const struct cast *c, unsigned number, struct sl_bu
     static struct sl_motion_text order;
 
     SL_TRY(cast_order(c, &order, &text));
-    return sl_vote_create_and_sign(&c->quorum, &c->shares[number - 1], &c->trustees[number - 1],
-                                   order.hash, NULL, out, NULL);
+    return sl_vote_create(&c->quorum, &c->shares[number - 1], &c->trustees[number - 1], order.hash,
+                          NULL, out, NULL);
 }
 
 /* A checkpoint has no writer yet. */

@@ -20,7 +20,7 @@ static void enclose(struct cast *c, struct sl_session_writer *w, uint32_t kind,
     CHECK_EQ(sl_stored_entry_salt_body(sl_buf_view(body), &salted, in.journal_body_hash, NULL),
              SL_OK);
     in.journal_body = sl_buf_view(&salted);
-    CHECK_EQ(sl_session_writer_sign_and_encrypt(w, &in, &out, NULL), SL_OK);
+    CHECK_EQ(sl_session_writer_make_entry(w, &in, &out, NULL), SL_OK);
     CHECK_EQ(sl_stored_entry_decrypt((struct sl_view){ out.copies, SL_STORED_ENTRY_BYTES },
                                      &c->writer.vault->journal_identity, 1, &plain, &stored_entry,
                                      NULL),

@@ -46,8 +46,7 @@ static void again__opens_a_body_for_the_person_of_the_home(void)
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
         struct sl_grant_body granted;
         const struct sl_journal_entry *e = cast_entry(j, c.writer.maker, i);
-        CHECK_EQ(sl_journal_fetch_and_decrypt_body(j, e, &body, NULL),
-                 i == 3 ? SL_OK : SL_E_REFUSED);
+        CHECK_EQ(sl_journal_fetch_body(j, e, &body, NULL), i == 3 ? SL_OK : SL_E_REFUSED);
         if (i == 4)
             continue;
         CHECK_EQ(sl_grant_body_read(sl_buf_view(&body), &granted, NULL), SL_OK);
@@ -72,7 +71,7 @@ static void again__gives_the_body_for_care_without_its_salt(void)
     CHECK_EQ(sl_journal_read_journal_body(j, e, &care, NULL), SL_OK);
     CHECK_EQ(cast_body(&c, SL_ENTRY_REQUEST, &want), SL_OK);
     CHECK(care.len == want.len && memcmp(care.at, want.at, care.len) == 0);
-    CHECK_EQ(sl_journal_fetch_and_decrypt_body(j, e, &body, NULL), SL_E_MISSING);
+    CHECK_EQ(sl_journal_fetch_body(j, e, &body, NULL), SL_E_MISSING);
     cast_end(&c);
 }
 

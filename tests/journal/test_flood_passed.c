@@ -43,7 +43,7 @@ static struct sl_journal *look(const struct scene *s, bool thorough)
              SL_OK);
     if (j == NULL)
         abort();
-    CHECK_EQ(sl_rollback_check_and_record(j, s->home, NULL, NULL), SL_OK);
+    CHECK_EQ(sl_rollback_reconcile(j, s->home, NULL, NULL), SL_OK);
     CHECK_EQ(j->missing, 0);
     CHECK_EQ(j->keepers[0].lied + j->keepers[0].missing, 0);
     return j;

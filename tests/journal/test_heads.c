@@ -419,7 +419,7 @@ static void heads__are_counted_in_the_room_of_an_entry(void)
         in.journal_body =
             (struct sl_view){ much, sl_session_writer_body_capacity(s.member) + over };
         sl_sha256_of(in.journal_body, in.journal_body_hash);
-        CHECK_EQ(sl_session_writer_sign_and_encrypt(s.member, &in, &out, NULL),
+        CHECK_EQ(sl_session_writer_make_entry(s.member, &in, &out, NULL),
                  over == 0 ? SL_OK : SL_E_USAGE);
     }
     struct sl_session_head swapped = heads[3];

@@ -483,15 +483,14 @@ static void journal__opens_a_body_from_whoever_has_it(void)
     sl_id_generate(&part.roll);
     writer_writes_part(&p, p.maker, &part, hash);
     SL_AUTO_FREE(journal) *j = writer_read(&p, true);
-    CHECK_EQ(sl_journal_fetch_and_decrypt_body(j, COPY(sl_journal_entry_at(j, 0)), &body, NULL),
-             SL_OK);
+    CHECK_EQ(sl_journal_fetch_body(j, COPY(sl_journal_entry_at(j, 0)), &body, NULL), SL_OK);
     CHECK(body.len > 0);
     for (unsigned i = 0; i < 2; i++) { /* wrong at the first: from the second; wrong at both: no */
         size_t count = writer_stored_entries(&p, i, slips, SLIPS_MAX), before = body.len;
         CHECK_EQ(count, 1);
         scribble(slips[0]);
         free(slips[0]);
-        CHECK_EQ(sl_journal_fetch_and_decrypt_body(j, COPY(sl_journal_entry_at(j, 0)), &body, NULL),
+        CHECK_EQ(sl_journal_fetch_body(j, COPY(sl_journal_entry_at(j, 0)), &body, NULL),
                  i == 0 ? SL_OK : SL_E_BROKEN);
         CHECK(i == 0 ? body.len == 2 * before : body.len == before);
         CHECK(j->keepers[i].lied > 0);

@@ -569,7 +569,7 @@ static void parts__and_entries_stand_apart(void)
         SL_AUTO_FD f = { &disk.os, open(folder_path(s.c.writer.dir, "sheet"), O_RDWR | O_CLOEXEC) };
         CHECK_EQ(sl_cache_file_begin(&disk.os, f.fd, v, locker, &out, NULL), SL_OK);
         CHECK_EQ(sl_cache_file_add_row(out, &row, (struct sl_view){ 0 }, NULL, NULL), SL_OK);
-        CHECK_EQ(sl_cache_file_flush_and_write_index(out, NULL), SL_OK);
+        CHECK_EQ(sl_cache_file_finish(out, NULL), SL_OK);
         CHECK_EQ(
             sl_cache_file_open(&disk.os, f.fd, v, locker == 0 ? SL_CACHE_HOME_KEY : 0, &in, NULL),
             SL_E_BROKEN);

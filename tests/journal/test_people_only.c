@@ -144,7 +144,7 @@ static void sessions__keep_nothing_that_others_have(void)
     scene_new(&s, 2);
     for (unsigned round = 0; round < 2; round++) { /* from keepers, from the home */
         SL_AUTO_FREE(journal) *j = ask_people(&s);
-        CHECK_EQ(sl_rollback_check_and_record(j, s.home, NULL, NULL), SL_OK);
+        CHECK_EQ(sl_rollback_reconcile(j, s.home, NULL, NULL), SL_OK);
         const struct sl_journal_session
             *one = COPY(
                 sl_journal_session_at(j, sl_journal_session_by_key(j, s.kits[0]->session.session))),
@@ -156,7 +156,7 @@ static void sessions__keep_nothing_that_others_have(void)
                      one->summary.slot_count * sizeof(struct sl_keeper_slot)) == 0);
     }
     SL_AUTO_FREE(journal) *whole = writer_read(&s.c.writer, false);
-    CHECK_EQ(sl_rollback_check_and_record(whole, s.home, NULL, NULL), SL_OK);
+    CHECK_EQ(sl_rollback_reconcile(whole, s.home, NULL, NULL), SL_OK);
     CHECK(whole->missing == 0 && whole->tables->expected.count == 0);
     CHECK(whole->tables->verdicts.count == 0 && whole->tables->load_states.count == 0);
     scene_end(&s);
@@ -227,7 +227,7 @@ static struct sl_journal *ask_all(const struct scene *s, struct sl_home *home)
              SL_OK);
     if (j == NULL)
         abort();
-    CHECK_EQ(sl_rollback_check_and_record(j, home, NULL, NULL), SL_OK);
+    CHECK_EQ(sl_rollback_reconcile(j, home, NULL, NULL), SL_OK);
     return j;
 }
 
@@ -293,7 +293,7 @@ static void play(unsigned seed)
     for (unsigned turn = 0; turn < 3; turn++) {
         SL_AUTO_FREE(journal) *all = ask_all(&s, reader);
         SL_AUTO_FREE(journal) *j = ask_people(&s);
-        CHECK_EQ(sl_rollback_check_and_record(j, s.home, NULL, NULL), SL_OK);
+        CHECK_EQ(sl_rollback_reconcile(j, s.home, NULL, NULL), SL_OK);
         says_the_same(j, all);
         lose_some(&s, &seed, left);
     }

@@ -55,7 +55,7 @@ static struct sl_journal *look(struct scene *s)
     struct sl_reporter voice = { .ctx = s, .report = note };
 
     s->said[0] = '\0';
-    CHECK_EQ(sl_rollback_check_and_record(j, s->home, &voice, NULL), SL_OK);
+    CHECK_EQ(sl_rollback_reconcile(j, s->home, &voice, NULL), SL_OK);
     return j;
 }
 
@@ -340,7 +340,7 @@ static void memory__outlives_trouble_at_every_write(void)
             os_fault_start(&fault, FAULT_WRITES, hows[h], n, EIO);
             if (sl_home_open(&fault.os, folder_path(s.c.writer.dir, "home"), false, &poor, NULL) ==
                 SL_OK)
-                CHECK_EQ(sl_rollback_check_and_record(j, poor, NULL, NULL), SL_OK);
+                CHECK_EQ(sl_rollback_reconcile(j, poor, NULL, NULL), SL_OK);
             hit = os_fault_hit(&fault);
             sl_home_free(poor);
             look_and_find(&s, 1, "this key folder saw it");
@@ -383,7 +383,7 @@ static void memory__waits_for_another_run(void)
         CHECK_EQ(sl_home_open(&os, folder_path(s.c.writer.dir, "home"), false, &s.home, NULL),
                  SL_OK);
         SL_AUTO_FREE(journal) *j = writer_read(&s.c.writer, false);
-        CHECK_EQ(sl_rollback_check_and_record(j, s.home, &voice, NULL), SL_OK);
+        CHECK_EQ(sl_rollback_reconcile(j, s.home, &voice, NULL), SL_OK);
         CHECK(other_run.naps >= 3);
         CHECK_EQ(strstr(s.said, "another Safelight command") != NULL, gives_up);
         struct sl_rollback_record seen = remembered(&s);

@@ -384,8 +384,7 @@ static void order_heirs(const struct cast *c, struct heirs *ret)
         struct sl_session_writer *w = writer_author(&c->writer, &key);
         writer_care(&c->writer, w, SL_ENTRY_MOTION, sl_buf_view(&text), WRITER_ALL);
         yes.len = 0;
-        CHECK_EQ(sl_vote_create_and_sign(&c->quorum, &c->shares[i], &key, ret->order.hash, NULL,
-                                         &yes, NULL),
+        CHECK_EQ(sl_vote_create(&c->quorum, &c->shares[i], &key, ret->order.hash, NULL, &yes, NULL),
                  SL_OK);
         writer_care(&c->writer, w, SL_ENTRY_VOTE, sl_buf_view(&yes), WRITER_ALL);
         sl_session_writer_free(w);

@@ -41,7 +41,7 @@ static inline struct sl_answer_args scene_asked(const struct scene *s)
 static inline void scene_sign_request(struct scene *s)
 {
     s->request_bytes.len = 0;
-    CHECK_EQ(sl_request_write_and_sign(&s->request, &s->requester, &s->request_bytes, NULL), SL_OK);
+    CHECK_EQ(sl_request_write_signed(&s->request, &s->requester, &s->request_bytes, NULL), SL_OK);
 }
 
 /* Ask for s->locker with this reason. */

@@ -22,6 +22,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         abort();
     if (sl_combiner_init(&s.quorum, &s.locker, &g, &err) != SL_OK)
         abort();
-    (void)sl_combiner_verify_and_add_answer(&g, &s.request, &a, &err);
+    (void)sl_combiner_add_answer(&g, &s.request, &a, &err);
     return 0;
 }

@@ -11,10 +11,10 @@ static void one(enum sl_armor_text_kind kind, struct sl_view letter, size_t inde
                        again = sl_buf_upto(SL_ARMOR_TEXT_MAX);
     struct sl_err err;
 
-    if (sl_armor_text_find_and_decode(kind, letter, index, &got, &err) != SL_OK)
+    if (sl_armor_text_extract(kind, letter, index, &got, &err) != SL_OK)
         return;
     if (sl_armor_text_write(kind, sl_buf_view(&got), &text, &err) != SL_OK ||
-        sl_armor_text_find_and_decode(kind, sl_buf_view(&text), 0, &again, &err) != SL_OK ||
+        sl_armor_text_extract(kind, sl_buf_view(&text), 0, &again, &err) != SL_OK ||
         again.len != got.len || memcmp(again.at, got.at, got.len) != 0)
         abort();
 }

@@ -29,7 +29,7 @@ static sl_rc count_it(const struct scene *s, const struct sl_answer *a, struct s
                       struct sl_err *err)
 {
     CHECK_EQ(sl_combiner_init(&s->quorum, &s->locker, g, NULL), SL_OK);
-    return sl_combiner_verify_and_add_answer(g, &s->request, a, err);
+    return sl_combiner_add_answer(g, &s->request, a, err);
 }
 
 /* QUORUM-30 */
@@ -47,10 +47,10 @@ static void answer__opens_with_another_ones_request_too(void)
     first = s.request;
     scene_ask(&s, "the same, a year later");
     /* not what was answered */
-    CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &s.request, &a, NULL), SL_E_REFUSED);
-    CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &first, &a, NULL), SL_OK);
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_combiner_add_answer(&g, &first, &a, NULL), SL_OK);
     scene_answer(&s, 3, &a);
-    CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &s.request, &a, NULL), SL_OK); /* they add up */
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, NULL), SL_OK); /* they add up */
     CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_OK);
     CHECK(scene_is_identity(&s, opened));
     scene_end(&s);
@@ -187,16 +187,16 @@ static void answer__of_trustee_0_above_m_or_twice_is_refused(void)
     struct sl_answer_args asked = scene_asked(&s);
     scene_answer(&s, 1, &a);
     CHECK_EQ(count_it(&s, &a, &g, NULL), SL_OK);
-    CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &s.request, &a, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, &err), SL_E_REFUSED);
     CHECK(says(&err, "counted only once"));
     scene_answer(&s, 1, &a); /* with a fresh nonce: other bytes, the same trustee */
-    CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &s.request, &a, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, NULL), SL_E_REFUSED);
     CHECK_EQ(sl_combiner_count_missing_approvals(&g), 1);
     a.number = 0;
-    CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &s.request, &a, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, &err), SL_E_REFUSED);
     CHECK(says(&err, "no trustee 0"));
     a.number = 4;
-    CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &s.request, &a, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, &err), SL_E_REFUSED);
     CHECK(says(&err, "no trustee 4"));
     CHECK_EQ(sl_answer_create_refusal(&asked, 0, &s.keys[0], NULL, &a, NULL), SL_E_REFUSED);
     CHECK_EQ(sl_answer_create_refusal(&asked, 4, &s.keys[0], NULL, &a, NULL), SL_E_REFUSED);
@@ -219,7 +219,7 @@ static void answer__no_is_counted_as_no_until_a_yes(void)
     CHECK(g.refused == 1u << 2 && g.approved == 0 && sl_combiner_count_missing_approvals(&g) == 1);
     CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_E_REFUSED);
     scene_answer(&s, 2, &a);
-    CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &s.request, &a, NULL), SL_OK);
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, NULL), SL_OK);
     CHECK(g.refused == 0 && g.approved == 1u << 2);
     CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_OK);
     CHECK(scene_is_identity(&s, opened));
@@ -276,7 +276,7 @@ static void answer__reads_what_it_writes(void)
     CHECK(sl_point_equal(&back.partial, &a.partial));
     CHECK(memcmp(back.request, s.request.hash, sizeof back.request) == 0);
     CHECK(memcmp(back.production, s.quorum.production, sizeof back.production) == 0);
-    CHECK_EQ(sl_answer_check_signature_and_request(&asked, &back, NULL), SL_OK);
+    CHECK_EQ(sl_answer_authenticate(&asked, &back, NULL), SL_OK);
     CHECK_EQ(sl_answer_verify_proof(&asked, &back, NULL), SL_OK);
     scene_answer(&s, 3, &back); /* without a mark: drawn, each time another */
     CHECK(memcmp(back.mark, mark, 32) != 0 && memcmp(back.mark, back.mark + 32, 32) != 0);
@@ -391,7 +391,7 @@ static void request__can_be_written_behind_something_else(void)
 
     scene_new(&s, 2, 3);
     CHECK_EQ(sl_buf_put(&out, view_text("before"), NULL), SL_OK);
-    CHECK_EQ(sl_request_write_and_sign(&s.request, &s.requester, &out, NULL), SL_OK);
+    CHECK_EQ(sl_request_write_signed(&s.request, &s.requester, &out, NULL), SL_OK);
     CHECK_EQ(sl_request_read_and_verify(view_of(out.at + 6, out.len - 6), &back, NULL), SL_OK);
     CHECK_EQ(sl_request_check_matches_locker(&s.quorum, &s.locker, &back, NULL), SL_OK);
     CHECK(memcmp(back.hash, s.request.hash, sizeof back.hash) == 0);
@@ -407,24 +407,19 @@ static void request__says_what_cannot_be_asked(void)
     memset(s.request.reason, 'a', SL_REQUEST_REASON_MAX);
     scene_sign_request(&s);                                 /* just fits */
     memset(s.request.reason, 'a', sizeof s.request.reason); /* not even ended */
-    CHECK_EQ(sl_request_write_and_sign(&s.request, &s.requester, &s.request_bytes, &err),
-             SL_E_USAGE);
+    CHECK_EQ(sl_request_write_signed(&s.request, &s.requester, &s.request_bytes, &err), SL_E_USAGE);
     CHECK(says(&err, "reason"));
     s.request.reason[0] = '\0';
-    CHECK_EQ(sl_request_write_and_sign(&s.request, &s.requester, &s.request_bytes, NULL),
-             SL_E_USAGE);
+    CHECK_EQ(sl_request_write_signed(&s.request, &s.requester, &s.request_bytes, NULL), SL_E_USAGE);
     (void)snprintf(s.request.reason, sizeof s.request.reason, "a\xff");
-    CHECK_EQ(sl_request_write_and_sign(&s.request, &s.requester, &s.request_bytes, &err),
-             SL_E_USAGE);
+    CHECK_EQ(sl_request_write_signed(&s.request, &s.requester, &s.request_bytes, &err), SL_E_USAGE);
     CHECK(says(&err, "UTF-8"));
     (void)snprintf(s.request.reason, sizeof s.request.reason, "the cut");
     s.request.expires = -1;
-    CHECK_EQ(sl_request_write_and_sign(&s.request, &s.requester, &s.request_bytes, NULL),
-             SL_E_USAGE);
+    CHECK_EQ(sl_request_write_signed(&s.request, &s.requester, &s.request_bytes, NULL), SL_E_USAGE);
     s.request.expires = 0;
     s.request.recipient[0] = '\0';
-    CHECK_EQ(sl_request_write_and_sign(&s.request, &s.requester, &s.request_bytes, NULL),
-             SL_E_USAGE);
+    CHECK_EQ(sl_request_write_signed(&s.request, &s.requester, &s.request_bytes, NULL), SL_E_USAGE);
     scene_end(&s);
 }
 

@@ -397,14 +397,14 @@ static void shares__of_two_foundings_never_combine(void)
     scene_found(&other, 2, 3, 0xcd);
     CHECK_EQ(sl_combiner_init(&s.quorum, &s.locker, &g, NULL), SL_OK);
     scene_answer(&s, 1, &a);
-    CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &s.request, &a, NULL), SL_OK);
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, NULL), SL_OK);
     struct sl_answer_args asked = scene_asked(&s);
     /* Their program refuses to answer, ours to count what theirs would say. */
     CHECK_EQ(sl_answer_create_approval(&asked, &other.shares[1], &other.keys[1], NULL, &a, &err),
              SL_E_REFUSED);
     CHECK(says(&err, "another production"));
     scene_answer(&other, 2, &a);
-    CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &s.request, &a, NULL), SL_E_REFUSED);
+    CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, NULL), SL_E_REFUSED);
     CHECK_EQ(sl_combiner_count_missing_approvals(&g), 1);
     CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_E_REFUSED);
     /* And the numbers themselves, forced together, give another key. */

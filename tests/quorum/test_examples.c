@@ -170,9 +170,8 @@ static void example__order(void)
 
     fixed_start();
     out.len = 0;
-    CHECK_EQ(
-        sl_vote_create_and_sign(&s.quorum, &s.shares[0], &s.keys[0], maker.hash, NULL, &out, NULL),
-        SL_OK);
+    CHECK_EQ(sl_vote_create(&s.quorum, &s.shares[0], &s.keys[0], maker.hash, NULL, &out, NULL),
+             SL_OK);
     begin();
     dump("a yes", sl_buf_view(&out));
     page_holds_it("motions.md");
@@ -187,9 +186,9 @@ static void example__order(void)
     dump("new quorum", sl_buf_view(&out));
     page_holds_it("motions.md");
     out.len = 0;
-    CHECK_EQ(sl_vote_create_and_sign(&s.quorum, &s.shares[1], &s.keys[1], h.order.hash, &new.quorum,
-                                     &out, NULL),
-             SL_OK);
+    CHECK_EQ(
+        sl_vote_create(&s.quorum, &s.shares[1], &s.keys[1], h.order.hash, &new.quorum, &out, NULL),
+        SL_OK);
     keep("handed over", sl_buf_view(&out));
     handed_end(&new);
     heirs_end(&h);

@@ -90,7 +90,7 @@ static sl_rc receive(const struct world *w, const struct sl_locker_text *t,
 
     CHECK_EQ(sl_locker_text_write(t, &bytes, NULL), SL_OK);
     CHECK_EQ(sl_armor_text_write(SL_ARMOR_TEXT_LOCKER, sl_buf_view(&bytes), &letter, NULL), SL_OK);
-    return sl_locker_text_find_and_verify(sl_buf_view(&letter), &w->s.quorum, &request, ret, NULL);
+    return sl_locker_text_find_verified(sl_buf_view(&letter), &w->s.quorum, &request, ret, NULL);
 }
 
 /* A random t of the trustees in force answer for `asked`; t - 1 are too few. */
@@ -110,7 +110,7 @@ static void check_opens(struct world *w, const struct sl_locker_key *asked)
             continue;
         CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_E_REFUSED);
         scene_answer(&w->s, i, &a);
-        CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &w->s.request, &a, NULL), SL_OK);
+        CHECK_EQ(sl_combiner_add_answer(&g, &w->s.request, &a, NULL), SL_OK);
     }
     CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_OK);
     CHECK(scene_is_identity(&w->s, opened));

@@ -178,8 +178,8 @@ static void serai__the_programs_refuse_what_is_of_another_epoch(void)
              SL_E_REFUSED);
     scene_answer(&old, 1, &a);
     CHECK_EQ(sl_combiner_init(&new.quorum, &new.locker, &g, NULL), SL_OK);
-    CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &new.request, &a, &err), SL_E_REFUSED);
-    CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &old.request, &a, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_combiner_add_answer(&g, &new.request, &a, &err), SL_E_REFUSED);
+    CHECK_EQ(sl_combiner_add_answer(&g, &old.request, &a, &err), SL_E_REFUSED);
     CHECK_EQ(g.approved, 0);
     CHECK_EQ(g.cheaters, 0); /* nobody lied */
     scene_end(&old);

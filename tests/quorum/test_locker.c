@@ -181,7 +181,7 @@ static void locker__that_holds_another_key_is_opened_and_not_believed(void)
     scene_ask(&s, "the cut");
     for (unsigned number = 1; number <= 2; number++) {
         scene_answer(&s, number, &a);
-        CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &s.request, &a, NULL), SL_OK);
+        CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, NULL), SL_OK);
     }
     CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, &err), SL_E_BROKEN);
     CHECK(says(&err, "not the key of this locker") && opened == NULL);

@@ -24,7 +24,7 @@ static sl_rc find_after(struct scene *s, const struct sl_locker_text *before,
     }
     s->request.locker = t->key.locker;
     sl_rc rc =
-        sl_locker_text_find_and_verify(sl_buf_view(&letter), &s->quorum, &s->request, &got, NULL);
+        sl_locker_text_find_verified(sl_buf_view(&letter), &s->quorum, &s->request, &got, NULL);
     CHECK(rc != SL_OK ||
           (strcmp(got.name, t->name) == 0 &&
            sl_constant_time_equal(got.key.c.bytes, t->key.c.bytes, sizeof got.key.c.bytes)));

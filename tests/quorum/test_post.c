@@ -26,7 +26,7 @@ static bool reads_as(struct sl_view letter, enum sl_armor_text_kind kind, size_t
 {
     SL_AUTO_CLEAR(buf) got = sl_buf_upto(LETTER_MAX);
     struct sl_err err = { 0 };
-    sl_rc rc = sl_armor_text_find_and_decode(kind, letter, index, &got, &err);
+    sl_rc rc = sl_armor_text_extract(kind, letter, index, &got, &err);
 
     if (rc != SL_OK)
         printf("# %s\n", err.text);
@@ -93,8 +93,7 @@ static void post__of_a_sealed_answer_fits_too(void)
     CHECK_EQ(sealed.len, 980);
     CHECK_EQ(sl_armor_text_write(SL_ARMOR_TEXT_ANSWER, sl_buf_view(&sealed), &text, NULL), SL_OK);
     CHECK(text.len <= SL_ARMOR_TEXT_MAX);
-    CHECK_EQ(sl_armor_text_find_and_decode(SL_ARMOR_TEXT_ANSWER, sl_buf_view(&text), 0, &got, NULL),
-             SL_OK);
+    CHECK_EQ(sl_armor_text_extract(SL_ARMOR_TEXT_ANSWER, sl_buf_view(&text), 0, &got, NULL), SL_OK);
     CHECK_EQ(sl_age_decrypt(sl_buf_view(&got), &care, 1, &plain, NULL), SL_OK);
     CHECK(plain.len == SL_ANSWER_BYTES && memcmp(plain.at, a.bytes, plain.len) == 0);
     sl_age_identity_free(care);
@@ -117,9 +116,8 @@ static void post__of_a_card_survives_mail(void)
           memmem(text.at, 31, "-----BEGIN SAFELIGHT CARD-----\n", 31) == text.at);
     put(&letter, "Dear Bo,\nmy card:\n");
     rewrap(sl_buf_view(&text), 50, "> ", "\r\n", &letter);
-    CHECK_EQ(
-        sl_armor_text_find_and_decode(SL_ARMOR_TEXT_CONTACT, sl_buf_view(&letter), 0, &got, NULL),
-        SL_OK);
+    CHECK_EQ(sl_armor_text_extract(SL_ARMOR_TEXT_CONTACT, sl_buf_view(&letter), 0, &got, NULL),
+             SL_OK);
     CHECK_EQ(sl_contact_file_parse(sl_buf_view(&got), &back, NULL), SL_OK);
     CHECK(strcmp(back.name, name) == 0);
     sl_age_identity_free(ana);
@@ -140,8 +138,7 @@ static void post__of_one_kind_is_not_read_as_another(void)
             if (is == want)
                 continue;
             CHECK_EQ(sl_armor_text_write(is, view_text("some bytes"), &text, NULL), SL_OK);
-            CHECK_EQ(sl_armor_text_find_and_decode(want, sl_buf_view(&text), 0, &got, &err),
-                     SL_E_USAGE);
+            CHECK_EQ(sl_armor_text_extract(want, sl_buf_view(&text), 0, &got, &err), SL_E_USAGE);
             (void)snprintf(sentence, sizeof sentence, "this is %s, not %s", names[is], names[want]);
             CHECK(says(&err, sentence));
             const uint8_t *first = memchr(text.at, '\n', text.len);
@@ -149,8 +146,7 @@ static void post__of_one_kind_is_not_read_as_another(void)
             (void)snprintf(forged, sizeof forged,
                            "-----BEGIN SAFELIGHT %s-----\n%s\n-----END SAFELIGHT %s-----\n",
                            lines[want], body, lines[want]);
-            CHECK_EQ(sl_armor_text_find_and_decode(want, view_text(forged), 0, &got, &err),
-                     SL_E_BROKEN);
+            CHECK_EQ(sl_armor_text_extract(want, view_text(forged), 0, &got, &err), SL_E_BROKEN);
             CHECK(says(&err, "changed in transit") && got.len == 0);
         }
 }
@@ -281,12 +277,11 @@ static void post__reads_each_of_several_in_one_letter(void)
     for (unsigned i = 0; i < 2; i++)
         CHECK(reads_as(sl_buf_view(&letter), SL_ARMOR_TEXT_ANSWER, i, view_of(a[i].bytes, 780)));
     CHECK(reads_as(sl_buf_view(&letter), SL_ARMOR_TEXT_REQUEST, 0, bytes));
-    CHECK_EQ(
-        sl_armor_text_find_and_decode(SL_ARMOR_TEXT_ANSWER, sl_buf_view(&letter), 2, &got, &err),
-        SL_E_MISSING);
+    CHECK_EQ(sl_armor_text_extract(SL_ARMOR_TEXT_ANSWER, sl_buf_view(&letter), 2, &got, &err),
+             SL_E_MISSING);
     CHECK(says(&err, "no further"));
-    CHECK_EQ(sl_armor_text_find_and_decode(SL_ARMOR_TEXT_ANSWER, sl_buf_view(&letter),
-                                           SL_ARMOR_TEXTS_MAX, &got, &err),
+    CHECK_EQ(sl_armor_text_extract(SL_ARMOR_TEXT_ANSWER, sl_buf_view(&letter), SL_ARMOR_TEXTS_MAX,
+                                   &got, &err),
              SL_E_MISSING);
     scene_end(&s);
 }
@@ -294,7 +289,7 @@ static void post__reads_each_of_several_in_one_letter(void)
 static sl_rc refusal_of(struct sl_view letter, enum sl_armor_text_kind kind, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) got = sl_buf_upto(LETTER_MAX);
-    sl_rc rc = sl_armor_text_find_and_decode(kind, letter, 0, &got, err);
+    sl_rc rc = sl_armor_text_extract(kind, letter, 0, &got, err);
 
     CHECK_EQ(got.len, 0);
     return rc;

@@ -81,7 +81,7 @@ static void dealt_on__the_locker_opens_as_before(void)
         CHECK_EQ(sl_contact_derive_sign_key(w.heirs.persons[j - 1], &key, NULL), SL_OK);
         CHECK_EQ(sl_answer_create_approval(&asked, &new.shares[j - 1], &key, NULL, &a, NULL),
                  SL_OK);
-        CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &w.scene.request, &a, NULL), SL_OK);
+        CHECK_EQ(sl_combiner_add_answer(&g, &w.scene.request, &a, NULL), SL_OK);
         sl_secret_free(key.bytes);
     }
     CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_OK);

@@ -38,8 +38,8 @@ static void gather(const struct room *r, uint32_t givers, uint32_t liars, struct
         if ((givers >> i & 1) == 0)
             continue;
         (void)snprintf(name, sizeof name, "trustee %u sent a false answer", i + 1);
-        sl_rc rc = sl_combiner_verify_and_add_answer(ret, &r->scene.request,
-                                                     lies ? &r->false_[i] : &r->good[i], &err);
+        sl_rc rc = sl_combiner_add_answer(ret, &r->scene.request,
+                                          lies ? &r->false_[i] : &r->good[i], &err);
         CHECK_EQ(rc, lies ? SL_E_REFUSED : SL_OK);
         CHECK(!lies || says(&err, name));
     }
@@ -183,7 +183,7 @@ static void subsets__of_sixteen_open_too(void)
         for (unsigned i = 0; i < needs[n]; i++) { /* the last ones: large numbers */
             CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_E_REFUSED);
             scene_answer(&s, SL_TRUSTEES_MAX - i, &a);
-            CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &s.request, &a, NULL), SL_OK);
+            CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &a, NULL), SL_OK);
         }
         CHECK_EQ(sl_combiner_decrypt_locker_key(&g, &opened, NULL), SL_OK);
         CHECK(scene_is_identity(&s, opened));

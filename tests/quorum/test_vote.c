@@ -20,8 +20,8 @@ static void say(const struct scene *s, unsigned number, const struct sl_quorum *
                 struct sl_buf *body, struct sl_vote *ret)
 {
     body->len = 0;
-    CHECK_EQ(sl_vote_create_and_sign(&s->quorum, &s->shares[number - 1], &s->keys[number - 1],
-                                     ORDER, block, body, NULL),
+    CHECK_EQ(sl_vote_create(&s->quorum, &s->shares[number - 1], &s->keys[number - 1], ORDER, block,
+                            body, NULL),
              SL_OK);
     CHECK_EQ(sl_vote_read(sl_buf_view(body), s->quorum.production, ret, NULL), SL_OK);
 }
@@ -112,8 +112,7 @@ static void yes__for_which_there_is_no_room_is_none(void)
     struct scene s;
 
     scene_new(&s, 2, 3);
-    CHECK(sl_vote_create_and_sign(&s.quorum, &s.shares[0], &s.keys[0], ORDER, NULL, &body, NULL) !=
-          SL_OK);
+    CHECK(sl_vote_create(&s.quorum, &s.shares[0], &s.keys[0], ORDER, NULL, &body, NULL) != SL_OK);
     CHECK_EQ(body.len, 0);
     scene_end(&s);
 }
@@ -127,14 +126,13 @@ static void yes__needs_the_share(void)
     struct sl_vote y;
 
     scene_new(&s, 2, 3);
-    CHECK_EQ(sl_vote_create_and_sign(&s.quorum, &s.shares[1], &s.keys[0], ORDER, NULL, &body, &err),
+    CHECK_EQ(sl_vote_create(&s.quorum, &s.shares[1], &s.keys[0], ORDER, NULL, &body, &err),
              SL_E_REFUSED);
     CHECK(says(&err, "does not belong to trustee 2") && body.len == 0);
     scene_new(&other, 2, 3);
     scene_deal(&other);
-    CHECK_EQ(
-        sl_vote_create_and_sign(&s.quorum, &other.shares[0], &s.keys[0], ORDER, NULL, &body, &err),
-        SL_E_REFUSED);
+    CHECK_EQ(sl_vote_create(&s.quorum, &other.shares[0], &s.keys[0], ORDER, NULL, &body, &err),
+             SL_E_REFUSED);
     CHECK(body.len == 0);
     say(&other, 1, NULL, &body, &y); /* and whoever does not ask gets a yes that is false */
     CHECK_EQ(sl_vote_verify(&s.quorum, &y, &err), SL_E_REFUSED);
@@ -157,7 +155,7 @@ static void yeses__open_no_locker(void)
     for (unsigned number = 1; number <= 3; number++) {
         struct sl_vote y;
         say(&s, number, NULL, &body, &y);
-        CHECK_EQ(sl_combiner_verify_and_add_answer(&g, &s.request, &y.answer, NULL), SL_E_REFUSED);
+        CHECK_EQ(sl_combiner_add_answer(&g, &s.request, &y.answer, NULL), SL_E_REFUSED);
         parts[number - 1] = y.answer.partial;
     }
     CHECK_EQ(sl_combiner_count_missing_approvals(&g), 2);

@@ -20,9 +20,9 @@ static void as_name(struct sl_view in)
 
     if (in.len > 0)
         memcpy(plain, in.at, in.len < sizeof plain ? in.len : sizeof plain);
-    if (!sl_joint_name_and_contact_read((struct sl_view){ plain, sizeof plain }, &n))
+    if (!sl_joint_signer_read((struct sl_view){ plain, sizeof plain }, &n))
         return;
-    if (!sl_joint_name_and_contact_write(&n, again) || memcmp(plain, again, sizeof plain) != 0)
+    if (!sl_joint_signer_write(&n, again) || memcmp(plain, again, sizeof plain) != 0)
         abort();
     sl_duplicate_traits_from_signer(&n, &traits);
 }

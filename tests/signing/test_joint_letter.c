@@ -92,13 +92,13 @@ static void name__has_one_size_in_three_scripts_at_every_length(void)
             SL_AUTO_CLEAR(buf) sealed = sl_buf_upto(ROOM);
             memcpy(name + len - step, letters[script], step);
             struct sl_joint_name n = name_of(name, "Signal"), back = { 0 };
-            CHECK_EQ(sl_joint_name_and_contact_write(&n, plain), len <= SL_JOINT_NAME_MAX);
+            CHECK_EQ(sl_joint_signer_write(&n, plain), len <= SL_JOINT_NAME_MAX);
             if (len > SL_JOINT_NAME_MAX)
                 continue;
             CHECK_EQ(sl_age_encrypt(&p.recipient, 1, view_of(plain, sizeof plain), &sealed, NULL),
                      SL_OK);
             CHECK_EQ(sealed.len, 2248);
-            CHECK(sl_joint_name_and_contact_read(view_of(plain, sizeof plain), &back));
+            CHECK(sl_joint_signer_read(view_of(plain, sizeof plain), &back));
             CHECK(sl_view_is(back.name, name) && sl_view_is(back.contact, "Signal"));
         }
     }
@@ -126,12 +126,12 @@ static void name__with_anything_behind_it_is_none(void)
     struct sl_joint_name n = name_of("Ana", "Bo knows"), back;
     uint8_t plain[SL_JOINT_PLAIN_BYTES + 1] = { 0 };
 
-    CHECK(sl_joint_name_and_contact_write(&n, plain));
-    CHECK(!sl_joint_name_and_contact_read(view_of(plain, SL_JOINT_PLAIN_BYTES - 1), &back));
-    CHECK(!sl_joint_name_and_contact_read(view_of(plain, SL_JOINT_PLAIN_BYTES + 1), &back));
+    CHECK(sl_joint_signer_write(&n, plain));
+    CHECK(!sl_joint_signer_read(view_of(plain, SL_JOINT_PLAIN_BYTES - 1), &back));
+    CHECK(!sl_joint_signer_read(view_of(plain, SL_JOINT_PLAIN_BYTES + 1), &back));
     for (size_t at = strlen("Ana\nBo knows\n"); at < SL_JOINT_PLAIN_BYTES; at++) {
         plain[at] ^= 0x40;
-        CHECK(!sl_joint_name_and_contact_read(view_of(plain, SL_JOINT_PLAIN_BYTES), &back));
+        CHECK(!sl_joint_signer_read(view_of(plain, SL_JOINT_PLAIN_BYTES), &back));
         plain[at] ^= 0x40;
     }
 }
@@ -303,7 +303,7 @@ static void joint__has_its_worked_example(void) /* FORMAT-5 */
     CHECK_EQ(sl_joint_promise_write(&p, &letter, NULL), SL_OK);
     CHECK(stands_on_the_page(sl_buf_view(&letter)));
     sl_sha256_of(sl_buf_view(&letter), n.letter_hash);
-    CHECK(sl_joint_name_and_contact_write(&n, plain));
+    CHECK(sl_joint_signer_write(&n, plain));
     CHECK(stands_on_the_page(view_text((const char *)plain)));
     memcpy(l.letter_hash, n.letter_hash, sizeof l.letter_hash);
     CHECK_EQ(sl_joint_list_write(&l, names, &list, NULL), SL_OK);

@@ -46,8 +46,7 @@ static uint32_t signers_of(struct speakers *s, const char *text, const struct sl
 
     speakers_sign(s, view_text(text));
     speakers_show(s, 2 | 8);
-    CHECK_EQ(sl_withdrawal_verify_and_get_signers(&s->voice, view_text(text), s->shown, about, &by,
-                                                  NULL),
+    CHECK_EQ(sl_withdrawal_verified_signers(&s->voice, view_text(text), s->shown, about, &by, NULL),
              SL_OK);
     return by;
 }

@@ -113,8 +113,7 @@ static void look(struct world *w, struct trustee *t, int day)
     if (draw(&w->seed, 6) == 0 && shown > 1) /* rolled back */
         shown -= draw(&w->seed, shown);
     see(&sight, shown, away);
-    sl_check_in_timer_advance_or_reset(&t->silence, &sight.journal, &for_maker,
-                                       (20000 + day + t->off) * DAY);
+    sl_check_in_timer_update(&t->silence, &sight.journal, &for_maker, (20000 + day + t->off) * DAY);
     if (shown > t->max) {
         t->max = shown;
         t->heard = day;
@@ -226,8 +225,8 @@ static void silence__is_read_as_it_was_written(void)
     static struct sight sight;
 
     see(&sight, 13, 0);
-    sl_check_in_timer_advance_or_reset(s, &sight.journal, &for_maker, 20000 * (int64_t)DAY);
-    sl_check_in_timer_advance_or_reset(s, &sight.journal, &for_maker, 20003 * (int64_t)DAY);
+    sl_check_in_timer_update(s, &sight.journal, &for_maker, 20000 * (int64_t)DAY);
+    sl_check_in_timer_update(s, &sight.journal, &for_maker, 20003 * (int64_t)DAY);
     CHECK_EQ(sl_check_in_days_inactive(s), 3);
     CHECK_EQ(sl_check_in_timer_write(s, &out, NULL), SL_OK);
     CHECK_EQ(sl_check_in_timer_read(sl_buf_view(&out), &s[1], NULL), SL_OK);
@@ -245,8 +244,7 @@ static void silence__does_not_grow_while_the_line_is_cut(void)
 
     for (unsigned day = 0; day <= 30; day++) {
         see(&sight, 13, day > 0 && day < 30 ? 3 : 2); /* of five keepers */
-        sl_check_in_timer_advance_or_reset(&s, &sight.journal, &for_maker,
-                                           (20000 + (int64_t)day) * DAY);
+        sl_check_in_timer_update(&s, &sight.journal, &for_maker, (20000 + (int64_t)day) * DAY);
     }
     CHECK_EQ(s.checks, 1);
     CHECK_EQ(sl_check_in_days_inactive(&s), 1);
@@ -263,11 +261,11 @@ static void silence__ends_with_any_of_many_sessions(void)
     see(&sight, 0, 0);
     for (size_t i = 0; i < count; i++)
         see_session(&sight, 0);
-    sl_check_in_timer_advance_or_reset(&s, j, &for_maker, DAY);
-    sl_check_in_timer_advance_or_reset(&s, j, &for_maker, 5 * (int64_t)DAY);
+    sl_check_in_timer_update(&s, j, &for_maker, DAY);
+    sl_check_in_timer_update(&s, j, &for_maker, 5 * (int64_t)DAY);
     CHECK_EQ(sl_check_in_days_inactive(&s), 4);
     see_session(&sight, 0); /* a new one */
-    sl_check_in_timer_advance_or_reset(&s, j, &for_maker, 6 * (int64_t)DAY);
+    sl_check_in_timer_update(&s, j, &for_maker, 6 * (int64_t)DAY);
     CHECK_EQ(sl_check_in_days_inactive(&s), 0);
     CHECK_EQ(s.resets, 1);
 }
@@ -282,15 +280,15 @@ static void silence__ends_although_other_sessions_vanish(void)
     see(&sight, 0, 0);
     for (size_t i = 0; i < SL_CHECK_IN_SESSIONS_MAX + 10; i++)
         see_session(&sight, 0);
-    sl_check_in_timer_advance_or_reset(&s, j, &for_maker, DAY);
+    sl_check_in_timer_update(&s, j, &for_maker, DAY);
     struct sl_journal_session junk = sl_journal_session_at(j, j->session_count - 1);
     junk.index = j->session_count - 1;
     junk.newest = SIZE_MAX;
     sl_journal_update_session(j, &junk);
     see_session(&sight, 0);
-    sl_check_in_timer_advance_or_reset(&s, j, &for_maker, 5 * (int64_t)DAY);
+    sl_check_in_timer_update(&s, j, &for_maker, 5 * (int64_t)DAY);
     CHECK_EQ(sl_check_in_days_inactive(&s), 0);
-    sl_check_in_timer_advance_or_reset(&s, j, &for_maker, 7 * (int64_t)DAY);
+    sl_check_in_timer_update(&s, j, &for_maker, 7 * (int64_t)DAY);
     CHECK_EQ(sl_check_in_days_inactive(&s), 2);
 }
 

@@ -339,7 +339,7 @@ static sl_rc record_roll_if_whole(const struct audit *audit, const struct sl_rol
 
 static sl_rc record_rolls_read_at_new_keeper(struct audit *audit, struct sl_err *err)
 {
-    SL_TRY(sl_pack_runs_sort_and_merge(&audit->not_rebuilt, err));
+    SL_TRY(sl_pack_runs_normalise(&audit->not_rebuilt, err));
     for (size_t i = 0; !audit->dry_run && i < sl_journal_trusted_roll_count(audit->args->journal);
          i++) {
         const struct sl_roll roll = sl_journal_roll_at(audit->args->journal, i);

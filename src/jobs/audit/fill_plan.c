@@ -105,7 +105,7 @@ static sl_rc list_packs(const struct audit *audit,
             SL_TRY(sl_pack_runs_add_part(ret, j, &part, err));
         }
     }
-    return sl_pack_runs_sort_and_merge(ret, err);
+    return sl_pack_runs_normalise(ret, err);
 }
 
 /* The caller must ask for packs in ascending order, with the same *cursor, because the search never

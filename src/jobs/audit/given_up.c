@@ -26,7 +26,7 @@ static sl_rc collect_packs_by_given_up_state(const struct sl_journal *j, bool gi
             SL_TRY(sl_pack_runs_add_part(ret, j, &part, err));
         }
     }
-    return sl_pack_runs_sort_and_merge(ret, err);
+    return sl_pack_runs_normalise(ret, err);
 }
 
 sl_rc sl_given_up_list_packs(const struct sl_journal *j, struct sl_pack_runs *ret,
@@ -48,5 +48,5 @@ sl_rc sl_given_up_list_packs(const struct sl_journal *j, struct sl_pack_runs *re
                 SL_TRY(sl_pack_runs_append(ret, single, err));
         }
     }
-    return sl_pack_runs_sort_and_merge(ret, err);
+    return sl_pack_runs_normalise(ret, err);
 }

@@ -316,7 +316,7 @@ sl_rc sl_audit_queue_all_trusted_packs(struct audit *audit, struct sl_err *err)
         if (e.kind == SL_ENTRY_PART && e.trust == SL_TRUST_YES)
             SL_TRY(sl_pack_runs_add_part(&audit->packs, j, &e, err));
     }
-    return sl_pack_runs_sort_and_merge(&audit->packs, err);
+    return sl_pack_runs_normalise(&audit->packs, err);
 }
 
 static sl_rc claim_next_pack(struct audit *audit, struct pack_check *check, bool *end,

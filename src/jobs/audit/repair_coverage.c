@@ -68,7 +68,7 @@ sl_rc sl_repair_queue_packs_of_unread_rolls(struct repair *r, struct sl_err *err
         SL_TRY(survey_pack_coverage(r, &roll, &summary, &r->audit.packs, err));
     }
     /* Rolls can share packs, so remove the duplicates. */
-    return sl_pack_runs_sort_and_merge(&r->audit.packs, err);
+    return sl_pack_runs_normalise(&r->audit.packs, err);
 }
 
 sl_rc sl_repair_record_rolls_read_back(const struct repair *r, struct sl_err *err)

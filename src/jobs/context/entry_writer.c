@@ -231,7 +231,7 @@ static sl_rc queue_entry(struct sl_entry_writer *writer, const struct sl_entry_a
 {
     SL_AUTO_CLEAR(encrypted_entry) out = { 0 };
 
-    SL_TRY(sl_session_writer_sign_and_encrypt(writer->session_writer, args, &out, err));
+    SL_TRY(sl_session_writer_make_entry(writer->session_writer, args, &out, err));
     if (writer->vault->journal_identity != NULL)
         SL_TRY(sl_remembered_decrypt_into_set(writer->vault, out.copies, &writer->written, err));
     return sl_entry_writer_queue_forwarded(writer, &out, 0, err);

@@ -159,7 +159,7 @@ sl_rc sl_file_decode_nth_armored_text(const char *path, struct sl_view message,
                                       enum sl_armor_text_kind kind, size_t index,
                                       struct sl_buf *ret, struct sl_err *err)
 {
-    sl_rc rc = sl_armor_text_find_and_decode(kind, message, index, ret, err);
+    sl_rc rc = sl_armor_text_extract(kind, message, index, ret, err);
 
     if (rc == SL_OK || (rc == SL_E_MISSING && index > 0))
         return rc;

@@ -61,7 +61,7 @@ static bool contains_armored_text(struct sl_view file, enum sl_armor_text_kind k
     sl_rc rc = SL_E_BROKEN;
 
     for (size_t i = 0; rc == SL_E_BROKEN; i++)
-        rc = sl_armor_text_find_and_decode(kind, file, i, &bytes, NULL);
+        rc = sl_armor_text_extract(kind, file, i, &bytes, NULL);
     return rc == SL_OK;
 }
 

@@ -79,7 +79,7 @@ sl_rc sl_later_lockers_decrypt_grant(struct sl_journal *j, const struct sl_journ
 
     SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &buffer, err));
     struct sl_buf body = sl_buf_fixed(sl_secret_fill(buffer), SL_STORED_ENTRY_BYTES);
-    SL_TRY(sl_journal_fetch_and_decrypt_body(j, e, &body, err));
+    SL_TRY(sl_journal_fetch_body(j, e, &body, err));
     SL_TRY(sl_grant_body_read(sl_buf_view(&body), &grant, err));
     if (!sl_id_equal(&grant.locker, &e->fields->locker) ||
         sl_vault_find_locker_by_id(j->vault, &grant.locker, grant.epoch) != e->locker)

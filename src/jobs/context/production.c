@@ -488,7 +488,7 @@ static sl_rc catch_up_with_journal(struct sl *sl, struct sl_production *prod,
         SL_TRY(load_journal_with_fallbacks(sl, prod, options, &j, err));
         sl_later_lockers_update_readiness(prod, j);
     }
-    SL_TRY(sl_rollback_check_and_record(j, prod->home, &prod->reporter, err));
+    SL_TRY(sl_rollback_reconcile(j, prod->home, &prod->reporter, err));
     warn_of_journal_anomalies(sl, j);
     if (!prod->expects_missing_entries)
         warn_of_unstored_entries(sl, j);

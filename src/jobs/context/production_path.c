@@ -201,7 +201,7 @@ sl_rc sl_production_resolve_path(const struct sl_production *prod, const struct 
                                  const char *path, struct sl_production_path *ret,
                                  struct sl_err *err)
 {
-    return sl_journal_io_error_or_rc(j, resolve_path_components(prod, j, path, ret, err), err);
+    return sl_journal_final_status(j, resolve_path_components(prod, j, path, ret, err), err);
 }
 
 sl_rc sl_production_load_journal_for_path(struct sl *sl, struct sl_production *prod,

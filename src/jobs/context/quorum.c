@@ -176,7 +176,7 @@ sl_rc sl_quorum_verify_acceptance(const struct sl_vault *v, struct sl_view answe
     SL_TRY(load_acceptance_test(v, &t, err));
     struct sl_answer_args args = { &t.quorum, &t.locker, &t.request };
     SL_TRY(sl_answer_read(answer, &a, err));
-    SL_TRY(sl_answer_check_signature_and_request(&args, &a, err));
+    SL_TRY(sl_answer_authenticate(&args, &a, err));
     if (a.decision != SL_ANSWER_APPROVAL)
         return sl_fail(err, SL_E_REFUSED, _("this trustee's answer is a refusal, not an approval"));
     SL_TRY(sl_answer_verify_proof(&args, &a, err));
@@ -193,7 +193,7 @@ static void add_acceptance_to_combiner(struct sl_combiner *combiner,
     /* The result is not needed, because the combiner records which trustees lied. */
     if (sl_acceptance_body_read(body, &acceptance, NULL) == SL_OK &&
         sl_answer_read(acceptance.answer, &a, NULL) == SL_OK)
-        (void)sl_combiner_verify_and_add_answer(combiner, &t->request, &a, NULL);
+        (void)sl_combiner_add_answer(combiner, &t->request, &a, NULL);
 }
 
 /* Trustees who replaced earlier ones have no test locker. Their votes for the new quorum serve

@@ -152,7 +152,7 @@ static sl_rc republish_quorum_decisions(struct sl *sl, struct sl_production *pro
     if (quorum == sl_journal_quorum_chain(j)->quorum_count)
         return SL_OK;
     sl_sign_get_public_key(&prod->vault->sign_key, own_key);
-    sl_rc rc = sl_motions_each_passed_text_and_vote(j, quorum, own_key, republish_entry, &c, err);
+    sl_rc rc = sl_motions_each_passed_ballot(j, quorum, own_key, republish_entry, &c, err);
     SL_AUTO_FREE(entry_writer) *writer = c.writer;
     if (rc != SL_OK || writer == NULL)
         return rc;

@@ -151,7 +151,7 @@ sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail
     sl_remembered_save_control_entries(j, prod.home, &prod.reporter);
     /* A reachable keeper is preferred to the imported copy of the journal. Recording these entries
      * as seen lets later commands notice a keeper that lacks them. */
-    return sl_rollback_check_and_record(j, prod.home, &prod.reporter, err);
+    return sl_rollback_reconcile(j, prod.home, &prod.reporter, err);
 }
 
 /* ---- writing a reply file ---- */

@@ -131,7 +131,7 @@ static sl_rc collect_kits_with_replaced_key(struct sl_journal *j, const char *re
             rc = append_old_kit(j, kit, use, err);
     }
     free(all);
-    return sl_journal_io_error_or_rc(j, rc, err);
+    return sl_journal_final_status(j, rc, err);
 }
 
 sl_rc sl_old_kits_collect_for_locker(struct sl_journal *j, const char *locker_name,

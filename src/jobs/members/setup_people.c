@@ -265,7 +265,7 @@ static sl_rc create_test_locker(struct setup_run *run, struct sl_err *err)
     sl_age_recipient_to_text(&own_recipient, r.recipient);
     (void)snprintf(r.reason, sizeof r.reason, "%s", TEST_REASON);
     v->test_request = sl_buf_upto(SL_REQUEST_BYTES_MAX);
-    return sl_request_write_and_sign(&r, &v->sign_key, &v->test_request, err);
+    return sl_request_write_signed(&r, &v->sign_key, &v->test_request, err);
 }
 
 sl_rc sl_setup_lock_lockers(struct setup_run *run, struct sl_err *err)

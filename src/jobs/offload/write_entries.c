@@ -62,7 +62,7 @@ static sl_rc emit_entry(struct offload *o, struct sl_entry_args args, const stru
         SL_TRY(sl_stored_entry_salt_body(sl_buf_view(body), &journal_body, args.journal_body_hash,
                                          err));
     args.journal_body = sl_buf_view(&journal_body);
-    SL_TRY(sl_session_writer_sign_and_encrypt(o->session, &args, &entry, err));
+    SL_TRY(sl_session_writer_make_entry(o->session, &args, &entry, err));
     o->state.entries++;
     sl_offload_save_supplements(o, &entry, NULL);
     SL_TRY(save_resume_state(o, &entry, err));
@@ -236,7 +236,7 @@ static sl_rc build_part_entry(struct offload *o, const struct pending_part *p,
                                      args.journal_body_hash, err));
     args.encrypted_body = sl_buf_view(&encrypted);
     args.journal_body = sl_buf_view(&salted_body);
-    return sl_session_writer_sign_and_encrypt(o->session, &args, entry, err);
+    return sl_session_writer_make_entry(o->session, &args, entry, err);
 }
 
 sl_rc sl_offload_write_part_entry(struct offload *o, struct pending_part *p, struct sl_err *err)

@@ -167,7 +167,7 @@ static const char *parse_signer_name(const struct decryptor *decryptor, sl_rc de
                  "cannot be read");
     if (decrypt_rc != SL_OK)
         return _("the encrypted name was changed in transit, so it cannot be decrypted");
-    if (!sl_joint_name_and_contact_read(plain, ret))
+    if (!sl_joint_signer_read(plain, ret))
         return _("the decrypted text is not a valid name for the joint letter, so it does not "
                  "count as a signer");
     /* LETTER-5: a name counts only for the letter whose hash it contains. */

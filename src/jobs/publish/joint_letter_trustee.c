@@ -135,7 +135,7 @@ static sl_rc raise_min_names_from_entry(struct sl *sl, struct sl_production *pro
 
     if (e->fields->is_signers_file)
         return SL_OK;
-    const sl_rc rc = sl_journal_fetch_and_decrypt_body(j, e, &body, err);
+    const sl_rc rc = sl_journal_fetch_body(j, e, &body, err);
     if (rc != SL_OK || sl_text_body_read(sl_buf_view(&body), &text, NULL) != SL_OK)
         return rc == SL_E_SYSTEM ? rc : SL_OK;
     raise_min_names_from_text(prod->vault, text.text, locker, &raised);
@@ -182,7 +182,7 @@ static sl_rc find_promise_in_journal(struct sl_journal *j,
         struct sl_signers_tally tally = { 0 };
         uint8_t hash[SL_SHA256_BYTES];
         struct sl_text_body text;
-        if (sl_journal_fetch_and_decrypt_body(j, e, &body, NULL) != SL_OK ||
+        if (sl_journal_fetch_body(j, e, &body, NULL) != SL_OK ||
             sl_text_body_read(sl_buf_view(&body), &text, NULL) != SL_OK)
             continue;
         sl_sha256_of(text.text, hash);

@@ -90,7 +90,7 @@ sl_rc sl_letter_classify_for_signing(struct sl_view text, struct sl_text_class *
     SL_AUTO_CLEAR(buf) request = sl_buf_upto(SL_ARMOR_TEXT_MAX);
 
     SL_TRY(sl_classify_text(text, class, err));
-    sl_rc rc = sl_armor_text_find_and_decode(SL_ARMOR_TEXT_REQUEST, text, 0, &request, NULL);
+    sl_rc rc = sl_armor_text_extract(SL_ARMOR_TEXT_REQUEST, text, 0, &request, NULL);
     /* The text contains no request to unlock a locker, though it may contain a block of another
      * kind. */
     if (rc == SL_E_MISSING || rc == SL_E_USAGE)

@@ -92,8 +92,8 @@ static sl_rc find_text_signers(const struct sl_release_folder *folder, const cha
         rc = sl_signature_files_find(folder->sl, path, sl_buf_view(&file), signers_file,
                                      SL_UNREADABLE_FAILS, &signatures, &cause);
     if (rc == SL_OK)
-        rc = sl_withdrawal_verify_and_get_signers(signers_file, sl_buf_view(&file), signatures.view,
-                                                  expected, ret, &cause);
+        rc = sl_withdrawal_verified_signers(signers_file, sl_buf_view(&file), signatures.view,
+                                            expected, ret, &cause);
     sl_signature_files_clear(&signatures);
     return rc == SL_OK ? SL_OK : sl_fail_from(err, rc, &cause);
 }

@@ -74,7 +74,7 @@ static sl_rc read_request_from_entry(struct sl_journal *j, const struct sl_journ
 {
     sl_buf_clear(&request->body);
     request->body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
-    sl_rc rc = sl_journal_fetch_and_decrypt_body(j, e, &request->body, err);
+    sl_rc rc = sl_journal_fetch_body(j, e, &request->body, err);
     if (rc == SL_E_REFUSED && e->fields->is_signers_file)
         rc = read_signers_file_from_entry(j, e, &request->body, err);
     request->has_unread_entry |= rc == SL_E_BROKEN && !can_fetch_entry(j, e);

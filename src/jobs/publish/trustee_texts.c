@@ -237,7 +237,7 @@ static bool is_for_other_trustees(const struct sl_vault *v, struct sl_journal *j
     if (v->successors.quorum_bytes == 0)
         return false;
     if (!e->fields->is_signers_file)
-        return sl_journal_fetch_and_decrypt_body(j, e, &body, NULL) == SL_E_REFUSED;
+        return sl_journal_fetch_body(j, e, &body, NULL) == SL_E_REFUSED;
     return sl_signers_file_read(request->text.text, &signers, NULL) != SL_OK ||
            sl_signers_validate_file(current, j, &signers, NULL) != SL_OK;
 }

@@ -311,7 +311,7 @@ sl_rc sl_answer_request(struct sl *sl, const struct sl_answer_job *job, struct s
         rc = answer_named_request(&trustee, job, &loaded, ret, err);
     /* A local error in reading the journal's tables must not be reported as a missing request. */
     if (rc != SL_OK)
-        rc = sl_journal_io_error_or_rc(trustee.journal, rc, err);
+        rc = sl_journal_final_status(trustee.journal, rc, err);
     sl_buf_clear(&loaded.bytes);
     sl_requests_clear_context(&trustee);
     return rc;

@@ -45,7 +45,7 @@ static bool can_decrypt_request(struct trustee_context *trustee, const struct sl
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
 
-    return sl_journal_fetch_and_decrypt_body(trustee->journal, e, &body, NULL) != SL_E_REFUSED;
+    return sl_journal_fetch_body(trustee->journal, e, &body, NULL) != SL_E_REFUSED;
 }
 
 /* An entry only claims the hash of its request. Of the author's entries that claim the same hash as

@@ -78,7 +78,7 @@ sl_rc sl_requests_load_entry(struct trustee_context *trustee, const struct sl_jo
 
     loaded->bytes = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     loaded->entry = e;
-    SL_TRY(sl_journal_fetch_and_decrypt_body(trustee->journal, e, &loaded->bytes, err));
+    SL_TRY(sl_journal_fetch_body(trustee->journal, e, &loaded->bytes, err));
     SL_TRY(sl_requests_resolve(trustee, loaded, (struct sl_view){ 0 }, err));
     if (!sl_constant_time_equal(loaded->request.requester, e->fields->author.key,
                                 sizeof e->fields->author.key))

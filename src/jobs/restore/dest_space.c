@@ -42,7 +42,7 @@ sl_rc sl_restore_count_bytes_needed(const struct sl_restore_args *args, uint64_t
     SL_TRY(sl_restore_new_state(args, false, &unused_result, &r, err));
     r->dest.fd =
         args->os->open(args->os->self, SL_OS_CWD, args->dest, O_RDONLY | O_DIRECTORY, 0, 0);
-    return sl_journal_io_error_or_rc(args->journal, count_bytes_to_write(r, ret, err), err);
+    return sl_journal_final_status(args->journal, count_bytes_to_write(r, ret, err), err);
 }
 
 /* If the whole roll fits, no manifest needs to be read. If it does not, or the roll is incomplete,

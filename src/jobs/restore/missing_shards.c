@@ -228,7 +228,7 @@ sl_rc sl_restore_find_missing_shards_of_all_rolls(const struct sl_journal *j, si
     lookup.absent = &missing.packs;
     sl_rc rc = count_missing_in_all_rolls(j, keeper_index, &lookup, &missing, err);
     if (rc == SL_OK)
-        rc = sl_pack_runs_sort_and_merge(&missing.packs, err);
+        rc = sl_pack_runs_normalise(&missing.packs, err);
     if (rc == SL_OK)
         *ret = missing;
     else

@@ -257,7 +257,7 @@ static sl_rc find_roll(const struct sl_reader *reader, int locker, struct sl_vie
         if (needs_number ? sl_view_is(rest, "1") : sl_view_is(name, roll.name))
             return stat_roll(reader, i, ret, err);
     }
-    return sl_journal_io_error_or_rc(j, fail_not_found(err), err);
+    return sl_journal_final_status(j, fail_not_found(err), err);
 }
 
 static sl_rc list_locker_rolls(const struct sl_reader *reader, int locker, uint64_t from,

@@ -155,5 +155,5 @@ sl_rc sl_restore_roll(const struct sl_restore_args *args, struct sl_restored *re
     /* Update the report, because fetching the parts may have shown that keepers altered entries. */
     sl_restore_fill_keeper_reports_from_journal(r);
     sl_restore_tally_absent_shards(r);
-    return sl_journal_io_error_or_rc(args->journal, decide_restore_result(r, err), err);
+    return sl_journal_final_status(args->journal, decide_restore_result(r, err), err);
 }

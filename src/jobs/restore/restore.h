@@ -167,7 +167,7 @@ sl_rc sl_restore_count_missing_shard_of_pack(const struct sl_journal *j, size_t 
 struct sl_restore_missing_all {
     struct sl_restore_missing sum;
     struct sl_table rolls;     /* ascending indices of trusted rolls with missing shards */
-    struct sl_pack_runs packs; /* the packs of those shards, after sl_pack_runs_sort_and_merge() */
+    struct sl_pack_runs packs; /* the packs of those shards, after sl_pack_runs_normalise() */
     uint64_t listed;           /* shards that the keeper lists, of any roll */
 };
 void sl_restore_missing_all_clear(struct sl_restore_missing_all *missing);

@@ -115,5 +115,5 @@ sl_rc sl_complete_roll_find_for_partial_roll(struct sl *sl, const struct sl_prod
         free(other.files);
     }
     free(own.files);
-    return sl_journal_io_error_or_rc(j, rc, err);
+    return sl_journal_final_status(j, rc, err);
 }

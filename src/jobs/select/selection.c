@@ -86,8 +86,7 @@ struct sl_roll sl_selection_journal_roll(const struct sl_selection *selection, s
 
 sl_rc sl_selection_io_status(const struct sl_selection *selection, struct sl_err *err)
 {
-    return sl_journal_io_error_or_rc(selection->journal, sl_pager_status(selection->pager, err),
-                                     err);
+    return sl_journal_final_status(selection->journal, sl_pager_status(selection->pager, err), err);
 }
 
 /* Sets *ret to the roll's position in the selection. */

@@ -458,5 +458,5 @@ sl_rc sl_check_rolls(struct sl *sl, const struct sl_check *job, sl_check_each *c
         *job->journal = journal_result;
     sl_same_card_clear(&run.card);
     free(run.result);
-    return sl_journal_io_error_or_rc(j, rc, err);
+    return sl_journal_final_status(j, rc, err);
 }

@@ -101,7 +101,7 @@ static sl_rc spot_check_rolls(struct holdings_query *q, size_t k, struct sl_err 
         else if (holds)
             q->status->lines[k].shards += sl_journal_roll_at(q->j, i).packs;
     }
-    return sl_pack_runs_sort_and_merge(&q->survey->absent[k], err);
+    return sl_pack_runs_normalise(&q->survey->absent[k], err);
 }
 
 static sl_rc list_shards(struct holdings_query *q, size_t k, struct sl_err *err)

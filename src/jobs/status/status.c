@@ -280,7 +280,7 @@ static bool can_decrypt_entry(struct sl_journal *j, const struct sl_journal_entr
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
 
-    return sl_journal_fetch_and_decrypt_body(j, e, &body, NULL) != SL_E_REFUSED;
+    return sl_journal_fetch_body(j, e, &body, NULL) != SL_E_REFUSED;
 }
 
 /* For a trustee, counts the requests that they have not answered. For anybody else, counts their

@@ -369,9 +369,8 @@ static sl_rc publish_handover_vote(struct sl *sl, struct sl_production *prod, st
 
     sl_rc rc = sl_quorum_load_own_share(prod, &share, err);
     if (rc == SL_OK)
-        rc = sl_vote_create_and_sign(&handover->old_quorum->block, &share, &prod->vault->sign_key,
-                                     handover->motion->parsed.hash, &handover->new_quorum.block,
-                                     &body, err);
+        rc = sl_vote_create(&handover->old_quorum->block, &share, &prod->vault->sign_key,
+                            handover->motion->parsed.hash, &handover->new_quorum.block, &body, err);
     sl_share_clear(&share);
     SL_TRY(rc);
     SL_TRY(record_only_allowed_handover(prod, &handover->new_quorum.block, err));

@@ -92,8 +92,8 @@ static sl_rc accept_share(struct sl *sl, struct sl_production *prod, struct sl_j
     if ((handover->new_quorum.accepted >> share->number & 1) != 0 &&
         sl_quorum_equal(&handover->new_quorum.block, new_quorum))
         return SL_OK;
-    SL_TRY(sl_vote_create_and_sign(new_quorum, share, &prod->vault->sign_key,
-                                   handover->motion->parsed.hash, new_quorum, &body, err));
+    SL_TRY(sl_vote_create(new_quorum, share, &prod->vault->sign_key, handover->motion->parsed.hash,
+                          new_quorum, &body, err));
     content.journal_body = sl_buf_view(&body);
     return sl_signers_publish_entry(sl, prod, j, &content, err);
 }

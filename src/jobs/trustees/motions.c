@@ -319,8 +319,7 @@ static sl_rc publish_vote(struct sl *sl, struct sl_production *prod, struct sl_j
     SL_TRY(sl_quorum_load_current(prod->vault, &q, err));
     sl_rc rc = sl_quorum_load_own_share(prod, &share, err);
     if (rc == SL_OK)
-        rc = sl_vote_create_and_sign(&q, &share, &prod->vault->sign_key, proposal->hash, NULL,
-                                     &body, err);
+        rc = sl_vote_create(&q, &share, &prod->vault->sign_key, proposal->hash, NULL, &body, err);
     sl_share_clear(&share);
     SL_TRY(rc);
     content.journal_body = sl_buf_view(&body);

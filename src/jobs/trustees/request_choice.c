@@ -20,8 +20,7 @@ sl_rc sl_request_choose_in_file(struct sl *sl, const char *prefix, struct sl_vie
     for (size_t i = 0; i < SL_ARMOR_TEXTS_MAX; i++) {
         SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
         struct sl_request r;
-        const sl_rc rc =
-            sl_armor_text_find_and_decode(SL_ARMOR_TEXT_REQUEST, file, i, &bytes, NULL);
+        const sl_rc rc = sl_armor_text_extract(SL_ARMOR_TEXT_REQUEST, file, i, &bytes, NULL);
         if (rc == SL_E_SYSTEM)
             return sl_fail_memory(err);
         if (rc == SL_E_MISSING || rc == SL_E_USAGE)

@@ -90,7 +90,7 @@ static sl_rc find_request_subject(struct sl_subject_sources *sources, const stru
 
     const sl_rc attachment_rc =
         file_text.len > 0
-            ? sl_locker_text_find_and_verify(file_text, sources->quorum, r, &text, &cause)
+            ? sl_locker_text_find_verified(file_text, sources->quorum, r, &text, &cause)
             : SL_E_MISSING;
     if (attachment_rc == SL_E_REFUSED || attachment_rc == SL_E_SYSTEM)
         return sl_fail_from(err, attachment_rc, &cause);

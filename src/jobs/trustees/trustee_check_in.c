@@ -100,7 +100,7 @@ sl_rc sl_trustee_check_in_advance_timer(struct sl *sl, const struct sl_productio
      * it. */
     timer->wait_days = wait->days > timer->wait_days ? wait->days : timer->wait_days;
     if (os->clock(os->self, &now) == 0) { /* If the clock cannot be read, no time is counted. */
-        sl_check_in_timer_advance_or_reset(timer, j, wait, now.tv_sec);
+        sl_check_in_timer_update(timer, j, wait, now.tv_sec);
         if (sl_journal_io_status(j, NULL) == SL_OK)
             save_check_in_timer(sl, prod, hash, timer);
     }

@@ -86,7 +86,7 @@ static sl_rc load_journal_requests(struct sl_unlock_state *unlock, struct sl_err
         SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
         if (e->locker != unlock->locker || !sl_trusted_is_written_by(e, own_key))
             continue;
-        const sl_rc rc = sl_journal_fetch_and_decrypt_body(unlock->journal, e, &body, err);
+        const sl_rc rc = sl_journal_fetch_body(unlock->journal, e, &body, err);
         if (rc == SL_E_SYSTEM)
             return rc;
         if (rc == SL_OK)
@@ -146,7 +146,7 @@ static sl_rc tally_answer(struct sl_unlock_state *unlock, struct sl_view bytes,
             unlock->prod->vault->lockers[unlock->locker].alias);
     size_t count = 0;
     uint32_t bit = 1u << answer->number, invalid_before = unlock->answers.cheaters;
-    sl_rc rc = sl_combiner_verify_and_add_answer(&unlock->answers, &r->request, answer, err);
+    sl_rc rc = sl_combiner_add_answer(&unlock->answers, &r->request, answer, err);
     if (rc == SL_E_REFUSED && (unlock->answers.cheaters & ~invalid_before) != 0)
         sl_warn(unlock->sl,
                 SL_TAG("answer-false", .name = sl_vault_current_trustees(unlock->prod->vault,
@@ -171,8 +171,7 @@ static sl_rc tally_journal_answers(struct sl_unlock_state *unlock, struct sl_err
         const struct sl_unlock_request *r = find_request_by_hash(unlock, e->fields->subject_hash);
         if (r == NULL || r->answer_key == NULL)
             continue;
-        sl_rc rc = sl_journal_fetch_and_decrypt_body_with(unlock->journal, e, r->answer_key, &body,
-                                                          &cause);
+        sl_rc rc = sl_journal_fetch_body_with(unlock->journal, e, r->answer_key, &body, &cause);
         if (rc == SL_OK)
             rc = tally_answer(unlock, sl_buf_view(&body), &answer, &cause);
         if (rc == SL_E_SYSTEM)
@@ -411,7 +410,7 @@ sl_rc sl_unlock_send_new_request(struct sl_unlock_state *unlock, const char *rea
     r.expires = expires;
     /* The key is stored before the request is sent, because the answers are useless without it. */
     SL_TRY(sl_unlock_create_answer_key(unlock->prod, &r, err));
-    SL_TRY(sl_request_write_and_sign(&r, &unlock->prod->vault->sign_key, &bytes, err));
+    SL_TRY(sl_request_write_signed(&r, &unlock->prod->vault->sign_key, &bytes, err));
     SL_TRY(add_own_request(unlock, sl_buf_view(&bytes), err));
     const struct sl_unlock_request *added = find_request_by_hash(unlock, r.hash);
     if (added == NULL)

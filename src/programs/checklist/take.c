@@ -85,7 +85,7 @@ static size_t extract_texts_of_kind(struct file_import *import, enum sl_armor_te
     for (size_t i = 0; i < SL_ARMOR_TEXTS_MAX; i++) {
         struct sl_err cause = { 0 };
         ret[count] = sl_buf_upto(SL_ARMOR_TEXT_MAX);
-        const sl_rc rc = sl_armor_text_find_and_decode(kind, import->file, i, &ret[count], &cause);
+        const sl_rc rc = sl_armor_text_extract(kind, import->file, i, &ret[count], &cause);
         if (rc == SL_OK) {
             count++;
             continue;

@@ -31,9 +31,9 @@ static bool is_in_admin_set(const struct sl_quorum_chain *chain,
     return i < SL_ADMINS_MAX && (admins >> i & 1) != 0;
 }
 
-bool sl_authority_is_or_was_admin(const struct sl_journal *j,
-                                  const uint8_t key[SL_SIGN_PUBLIC_BYTES],
-                                  char alias[SL_ALIAS_MAX + 1])
+bool sl_authority_was_ever_admin(const struct sl_journal *j,
+                                 const uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                                 char alias[SL_ALIAS_MAX + 1])
 {
     const struct sl_quorum_chain *chain = sl_journal_quorum_chain(j);
 

@@ -23,10 +23,10 @@ struct authority {
 void sl_authority_clear(struct authority *a);
 
 /* Determines the administrators and trustees from the entries read so far (quorum_chain.c). */
-sl_rc sl_authority_derive_trustees_and_admins(struct sl_journal *j, struct sl_err *err);
+sl_rc sl_authority_derive(struct sl_journal *j, struct sl_err *err);
 /* Call this once everything is read and the sessions are evaluated. Returns SL_E_BROKEN if a table
  * has overflowed (AUTH-5). */
-sl_rc sl_authority_check_limits_and_tally_votes(struct sl_journal *j, struct sl_err *err);
+sl_rc sl_authority_finish(struct sl_journal *j, struct sl_err *err);
 /* Returns, as a bit set, the quorums of the chain that have enough votes in `votes`. */
 uint32_t sl_authority_passing_quorums(const struct sl_quorum_chain *chain,
                                       const uint32_t votes[SL_QUORUMS_MAX]);
@@ -42,9 +42,9 @@ size_t sl_authority_admin_index(const struct sl_quorum_chain *chain,
 /* Returns whether the key has had such an index at any time while this journal was read. */
 bool sl_authority_may_be_admin(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 /* Returns whether the key is or was an administrator's, and stores the name in `alias`. */
-bool sl_authority_is_or_was_admin(const struct sl_journal *j,
-                                  const uint8_t key[SL_SIGN_PUBLIC_BYTES],
-                                  char alias[SL_ALIAS_MAX + 1]);
+bool sl_authority_was_ever_admin(const struct sl_journal *j,
+                                 const uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                                 char alias[SL_ALIAS_MAX + 1]);
 
 /* Fills the `trustees` table (trustees.c). */
 sl_rc sl_authority_index_trustees(struct sl_journal *j, struct sl_err *err);

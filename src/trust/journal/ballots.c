@@ -60,7 +60,7 @@ static int compare_by_hashes(const void *a, const void *b, void *unused)
     return cmp != 0 ? cmp : memcmp(x->entry, y->entry, sizeof x->entry);
 }
 
-sl_rc sl_ballots_reset_verified_and_sort(struct sl_ballots *b, struct sl_err *err)
+sl_rc sl_ballots_prepare_tally(struct sl_ballots *b, struct sl_err *err)
 {
     for (size_t i = 0; i < b->votes.count; i++) {
         struct sl_ballot row = sl_ballots_row_at(&b->votes, i);

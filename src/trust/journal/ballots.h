@@ -44,7 +44,7 @@ sl_rc sl_ballots_read_body(const struct sl_ballots *b, const struct sl_ballot *r
 
 /* Sorts texts and votes by hash, and resets their verification. All functions below require this
  * order. */
-sl_rc sl_ballots_reset_verified_and_sort(struct sl_ballots *b, struct sl_err *err);
+sl_rc sl_ballots_prepare_tally(struct sl_ballots *b, struct sl_err *err);
 /* Returns the first row of this motion or, if it has none, of the next one. */
 size_t sl_ballots_seek_motion(const struct sl_table *t, const uint8_t motion[SL_SHA256_BYTES]);
 /* Parses the motion with this hash. *found is false if no entry has its text. */

@@ -34,8 +34,8 @@ static bool prioritise_locker_for_bundle(const struct sl_journal *j,
     return true;
 }
 
-static void prioritise_author_and_keeper_entries(const struct sl_journal *j, const uint8_t *author,
-                                                 uint8_t *ranks)
+static void prioritise_needed_entries(const struct sl_journal *j, const uint8_t *author,
+                                      uint8_t *ranks)
 {
     for (size_t i = 0; i < j->tables->author_count; i++) {
         const struct authorisation *a = &j->tables->authors[i];
@@ -120,16 +120,16 @@ static sl_rc build_bundle_content(const struct sl_bundle_args *args, const uint8
     SL_AUTO_FREE(journal) *j = NULL;
     char alias[SL_ALIAS_MAX + 1];
 
-    sl_remembered_read_or_warn(args->home, args->vault, args->reporter, &entries);
+    sl_remembered_try_read(args->home, args->vault, args->reporter, &entries);
     if (args->unsent != NULL)
         SL_TRY(sl_entry_set_merge(&entries, args->unsent, err));
     SL_TRY(sl_journal_load_from_set(args->home, args->vault, &entries, &j, err));
     *complete = sl_journal_role_of(j, author, alias) != 0;
     if (!*complete)
         return SL_OK;
-    uint8_t *ranks = sl_spare_rank_setup_and_succession(j, RANK_NEEDED);
+    uint8_t *ranks = sl_spare_rank_authority(j, RANK_NEEDED);
     SL_TRY(sl_check_alloc(ranks, err));
-    prioritise_author_and_keeper_entries(j, author, ranks);
+    prioritise_needed_entries(j, author, ranks);
     prioritise_seizures_for_bundle(j, ranks);
     for (size_t i = 0; i < args->locker_count; i++)
         *complete &= prioritise_locker_for_bundle(j, &args->lockers[i], ranks);

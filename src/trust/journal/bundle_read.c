@@ -69,8 +69,8 @@ static sl_rc import_bundle_as_spare_copies(struct sl_journal *j, const uint8_t i
     return all_added ? sl_entry_set_add_bundle_id(set, id, err) : SL_OK;
 }
 
-sl_rc sl_spare_read_or_queue_bundle(struct sl_journal *j, size_t session,
-                                    const struct decrypted_entry *decrypted, struct sl_err *err)
+sl_rc sl_spare_accept_bundle(struct sl_journal *j, size_t session,
+                             const struct decrypted_entry *decrypted, struct sl_err *err)
 {
     AUTO_PIECES p = { .content = sl_buf_upto(SL_BUNDLE_CONTENT_MAX) };
     struct spare_copies *spare = &j->tables->spare;
@@ -90,9 +90,9 @@ sl_rc sl_spare_read_or_queue_bundle(struct sl_journal *j, size_t session,
 
 /* Fetches entry `number` of the bundle's session from one keeper. Returns SL_OK if it has the
  * bundle's next piece, or if it is a kind of entry that may come between the pieces. */
-static sl_rc fetch_and_decrypt_bundle_piece(struct sl_journal *j, struct sl_journal_keeper *k,
-                                            const struct unread_bundle *b, uint64_t number,
-                                            struct bundle_pieces *p)
+static sl_rc fetch_bundle_piece(struct sl_journal *j, struct sl_journal_keeper *k,
+                                const struct unread_bundle *b, uint64_t number,
+                                struct bundle_pieces *p)
 {
     const struct sl_journal_entry e = { .session = (uint32_t)b->session, .number = number };
     struct sl_object name = { .kind = SL_OBJECT_ENTRY };
@@ -103,8 +103,8 @@ static sl_rc fetch_and_decrypt_bundle_piece(struct sl_journal *j, struct sl_jour
     if (k->unreachable || !sl_journal_find_in_listing(j, k, &e, NULL, &request))
         return SL_E_MISSING;
     memcpy(name.name, request.listed.name, sizeof name.name);
-    const sl_rc rc = sl_journal_fetch_and_decrypt(j, k, &name, j->buffers.stored, &j->buffers.plain,
-                                                  &decrypted, &cause);
+    const sl_rc rc = sl_journal_fetch_decrypted(j, k, &name, j->buffers.stored, &j->buffers.plain,
+                                                &decrypted, &cause);
     if (rc == SL_E_RETRY)
         sl_journal_mark_unreachable(j, k, &cause);
     if (rc == SL_E_MISSING) {
@@ -123,8 +123,8 @@ static sl_rc fetch_and_decrypt_bundle_piece(struct sl_journal *j, struct sl_jour
     return decrypt_bundle_piece(j, &decrypted, p);
 }
 
-static sl_rc fetch_and_import_bundle(struct sl_journal *j, const struct unread_bundle *b,
-                                     const struct sl_reporter *reporter, struct sl_err *err)
+static sl_rc import_queued_bundle(struct sl_journal *j, const struct unread_bundle *b,
+                                  const struct sl_reporter *reporter, struct sl_err *err)
 {
     AUTO_PIECES p = { .content = sl_buf_upto(SL_BUNDLE_CONTENT_MAX) };
     sl_rc rc = SL_OK;
@@ -134,12 +134,12 @@ static sl_rc fetch_and_import_bundle(struct sl_journal *j, const struct unread_b
             SL_TRY(sl_reporter_check_cancelled(reporter, err));
         rc = SL_E_MISSING;
         for (size_t i = 0; i < j->keeper_count && rc != SL_OK && rc != SL_E_SYSTEM; i++) {
-            rc = fetch_and_decrypt_bundle_piece(j, &j->keepers[i], b, number, &p);
+            rc = fetch_bundle_piece(j, &j->keepers[i], b, number, &p);
             sl_journal_wipe_plaintext(&j->buffers);
         }
     }
     if (rc == SL_E_SYSTEM)
-        return sl_journal_io_error_or_rc(j, sl_fail_memory(err), err);
+        return sl_journal_final_status(j, sl_fail_memory(err), err);
     for (size_t i = 0; i < j->keeper_count && !p.complete; i++)
         if ((p.unreadable_at >> i & 1) != 0)
             sl_unread_mark_keeper(&j->keepers[i], reporter);
@@ -161,7 +161,7 @@ sl_rc sl_spare_fetch_queued_bundles(struct sl_journal *j, const struct sl_report
             j->bundles_skipped = true;
             break;
         }
-        SL_TRY(fetch_and_import_bundle(j, &b, reporter, err));
+        SL_TRY(import_queued_bundle(j, &b, reporter, err));
         spare->failures += sl_entry_set_has_bundle(&spare->set, b.id) ? 0 : 1;
     }
     sl_table_clear(&spare->unread);

@@ -29,8 +29,7 @@ static void close_cache_file(struct open_cache_file *file)
     sl_fd_clear(&file->file);
 }
 
-void sl_cache_warn_and_drop_bad_file(struct sl_cache *cache, uint32_t number,
-                                     const struct sl_err *cause)
+void sl_cache_drop_bad_file(struct sl_cache *cache, uint32_t number, const struct sl_err *cause)
 {
     struct open_cache_file *file = &cache->files[number];
 
@@ -72,7 +71,7 @@ static sl_rc open_cache_file(struct sl_cache *cache, const char *name, bool *van
                                 &cause) == SL_OK)
         file->bytes = (uint64_t)st.st_size;
     if (file->reader == NULL)
-        sl_cache_warn_and_drop_bad_file(cache, (uint32_t)cache->file_count - 1, &cause);
+        sl_cache_drop_bad_file(cache, (uint32_t)cache->file_count - 1, &cause);
     return SL_OK;
 }
 
@@ -93,8 +92,7 @@ static void close_all_files(struct sl_cache *cache)
         close_cache_file(&cache->files[--cache->file_count]);
 }
 
-static sl_rc open_files_and_remove_abandoned(struct sl_cache *cache, bool *vanished,
-                                             struct sl_err *err)
+static sl_rc adopt_cache_folder(struct sl_cache *cache, bool *vanished, struct sl_err *err)
 {
     const struct sl_os *os = cache->os;
     struct sl_os_entry e[NAME_BATCH];
@@ -120,7 +118,7 @@ sl_rc sl_cache_open_files(struct sl_cache *cache, struct sl_err *err)
     for (unsigned scans = 0; vanished && scans < SCANS_MAX; scans++) {
         vanished = false;
         close_all_files(cache);
-        SL_TRY(open_files_and_remove_abandoned(cache, &vanished, err));
+        SL_TRY(adopt_cache_folder(cache, &vanished, err));
     }
     return SL_OK;
 }
@@ -286,7 +284,7 @@ sl_rc sl_cache_commit_file(struct sl_cache *cache, struct sl_err *err)
     (void)snprintf(to, sizeof to, READ_PREFIX "%s", cache->name);
     if (cache->target_name[0] != '\0')
         memcpy(to, cache->target_name, sizeof to);
-    SL_TRY(sl_cache_file_flush_and_write_index(cache->writer, err));
+    SL_TRY(sl_cache_file_finish(cache->writer, err));
     SL_TRY(check_free_space(cache, err));
     if (os->renameat(os->self, cache->dir.fd, from, cache->dir.fd, to, true) != 0 &&
         errno != ENOENT)
@@ -316,9 +314,9 @@ static struct written_rows get_rows_already_cached_for_session(const struct sl_c
 }
 
 /* Adds a row that many entries refer to: a session or a list of heads. *ret is its number + 1. */
-static sl_rc write_session_or_heads_row(struct sl_cache *cache, enum sl_cache_row_kind kind,
-                                        const uint8_t key[SL_SHA256_BYTES], struct sl_view bytes,
-                                        uint32_t *ret, struct sl_err *err)
+static sl_rc write_shared_row(struct sl_cache *cache, enum sl_cache_row_kind kind,
+                              const uint8_t key[SL_SHA256_BYTES], struct sl_view bytes,
+                              uint32_t *ret, struct sl_err *err)
 {
     struct sl_cache_row row = { .kind = kind, .bytes = bytes };
 
@@ -348,12 +346,12 @@ static sl_rc write_entry_rows(struct sl_cache *cache, size_t session,
     w = get_rows_already_cached_for_session(cache, session);
     SL_TRY(sl_pager_status(cache->written.bytes.pager, err));
     if (w.session == 0)
-        SL_TRY(write_session_or_heads_row(cache, SL_CACHE_ROW_SESSION, decrypted->record.session,
-                                          decrypted->stored.session, &w.session, err));
+        SL_TRY(write_shared_row(cache, SL_CACHE_ROW_SESSION, decrypted->record.session,
+                                decrypted->stored.session, &w.session, err));
     if (decrypted->stored.heads.len > 0 &&
         (w.heads == 0 || memcmp(w.heads_hash, decrypted->record.heads, sizeof w.heads_hash) != 0)) {
-        SL_TRY(write_session_or_heads_row(cache, SL_CACHE_ROW_HEADS, decrypted->record.heads,
-                                          decrypted->stored.heads, &w.heads, err));
+        SL_TRY(write_shared_row(cache, SL_CACHE_ROW_HEADS, decrypted->record.heads,
+                                decrypted->stored.heads, &w.heads, err));
         memcpy(w.heads_hash, decrypted->record.heads, sizeof w.heads_hash);
     }
     sl_table_set(&cache->written, session, &w);
@@ -385,7 +383,7 @@ static bool has_cached_dropped_session(const struct sl_cache *cache, const struc
     return false;
 }
 
-bool sl_cache_commit_and_merge_if_due(struct sl_cache *cache, const struct sl_journal *j)
+bool sl_cache_save(struct sl_cache *cache, const struct sl_journal *j)
 {
     bool has_new_entries = cache->writer != NULL;
 

@@ -30,7 +30,7 @@ struct sl_cache;
 struct decrypted_entry;
 
 /* Opens the cache. A damaged file is removed and reported through `reporter`, which may be NULL and
- * must stay valid until sl_cache_commit_and_merge_if_due(). Returns SL_E_SYSTEM if memory runs out
+ * must stay valid until sl_cache_save(). Returns SL_E_SYSTEM if memory runs out
  * or the folder is unavailable. The caller owns *ret. */
 sl_rc sl_cache_open(struct sl_home *h, const struct sl_vault *v, const struct sl_reporter *reporter,
                     struct sl_cache **ret, struct sl_err *err);
@@ -50,11 +50,10 @@ sl_rc sl_cache_delete_all(struct sl_home *h, const struct sl_vault *v, struct sl
                           struct sl_err *err);
 
 /* Returns the first cache file at or after *number, and updates *number; NULL if there is none.
- * Call sl_cache_warn_and_drop_bad_file() for a file that turns out to be damaged; it is then
+ * Call sl_cache_drop_bad_file() for a file that turns out to be damaged; it is then
  * skipped. */
 struct sl_cache_file *sl_cache_next_file(struct sl_cache *cache, uint32_t *number);
-void sl_cache_warn_and_drop_bad_file(struct sl_cache *cache, uint32_t number,
-                                     const struct sl_err *cause);
+void sl_cache_drop_bad_file(struct sl_cache *cache, uint32_t number, const struct sl_err *cause);
 /* Records that the entry with this hash is already cached, so it need not be added. */
 sl_rc sl_cache_mark_entry_already_cached(struct sl_cache *cache,
                                          const uint8_t hash[SL_SHA256_BYTES], struct sl_err *err);
@@ -68,9 +67,9 @@ sl_rc sl_cache_get_body(struct sl_cache *cache, const struct sl_cache_position *
                         const struct sl_cache_range *body, struct sl_view *ret, struct sl_err *err);
 
 /* Caches an entry that was read from a keeper. `session` is its session's index in the journal.
- * Errors are reported once, by sl_cache_commit_and_merge_if_due(). */
+ * Errors are reported once, by sl_cache_save(). */
 void sl_cache_add_entry(struct sl_cache *cache, size_t session,
                         const struct decrypted_entry *decrypted);
 /* Commits the newly cached entries, except those that the journal dropped. Call it once everything
  * is read and evaluated. Returns false, after a warning, if they could not be saved. */
-bool sl_cache_commit_and_merge_if_due(struct sl_cache *cache, const struct sl_journal *j);
+bool sl_cache_save(struct sl_cache *cache, const struct sl_journal *j);

@@ -83,9 +83,8 @@ static sl_rc allocate_pending_chunk(struct pending_chunk *pending, struct sl_err
     return SL_OK;
 }
 
-static sl_rc write_header_and_derive_cipher(struct sl_cache_file_writer *file,
-                                            const struct sl_vault *v, int locker,
-                                            struct sl_err *err)
+static sl_rc begin_encrypted_file(struct sl_cache_file_writer *file, const struct sl_vault *v,
+                                  int locker, struct sl_err *err)
 {
     uint8_t header[HEADER_BYTES];
     struct sl_buf out = sl_buf_fixed(header, sizeof header);
@@ -113,7 +112,7 @@ sl_rc sl_cache_file_begin(const struct sl_os *os, int fd, const struct sl_vault 
     file->fd = fd;
     SL_TRY(allocate_pending_chunk(&file->rows, err));
     SL_TRY(allocate_pending_chunk(&file->bodies, err));
-    SL_TRY(write_header_and_derive_cipher(file, v, locker, err));
+    SL_TRY(begin_encrypted_file(file, v, locker, err));
     *ret = SL_TAKE(file);
     return SL_OK;
 }
@@ -201,7 +200,7 @@ sl_rc sl_cache_file_add_row(struct sl_cache_file_writer *file, struct sl_cache_r
     return SL_OK;
 }
 
-sl_rc sl_cache_file_flush_and_write_index(struct sl_cache_file_writer *file, struct sl_err *err)
+sl_rc sl_cache_file_finish(struct sl_cache_file_writer *file, struct sl_err *err)
 {
     /* The buffer for rows is reused for the index, after the rows are flushed. */
     uint8_t *table = file->rows.bytes.at;
@@ -263,8 +262,8 @@ static sl_rc decrypt_chunk_into_secret(const struct sl_cache_file *file, struct 
                                 SL_AGE_ENCRYPTED_CHUNK_BYTES, err);
 }
 
-static sl_rc read_header_and_derive_cipher(struct sl_cache_file *file, const struct sl_vault *v,
-                                           int locker, struct sl_err *err)
+static sl_rc load_file_header(struct sl_cache_file *file, const struct sl_vault *v, int locker,
+                              struct sl_err *err)
 {
     uint8_t header[HEADER_BYTES], salt[SALT_BYTES];
     const char *what = _("the journal cache");
@@ -325,7 +324,7 @@ sl_rc sl_cache_file_open(const struct sl_os *os, int fd, const struct sl_vault *
     file->os = os;
     file->fd = fd;
     file->locker = locker;
-    SL_TRY(read_header_and_derive_cipher(file, v, locker, err));
+    SL_TRY(load_file_header(file, v, locker, err));
     SL_TRY(read_chunk_index(file, err));
     *ret = SL_TAKE(file);
     return SL_OK;
@@ -333,7 +332,7 @@ sl_rc sl_cache_file_open(const struct sl_os *os, int fd, const struct sl_vault *
 
 /* The buffers are freed as soon as a file has been read, because guarded memory is scarce and many
  * cache files are open at once. */
-static void free_buffers_and_rewind(struct sl_cache_file *file)
+static void reset_reader(struct sl_cache_file *file)
 {
     sl_secret_free(SL_TAKE(file->rows));
     sl_secret_free(SL_TAKE(file->cached_rows.buffer));
@@ -347,7 +346,7 @@ void sl_cache_file_free(struct sl_cache_file *file)
 {
     if (file == NULL)
         return;
-    free_buffers_and_rewind(file);
+    reset_reader(file);
     sl_age_payload_free(file->cipher);
     free(file);
 }
@@ -369,7 +368,7 @@ sl_rc sl_cache_file_next_row(struct sl_cache_file *file, struct sl_cache_row *re
             return SL_OK;
         }
         if (file->next_row_chunk == file->row_chunk_count) {
-            free_buffers_and_rewind(file);
+            reset_reader(file);
             return SL_OK;
         }
         SL_TRY(decrypt_chunk_into_secret(file, &file->rows, file->row_chunks[file->next_row_chunk],

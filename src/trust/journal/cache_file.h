@@ -47,7 +47,7 @@ sl_rc sl_cache_file_add_row(struct sl_cache_file_writer *file, struct sl_cache_r
 bool sl_cache_file_is_full(const struct sl_cache_file_writer *file);
 /* Completes the file. It is not synced, because lost entries can be fetched again from the
  * keepers. */
-sl_rc sl_cache_file_flush_and_write_index(struct sl_cache_file_writer *file, struct sl_err *err);
+sl_rc sl_cache_file_finish(struct sl_cache_file_writer *file, struct sl_err *err);
 
 /* ---- reading ---- */
 

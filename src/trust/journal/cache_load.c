@@ -55,16 +55,14 @@ static sl_rc load_heads_row(struct cache_reader *r, const struct sl_cache_row *r
     struct cached_heads h = { 0 };
 
     memcpy(h.hash, row->key, sizeof h.hash);
-    if (sl_journal_parse_and_add_session_heads(r->j, row->bytes, &h.range, &r->file_error) ==
-        SL_E_SYSTEM)
+    if (sl_journal_add_session_heads(r->j, row->bytes, &h.range, &r->file_error) == SL_E_SYSTEM)
         return sl_fail_from(err, SL_E_SYSTEM, &r->file_error);
     return sl_table_add(&r->heads, &h, err);
 }
 
 /* Returns whether a reachable keeper lists the entry, under a name that did not have wrong bytes
  * before. It also makes `session` the reader's current session. */
-static bool select_session_and_test_if_listed(struct cache_reader *r, uint32_t session,
-                                              uint64_t number)
+static bool seek_listed_entry(struct cache_reader *r, uint32_t session, uint64_t number)
 {
     struct sl_journal *j = r->j;
 
@@ -130,7 +128,7 @@ static sl_rc import_cached_entry(struct cache_reader *r, const struct sl_cache_r
     memcpy(decrypted.session.session, summary->session, sizeof summary->session);
     memcpy(decrypted.session.author, summary->author, sizeof summary->author);
     SL_TRY(import_current_session(r, err));
-    return sl_journal_add_entry_or_convict(r->j, r->current.index - 1, &decrypted, err);
+    return sl_journal_ingest_entry(r->j, r->current.index - 1, &decrypted, err);
 }
 
 static sl_rc import_cache_row_into_journal(struct cache_reader *r, const struct sl_cache_row *row,
@@ -147,7 +145,7 @@ static sl_rc import_cache_row_into_journal(struct cache_reader *r, const struct 
         return SL_OK;
     }
     SL_TRY(sl_cache_mark_entry_already_cached(r->j->cache, row->key, err));
-    if (r->thorough || !select_session_and_test_if_listed(r, row->session, row->record.number))
+    if (r->thorough || !seek_listed_entry(r, row->session, row->record.number))
         return SL_OK;
     return import_cached_entry(r, row, at, err);
 }
@@ -168,7 +166,7 @@ static sl_rc import_cache_file_into_journal(struct cache_reader *r, struct sl_er
             rc = import_cache_row_into_journal(r, &row, &at, err);
     } while (rc == SL_OK && r->file_error.rc == SL_OK && row.kind != SL_CACHE_ROW_END);
     if (r->file_error.rc != SL_OK)
-        sl_cache_warn_and_drop_bad_file(r->j->cache, r->file_number, &r->file_error);
+        sl_cache_drop_bad_file(r->j->cache, r->file_number, &r->file_error);
     return rc;
 }
 

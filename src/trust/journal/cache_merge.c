@@ -83,8 +83,8 @@ static sl_rc copy_shared_row_once(struct merger *merger, struct sl_table *t, siz
 
 /* An entry is skipped if the flood limit dropped its session, or if it was already copied.
  * Duplicates occur because two commands that run at the same time cache the same entries. */
-static sl_rc skip_or_mark_entry_copied(struct merger *merger, const struct sl_cache_row *row,
-                                       size_t session, bool *ret, struct sl_err *err)
+static sl_rc claim_entry_for_copy(struct merger *merger, const struct sl_cache_row *row,
+                                  size_t session, bool *ret, struct sl_err *err)
 {
     bool same = false;
 
@@ -111,8 +111,8 @@ static sl_rc copy_entry_to_merged_file(struct merger *merger, struct sl_cache_ro
         return sl_fail(err, SL_E_BROKEN,
                        _("the journal's cache file is damaged: an entry in it refers to data that "
                          "is missing from the file"));
-    SL_TRY(skip_or_mark_entry_copied(
-        merger, row, source_row_at(&merger->sessions, row->session).session, &skip, err));
+    SL_TRY(claim_entry_for_copy(merger, row, source_row_at(&merger->sessions, row->session).session,
+                                &skip, err));
     if (skip)
         return SL_OK;
     SL_TRY(ensure_output_file(merger, err));
@@ -190,7 +190,7 @@ static void merge_smallest_files(struct merger *merger)
             append_to_merged_cache_file(merger, cache->files[i].reader, &cause) == SL_OK)
             continue;
         if (cause.rc == SL_E_BROKEN)
-            sl_cache_warn_and_drop_bad_file(cache, i, &cause);
+            sl_cache_drop_bad_file(cache, i, &cause);
         return;
     }
     if (cache->writer != NULL && sl_cache_commit_file(cache, NULL) != SL_OK)

@@ -98,9 +98,8 @@ static uint64_t hash_session_progress(const uint8_t session[SL_SESSION_BYTES], u
  * not fit in the table are tracked by a hash, not by a count of their entries (VIGIL-5). After junk
  * entries are revoked or hidden, a count would stay below its highest value however much an active
  * author wrote. */
-static bool record_and_detect_new_entries(struct sl_check_in_timer *timer,
-                                          const struct sl_journal *j,
-                                          const struct sl_check_in_wait *w)
+static bool track_new_entries(struct sl_check_in_timer *timer, const struct sl_journal *j,
+                              const struct sl_check_in_wait *w)
 {
     uint64_t overflow_hash = 0;
     bool ret = false;
@@ -128,11 +127,11 @@ static bool record_and_detect_new_entries(struct sl_check_in_timer *timer,
 
 /* A new entry by an author resets the count. Otherwise the count grows by the time since the last
  * check, by at most a week, and only if more than half of the keepers answered (VIGIL-2). */
-void sl_check_in_timer_advance_or_reset(struct sl_check_in_timer *timer, const struct sl_journal *j,
-                                        const struct sl_check_in_wait *w, int64_t now)
+void sl_check_in_timer_update(struct sl_check_in_timer *timer, const struct sl_journal *j,
+                              const struct sl_check_in_wait *w, int64_t now)
 {
     bool is_first = timer->first_check == 0 && timer->session_count == 0,
-         active = record_and_detect_new_entries(timer, j, w);
+         active = track_new_entries(timer, j, w);
     int64_t elapsed = 0;
 
     if (is_first || active) {

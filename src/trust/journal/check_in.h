@@ -58,8 +58,8 @@ void sl_check_in_wait_clear(struct sl_check_in_wait *w);
 
 /* Updates the count from the journal, at time `now` by this machine's clock. The result is valid
  * only if sl_journal_io_status() succeeds. */
-void sl_check_in_timer_advance_or_reset(struct sl_check_in_timer *timer, const struct sl_journal *j,
-                                        const struct sl_check_in_wait *w, int64_t now);
+void sl_check_in_timer_update(struct sl_check_in_timer *timer, const struct sl_journal *j,
+                              const struct sl_check_in_wait *w, int64_t now);
 /* Returns the number of whole days without a check-in. */
 unsigned sl_check_in_days_inactive(const struct sl_check_in_timer *timer);
 

@@ -30,8 +30,8 @@ static sl_rc map_entries_to_listing_rows(const struct sl_journal *j, const struc
 
 /* Records whether the keeper has the entry, is missing it, or has altered it. `listed` is NULL if
  * the keeper does not list the entry. */
-static void record_copy_held_missing_or_bad(struct sl_journal *j, size_t keeper_index,
-                                            struct sl_journal_entry *e, struct listing_row *listed)
+static void record_copy_state(struct sl_journal *j, size_t keeper_index, struct sl_journal_entry *e,
+                              struct listing_row *listed)
 {
     struct sl_journal_keeper *k = &j->keepers[keeper_index];
 
@@ -77,7 +77,7 @@ static sl_rc match_entries_to_keeper_listing(struct sl_journal *j, size_t keeper
             sl_keyring_unwrap_as_mac_key(name_mac, &key);
         }
         const bool listed = row > 0 || sl_journal_find_in_listing(j, k, &e, name_mac, &request);
-        record_copy_held_missing_or_bad(j, keeper_index, &e, listed ? &request.listed : NULL);
+        record_copy_state(j, keeper_index, &e, listed ? &request.listed : NULL);
         sl_journal_update_entry(j, &e);
     }
     return SL_OK;

@@ -11,10 +11,10 @@
 #include "journal/internal.h"
 #include "journal/second_copy.h"
 
-sl_rc sl_journal_fetch_and_decrypt(struct sl_journal *j, struct sl_journal_keeper *k,
-                                   const struct sl_object *name, uint8_t *stored,
-                                   struct sl_buf *plain, struct decrypted_entry *ret,
-                                   struct sl_err *err)
+sl_rc sl_journal_fetch_decrypted(struct sl_journal *j, struct sl_journal_keeper *k,
+                                 const struct sl_object *name, uint8_t *stored,
+                                 struct sl_buf *plain, struct decrypted_entry *ret,
+                                 struct sl_err *err)
 {
     sl_rc rc = sl_journal_get_entry_trying_duplicates(j, k->handle, name, stored, err);
 
@@ -27,7 +27,7 @@ sl_rc sl_journal_fetch_and_decrypt(struct sl_journal *j, struct sl_journal_keepe
     if (rc == SL_E_SYSTEM)
         return sl_fail(err, SL_E_MISSING, _("a journal entry cannot be read at this keeper"));
     SL_TRY(rc);
-    return sl_journal_decrypt_and_verify_entry(j, stored, plain, ret, err);
+    return sl_journal_decrypt_verified_entry(j, stored, plain, ret, err);
 }
 
 /* Finds out whether the session's certificate and the entry's signature were already verified.
@@ -53,9 +53,9 @@ static sl_rc find_already_verified_signatures(const struct sl_journal *j,
                                      decrypted->hash, &ret->record, err);
 }
 
-sl_rc sl_journal_decrypt_and_verify_entry(struct sl_journal *j, const uint8_t *bytes,
-                                          struct sl_buf *plain, struct decrypted_entry *ret,
-                                          struct sl_err *err)
+sl_rc sl_journal_decrypt_verified_entry(struct sl_journal *j, const uint8_t *bytes,
+                                        struct sl_buf *plain, struct decrypted_entry *ret,
+                                        struct sl_err *err)
 {
     struct sl_age_identity *const journal_key[] = { j->vault->journal_identity };
     struct sl_view in = { bytes, SL_STORED_ENTRY_BYTES };

@@ -41,8 +41,8 @@ static void append_author(struct sl_journal_author *all, size_t *count,
     sl_journal_normalise_alias(author->alias, author->role, author->normalised);
 }
 
-static void add_first_admin_and_trustees(const struct sl_journal *j, struct sl_journal_author *all,
-                                         size_t *count)
+static void add_setup_authors(const struct sl_journal *j, struct sl_journal_author *all,
+                              size_t *count)
 {
     const struct sl_vault *v = j->vault;
     struct sl_journal_author author = { .role = SL_ROLE_ADMIN,
@@ -161,7 +161,7 @@ static sl_rc collect_authors(const struct sl_journal *j, bool with_elected,
     *leading_count = *count = 0;
     *ret = calloc(capacity, sizeof **ret);
     SL_TRY(sl_check_alloc(*ret, err));
-    add_first_admin_and_trustees(j, *ret, count);
+    add_setup_authors(j, *ret, count);
     if (with_elected)
         add_successor_trustees(j, *ret, count);
     *leading_count = *count;

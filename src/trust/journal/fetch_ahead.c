@@ -191,8 +191,8 @@ static void release_result_slot(struct prefetcher *p)
     sl_mutex_unlock(p->mutex);
 }
 
-static sl_rc fetch_and_deliver_in_order(struct prefetcher *p, entry_fetched_fn *on_fetched,
-                                        const struct sl_reporter *reporter, struct sl_err *err)
+static sl_rc fetch_in_order(struct prefetcher *p, entry_fetched_fn *on_fetched,
+                            const struct sl_reporter *reporter, struct sl_err *err)
 {
     SL_TRY(sl_mutex_new(&p->mutex, err));
     p->buffer = calloc(p->count < WINDOW ? p->count : WINDOW, SL_STORED_ENTRY_BYTES);
@@ -224,7 +224,7 @@ size_t sl_journal_max_parallel_keepers(const struct sl_journal *j)
 }
 
 /* Lists the keepers that have requests, and decides how many workers fetch from them. */
-static void choose_keepers_and_worker_count(struct prefetcher *p)
+static void plan_workers(struct prefetcher *p)
 {
     size_t max = p->j->vault->net.connections, longest = 0;
     bool has_idle_handles = false;
@@ -257,8 +257,8 @@ sl_rc sl_journal_fetch_batch(struct sl_journal *j, const struct entry_request *r
     p->j = j;
     p->requests = requests;
     p->count = count;
-    choose_keepers_and_worker_count(p);
-    sl_rc rc = fetch_and_deliver_in_order(p, on_fetched, reporter, err);
+    plan_workers(p);
+    sl_rc rc = fetch_in_order(p, on_fetched, reporter, err);
     if (p->threads != NULL)
         signal_workers_to_quit(p);
     sl_threads_join(p->threads);

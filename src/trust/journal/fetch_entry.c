@@ -39,7 +39,7 @@ static sl_rc fetch_entry_from_keeper(struct sl_journal *j, struct sl_journal_kee
             rc = sl_fail(err, SL_E_MISSING, _("the file of a journal entry was renamed or moved"));
             continue;
         }
-        rc = sl_journal_fetch_and_decrypt(j, k, name, stored, plain, ret, err);
+        rc = sl_journal_fetch_decrypted(j, k, name, stored, plain, ret, err);
         if (rc == SL_OK && memcmp(ret->hash, hash, sizeof hash) != 0)
             rc = sl_fail(err, SL_E_BROKEN,
                          _("the keeper stores a different journal entry under this name than the "
@@ -49,7 +49,7 @@ static sl_rc fetch_entry_from_keeper(struct sl_journal *j, struct sl_journal_kee
         else if (rc != SL_E_MISSING) /* A repair stores an unreadable entry under the next name. */
             return rc;
     }
-    return sl_journal_io_error_or_rc(j, rc, err);
+    return sl_journal_final_status(j, rc, err);
 }
 
 /* e->held_by is not filled in until the keepers have been compared. Before that, any reachable
@@ -117,9 +117,9 @@ struct identity_list {
     size_t count;
 };
 
-static sl_rc fetch_and_decrypt_body(struct sl_journal *j, const struct sl_journal_entry *e,
-                                    const struct identity_list *identities, struct sl_buf *body,
-                                    struct sl_err *err)
+static sl_rc fetch_body(struct sl_journal *j, const struct sl_journal_entry *e,
+                        const struct identity_list *identities, struct sl_buf *body,
+                        struct sl_err *err)
 {
     AUTO_DECRYPTED decrypted = { 0 };
 
@@ -128,24 +128,24 @@ static sl_rc fetch_and_decrypt_body(struct sl_journal *j, const struct sl_journa
                                         identities->count, body, err);
 }
 
-sl_rc sl_journal_fetch_and_decrypt_body(struct sl_journal *j, const struct sl_journal_entry *e,
-                                        struct sl_buf *body, struct sl_err *err)
+sl_rc sl_journal_fetch_body(struct sl_journal *j, const struct sl_journal_entry *e,
+                            struct sl_buf *body, struct sl_err *err)
 {
     struct identity_list identities;
 
     identities.count = sl_vault_list_identities(j->vault, identities.at);
-    sl_rc rc = fetch_and_decrypt_body(j, e, &identities, body, err);
+    sl_rc rc = fetch_body(j, e, &identities, body, err);
     sl_journal_wipe_plaintext(&j->buffers);
     return rc;
 }
 
-sl_rc sl_journal_fetch_and_decrypt_body_with(struct sl_journal *j, const struct sl_journal_entry *e,
-                                             struct sl_age_identity *identity, struct sl_buf *body,
-                                             struct sl_err *err)
+sl_rc sl_journal_fetch_body_with(struct sl_journal *j, const struct sl_journal_entry *e,
+                                 struct sl_age_identity *identity, struct sl_buf *body,
+                                 struct sl_err *err)
 {
     const struct identity_list identities = { { identity }, 1 };
 
-    sl_rc rc = fetch_and_decrypt_body(j, e, &identities, body, err);
+    sl_rc rc = fetch_body(j, e, &identities, body, err);
     sl_journal_wipe_plaintext(&j->buffers);
     return rc;
 }
@@ -218,7 +218,7 @@ sl_rc sl_journal_decrypt_part(struct sl_journal *j, const struct sl_journal_entr
     identities.count = sl_vault_list_identities(j->vault, identities.at);
     if (j->cache != NULL && decrypt_cached_body(j, e, &identities, body, NULL) == SL_OK)
         return SL_OK;
-    sl_rc rc = fetch_and_decrypt_body(j, e, &identities, body, err);
+    sl_rc rc = fetch_body(j, e, &identities, body, err);
     sl_journal_wipe_plaintext(&j->buffers);
     return rc;
 }

@@ -91,8 +91,8 @@ static sl_rc mark_fetched_copy_if_wrong(struct sl_journal *j, const struct entry
     struct sl_err cause = *fetch_error;
     bool known = false;
 
-    if (cause.rc == SL_OK && sl_journal_decrypt_and_verify_entry(j, stored, &j->buffers.plain,
-                                                                 &decrypted, &cause) == SL_OK)
+    if (cause.rc == SL_OK && sl_journal_decrypt_verified_entry(j, stored, &j->buffers.plain,
+                                                               &decrypted, &cause) == SL_OK)
         (void)matches_known_entry(j, request, &decrypted, &known, &cause);
     sl_journal_wipe_plaintext(&j->buffers);
     if (fetch_error->rc == SL_OK && cause.rc == SL_E_SYSTEM)
@@ -102,9 +102,9 @@ static sl_rc mark_fetched_copy_if_wrong(struct sl_journal *j, const struct entry
     return SL_OK;
 }
 
-static sl_rc refetch_and_verify_all_copies(struct sl_journal *j, const struct sl_table *chosen,
-                                           const struct sl_reporter *reporter, bool *all_match,
-                                           struct sl_err *err)
+static sl_rc reverify_all_copies(struct sl_journal *j, const struct sl_table *chosen,
+                                 const struct sl_reporter *reporter, bool *all_match,
+                                 struct sl_err *err)
 {
     struct entry_request *requests = calloc(REQUEST_BATCH + SL_KEEPERS_MAX, sizeof *requests);
     sl_rc rc = SL_OK;
@@ -152,7 +152,7 @@ sl_rc sl_journal_reverify_rolls(struct sl_journal *j, const struct sl_table *rol
     *all_match = true;
     /* Use the same timeout as for loading the journal. */
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_INTERACTIVE);
-    sl_rc rc = refetch_and_verify_all_copies(j, &chosen, reporter, all_match, err);
+    sl_rc rc = reverify_all_copies(j, &chosen, reporter, all_match, err);
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
-    return sl_journal_io_error_or_rc(j, rc, err);
+    return sl_journal_final_status(j, rc, err);
 }

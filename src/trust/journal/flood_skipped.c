@@ -25,7 +25,7 @@ static const uint8_t *session_key_prefix(const struct deferred_entry *deferred)
     return deferred->row.session + SL_NAME_BYTES;
 }
 
-static int compare_by_session_and_number(const void *a, const void *b)
+static int compare_by_session_then_number(const void *a, const void *b)
 {
     const struct deferred_entry *x = a, *y = b;
     int cmp = memcmp(session_key_prefix(x), session_key_prefix(y), SESSION_PREFIX_BYTES);
@@ -75,7 +75,7 @@ sl_rc sl_journal_defer_fetching_flood_entries(struct sl_journal *j,
         }
     }
     if (t->deferred_count > 0)
-        qsort(t->deferred, t->deferred_count, sizeof *t->deferred, compare_by_session_and_number);
+        qsort(t->deferred, t->deferred_count, sizeof *t->deferred, compare_by_session_then_number);
     return SL_OK;
 }
 
@@ -143,7 +143,7 @@ sl_rc sl_journal_requeue_needed_deferred(struct sl_journal *j, bool *more, struc
 
     if (t->deferred_count == 0)
         return SL_OK;
-    SL_TRY(sl_journal_set_session_roles_and_trust(j, err));
+    SL_TRY(sl_journal_evaluate_sessions(j, err));
     sl_journal_each_session_in_trusted_heads(j, mark_seen_session_for_reading, t);
     for (size_t i = 0; i < t->range_count; i++)
         mark_seen_session_for_reading(t, j, t->ranges[i].head.session,

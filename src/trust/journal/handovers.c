@@ -78,7 +78,7 @@ sl_rc sl_motions_get_new_quorum(const struct sl_journal *j, const struct sl_jour
         *ret = (struct sl_journal_quorum){ 0 };
     if (*is_final || dealt == NULL)
         return sl_journal_io_status(j, err);
-    SL_TRY(sl_vote_hash_motion_and_new_quorum(motion->parsed.hash, dealt, cited, err));
+    SL_TRY(sl_vote_hash_new_quorum(motion->parsed.hash, dealt, cited, err));
     const struct sl_tally t = sl_ballots_tally_votes(get_ballots(j), motion->parsed.hash, cited);
     return build_new_quorum_from_tally(j, motion, &t, dealt, ret, err);
 }
@@ -148,8 +148,8 @@ struct evidence_walk {
 /* Passes one copy of the motion or vote that matches `wanted` to the callback. A vote must be
  * verified, and from the same trustee. Nothing is passed if the key `except` has already written a
  * copy. */
-static sl_rc emit_motion_or_vote(const struct evidence_walk *walk, uint32_t kind,
-                                 const struct sl_ballot *wanted, struct sl_err *err)
+static sl_rc emit_ballot(const struct evidence_walk *walk, uint32_t kind,
+                         const struct sl_ballot *wanted, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     const struct sl_ballots *b = get_ballots(walk->j);
@@ -173,25 +173,24 @@ static sl_rc emit_motion_or_vote(const struct evidence_walk *walk, uint32_t kind
     return walk->each(walk->ctx, kind, sl_buf_view(&body), err);
 }
 
-static sl_rc emit_motion_and_votes_of_tally(const struct evidence_walk *walk,
-                                            const struct sl_tally *t, struct sl_err *err)
+static sl_rc emit_ballots_of_tally(const struct evidence_walk *walk, const struct sl_tally *t,
+                                   struct sl_err *err)
 {
     struct sl_ballot wanted = { 0 };
 
     memcpy(wanted.motion, t->motion, sizeof wanted.motion);
     memcpy(wanted.cited, t->cited, sizeof wanted.cited);
     if (!t->for_block)
-        SL_TRY(emit_motion_or_vote(walk, SL_ENTRY_MOTION, &wanted, err));
+        SL_TRY(emit_ballot(walk, SL_ENTRY_MOTION, &wanted, err));
     for (wanted.trustee = 1; wanted.trustee <= SL_TRUSTEES_MAX; wanted.trustee++)
         if ((t->voters[walk->quorum] >> wanted.trustee & 1) != 0)
-            SL_TRY(emit_motion_or_vote(walk, SL_ENTRY_VOTE, &wanted, err));
+            SL_TRY(emit_ballot(walk, SL_ENTRY_VOTE, &wanted, err));
     return SL_OK;
 }
 
-sl_rc sl_motions_each_passed_text_and_vote(const struct sl_journal *j, size_t quorum,
-                                           const uint8_t skip_if_written_by[SL_SIGN_PUBLIC_BYTES],
-                                           sl_motions_evidence_fn *each, void *ctx,
-                                           struct sl_err *err)
+sl_rc sl_motions_each_passed_ballot(const struct sl_journal *j, size_t quorum,
+                                    const uint8_t skip_if_written_by[SL_SIGN_PUBLIC_BYTES],
+                                    sl_motions_evidence_fn *each, void *ctx, struct sl_err *err)
 {
     const struct sl_journal_quorum *q = &sl_journal_quorum_chain(j)->quorums[quorum];
     const struct evidence_walk walk = { j, quorum, skip_if_written_by, each, ctx };
@@ -203,7 +202,7 @@ sl_rc sl_motions_each_passed_text_and_vote(const struct sl_journal *j, size_t qu
                                                        : t.voters[quorum]))
             SL_TRY(sl_motions_find_by_hash(j, t.motion, &m, err));
         if (m != NULL && m->passed)
-            SL_TRY(emit_motion_and_votes_of_tally(&walk, &t, err));
+            SL_TRY(emit_ballots_of_tally(&walk, &t, err));
     }
     return sl_journal_io_status(j, err);
 }

@@ -56,8 +56,8 @@ static bool reuse_equal_heads_list(struct sl_journal *j, const struct decrypted_
 
 /* ---- storing each head once: sessions of the same period see mostly the same heads ---- */
 
-static sl_rc intern_head_and_append_to_seen(struct journal_tables *t,
-                                            const struct sl_session_head *head, struct sl_err *err)
+static sl_rc add_seen_head(struct journal_tables *t, const struct sl_session_head *head,
+                           struct sl_err *err)
 {
     struct sl_hash_index_key key = sl_hash_index_make_key(head->hash);
     const size_t count = t->heads.count;
@@ -75,8 +75,8 @@ static sl_rc intern_head_and_append_to_seen(struct journal_tables *t,
     return sl_table_add_number(&t->seen, count, err);
 }
 
-sl_rc sl_journal_parse_and_add_session_heads(struct sl_journal *j, struct sl_view list,
-                                             struct heads_range *ret, struct sl_err *err)
+sl_rc sl_journal_add_session_heads(struct sl_journal *j, struct sl_view list,
+                                   struct heads_range *ret, struct sl_err *err)
 {
     struct sl_session_head heads[SL_HEADS_MAX];
     struct journal_tables *t = j->tables;
@@ -89,7 +89,7 @@ sl_rc sl_journal_parse_and_add_session_heads(struct sl_journal *j, struct sl_vie
         return SL_OK;
     }
     for (size_t i = 0; i < count; i++)
-        SL_TRY(intern_head_and_append_to_seen(t, &heads[i], err));
+        SL_TRY(add_seen_head(t, &heads[i], err));
     ret->count = count;
     return SL_OK;
 }
@@ -125,7 +125,7 @@ sl_rc sl_journal_record_entry_heads(struct sl_journal *j, const struct decrypted
         reuse_equal_heads_list(j, decrypted, e))
         return SL_OK;
     if (decrypted->heads == NULL)
-        SL_TRY(sl_journal_parse_and_add_session_heads(j, decrypted->stored.heads, &heads, err));
+        SL_TRY(sl_journal_add_session_heads(j, decrypted->stored.heads, &heads, err));
     j->heads_skipped += heads.overflow;
     return heads.count > 0 ? attach_seen_heads_list_to_session(j, decrypted, e, &heads, err)
                            : SL_OK;
@@ -266,8 +266,8 @@ static int64_t trusted_time_when_heads_were_seen(const struct sl_journal *j,
 
     if (!sl_journal_session_at(j, l->session).trusted || entry == j->entry_count)
         return INT64_MAX;
-    return sl_authority_is_or_was_admin(j, sl_journal_session_at(j, l->session).summary.author,
-                                        alias)
+    return sl_authority_was_ever_admin(j, sl_journal_session_at(j, l->session).summary.author,
+                                       alias)
                ? sl_journal_first_seen_time_of(first_seen_times, l->session)
                : sl_journal_entry_at(j, entry).claimed_time;
 }

@@ -254,8 +254,8 @@ sl_rc sl_journal_add_session(struct sl_journal *j, const struct session_data *s,
                              struct sl_err *err);
 /* Processes an entry of this session. It is new, a duplicate, or proof that the session signed two
  * entries with one number (load_entries.c). */
-sl_rc sl_journal_add_entry_or_convict(struct sl_journal *j, size_t session,
-                                      const struct decrypted_entry *decrypted, struct sl_err *err);
+sl_rc sl_journal_ingest_entry(struct sl_journal *j, size_t session,
+                              const struct decrypted_entry *decrypted, struct sl_err *err);
 /* Reads up to `max_entries` unidentified stored entries from keepers `first_keeper` to `end_keeper`
  * - 1, taking one from each in turn. */
 sl_rc sl_journal_fetch_unknown_entries(struct sl_journal *j, size_t first_keeper, size_t end_keeper,
@@ -300,15 +300,15 @@ sl_rc sl_journal_fetch_batch(struct sl_journal *j, const struct entry_request *r
 size_t sl_journal_max_parallel_keepers(const struct sl_journal *j);
 
 /* Decrypts a fetched entry with the journal key, overwriting *plain (decrypt_entry.c). */
-sl_rc sl_journal_decrypt_and_verify_entry(struct sl_journal *j, const uint8_t *bytes,
-                                          struct sl_buf *plain, struct decrypted_entry *ret,
-                                          struct sl_err *err);
+sl_rc sl_journal_decrypt_verified_entry(struct sl_journal *j, const uint8_t *bytes,
+                                        struct sl_buf *plain, struct decrypted_entry *ret,
+                                        struct sl_err *err);
 /* Fetches and decrypts one stored entry. SL_E_SYSTEM means that local memory ran out, and is never
  * the keeper's fault. */
-sl_rc sl_journal_fetch_and_decrypt(struct sl_journal *j, struct sl_journal_keeper *k,
-                                   const struct sl_object *name, uint8_t *stored,
-                                   struct sl_buf *plain, struct decrypted_entry *ret,
-                                   struct sl_err *err);
+sl_rc sl_journal_fetch_decrypted(struct sl_journal *j, struct sl_journal_keeper *k,
+                                 const struct sl_object *name, uint8_t *stored,
+                                 struct sl_buf *plain, struct decrypted_entry *ret,
+                                 struct sl_err *err);
 void sl_journal_wipe_plaintext(struct sl_journal_buffers *buffers);
 
 /* Fills *e, whose session is known, with what the journal key and this home's locker keys can read.
@@ -322,9 +322,8 @@ sl_rc sl_journal_reparse_admin_entry(struct sl_journal *j, const struct sl_journ
                                      struct sl_view journal_body, struct sl_err *err);
 /* Parses a second entry with the same number, because a motion or vote in it still counts
  * (AUTH-4). */
-sl_rc sl_journal_store_if_motion_or_vote(struct sl_journal *j, size_t session,
-                                         const struct decrypted_entry *decrypted,
-                                         struct sl_err *err);
+sl_rc sl_journal_store_if_ballot(struct sl_journal *j, size_t session,
+                                 const struct decrypted_entry *decrypted, struct sl_err *err);
 
 /* Returns whether `e` is a trusted part. With `include_untrusted`, it also accepts a part that is
  * untrusted only because its author's key is revoked or unknown. */
@@ -380,8 +379,8 @@ sl_rc sl_journal_link_proxy_sessions(const struct sl_journal *j, bool revoked, s
 #define HEADS_KEPT_MAX (1u << 22)
 sl_rc sl_journal_record_entry_heads(struct sl_journal *j, const struct decrypted_entry *decrypted,
                                     const struct sl_journal_entry *e, struct sl_err *err);
-sl_rc sl_journal_parse_and_add_session_heads(struct sl_journal *j, struct sl_view list,
-                                             struct heads_range *ret, struct sl_err *err);
+sl_rc sl_journal_add_session_heads(struct sl_journal *j, struct sl_view list,
+                                   struct heads_range *ret, struct sl_err *err);
 sl_rc sl_journal_count_cited_but_missing_entries(struct sl_journal *j, struct sl_err *err);
 /* Frees the heads. After the comparison and the flood limit, only sl_journal_first_seen_times()
  * needs them. */
@@ -470,15 +469,15 @@ sl_rc sl_journal_fetch_control_entries(struct sl_journal *j, const struct sl_rep
                                        struct sl_err *err);
 sl_rc sl_journal_add_placeholders_for_unread(struct sl_journal *j, struct sl_err *err);
 
-/* sl_journal_flag_and_defer_retried() records an entry stored under a later attempt's name, and
+/* sl_journal_defer_retried() records an entry stored under a later attempt's name, and
  * sets *deferred if it must wait. After all others are read, sl_journal_fetch_retried_entries()
  * processes the deferred ones (retried_entries.c). */
 struct retried_entry {
     uint32_t keeper, row;
 };
-sl_rc sl_journal_flag_and_defer_retried(struct sl_journal *j, const struct entry_request *request,
-                                        size_t session, const struct decrypted_entry *decrypted,
-                                        uint32_t attempt, bool *deferred, struct sl_err *err);
+sl_rc sl_journal_defer_retried(struct sl_journal *j, const struct entry_request *request,
+                               size_t session, const struct decrypted_entry *decrypted,
+                               uint32_t attempt, bool *deferred, struct sl_err *err);
 sl_rc sl_journal_fetch_retried_entries(struct sl_journal *j, const struct sl_reporter *reporter,
                                        struct sl_err *err);
 
@@ -526,7 +525,7 @@ void sl_journal_mark_copy_wrong(const struct entry_request *request);
 /* Decides which entries are trusted. Call it after loading and before comparing keepers, so that a
  * stranger's entries cannot accuse a keeper (permissions.c). */
 sl_rc sl_journal_evaluate_trust(struct sl_journal *j, struct sl_err *err);
-sl_rc sl_journal_set_session_roles_and_trust(
+sl_rc sl_journal_evaluate_sessions(
     struct sl_journal *j, struct sl_err *err); /* evaluates only the sessions read so far */
 bool sl_journal_role_may_write(enum sl_role role, uint32_t kind);
 /* Returns whether the role may write more kinds of entry than a kit. */

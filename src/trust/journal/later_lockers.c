@@ -114,8 +114,7 @@ static bool is_locker_from_setup(const struct sl_vault *v, const struct sl_id *i
     return locker >= 0 && !v->later[locker].is_later;
 }
 
-static void set_locker_chain_root_and_depth(const struct sl_journal *j,
-                                            struct sl_journal_later_locker *l)
+static void set_chain_position(const struct sl_journal *j, struct sl_journal_later_locker *l)
 {
     const struct sl_journal_later_locker *at = l, *before = NULL;
     uint32_t depth = 0;
@@ -218,7 +217,7 @@ sl_rc sl_journal_build_later_locker_list(struct sl_journal *j, struct sl_err *er
     sl_table_clear(&all->parsed);
     assign_unique_locker_names(j->vault, all);
     for (size_t i = 0; i < all->count; i++)
-        set_locker_chain_root_and_depth(j, &all->at[i]);
+        set_chain_position(j, &all->at[i]);
     return sl_journal_io_status(j, err);
 }
 
@@ -395,8 +394,8 @@ sl_rc sl_journal_keepers_with_locker_entries(struct sl_journal *j, const struct 
 /* Stores the entry at one keeper, if necessary, and reads it back. It uses the name for a second
  * upload attempt, because the author's own copy may still be in a spool and needs the first
  * name. */
-static sl_rc copy_and_verify_entry(struct sl_journal *j, const struct sl_journal_entry *e,
-                                   size_t keeper_index, struct sl_journal_buffers *buffers)
+static sl_rc ensure_verified_copy(struct sl_journal *j, const struct sl_journal_entry *e,
+                                  size_t keeper_index, struct sl_journal_buffers *buffers)
 {
     const struct sl_wrapped_key name_key = sl_journal_session_at(j, e->session).name_key;
     const struct sl_journal_keeper *k = &j->keepers[keeper_index];
@@ -430,7 +429,7 @@ sl_rc sl_journal_replicate_locker_entries(struct sl_journal *j, const struct sl_
                     ((*holder_mask | j->vault->lost) >> i & 1) == 0;
         struct sl_journal_walk w = sl_journal_begin_session_walk(j, l->session);
         for (struct sl_journal_entry e; good && sl_journal_walk_next(&w, &e);)
-            good = copy_and_verify_entry(j, &e, i, &buffers) == SL_OK;
+            good = ensure_verified_copy(j, &e, i, &buffers) == SL_OK;
         *holder_mask |= good ? 1u << i : 0;
     }
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);

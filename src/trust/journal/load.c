@@ -34,8 +34,7 @@ void sl_journal_mark_unreachable(struct sl_journal *j, struct sl_journal_keeper 
 
 /* A keeper's first worker connects and reads its listing. The other workers only open extra
  * connections, for fetching entries later. */
-static sl_rc connect_and_list_keeper(void *ctx, size_t keeper_index, unsigned worker,
-                                     struct sl_err *err)
+static sl_rc run_listing_worker(void *ctx, size_t keeper_index, unsigned worker, struct sl_err *err)
 {
     struct sl_journal *j = ctx;
     struct sl_journal_keeper *k = &j->keepers[keeper_index];
@@ -61,7 +60,7 @@ static sl_rc fetch_all_listings(struct sl_journal *j, bool thorough,
         .workers_per_keeper = extra_connections ? 1 + SL_HANDLE_POOL_SIZE : 1,
         .max_threads = extra_connections ? j->keeper_count * (1 + SL_HANDLE_POOL_SIZE)
                                          : sl_journal_max_parallel_keepers(j),
-        .query_keeper = connect_and_list_keeper,
+        .query_keeper = run_listing_worker,
         .ctx = j
     };
     struct sl_connector_results results;
@@ -136,10 +135,8 @@ static sl_rc fail_no_keeper_reachable(const struct sl_journal *j, struct sl_err 
         _("none of the %zu keepers is reachable: %s"), j->keeper_count, first->text);
 }
 
-static sl_rc load_entries_from_cache_and_keepers(struct sl_journal *j,
-                                                 const struct sl_journal_state *state,
-                                                 bool thorough, const struct sl_reporter *reporter,
-                                                 struct sl_err *err)
+static sl_rc load_all_entries(struct sl_journal *j, const struct sl_journal_state *state,
+                              bool thorough, const struct sl_reporter *reporter, struct sl_err *err)
 {
     size_t unreachable = 0;
 
@@ -191,15 +188,15 @@ sl_rc sl_journal_evaluate_without_keepers(struct sl_journal *j, struct sl_err *e
     return sl_journal_count_cited_but_missing_entries(j, err);
 }
 
-static sl_rc read_and_evaluate_entries(struct sl_journal *j, const struct sl_journal_state *state,
-                                       bool thorough, const struct sl_reporter *reporter,
-                                       struct sl_err *err)
+static sl_rc build_entry_tables(struct sl_journal *j, const struct sl_journal_state *state,
+                                bool thorough, const struct sl_reporter *reporter,
+                                struct sl_err *err)
 {
     if (state->mail != NULL)
         return sl_journal_import_mail(j, state->mail, err);
     if (state->offline)
         return sl_journal_evaluate_without_keepers(j, err);
-    SL_TRY(load_entries_from_cache_and_keepers(j, state, thorough, reporter, err));
+    SL_TRY(load_all_entries(j, state, thorough, reporter, err));
     sl_cache_parts_free(SL_TAKE(j->part_cache));
     SL_TRY(sl_journal_evaluate_trust(j, err));
     sl_journal_count_deferred_as_dropped(j);
@@ -235,7 +232,7 @@ static void ignore_gaps_in_received_copies(struct sl_journal *j)
 
 /* Builds the rolls, lists and indexes that callers use. All entries must have been read and
  * compared. */
-static sl_rc build_rolls_and_indexes(struct sl_journal *j, bool thorough, struct sl_err *err)
+static sl_rc build_views(struct sl_journal *j, bool thorough, struct sl_err *err)
 {
     sl_table_clear(&j->tables->load_states);
     sl_journal_recount_unreplicated_as_behind(j);
@@ -280,9 +277,8 @@ sl_rc sl_journal_load_with_state(const struct sl_os *os, const struct sl_vault *
     SL_TRY(sl_handle_pool_new(os, v, policy, &j->handle_pool, err));
     /* An error in the local temporary file can make a name seem absent. The load then fails with
      * that error, and blames no keeper. */
-    SL_TRY(sl_journal_io_error_or_rc(
-        j, read_and_evaluate_entries(j, state, thorough, reporter, err), err));
-    SL_TRY(build_rolls_and_indexes(j, thorough, err));
+    SL_TRY(sl_journal_final_status(j, build_entry_tables(j, state, thorough, reporter, err), err));
+    SL_TRY(build_views(j, thorough, err));
     if (state->home != NULL && state->mail == NULL && !state->offline)
         sl_remembered_save_control_entries(j, state->home, reporter);
     /* Close the extra connections, which would occupy memory that packs need. */
@@ -294,25 +290,24 @@ sl_rc sl_journal_load_with_state(const struct sl_os *os, const struct sl_vault *
     return SL_OK;
 }
 
-static sl_rc load_journal_and_update_cache(struct sl_home *home, const struct sl_vault *v,
-                                           bool thorough, bool control_only,
-                                           enum sl_timeout_policy policy,
-                                           const struct sl_reporter *reporter,
-                                           struct sl_journal **ret, struct sl_err *err)
+static sl_rc load_with_cache(struct sl_home *home, const struct sl_vault *v, bool thorough,
+                             bool control_only, enum sl_timeout_policy policy,
+                             const struct sl_reporter *reporter, struct sl_journal **ret,
+                             struct sl_err *err)
 {
     SL_AUTO_CLEAR(entry_set) remembered = { 0 };
     struct sl_journal_state state = { .control_only = control_only, .spare = &remembered };
     SL_AUTO_FREE(journal) *j = NULL;
 
     sl_journal_state_read(&state, home, v, thorough, reporter);
-    const bool is_readable = sl_remembered_read_or_warn(home, v, reporter, &remembered);
+    const bool is_readable = sl_remembered_try_read(home, v, reporter, &remembered);
     sl_rc rc = sl_journal_load_with_state(sl_home_os(home), v, &state, thorough, policy, reporter,
                                           &j, err);
     if (rc == SL_OK)
         sl_journal_state_save(&state, home, j, reporter);
     sl_journal_state_clear(&state);
     sl_memory_trim_heap();
-    SL_TRY(sl_journal_io_error_or_rc(j, rc, err));
+    SL_TRY(sl_journal_final_status(j, rc, err));
     j->home_partly_read = !is_readable;
     SL_TRY(sl_findings_new(home, v, reporter, &j->findings, err));
     *ret = SL_TAKE(j);
@@ -323,7 +318,7 @@ sl_rc sl_journal_load_with_home(struct sl_home *home, const struct sl_vault *v, 
                                 enum sl_timeout_policy policy, const struct sl_reporter *reporter,
                                 struct sl_journal **ret, struct sl_err *err)
 {
-    return load_journal_and_update_cache(home, v, thorough, false, policy, reporter, ret, err);
+    return load_with_cache(home, v, thorough, false, policy, reporter, ret, err);
 }
 
 sl_rc sl_journal_load_control_entries(struct sl_home *home, const struct sl_vault *v,
@@ -331,7 +326,7 @@ sl_rc sl_journal_load_control_entries(struct sl_home *home, const struct sl_vaul
                                       const struct sl_reporter *reporter, struct sl_journal **ret,
                                       struct sl_err *err)
 {
-    return load_journal_and_update_cache(home, v, false, true, policy, reporter, ret, err);
+    return load_with_cache(home, v, false, true, policy, reporter, ret, err);
 }
 
 sl_rc sl_journal_load_for_invitee(const struct sl_os *os, const struct sl_vault *v,

@@ -250,7 +250,7 @@ struct sl_part_pack_range sl_journal_part_reference_at(const struct sl_journal *
 sl_rc sl_journal_io_status(const struct sl_journal *j, struct sl_err *err);
 /* For the end of a command: returns the error of sl_journal_io_status() if there is one, and `rc`
  * otherwise. */
-sl_rc sl_journal_io_error_or_rc(const struct sl_journal *j, sl_rc rc, struct sl_err *err);
+sl_rc sl_journal_final_status(const struct sl_journal *j, sl_rc rc, struct sl_err *err);
 
 /* ---- memory use (memory_limit.c) ---- */
 
@@ -265,13 +265,13 @@ size_t sl_journal_remaining_memory(const struct sl_journal *j, size_t budget);
 
 /* Decrypts the body with the vault's locker keys and personal key, and appends it to *body. Returns
  * SL_E_REFUSED if it is encrypted to other keys, and SL_E_MISSING if the entry has no body. */
-sl_rc sl_journal_fetch_and_decrypt_body(struct sl_journal *j, const struct sl_journal_entry *e,
-                                        struct sl_buf *body, struct sl_err *err);
+sl_rc sl_journal_fetch_body(struct sl_journal *j, const struct sl_journal_entry *e,
+                            struct sl_buf *body, struct sl_err *err);
 /* Does the same with one identity that is not in the vault, such as a request's. */
-sl_rc sl_journal_fetch_and_decrypt_body_with(struct sl_journal *j, const struct sl_journal_entry *e,
-                                             struct sl_age_identity *identity, struct sl_buf *body,
-                                             struct sl_err *err);
-/* Works like sl_journal_fetch_and_decrypt_body(), and sets *used_identity to the identity that
+sl_rc sl_journal_fetch_body_with(struct sl_journal *j, const struct sl_journal_entry *e,
+                                 struct sl_age_identity *identity, struct sl_buf *body,
+                                 struct sl_err *err);
+/* Works like sl_journal_fetch_body(), and sets *used_identity to the identity that
  * decrypted the body, borrowed from the vault. A cached body needs no keeper. */
 sl_rc sl_journal_decrypt_body_get_key(struct sl_journal *j, const struct sl_journal_entry *e,
                                       struct sl_buf *body,
@@ -329,7 +329,7 @@ sl_rc sl_pack_runs_add_part(struct sl_pack_runs *r, const struct sl_journal *j,
                             const struct sl_journal_entry *part, struct sl_err *err);
 /* Adds a run as it is. If the runs are not merged afterwards, the caller counts r->packs. */
 sl_rc sl_pack_runs_append(struct sl_pack_runs *r, struct sl_pack_run run, struct sl_err *err);
-sl_rc sl_pack_runs_sort_and_merge(struct sl_pack_runs *r, struct sl_err *err);
+sl_rc sl_pack_runs_normalise(struct sl_pack_runs *r, struct sl_err *err);
 struct sl_pack_run sl_pack_run_at(const struct sl_pack_runs *r, size_t number);
 void sl_pack_runs_clear(struct sl_pack_runs *r);
 /* Finds a referenced part by the hash of its entry. *found is false if no keeper returned it. */

@@ -205,7 +205,7 @@ sl_rc sl_journal_fetch_control_entries(struct sl_journal *j, const struct sl_rep
     while (more) {
         more = false;
         SL_TRY(fetch_until_all_names_matched(j, &matched_count, reporter, err));
-        SL_TRY(sl_journal_set_session_roles_and_trust(j, err));
+        SL_TRY(sl_journal_evaluate_sessions(j, err));
         SL_TRY(fetch_needed_entries(j, false, reporter, &more, err));
         if (!more) {
             SL_TRY(sl_spare_import_copies(j, reporter, err));
@@ -277,16 +277,15 @@ static sl_rc record_as_newest_in_session(struct sl_journal *j, const struct entr
     return SL_OK;
 }
 
-static sl_rc decrypt_and_record_newest_entry(struct sl_journal *j,
-                                             const struct entry_request *request,
-                                             const uint8_t *stored,
-                                             const struct sl_err *fetch_error, struct sl_err *err)
+static sl_rc record_fetched_newest_entry(struct sl_journal *j, const struct entry_request *request,
+                                         const uint8_t *stored, const struct sl_err *fetch_error,
+                                         struct sl_err *err)
 {
     AUTO_DECRYPTED decrypted = { 0 };
     struct sl_err cause = *fetch_error;
 
-    if (cause.rc == SL_OK && sl_journal_decrypt_and_verify_entry(j, stored, &j->buffers.plain,
-                                                                 &decrypted, &cause) == SL_OK)
+    if (cause.rc == SL_OK && sl_journal_decrypt_verified_entry(j, stored, &j->buffers.plain,
+                                                               &decrypted, &cause) == SL_OK)
         (void)record_as_newest_in_session(j, request, &decrypted, &cause);
     sl_journal_wipe_plaintext(&j->buffers);
     return fetch_error->rc == SL_OK && cause.rc == SL_E_SYSTEM ? sl_fail_from(err, cause.rc, &cause)
@@ -316,7 +315,7 @@ static sl_rc fetch_newest_entries_from_next_keepers(struct sl_journal *j, size_t
         const struct sl_journal_entry e = sl_journal_entry_at(j, newest);
         found += sl_journal_find_in_listing(j, k, &e, NULL, &requests[found]) ? 1 : 0;
     }
-    return found > 0 ? sl_journal_fetch_batch(j, requests, found, decrypt_and_record_newest_entry,
+    return found > 0 ? sl_journal_fetch_batch(j, requests, found, record_fetched_newest_entry,
                                               reporter, err)
                      : SL_OK;
 }
@@ -331,5 +330,5 @@ sl_rc sl_journal_fetch_newest_entries(struct sl_journal *j, const struct sl_repo
     for (size_t round = 0; j->control_only && rc == SL_OK && round < j->keeper_count; round++)
         rc = fetch_newest_entries_from_next_keepers(j, round, reporter, err);
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_TRANSFER);
-    return sl_journal_io_error_or_rc(j, rc, err);
+    return sl_journal_final_status(j, rc, err);
 }

@@ -12,8 +12,8 @@
 #include "journal/internal.h"
 #include "transfer/fetch.h"
 
-static sl_rc parse_and_append_entry(struct sl_journal *j, size_t session,
-                                    const struct decrypted_entry *decrypted, struct sl_err *err)
+static sl_rc add_new_entry(struct sl_journal *j, size_t session,
+                           const struct decrypted_entry *decrypted, struct sl_err *err)
 {
     const struct sl_view body = { decrypted->record.body, sizeof decrypted->record.body };
     struct parsed_entry e = { .entry = { .session = (uint32_t)session,
@@ -33,18 +33,18 @@ static sl_rc parse_and_append_entry(struct sl_journal *j, size_t session,
     e.entry.malformed = rc != SL_OK;
     e.entry.readable = e.entry.readable && !e.entry.malformed;
     SL_TRY(sl_journal_record_entry_heads(j, decrypted, &e.entry, err));
-    SL_TRY(sl_spare_keep_copy_or_read_bundle(j, session, decrypted, err));
+    SL_TRY(sl_spare_note_entry(j, session, decrypted, err));
     return sl_journal_append_entry(j, &e, err);
 }
 
-sl_rc sl_journal_add_entry_or_convict(struct sl_journal *j, size_t session,
-                                      const struct decrypted_entry *decrypted, struct sl_err *err)
+sl_rc sl_journal_ingest_entry(struct sl_journal *j, size_t session,
+                              const struct decrypted_entry *decrypted, struct sl_err *err)
 {
     size_t entry = sl_journal_find_entry(j, session, decrypted->record.number);
     bool same = false;
 
     if (entry == j->entry_count)
-        return parse_and_append_entry(j, session, decrypted, err);
+        return add_new_entry(j, session, decrypted, err);
     SL_TRY(sl_journal_entry_has_hash(j, entry, decrypted->hash, &same, err));
     if (same)
         return SL_OK;
@@ -52,7 +52,7 @@ sl_rc sl_journal_add_entry_or_convict(struct sl_journal *j, size_t session,
     /* The session has signed two different entries with the same number. */
     convicted.convicted = true;
     sl_journal_update_session(j, &convicted);
-    return sl_journal_store_if_motion_or_vote(j, session, decrypted, err);
+    return sl_journal_store_if_ballot(j, session, decrypted, err);
 }
 
 /* Each attempt to upload an entry uses another name. Returns the attempt that has this name, or
@@ -98,11 +98,10 @@ static sl_rc import_fetched_entry(struct sl_journal *j, const struct entry_reque
         return SL_OK;
     }
     if (attempt > 0)
-        SL_TRY(sl_journal_flag_and_defer_retried(j, request, session, decrypted, attempt, &deferred,
-                                                 err));
+        SL_TRY(sl_journal_defer_retried(j, request, session, decrypted, attempt, &deferred, err));
     if (deferred)
         return SL_OK;
-    SL_TRY(sl_journal_add_entry_or_convict(j, session, decrypted, err));
+    SL_TRY(sl_journal_ingest_entry(j, session, decrypted, err));
     sl_listing_set_state(request->keeper->listing, &request->listed, LISTED_VERIFIED);
     if (j->cache != NULL)
         sl_cache_add_entry(j->cache, session, decrypted);
@@ -112,10 +111,9 @@ static sl_rc import_fetched_entry(struct sl_journal *j, const struct entry_reque
 /* Decrypts and imports a stored entry whose name matched no known entry. An invalid one is recorded
  * as the keeper's fault and skipped. Only a local error, such as lack of memory, ends the load,
  * because no keeper may be blamed for that. */
-static sl_rc decrypt_and_import_fetched_entry(struct sl_journal *j,
-                                              const struct entry_request *request,
-                                              const uint8_t *stored,
-                                              const struct sl_err *fetch_error, struct sl_err *err)
+static sl_rc import_unknown_entry(struct sl_journal *j, const struct entry_request *request,
+                                  const uint8_t *stored, const struct sl_err *fetch_error,
+                                  struct sl_err *err)
 {
     AUTO_DECRYPTED decrypted = { 0 };
     struct sl_err cause = *fetch_error;
@@ -124,8 +122,8 @@ static sl_rc decrypt_and_import_fetched_entry(struct sl_journal *j,
     sl_listing_set_state(request->keeper->listing, &request->listed,
                          cause.rc == SL_E_SYSTEM ? LISTED_UNREADABLE : LISTED_WRONG);
     request->keeper->fetch_failed |= cause.rc != SL_OK && cause.rc != SL_E_BROKEN;
-    if (cause.rc == SL_OK && sl_journal_decrypt_and_verify_entry(j, stored, &j->buffers.plain,
-                                                                 &decrypted, &cause) == SL_E_SYSTEM)
+    if (cause.rc == SL_OK && sl_journal_decrypt_verified_entry(j, stored, &j->buffers.plain,
+                                                               &decrypted, &cause) == SL_E_SYSTEM)
         rc = sl_fail_from(err, SL_E_SYSTEM, &cause);
     else if (cause.rc == SL_OK)
         rc = import_fetched_entry(j, request, &decrypted, err);
@@ -217,8 +215,7 @@ sl_rc sl_journal_fetch_unknown_entries(struct sl_journal *j, size_t first_keeper
             count += make_request_if_unknown(&j->keepers[i], n, &requests[count]) ? 1 : 0;
         if (count == 0 || (count < REQUEST_BATCH && count < max_entries && n + 1 < longest))
             continue;
-        rc = sl_journal_fetch_batch(j, requests, count, decrypt_and_import_fetched_entry, reporter,
-                                    err);
+        rc = sl_journal_fetch_batch(j, requests, count, import_unknown_entry, reporter, err);
         max_entries -= count;
         count = 0;
     }

@@ -49,7 +49,7 @@ static sl_rc import_mail_entry(struct sl_journal *j, size_t index, struct import
     }
     *ret = (struct imported_entry){ session, decrypted.record.number };
     is_offload[session] |= sl_mail_is_offload_entry_kind(decrypted.record.kind);
-    return sl_journal_add_entry_or_convict(j, session, &decrypted, err);
+    return sl_journal_ingest_entry(j, session, &decrypted, err);
 }
 
 static sl_rc add_placeholders_for_skipped(struct sl_journal *j, struct imported_entry next,

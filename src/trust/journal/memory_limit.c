@@ -110,7 +110,7 @@ sl_rc sl_journal_io_status(const struct sl_journal *j, struct sl_err *err)
     return sl_pager_status(j->pager, err);
 }
 
-sl_rc sl_journal_io_error_or_rc(const struct sl_journal *j, sl_rc rc, struct sl_err *err)
+sl_rc sl_journal_final_status(const struct sl_journal *j, sl_rc rc, struct sl_err *err)
 {
     if (j != NULL)
         SL_TRY(sl_journal_io_status(j, err));

@@ -75,7 +75,7 @@ static bool set_proposer_by_highest_trust(const struct sl_journal *j, struct sl_
     return best > 0;
 }
 
-bool sl_motions_set_votes_and_outcome(const struct sl_journal *j, struct sl_journal_motion *motion)
+bool sl_motions_evaluate(const struct sl_journal *j, struct sl_journal_motion *motion)
 {
     const struct authority *a = &j->tables->authority;
     const struct sl_tally t =
@@ -96,7 +96,7 @@ sl_rc sl_motions_find_by_hash(const struct sl_journal *j, const uint8_t hash[SL_
 
     SL_TRY(sl_check_alloc(m, err));
     SL_TRY(sl_ballots_read_motion(&j->tables->authority.ballots, hash, &m->parsed, &found, err));
-    found = found && sl_motions_set_votes_and_outcome(j, m);
+    found = found && sl_motions_evaluate(j, m);
     SL_TRY(sl_journal_io_status(j, err));
     *ret = found ? SL_TAKE(m) : NULL;
     return SL_OK;

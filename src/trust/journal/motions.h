@@ -22,7 +22,7 @@ sl_rc sl_motions_find_by_hash(const struct sl_journal *j, const uint8_t hash[SL_
                               struct sl_journal_motion **ret, struct sl_err *err);
 /* Fills in everything except the text. Returns false if the motion is not one that would be
  * listed. */
-bool sl_motions_set_votes_and_outcome(const struct sl_journal *j, struct sl_journal_motion *motion);
+bool sl_motions_evaluate(const struct sl_journal *j, struct sl_journal_motion *motion);
 
 /* ---- handovers (handovers.c) ---- */
 
@@ -42,11 +42,10 @@ uint32_t sl_motions_trustees_in_two_handovers(const struct sl_journal *j, size_t
 sl_rc sl_motions_is_handover_started(const struct sl_journal *j, const struct sl_share *share,
                                      bool *ret, struct sl_err *err);
 
-/* sl_motions_each_passed_text_and_vote() passes on the body of each entry that this quorum's
+/* sl_motions_each_passed_ballot() passes on the body of each entry that this quorum's
  * decisions depend on, once, unless the key `except` has written the same body (AUTH-7). */
 typedef sl_rc sl_motions_evidence_fn(void *ctx, uint32_t kind, struct sl_view body,
                                      struct sl_err *err);
-sl_rc sl_motions_each_passed_text_and_vote(const struct sl_journal *j, size_t quorum,
-                                           const uint8_t skip_if_written_by[SL_SIGN_PUBLIC_BYTES],
-                                           sl_motions_evidence_fn *each, void *ctx,
-                                           struct sl_err *err);
+sl_rc sl_motions_each_passed_ballot(const struct sl_journal *j, size_t quorum,
+                                    const uint8_t skip_if_written_by[SL_SIGN_PUBLIC_BYTES],
+                                    sl_motions_evidence_fn *each, void *ctx, struct sl_err *err);

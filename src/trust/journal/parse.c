@@ -29,7 +29,7 @@ struct entry_parser {
     union entry_row *row;
 };
 
-static sl_rc parse_and_flag_own_setup_entry(struct entry_parser *p, struct sl_err *err)
+static sl_rc parse_setup_entry(struct entry_parser *p, struct sl_err *err)
 {
     uint8_t hash[SL_PRODUCTION_BYTES];
     /* A setup entry has about 60 KiB, which is too large for the stack. */
@@ -110,7 +110,7 @@ static sl_rc defer_until_author_is_admin(const struct entry_parser *p, struct sl
                                 (struct sl_ballot){ 0 }, err);
 }
 
-static sl_rc parse_and_record_authorisation(struct entry_parser *p, struct sl_err *err)
+static sl_rc import_authorisation(struct entry_parser *p, struct sl_err *err)
 {
     struct authorisation a = { .position = get_entry_position(p),
                                .claimed_time = p->entry->claimed_time };
@@ -156,7 +156,7 @@ static void fill_entry_from_cached_part(struct entry_parser *p, const struct sl_
     p->row->part.body = cached->body;
 }
 
-static void wipe_and_clear_buf(struct sl_buf *b)
+static void discard_plaintext(struct sl_buf *b)
 {
     if (b->at != NULL)
         sl_wipe(b->at, b->cap);
@@ -176,9 +176,9 @@ static sl_rc record_part_references(struct entry_parser *p,
 
 /* A part is valid only if it is encrypted to the locker that it names. Otherwise somebody who may
  * write to one locker could make a roll appear in another. */
-static sl_rc decrypt_and_parse_part_body(struct entry_parser *p, struct sl_err *err)
+static sl_rc read_part_body(struct entry_parser *p, struct sl_err *err)
 {
-    __attribute__((cleanup(wipe_and_clear_buf))) struct sl_buf body =
+    __attribute__((cleanup(discard_plaintext))) struct sl_buf body =
         sl_buf_upto(SL_STORED_ENTRY_BYTES);
     const struct sl_vault *v = p->j->vault;
     struct sl_cached_part cached = { 0 };
@@ -223,7 +223,7 @@ static sl_rc parse_part(struct entry_parser *p, struct sl_err *err)
     /* The cast is safe, because a part spans at most 1024 packs (PART-12). */
     p->entry->pack_count = (uint32_t)journal_body.pack_count;
     SL_TRY(record_part_references(p, &journal_body, err));
-    return decrypt_and_parse_part_body(p, err);
+    return read_part_body(p, err);
 }
 
 static sl_rc parse_verdict(struct entry_parser *p, struct sl_err *err)
@@ -346,7 +346,7 @@ static sl_rc record_trusted_ranges(struct journal_tables *t, const struct sl_rev
     return SL_OK;
 }
 
-static sl_rc parse_revocation_or_trusted_roll(struct entry_parser *p, struct sl_err *err)
+static sl_rc import_trust_change(struct entry_parser *p, struct sl_err *err)
 {
     /* A revocation's body has about 56 KiB, which is too large for the stack. */
     struct sl_revocation_body *body = calloc(1, sizeof *body);
@@ -367,7 +367,7 @@ static sl_rc parse_revocation_or_trusted_roll(struct entry_parser *p, struct sl_
     return rc;
 }
 
-static sl_rc parse_trust_or_reject_decision(struct entry_parser *p, struct sl_err *err)
+static sl_rc parse_decision(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_decision_body body;
 
@@ -425,7 +425,7 @@ static bool is_signed_by_trustee(const struct entry_parser *p,
            sl_signing_key_body_verify(body, v->production, p->decrypted->session.author);
 }
 
-static sl_rc parse_and_verify_signing_key(struct entry_parser *p, struct sl_err *err)
+static sl_rc parse_signing_key(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_signing_key_body body;
 
@@ -470,7 +470,7 @@ static sl_rc validate_check_in_body(struct entry_parser *p, struct sl_err *err)
 
 /* ---- motions and votes, which are kept whoever wrote them (AUTH-4) ---- */
 
-static sl_rc parse_and_store_motion(struct entry_parser *p, struct sl_err *err)
+static sl_rc import_motion(struct entry_parser *p, struct sl_err *err)
 {
     SL_AUTO_FREE(journal_motion) *m = calloc(1, sizeof *m);
     struct sl_ballot row = { 0 };
@@ -484,7 +484,7 @@ static sl_rc parse_and_store_motion(struct entry_parser *p, struct sl_err *err)
     return save_body_in_ballots(p, &p->j->tables->authority.ballots.texts, row, err);
 }
 
-static sl_rc parse_and_store_vote(struct entry_parser *p, struct sl_err *err)
+static sl_rc import_vote(struct entry_parser *p, struct sl_err *err)
 {
     struct sl_vote vote;
 
@@ -575,11 +575,11 @@ sl_rc sl_journal_parse_entry(struct sl_journal *j, const struct decrypted_entry 
 {
     static sl_rc (*const parsers[SL_ENTRY_KIND_LAST + 1])(struct entry_parser *,
                                                           struct sl_err *) = {
-        [SL_ENTRY_SETUP] = parse_and_flag_own_setup_entry,
+        [SL_ENTRY_SETUP] = parse_setup_entry,
         [SL_ENTRY_OPENED] = parse_session_opened,
         [SL_ENTRY_CLOSED] = validate_session_end_body,
         [SL_ENTRY_PART] = parse_part,
-        [SL_ENTRY_AUTHOR] = parse_and_record_authorisation,
+        [SL_ENTRY_AUTHOR] = import_authorisation,
         [SL_ENTRY_LOCKER] = parse_encrypted_locker_key,
         [SL_ENTRY_KEEPER] = validate_keeper_entry_body,
         [SL_ENTRY_CHECKPOINT] = validate_checkpoint_body,
@@ -587,21 +587,21 @@ sl_rc sl_journal_parse_entry(struct sl_journal *j, const struct decrypted_entry 
         [SL_ENTRY_REQUEST] = parse_request,
         [SL_ENTRY_ANSWER] = parse_answer,
         [SL_ENTRY_ACCEPTED] = validate_acceptance_body,
-        [SL_ENTRY_REVOKED] = parse_revocation_or_trusted_roll,
+        [SL_ENTRY_REVOKED] = import_trust_change,
         [SL_ENTRY_VERDICT] = parse_verdict,
         [SL_ENTRY_MISREAD] = parse_misread_mark,
-        [SL_ENTRY_SIGNING_KEY] = parse_and_verify_signing_key,
+        [SL_ENTRY_SIGNING_KEY] = parse_signing_key,
         [SL_ENTRY_TEXT] = parse_text_to_sign,
         [SL_ENTRY_SIGNATURE] = parse_text_signature,
         [SL_ENTRY_CHECK_IN] = validate_check_in_body,
-        [SL_ENTRY_TRUSTED] = parse_revocation_or_trusted_roll,
-        [SL_ENTRY_DECISION] = parse_trust_or_reject_decision,
+        [SL_ENTRY_TRUSTED] = import_trust_change,
+        [SL_ENTRY_DECISION] = parse_decision,
         [SL_ENTRY_NEXT_SET] = parse_next_set,
         [SL_ENTRY_TOKEN] = validate_entry_token_body,
         [SL_ENTRY_MOVED] = validate_keeper_entry_body,
         [SL_ENTRY_RECOVERY_RECORD] = validate_recovery_record_entry,
-        [SL_ENTRY_VOTE] = parse_and_store_vote,
-        [SL_ENTRY_MOTION] = parse_and_store_motion,
+        [SL_ENTRY_VOTE] = import_vote,
+        [SL_ENTRY_MOTION] = import_motion,
         [SL_ENTRY_RESHARE] = parse_dealing,
         [SL_ENTRY_BUNDLE] = validate_bundle_piece_entry,
         [SL_ENTRY_TESTIMONY] = validate_testimony_entry,
@@ -622,9 +622,8 @@ sl_rc sl_journal_parse_entry(struct sl_journal *j, const struct decrypted_entry 
     return kind <= SL_ENTRY_KIND_LAST && parsers[kind] != NULL ? parsers[kind](&p, err) : SL_OK;
 }
 
-sl_rc sl_journal_store_if_motion_or_vote(struct sl_journal *j, size_t session,
-                                         const struct decrypted_entry *decrypted,
-                                         struct sl_err *err)
+sl_rc sl_journal_store_if_ballot(struct sl_journal *j, size_t session,
+                                 const struct decrypted_entry *decrypted, struct sl_err *err)
 {
     struct parsed_entry e = { .entry = { .session = (uint32_t)session,
                                          .number = decrypted->record.number,
@@ -649,6 +648,6 @@ sl_rc sl_journal_reparse_admin_entry(struct sl_journal *j, const struct sl_journ
         .j = j, .journal_body = journal_body, .entry = &copy, .fields = &fields
     };
 
-    return e->kind == SL_ENTRY_AUTHOR ? parse_and_record_authorisation(&p, err)
-                                      : parse_revocation_or_trusted_roll(&p, err);
+    return e->kind == SL_ENTRY_AUTHOR ? import_authorisation(&p, err)
+                                      : import_trust_change(&p, err);
 }

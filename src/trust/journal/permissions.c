@@ -102,7 +102,7 @@ static sl_rc trust_listed_revoked_entries(struct sl_journal *j, bool *changed, s
     return SL_OK;
 }
 
-static sl_rc set_session_role_and_trust(struct sl_journal *j, size_t session, struct sl_err *err)
+static sl_rc evaluate_session(struct sl_journal *j, size_t session, struct sl_err *err)
 {
     struct sl_journal_session s = sl_journal_session_at(j, session);
     char alias[SL_ALIAS_MAX + 1];
@@ -180,7 +180,7 @@ static bool has_gap_before(const struct sl_journal_entry *e, const struct entry_
 /* Evaluates the entries of the session that starts at tables->by_session[*next], and moves *next
  * past them. Even an entry with invalid content can be the session's `newest`, which only shows how
  * far the author's chain has got. */
-static sl_rc set_entry_trust_and_count_gaps(struct sl_journal *j, size_t *next, struct sl_err *err)
+static sl_rc evaluate_session_entries(struct sl_journal *j, size_t *next, struct sl_err *err)
 {
     struct sl_journal_session s =
         sl_journal_session_at(j, sl_journal_sorted_entry_at(j, *next).session);
@@ -214,20 +214,20 @@ static sl_rc set_entry_trust_and_count_gaps(struct sl_journal *j, size_t *next, 
 /* Administrators are evaluated first, because their entries give the other authors their roles. A
  * revoked administrator's entries count as far as a successor lists them. That successor may be
  * revoked too, so the lists are applied until nothing changes. */
-sl_rc sl_journal_set_session_roles_and_trust(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_journal_evaluate_sessions(struct sl_journal *j, struct sl_err *err)
 {
     char alias[SL_ALIAS_MAX + 1];
     bool changed = true;
 
-    SL_TRY(sl_authority_derive_trustees_and_admins(j, err));
+    SL_TRY(sl_authority_derive(j, err));
     for (size_t i = 0; i < j->session_count; i++)
-        if (sl_authority_is_or_was_admin(j, sl_journal_session_at(j, i).summary.author, alias))
-            SL_TRY(set_session_role_and_trust(j, i, err));
+        if (sl_authority_was_ever_admin(j, sl_journal_session_at(j, i).summary.author, alias))
+            SL_TRY(evaluate_session(j, i, err));
     while (changed)
         SL_TRY(trust_listed_revoked_entries(j, &changed, err));
     for (size_t i = 0; i < j->session_count; i++)
-        if (!sl_authority_is_or_was_admin(j, sl_journal_session_at(j, i).summary.author, alias))
-            SL_TRY(set_session_role_and_trust(j, i, err));
+        if (!sl_authority_was_ever_admin(j, sl_journal_session_at(j, i).summary.author, alias))
+            SL_TRY(evaluate_session(j, i, err));
     SL_TRY(trust_listed_revoked_entries(j, &changed, err));
     sl_journal_rank_same_key_sessions(j);
     return SL_OK;
@@ -235,13 +235,13 @@ sl_rc sl_journal_set_session_roles_and_trust(struct sl_journal *j, struct sl_err
 
 sl_rc sl_journal_evaluate_trust(struct sl_journal *j, struct sl_err *err)
 {
-    SL_TRY(sl_journal_set_session_roles_and_trust(j, err));
-    SL_TRY(sl_authority_check_limits_and_tally_votes(j, err));
+    SL_TRY(sl_journal_evaluate_sessions(j, err));
+    SL_TRY(sl_authority_finish(j, err));
     for (size_t i = 0; i < j->session_count; i++)
         j->convicted +=
             sl_journal_session_at(j, i).role != 0 && sl_journal_session_at(j, i).convicted ? 1 : 0;
     SL_TRY(sl_journal_index_entries_by_session(j, err));
     for (size_t next = 0; next < j->entry_count;)
-        SL_TRY(set_entry_trust_and_count_gaps(j, &next, err));
+        SL_TRY(evaluate_session_entries(j, &next, err));
     return SL_OK;
 }

@@ -116,7 +116,7 @@ static sl_rc extend_quorum_chain(struct sl_journal *j, const struct sl_tally *ha
     return SL_OK;
 }
 
-static void set_handover_and_accept_masks(struct authority *a)
+static void set_handover_progress(struct authority *a)
 {
     for (size_t i = 1; i < a->chain.quorum_count; i++) {
         struct sl_journal_quorum *q = &a->chain.quorums[i];
@@ -139,7 +139,7 @@ static sl_rc build_quorum_chain(struct sl_journal *j, struct sl_err *err)
 
     reset_chain_to_first_quorum(j);
     a->too_many_quorums = false;
-    SL_TRY(sl_ballots_reset_verified_and_sort(&a->ballots, err));
+    SL_TRY(sl_ballots_prepare_tally(&a->ballots, err));
     for (size_t next = 0; next < chain->quorum_count;) {
         const uint32_t epoch = chain->quorums[next].block.epoch;
         uint32_t newest = 0;
@@ -151,13 +151,13 @@ static sl_rc build_quorum_chain(struct sl_journal *j, struct sl_err *err)
             if (t.for_block && (sl_authority_passing_quorums(chain, t.voters) & newest) != 0)
                 SL_TRY(extend_quorum_chain(j, &t, epoch, err));
     }
-    set_handover_and_accept_masks(a);
+    set_handover_progress(a);
     return SL_OK;
 }
 
 /* ---- deriving the trustees and administrators during a load ---- */
 
-sl_rc sl_authority_derive_trustees_and_admins(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_authority_derive(struct sl_journal *j, struct sl_err *err)
 {
     struct authority *a = &j->tables->authority;
     const size_t ballots = a->ballots.texts.count + a->ballots.votes.count;
@@ -177,7 +177,7 @@ sl_rc sl_authority_derive_trustees_and_admins(struct sl_journal *j, struct sl_er
 }
 
 /* If a table overflows, the load must fail instead of falling back to an earlier state (AUTH-5). */
-static sl_rc fail_too_many_admins_or_quorums(unsigned max, const char *what, struct sl_err *err)
+static sl_rc fail_authority_overflow(unsigned max, const char *what, struct sl_err *err)
 {
     return sl_fail(
         err, SL_E_BROKEN,
@@ -188,15 +188,15 @@ static sl_rc fail_too_many_admins_or_quorums(unsigned max, const char *what, str
         max, what);
 }
 
-sl_rc sl_authority_check_limits_and_tally_votes(struct sl_journal *j, struct sl_err *err)
+sl_rc sl_authority_finish(struct sl_journal *j, struct sl_err *err)
 {
     struct authority *a = &j->tables->authority;
 
     if (a->too_many_quorums)
-        return fail_too_many_admins_or_quorums(SL_QUORUMS_MAX, _("sets of trustees"), err);
+        return fail_authority_overflow(SL_QUORUMS_MAX, _("sets of trustees"), err);
     if (a->too_many_admins)
-        return fail_too_many_admins_or_quorums(SL_ADMINS_MAX, _("administrators"), err);
+        return fail_authority_overflow(SL_ADMINS_MAX, _("administrators"), err);
     for (size_t i = 1; i < a->chain.quorum_count; i++)
-        (void)sl_motions_set_votes_and_outcome(j, a->chain.quorums[i].motion);
+        (void)sl_motions_evaluate(j, a->chain.quorums[i].motion);
     return sl_journal_io_status(j, err);
 }

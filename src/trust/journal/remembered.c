@@ -70,8 +70,8 @@ sl_rc sl_remembered_read(struct sl_home *home, const struct sl_vault *v, struct 
     return SL_OK;
 }
 
-bool sl_remembered_read_or_warn(struct sl_home *home, const struct sl_vault *v,
-                                const struct sl_reporter *reporter, struct sl_entry_set *ret)
+bool sl_remembered_try_read(struct sl_home *home, const struct sl_vault *v,
+                            const struct sl_reporter *reporter, struct sl_entry_set *ret)
 {
     struct sl_err cause = { 0 };
 
@@ -202,7 +202,7 @@ sl_rc sl_remembered_copy_to_home(struct sl_home *from, struct sl_home *to, const
 {
     SL_AUTO_CLEAR(entry_set) all = { 0 };
 
-    sl_remembered_read_or_warn(from, v, reporter, &all);
+    sl_remembered_try_read(from, v, reporter, &all);
     return all.count > 0 ? merge_into_remembered_file(to, v, &all, NULL, err) : SL_OK;
 }
 

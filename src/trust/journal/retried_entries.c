@@ -7,9 +7,9 @@
  */
 #include "journal/internal.h"
 
-sl_rc sl_journal_flag_and_defer_retried(struct sl_journal *j, const struct entry_request *request,
-                                        size_t session, const struct decrypted_entry *decrypted,
-                                        uint32_t attempt, bool *deferred, struct sl_err *err)
+sl_rc sl_journal_defer_retried(struct sl_journal *j, const struct entry_request *request,
+                               size_t session, const struct decrypted_entry *decrypted,
+                               uint32_t attempt, bool *deferred, struct sl_err *err)
 {
     struct session_load_state load_state = sl_journal_session_load_state(j, session);
     const struct retried_entry retried = { (uint32_t)(request->keeper - j->keepers),

@@ -24,7 +24,7 @@ bool sl_journal_is_by_valid_admin(const struct sl_journal *j, const struct entry
     const struct sl_journal_session s = sl_journal_session_at(j, position->session);
     char alias[SL_ALIAS_MAX + 1];
 
-    if (s.convicted || !sl_authority_is_or_was_admin(j, s.summary.author, alias))
+    if (s.convicted || !sl_authority_was_ever_admin(j, s.summary.author, alias))
         return false;
     return !sl_journal_is_former_admin(j, s.summary.author) || position->number < s.trusted_below;
 }
@@ -57,7 +57,7 @@ enum sl_role sl_journal_role_of(const struct sl_journal *j, const uint8_t key[SL
                                 char alias[SL_ALIAS_MAX + 1])
 {
     alias[0] = '\0';
-    if (sl_authority_is_or_was_admin(j, key, alias))
+    if (sl_authority_was_ever_admin(j, key, alias))
         return SL_ROLE_ADMIN;
     struct sl_journal_trustee_info t;
     const bool is_trustee = sl_authority_find_trustee(j, key, &t);
@@ -87,7 +87,7 @@ bool sl_journal_is_key_revoked(const struct sl_journal *j, const uint8_t key[SL_
 
     /* Only the trustees can remove an administrator or a trustee. An administrator's revocation
      * alone is not enough (DEED-11). */
-    if (sl_authority_is_or_was_admin(j, key, alias))
+    if (sl_authority_was_ever_admin(j, key, alias))
         return sl_journal_is_former_admin(j, key);
     if (sl_authority_find_trustee(j, key, &t) && t.status != SL_TRUSTEE_SUPERSEDED)
         return false;

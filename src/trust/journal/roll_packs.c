@@ -110,7 +110,7 @@ static int compare_by_session_then_first_pack(const void *a, const void *b, void
 
 /* Several parts may refer to the same pack. Overlapping runs are merged, so that each pack is
  * listed once. */
-sl_rc sl_pack_runs_sort_and_merge(struct sl_pack_runs *r, struct sl_err *err)
+sl_rc sl_pack_runs_normalise(struct sl_pack_runs *r, struct sl_err *err)
 {
     struct sl_pack_run last = { 0 };
     size_t kept = 0;
@@ -192,7 +192,7 @@ sl_rc sl_journal_list_roll_packs(const struct sl_journal *j, const struct sl_rol
         const struct sl_journal_entry part = sl_journal_roll_part(j, roll, i);
         SL_TRY(sl_pack_runs_add_part(ret, j, &part, err));
     }
-    return sl_pack_runs_sort_and_merge(ret, err);
+    return sl_pack_runs_normalise(ret, err);
 }
 
 void sl_pack_runs_clear(struct sl_pack_runs *r)

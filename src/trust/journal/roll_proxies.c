@@ -19,7 +19,7 @@ struct roll_progress {
     uint32_t session;
 };
 
-static int compare_author_roll_and_size(const void *a, const void *b, void *unused)
+static int compare_roll_progress(const void *a, const void *b, void *unused)
 {
     const struct roll_progress *x = a, *y = b;
 
@@ -27,8 +27,8 @@ static int compare_author_roll_and_size(const void *a, const void *b, void *unus
     return memcmp(&x->key, &y->key, sizeof x->key);
 }
 
-static struct roll_progress roll_size_and_author_from_verdict(const struct sl_journal *j,
-                                                              const struct verdict *v)
+static struct roll_progress roll_progress_from_verdict(const struct sl_journal *j,
+                                                       const struct verdict *v)
 {
     struct roll_progress p = {
         .key = { .roll = v->body.roll, .parts = v->body.parts, .packs = v->body.packs },
@@ -78,10 +78,10 @@ static sl_rc list_unfinished_proxy_rolls(const struct sl_journal *j, bool revoke
         sl_table_get(&j->tables->verdicts, i, &v);
         if (!may_be_proxy_clip_verdict(&v, revoked) || (v.body.flags & SL_VERDICT_COMPLETE) != 0)
             continue;
-        const struct roll_progress p = roll_size_and_author_from_verdict(j, &v);
+        const struct roll_progress p = roll_progress_from_verdict(j, &v);
         SL_TRY(sl_table_add(ret, &p, err));
     }
-    return sl_table_sort(ret, compare_author_roll_and_size, NULL, err);
+    return sl_table_sort(ret, compare_roll_progress, NULL, err);
 }
 
 sl_rc sl_journal_link_proxy_sessions(const struct sl_journal *j, bool revoked, struct sl_table *ret,
@@ -98,13 +98,12 @@ sl_rc sl_journal_link_proxy_sessions(const struct sl_journal *j, bool revoked, s
         if (!may_be_proxy_clip_verdict(&v, revoked))
             continue;
         const struct roll_progress start =
-            roll_size_before_offload_run(j, roll_size_and_author_from_verdict(j, &v), revoked);
-        const size_t at =
-            sl_table_lower_bound(&unfinished, &start, compare_author_roll_and_size, NULL);
+            roll_size_before_offload_run(j, roll_progress_from_verdict(j, &v), revoked);
+        const size_t at = sl_table_lower_bound(&unfinished, &start, compare_roll_progress, NULL);
         if (start.key.parts >= v.body.parts || at == unfinished.count)
             continue;
         sl_table_get(&unfinished, at, &earlier);
-        if (compare_author_roll_and_size(&earlier, &start, NULL) == 0)
+        if (compare_roll_progress(&earlier, &start, NULL) == 0)
             sl_table_set_number(ret, start.session, earlier.session + 1);
     }
     return sl_journal_io_status(j, err);

@@ -343,9 +343,9 @@ static sl_rc rename_damaged_file(const struct sl_seen_folder *folder, const char
 
 /* Loads a record, or leaves *ret empty. Sets *preserve_file if an unreadable file is still there
  * and must not be overwritten. */
-static void load_record_or_warn(const struct sl_seen_folder *folder, const char *name,
-                                struct sl_journal *j, const struct sl_reporter *reporter,
-                                struct sl_rollback_record *ret, bool *preserve_file)
+static void try_load_record(const struct sl_seen_folder *folder, const char *name,
+                            struct sl_journal *j, const struct sl_reporter *reporter,
+                            struct sl_rollback_record *ret, bool *preserve_file)
 {
     struct sl_err cause = { 0 };
     sl_rc rc = load_record_file(folder, name, j->vault, ret, &cause);
@@ -380,18 +380,16 @@ static sl_rc count_seen_entries_now_missing(struct sl_journal *j,
 
 /* `lock_error` is the result of locking the folder. If that failed, the record is compared but not
  * saved. */
-static sl_rc detect_rollback_and_save_record(struct sl_journal *j,
-                                             const struct sl_seen_folder *folder,
-                                             const struct record_file *file,
-                                             const struct sl_reporter *reporter,
-                                             const struct sl_err *lock_error, struct sl_err *err)
+static sl_rc reconcile_record(struct sl_journal *j, const struct sl_seen_folder *folder,
+                              const struct record_file *file, const struct sl_reporter *reporter,
+                              const struct sl_err *lock_error, struct sl_err *err)
 {
     SL_AUTO_CLEAR(rollback_record) old = { 0 }, current = { 0 };
     SL_AUTO_CLEAR(table) merged = sl_table_new(j->pager, sizeof(struct sl_session_head));
     struct sl_err cause = *lock_error;
     bool preserve_file = false, changed = false;
 
-    load_record_or_warn(folder, file->name, j, reporter, &old, &preserve_file);
+    try_load_record(folder, file->name, j, reporter, &old, &preserve_file);
     SL_TRY(count_seen_entries_now_missing(j, &old, err));
     SL_TRY(merge_record_with_journal(j, file, &old, &merged, &changed, err));
     if (!changed)
@@ -415,8 +413,8 @@ static sl_rc open_or_create_folder(struct sl_seen_folder *ret, struct sl_home *h
                : sl_seen_folder_open(ret, home, v, false, NULL);
 }
 
-sl_rc sl_rollback_check_and_record(struct sl_journal *j, struct sl_home *home,
-                                   const struct sl_reporter *reporter, struct sl_err *err)
+sl_rc sl_rollback_reconcile(struct sl_journal *j, struct sl_home *home,
+                            const struct sl_reporter *reporter, struct sl_err *err)
 {
     SL_AUTO_CLEAR(seen_folder) folder = { 0 };
     struct sl_err cause = { 0 };
@@ -430,8 +428,7 @@ sl_rc sl_rollback_check_and_record(struct sl_journal *j, struct sl_home *home,
     }
     cause.rc = sl_seen_folder_lock(&folder, &cause);
     for (size_t i = 0; i < sizeof RECORD_FILES / sizeof *RECORD_FILES; i++)
-        SL_TRY(
-            detect_rollback_and_save_record(j, &folder, &RECORD_FILES[i], reporter, &cause, err));
+        SL_TRY(reconcile_record(j, &folder, &RECORD_FILES[i], reporter, &cause, err));
     return SL_OK;
 }
 
@@ -444,7 +441,7 @@ sl_rc sl_journal_count_rolled_back(struct sl_journal *j, struct sl_home *home, s
         return rc == SL_E_MISSING ? SL_OK : rc;
     for (size_t i = 0; i < sizeof RECORD_FILES / sizeof *RECORD_FILES; i++) {
         SL_AUTO_CLEAR(rollback_record) old = { 0 };
-        /* A damaged record is reported and replaced by sl_rollback_check_and_record(). */
+        /* A damaged record is reported and replaced by sl_rollback_reconcile(). */
         SL_TRY(
             sl_only_io_error(load_record_file(&folder, RECORD_FILES[i].name, j->vault, &old, err)));
         SL_TRY(count_seen_entries_now_missing(j, &old, err));
@@ -467,9 +464,8 @@ static void save_record_if_changed(const struct sl_seen_folder *folder, const ch
         (void)save_record_file(folder, name, j->vault, current, NULL);
 }
 
-static bool save_cache_and_dropped_and_suspect_names(const struct sl_seen_folder *folder,
-                                                     struct sl_journal *j,
-                                                     const struct sl_journal_state *state)
+static bool save_load_state(const struct sl_seen_folder *folder, struct sl_journal *j,
+                            const struct sl_journal_state *state)
 {
     struct sl_rollback_record current = { 0 };
 
@@ -481,7 +477,7 @@ static bool save_cache_and_dropped_and_suspect_names(const struct sl_seen_folder
         sl_journal_io_status(j, NULL) == SL_OK)
         save_record_if_changed(folder, SUSPECT_FILE, j, &state->suspect, &current);
     sl_rollback_record_clear(&current);
-    return j->cache == NULL || sl_cache_commit_and_merge_if_due(j->cache, j);
+    return j->cache == NULL || sl_cache_save(j->cache, j);
 }
 
 void sl_journal_state_read(struct sl_journal_state *state, struct sl_home *home,
@@ -529,8 +525,8 @@ void sl_journal_state_save(const struct sl_journal_state *state, struct sl_home 
         open_or_create_folder(&folder, home, j->vault, NULL) != SL_OK)
         return;
     /* A load of the control entries lacks most parts, so it would save an incomplete cache. */
-    if (save_cache_and_dropped_and_suspect_names(&folder, j, state) && state->use_part_cache &&
-        !j->control_only && sl_cache_parts_save(home, j, &cause) != SL_OK)
+    if (save_load_state(&folder, j, state) && state->use_part_cache && !j->control_only &&
+        sl_cache_parts_save(home, j, &cause) != SL_OK)
         sl_reporter_warn(
             reporter, SL_TAG("key-not-updated", .cause = &cause),
             _("cannot save the journal cache, so the entries will be fetched again: %s"),

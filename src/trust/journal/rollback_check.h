@@ -33,8 +33,8 @@
  * the limit. A damaged record is renamed to seen/damaged.age, and one that cannot be saved is lost.
  * Both are reported through `reporter`, which may be NULL, and the journal remains valid. The only
  * failure is SL_E_SYSTEM, for a local error. */
-sl_rc sl_rollback_check_and_record(struct sl_journal *j, struct sl_home *home,
-                                   const struct sl_reporter *reporter, struct sl_err *err);
+sl_rc sl_rollback_reconcile(struct sl_journal *j, struct sl_home *home,
+                            const struct sl_reporter *reporter, struct sl_err *err);
 
 /* ---- the decrypted file, for tests and the fuzz target ---- */
 

@@ -53,7 +53,7 @@ static struct part_link part_link_at(struct roll_span s, size_t i)
     return l;
 }
 
-static int compare_by_roll_and_number(const void *a, const void *b, void *unused)
+static int compare_by_roll_then_number(const void *a, const void *b, void *unused)
 {
     const struct part_link *x = a, *y = b;
     const int cmp = memcmp(x->roll.bytes, y->roll.bytes, sizeof x->roll.bytes);
@@ -76,7 +76,7 @@ static size_t find_previous_part(struct roll_span s, size_t i)
     memcpy(wanted.hash, l.previous_part, sizeof wanted.hash);
     for (size_t from = s.from, to = i, middle = i - 1; from < to; middle = from + (to - from) / 2) {
         const struct part_link candidate = part_link_at(s, middle);
-        const int cmp = compare_by_roll_and_number(&candidate, &wanted, NULL);
+        const int cmp = compare_by_roll_then_number(&candidate, &wanted, NULL);
         if (cmp == 0)
             return middle;
         if (cmp < 0)
@@ -89,7 +89,7 @@ static size_t find_previous_part(struct roll_span s, size_t i)
 
 /* Returns whether an unbroken chain leads from part 0 to the part at `end`. The parts of a broken
  * chain are marked, so that later calls do not follow them again. */
-static bool trace_to_first_part_or_mark_orphans(struct roll_span s, size_t end)
+static bool trace_to_first_part(struct roll_span s, size_t end)
 {
     for (size_t i = end; i < s.to; i = find_previous_part(s, i)) {
         const struct part_link l = part_link_at(s, i);
@@ -134,8 +134,7 @@ static size_t find_end_of_best_part_chain(const struct sl_journal *j, struct rol
 
     for (size_t i = s.to; i > s.from; i--) {
         const struct part_link l = part_link_at(s, i - 1);
-        if ((l.trust == SL_TRUST_YES) == trusted && l.last &&
-            trace_to_first_part_or_mark_orphans(s, i - 1) &&
+        if ((l.trust == SL_TRUST_YES) == trusted && l.last && trace_to_first_part(s, i - 1) &&
             (best == s.to || max_verified_keepers_in_verdicts(j, l) >
                                  max_verified_keepers_in_verdicts(j, part_link_at(s, best))))
             best = i - 1;
@@ -144,7 +143,7 @@ static size_t find_end_of_best_part_chain(const struct sl_journal *j, struct rol
         return best;
     for (size_t i = s.to; i > s.from; i--)
         if ((part_link_at(s, i - 1).trust == SL_TRUST_YES) == trusted &&
-            trace_to_first_part_or_mark_orphans(s, i - 1))
+            trace_to_first_part(s, i - 1))
             return i - 1;
     return s.to;
 }
@@ -225,7 +224,7 @@ static sl_rc collect_readable_parts(const struct sl_journal *j, bool include_unt
         memcpy(l.previous_part, fields.body.previous_part, sizeof fields.body.previous_part);
         SL_TRY(sl_table_add(ret, &l, err));
     }
-    return sl_table_sort(ret, compare_by_roll_and_number, NULL, err);
+    return sl_table_sort(ret, compare_by_roll_then_number, NULL, err);
 }
 
 /* With `revoked`, this adds only the rolls that have an untrusted part. */
@@ -254,7 +253,7 @@ static sl_rc assemble_readable_rolls(struct sl_journal *j, bool revoked, struct 
 /* ---- sorting and naming rolls ---- */
 
 /* Rolls of one name are sorted by time, so that "A001~2" is the one that was started second. */
-static int compare_by_name_and_age(const void *a, const void *b, void *unused)
+static int compare_by_name_then_age(const void *a, const void *b, void *unused)
 {
     const struct sl_roll *x = a, *y = b;
     int cmp = x->locker - y->locker;
@@ -310,7 +309,7 @@ sl_rc sl_journal_assemble_rolls(struct sl_journal *j, struct sl_err *err)
     SL_TRY(assemble_readable_rolls(j, false, &readable, err));
     if (revoked)
         SL_TRY(assemble_readable_rolls(j, true, &readable, err));
-    SL_TRY(sl_table_sort(&readable, compare_by_name_and_age, NULL, err));
+    SL_TRY(sl_table_sort(&readable, compare_by_name_then_age, NULL, err));
     SL_TRY(append_rolls_with_unique_names(j, &readable, false, err));
     SL_TRY(sl_journal_assemble_locked_rolls(j, false, err));
     if (revoked) {

@@ -26,9 +26,9 @@ size_t sl_journal_first_session_by_key(const struct sl_journal *j,
     return first;
 }
 
-static bool session_has_key_and_block(const struct sl_journal *j, size_t at,
-                                      const uint8_t session[SL_SESSION_BYTES],
-                                      const uint8_t block_hash[SL_SHA256_BYTES])
+static bool session_matches(const struct sl_journal *j, size_t at,
+                            const uint8_t session[SL_SESSION_BYTES],
+                            const uint8_t block_hash[SL_SHA256_BYTES])
 {
     const struct sl_journal_session s = sl_journal_session_at(j, at);
 
@@ -42,12 +42,12 @@ size_t sl_journal_session_by_block(const struct sl_journal *j,
 {
     const size_t first = sl_journal_first_session_by_key(j, session);
 
-    if (first == j->session_count || session_has_key_and_block(j, first, session, block_hash))
+    if (first == j->session_count || session_matches(j, first, session, block_hash))
         return first;
     struct sl_hash_index_lookup lookup =
         sl_hash_index_begin_lookup(&j->tables->session_index, sl_hash_index_make_key(block_hash));
     for (size_t at = 0; sl_hash_index_next_candidate(&lookup, &at);)
-        if (session_has_key_and_block(j, at, session, block_hash))
+        if (session_matches(j, at, session, block_hash))
             return at;
     return j->session_count;
 }

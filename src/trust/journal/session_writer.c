@@ -20,8 +20,8 @@ static sl_rc generate_session_key(struct sl_secret **ret, struct sl_err *err)
 
 /* Signs the session with the author's key, and stores the encoded session block in guarded memory.
  * The name key and the tag key are in unguarded memory only during this call. */
-static sl_rc sign_and_encode_session_block(struct sl_session_writer *w,
-                                           const struct sl_sign_key *author, struct sl_err *err)
+static sl_rc make_session_block(struct sl_session_writer *w, const struct sl_sign_key *author,
+                                struct sl_err *err)
 {
     uint8_t bytes[SL_SESSION_BLOCK_MAX];
     struct sl_buf block = sl_buf_fixed(bytes, sizeof bytes);
@@ -67,7 +67,7 @@ sl_rc sl_session_writer_new_with_name_key(const struct sl_os *os, const struct s
     for (size_t i = 0; i < v->keeper_count; i++)
         w->session.slots[i] =
             (struct sl_keeper_slot){ .keeper = v->keepers[i].id, .shard = v->keepers[i].shard };
-    SL_TRY(sign_and_encode_session_block(w, &v->sign_key, err));
+    SL_TRY(make_session_block(w, &v->sign_key, err));
     *ret = SL_TAKE(w);
     return SL_OK;
 }
@@ -148,9 +148,8 @@ static sl_rc encrypt_for_each_keeper(const struct sl_session_writer *w,
     return SL_OK;
 }
 
-sl_rc sl_session_writer_sign_and_encrypt(struct sl_session_writer *w,
-                                         const struct sl_entry_args *args,
-                                         struct sl_encrypted_entry *ret, struct sl_err *err)
+sl_rc sl_session_writer_make_entry(struct sl_session_writer *w, const struct sl_entry_args *args,
+                                   struct sl_encrypted_entry *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(encrypted_entry) out = { .number = w->next_number };
     struct sl_stored_entry stored = { .session = sl_secret_expose(w->block),

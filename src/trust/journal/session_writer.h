@@ -66,9 +66,8 @@ void sl_encrypted_entry_clear(struct sl_encrypted_entry *entry);
 
 /* Creates the next entry. After SL_OK the session has advanced, so the caller must either send the
  * entry or stop writing. */
-sl_rc sl_session_writer_sign_and_encrypt(struct sl_session_writer *w,
-                                         const struct sl_entry_args *args,
-                                         struct sl_encrypted_entry *ret, struct sl_err *err);
+sl_rc sl_session_writer_make_entry(struct sl_session_writer *w, const struct sl_entry_args *args,
+                                   struct sl_encrypted_entry *ret, struct sl_err *err);
 
 /* Sets the heads (from sl_journal_list_heads()) that all following entries carry, replacing the
  * previous list. Returns SL_E_USAGE if there are more than SL_HEADS_MAX, or they are not sorted by

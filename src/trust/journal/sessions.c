@@ -86,7 +86,7 @@ struct sorted_entry sl_journal_sorted_entry_at(const struct sl_journal *j, size_
     return sorted;
 }
 
-static int compare_by_session_and_number(const void *a, const void *b, void *unused)
+static int compare_by_session_then_number(const void *a, const void *b, void *unused)
 {
     const struct sorted_entry *x = a, *y = b;
 
@@ -107,7 +107,7 @@ sl_rc sl_journal_index_entries_by_session(struct sl_journal *j, struct sl_err *e
         SL_TRY(sl_table_add(&t->by_session, &(struct sorted_entry){ e.session, e.index, e.number },
                             err));
     }
-    return sl_table_sort(&t->by_session, compare_by_session_and_number, NULL, err);
+    return sl_table_sort(&t->by_session, compare_by_session_then_number, NULL, err);
 }
 
 sl_rc sl_journal_finish_entry_index(struct sl_journal *j, struct sl_err *err)

@@ -33,7 +33,7 @@ static void raise_vote_session_priority(void *ctx, size_t session)
     sl_spare_raise_session_priority(r->ranks, session, flood ? RANK_LAST : r->rank);
 }
 
-uint8_t *sl_spare_rank_setup_and_succession(const struct sl_journal *j, enum spare_rank rank)
+uint8_t *sl_spare_rank_authority(const struct sl_journal *j, enum spare_rank rank)
 {
     struct rank_context r = { j, calloc(j->session_count + 1, 1), rank };
     char alias[SL_ALIAS_MAX + 1];
@@ -48,7 +48,7 @@ uint8_t *sl_spare_rank_setup_and_succession(const struct sl_journal *j, enum spa
          * author is revoked later (ORDER-5). */
         if (e->fields->author.role == SL_ROLE_ADMIN &&
             (e->is_setup ||
-             (revokes && sl_authority_is_or_was_admin(j, e->fields->subject_key, alias))))
+             (revokes && sl_authority_was_ever_admin(j, e->fields->subject_key, alias))))
             sl_spare_raise_session_priority(r.ranks, e->session,
                                             e->trust == SL_TRUST_YES ? rank : RANK_LAST);
     }
@@ -68,7 +68,7 @@ static enum spare_rank priority_for_remembering_entry(const struct sl_journal *j
     if (e->trust != SL_TRUST_YES)
         return by_administrator ? RANK_LAST : RANK_NONE;
     /* A remaining entry that no administrator wrote is a motion or a vote. Those that already count
-     * get a higher rank from sl_spare_rank_setup_and_succession(). */
+     * get a higher rank from sl_spare_rank_authority(). */
     if (!by_administrator)
         return RANK_LAST;
     return e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_LOCKER_NAME ? RANK_NEEDED
@@ -95,9 +95,9 @@ static sl_rc fetch_spare_copy(struct sl_journal *j, const struct sl_journal_entr
 
 /* Marks the session's entries to be saved in the key folder, until *space is used up. The first
  * failure to fetch one is stored in *cause, and no keeper is asked after that. */
-static void fetch_and_mark_entries_to_save(struct sl_journal *j, size_t session,
-                                           const struct sl_reporter *reporter, size_t *space,
-                                           struct sl_err *cause)
+static void collect_entries_to_save(struct sl_journal *j, size_t session,
+                                    const struct sl_reporter *reporter, size_t *space,
+                                    struct sl_err *cause)
 {
     struct sl_journal_walk w = sl_journal_begin_session_walk(j, session);
     struct sl_journal_entry e;
@@ -120,7 +120,7 @@ static void fetch_and_mark_entries_to_save(struct sl_journal *j, size_t session,
 sl_rc sl_spare_select_copies_to_save(struct sl_journal *j, const struct sl_reporter *reporter,
                                      bool *full, struct sl_err *err)
 {
-    uint8_t *ranks = sl_spare_rank_setup_and_succession(j, RANK_FIRST);
+    uint8_t *ranks = sl_spare_rank_authority(j, RANK_FIRST);
     size_t trusted_space = TRUSTED_BYTES, lowest_rank_space = LOWEST_RANK_BYTES;
     struct sl_err cause = { 0 };
 
@@ -131,9 +131,9 @@ sl_rc sl_spare_select_copies_to_save(struct sl_journal *j, const struct sl_repor
     for (unsigned rank = RANK_FIRST; rank > RANK_NONE; rank--)
         for (size_t i = 0; i < j->session_count; i++)
             if (ranks[i] == rank)
-                fetch_and_mark_entries_to_save(
-                    j, i, reporter, rank == RANK_LAST ? &lowest_rank_space : &trusted_space,
-                    &cause);
+                collect_entries_to_save(j, i, reporter,
+                                        rank == RANK_LAST ? &lowest_rank_space : &trusted_space,
+                                        &cause);
     free(ranks);
     *full = trusted_space == 0;
     return cause.rc == SL_OK ? sl_journal_io_status(j, err) : sl_fail_from(err, cause.rc, &cause);

@@ -112,8 +112,8 @@ uint64_t sl_remembered_count_held_by_no_keeper(const struct sl_journal *j)
 
 /* ---- collecting and importing copies during a load ---- */
 
-sl_rc sl_spare_keep_copy_or_read_bundle(struct sl_journal *j, size_t session,
-                                        const struct decrypted_entry *decrypted, struct sl_err *err)
+sl_rc sl_spare_note_entry(struct sl_journal *j, size_t session,
+                          const struct decrypted_entry *decrypted, struct sl_err *err)
 {
     struct spare_copies *spare = &j->tables->spare;
     const size_t before = spare->set.bytes;
@@ -125,7 +125,7 @@ sl_rc sl_spare_keep_copy_or_read_bundle(struct sl_journal *j, size_t session,
     if (decrypted->record.kind == SL_ENTRY_OPENED && decrypted->record.number == 0 &&
         !sl_view_is_all_zero(
             (struct sl_view){ decrypted->record.body, sizeof decrypted->record.body }))
-        return sl_spare_read_or_queue_bundle(j, session, decrypted, err);
+        return sl_spare_accept_bundle(j, session, decrypted, err);
     if (from_cache || j->cache == NULL || spare->read_bytes > READ_BYTES_MAX)
         return SL_OK;
     SL_TRY(sl_spare_add_copy_if_eligible(j->vault, &spare->set, &decrypted->stored,
@@ -152,7 +152,7 @@ static sl_rc import_spare_copy(struct sl_journal *j, const struct sl_entry_set_i
                                             err));
         SL_TRY(sl_journal_add_session(j, &data, err));
     }
-    return sl_journal_add_entry_or_convict(j, session, &decrypted, err);
+    return sl_journal_ingest_entry(j, session, &decrypted, err);
 }
 
 sl_rc sl_spare_import_copies(struct sl_journal *j, const struct sl_reporter *reporter,

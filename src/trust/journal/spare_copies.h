@@ -46,17 +46,16 @@ struct sl_entry_set_item *sl_spare_find_copy(const struct sl_journal *j,
                                              const struct sl_journal_entry *e);
 
 /* Call this for each entry that is added to the journal. */
-sl_rc sl_spare_keep_copy_or_read_bundle(struct sl_journal *j, size_t session,
-                                        const struct decrypted_entry *decrypted,
-                                        struct sl_err *err);
+sl_rc sl_spare_note_entry(struct sl_journal *j, size_t session,
+                          const struct decrypted_entry *decrypted, struct sl_err *err);
 /* Adds the spare copies of unknown entries to the journal. Call it after the keepers were read. */
 sl_rc sl_spare_import_copies(struct sl_journal *j, const struct sl_reporter *reporter,
                              struct sl_err *err);
 
 /* Read the bundle that begins in this entry, or queue it for later; and fetch the queued ones
  * (bundle_read.c). */
-sl_rc sl_spare_read_or_queue_bundle(struct sl_journal *j, size_t session,
-                                    const struct decrypted_entry *decrypted, struct sl_err *err);
+sl_rc sl_spare_accept_bundle(struct sl_journal *j, size_t session,
+                             const struct decrypted_entry *decrypted, struct sl_err *err);
 sl_rc sl_spare_fetch_queued_bundles(struct sl_journal *j, const struct sl_reporter *reporter,
                                     struct sl_err *err);
 
@@ -64,8 +63,8 @@ sl_rc sl_spare_fetch_queued_bundles(struct sl_journal *j, const struct sl_report
 sl_rc sl_remembered_read(struct sl_home *home, const struct sl_vault *v, struct sl_entry_set *ret,
                          struct sl_err *err);
 /* Does the same, and turns a failure into a warning. Returns false after an I/O error. */
-bool sl_remembered_read_or_warn(struct sl_home *home, const struct sl_vault *v,
-                                const struct sl_reporter *reporter, struct sl_entry_set *ret);
+bool sl_remembered_try_read(struct sl_home *home, const struct sl_vault *v,
+                            const struct sl_reporter *reporter, struct sl_entry_set *ret);
 /* Loads a journal from these entries alone. It may take them; the caller clears *entries. */
 sl_rc sl_journal_load_from_set(struct sl_home *home, const struct sl_vault *v,
                                struct sl_entry_set *entries, struct sl_journal **ret,
@@ -75,7 +74,7 @@ sl_rc sl_journal_load_from_set(struct sl_home *home, const struct sl_vault *v,
 enum spare_rank { RANK_NONE, RANK_LAST, RANK_USEFUL, RANK_NEEDED, RANK_FIRST };
 /* Returns a rank for each session: `rank` for the setup and the chain of authority, and RANK_NONE
  * for all others. The caller frees it. NULL: out of memory. */
-uint8_t *sl_spare_rank_setup_and_succession(const struct sl_journal *j, enum spare_rank rank);
+uint8_t *sl_spare_rank_authority(const struct sl_journal *j, enum spare_rank rank);
 void sl_spare_raise_session_priority(uint8_t *ranks, size_t session, enum spare_rank rank);
 /* Marks the copies that a key folder should remember, and fetches those that the journal lacks.
  * Sets *full if trusted entries are left out. */

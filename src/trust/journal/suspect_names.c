@@ -36,7 +36,7 @@ void sl_journal_flag_bad_copies_to_recheck(struct sl_journal *j,
         }
 }
 
-static bool is_wrong_or_unreadable(const struct listing_row *listed)
+static bool is_suspect(const struct listing_row *listed)
 {
     return listed->state == LISTED_WRONG || listed->state == LISTED_UNREADABLE;
 }
@@ -62,7 +62,7 @@ static int compare_by_name(const void *a, const void *b)
 }
 
 /* Sorts the names, removes duplicates, and keeps only as many as the file can hold. */
-static void deduplicate_and_truncate(struct sl_rollback_record *record)
+static void compact_names(struct sl_rollback_record *record)
 {
     size_t kept = 0;
 
@@ -91,16 +91,16 @@ sl_rc sl_journal_list_bad_copies_to_recheck(struct sl_journal *j,
         const struct entry_listing *l = j->keepers[i].listing;
         for (size_t n = 0; !j->keepers[i].unreachable && n < l->rows.count; n++) {
             const struct listing_row listed = sl_listing_row_at(l, n);
-            if (!is_wrong_or_unreadable(&listed))
+            if (!is_suspect(&listed))
                 continue;
             if (record.count == ROWS_MAX)
-                deduplicate_and_truncate(&record);
+                compact_names(&record);
             struct sl_session_head *row = &record.rows[record.count++];
             *row = (struct sl_session_head){ .number = 1 };
             memcpy(row->session, listed.name, SL_NAME_BYTES);
         }
     }
-    deduplicate_and_truncate(&record);
+    compact_names(&record);
     *ret = record;
     return SL_OK;
 }

@@ -95,7 +95,7 @@ static void write_signed_fields(const struct sl_answer *a, struct sl_writer *wri
 }
 
 /* Encodes the answer into a->bytes, and appends the signature. */
-static void encode_and_sign_answer(struct sl_answer *a, const struct sl_sign_key *key)
+static void sign_answer(struct sl_answer *a, const struct sl_sign_key *key)
 {
     struct sl_buf out = sl_buf_fixed(a->bytes, sizeof a->bytes);
     struct sl_writer writer = sl_writer_to(&out, NULL);
@@ -108,10 +108,9 @@ static void encode_and_sign_answer(struct sl_answer *a, const struct sl_sign_key
 
 /* Checks the trustee's signing key, and fills in the fields that approvals and refusals have in
  * common. */
-static sl_rc check_key_and_init_answer(const struct sl_quorum *q,
-                                       const struct sl_answer_subject *subject, unsigned number,
-                                       const struct sl_sign_key *key, const uint8_t *mark,
-                                       struct sl_answer *ret, struct sl_err *err)
+static sl_rc init_answer(const struct sl_quorum *q, const struct sl_answer_subject *subject,
+                         unsigned number, const struct sl_sign_key *key, const uint8_t *mark,
+                         struct sl_answer *ret, struct sl_err *err)
 {
     uint8_t public[SL_SIGN_PUBLIC_BYTES];
 
@@ -144,14 +143,14 @@ sl_rc sl_quorum_create_approval(const struct sl_quorum *q, const struct sl_answe
     struct sl_point public_share;
 
     SL_TRY(sl_quorum_verify_share(q, share, err));
-    SL_TRY(check_key_and_init_answer(q, subject, share->number, key, mark, &a, err));
+    SL_TRY(init_answer(q, subject, share->number, key, mark, &a, err));
     a.decision = SL_ANSWER_APPROVAL;
     SL_TRY(sl_quorum_compute_public_share(q, a.number, &public_share, err));
     if (!sl_point_mul_secret(&subject->c, share->key.bytes, &a.partial))
         return sl_quorum_fail_broken_rng(err);
     struct sl_dleq_statement s = make_dleq_statement(q, subject, &a, &public_share, context);
     SL_TRY(sl_quorum_dleq_prove(&s, share->key.bytes, &a.proof, err));
-    encode_and_sign_answer(&a, key);
+    sign_answer(&a, key);
     *ret = a;
     return SL_OK;
 }
@@ -177,9 +176,9 @@ sl_rc sl_answer_create_refusal(const struct sl_answer_args *args, unsigned numbe
     struct sl_answer a;
 
     SL_TRY(sl_request_check_matches_locker(args->quorum, args->locker, args->request, err));
-    SL_TRY(check_key_and_init_answer(args->quorum, &subject, number, key, mark, &a, err));
+    SL_TRY(init_answer(args->quorum, &subject, number, key, mark, &a, err));
     a.decision = SL_ANSWER_REFUSAL;
-    encode_and_sign_answer(&a, key);
+    sign_answer(&a, key);
     *ret = a;
     return SL_OK;
 }
@@ -282,8 +281,8 @@ sl_rc sl_quorum_check_answer_signature(const struct sl_quorum *q, const struct s
     return SL_OK;
 }
 
-sl_rc sl_answer_check_signature_and_request(const struct sl_answer_args *args,
-                                            const struct sl_answer *a, struct sl_err *err)
+sl_rc sl_answer_authenticate(const struct sl_answer_args *args, const struct sl_answer *a,
+                             struct sl_err *err)
 {
     SL_TRY(sl_quorum_check_answer_signature(args->quorum, a, err));
     SL_TRY(sl_request_check_matches_locker(args->quorum, args->locker, args->request, err));

@@ -54,9 +54,9 @@ sl_rc sl_answer_read(struct sl_view in, struct sl_answer *ret, struct sl_err *er
 
 /* Checks that the answer is signed by the trustee that it names, and answers this request for this
  * locker. Returns SL_E_REFUSED with the mismatch, which is not evidence against anyone. */
-sl_rc sl_answer_check_signature_and_request(const struct sl_answer_args *args,
-                                            const struct sl_answer *a, struct sl_err *err);
-/* Verifies the proof in an approval that passed sl_answer_check_signature_and_request(). Returns
+sl_rc sl_answer_authenticate(const struct sl_answer_args *args, const struct sl_answer *a,
+                             struct sl_err *err);
+/* Verifies the proof in an approval that passed sl_answer_authenticate(). Returns
  * SL_E_REFUSED, naming the trustee who signed it, if the proof is invalid. */
 sl_rc sl_answer_verify_proof(const struct sl_answer_args *args, const struct sl_answer *a,
                              struct sl_err *err);

@@ -112,8 +112,8 @@ static bool skip_past_marker(struct sl_cur *c, const char *marker, struct sl_vie
 }
 
 /* Decodes the base64 body, verifies the checksum at its end, and appends the payload to *ret. */
-static sl_rc decode_and_verify_checksum(enum sl_armor_text_kind kind, struct sl_view body,
-                                        struct sl_buf *ret, struct sl_err *err)
+static sl_rc decode_checked_body(enum sl_armor_text_kind kind, struct sl_view body,
+                                 struct sl_buf *ret, struct sl_err *err)
 {
     uint8_t data[PAYLOAD_MAX + CHECKSUM_BYTES + 2], checksum[CHECKSUM_BYTES];
     size_t bytes = 0;
@@ -166,8 +166,8 @@ static sl_rc fail_text_not_found(enum sl_armor_text_kind kind, struct sl_view st
           "or contact file"));
 }
 
-sl_rc sl_armor_text_find_and_decode(enum sl_armor_text_kind kind, struct sl_view message,
-                                    size_t index, struct sl_buf *ret, struct sl_err *err)
+sl_rc sl_armor_text_extract(enum sl_armor_text_kind kind, struct sl_view message, size_t index,
+                            struct sl_buf *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) stripped = sl_buf_upto(SL_TEXT_OUTPUT_MAX(SL_ARMOR_TEXT_INPUT_MAX));
     struct sl_view body = { 0 };
@@ -200,5 +200,5 @@ sl_rc sl_armor_text_find_and_decode(enum sl_armor_text_kind kind, struct sl_view
                               _("the text is incomplete: its last line is missing\n"
                                 "  copy all of it, from BEGIN to END"));
     }
-    return decode_and_verify_checksum(kind, body, ret, err);
+    return decode_checked_body(kind, body, ret, err);
 }

@@ -29,5 +29,5 @@ sl_rc sl_armor_text_write(enum sl_armor_text_kind kind, struct sl_view payload, 
 /* Decodes text number `index` (from 0) of this kind in a message, ignoring whatever surrounds it,
  * and appends the bytes. Returns SL_E_MISSING if there is no such text, SL_E_USAGE if there is only
  * a text of another kind, and SL_E_BROKEN if the text was truncated or changed in transit. */
-sl_rc sl_armor_text_find_and_decode(enum sl_armor_text_kind kind, struct sl_view message,
-                                    size_t index, struct sl_buf *ret, struct sl_err *err);
+sl_rc sl_armor_text_extract(enum sl_armor_text_kind kind, struct sl_view message, size_t index,
+                            struct sl_buf *ret, struct sl_err *err);

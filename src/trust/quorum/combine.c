@@ -81,15 +81,14 @@ sl_rc sl_combiner_init(const struct sl_quorum *q, const struct sl_locker_key *lo
     return SL_OK;
 }
 
-sl_rc sl_combiner_verify_and_add_answer(struct sl_combiner *combiner,
-                                        const struct sl_request *request, const struct sl_answer *a,
-                                        struct sl_err *err)
+sl_rc sl_combiner_add_answer(struct sl_combiner *combiner, const struct sl_request *request,
+                             const struct sl_answer *a, struct sl_err *err)
 {
     struct sl_answer_args args = { .quorum = combiner->quorum,
                                    .locker = combiner->locker,
                                    .request = request };
 
-    SL_TRY(sl_answer_check_signature_and_request(&args, a, err));
+    SL_TRY(sl_answer_authenticate(&args, a, err));
     uint32_t bit = 1u << a->number;
     /* Verify the proof before checking for a repeat, so that a false answer is reported even if it
      * comes after the same trustee's valid one. */

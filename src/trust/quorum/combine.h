@@ -27,9 +27,8 @@ sl_rc sl_combiner_init(const struct sl_quorum *q, const struct sl_locker_key *lo
 /* Counts an answer to `request`. Returns SL_E_REFUSED if the answer is false (its author is added
  * to `cheaters`), is for something else, is not signed, or was already counted. Collecting can
  * continue after that. */
-sl_rc sl_combiner_verify_and_add_answer(struct sl_combiner *combiner,
-                                        const struct sl_request *request, const struct sl_answer *a,
-                                        struct sl_err *err);
+sl_rc sl_combiner_add_answer(struct sl_combiner *combiner, const struct sl_request *request,
+                             const struct sl_answer *a, struct sl_err *err);
 /* Returns how many more trustees must approve. */
 unsigned sl_combiner_count_missing_approvals(const struct sl_combiner *combiner);
 /* Decrypts the locker's key with the collected approvals. Returns SL_E_REFUSED if there are too

@@ -16,8 +16,7 @@
 
 /* A quorum has 1 to 16 trustees, and its threshold is 1 to that number. The reader and the writer
  * share this check (QUORUM-1, QUORUM-2). */
-static sl_rc check_threshold_and_count(unsigned need, unsigned count, const char *what,
-                                       struct sl_err *err)
+static sl_rc check_quorum_size(unsigned need, unsigned count, const char *what, struct sl_err *err)
 {
     if (count < 1 || count > SL_TRUSTEES_MAX || need < 1 || need > count)
         return sl_fail(err, SL_E_BROKEN,
@@ -53,8 +52,7 @@ sl_rc sl_quorum_write(const struct sl_quorum *q, struct sl_buf *out, struct sl_e
 {
     struct sl_writer writer = sl_writer_to(out, err);
 
-    SL_TRY(check_threshold_and_count(q->need, q->count, _("the list of the trustees' public keys"),
-                                     err));
+    SL_TRY(check_quorum_size(q->need, q->count, _("the list of the trustees' public keys"), err));
     SL_TRY(check_trustee_keys_distinct(q, err));
     sl_writer_magic(&writer, QUORUM_MAGIC);
     sl_writer_u16(&writer, SL_QUORUM_SUITE);
@@ -69,7 +67,7 @@ sl_rc sl_quorum_write(const struct sl_quorum *q, struct sl_buf *out, struct sl_e
 }
 
 /* The caller has already checked that q->need and q->count fit the arrays. */
-static sl_rc read_commitments_and_keys(struct sl_cur *c, struct sl_quorum *q, struct sl_err *err)
+static sl_rc read_quorum_arrays(struct sl_cur *c, struct sl_quorum *q, struct sl_err *err)
 {
     struct sl_cur points = sl_cur_part(c, q->need * (size_t)SL_POINT_BYTES);
 
@@ -106,8 +104,8 @@ sl_rc sl_quorum_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_B
     /* The cipher suite must be known (QUORUM-1). */
     SL_TRY(sl_quorum_check_cipher_suites(suite, SL_SUITE_ED25519, what, err));
     /* The threshold and the number of trustees must be in range (QUORUM-2). */
-    SL_TRY(check_threshold_and_count(q.need, q.count, what, err));
-    SL_TRY(read_commitments_and_keys(&c, &q, err));
+    SL_TRY(check_quorum_size(q.need, q.count, what, err));
+    SL_TRY(read_quorum_arrays(&c, &q, err));
     *ret = q;
     return SL_OK;
 }
@@ -117,7 +115,7 @@ static sl_rc write_share(const char *magic, const struct sl_share *s, struct sl_
 {
     SL_AUTO_FREE(secret) *encoded = NULL;
 
-    SL_TRY(check_threshold_and_count(s->need, s->count, _("a trustee's share"), err));
+    SL_TRY(check_quorum_size(s->need, s->count, _("a trustee's share"), err));
     /* Shares are numbered from 1 to the number of trustees (QUORUM-6). */
     if (s->number < 1 || s->number > s->count)
         return sl_fail(err, SL_E_USAGE,
@@ -161,7 +159,7 @@ static sl_rc read_share(const char *magic, const char *what, struct sl_view in,
     if (!sl_view_is_all_zero(zeros))   /* The reserved bytes must be zero (QUORUM-5). */
         return sl_fail(err, SL_E_BROKEN, _("%s is invalid: its reserved bytes are not zero"), what);
     SL_TRY(sl_quorum_check_cipher_suites(suite, SL_SUITE_ED25519, what, err));
-    SL_TRY(check_threshold_and_count(s.need, s.count, what, err));
+    SL_TRY(check_quorum_size(s.need, s.count, what, err));
     /* Shares are numbered from 1 to the number of trustees (QUORUM-6). */
     if (s.number < 1 || s.number > s.count)
         return sl_fail(err, SL_E_BROKEN, _("%s has an invalid number: %u of %u"), what, s.number,

@@ -185,8 +185,8 @@ sl_rc sl_locker_key_verify(const struct sl_quorum *q, const struct sl_locker_key
 }
 
 /* A decrypted identity is trusted only if its public key is the locker's recipient. */
-static sl_rc parse_and_check_identity(const struct sl_locker_key *locker_key, struct sl_view plain,
-                                      struct sl_age_identity **ret, struct sl_err *err)
+static sl_rc parse_locker_identity(const struct sl_locker_key *locker_key, struct sl_view plain,
+                                   struct sl_age_identity **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(age_identity) *identity = NULL;
     char text[SL_AGE_RECIPIENT_TEXT];
@@ -226,7 +226,7 @@ sl_rc sl_quorum_decrypt_locker_key(const struct sl_quorum *q,
         return sl_fail(err, SL_E_BROKEN,
                        _("the locker's key cannot be decrypted with the trustees' approvals"));
     /* The identity must match the locker's recipient (QUORUM-15). */
-    const sl_rc rc = parse_and_check_identity(locker_key, sl_secret_expose(plain), ret, err);
+    const sl_rc rc = parse_locker_identity(locker_key, sl_secret_expose(plain), ret, err);
     SL_TRY(sl_only_io_error(rc));
     if (rc != SL_OK)
         return sl_fail(err, SL_E_BROKEN,
@@ -277,8 +277,8 @@ sl_rc sl_locker_key_write(const struct sl_locker_key *locker_key, struct sl_buf 
 }
 
 /* Checks only that the points and the proof are well formed. The proof is not verified here. */
-static sl_rc read_points_and_proof(struct sl_cur *c, struct sl_locker_key *locker_key,
-                                   struct sl_err *err)
+static sl_rc read_group_fields(struct sl_cur *c, struct sl_locker_key *locker_key,
+                               struct sl_err *err)
 {
     bool points_valid = sl_quorum_read_point(c, &locker_key->c);
 
@@ -320,7 +320,7 @@ sl_rc sl_locker_key_read(struct sl_view in, struct sl_locker_key *ret, struct sl
             _("%s uses an unsupported encryption method (cipher suite %u; only %u is supported)"),
             what, suite, SL_QUORUM_SUITE);
     SL_TRY(check_locker_key_field_lengths(recipient_bytes, locker_key.ciphertext_bytes, err));
-    SL_TRY(read_points_and_proof(&c, &locker_key, err));
+    SL_TRY(read_group_fields(&c, &locker_key, err));
     SL_TRY(sl_field_read_text(&c, recipient_bytes, 1, SL_RECIPIENT_MAX, locker_key.recipient,
                               _("a locker's public key"), err));
     sl_cur_copy(&c, locker_key.ciphertext, locker_key.ciphertext_bytes);

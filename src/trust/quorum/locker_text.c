@@ -174,9 +174,9 @@ static sl_rc verify_locker_text(const struct sl_quorum *q, const struct sl_locke
           "that it names\n  do not answer, and tell the other trustees"));
 }
 
-sl_rc sl_locker_text_find_and_verify(struct sl_view message, const struct sl_quorum *q,
-                                     const struct sl_request *r, struct sl_locker_text *ret,
-                                     struct sl_err *err)
+sl_rc sl_locker_text_find_verified(struct sl_view message, const struct sl_quorum *q,
+                                   const struct sl_request *r, struct sl_locker_text *ret,
+                                   struct sl_err *err)
 {
     bool damaged = false;
 
@@ -184,7 +184,7 @@ sl_rc sl_locker_text_find_and_verify(struct sl_view message, const struct sl_quo
     for (size_t i = 0; i < SL_ARMOR_TEXTS_MAX; i++) {
         SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
         struct sl_locker_text t;
-        sl_rc rc = sl_armor_text_find_and_decode(SL_ARMOR_TEXT_LOCKER, message, i, &bytes, NULL);
+        sl_rc rc = sl_armor_text_extract(SL_ARMOR_TEXT_LOCKER, message, i, &bytes, NULL);
         if (rc == SL_E_MISSING || rc == SL_E_USAGE)
             break;
         if (rc == SL_E_SYSTEM)

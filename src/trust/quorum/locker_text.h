@@ -26,9 +26,9 @@ sl_rc sl_locker_text_read(struct sl_view in, struct sl_locker_text *ret, struct 
 /* Finds, in a message, the text with the key that `r` asks for, and verifies it. Returns
  * SL_E_MISSING if there is none, SL_E_BROKEN if there is none but a text was damaged in transit,
  * and SL_E_REFUSED if it is forged. */
-sl_rc sl_locker_text_find_and_verify(struct sl_view message, const struct sl_quorum *q,
-                                     const struct sl_request *r, struct sl_locker_text *ret,
-                                     struct sl_err *err);
+sl_rc sl_locker_text_find_verified(struct sl_view message, const struct sl_quorum *q,
+                                   const struct sl_request *r, struct sl_locker_text *ret,
+                                   struct sl_err *err);
 
 /* ---- The author of a testimony ---- */
 

@@ -46,8 +46,7 @@ static void write_signed_fields(const struct sl_request *r, struct sl_writer *wr
 }
 
 /* Checks that a text from the user is 1 to `max` bytes of valid UTF-8. */
-static sl_rc check_length_and_utf8(const char *text, size_t max, const char *what,
-                                   struct sl_err *err)
+static sl_rc check_user_text(const char *text, size_t max, const char *what, struct sl_err *err)
 {
     size_t length = strnlen(text, max + 1);
 
@@ -58,16 +57,14 @@ static sl_rc check_length_and_utf8(const char *text, size_t max, const char *wha
     return SL_OK;
 }
 
-sl_rc sl_request_write_and_sign(struct sl_request *r, const struct sl_sign_key *key,
-                                struct sl_buf *out, struct sl_err *err)
+sl_rc sl_request_write_signed(struct sl_request *r, const struct sl_sign_key *key,
+                              struct sl_buf *out, struct sl_err *err)
 {
     struct sl_writer writer = sl_writer_to(out, err);
     uint8_t signature[SL_SIGNATURE_BYTES];
 
-    SL_TRY(check_length_and_utf8(r->recipient, SL_RECIPIENT_MAX, _("the public key in a request"),
-                                 err));
-    SL_TRY(check_length_and_utf8(r->reason, SL_REQUEST_REASON_MAX, _("the reason for a request"),
-                                 err));
+    SL_TRY(check_user_text(r->recipient, SL_RECIPIENT_MAX, _("the public key in a request"), err));
+    SL_TRY(check_user_text(r->reason, SL_REQUEST_REASON_MAX, _("the reason for a request"), err));
     if (r->expires < 0)
         return sl_fail(err, SL_E_USAGE, _("a request cannot expire before 1970"));
     sl_sign_get_public_key(key, r->requester);
@@ -84,7 +81,7 @@ sl_rc sl_request_write_and_sign(struct sl_request *r, const struct sl_sign_key *
     return SL_OK;
 }
 
-static sl_rc read_recipient_and_reason(struct sl_cur *c, struct sl_request *r, struct sl_err *err)
+static sl_rc read_text_fields(struct sl_cur *c, struct sl_request *r, struct sl_err *err)
 {
     uint16_t recipient_bytes = sl_cur_u16(c);
     uint16_t reason_bytes = sl_cur_u16(c);
@@ -117,7 +114,7 @@ static sl_rc read_signed_fields(struct sl_cur *c, struct sl_request *r, struct s
     SL_TRY(sl_quorum_check_cipher_suites(suite, signing_suite, what, err));
     if (r->expires < 0) /* The expiry must be below 2^63 (QUORUM-18). */
         return sl_fail(err, SL_E_BROKEN, _("a request has an invalid expiry time"));
-    return read_recipient_and_reason(c, r, err);
+    return read_text_fields(c, r, err);
 }
 
 sl_rc sl_request_read_and_verify(struct sl_view in, struct sl_request *ret, struct sl_err *err)

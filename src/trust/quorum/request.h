@@ -39,8 +39,8 @@ void sl_request_init(const struct sl_quorum *q, const struct sl_locker_key *lock
                      struct sl_request *ret);
 /* Signs the request with the requester's key and appends it, filling in `requester` and `hash`.
  * Returns SL_E_USAGE if the recipient or reason is empty, too long or not UTF-8. */
-sl_rc sl_request_write_and_sign(struct sl_request *r, const struct sl_sign_key *key,
-                                struct sl_buf *out, struct sl_err *err);
+sl_rc sl_request_write_signed(struct sl_request *r, const struct sl_sign_key *key,
+                              struct sl_buf *out, struct sl_err *err);
 /* Parses a request that fills `in` exactly. Returns SL_E_BROKEN if it is malformed, and
  * SL_E_REFUSED if it is not signed by the key that it names. The journal decides whether that key
  * may make requests. */

@@ -74,10 +74,9 @@ static sl_rc write_encrypted_subshare(const struct sl_motion_trustee *to,
     return SL_OK;
 }
 
-static sl_rc encrypt_and_encode_dealing(const struct sl_motion_text *motion,
-                                        const struct sl_quorum *sub_quorum,
-                                        const struct sl_share *subshares, unsigned dealer,
-                                        struct sl_buf *out, struct sl_err *err)
+static sl_rc write_dealing(const struct sl_motion_text *motion, const struct sl_quorum *sub_quorum,
+                           const struct sl_share *subshares, unsigned dealer, struct sl_buf *out,
+                           struct sl_err *err)
 {
     struct sl_writer writer = sl_writer_to(out, err);
 
@@ -113,8 +112,7 @@ sl_rc sl_reshare_split_share_into_dealing(const struct sl_motion_text *motion,
     struct sl_quorum sub_quorum = init_quorum_from_motion(motion);
     SL_TRY(derive_reshare_polynomial(motion, share, &p, err));
     SL_TRY(sl_quorum_poly_make_shares(&p, &sub_quorum, subshares, err));
-    sl_rc rc =
-        encrypt_and_encode_dealing(motion, &sub_quorum, subshares, share->number, &body, err);
+    sl_rc rc = write_dealing(motion, &sub_quorum, subshares, share->number, &body, err);
     for (size_t i = 0; i < sub_quorum.count; i++)
         sl_share_clear(&subshares[i]);
     return rc == SL_OK ? sl_buf_put(out, sl_buf_view(&body), err) : rc;
@@ -122,8 +120,7 @@ sl_rc sl_reshare_split_share_into_dealing(const struct sl_motion_text *motion,
 
 /* ---- Parsing a dealer's entry ---- */
 
-static sl_rc read_commitments_and_subshares(struct sl_cur *c, struct sl_reshare_dealing *d,
-                                            struct sl_err *err)
+static sl_rc read_dealing_arrays(struct sl_cur *c, struct sl_reshare_dealing *d, struct sl_err *err)
 {
     d->commitments = sl_cur_take(c, d->need * (size_t)SL_POINT_BYTES);
     for (size_t i = 0; i < d->count; i++) {
@@ -161,7 +158,7 @@ sl_rc sl_reshare_dealing_read(struct sl_view in, struct sl_reshare_dealing *ret,
                        _("%s is invalid: it gives an impossible trustee number (%u), or an "
                          "impossible rule that %u of %u new trustees must approve"),
                        what, d.number, d.need, d.count);
-    SL_TRY(read_commitments_and_subshares(&c, &d, err));
+    SL_TRY(read_dealing_arrays(&c, &d, err));
     *ret = d;
     return SL_OK;
 }
@@ -257,10 +254,10 @@ static sl_rc verify_dealer_commitments(const struct sl_reshare *reshare,
 
 /* Checks our own sub-share against the dealer's commitments. Only the new trustee to whom it is
  * encrypted can do that (DEAL-4). */
-static sl_rc decrypt_and_verify_subshare(const struct sl_reshare *reshare,
-                                         const struct sl_reshare_dealing *dealing,
-                                         const struct sl_quorum *sub_quorum, struct sl_secret **ret,
-                                         struct sl_err *err)
+static sl_rc decrypt_verified_subshare(const struct sl_reshare *reshare,
+                                       const struct sl_reshare_dealing *dealing,
+                                       const struct sl_quorum *sub_quorum, struct sl_secret **ret,
+                                       struct sl_err *err)
 {
     SL_AUTO_FREE(secret) *plain = NULL;
     SL_AUTO_CLEAR(share) subshare = { 0 };
@@ -286,8 +283,8 @@ static sl_rc decrypt_and_verify_subshare(const struct sl_reshare *reshare,
 
 /* Verifies a dealer's commitments and our sub-share, and adds them to the sums unless this dealer
  * was already counted. */
-static sl_rc verify_and_add_dealing(struct sl_reshare *reshare,
-                                    const struct sl_reshare_dealing *dealing, struct sl_err *err)
+static sl_rc add_dealing(struct sl_reshare *reshare, const struct sl_reshare_dealing *dealing,
+                         struct sl_err *err)
 {
     uint8_t *known_hash = reshare->commitment_hashes[dealing->number], hash[SL_SHA256_BYTES];
     bool first = (reshare->received >> dealing->number & 1) == 0;
@@ -305,7 +302,7 @@ static sl_rc verify_and_add_dealing(struct sl_reshare *reshare,
                             "neither can be trusted"),
                           dealing->number);
     if (reshare->own_number > 0)
-        SL_TRY(decrypt_and_verify_subshare(reshare, dealing, &sub_quorum, &subshare, err));
+        SL_TRY(decrypt_verified_subshare(reshare, dealing, &sub_quorum, &subshare, err));
     if (!first)
         return SL_OK;
     dealer_lagrange_coefficient(reshare->motion, dealing->number, &weight);
@@ -338,7 +335,7 @@ sl_rc sl_reshare_add_dealing(struct sl_reshare *reshare, unsigned author, struct
         return sl_fail(err, SL_E_REFUSED,
                        _("this motion did not choose trustee %u to make the new trustees' shares"),
                        author);
-    sl_rc rc = verify_and_add_dealing(reshare, &dealing, err);
+    sl_rc rc = add_dealing(reshare, &dealing, err);
     if (rc == SL_E_REFUSED)
         reshare->cheaters |= 1u << author;
     return rc;

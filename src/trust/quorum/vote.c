@@ -26,9 +26,9 @@ static struct sl_answer_subject make_vote_subject(const uint8_t cited_hash[SL_SH
     return subject;
 }
 
-static sl_rc encode_and_hash_new_quorum(const uint8_t motion_hash[SL_SHA256_BYTES],
-                                        const struct sl_quorum *new_quorum, struct sl_buf *bytes,
-                                        uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
+static sl_rc encode_cited_quorum(const uint8_t motion_hash[SL_SHA256_BYTES],
+                                 const struct sl_quorum *new_quorum, struct sl_buf *bytes,
+                                 uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
 {
     SL_TRY(sl_buf_put(bytes, (struct sl_view){ motion_hash, SL_SHA256_BYTES }, err));
     SL_TRY(sl_quorum_write(new_quorum, bytes, err));
@@ -36,20 +36,18 @@ static sl_rc encode_and_hash_new_quorum(const uint8_t motion_hash[SL_SHA256_BYTE
     return SL_OK;
 }
 
-sl_rc sl_vote_hash_motion_and_new_quorum(const uint8_t motion_hash[SL_SHA256_BYTES],
-                                         const struct sl_quorum *new_quorum,
-                                         uint8_t ret[SL_SHA256_BYTES], struct sl_err *err)
+sl_rc sl_vote_hash_new_quorum(const uint8_t motion_hash[SL_SHA256_BYTES],
+                              const struct sl_quorum *new_quorum, uint8_t ret[SL_SHA256_BYTES],
+                              struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) bytes = sl_buf_upto(SL_SHA256_BYTES + SL_QUORUM_BYTES_MAX);
 
-    return encode_and_hash_new_quorum(motion_hash, new_quorum, &bytes, ret, err);
+    return encode_cited_quorum(motion_hash, new_quorum, &bytes, ret, err);
 }
 
-sl_rc sl_vote_create_and_sign(const struct sl_quorum *q, const struct sl_share *share,
-                              const struct sl_sign_key *key,
-                              const uint8_t motion_hash[SL_SHA256_BYTES],
-                              const struct sl_quorum *new_quorum, struct sl_buf *out,
-                              struct sl_err *err)
+sl_rc sl_vote_create(const struct sl_quorum *q, const struct sl_share *share,
+                     const struct sl_sign_key *key, const uint8_t motion_hash[SL_SHA256_BYTES],
+                     const struct sl_quorum *new_quorum, struct sl_buf *out, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) encoded = sl_buf_upto(SL_SHA256_BYTES + SL_QUORUM_BYTES_MAX);
     uint8_t cited_hash[SL_SHA256_BYTES];
@@ -57,7 +55,7 @@ sl_rc sl_vote_create_and_sign(const struct sl_quorum *q, const struct sl_share *
 
     memcpy(cited_hash, motion_hash, sizeof cited_hash);
     if (new_quorum != NULL)
-        SL_TRY(encode_and_hash_new_quorum(motion_hash, new_quorum, &encoded, cited_hash, err));
+        SL_TRY(encode_cited_quorum(motion_hash, new_quorum, &encoded, cited_hash, err));
     struct sl_answer_subject subject = make_vote_subject(cited_hash);
     SL_TRY(sl_quorum_create_approval(q, &subject, share, key, NULL, &a, err));
     struct sl_writer writer = sl_writer_to(out, err);

@@ -25,15 +25,13 @@ struct sl_vote {                          /* public; no pointers */
  * their shares by voting with q == block. Returns SL_E_REFUSED if the share or signing key does not
  * match `q`. The caller must check that the motion has passed, and that the trustee has not handed
  * over to another block. */
-sl_rc sl_vote_create_and_sign(const struct sl_quorum *q, const struct sl_share *share,
-                              const struct sl_sign_key *key,
-                              const uint8_t motion_hash[SL_SHA256_BYTES],
-                              const struct sl_quorum *new_quorum, struct sl_buf *out,
-                              struct sl_err *err);
+sl_rc sl_vote_create(const struct sl_quorum *q, const struct sl_share *share,
+                     const struct sl_sign_key *key, const uint8_t motion_hash[SL_SHA256_BYTES],
+                     const struct sl_quorum *new_quorum, struct sl_buf *out, struct sl_err *err);
 /* Computes the hash that a vote for this block of this motion cites. */
-sl_rc sl_vote_hash_motion_and_new_quorum(const uint8_t motion_hash[SL_SHA256_BYTES],
-                                         const struct sl_quorum *new_quorum,
-                                         uint8_t ret[SL_SHA256_BYTES], struct sl_err *err);
+sl_rc sl_vote_hash_new_quorum(const uint8_t motion_hash[SL_SHA256_BYTES],
+                              const struct sl_quorum *new_quorum, uint8_t ret[SL_SHA256_BYTES],
+                              struct sl_err *err);
 /* Parses a vote that fills `in`, without verifying it. Returns SL_E_BROKEN if it is malformed. */
 sl_rc sl_vote_read(struct sl_view in, const uint8_t production[SL_PRODUCTION_BYTES],
                    struct sl_vote *ret, struct sl_err *err);

@@ -60,7 +60,7 @@ static const char *arabic_base_letter(uint32_t code_point)
 
 /* Replaces punctuation by single spaces and collapses doubled letters, so that "Mohammad" equals
  * "Mohamad". The result is never longer than `name`. */
-static void collapse_punctuation_and_doubles(struct sl_view name, char ret[TEXT_SIZE])
+static void simplify_spelling(struct sl_view name, char ret[TEXT_SIZE])
 {
     uint32_t previous = 0;
 
@@ -87,7 +87,7 @@ static void compute_name_hashes(struct sl_view name, struct sl_duplicate_traits 
 {
     char normalised[TEXT_SIZE], skeleton[TEXT_SIZE], *rest = NULL;
 
-    collapse_punctuation_and_doubles(name, normalised);
+    simplify_spelling(name, normalised);
     sl_confusables_skeleton(normalised, skeleton);
     ret->letters_hash = short_hash_of_text(skeleton);
     for (const char *token = strtok_r(normalised, " ", &rest); token != NULL;
@@ -111,7 +111,7 @@ static void add_contact_hash(struct sl_duplicate_traits *t, const char *full, co
 
 /* Maps the variants of digits, spaces and punctuation that phone keyboards produce to lower-case
  * ASCII. Returns 0 for an invisible mark. */
-static uint32_t fold_case_digits_and_punctuation(uint32_t code_point)
+static uint32_t fold_keyboard_variants(uint32_t code_point)
 {
     if (code_point >= 0xff01 && code_point <= 0xff5e) /* These are the full-width forms of ASCII. */
         code_point -= 0xfee0;
@@ -143,7 +143,7 @@ static void normalise_contact_text(struct sl_view contact, char ret[TEXT_SIZE])
 {
     while (contact.len > 0) {
         struct sl_view bytes;
-        uint32_t code_point = fold_case_digits_and_punctuation(next_code_point(&contact, &bytes));
+        uint32_t code_point = fold_keyboard_variants(next_code_point(&contact, &bytes));
         if (code_point == '%' && contact.len >= 2 && isxdigit(contact.at[0]) &&
             isxdigit(contact.at[1])) {
             code_point = hex_digit_value(contact.at[0]) * 16 + hex_digit_value(contact.at[1]);
@@ -161,7 +161,7 @@ static void normalise_contact_text(struct sl_view contact, char ret[TEXT_SIZE])
 
 /* Adds the last PHONE_SUFFIX_DIGITS digits of every telephone number in the text. Its short form
  * has one digit less, because numbers in some countries are one digit shorter. */
-static void find_and_hash_phone_numbers(const char *text, struct sl_duplicate_traits *t)
+static void add_phone_numbers(const char *text, struct sl_duplicate_traits *t)
 {
     char digits[TEXT_SIZE];
 
@@ -209,7 +209,7 @@ static void strip_tracking_parameters(char *link)
 
 /* The caller has removed the URL scheme from `link`. The last segment of its path is usually the
  * account's name, and is also added as "@name". */
-static void normalise_and_hash_contact_link(char *link, struct sl_duplicate_traits *t)
+static void add_contact_link(char *link, struct sl_duplicate_traits *t)
 {
     static const char *const hosts[][2] = { { "telegram.me/", "t.me/" },
                                             { "twitter.com/", "x.com/" },
@@ -250,7 +250,7 @@ static bool starts_with_host_name(const char *token)
 
 /* Adds a link, a mail address or an @name. Other text is ignored, because many signers may give the
  * same hint, such as "ask Ana". */
-static void hash_token_if_link_or_address(char *token, struct sl_duplicate_traits *t)
+static void add_token_if_contact(char *token, struct sl_duplicate_traits *t)
 {
     /* Find the end of a prefix such as "https://", "mailto:" or "Telegram:". */
     const size_t label = strcspn(token, ":/.@");
@@ -260,7 +260,7 @@ static void hash_token_if_link_or_address(char *token, struct sl_duplicate_trait
         token += label + strspn(token + label, ":/");
     trim_trailing_punctuation(token);
     if (has_scheme || starts_with_host_name(token)) {
-        normalise_and_hash_contact_link(token, t);
+        add_contact_link(token, t);
         return;
     }
     const size_t len = strlen(token);
@@ -276,7 +276,7 @@ static void hash_token_if_link_or_address(char *token, struct sl_duplicate_trait
 
 /* Splits the text into tokens, and adds those that are contact details. A non-ASCII character ends
  * a token, except in the path of a link. */
-static void find_and_hash_links_and_addresses(char *text, struct sl_duplicate_traits *t)
+static void add_online_contacts(char *text, struct sl_duplicate_traits *t)
 {
     static const char separators[] = " ,;<>()[]\"'";
     bool seen_dot = false, in_path = false;
@@ -291,7 +291,7 @@ static void find_and_hash_links_and_addresses(char *text, struct sl_duplicate_tr
     }
     for (char *token = strtok_r(text, separators, &rest); token != NULL;
          token = strtok_r(NULL, separators, &rest))
-        hash_token_if_link_or_address(token, t);
+        add_token_if_contact(token, t);
 }
 
 void sl_duplicate_traits_from_signer(const struct sl_joint_name *n, struct sl_duplicate_traits *ret)
@@ -301,8 +301,8 @@ void sl_duplicate_traits_from_signer(const struct sl_joint_name *n, struct sl_du
     *ret = (struct sl_duplicate_traits){ 0 };
     compute_name_hashes(n->name, ret);
     normalise_contact_text(n->contact, contact);
-    find_and_hash_phone_numbers(contact, ret);
-    find_and_hash_links_and_addresses(contact, ret);
+    add_phone_numbers(contact, ret);
+    add_online_contacts(contact, ret);
     sl_wipe(contact, sizeof contact);
 }
 

@@ -129,8 +129,7 @@ static uint8_t *copy_with_newline(uint8_t *at, struct sl_view line)
     return at + line.len + 1;
 }
 
-bool sl_joint_name_and_contact_write(const struct sl_joint_name *n,
-                                     uint8_t ret[SL_JOINT_PLAIN_BYTES])
+bool sl_joint_signer_write(const struct sl_joint_name *n, uint8_t ret[SL_JOINT_PLAIN_BYTES])
 {
     char letter[HASH_TEXT + 1] = "";
 
@@ -145,7 +144,7 @@ bool sl_joint_name_and_contact_write(const struct sl_joint_name *n,
     return true;
 }
 
-bool sl_joint_name_and_contact_read(struct sl_view plain, struct sl_joint_name *ret)
+bool sl_joint_signer_read(struct sl_view plain, struct sl_joint_name *ret)
 {
     uint8_t reencoded[SL_JOINT_PLAIN_BYTES];
     struct sl_view in = plain;
@@ -156,7 +155,7 @@ bool sl_joint_name_and_contact_read(struct sl_view plain, struct sl_joint_name *
     n.name = sl_view_until(&in, '\n');
     n.contact = sl_view_until(&in, '\n');
     bool valid = sl_hex_decode(sl_view_until(&in, '\n'), n.letter_hash, sizeof n.letter_hash) &&
-                 sl_joint_name_and_contact_write(&n, reencoded) &&
+                 sl_joint_signer_write(&n, reencoded) &&
                  sl_constant_time_equal(reencoded, plain.at, sizeof reencoded);
     sl_wipe(reencoded, sizeof reencoded);
     if (valid)

@@ -43,11 +43,10 @@ enum sl_joint_fault sl_joint_validate_name(struct sl_view name);
 enum sl_joint_fault sl_joint_validate_contact(struct sl_view contact);
 
 /* Returns false, and leaves `ret` unchanged, if the name or the contact details are invalid. */
-bool sl_joint_name_and_contact_write(const struct sl_joint_name *n,
-                                     uint8_t ret[SL_JOINT_PLAIN_BYTES]);
+bool sl_joint_signer_write(const struct sl_joint_name *n, uint8_t ret[SL_JOINT_PLAIN_BYTES]);
 /* *ret borrows from `plain`. Returns false if any byte differs from what
- * sl_joint_name_and_contact_write() would write. */
-bool sl_joint_name_and_contact_read(struct sl_view plain, struct sl_joint_name *ret);
+ * sl_joint_signer_write() would write. */
+bool sl_joint_signer_read(struct sl_view plain, struct sl_joint_name *ret);
 
 /* ---- The list of names ---- */
 

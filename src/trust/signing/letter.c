@@ -59,7 +59,7 @@ static bool is_printable_in_letter(struct sl_view utf8, uint32_t code_point)
     return strlen(printable) == utf8.len && memcmp(printable, utf8.at, utf8.len) == 0;
 }
 
-static sl_rc reject_invisible_or_invalid_chars(struct sl_view letter, struct sl_err *err)
+static sl_rc reject_unprintable_chars(struct sl_view letter, struct sl_err *err)
 {
     unsigned line = 1;
 
@@ -100,7 +100,7 @@ sl_rc sl_letter_validate(struct sl_view letter, struct sl_err *err)
             RESERVED_PREFIX);
     /* Control and invisible characters are forbidden, because they could change how the text is
      * read (TEXT-5). */
-    return reject_invisible_or_invalid_chars(letter, err);
+    return reject_unprintable_chars(letter, err);
 }
 
 /* ---- The line in which a translation names its original ---- */

@@ -146,7 +146,7 @@ static bool parse_signers_text(struct sl_view in, struct sl_signers_file *signer
 
 /* The first line says whether the file is personal, and ends with the format's version. Only
  * version "1" is supported. */
-static sl_rc parse_kind_and_version(struct sl_view in, bool *is_personal, struct sl_err *err)
+static sl_rc parse_first_line(struct sl_view in, bool *is_personal, struct sl_err *err)
 {
     struct sl_view line = sl_view_until(&in, '\n');
     char printable[64];
@@ -167,7 +167,7 @@ sl_rc sl_signers_file_read(struct sl_view in, struct sl_signers_file *ret, struc
     SL_AUTO_CLEAR(buf) reencoded = sl_buf_upto(SL_SIGNERS_FILE_MAX);
     struct sl_signers_file signers = { 0 };
 
-    SL_TRY(parse_kind_and_version(in, &signers.is_personal, err));
+    SL_TRY(parse_first_line(in, &signers.is_personal, err));
     const sl_rc rc = parse_signers_text(in, &signers)
                          ? sl_signers_file_write(&signers, &reencoded, err)
                          : SL_E_BROKEN;

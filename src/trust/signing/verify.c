@@ -50,9 +50,9 @@ static enum sl_verify_outcome decide_signature_outcome(const struct sl_verify_re
                                                                   : SL_VERIFY_UNKNOWN_SIGNERS;
 }
 
-static void verify_and_count_signatures(const struct sl_signers_file *signers,
-                                        const struct sl_view signatures[SL_TRUSTEES_MAX],
-                                        struct sl_view text, struct sl_verify_result *result)
+static void tally_signatures(const struct sl_signers_file *signers,
+                             const struct sl_view signatures[SL_TRUSTEES_MAX], struct sl_view text,
+                             struct sl_verify_result *result)
 {
     result->valid_count = 0;
     for (unsigned i = 1; i <= SL_TRUSTEES_MAX; i++) {
@@ -123,12 +123,12 @@ sl_rc sl_verify_signed_text(const struct sl_signers_file *signers, struct sl_vie
 
     SL_TRY(sl_letter_normalise_line_endings(file, ret, &result.was_normalised, err));
     struct sl_view text = { ret->at + start, ret->len - start };
-    verify_and_count_signatures(signers, signatures, text, &result);
+    tally_signatures(signers, signatures, text, &result);
     if (result.valid_count == 0 && any_signature_has_status(&result, SL_SIGNATURE_OTHER_TEXT)) {
         SL_AUTO_CLEAR(buf) stripped = sl_buf_upto(text.len);
         struct sl_verify_result retry = result;
         SL_TRY(strip_trailing_whitespace(text, &stripped, err));
-        verify_and_count_signatures(signers, signatures, sl_buf_view(&stripped), &retry);
+        tally_signatures(signers, signatures, sl_buf_view(&stripped), &retry);
         if (retry.valid_count > 0) {
             memcpy(ret->at + start, stripped.at, stripped.len);
             ret->len = start + stripped.len;

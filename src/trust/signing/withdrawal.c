@@ -69,11 +69,10 @@ sl_rc sl_withdrawal_read(struct sl_view in, struct sl_withdrawal *ret, struct sl
         _("this text is not a valid request to withdraw a film, or a valid objection to one"));
 }
 
-sl_rc sl_withdrawal_verify_and_get_signers(const struct sl_signers_file *signers,
-                                           struct sl_view file,
-                                           const struct sl_view signatures[SL_TRUSTEES_MAX],
-                                           const struct sl_withdrawal *expected, uint32_t *ret,
-                                           struct sl_err *err)
+sl_rc sl_withdrawal_verified_signers(const struct sl_signers_file *signers, struct sl_view file,
+                                     const struct sl_view signatures[SL_TRUSTEES_MAX],
+                                     const struct sl_withdrawal *expected, uint32_t *ret,
+                                     struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     struct sl_withdrawal parsed;

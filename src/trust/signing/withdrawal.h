@@ -28,11 +28,10 @@ bool sl_withdrawal_has_header(struct sl_view text);
  * file that released the film. *ret is 0 if the text is about another release than `expected`,
  * gives the film another title (WITHDRAW-2), is the other of the two kinds, or is neither. The text
  * is not parsed unless somebody has signed it (TEXT-4). */
-sl_rc sl_withdrawal_verify_and_get_signers(const struct sl_signers_file *signers,
-                                           struct sl_view file,
-                                           const struct sl_view signatures[SL_TRUSTEES_MAX],
-                                           const struct sl_withdrawal *expected, uint32_t *ret,
-                                           struct sl_err *err);
+sl_rc sl_withdrawal_verified_signers(const struct sl_signers_file *signers, struct sl_view file,
+                                     const struct sl_view signatures[SL_TRUSTEES_MAX],
+                                     const struct sl_withdrawal *expected, uint32_t *ret,
+                                     struct sl_err *err);
 
 /* Decides whether a withdrawal is valid (WITHDRAW-1). `need` keys were required to release the
  * film. Bit i of `signed_by` means that key i signed the withdrawal, and bit i of `objectors` that
