@@ -32,7 +32,7 @@ static const char *get_program_path(void)
 
 /* Keys and temporary files stay beside the program, so that they leave with its USB stick and not
  * with the laptop. */
-static void default_home_and_tmp_beside_exe(const char *program)
+static void set_portable_folders(const char *program)
 {
     char *path = sl_windows_text_alloc(strlen(program) + sizeof "/" HOME_NAME);
     const char *name = strrchr(program, '/');
@@ -63,7 +63,7 @@ static bool has_own_console(void)
 }
 
 /* Explorer passes the full path of a kit or card that is dropped on the program. */
-static bool is_drag_and_drop_path(const char *argument)
+static bool is_dropped_path(const char *argument)
 {
     const char *extension = strrchr(argument, '.');
 
@@ -93,11 +93,10 @@ int wmain(void)
     /* An empty card reader must give an error, not a dialog. */
     (void)SetErrorMode(SEM_FAILCRITICALERRORS | SEM_NOOPENFILEERRORBOX);
     argv[0] = (char *)get_program_path();
-    default_home_and_tmp_beside_exe(argv[0]);
+    set_portable_folders(argv[0]);
     set_posix_environment(sl_windows_console_enable_ansi());
 
-    const bool from_explorer =
-        argc == 1 ? own_console : argc == 2 && is_drag_and_drop_path(argv[1]);
+    const bool from_explorer = argc == 1 ? own_console : argc == 2 && is_dropped_path(argv[1]);
     if (from_explorer) {
         argv[argc++] = argv[1];
         argv[1] = web;

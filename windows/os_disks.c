@@ -119,7 +119,7 @@ static int find_disks_of_file(int fd, struct backing_disks *ret)
     return 0;
 }
 
-static struct file_system get_fs_type_and_read_only(HANDLE handle)
+static struct file_system describe_file_system(HANDLE handle)
 {
     struct file_system fs = { SL_OS_FS_OTHER, false };
     wchar_t name[MAX_PATH + 1];
@@ -137,7 +137,7 @@ static struct file_system get_fs_type_and_read_only(HANDLE handle)
 
 enum sl_os_fs_type nt_get_fs_type(HANDLE handle)
 {
-    return get_fs_type_and_read_only(handle).type;
+    return describe_file_system(handle).type;
 }
 
 static struct backing_disks find_disks_of_drive(char letter)
@@ -176,7 +176,7 @@ int nt_describe_file_system(void *, int fd, struct sl_os_space *ret)
                                                                    FileFsFullSizeInformation)) != 0)
         return -1;
     const uint64_t cluster = (uint64_t)size.SectorsPerAllocationUnit * size.BytesPerSector;
-    const struct file_system fs = get_fs_type_and_read_only(handle);
+    const struct file_system fs = describe_file_system(handle);
     *ret = (struct sl_os_space){
         .free_bytes = (uint64_t)size.CallerAvailableAllocationUnits.QuadPart * cluster,
         .total_bytes = (uint64_t)size.TotalAllocationUnits.QuadPart * cluster,
@@ -285,7 +285,7 @@ static void format_mount_line(char letter, uint64_t system_device, char ret[MOUN
     (void)GetVolumeInformationByHandleW(root, NULL, 0, &serial, NULL, NULL, NULL, 0);
     (void)snprintf(ret, MOUNT_LINE_MAX, "%lu 0 %u:%u / /media/%c %s - disk %c: rw\n", serial,
                    major(device), minor(device), letter,
-                   get_fs_type_and_read_only(root).read_only ? "ro" : "rw", letter);
+                   describe_file_system(root).read_only ? "ro" : "rw", letter);
 }
 
 char *nt_generate_mount_table(void)

@@ -204,8 +204,8 @@ static ssize_t write_at(struct nt_file *file, const void *from, size_t count, of
     return done;
 }
 
-static ssize_t read_or_write_iovecs(int fd, bool is_write, const struct iovec *pieces, int count,
-                                    off_t offset)
+static ssize_t transfer_iovecs(int fd, bool is_write, const struct iovec *pieces, int count,
+                               off_t offset)
 {
     struct nt_file *file = nt_file_from_fd(fd);
     ssize_t total = 0;
@@ -231,12 +231,12 @@ static ssize_t read_or_write_iovecs(int fd, bool is_write, const struct iovec *p
 
 ssize_t nt_preadv(void *, int fd, const struct iovec *to, int count, off_t offset)
 {
-    return read_or_write_iovecs(fd, false, to, count, offset);
+    return transfer_iovecs(fd, false, to, count, offset);
 }
 
 ssize_t nt_pwritev(void *, int fd, const struct iovec *from, int count, off_t offset)
 {
-    return read_or_write_iovecs(fd, true, from, count, offset);
+    return transfer_iovecs(fd, true, from, count, offset);
 }
 
 static ssize_t advance_file_position(struct nt_file *file, ssize_t done)

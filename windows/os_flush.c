@@ -42,7 +42,7 @@ static int consume_flush_failure(uint64_t device)
 
 /* A flush needs the right FILE_APPEND_DATA or FILE_WRITE_DATA. In C:\ a standard user has only the
  * first. */
-static int reopen_and_flush(HANDLE handle, ULONG options)
+static int flush_with_write_access(HANDLE handle, ULONG options)
 {
     AUTO_HANDLE writable = nt_open_or_create(handle, L"", FILE_APPEND_DATA, FILE_OPEN, options);
 
@@ -61,7 +61,7 @@ static int flush_folder(HANDLE folder)
 
     if (nt_get_fs_type(folder) != SL_OS_FS_OTHER)
         folder = root = nt_open_volume_root(folder);
-    if (folder != NULL && reopen_and_flush(folder, FILE_DIRECTORY_FILE) == 0)
+    if (folder != NULL && flush_with_write_access(folder, FILE_DIRECTORY_FILE) == 0)
         return 0;
     /* A driver may have no flush for folders. Each file is still flushed after its rename, and
      * a verdict depends on unplugging, never on a flush (SAFE-25). */
@@ -76,7 +76,7 @@ int nt_flush(HANDLE handle)
         return flush_folder(handle);
     if (nt_set_errno_if_win32_failed(FlushFileBuffers(handle)) == 0)
         return 0;
-    return errno == EACCES ? reopen_and_flush(handle, 0) : -1;
+    return errno == EACCES ? flush_with_write_access(handle, 0) : -1;
 }
 
 int nt_flush_if_dirty(struct nt_file *file)

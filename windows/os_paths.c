@@ -91,7 +91,7 @@ uint64_t nt_get_device_id(HANDLE handle)
     return len < 0 ? 0 : XXH3_64bits(_wcsupr(name), (size_t)len * sizeof *name) | 1;
 }
 
-static HANDLE truncate_path_and_open_folder(wchar_t *name, size_t len)
+static HANDLE open_path_prefix(wchar_t *name, size_t len)
 {
     name[len] = L'\\';
     name[len + 1] = L'\0';
@@ -103,7 +103,7 @@ HANDLE nt_open_volume_root(HANDLE handle)
     wchar_t name[NT_PATH_MAX];
     const int len = nt_get_kernel_path(handle, name);
 
-    return len < 0 ? NULL : truncate_path_and_open_folder(name, (size_t)len);
+    return len < 0 ? NULL : open_path_prefix(name, (size_t)len);
 }
 
 /* The Windows kernel does not understand "..", so this shortens the folder's path. The root of a
@@ -120,7 +120,7 @@ static HANDLE open_parent_folder(HANDLE folder)
         len--;
     while (len > (size_t)root_len && name[--len] != L'\\') {
     }
-    return truncate_path_and_open_folder(name, len);
+    return open_path_prefix(name, len);
 }
 
 /* ---- finding the drive, network folder or working folder at which a path starts ---- */

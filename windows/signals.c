@@ -66,7 +66,7 @@ static void print_line_with_timeout(enum sl_cli_signals_text which)
     (void)CloseHandle(writer);
 }
 
-static void request_stop_or_quit_if_repeated(void)
+static void handle_stop_request(void)
 {
     if (!atomic_exchange(&stopping, true)) {
         /* Print before cancelling, so that this message cannot appear after the verdict. */
@@ -82,12 +82,12 @@ static void request_stop_or_quit_if_repeated(void)
 
 static BOOL WINAPI stop_on_console_event(DWORD event)
 {
-    request_stop_or_quit_if_repeated();
+    handle_stop_request();
     if (event != CTRL_C_EVENT && event != CTRL_BREAK_EVENT) {
         /* Windows ends the program when this handler returns, so wait while the command cleans
          * up. */
         Sleep(CLOSING_MS);
-        request_stop_or_quit_if_repeated();
+        handle_stop_request();
     }
     return TRUE;
 }
@@ -97,7 +97,7 @@ static DWORD WINAPI watch_stop_event(void *event)
     while (WaitForMultipleObjects(2, (HANDLE[]){ event, exit_event }, FALSE, INFINITE) ==
            WAIT_OBJECT_0) {
         (void)ResetEvent(event);
-        request_stop_or_quit_if_repeated();
+        handle_stop_request();
     }
     return 0;
 }

@@ -15,7 +15,7 @@
 #define NAMES_TRIED 9u
 
 /* A file with other content is neither replaced nor recommended: it may have been altered. */
-static bool find_or_save_app(struct sl *sl, const char *path)
+static bool ensure_app_file(struct sl *sl, const char *path)
 {
     const struct sl_view app = sl_view_of(sl_app_page_text);
     struct sl_buf found = { .limit = app.len };
@@ -46,7 +46,7 @@ void web_system_offer_app(struct sl *sl, const char *program, struct sl_err *err
 
     for (unsigned i = 1; i <= NAMES_TRIED; i++) {
         (void)snprintf(path, sizeof path, "%.*s%s", folder_len, program, name);
-        if (find_or_save_app(sl, path)) {
+        if (ensure_app_file(sl, path)) {
             (void)snprintf(advice, sizeof advice,
                            _("or use the app: double-click '%s', which is beside this program"),
                            name);
