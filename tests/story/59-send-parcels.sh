@@ -89,7 +89,8 @@ that "send__finds_keys_under_any_name" hidden_keys
 unreadable_folders() {
     new_disk . && mkdir -m 0 disk/lost+found "disk/System Volume Information" disk/.Trash-1001 &&
         sends 0 disk --dry-run && mkdir -m 0 disk/theirs && refuses disk && grep -q theirs .json &&
-        rmdir disk/* disk/.Trash-1001
+        rmdir disk/* disk/.Trash-1001 && mkdir -p disk/DCIM/100CANON disk/out && chmod 300 disk &&
+        refuses disk/out && chmod 700 disk
 }
 [ "$(id -u)" = 0 ] || that "only_system_folders__may_be_unreadable" unreadable_folders
 

@@ -448,6 +448,8 @@ static bool folder_shows_use(struct use_search search)
     const int found =
         for_each_folder_entry(search.os, search.root, search.folder, entry_shows_use, &search);
 
+    if (found < 0 && errno == EACCES && search.depth == 0)
+        return might_be_card_root(search.os, search.root);
     if (found < 0 && (is_read_error(errno) || (search.in_dcim && errno == EACCES)))
         *search.errnum = errno;
     return found > 0;
