@@ -5,8 +5,6 @@
  */
 #include "audit/repair.h"
 
-#include <stdio.h>
-
 #include "base/message.h"
 #include "context/misplaced_files.h"
 #include "context/production.h"

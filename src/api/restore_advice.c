@@ -63,7 +63,6 @@ static void explain_missing_shards(const struct sl_production *prod, const struc
         sl_ledger_get_roll_keeper_states(prod->home, prod->vault, roll->last_part_hash);
     const uint32_t verified = roll->verified_keepers | roll->read_back | local.verified;
     const uint32_t members = sl_holders_recall(prod->home, j, roll).members;
-    const struct sl_err original = *failure;
     const unsigned need = prod->vault->need;
     uint64_t shard_counts[SL_KEEPERS_MAX] = { 0 };
     uint32_t complete = 0, incomplete = 0, unreachable = 0;
@@ -88,14 +87,13 @@ static void explain_missing_shards(const struct sl_production *prod, const struc
     const uint32_t maybe_uploaded =
         verified | local.pending | sl_journal_roll_part(j, roll, roll->part_count - 1).held_by;
     if (unreachable != 0 || count_keepers(verified) >= need || (incomplete & maybe_uploaded) != 0)
-        (void)sl_fail_as(failure, original.rc, SL_CAUSE(&original),
-                         _("%s\n"
-                           "  the keepers lack data of roll '%s'; if the machine that offloaded it "
-                           "still has data in its spool, run there: safelight send"),
-                         original.text, roll->name);
+        (void)sl_advise(failure, failure->rc, SL_TAG("not-uploaded"),
+                        _("the keepers lack data of roll '%s'; if the machine that offloaded it "
+                          "still has data in its spool, run there: safelight send"),
+                        roll->name);
     else
         (void)sl_fail_as(
-            failure, original.rc, SL_TAG("not-uploaded"),
+            failure, failure->rc, SL_TAG("not-uploaded"),
             _("roll '%s' is not fully uploaded yet: %u %% has arrived\n"
               "  run 'safelight send' on the machine that offloaded it, and restore "
               "again; if nothing waits there, offload the card again"),

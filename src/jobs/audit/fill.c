@@ -6,7 +6,6 @@
  * which they disagree is refused (REPAIR-4). Valid objects that it already holds are not sent
  * again, so a killed run resumes.
  */
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "audit/entry_round.h"

@@ -5,7 +5,6 @@
  */
 #include "context/quorum.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "base/message.h"

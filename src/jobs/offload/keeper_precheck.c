@@ -3,7 +3,6 @@
  * Checks every keeper before the card is read: whether it responds, on which disk it is, and
  * whether it has enough free space for its shards.
  */
-#include <stdio.h>
 #include <string.h>
 
 #include "base/amount.h"

@@ -5,7 +5,6 @@
  * finished part lacks a list, and no visible list describes a part that will be written again. A
  * failure is only a warning, because the verdict does not depend on updates or parcels.
  */
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -5,7 +5,6 @@
  * files. The card is then presented as it was when the roll was started, so that the whole roll is
  * consistent.
  */
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -7,7 +7,6 @@
  * detect a rollback, but not a disk that lost one of its 256 folders.
  */
 #include <stdatomic.h>
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/message.h"

@@ -5,7 +5,6 @@
  * MHL, and must match the content found in the old packs. The manifest refers to those packs. A
  * keeper counts for this roll only if its copies of all of them are verified.
  */
-#include <stdio.h>
 #include <string.h>
 
 #include "base/message.h"

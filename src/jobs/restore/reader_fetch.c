@@ -7,7 +7,6 @@
  * connection. Reading threads never contact a keeper, so one dead disk or connection blocks none of
  * them.
  */
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -6,7 +6,6 @@
  */
 #include "status/holdings.h"
 
-#include <stdio.h>
 #include <string.h>
 
 #include "base/message.h"

@@ -5,7 +5,6 @@
 #include "transfer/fetch.h"
 
 #include <assert.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

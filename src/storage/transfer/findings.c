@@ -7,7 +7,6 @@
  */
 #include "transfer/findings.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

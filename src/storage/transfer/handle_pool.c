@@ -5,7 +5,6 @@
  */
 #include "transfer/handle_pool.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/message.h"

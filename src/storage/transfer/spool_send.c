@@ -4,7 +4,6 @@
  * object is removed as soon as it is verified, so an interruption at any moment loses nothing and
  * causes no repeated upload.
  */
-#include <stdio.h>
 #include <string.h>
 
 #include "base/message.h"

@@ -5,7 +5,6 @@
  */
 #include "journal/later_lockers.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -7,7 +7,6 @@
  */
 #include "journal/load.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/aligned_memory.h"
