@@ -152,6 +152,7 @@ export const PEOPLE_SENTENCES: Sentences = {
         [_("Accepts a withdrawal of consent by a revoked or unknown key.")],
     "change-rejects": () =>
         [_("Rejects rolls or withdrawals of consent by a revoked or unknown key.")],
+    "change-closes-set": () => [_("Closes a set of disks.")],
     "change-adds-locker": () => [_("Creates a locker.")],
     "locker-may-stay-locked": () => [_("It may never be possible to unlock this locker.")],
     "testimony-shares-locker": () =>

@@ -258,7 +258,8 @@ static sl_rc describe_change(const struct takeover *takeover, const struct sl_jo
         return append_line(
             shown, err, SL_TAG("change-rejects"),
             _("rejects rolls or withdrawals of consent by a revoked or unknown key\n"));
-    case SL_ENTRY_NEXT_SET: return append_line(shown, err, NULL, _("closes a set of disks\n"));
+    case SL_ENTRY_NEXT_SET:
+        return append_line(shown, err, SL_TAG("change-closes-set"), _("closes a set of disks\n"));
     case SL_ENTRY_LOCKER:
         return append_line(shown, err, SL_TAG("change-adds-locker"), _("creates a locker\n"));
     default: return describe_trust_change(takeover, body, shown, e->kind, err);
