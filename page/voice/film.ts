@@ -80,12 +80,18 @@ async function findElsewhere(folder: Map<string, File>, names: string[], goesOn:
     return whole ? theirs : undefined;
 }
 
-/** The withdrawal of this film, whatever it is called. */
+function verdictInputs(texts: Map<string, Given>, withdrawal: string) {
+    return new Map([...known(texts), ...signed(texts, withdrawal, LETTER),
+        ...signed(texts, "OBJECTION.txt", OBJECTION)]);
+}
+
+/** The withdrawal of this film, whatever it is called. An earlier one must not hide a valid one. */
 function findWithdrawal(texts: Map<string, Given>) {
-    const name = "WITHDRAWAL.txt";
-    const [found] = [...texts].find(([, text]) =>
-        ask("page_film_add_withdrawal", new Map([[0, text.bytes]])).length > 0) || [name];
-    return texts.has(name) ? name : found;
+    const names = [...texts].flatMap(([name, text]) =>
+        ask("page_film_add_withdrawal", new Map([[0, text.bytes]])).length > 0 ? [name] : []);
+    const valid = names.find((name) =>
+        new Map(ask("page_film_verdict", verdictInputs(texts, name))).get("code") === "unsafe");
+    return valid || names[0] || "WITHDRAWAL.txt";
 }
 
 /**
@@ -123,9 +129,7 @@ export async function judgeFilm(folder: Map<string, File>, goesOn: () => boolean
         ask("page_film_count_extra_file", new Map([[0, encoded(path)], [1, bytes]]));
     }
     tellLater(texts);
-    asked = ["page_film_verdict", new Map([...known(texts),
-        ...signed(texts, findWithdrawal(texts), LETTER),
-        ...signed(texts, "OBJECTION.txt", OBJECTION)])];
+    asked = ["page_film_verdict", verdictInputs(texts, findWithdrawal(texts))];
     return judgeFilmAgain();
 }
 

@@ -13,7 +13,7 @@ FILES = {"film/night.en.vtt": b"WEBVTT\n\n00:00.000 --> 00:02.000\nNight.\n",
          "film/night.mp4": bytes(range(256)) * 5000, "notes.txt": b""}
 MANY = FILES | {f"dcp/{i:03}.mxf": b"%d" % i for i in range(397)}
 WITHDRAWN = {"back-by-three", "back-by-all-others", "back-renamed",
-             "back-in-a-mail"}  # of the folders below
+             "back-in-a-mail", "back-again"}  # of the folders below
 CANARY = "canary"
 Sign = Callable[[int, bytes], bytes]
 Change = Callable[[pathlib.Path], object]
@@ -127,6 +127,8 @@ def films(top: pathlib.Path, sign: Sign) -> Iterator[pathlib.Path]:
                                  also("OBJECTION", no, (2,))],
         "back-by-all-others": [also("WITHDRAWAL", back, (1, 3, 4, 5)),
                                also("OBJECTION", no, (2,))],
+        "back-again": [also("WITHDRAWAL", back.replace("reason: x", "reason: y"), (1,)),
+                       also("WITHDRAWAL (1)", back, (1, 3, 5))],
         "back-of-another": [also("WITHDRAWAL", other, (1, 3, 5))],
         "back-of-another-film": [also("WITHDRAWAL", back.replace("شب", "b"), (1, 3, 5))],
         "back-and-one-byte": [also("WITHDRAWAL", back, (1, 3, 5)),

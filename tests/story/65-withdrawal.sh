@@ -60,6 +60,8 @@ renamed() { # in a copy, as a browser saves them a second time
 }
 that "the_story__has_it_under_other_names" renamed
 that "release_check__knows_it_by_what_it_says" fails 7 "3 of 5 signers ask to withdraw" check again
+sed 's/^# reason: .*/# reason: an earlier one/' night/WITHDRAWAL.txt >again/WITHDRAWAL.txt
+that "  even_beside_an_earlier_request" fails 7 "3 of 5 signers ask to withdraw" check again
 
 # --- one objects
 exits 5 "object__is_the_trustees" as maker release object night

@@ -23,54 +23,6 @@
 
 /* ---- finding a withdrawal and objections in a folder ---- */
 
-/* a search for a withdrawal that arrived under another file name */
-struct withdrawal_search {
-    struct sl_release_folder *folder;
-    const uint8_t *release_hash;
-    char found_path[SL_PATH_MAX + 1];
-};
-
-static sl_rc note_path_if_withdrawal_text(void *ctx, const char *path, const struct stat *st,
-                                          struct sl_err *err)
-{
-    struct withdrawal_search *s = ctx;
-    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
-    char full_path[SL_PATH_MAX + 1];
-    struct sl_withdrawal fields;
-    struct sl_err cause = { 0 };
-    bool normalised = false;
-
-    if (s->found_path[0] != '\0' || strchr(path, '/') != NULL || !S_ISREG(st->st_mode) ||
-        st->st_size == 0 || st->st_size > (off_t)SL_LETTER_FILE_MAX)
-        return SL_OK;
-    SL_TRY(sl_release_folder_path(s->folder, path, full_path, err));
-    sl_rc rc = sl_letter_read_normalised(s->folder->sl, full_path, &text, &normalised, &cause);
-    if (rc == SL_OK)
-        rc = sl_withdrawal_read(sl_buf_view(&text), &fields, &cause);
-    if (rc == SL_OK && !fields.is_objection &&
-        sl_constant_time_equal(fields.release, s->release_hash, sizeof fields.release))
-        (void)snprintf(s->found_path, sizeof s->found_path, "%s", path);
-    return sl_is_io_error(rc) ? sl_fail_from(err, rc, &cause) : SL_OK;
-}
-
-/* A browser may have saved the withdrawal as "WITHDRAWAL (1).txt", so it is also recognised by its
- * content. `ret` is empty if there is none. */
-static sl_rc find_withdrawal_file(struct sl_release_folder *folder,
-                                  const uint8_t release_hash[SL_SHA256_BYTES],
-                                  char ret[SL_PATH_MAX + 1], struct sl_err *err)
-{
-    struct withdrawal_search s = { .folder = folder, .release_hash = release_hash };
-    bool exists = false;
-
-    SL_TRY(sl_release_folder_has_file(folder, WITHDRAWAL_FILE, &exists, err));
-    if (exists)
-        (void)snprintf(s.found_path, sizeof s.found_path, "%s", WITHDRAWAL_FILE);
-    else
-        SL_TRY(sl_release_folder_walk(folder, note_path_if_withdrawal_text, &s, err));
-    memcpy(ret, s.found_path, sizeof s.found_path);
-    return SL_OK;
-}
-
 /* A file that is too long, or is not UTF-8, counts as unsigned. An objection has the same text
  * whoever signs it, so it is rebuilt here: an altered OBJECTION.txt cannot cancel it. */
 static sl_rc find_text_signers(const struct sl_release_folder *folder, const char *name,
@@ -98,23 +50,61 @@ static sl_rc find_text_signers(const struct sl_release_folder *folder, const cha
     return rc == SL_OK ? SL_OK : sl_fail_from(err, rc, &cause);
 }
 
+struct withdrawal_search {
+    struct sl_release_folder *folder;
+    const struct sl_signers_file *signers_file;
+    const struct sl_withdrawal *expected;
+    struct sl_release_withdrawal_votes *votes;
+};
+
+/* A browser saves a second withdrawal as "WITHDRAWAL (1).txt". So each file is recognised by its
+ * content, and the one with the most signers who did not object counts. */
+static sl_rc keep_strongest_withdrawal(void *ctx, const char *path, const struct stat *st,
+                                       struct sl_err *err)
+{
+    const struct withdrawal_search *s = ctx;
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
+    char full_path[SL_PATH_MAX + 1];
+    struct sl_withdrawal fields;
+    struct sl_err cause = { 0 };
+    bool normalised = false;
+    uint32_t signers = 0;
+
+    if (strchr(path, '/') != NULL || !S_ISREG(st->st_mode) || st->st_size == 0 ||
+        st->st_size > (off_t)SL_LETTER_FILE_MAX)
+        return SL_OK;
+    SL_TRY(sl_release_folder_path(s->folder, path, full_path, err));
+    sl_rc rc = sl_letter_read_normalised(s->folder->sl, full_path, &text, &normalised, &cause);
+    if (rc == SL_OK)
+        rc = sl_withdrawal_read(sl_buf_view(&text), &fields, &cause);
+    if (rc != SL_OK || fields.is_objection ||
+        !sl_constant_time_equal(fields.release, s->expected->release, sizeof fields.release))
+        return sl_is_io_error(rc) ? sl_fail_from(err, rc, &cause) : SL_OK;
+    s->votes->requested = true;
+    SL_TRY(find_text_signers(s->folder, path, s->signers_file, s->expected, &signers, err));
+    if (__builtin_popcount(signers & ~s->votes->objection) >=
+        __builtin_popcount(s->votes->withdrawal & ~s->votes->objection))
+        s->votes->withdrawal = signers;
+    return SL_OK;
+}
+
 sl_rc sl_release_withdrawal_find_votes(struct sl_release_folder *folder,
                                        const struct sl_signers_file *signers_file,
                                        const uint8_t release_hash[SL_SHA256_BYTES],
                                        const char *film, struct sl_release_withdrawal_votes *ret,
                                        struct sl_err *err)
 {
-    struct sl_withdrawal expected = { 0 };
-    char name[SL_PATH_MAX + 1];
+    struct sl_withdrawal expected = { .is_objection = true };
+    struct withdrawal_search search = { folder, signers_file, &expected, ret };
 
-    SL_TRY(find_withdrawal_file(folder, release_hash, name, err));
     memcpy(expected.release, release_hash, sizeof expected.release);
     (void)snprintf(expected.film, sizeof expected.film, "%s", film);
-    *ret = (struct sl_release_withdrawal_votes){ .requested = name[0] != '\0' };
-    if (ret->requested)
-        SL_TRY(find_text_signers(folder, name, signers_file, &expected, &ret->withdrawal, err));
-    expected.is_objection = true;
-    return find_text_signers(folder, OBJECTION_FILE, signers_file, &expected, &ret->objection, err);
+    *ret = (struct sl_release_withdrawal_votes){ 0 };
+    SL_TRY(
+        find_text_signers(folder, OBJECTION_FILE, signers_file, &expected, &ret->objection, err));
+    expected.is_objection = false;
+    SL_TRY(sl_release_folder_has_file(folder, WITHDRAWAL_FILE, &ret->requested, err));
+    return sl_release_folder_walk(folder, keep_strongest_withdrawal, &search, err);
 }
 
 /* ---- loading the release ---- */
