@@ -76,6 +76,8 @@ EXCEPTIONS = {
     ("decrypt", "mailed_with_marks_of_direction"): "cut away",
     # It examines the imitated answer too, which has no checksum.
     ("identify", "after_an_answer"): "changed in transit",
+    # It stores the whole testimony, but the preview could be all that arrived of another.
+    ("testimony_add", "after_its_preview"): "later ones were not read",
     # A name has a fixed length, and one message for any other length.
     ("letter_names", "rtf"): READ,
     **{("letter_names", name): "not count"

@@ -32,7 +32,7 @@ struct sl_age_scanner {
 /* Visits every copy of every age file, in order. Fails if `visit` fails or if out of memory. */
 sl_rc sl_age_scan_each(struct sl_age_scanner scanner, struct sl_view message, struct sl_err *err);
 
-/* The different age files of a message, in order, except that ends without a start come last. */
+/* The different age files of a message, in order, except that pieces of unknown files come last. */
 struct sl_age_scan {
     struct sl_age_scan_file *files;
     size_t count, capacity;

@@ -15,7 +15,7 @@
 
 struct listing {
     struct sl_age_scan *scan;
-    bool has_lone_end, has_lone_start;
+    bool has_fragment; /* Nothing shows whether it is a quote, or all that is left of a file. */
 };
 
 void sl_age_scan_clear(struct sl_age_scan *scan)
@@ -95,7 +95,7 @@ static sl_rc list_copy(void *ctx, const struct sl_age_scan_file *copy, struct sl
     struct sl_age_scan *scan = listing->scan;
 
     if (copy->state == SL_AGE_SCAN_CUT && !has_first_line(copy->bytes)) {
-        *(copy->bytes.len == 0 ? &listing->has_lone_end : &listing->has_lone_start) = true;
+        listing->has_fragment = true;
         return SL_OK;
     }
     for (size_t i = 0; i < scan->count; i++)
@@ -111,10 +111,7 @@ sl_rc sl_age_scan_list(struct sl_view message, struct sl_age_scan *ret, struct s
 
     SL_TRY(sl_age_scan_each((struct sl_age_scanner){ .visit = list_copy, .ctx = &listing }, message,
                             err));
-    /* Beside a file, less than a line is a preview of that file. */
-    return listing.has_lone_end || (listing.has_lone_start && ret->count == 0)
-               ? append_file(ret, &fragment, err)
-               : SL_OK;
+    return listing.has_fragment ? append_file(ret, &fragment, err) : SL_OK;
 }
 
 const struct sl_age_scan_file *sl_age_scan_first_armored(const struct sl_age_scan *scan)

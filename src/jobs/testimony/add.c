@@ -171,7 +171,8 @@ static sl_rc submit_each_testimony_in_message(struct add_run *run, struct sl_tes
             return sl_fail_as(
                 err, rc, SL_CAUSE(&cause),
                 _("the first %zu testimonies in the input were submitted, but the next "
-                  "one failed: %s"),
+                  "one failed: %s\n"
+                  "  any later ones were not read: save and add each separately"),
                 index, cause.text);
         SL_TRY(submit_draft(run, &next, err));
     }
