@@ -30,7 +30,7 @@ STEPS = [
     ("", "repair", "keeper-unreachable"),
     ("", "restore camera/A out", "first_trouble_message"),
     ("", "offload other --to camera --roll B", "l'ami"),
-    ("mv b gone", "restore camera/A/A.mov again", "error_message"),
+    ("mv a gone", "restore camera/A/A.mov again", "error_message"),
 ]
 
 
