@@ -117,6 +117,18 @@ const struct sl_card_listed_file *sl_card_find_listed_file(const struct sl_card 
                                                            struct sl_view name);
 /* Opens a folder for listing. Follows no link, crosses no mount, and returns -1 with errno. */
 int sl_card_open_subfolder(const struct sl_os *os, int parent, const char *name);
+#define STAY_INSIDE (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_XDEV)
+/* Lists a folder. Returns 1 once the callback returns true, 0 at the end, or -1 with errno. */
+typedef bool sl_card_entry_fn(void *ctx, const struct sl_os_entry *entry);
+int sl_card_find_entry(const struct sl_os *os, int parent, const char *path,
+                       sl_card_entry_fn *callback, void *ctx);
+/* Opens the parent folder, unless this is the top of the file system. */
+enum climb_result { CLIMB_OK, CLIMB_AT_TOP, CLIMB_FAILED, CLIMB_DENIED };
+enum climb_result sl_card_open_parent(const struct sl_os *os, int fd, struct sl_fd *ret);
+/* These recognise the folders of a card; is_card.c has the names. */
+bool sl_card_name_matches(const char *pattern, const char *name);
+bool sl_card_is_camera_folder(const struct sl_os *os, int parent, const char *name);
+bool sl_card_is_generic_folder(const char *name);
 /* Does fstatat() on a name in the open folder `dir`. */
 int sl_card_stat(const struct sl_card *card, int dir, const char *name, struct stat *ret);
 

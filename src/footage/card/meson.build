@@ -15,6 +15,7 @@ sources = files(
   'folder_listing.c',
   'identity.c',
   'identity_legacy.c',
+  'is_card.c',
   'leave_out.c',
   'links.c',
   'keeper_folder.c',
