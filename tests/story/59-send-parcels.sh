@@ -58,13 +58,22 @@ new_disk() { rm -rf disk && mkdir -p "disk/$(dirname "$1")"; } # FILE
 
 cards() {
     for file in A002_0101XY.RDM/A002_C001_0101AB.RDC/A002_C001_0101AB_001.R3D \
-        A001_01011200_C001.braw A001R1AB/A001C001_230202_R1AB.mxf CRM/REEL_001/clip.CRM \
+        A001R1AB/A001C001_230202_R1AB.mxf CRM/REEL_001/clip.CRM \
         A_0001_12NR/A_0001C001_230202_052359_h12NR.mxf PRIVATE/XDROOT/Clip/C0001.MXF \
         PRIVATE/PANA_GRP/001RAQAM/clip.MOV FOLDER01/ZOOM0001/ZOOM0001_Tr1.WAV dcim/Camera/1.jpg; do
         new_disk "$file" && echo clip >"disk/$file" && refuses disk && refuses disk/out || return 1
     done
 }
 that "send__refuses_the_cards_of_other_manufacturers" cards
+
+loose_clips() {
+    for file in DJI_0001.MP4 ZOOM0001.WAV A001_01011200_C001.braw; do
+        new_disk . && echo clip >"disk/$file" && sends 0 disk/out --dry-run || return 1
+    done
+    echo clip >disk/A001_01011201_C002.braw && refuses disk && refuses disk/out &&
+        touch disk/letter.odt && sends 0 disk/out --dry-run
+}
+that "stray_clips__make_no_card" loose_clips
 
 phone_folders() {
     new_disk DCIM/.thumbnails/1.jpg && touch disk/DCIM/.thumbnails/1.jpg &&
@@ -85,6 +94,20 @@ hidden_keys() {
         ! grep "key or kit" .heard
 }
 that "send__finds_keys_under_any_name" hidden_keys
+
+manual() {
+    new_disk . && cp -R "$SL_SOURCE/docs" disk && chmod -R u+w disk && sends 0 disk --dry-run
+}
+that "the_manual__is_no_key" manual
+
+encoded_identities() {
+    for encoding in UTF-8 UTF-16 UTF-16BE; do
+        new_disk . && echo "# AGE-SECRET-KEY-1..." |
+            cat - "$SL_SOURCE/tests/crypto/corpus_bech32/identity" |
+            iconv -t "$encoding" >disk/me.txt && refuses disk && grep -q me.txt .json || return 1
+    done
+}
+that "send__finds_an_identity_in_utf16" encoded_identities
 
 unreadable_folders() {
     new_disk . && mkdir -m 0 disk/lost+found "disk/System Volume Information" disk/.Trash-1001 &&

@@ -48,6 +48,17 @@ assert (one["clips"], one["bytes"]) == (2, 7 << 20), one'
 # --- offload, with a kit on a stick
 found 3 2 >/dev/null
 mkdir stick && abroad kit camera --out stick/cam.kit --new-no-passphrase >/dev/null
+is_card() { # true|false FILE
+    rm -rf other/* && mkdir -p "other/$(dirname "$2")" && echo x >"other/$2" || return 1
+    abroad send --parcels /media/ana/other/out --dry-run >.heard 2>&1
+    if $1; then heard "camera card"; else silent "cannot"; fi &&
+        "$SAFELIGHT" --json cards | grep -E "/other\", ?\"card\": ?$1"
+}
+plug other
+that "cards_and_parcels__agree_on_an_empty_dcim" is_card false DCIM/Camera/.nomedia
+that "cards_and_parcels__agree_on_an_unknown_camera" is_card true DCIM/100OTHER/1.JPG
+that "cards_and_parcels__agree_on_one_loose_clip" is_card true take.braw
+unplug other
 export SAFELIGHT_HOME="$work/here" # of this machine
 that "offload__without_a_kit" asked 3 80 -- "$SAFELIGHT" offload
 that "offload__says_what_it_lacks" heard "no kit was found"

@@ -117,7 +117,7 @@ const struct sl_card_listed_file *sl_card_find_listed_file(const struct sl_card 
                                                            struct sl_view name);
 /* Opens a folder for listing. Follows no link, crosses no mount, and returns -1 with errno. */
 int sl_card_open_subfolder(const struct sl_os *os, int parent, const char *name);
-#define STAY_INSIDE (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_XDEV)
+#define STAY_ON_MOUNT (RESOLVE_BENEATH | RESOLVE_NO_SYMLINKS | RESOLVE_NO_XDEV)
 /* Lists a folder. Returns 1 once the callback returns true, 0 at the end, or -1 with errno. */
 typedef bool sl_card_entry_fn(void *ctx, const struct sl_os_entry *entry);
 int sl_card_find_entry(const struct sl_os *os, int parent, const char *path,

@@ -71,10 +71,11 @@ bool sl_camera_is_format_folder(struct sl_view name)
 int sl_card_open_subfolder(const struct sl_os *os, int parent, const char *name)
 {
     const int flags = O_RDONLY | O_DIRECTORY;
-    const int fd = os->open(os->self, parent, name, flags | O_NOATIME, 0, STAY_INSIDE);
+    const int fd = os->open(os->self, parent, name, flags | O_NOATIME, 0, STAY_ON_MOUNT);
 
     /* O_NOATIME is refused for another user's folder. */
-    return fd < 0 && errno == EPERM ? os->open(os->self, parent, name, flags, 0, STAY_INSIDE) : fd;
+    return fd < 0 && errno == EPERM ? os->open(os->self, parent, name, flags, 0, STAY_ON_MOUNT)
+                                    : fd;
 }
 
 /* A mount point, a file, or a folder that we may not read (which FAT and exFAT cannot have) is not
@@ -190,7 +191,8 @@ static bool entry_indicates_card(void *ctx, const struct sl_os_entry *entry)
 
 static bool might_have_subfolder(const struct sl_os *os, int folder, const char *name)
 {
-    SL_AUTO_FD fd = { os, os->open(os->self, folder, name, O_PATH | O_DIRECTORY, 0, STAY_INSIDE) };
+    SL_AUTO_FD fd = { os,
+                      os->open(os->self, folder, name, O_PATH | O_DIRECTORY, 0, STAY_ON_MOUNT) };
 
     return fd.fd >= 0 || (errno != ENOENT && errno != ENOTDIR && errno != EXDEV && errno != ELOOP);
 }
@@ -238,6 +240,7 @@ struct use_search {
     unsigned depth;
     bool in_dcim;
     int *errnum;
+    unsigned *loose_clips, *other_files; /* directly in the root */
 };
 
 static bool folder_shows_use(struct use_search search);
@@ -253,8 +256,11 @@ static bool entry_shows_use(void *ctx, const struct sl_os_entry *entry)
         return false;
     (void)snprintf(item.path, sizeof item.path, "%s/%s", below.folder, entry->name);
     item.path_bytes = strlen(item.path);
-    if (below.in_dcim ? item.type == SL_CARD_FILE || sl_card_name_matches("!!!?????", entry->name)
-                      : sl_camera_is_known_name(&item))
+    if (below.depth == 0 && entry->type == DT_REG)
+        ++*(sl_camera_is_known_name(&item) ? below.loose_clips : below.other_files);
+    else if (below.in_dcim
+                 ? item.type == SL_CARD_FILE || sl_card_name_matches("!!!?????", entry->name)
+                 : sl_camera_is_known_name(&item))
         return true;
     below.in_dcim |= below.depth == 0 && sl_card_name_matches("DCIM", entry->name);
     if (below.depth == 0 && !below.in_dcim &&
@@ -279,11 +285,15 @@ static bool folder_shows_use(struct use_search search)
     return found > 0;
 }
 
-int sl_camera_is_card_root(const struct sl_os *os, int folder)
+/* Some cameras create no folders, but people also leave clips on their desktop. */
+int sl_camera_is_card_root(const struct sl_os *os, int folder, bool is_whole_disk)
 {
+    unsigned clips = 0, others = 0;
     int errnum = 0;
 
-    if (folder_shows_use((struct use_search){ os, folder, ".", 0, false, &errnum }))
+    if (folder_shows_use(
+            (struct use_search){ os, folder, ".", 0, false, &errnum, &clips, &others }) ||
+        (is_whole_disk ? clips > 0 : clips > 1 && others == 0))
         return 1;
     errno = errnum;
     return errnum != 0 ? -1 : 0;

@@ -17,7 +17,8 @@
 #include "card/keeper_folder.h"
 
 #define KEY_FILE_BYTES_MAX (2u << 20) /* twice the largest size of a key folder's own file */
-#define PREFIX_BYTES       1024u
+#define PREFIX_BYTES       2048u
+#define IDENTITY_CHARS     "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-"
 #define DEPTH_MAX          64u
 
 enum content { UNREADABLE, ORDINARY, OTHER_SECRET, KEY };
@@ -31,7 +32,7 @@ static const struct {
     { "safelight-home ", true, KEY },
     { "age-encryption.org/v1\n-> scrypt ", true, KEY },
     { "YWdlLWVuY3J5cHRpb24ub3JnL3YxCi0+IHNjcnlw", false, KEY }, /* the same in ASCII armor */
-    { "AGE-SECRET-KEY-", false, KEY },
+    { "AGE-SECRET-KEY-", false, OTHER_SECRET },
     { "age-encryption.org/", true, OTHER_SECRET },
     { "safelight-", true, OTHER_SECRET },
     { "-----BEGIN ", true, OTHER_SECRET },
@@ -39,12 +40,19 @@ static const struct {
 
 static enum content classify_file(const struct sl_os *os, int fd)
 {
-    uint8_t prefix[PREFIX_BYTES];
-    const ssize_t got = fd >= 0 ? sl_os_pread_all(os, fd, prefix, sizeof prefix, 0) : -1;
+    char prefix[PREFIX_BYTES + 1], *end = prefix;
+    const ssize_t got = fd >= 0 ? sl_os_pread_all(os, fd, prefix, PREFIX_BYTES, 0) : -1;
     enum content content = got < 0 ? UNREADABLE : ORDINARY;
 
+    for (ssize_t i = 0; i < got; i++) /* UTF-16 adds zeros and a byte order mark to ASCII. */
+        if (prefix[i] != '\0' && (uint8_t)prefix[i] < 0xfe)
+            *end++ = prefix[i];
+    *end = '\0';
+    for (const char *at = prefix; (at = strstr(at, "AGE-SECRET-KEY-")) != NULL; at++)
+        if (strspn(at, IDENTITY_CHARS) >= 32) /* Manuals quote only the first characters. */
+            content = KEY;
     for (size_t i = 0; content == ORDINARY && i < sizeof SIGNS / sizeof *SIGNS; i++) {
-        const uint8_t *at = memmem(prefix, (size_t)got, SIGNS[i].text, strlen(SIGNS[i].text));
+        const char *at = strstr(prefix, SIGNS[i].text);
         if (at == prefix || (at != NULL && !SIGNS[i].is_at_start))
             content = SIGNS[i].content;
     }

@@ -40,7 +40,7 @@ static bool save_name_if_same_inode(void *ctx, const struct sl_os_entry *entry)
     if (!level->try_all_names && entry->inode != level->folder_stat.st_ino)
         return false;
     SL_AUTO_FD fd = { level->os, level->os->open(level->os->self, level->parent, entry->name,
-                                                 O_PATH | O_DIRECTORY, 0, STAY_INSIDE) };
+                                                 O_PATH | O_DIRECTORY, 0, STAY_ON_MOUNT) };
     level->found_mount |= fd.fd < 0 && errno == EXDEV;
     if (fd.fd < 0 || level->os->fstat(level->os->self, fd.fd, &st) != 0 ||
         st.st_ino != level->folder_stat.st_ino)

@@ -56,7 +56,7 @@ static sl_rc fail_cannot_use_parcel_folder(const struct sl_packing *run, struct 
 
 /* Examines the folder or one of its ancestors, which was reached from `child`. */
 static sl_rc reject_unsuitable_ancestor(const struct sl_packing *run, int dir,
-                                        const struct stat *child, bool may_be_card,
+                                        const struct stat *child, bool may_be_card, bool is_disk,
                                         struct sl_err *err)
 {
     const struct sl_os *os = run->os;
@@ -79,7 +79,7 @@ static sl_rc reject_unsuitable_ancestor(const struct sl_packing *run, int dir,
                       "next card"),
                     sl_printable(run->prod.vault->keepers[i].alias).text);
     }
-    int is_card = may_be_card ? sl_camera_is_card_root(os, dir) : 0;
+    int is_card = may_be_card ? sl_camera_is_card_root(os, dir, is_disk) : 0;
     if (is_card == 0)
         is_card = sl_camera_is_top_folder(os, dir, child);
     if (is_card > 0)
@@ -160,7 +160,7 @@ static sl_rc note_if_portable(void *ctx, const char *mount, struct sl_err *err)
     return SL_OK;
 }
 
-/* A stray clip must not rule out everything below the user's own folder. So only the folder, the
+/* A copied DCIM must not rule out everything below the user's own folder. So only the folder, the
  * top of its disk, and a parent that does not contain the key folder are taken for a card. */
 static sl_rc reject_unsuitable_place(const struct sl_packing *run, const char *parent,
                                      struct sl_err *err)
@@ -186,7 +186,9 @@ static sl_rc reject_unsuitable_place(const struct sl_packing *run, const char *p
             return fail_cannot_use_parcel_folder(run, err);
         const bool is_top = at.is_portable || !has_parent || above.st_dev != at.st.st_dev ||
                             is_same_file(&above, &at.st);
-        SL_TRY(reject_unsuitable_ancestor(run, at.fd, &child, depth <= card_depth || is_top, err));
+        const bool is_disk = at.is_portable || (is_top && !sl_disk_kind_of(os, at.fd).system);
+        SL_TRY(reject_unsuitable_ancestor(run, at.fd, &child, depth <= card_depth || is_top,
+                                          is_disk, err));
         if (is_top)
             break;
         child = at.st;
