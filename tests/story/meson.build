@@ -143,9 +143,11 @@ foreach story, suites : {
   '79-trustees-by-vote': ['long'],
   '71-seizure-of-memory': ['root'],
 }
-  slow = story.startswith('7') or story.startswith('49') # the longest start first
+  sweeps = story in ['43-read-faults', '69-unreadable-withdrawals']
+  slow = sweeps or story.startswith('7') or story.startswith('49') # the longest start first
+  seconds = slow ? 1800 : 600
   test('story ' + story, find_program(story + '.sh'), suite: suites, protocol: 'tap',
-    timeout: slow ? 1800 : 600, priority: slow ? 100 : 0,
+    timeout: sweeps ? 3600 : seconds, priority: slow ? 100 : 0,
     depends: [safelight, translations],
     env: { 'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root(),
            'MALLOC_PERTURB_': '0' })

@@ -5,7 +5,7 @@
 Each run must have the undisturbed result (exit code, output and written files), or say that
 something could not be read. FOLDER is put back after each run. A fault is one call, every call of
 one kind on a path, or every call on and below a path; $SL_SEED chooses between EIO and EACCES.
-With SL_SHORT=1, only a few faults are tried, from different places in the program.
+With SL_SHORT=1, it stops when a few faults have struck, at different places in the program.
 """
 import argparse
 import collections
@@ -26,6 +26,7 @@ SAYS_SO = (r"Input/output error|Permission denied|(cannot|could not)( be)? (read
 TIMES = r"\d{4}-\d\d-\d\d([T ]\d\d:\d\d(:\d\d)?)?|\b\d\d:\d\d(:\d\d)?"
 RANDOM_NAME = r"(\b[0-9a-f]{2}/)?[0-9a-f]{16,}|(?<=/)[0-9a-f]{2}$"
 HANG_SECONDS = 120
+SHORT = os.environ.get("SL_SHORT") == "1"
 
 Fault = collections.namedtuple("Fault", "call path nth error")
 Result = collections.namedtuple("Result", "code lines written calls")
@@ -169,12 +170,25 @@ class Trial:
                 places.setdefault(("any", path, 0), callers)
                 if counts[call, path] == 2:
                     places[call, path, 0] = callers
-        chance = random.Random(os.environ.get("SL_SEED", "1"))
-        faults = [Fault(*place, chance.choice((errno.EIO, errno.EACCES))) for place in places]
-        if os.environ.get("SL_SHORT") != "1":
+        faults = [Fault(*place, self.chance(*place).choice((errno.EIO, errno.EACCES)))
+                  for place in places]
+        if not SHORT:
             return faults
-        chance.shuffle(faults)
-        return list({places[fault[:3]]: fault for fault in faults}.values())[:self.options.short]
+        # Among files with random names, the newest is the one that the story is about.
+        faults.sort(key=lambda fault: (self.chance(*fault[:3]).random(), -modified(fault.path)))
+        chosen = {}
+        for fault in faults:
+            chosen.setdefault(places[fault[:3]], fault)
+        return list(chosen.values())
+
+    def chance(self, call, path, nth):
+        """Depends neither on random file names, nor on the order of the threads."""
+        name = re.sub(RANDOM_NAME, "*", path.removeprefix(self.options.folder))
+        return random.Random(f"{os.environ.get('SL_SEED', '1')} {call} {name} {nth}")
+
+
+def modified(path):
+    return os.stat(path).st_mtime_ns if os.path.exists(path) else 0
 
 
 def describe(fault, result):
@@ -201,6 +215,8 @@ def main():
             if outcome == "wrong" and example not in shown:
                 shown.add(example)
                 print(describe(fault, result), *differences, sep="\n    ", flush=True)
+            if SHORT and counts.total() - counts["not reached"] == trial.options.short:
+                break
     print(f"{counts.total()} faults:", ", ".join(f"{n} {what}" for what, n in counts.items()))
     return counts["wrong"] > 0 or counts["unchanged"] + counts["reported"] == 0
 
