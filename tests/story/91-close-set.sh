@@ -44,6 +44,25 @@ that "a_spare_set__is_not_needed_to_withdraw" withdraw friend early
 only de
 that "a_backup__does_not_wait_for_the_closing" shoot both.kit A001
 that "the_new_set_alone__cannot_export" fails 6 "--close-set" export_by maker
+failing() ( # DISKS CONNECTED COMMAND...: afterwards, everything is as before
+    only "$2" && mkdir saved && cp -a homes keepers saved || exit 1
+    trap 'chmod -R u+rwx keepers && rm -r homes keepers && mv saved/* . && rmdir saved' EXIT
+    for folder in keepers/["$1"]/*/s; do mkdir -p "$folder/00" && chmod 0 "$folder/00"; done
+    shift 2 && "$@"
+)
+closes_without_a() {
+    fails 6 "keeper lost a" close_set && ! grep "Plug in" .heard &&
+        as maker keeper lost a && as maker keeper lost b && close_set
+}
+joins_old_set() {
+    says "joins set 1" as maker keeper add "$(disk g)" && heard "keep disk 'a'" &&
+        ! grep "'a' is elsewhere" .heard
+}
+if [ "$(id -u)" != 0 ]; then
+    that "a_failing_disk__is_not_asked_for" failing a ade fails 6 "together: 'b', 'd'" close_set
+    that "failing_disks__can_be_given_up" failing ab abcde closes_without_a
+    that "a_new_keeper__joins_the_failing_disks_set" failing a ag joins_old_set
+fi
 only ade
 that "one_old_disk__does_not_close" fails 6 "Plug in together: 'b', 'd'" close_set
 only bd

@@ -18,6 +18,7 @@
 #include "home/lost_keepers.h"
 #include "journal/answered.h"
 #include "journal/disk_sets.h"
+#include "journal/unread.h"
 #include "keeper/keeper.h"
 #include "keeper/room.h"
 #include "keepers/fill.h"
@@ -51,8 +52,8 @@ static sl_rc choose_set(const struct sl_keeper_add *job, const struct sl_journal
 {
     const struct sl_vault *v = j->vault;
     const bool labelled = sl_sets_skip_label(k->labels) != k->labels;
-    const uint32_t connected =
-        sl_disk_sets_answering_keepers(j) & sl_sets_disks(v->keepers, j->keeper_count, UINT32_MAX);
+    const uint32_t connected = (sl_disk_sets_answering_keepers(j) | sl_unread_keepers(j)) &
+                               sl_sets_disks(v->keepers, j->keeper_count, UINT32_MAX);
     unsigned set = sl_disk_sets_read(j).current;
     size_t old = 0;
 
@@ -181,8 +182,8 @@ static sl_rc check_not_reusing_lost_name(struct sl *sl, const struct sl_journal 
 
 /* A safe roll is at k + 1 keepers. If that many do not answer, the others may know nothing of
  * it. */
-static void list_disks_with_unseen_rolls(const struct sl_journal *j, size_t keeper_index,
-                                         const char *replaced, struct sl_absent_disks *ret)
+static void warn_of_unseen_rolls(struct sl *sl, const struct sl_journal *j, size_t keeper_index,
+                                 const char *replaced, struct sl_absent_disks *ret)
 {
     const struct sl_vault *v = j->vault;
     const unsigned set = sl_sets_number_of(&v->keepers[keeper_index]);
@@ -191,9 +192,22 @@ static void list_disks_with_unseen_rolls(const struct sl_journal *j, size_t keep
 
     for (size_t i = 0; __builtin_popcount(absent) > v->need && i < v->keeper_count; i++) {
         const struct sl_keeper_info *k = &v->keepers[i];
-        if (((absent & ~v->lost) >> i & 1) != 0 && !sl_keeper_is_server_url(k->url) &&
-            (replaced == NULL || strcmp(replaced, k->alias) != 0))
-            memcpy(ret->names[ret->count++], k->alias, sizeof k->alias);
+        if (((absent & ~v->lost) >> i & 1) == 0 || sl_keeper_is_server_url(k->url) ||
+            (replaced != NULL && strcmp(replaced, k->alias) == 0))
+            continue;
+        if (j->keepers[i].partly_read) {
+            sl_warn(sl, SL_TAG("keeper-failed", .keeper = k->alias),
+                    _("keep disk '%s': its unreadable part may be the only copy of some rolls"),
+                    k->alias);
+            continue;
+        }
+        memcpy(ret->names[ret->count++], k->alias, sizeof k->alias);
+        sl_warn(sl, SL_TAG("only-copy-elsewhere", .keeper = k->alias),
+                _("disk '%s' is elsewhere, and may hold the only copy of some rolls, whatever an "
+                  "old kit says\n"
+                  "  before it returns to the set, take the new disk and this key folder to it, "
+                  "and run: safelight keeper fill %s --quick"),
+                k->alias, sl_shell_quoted(v->keepers[keeper_index].alias).text);
     }
 }
 
@@ -216,7 +230,6 @@ static sl_rc bring_keeper_into_use(struct sl *sl, const struct sl_keeper_add *jo
                                    struct sl_filled *ret, struct sl_absent_disks *absent,
                                    struct sl_err *err)
 {
-    const char *name = prod->vault->keepers[keeper_index].alias;
     SL_AUTO_FREE(journal) *j = NULL;
 
     SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
@@ -229,15 +242,7 @@ static sl_rc bring_keeper_into_use(struct sl *sl, const struct sl_keeper_add *jo
     if ((prod->vault->full_sets >> sl_sets_number_of(&prod->vault->keepers[keeper_index]) & 1) == 0)
         SL_TRY(sl_person_list_outdated_kits(j, keeper_index, job->kit, job->who, err));
     const sl_rc rc = sl_keepers_fill(sl, prod, j, keeper_index, false, ret, err);
-    list_disks_with_unseen_rolls(j, keeper_index, job->replaces, absent);
-    for (unsigned i = 0; i < absent->count; i++)
-        sl_warn(
-            sl, SL_TAG("only-copy-elsewhere", .keeper = absent->names[i]),
-            _("disk '%s' is elsewhere, and may hold the only copy of some rolls, whatever an "
-              "old kit says\n"
-              "  before it returns to the set, take the new disk and this key folder to it, and "
-              "run: safelight keeper fill %s --quick"),
-            absent->names[i], sl_shell_quoted(name).text);
+    warn_of_unseen_rolls(sl, j, keeper_index, job->replaces, absent);
     warn_if_replaced_keeper_counts(sl, prod->vault, job->replaces);
     return rc;
 }

@@ -20,6 +20,7 @@
 #include "context/keeper_notes.h"
 #include "format/next_set.h"
 #include "journal/disk_sets.h"
+#include "journal/unread.h"
 
 void sl_set_run_clear(struct sl_set_run *run)
 {
@@ -168,6 +169,7 @@ static bool assess_copying(const struct sl_set_run *run, uint32_t open,
 {
     const struct sl_vault *v = run->prod.vault;
     struct sl_set_report *r = run->report;
+    const uint32_t failing = sl_unread_keepers(run->journal), unusable = failing | r->no_room;
     uint32_t complete = 0, collector = 0, needed = 0;
     int best = -1;
 
@@ -179,23 +181,28 @@ static bool assess_copying(const struct sl_set_run *run, uint32_t open,
             lacks == 0 ? (int)SL_KEEPERS_MAX : __builtin_popcount(sources[i] & ~r->disks);
         const int score = 2 * progress + (int)(connected_new_keepers(run) >> i & 1);
         complete |= lacks == 0 ? 1u << i : 0;
-        if (score > best) {
+        if (score > best && (failing >> i & 1) == 0) {
             best = score;
             collector = 1u << i;
             needed = lacks;
         }
     }
-    if (complete != 0)
-        needed = find_keepers_still_needed(v, 1u << run->set, complete);
-    if (complete != 0 && needed == 0)
+    const uint32_t unfilled = find_keepers_still_needed(v, 1u << run->set, complete);
+    if (complete != 0 && unfilled == 0)
         return true;
+    for (size_t i = 0; i < v->keeper_count; i++)
+        if (((failing & ~v->lost) >> i & 1) != 0)
+            sl_warn(run->sl, SL_TAG("keeper-failed", .keeper = r->names[i]),
+                    _("keeper '%s' cannot be read completely, so the closing does not count it\n"
+                      "  if it is damaged and no other disk will do: safelight keeper lost %s"),
+                    r->names[i], sl_shell_quoted(r->names[i]).text);
     /* No other disk helps if too many are full. */
     if (complete == 0 && find_keepers_still_needed(v, open, ~r->no_room) != 0)
         return false;
-    needed &= ~r->no_room;
+    needed = ((complete & collector) != 0 ? unfilled : needed) & ~unusable;
     r->replaceable = needed & (~needed + 1);
     r->instead = needed & ~r->replaceable;
-    r->plug_in = collector | r->replaceable;
+    r->plug_in = needed != 0 ? collector | r->replaceable : 0;
     return false;
 }
 

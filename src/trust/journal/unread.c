@@ -14,10 +14,16 @@ void sl_unread_mark_keeper(struct sl_journal_keeper *k, const struct sl_reporter
     k->partly_read = true;
 }
 
+uint32_t sl_unread_keepers(const struct sl_journal *j)
+{
+    uint32_t keepers = 0;
+
+    for (size_t i = 0; i < j->keeper_count; i++)
+        keepers |= j->keepers[i].partly_read ? 1u << i : 0;
+    return keepers;
+}
+
 bool sl_unread_may_hide_entries(const struct sl_journal *j)
 {
-    for (size_t i = 0; i < j->keeper_count; i++)
-        if (j->keepers[i].partly_read)
-            return true;
-    return j->home_partly_read;
+    return sl_unread_keepers(j) != 0 || j->home_partly_read;
 }

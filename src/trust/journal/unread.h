@@ -10,5 +10,6 @@
 
 /* Marks the keeper as partly read, and warns once with its first error. */
 void sl_unread_mark_keeper(struct sl_journal_keeper *k, const struct sl_reporter *reporter);
+uint32_t sl_unread_keepers(const struct sl_journal *j); /* bit i: keeper i is marked */
 /* Returns whether a keeper, or the key folder's record of entries, was only partly read. */
 bool sl_unread_may_hide_entries(const struct sl_journal *j);
