@@ -407,6 +407,17 @@ def firefox_will_do(laptop: Laptop) -> None:
     assert verb.wait(PATIENCE) == 0 and sorted(os.listdir(laptop.place)) == ["serves", "turn"]
 
 
+def a_key_folder_that_cannot_be_opened_is_listed(laptop: Laptop) -> None:
+    """Choosing it shows the error."""
+    one = Caller(laptop)
+    assert one.post("/keys")[1]["keys"] == []
+    laptop.home.parent.mkdir(parents=True, exist_ok=True)
+    laptop.home.symlink_to(laptop.home)
+    key, = one.post("/keys")[1]["keys"]
+    answer = one.answer(one.begin("unlock", "\n", home=key["home"], production=key["production"]))
+    assert "cannot open the key folder" in str(answer), answer
+
+
 def the_desktop_offers_it_for_kits_and_cards(laptop: Laptop) -> None:
     """As GLib tells them, by which Debian's desktops go."""
     if not shutil.which("update-mime-database") or not ctypes.util.find_library("gio-2.0"):
@@ -432,5 +443,5 @@ if __name__ == "__main__":
         derived_keys_are_wiped, derived_keys_follow_the_key_files,
         a_ticket_is_for_one_clip_and_one_session, no_session_ends_while_a_card_is_read,
         says_why_it_cannot_begin, ends_in_order, firefox_will_do,
-        the_desktop_offers_it_for_kits_and_cards]
+        the_desktop_offers_it_for_kits_and_cards, a_key_folder_that_cannot_be_opened_is_listed]
     sys.exit(run_cases("web", CASES, short=[one for one in CASES if one is not firefox_will_do]))

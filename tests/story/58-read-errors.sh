@@ -20,4 +20,25 @@ that "restore__does_not_call_an_unreadable_clip_different" \
     edit "$SAFELIGHT" --home "$work/abroad" restore camera/A001 "$work/edit/copy"
 chmod -R a-w abroad
 that "repair__works_with_a_read_only_key_folder" abroad repair
+[ "$(id -u)" != 0 ] || the_end # root can read every file
+
+spooled_only() { # the keepers have the roll's entries, and only the spool has a shard
+    chmod -R u+w abroad && clip second/B.MP4 1 && mv keepers/3 away &&
+        abroad offload second --to camera --roll B001
+    rm -r keepers/[12]/*/f/* && find abroad/productions/film/spool -size +1M -exec chmod 0 {} +
+}
+that "a_roll_is_only_in_the_spool" spooled_only
+that "restore__names_an_unreadable_spooled_shard" \
+    says "the spool may have the missing data" abroad restore camera/B001 edit/second
+chmod 0 abroad/productions/film/spool
+that "an_unreadable_spool__is_reported" says "cannot be sent" abroad person list
+chmod -R u+rwX abroad
+mkdir -m 0 "$(echo keepers/1/*/s) (1)"
+that "an_unreadable_conflict_folder__is_reported" says "another user owns" abroad status
+unreadable_parcel() {
+    mkdir parcels && : >parcels/one.tar && chmod 0 parcels/one.tar &&
+        abroad person words 2>&1 | grep -E '^ +[0-9]+\. ' |
+        "$SAFELIGHT" --home new person restore --keeper parcels --words-fd 0 --no-passphrase
+}
+that "person_restore__names_an_unreadable_parcel" says one.tar unreadable_parcel
 the_end

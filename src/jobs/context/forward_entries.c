@@ -171,8 +171,11 @@ bool sl_forward_spooled_entries(struct sl *sl, struct sl_production *prod, struc
     struct sl_err cause = { 0 };
     unsigned unfinished = 0;
 
-    if (sl_spool_open(prod->home, prod->vault, &spool, NULL) != SL_OK)
+    if (sl_spool_open(prod->home, prod->vault, &spool, NULL) != SL_OK) {
+        if (sl_spool_open_for_reading(prod->home, prod->vault, &spool, &cause) != SL_OK)
+            warn_of_unsent_entries(sl, &cause);
         return false;
+    }
     if (sl_spool_queue_leftover_batches(spool, &cause) != SL_OK)
         warn_of_unsent_entries(sl, &cause);
     if (!has_spooled_objects(sl, prod->vault, spool))

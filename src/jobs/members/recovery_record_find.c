@@ -197,7 +197,8 @@ static sl_rc search_parcels(struct record_search *search, const char *root, stru
 {
     struct sl_parcel_keepers keepers;
 
-    SL_TRY(sl_parcel_entries_list_keepers(sl_context_os(search->sl), root, &keepers, err));
+    SL_TRY(sl_parcel_entries_list_keepers(sl_context_os(search->sl), root, &keepers,
+                                          &search->last_error, err));
     search->record.in_parcels = true;
     for (size_t i = 0; i < keepers.count; i++) {
         SL_TRY(sl_check_cancelled(search->sl, err));
@@ -246,6 +247,8 @@ sl_rc sl_recovery_record_find(struct sl *sl, const char *path, struct sl_age_ide
     SL_TRY(find_records_at_path(&search, path, err));
     if (search.record_count > 0)
         return SL_OK;
+    if (search.last_error.rc == SL_E_SYSTEM)
+        return sl_fail_from(err, SL_E_SYSTEM, &search.last_error);
     if (search.folder_count == 0)
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("wrong-keeper-folder"),
                           _("there is no keeper's folder in '%s': such a folder has a name of 32 "

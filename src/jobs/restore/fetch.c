@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "base/aligned_memory.h"
+#include "base/io_error.h"
 #include "base/message.h"
 #include "restore/internal.h"
 #include "restore/record_damage.h"
@@ -382,7 +383,8 @@ static sl_rc decrypt_fetched_shards(struct pack_fetch *fetch, struct sl_err *err
     return rc;
 }
 
-static sl_rc add_shards_from_spool(struct pack_fetch *fetch, struct sl_err *err)
+static sl_rc add_shards_from_spool(struct pack_fetch *fetch, struct sl_err *unread,
+                                   struct sl_err *err)
 {
     const struct sl_restore_args *args = fetch->r->args;
     struct pack_job *pack_job = fetch->pack_job;
@@ -390,8 +392,8 @@ static sl_rc add_shards_from_spool(struct pack_fetch *fetch, struct sl_err *err)
     if (pack_job->fetched.count >= fetch->plan->need || args->home == NULL ||
         args->whole_shards_only)
         return SL_OK;
-    SL_TRY(
-        sl_fetch_shards_from_spool(args->home, args->vault, &fetch->pack, &pack_job->fetched, err));
+    SL_TRY(sl_fetch_shards_from_spool(args->home, args->vault, &fetch->pack, &pack_job->fetched,
+                                      unread, err));
     pack_job->used_spool = pack_job->fetched.extra_count > 0;
     /* Shards from the spool cannot be released page by page; only the fetcher's own buffers can. */
     fetch->consumes_shards &= !pack_job->used_spool;
@@ -411,14 +413,17 @@ static sl_rc load_whole_pack(struct pack_fetch *fetch, struct sl_err *err)
     keep_earlier_failures(&pack_job->fetched, before);
     if (rc == SL_OK)
         rc = acquire_pack_buffer(fetch->r, pack_job, fetch->pipeline, err);
+    struct sl_err unread = { 0 };
     if (rc == SL_OK)
-        rc = add_shards_from_spool(fetch, err);
+        rc = add_shards_from_spool(fetch, &unread, err);
     if (rc == SL_OK)
         rc = decrypt_fetched_shards(fetch, err);
     /* Do not salvage yet if decryption released the shards: the caller first fetches them again. */
     if (rc == SL_E_BROKEN &&
         !(fetch->consumes_shards && pack_job->fetched.count >= fetch->plan->need))
         rc = salvage_damaged_pack(fetch, err);
+    if (rc == SL_E_BROKEN && sl_is_io_error(unread.rc))
+        rc = sl_note(err, rc, _("the spool may have the missing data: %s"), unread.text);
     sl_fetcher_release_shards(fetch->r->fetcher, &pack_job->fetched);
     return rc;
 }

@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/raid_plan.h"
 #include "crypto/secret.h"
 #include "crypto/verification_code.h"
@@ -120,10 +121,14 @@ unsigned web_handle_list_keys(const struct web_request *request)
     sl_json_begin_array(request->writer, "keys");
     if (lister.settings->kit[0] != '\0')
         write_kit_json(&lister, lister.settings->kit, true);
-    bool ok = sl_home_open(server->os, at.home, false, &home, NULL) != SL_OK ||
-              sl_home_list_productions(home, write_own_production_json, &lister, NULL) == SL_OK;
-    ok &= sl_kit_list_near(server->sl, &at, NULL, write_kit_json_unless_clicked, &lister, NULL) ==
-          SL_OK;
+    sl_rc rc = sl_home_open(server->os, at.home, false, &home, NULL);
+    if (rc == SL_OK)
+        rc = sl_home_list_productions(home, write_own_production_json, &lister, NULL);
+    const char *name = lister.settings->production;
+    if (sl_is_io_error(rc)) /* Choosing this key shows the error, whatever its name. */
+        write_home_json_unless_filtered(&lister, at.home, name[0] != '\0' ? name : "safelight");
+    bool ok = sl_kit_list_near(server->sl, &at, NULL, write_kit_json_unless_clicked, &lister,
+                               NULL) == SL_OK;
     ok &= sl_plugged_homes(server->sl, write_plugged_home_json, &lister, NULL) == SL_OK;
     sl_json_end(request->writer);
     sl_json_put_name(request->writer, "home", "home64", sl_view_of(at.home));

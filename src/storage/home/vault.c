@@ -5,6 +5,7 @@
  * last because it may contain spaces. Identities use age's own format, so that `age -d` and `grep`
  * can extract them without Safelight (docs/editor/recover.md).
  */
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -570,12 +571,15 @@ sl_rc sl_vault_parse(struct sl_view text, struct sl_vault **ret, struct sl_err *
     SL_TRY(sl_vault_new(&v, err));
     while (text.len > 0) {
         line_number++;
-        if (!parse_vault_line(sl_view_until(&text, '\n'), v, &seen))
-            return sl_fail_as(
-                err, SL_E_BROKEN, SL_TAG("key-damaged"),
-                _("line %u of the production's file in the key folder is damaged or not "
-                  "recognised"),
-                line_number);
+        errno = 0;
+        if (parse_vault_line(sl_view_until(&text, '\n'), v, &seen))
+            continue;
+        if (errno == ENOMEM)
+            return sl_fail_memory(err);
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("key-damaged"),
+                          _("line %u of the production's file in the key folder is damaged or not "
+                            "recognised"),
+                          line_number);
     }
     /* A file has a bundle if, and only if, its version is 3 (VAULT-10). */
     if ((seen & ((1u << REQUIRED_COUNT) - 1)) != (1u << REQUIRED_COUNT) - 1 ||

@@ -2,7 +2,7 @@
  *
  * Finds the objects of a folder keeper that are not at their standard path (other_copies.h). A
  * folder is searched only when an object is missing, and once for each handle or listing. Nothing
- * is moved, and no link is followed. A folder that cannot be searched adds no objects.
+ * is moved, and no link is followed. An unreadable extra folder sets the keeper's list_error.
  */
 #include <fcntl.h>
 #include <linux/openat2.h>
@@ -166,8 +166,12 @@ static sl_rc visit_folder_entry(void *ctx, const struct sl_os_entry *entry, stru
 
 static void find_misplaced_in_folder(struct search *s)
 {
-    (void)sl_filestore_list_with_fd(s->keeper->copies[s->copy].store, s->path, &s->dir,
-                                    visit_folder_entry, s, NULL);
+    struct sl_err cause = { 0 };
+
+    if (sl_filestore_list_with_fd(s->keeper->copies[s->copy].store, s->path, &s->dir,
+                                  visit_folder_entry, s, &cause) == SL_E_SYSTEM &&
+        s->level == IN_DUPLICATE)
+        s->keeper->keeper.list_error = cause;
 }
 
 void sl_keeper_dir_add_folder_to_search(struct dir_keeper *k, int *folder, const char *name,

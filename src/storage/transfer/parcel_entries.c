@@ -4,11 +4,13 @@
  */
 #include "transfer/parcel_entries.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/io_error.h"
 #include "base/limits.h"
 #include "base/message.h"
 #include "durable/store.h"
@@ -28,30 +30,34 @@ struct parcel_walk {
     void *ctx;
     unsigned depth;
     const char *folder;
-    sl_rc *result; /* the result of the last call of `visit` */
+    struct sl_err *unread; /* the last I/O error, after which the walk continued */
+    sl_rc *result;         /* the result of the last call of `visit` */
 };
 
-/* Files and subfolders that cannot be read are skipped here. `receive` reports them. */
+/* A forbidden subfolder, such as "lost+found", is normal on a disk. */
 static sl_rc visit_folder_entry(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
     SL_AUTO_CLEAR(parcel_reader) parcel = { 0 };
     struct parcel_walk walk = *(struct parcel_walk *)ctx;
     const int dir = sl_filestore_dir_fd(walk.store);
     char path[SL_PATH_MAX];
+    struct sl_err cause = { 0 };
     struct stat st;
 
     const int len =
         snprintf(path, sizeof path, "%s%s%s", walk.folder, walk.depth > 0 ? "/" : "", entry->name);
-    if (len < 0 || (size_t)len >= sizeof path ||
-        walk.os->fstatat(walk.os->self, dir, path, &st) != 0)
+    if (len < 0 || (size_t)len >= sizeof path)
         return SL_OK;
     walk.folder = path;
-    if (S_ISDIR(st.st_mode) && ++walk.depth < DEPTH_MAX)
-        (void)sl_filestore_list(walk.store, path, visit_folder_entry, &walk, err);
-    else if (sl_parcel_reader_open(walk.os, dir, path, &parcel, NULL) == SL_OK &&
+    const bool is_dir = walk.os->fstatat(walk.os->self, dir, path, &st) == 0 && S_ISDIR(st.st_mode);
+    if (is_dir && ++walk.depth < DEPTH_MAX)
+        (void)sl_filestore_list(walk.store, path, visit_folder_entry, &walk, &cause);
+    else if (sl_parcel_reader_open(walk.os, dir, path, &parcel, &cause) == SL_OK &&
              parcel.type == SL_PARCEL_FILE_PARCEL)
-        *walk.result = walk.visit(walk.ctx, path, &parcel, err);
-    return *walk.result;
+        *walk.result = walk.visit(walk.ctx, path, &parcel, &cause);
+    if (sl_is_io_error(cause.rc) && !(is_dir && errno == EACCES))
+        *walk.unread = cause;
+    return *walk.result == SL_OK ? SL_OK : sl_fail_from(err, *walk.result, &cause);
 }
 
 /* The caller frees *store, even after a failure. */
@@ -73,9 +79,8 @@ static sl_rc visit_parcels(struct parcel_walk walk, const char *folder, struct s
     return sl_filestore_list(*store, "", visit_folder_entry, &walk, err);
 }
 
-static sl_rc collect_keeper_ids_of_parcel_entries(void *ctx, const char *,
-                                                  const struct sl_parcel_reader *parcel,
-                                                  struct sl_err *)
+static sl_rc collect_keeper_ids(void *ctx, const char *, const struct sl_parcel_reader *parcel,
+                                struct sl_err *)
 {
     struct sl_parcel_keepers *keepers = ctx;
 
@@ -91,13 +96,14 @@ static sl_rc collect_keeper_ids_of_parcel_entries(void *ctx, const char *,
 }
 
 sl_rc sl_parcel_entries_list_keepers(const struct sl_os *os, const char *folder,
-                                     struct sl_parcel_keepers *ret, struct sl_err *err)
+                                     struct sl_parcel_keepers *ret, struct sl_err *unread,
+                                     struct sl_err *err)
 {
     SL_AUTO_FREE(filestore) *store = NULL;
 
     ret->count = 0;
     return visit_parcels(
-        (struct parcel_walk){ .os = os, .visit = collect_keeper_ids_of_parcel_entries, .ctx = ret },
+        (struct parcel_walk){ .os = os, .visit = collect_keeper_ids, .ctx = ret, .unread = unread },
         folder, &store, err);
 }
 
@@ -131,9 +137,8 @@ static void parcels_free(struct sl_keeper *keeper)
     free(k);
 }
 
-static sl_rc index_keeper_entries_in_parcel(void *ctx, const char *path,
-                                            const struct sl_parcel_reader *parcel,
-                                            struct sl_err *err)
+static sl_rc index_entries(void *ctx, const char *path, const struct sl_parcel_reader *parcel,
+                           struct sl_err *err)
 {
     struct parcel_keeper *k = ctx;
 
@@ -165,21 +170,21 @@ static int compare_names(const void *a, const void *b)
 
 /* The parcel may have been replaced since it was listed, so its label is checked again. */
 static bool read_entry(struct parcel_keeper *k, const struct packed_entry *entry,
-                       bool must_match_label)
+                       bool must_match_label, struct sl_err *cause)
 {
     SL_AUTO_CLEAR(parcel_reader) parcel = { 0 };
 
     return sl_parcel_reader_open(k->os, sl_filestore_dir_fd(k->store), entry->path, &parcel,
-                                 NULL) == SL_OK &&
+                                 cause) == SL_OK &&
            entry->index < parcel.whole_count &&
            parcel.label.objects[entry->index].object.kind == SL_OBJECT_ENTRY &&
-           sl_parcel_reader_read_object(&parcel, entry->index, k->content, NULL) == SL_OK &&
+           sl_parcel_reader_read_object(&parcel, entry->index, k->content, cause) == SL_OK &&
            (!must_match_label ||
             sl_parcel_reader_object_hash_matches(&parcel, entry->index, k->content));
 }
 
 static bool read_any_copy(struct parcel_keeper *k, const struct sl_object *name,
-                          bool must_match_label)
+                          bool must_match_label, struct sl_err *cause)
 {
     const struct packed_entry wanted = { .name = *name };
     const struct packed_entry *at =
@@ -190,7 +195,7 @@ static bool read_any_copy(struct parcel_keeper *k, const struct sl_object *name,
     while (at > k->entries && compare_names(at - 1, &wanted) == 0)
         at--;
     for (; at < k->entries + k->count && compare_names(at, &wanted) == 0; at++)
-        if (read_entry(k, at, must_match_label))
+        if (read_entry(k, at, must_match_label, cause))
             return true;
     return false;
 }
@@ -200,9 +205,12 @@ static sl_rc parcels_get(struct sl_keeper *keeper, const struct sl_object *name,
                          size_t count, uint8_t *to, struct sl_err *err)
 {
     struct parcel_keeper *k = (struct parcel_keeper *)keeper;
+    struct sl_err cause = { 0 };
 
-    if (!read_any_copy(k, name, true) && !read_any_copy(k, name, false))
-        return sl_fail(err, SL_E_MISSING, _("no parcel has this journal entry"));
+    if (!read_any_copy(k, name, true, &cause) && !read_any_copy(k, name, false, &cause))
+        return sl_is_io_error(cause.rc)
+                   ? sl_fail_from(err, cause.rc, &cause)
+                   : sl_fail(err, SL_E_MISSING, _("no parcel has this journal entry"));
     memcpy(to, k->content + from, count);
     return SL_OK;
 }
@@ -238,8 +246,9 @@ sl_rc sl_parcel_entries_open_as_keeper(const struct sl_os *os, const char *folde
     k->id = *keeper;
     (void)sl_message_escape(sl_view_of(folder), handle->display_name, sizeof handle->display_name);
     SL_TRY(visit_parcels(
-        (struct parcel_walk){ .os = os, .visit = index_keeper_entries_in_parcel, .ctx = k }, folder,
-        &k->store, err));
+        (struct parcel_walk){
+            .os = os, .visit = index_entries, .ctx = k, .unread = &handle->list_error },
+        folder, &k->store, err));
     if (k->count == 0)
         return SL_OK;
     qsort(k->entries, k->count, sizeof *k->entries, compare_names);

@@ -14,9 +14,10 @@ struct sl_parcel_keepers {
     struct sl_id ids[SL_PARCEL_KEEPERS_MAX];
     size_t count;
 };
-/* Lists the keepers that have entries in the parcels in `folder` and its subfolders. */
+/* Lists the keepers with entries in the parcels below `folder`. *unread gets the last I/O error. */
 sl_rc sl_parcel_entries_list_keepers(const struct sl_os *os, const char *folder,
-                                     struct sl_parcel_keepers *ret, struct sl_err *err);
+                                     struct sl_parcel_keepers *ret, struct sl_err *unread,
+                                     struct sl_err *err);
 
 /* Opens a read-only handle that counts as a received copy, and has no shards. *ret stays NULL if
  * the parcels have no entry of this keeper. */
