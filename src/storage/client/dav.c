@@ -228,12 +228,11 @@ struct stat_query {
 };
 
 static sl_rc copy_resource_to_stat(void *ctx, const struct sl_dav_resource *resource,
-                                   struct sl_err *err)
+                                   struct sl_err *)
 {
     struct stat_query *query = ctx;
     char name[2];
 
-    (void)err;
     if (!sl_dav_child_name_from_href(resource->href, query->dav->keeper.host, query->path, name,
                                      sizeof name) ||
         name[0] != '\0')

@@ -53,12 +53,11 @@ static bool get_child_name(struct listing *l, const struct sl_dav_resource *reso
 }
 
 static sl_rc note_prefix_folder_exists(void *ctx, const struct sl_dav_resource *resource,
-                                       struct sl_err *err)
+                                       struct sl_err *)
 {
     struct listing *l = ctx;
     char name[64];
 
-    (void)err;
     if (!get_child_name(l, resource, name, sizeof name))
         return SL_OK;
     uint8_t prefix = 0;
@@ -160,14 +159,12 @@ struct temp_scan {
     size_t count;
 };
 
-static sl_rc collect_temp_item(void *ctx, const struct sl_dav_resource *resource,
-                               struct sl_err *err)
+static sl_rc collect_temp_item(void *ctx, const struct sl_dav_resource *resource, struct sl_err *)
 {
     struct temp_scan *scan = ctx;
     char name[SL_ID_TEXT + 2];
     struct sl_id id;
 
-    (void)err;
     if (scan->count == TEMP_CLEANUP_MAX || resource->modified_s < 0 ||
         !sl_dav_child_name_from_href(resource->href, scan->dav->keeper.host, scan->server_path,
                                      name, sizeof name))

@@ -32,11 +32,10 @@ struct lock_stamp {
 };
 
 static sl_rc save_lock_modified_time(void *ctx, const struct sl_dav_resource *resource,
-                                     struct sl_err *err)
+                                     struct sl_err *)
 {
     struct lock_stamp *stamp = ctx;
 
-    (void)err;
     stamp->modified_s = resource->modified_s;
     return SL_OK;
 }

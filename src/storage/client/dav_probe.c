@@ -90,10 +90,9 @@ static enum sl_keeper_permission permission_from_bool(bool allowed)
     return allowed ? SL_PERMISSION_YES : SL_PERMISSION_NO;
 }
 
-static sl_rc count_resource(void *ctx, const struct sl_dav_resource *resource, struct sl_err *err)
+static sl_rc count_resource(void *ctx, const struct sl_dav_resource *resource, struct sl_err *)
 {
     (void)resource;
-    (void)err;
     ++*(size_t *)ctx;
     return SL_OK;
 }

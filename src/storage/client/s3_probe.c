@@ -158,12 +158,11 @@ struct version {
 };
 
 static sl_rc parse_version_id_element(void *ctx, const char *xmlns, const char *name,
-                                      unsigned depth, struct sl_view text, struct sl_err *err)
+                                      unsigned depth, struct sl_view text, struct sl_err *)
 {
     struct version *v = ctx;
 
     (void)xmlns;
-    (void)err;
     if (depth == 2)
         v->in_version = text.at == NULL && strcmp(name, "Version") == 0;
     if (depth == 3 && v->in_version && text.at != NULL && strcmp(name, "VersionId") == 0 &&
@@ -298,13 +297,12 @@ struct bucket_settings {
 };
 
 static sl_rc parse_bucket_setting_element(void *ctx, const char *xmlns, const char *name,
-                                          unsigned depth, struct sl_view text, struct sl_err *err)
+                                          unsigned depth, struct sl_view text, struct sl_err *)
 {
     struct bucket_settings *b = ctx;
     bool enabled = text.len == 7 && memcmp(text.at, "Enabled", 7) == 0;
 
     (void)xmlns;
-    (void)err;
     if (depth == 2 && enabled && strcmp(name, "ObjectLockEnabled") == 0)
         b->has_object_lock = true;
     if (depth == 2 && enabled && strcmp(name, "Status") == 0)

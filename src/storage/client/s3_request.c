@@ -52,12 +52,11 @@ static void set_field_if_empty(struct sl_view text, char ret[S3_FIELD_TEXT])
 }
 
 static sl_rc parse_s3_error_element(void *ctx, const char *xmlns, const char *name, unsigned depth,
-                                    struct sl_view text, struct sl_err *err)
+                                    struct sl_view text, struct sl_err *)
 {
     struct s3_response *response = ctx;
 
     (void)xmlns;
-    (void)err;
     if (depth != 2 || text.at == NULL)
         return SL_OK;
     if (strcmp(name, "Code") == 0)

@@ -355,11 +355,10 @@ static sl_rc sftp_get_free_space(struct sl_keeper *k, uint64_t *free_bytes, stru
 }
 
 static sl_rc clear_wanted_name_if_listed(void *ctx, const struct sl_ssh_dir_entry *dir_entry,
-                                         struct sl_err *err)
+                                         struct sl_err *)
 {
     const char **name = ctx;
 
-    (void)err;
     if (*name != NULL && strcmp(dir_entry->name, *name) == 0)
         *name = NULL;
     return SL_OK;
@@ -509,9 +508,8 @@ static sl_rc sftp_measure_speed(struct sl_keeper *k, struct sl_view bytes, uint8
     return rc;
 }
 
-static sl_rc describe_fsync_support(struct sftp_keeper *k, void *arg, struct sl_err *err)
+static sl_rc describe_fsync_support(struct sftp_keeper *k, void *arg, struct sl_err *)
 {
-    (void)err;
     struct sl_keeper_note *note = arg;
     SL_SET_MESSAGE(note->text, NULL,
                    !sl_ssh_supports_fsync(k->ssh)

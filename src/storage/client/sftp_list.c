@@ -33,13 +33,12 @@ struct listing {
 /* Records that a subfolder exists. A link or a file in its position holds none of our objects, and
  * is counted as foreign. */
 static sl_rc note_prefix_folder_exists(void *ctx, const struct sl_ssh_dir_entry *dir_entry,
-                                       struct sl_err *err)
+                                       struct sl_err *)
 {
     struct listing *listing = ctx;
     struct sl_view hex = sl_view_of(dir_entry->name);
     uint8_t folder = 0;
 
-    (void)err;
     if (dir_entry->stat.type == SL_SSH_FOLDER && sl_hex_decode(hex, &folder, 1))
         listing->has_prefix[folder] = true;
     else

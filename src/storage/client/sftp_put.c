@@ -32,11 +32,10 @@ struct stale_temps {
 };
 
 static sl_rc collect_stale_temp(void *ctx, const struct sl_ssh_dir_entry *dir_entry,
-                                struct sl_err *err)
+                                struct sl_err *)
 {
     struct stale_temps *stale = ctx;
 
-    (void)err;
     if (stale->count < TEMP_CLEANUP_MAX && dir_entry->stat.type == SL_SSH_FILE &&
         strlen(dir_entry->name) == SL_ID_TEXT - 1 &&
         strspn(dir_entry->name, "0123456789abcdef") == SL_ID_TEXT - 1 &&

@@ -15,12 +15,10 @@ struct folder_scan {
     int folder;
 };
 
-static sl_rc open_file_to_defer_removal(void *ctx, const struct sl_os_entry *entry,
-                                        struct sl_err *err)
+static sl_rc open_file_to_defer_removal(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
 {
     const struct folder_scan *scan = ctx;
 
-    (void)err;
     if (scan->deferred->count == SL_DEFERRED_REMOVAL_MAX)
         return SL_OK;
     int fd = scan->os->open(scan->os->self, scan->folder, entry->name, O_PATH | O_NOFOLLOW, 0, 0);

@@ -193,23 +193,21 @@ struct alias_list {
     size_t count;
 };
 
-static sl_rc append_alias_to_list(void *ctx, const char *alias, struct sl_err *err)
+static sl_rc append_alias_to_list(void *ctx, const char *alias, struct sl_err *)
 {
     struct alias_list *a = ctx;
     size_t used = strlen(a->list);
 
-    (void)err;
     if (a->count++ == 0)
         (void)snprintf(a->first, sizeof a->first, "%s", alias);
     (void)snprintf(a->list + used, sizeof a->list - used, " %s", alias);
     return SL_OK;
 }
 
-static sl_rc detect_kit_file(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc detect_kit_file(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
 {
     size_t len = strlen(entry->name);
 
-    (void)err;
     *(bool *)ctx |= len > 4 && strcmp(entry->name + len - 4, ".kit") == 0;
     return SL_OK;
 }
@@ -249,11 +247,10 @@ static sl_rc find_only_production(struct sl_home *h, char alias[SL_ALIAS_MAX + 1
                    a.list);
 }
 
-static sl_rc detect_foreign_file(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc detect_foreign_file(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
 {
     bool *has_foreign_file = ctx;
 
-    (void)err;
     *has_foreign_file |= strcmp(entry->name, "productions") != 0 && strcmp(entry->name, "t") != 0;
     return SL_OK;
 }

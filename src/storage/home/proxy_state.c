@@ -104,13 +104,12 @@ struct expiry_scan {
 };
 
 static sl_rc delete_proxy_state_if_expired(void *ctx, const struct sl_os_entry *entry,
-                                           struct sl_err *err)
+                                           struct sl_err *)
 {
     const struct expiry_scan *scan = ctx;
     const char *dot = strrchr(entry->name, '.');
     struct stat st;
 
-    (void)err;
     if (dot != NULL && strcmp(dot, ".grown") == 0 &&
         scan->os->fstatat(scan->os->self, sl_filestore_dir_fd(scan->store), entry->name, &st) ==
             0 &&

@@ -63,13 +63,12 @@ static sl_rc delete_if_retired(void *store, const struct sl_os_entry *entry, str
 
 /* A killed run can leave a lock file without its state. The file is removed because a holder of the
  * state key could test guessed roll names against its name. */
-static sl_rc delete_if_orphaned_lock(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc delete_if_orphaned_lock(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
 {
     struct sl_state_slot *slot = ctx;
     const int stem_len = NAME_PREFIX_HEX - 1 + NAME_HEX;
     bool locked = false;
 
-    (void)err;
     if (strlen(entry->name) <= (size_t)stem_len || strcmp(entry->name + stem_len, ".lock") != 0)
         return SL_OK;
     (void)snprintf(slot->file, sizeof slot->file, "%.*s.state", stem_len, entry->name);
@@ -90,11 +89,10 @@ sl_rc sl_state_delete_retired(struct sl_home *h, const struct sl_vault *v, struc
     return sl_filestore_list(slot->store, "", delete_if_retired, slot->store, err);
 }
 
-static sl_rc detect_state_file(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc detect_state_file(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
 {
     bool *any = ctx;
 
-    (void)err;
     *any |= has_extension(entry, ".state") || has_extension(entry, STATE_RETIRED_SUFFIX);
     return SL_OK;
 }

@@ -27,12 +27,11 @@ struct matching_states {
 };
 
 static sl_rc collect_state_name_with_prefix(void *ctx, const struct sl_os_entry *entry,
-                                            struct sl_err *err)
+                                            struct sl_err *)
 {
     struct matching_states *matches = ctx;
     size_t stem_len = state_file_stem_length(entry);
 
-    (void)err;
     if (stem_len == NAME_PREFIX_HEX - 1 + NAME_HEX &&
         strncmp(entry->name, matches->prefix, NAME_PREFIX_HEX - 1) == 0 &&
         matches->count < sizeof matches->names / sizeof *matches->names)
@@ -167,7 +166,7 @@ struct card_search {
 
 /* A state that cannot be decrypted belongs to another card, and is skipped. */
 static sl_rc note_roll_name_if_state_of_card(void *ctx, const struct sl_os_entry *entry,
-                                             struct sl_err *err)
+                                             struct sl_err *)
 {
     struct card_search *search = ctx;
     SL_AUTO_CLEAR(buf) file = sl_buf_upto(FILE_BYTES_MAX);
@@ -175,7 +174,6 @@ static sl_rc note_roll_name_if_state_of_card(void *ctx, const struct sl_os_entry
     struct sl_roll_state state = { 0 };
     size_t count = 0;
 
-    (void)err;
     if (search->found_same_name || state_file_stem_length(entry) == 0)
         return SL_OK;
     (void)snprintf(search->slot->file, sizeof search->slot->file, "%.*s",
@@ -214,12 +212,10 @@ sl_rc sl_state_delete_by_roll_id(struct sl_home *h, const struct sl_vault *v,
                                  : delete_state_if_unused(slot, scan.found, false, &deleted, err);
 }
 
-static sl_rc count_if_resume_state_file(void *ctx, const struct sl_os_entry *entry,
-                                        struct sl_err *err)
+static sl_rc count_if_resume_state_file(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
 {
     unsigned *count = ctx;
 
-    (void)err;
     *count += state_file_stem_length(entry) > 0 ? 1 : 0;
     return SL_OK;
 }

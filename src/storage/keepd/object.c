@@ -297,14 +297,13 @@ struct listing {
 };
 
 static sl_rc add_name_if_after_page_start(void *ctx, const struct sl_os_entry *entry,
-                                          struct sl_err *err)
+                                          struct sl_err *)
 {
     struct listing *listing = ctx;
     struct page *p = listing->page;
     struct sl_object o = { 0 };
     char text[sizeof listing->folder + SL_NAME_MAX + 2];
 
-    (void)err;
     int len = snprintf(text, sizeof text, "%s/%s", listing->folder, entry->name);
     if (len < 0 || sl_object_name_parse((struct sl_view){ (const uint8_t *)text, (size_t)len }, &o,
                                         NULL) != SL_OK)

@@ -191,11 +191,10 @@ struct object_counter {
     sl_rc failure;
 };
 
-static sl_rc count_object(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc count_object(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
 {
     struct object_counter *c = ctx;
 
-    (void)err;
     c->objects += sl_keepd_is_hex_id(entry->name) ? 1 : 0;
     return SL_OK;
 }

@@ -142,12 +142,11 @@ struct copy_search {
     int *folder; /* descriptor of the first copy found; -1: none */
 };
 
-static sl_rc add_found_folder_copy(void *ctx, struct dir_found_copy *copy, struct sl_err *err)
+static sl_rc add_found_folder_copy(void *ctx, struct dir_found_copy *copy, struct sl_err *)
 {
     struct copy_search *search = ctx;
     struct sl_keeper *k = &search->keeper->keeper;
 
-    (void)err;
     if (*search->folder < 0) {
         *search->folder = copy->folder;
         search->keeper->found_in = copy->found_in;
@@ -522,10 +521,8 @@ static sl_rc dir_measure_speed(struct sl_keeper *keeper, struct sl_view bytes, u
     return rc;
 }
 
-static sl_rc dir_get_status_note(struct sl_keeper *k, struct sl_keeper_note *ret,
-                                 struct sl_err *err)
+static sl_rc dir_get_status_note(struct sl_keeper *k, struct sl_keeper_note *ret, struct sl_err *)
 {
-    (void)err;
     if (as_dir_keeper(k)->in_memory)
         SL_SET_MESSAGE(ret->text, SL_TAG("folder-in-memory"),
                        _("this keeper is on a RAM disk: a power cut erases everything"));

@@ -323,13 +323,12 @@ static sl_rc collect_object_name(void *ctx, const struct sl_os_entry *entry, str
 
 typedef sl_rc folder_fn(struct name_list *n, void *ctx, struct sl_err *err);
 
-static sl_rc mark_subfolder_present(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc mark_subfolder_present(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
 {
     static const char digits[] = "0123456789abcdef";
     const char *high = strchr(digits, entry->name[0]), *low = NULL;
     bool *present = ctx;
 
-    (void)err;
     if (entry->name[0] != '\0' && high != NULL)
         low = strchr(digits, entry->name[1]);
     if (low != NULL && entry->name[1] != '\0' && entry->name[2] == '\0')
@@ -373,9 +372,8 @@ static sl_rc for_each_folder(struct sl_spool *s, const struct sl_id *keeper, boo
     return for_each_folder_of_kind(s, root, SL_OBJECT_ENTRY, visit, ctx, err);
 }
 
-static sl_rc add_name_count_to_total(struct name_list *n, void *ctx, struct sl_err *err)
+static sl_rc add_name_count_to_total(struct name_list *n, void *ctx, struct sl_err *)
 {
-    (void)err;
     *(uint64_t *)ctx += n->count;
     return SL_OK;
 }
@@ -394,9 +392,8 @@ sl_rc sl_spool_count_unverified(struct sl_spool *s, const struct sl_id *keeper, 
     return for_each_folder(s, keeper, true, add_name_count_to_total, ret, err);
 }
 
-static sl_rc add_object_sizes_to_total(struct name_list *n, void *ctx, struct sl_err *err)
+static sl_rc add_object_sizes_to_total(struct name_list *n, void *ctx, struct sl_err *)
 {
-    (void)err;
     for (size_t i = 0; i < n->count; i++)
         *(uint64_t *)ctx += sl_object_bytes(n->names[i].kind);
     return SL_OK;
@@ -451,12 +448,10 @@ static int compare_shards_first_then_name(const void *a, const void *b)
     return memcmp(x->name, y->name, sizeof x->name);
 }
 
-static sl_rc collect_next_sorted_names_until_full(struct name_list *n, void *ctx,
-                                                  struct sl_err *err)
+static sl_rc collect_next_sorted_names_until_full(struct name_list *n, void *ctx, struct sl_err *)
 {
     struct name_page *page = ctx;
 
-    (void)err;
     qsort(n->names, n->count, sizeof *n->names, compare_shards_first_then_name);
     for (size_t i = 0; i < n->count && page->count < page->capacity; i++)
         if (page->after == NULL || compare_shards_first_then_name(&n->names[i], page->after) > 0)

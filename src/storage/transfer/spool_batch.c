@@ -367,11 +367,10 @@ struct path_list {
     size_t count;
 };
 
-static sl_rc collect_batch_path(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
+static sl_rc collect_batch_path(void *ctx, const struct sl_os_entry *entry, struct sl_err *)
 {
     struct path_list *p = ctx;
 
-    (void)err;
     if (p->count < FILES_PER_CALL && strlen(entry->name) == SL_ID_TEXT - 1)
         (void)snprintf(p->paths[p->count++], BATCH_PATH_BYTES, BATCH_DIR "/%.32s", entry->name);
     return SL_OK;

@@ -180,13 +180,12 @@ struct backlog_totals {
 };
 
 static sl_rc add_size_to_backlog_totals(void *ctx, const struct sl_object *name, const char *path,
-                                        struct sl_err *err)
+                                        struct sl_err *)
 {
     struct backlog_totals *totals = ctx;
     const struct sl_os *os = totals->spool->os;
     struct stat st = { .st_mtim.tv_sec = YEAR_2000_S };
 
-    (void)err;
     if (os->fstatat(os->self, sl_filestore_dir_fd(totals->spool->store), path, &st) != 0 &&
         errno == ENOENT)
         return SL_OK;
