@@ -16,7 +16,7 @@ allow() { # TEXT: submits it, and saves its id
 withdraw() { as "$1" testimony sort "$(cat "$2.id")" --may nobody; }
 export_by() { rm -rf out && as "$1" testimony export --for court --out out; }
 lacks() { export_by "$1" && grep -rq "came often" out && ! grep -rq "came $2" out; }
-close_set() { as maker keeper fill --close-set "$@"; }
+close_set() { as maker keeper fill --close-set; }
 set_up() {
     first_set && allow often && allow early && allow late &&
         cp -a homes/friend homes/writer && cp -a homes/friend homes/reader
