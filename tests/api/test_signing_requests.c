@@ -362,6 +362,7 @@ static void note__tells_nobody_which_text_it_is_about(void)
 {
     char id[SL_REQUEST_ID_TEXT], older[SL_SECRET_FILE_NAME_MAX + 1];
     const char *asked = "t1/productions/film/asked";
+    enum sl_history_answer answer;
     struct sl_request r;
     struct inside in;
     struct team c;
@@ -376,13 +377,15 @@ static void note__tells_nobody_which_text_it_is_about(void)
                 sl_secret_file_store(in.o.home, in.o.vault, SL_SECRET_DIR_REQUESTS, older,
                                      sl_view_of("yes 00112233445566778899aabbccddeeff"), &in.err),
                 "an older note");
-    CHECK(sl_history_get_answer(&in.o, &r) == SL_HISTORY_APPROVED);
+    CHECK(sl_history_get_answer(&in.o, &r, &answer, NULL) == SL_OK &&
+          answer == SL_HISTORY_APPROVED);
     inside_leave(&in);
     CHECK(has_name(world_path(&c.w, asked), id));
     CHECK_EQ(look(&c, false).count, 1);
     CHECK(!has_name(world_path(&c.w, asked), id));
     inside_enter(&in, &c, "t1");
-    CHECK(sl_history_get_answer(&in.o, &r) == SL_HISTORY_APPROVED);
+    CHECK(sl_history_get_answer(&in.o, &r, &answer, NULL) == SL_OK &&
+          answer == SL_HISTORY_APPROVED);
     inside_leave(&in);
     team_end(&c);
 }

@@ -34,7 +34,7 @@ _Noreturn static void be_stopped_twice(int number, bool unread)
     sl_verdict_line_add_card(&cards, "A001", false);
     sl_cli_set_verdict_line(&o, &cards);
     (void)raise(number);
-    sl_cli_warn(&o, "a warning that was under way");
+    sl_cli_warn(&o, NULL, "a warning that was under way");
     if (unread)
         fill_standard_error();
     (void)raise(number);

@@ -36,7 +36,7 @@ static int describe_space(void *, int, struct sl_os_space *ret)
     return 0;
 }
 
-static void hear(void *, enum sl_level, const char *text)
+static void hear(void *, enum sl_level, const char *text, const struct sl_meaning *)
 {
     desk.warnings++;
     desk.warned_ns = desk.now_ns;
