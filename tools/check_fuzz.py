@@ -28,8 +28,10 @@ def static_functions(path, text):
 
 
 def calls_in(text, statics):
-    """The key of each called function: (file, name) if it is static, and else (None, name)."""
-    return {(statics.get(name), name) for name in names_in(text)}
+    """The key of each called function: (file, name) if it is static, and else (None, name).
+    A static function that is passed as a callback counts as called."""
+    callbacks = statics.keys() & set(re.findall(r", (\w+)[,)]", text))
+    return {(statics.get(name), name) for name in names_in(text) | callbacks}
 
 
 def calls_of_target(top, target):
