@@ -97,15 +97,13 @@ sl_rc sl_identify_file(struct sl *sl, const char *path, sl_identified *callback,
         SL_TRY(sl_incoming_refuse_container(sl_printable(path).text, scan.file, err));
         if (armored != NULL && sl_age_scan_check(armored, err) != SL_OK)
             return sl_set_error_kind(err, SL_E_USAGE, "damaged");
-        (void)sl_fail_as(err, SL_E_USAGE, SL_TAG("file-damaged"),
-                         _("the text was changed in transit: characters are missing or altered\n"
-                           "  ask the sender to send it again as an attached file"));
-        return sl_set_error_kind(err, SL_E_USAGE, "damaged");
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("file-damaged", .code = "damaged"),
+                          _("the text was changed in transit: characters are missing or altered\n"
+                            "  ask the sender to send it again as an attached file"));
     }
     sl_incoming_warn_of_container(sl, path, scan.file);
     if (scan.found)
         return SL_OK;
-    (void)sl_fail_as(err, SL_E_USAGE, SL_TAG("wrong-file"),
-                     _("Safelight recognises nothing in '%s'"), sl_printable(path).text);
-    return sl_set_error_kind(err, SL_E_USAGE, "unknown-file");
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("wrong-file", .code = "unknown-file"),
+                      _("Safelight recognises nothing in '%s'"), sl_printable(path).text);
 }

@@ -63,13 +63,12 @@ sl_rc sl_windows_check_name(const struct sl_os *os, struct sl_view name, struct 
 
     if (!is_windows(os) || sl_windows_is_valid_name(name))
         return SL_OK;
-    (void)sl_fail_as(
-        err, SL_E_USAGE, SL_TAG("bad-name"),
+    return sl_fail_as(
+        err, SL_E_USAGE, SL_TAG("bad-name", .code = "windows-name"),
         _("Windows cannot use '%s' as the name of a file or folder\n"
           "  choose another name: avoid %s, a dot or space at the end, and device names "
           "such as AUX"),
         sl_message_escape(name, escaped, sizeof escaped), "\\ : * ? \" < > |");
-    return sl_set_error_kind(err, SL_E_USAGE, "windows-name");
 }
 
 sl_rc sl_windows_check_path(const struct sl_os *os, const char *path, struct sl_err *err)
@@ -119,13 +118,12 @@ sl_rc sl_windows_check_not_cloud_synced(const struct sl_os *os, const char *path
         return sl_fail_errno(err, _("cannot examine '%s'"), escaped);
     if (!space.cloud_synced)
         return SL_OK;
-    (void)sl_fail_as(
-        err, SL_E_REFUSED, SL_TAG("folder-in-cloud"),
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("folder-in-cloud", .code = "cloud-folder"),
         _("'%s' is in a folder that OneDrive or another cloud service uploads: keys and "
           "unencrypted files must not be stored there\n"
           "  use a folder on a USB disk instead"),
         escaped);
-    return sl_set_error_kind(err, SL_E_REFUSED, "cloud-folder");
 }
 
 bool sl_windows_has_no_disk(const struct sl_os *os, const char *path)

@@ -497,12 +497,11 @@ sl_rc sl_entry_writer_fail_unsent(const struct sl_err *cause, struct sl_err *err
 sl_rc sl_entry_writer_check_delivered(struct sl_entry_writer *writer, struct sl_err *err)
 {
     if (writer->by_mail) {
-        (void)sl_fail_as(
-            err, SL_E_RETRY, SL_TAG("only-saved-here"),
+        return sl_fail_as(
+            err, SL_E_RETRY, SL_TAG("only-saved-here", .code = "mail-reply-due"),
             _("this is saved in your key folder, but nobody else has it yet\n"
               "  when you have finished, write a reply file and send it back: safelight "
               "mail reply --out FILE"));
-        return sl_set_error_kind(err, SL_E_RETRY, "mail-reply-due");
     }
     for (size_t i = 0; i < writer->count; i++) {
         if (unspool_refused_if_delivered(writer, &writer->entries[i]))

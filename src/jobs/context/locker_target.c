@@ -92,12 +92,11 @@ sl_rc sl_later_locker_fail_not_ready(struct sl_production *prod, struct sl_journ
 
 static sl_rc fail_locker_not_writable(const char *name, struct sl_err *err)
 {
-    (void)sl_fail_as(err, SL_E_REFUSED, SL_TAG("locker-not-writable"),
-                     _("only the key folder that created locker '%s' can write to it\n"
-                       "  use a kit that was made there; or the administrator replaces it:\n"
-                       "  safelight locker new --instead-of %s"),
-                     name, sl_shell_quoted(name).text);
-    return sl_set_error_kind(err, SL_E_REFUSED, "not-writable");
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("locker-not-writable", .code = "not-writable"),
+                      _("only the key folder that created locker '%s' can write to it\n"
+                        "  use a kit that was made there; or the administrator replaces it:\n"
+                        "  safelight locker new --instead-of %s"),
+                      name, sl_shell_quoted(name).text);
 }
 
 /* A locker and its replacements form a chain. Returns whether this is the first locker of its chain

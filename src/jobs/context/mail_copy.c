@@ -24,21 +24,19 @@
 
 static sl_rc fail_damaged_file(const char *path, struct sl_err *err)
 {
-    (void)sl_fail_as(err, SL_E_USAGE, SL_TAG("wrong-file"),
-                     _("'%s' is not a journal file or a reply file, or it was damaged on the way\n"
-                       "  ask for it to be sent again, as an attachment"),
-                     sl_printable(path).text);
-    return sl_set_error_kind(err, SL_E_USAGE, "mail-damaged");
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("wrong-file", .code = "mail-damaged"),
+                      _("'%s' is not a journal file or a reply file, or it was damaged on the way\n"
+                        "  ask for it to be sent again, as an attachment"),
+                      sl_printable(path).text);
 }
 
 static sl_rc fail_other_production(const char *path, const struct sl_vault *v, struct sl_err *err)
 {
-    (void)sl_fail_as(
-        err, SL_E_REFUSED, SL_TAG("file-for-other"),
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("file-for-other", .code = "mail-foreign"),
         _("'%s' is not a mail file of production '%s': it is encrypted to another key\n"
           "  check that you chose the right file and the right production"),
         sl_printable(path).text, v->alias);
-    return sl_set_error_kind(err, SL_E_REFUSED, "mail-foreign");
 }
 
 static sl_rc fail_wrong_mail_kind(const char *path, enum sl_mail_kind actual, struct sl_err *err)
@@ -106,21 +104,19 @@ sl_rc sl_mail_check_sender(const struct sl_journal *j, const struct sl_mail *fil
     const enum sl_role role = sl_journal_role_of(j, file->sender, alias);
 
     if (role == 0 || role == SL_ROLE_CAPTURE) {
-        (void)sl_fail_as(
-            err, SL_E_REFUSED, SL_TAG("may-be-forged"),
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("may-be-forged", .code = "mail-stranger"),
             _("the sender of this file is not a member or trustee, as far as the journal "
               "shows: nothing was saved\n"
               "  call the person who should have sent it"));
-        return sl_set_error_kind(err, SL_E_REFUSED, "mail-stranger");
     }
     if (!sl_journal_is_key_revoked(j, file->sender))
         return SL_OK;
-    (void)sl_fail_as(
-        err, SL_E_REFUSED, SL_TAG("sender-revoked"),
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("sender-revoked", .code = "mail-revoked"),
         _("this file was made with the key of '%s', which is revoked: nothing was saved\n"
           "  somebody else may have that key: warn the others"),
         sl_printable(alias).text);
-    return sl_set_error_kind(err, SL_E_REFUSED, "mail-revoked");
 }
 
 /* ---- Reading and saving the home's copy of the journal that came by mail ---- */
@@ -141,11 +137,10 @@ static sl_rc read_saved_journal_copy(const struct sl_seen_folder *f, struct sl_m
     if (rc == SL_E_SYSTEM || rc == SL_E_RETRY)
         return rc;
     if (rc != SL_OK || !sl_constant_time_equal(copy.sender, own_key, sizeof own_key)) {
-        (void)sl_fail_as(
-            err, SL_E_BROKEN, SL_TAG("journal-copy-damaged"),
+        return sl_fail_as(
+            err, SL_E_BROKEN, SL_TAG("journal-copy-damaged", .code = "mail-bad-copy"),
             _("the copy of the journal in this key folder is damaged\n"
               "  delete it with `safelight mail forget`, and open a new journal file"));
-        return sl_set_error_kind(err, SL_E_BROKEN, "mail-bad-copy");
     }
     *ret = copy;
     copy = (struct sl_mail){ 0 };
@@ -255,12 +250,11 @@ sl_rc sl_mail_load_saved_journal_as_fallback(struct sl *sl, const struct sl_prod
     }
     /* The copy is out of date once more entries are missing than the user accepted (MAIL-8). */
     if (j->missing > copy.header.missing) {
-        (void)sl_fail_as(
-            err, SL_E_RETRY, SL_TAG("journal-file-outdated"),
+        return sl_fail_as(
+            err, SL_E_RETRY, SL_TAG("journal-file-outdated", .code = "mail-outdated"),
             _("no keeper is reachable, and the journal that came by mail is out of date: "
               "this key folder has seen newer entries\n"
               "  connect a keeper, or ask for a new journal file: safelight mail open"));
-        return sl_set_error_kind(err, SL_E_RETRY, "mail-outdated");
     }
     report_using_mailed_journal(sl, j);
     *ret = SL_TAKE(j);

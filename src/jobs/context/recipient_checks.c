@@ -105,9 +105,9 @@ sl_rc sl_recipient_check_not_revoked(struct sl *sl, const struct sl_production_s
         return s->known != NULL ? sl_journal_io_status(s->known, err) : SL_OK;
     }
     (void)sl_journal_role_of(s->known, key, alias);
-    (void)sl_fail_as(err, SL_E_REFUSED, SL_TAG("contact-revoked"),
-                     _("the key in this contact file was revoked, so nothing is encrypted to '%s'\n"
-                       "  ask the person for a new contact file, made with a new key"),
-                     sl_printable(alias).text);
-    return sl_set_error_kind(err, SL_E_REFUSED, "contact-revoked");
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("contact-revoked", .code = "contact-revoked"),
+        _("the key in this contact file was revoked, so nothing is encrypted to '%s'\n"
+          "  ask the person for a new contact file, made with a new key"),
+        sl_printable(alias).text);
 }

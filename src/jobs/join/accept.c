@@ -159,12 +159,11 @@ static sl_rc load_own_invitation(struct acceptance *a, struct sl_accepted *ret, 
                       sl_constant_time_equal(own_key, a->invitation.signer, sizeof own_key);
     if (a->record != NULL || a->job->trustee == (a->invitation.role == SL_INVITED_TRUSTEE))
         return SL_OK;
-    (void)sl_fail_as(err, SL_E_USAGE, SL_TAG("wrong-file"),
-                     a->job->trustee ? _("this invitation is for a member, not for a trustee\n"
-                                         "  accept it with: safelight person accept")
-                                     : _("this invitation is for a trustee\n"
-                                         "  accept it with: safelight trustee accept"));
-    return sl_set_error_kind(err, SL_E_USAGE, "other-role");
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("wrong-file", .code = "other-role"),
+                      a->job->trustee ? _("this invitation is for a member, not for a trustee\n"
+                                          "  accept it with: safelight person accept")
+                                      : _("this invitation is for a trustee\n"
+                                          "  accept it with: safelight trustee accept"));
 }
 
 /* ---- Building the vault from the invitation, and checking it against the journal ---- */
@@ -506,12 +505,11 @@ static sl_rc save_journal_file_if_complete(struct acceptance *a, struct sl_produ
     const sl_rc rc = a->share.number > 0 ? deliver_trustee_ack(a, prod, err) : SL_OK;
     if (rc != SL_OK && rc != SL_E_RETRY)
         return rc;
-    (void)sl_fail_as(err, SL_E_RETRY, SL_TAG("journal-file-outdated"),
-                     _("the invitation is saved, but the journal file is incomplete and was not "
-                       "opened\n"
-                       "  open one with `safelight mail open`; a new trustee then runs: "
-                       "safelight trustee accept"));
-    return sl_set_error_kind(err, SL_E_RETRY, "mail-incomplete");
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("journal-file-outdated", .code = "mail-incomplete"),
+                      _("the invitation is saved, but the journal file is incomplete and was not "
+                        "opened\n"
+                        "  open one with `safelight mail open`; a new trustee then runs: "
+                        "safelight trustee accept"));
 }
 
 /* Adds the invitation's keepers to those that the home already has (BACK-7). The merged list is

@@ -39,11 +39,10 @@ static void sl_mail_carrier_clear(struct sl_mail_carrier *carrier)
 
 static sl_rc fail_invalid_reply(struct sl_err *err)
 {
-    (void)sl_fail_as(err, SL_E_REFUSED, SL_TAG("may-be-forged"),
-                     _("this reply file contains an entry that Safelight would not put in one: "
-                       "nothing was stored\n"
-                       "  call the person who should have sent it"));
-    return sl_set_error_kind(err, SL_E_REFUSED, "mail-invalid");
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("may-be-forged", .code = "mail-invalid"),
+                      _("this reply file contains an entry that Safelight would not put in one: "
+                        "nothing was stored\n"
+                        "  call the person who should have sent it"));
 }
 
 static sl_rc verify_reply_entry(struct sl_mail_carrier *carrier, size_t index, struct sl_err *err)

@@ -78,9 +78,9 @@ sl_rc sl_mail_make(struct sl *sl, const struct sl_home_at *at, const char *out,
     sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
     SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     if (sl_production_is_own_key_revoked(prod.vault, j)) {
-        (void)sl_fail_as(err, SL_E_REFUSED, SL_TAG("key-revoked"),
-                         _("the key of this key folder is revoked, so nobody would open its file"));
-        return sl_set_error_kind(err, SL_E_REFUSED, "mail-revoked");
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("key-revoked", .code = "mail-revoked"),
+            _("the key of this key folder is revoked, so nobody would open its file"));
     }
     memcpy(header.production, prod.vault->production, sizeof header.production);
     report.missing = header.missing = j->missing;
@@ -134,14 +134,13 @@ sl_rc sl_mail_open(struct sl *sl, const struct sl_mail_open *job, struct sl_mail
     *ret = report;
     /* MAIL-8: a file is refused if known entries would be missing, unless the user accepts that. */
     if (report.missing > 0 && !job->incomplete) {
-        (void)sl_fail_as(
-            err, SL_E_REFUSED, SL_TAG("journal-file-outdated"),
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("journal-file-outdated", .code = "mail-incomplete"),
             _("this file lacks journal entries that are known to exist (%ju), and they "
               "may revoke a key or pass a motion: nothing was saved\n"
               "  ask another person for a new file, made with all keepers connected\n"
               "  if the others confirm that these entries are lost, add --incomplete"),
             (uintmax_t)report.missing);
-        return sl_set_error_kind(err, SL_E_REFUSED, "mail-incomplete");
     }
     if (job->dry_run)
         return SL_OK;
@@ -172,10 +171,10 @@ sl_rc sl_mail_reply(struct sl *sl, const struct sl_home_at *at, const char *out,
                 _("footage is waiting in this key folder, and a reply file does not contain it\n"
                   "  connect the keepers, and run: safelight send"));
     if (reply.count == 0) {
-        (void)sl_fail_as(err, SL_E_MISSING, SL_TAG("nothing-to-send"),
-                         _("there is nothing to reply: no answer or request is waiting in this key "
-                           "folder"));
-        return sl_set_error_kind(err, SL_E_MISSING, "mail-nothing");
+        return sl_fail_as(
+            err, SL_E_MISSING, SL_TAG("nothing-to-send", .code = "mail-nothing"),
+            _("there is nothing to reply: no answer or request is waiting in this key "
+              "folder"));
     }
     report.entries = reply.count;
     SL_TRY(write_mail_file(sl, prod.vault, out, &reply.content, &report, err));

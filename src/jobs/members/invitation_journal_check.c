@@ -226,11 +226,10 @@ sl_rc sl_invitation_get_evidence_from_mail(struct sl *sl, const struct sl_invita
     /* One key must have signed both files, because the user has verified only the inviter's key
      * (MAIL-11). */
     if (!sl_constant_time_equal(file->sender, invitation->signer, sizeof invitation->signer)) {
-        (void)sl_fail_as(err, SL_E_REFUSED, SL_TAG("may-be-forged"),
-                         _("the invitation and the journal file were made by different people: "
-                           "nothing was saved\n"
-                           "  ask the person who invited you for a journal file"));
-        return sl_set_error_kind(err, SL_E_REFUSED, "mail-inviter");
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("may-be-forged", .code = "mail-inviter"),
+                          _("the invitation and the journal file were made by different people: "
+                            "nothing was saved\n"
+                            "  ask the person who invited you for a journal file"));
     }
     SL_TRY(sl_mail_merge(file, &(struct sl_mail){ 0 }, &entries, NULL, err));
     SL_TRY(sl_journal_load_mail(sl_context_os(sl), NULL, v, &entries, &j, err));

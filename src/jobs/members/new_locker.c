@@ -102,12 +102,11 @@ static void name_replacement_locker(const struct sl_journal *j, struct sl_later_
 
 static sl_rc fail_name_taken(const char *name, struct sl_err *err)
 {
-    (void)sl_fail_as(err, SL_E_REFUSED, SL_TAG("name-taken", .name = name),
-                     _("there is already a locker called '%s'\n"
-                       "  choose another name, or replace that locker:\n"
-                       "  safelight locker new --instead-of %s"),
-                     name, sl_shell_quoted(name).text);
-    return sl_set_error_kind(err, SL_E_REFUSED, "name-taken");
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("name-taken", .name = name, .code = "name-taken"),
+                      _("there is already a locker called '%s'\n"
+                        "  choose another name, or replace that locker:\n"
+                        "  safelight locker new --instead-of %s"),
+                      name, sl_shell_quoted(name).text);
 }
 
 /* ---- Generating the new locker's key ---- */

@@ -270,10 +270,11 @@ sl_rc sl_misread_fail_with_advice(struct sl *sl, const struct sl_production *pro
     SL_TRY(sl_misread_assess(sl, prod, j, roll, &m, err));
     (void)snprintf(path, sizeof path, "%s/%s%s", prod->vault->lockers[roll->locker].alias,
                    roll->name, strchr(roll->name, '~') == NULL ? "~1" : "");
-    return sl_fail_as(err, SL_E_BROKEN, SL_CODE("misread"),
+    const struct sl_err why = describe_misread_roll(roll, &m);
+    return sl_fail_as(err, SL_E_BROKEN, SL_CAUSE(&why, .code = "misread"),
                       _("%s\n"
                         "  to get the misread copy anyway, name it as: %s"),
-                      describe_misread_roll(roll, &m).text, sl_shell_quoted(path).text);
+                      why.text, sl_shell_quoted(path).text);
 }
 
 sl_rc sl_misread_withhold_rolls(struct sl *sl, const struct sl_production *prod,

@@ -39,8 +39,11 @@ static void warn_of_unreachable_keepers(struct sl *sl, const struct sl_journal *
 
     for (size_t i = 0; i < j->keeper_count; i++)
         if ((unreachable >> i & 1) != 0)
-            sl_warn(sl, SL_CAUSE(&j->keepers[i].first_error), _("keeper '%s' does not answer: %s"),
-                    j->keepers[i].info->alias, j->keepers[i].first_error.text);
+            sl_warn(sl,
+                    SL_TAG("keeper-failed", .keeper = j->keepers[i].info->alias,
+                           .cause = &j->keepers[i].first_error),
+                    _("keeper '%s' does not answer: %s"), j->keepers[i].info->alias,
+                    j->keepers[i].first_error.text);
 }
 
 /* The journal never counts untrusted entries as missing. But the administrator's decision to accept

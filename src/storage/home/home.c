@@ -93,11 +93,10 @@ sl_rc sl_home_open(const struct sl_os *os, const char *path, bool create, struct
         SL_TRY(make_missing_folders(os, path, h->display_path, err));
     int dir = os->open(os->self, SL_OS_CWD, path, O_RDONLY | O_DIRECTORY, 0, 0);
     if (dir < 0 && errno == ENOENT) {
-        (void)sl_fail_as(err, SL_E_MISSING, SL_TAG("key-not-found"),
-                         _("there is no key folder at '%s'\n"
-                           "  to create one, run: safelight init"),
-                         h->display_path);
-        return sl_set_error_kind(err, SL_E_MISSING, "no-home");
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("key-not-found", .code = "no-home"),
+                          _("there is no key folder at '%s'\n"
+                            "  to create one, run: safelight init"),
+                          h->display_path);
     }
     if (dir < 0 && errno == EACCES)
         return sl_filestore_fail_access_denied(err, h->display_path);
@@ -219,14 +218,13 @@ static sl_rc fail_no_production(struct sl_home *h, struct sl_err *err)
     bool has_kit = false;
 
     SL_TRY(sl_filestore_list(h->store, "", detect_kit_file, &has_kit, err));
-    (void)sl_fail_as(
-        err, SL_E_MISSING, SL_TAG(has_kit ? "member-needed" : "key-not-found"),
+    return sl_fail_as(
+        err, SL_E_MISSING, SL_TAG(has_kit ? "member-needed" : "key-not-found", .code = "no-home"),
         has_kit ? _("the key folder '%s' has only a kit, which cannot decrypt anything\n"
                     "  to read, plug in the disk that holds the decryption key, or add: --home DIR")
                 : _("the key folder '%s' has no production\n"
                     "  to create one, run: safelight init"),
         h->display_path);
-    return sl_set_error_kind(err, SL_E_MISSING, "no-home");
 }
 
 static sl_rc find_only_production(struct sl_home *h, char alias[SL_ALIAS_MAX + 1],

@@ -175,11 +175,10 @@ sl_rc sl_later_locker_add_to_vault(struct sl_vault *v, const struct sl_later_loc
     const size_t at = v->locker_count;
 
     if (at == SL_LOCKERS_MAX) {
-        (void)sl_fail_as(err, SL_E_REFUSED, SL_TAG("limit-reached"),
-                         _("a key folder cannot use more than %u lockers\n"
-                           "  for more, create another production: safelight init"),
-                         SL_LOCKERS_MAX);
-        return sl_set_error_kind(err, SL_E_REFUSED, "locker-limit");
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("limit-reached", .code = "locker-limit"),
+                          _("a key folder cannot use more than %u lockers\n"
+                            "  for more, create another production: safelight init"),
+                          SL_LOCKERS_MAX);
     }
     v->encrypted_keys[at] = sl_buf_upto(SL_EMBEDDED_BYTES_MAX);
     SL_TRY(sl_buf_put(&v->encrypted_keys[at], encrypted_key, err));

@@ -30,9 +30,8 @@ sl_rc sl_setup_files_lock(struct sl_home *h, struct sl_fd *ret, struct sl_err *e
         return sl_fail_errno(err, _("cannot open '%s'"), h->display_path);
     if (os->lock(os->self, ret->fd) == 0 || errno != EWOULDBLOCK)
         return SL_OK;
-    (void)sl_fail_as(err, SL_E_RETRY, SL_TAG("busy"),
-                     _("another command is using the checklist: try again when it has ended"));
-    return sl_set_error_kind(err, SL_E_RETRY, "busy");
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("busy", .code = "busy"),
+                      _("another command is using the checklist: try again when it has ended"));
 }
 
 sl_rc sl_setup_file_read(struct sl_home *h, const char *name, struct sl_buf *ret,

@@ -58,9 +58,10 @@ sl_rc sl_setup_hold_refuse_if_set(struct sl_home *h, const struct sl_vault *v, s
         SL_TRY(sl_setup_hold_get(h, v->alias, &hold, err));
     if (hold == SL_SETUP_HOLD_NONE)
         return SL_OK;
-    (void)sl_fail_as(
+    return sl_fail_as(
         err, SL_E_REFUSED,
-        SL_TAG(hold == SL_SETUP_HOLD_UNCONFIRMED ? "too-few-accepted" : "film-compromised"),
+        SL_TAG(hold == SL_SETUP_HOLD_UNCONFIRMED ? "too-few-accepted" : "film-compromised",
+               .code = "setup-hold"),
         hold == SL_SETUP_HOLD_UNCONFIRMED
             ? _("production '%s' is not ready: too few trustees have both compared their "
                 "code with you and accepted\n"
@@ -69,5 +70,4 @@ sl_rc sl_setup_hold_refuse_if_set(struct sl_home *h, const struct sl_vault *v, s
                 "stranger may have some of its keys\n"
                 "  use the production that replaces it; see: safelight setup"),
         v->alias);
-    return sl_set_error_kind(err, SL_E_REFUSED, "setup-hold");
 }

@@ -497,9 +497,11 @@ static sl_rc read_after_cache_drop(struct dir_keeper *k, const char *path, uint8
 
     SL_TRY(sl_filestore_open_file(k->store, path, O_RDONLY, &bytes, &f.fd, err));
     (void)k->os->drop_cache(k->os->self, f.fd, 0, SL_SHARD_BYTES);
-    if (sl_os_pread_all(k->os, f.fd, read_buffer, SL_SHARD_BYTES, 0) != (ssize_t)SL_SHARD_BYTES)
-        return sl_fail_errno(err, _("cannot read back the data that was just written"));
-    return SL_OK;
+    if (sl_os_pread_all(k->os, f.fd, read_buffer, SL_SHARD_BYTES, 0) == (ssize_t)SL_SHARD_BYTES)
+        return SL_OK;
+    struct sl_err cause;
+    const sl_rc rc = sl_fail_errno(&cause, _("cannot read back the data that was just written"));
+    return sl_fail_as(err, rc, SL_TAG("copy-differs", .cause = &cause), "%s", cause.text);
 }
 
 static sl_rc dir_measure_speed(struct sl_keeper *keeper, struct sl_view bytes, uint8_t *read_buffer,

@@ -60,7 +60,7 @@ sl_rc sl_remembered_read(struct sl_home *home, const struct sl_vault *v, struct 
                           cause.text);
     if (rc != SL_OK && rc != SL_E_MISSING)
         return sl_fail_as(
-            err, SL_E_BROKEN, SL_CAUSE(&cause),
+            err, SL_E_BROKEN, SL_TAG("key-records-damaged"),
             _("cannot read this key folder's copy of the entries about people, lockers "
               "and keepers: %s\n"
               "  to make it again, connect the keepers and run: safelight status"),
