@@ -55,7 +55,8 @@ static void wrapping__keeps_kind_values_code_and_errno(void)
     (void)sl_fail_from(&err, SL_E_RETRY, &cause);
     (void)sl_fail_as(&err, err.rc, SL_CAUSE(&err), "y: %s", err.text);
     (void)sl_note(&err, err.rc, "z");
-    CHECK(json_contains(&err, "y: x\\n  while z\",\"kind\":\"k\",\"values\":{\"keeper\":\"a\"},"));
+    CHECK(json_contains(&err,
+                        "y: x\\u000a  while z\",\"kind\":\"k\",\"values\":{\"keeper\":\"a\"},"));
     CHECK(json_contains(&err, "\"cause\":{\"text\":\"cannot write: "));
     CHECK(json_contains(&err, "\"kind\":\"disk-full\",\"values\":{}}}"));
     CHECK(err.rc == SL_E_RETRY && err.system_error == ENOSPC && strcmp(err.kind, "c") == 0);

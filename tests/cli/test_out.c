@@ -159,7 +159,9 @@ static void out__a_failed_write_is_told_once_and_for_all(void)
 static void json__prints_one_object_and_no_sentence(void)
 {
     struct sl_cli_out o = begin();
-    struct sl_err err = { .rc = SL_E_REFUSED, .text = "wrong passphrase\n  \"quoted\"" };
+    struct sl_err err = { .rc = SL_E_REFUSED,
+                          .text = "wrong passphrase\n  \"quoted\"",
+                          .meaning.kinds = { "wrong-passphrase" } };
 
     o.json = true;
     sl_cli_print(&o, "for people\n");

@@ -1,12 +1,13 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Every member of a public struct has the offset and the size that it had in the last release.
+"""Every member of a public struct has the position, type and size that it had in a release.
 
-A struct may grow at its end, unless another struct embeds it.
+The C promise is for source, so a struct may grow at its end, also if another struct embeds it.
 usage: test_struct_layout.py SOURCE-FOLDER        Prints TAP.
 """
 import json
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
@@ -20,20 +21,29 @@ def output(*command, **options):
 
 
 def members_of(include):
-    """(struct, member) for each member of a named struct."""
+    """Maps (struct, member) to its position and type, for each member of a named struct."""
     tags = output("ctags", "-R", "--language-force=C", "--kinds-C=m", "--output-format=json",
-                  "-f", "-", include)
-    return sorted({(tag["scope"], tag["name"]) for tag in map(json.loads, tags.splitlines())
-                   if tag.get("scopeKind") == "struct" and "::" not in tag["scope"]})
+                  "--sort=no", "-f", "-", include)
+    members = {}
+    for tag in map(json.loads, tags.splitlines()):
+        if tag.get("scopeKind") == "struct" and "::" not in tag["scope"]:
+            position = sum(struct == tag["scope"] for struct, _ in members)
+            members[tag["scope"], tag["name"]] = position, re.sub(r"__anon\w+", "", tag["typeref"])
+    return members
 
 
 def layout(include, members, work):
-    """One line for each member, with its offset and size."""
-    lines = ["#include <stddef.h>", "#include <stdio.h>",
+    """One line for each member. Its size is in bytes, or in structs if it embeds named ones."""
+    found = members_of(include)
+    lines = ["#include <stdio.h>",
              *(f'#include "{header}"' for header in sorted(include.rglob("*.h"))),
-             "int main(void) {",
-             *(f'printf("{s}.{m} at %zu, %zu bytes\\n", offsetof(struct {s}, {m}), '
-               f"sizeof ((struct {s} *)0)->{m});" for s, m in members), "}"]
+             "int main(void) {"]
+    for s, m in members:
+        embedded = re.fullmatch(r"struct:(\w+)(\[.*\])?", found[s, m][1])
+        unit = f"struct {embedded[1]}" if embedded else "char"
+        lines.append(f'printf("{s}.{m} {found[s, m]}, size %zu\\n", '
+                     f"sizeof ((struct {s} *)0)->{m} / sizeof({unit}));")
+    lines.append("}")
     output("gcc", f"-I{include}", "-xc", "-", "-o", work / "print", input="\n".join(lines).encode())
     return output(work / "print").decode().splitlines()
 

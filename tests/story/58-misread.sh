@@ -42,6 +42,7 @@ that "a_reader__spoils_a_card" misread A001 C0001 5000
 that "another_reader__makes_it_safe" store A001
 that "restore__refuses_the_bare_name" refuses camera/A001~2 restore camera/A001
 that "restore__refuses_a_path" refuses '"error_kind":"misread"' --json restore "$good"
+that "  and_names_the_kind" refuses '"kind":"roll-misread"' --json restore "$good"
 that "hand_over__refuses_it" refuses camera/A001~2 hand-over "camera/$good" --to friend.card --out
 exits 3 "split__does_not_find_it" as admin split "camera/$good" --size 9 --piece 1 --out none
 that "split__finds_it_by_its_suffix" \
