@@ -32,6 +32,7 @@ that "clear__is_withheld" withheld on_set offload phone --to camera --roll P001 
 write $apple IMG_0003.MOV && : >$apple/IMG_0002.MOV
 that "an_empty_file__replaces_no_placeholder" finds phone 1
 write $apple IMG_0002.MOV
+sleep 1 # two rolls of the same second may get their suffixes in either order
 that "downloaded_files__are_safe_beside_old_placeholders" leaves 0 offload phone P001
 that "  and_check_agrees" leaves 0 abroad check camera/P001~2
 

@@ -55,6 +55,7 @@ that "restore_proxies__needs_no_original" brings D/CLIP/Proxy/C0009.MP4 D/CLIP/C
 that "restore_proxies__fails_for_a_clip_without" leaves 3 abroad restore --proxies C0002 none
 printf 'C0001.MXF\nC0004.MXF\n' >cut.txt
 that "restore_proxies__takes_a_cut" brings "$a B/CLIP/Proxy/C0004.MP4" --used-in cut.txt
+sleep 1 # two rolls of the same second may get their suffixes in either order
 that "a_card__is_offloaded_again" shoot A CLIP/C0006.MXF
 that "  and_its_proxy_comes_once" brings "A~2/CLIP/Proxy/C0001.MP4" camera/A 'camera/A~2'
 

@@ -57,5 +57,6 @@ unfinished() {
         mv away keepers/1 && for file in keepers/2/*/f/*/*; do renamed "$file"; done
 }
 that the_story__has_an_unfinished_offload unfinished
+sleep 1 # two rolls of the same second may get their suffixes in either order
 that repeated_offload__stores_the_clip_again survives_tidying A003~2 offload card A003
 the_end

@@ -41,6 +41,7 @@ put_back() {
 }
 that "keeper__is_what_it_was_yesterday" put_back
 that "send__gives_it_what_waited" on_cart send
+sleep 1 # two rolls of the same second may get their suffixes in either order
 that "offload__misses_the_first_shards" leaves 0 on_cart offload card --to camera --roll A001
 that "  and_sends_the_card_afresh" heard "starts again from the beginning"
 that "  and_says_safe_only_then" heard "loss of any 1 of the 2 verified keepers"
@@ -54,6 +55,7 @@ loses_one() {
             sed -n '5s/.* //p') && rm "$lost"
 }
 that "offload__is_not_safe_without_the_near_keeper" loses_one
+sleep 1 # two rolls of the same second may get their suffixes in either order
 that "offload__misses_one_shard_of_many" leaves 0 on_cart offload next --to camera --roll A002
 that "  and_sends_that_card_afresh" heard "starts again from the beginning"
 rm -r keepers/near
