@@ -52,7 +52,7 @@ struct sl_health {
     uint32_t distrusted;     /* bit i: keeper i has a copy that is damaged or disputed */
 };
 
-/* More about a struct sl_health, which other structs embed and which therefore cannot grow. */
+/* More about a struct sl_health. */
 struct sl_health_detail {
     uint64_t undecided; /* rolls of revoked or unknown keys that are neither trusted nor rejected */
     char entry[33];     /* if `roll` is one of these: its ID for sl_kit_decide(); otherwise "" */

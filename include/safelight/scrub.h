@@ -32,6 +32,7 @@ struct sl_scrubbed_file {
     char why_not[480];  /* why there is no copy, and what to do; "" on success */
     bool sound;         /* the copy has a sound track */
     char notes[3][400]; /* what the copy leaves out, to be shown to the user; unused ones are "" */
+    struct sl_meaning why_not_meaning;
 };
 struct sl_scrubbed {
     size_t made, left_out;

@@ -186,12 +186,13 @@ static inline sl_rc scene_hear(void *who, enum sl_mhl_finding what, struct sl_vi
     return SL_OK;
 }
 
-static inline void scene_hear_left(void *who, struct sl_view root, const char *why)
+static inline void scene_hear_left(void *who, struct sl_view root, const struct sl_err *why)
 {
     struct scene_found *f = who;
     size_t len = strlen(f->left);
 
-    (void)snprintf(f->left + len, sizeof f->left - len, "%.*s: %s; ", (int)root.len, root.at, why);
+    (void)snprintf(f->left + len, sizeof f->left - len, "%.*s: %s; ", (int)root.len, root.at,
+                   why->text);
 }
 
 struct scene_checking {

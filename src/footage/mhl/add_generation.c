@@ -69,17 +69,19 @@ static struct sl_view history_root_path(const struct generation *gen)
 /* Cancels the new manifest at stack position `index`. Those of the parent folders are cancelled
  * too, because they would have to refer to it. */
 static void cancel_manifests_upwards(struct sl_mhl_generation_adder *adder, size_t index,
-                                     const char *reason)
+                                     const struct sl_err *reason)
 {
+    struct sl_err below;
+
+    (void)sl_fail(&below, reason->rc,
+                  _("the checksum manifests (MHL) of a subfolder could not be updated"));
     for (size_t i = index + 1; i-- > 0;) {
         struct generation *gen = &adder->open[i];
         if (gen->writer == NULL && i != index)
             continue;
         generation_clear(gen);
-        adder->args.on_not_written(
-            adder->args.ctx, history_root_path(gen),
-            i == index ? reason
-                       : _("the checksum manifests (MHL) of a subfolder could not be updated"));
+        adder->args.on_not_written(adder->args.ctx, history_root_path(gen),
+                                   i == index ? reason : &below);
     }
 }
 
@@ -158,24 +160,26 @@ static void commit_deepest_generation(struct sl_mhl_generation_adder *adder)
     struct sl_mhl_folder_hashes hashes;
     struct sl_err err = { 0 };
 
-    if (gen->writer != NULL && gen->history->folders_differ && !adder->args.accept_folders)
-        cancel_manifests_upwards(
-            adder, adder->count - 1,
+    if (gen->writer != NULL && gen->history->folders_differ && !adder->args.accept_folders) {
+        (void)sl_fail(
+            &err, SL_E_BROKEN,
             _("the folders differ from their checksum manifest, and writing a new manifest would "
               "hide the difference\n"
               "  to write it anyway, use --accept-folders"));
+        cancel_manifests_upwards(adder, adder->count - 1, &err);
+    }
     if (gen->writer != NULL) {
         sl_rc rc = sl_mhl_writer_end(gen->writer, &hashes, &err);
         if (rc == SL_OK)
             rc = sl_mhl_saver_commit(gen->saver, &gen->chain, &err);
         if (rc != SL_OK)
-            cancel_manifests_upwards(adder, adder->count - 1, err.text);
+            cancel_manifests_upwards(adder, adder->count - 1, &err);
     }
     adder->count--;
     if (gen->writer != NULL) {
         adder->written++;
         if (add_reference_to_parent(adder, gen, &hashes, &err) != SL_OK)
-            cancel_manifests_upwards(adder, adder->count - 1, err.text);
+            cancel_manifests_upwards(adder, adder->count - 1, &err);
     }
     generation_clear(gen);
 }
@@ -220,7 +224,7 @@ sl_rc sl_mhl_generation_enter_folder(struct sl_mhl_generation_adder *adder,
         adder->open = at;
         adder->open[adder->count++] = fresh;
         if (begin_writing_next_manifest(adder, &adder->open[adder->count - 1], &cause) != SL_OK)
-            cancel_manifests_upwards(adder, adder->count - 1, cause.text);
+            cancel_manifests_upwards(adder, adder->count - 1, &cause);
         return SL_OK;
     }
     struct generation *gen = adder->count > 0 ? &adder->open[adder->count - 1] : NULL;
@@ -228,7 +232,7 @@ sl_rc sl_mhl_generation_enter_folder(struct sl_mhl_generation_adder *adder,
         !sl_mhl_history_covers_path(gen->history, path, &relative))
         return SL_OK;
     if (sl_mhl_writer_add_folder(gen->writer, relative, item->stamp.mtime_s, &cause) != SL_OK)
-        cancel_manifests_upwards(adder, adder->count - 1, cause.text);
+        cancel_manifests_upwards(adder, adder->count - 1, &cause);
     return SL_OK;
 }
 
@@ -260,7 +264,7 @@ void sl_mhl_generation_add_file(struct sl_mhl_generation_adder *adder,
     struct generation *gen = &adder->open[adder->count - 1];
     (void)sl_mhl_history_covers_path(gen->history, sl_card_item_path(item), &file.path);
     if (sl_mhl_writer_add_file(gen->writer, &file, &cause) != SL_OK)
-        cancel_manifests_upwards(adder, adder->count - 1, cause.text);
+        cancel_manifests_upwards(adder, adder->count - 1, &cause);
 }
 
 uint64_t sl_mhl_generation_written_count(const struct sl_mhl_generation_adder *adder)

@@ -29,7 +29,7 @@ struct sl_mhl_generation_adder_args {
     bool accept_folders;             /* write even if folders differ from the manifest */
     /* Called when the history at `root` ("." for the card's root) is not extended. Must not be
      * NULL. */
-    void (*on_not_written)(void *ctx, struct sl_view root, const char *reason);
+    void (*on_not_written)(void *ctx, struct sl_view root, const struct sl_err *reason);
     void *ctx;
 };
 

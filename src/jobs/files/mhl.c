@@ -274,15 +274,16 @@ static sl_rc fail_unless_mhl_check_passed(const struct verifier *v, const struct
                    dir.text, (unsigned long long)result->unwritten);
 }
 
-static void warn_history_not_written(void *ctx, struct sl_view root, const char *reason)
+static void warn_history_not_written(void *ctx, struct sl_view root, const struct sl_err *reason)
 {
     struct verifier *v = ctx;
     char *name = malloc(SL_ESCAPED_BYTES(root.len));
 
     v->result->unwritten++;
-    sl_warn(v->sl, NULL,
+    sl_warn(v->sl, SL_CAUSE(reason),
             _("the result of this check was not added to the checksum manifests (MHL) in '%s': %s"),
-            name != NULL ? sl_message_escape(root, name, SL_ESCAPED_BYTES(root.len)) : "?", reason);
+            name != NULL ? sl_message_escape(root, name, SL_ESCAPED_BYTES(root.len)) : "?",
+            reason->text);
     free(name);
 }
 

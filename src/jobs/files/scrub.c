@@ -276,7 +276,7 @@ static sl_rc scrub_all_files(struct scrubber *s, sl_scrub_each *callback, void *
             return sl_fail(err, rc, _("stopped; finished copies: %zu of %zu"), s->result->made,
                            s->job->file_count);
         if (rc != SL_OK)
-            memcpy(result.why_not, cause.text, sizeof result.why_not);
+            SL_SET_MESSAGE(result.why_not, SL_CAUSE(&cause), "%s", cause.text);
         s->result->made += rc == SL_OK;
         s->result->left_out += rc != SL_OK;
         first_failure = first_failure == SL_OK ? rc : first_failure;

@@ -50,7 +50,8 @@ static void print_scrubbed_file(struct sl_cli_out *o, const struct sl_scrubbed_f
     struct sl_cli_safe_text file = sl_cli_escape(f->file);
 
     if (f->why_not[0] != '\0')
-        sl_cli_warn(o, NULL, _("'%s' was not copied: %s"), file.text, f->why_not);
+        sl_cli_warn(o, SL_CAUSE(SL_MESSAGE_AS_ERROR(f->why_not)), _("'%s' was not copied: %s"),
+                    file.text, f->why_not);
     else if (dry_run)
         sl_cli_print(o, _("would copy '%s': %s\n"), file.text, f->name);
     else
