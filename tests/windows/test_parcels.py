@@ -49,6 +49,9 @@ def pack(w, uploads):
                       for path in (*uploads.iterdir(), *w.stick.glob("set/**/*")) if path.is_file())
     check(not any(name.encode(encoding) in stored for encoding in ("utf-8", "utf-16-le")
                   for name in (ROLL, "camera", "Shirin", "C0001.MP4")), "  and names nothing")
+    done = exits(2, "it refuses the stick that holds the keys",
+                 w.run("send", *KIT, "--parcels", "S:\\out", "--json"))
+    check(done.json["error_message"]["kind"] == "parcels-beside-key", "  for that reason", done)
     exits(0, "it packs onto the top of a courier's disk",
           w.run("send", *KIT, "--parcels", "T:", "--courier"))
 
