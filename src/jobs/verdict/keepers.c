@@ -290,10 +290,7 @@ static void explain_copy_state(const struct sl_verdict_facts *f, const struct sl
          * command for root. */
         sl_verdict_add_message(
             v, code,
-            SL_TAG(k->from_earlier_run       ? "keeper-unverified"
-                   : k->keeper.location->zfs ? "keeper-cached"
-                                             : "keeper-cached",
-                   .keeper = alias),
+            SL_TAG(k->from_earlier_run ? "keeper-unverified" : "keeper-cached", .keeper = alias),
             k->from_earlier_run
                 ? _("an earlier run could not verify the copy at keeper '%s', because it was "
                     "on a RAM disk or was read from a cache: verify it with `safelight check "
