@@ -302,12 +302,13 @@ static sl_rc load_with_cache(struct sl_home *home, const struct sl_vault *v, boo
     const bool is_readable = sl_remembered_try_read(home, v, reporter, &remembered);
     sl_rc rc = sl_journal_load_with_state(sl_home_os(home), v, &state, thorough, policy, reporter,
                                           &j, err);
-    if (rc == SL_OK)
+    if (rc == SL_OK) {
         sl_journal_state_save(&state, home, j, reporter);
+        j->home_partly_read = !is_readable;
+    }
     sl_journal_state_clear(&state);
     sl_memory_trim_heap();
     SL_TRY(sl_journal_final_status(j, rc, err));
-    j->home_partly_read = !is_readable;
     SL_TRY(sl_findings_new(home, v, reporter, &j->findings, err));
     *ret = SL_TAKE(j);
     return SL_OK;
