@@ -98,10 +98,19 @@ struct sl_order_settle {
      * `undone`. */
     sl_rc (*choose)(void *who, unsigned runs, unsigned *undone, struct sl_err *err);
     void *who;
+    /* If set, it is asked about all their work (key_work.h), and replaces `undone`, `each` and
+     * `choose`. */
+    const struct sl_work_question *question;
 };
 struct sl_order_settled {
     unsigned makers; /* administrators whose keys this call revoked; 0: none was left */
     unsigned runs, undone;
+    /* Their keys are closed, so work that appears later raises no question. Otherwise the next
+     * members say why not. */
+    bool closed;
+    uint64_t undecided, missing; /* items without an answer; entries that no keeper returned */
+    unsigned silent_count;
+    char silent[32][65]; /* the keepers that did not answer */
 };
 /* Permanently revoke the previous administrators' keys. Their changes remain valid, except for the
  * cancelled runs. SL_E_REFUSED: this person is not an administrator appointed by the trustees. */

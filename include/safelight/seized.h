@@ -64,6 +64,7 @@ struct sl_seized {
     bool dry_run;            /* report what would be done, and write no entry */
     const char *const *only; /* if there are any: replace only these, and `lockers` */
     size_t only_count;
+    const struct sl_work_question *question; /* see key_work.h; NULL: every answer is Yes */
 };
 
 enum sl_seized_role {

@@ -297,7 +297,7 @@ static void unknown_key__has_one_roll_trusted_and_the_rest_rejected(void)
         CHECK_EQ(cast_belief(j, rolls[0], 1), SL_TRUST_YES);
         CHECK_EQ(cast_belief(j, rolls[0], 2), SL_TRUST_REVOKED);
         CHECK_EQ(cast_belief(j, rolls[1], 1), SL_TRUST_UNKNOWN_AUTHOR);
-        CHECK_EQ(sl_decision_on_entry(j, cast_entry(j, rolls[1], 1), hash),
+        CHECK_EQ((int)cast_entry(j, rolls[1], 1)->decision,
                  by_administrator ? SL_REJECTED : SL_UNDECIDED);
     }
     sl_session_writer_free(rolls[0]);

@@ -50,14 +50,9 @@ static int compare_by_position_in_round(const void *a, const void *b, void *unus
 bool sl_audit_must_preserve_entry(const struct sl_journal *j, const struct sl_journal_entry *e)
 {
     const struct sl_journal_session s = sl_journal_session_at(j, e->session);
-    uint8_t hash[SL_SHA256_BYTES];
 
-    if (s.role != 0)
-        return true;
-    if (e->kind != SL_ENTRY_TESTIMONY || !sl_decision_is_by_untrusted_key(e) || s.outranked)
-        return false;
-    return sl_journal_entry_hash(j, e, hash, NULL) != SL_OK ||
-           sl_decision_on_entry(j, e, hash) != SL_REJECTED;
+    return s.role != 0 || (e->kind == SL_ENTRY_TESTIMONY && !s.outranked &&
+                           (e->decision == SL_UNDECIDED || e->decision == SL_ACCEPTED));
 }
 
 static sl_rc list_round_entries(const struct sl_journal *j, const struct sl_entry_round *round,

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight kit believe`: the administrator accepts or rejects a roll, or a withdrawal of consent,
- * that was written with a revoked or unknown key. An accepted roll is recorded as SL_ENTRY_TRUSTED,
- * and every other decision as SL_ENTRY_DECISION.
+ * `safelight kit believe`: the administrator says whether the owner of a revoked or unknown key did some work (ARREST-2). A Yes lists its sessions as trusted, except for testimony entries: those get a decision, which can never give consent.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,141 +8,301 @@
 
 #include "base/hex.h"
 #include "base/message.h"
-#include "context/entry_writer.h"
-#include "format/control_bodies.h"
-#include "format/decision.h"
-#include "journal/decisions.h"
+#include "members/decision_writer.h"
+#include "members/revoke.h"
+#include "members/work_list.h"
 
-static sl_rc find_entry_by_id(const struct sl_journal *j, const char *id, sl_kind_set kinds,
-                              struct sl_journal_entry *ret, uint8_t hash[SL_SHA256_BYTES],
-                              struct sl_err *err)
+struct decision_run {
+    struct sl *sl;
+    const struct sl_work_decide *job;
+    sl_kind_set kinds; /* that an ID may name */
+    struct sl_production prod;
+    struct sl_journal *j;
+    struct sl_key_work work;
+    struct sl_decision_writer writer;
+    struct sl_revocation_body *body;
+    bool writes; /* false while the answers are only checked */
+    uint64_t sessions;
+};
+
+static void decision_run_clear(struct decision_run *run)
 {
-    if (id == NULL)
-        id = "";
-    const size_t len = strlen(id);
-    char entry_id[SL_ENTRY_ID_TEXT];
+    free(run->body);
+    sl_decision_writer_clear(&run->writer);
+    sl_key_work_clear(&run->work);
+    sl_journal_free(run->j);
+    sl_production_clear(&run->prod);
+}
+#define AUTO_DECISION_RUN __attribute__((cleanup(decision_run_clear))) struct decision_run
 
-    if (len < SL_DECISION_ID_DIGITS || len >= SL_ENTRY_ID_TEXT ||
-        strspn(id, "0123456789abcdef") != len)
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is not the id of a roll to trust: give %u or more characters, as "
-                         "safelight status shows them"),
-                       sl_printable(id).text, SL_DECISION_ID_DIGITS);
-    for (size_t i = 0; i < j->entry_count; i++) {
-        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
-        if (!sl_entry_kind_is_known(e.kind) || (kinds >> e.kind & 1) == 0)
-            continue;
-        SL_TRY(sl_journal_entry_hash(j, &e, hash, err));
-        sl_hex_encode((struct sl_view){ hash, SL_SHA256_BYTES }, entry_id);
-        if (memcmp(entry_id, id, len) != 0)
-            continue;
-        *ret = e;
+/* ---- finding the work ---- */
+
+static sl_rc check_id(const char *id, struct sl_err *err)
+{
+    const size_t len = strlen(id);
+
+    if (len >= SL_DECISION_ID_DIGITS && len < SL_ENTRY_ID_TEXT &&
+        strspn(id, "0123456789abcdef") == len)
         return SL_OK;
+    return sl_fail(err, SL_E_USAGE,
+                   _("'%s' is not the id of a roll or other work: give %u or more characters, as "
+                     "safelight kit believe shows them"),
+                   sl_printable(id).text, SL_DECISION_ID_DIGITS);
+}
+
+/* Sets found[i] to 1 + the index of the entry with ID number i. Several sessions can have the same entry (SESSION-8); one that waits for an answer is preferred. */
+static sl_rc match_ids(const struct decision_run *run, size_t *found, struct sl_err *err)
+{
+    uint8_t hash[SL_SHA256_BYTES];
+    char text[SL_ENTRY_ID_TEXT] = "";
+
+    for (size_t n = 0; n < run->j->entry_count; n++) {
+        const struct sl_journal_entry e = sl_journal_entry_at(run->j, n);
+        if (!sl_entry_kind_is_known(e.kind) || (run->kinds >> e.kind & 1) == 0)
+            continue;
+        SL_TRY(sl_journal_entry_hash(run->j, &e, hash, err));
+        sl_hex_encode((struct sl_view){ hash, sizeof hash }, text);
+        for (size_t i = 0; i < run->job->id_count; i++)
+            if (text[0] == run->job->ids[i][0] &&
+                strncmp(text, run->job->ids[i], strlen(run->job->ids[i])) == 0 &&
+                (found[i] == 0 || e.decision == SL_UNDECIDED))
+                found[i] = n + 1;
     }
-    SL_TRY(sl_journal_io_status(j, err));
+    return sl_journal_io_status(run->j, err);
+}
+
+static sl_rc fail_already_trusted(const struct sl_journal_entry *e, const char *id,
+                                  struct sl_err *err)
+{
     return sl_fail_as(
-        err, SL_E_MISSING, SL_TAG("footage-not-found"),
-        _("no reachable keeper has a roll with the id '%s', or such a withdrawal of consent\n"
-          "  see: safelight status"),
+        err, SL_E_REFUSED, SL_TAG("work-already-trusted"),
+        e->decision == SL_ACCEPTED
+            ? _("%s is already accepted, and a Yes is final\n"
+                "  to change the consent for a testimony: safelight testimony sort ID")
+            : _("there is nothing to decide: %s is already trusted"),
         id);
 }
 
-static sl_rc check_roll_decidable(const struct sl_journal_entry *e, struct sl_err *err)
+/* Work with a Yes is skipped, so that an interrupted command can be repeated. */
+static sl_rc select_entries(const struct decision_run *run, const size_t *found,
+                            struct sl_table *ret, struct sl_err *err)
 {
-    if (sl_decision_is_by_untrusted_key(e))
-        return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   e->trust == SL_TRUST_YES
-                       ? _("this roll is already trusted")
-                       : _("this roll cannot be accepted: its journal entry is invalid, or its "
-                           "author was not allowed to offload\n"
-                           "  see: safelight entry list"));
-}
+    struct sl_err skipped = { 0 };
 
-static sl_rc check_consent_withdrawal_decidable(const struct sl_journal *j,
-                                                const struct sl_journal_entry *e,
-                                                const uint8_t hash[SL_SHA256_BYTES],
-                                                struct sl_err *err)
-{
-    if (!sl_decision_is_by_untrusted_key(e) ||
-        sl_journal_session_at(j, e->session).role == SL_ROLE_CAPTURE)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("there is nothing to decide: this entry is not a withdrawal of consent by "
-                         "a revoked or unknown key"));
-    if (sl_decision_on_entry(j, e, hash) == SL_ACCEPTED)
-        return sl_fail(
-            err, SL_E_REFUSED,
-            _("this withdrawal of consent is already accepted\n"
-              "  if the witness consents again, record that: safelight testimony sort ID"));
+    for (size_t i = 0; i < run->job->id_count; i++) {
+        const char *id = run->job->ids[i];
+        bool repeated = false;
+        if (found[i] == 0)
+            return sl_fail_as(
+                err, SL_E_MISSING, SL_TAG("work-not-found"),
+                _("no reachable keeper has a roll with the id '%s', or other such work\n"
+                  "  see: safelight kit believe"),
+                id);
+        const struct sl_journal_entry e = sl_journal_entry_at(run->j, found[i] - 1);
+        const bool has_yes = e.trust == SL_TRUST_YES || e.decision == SL_ACCEPTED;
+        if (has_yes && run->job->decision != SL_DECISION_ACCEPT)
+            return fail_already_trusted(&e, id, err);
+        if (!has_yes && (e.decision == SL_NOTHING_TO_DECIDE || !sl_key_work_is_act(run->j, &e)))
+            return sl_fail(err, SL_E_REFUSED,
+                           _("there is nothing to decide: %s is invalid or has no effect, or its "
+                             "author was not allowed to write it\n"
+                             "  see: safelight entry list"),
+                           id);
+        for (size_t k = 0; k < i; k++)
+            repeated |= found[k] == found[i];
+        if (has_yes)
+            (void)fail_already_trusted(&e, id, &skipped);
+        else if (!repeated)
+            SL_TRY(sl_table_add_number(ret, e.index, err));
+    }
+    if (skipped.rc != SL_OK && ret->count == 0)
+        return sl_fail_from(err, skipped.rc, &skipped);
+    if (skipped.rc != SL_OK)
+        sl_warn(run->sl, SL_CAUSE(&skipped), "%s", skipped.text);
     return SL_OK;
 }
 
-static sl_rc encode_sessions_to_trust(const struct sl_journal *j,
-                                      const struct sl_journal_entry *last, struct sl_buf *body,
-                                      uint64_t *sessions, struct sl_err *err)
+static sl_rc find_work(struct decision_run *run, struct sl_err *err)
 {
-    /* The body of the entry takes about 56 KiB, too much for the stack. */
-    struct sl_revocation_body *trusted = calloc(1, sizeof *trusted);
+    SL_AUTO_CLEAR(table) entries = sl_table_new_numbers(run->j->pager);
+    size_t *found = calloc(run->job->id_count + 1, sizeof *found);
 
-    SL_TRY(sl_check_alloc(trusted, err));
-    sl_rc rc = sl_journal_list_sessions_to_trust(j, last, trusted, err);
+    SL_TRY(sl_check_alloc(found, err));
+    sl_rc rc = match_ids(run, found, err);
     if (rc == SL_OK)
-        rc = sl_trusted_body_write(trusted, body, err);
-    *sessions = trusted->count;
-    free(trusted);
-    return rc;
+        rc = select_entries(run, found, &entries, err);
+    free(found);
+    SL_TRY(rc);
+    return sl_key_work_list_by_entries(run->j, &entries, &run->work, err);
 }
 
-static sl_rc publish_trust_decision(struct sl *sl, const struct sl_home_at *at, const char *id,
-                                    sl_kind_set kinds, enum sl_decision decision,
-                                    struct sl_kit_decided *ret, struct sl_err *err)
-{
-    SL_AUTO_CLEAR(production) prod = { 0 };
-    SL_AUTO_FREE(journal) *j = NULL;
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
-    struct sl_decision_body d = { .decision = (uint16_t)decision };
-    struct sl_journal_entry e = { 0 };
+/* ---- recording the answer ---- */
 
-    *ret = (struct sl_kit_decided){ 0 };
-    SL_TRY(sl_production_open_requiring_role(sl, at, SL_ROLE_ADMIN, &prod, err));
-    SL_TRY(sl_production_load_journal(sl, &prod, true, &j, err));
-    /* The journal may have just shown that this administrator was replaced. */
-    SL_TRY(sl_production_require_admin(prod.vault, err));
-    if (decision != SL_DECISION_REJECT_UNKNOWN) {
-        SL_TRY(find_entry_by_id(j, id, kinds, &e, d.entry, err));
-        const struct sl_journal_session s = sl_journal_session_at(j, e.session);
-        SL_TRY(sl_journal_io_status(j, err));
-        ret->withdrawal = e.kind == SL_ENTRY_TESTIMONY;
-        SL_TRY(ret->withdrawal ? check_consent_withdrawal_decidable(j, &e, d.entry, err)
-                               : check_roll_decidable(&e, err));
-        memcpy(d.key, s.summary.author, sizeof d.key);
-        (void)snprintf(ret->work.author, sizeof ret->work.author, "%s", s.author);
-        ret->work.claimed = e.claimed_time;
+static sl_rc add_decision(struct decision_run *run, const struct sl_key_act *act,
+                          struct sl_err *err)
+{
+    const struct sl_journal_session s = sl_journal_session_at(run->j, act->entry.session);
+
+    return run->writes ? sl_decision_writer_add(&run->writer, run->job->decision, s.summary.author,
+                                                act->fields.hash, err)
+                       : SL_OK;
+}
+
+static sl_rc add_trusted_sessions(struct decision_run *run, struct sl_err *err)
+{
+    run->sessions += run->body->count;
+    return run->writes
+               ? sl_decision_writer_add_sessions(&run->writer, SL_ENTRY_TRUSTED, run->body, err)
+               : SL_OK;
+}
+
+static sl_rc trust_roll(struct decision_run *run, const struct sl_journal_entry *last_part,
+                        struct sl_err *err)
+{
+    SL_TRY(sl_journal_list_sessions_to_trust(run->j, last_part, run->body, err));
+    return add_trusted_sessions(run, err);
+}
+
+/* The trust ends before the next act, which the administrator was not shown. */
+static sl_rc trust_session(struct decision_run *run, const struct sl_journal_entry *last,
+                           struct sl_err *err)
+{
+    struct sl_journal_walk w = sl_journal_begin_session_walk(run->j, last->session);
+    struct sl_journal_entry e;
+    uint64_t entries = last->number + 1;
+
+    while (sl_journal_walk_next(&w, &e))
+        entries += e.number == entries && !sl_key_work_is_act(run->j, &e) ? 1 : 0;
+    run->body->count = 0;
+    memcpy(run->body->key, sl_journal_session_at(run->j, last->session).summary.author,
+           sizeof run->body->key);
+    SL_TRY(sl_journal_add_session_to_trust(run->j, last->session, entries, run->body, err));
+    return add_trusted_sessions(run, err);
+}
+
+/* A testimony's files are in a roll of their own, which repair copies only once it is trusted. */
+static sl_rc trust_attached_files(struct decision_run *run, const struct sl_key_act *file,
+                                  struct sl_err *err)
+{
+    const struct sl_journal *j = run->j;
+    const struct sl_journal_session s = sl_journal_session_at(j, file->entry.session);
+
+    for (size_t i = sl_journal_trusted_roll_count(j); i < sl_journal_total_roll_count(j); i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        if (!roll.complete || roll.locker < 0 || strcmp(roll.name, file->files_roll) != 0)
+            continue;
+        const struct sl_journal_entry last = sl_journal_roll_part(j, &roll, roll.part_count - 1);
+        if (sl_constant_time_equal(sl_journal_session_at(j, last.session).summary.author,
+                                   s.summary.author, SL_SIGN_PUBLIC_BYTES))
+            SL_TRY(trust_roll(run, &last, err));
     }
-    const bool trusts_roll = decision == SL_DECISION_ACCEPT && !ret->withdrawal;
-    SL_TRY(trusts_roll ? encode_sessions_to_trust(j, &e, &body, &ret->work.sessions, err)
-                       : sl_decision_write(&d, &body, err));
-    const struct sl_entry_content content = { .kind = trusts_roll ? SL_ENTRY_TRUSTED
-                                                                  : SL_ENTRY_DECISION,
-                                              .journal_body = sl_buf_view(&body) };
-    return sl_entries_publish(sl, &prod, j, &content, 1, err);
+    return SL_OK;
+}
+
+static sl_rc accept_item(struct decision_run *run, const struct sl_key_work_item *item,
+                         struct sl_err *err)
+{
+    const struct sl_key_act *last_other = NULL;
+
+    if (item->kind == SL_WORK_ROLL)
+        return trust_roll(run, &item->last->entry, err);
+    for (const struct sl_key_act *act = item->acts; act <= item->last; act++)
+        if (act->entry.kind != SL_ENTRY_TESTIMONY)
+            last_other = act;
+    if (last_other != NULL)
+        SL_TRY(trust_session(run, &last_other->entry, err));
+    if (last_other == item->last)
+        return SL_OK;
+    SL_TRY(trust_attached_files(run, item->last, err));
+    return add_decision(run, item->last, err);
+}
+
+static sl_rc answer_items(struct decision_run *run, struct sl_err *err)
+{
+    for (size_t i = 0; i < run->work.count; i++)
+        SL_TRY(run->job->decision == SL_DECISION_ACCEPT
+                   ? accept_item(run, &run->work.items[i], err)
+                   : add_decision(run, run->work.items[i].last, err));
+    return SL_OK;
+}
+
+static sl_rc decide(struct sl *sl, const struct sl_work_decide *job, sl_kind_set kinds,
+                    struct sl_work_decided *ret, struct sl_err *err)
+{
+    AUTO_DECISION_RUN run = {
+        .sl = sl, .job = job, .kinds = kinds, .body = calloc(1, sizeof *run.body)
+    };
+    const bool all_unknown = job->decision == SL_DECISION_REJECT_UNKNOWN;
+
+    *ret = (struct sl_work_decided){ 0 };
+    SL_TRY(sl_check_alloc(run.body, err));
+    SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &run.prod, err));
+    for (size_t i = 0; !all_unknown && (i == 0 || i < job->id_count); i++)
+        SL_TRY(check_id(job->id_count > 0 ? job->ids[i] : "", err));
+    SL_TRY(sl_production_load_journal(sl, &run.prod, true, &run.j, err));
+    /* The journal may have just shown that this administrator was replaced. */
+    SL_TRY(sl_production_require_admin(run.prod.vault, err));
+
+    if (!all_unknown)
+        SL_TRY(find_work(&run, err));
+    SL_TRY(answer_items(&run, err));
+    ret->sessions = run.sessions;
+    SL_TRY(sl_work_list_describe(run.j, &run.work, &ret->work, err));
+    if (all_unknown || job->decision == SL_DECISION_REJECT_KEY)
+        ret->silent_count = sl_revoke_list_silent_keepers(run.j, ret->silent);
+    if (job->confirm != NULL)
+        SL_TRY(job->confirm(job->who, ret, err));
+    if (job->dry_run)
+        return SL_OK;
+
+    run.writer = (struct sl_decision_writer){ .sl = sl, .prod = &run.prod, .journal = run.j };
+    run.writes = true;
+    SL_TRY(all_unknown ? sl_decision_writer_add(&run.writer, job->decision, NULL, NULL, err)
+                       : answer_items(&run, err));
+    return sl_decision_writer_send(&run.writer, err);
+}
+
+sl_rc sl_work_decide_items(struct sl *sl, const struct sl_work_decide *job,
+                           struct sl_work_decided *ret, struct sl_err *err)
+{
+    return decide(sl, job, ~(sl_kind_set)0, ret, err);
+}
+
+/* ---- the calls for one item ---- */
+
+static sl_rc decide_one(struct sl *sl, const struct sl_home_at *at, const char *id,
+                        sl_kind_set kinds, enum sl_decision decision, struct sl_kit_decided *ret,
+                        struct sl_err *err)
+{
+    const struct sl_work_decide job = {
+        .at = *at, .decision = decision, .ids = &id, .id_count = id != NULL ? 1 : 0
+    };
+    struct sl_work_decided done;
+
+    const sl_rc rc = decide(sl, &job, kinds, &done, err);
+    *ret = (struct sl_kit_decided){ .work.sessions = done.sessions };
+    if (done.work.count > 0) {
+        memcpy(ret->work.author, done.work.items->who, sizeof ret->work.author);
+        ret->work.claimed = done.work.items->claimed;
+        ret->withdrawal =
+            done.work.items->kind >= SL_WORK_CONSENT && done.work.items->kind != SL_WORK_ROLL;
+    }
+    sl_work_list_clear(&done.work);
+    return rc;
 }
 
 sl_rc sl_kit_decide(struct sl *sl, const struct sl_home_at *at, const char *entry,
                     enum sl_decision decision, struct sl_kit_decided *ret, struct sl_err *err)
 {
-    return publish_trust_decision(sl, at, entry, SL_KIND(PART) | SL_KIND(TESTIMONY), decision, ret,
-                                  err);
+    return decide_one(sl, at, entry, SL_KIND(PART) | SL_KIND(TESTIMONY), decision, ret, err);
 }
 
-/* Marks a roll that was written with a revoked or unknown key as trusted. */
 sl_rc sl_kit_believe_roll(struct sl *sl, const struct sl_home_at *at, const char *entry,
                           struct sl_kit_believed *ret, struct sl_err *err)
 {
     struct sl_kit_decided done;
 
-    const sl_rc rc =
-        publish_trust_decision(sl, at, entry, SL_KIND(PART), SL_DECISION_ACCEPT, &done, err);
+    const sl_rc rc = decide_one(sl, at, entry, SL_KIND(PART), SL_DECISION_ACCEPT, &done, err);
     *ret = done.work;
     return rc;
 }

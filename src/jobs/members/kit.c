@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Creates kits and records them in the journal, once the trustees have shown that their shares
- * unlock the test locker. Also revokes the keys of kits, members and administrators.
+ * unlock the test locker.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -27,7 +27,6 @@
 #include "members/home_copies.h"
 #include "members/identity.h"
 #include "members/resume.h"
-#include "members/revoke.h"
 #include "members/set_kit.h"
 
 /* The production's alias inside a kit, which does not know the film's real name. */
@@ -414,171 +413,4 @@ sl_rc sl_kit_make_one(struct sl *sl, const struct sl_kit_make *job, struct sl_ki
                       struct sl_err *err)
 {
     return sl_members_make_kit(sl, job, false, ret, err);
-}
-
-/* ---- Revoking a key ---- */
-
-struct revocation {
-    struct sl_revocation_body *body;
-    struct sl_entry_writer *writer;
-    const struct sl_revoke_limits *limits; /* NULL: everything written so far remains trusted */
-};
-
-static int compare_session_keys(const void *a, const void *b)
-{
-    const struct sl_revoked_session *x = a, *y = b;
-
-    return memcmp(x->session, y->session, sizeof x->session);
-}
-
-/* A revocation must list sessions in order and without duplicates (DEED-9). Two sessions of one
- * author have the same key if a thief certified that key again (SESSION-8). */
-static void normalise_sessions(struct sl_revocation_body *body)
-{
-    size_t kept = 0;
-
-    qsort(body->sessions, body->count, sizeof body->sessions[0], compare_session_keys);
-    for (size_t i = 0; i < body->count; i++)
-        if (kept == 0 || compare_session_keys(&body->sessions[kept - 1], &body->sessions[i]) != 0)
-            body->sessions[kept++] = body->sessions[i];
-        else if (body->sessions[i].entries > body->sessions[kept - 1].entries)
-            body->sessions[kept - 1] = body->sessions[i];
-    body->count = kept;
-}
-
-static sl_rc write_revoked_entry(struct revocation *r, struct sl_err *err)
-{
-    SL_AUTO_CLEAR(buf) body = sl_buf_upto(SL_STORED_ENTRY_BYTES);
-    struct sl_entry_content content = { .kind = SL_ENTRY_REVOKED };
-
-    normalise_sessions(r->body);
-    SL_TRY(sl_revocation_body_write(r->body, &body, err));
-    content.journal_body = sl_buf_view(&body);
-    r->body->count = 0;
-    return sl_entry_writer_add(r->writer, &content, err);
-}
-
-/* Adds a session to those that remain trusted after the revocation, up to the first gap in its
- * entries. */
-static sl_rc exempt_session_from_revocation(struct revocation *r, const struct sl_journal *j,
-                                            size_t session, struct sl_kit_revoked *ret,
-                                            struct sl_err *err)
-{
-    uint64_t trusted_count = sl_journal_count_entries_before_gap(j, session);
-
-    for (size_t i = 0; r->limits != NULL && i < r->limits->count; i++)
-        if (r->limits->at[i].session == session && trusted_count > r->limits->at[i].entries)
-            trusted_count = r->limits->at[i].entries;
-    if (trusted_count == 0)
-        return SL_OK;
-    struct sl_revoked_session *s = &r->body->sessions[r->body->count++];
-    memcpy(s->session, sl_journal_session_at(j, session).summary.session, sizeof s->session);
-    s->entries = trusted_count;
-    struct sl_journal_entry e =
-        sl_journal_entry_at(j, sl_journal_entry_index(j, session, trusted_count - 1));
-    SL_TRY(sl_journal_entry_hash(j, &e, s->hash, err));
-    ret->sessions++;
-    for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, session);
-         sl_journal_walk_next(&w, &e);)
-        ret->parts += e.kind == SL_ENTRY_PART && e.number < trusted_count ? 1 : 0;
-    return r->body->count == SL_REVOKED_SESSIONS_MAX ? write_revoked_entry(r, err) : SL_OK;
-}
-
-static sl_rc publish_revocation(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                                const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct revocation *r,
-                                struct sl_kit_revoked *ret, struct sl_err *err)
-{
-    memcpy(r->body->key, key, sizeof r->body->key);
-    SL_TRY(sl_entry_writer_open(sl, prod->home, prod->vault, j, false, &r->writer, err));
-    for (size_t i = 0; i < j->session_count; i++)
-        if (sl_constant_time_equal(sl_journal_session_at(j, i).summary.author, key,
-                                   SL_SIGN_PUBLIC_BYTES) &&
-            sl_journal_session_at(j, i).trusted)
-            SL_TRY(exempt_session_from_revocation(r, j, i, ret, err));
-    /* A read error must stop the revocation, because any session that was skipped would become
-     * untrusted. */
-    SL_TRY(sl_journal_io_status(j, err));
-    if (r->body->count > 0 || ret->sessions == 0)
-        SL_TRY(write_revoked_entry(r, err));
-    SL_TRY(sl_entry_writer_commit(r->writer, err));
-    SL_TRY(sl_entry_writer_send(r->writer, err));
-    return sl_entry_writer_check_delivered(r->writer, err);
-}
-
-/* Entries that only an unreachable keeper has become untrusted. They cannot all be trusted later,
- * because the thief's entries would be among them. */
-static void warn_of_unreachable_keepers(struct sl *sl, const struct sl_journal *j, const char *name)
-{
-    /* A spare set is named, because the kit may have begun it. */
-    const uint32_t ignored = j->vault->lost | sl_sets_disks(j->vault->keepers, j->keeper_count,
-                                                            sl_disk_sets_read(j).closed);
-
-    for (size_t i = 0; i < j->keeper_count; i++)
-        if (j->keepers[i].unreachable && (ignored >> i & 1) == 0)
-            sl_warn(sl,
-                    SL_TAG("keeper-away-at-revocation", .keeper = j->keepers[i].info->alias,
-                           .name = name),
-                    _("keeper '%s' is unreachable: anything from '%s' that only this keeper has "
-                      "will be untrusted\n"
-                      "  when it is back, safelight status shows how to trust a single roll"),
-                    j->keepers[i].info->alias, name);
-}
-
-sl_rc sl_revoke_key(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                    const uint8_t key[SL_SIGN_PUBLIC_BYTES], const struct sl_revoke_limits *limits,
-                    struct sl_kit_revoked *ret, struct sl_err *err)
-{
-    struct revocation r = { .body = calloc(1, sizeof *r.body), .limits = limits };
-
-    SL_TRY(sl_check_alloc(r.body, err));
-    sl_rc rc = publish_revocation(sl, prod, j, key, &r, ret, err);
-    free(r.body);
-    sl_entry_writer_free(r.writer);
-    return rc;
-}
-
-sl_rc sl_revoke_by_name(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                        enum sl_role role, const char *name, bool revoke_again,
-                        uint8_t ret_key[SL_SIGN_PUBLIC_BYTES], struct sl_kit_revoked *ret,
-                        struct sl_err *err)
-{
-    char alias[SL_ALIAS_MAX + 1];
-
-    SL_TRY(sl_duplicate_names_find_unique_key(j, name, role, ret_key, err));
-    /* The trustees have appointed this member administrator. */
-    if (sl_journal_role_of(j, ret_key, alias) == SL_ROLE_ADMIN)
-        return sl_fail_as(
-            err, SL_E_REFUSED, SL_TAG("vote-needed"),
-            _("'%s' was appointed administrator, and only the trustees can replace an "
-              "administrator\n"
-              "  see: safelight help motion"),
-            alias);
-    bool revoked = sl_journal_is_key_revoked(j, ret_key);
-    if (revoked && !revoke_again)
-        return sl_fail_as(
-            err, SL_E_REFUSED, SL_TAG("already-revoked", .name = name),
-            _("'%s' is already revoked\n"
-              "  to trust one roll that was written since then, see: safelight status\n"
-              "  to trust everything written until now, even by a thief, add --again"),
-            name);
-    if (!revoked && revoke_again)
-        return sl_fail(err, SL_E_USAGE,
-                       _("'%s' is not revoked yet, and --again is only for a revoked key: run this "
-                         "without --again"),
-                       name);
-    warn_of_unreachable_keepers(sl, j, name);
-    return sl_revoke_key(sl, prod, j, ret_key, NULL, ret, err);
-}
-
-sl_rc sl_kit_revoke_one(struct sl *sl, const struct sl_home_at *at, const char *alias, bool again,
-                        struct sl_kit_revoked *ret, struct sl_err *err)
-{
-    SL_AUTO_CLEAR(production) prod = { 0 };
-    SL_AUTO_FREE(journal) *j = NULL;
-    uint8_t key[SL_SIGN_PUBLIC_BYTES];
-
-    *ret = (struct sl_kit_revoked){ 0 };
-    SL_TRY(sl_production_open_requiring_role(sl, at, SL_ROLE_ADMIN, &prod, err));
-    SL_TRY(sl_production_load_journal(sl, &prod, true, &j, err));
-    return sl_revoke_by_name(sl, &prod, j, SL_ROLE_CAPTURE, alias, again, key, ret, err);
 }

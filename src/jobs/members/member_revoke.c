@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Revokes the key of a member whose home was seized, and lists the lockers that the key may still
+ * Revokes the key of a member or a kit, and lists the lockers that the key may still
  * be able to read.
  */
 #include <stdio.h>
@@ -66,8 +66,8 @@ static sl_rc list_accessible_lockers(struct sl *sl, const struct sl_journal *j,
     return SL_OK;
 }
 
-sl_rc sl_member_revoke(struct sl *sl, const struct sl_home_at *at, const char *name, bool again,
-                       struct sl_member_revoked *ret, struct sl_err *err)
+sl_rc sl_key_revoke_one(struct sl *sl, const struct sl_key_revoke *job,
+                        struct sl_member_revoked *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
@@ -75,12 +75,32 @@ sl_rc sl_member_revoke(struct sl *sl, const struct sl_home_at *at, const char *n
     struct sl_kit_revoked result = { 0 };
 
     *ret = (struct sl_member_revoked){ 0 };
-    SL_TRY(sl_production_open_requiring_role(sl, at, SL_ROLE_ADMIN, &prod, err));
-    SL_TRY(refuse_revoking_setup_key(prod.vault, name, err));
+    SL_TRY(sl_production_open_requiring_role(sl, &job->at, SL_ROLE_ADMIN, &prod, err));
+    if (!job->kit)
+        SL_TRY(refuse_revoking_setup_key(prod.vault, job->name, err));
     SL_TRY(sl_production_load_journal(sl, &prod, true, &j, err));
-    SL_TRY(refuse_revoking_later_trustee(prod.vault, j, name, err));
-    SL_TRY(sl_revoke_by_name(sl, &prod, j, SL_ROLE_MEMBER, name, again, key, &result, err));
+    if (!job->kit)
+        SL_TRY(refuse_revoking_later_trustee(prod.vault, j, job->name, err));
+    SL_TRY(sl_revoke_by_name(sl, &prod, j, job, key, &result, err));
     ret->sessions = result.sessions;
     ret->parts = result.parts;
     return list_accessible_lockers(sl, j, key, ret, err);
+}
+
+sl_rc sl_member_revoke(struct sl *sl, const struct sl_home_at *at, const char *name, bool again,
+                       struct sl_member_revoked *ret, struct sl_err *err)
+{
+    return sl_key_revoke_one(sl, &(struct sl_key_revoke){ .at = *at, .name = name, .again = again },
+                             ret, err);
+}
+
+sl_rc sl_kit_revoke_one(struct sl *sl, const struct sl_home_at *at, const char *alias, bool again,
+                        struct sl_kit_revoked *ret, struct sl_err *err)
+{
+    const struct sl_key_revoke job = { .at = *at, .name = alias, .kit = true, .again = again };
+    struct sl_member_revoked done;
+
+    const sl_rc rc = sl_key_revoke_one(sl, &job, &done, err);
+    *ret = (struct sl_kit_revoked){ done.sessions, done.parts };
+    return rc;
 }

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
   'decide.c',
+  'decision_writer.c',
   'home_copies.c',
   'home_make.c',
   'identity.c',
@@ -20,6 +21,7 @@ sources = files(
   'recovery_record.c',
   'recovery_record_find.c',
   'resume.c',
+  'revoke.c',
   'revoked_rolls.c',
   'seized.c',
   'seized_key.c',
@@ -32,4 +34,5 @@ sources = files(
   'stale_credentials.c',
   'trusted_entries.c',
   'trustee_signing_key.c',
+  'work_list.c',
 )

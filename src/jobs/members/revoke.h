@@ -6,24 +6,29 @@
 #pragma once
 
 #include "context/production.h"
+#include "journal/key_work.h"
 
-/* Revokes the key that `name` identifies (an alias or the beginning of a key), and copies it to
- * `ret_key`. Everything written so far remains trusted. Returns SL_E_MISSING if nobody in that role
- * has the name, SL_E_USAGE if several do, and SL_E_REFUSED if the key is already revoked and
- * `revoke_again` is false. Defined in kit.c. */
+/* Revokes the key that job->name identifies (an alias or the beginning of a key), and copies it to `ret_key`. Returns SL_E_MISSING if nobody in that role has the name, SL_E_USAGE if several do, and SL_E_REFUSED if the key is already revoked and job->again is false. */
 sl_rc sl_revoke_by_name(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                        enum sl_role role, const char *name, bool revoke_again,
-                        uint8_t ret_key[SL_SIGN_PUBLIC_BYTES], struct sl_kit_revoked *ret,
-                        struct sl_err *err);
-/* The maximum number of entries that remain trusted, by session index. */
-struct sl_revoke_limits {
-    struct sl_revoke_limit {
-        size_t session;
-        uint64_t entries;
-    } * at;
-    size_t count;
+                        const struct sl_key_revoke *job, uint8_t ret_key[SL_SIGN_PUBLIC_BYTES],
+                        struct sl_kit_revoked *ret, struct sl_err *err);
+
+struct sl_revoke_args {
+    struct sl_key_set keys;
+    const struct sl_work_question *question; /* NULL: everything written so far stays trusted */
+    bool dry_run;
+    bool may_close; /* close the keys, unless some of their work stays undecided */
 };
-/* Does the same for a known key. If `limits` is NULL, everything written so far remains trusted. */
-sl_rc sl_revoke_key(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                    const uint8_t key[SL_SIGN_PUBLIC_BYTES], const struct sl_revoke_limits *limits,
-                    struct sl_kit_revoked *ret, struct sl_err *err);
+struct sl_revoke_result {
+    struct sl_kit_revoked trusted;
+    uint64_t rejected, undecided; /* items */
+    bool closed;
+};
+/* Asks about the keys' work, revokes them, and records the answers. `j` needs a thorough load. */
+sl_rc sl_revoke_keys(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                     const struct sl_revoke_args *args, struct sl_revoke_result *ret,
+                     struct sl_err *err);
+
+/* Names the keepers that may hold work which this journal lacks, and returns their number. */
+unsigned sl_revoke_list_silent_keepers(const struct sl_journal *j,
+                                       char ret[SL_KEEPERS_MAX][SL_ALIAS_MAX + 1]);

@@ -97,14 +97,16 @@ static sl_rc revoke_seized_key(struct seizure *s, struct sl_err *err)
 {
     struct sl_seized_done *result = s->result;
     struct sl_kit_revoked revoked = { 0 };
+    const struct sl_key_revoke job = { .name = s->job->name,
+                                       .kit = result->role == SL_SEIZED_KIT,
+                                       .dry_run = s->job->dry_run,
+                                       .question = s->job->question };
 
-    if (result->revoked || result->role == SL_SEIZED_FORMER_TRUSTEE || s->job->dry_run)
+    if (result->revoked || result->role == SL_SEIZED_FORMER_TRUSTEE)
         return SL_OK;
-    SL_TRY(sl_revoke_by_name(s->sl, &s->prod, s->journal,
-                             result->role == SL_SEIZED_KIT ? SL_ROLE_CAPTURE : SL_ROLE_MEMBER,
-                             s->job->name, false, s->key, &revoked, err));
-    result->revoked = true;
-    if (s->exposed.count == 0)
+    SL_TRY(sl_revoke_by_name(s->sl, &s->prod, s->journal, &job, s->key, &revoked, err));
+    result->revoked = !job.dry_run;
+    if (job.dry_run || s->exposed.count == 0)
         return SL_OK;
     /* Reload the journal, because the next steps must see the revocation. */
     sl_journal_free(SL_TAKE(s->journal));

@@ -25,6 +25,7 @@
 #include "members/home_copies.h"
 #include "members/old_kits.h"
 #include "members/revoked_rolls.h"
+#include "members/work_list.h"
 #include "status/health.h"
 #include "status/holdings.h"
 #include "status/parcels.h"
@@ -238,6 +239,14 @@ sl_rc sl_status_old_key_use(const struct sl_status_rolls *rolls, struct sl_old_k
 {
     *ret = (struct sl_old_key_use){ 0 };
     return rolls->journal != NULL ? sl_old_kits_list_use(rolls->journal, ret, err) : SL_OK;
+}
+
+sl_rc sl_status_undecided_work(const struct sl_status_rolls *rolls, struct sl_work_list *ret,
+                               struct sl_err *err)
+{
+    *ret = (struct sl_work_list){ 0 };
+    return rolls->journal != NULL ? sl_work_list_describe_undecided(rolls->journal, ret, err)
+                                  : SL_OK;
 }
 
 sl_rc sl_status_exposure(const struct sl_status_rolls *rolls, struct sl_exposure *ret,

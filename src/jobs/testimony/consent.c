@@ -24,30 +24,9 @@ uint64_t sl_consent_next_review_number(uint64_t sequence)
 
 /* ---- Reading one review ---- */
 
-static bool list_contains(struct sl_view list, const char *value)
-{
-    while (list.len > 0)
-        if (sl_view_is(sl_view_until(&list, ','), value))
-            return true;
-    return false;
-}
-
-static bool field_contains(const struct sl_testimony_entry *item, const char *name,
-                           const char *value)
-{
-    return list_contains(sl_testimony_get_field(&item->content, name), value);
-}
-
-static unsigned parse_consent_list(struct sl_view list)
-{
-    return (list_contains(list, "court") ? SL_CONSENT_COURT : 0u) |
-           (list_contains(list, "fund") ? SL_CONSENT_FUND : 0u) |
-           (list_contains(list, "files") ? SL_CONSENT_FILES : 0u);
-}
-
 unsigned sl_consent_parse(const char *list)
 {
-    return parse_consent_list(sl_view_of(list));
+    return sl_review_parse_consent(sl_view_of(list));
 }
 
 /* A reviewer who could not look up the testimony names it by a prefix of its id. Such a review can
@@ -61,17 +40,12 @@ static bool is_withdrawal_by_prefix(const struct sl_testimony_entry *review)
  * nothing new (DEED-32). */
 static bool can_only_restrict_consent(const struct sl_testimony_entry *review)
 {
-    return is_withdrawal_by_prefix(review) || review->decision == SL_ACCEPTED;
+    return is_withdrawal_by_prefix(review) || review->entry->decision == SL_ACCEPTED;
 }
 
-/* Anyone who seizes a kit can submit a false testimony. A review therefore allows nothing unless
- * the reviewer spoke with the author or a colleague, or the facts are public. */
 static unsigned get_allowed_consent(const struct sl_testimony_entry *review)
 {
-    if (!is_withdrawal_by_prefix(review) && !field_contains(review, "heard", "self") &&
-        !field_contains(review, "heard", "colleague") && !field_contains(review, "heard", "public"))
-        return 0;
-    return parse_consent_list(sl_testimony_get_field(&review->content, "may"));
+    return sl_review_allowed_consent(&review->content);
 }
 
 /* Returns whether `item` is a review of this testimony, even if the review's author is not
@@ -115,7 +89,7 @@ static sl_rc collect_reviews(const struct sl_testimony_entries *entries,
     for (const struct sl_testimony_entry *item = entries->at; item < entries->at + entries->count;
          item++) {
         void *array = ret->at;
-        if ((item->entry->trust != SL_TRUST_YES && item->decision != SL_ACCEPTED) ||
+        if ((item->entry->trust != SL_TRUST_YES && item->entry->decision != SL_ACCEPTED) ||
             !is_review_of(item, submission))
             continue;
         SL_TRY(sl_array_grow(&array, ret->count, &ret->capacity, sizeof *ret->at, err));
@@ -212,10 +186,11 @@ sl_rc sl_consent_apply_reviews(const struct sl_testimony_entries *entries,
     testimony->review_count = current.count;
     for (size_t i = 0; i < current.count; i++) {
         const struct sl_consent_review *review = &current.at[i];
-        const bool has_fingerprint =
-            field_contains(review->item, "text", testimony->submission->fingerprint);
-        const bool applies = has_fingerprint || has_only_sequence_number(review) ||
-                             field_contains(review->item, "text", SL_CONSENT_EVERY_TEXT);
+        const bool has_fingerprint = sl_review_field_contains(&review->item->content, "text",
+                                                              testimony->submission->fingerprint);
+        const bool applies =
+            has_fingerprint || has_only_sequence_number(review) ||
+            sl_review_field_contains(&review->item->content, "text", SL_CONSENT_EVERY_TEXT);
         all_have_fingerprint &= has_fingerprint;
         /* A review with another testimony's fingerprint allows nothing (TELL-10). */
         consent &= applies ? get_allowed_consent(review->item) : 0;
@@ -264,8 +239,7 @@ find_untrusted_withdrawal(const struct sl_testimony_entries *entries,
 {
     for (const struct sl_testimony_entry *item = entries->at; item < entries->at + entries->count;
          item++)
-        if (sl_decision_is_by_untrusted_key(item->entry) && item->decision == decision &&
-            is_review_of(item, testimony->submission) &&
+        if (item->entry->decision == decision && is_review_of(item, testimony->submission) &&
             (testimony->consent & consent & ~get_allowed_consent(item)) != 0 &&
             !is_superseded(entries, testimony->submission, item))
             return item;

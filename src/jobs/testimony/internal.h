@@ -10,7 +10,7 @@
 #include "base/own.h"
 #include "context/production.h"
 #include "crypto/derive.h"
-#include "format/testimony.h"
+#include "format/review.h"
 #include "journal/decisions.h"
 #include "testimony/timestamps.h"
 #include "text/age_scan.h"
@@ -116,8 +116,6 @@ struct sl_testimony_entry {
     int locker;
     /* it belongs to a statement, whose "locker" is a key that the trustees unlock */
     bool has_own_key;
-    /* the administrator's decision, if the entry's author is revoked or unknown */
-    enum sl_decision_outcome decision;
     struct sl_buf body;
     struct sl_testimony content;
     struct sl_view id, about, kind; /* values of its header fields */
@@ -144,7 +142,6 @@ void sl_testimony_entries_clear(struct sl_testimony_entries *all);
 
 /* struct sl_testimony_item is one testimony with its attachments and the result of its current
  * reviews. */
-enum { SL_CONSENT_COURT = 1, SL_CONSENT_FUND = 2, SL_CONSENT_FILES = 4, SL_CONSENT_ALL = 7 };
 struct sl_testimony_item {
     const struct sl_testimony_entry *submission, *review; /* `review` is NULL if there is none */
     const struct sl_testimony_entry *files[SL_ATTACHMENTS_MAX];

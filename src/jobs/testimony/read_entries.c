@@ -85,8 +85,6 @@ static sl_rc decrypt_testimony_entry(struct sl_production *prod, struct sl_journ
     ret->about = sl_testimony_get_field(&ret->content, "about");
     ret->kind = sl_testimony_get_field(&ret->content, "what");
     ret->entry = e;
-    ret->decision = sl_decision_is_by_untrusted_key(e) ? sl_decision_on_entry(j, e, e->fields->hash)
-                                                       : SL_UNDECIDED;
     ret->locker = find_locker_by_identity(prod->vault, identity);
     ret->has_own_key = is_statement_with_own_key(j, e, ret->locker);
     ret->body = body;

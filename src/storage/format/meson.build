@@ -29,6 +29,7 @@ sources = files(
   'stored_entry.c',
   'stored_entry_body.c',
   'tar.c',
+  'review.c',
   'testimony.c',
   'timestamps.c',
 )

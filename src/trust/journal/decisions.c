@@ -5,38 +5,188 @@
  */
 #include "journal/decisions.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/hex.h"
+#include "base/message.h"
 #include "journal/internal.h"
+#include "journal/roles.h"
 
 bool sl_decision_is_by_untrusted_key(const struct sl_journal_entry *e)
 {
     return !e->malformed && (e->trust == SL_TRUST_REVOKED || e->trust == SL_TRUST_UNKNOWN_AUTHOR);
 }
 
-enum sl_decision_outcome sl_decision_on_entry(const struct sl_journal *j,
-                                              const struct sl_journal_entry *e,
-                                              const uint8_t hash[SL_SHA256_BYTES])
+bool sl_decision_is_cancellable_change(const struct sl_journal *j, const struct sl_journal_entry *e)
 {
-    const struct sl_journal_session s = sl_journal_session_at(j, e->session);
-    bool rejected = false;
+    char alias[SL_ALIAS_MAX + 1];
 
-    for (size_t i = 0; i < j->control.count; i++) {
-        const struct sl_journal_entry *d = &j->control.at[i];
-        if (d->kind != SL_ENTRY_DECISION || d->trust != SL_TRUST_YES)
-            continue;
-        const enum sl_decision decision = d->fields->decision;
-        const bool names_entry = memcmp(d->fields->subject_hash, hash, SL_SHA256_BYTES) == 0;
-        if (decision == SL_DECISION_ACCEPT && names_entry && e->kind == SL_ENTRY_TESTIMONY)
-            return SL_ACCEPTED;
-        rejected |= decision == SL_DECISION_REJECT && names_entry;
-        rejected |= decision == SL_DECISION_REJECT_KEY &&
-                    sl_journal_same_key(d->fields->subject_key, s.summary.author);
-        rejected |= decision == SL_DECISION_REJECT_UNKNOWN && s.role == 0;
-    }
-    return rejected ? SL_REJECTED : SL_UNDECIDED;
+    if (e->kind == SL_ENTRY_REVOKED)
+        return !sl_authority_was_ever_admin(j, sl_journal_entry_row(j, e).other.subject_key, alias);
+    return e->kind == SL_ENTRY_AUTHOR || e->kind == SL_ENTRY_TRUSTED ||
+           e->kind == SL_ENTRY_DECISION || e->kind == SL_ENTRY_KEEPER ||
+           e->kind == SL_ENTRY_MOVED || e->kind == SL_ENTRY_LOCKER || e->kind == SL_ENTRY_NEXT_SET;
 }
+
+/* ---- marking the entries ---- */
+
+struct decision {
+    uint8_t kind;                     /* enum sl_decision */
+    uint8_t subject[SL_SHA256_BYTES]; /* an entry's hash, a key, or zeros for all unknown keys */
+};
+struct decisions { /* the trusted ones, sorted */
+    struct decision *at;
+    size_t count;
+};
+
+static int compare_decisions(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct decision));
+}
+
+static struct decision make_decision(enum sl_decision kind, const uint8_t *subject)
+{
+    struct decision d = { .kind = (uint8_t)kind };
+
+    if (kind != SL_DECISION_REJECT_UNKNOWN)
+        memcpy(d.subject, subject, sizeof d.subject);
+    return d;
+}
+
+static bool has_decision(const struct decisions *all, enum sl_decision kind, const uint8_t *subject)
+{
+    const struct decision d = make_decision(kind, subject);
+
+    return bsearch(&d, all->at, all->count, sizeof d, compare_decisions) != NULL;
+}
+
+/* A revocation cancels an administrator's session by listing it up to its first change. */
+static bool is_session_cancelled(const struct sl_journal *j, const struct sl_journal_session *s)
+{
+    struct sl_journal_walk w = sl_journal_begin_session_walk(j, s->index);
+    struct sl_journal_entry e;
+
+    while (s->role == SL_ROLE_ADMIN && s->trusted_below > 0 && sl_journal_walk_next(&w, &e))
+        if (sl_decision_is_cancellable_change(j, &e))
+            return e.number == s->trusted_below;
+    return false;
+}
+
+/* A decision on a part is about that roll. One on another entry also covers what the same run wrote: a No all of it, and a Yes the testimony entries up to that one. */
+static void mark_session(struct sl_journal *j, const struct decisions *all,
+                         const struct sl_journal_session *s)
+{
+    const bool closed =
+        has_decision(all, SL_DECISION_REJECT_KEY, s->summary.author) ||
+        (s->role == 0 && has_decision(all, SL_DECISION_REJECT_UNKNOWN, s->summary.author));
+    bool rejected = is_session_cancelled(j, s);
+    uint64_t accepted_below = 0;
+    struct sl_journal_entry e;
+
+    for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, s->index);
+         sl_journal_walk_next(&w, &e);) {
+        if (e.unread || e.kind == SL_ENTRY_PART || !sl_decision_is_by_untrusted_key(&e))
+            continue;
+        const union entry_row row = sl_journal_entry_row(j, &e);
+        rejected |= has_decision(all, SL_DECISION_REJECT, row.link.hash);
+        if (e.kind == SL_ENTRY_TESTIMONY && has_decision(all, SL_DECISION_ACCEPT, row.link.hash))
+            accepted_below = e.number + 1;
+    }
+    for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, s->index);
+         sl_journal_walk_next(&w, &e);) {
+        if (e.unread || !sl_decision_is_by_untrusted_key(&e))
+            continue;
+        const bool has_no =
+            e.kind == SL_ENTRY_PART
+                ? has_decision(all, SL_DECISION_REJECT, sl_journal_entry_row(j, &e).link.hash)
+                : rejected;
+        if (e.kind == SL_ENTRY_TESTIMONY && e.number < accepted_below)
+            e.decision = SL_ACCEPTED;
+        else if (closed || has_no ||
+                 !sl_journal_role_may_write(s->role != 0 ? s->role : SL_ROLE_CAPTURE, e.kind))
+            e.decision = SL_REJECTED;
+        else
+            e.decision = SL_UNDECIDED;
+        sl_journal_update_entry(j, &e);
+    }
+}
+
+static bool is_trusted_decision(const struct sl_journal_entry *e)
+{
+    return e->kind == SL_ENTRY_DECISION && e->trust == SL_TRUST_YES;
+}
+
+sl_rc sl_decision_mark_entries(struct sl_journal *j, struct sl_err *err)
+{
+    struct decisions all = { .at = calloc(j->control.count + 1, sizeof *all.at) };
+
+    SL_TRY(sl_check_alloc(all.at, err));
+    for (size_t i = 0; i < j->control.count; i++) {
+        const struct sl_entry_fields *f = j->control.at[i].fields;
+        if (is_trusted_decision(&j->control.at[i]))
+            all.at[all.count++] =
+                make_decision(f->decision, f->decision == SL_DECISION_REJECT_KEY ? f->subject_key
+                                                                                 : f->subject_hash);
+    }
+    qsort(all.at, all.count, sizeof *all.at, compare_decisions);
+    for (size_t i = 0; i < j->session_count; i++) {
+        const struct sl_journal_session s = sl_journal_session_at(j, i);
+        if (s.role == 0 || s.trusted_below < s.entry_count)
+            mark_session(j, &all, &s);
+    }
+    free(all.at);
+    for (size_t i = 0; i < j->control.count; i++)
+        j->control.at[i].decision = sl_journal_entry_at(j, j->control.at[i].index).decision;
+    return sl_journal_io_status(j, err);
+}
+
+/* ---- keys ---- */
+
+bool sl_decision_is_key_closed(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+{
+    for (size_t i = 0; i < j->control.count; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
+        if (is_trusted_decision(e) && e->fields->decision == SL_DECISION_REJECT_KEY &&
+            sl_journal_same_key(e->fields->subject_key, key))
+            return true;
+    }
+    return false;
+}
+
+/* An ended key must not hinder the trustees, the present administrator, or the people and kits that this administrator added (P3). */
+static bool can_be_paused(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+{
+    char alias[SL_ALIAS_MAX + 1];
+    const enum sl_role role = sl_journal_role_of(j, key, alias);
+
+    if (role == SL_ROLE_ADMIN || role == SL_ROLE_TRUSTEE || sl_journal_is_key_revoked(j, key))
+        return false;
+    for (size_t i = 0; i < j->tables->author_count; i++) {
+        const struct authorisation *a = &j->tables->authors[i];
+        if (sl_journal_same_key(a->author.key, key) &&
+            sl_journal_is_by_valid_admin(j, &a->position) &&
+            !sl_journal_session_at(j, a->position.session).revoked)
+            return false;
+    }
+    return true;
+}
+
+const struct sl_journal_entry *sl_decision_find_pause(const struct sl_journal *j,
+                                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+{
+    const struct sl_journal_entry *found = NULL;
+
+    for (size_t i = 0; j != NULL && i < j->control.count; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
+        if (e->kind == SL_ENTRY_REVOKED && e->decision == SL_UNDECIDED &&
+            sl_journal_same_key(e->fields->subject_key, key) && sl_entry_has_lower_hash(e, found))
+            found = e;
+    }
+    return found != NULL && can_be_paused(j, key) ? found : NULL;
+}
+
+/* ---- rolls ---- */
 
 void sl_decision_format_id(const uint8_t hash[SL_SHA256_BYTES], char ret[SL_DECISION_ID_DIGITS + 1])
 {
@@ -44,12 +194,12 @@ void sl_decision_format_id(const uint8_t hash[SL_SHA256_BYTES], char ret[SL_DECI
     ret[SL_DECISION_ID_DIGITS] = '\0';
 }
 
-static void look_up_decision_on_part(const struct sl_journal *j, struct sl_journal_entry part,
+static void look_up_decision_on_part(struct sl_journal_entry part,
                                      const uint8_t hash[SL_SHA256_BYTES],
                                      struct sl_roll_decision *ret)
 {
     ret->part = part;
-    ret->rejected = sl_decision_on_entry(j, &part, hash) == SL_REJECTED;
+    ret->rejected = part.decision == SL_REJECTED;
     sl_decision_format_id(hash, ret->id);
 }
 
@@ -59,7 +209,7 @@ sl_rc sl_decision_on_roll(const struct sl_journal *j, const struct sl_roll *roll
     struct sl_roll_decision found = { 0 };
 
     if (roll->part_count > 0)
-        look_up_decision_on_part(j, sl_journal_roll_part(j, roll, roll->part_count - 1),
+        look_up_decision_on_part(sl_journal_roll_part(j, roll, roll->part_count - 1),
                                  roll->last_part_hash, &found);
     for (size_t i = 0; roll->part_count == 0 && !found.rejected && i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
@@ -68,7 +218,7 @@ sl_rc sl_decision_on_roll(const struct sl_journal *j, const struct sl_roll *roll
             continue;
         SL_TRY(sl_journal_part_fields(j, &e, &fields, err));
         if (sl_id_equal(&fields.body.roll, &roll->id))
-            look_up_decision_on_part(j, e, fields.hash, &found);
+            look_up_decision_on_part(e, fields.hash, &found);
     }
     SL_TRY(sl_journal_io_status(j, err));
     *ret = found;

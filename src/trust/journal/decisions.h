@@ -10,14 +10,19 @@
 
 #define SL_DECISION_ID_DIGITS 32u /* a thief could match fewer digits of an entry's hash */
 
-enum sl_decision_outcome { SL_UNDECIDED, SL_ACCEPTED, SL_REJECTED };
+/* Sets `decision` in every entry. Call it once the control entries are in memory. */
+sl_rc sl_decision_mark_entries(struct sl_journal *j, struct sl_err *err);
 
 /* Returns whether the entry is untrusted only because its author is revoked or unknown. */
 bool sl_decision_is_by_untrusted_key(const struct sl_journal_entry *e);
-/* `hash` is the hash of `e`. An accepted roll is trusted, so a part is never SL_ACCEPTED. */
-enum sl_decision_outcome sl_decision_on_entry(const struct sl_journal *j,
-                                              const struct sl_journal_entry *e,
-                                              const uint8_t hash[SL_SHA256_BYTES]);
+/* Returns whether the entry changes people, kits, keepers, lockers or earlier decisions. The revocation of an administrator is permanent, so it is not such a change. */
+bool sl_decision_is_cancellable_change(const struct sl_journal *j,
+                                       const struct sl_journal_entry *e);
+/* Returns whether a decision rejects all of this key's work that has no Yes (ARREST-5). */
+bool sl_decision_is_key_closed(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
+/* Returns an undecided revocation that pauses this key (ARREST-4), or NULL. `j` may be NULL. */
+const struct sl_journal_entry *sl_decision_find_pause(const struct sl_journal *j,
+                                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 
 struct sl_roll_decision {
     bool rejected;

@@ -38,7 +38,8 @@ struct sl_entry_fields { /* content of entries other than parts */
     uint8_t next_set, closing_stage; /* NEXT_SET: as in format/next_set.h */
     /* TEXT: it is a signers file (VOICE.txt), readable with the journal key */
     bool is_signers_file;
-    struct { /* the author, copied from the session */
+    bool is_statement; /* TESTIMONY: it has a key of its own (TELL-3) */
+    struct {           /* the author, copied from the session */
         uint8_t key[SL_SIGN_PUBLIC_BYTES];
         const char *alias;
         enum sl_role role;
@@ -78,6 +79,14 @@ enum sl_trust {
     SL_TRUST_UNKNOWN_KIND,
 };
 
+/* What became of an entry that is untrusted only because its key is revoked or unknown. */
+enum sl_decision_outcome {
+    SL_NOTHING_TO_DECIDE, /* the entry is trusted, or untrusted for another reason */
+    SL_UNDECIDED,
+    SL_ACCEPTED, /* only for SL_ENTRY_TESTIMONY: a Yes makes any other kind trusted */
+    SL_REJECTED, /* also if it was cancelled, or if its key could never write this kind */
+};
+
 struct sl_journal_entry {
     uint64_t number;
     int64_t claimed_time;
@@ -88,11 +97,12 @@ struct sl_journal_entry {
     uint32_t pack_count;                      /* for a part */
     uint32_t session;                         /* index of the session */
     uint32_t kind;
-    uint32_t held_by;    /* bit i: keeper i holds this entry (listed or decrypted) */
-    uint32_t altered_by; /* bit i: keeper i holds wrong bytes under this name */
-    uint32_t behind;     /* bit i: not yet copied to keeper i, which is not a fault */
-    int16_t locker;      /* PART, REQUEST, GRANT: index of the locker; -1: unknown */
-    uint8_t trust;       /* enum sl_trust */
+    uint32_t held_by;     /* bit i: keeper i holds this entry (listed or decrypted) */
+    uint32_t altered_by;  /* bit i: keeper i holds wrong bytes under this name */
+    uint32_t behind;      /* bit i: not yet copied to keeper i, which is not a fault */
+    int16_t locker;       /* PART, REQUEST, GRANT: index of the locker; -1: unknown */
+    uint8_t trust;        /* enum sl_trust */
+    uint8_t decision : 2; /* enum sl_decision_outcome */
     bool has_body : 1;
     bool malformed : 1;       /* its author wrote invalid content; it has no effect */
     bool is_setup : 1;        /* the hash of its journal body is the production id */

@@ -175,7 +175,7 @@ sl_rc sl_journal_count_cited_but_missing_entries(struct sl_journal *j, struct sl
     /* An administrator who revokes a key has seen the entries that the revocation lists as still
      * trusted. */
     for (size_t i = 0; i < t->range_count; i++)
-        if (sl_journal_session_at(j, t->ranges[i].position.session).trusted)
+        if (sl_journal_is_by_valid_admin(j, &t->ranges[i].position))
             SL_TRY(sl_journal_expect_entries_up_to_head(j, &t->ranges[i].head,
                                                         t->ranges[i].position.session, err));
     return sl_journal_recount_missing_entries(j, err);
@@ -254,26 +254,24 @@ int64_t sl_journal_first_seen_time_of(const struct sl_table *first_seen_times, s
     return when;
 }
 
-/* Returns the time by which the list's author had seen the listed entries, or INT64_MAX if it is
- * unknown. An administrator's claimed time is not trusted: the time at which others saw the
- * administrator's session is used instead. */
+/* Returns the time by which the list's author had seen the listed entries, or INT64_MAX if it is unknown. A suspect key's claimed time is not trusted: the time at which others saw its session is used instead. */
 static int64_t trusted_time_when_heads_were_seen(const struct sl_journal *j,
-                                                 const struct heads_list *l,
+                                                 const struct heads_list *l, const uint8_t *suspect,
                                                  const struct sl_table *first_seen_times)
 {
-    char alias[SL_ALIAS_MAX + 1];
+    const struct sl_journal_session s = sl_journal_session_at(j, l->session);
     size_t entry = sl_journal_find_entry(j, l->session, l->number);
 
-    if (!sl_journal_session_at(j, l->session).trusted || entry == j->entry_count)
+    if (!is_heads_list_trusted(j, l) || entry == j->entry_count)
         return INT64_MAX;
-    return sl_authority_was_ever_admin(j, sl_journal_session_at(j, l->session).summary.author,
-                                       alias)
+    return (suspect != NULL ? sl_journal_same_key(s.summary.author, suspect)
+                            : s.role == SL_ROLE_ADMIN)
                ? sl_journal_first_seen_time_of(first_seen_times, l->session)
                : sl_journal_entry_at(j, entry).claimed_time;
 }
 
-sl_rc sl_journal_first_seen_times(const struct sl_journal *j, struct sl_table *ret,
-                                  struct sl_err *err)
+sl_rc sl_journal_first_seen_times(const struct sl_journal *j, const uint8_t *suspect,
+                                  struct sl_table *ret, struct sl_err *err)
 {
     const struct journal_tables *t = j->tables;
     bool changed = true;
@@ -286,7 +284,7 @@ sl_rc sl_journal_first_seen_times(const struct sl_journal *j, struct sl_table *r
         changed = false;
         for (size_t i = 0; i < t->heads_lists.count; i++) {
             const struct heads_list l = heads_list_at(t, i);
-            const int64_t when = trusted_time_when_heads_were_seen(j, &l, ret);
+            const int64_t when = trusted_time_when_heads_were_seen(j, &l, suspect, ret);
             for (size_t k = 0; when < INT64_MAX && k < l.count; k++) {
                 size_t session = sl_journal_session_by_key(j, get_head_of_list(t, &l, k).session);
                 if (session == j->session_count ||

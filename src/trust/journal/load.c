@@ -12,6 +12,7 @@
 #include "base/aligned_memory.h"
 #include "base/message.h"
 #include "journal/answered.h"
+#include "journal/decisions.h"
 #include "journal/internal.h"
 #include "journal/later_lockers.h"
 #include "journal/remembered.h"
@@ -245,8 +246,7 @@ static sl_rc build_views(struct sl_journal *j, bool thorough, struct sl_err *err
     if (!j->control_only)
         SL_TRY(sl_journal_assemble_rolls(j, err));
     SL_TRY(sl_journal_entries_load(j, ~SL_KINDS_MANY, &j->control, err));
-    /* Marking misread rolls needs the administrator's decisions, so the control entries must be
-     * loaded first. */
+    SL_TRY(sl_decision_mark_entries(j, err));
     SL_TRY(sl_journal_flag_misread_rolls(j, err));
     return sl_journal_build_later_locker_list(j, err);
 }

@@ -410,3 +410,6 @@ struct sl_revocation_body;
 sl_rc sl_journal_list_sessions_to_trust(const struct sl_journal *j,
                                         const struct sl_journal_entry *last,
                                         struct sl_revocation_body *ret, struct sl_err *err);
+/* Adds a session's first `entries` entries to such a list, with the hash of the last of them. */
+sl_rc sl_journal_add_session_to_trust(const struct sl_journal *j, size_t session, uint64_t entries,
+                                      struct sl_revocation_body *ret, struct sl_err *err);

@@ -28,6 +28,8 @@ sources = files(
   'flood_skipped.c',
   'handovers.c',
   'hash_index.c',
+  'key_work.c',
+  'key_work_testimony.c',
   'heads.c',
   'intern.c',
   'keeper_use.c',

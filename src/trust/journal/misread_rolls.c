@@ -67,8 +67,7 @@ static bool untrusted_misread_mark_still_counts(const struct sl_journal *j,
         if (other.part_count == 0)
             continue;
         const struct sl_journal_entry last = sl_journal_roll_part(j, &other, other.part_count - 1);
-        if (is_same_author(j, mark->session, last.session) &&
-            sl_decision_on_entry(j, &last, other.last_part_hash) == SL_UNDECIDED)
+        if (is_same_author(j, mark->session, last.session) && last.decision == SL_UNDECIDED)
             return true;
     }
     return false;

@@ -547,6 +547,7 @@ static sl_rc validate_testimony_entry(struct entry_parser *p, struct sl_err *err
             return sl_fail(err, SL_E_BROKEN,
                            _("a testimony's journal entry is invalid: it contains a key that does "
                              "not belong to the testimony"));
+        p->fields->is_statement = true;
     }
     /* The entry came from the cache without its body, because no locker is unlocked. The body was
      * validated when it was first fetched. */

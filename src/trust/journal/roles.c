@@ -80,6 +80,17 @@ size_t sl_journal_authorising_entry(const struct sl_journal *j, size_t session)
                      : j->entry_count;
 }
 
+const struct sl_author_body *sl_journal_author_added_by(const struct sl_journal *j,
+                                                        const struct sl_journal_entry *e)
+{
+    for (size_t i = 0; i < j->tables->author_count; i++) {
+        const struct authorisation *a = &j->tables->authors[i];
+        if (a->position.session == e->session && a->position.number == e->number)
+            return &a->author;
+    }
+    return NULL;
+}
+
 bool sl_journal_is_key_revoked(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
     char alias[SL_ALIAS_MAX + 1];

@@ -19,10 +19,8 @@ static sl_rc fail_entries_missing(struct sl_err *err)
                      "  run the command again when the other keepers are reachable"));
 }
 
-/* Adds the session's first `entries` entries to the list, identified by the hash of the last of
- * them. */
-static sl_rc add_session_to_trust(const struct sl_journal *j, size_t session, uint64_t entries,
-                                  struct sl_revocation_body *ret, struct sl_err *err)
+sl_rc sl_journal_add_session_to_trust(const struct sl_journal *j, size_t session, uint64_t entries,
+                                      struct sl_revocation_body *ret, struct sl_err *err)
 {
     struct sl_revoked_session *s = &ret->sessions[ret->count];
     size_t last = entries > 0 ? sl_journal_find_entry(j, session, entries - 1) : j->entry_count;
@@ -97,7 +95,7 @@ sl_rc sl_journal_list_sessions_to_trust(const struct sl_journal *j,
     ret->count = 0;
     memcpy(ret->key, sl_journal_session_at(j, at).summary.author, sizeof ret->key);
     for (size_t steps = 0; at < j->session_count && steps < j->session_count; steps++) {
-        SL_TRY(add_session_to_trust(j, at, entries, ret, err));
+        SL_TRY(sl_journal_add_session_to_trust(j, at, entries, ret, err));
         const struct sl_journal_session s = sl_journal_session_at(j, at);
         entries = s.resumes ? s.resumed.entries : 0;
         at = sl_journal_find_session_resumed_by(j, at);
@@ -106,7 +104,8 @@ sl_rc sl_journal_list_sessions_to_trust(const struct sl_journal *j,
     }
     at = find_untrusted_partless_resumer(j, last->session);
     for (size_t steps = 0; at < j->session_count && steps < j->session_count; steps++) {
-        SL_TRY(add_session_to_trust(j, at, count_entries_to_next_part(j, at, 0), ret, err));
+        SL_TRY(
+            sl_journal_add_session_to_trust(j, at, count_entries_to_next_part(j, at, 0), ret, err));
         at = find_untrusted_partless_resumer(j, at);
     }
     /* The format requires the sessions in ascending order of public key (DEED-9). */

@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Public API: the work of a key that may be stolen, and the administrator's answers to the question "Did its owner do this?" (docs/format/arrest.md). Include this file in addition to safelight.h if you need it.
+ */
+#ifndef SAFELIGHT_KEY_WORK_H
+#define SAFELIGHT_KEY_WORK_H
+
+#include <safelight.h>
+
+/* An item with acts of several kinds has the first of these kinds. */
+enum sl_work_kind {
+    SL_WORK_REVOCATION,
+    SL_WORK_LOCKER,
+    SL_WORK_KEEPER,     /* a keeper is added or moved, or a set of disks is closed */
+    SL_WORK_INVITATION, /* of a member or a kit */
+    SL_WORK_DECISION,
+    SL_WORK_GRANT,
+    SL_WORK_TEXT,    /* a text for the trustees to sign */
+    SL_WORK_CONSENT, /* listed only before a revocation */
+    SL_WORK_WITHDRAWAL,
+    SL_WORK_STATEMENT,
+    SL_WORK_TESTIMONY,
+    SL_WORK_ENCRYPTED, /* a testimony or a review that this key folder cannot read */
+    SL_WORK_ROLL,
+};
+
+enum sl_work_answer { SL_WORK_UNSURE, SL_WORK_YES, SL_WORK_NO };
+
+struct sl_work_act {
+    char text[240]; /* one line without a newline, safe to print */
+    struct sl_meaning meaning;
+};
+
+struct sl_work_item { /* one roll, or what one run of another command wrote */
+    char id[33];
+    char who[65]; /* the key's name; "" for an unknown key */
+    char key[65]; /* in hex */
+    enum sl_work_kind kind;
+    int64_t claimed; /* a thief can claim any time */
+    size_t act_count;
+    struct sl_work_act *acts;
+    /* The rest is used only before a revocation. */
+    bool unseen;                   /* no other key has cited this work */
+    enum sl_work_answer suggested; /* the answer to offer a person */
+    enum sl_work_answer answer;    /* Yes, unless `ask` changes it */
+};
+
+struct sl_work_list {
+    size_t count;
+    struct sl_work_item *items;
+};
+void sl_work_list_clear(struct sl_work_list *list);
+
+/* ---- before a revocation ---- */
+
+/* `ask` is called once, before anything is written, also in a dry run and for an empty list. It may change only each item's `answer`. If it fails, nothing is revoked. */
+struct sl_work_question {
+    sl_rc (*ask)(void *who, struct sl_work_list *list, struct sl_err *err);
+    void *who;
+};
+
+struct sl_key_revoke {
+    struct sl_home_at at;
+    const char *name;
+    bool kit;   /* false: a member */
+    bool again; /* the key is already revoked: trust all its work, and ask nothing */
+    bool dry_run;
+    const struct sl_work_question *question; /* NULL: every answer is Yes */
+};
+/* Works like sl_member_revoke() or sl_kit_revoke_one(), but only work with a Yes stays trusted. */
+sl_rc sl_key_revoke_one(struct sl *sl, const struct sl_key_revoke *job,
+                        struct sl_member_revoked *ret, struct sl_err *err);
+
+/* ---- after a revocation ---- */
+
+/* List the undecided work. Call the second function from the callback of sl_status_show(). The caller clears *ret, even after a failure. */
+sl_rc sl_work_list_undecided(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *ret,
+                             struct sl_err *err);
+sl_rc sl_status_undecided_work(const struct sl_status_rolls *rolls, struct sl_work_list *ret,
+                               struct sl_err *err);
+
+struct sl_work_decided {
+    struct sl_work_list work; /* one item for each different ID */
+    uint64_t sessions;        /* that become trusted */
+    /* When a key is closed: the keepers that did not answer, and may hold more of its work. */
+    unsigned silent_count;
+    char silent[32][65];
+};
+struct sl_work_decide {
+    struct sl_home_at at;
+    enum sl_decision decision;
+    const char *const *ids; /* of undecided or rejected work; none for SL_DECISION_REJECT_UNKNOWN */
+    size_t id_count;
+    bool dry_run;
+    /* If set, it is called before anything is written, and its failure stops the job. */
+    sl_rc (*confirm)(void *who, const struct sl_work_decided *plan, struct sl_err *err);
+    void *who;
+};
+/* Records one answer for several items, with the errors of sl_kit_decide(). One bad ID stops the job before it writes anything. Work that already has a Yes is skipped with a warning, unless all work has. The caller clears ret->work, even after a failure. */
+sl_rc sl_work_decide_items(struct sl *sl, const struct sl_work_decide *job,
+                           struct sl_work_decided *ret, struct sl_err *err);
+
+#endif
