@@ -56,7 +56,7 @@ export const KEEPERS_SENTENCES: Sentences = {
     "lost-keeper-needed": () =>
         [_("Some data is only at a keeper that is marked as lost. Leave it connected, and bring the other keepers up to date.")],
     "keeper-away-at-revocation": () =>
-        [_("%s is not connected. Rolls by %s that only this keeper has will be untrusted."), "keeper", "name"],
+        [_("%s is not connected. Work by %s that only this keeper has will be undecided."), "keeper", "name"],
     "wrong-keeper-folder": () =>
         [_("This folder does not have that keeper's data. Choose another disk.")],
     "place-taken": () => [_("This place already holds a keeper or your key. Choose another disk.")],

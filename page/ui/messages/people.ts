@@ -143,17 +143,35 @@ export const PEOPLE_SENTENCES: Sentences = {
     "first-key-unconfirmed": () =>
         [_("The first key of %s was never confirmed. If it was a stranger's, change the keepers' credentials."), "name"],
     "change-revokes": () => [_("Revokes the key of %s."), "name"],
-    "change-trusts-roll": () => [_("Trusts a roll by the revoked key %s."), "name"],
+    "change-trusts-roll": () => [_("Trusts work by the revoked key %s."), "name"],
     "change-adds-kit": () => [_("Adds the kit %s."), "name"],
     "change-adds-member": () => [_("Adds the member %s."), "name"],
     "change-adds-keeper": () => [_("Adds the keeper %s."), "keeper"],
     "change-moves-keeper": () => [_("Changes the address of the keeper %s."), "keeper"],
     "change-accepts-withdrawal": () =>
-        [_("Accepts a withdrawal of consent by a revoked or unknown key.")],
-    "change-rejects": () =>
-        [_("Rejects rolls or withdrawals of consent by a revoked or unknown key.")],
+        [_("Accepts a testimony or a withdrawal of consent by a revoked or unknown key.")],
+    "change-rejects": () => [_("Rejects work by a revoked or unknown key.")],
     "change-closes-set": () => [_("Closes a set of disks.")],
-    "change-adds-locker": () => [_("Creates a locker.")],
+    "change-adds-locker": () => [_("Creates a locker named %s."), "locker"],
+    "work-grants": () => [_("Grants the locker %s to %s."), "locker", "name"],
+    "work-withdraws": () => [_("Withdraws consent for testimony %s."), "name"],
+    "work-withdraws-part": () => [_("Withdraws part of the consent for testimony %s."), "name"],
+    "work-allows-court": () => [_("Records consent to show testimony %s to a court only."), "name"],
+    "work-allows-fund": () => [_("Records consent to show testimony %s to a funder only."), "name"],
+    "work-allows-both": () =>
+        [_("Records consent to show testimony %s to a court and a funder."), "name"],
+    "work-text": () => [_("Asks the trustees to sign the text %s."), "name"],
+    "work-statement": () => [_("Leaves the statement %s with the trustees."), "name"],
+    "work-attaches": () => [_("Attaches files.")],
+    "work-testimony": () => [_("Submits testimony %s."), "name"],
+    "work-encrypted": () =>
+        [_("Writes testimony or a change of consent that your key cannot read. Entries: %s."), "count"],
+    "work-roll": () => [_("Backs up the roll %s to %s."), "roll", "locker"],
+    "work-locked-roll": () => [_("Backs up the roll with the number %s."), "roll"],
+    "work-roll-part": () => [_("Backs up part of a roll.")],
+    "work-already-trusted": () => [_("Some of this work already has a Yes, which is final.")],
+    "work-not-found": () =>
+        [_("This work is not at the connected keepers. Plug in the disks, and try again.")],
     "locker-may-stay-locked": () => [_("It may never be possible to unlock this locker.")],
     "testimony-shares-locker": () =>
         [_("Everybody who can unlock %s, even an editor, can read the testimony."), "locker"],
