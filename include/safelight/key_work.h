@@ -73,9 +73,15 @@ sl_rc sl_key_revoke_one(struct sl *sl, const struct sl_key_revoke *job,
 
 /* ---- after a revocation ---- */
 
-/* List the undecided work. Call the second function from the callback of sl_status_show(). The caller clears *ret, even after a failure. */
+struct sl_work_reader { /* what this key folder can do, and what it could not read */
+    bool administrator;
+    uint64_t dropped_entries; /* of keys that wrote too much */
+    unsigned silent_count;
+    char silent[32][65]; /* the keepers that did not answer */
+};
+/* List the undecided work. `reader` may be NULL. Call the second function from the callback of sl_status_show(). The caller clears *ret, even after a failure. */
 sl_rc sl_work_list_undecided(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *ret,
-                             struct sl_err *err);
+                             struct sl_work_reader *reader, struct sl_err *err);
 sl_rc sl_status_undecided_work(const struct sl_status_rolls *rolls, struct sl_work_list *ret,
                                struct sl_err *err);
 

@@ -17,6 +17,7 @@
 #include "format/review.h"
 #include "journal/later_lockers.h"
 #include "journal/roles.h"
+#include "members/revoke.h"
 
 void sl_work_list_clear(struct sl_work_list *list)
 {
@@ -272,7 +273,7 @@ sl_rc sl_work_list_describe_undecided(struct sl_journal *j, struct sl_work_list 
 }
 
 sl_rc sl_work_list_undecided(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *ret,
-                             struct sl_err *err)
+                             struct sl_work_reader *reader, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
@@ -280,5 +281,10 @@ sl_rc sl_work_list_undecided(struct sl *sl, const struct sl_home_at *at, struct 
     *ret = (struct sl_work_list){ 0 };
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
     SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    if (reader != NULL) {
+        reader->administrator = sl_production_require_admin(prod.vault, NULL) == SL_OK;
+        reader->dropped_entries = j->dropped_entries;
+        reader->silent_count = sl_revoke_list_silent_keepers(j, reader->silent);
+    }
     return sl_work_list_describe_undecided(j, ret, err);
 }

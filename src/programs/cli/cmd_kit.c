@@ -7,6 +7,8 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/kit_believe.h"
+#include "cli/work_question.h"
 
 const char *sl_cmd_kit_help(void)
 {
@@ -18,18 +20,20 @@ const char *sl_cmd_kit_help(void)
              "example: safelight kit camera --out cam.kit\n"
              "\n"
              "usage: safelight kit LOCKER... --out FILE [--name NAME]\n"
-             "       safelight kit revoke NAME [--again]\n"
-             "       safelight kit believe ID [--reject | --reject-all]\n"
+             "       safelight kit revoke NAME [--undo N] [--answer ID=ANSWER]... [--dry-run]\n"
+             "       safelight kit revoke NAME --again\n"
+             "       safelight kit believe [ID...] [--reject | --reject-all] [--dry-run]\n"
              "       safelight kit believe --reject-unknown\n"
              "       safelight kit list\n"
              "\n"
              "A kit is refused until a quorum of trustees have accepted: nobody might be able\n"
              "to decrypt its footage. A kit does not know keepers that are added later.\n"
              "\n"
-             "A revoked kit still says \"safe to format\", so give the crew a new kit first. Its\n"
-             "later rolls are untrusted, and status lists their IDs. If the crew confirms a\n"
-             "roll, trust it with `kit believe`; if not, add --reject. A withdrawal of consent\n"
-             "by a revoked person is decided in the same way.\n"
+             "A revoked kit still says \"safe to format\", so give the crew a new kit first.\n"
+             "revoke shows the kit's work, and at a terminal asks whether the crew did it.\n"
+             "\n"
+             "believe lists the undecided work of revoked and unknown keys. With IDs, it\n"
+             "records that the key's owner did that work. This is final, so ask first.\n"
              "\n"
              "      --out FILE                  where to write the kit; must not exist\n"
              "      --name NAME                 its name in the journal (default: FILE's name)\n"
@@ -37,7 +41,10 @@ const char *sl_cmd_kit_help(void)
              "                                  risk\n"
              "      --again                     trust everything that the kit has written\n"
              "                                  since it was revoked, no matter who used it\n"
-             "      --reject                    reject this roll or withdrawal of consent\n"
+             "      --undo N                    revoke: answer no to the first N items\n"
+             "      --answer ID=ANSWER          revoke: yes, no or unsure (see: seized)\n"
+             "      --dry-run                   revoke, believe: show the work; change nothing\n"
+             "      --reject                    the key's owner did not do this work\n"
              "      --reject-all                reject all undecided work of its key, now and\n"
              "                                  later\n"
              "      --reject-unknown            the same for all unknown keys\n"
@@ -49,7 +56,8 @@ const char *sl_cmd_kit_help(void)
 
 struct kit_args {
     struct sl_kit_make job;
-    bool again, reject, reject_all, reject_unknown;
+    bool again, reject, reject_all, reject_unknown, dry_run;
+    struct sl_cli_work_options work;
 };
 
 static sl_rc create_kit(struct sl_cli *c, const struct sl_kit_make *job, struct sl_err *err)
@@ -75,92 +83,43 @@ static sl_rc create_kit(struct sl_cli *c, const struct sl_kit_make *job, struct 
     return SL_OK;
 }
 
-static sl_rc revoke_kit(struct sl_cli *c, const char *name, bool again, struct sl_err *err)
+static sl_rc revoke_kit(struct sl_cli *c, const char *name, const struct kit_args *args,
+                        struct sl_err *err)
 {
-    struct sl_kit_revoked r = { 0 };
+    struct sl_cli_work_question q = { .c = c,
+                                      .writer =
+                                          sl_cli_json_begin_subcommand(&c->out, "kit", "revoke"),
+                                      .options = args->work,
+                                      .dry_run = args->dry_run };
+    const struct sl_key_revoke job = { .name = name, .kit = true, .again = args->again };
+    struct sl_member_revoked r = { 0 };
 
-    SL_TRY(sl_kit_revoke_one(c->sl, &c->at, name, again, &r, err));
+    SL_TRY(sl_cli_work_revoke_key(&q, job, &r, err));
+    if (args->dry_run)
+        return SL_OK;
     sl_cli_print_wrapped(
         &c->out,
         _("kit '%s' is revoked: anything that it writes from now on is listed, but marked as "
           "untrusted\n"
-          "  its earlier data remains trusted (times the kit was used: %llu, parts of rolls: "
+          "  earlier data that remains trusted (times the kit was used: %llu, parts of rolls: "
           "%llu)\n"
           "  it will still call cards safe to format, but they are not: give the crew a new kit\n"),
         sl_cli_escape(name).text, (unsigned long long)r.sessions, (unsigned long long)r.parts);
-    struct sl_json_writer *writer = sl_cli_json_begin_subcommand(&c->out, "kit", "revoke");
-    sl_cli_json_name(writer, "alias", "alias64", name);
-    sl_json_put_u64(writer, "sessions", r.sessions);
-    sl_json_put_u64(writer, "parts", r.parts);
     return SL_OK;
-}
-
-static void print_trust_decision(struct sl_cli_out *o, enum sl_decision decision,
-                                 const struct sl_kit_decided *d)
-{
-    const struct sl_cli_safe_text author =
-        sl_cli_escape(d->work.author[0] != '\0' ? d->work.author : _("unknown key"));
-
-    if (decision == SL_DECISION_REJECT_UNKNOWN)
-        sl_cli_print_wrapped(o, "%s",
-                             _("all undecided rolls and withdrawals of consent by unknown keys are "
-                               "rejected, also those that appear later\n"));
-    else if (decision == SL_DECISION_REJECT_KEY)
-        sl_cli_print_wrapped(
-            o,
-            _("all undecided rolls and withdrawals of consent by '%s' are rejected, "
-              "also those that appear later\n"),
-            author.text);
-    else if (decision == SL_DECISION_REJECT)
-        sl_cli_print_wrapped(o,
-                             d->withdrawal
-                                 ? _("one withdrawal of consent by '%s' is rejected\n")
-                                 : _("one roll by '%s' is rejected, and will not be repaired\n"),
-                             author.text);
-    else if (d->withdrawal)
-        sl_cli_print_wrapped(
-            o, _("one entry by '%s' is accepted, as far as it withdraws consent\n"), author.text);
-    else
-        sl_cli_print_wrapped(
-            o,
-            _("one roll by '%s', dated %s, is now trusted; no other untrusted roll from "
-              "that revoked key has been marked as trusted\n"),
-            author.text, sl_cli_format_local_time(d->work.claimed).text);
-    if (decision != SL_DECISION_ACCEPT)
-        sl_cli_print_wrapped(
-            o, "%s",
-            _("  nothing was deleted; to accept an item after all: safelight kit believe ID\n"));
 }
 
 static sl_rc run_trust_decision(struct sl_cli *c, const struct kit_args *args, struct sl_err *err)
 {
-    static const char *const DECISION_NAMES[] = { "", "accept", "reject", "reject-all",
-                                                  "reject-unknown" };
     const enum sl_decision decision = args->reject_unknown ? SL_DECISION_REJECT_UNKNOWN
                                       : args->reject_all   ? SL_DECISION_REJECT_KEY
                                       : args->reject       ? SL_DECISION_REJECT
                                                            : SL_DECISION_ACCEPT;
-    struct sl_kit_decided d;
 
     if (args->reject + args->reject_all + args->reject_unknown > 1)
         return sl_fail(err, SL_E_USAGE,
                        _("give only one of --reject, --reject-all and --reject-unknown"));
-    if (args->reject_unknown && args->job.locker_count != 1)
-        return sl_fail(err, SL_E_USAGE,
-                       _("--reject-unknown takes no ID: it applies to every unknown key"));
-    if (!args->reject_unknown && args->job.locker_count != 2)
-        return sl_fail(err, SL_E_USAGE,
-                       _("`safelight kit believe` needs the ID of one untrusted roll to trust: "
-                         "see safelight status"));
-    SL_TRY(sl_kit_decide(c->sl, &c->at, args->job.lockers[1], decision, &d, err));
-    print_trust_decision(&c->out, decision, &d);
-    struct sl_json_writer *writer = sl_cli_json_begin_subcommand(&c->out, "kit", "believe");
-    sl_cli_json_name(writer, "alias", "alias64", d.work.author);
-    sl_json_put_i64(writer, "claimed", d.work.claimed);
-    sl_json_put_u64(writer, "sessions", d.work.sessions);
-    sl_json_put_string(writer, "decision", DECISION_NAMES[decision]);
-    sl_json_put_bool(writer, "withdrawal", d.withdrawal);
-    return SL_OK;
+    return sl_cli_kit_believe(c, decision, args->job.lockers + 1, args->job.locker_count - 1,
+                              args->dry_run, err);
 }
 
 static sl_rc list_kits(struct sl_cli *c, struct sl_err *err)
@@ -181,6 +140,8 @@ static sl_rc parse_kit_options(struct sl_cli *c, struct kit_args *args, struct s
         { "reject", .flag = &args->reject },
         { "reject-all", .flag = &args->reject_all },
         { "reject-unknown", .flag = &args->reject_unknown },
+        { "dry-run", .flag = &args->dry_run },
+        SL_CLI_WORK_OPTIONS(&args->work),
         SL_CLI_NEW_PASSPHRASE_OPTIONS(job),
         { 0 },
     };
@@ -221,10 +182,15 @@ sl_rc sl_cmd_kit(struct sl_cli *c, struct sl_err *err)
         return sl_fail(
             err, SL_E_USAGE,
             _("--reject, --reject-all and --reject-unknown can only be used with: kit believe"));
-    if (strcmp(first, "revoke") == 0 && job->out == NULL) {
+    const bool revokes = strcmp(first, "revoke") == 0 && job->out == NULL;
+    const char *usage = job->out != NULL ? "--out" : first;
+    SL_TRY(sl_cli_work_check_options(&args.work, revokes, usage, err));
+    SL_TRY(sl_cli_check_option_allowed(args.dry_run, revokes || is_trust_decision, "--dry-run",
+                                       usage, err));
+    if (revokes) {
         if (job->locker_count != 2)
             return sl_fail(err, SL_E_USAGE, _("kit revoke needs one NAME: the name of the kit"));
-        return revoke_kit(c, second, args.again, err);
+        return revoke_kit(c, second, &args, err);
     }
     if (args.again)
         return sl_fail(err, SL_E_USAGE, _("--again can only be used with: kit revoke NAME"));

@@ -3,13 +3,13 @@
  * safelight motion: motions by which the trustees replace the administrator or themselves, when
  * someone is lost or arrested.
  */
-#include <limits.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "base/message.h"
 #include "cli/cmd.h"
 #include "cli/message_json.h"
-#include "cli/question.h"
+#include "cli/work_question.h"
 
 const char *sl_cmd_motion_help(void)
 {
@@ -18,7 +18,7 @@ const char *sl_cmd_motion_help(void)
              "usage: safelight motion\n"
              "       safelight motion show ID [--out FILE]\n"
              "       safelight motion maker [ALIAS=]CONTACT [--dry-run]\n"
-             "       safelight motion settle [--undo N] [--dry-run]\n"
+             "       safelight motion settle [--undo N] [--answer ID=ANSWER]... [--dry-run]\n"
              "       safelight motion trustees CONTACT... --quorum T [--dealers A,B]\n"
              "                                 [--dry-run]\n"
              "\n"
@@ -38,10 +38,9 @@ const char *sl_cmd_motion_help(void)
              "lockers.\n"
              "\n"
              "settle is run once by the new administrator. It lists the previous\n"
-             "administrator's changes to people, kits and keepers, one run at a time, starting\n"
-             "with those that nobody else had seen. Choose how many to cancel from the top of\n"
-             "the list: this undoes what a thief did in the previous administrator's name. The\n"
-             "old key is permanently revoked, and all other changes remain valid.\n"
+             "administrator's work, starting with what nobody else had seen, and asks whether\n"
+             "they did it. The old key is permanently revoked, and only work with a yes stays\n"
+             "trusted. Without a terminal, give --undo or --answer; other answers are yes.\n"
              "\n"
              "trustees replaces all of the trustees, for example when one is lost or arrested.\n"
              "Every new trustee, including any who stay on, makes a contact file in a new key\n"
@@ -58,7 +57,9 @@ const char *sl_cmd_motion_help(void)
              "      --dealers A,B\n"
              "                   trustees: the old trustees who pass their shares on, as many\n"
              "                   as the current quorum (default: the most recently active)\n"
-             "      --undo N     settle: cancel the first N without asking; 0 cancels none\n"
+             "      --undo N     settle: answer no to the first N items; 0 cancels none\n"
+             "      --answer ID=ANSWER\n"
+             "                   settle: yes, no or unsure (see: safelight help seized)\n"
              "      --dry-run    show what would be proposed or revoked; change nothing\n");
 }
 
@@ -292,112 +293,115 @@ static sl_rc propose_new_trustees(struct sl_cli *c, const struct sl_order_truste
 
 /* ---- `motion settle`: revoking the previous administrator ---- */
 
-struct settle_output {
-    struct sl_cli *c;
-    struct sl_json_writer *writer;
-    unsigned session_count;
-};
-
-static sl_rc show_previous_admin_changes(void *ctx, const struct sl_order_run *session,
-                                         struct sl_err *err)
+static void write_run_json(struct sl_json_writer *writer, const struct sl_work_item *item)
 {
-    struct settle_output *s = ctx;
+    struct sl_order_run run = { 0 };
 
-    sl_cli_print(&s->c->out, _("%u  '%s', %s%s\n"), ++s->session_count,
-                 sl_cli_escape(session->who).text, sl_cli_format_local_time(session->claimed).text,
-                 session->unseen ? _("; nobody else had seen these changes yet") : "");
-    for (const char *line = session->text; *line != '\0';) {
-        size_t len = strcspn(line, "\n");
-        sl_cli_print(&s->c->out, "     %.*s\n", (int)len, line);
-        line += len + (line[len] == '\n' ? 1 : 0);
+    sl_json_begin_object(writer, NULL);
+    sl_cli_json_name(writer, "who", "who64", item->who);
+    sl_json_put_i64(writer, "claimed", item->claimed);
+    sl_json_put_bool(writer, "unseen", item->unseen);
+    sl_json_begin_array(writer, "said_messages");
+    for (size_t i = 0, used = 0; i < item->act_count && used < sizeof run.text; i++) {
+        used +=
+            (size_t)snprintf(run.text + used, sizeof run.text - used, "%s\n", item->acts[i].text);
+        sl_cli_message_put(writer, NULL, item->acts[i].text, &item->acts[i].meaning);
     }
-    sl_json_begin_object(s->writer, NULL);
-    sl_cli_json_name(s->writer, "who", "who64", session->who);
-    sl_json_put_i64(s->writer, "claimed", session->claimed);
-    sl_json_put_bool(s->writer, "unseen", session->unseen);
-    sl_cli_json_name(s->writer, "said", "said64", session->text);
-    sl_cli_message_put_list(s->writer, "said_messages", sl_view_of(session->text), '\n',
-                            session->meanings);
-    sl_json_end(s->writer);
-    return sl_cli_flush_if_full(&s->c->out, err);
+    sl_json_end(writer);
+    sl_cli_json_name(writer, "said", "said64", run.text);
+    sl_json_end(writer);
 }
 
-static sl_rc validate_undo_count(void *ctx, const char *typed, struct sl_err *err)
+static void write_runs_json(struct sl_json_writer *writer, const struct sl_work_item *items,
+                            size_t count)
 {
-    const struct settle_output *s = ctx;
-    unsigned number = 0;
-
-    return sl_cli_parse_number_list(typed, 0, s->session_count, &number, 1) == 1
-               ? SL_OK
-               : sl_fail(err, SL_E_USAGE, _("enter a number from 0 to %u"), s->session_count);
+    sl_json_begin_array(writer, "runs");
+    for (size_t i = 0; i < count; i++)
+        write_run_json(writer, &items[i]);
+    sl_json_end(writer);
 }
 
-static sl_rc ask_how_many_changes_to_cancel(void *ctx, unsigned session_count, unsigned *undo_count,
-                                            struct sl_err *err)
+/* "runs" is the list up to its last change, so --undo counts the same items in both. */
+static sl_rc ask_about_previous_admin(void *who, struct sl_work_list *list, struct sl_err *err)
 {
-    char typed[SL_CLI_ANSWER_BYTES];
-    struct settle_output *s = ctx;
+    struct sl_cli_work_question *q = who;
+    size_t runs = list->count;
 
-    s->session_count = session_count;
-    if (!sl_cli_can_ask(&s->c->out))
-        return sl_fail(err, SL_E_USAGE,
-                       _("--undo N is missing: how many of the previous administrator's changes to "
-                         "cancel, from the top of the list (0: none)"));
-    sl_cli_print_wrapped_stderr(
-        &s->c->out, "%s",
-        _("Cancelling a change by the previous administrator undoes it for everyone, "
-          "with all later changes from the same command. The previous administrator's "
-          "key will be permanently revoked.\n"));
-    SL_TRY(sl_cli_ask(
-        s->c,
-        _("how many of the previous administrator's changes to cancel, from the top of the list"),
-        NULL, validate_undo_count, s, typed, err));
-    (void)sl_cli_parse_number_list(typed, 0, session_count, undo_count, 1);
-    return SL_OK;
+    while (runs > 0 && list->items[runs - 1].kind > SL_WORK_DECISION)
+        runs--;
+    write_runs_json(q->writer, list->items, runs);
+    q->needs_answers = runs > 0;
+    return sl_cli_work_ask(q, list, err);
 }
 
-static sl_rc revoke_previous_admin(struct sl_cli *c, unsigned undo_count, bool dry_run,
-                                   struct sl_err *err)
+/* Says whether the old key can still raise questions (ARREST-5). */
+static void print_whether_closed(struct sl_cli *c, const struct sl_order_settled *result)
 {
-    struct settle_output s = { .c = c, .writer = sl_cli_json_begin(&c->out, c->command) };
+    char command[SL_CLI_COMMAND_BYTES];
+
+    if (result->closed) {
+        sl_cli_print_wrapped(&c->out, "%s",
+                             _("every keeper was read, so the old key is closed: anything that it "
+                               "writes later is rejected\n"));
+        return;
+    }
+    sl_cli_work_print_silent_keepers(&c->out, false, result->silent, result->silent_count);
+    if (result->missing > 0)
+        sl_cli_print(&c->out, _("journal entries that could not be read: %ju\n"),
+                     (uintmax_t)result->missing);
+    if (result->undecided > 0)
+        sl_cli_print(&c->out, _("items without an answer: %ju\n"), (uintmax_t)result->undecided);
+    sl_cli_print_wrapped(
+        &c->out, "%s",
+        _("the old key is not closed, because some of its work may be unread or undecided, such as "
+          "its response to an earlier arrest. Ask the trustees who was arrested. Whenever another "
+          "keeper is connected, see what needs an answer:\n"));
+    sl_cli_format_suggested_command(c, "kit believe", "", command);
+    sl_cli_print(&c->out, "  %s\n", command);
+}
+
+static sl_rc revoke_previous_admin(struct sl_cli *c, const struct sl_cli_work_options *options,
+                                   bool dry_run, struct sl_err *err)
+{
+    struct sl_cli_work_question q = { .c = c,
+                                      .writer = sl_cli_json_begin(&c->out, c->command),
+                                      .options = *options,
+                                      .dry_run = dry_run };
+    const struct sl_work_question question = { ask_about_previous_admin, &q };
+    const struct sl_order_settle job = { .at = c->at, .dry_run = dry_run, .question = &question };
     struct sl_order_settled result = { 0 };
-    struct sl_order_settle job = { .at = c->at,
-                                   .undone = undo_count,
-                                   .dry_run = dry_run,
-                                   .each = show_previous_admin_changes,
-                                   .choose = undo_count == UINT_MAX ? ask_how_many_changes_to_cancel
-                                                                    : NULL,
-                                   .who = &s };
 
-    sl_json_begin_array(s.writer, "runs");
-    sl_rc rc = sl_order_settle(c->sl, &job, &result, err);
-    sl_json_end(s.writer);
-    if (rc != SL_OK)
-        return rc;
-    sl_json_put_u64(s.writer, "ended", result.makers);
-    sl_json_put_u64(s.writer, "undone", result.undone);
-    if (dry_run)
+    const sl_rc rc = sl_order_settle(c->sl, &job, &result, err);
+    if (!q.asked)
+        write_runs_json(q.writer, NULL, 0);
+    SL_TRY(rc);
+    sl_cli_work_report_answers(&q);
+    sl_json_put_u64(q.writer, "ended", result.makers);
+    sl_json_put_u64(q.writer, "undone", result.undone);
+    sl_json_put_bool(q.writer, "closed", result.closed);
+    sl_json_put_u64(q.writer, "undecided", result.undecided);
+    sl_json_put_u64(q.writer, "missing", result.missing);
+    sl_cli_work_silent_keepers_json(q.writer, result.silent, result.silent_count);
+    if (dry_run) {
+        sl_cli_work_print_silent_keepers(&c->out, false, result.silent, result.silent_count);
         sl_cli_print(&c->out, "%s", _("nothing was revoked, because you used --dry-run\n"));
-    else if (result.makers == 0)
+        return SL_OK;
+    }
+    if (result.makers == 0) {
         sl_cli_print(&c->out, "%s", _("the previous administrators' keys are already revoked\n"));
-    else if (result.undone == 0)
-        sl_cli_print_wrapped(
-            &c->out, "%s",
-            _("you are now the administrator: the previous administrator's key is "
-              "revoked, and their changes to people, kits and keepers remain valid\n"));
-    else
-        sl_cli_print_wrapped(&c->out,
-                             _("you are now the administrator: the previous administrator's key is "
-                               "revoked, and %u of their %u changes above are cancelled\n"),
-                             result.undone, result.runs);
-    if (!dry_run && result.makers > 0)
-        sl_cli_print_wrapped(
-            &c->out, "%s",
-            _("if the previous administrator's key folder was seized, replace the lockers\n"
-              "that it could read:\n"
-              "  safelight seized NAME\n"
-              "you cannot make kits for a locker that they created after setup; replace it:\n"
-              "  safelight locker new --instead-of LOCKER\n"));
+        return SL_OK;
+    }
+    sl_cli_print_wrapped(
+        &c->out, "%s",
+        _("you are now the administrator: the previous administrator's key is revoked\n"));
+    print_whether_closed(c, &result);
+    sl_cli_print_wrapped(
+        &c->out, "%s",
+        _("if the previous administrator's key folder was seized, replace the lockers\n"
+          "that it could read:\n"
+          "  safelight seized NAME\n"
+          "you cannot make kits for a locker that they created after setup; replace it:\n"
+          "  safelight locker new --instead-of LOCKER\n"));
     return SL_OK;
 }
 
@@ -405,11 +409,11 @@ sl_rc sl_cmd_motion(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_order_trustees trustees_job = { 0 };
     const char *const *operands = NULL, *out = NULL;
-    unsigned undo_count = UINT_MAX;
+    struct sl_cli_work_options work = { 0 };
     size_t count = 0;
     bool dry_run = false;
     const struct sl_cli_option options[] = { { "dry-run", .flag = &dry_run },
-                                             { "undo", .number = &undo_count, .max = 1000000 },
+                                             SL_CLI_WORK_OPTIONS(&work),
                                              { "quorum", .number = &trustees_job.quorum,
                                                .max = 16 },
                                              { "dealers", .text = &trustees_job.dealers },
@@ -418,8 +422,11 @@ sl_rc sl_cmd_motion(struct sl_cli *c, struct sl_err *err)
 
     SL_TRY(sl_cli_parse_options(c, options, err));
     if (sl_cli_get_one_or_more_args(c, "[show ID | maker CONTACT | settle | trustees CONTACT...]",
-                                    &operands, &count, NULL) != SL_OK)
+                                    &operands, &count, NULL) != SL_OK) {
+        SL_TRY(sl_cli_work_check_options(&work, false, c->command, err));
         return list_motions(c, err);
+    }
+    SL_TRY(sl_cli_work_check_options(&work, strcmp(operands[0], "settle") == 0, operands[0], err));
     bool replaces_trustees = strcmp(operands[0], "trustees") == 0;
     SL_TRY(sl_cli_check_option_allowed(trustees_job.quorum > 0, replaces_trustees, "--quorum",
                                        operands[0], err));
@@ -427,17 +434,17 @@ sl_rc sl_cmd_motion(struct sl_cli *c, struct sl_err *err)
                                        operands[0], err));
     SL_TRY(sl_cli_check_option_allowed(out != NULL, strcmp(operands[0], "show") == 0, "--out",
                                        operands[0], err));
-    if (strcmp(operands[0], "show") == 0 && count == 2 && undo_count == UINT_MAX && !dry_run)
+    if (strcmp(operands[0], "show") == 0 && count == 2 && !dry_run)
         return export_motion(c, operands[1], out, err);
     if (strcmp(operands[0], "settle") == 0 && count == 1)
-        return revoke_previous_admin(c, undo_count, dry_run, err);
-    if (strcmp(operands[0], "maker") == 0 && count == 2 && undo_count == UINT_MAX)
+        return revoke_previous_admin(c, &work, dry_run, err);
+    if (strcmp(operands[0], "maker") == 0 && count == 2)
         return propose_new_admin(c, operands[1], dry_run, err);
     trustees_job.at = c->at;
     trustees_job.cards = operands + 1;
     trustees_job.card_count = count - 1;
     trustees_job.dry_run = dry_run;
-    if (replaces_trustees && undo_count == UINT_MAX)
+    if (replaces_trustees)
         return propose_new_trustees(c, &trustees_job, err);
     return sl_fail(err, SL_E_USAGE,
                    _("`safelight motion`, which lists or proposes motions, takes no arguments, or "

@@ -10,17 +10,23 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/work_question.h"
 
 const char *sl_cmd_seized_help(void)
 {
     return _("protect future cards after a key folder or kit was seized\n"
              "\n"
              "usage: safelight seized NAME [--locker LOCKER]... [--only LOCKER]... [--dry-run]\n"
+             "                        [--undo N] [--answer ID=ANSWER]...\n"
              "\n"
              "For the administrator. Revokes the key of the person NAME, replaces every locker\n"
              "that the person could read, and lists what you must do next. The crews get new\n"
              "kits, and type the same commands as before. Cards that were already offloaded\n"
              "stay readable for whoever has the seized key folder.\n"
+             "\n"
+             "It first shows the key's work, which may be a thief's, and asks: did NAME do\n"
+             "this? Only work with a yes stays trusted. Without a terminal, or with --undo or\n"
+             "--answer, it does not ask, and every answer that you do not give is yes.\n"
              "\n"
              "With trustees, or if a keeper does not answer, the journal cannot show all that\n"
              "the person could read. Every locker is then replaced.\n"
@@ -35,6 +41,10 @@ const char *sl_cmd_seized_help(void)
              "                       had a copy of its key\n"
              "      --only LOCKER    replace only this locker: you are sure that the person\n"
              "                       could read no other\n"
+             "      --undo N         answer no to the first N items of the key's work\n"
+             "      --answer ID=ANSWER\n"
+             "                       answer yes, no or unsure for this item; the ID `unseen`\n"
+             "                       means all work that nobody else had seen, except rolls\n"
              "      --dry-run        show what would be done, and change nothing\n");
 }
 
@@ -379,18 +389,26 @@ static void show_seized_result(struct sl_cli *c, const struct sl_seized_done *re
 sl_rc sl_cmd_seized(struct sl_cli *c, struct sl_err *err)
 {
     SL_AUTO_CLEAR(seized_done) result = { 0 };
-    struct sl_seized job = { 0 };
+    struct sl_cli_work_question q = { .c = c };
+    const struct sl_work_question question = { sl_cli_work_ask, &q };
+    struct sl_seized job = { .question = &question };
     const struct sl_cli_option options[] = {
         { "locker", .list = &job.lockers, .count = &job.locker_count },
         { "only", .list = &job.only, .count = &job.only_count },
         { "dry-run", .flag = &job.dry_run },
+        SL_CLI_WORK_OPTIONS(&q.options),
         { 0 },
     };
 
     SL_TRY(sl_cli_parse_options(c, options, err));
     SL_TRY(sl_cli_get_args(c, 1, 1, "NAME", &job.name, err));
+    SL_TRY(sl_cli_work_check_options(&q.options, true, "seized", err));
     job.at = c->at;
+    q.writer = sl_cli_json_begin(&c->out, "seized");
+    q.dry_run = job.dry_run;
     const sl_rc rc = sl_seized_respond(c->sl, &job, &result, err);
+    if (rc == SL_OK || result.revoked)
+        sl_cli_work_report_answers(&q);
     if (result.role != SL_SEIZED_NOBODY)
         show_seized_result(c, &result, job.dry_run, rc);
     return rc;

@@ -12,7 +12,10 @@
 #include "cli/health_line.h"
 #include "cli/status_keepers.h"
 #include "cli/status_parcels.h"
+#include "cli/work_output.h"
 #include "sandbox/confine.h"
+
+#define UNTRUSTED_ROLLS_PRINTED 20u
 
 const char *sl_cmd_status_help(void)
 {
@@ -292,8 +295,7 @@ static sl_rc print_rolls(struct sl_cli_out *o, struct status_view view, struct s
     return SL_OK;
 }
 
-/* Lists the rolls that were written with a revoked key, each with the command that marks only that
- * roll as trusted. */
+/* An undecided roll has its command in the list of undecided work, and a rejected one has it here. */
 static sl_rc print_rolls_by_revoked_keys(struct sl_cli *c, struct status_view view,
                                          struct sl_err *err)
 {
@@ -309,10 +311,13 @@ static sl_rc print_rolls_by_revoked_keys(struct sl_cli *c, struct status_view vi
         sl_cli_print_wrapped(
             o, "%s",
             _("rolls written with a revoked key, by its owner or by someone who seized it\n"
-              "  the owner may have been told that the card is safe to format: ask them\n"
-              "  the administrator can trust a single roll with the command below it, or reject it "
-              "by adding --reject:\n"));
+              "  the owner may have been told that the card is safe to format: ask the crew\n"));
     for (size_t i = 0; i < s->revoked_count; i++) {
+        if (i == UNTRUSTED_ROLLS_PRINTED && !o->verbose) {
+            sl_cli_print(o, _("  more rolls, printed only with --verbose: %zu\n"),
+                         s->revoked_count - i);
+            break;
+        }
         struct sl_revoked_roll r;
         struct sl_status_parcels parcels;
         bool misread = false;
@@ -330,9 +335,10 @@ static sl_rc print_rolls_by_revoked_keys(struct sl_cli *c, struct status_view vi
                      sl_cli_format_local_time(r.claimed).text);
         if (r.rejected)
             sl_cli_print(o, "%s", _("    rejected by the administrator\n"));
-        if (r.entry[0] != '\0')
-            sl_cli_print(o, "    %s%.32s\n", command, r.entry);
-        else
+        if (r.rejected && r.entry[0] != '\0')
+            sl_cli_print(o, _("    only if the crew confirms it after all:\n      %s%.32s\n"),
+                         command, r.entry);
+        if (r.entry[0] == '\0')
             sl_cli_print(o, "%s",
                          _("    no reachable keeper has the beginning of this roll, so it cannot "
                            "be marked as trusted now\n"));
@@ -542,6 +548,20 @@ static void write_status_json(const struct sl_cli *c, struct sl_json_writer *wri
     sl_json_end(writer);
 }
 
+static sl_rc show_undecided_work(struct sl_cli *c, struct sl_json_writer *writer,
+                                 struct status_view view, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(work_list) list = { 0 };
+
+    SL_TRY(sl_status_undecided_work(view.rolls, &list, err));
+    sl_cli_work_print_undecided(&(struct sl_cli_work_view){ .c = c,
+                                                            .list = &list,
+                                                            .style = SL_CLI_WORK_ONE_COMMAND,
+                                                            .administrator = view.status->maker });
+    sl_cli_work_json(writer, "undecided_work", &list, false);
+    return SL_OK;
+}
+
 static sl_rc show_status(void *ctx, const struct sl_status *s, const struct sl_status_rolls *rolls,
                          struct sl_err *err)
 {
@@ -554,6 +574,7 @@ static sl_rc show_status(void *ctx, const struct sl_status *s, const struct sl_s
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "status");
     write_status_json(c, writer, view);
     SL_TRY(sl_cli_show_exposure_to_revoked_keys(c, rolls, writer, err));
+    SL_TRY(show_undecided_work(c, writer, view, err));
     if (sl_status_has_received_copy(rolls))
         sl_cli_health_print_with_parcel_advice(c, sl_status_health(rolls),
                                                sl_status_health_detail(rolls),

@@ -80,6 +80,7 @@ sources = files(
   'init_questions.c',
   'invitation.c',
   'keeper_report.c',
+  'kit_believe.c',
   'language.c',
   'letter_names.c',
   'member_list.c',
@@ -120,5 +121,7 @@ sources = files(
   'text_to_sign.c',
   'unplug_prompt.c',
   'verdict.c',
+  'work_output.c',
+  'work_question.c',
   'wrap.c',
 ) + [build_c]

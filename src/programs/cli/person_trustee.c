@@ -11,6 +11,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 #include "cli/recovery_phrase.h"
+#include "cli/work_question.h"
 
 /* Indexes into the two tables below. From the fourth on, `trustee` and `person` have different
  * subcommands. */
@@ -34,6 +35,7 @@ struct person_args {
     bool is_trustee, codes_compared, again, dry_run;
     const char *name, *out, *proxy, *keeper, *mail;
     struct sl_cli_recovery_args recovery;
+    struct sl_cli_work_options work;
     struct sl_json_writer *writer;
 };
 
@@ -343,7 +345,7 @@ static void print_revocation(struct sl_cli *c, const char *name, const struct sl
         &c->out,
         _("'%s' is revoked: anything that their key writes from now on is listed, but marked as "
           "untrusted\n"
-          "  their earlier data remains trusted (runs of Safelight: %llu, parts of rolls: %llu)\n"),
+          "  earlier data that remains trusted (runs of Safelight: %llu, parts of rolls: %llu)\n"),
         sl_cli_escape(name).text, (unsigned long long)r->sessions, (unsigned long long)r->parts);
     sl_cli_print_wrapped(
         &c->out, "%s",
@@ -364,15 +366,16 @@ static void print_revocation(struct sl_cli *c, const char *name, const struct sl
 
 static sl_rc run_revoke_member(struct sl_cli *c, const struct person_args *args, struct sl_err *err)
 {
+    struct sl_cli_work_question q = {
+        .c = c, .writer = args->writer, .options = args->work, .dry_run = args->dry_run
+    };
+    struct sl_key_revoke job = { .again = args->again };
     struct sl_member_revoked result;
-    const char *name = NULL;
 
-    SL_TRY(sl_cli_get_args(c, 1, 1, "NAME", &name, err));
-    SL_TRY(sl_member_revoke(c->sl, &c->at, name, args->again, &result, err));
-    print_revocation(c, name, &result);
-    sl_cli_json_name(args->writer, "alias", "alias64", name);
-    sl_json_put_u64(args->writer, "sessions", result.sessions);
-    sl_json_put_u64(args->writer, "parts", result.parts);
+    SL_TRY(sl_cli_get_args(c, 1, 1, "NAME", &job.name, err));
+    SL_TRY(sl_cli_work_revoke_key(&q, job, &result, err));
+    if (!args->dry_run)
+        print_revocation(c, job.name, &result);
     sl_json_begin_array(args->writer, "lockers");
     for (unsigned i = 0; i < result.locker_count; i++) {
         sl_json_begin_object(args->writer, NULL);
@@ -390,6 +393,7 @@ static sl_rc check_subcommand_options(const struct sl_cli *c, const struct perso
     bool is_phrase = subcommand == SUB_PHRASE && !args->is_trustee,
          is_restore = subcommand == SUB_RESTORE;
     bool creates_keys = subcommand == SUB_NEW || is_restore, is_accept = subcommand == SUB_ACCEPT;
+    bool is_revoke = subcommand == SUB_VERIFY_OR_REVOKE && !args->is_trustee;
     bool accepts_out =
         creates_keys || (args->is_trustee && (is_accept || subcommand >= SUB_SIGNING_KEY_OR_LIST));
     const struct {
@@ -397,9 +401,9 @@ static sl_rc check_subcommand_options(const struct sl_cli *c, const struct perso
         bool given, allowed;
     } options[] = {
         { "--proxy", args->proxy != NULL, is_accept || is_restore },
-        { "--again", args->again, subcommand == SUB_VERIFY_OR_REVOKE && !args->is_trustee },
+        { "--again", args->again, is_revoke },
         { "--yes", args->codes_compared, is_accept },
-        { "--dry-run", args->dry_run, is_accept },
+        { "--dry-run", args->dry_run, is_accept || is_revoke },
         { "--mail", args->mail != NULL, is_accept },
         { "--name", args->name != NULL, creates_keys },
         { "--out", args->out != NULL, accepts_out },
@@ -415,7 +419,8 @@ static sl_rc check_subcommand_options(const struct sl_cli *c, const struct perso
     for (size_t i = 0; i < sizeof options / sizeof *options; i++)
         SL_TRY(sl_cli_check_option_allowed(options[i].given, options[i].allowed, options[i].name,
                                            subcommand_names(args)[subcommand], err));
-    return SL_OK;
+    return sl_cli_work_check_options(&args->work, is_revoke, subcommand_names(args)[subcommand],
+                                     err);
 }
 
 static sl_rc parse_person_args(struct sl_cli *c, struct person_args *args, unsigned *subcommand,
@@ -431,6 +436,7 @@ static sl_rc parse_person_args(struct sl_cli *c, struct person_args *args, unsig
         { "dry-run", .flag = &args->dry_run },
         { "mail", .text = &args->mail },
         { "again", .flag = &args->again },
+        SL_CLI_WORK_OPTIONS(&args->work),
         { "test", .flag = &args->recovery.test },
         { "words-fd", .fd = &args->recovery.fd },
         { "card", .text = &args->recovery.contact_file },

@@ -1,0 +1,346 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Gets the answers about a key's work from --undo and --answer, or from the person at the terminal.
+ */
+#include "cli/work_question.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "base/message.h"
+#include "cli/cmd.h"
+#include "cli/question.h"
+
+#define UNDO_MAX  1000000u
+#define ID_DIGITS 32u
+#define UNSEEN    "unseen"
+
+/* ---- answers from options ---- */
+
+struct given_answer {
+    char id[ID_DIGITS + 1]; /* or UNSEEN */
+    enum sl_work_answer answer;
+};
+
+static bool has_options(const struct sl_cli_work_options *options)
+{
+    return options->undo != NULL || options->answer_count > 0;
+}
+
+static sl_rc parse_answer(struct sl_view pair, struct given_answer *ret, struct sl_err *err)
+{
+    char text[2 * ID_DIGITS];
+
+    (void)snprintf(text, sizeof text, "%.*s", (int)pair.len, (const char *)pair.at);
+    const size_t len = strcspn(text, "=");
+    const bool has_id =
+        strncmp(text, UNSEEN "=", strlen(UNSEEN "=")) == 0 ||
+        (len == ID_DIGITS && strspn(text, "0123456789abcdef") == len && text[len] == '=');
+    for (enum sl_work_answer answer = SL_WORK_UNSURE; has_id && answer <= SL_WORK_NO; answer++)
+        if (strcmp(text + len + 1, sl_cli_work_answer_name(answer)) == 0) {
+            *ret = (struct given_answer){ .answer = answer };
+            memcpy(ret->id, text, len);
+            return SL_OK;
+        }
+    return sl_fail(err, SL_E_USAGE,
+                   _("--answer takes ID=yes, ID=no or ID=unsure, not '%s'\n"
+                     "  an ID has 32 characters, as --dry-run shows them, or is: unseen"),
+                   sl_cli_escape(text).text);
+}
+
+static sl_rc add_answer(struct sl_buf *answers, struct sl_view pair, struct sl_err *err)
+{
+    struct given_answer given = { 0 }, earlier;
+
+    SL_TRY(parse_answer(pair, &given, err));
+    for (size_t at = 0; at < answers->len; at += sizeof earlier) {
+        memcpy(&earlier, answers->at + at, sizeof earlier);
+        if (earlier.answer != given.answer && strcmp(earlier.id, given.id) == 0)
+            return sl_fail(err, SL_E_USAGE,
+                           _("--answer gives two different answers for %s: give only one"),
+                           given.id);
+    }
+    return sl_buf_put(answers, (struct sl_view){ (const uint8_t *)&given, sizeof given }, err);
+}
+
+/* `answers` receives a struct given_answer for each answer. */
+static sl_rc parse_options(const struct sl_cli_work_options *options, unsigned *undo,
+                           struct sl_buf *answers, struct sl_err *err)
+{
+    *answers = sl_buf_upto(UNDO_MAX * sizeof(struct given_answer));
+    if (options->undo != NULL)
+        SL_TRY(sl_cli_parse_number(options->undo, UNDO_MAX, "--undo", undo, err));
+    for (size_t i = 0; i < options->answer_count; i++) {
+        struct sl_view rest = sl_view_of(options->answers[i]);
+        do
+            SL_TRY(add_answer(answers, sl_view_until(&rest, ','), err));
+        while (rest.len > 0);
+    }
+    return SL_OK;
+}
+
+sl_rc sl_cli_work_check_options(const struct sl_cli_work_options *options, bool allowed,
+                                const char *subcommand, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) answers = { 0 };
+    unsigned undo = 0;
+
+    SL_TRY(sl_cli_check_option_allowed(has_options(options), allowed,
+                                       options->undo != NULL ? "--undo" : "--answer", subcommand,
+                                       err));
+    return parse_options(options, &undo, &answers, err);
+}
+
+/* Applies either the answers for UNSEEN, or those for single items. */
+static sl_rc apply_answers(const struct sl_buf *answers, bool unseen, struct sl_work_list *list,
+                           struct sl_err *err)
+{
+    struct given_answer given;
+
+    for (size_t at = 0; at < answers->len; at += sizeof given) {
+        bool found = unseen;
+        memcpy(&given, answers->at + at, sizeof given);
+        if (unseen != (strcmp(given.id, UNSEEN) == 0))
+            continue;
+        for (struct sl_work_item *item = list->items; item < list->items + list->count; item++)
+            if (unseen ? item->unseen && item->kind != SL_WORK_ROLL
+                       : strcmp(item->id, given.id) == 0) {
+                item->answer = given.answer;
+                found = true;
+            }
+        if (!found)
+            return sl_fail_as(err, SL_E_MISSING, SL_TAG("work-not-found"),
+                              _("nothing was revoked: this key's work has no item %s\n"
+                                "  to see the list, run this with --dry-run instead of --answer"),
+                              given.id);
+    }
+    return SL_OK;
+}
+
+/* The more exact answer wins. */
+static sl_rc apply_options(const struct sl_cli_work_options *options, struct sl_work_list *list,
+                           struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) answers = { 0 };
+    unsigned undo = 0;
+
+    SL_TRY(parse_options(options, &undo, &answers, err));
+    if (undo > list->count)
+        return sl_fail(err, SL_E_USAGE,
+                       _("nothing was revoked: --undo %u is more than the list has (items: %zu)\n"
+                         "  to see the list, run this with --dry-run instead of --undo"),
+                       undo, list->count);
+    SL_TRY(apply_answers(&answers, true, list, err));
+    for (size_t i = 0; i < undo; i++)
+        list->items[i].answer = SL_WORK_NO;
+    return apply_answers(&answers, false, list, err);
+}
+
+/* ---- answers from the terminal ---- */
+
+/* Returns the text after the answer, or NULL if `typed` does not begin with one. */
+static const char *read_typed_answer(const char *typed, enum sl_work_answer *ret)
+{
+    const struct {
+        const char *text;
+        enum sl_work_answer answer;
+    } spellings[] = { { "yes", SL_WORK_YES },         { _("yes"), SL_WORK_YES },
+                      { "no", SL_WORK_NO },           { _("no"), SL_WORK_NO },
+                      { "not sure", SL_WORK_UNSURE }, { _("not sure"), SL_WORK_UNSURE },
+                      { "unsure", SL_WORK_UNSURE } };
+
+    for (size_t i = 0; i < sizeof spellings / sizeof *spellings; i++) {
+        const size_t len = strlen(spellings[i].text);
+        if (strncasecmp(typed, spellings[i].text, len) == 0 &&
+            (typed[len] == ' ' || typed[len] == '\0')) {
+            *ret = spellings[i].answer;
+            return typed + len;
+        }
+    }
+    return NULL;
+}
+
+/* Parses "3", "3-5" or "all". */
+static bool parse_range(char *text, unsigned count, unsigned *first, unsigned *last)
+{
+    char *dash = strchr(text, '-');
+
+    *first = 1;
+    *last = count;
+    if (strcasecmp(text, "all") == 0)
+        return true;
+    if (dash != NULL)
+        *dash = '\0';
+    return sl_cli_parse_number_list(text, 1, count, first, 1) == 1 &&
+           sl_cli_parse_number_list(dash != NULL ? dash + 1 : text, *first, count, last, 1) == 1;
+}
+
+/* Returns whether a line such as "no 1 3-5" is valid. People type "yes" out of habit, so an answer without numbers never covers several items. */
+static bool read_typed_line(const char *typed, struct sl_work_list *list, bool applies)
+{
+    enum sl_work_answer answer = SL_WORK_UNSURE;
+    const char *rest = read_typed_answer(typed, &answer);
+    char range[SL_CLI_ANSWER_BYTES];
+    unsigned first = 0, last = 0;
+
+    if (rest == NULL)
+        return false;
+    if (rest[0] == '\0' && list->count == 1)
+        rest = "1";
+    do {
+        rest += strspn(rest, " ,");
+        (void)snprintf(range, sizeof range, "%.*s", (int)strcspn(rest, " ,"), rest);
+        rest += strlen(range);
+        if (!parse_range(range, (unsigned)list->count, &first, &last))
+            return false;
+        for (unsigned number = first; applies && number <= last; number++)
+            list->items[number - 1].answer = answer;
+    } while (rest[0] != '\0');
+    return true;
+}
+
+static sl_rc validate_typed_line(void *ctx, const char *typed, struct sl_err *err)
+{
+    struct sl_work_list *list = ctx;
+
+    if (typed[0] == '\0' || strcasecmp(typed, "list") == 0 ||
+        (strlen(typed) < SL_CLI_ANSWER_BYTES - 1 && read_typed_line(typed, list, false)))
+        return SL_OK;
+    return sl_fail(err, SL_E_USAGE,
+                   _("no answer was changed: type yes, no or not sure, and then numbers from 1 to "
+                     "%zu, or all"),
+                   list->count);
+}
+
+static void count_answers(struct sl_cli_work_question *q, const struct sl_work_list *list)
+{
+    memset(q->totals, 0, sizeof q->totals);
+    for (size_t i = 0; i < list->count; i++)
+        q->totals[list->items[i].answer]++;
+}
+
+static sl_rc ask_at_terminal(struct sl_cli_work_question *q, struct sl_work_list *list,
+                             struct sl_err *err)
+{
+    struct sl_cli_work_view view = {
+        .c = q->c, .list = list, .style = SL_CLI_WORK_ANSWERS, .is_question = true
+    };
+    const char *how_to_see_all = _("to see everything, type: list");
+    char typed[SL_CLI_ANSWER_BYTES];
+    struct sl_cli_out *o = &q->c->out;
+
+    sl_cli_print_wrapped_stderr(o, "%s", _("The key is not revoked yet. It did this work:\n"));
+    sl_cli_work_print_items(&view, how_to_see_all);
+    sl_cli_work_print_question(&view);
+    sl_cli_print_wrapped_stderr(
+        o, "%s",
+        _("\nDo not wait for a call: answer not sure, and decide later. To change answers, type "
+          "for example \"yes 1\", \"no 2 4-6\" or \"not sure all\".\n"));
+    for (;;) {
+        count_answers(q, list);
+        sl_cli_print_wrapped_stderr(o, _("Answers now: yes %zu, no %zu, not sure %zu.\n"),
+                                    q->totals[SL_WORK_YES], q->totals[SL_WORK_NO],
+                                    q->totals[SL_WORK_UNSURE]);
+        SL_TRY(sl_cli_ask(q->c, _("Change an answer, or press Enter to revoke the key"), NULL,
+                          validate_typed_line, list, typed, err));
+        if (typed[0] == '\0')
+            return SL_OK;
+        view.complete = !read_typed_line(typed, list, true);
+        sl_cli_work_print_items(&view, how_to_see_all);
+    }
+}
+
+/* ---- the question and its result ---- */
+
+static void print_answers(const struct sl_cli_work_question *q, const struct sl_work_list *list,
+                          bool revokes)
+{
+    const struct sl_cli_work_view view = { .c = q->c, .list = list, .style = SL_CLI_WORK_ANSWERS };
+    struct sl_cli_out *o = &q->c->out;
+
+    sl_cli_print(o, "%s", _("The key did this work:\n"));
+    sl_cli_work_print_items(&view, revokes ? _("to see every entry: safelight entry list")
+                                           : _("to see everything, use --dry-run with --verbose"));
+    if (revokes)
+        return;
+    sl_cli_work_print_question(&view);
+    sl_cli_print_wrapped(
+        o, "%s",
+        _("  At a terminal, the command asks. In a script, --undo N answers no to the first N, "
+          "--answer ID=no or ID=unsure answers for one item, and every other answer is yes.\n\n"));
+}
+
+sl_rc sl_cli_work_ask(void *who, struct sl_work_list *list, struct sl_err *err)
+{
+    struct sl_cli_work_question *q = who;
+    const bool is_interactive = !has_options(&q->options) && sl_cli_can_ask(&q->c->out);
+    const bool lacks_answers =
+        q->needs_answers && !q->dry_run && !is_interactive && !has_options(&q->options);
+
+    q->asked = true;
+    sl_cli_erase_progress(&q->c->out);
+    SL_TRY(apply_options(&q->options, list, err));
+    for (size_t i = 0; is_interactive && i < list->count; i++)
+        list->items[i].answer = list->items[i].suggested;
+    if (list->count > 0 && is_interactive && !q->dry_run)
+        SL_TRY(ask_at_terminal(q, list, err));
+    else if (list->count > 0)
+        print_answers(q, list, !q->dry_run && !lacks_answers);
+    count_answers(q, list);
+    sl_cli_work_json(q->writer, "work", list, true);
+    if (lacks_answers)
+        return sl_fail(err, SL_E_USAGE,
+                       _("--undo N is missing: how many of the previous administrator's changes to "
+                         "cancel, from the top of the list (0: none)"));
+    return SL_OK;
+}
+
+void sl_cli_work_report_answers(const struct sl_cli_work_question *q)
+{
+    const size_t without_yes = q->totals[SL_WORK_NO] + q->totals[SL_WORK_UNSURE];
+    char command[SL_CLI_COMMAND_BYTES];
+    struct sl_cli_out *o = &q->c->out;
+
+    if (!q->asked)
+        sl_cli_work_json(q->writer, "work", &(struct sl_work_list){ 0 }, true);
+    /* This is no error, because an interrupted command is repeated with the same arguments. */
+    if (!q->asked && has_options(&q->options))
+        sl_cli_warn(o, SL_TAG("answers-not-used"), "%s",
+                    _("--undo and --answer were not used, because no key is left to revoke: "
+                      "earlier answers remain, and a yes is final\n"
+                      "  to see the work that still needs an answer: safelight kit believe"));
+    if (q->dry_run || q->totals[SL_WORK_YES] + without_yes == 0)
+        return;
+    sl_cli_print_wrapped(o,
+                         _("Answers about the key's work: yes %zu, no %zu, not sure %zu. Only work "
+                           "with a yes stays trusted.\n"),
+                         q->totals[SL_WORK_YES], q->totals[SL_WORK_NO], q->totals[SL_WORK_UNSURE]);
+    sl_cli_format_suggested_command(q->c, "kit believe", "", command);
+    if (without_yes > 0)
+        sl_cli_print(o, _("To see the work that still needs an answer:\n  %s\n"), command);
+}
+
+sl_rc sl_cli_work_revoke_key(struct sl_cli_work_question *q, struct sl_key_revoke job,
+                             struct sl_member_revoked *ret, struct sl_err *err)
+{
+    const struct sl_work_question question = { sl_cli_work_ask, q };
+
+    if (job.again && has_options(&q->options))
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("--again trusts all of the key's work, so it cannot be used with --undo or --answer\n"
+              "  to answer for single items, see: safelight kit believe"));
+    job.at = q->c->at;
+    job.dry_run = q->dry_run;
+    job.question = &question;
+    SL_TRY(sl_key_revoke_one(q->c->sl, &job, ret, err));
+    sl_cli_work_report_answers(q);
+    if (q->dry_run)
+        sl_cli_print(&q->c->out, "%s", _("Nothing was changed, because you used --dry-run\n"));
+    sl_cli_json_name(q->writer, "alias", "alias64", job.name);
+    sl_json_put_u64(q->writer, "sessions", ret->sessions);
+    sl_json_put_u64(q->writer, "parts", ret->parts);
+    sl_json_put_bool(q->writer, "dry_run", q->dry_run);
+    return SL_OK;
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The question that `seized`, `person revoke`, `kit revoke` and `motion settle` ask before they revoke a key (ARREST-3).
+ */
+#pragma once
+
+#include "cli/work_output.h"
+
+struct sl_cli_work_options {
+    const char *undo;
+    const char *const *answers;
+    size_t answer_count;
+};
+#define SL_CLI_WORK_OPTIONS(o)                                                                     \
+    { "undo", .text = &(o)->undo },                                                                \
+    {                                                                                              \
+        "answer", .list = &(o)->answers, .count = &(o)->answer_count                               \
+    }
+/* Returns SL_E_USAGE if an option was given and is not `allowed` with `subcommand`, or has the wrong form. */
+sl_rc sl_cli_work_check_options(const struct sl_cli_work_options *options, bool allowed,
+                                const char *subcommand, struct sl_err *err);
+
+struct sl_cli_work_question {
+    struct sl_cli *c;
+    struct sl_json_writer *writer; /* receives "work" */
+    struct sl_cli_work_options options;
+    bool dry_run;
+    bool needs_answers; /* without a terminal, an option is required */
+    bool asked;
+    size_t totals[3]; /* the items with each enum sl_work_answer */
+};
+/* The `ask` of a struct sl_work_question, whose `who` is the struct above. */
+sl_rc sl_cli_work_ask(void *who, struct sl_work_list *list, struct sl_err *err);
+/* Call this after the revocation or its dry run. It says what became of the answers. */
+void sl_cli_work_report_answers(const struct sl_cli_work_question *q);
+/* Runs `person revoke` or `kit revoke`, up to the report of its result. */
+sl_rc sl_cli_work_revoke_key(struct sl_cli_work_question *q, struct sl_key_revoke job,
+                             struct sl_member_revoked *ret, struct sl_err *err);
