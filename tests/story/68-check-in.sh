@@ -89,8 +89,15 @@ that "bo__opens_the_film" as bo approve "$request" --yes
 that "the_editor__opens_it" as ed open camera
 that "the_editor__restores_it" as ed restore camera/final out
 that "the_film__is_what_the_maker_left" diff -r left out -x ascmhl -x safelight-report
-that "release_make__lets_no_list_of_the_offload_out" fails 5 "remove it" as ed release make out
-rm -rf out/ascmhl out/safelight-report
+# RELEASE-6
+that "a_trustee__compares_the_restored_film" as cy approve "$id" --now --dry-run --watched out
+echo hidden >out/ascmhl/notes.txt
+that "release_make__lets_no_other_file_out" fails 5 "remove it" as ed release make out
+rm out/ascmhl/notes.txt
+that "release_make__names_the_checksums" says "'ascmhl' has the checksums" as ed release make out
+mkdir again && cp -r out/night.mp4 out/ascmhl again
+exits 6 "a_restored_film__starts_a_new_release" as ed release make again --film Night --cut second
+exits 1 "  whose_list_has_no_checksums" grep ascmhl again/RELEASE.txt
 that "release_make__finds_the_signatures" says "is ready to send: 2 of 3" as ed release make out
 that "release_check__believes_it" says "2 of 3 signed. All $(files 3) files are intact." \
     "$SAFELIGHT" release check out --voice paper/VOICE.txt

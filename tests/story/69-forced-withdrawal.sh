@@ -118,7 +118,6 @@ id=$(asks ed camera "the maker is silent")
 for who in ana cy dee; do that "${who}__opens_it" as $who approve "$id" --yes; done
 that "the_editor__opens_it" as ed open camera
 that "the_editor__restores_it" as ed restore camera/final out
-rm -rf out/ascmhl out/safelight-report
 that "the_editor__finds_the_signatures" says "is ready to send: 3 of 5" as ed release make out
 gets out
 that "the_festival__finds_that_theirs_too" is_theirs "1 3 4"

@@ -67,7 +67,7 @@ static sl_rc refuse_unlisted_file(void *ctx, const char *path, const struct stat
 
     cmp->folder.progress.all_bytes += (uint64_t)st->st_size;
     if (sl_release_is_ignored_path(path) || is_hidden_file(path) ||
-        sl_release_find_file(cmp->list, path) != NULL)
+        sl_release_is_backup_checksum_file(path) || sl_release_find_file(cmp->list, path) != NULL)
         return SL_OK;
     return sl_fail(
         err, SL_E_REFUSED,

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Holds the READ-ME.txt of a release, and recognises the files that `release make` adds to a film.
+ * Holds the READ-ME.txt of a release, and recognises the files that Safelight adds to a film.
  */
 #include "publish/release_extras.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "crypto/derive.h"
 #include "home/issued_pages.h"
@@ -59,4 +60,15 @@ bool sl_release_is_uncheckable_voice_html(const struct sl_release_file *f,
 
     return strcmp(f->path, "voice.html") == 0 &&
            sl_browser_page_write_verifier(signers_text, &page, NULL) != SL_OK;
+}
+
+bool sl_release_is_backup_checksum_file(const char *path)
+{
+    static const char folder[] = "ascmhl/";
+
+    if (strncasecmp(path, folder, strlen(folder)) != 0)
+        return false;
+    const char *name = path + strlen(folder), *extension = strrchr(name, '.');
+    return strchr(name, '/') == NULL && extension != NULL &&
+           (strcasecmp(extension, ".mhl") == 0 || strcasecmp(name, "ascmhl_chain.xml") == 0);
 }

@@ -96,7 +96,7 @@ struct release_builder {
     const char *extra_files[3];
     unsigned extra_count;
     bool by_former_trustees; /* the release is signed by trustees who have since been replaced */
-    bool warned_about_mtime;
+    bool warned_about_mtime, warned_about_checksums;
 };
 
 #define RESTART_HINT _("To start the release again, remove RELEASE.txt.")
@@ -118,6 +118,21 @@ static bool is_leftover_part_file(const char *path)
     return sl_release_is_metadata_path(final_name);
 }
 
+static bool skip_if_not_film(struct release_builder *builder, const char *path,
+                             const struct stat *st)
+{
+    if (!S_ISREG(st->st_mode) || !sl_release_is_backup_checksum_file(path))
+        return sl_release_is_metadata_path(path) || is_leftover_part_file(path);
+    if (!builder->warned_about_checksums)
+        sl_warn(
+            builder->folder.sl, NULL,
+            _("the folder 'ascmhl' has the checksums of a backup, and is not part of the release\n"
+              "  it shows the roll's name and the time of the backup: you can leave it out when "
+              "you send the film"));
+    builder->warned_about_checksums = true;
+    return true;
+}
+
 /* RELEASE-1: the list names every file except the texts about the release and their signatures. */
 static sl_rc add_file_to_release_list(void *ctx, const char *path, const struct stat *st,
                                       struct sl_err *err)
@@ -125,7 +140,7 @@ static sl_rc add_file_to_release_list(void *ctx, const char *path, const struct 
     struct release_builder *builder = ctx;
     struct sl_release *r = builder->list;
 
-    if (sl_release_is_metadata_path(path) || is_leftover_part_file(path))
+    if (skip_if_not_film(builder, path, st))
         return SL_OK;
     if (!S_ISREG(st->st_mode))
         return sl_fail_as(err, SL_E_USAGE, SL_TAG(S_ISLNK(st->st_mode) ? NULL : "wrong-file"),
@@ -441,11 +456,9 @@ static sl_rc load_existing_release_list(struct release_builder *builder, struct 
 static sl_rc refuse_unlisted_file(void *ctx, const char *path, const struct stat *st,
                                   struct sl_err *err)
 {
-    const struct release_builder *builder = ctx;
+    struct release_builder *builder = ctx;
 
-    (void)st;
-    if (sl_release_is_metadata_path(path) || is_leftover_part_file(path) ||
-        sl_release_find_file(builder->list, path) != NULL)
+    if (sl_release_find_file(builder->list, path) != NULL || skip_if_not_film(builder, path, st))
         return SL_OK;
     return sl_fail(
         err, SL_E_REFUSED,
