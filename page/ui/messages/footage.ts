@@ -35,6 +35,10 @@ export const FOOTAGE_SENTENCES: Sentences = {
         [_("A roll was given up as lost. If you have its card, back it up again.")],
     "roll-untrusted": () =>
         [_("A roll was written with a revoked or unknown key. It is untrusted unless the administrator accepts it.")],
+    "roll-left-out": () =>
+        [_("The roll %s is left out, because its key is revoked or unknown. The administrator decides about it."), "roll"],
+    "roll-has-namesake": () =>
+        [_("The key that wrote %s was revoked later, and another roll has that name. A thief may have written one of them: watch both, and ask the crew."), "roll"],
     "untrusted-rolls-skipped": () =>
         [_("Rolls that were skipped, because their key is revoked or unknown: %s. The administrator decides about them."), "count"],
     "footage-not-found": () => [_("This footage was not found at the connected keepers.")],

@@ -18,6 +18,7 @@
 #include "select/plug_in.h"
 #include "select/proxies.h"
 #include "select/restore_setup.h"
+#include "select/untrusted_rolls.h"
 
 struct listing_state {
     const struct sl_production *prod;
@@ -192,9 +193,10 @@ static sl_rc list_matching_rolls(struct sl *sl, struct listing_state *listing, s
                                  const char *query, bool without_locker, size_t *count,
                                  struct sl_err *err)
 {
-    for (size_t i = 0; i < j->roll_count; i++) {
+    for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        if (!sl_find_pattern_matches_roll(listing->prod->vault, &roll, query, without_locker))
+        if (roll.locker < 0 ||
+            !sl_find_pattern_matches_roll(listing->prod->vault, &roll, query, without_locker))
             continue;
         ++*count;
         SL_TRY(list_roll(sl, listing, j, &roll, err));
@@ -219,6 +221,11 @@ static sl_rc list_by_name(struct sl *sl, struct listing_state *listing, struct s
 
     if (roll == NULL)
         SL_TRY(list_matching_rolls(sl, listing, j, query, false, &search.count, err));
+    if (search.count == 0) {
+        SL_AUTO_CLEAR(left_out) left_out = { 0 };
+        SL_TRY(sl_left_out_add_matches(sl, listing->prod, j, &request, 1, &left_out, err));
+        SL_TRY(sl_left_out_warn(sl, j, &left_out, err));
+    }
     for (int i = 0; i < 2 && search.count == 0; i++) {
         search.wants_folders = i == 1;
         SL_TRY(sl_find_files_by_name(sl, listing->prod, j, &request, 1, list_matched_file, &search,

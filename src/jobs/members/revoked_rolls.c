@@ -12,6 +12,7 @@
 #include "base/hex.h"
 #include "base/message.h"
 #include "journal/decisions.h"
+#include "journal/later_lockers.h"
 
 static void format_entry_id(const uint8_t hash[SL_SHA256_BYTES], char ret[SL_ENTRY_ID_TEXT])
 {
@@ -62,20 +63,36 @@ void sl_revoked_roll_warn(struct sl *sl, const struct sl_roll *roll)
                 roll->name);
 }
 
-void sl_revoked_rolls_warn_skipped(struct sl *sl, const struct sl_journal *j, int locker)
+static bool find_namesake(const struct sl_journal *j, const struct sl_roll *roll,
+                          struct sl_roll *ret)
 {
-    uint64_t count = 0;
+    for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
+        *ret = sl_journal_roll_at(j, i);
+        /* With --proxies, the rolls of one card have exactly the same name. */
+        if (ret->locker >= 0 &&
+            ((sl_journal_same_roll_name(roll, ret) && strcmp(roll->name, ret->name) != 0) ||
+             sl_journal_same_roll_in_replacement(j, roll, ret)))
+            return true;
+    }
+    return false;
+}
 
-    for (size_t i = sl_journal_trusted_roll_count(j); i < sl_journal_total_roll_count(j); i++)
-        count += sl_journal_roll_at(j, i).locker == locker ? 1 : 0;
-    if (count > 0)
-        sl_warn(sl, SL_TAG("untrusted-rolls-skipped", .count = SL_NUMBER((uintmax_t)count)),
-                N_("%ju roll of this locker was written with a revoked key and is left out\n"
-                   "  to restore it too: --revoked",
-                   "%ju rolls of this locker were written with a revoked key and are left out\n"
-                   "  to restore them too: --revoked",
-                   count),
-                (uintmax_t)count);
+void sl_revoked_roll_warn_of_namesake(struct sl *sl, const struct sl_journal *j,
+                                      const struct sl_roll *roll)
+{
+    struct sl_roll other;
+
+    if (roll->revoked || roll->part_count == 0)
+        return;
+    const struct sl_journal_session s =
+        sl_journal_session_at(j, sl_journal_roll_part(j, roll, roll->part_count - 1).session);
+    if ((s.revoked || sl_decision_find_pause(j, s.summary.author) != NULL) &&
+        find_namesake(j, roll, &other))
+        sl_warn(sl, SL_TAG("roll-has-namesake", .roll = roll->name, .name = roll->author),
+                _("roll '%s' is by '%s', whose key was revoked later, and there is also '%s/%s'\n"
+                  "  a thief may have written one of them: watch both, and ask the crew"),
+                roll->name, sl_printable(roll->author).text, j->vault->lockers[other.locker].alias,
+                other.name);
 }
 
 void sl_revoked_roll_describe(struct sl_revoked_roll *ret, const struct sl_journal *j,

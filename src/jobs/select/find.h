@@ -7,6 +7,8 @@
 #include "context/production.h"
 #include "restore/restore.h"
 
+enum sl_find_scope { SL_FIND_IN_TRUSTED, SL_FIND_IN_UNTRUSTED, SL_FIND_IN_ALL };
+
 /* A search term: the end of a path, in any letter case, optionally preceded by locker and roll.
  * Every part may contain the wildcards * and ?. */
 struct sl_find_term {
@@ -14,6 +16,7 @@ struct sl_find_term {
     /* search only this roll, and `text` names no locker or roll; NULL: search all */
     const struct sl_roll *roll;
     bool is_path; /* `text` is a path from the top of that roll, unless it has wildcards */
+    enum sl_find_scope scope; /* used if `roll` is NULL */
 };
 /* How a search term matched, from worst to best. */
 enum sl_find_kind {

@@ -119,8 +119,10 @@ struct name_search {
 
 static bool term_applies_to_roll(const struct sl_find_term *term, const struct sl_roll *roll)
 {
-    return term->roll != NULL ? term->roll->index == roll->index
-                              : !roll->revoked && roll->locker >= 0;
+    if (term->roll != NULL)
+        return term->roll->index == roll->index;
+    return roll->locker >= 0 &&
+           term->scope != (roll->revoked ? SL_FIND_IN_TRUSTED : SL_FIND_IN_UNTRUSTED);
 }
 
 /* For example, in a roll that matches "camera/A00?", the term "camera/A00?/C0001.MP4" also has the

@@ -21,6 +21,7 @@ sources = files(
   'selection_misread.c',
   'selection_totals.c',
   'sound_reels.c',
+  'untrusted_rolls.c',
   'used_in.c',
   'used_in_outcome.c',
 )

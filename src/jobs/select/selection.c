@@ -16,6 +16,7 @@
 #include "select/find.h"
 #include "select/misread.h"
 #include "select/proxies.h"
+#include "select/untrusted_rolls.h"
 
 /* One match of a search term. In the resolver's `hits`, each is followed by its path. */
 struct search_hit {
@@ -42,6 +43,7 @@ struct resolver {
     bool *found;
     size_t count;
     struct sl_paged hits;
+    struct sl_left_out left_out;
 };
 
 /* ---- storing and reading the rolls and paths selected for a restore ---- */
@@ -141,6 +143,16 @@ sl_rc sl_selection_add_path(struct sl_selection *selection, const struct sl_roll
 
 /* ---- resolving one argument of a restore to rolls or a search term ---- */
 
+/* For a roll that the user did not name. Sets *any if it is selected. */
+static sl_rc select_roll_if_allowed(struct resolver *resolver, const struct sl_roll *roll,
+                                    bool *any, struct sl_err *err)
+{
+    if (roll->revoked && !resolver->job->revoked)
+        return sl_left_out_add(&resolver->left_out, resolver->journal, roll, err);
+    *any = true;
+    return select_whole_roll(resolver->selection, roll, false, err);
+}
+
 /* With --used-in, a locker such as `camera` includes the lockers that replace it. */
 static bool is_roll_in_locker(const struct resolver *resolver, const struct sl_roll *roll,
                               int locker)
@@ -153,20 +165,15 @@ static bool is_roll_in_locker(const struct resolver *resolver, const struct sl_r
 static sl_rc select_all_rolls_of_locker(struct resolver *resolver, int locker, struct sl_err *err)
 {
     const struct sl_journal *j = resolver->journal;
-    size_t rolls = 0;
+    bool any = false;
 
-    if (!resolver->job->revoked)
-        sl_revoked_rolls_warn_skipped(resolver->sl, j, locker);
-    for (size_t i = 0;
-         i < (resolver->job->revoked ? sl_journal_total_roll_count(j) : j->roll_count); i++) {
+    for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);
-        if (!is_roll_in_locker(resolver, &roll, locker))
-            continue;
-        rolls++;
-        SL_TRY(select_whole_roll(resolver->selection, &roll, false, err));
+        if (roll.locker >= 0 && is_roll_in_locker(resolver, &roll, locker))
+            SL_TRY(select_roll_if_allowed(resolver, &roll, &any, err));
     }
     resolver->selection->in_folders = true;
-    return rolls > 0 || resolver->job->used_in_count > 0
+    return any || resolver->job->used_in_count > 0
                ? SL_OK
                : sl_fail_as(err, SL_E_MISSING,
                             SL_TAG(resolver->selection->proxies ? "no-proxies" : NULL),
@@ -180,12 +187,11 @@ static sl_rc select_all_rolls_of_locker(struct resolver *resolver, int locker, s
 static sl_rc select_matching_rolls(struct resolver *resolver, const char *arg, bool without_locker,
                                    bool *any, struct sl_err *err)
 {
-    for (size_t i = 0; i < resolver->journal->roll_count; i++) {
+    for (size_t i = 0; i < sl_journal_total_roll_count(resolver->journal); i++) {
         const struct sl_roll roll = sl_journal_roll_at(resolver->journal, i);
-        if (!sl_find_pattern_matches_roll(resolver->prod->vault, &roll, arg, without_locker))
-            continue;
-        *any = true;
-        SL_TRY(select_whole_roll(resolver->selection, &roll, false, err));
+        if (roll.locker >= 0 &&
+            sl_find_pattern_matches_roll(resolver->prod->vault, &roll, arg, without_locker))
+            SL_TRY(select_roll_if_allowed(resolver, &roll, any, err));
     }
     return SL_OK;
 }
@@ -300,7 +306,6 @@ static sl_rc resolve_argument(struct resolver *resolver, const char *arg, struct
         return select_all_rolls_of_locker(resolver, path.locker, err);
     if (path.roll->revoked && !resolver->job->revoked)
         return sl_revoked_roll_refuse(resolver->journal, path.roll, err);
-    sl_revoked_roll_warn(resolver->sl, path.roll);
     SL_TRY(refuse_misread_unless_explicit(resolver, arg, &path, err));
     if (resolver->selection->proxies)
         return select_roll_with_proxies(resolver, arg, &path, err);
@@ -488,6 +493,10 @@ static sl_rc resolve_unmatched_terms(struct resolver *resolver, struct sl_err *e
 
 static sl_rc resolve_search_terms(struct resolver *resolver, struct sl_err *err)
 {
+    for (size_t i = 0; i < resolver->count && resolver->job->revoked; i++)
+        resolver->terms[i].scope = SL_FIND_IN_ALL;
+    SL_TRY(sl_left_out_add_matches(resolver->sl, resolver->prod, resolver->selection->journal,
+                                   resolver->terms, resolver->count, &resolver->left_out, err));
     SL_TRY(sl_find_files_by_name(resolver->sl, resolver->prod, resolver->selection->journal,
                                  resolver->terms, resolver->count, record_search_hit, resolver,
                                  err));
@@ -511,18 +520,22 @@ static void resolver_clear(struct resolver *resolver)
     free(resolver->best);
     free(resolver->found);
     sl_paged_clear(&resolver->hits);
+    sl_left_out_clear(&resolver->left_out);
 }
 
 /* Without arguments, selects every roll that this key folder can read. --used-in then reduces that
  * to the clips of the edit. */
 static sl_rc select_all_rolls(struct resolver *resolver, struct sl_err *err)
 {
-    for (size_t i = 0; i < resolver->journal->roll_count; i++) {
+    bool any = false;
+
+    for (size_t i = 0; i < sl_journal_total_roll_count(resolver->journal); i++) {
         const struct sl_roll roll = sl_journal_roll_at(resolver->journal, i);
-        SL_TRY(select_whole_roll(resolver->selection, &roll, false, err));
+        if (roll.locker >= 0)
+            SL_TRY(select_roll_if_allowed(resolver, &roll, &any, err));
     }
     resolver->selection->in_folders = true;
-    return resolver->journal->roll_count > 0 || resolver->job->used_in_count > 0
+    return any || resolver->job->used_in_count > 0
                ? SL_OK
                : sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
                             _("there is no roll that this key folder can read"));
@@ -558,7 +571,9 @@ static sl_rc build_selection_from_arguments(struct sl *sl, struct sl_production 
         rc = select_by_argument(&resolver, args[i], err);
     if (rc == SL_OK)
         rc = resolve_search_terms(&resolver, err);
+    const sl_rc warned = sl_left_out_warn(sl, ret->journal, &resolver.left_out, err);
     resolver_clear(&resolver);
+    SL_TRY(warned);
     SL_TRY(sl_selection_io_status(ret, err));
     return rc;
 }
@@ -647,6 +662,11 @@ sl_rc sl_selection_resolve(struct sl *sl, struct sl_production *prod, const stru
             continue;
         SL_TRY(offer_complete_roll(sl, prod, job, ret->journal, &r.roll, err));
         sl_table_set(&ret->rolls, i, &r);
+    }
+    for (size_t i = 0; i < ret->rolls.count; i++) {
+        const struct sl_roll roll = sl_selection_journal_roll(ret, i);
+        sl_revoked_roll_warn(sl, &roll);
+        sl_revoked_roll_warn_of_namesake(sl, ret->journal, &roll);
     }
     return SL_OK;
 }
