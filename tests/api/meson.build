@@ -21,14 +21,14 @@ long_tests = ['repair', 'repair_worlds', 'in_deceived', 'in_again_safe', 'in_car
   'in_again_many', 'in_lanes', 'in_hunt_lanes', 'later_lockers', 'offload_batches']
 fault_tests = ['receive_faults', 'parcels_power_cuts',
   'in_hunt', 'in_killed', 'in_faults', 'out_kill', 'quorum_faults', 'in_kill',
-  'in_again_faults', 'seized_kill', 'offload_guided_simulator', 'windows_power_cuts',
+  'in_again_faults', 'seized_kill', 'key_work', 'offload_guided_simulator', 'windows_power_cuts',
   'separated_keepers_faults']
 unfilled = ['receive_faults', 'parcels_power_cuts',
   'repair', 'repair_worlds', 'out_memory', 'offload_clip_metadata',
   'offload_killed_at_end', 'in_faults', 'in_again_faults', 'in_hunt', 'in_hunt_lanes', 'in_kill',
   'in_killed', 'in_many', 'in_again_many', 'in_card', 'in_lanes', 'out_kill', 'out_subsets',
   'out_liars', 'out_hostile', 'out_files', 'quorum_faults', 'quorum_attacks', 'homes', 'people',
-  'one_stolen_key', 'later_lockers', 'restore_salvage', 'seized_kill', 'offload_guided',
+  'one_stolen_key', 'later_lockers', 'restore_salvage', 'seized_kill', 'key_work', 'offload_guided',
   'offload_guided_simulator', 'windows', 'windows_power_cuts', 'separated_keepers_faults',
   'offload_guided_proxies', 'packing_journal', 'offload_batches']
 

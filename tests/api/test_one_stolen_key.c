@@ -107,14 +107,14 @@ static void let_in(struct team *c, const char *by, const char *who)
 static void revoke_member(struct team *c, const char *who)
 {
     struct thief maker, member;
-    uint8_t key[SL_SIGN_PUBLIC_BYTES];
-    struct sl_kit_revoked got = { 0 };
+    struct sl_revoke_args args = { .keys.count = 1 };
+    struct sl_revoke_result got;
 
     seize(&member, c, who);
-    sl_sign_get_public_key(member.key, key);
+    sl_sign_get_public_key(member.key, args.keys.at[0]);
     thief_end(&member);
     seize(&maker, c, "maker");
-    CHECK_EQ(sl_revoke_key(maker.in.sl, &maker.in.o, maker.j, key, NULL, &got, NULL), SL_OK);
+    CHECK_EQ(sl_revoke_keys(maker.in.sl, &maker.in.o, maker.j, &args, &got, NULL), SL_OK);
     thief_end(&maker);
 }
 

@@ -279,7 +279,6 @@ static void decides(struct scene *s, struct sl_session_writer *by, enum sl_decis
 /* DEED-31, DEED-33 */
 static void unknown_key__has_one_roll_trusted_and_the_rest_rejected(void)
 {
-    const uint8_t hash[SL_SHA256_BYTES] = { 1 };
     struct sl_session_writer *rolls[2];
     struct scene s;
 
