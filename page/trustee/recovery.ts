@@ -37,7 +37,7 @@ export async function offerPaper(isTrustee: boolean) {
         title("paper", _("Do you want your key on paper, too?")),
         paragraph(_("If you lose the file or forget the passphrase, a recovery phrase of 24 numbers restores your key.")),
         warning(_("The numbers need no passphrase. Anyone who finds the paper has your key.")),
-        isTrustee && paragraph(_("If a vote makes you a trustee, the paper can also reveal your share of the key, even after you are replaced. Destroy it when you are replaced.")),
+        isTrustee && paragraph(_("If a vote makes you a trustee, the paper can also reveal your share of the key, even after you are replaced. Destroy it when you are replaced, unless another film needs it.")),
         actions(button("yes", _("Yes, show the numbers"), () => done(true)),
             button("no", _("No"), () => done(false)))]);
     if (!wanted)

@@ -111,6 +111,8 @@ foreach story, suites : {
   # Checking, adding and moving keepers.
   '90-check': ['main'],
   '90-revocation-decisions': ['long'],
+  '90-untrusted-rolls': ['long'],
+  '64-joint-letter-given-up': ['long'],
   '90-health': ['long'],
   '90-health-advice': ['long'],
   '90-repair': ['main'],

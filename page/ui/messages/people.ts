@@ -105,11 +105,11 @@ export const PEOPLE_SENTENCES: Sentences = {
     "motions-conflict": () =>
         [_("Some trustees are handing over to other people than this motion names. Speak with all of them before you approve.")],
     "old-share-erased": () =>
-        [_("The trustees were replaced, and your share was erased here. Delete every copy of your key and invitation: old shares can still unlock the film.")],
+        [_("The trustees were replaced, and your share was erased here. Old shares can still unlock the film. Delete its invitation, and each older copy of your key that no other film needs.")],
     "old-share-remains": () =>
         [_("Your old share can still be recovered from this key. Delete the key when no other film needs it.")],
     "phrase-holds-share": () =>
-        [_("Your recovery phrase may rebuild your share. Guard it, and destroy it when you are no longer a trustee.")],
+        [_("Your recovery phrase may rebuild your share. Guard it, and destroy it when you are no longer a trustee, unless another film needs it.")],
     "phrase-word-wrong": () => [_("Check word %s of the recovery phrase."), "word"],
     "phrase-wrong": () =>
         [_("This is not the right recovery phrase. Check all 24 words and their order.")],

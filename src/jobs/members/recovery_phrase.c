@@ -389,7 +389,8 @@ void sl_recovery_phrase_warn_trustee(struct sl *sl)
     sl_warn(sl, SL_TAG("phrase-holds-share"),
             _("if a vote makes or made you a trustee (motion trustees), your share can be rebuilt "
               "from your recovery phrase and any one keeper, even after you are replaced\n"
-              "  guard the phrase like the share itself, and destroy it when you are replaced"));
+              "  guard the phrase like the share itself, and destroy it when you are replaced, "
+              "unless another film needs it"));
 }
 
 /* The roles that a home's owner has in its productions. */

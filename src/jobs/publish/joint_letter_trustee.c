@@ -27,7 +27,7 @@ int sl_joint_find_locker(const struct sl_vault *v, const struct sl_age_recipient
     return -1;
 }
 
-/* If too few people sign a joint letter, its trustees delete their key folders. So no film may
+/* If too few people sign a joint letter, its trustees delete its production. So no film may
  * depend on the same production. */
 sl_rc sl_joint_require_one_quorum_locker(const struct sl_vault *v, struct sl_err *err)
 {
@@ -240,8 +240,7 @@ sl_rc sl_joint_check_name_count(unsigned collected, unsigned promised, sl_rc too
         err, too_few_rc, SL_TAG("too-early-to-sign"),
         _("too few people have signed the joint letter for their names to be decrypted: "
           "%u signed, and it promises at least %u\n"
-          "  keep collecting. If there are never enough, every trustee must delete "
-          "their key folder"),
+          "  keep collecting. If there are never enough, see: safelight help letter"),
         collected, promised);
 }
 
