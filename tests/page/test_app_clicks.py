@@ -45,7 +45,7 @@ HOLD_READER = """{
         return post(route, ...more);
     };
 }; true"""
-TEAM_VIEWS = ["kits", "mail-state", "motions", "people", "requests", "unlock"]
+TEAM_VIEWS = ["kits", "mail-state", "motions", "people", "requests", "undecided-work", "unlock"]
 
 
 class Film(Production):

@@ -232,8 +232,6 @@ def the_new_administrator_takes_office_and_proposes_trustees(film: Film) -> None
     codes += [film.newcomer("trustee", who) for who in ("ana2", "bo2")]
     film.with_keepers("ed")
     steps.desk("take-office")
-    steps.at("take-office")
-    user.write("#undo", "۰")
     steps.confirm("take-office")
     steps.click("in-office")
     assert [one["revoked"] for one in film.run("ed", "person", "list")["people"]

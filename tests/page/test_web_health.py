@@ -178,10 +178,12 @@ def rolls_of_a_revoked_kit_are_decided(laptop: Laptop) -> None:
         laptop.card(roll, roll)
         laptop.say("set", "offload", roll, "--kit", "cam.kit", "--to", "camera", "--roll", roll)
     window = health(laptop, "weak")
-    for roll, decision in (("A001", "trust-roll"), ("A002", "reject-roll")):
-        window.reads(f"The roll camera/{roll} was written with a revoked or unknown key")
-        window.click(decision)
-        window.click("yes")
+    window.click("undecided-work")
+    for item in laptop.say("", "status")["undecided_work"]:
+        answer = "yes" if item["acts"][0]["values"]["roll"] == "A001" else "no"
+        window.click(f"#work-{item['id']} [data-answer={answer}]")
+    for button in ("save-answers", "yes", "back"):
+        window.click(button)
     window.has("#health[data-level=unknown]")
     status = laptop.say("", "status")
     assert [one["roll"] for one in status["rolls"]] == ["A001"]
@@ -195,11 +197,22 @@ def a_decision_names_the_keeper_that_lacks_it(laptop: Laptop) -> None:
     laptop.card("CARD", "A001")
     laptop.say("set", "offload", "CARD", "--kit", "cam.kit", "--to", "camera", "--roll", "A001")
     window = health(laptop, "weak")
-    window.click("trust-roll")
+    for button in ("undecided-work", "[data-answer=yes]", "save-answers"):
+        window.click(button)
     (laptop.top / "Oslo").rename(laptop.top / "carried")
     window.click("yes")
     window.at("keeper-changed")
     window.reads("Oslo", ".warning-notes")
+
+
+def a_lost_roll_is_given_up(laptop: Laptop) -> None:
+    with_a_roll(laptop)
+    for shard in laptop.top.glob("*/*/f/*/*"):
+        shard.unlink()
+    window = health(laptop, "damaged")
+    for button in ("give-up-roll", "yes"):
+        window.click(button)
+    window.reads("Rolls that were given up, and are not counted: 1.")
 
 
 def a_keeper_is_given_up_and_used_again(laptop: Laptop) -> None:
@@ -251,6 +264,6 @@ if __name__ == "__main__":
         damage_is_shown_and_repaired, a_disk_is_updated, a_repair_shows_progress_and_can_be_stopped,
         a_dead_disk_is_replaced, a_keeper_is_given_up_and_used_again, a_kit_sends_what_is_waiting,
         a_set_is_prepared_and_a_replacement_keeps_its_set,
-        a_disk_is_filled_to_the_brim_only_on_purpose,
+        a_disk_is_filled_to_the_brim_only_on_purpose, a_lost_roll_is_given_up,
         rolls_of_a_revoked_kit_are_decided, a_decision_names_the_keeper_that_lacks_it,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

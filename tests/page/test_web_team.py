@@ -188,9 +188,8 @@ def trustees_approve_and_replace(laptop: Laptop) -> None:
 
     change_stick("ANA", "ED")
     steps.desk("take-office")
-    steps.at("take-office")
-    window.write("#undo", "0")
     steps.confirm("take-office")
+    window.has("#old-key[data-closed=true]")
     steps.click("in-office", "seized")
     steps.click("whose-key", f"holder-{holders(laptop, ed)['maker']['key']}")
     steps.click("confirm-seizure", "yes")  # with trustees, every locker is replaced

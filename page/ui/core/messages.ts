@@ -98,13 +98,16 @@ function messagesOfOneKind(messages: Message[]): Content {
         more.length > 0 && folded(say(_("More of the same kind: %s"), more.length), more)];
 }
 
+/** A paragraph for each message. */
+export function messageLines(all: Message[]): Content {
+    return [...new Set(all.map((one) => one.kind))]
+        .map((kind) => messagesOfOneKind(all.filter((one) => one.kind === kind)));
+}
+
 /** A paragraph for each message, and the English of all of them under Details. */
 export function messageList(messages: (Message | undefined)[] = []): Content {
     const all = messages.flatMap((one) => one ?? []);
-    const kinds = [...new Set(all.map((one) => one.kind))];
-    return all.length > 0 && [
-        kinds.map((kind) => messagesOfOneKind(all.filter((one) => one.kind === kind))),
-        details(all.map((one) => one.text))];
+    return all.length > 0 && [messageLines(all), details(all.map((one) => one.text))];
 }
 
 function exitSentence(exit: number) {

@@ -3,6 +3,7 @@
 // The state of the film, as `status` reports it. docs/reference/json.md describes each field.
 // Times are in seconds since 1970, and 0 means never.
 
+import { type WorkItem } from "../people/answers";
 import { type Rotation } from "../rotation/answers";
 import { type Answer } from "./answers";
 import { run } from "./jobs";
@@ -152,6 +153,7 @@ export interface Status extends Answer {
     close_set?: boolean;
 
     rolls: StatusRoll[];
+    undecided_work?: WorkItem[];
     revoked_rolls: RevokedRoll[];
     parcel_rolls: { number: string, parcels: ParcelState, proxy: boolean, finished: boolean }[];
 

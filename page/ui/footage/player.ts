@@ -14,7 +14,8 @@ import { nameOf } from "../core/paths";
 import { draw, within } from "../core/screen";
 import { amount, facts, named, plain, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
-import { goTo } from "../shell/places";
+import { startTask } from "../keepers/parts";
+import { showUndecidedWork } from "../people/undecided_work";
 import { type Library } from "./footage";
 import { clipLength, formatTime } from "./grid";
 import { type ClipSource } from "./host";
@@ -195,7 +196,7 @@ function rollProblem(library: Library, roll: Roll) {
     if (roll.revoked)
         return notice("revoked", _("This roll was written with a revoked kit."),
             big(_("Ask the crew whether this roll is theirs. They must not format its card.")),
-            button("decide", _("Decide under Keepers"), () => goTo("keepers")));
+            button("decide", _("See the undecided work"), () => startTask(showUndecidedWork)));
     if (roll.misread)
         return notice("misread", _("This copy differs from its card."),
             big(roll.good_roll ? say(_("Use the roll %s."), roll.good_roll)

@@ -21,6 +21,7 @@ import { PACKING_JOBS, parcelRun } from "../parcels/parts";
 import { receiveParcels } from "../parcels/receive";
 import { sendAbroad } from "../parcels/send";
 import { showLostOrTaken } from "../people/lost";
+import { showUndecidedWork, undecidedText } from "../people/undecided_work";
 import { finishSetup } from "../setup/finish";
 import { hasUnfinishedSetup } from "../setup/setup";
 import { goHome, goOutside, goTo } from "../shell/places";
@@ -105,6 +106,12 @@ function healthStep({ health }: Status, ...levels: HealthLevel[]): NextStep | fa
             : { label: _("See the keepers"), act: () => goTo("keepers") } };
 }
 
+function workStep({ undecided_work: work = [] }: Status): NextStep | false {
+    return work.length > 0 && { name: "undecided", sign: "alert", title: _("Undecided work"),
+        text: undecidedText(work.length), label: _("See the undecided work"),
+        act: () => goTo("home", (key) => showUndecidedWork(key).then(goHome)) };
+}
+
 function peopleStep(status: Status): NextStep | false {
     return (status.requests > 0 || lacksTrustees(status)) && { name: "people", sign: "people",
         title: status.requests > 0 ? _("A request is waiting for an answer")
@@ -120,7 +127,8 @@ export function urgentStep(key: Key, status?: Status): NextStep | false {
         return parcelStep() || revokedStep(status) || peopleStep(status);
     return parcelStep() || revokedStep(status) || reachStep(status) ||
         healthStep(status, "damaged", "disputed") || setupStep(key, status) || keyStep(status) ||
-        (!lacksOnlyAbsentDisks(status) && healthStep(status, "weak")) || peopleStep(status);
+        (!lacksOnlyAbsentDisks(status) && status.health?.next !== "decide" &&
+            healthStep(status, "weak")) || workStep(status) || peopleStep(status);
 }
 
 /** For a Home that has neither an urgent step nor a card to offer. */

@@ -66,8 +66,6 @@ export interface KeepersAnswers extends Record<SetJob, ChangedSet> {
     "keeper-list": { keepers?: ListedKeeper[] };
     "give-up-roll": Answer;
     "give-up-entries": Answer;
-    "trust-roll": Answer;
-    "reject-roll": Answer;
     "new-credentials": Answer;
     "read-address": TriedServer;
     "test-server": TriedServer;

@@ -22,7 +22,7 @@ export function laterSetsText() {
 }
 
 export function healthTitle(health: Health) {
-    return health.entry ? _("A roll needs a decision") : {
+    return health.next === "decide" ? _("Undecided work") : {
         good: health.omits_later_sets ? _("This set of disks is in good health")
             : _("The film is in good health"),
         unknown: _("The film needs to be verified"),
@@ -37,9 +37,8 @@ export function healthReason(health: Health): Content {
     if (health.level === "good")
         return say(_("Any %s of %s keepers may be lost. Everything was verified since %s."),
             health.may_be_lost, health.keepers, dateOf(health.verified_since));
-    if (health.entry)
-        return say(_("The roll %s was written with a revoked or unknown key, and is not repaired."),
-            health.roll);
+    if (health.next === "decide")
+        return _("A revoked or unknown key did some work. A thief may have used that key.");
     if (health.level === "unknown")
         return say(_("%s percent was not verified with this key in the last 12 months."),
             health.unverified_percent);
@@ -81,6 +80,6 @@ export function healthAdvice(health: Health): Content {
         "fill": say(_("Bring the keeper %s up to date."), keeper),
         "fix-keeper": obstacleAdvice(health.obstacle, keeper),
         "give-up": _("This backup was never finished. Back up the card again."),
-        "decide": _("Ask the crew whether this roll is theirs. The administrator then decides."),
+        "decide": _("The list says whom to call. The administrator then decides."),
     }[health.next];
 }

@@ -14,6 +14,7 @@ import { type Health, type HealthLevel, type Status } from "../core/status";
 import { listed, say } from "../core/text";
 import { world } from "../core/world";
 import { showFootage } from "../footage/footage";
+import { showUndecidedWork } from "../people/undecided_work";
 import { goTo } from "../shell/places";
 import {
     absentDisksText, healthAdvice, healthReason, healthTitle, lacksOnlyAbsentDisks, laterSetsText,
@@ -26,7 +27,7 @@ import { activeKeepers } from "./rows";
 import { verifyFilm } from "./runs";
 import { fillKeeper, updateDisk } from "./update_disk";
 
-type Decision = "trust-roll" | "reject-roll" | "give-up-roll" | "give-up-entries";
+type Decision = "give-up-roll" | "give-up-entries";
 
 const LEVEL_SIGNS: Record<HealthLevel, [Icon, Tone]> = {
     good: ["shield", ""], unknown: ["clock", "act"], weak: ["alert", "warn"],
@@ -35,7 +36,6 @@ const LEVEL_SIGNS: Record<HealthLevel, [Icon, Tone]> = {
 
 function decisionLabel(job: Decision) {
     return {
-        "trust-roll": _("Trust this roll"), "reject-roll": _("Reject this roll"),
         "give-up-roll": _("Give up this roll"), "give-up-entries": _("Give up the lost entries"),
     }[job];
 }
@@ -43,13 +43,16 @@ function decisionLabel(job: Decision) {
 /** No decision deletes anything, but each hides a warning, so the user confirms it. */
 async function decide(key: Key, job: Decision, health: Health) {
     const view = () => [heading(decisionLabel(job)), big(healthReason(health)),
-        warning(job === "trust-roll" ? _("This cannot be undone. Nothing has been changed yet.")
-            : job === "give-up-entries"
-                ? _("Nothing is deleted, but the film's health will no longer count these entries.")
-                : _("Nothing is deleted, but the film's health will no longer count this roll."))];
+        warning(job === "give-up-entries"
+            ? _("Nothing is deleted, but the film's health will no longer count these entries.")
+            : _("Nothing is deleted, but the film's health will no longer count this roll."))];
     if (await question<boolean>("settle-roll",
         (done) => [view(), confirmOrCancel(decisionLabel(job), done)]))
-        await runKeeperChange(job, { id: health.entry || health.number }, key);
+        await runKeeperChange(job, { id: health.number }, key);
+}
+
+function workListButton(kind = "") {
+    return taskButton("undecided-work", _("See the undecided work"), showUndecidedWork, kind);
 }
 
 /** @param kind of the button for the next step */
@@ -79,8 +82,7 @@ function nextStepButtons(status: Status, health: Health, kind: string): Content 
         "fix-keeper": health.obstacle === "copies" ? connectButton(kind)
             : health.obstacle === "credentials" ? otherKeyButton(kind) : [verify, replace()],
         "give-up": [button("next-step", _("Back up"), () => goTo("backup"), kind), giveUp],
-        "decide": [!status.administrator && otherKeyButton(kind),
-            health.restorable && decision("trust-roll"), decision("reject-roll")],
+        "decide": workListButton(kind),
     }[health.next];
 }
 
@@ -104,10 +106,11 @@ export function healthCard(status: Status, health: Health, isFirst: boolean) {
     if (status.received_copy && !health.restorable && health.next !== "decide" &&
         ["weak", "damaged"].includes(health.level))
         return parcelsOnlyCard(status, health, isFirst);
+    const work = health.next !== "decide" && !!status.undecided_work?.length && workListButton();
     if (lacksOnlyAbsentDisks(status)) {
         const { title, text } = absentDisksText();
         return stateCard({ id: "health", "data-level": health.level }, {
-            sign: ["pin", ""], title, text: big(text), buttons: connectButton() });
+            sign: ["pin", ""], title, text: big(text), buttons: [connectButton(), work] });
     }
     const advice = healthAdvice(health), { stored = [] } = health;
     return stateCard({ id: "health", "data-level": health.level }, {
@@ -126,6 +129,6 @@ export function healthCard(status: Status, health: Health, isFirst: boolean) {
             soft(_("Keepers in one chosen folder count as one disk.")),
         health.given_up > 0 &&
             soft(say(_("Rolls that were given up, and are not counted: %s."), health.given_up))],
-        buttons: nextStepButtons(status, health, isFirst ? "main" : ""),
+        buttons: [nextStepButtons(status, health, isFirst ? "main" : ""), work],
     });
 }

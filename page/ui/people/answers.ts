@@ -17,6 +17,8 @@ export interface Holder extends Code {
     revoked: boolean;
     /** When the key was added. */
     named: number;
+    /** An undecided revocation names this key (ARREST-4). */
+    paused?: boolean;
 }
 
 export interface ListedPerson extends Holder {
@@ -168,7 +170,32 @@ export interface OldKits {
     old_kits?: { alias: string }[];
 }
 
-export interface Seizure extends Answer, OldKits {
+export type WorkAnswer = "yes" | "no" | "unsure";
+export type WorkKind = "revocation" | "locker" | "keeper" | "invitation" | "decision" | "grant" |
+    "text" | "consent" | "withdrawal" | "statement" | "testimony" | "encrypted" | "roll";
+
+/** One roll, or what one run of another command wrote. */
+export interface WorkItem {
+    id: string;
+    /** It is empty for an unknown key. */
+    who: string;
+    key: string;
+    kind: WorkKind;
+    claimed: number;
+    acts: Message[];
+    /** Only a job that revokes has these three. */
+    unseen?: boolean;
+    suggested?: WorkAnswer;
+    answer?: WorkAnswer;
+}
+
+export interface KeyWork extends Answer {
+    work?: WorkItem[];
+    /** The keepers that did not answer. */
+    silent?: string[];
+}
+
+export interface Seizure extends KeyWork, OldKits {
     alias: string;
     key: string;
     role: string;
@@ -177,11 +204,10 @@ export interface Seizure extends Answer, OldKits {
     steps: { step: string }[];
 }
 
-/** Changes that the previous administrator's key made in one run. */
-export interface EarlierChange {
-    claimed: number;
-    unseen: boolean;
-    said_messages: Message[];
+export interface Takeover extends KeyWork {
+    ended: number;
+    closed: boolean;
+    missing: number;
 }
 
 export interface RestoredFilm {
@@ -192,6 +218,8 @@ export interface RestoredFilm {
 
 export type JoinJob = `join-${"member" | "trustee"}`;
 export type ProposeJob = "propose-administrator" | "propose-trustees";
+type RevokeJob = "revoke-person" | "revoke-kit";
+type CloseJob = "close-key" | "reject-unknown";
 export type KitJob = "kit-here" | "kit-on-stick" | "kit-as-file";
 export type PageJob = "trustee-page" | "app-page" | "tell-page";
 export type AnswerJob = "approve" | "sign-anyway" | "refuse";
@@ -204,11 +232,14 @@ export interface PeopleAnswers extends
     Record<AnswerJob | "approve-file" | "refuse-file", { yes?: unknown }>,
     Record<ProposeJob | `try-${ProposeJob}`, Motion>,
     Record<`mail-${"make" | "open" | "open-incomplete" | "carry"}` | "try-mail-open", JournalFile>,
-    Record<"try-seized" | "seized", Seizure>,
-    Record<"try-settle" | "settle", { runs: EarlierChange[], ended: number }>,
+    Record<"try-seized" | "seized-answered", Seizure>,
+    Record<"try-settle" | "settle-answered", Takeover>,
+    Record<`try-${RevokeJob | CloseJob}` | `${RevokeJob}-answered` | CloseJob, KeyWork>,
+    Record<"undecided-work" | "rejected-work",
+        { undecided_work?: WorkItem[], rejected_work?: WorkItem[] }>,
     Record<"take-share" | "verify-share", { number: number }>,
     Record<PageJob, { digits: string, locker?: string, doubt_message?: Message }>,
-    Record<KitJob | "revoke-person" | "revoke-kit" | "grant" | "acceptance-file" | "way-back" |
+    Record<KitJob | "trust-work" | "reject-work" | "grant" | "acceptance-file" | "way-back" |
         "mail-reply" | "mail-forget", Answer> {
     "people": { people?: ListedPerson[] };
     "kits": { kits?: ListedKit[] };

@@ -1,31 +1,27 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Brings in other people: proposes a new administrator or new trustees, invites somebody, and takes
-// office as the new administrator.
+// Brings in other people: proposes a new administrator or new trustees, and invites somebody.
 
 import { part } from "../../common/basics";
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { type Answer } from "../core/answers";
-import { actions, back, button, field, form, submit, typed } from "../core/controls";
+import { back, button, field, form, submit, typed } from "../core/controls";
 import { type JobFields, run } from "../core/jobs";
 import { type Key } from "../core/keys";
-import { messageList } from "../core/messages";
-import { big, heading, pageHead, sixNumbers, warning, wrong } from "../core/parts";
+import { big, heading, pageHead, sixNumbers, wrong } from "../core/parts";
 import { bytesOf } from "../core/paths";
 import { type Back, BACK, draw, moment, question, type View } from "../core/screen";
 import { alias, named, noAlias, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { isRecorded } from "./answer";
-import { type ContactFile, type EarlierChange, type Holder, type ProposeJob } from "./answers";
+import { type ContactFile, type Holder, type ProposeJob } from "./answers";
 import { inviterCode } from "./join";
 import { eachField } from "./kit";
 import { motionEffects, motionPeople, motionTitle } from "./motions";
 import {
-    askFiles, codeCheck, compareCode, dateOf, decisionColumns, explainFailure, journalNotes,
+    askFiles, compareCode, decisionColumns, explainFailure, journalNotes,
     neededVersion, runForFile, sendFile, tell,
 } from "./parts";
-import { afterSeizure } from "./seizure";
 import { askGrants, lockersToGrant } from "./team_changes";
 import { type Team } from "./team_state";
 
@@ -192,59 +188,4 @@ export async function invitePerson(team: Team, file?: Blob) {
             big(_("If they have no keeper, send them a journal file too.")), neededVersion(made)],
         () => [big(_("Then call them, and read them this code:")), sixNumbers(made),
             inviterCode(made), warningNotes(made)]);
-}
-
-// ---- the new administrator ----
-
-function earlierChange(one: EarlierChange) {
-    return make("li", {}, make("b", {}, named(dateOf(one.claimed))), " ",
-        one.unseen && _("Nobody else had seen this yet."), messageList(one.said_messages));
-}
-
-function askUndo(runs: EarlierChange[], tried: Answer) {
-    let bad = false;
-    return question<number | Back>("take-office", (done) => {
-        const title = _("Take office as administrator");
-        const decision = form("take-office", () => {
-            const undo = runs.length === 0 ? 0 : typedNumber("undo");
-            bad = undo < 0 || undo > runs.length;
-            return bad ? draw() : done(undo);
-        }, wrong(bad && say(_("Type a number from %1$s to %2$s."), 0, runs.length)),
-        runs.length > 0 && field("undo",
-            _("How many do you cancel, from the top? Type 0 for none."),
-            { required: true, inputmode: "numeric" }),
-        warning(_("The previous administrator's key will be revoked, for ever.")),
-        codeCheck("connected", _("I have connected every keeper that I can.")),
-        actions(submit(_("Take office")), back(done)), warningNotes(tried));
-        return runs.length === 0 ? [heading(title), decision] : [pageHead(title), decisionColumns([
-            big(_("These changes were made with the old key. A thief may have made the first ones.")),
-            make("ol task-steps", {}, runs.map(earlierChange))], decision)];
-    });
-}
-
-export async function takeOffice(team: Team) {
-    const refused = () => _("Nothing was changed");
-    let shown = "", undo = 0;
-    // The number counts from the top, so it is asked again if the list has changed meanwhile.
-    for (;;) {
-        moment();
-        const tried = await run("try-settle", {}, team.key);
-        if (tried.exit !== 0)
-            return explainFailure(refused, tried);
-        if (JSON.stringify(tried.runs) === shown)
-            break;
-        shown = JSON.stringify(tried.runs);
-        undo = await askUndo(tried.runs, tried);
-        if (undo === BACK)
-            return undefined;
-    }
-    const done = await run("settle", { undo: String(undo) }, team.key);
-    if (done.exit !== 0)
-        return explainFailure(() => _("You have not taken office yet"), done);
-    const taken = await question<boolean>("in-office", (answer) => [
-        done.ended === 0 ? heading(refused()) : [heading(_("You are now the only administrator")),
-            big(_("If the old key was taken, new footage needs new keys.")),
-            button("seized", _("A laptop or key was taken"), () => answer(true))],
-        button("continue", _("Continue"), () => answer(false), "main"), warningNotes(done)]);
-    return taken && afterSeizure(team.key);
 }

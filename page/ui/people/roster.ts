@@ -41,6 +41,10 @@ function personFacts(one: ListedPerson, team: Team) {
         lockers(false) && say(_("has asked for %s"), lockers(false)));
 }
 
+function pausedState(one: Holder) {
+    return one.paused && pill(_("paused: see Undecided work"), "clock", "warn");
+}
+
 function personState(one: ListedPerson, team: Team) {
     if (one.revoked)
         return pill(_("revoked"), "x", "bad");
@@ -87,7 +91,8 @@ function holderRow(one: ListedPerson | ListedKit, team: Team, start: StartTask, 
     state: Content) {
     const isKit = one.role === "kit", id = "row-" + one.key;
     const content = [isKit ? tile("card") : initialOf(one.alias), make("span grow", {},
-        make("b", {}, distinctName(one, isKit ? team.kits : team.people)), small(about)), state];
+        make("b", {}, distinctName(one, isKit ? team.kits : team.people)), small(about)),
+    pausedState(one) || state];
     return isAdministrator(team) && !one.revoked && (isKit || one.role === "member")
         ? make("button row holder", { id, type: "button",
             onclick: () => start(() => manageHolder(one, team)) }, content, icon("next"))

@@ -22,13 +22,17 @@ import {
 } from "./answers";
 import { eachField, makeCrewKit } from "./kit";
 import { decisionColumns, failureBox, neededVersion } from "./parts";
-import { takeOffice } from "./propose";
 import { readLockers } from "./request";
 import { distinctName, holderRole } from "./roster";
+import { takeOffice } from "./take_office";
 import {
     askToRevoke, grantLockers, replaceAdministrator, replaceTrustee,
 } from "./team_changes";
 import { loadTeam, mayTakeOffice } from "./team_state";
+import { undecidedNote } from "./undecided_work";
+import {
+    groupWork, workAnswerField, type WorkGroup, workQuestion, workTotals,
+} from "./work_question";
 
 /** @param answer of `status` or `seized` */
 export function oldKitNames(answer: OldKits) {
@@ -69,7 +73,8 @@ function lockerLines({ lockers, role }: Seizure) {
  * @param lockers of `locker list`
  * @returns more lockers to replace; nothing: cancel
  */
-function confirmSeizure(plan: Seizure, lockers: Locker[]): Promise<string[] | undefined> {
+function confirmSeizure(plan: Seizure, lockers: Locker[], work: WorkGroup[]):
+    Promise<string[] | undefined> {
     const planned = plan.lockers.filter((one) => one.state !== "doubtful")
         .flatMap((one) => [one.locker, one.replacement]);
     const others = plan.role === "kit" ? [] : lockers.filter((one) =>
@@ -82,8 +87,9 @@ function confirmSeizure(plan: Seizure, lockers: Locker[]): Promise<string[] | un
             make("legend", {},
                 _("Could this person read any of these lockers? Each ticked locker is replaced.")),
             others.map((locker, i) => make("label check", {},
-                make("input", { id: "also-" + i, type: "checkbox" }), named(locker))))],
-        [warning(_("This cannot be undone. Nothing has been changed yet.")),
+                make("input", { id: "also-" + i, type: "checkbox" }), named(locker)))),
+        workQuestion(work)],
+        [workTotals(work), warning(_("This cannot be undone. Nothing has been changed yet.")),
             actions(button("yes", _("Revoke the key"), () => done(ticked()), "main"),
                 button("no", _("No: cancel"), () => done(undefined))), warningNotes(plan)])]);
 }
@@ -146,7 +152,8 @@ async function showSteps(answer: Seizure, holders: Holders, key: Key) {
             decisionColumns([oldKitsWarning(answer), replaced.length > 0 && warning(
                 _("Witnesses' pages and members' key folders still use the old key."), " ",
                 _("Give each witness a new page, and each member who backs up cards a new kit.")),
-            lockerLines(answer), warningNotes(answer)], [heading(_("What to do next")),
+            lockerLines(answer), undecidedNote(answer), warningNotes(answer)], [
+                heading(_("What to do next")),
                 kit ? big(say(_("From now on, back up cards with %s."), kit.name)) : renew &&
                     button("new-kit", _("Make a new kit for this laptop"), () => done(renew),
                         "main"),
@@ -192,11 +199,12 @@ export async function afterSeizure(key: Key, whose?: Holder): Promise<unknown> {
     if (plan.exit !== 0)
         return ["trustee", "maker"].includes(plan.role) ? replaceByVote(plan, key)
             : seizureFailed(plan);
-    const more = await confirmSeizure(plan, lockers);
+    const work = groupWork(plan.work), more = await confirmSeizure(plan, lockers, work);
     if (!more)
         return undefined;
     moment(() => _("Leave all disks plugged in"));
-    const answer = await run("seized", { holder: holder.key, ...eachField(more) }, key);
+    const answer = await run("seized-answered",
+        { holder: holder.key, ...eachField(more), ...workAnswerField(work) }, key);
     host.team.noteOldKits(answer);
     await readLockers(key); // The next card must go to the new locker.
     return answer.exit === 0 ? showSteps(answer, { people, kits }, key) : seizureFailed(answer);

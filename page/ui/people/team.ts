@@ -31,6 +31,7 @@ import { replaceAdministrator, replaceTrustee } from "./team_changes";
 import {
     hasKeeper, isAdministrator, loadTeam, OVERVIEW, type StartTask, type Team, type TeamTask,
 } from "./team_state";
+import { showUndecidedWork } from "./undecided_work";
 import { isRequestDue, mailPanels, type WaitingItem, waitingItems } from "./waiting";
 
 function worksAlone({ state, people }: Team) {
@@ -63,6 +64,8 @@ function otherTasks(team: Team, start: StartTask) {
             link("propose-administrator", "person", _("Replace the administrator"),
                 replaceAdministrator),
             link("propose-trustees", "people", _("Replace a trustee"), replaceTrustee)],
+        hasKeeper(team) && !team.undecided &&
+            link("undecided-work", "alert", _("Undecided work"), () => showUndecidedWork(key)),
         showPages && link("pages-for-others", "globe", _("Pages for others"), () => showPages()),
         link("help", "film", _("Join another film"), () => leaveFor(helpSomebody)),
         state.quorum > 0 && ownKeyCode(state));

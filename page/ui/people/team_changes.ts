@@ -10,19 +10,38 @@ import { back, button, form, submit } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key, type Locker } from "../core/keys";
-import { big, folded, heading, warning } from "../core/parts";
+import { big, folded, heading, pageHead, warning } from "../core/parts";
 import { bytesOf } from "../core/paths";
 import { type Back, BACK, moment, question } from "../core/screen";
 import { listed, named, say } from "../core/text";
 import { warningNotes, warningsOf } from "../core/warnings";
+import { confirmOrCancel } from "../keepers/parts";
 import { addRemoteKeeper } from "../keepers/remote_keeper";
 import { startNewFilm } from "../setup/start";
-import { type Holder, type ListedPerson } from "./answers";
-import { askFiles, explainFailure, leaveFor, NOT_FOR_ME, tell } from "./parts";
+import { type Holder, type KeyWork, type ListedPerson } from "./answers";
+import { askFiles, decisionColumns, explainFailure, leaveFor, NOT_FOR_ME, tell } from "./parts";
 import {
     compareContactCode, contactFields, invitePerson, proposeAdministrator, proposeTrustees,
 } from "./propose";
 import { isAdministrator, type Team } from "./team_state";
+import { undecidedNote } from "./undecided_work";
+import {
+    groupWork, workAnswerField, type WorkGroup, workQuestion, workTotals,
+} from "./work_question";
+
+function confirmRevocation(holder: Holder, work: WorkGroup[], plan: KeyWork) {
+    return question<boolean>("confirm-revoke", (done) => {
+        const title = say(_("Revoke the key of %s?"), holder.alias);
+        const decision = [holder.role === "kit" ? [big(_(
+            "Revoke an old kit only when its crew has the new one, and has sent everything.")),
+        big(_("Tell the crew. A revoked kit still calls cards safe, but they are not."))]
+            : big(_("This person can still read the same lockers, even future cards.")),
+        workTotals(work), warning(_("This cannot be undone. Nothing has been changed yet.")),
+        confirmOrCancel(_("Revoke the key"), done), warningNotes(plan, "keeper-unreachable")];
+        return work.length === 0 ? [heading(title), decision]
+            : [pageHead(title), decisionColumns(workQuestion(work), decision)];
+    });
+}
 
 /**
  * The command gets the key, because two holders can have one name.
@@ -30,24 +49,19 @@ import { isAdministrator, type Team } from "./team_state";
  * @returns it was revoked
  */
 export async function askToRevoke(holder: Holder, key: Key): Promise<boolean> {
-    const kit = holder.role === "kit";
-    if (!await question<boolean>("confirm-revoke", (done) => [
-        heading(say(_("Revoke the key of %s?"), holder.alias)),
-        kit ? [big(_(
-            "Revoke an old kit only when its crew has the new one, and has sent everything.")),
-        big(_("Tell the crew. A revoked kit still calls cards safe, but they are not."))]
-            : big(_("This person can still read the same lockers, even future cards.")),
-        warning(_("This cannot be undone. Nothing has been changed yet.")),
-        button("yes", _("Revoke the key"), () => done(true), "main"),
-        button("no", _("No: cancel"), () => done(false))]))
+    const job = holder.role === "kit" ? "revoke-kit" : "revoke-person";
+    moment();
+    const plan = await run(`try-${job}`, { holder: holder.key }, key), work = groupWork(plan.work);
+    if (plan.exit === 0 && !await confirmRevocation(holder, work, plan))
         return false;
     moment();
-    const answer = await run(kit ? "revoke-kit" : "revoke-person", { holder: holder.key }, key);
+    const answer = plan.exit !== 0 ? plan
+        : await run(`${job}-answered`, { holder: holder.key, ...workAnswerField(work) }, key);
     if (answer.exit !== 0)
         await explainFailure(() => _("The work was not finished"), answer);
-    else if (warningsOf(answer).length > 0)
+    else if (warningsOf(answer).length > 0 || undecidedNote(answer))
         await tell("revoked", () => [heading(say(_("The key of %s is revoked"), holder.alias)),
-            warningNotes(answer)]);
+            undecidedNote(answer), warningNotes(answer)]);
     return answer.exit === 0;
 }
 

@@ -13,6 +13,7 @@ import { big, heading } from "../core/parts";
 import { BACK, moment, question } from "../core/screen";
 import { sessionState } from "../core/session";
 import { loadStatus, type Status } from "../core/status";
+import { warnedOf } from "../core/warnings";
 import { world } from "../core/world";
 import {
     type ListedKit, type ListedPerson, type LockerRequest, type Motion, type OldKits,
@@ -36,6 +37,8 @@ export interface Team {
     kits: ListedKit[];
     me?: ListedPerson;
     oldKits: OldKits;
+    /** The number of undecided items. */
+    undecided?: number;
     failedList?: Answer;
 }
 
@@ -80,9 +83,12 @@ async function withHolders(team: Team, fields: JobFields): Promise<Team> {
     const status = kits.length > 0 && key.lockers.some((one) => one.replaced_by)
         ? await statusForOldKits(key, kits, fields) : undefined;
     host.team.noteOldKits(status ?? {});
-    return { ...team, people, kits, oldKits: status ?? {},
+    const work = [...people, ...kits].some((one) => one.revoked) ||
+        warnedOf(persons, "journal-untrusted")
+        ? await run("undecided-work", fields, key) : undefined;
+    return { ...team, people, kits, oldKits: status ?? {}, undecided: work?.undecided_work?.length,
         me: people.find((one) => one.words === state.key_words),
-        failedList: [persons, crews, status].find((one) => one && one.exit !== 0) };
+        failedList: [persons, crews, status, work].find((one) => one && one.exit !== 0) };
 }
 
 /** @returns the team, or the answer that failed */

@@ -13,10 +13,13 @@ import { answerRequest, requestTitle } from "./answer";
 import { type LockerRequest, type Matter } from "./answers";
 import { mailAge, makeReplyFile, openJournalFile } from "./mail";
 import { motionProgress, motionTitle, openMotion } from "./motions";
-import { takeOffice } from "./propose";
 import { askForLocker, needsTrustees } from "./request";
 import { answerText, textTitle, waitingRule } from "./sign_text";
-import { hasKeeper, mayTakeOffice, type StartTask, type Team, type TeamTask } from "./team_state";
+import { takeOffice } from "./take_office";
+import {
+    hasKeeper, isAdministrator, mayTakeOffice, type StartTask, type Team, type TeamTask,
+} from "./team_state";
+import { showUndecidedWork, undecidedText } from "./undecided_work";
 
 export interface WaitingItem {
     does: string;
@@ -43,8 +46,12 @@ export function waitingItems(team: Team): WaitingItem[] {
     const { key, state, requests, texts, motions } = team;
     const office: WaitingItem = { does: "take-office", sign: "key", due: true, task: takeOffice,
         title: _("Take office as administrator"), about: "" };
+    const work: WaitingItem = { does: "undecided-work", sign: "alert", due: true,
+        title: _("Undecided work"), about: undecidedText(team.undecided ?? 0),
+        optional: !isAdministrator(team), task: () => showUndecidedWork(key) };
     return [
         ...mayTakeOffice(team) ? [office] : [],
+        ...team.undecided ? [work] : [],
         ...motions.map((one): WaitingItem => ({
             does: "motion-" + one.order, sign: "people", title: motionTitle(one),
             about: motionProgress(one), task: () => openMotion(one, team),
