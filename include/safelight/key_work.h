@@ -84,6 +84,9 @@ sl_rc sl_work_list_undecided(struct sl *sl, const struct sl_home_at *at, struct 
                              struct sl_work_reader *reader, struct sl_err *err);
 sl_rc sl_status_undecided_work(const struct sl_status_rolls *rolls, struct sl_work_list *ret,
                                struct sl_err *err);
+/* Works like sl_work_list_undecided(), for the work with a No, which can still become a Yes. */
+sl_rc sl_work_list_rejected(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *ret,
+                            struct sl_work_reader *reader, struct sl_err *err);
 
 struct sl_work_decided {
     struct sl_work_list work; /* one item for each different ID */

@@ -272,11 +272,13 @@ sl_rc sl_work_list_describe_undecided(struct sl_journal *j, struct sl_work_list 
     return sl_work_list_describe(j, &work, ret, err);
 }
 
-sl_rc sl_work_list_undecided(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *ret,
-                             struct sl_work_reader *reader, struct sl_err *err)
+static sl_rc load_and_list(struct sl *sl, const struct sl_home_at *at, bool rejected,
+                           struct sl_work_list *ret, struct sl_work_reader *reader,
+                           struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
     SL_AUTO_FREE(journal) *j = NULL;
+    SL_AUTO_CLEAR(key_work) work = { 0 };
 
     *ret = (struct sl_work_list){ 0 };
     SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
@@ -286,5 +288,18 @@ sl_rc sl_work_list_undecided(struct sl *sl, const struct sl_home_at *at, struct 
         reader->dropped_entries = j->dropped_entries;
         reader->silent_count = sl_revoke_list_silent_keepers(j, reader->silent);
     }
-    return sl_work_list_describe_undecided(j, ret, err);
+    SL_TRY((rejected ? sl_key_work_list_rejected : sl_key_work_list_undecided)(j, &work, err));
+    return sl_work_list_describe(j, &work, ret, err);
+}
+
+sl_rc sl_work_list_undecided(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *ret,
+                             struct sl_work_reader *reader, struct sl_err *err)
+{
+    return load_and_list(sl, at, false, ret, reader, err);
+}
+
+sl_rc sl_work_list_rejected(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *ret,
+                            struct sl_work_reader *reader, struct sl_err *err)
+{
+    return load_and_list(sl, at, true, ret, reader, err);
 }

@@ -70,6 +70,7 @@ static const char *const PATH_OPTIONS[] = {
     "to",          "trustee",
     "used-in",     "verify",
     "voice",       "watched",
+    "answer-file",
 };
 
 struct sl_cli_safe_text sl_cli_escape(const char *text)

@@ -23,7 +23,7 @@ const char *sl_cmd_kit_help(void)
              "       safelight kit revoke NAME [--undo N] [--answer ID=ANSWER]... [--dry-run]\n"
              "       safelight kit revoke NAME --again\n"
              "       safelight kit believe [ID...] [--reject | --reject-all] [--dry-run]\n"
-             "       safelight kit believe --reject-unknown\n"
+             "       safelight kit believe --reject-unknown | --rejected\n"
              "       safelight kit list\n"
              "\n"
              "A kit is refused until a quorum of trustees have accepted: nobody might be able\n"
@@ -48,6 +48,7 @@ const char *sl_cmd_kit_help(void)
              "      --reject-all                reject all undecided work of its key, now and\n"
              "                                  later\n"
              "      --reject-unknown            the same for all unknown keys\n"
+             "      --rejected                  list the rejected work, to change a no\n"
              "      --new-passphrase-file FILE  the kit's passphrase: the single line of FILE\n"
              "      --new-passphrase-fd N       ... the next line of file descriptor N\n"
              "      --new-passphrase-command C  ... the single line that C prints\n"
@@ -56,7 +57,7 @@ const char *sl_cmd_kit_help(void)
 
 struct kit_args {
     struct sl_kit_make job;
-    bool again, reject, reject_all, reject_unknown, dry_run;
+    bool again, reject, reject_all, reject_unknown, rejected, dry_run;
     struct sl_cli_work_options work;
 };
 
@@ -118,6 +119,8 @@ static sl_rc run_trust_decision(struct sl_cli *c, const struct kit_args *args, s
     if (args->reject + args->reject_all + args->reject_unknown > 1)
         return sl_fail(err, SL_E_USAGE,
                        _("give only one of --reject, --reject-all and --reject-unknown"));
+    if (args->rejected)
+        return sl_cli_kit_believe_list(c, true, err);
     return sl_cli_kit_believe(c, decision, args->job.lockers + 1, args->job.locker_count - 1,
                               args->dry_run, err);
 }
@@ -140,6 +143,7 @@ static sl_rc parse_kit_options(struct sl_cli *c, struct kit_args *args, struct s
         { "reject", .flag = &args->reject },
         { "reject-all", .flag = &args->reject_all },
         { "reject-unknown", .flag = &args->reject_unknown },
+        { "rejected", .flag = &args->rejected },
         { "dry-run", .flag = &args->dry_run },
         SL_CLI_WORK_OPTIONS(&args->work),
         SL_CLI_NEW_PASSPHRASE_OPTIONS(job),
@@ -187,6 +191,11 @@ sl_rc sl_cmd_kit(struct sl_cli *c, struct sl_err *err)
     SL_TRY(sl_cli_work_check_options(&args.work, revokes, usage, err));
     SL_TRY(sl_cli_check_option_allowed(args.dry_run, revokes || is_trust_decision, "--dry-run",
                                        usage, err));
+    if (args.rejected && (!is_trust_decision || job->locker_count > 1 || args.reject ||
+                          args.reject_all || args.reject_unknown))
+        return sl_fail(err, SL_E_USAGE,
+                       _("--rejected only lists work, and takes no ID or answer: safelight kit "
+                         "believe --rejected"));
     if (revokes) {
         if (job->locker_count != 2)
             return sl_fail(err, SL_E_USAGE, _("kit revoke needs one NAME: the name of the kit"));

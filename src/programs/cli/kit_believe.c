@@ -14,20 +14,26 @@
 
 #define ID_TEXT_MAX (64u << 20)
 
-static sl_rc list_undecided_work(struct sl_cli *c, struct sl_err *err)
+sl_rc sl_cli_kit_believe_list(struct sl_cli *c, bool rejected, struct sl_err *err)
 {
     SL_AUTO_CLEAR(work_list) list = { 0 };
     struct sl_work_reader reader = { 0 };
 
-    SL_TRY(sl_work_list_undecided(c->sl, &c->at, &list, &reader, err));
+    SL_TRY((rejected ? sl_work_list_rejected : sl_work_list_undecided)(c->sl, &c->at, &list,
+                                                                       &reader, err));
     sl_cli_erase_progress(&c->out);
-    sl_cli_work_print_undecided(
-        &(struct sl_cli_work_view){ .c = c,
-                                    .list = &list,
-                                    .style = SL_CLI_WORK_BOTH_COMMANDS,
-                                    .administrator = reader.administrator });
+    const struct sl_cli_work_view view = { .c = c,
+                                           .list = &list,
+                                           .style = SL_CLI_WORK_BOTH_COMMANDS,
+                                           .administrator = reader.administrator };
+    if (rejected)
+        sl_cli_work_print_items(&view, _("to see everything, add --verbose"));
+    else
+        sl_cli_work_print_undecided(&view);
     if (list.count == 0)
-        sl_cli_print(&c->out, "%s", _("no undecided work was found\n"));
+        sl_cli_print(&c->out, "%s",
+                     rejected ? _("no rejected work was found\n")
+                              : _("no undecided work was found\n"));
     sl_cli_work_print_silent_keepers(&c->out, false, reader.silent, reader.silent_count);
     if (reader.dropped_entries > 0)
         sl_cli_print_wrapped(&c->out,
@@ -35,7 +41,7 @@ static sl_rc list_undecided_work(struct sl_cli *c, struct sl_err *err)
                                "journal, as a thief might (entries that are ignored: %ju)\n"),
                              (uintmax_t)reader.dropped_entries);
     struct sl_json_writer *writer = sl_cli_json_begin_subcommand(&c->out, "kit", "believe");
-    sl_cli_work_json(writer, "undecided_work", &list, false);
+    sl_cli_work_json(writer, rejected ? "rejected_work" : "undecided_work", &list, false);
     sl_cli_work_silent_keepers_json(writer, reader.silent, reader.silent_count);
     sl_json_put_u64(writer, "over_entries", reader.dropped_entries);
     sl_json_put_bool(writer, "administrator", reader.administrator);
@@ -198,7 +204,7 @@ sl_rc sl_cli_kit_believe(struct sl_cli *c, enum sl_decision decision, const char
                                   .who = &run } };
 
     if (decision == SL_DECISION_ACCEPT && count == 0)
-        return list_undecided_work(c, err);
+        return sl_cli_kit_believe_list(c, false, err);
     if (decision == SL_DECISION_REJECT_UNKNOWN && count > 0)
         return sl_fail(err, SL_E_USAGE,
                        _("--reject-unknown takes no ID: it applies to every unknown key"));

@@ -4,6 +4,7 @@
  */
 #include "cli/work_question.h"
 
+#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -12,9 +13,10 @@
 #include "cli/cmd.h"
 #include "cli/question.h"
 
-#define UNDO_MAX  1000000u
-#define ID_DIGITS 32u
-#define UNSEEN    "unseen"
+#define UNDO_MAX        1000000u
+#define ID_DIGITS       32u
+#define ANSWER_FILE_MAX (64u << 20)
+#define UNSEEN          "unseen"
 
 /* ---- answers from options ---- */
 
@@ -25,7 +27,7 @@ struct given_answer {
 
 static bool has_options(const struct sl_cli_work_options *options)
 {
-    return options->undo != NULL || options->answer_count > 0;
+    return options->undo != NULL || options->answer_count > 0 || options->answer_file != NULL;
 }
 
 static sl_rc parse_answer(struct sl_view pair, struct given_answer *ret, struct sl_err *err)
@@ -64,6 +66,37 @@ static sl_rc add_answer(struct sl_buf *answers, struct sl_view pair, struct sl_e
     return sl_buf_put(answers, (struct sl_view){ (const uint8_t *)&given, sizeof given }, err);
 }
 
+static sl_rc add_answers(struct sl_buf *answers, struct sl_view pairs, struct sl_err *err)
+{
+    do
+        SL_TRY(add_answer(answers, sl_view_until(&pairs, ','), err));
+    while (pairs.len > 0);
+    return SL_OK;
+}
+
+/* An empty file is an error, because it would answer Yes to everything. */
+static sl_rc add_answers_from_file(const struct sl_os *os, const char *path, struct sl_buf *answers,
+                                   struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(ANSWER_FILE_MAX);
+    SL_AUTO_FD file = { .os = os, .fd = os->open(os->self, AT_FDCWD, path, O_RDONLY, 0, 0) };
+    uint8_t block[4096];
+    ssize_t count = -1;
+
+    while (file.fd >= 0 && (count = os->read(os->self, file.fd, block, sizeof block)) > 0)
+        SL_TRY(sl_buf_put(&text, (struct sl_view){ block, (size_t)count }, err));
+    if (count < 0)
+        return sl_fail_errno(err, _("cannot read '%s'"), sl_cli_escape(path).text);
+    if (text.len == 0)
+        return sl_fail(err, SL_E_USAGE, _("'%s' is empty"), sl_cli_escape(path).text);
+    for (struct sl_view rest = sl_buf_view(&text); rest.len > 0;) {
+        struct sl_view line = sl_view_until(&rest, '\n');
+        line.len -= line.len > 0 && line.at[line.len - 1] == '\r' ? 1 : 0;
+        SL_TRY(add_answers(answers, line, err));
+    }
+    return SL_OK;
+}
+
 /* `answers` receives a struct given_answer for each answer. */
 static sl_rc parse_options(const struct sl_cli_work_options *options, unsigned *undo,
                            struct sl_buf *answers, struct sl_err *err)
@@ -71,12 +104,8 @@ static sl_rc parse_options(const struct sl_cli_work_options *options, unsigned *
     *answers = sl_buf_upto(UNDO_MAX * sizeof(struct given_answer));
     if (options->undo != NULL)
         SL_TRY(sl_cli_parse_number(options->undo, UNDO_MAX, "--undo", undo, err));
-    for (size_t i = 0; i < options->answer_count; i++) {
-        struct sl_view rest = sl_view_of(options->answers[i]);
-        do
-            SL_TRY(add_answer(answers, sl_view_until(&rest, ','), err));
-        while (rest.len > 0);
-    }
+    for (size_t i = 0; i < options->answer_count; i++)
+        SL_TRY(add_answers(answers, sl_view_of(options->answers[i]), err));
     return SL_OK;
 }
 
@@ -87,8 +116,10 @@ sl_rc sl_cli_work_check_options(const struct sl_cli_work_options *options, bool 
     unsigned undo = 0;
 
     SL_TRY(sl_cli_check_option_allowed(has_options(options), allowed,
-                                       options->undo != NULL ? "--undo" : "--answer", subcommand,
-                                       err));
+                                       options->undo != NULL       ? "--undo"
+                                       : options->answer_count > 0 ? "--answer"
+                                                                   : "--answer-file",
+                                       subcommand, err));
     return parse_options(options, &undo, &answers, err);
 }
 
@@ -119,13 +150,15 @@ static sl_rc apply_answers(const struct sl_buf *answers, bool unseen, struct sl_
 }
 
 /* The more exact answer wins. */
-static sl_rc apply_options(const struct sl_cli_work_options *options, struct sl_work_list *list,
-                           struct sl_err *err)
+static sl_rc apply_options(const struct sl_os *os, const struct sl_cli_work_options *options,
+                           struct sl_work_list *list, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) answers = { 0 };
     unsigned undo = 0;
 
     SL_TRY(parse_options(options, &undo, &answers, err));
+    if (options->answer_file != NULL)
+        SL_TRY(add_answers_from_file(os, options->answer_file, &answers, err));
     if (undo > list->count)
         return sl_fail(err, SL_E_USAGE,
                        _("nothing was revoked: --undo %u is more than the list has (items: %zu)\n"
@@ -280,7 +313,7 @@ sl_rc sl_cli_work_ask(void *who, struct sl_work_list *list, struct sl_err *err)
 
     q->asked = true;
     sl_cli_erase_progress(&q->c->out);
-    SL_TRY(apply_options(&q->options, list, err));
+    SL_TRY(apply_options(q->c->out.os, &q->options, list, err));
     for (size_t i = 0; is_interactive && i < list->count; i++)
         list->items[i].answer = list->items[i].suggested;
     if (list->count > 0 && is_interactive && !q->dry_run)

@@ -141,6 +141,12 @@ static bool is_undecided(const struct sl_journal *j, const struct sl_journal_ent
     return e->decision == SL_UNDECIDED;
 }
 
+static bool is_rejected(const struct sl_journal *j, const struct sl_journal_entry *e)
+{
+    (void)j;
+    return e->decision == SL_REJECTED;
+}
+
 /* No answer could give these reviews an effect. */
 static void remove_idle_reviews(struct sl_key_work *work)
 {
@@ -152,12 +158,13 @@ static void remove_idle_reviews(struct sl_key_work *work)
     work->act_count = kept;
 }
 
-sl_rc sl_key_work_list_undecided(struct sl_journal *j, struct sl_key_work *ret, struct sl_err *err)
+static sl_rc list_untrusted(struct sl_journal *j, entry_filter_fn *is_wanted,
+                            struct sl_key_work *ret, struct sl_err *err)
 {
     for (size_t i = 0; i < j->session_count; i++) {
         const struct sl_journal_session s = sl_journal_session_at(j, i);
         if (s.role == 0 || s.trusted_below < s.entry_count)
-            SL_TRY(add_session_acts(j, i, UINT64_MAX, is_undecided, ret, err));
+            SL_TRY(add_session_acts(j, i, UINT64_MAX, is_wanted, ret, err));
     }
     SL_TRY(sl_key_work_find_withdrawals(j, ret, err));
     remove_idle_reviews(ret);
@@ -165,7 +172,7 @@ sl_rc sl_key_work_list_undecided(struct sl_journal *j, struct sl_key_work *ret, 
         const struct sl_roll roll = sl_journal_roll_at(j, i);
         struct sl_roll_decision d;
         SL_TRY(sl_decision_on_roll(j, &roll, &d, err));
-        if (d.part.decision == SL_UNDECIDED)
+        if (is_wanted(j, &d.part))
             SL_TRY(add_act(j, &d.part, i, ret, err));
     }
     SL_TRY(group_acts(ret, err));
@@ -173,9 +180,19 @@ sl_rc sl_key_work_list_undecided(struct sl_journal *j, struct sl_key_work *ret, 
     return sl_journal_io_status(j, err);
 }
 
+sl_rc sl_key_work_list_undecided(struct sl_journal *j, struct sl_key_work *ret, struct sl_err *err)
+{
+    return list_untrusted(j, is_undecided, ret, err);
+}
+
+sl_rc sl_key_work_list_rejected(struct sl_journal *j, struct sl_key_work *ret, struct sl_err *err)
+{
+    return list_untrusted(j, is_rejected, ret, err);
+}
+
 static bool lacks_yes(const struct sl_journal *j, const struct sl_journal_entry *e)
 {
-    return is_undecided(j, e) || e->decision == SL_REJECTED;
+    return is_undecided(j, e) || is_rejected(j, e);
 }
 
 static size_t find_untrusted_roll_ending_with(const struct sl_journal *j,

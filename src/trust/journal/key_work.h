@@ -37,8 +37,9 @@ struct sl_key_work {
 };
 void sl_key_work_clear(struct sl_key_work *work);
 
-/* The caller of each of these three functions clears *ret, even after a failure. */
+/* The caller of each of these functions clears *ret, even after a failure. */
 sl_rc sl_key_work_list_undecided(struct sl_journal *j, struct sl_key_work *ret, struct sl_err *err);
+sl_rc sl_key_work_list_rejected(struct sl_journal *j, struct sl_key_work *ret, struct sl_err *err);
 
 struct sl_key_set { /* one member or kit, or some administrators */
     uint8_t at[SL_ADMINS_MAX][SL_SIGN_PUBLIC_BYTES];
