@@ -195,6 +195,13 @@ export interface KeyWork extends Answer {
     silent?: string[];
 }
 
+interface WorkList extends KeyWork {
+    undecided_work?: WorkItem[];
+    rejected_work?: WorkItem[];
+    administrator: boolean;
+    over_entries: number;
+}
+
 export interface Seizure extends KeyWork, OldKits {
     alias: string;
     key: string;
@@ -235,8 +242,7 @@ export interface PeopleAnswers extends
     Record<"try-seized" | "seized-answered", Seizure>,
     Record<"try-settle" | "settle-answered", Takeover>,
     Record<`try-${RevokeJob | CloseJob}` | `${RevokeJob}-answered` | CloseJob, KeyWork>,
-    Record<"undecided-work" | "rejected-work",
-        { undecided_work?: WorkItem[], rejected_work?: WorkItem[] }>,
+    Record<"undecided-work" | "rejected-work", WorkList>,
     Record<"take-share" | "verify-share", { number: number }>,
     Record<PageJob, { digits: string, locker?: string, doubt_message?: Message }>,
     Record<KitJob | "trust-work" | "reject-work" | "grant" | "acceptance-file" | "way-back" |

@@ -119,19 +119,20 @@ async function showWork(key: Key, stored: "unsure" | "no"): Promise<undefined> {
     const offered = WORK_ANSWERS.filter((answer) => !rejected || answer !== "unsure");
     moment();
     const list = await run(rejected ? "rejected-work" : "undecided-work", {}, key);
-    const state = list.exit === 0 ? await run("known-status", {}, key) : undefined;
-    if (state?.exit !== 0)
-        return explainFailure(() => _("The journal cannot be read"), state ?? list);
+    if (list.exit !== 0)
+        return explainFailure(() => _("The journal cannot be read"), list);
     const groups = groupWork(rejected ? list.rejected_work : list.undecided_work, stored);
     const view = (done: (task: WorkTask | Back) => void) => [
         pageHead(rejected ? _("Rejected work") : _("Undecided work")),
         decisionColumns(groups.length === 0 ? big(_("The connected keepers have no such work."))
-            : workQuestion(groups, state.administrator ? offered : [], offered),
-        [state.administrator ? [workTotals(groups), workButtons(groups, stored, key, done)]
+            : workQuestion(groups, list.administrator ? offered : [], offered),
+        [list.administrator ? [workTotals(groups), workButtons(groups, stored, key, done)]
             : groups.length > 0 && [
                 big(_("Only the administrator can answer. Tell them what you know. If they were arrested, call a trustee.")),
                 phoneWarning(), otherKeyButton()],
-        back(done), warningNotes(list, "journal-untrusted")])];
+        silentKeepersWarning(list), list.over_entries > 0 &&
+            warning(_("This list may be incomplete: a key has written too much.")),
+        back(done), warningNotes(list, "journal-untrusted", "keeper-unreachable")])];
     for (;;) {
         const task = await question(rejected ? "rejected-work" : "undecided-work", view);
         if (task === BACK)
