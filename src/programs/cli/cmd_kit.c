@@ -43,6 +43,7 @@ const char *sl_cmd_kit_help(void)
              "                                  since it was revoked, no matter who used it\n"
              "      --undo N                    revoke: answer no to the first N items\n"
              "      --answer ID=ANSWER          revoke: yes, no or unsure (see: seized)\n"
+             "      --answer-file FILE          the same, with one ID=ANSWER on each line\n"
              "      --dry-run                   revoke, believe: show the work; change nothing\n"
              "      --reject                    the key's owner did not do this work\n"
              "      --reject-all                reject all undecided work of its key, now and\n"

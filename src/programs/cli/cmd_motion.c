@@ -60,6 +60,8 @@ const char *sl_cmd_motion_help(void)
              "      --undo N     settle: answer no to the first N items; 0 cancels none\n"
              "      --answer ID=ANSWER\n"
              "                   settle: yes, no or unsure (see: safelight help seized)\n"
+             "      --answer-file FILE\n"
+             "                   the same, with one ID=ANSWER on each line\n"
              "      --dry-run    show what would be proposed or revoked; change nothing\n");
 }
 

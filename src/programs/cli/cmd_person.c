@@ -61,6 +61,7 @@ const char *sl_cmd_person_help(void)
              "                          revoke: show the key's work; change nothing\n"
              "      --undo N            revoke: answer no to the first N items\n"
              "      --answer ID=ANSWER  revoke: yes, no or unsure (see: safelight help seized)\n"
+             "      --answer-file FILE  the same, with one ID=ANSWER on each line\n"
              "      --again             revoke: trust what was written since the revocation,\n"
              "                          no matter who wrote it\n"
              "      --way-back          accept, words: store a recovery record at every\n"

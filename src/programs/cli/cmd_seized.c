@@ -45,6 +45,8 @@ const char *sl_cmd_seized_help(void)
              "      --answer ID=ANSWER\n"
              "                       answer yes, no or unsure for this item; the ID `unseen`\n"
              "                       means all work that nobody else had seen, except rolls\n"
+             "      --answer-file FILE\n"
+             "                       the same, with one ID=ANSWER on each line\n"
              "      --dry-run        show what would be done, and change nothing\n");
 }
 
