@@ -100,7 +100,7 @@ def appoint_successor(laptop: Laptop) -> None:
         laptop.say(home, "person", "new", "--name", name, f"--out={name}.card", "--no-passphrase")
         laptop.say("maker", "invite", f"{name}.card")
         laptop.say(home, "person", "accept", f"{name}.invite")
-    motion = laptop.say("", "order", "maker", "ed.card")["order"]
+    motion = laptop.say("", "order", "maker", "ed.card", exits=6)["order"]
     laptop.say("ana", "approve", motion, "--yes")
     laptop.say("maker", "person", "revoke", "mina")
     laptop.say("maker", "kit", "camera", "--out=cam.kit", "--new-no-passphrase")
