@@ -30,7 +30,7 @@ enum sl_health_step {
     SL_STEP_FILL, /* run `keeper fill` for `keeper`: repair would not copy from these sources */
     SL_STEP_FIX_KEEPER, /* `keeper` is full, or does not let this home write */
     SL_STEP_GIVE_UP,    /* `roll` never arrived, and the key that offloaded it is revoked */
-    SL_STEP_DECIDE,     /* the administrator trusts or rejects the untrusted `roll` */
+    SL_STEP_DECIDE,     /* the administrator answers for undecided work, such as `roll` */
 };
 
 struct sl_health {

@@ -234,6 +234,7 @@ struct sl_person_line {
      * they call. It is "" if this home wrote none, and once they have accepted it or written an
      * entry. */
     char invitation_words[SL_WORDS_TEXT];
+    bool paused; /* an undecided revocation names this key (key_work.h) */
 };
 typedef sl_rc sl_person_each(void *who, const struct sl_person_line *line, struct sl_err *err);
 /* List all people and kits of the production, according to the journal. */

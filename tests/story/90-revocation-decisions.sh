@@ -81,6 +81,6 @@ plug 3
 that fill__copies_the_withdrawal abroad keeper fill k3
 that "  which_outlives_its_disk" held_back_without 2
 plug 4
-that repair__copies_it_too abroad repair
+that repair__copies_it_too leaves 7 abroad repair
 that "  and_it_still_counts" held_back_without 3
 the_end

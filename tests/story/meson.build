@@ -111,6 +111,7 @@ foreach story, suites : {
   # Checking, adding and moving keepers.
   '90-check': ['main'],
   '90-revocation-decisions': ['long'],
+  '90-who-did-this': ['long'],
   '90-untrusted-rolls': ['long'],
   '64-joint-letter-given-up': ['long'],
   '90-health': ['long'],

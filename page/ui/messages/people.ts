@@ -88,6 +88,9 @@ export const PEOPLE_SENTENCES: Sentences = {
         [_("The person who invited you is no longer the administrator, but your share is valid.")],
     "vote-needed": () => [_("Only a vote of the trustees can replace this person. Tell them now.")],
     "already-revoked": () => [_("%s is already revoked."), "name"],
+    "answers-not-used": () =>
+        [_("The key was already revoked, so these answers were not used. The earlier answers " +
+            "remain. See Undecided work, under People.")],
     "reason-needed": () => [_("Ask the trustees, and give your reason.")],
     "waiting-for-trustees": () =>
         [_("Some trustees have not answered yet. Call them, and try again later.")],

@@ -22,7 +22,7 @@ struct sl_survey_roll {
 struct sl_survey {
     /* The caller fills these in, and then calls sl_survey_production_health(). */
     struct sl_home *home;
-    const struct sl_journal *journal;
+    struct sl_journal *journal;
     uint32_t unreachable;   /* bit i: keeper i did not answer */
     uint32_t unplugged;     /* those that are disks, and are not here */
     uint32_t stored, spare; /* those of them that are of other sets, with rolls and without */
@@ -55,8 +55,7 @@ sl_rc sl_survey_roll_health(const struct sl_survey *s, const struct sl_roll *rol
 sl_rc sl_survey_can_give_up_roll(const struct sl_survey *s, const struct sl_roll *roll, bool *ret,
                                  struct sl_err *err);
 
-/* health_undecided.c: counts the undecided rolls. If there are any, and nothing is worse, it lowers
- * *h and sets *roll to the one to decide on. It sets *keeper if that keeper must return first. */
+/* health_undecided.c: counts the undecided rolls. If any work is undecided, and nothing is worse, it lowers *h, and sets *roll to such a roll or to SIZE_MAX. It sets *keeper if that keeper must return first. */
 sl_rc sl_survey_lower_health_if_undecided(struct sl_survey *s, struct sl_health *h, size_t *roll,
                                           int *keeper, struct sl_err *err);
 

@@ -1,15 +1,13 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The part of the health that concerns rolls of revoked and unknown keys. Such a roll is not
- * repaired, although its card may have been formatted. The health is therefore weak until the
- * administrator has trusted or rejected it (REPAIR-8).
+ * The part of the health that concerns the work of revoked and unknown keys. It may be the only copy of a card, or protect a person. The health is therefore weak until the administrator has trusted or rejected it (REPAIR-8, ARREST-1).
  */
 #include <stdlib.h>
 #include <string.h>
 
 #include "audit/health_survey.h"
 #include "format/control_bodies.h"
-#include "journal/decisions.h"
+#include "journal/key_work.h"
 
 static sl_rc can_roll_be_trusted(const struct sl_journal *j,
                                  const struct sl_journal_entry *last_part, bool *ret,
@@ -24,6 +22,21 @@ static sl_rc can_roll_be_trusted(const struct sl_journal *j,
     return sl_journal_io_status(j, err);
 }
 
+static sl_rc lower_health_for_other_work(struct sl_journal *j, struct sl_health *h, size_t *roll,
+                                         int *keeper, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(key_work) work = { 0 };
+
+    SL_TRY(sl_key_work_list_undecided(j, &work, err));
+    if (work.count == 0)
+        return SL_OK;
+    h->level = SL_HEALTH_WEAK;
+    h->next = SL_STEP_DECIDE;
+    *roll = SIZE_MAX;
+    *keeper = -1;
+    return SL_OK;
+}
+
 sl_rc sl_survey_lower_health_if_undecided(struct sl_survey *s, struct sl_health *h, size_t *roll,
                                           int *keeper, struct sl_err *err)
 {
@@ -32,8 +45,10 @@ sl_rc sl_survey_lower_health_if_undecided(struct sl_survey *s, struct sl_health 
     size_t first = 0;
 
     SL_TRY(sl_decision_count_undecided_rolls(s->journal, &s->detail.undecided, &first, err));
-    if (s->detail.undecided == 0 || h->level >= SL_HEALTH_WEAK)
+    if (h->level >= SL_HEALTH_WEAK)
         return SL_OK;
+    if (s->detail.undecided == 0)
+        return lower_health_for_other_work(s->journal, h, roll, keeper, err);
     const struct sl_roll undecided = sl_journal_roll_at(s->journal, first);
     SL_TRY(sl_decision_on_roll(s->journal, &undecided, &decision, err));
     h->restorable = false;

@@ -14,6 +14,7 @@
 #include "context/received.h"
 #include "crypto/verification_code.h"
 #include "format/control_bodies.h"
+#include "journal/decisions.h"
 #include "journal/duplicate_names.h"
 #include "keeper/sets.h"
 #include "members/resume.h"
@@ -182,7 +183,8 @@ static void describe_person(const struct sl_journal *j, const struct sl_journal_
 {
     *line = (struct sl_person_line){ .role = to_public_role(author->role),
                                      .named = author->added_time,
-                                     .revoked = author->revoked };
+                                     .revoked = author->revoked,
+                                     .paused = sl_decision_find_pause(j, author->key) != NULL };
     (void)snprintf(line->alias, sizeof line->alias, "%s", author->alias);
     sl_hex_encode((struct sl_view){ author->key, sizeof author->key }, line->key);
     sl_verification_code_compute("key", (struct sl_view){ author->key, sizeof author->key },

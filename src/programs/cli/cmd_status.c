@@ -580,7 +580,7 @@ static sl_rc show_status(void *ctx, const struct sl_status *s, const struct sl_s
                                                sl_status_health_detail(rolls),
                                                (unsigned)__builtin_popcount(s->here) >= s->need);
     else if (sl_status_health(rolls) != NULL)
-        sl_cli_health_print_for_status(c, sl_status_health(rolls), sl_status_health_detail(rolls));
+        sl_cli_health_print(c, sl_status_health(rolls), sl_status_health_detail(rolls));
     SL_TRY(write_rolls_json(writer, view, err));
     SL_TRY(write_revoked_rolls_json(writer, view, err));
     return sl_status_parcels_offloaded_here_json(writer, rolls, err);

@@ -41,6 +41,9 @@ static void describe_weak_health(struct text_buffer line, const struct sl_health
                     _("health: weak: roll %s was written with a revoked or unknown key, and is not "
                       "repaired until the administrator trusts it"),
                     roll);
+    else if (health->next == SL_STEP_DECIDE)
+        append_text(line, "%s",
+                    _("health: weak: some work of a revoked or unknown key is undecided"));
     else if (detail->has_copies_elsewhere)
         append_text(line, "%s",
                     _("health: weak only if the unplugged disks are gone: when they were last "
@@ -168,6 +171,12 @@ static bool must_choose_keeper_copy(const struct sl_health *health,
     return health->next == SL_STEP_FIX_KEEPER && detail->obstacle == SL_OBSTACLE_NONE;
 }
 
+/* A roll without its beginning cannot be trusted. */
+static bool can_only_reject(const struct sl_health *health, const struct sl_health_detail *detail)
+{
+    return detail->entry[0] != '\0' && !health->restorable;
+}
+
 /* Writes the command of the next step, or "" if it has none that this home can run. */
 static void format_next_step_command(const struct sl_cli *c, const struct sl_health *health,
                                      const struct sl_health_detail *detail, char *ret)
@@ -185,9 +194,10 @@ static void format_next_step_command(const struct sl_cli *c, const struct sl_hea
     else if (health->next == SL_STEP_FILL)
         sl_cli_format_suggested_command(c, "keeper fill ", sl_shell_quoted(health->keeper).text,
                                         ret);
+    else if (health->next == SL_STEP_DECIDE && can_only_reject(health, detail))
+        sl_cli_format_suggested_command(c, "kit believe --reject ", detail->entry, ret);
     else if (health->next == SL_STEP_DECIDE)
-        sl_cli_format_suggested_command(
-            c, health->restorable ? "kit believe " : "kit believe --reject ", detail->entry, ret);
+        sl_cli_format_suggested_command(c, "kit believe", "", ret);
     else if (health->next == SL_STEP_ADD_KEEPER && health->keeper[0] != '\0')
         sl_cli_format_suggested_command(c, "keeper add NAME=PLACE --replaces ",
                                         sl_shell_quoted(health->keeper).text, ret);
@@ -222,13 +232,12 @@ static void advise_on_repair_obstacle(struct text_buffer line, const struct sl_h
         append_text(line, _(", or have the administrator add a keeper: %s"), command);
 }
 
-static void advise_on_untrusted_roll(struct text_buffer line, const struct sl_health *health,
-                                     const char *command)
+static void advise_on_undecided_work(struct text_buffer line, const struct sl_health *health,
+                                     const struct sl_health_detail *detail, const char *command)
 {
     append_text(line,
-                health->restorable
-                    ? _(". Next: ask the crew whether the roll is theirs. The administrator "
-                        "then runs this, adding --reject if it is not: %s")
+                !can_only_reject(health, detail)
+                    ? _(". Next, see whom to ask, and how the administrator answers: %s")
                     : _("; no keeper has its beginning. Next: offload the card again if it is "
                         "yours. The administrator then runs: %s"),
                 command);
@@ -316,7 +325,7 @@ static void advise_next_step(struct text_buffer line, const struct sl_health *he
               "'safelight send': offload the card again, then run: %s"),
             command);
         break;
-    case SL_STEP_DECIDE: advise_on_untrusted_roll(line, health, command); break;
+    case SL_STEP_DECIDE: advise_on_undecided_work(line, health, detail, command); break;
     }
 }
 
@@ -340,23 +349,6 @@ void sl_cli_health_print(struct sl_cli *c, const struct sl_health *health,
     sl_cli_print_wrapped(&c->out, "%s\n", text);
 }
 
-void sl_cli_health_print_for_status(struct sl_cli *c, const struct sl_health *health,
-                                    const struct sl_health_detail *detail)
-{
-    char text[SL_CLI_HEALTH_BYTES] = "";
-
-    if (health->next != SL_STEP_DECIDE || !health->restorable) {
-        sl_cli_health_print(c, health, detail);
-        return;
-    }
-    describe_health((struct text_buffer){ text, sizeof text }, health, detail);
-    sl_cli_print_wrapped(
-        &c->out,
-        _("%s. Next: ask the crew whether the roll is theirs. The administrator then runs its 'kit "
-          "believe' command from the list above, adding --reject if it is not\n"),
-        text);
-}
-
 void sl_cli_health_print_with_parcel_advice(struct sl_cli *c, const struct sl_health *health,
                                             const struct sl_health_detail *detail,
                                             bool has_enough_keepers)
@@ -366,7 +358,7 @@ void sl_cli_health_print_with_parcel_advice(struct sl_cli *c, const struct sl_he
 
     if (health->restorable || health->level == SL_HEALTH_DISPUTED ||
         health->next == SL_STEP_DECIDE) {
-        sl_cli_health_print_for_status(c, health, detail);
+        sl_cli_health_print(c, health, detail);
         return;
     }
     without_step.next = SL_STEP_NONE;

@@ -18,10 +18,6 @@ void sl_cli_health_format(const struct sl_cli *c, const struct sl_health *health
                           const struct sl_health_detail *detail, char *ret, size_t size);
 void sl_cli_health_print(struct sl_cli *c, const struct sl_health *health,
                          const struct sl_health_detail *detail);
-/* Works like sl_cli_health_print(), but for `status`, which has already listed the command for each
- * untrusted roll. */
-void sl_cli_health_print_for_status(struct sl_cli *c, const struct sl_health *health,
-                                    const struct sl_health_detail *detail);
 /* Does the same while a received copy is connected, which may have what the keepers lack. */
 void sl_cli_health_print_with_parcel_advice(struct sl_cli *c, const struct sl_health *health,
                                             const struct sl_health_detail *detail,

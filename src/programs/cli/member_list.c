@@ -67,6 +67,11 @@ static void print_member_keepers(struct sl_cli_out *o, const struct sl_person_li
 static void print_member(struct sl_cli_out *o, const struct sl_person_line *member)
 {
     sl_cli_print(o, "%s: %s\n", sl_cli_escape(member->alias).text, describe_role(member));
+    if (member->paused)
+        sl_cli_print_wrapped(
+            o, "%s",
+            _("  PAUSED: a previous administrator's key revoked this key, and that is undecided\n"
+              "  see: safelight kit believe\n"));
     /* Everybody compares the administrator's code when they accept an invitation. */
     if (member->role == SL_PERSON_MAKER)
         sl_cli_print_verification_code(o, _("verification code (administrator):"), member->words);
@@ -116,6 +121,7 @@ static void write_member_json(struct sl_json_writer *writer, const struct sl_per
     sl_json_put_i64(writer, "named", member->named);
     sl_json_put_i64(writer, "wrote", member->wrote);
     sl_json_put_bool(writer, "revoked", member->revoked);
+    sl_json_put_bool(writer, "paused", member->paused);
     if (member->role == SL_PERSON_TRUSTEE)
         sl_json_put_bool(writer, "accepted", member->accepted);
     sl_json_put_u64(writer, "rolls", member->rolls);

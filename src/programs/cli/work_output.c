@@ -188,6 +188,11 @@ void sl_cli_work_print_undecided(const struct sl_cli_work_view *view)
                            "several IDs too. If you are not sure, do nothing yet.\n"
                            "  If all remaining work of a key is a thief's, use --reject-all "
                            "instead of --reject: it also rejects what that key writes later.\n"));
+    /* A key folder that can decrypt a review leaves it off the list if it has no effect. */
+    if (!view->administrator)
+        sl_cli_print_wrapped(
+            o, "%s",
+            _("  Give the IDs to the administrator, whose own list may not have all of them.\n"));
     for (size_t i = 0; i < view->list->count; i++)
         if (view->list->items[i].who[0] == '\0') {
             sl_cli_print_wrapped(

@@ -1,0 +1,147 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Goal of this test: the administrator sees a key's work before revoking it, and answers at the
+# terminal or with options. Following the printed advice ends the doubt (ARREST-1, -2, -3 and -5).
+. "$SL_SOURCE/tests/story/tap.sh"
+. "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/votes.sh"
+. "$SL_SOURCE/tests/story/health.sh"
+. "$SL_SOURCE/tests/story/calendar.sh"
+command -v python3 >/dev/null || no_story "no python3 here"
+calendar || exit 1
+
+safelight() { "$SAFELIGHT" "$@"; }
+column() { # ARRAY KEY WHO ARGUMENT...: that key of each object in the command's JSON
+    array=$1 key=$2
+    shift 2
+    as "$@" --json 2>.err </dev/null | python3 -c 'import json, sys
+print(*[item[sys.argv[2]] for item in json.load(sys.stdin)[sys.argv[1]]])' "$array" "$key"
+}
+undecided() { column undecided_work "$1" "${2:-maker}" kit believe; }
+waiting() { kinds=$(undecided kind "${2:-maker}") && is "$kinds" "$1"; }
+dialogue() { # WHO "ARGUMENTS" LINE...
+    typist=$1 arguments=$2
+    shift 2
+    # shellcheck disable=SC2086 # a list of arguments
+    python3 "$SL_SOURCE/tests/story/terminal.py" answers 80 "$@" -- \
+        "$SAFELIGHT" --home "$work/homes/$typist" $arguments | tr -d '\r' | tee .heard
+}
+shown() { for text; do tr -s ' \n' '  ' <.heard | grep -qF -- "$text" || return 1; done; }
+advice() { as "$1" kit believe | sed -n "s/^ *if $2: *//p" | head -n 1; } # WHO yes|no
+on_day() ( # DAYS COMMAND...: with a false clock
+    export LD_PRELOAD="$work/later.so" DAY="$1"
+    shift
+    "$@"
+)
+testify() { echo "$2" >text.txt && as "$1" testimony add text.txt --to sound; }
+member() {
+    newcomer person "$1" && as maker invite "cards/$1.card" ${2:+--grant "$2"} &&
+        as "$1" person accept "cards/$1.invite"
+}
+
+# --- a reviewer's laptop is taken; the production has no roll
+prepare() {
+    mkdir -p homes cards keepers/1 keepers/2 &&
+        as maker init film --need 1 --locker camera --locker sound --no-passphrase \
+            --keeper "k1=$work/keepers/1,device=d1" --keeper "k2=$work/keepers/2,device=d2" &&
+        member friend sound && member ed &&
+        account=$(on_day 900 testify friend "three days" | grep -owE '[0-9a-f]{12}' | head -n 1) &&
+        as maker testimony sort "$account" --heard self --may nobody &&
+        on_day -100 as friend testimony sort "$account" --may court &&
+        on_day -200 testify friend forged && on_day -300 testify friend genuine
+}
+that a_thief__writes_with_false_dates prepare
+that unseen_work__comes_first_whatever_its_date \
+    is "$(column work suggested maker seized friend --dry-run)" "unsure unsure unsure yes"
+that a_script__answers_yes \
+    is "$(column work answer maker person revoke friend --dry-run)" "yes yes yes yes"
+ids=$(column work id maker seized friend --dry-run)
+first=${ids%% *} forged=$(echo "$ids" | cut -d' ' -f2)
+that the_more_exact_answer__wins is "$(column work answer maker seized friend --dry-run \
+    --answer "$first=yes,unseen=unsure" --undo 2)" "yes no unsure yes"
+for bad in --undo=5 --undo=x --undo= --answer= --answer=1=no --answer=unseen=maybe \
+    --answer=unseen=no,unseen=yes; do
+    exits 2 "seized__refuses $bad" as maker seized friend "$bad"
+done
+exits 3 seized__refuses_an_unknown_id as maker seized friend --answer "$(printf %032d 0)=no"
+exits 2 answers__go_only_with_revoke as maker person list --undo 1
+exits 2 dry_run__makes_no_kit as maker kit camera --out no.kit --new-no-passphrase --dry-run
+that the_question__is_interrupted dialogue maker "seized friend" "no all" ^C
+that "  and_nothing_was_revoked" is "$(column work id maker seized friend --dry-run)" "$ids"
+that the_question__is_answered dialogue maker "seized friend" yes "no 3 9" "no 1-2" ""
+that "  with_the_act_its_effect_and_whom_to_call" shown "Did 'friend' do this?" \
+    "consent to show testimony $account" "Consent. Yes:" "arrested person's own phone"
+that "  and_unclear_lines_change_nothing" shown "work: yes 1, no 2, not sure 1"
+exits 5 the_thiefs_consent__exports_nothing as maker testimony export --for court --out out "$account"
+that seized__is_repeated_with_a_warning fails 0 "were not used" as maker seized friend --undo 4
+exits 5 revoke__is_not_repeated as maker person revoke friend --undo 1
+exits 2 again__takes_no_answers as maker person revoke friend --again --undo 1
+that not_sure__is_on_the_list waiting testimony
+genuine=$(undecided id)
+that status__has_the_same_list is "$(column undecided_work id maker status)" "$genuine"
+that the_health__is_weak_without_a_roll fails 7 "is undecided" as maker repair
+that its_advice__is_followed eval "$(sed -n 's/^health.* answers: //p' .heard) >.heard"
+that "  and_leads_to_the_question" shown "Did 'friend' do this?" "$genuine --reject"
+that a_pasted_yes__asks dialogue maker "kit believe $genuine" y ""
+that a_dry_run__shows_the_act fails 0 "submits testimony" as maker kit believe "$genuine" --dry-run
+that "  and_neither_decides" waiting testimony
+
+# --- two copies of the administrator's key folder answer at two disks
+answer_apart() {
+    cp -a homes/maker homes/copy && unplug 2 && eval "$(advice maker yes)" && plug 2 && unplug 1 &&
+        no=$(advice copy no) && on_day 500 eval "$no" && eval "$no" && waiting "" copy
+}
+that yes_and_no_twice__are_recorded answer_apart
+that the_list__names_the_unread_keeper fails 0 "keeper 'k1' was not read" as copy kit believe
+plug 1
+that yes__wins fails 5 "final" as copy kit believe "$genuine" --reject
+that no__becomes_yes_beside_a_repeated_yes dialogue maker "kit believe $genuine,$forged" yes
+exits 5 "  for_good" as maker kit believe "$forged" --reject
+that the_health__is_good_again as maker repair
+
+# --- a long list
+flood() {
+    as maker kit camera sound --out cam.kit --new-no-passphrase && tiny_card A &&
+        as cap offload A --kit cam.kit --to camera --roll A &&
+        as maker kit revoke cam --answer "$(column work id maker kit revoke cam --dry-run)=unsure" &&
+        for _ in $(seq 10); do kit_testifies || return 1; done
+}
+kit_testifies() { as cap testimony add text.txt --kit cam.kit --to sound; }
+that a_revoked_kit__floods flood
+that the_list__says_what_it_leaves_out fails 0 "not printed: 2 of the 11" as ed kit believe
+that "  and_the_flood_hides_no_other_kind" shown "backs up the roll" --verbose
+that verbose__prints_all is "$(as ed kit believe --verbose 2>&1 | grep -c 'if no:')" 11
+ids=$(undecided id ed)
+that json__has_all is "$(echo "$ids" | wc -w)" 11
+that the_roll__gets_a_yes as maker kit believe "${ids##* }"
+unplug 2
+that reject_all__asks dialogue maker "kit believe ${ids%% *} --reject-all" ""
+that "  about_the_unread_keeper" shown "keeper 'k2' was not read" "nothing was written"
+plug 2
+that reject_all__closes_the_key as maker kit believe "${ids%% *}" --reject-all
+that the_thief__writes_again kit_testifies
+that "  and_raises_no_question" waiting "" ed
+that the_roll__is_restored restores maker A
+
+# --- a new administrator takes office with one disk, and in a copy of that world with both
+elect() {
+    rm -rf homes cards keepers && small_production && member reza && appoint reza ana bo &&
+        unplug 1 && as maker person revoke ed && plug 1 && mkdir saved && cp -a homes keepers saved
+}
+that the_old_key__revokes_at_one_disk elect
+unplug 2
+that settle__asks dialogue reza "motion settle" "yes all" ""
+that "  and_says_what_it_could_not_see" shown "keeper 'k2' was not read" "is not closed"
+plug 2
+that the_revocation__appears waiting revocation reza
+that "  and_pauses_the_editor" fails 0 PAUSED as reza person list
+that no__is_answered eval "$(advice reza no)"
+exits 1 "  and_ends_the_pause" says PAUSED as reza person list
+rm -rf homes keepers && mv saved/* .
+that runs__begin_like_the_list \
+    is "$(column runs said reza motion settle --dry-run | head -n 1)" "revokes the key of 'ed'"
+that settle__closes_the_key fails 0 "old key is closed" as reza motion settle --undo 1
+that "  and_leaves_no_question" waiting "" reza
+that seized__follows as reza seized maker
+the_end
