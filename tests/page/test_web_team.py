@@ -260,6 +260,54 @@ def a_seizure_is_confirmed_and_the_old_kit_is_not_offered(laptop: Laptop) -> Non
     assert window.run(f"offloadLockers({home})") == ["camera", "notes"]
 
 
+def a_replaced_locker_is_left(laptop: Laptop) -> None:
+    """A member confirms the replacement (ARREST-9), and makes another one as administrator."""
+    def both_approve(matter: str) -> None:
+        for who in ("ana", "bo"):
+            laptop.say(who, "approve", matter, "--yes")
+
+    def writable() -> set[str]:
+        return {one["locker"] for one in laptop.say("", "locker", "list")["lockers"]
+                if one["writable"] and "replaced_by" not in one}
+
+    for who in ("ana", "bo", "cy"):
+        newcomer(laptop, "trustee", who)
+    laptop.found("maker", "--quorum=2", *(f"--trustee={who}.card" for who in ("ana", "bo", "cy")))
+    for who in ("ana", "bo"):
+        laptop.say(who, "trustee", "accept", f"{who}.invite")
+    laptop.say("", "person", "new", "--name=fay", "--out=fay.card", "--no-passphrase")
+    laptop.say("maker", "invite", "fay.card")
+    laptop.say("", "person", "accept", "fay.invite")
+    laptop.say("maker", "locker", "new", "--instead-of=camera")
+    both_approve(laptop.say("", "unlock", "camera-2", "--reason=cut")["request"])
+    laptop.say("", "unlock", "camera-2")
+    window, steps = open_team(laptop)
+    window.click("confirm-camera-2")
+    window.has("#at-confirm-locker")
+    window.look("confirm-locker")
+    window.click("no")
+    assert not writable()
+    window.place("backup")
+    window.reads("Confirm the new locker camera-2")
+    window.look("unconfirmed-locker")
+    window.click("confirm-camera-2")
+    steps.click("confirm-locker", "yes")
+    steps.click("locker-confirmed")
+    assert window.run("offloadLockers(sessionKey())") == ["camera-2"]
+
+    both_approve(laptop.say("ana", "motion", "maker", "fay.card", exits=6)["order"])
+    laptop.say("", "motion", "settle", "--undo=0")
+    laptop.say("", "home", "abroad", "--out=abroad", "--new-no-passphrase")
+    laptop.say("abroad", "locker", "new", "--instead-of=camera-2")
+    window.place("people")
+    steps.desk("make-kit")
+    window.has("#at-replace-lockers")
+    window.look("replace-lockers")
+    window.click("replace")
+    window.has("#at-kit-name")
+    assert writable() == {"camera-4"}
+
+
 def every_loss_has_a_way_on(laptop: Laptop) -> None:
     """Also without a key, without keepers, and when the key is pulled during a task."""
     for disk in ("KEY", "RED", "BLUE"):
@@ -305,7 +353,7 @@ if __name__ == "__main__":
     sys.exit(run_cases("team", [
         two_people_of_one_name_are_invited_and_one_is_seized, kits_are_made_used_and_revoked,
         trustees_approve_and_replace, a_seizure_is_confirmed_and_the_old_kit_is_not_offered,
-        every_loss_has_a_way_on,
+        a_replaced_locker_is_left, every_loss_has_a_way_on,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen
     ], short=[
         two_people_of_one_name_are_invited_and_one_is_seized, trustees_approve_and_replace,

@@ -87,6 +87,12 @@ that "the_thief__reads_only_the_first_text" is "$(as ed record list 2>&1 | grep 
 remarks() { as fay --json offload card --to camera --roll B001 >.json && field remarks .json; }
 that "a_members_card__has_a_warning_beside_the_verdict" fails 0 "key may be stolen: for" remarks
 
+# ARREST-9
+that "the_member__is_granted_the_replacement" as maker locker grant notes-2 cards/fay.card
+that "  and_uses_it_for_testimony" fails 0 "writing to 'notes-2'" as fay record add text.txt
+that "  and_for_cards" fails 0 "writing to 'notes-2'" as fay offload card --to notes --roll B002
+that "  which_the_thief_does_not_read" is "$(as ed record list 2>&1 | grep -c 'three days')" 1
+
 rm -r keepers/1 keepers/2
 that "seized__names_the_keepers_to_connect" \
     fails 6 "connect 1 of these keepers: 'k1', 'k2'" as maker seized fay --only sound

@@ -14,6 +14,7 @@ import { session, sessionState } from "../core/session";
 import { sharedStatus } from "../core/shared_status";
 import { type Run, world } from "../core/world";
 import { restoreKey } from "../people/recovery_phrase";
+import { confirmationRows, confirmLocker } from "../people/replacement";
 import { finishSetup } from "../setup/finish";
 import { openKey } from "../shell/open";
 import { goOutside, goTo } from "../shell/places";
@@ -102,6 +103,13 @@ function keyNote(key: Key) {
         _("A kit backs up cards, but cannot read the film."), kitButtons(key, "")))];
 }
 
+function newLockers(key: Key) {
+    return confirmationRows(key, (locker) => go(async () => {
+        await confirmLocker(locker, key);
+        goTo("backup");
+    }));
+}
+
 function backupView(key: Key) {
     const one = shownCard(), answer = one && verdictOf(one), usable = canBackUp(key);
     sharedStatus(key); // This also stops its reading while a backup runs.
@@ -111,7 +119,7 @@ function backupView(key: Key) {
     const advice = one ? [] : diskAdvice(key);
     return [make("div stack", { id: "top" },
         one ? answer ? verdictView(one, answer, key) : copyingView(one)
-            : [pageHead(_("Back up")), redCardsStripe(), unfinishedNote(key),
+            : [pageHead(_("Back up")), redCardsStripe(), unfinishedNote(key), newLockers(key),
                 advice.some(Boolean) ? advice : backupSteps(0)]),
     make("div stack", { id: "cards" },
         usable ? host.backup.newCards(key, !one) : !one && kitNeeded(key)),

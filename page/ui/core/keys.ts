@@ -41,6 +41,9 @@ export interface Locker {
     waiting?: boolean;
     first?: string;
     replaced_by?: string;
+    paused?: boolean;
+    /** The administrator whom a member calls before writing to this replacement. */
+    confirm_with?: string;
 }
 
 /** An unlocked key. Only the page keeps the passphrase; the window's server keeps none. */

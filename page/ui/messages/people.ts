@@ -37,6 +37,21 @@ export const PEOPLE_SENTENCES: Sentences = {
     "revoked-key-reads": () =>
         [_("The revoked key of %s can still read its lockers. If somebody else may have it, the administrator opens “Lost or taken?”."), "name"],
     "locker-replaced": () => [_("Newer rolls of the locker %s are in %s."), "locker", "name"],
+    "work-replaces-locker": () => [_("Replaces the locker %s with %s."), "locker", "name"],
+    "locker-paused": () =>
+        [_("The key of the locker %s may be stolen. The administrator decides: see Undecided work, under People."), "locker"],
+    "paused-key-reads": () =>
+        [_("The key of %s may be stolen, and may read new footage. The administrator decides: see Undecided work, under People."), "name"],
+    "contact-paused": () =>
+        [_("This person's key may be stolen. The administrator decides: see Undecided work, under People.")],
+    "replacement-not-granted": () =>
+        [_("The old locker's key may be stolen. Ask the administrator for the new locker %s, or for a new kit."), "locker"],
+    "replacement-locked": () =>
+        [_("The old locker's key may be stolen. Ask for the new locker %s under People, or get a new kit from the administrator."), "locker"],
+    "replacement-unconfirmed": () =>
+        [_("The old locker's key may be stolen. Confirm the new locker %s under People."), "locker"],
+    "replacement-cancelled": () =>
+        [_("Your cards no longer go to the locker %s. The new administrator has not accepted it."), "locker"],
     "locker-not-writable": () =>
         [_("Only the key that created this locker can write to it. Use a kit that was made with that key.")],
     "grant-failed": () =>

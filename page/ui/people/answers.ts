@@ -246,7 +246,7 @@ export interface PeopleAnswers extends
     Record<"take-share" | "verify-share", { number: number }>,
     Record<PageJob, { digits: string, locker?: string, doubt_message?: Message }>,
     Record<KitJob | "trust-work" | "reject-work" | "grant" | "acceptance-file" | "way-back" |
-        "mail-reply" | "mail-forget", Answer> {
+        "replace-locker" | "confirm-locker" | "mail-reply" | "mail-forget", Answer> {
     "people": { people?: ListedPerson[] };
     "kits": { kits?: ListedKit[] };
     "mail-state": MailState;

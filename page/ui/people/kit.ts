@@ -19,6 +19,7 @@ import { type Disk } from "../core/world";
 import { newPassphrase } from "../setup/passphrase";
 import { type KitJob } from "./answers";
 import { explainFailure, neededVersion, tell } from "./parts";
+import { replaceUnusableLockers } from "./replacement";
 
 /** The fields for {each}. */
 export function eachField(names: string[]) {
@@ -118,7 +119,11 @@ export async function makeCrewKit(key: Key, given?: string, followsOldKit = fals
     Promise<boolean> {
     const failed = () => _("The kit was not made");
     moment();
-    const list = await run("unlock", {}, key), lockers = footageLockers(list.lockers || []);
+    const list = await run("unlock", {}, key);
+    if (list.exit === 0 &&
+        !await replaceUnusableLockers(Object.assign(key, { lockers: list.lockers })))
+        return false;
+    const lockers = list.exit === 0 ? footageLockers(key.lockers) : [];
     if (lockers.length === 0) {
         await (list.exit !== 0 ? explainFailure(failed, list) : tellNoLockerForKit());
         return false;

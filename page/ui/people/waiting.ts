@@ -13,6 +13,7 @@ import { answerRequest, requestTitle } from "./answer";
 import { type LockerRequest, type Matter } from "./answers";
 import { mailAge, makeReplyFile, openJournalFile } from "./mail";
 import { motionProgress, motionTitle, openMotion } from "./motions";
+import { confirmationTexts, confirmLocker, unconfirmedLockers } from "./replacement";
 import { askForLocker, needsTrustees } from "./request";
 import { answerText, textTitle, waitingRule } from "./sign_text";
 import { takeOffice } from "./take_office";
@@ -65,6 +66,9 @@ export function waitingItems(team: Team): WaitingItem[] {
             does: "text-" + one.text, sign: "paper", title: textTitle(one),
             about: outcomeOf(one) || (one.wait_days > 0 && waitingRule(one)), due: !one.answered,
             optional: one.early, task: () => answerText(one, team) })),
+        ...unconfirmedLockers(key).map((one): WaitingItem => ({
+            does: "confirm-" + one.locker, sign: "phone", due: true, optional: true,
+            ...confirmationTexts(one), task: () => confirmLocker(one, key) })),
         ...key.lockers.filter((one) => state.role !== "trustee" && needsTrustees(one))
             .map((one): WaitingItem => ({
                 does: "locker-" + one.locker, sign: "lock", due: true, optional: true,

@@ -21,6 +21,7 @@ import { unlock } from "../core/unlock";
 import { warningNotes } from "../core/warnings";
 import { type Disk, world } from "../core/world";
 import { eachField, footageLockers, tellNoLockerForKit } from "../people/kit";
+import { replaceUnusableLockers } from "../people/replacement";
 import { neededVersion, tell } from "../people/parts";
 import { writePhrase } from "../people/recovery_phrase";
 import { useKey } from "../shell/open";
@@ -117,6 +118,8 @@ function askKitStick() {
 }
 
 async function makeOwnKit(key: Key, prepared: Prepared) {
+    if (!await replaceUnusableLockers(key))
+        return undefined;
     const lockers = footageLockers(key.lockers);
     if (lockers.length === 0)
         return tellNoLockerForKit();

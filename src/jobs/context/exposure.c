@@ -6,6 +6,7 @@
 
 #include "base/message.h"
 #include "context/entry_order.h"
+#include "journal/decisions.h"
 #include "journal/roles.h"
 
 static const struct sl_journal_entry *next_trusted_entry(const struct sl_journal *j, uint32_t kind,
@@ -44,9 +45,9 @@ static bool was_answered(const struct sl_journal *j, const struct sl_journal_ent
 
 /* A revoked key can go on writing. If its entries counted, a thief could have every new locker
  * replaced by requesting it. */
-enum sl_exposure_evidence
-sl_exposure_evidence_key_reads_locker(const struct sl_journal *j, const struct sl_id *locker,
-                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+static enum sl_exposure_evidence find_direct_evidence(const struct sl_journal *j,
+                                                      const struct sl_id *locker,
+                                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
     enum sl_exposure_evidence evidence = SL_EXPOSURE_NONE;
 
@@ -59,6 +60,54 @@ sl_exposure_evidence_key_reads_locker(const struct sl_journal *j, const struct s
         evidence = SL_EXPOSURE_UNTRUSTED;
     }
     return evidence;
+}
+
+bool sl_exposure_has_cancelled_grant(const struct sl_journal *j, const struct sl_id *locker,
+                                     const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+{
+    const uint8_t *checked = key;
+
+    for (size_t i = 0; i < j->control.count; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
+        if (e->kind != SL_ENTRY_GRANT || e->trust != SL_TRUST_REVOKED ||
+            !implies_locker_access(e, key) || !sl_id_equal(&e->fields->locker, locker) ||
+            sl_constant_time_equal(e->fields->author.key, checked, SL_SIGN_PUBLIC_BYTES))
+            continue;
+        checked = e->fields->author.key;
+        if (find_direct_evidence(j, locker, checked) == SL_EXPOSURE_TRUSTED)
+            return true;
+    }
+    return false;
+}
+
+enum sl_exposure_evidence
+sl_exposure_evidence_key_reads_locker(const struct sl_journal *j, const struct sl_id *locker,
+                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES])
+{
+    const enum sl_exposure_evidence direct = find_direct_evidence(j, locker, key);
+
+    return direct == SL_EXPOSURE_UNTRUSTED && sl_exposure_has_cancelled_grant(j, locker, key)
+               ? SL_EXPOSURE_TRUSTED
+               : direct;
+}
+
+const uint8_t *sl_exposure_find_paused_reader(const struct sl_journal *j,
+                                              const struct sl_id *locker)
+{
+    char alias[SL_ALIAS_MAX + 1];
+
+    for (size_t i = 0; i < j->control.count; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
+        if (e->kind != SL_ENTRY_REVOKED || e->decision != SL_UNDECIDED)
+            continue;
+        const uint8_t *key = e->fields->subject_key;
+        if (sl_journal_role_of(j, key, alias) == SL_ROLE_MEMBER &&
+            sl_decision_find_pause(j, key) != NULL &&
+            (locker == NULL ||
+             sl_exposure_evidence_key_reads_locker(j, locker, key) == SL_EXPOSURE_TRUSTED))
+            return key;
+    }
+    return NULL;
 }
 
 const struct sl_journal_entry *sl_exposure_next_revoked_person(const struct sl_journal *j,
@@ -135,6 +184,19 @@ sl_rc sl_exposure_locker_made_after_revocation(struct sl_journal *j, const struc
     return SL_OK;
 }
 
+sl_rc sl_exposure_find_possible_reader(struct sl_journal *j, const struct sl_id *locker,
+                                       const uint8_t **ret, struct sl_err *err)
+{
+    const struct sl_journal_entry *e = NULL;
+    bool created_later = j->vault->quorum_bytes > 0;
+
+    while (created_later && (e = sl_exposure_next_revoked_person(j, e)) != NULL)
+        SL_TRY(sl_exposure_locker_made_after_revocation(j, locker, e->fields->subject_key,
+                                                        &created_later, err));
+    *ret = e != NULL ? e->fields->subject_key : NULL;
+    return SL_OK;
+}
+
 /* Sets *ret if locker `a` was created after some revocation, and locker `b` was not. */
 static sl_rc is_newer_by_a_revocation(struct sl_journal *j, const struct sl_id *a,
                                       const struct sl_id *b, bool *ret, struct sl_err *err)
@@ -159,12 +221,18 @@ sl_rc sl_exposure_find_replacement(struct sl_journal *j, const struct sl_id *loc
     const struct sl_journal_later_locker *own = sl_journal_later_locker_by_id(j, locker);
 
     *ret = sl_journal_newest_replacement_locker(j, locker);
-    for (size_t i = 0; own != NULL && *ret == NULL && i < j->later_lockers.count; i++) {
+    if (own == NULL || *ret != NULL)
+        return SL_OK;
+    /* The loop goes on after a match, to find a locker that is newer than all revocations. */
+    for (size_t i = 0; i < j->later_lockers.count; i++) {
         const struct sl_journal_later_locker *other = &j->later_lockers.at[i];
         bool newer = false;
         if (other != own && other->depth == own->depth &&
             sl_id_equal(&other->chain_root, &own->chain_root))
             SL_TRY(is_newer_by_a_revocation(j, &other->announced.id, locker, &newer, err));
+        if (newer && *ret != NULL)
+            SL_TRY(is_newer_by_a_revocation(j, &other->announced.id, &(*ret)->announced.id, &newer,
+                                            err));
         if (newer)
             *ret = other;
     }

@@ -15,6 +15,12 @@ enum sl_exposure_evidence { /* what the journal says about one key's access to o
 enum sl_exposure_evidence
 sl_exposure_evidence_key_reads_locker(const struct sl_journal *j, const struct sl_id *locker,
                                       const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
+/* Returns whether a revoked reader of the locker wrote an untrusted grant of it to this key. No answer can take the locker's key out of such a grant. */
+bool sl_exposure_has_cancelled_grant(const struct sl_journal *j, const struct sl_id *locker,
+                                     const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
+/* Returns a paused member who is known to read the locker (NULL: any paused member), or NULL. */
+const uint8_t *sl_exposure_find_paused_reader(const struct sl_journal *j,
+                                              const struct sl_id *locker);
 
 /* Returns the next trusted revocation of a person after `e` (the first if `e` is NULL), or NULL.
  * The revoked key is among the entry's parsed fields. */
@@ -29,6 +35,10 @@ const uint8_t *sl_exposure_find_revoked_reader(const struct sl_journal *j,
 sl_rc sl_exposure_locker_made_after_revocation(struct sl_journal *j, const struct sl_id *locker,
                                                const uint8_t key[SL_SIGN_PUBLIC_BYTES], bool *ret,
                                                struct sl_err *err);
+/* Finds a revoked key that was still valid when the locker was created. With trustees, that key may
+ * have unlocked it with an offline request, which the journal does not show. */
+sl_rc sl_exposure_find_possible_reader(struct sl_journal *j, const struct sl_id *locker,
+                                       const uint8_t **ret, struct sl_err *err);
 /* Finds the locker that takes the place of this one, or NULL: its newest replacement, or another
  * replacement at the same depth that was created after a revocation of which this locker's creator
  * did not know. */

@@ -9,6 +9,7 @@
 #include "base/message.h"
 #include "context/exposure.h"
 #include "context/later_lockers.h"
+#include "context/member_lockers.h"
 #include "context/recipients.h"
 #include "home/later_lockers.h"
 #include "home/lost_keepers.h"
@@ -19,8 +20,12 @@ bool sl_later_locker_is_writable(const struct sl_vault *v, int locker)
 {
     const struct sl_later_locker *l = &v->later[locker];
 
-    return !l->is_later || l->created_here ||
-           (sl_vault_is_admin_without_trustees(v) && v->locker_identities[locker] != NULL);
+    if (!l->is_later || l->created_here)
+        return true;
+    if (sl_vault_is_admin_without_trustees(v))
+        return v->locker_identities[locker] != NULL;
+    return l->ready || (v->quorum_bytes == 0 && v->locker_identities[locker] != NULL &&
+                        sl_member_lockers_follows_chain(v, &l->chain_root));
 }
 
 /* Ties are broken by time and id, because two homes of one administrator (in a production without
@@ -68,7 +73,14 @@ sl_rc sl_later_locker_fail_not_ready(struct sl_production *prod, struct sl_journ
     if (j != NULL)
         SL_TRY(sl_later_locker_verify_mark_ready(prod, j, locker, &copies, err));
     const int to_connect = needed - (int)copies.verified;
-    if (to_add > 0)
+    if (v->role != SL_ROLE_ADMIN)
+        (void)sl_fail_as(err, SL_E_RETRY, SL_TAG("too-few-reachable"),
+                         _("locker '%s' cannot be used yet: this key folder has seen its encrypted "
+                           "key at too few keepers\n"
+                           "  connect another keeper and try again, or ask the administrator for a "
+                           "new kit or page"),
+                         name);
+    else if (to_add > 0)
         (void)sl_fail_as(
             err, SL_E_RETRY, SL_TAG("too-few-keepers"),
             _("locker '%s' cannot be used yet: %d keepers must have its encrypted key, "
@@ -90,8 +102,21 @@ sl_rc sl_later_locker_fail_not_ready(struct sl_production *prod, struct sl_journ
 
 /* ---- Choosing the locker to write to ---- */
 
-static sl_rc fail_locker_not_writable(const char *name, struct sl_err *err)
+static sl_rc fail_locker_not_writable(const struct sl_production_state *s, const char *name,
+                                      struct sl_err *err)
 {
+    const struct sl_journal_later_locker *l = sl_journal_later_locker_by_name(s->known, name);
+    struct sl_err advice = { 0 };
+
+    if (l != NULL) {
+        SL_TRY(sl_recipient_check_locker_not_paused(s, &l->announced.id, err));
+        SL_TRY(sl_member_lockers_format_advice(s->known, &l->chain_root, &advice, err));
+    }
+    if (advice.rc != SL_OK) {
+        (void)sl_fail_as(err, SL_E_REFUSED, SL_CAUSE(&advice),
+                         _("this key folder cannot write to locker '%s'\n  %s"), name, advice.text);
+        return sl_set_error_kind(err, SL_E_REFUSED, "not-writable");
+    }
     return sl_fail_as(err, SL_E_REFUSED, SL_TAG("locker-not-writable", .code = "not-writable"),
                       _("only the key folder that created locker '%s' can write to it\n"
                         "  use a kit that was made there; or the administrator replaces it:\n"
@@ -169,11 +194,11 @@ static sl_rc find_newest_locker_by_name(const struct sl_production_state *s, con
     SL_TRY(sl_setup_hold_refuse_if_set(s->prod->home, v, err));
     if (named < 0 && l != NULL) {
         *ret = sl_later_lockers_newest_writable(v, &l->chain_root, l->depth, prefer_ready);
-        return *ret >= 0 ? SL_OK : fail_locker_not_writable(l->local_name, err);
+        return *ret >= 0 ? SL_OK : fail_locker_not_writable(s, l->local_name, err);
     }
     SL_TRY(sl_production_find_locker(v, name, &named, err));
     SL_TRY(find_newest_replacement(s, named, prefer_ready, ret, err));
-    return sl_later_locker_is_writable(v, *ret) ? SL_OK : fail_locker_not_writable(name, err);
+    return sl_later_locker_is_writable(v, *ret) ? SL_OK : fail_locker_not_writable(s, name, err);
 }
 
 static sl_rc require_locker_ready_unexposed(struct sl *sl, const struct sl_production_state *s,
@@ -232,7 +257,10 @@ sl_rc sl_recipient_locker_for_card(struct sl *sl, const struct sl_production_sta
     *ret = newest;
     if (!is_waiting_for_copies(v, newest)) {
         report_if_locker_replaced(sl, v, name, newest);
-        return sl_recipient_format_exposure_warning(s, newest, warning, err);
+        SL_TRY(sl_recipient_format_exposure_warning(s, newest, warning, err));
+        if (warning->rc == SL_OK)
+            sl_recipient_format_paused_reader(s, newest, false, warning);
+        return SL_OK;
     }
     if (find_newest_locker_by_name(s, name, true, ret, NULL) != SL_OK ||
         is_waiting_for_copies(v, *ret))

@@ -20,6 +20,7 @@ sources = files(
   'locker_target.c',
   'mail_copy.c',
   'mail_outbox.c',
+  'member_lockers.c',
   'memory_files.c',
   'memory_lock_warning.c',
   'misplaced_files.c',

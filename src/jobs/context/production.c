@@ -18,6 +18,7 @@
 #include "context/incoming.h"
 #include "context/later_lockers.h"
 #include "context/mail_copy.h"
+#include "context/member_lockers.h"
 #include "context/received.h"
 #include "context/role_changes.h"
 #include "context/set_state.h"
@@ -477,6 +478,7 @@ static sl_rc catch_up_with_journal(struct sl *sl, struct sl_production *prod,
     SL_TRY(sl_later_lockers_add_granted(sl, prod, j, &gained_access, err));
     SL_TRY(sl_append_rights_adopt_tokens(sl, prod, j, &gained_access, err));
     sl_role_changes_apply(sl, prod, j);
+    sl_member_lockers_drop_cancelled(sl, prod, j);
     /* Load the journal again: new locker keys make more parts readable, and new tokens let this
      * home write to more keepers. */
     if (gained_access) {

@@ -10,21 +10,6 @@
 #include "journal/roles.h"
 #include "members/old_kits.h"
 
-/* Finds a revoked key that was still valid when the locker was created. With trustees, that key may
- * have unlocked it with an offline request, which the journal does not show. */
-static sl_rc find_revoked_possible_reader(struct sl_journal *j, const struct sl_id *locker,
-                                          const uint8_t **ret, struct sl_err *err)
-{
-    const struct sl_journal_entry *e = NULL;
-    bool created_later = j->vault->quorum_bytes > 0;
-
-    while (created_later && (e = sl_exposure_next_revoked_person(j, e)) != NULL)
-        SL_TRY(sl_exposure_locker_made_after_revocation(j, locker, e->fields->subject_key,
-                                                        &created_later, err));
-    *ret = e != NULL ? e->fields->subject_key : NULL;
-    return SL_OK;
-}
-
 /* A replacement locker cannot receive footage until enough keepers have its key. */
 static bool is_replacement_usable(const struct sl_vault *v,
                                   const struct sl_journal_later_locker *replacement)
@@ -37,16 +22,19 @@ static bool is_replacement_usable(const struct sl_vault *v,
 static sl_rc add_locker_if_revoked_can_read(struct sl_journal *j, const struct sl_id *id,
                                             struct sl_exposure *exposure, struct sl_err *err)
 {
-    const struct sl_journal_later_locker *successor = NULL;
+    const struct sl_journal_later_locker *successor = NULL, *next = NULL;
     const uint8_t *reader = sl_exposure_find_revoked_reader(j, id);
     struct sl_locker_exposure exposed = { .certain = reader != NULL };
     void *items = exposure->lockers;
 
     SL_TRY(sl_exposure_find_replacement(j, id, &successor, err));
-    if (successor != NULL && is_replacement_usable(j->vault, successor))
+    /* Two replacements that each missed a revocation replace each other, and neither is safe. */
+    if (successor != NULL && sl_journal_newest_replacement_locker(j, id) == NULL)
+        SL_TRY(sl_exposure_find_replacement(j, &successor->announced.id, &next, err));
+    if (successor != NULL && next == NULL && is_replacement_usable(j->vault, successor))
         return SL_OK;
     if (reader == NULL)
-        SL_TRY(find_revoked_possible_reader(j, id, &reader, err));
+        SL_TRY(sl_exposure_find_possible_reader(j, id, &reader, err));
     if (reader == NULL)
         return SL_OK;
     (void)snprintf(exposed.locker, sizeof exposed.locker, "%s", sl_journal_locker_name(j, id));

@@ -54,7 +54,7 @@ static sl_rc list_accessible_lockers(struct sl *sl, const struct sl_journal *j,
 {
     SL_AUTO_CLEAR(locker_access_list) all = { 0 };
 
-    SL_TRY(sl_trusted_list_locker_access(j, key, &all, err));
+    SL_TRY(sl_trusted_list_locker_access(j, key, true, &all, err));
     for (size_t i = 0; i < all.count && i < SL_LOCKERS_MAX; i++)
         (void)snprintf(ret->lockers[ret->locker_count++], sizeof ret->lockers[0], "%s",
                        all.at[i].name);

@@ -67,7 +67,8 @@ sl_rc sl_new_locker_find_reusable_replacement(struct sl_journal *j, const struct
     SL_TRY(sl_later_locker_prefer_successor(j, false, &newest, err));
     const struct sl_id *id = &j->vault->lockers[newest].id;
     SL_TRY(sl_exposure_find_replacement(j, id, &successor, err));
-    if (successor == NULL && sl_exposure_find_revoked_reader(j, id) == NULL)
+    if (successor == NULL && sl_exposure_find_revoked_reader(j, id) == NULL &&
+        sl_journal_find_locker_pause(j, id) == NULL)
         *ret = newest;
     return SL_OK;
 }
@@ -306,6 +307,21 @@ sl_rc sl_new_locker_replace(struct sl *sl, struct sl_production *prod, struct sl
     return establish_locker(sl, prod, j, locker, ret, err);
 }
 
+/* An undecided replacement belongs to no chain, so a locker that replaced it would get no cards. */
+static struct sl_id skip_undecided_lockers(const struct sl_journal *j, struct sl_id id)
+{
+    for (size_t i = 0; i < j->later_lockers.count; i++) {
+        const struct sl_journal_later_locker *l = sl_journal_later_locker_by_id(j, &id);
+        if (l == NULL || l->entry->decision != SL_UNDECIDED)
+            break;
+        const struct sl_id old = sl_journal_claimed_predecessor(j, l->entry);
+        if (sl_journal_locker_name(j, &old) == NULL)
+            break;
+        id = old;
+    }
+    return id;
+}
+
 static sl_rc replace_locker_by_name(struct sl *sl, struct sl_production *prod,
                                     struct sl_journal **j, const char *name,
                                     struct sl_locker_made *ret, struct sl_err *err)
@@ -313,7 +329,7 @@ static sl_rc replace_locker_by_name(struct sl *sl, struct sl_production *prod,
     int old = -1;
 
     SL_TRY(sl_later_lockers_resolve_name(prod, *j, name, false, &old, err));
-    const struct sl_id id = prod->vault->lockers[old].id;
+    const struct sl_id id = skip_undecided_lockers(*j, prod->vault->lockers[old].id);
     return sl_new_locker_replace(sl, prod, j, &id, ret, err);
 }
 

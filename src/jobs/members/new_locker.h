@@ -21,6 +21,6 @@ sl_rc sl_new_locker_replace(struct sl *sl, struct sl_production *prod, struct sl
                             struct sl_err *err);
 
 /* Finds the index in the vault of this home's newest replacement of `old`. It is -1 if there is
- * none, if a revoked key can read it, or if another home has replaced it. */
+ * none, if it is paused, if a revoked key can read it, or if another home has replaced it. */
 sl_rc sl_new_locker_find_reusable_replacement(struct sl_journal *j, const struct sl_id *old,
                                               int *ret, struct sl_err *err);

@@ -37,7 +37,7 @@ static sl_rc add_accessible_lockers(struct sl *sl, const struct sl_journal *j, c
 {
     SL_AUTO_CLEAR(locker_access_list) lockers = { 0 };
 
-    SL_TRY(sl_trusted_list_locker_access(j, key, &lockers, err));
+    SL_TRY(sl_trusted_list_locker_access(j, key, false, &lockers, err));
     for (size_t i = 0; i < lockers.count && i < SL_LOCKERS_MAX; i++) {
         (void)snprintf(line->lockers[i].alias, sizeof line->lockers[i].alias, "%s",
                        lockers.at[i].name);

@@ -7,6 +7,7 @@
 
 #include <stdlib.h>
 
+#include "context/exposure.h"
 #include "journal/later_lockers.h"
 
 const struct sl_journal_entry *sl_trusted_next_entry_about(const struct sl_journal *j,
@@ -76,7 +77,7 @@ static struct sl_locker_access *init_access_row_for_entry_locker(const struct sl
 }
 
 sl_rc sl_trusted_list_locker_access(const struct sl_journal *j,
-                                    const uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                                    const uint8_t key[SL_SIGN_PUBLIC_BYTES], bool cancelled_too,
                                     struct sl_locker_access_list *ret, struct sl_err *err)
 {
     const size_t max_rows = j != NULL ? j->vault->locker_count + j->later_lockers.count : 0;
@@ -92,6 +93,16 @@ sl_rc sl_trusted_list_locker_access(const struct sl_journal *j,
     while ((e = sl_trusted_next_entry(j, SL_ENTRY_REQUEST, e)) != NULL)
         if (sl_trusted_is_written_by(e, key))
             (void)init_access_row_for_entry_locker(j, e, list.at);
+    for (size_t i = 0; cancelled_too && i < max_rows; i++) {
+        const size_t in_vault = j->vault->locker_count;
+        const struct sl_id *id = i < in_vault ? &j->vault->lockers[i].id
+                                              : &j->later_lockers.at[i - in_vault].announced.id;
+        if ((i >= in_vault || !j->vault->later[i].is_later) &&
+            sl_exposure_has_cancelled_grant(j, id, key))
+            list.at[i] = (struct sl_locker_access){ .id = *id,
+                                                    .name = sl_journal_locker_name(j, id),
+                                                    .granted = true };
+    }
     for (size_t i = 0; i < max_rows; i++)
         if (list.at[i].name != NULL)
             list.at[list.count++] = list.at[i];

@@ -103,9 +103,18 @@ static void describe_locker(const struct sl_journal *j, const struct sl_key_act 
                             struct sl_work_item *item)
 {
     const struct sl_printable_name name = name_locker(j, &act->fields.locker);
+    const struct sl_id replaces = sl_journal_claimed_predecessor(j, &act->entry);
+    const char *old = sl_journal_locker_name(j, &replaces);
 
-    add_line(item, SL_TAG("change-adds-locker", .locker = name.text),
-             _("creates a locker named '%s'"), name.text);
+    if (old != NULL)
+        add_line(
+            item,
+            SL_TAG("work-replaces-locker", .locker = sl_printable(old).text, .name = name.text),
+            _("creates a locker named '%s', which replaces '%s'"), name.text,
+            sl_printable(old).text);
+    else
+        add_line(item, SL_TAG("change-adds-locker", .locker = name.text),
+                 _("creates a locker named '%s'"), name.text);
 }
 
 /* Describes an act that names another key. */
@@ -215,7 +224,12 @@ static sl_rc describe_acts(struct sl_journal *j, const struct sl_key_work_item *
         case SL_WORK_REVOCATION:
         case SL_WORK_DECISION:
         case SL_WORK_GRANT: describe_access(j, act, item); break;
-        case SL_WORK_LOCKER: describe_locker(j, act, item); break;
+        case SL_WORK_LOCKER:
+            /* One line describes a locker's encrypted key and the name that follows it. */
+            if (act == work->last || act->entry.kind != SL_ENTRY_LOCKER ||
+                act[1].entry.kind != SL_ENTRY_LOCKER_NAME)
+                describe_locker(j, act, item);
+            break;
         case SL_WORK_KEEPER:
             if (act->entry.kind == SL_ENTRY_NEXT_SET)
                 add_line(item, SL_TAG("change-closes-set"), _("closes a set of disks"));

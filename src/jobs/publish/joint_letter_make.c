@@ -215,6 +215,8 @@ static sl_rc refuse_exposed_locker(struct sl_sign_collector *collector, struct s
     if (collector->journal == NULL)
         SL_TRY(
             sl_production_state_read(collector->sl, &collector->prod, SL_READ_QUICK, &state, err));
+    SL_TRY(
+        sl_recipient_check_locker_not_paused(&state, &collector->prod.vault->lockers[0].id, err));
     SL_TRY(sl_recipient_format_exposure_warning(&state, 0, &exposed, err));
     if (exposed.rc == SL_OK)
         return SL_OK;

@@ -4,8 +4,10 @@
  * again.
  */
 #include "base/message.h"
+#include "context/exposure.h"
 #include "context/later_lockers.h"
 #include "context/mail_copy.h"
+#include "context/member_lockers.h"
 #include "home/later_lockers.h"
 #include "home/locker_keys.h"
 #include "journal/cache_parts.h"
@@ -36,19 +38,22 @@ static enum sl_locker_state get_locker_state(const struct sl_vault *v, const str
     return v->quorum_bytes > 0 ? SL_LOCKER_OPENED : SL_LOCKER_HELD;
 }
 
-static sl_rc list_vault_locker(const struct sl_vault *v, const struct sl_journal *j, int locker,
+static sl_rc list_vault_locker(const struct sl_vault *v, struct sl_journal *j, int locker,
                                sl_locker_each *each, void *ctx, struct sl_err *err)
 {
     const struct sl_locker_info *l = &v->lockers[locker];
     const struct sl_later_locker *later = &v->later[locker];
     const struct sl_journal_later_locker *announced = sl_journal_later_locker_by_id(j, &l->id);
-    const struct sl_journal_later_locker *replacement =
-        sl_journal_newest_replacement_locker(j, &l->id);
+    const struct sl_journal_later_locker *replacement = NULL;
     const int own_replacement = sl_later_lockers_newest_writable(
         v, sl_later_locker_original_locker_id(v, locker), later->depth, false);
     const bool may_write = sl_later_locker_is_writable(v, locker);
     char recipient[SL_AGE_RECIPIENT_TEXT];
+    bool unconfirmed = false;
 
+    SL_TRY(sl_exposure_find_replacement(j, &l->id, &replacement, err));
+    if (!may_write && v->locker_identities[locker] != NULL)
+        SL_TRY(sl_member_lockers_is_candidate(j, announced, &unconfirmed, err));
     sl_age_recipient_to_text(&l->recipient, recipient);
     const struct sl_locker_line line = {
         .alias = l->alias,
@@ -60,6 +65,8 @@ static sl_rc list_vault_locker(const struct sl_vault *v, const struct sl_journal
         .untrusted = announced != NULL && !announced->trusted,
         .writable = may_write && (!later->is_later || later->ready),
         .waiting = may_write && later->is_later && !later->ready,
+        .paused = sl_journal_find_locker_pause(j, &l->id) != NULL,
+        .confirm_with = announced != NULL && unconfirmed ? announced->author : NULL,
         .first = later->depth > 0 ? later->root_name : NULL,
         .replaced_by = own_replacement >= 0  ? v->lockers[own_replacement].alias
                        : replacement != NULL ? replacement->local_name
@@ -84,6 +91,7 @@ static sl_rc list_journal_locker(const struct sl_journal *j,
         .quorum = j->vault->quorum_bytes > 0,
         .later = true,
         .untrusted = !l->trusted,
+        .paused = sl_journal_find_locker_pause(j, &l->announced.id) != NULL,
         .first = l->depth > 0 ? sl_journal_locker_name(j, &l->chain_root) : NULL,
         .replaced_by = replacement != NULL ? replacement->local_name : NULL,
     };

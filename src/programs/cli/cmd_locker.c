@@ -54,7 +54,16 @@ static void print_locker_state(struct sl_cli_out *o, const struct sl_locker_line
         sl_cli_print(o, _("    replaced by '%s'\n"), sl_cli_escape(locker->replaced_by).text);
     if (locker->waiting)
         sl_cli_print(o, "%s", _("    not usable yet: too few keepers have its encrypted key\n"));
-    if (locker->untrusted)
+    if (locker->confirm_with != NULL)
+        sl_cli_print_wrapped(o,
+                             _("    call the administrator '%s'. If they created this locker, "
+                               "write to it from now on: safelight unlock %s --write\n"),
+                             sl_cli_escape(locker->confirm_with).text,
+                             sl_shell_quoted(locker->alias).text);
+    if (locker->paused)
+        sl_cli_print(o, "%s",
+                     _("    paused: a replacement is undecided; see `safelight kit believe`\n"));
+    else if (locker->untrusted)
         sl_cli_print(
             o, "%s",
             _("    untrusted: the new administrator cancelled the creation of this locker\n"));
@@ -80,6 +89,9 @@ static sl_rc show_listed_locker(void *ctx, const struct sl_locker_line *locker, 
     sl_json_put_bool(rows->writer, "trusted", !locker->untrusted);
     sl_json_put_bool(rows->writer, "writable", locker->writable);
     sl_json_put_bool(rows->writer, "waiting", locker->waiting);
+    sl_json_put_bool(rows->writer, "paused", locker->paused);
+    if (locker->confirm_with != NULL)
+        sl_cli_json_name(rows->writer, "confirm_with", "confirm_with64", locker->confirm_with);
     if (locker->first != NULL)
         sl_cli_json_name(rows->writer, "first", "first64", locker->first);
     if (locker->replaced_by != NULL)

@@ -17,6 +17,7 @@ const char *sl_cmd_unlock_help(void)
              "usage: safelight unlock LOCKER --reason TEXT [--expires DAYS] [--again]\n"
              "                               [--out FILE]\n"
              "       safelight unlock LOCKER [--in FILE]...\n"
+             "       safelight unlock LOCKER --write\n"
              "\n"
              "With a reason, this sends a request. Without one, it collects the answers. The\n"
              "locker is unlocked when enough trustees have approved. Exit 6 means that answers\n"
@@ -31,14 +32,17 @@ const char *sl_cmd_unlock_help(void)
              "      --expires DAYS      days until the request expires (default: 30; 0: never)\n"
              "      --out FILE          write the request to FILE, not to the keepers\n"
              "      --in FILE           an answer that came as a file (may be repeated)\n"
-             "      --again             send a new request although one is pending\n");
+             "      --again             send a new request although one is pending\n"
+             "      --write             write to this unlocked replacement from now on. First\n"
+             "                          call the administrator: did they create it?\n");
 }
 
 #define EXPIRES_DAYS_MAX 36500u
 /* sl_open_locker() refuses a request whose reason is longer than this. */
 #define REASON_BYTES_MAX 600u
 
-static sl_rc parse_unlock_options(struct sl_cli *c, struct sl_open *job, struct sl_err *err)
+static sl_rc parse_unlock_options(struct sl_cli *c, struct sl_open *job, bool *confirm,
+                                  struct sl_err *err)
 {
     const struct sl_cli_option options[] = {
         { "reason", .text = &job->reason },
@@ -47,6 +51,7 @@ static sl_rc parse_unlock_options(struct sl_cli *c, struct sl_open *job, struct 
         { "out", .text = &job->out },
         { "in", .list = &job->in, .count = &job->in_count },
         { "again", .flag = &job->again },
+        { "write", .flag = confirm },
         { 0 },
     };
 
@@ -153,12 +158,32 @@ static sl_rc unlock_asking_reason(struct sl_cli *c, const struct sl_open *job,
     return sl_open_locker(c->sl, &with_reason, ret, err);
 }
 
+static sl_rc confirm_replacement(struct sl_cli *c, const struct sl_open *job, struct sl_err *err)
+{
+    if (job->reason != NULL || job->reason_file != NULL || job->out != NULL || job->in_count > 0 ||
+        job->again || job->expires_days != SL_EXPIRES_DAYS)
+        return sl_fail(err, SL_E_USAGE,
+                       _("--write takes no other option: unlock the locker first"));
+    SL_TRY(sl_locker_confirm_replacement(c->sl, &c->at, job->locker, err));
+    sl_cli_print_wrapped(
+        &c->out,
+        _("this key folder now writes to locker '%s', even if you type the old locker's name\n"),
+        sl_cli_escape(job->locker).text);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, c->command);
+    sl_cli_json_name(writer, "locker", "locker64", job->locker);
+    sl_json_put_bool(writer, "writable", true);
+    return SL_OK;
+}
+
 sl_rc sl_cmd_unlock(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_open job = { .expires_days = SL_EXPIRES_DAYS };
     struct sl_opening state = { 0 };
+    bool confirm = false;
 
-    SL_TRY(parse_unlock_options(c, &job, err));
+    SL_TRY(parse_unlock_options(c, &job, &confirm, err));
+    if (confirm)
+        return confirm_replacement(c, &job, err);
     SL_TRY(sl_cli_reserve_stdout_if_dash(&c->out, job.out, err));
     sl_rc rc = unlock_asking_reason(c, &job, &state, err);
     bool request_written = rc == SL_OK && job.out != NULL && !state.open;

@@ -154,6 +154,8 @@ static const struct web_job JOBS[] = {
     { "new-credentials", WEB_PIPED, { "keeper", "move", "--access=literal:-", "--", "{keeper}" } },
     { "revoke-person", 0, { "person", "revoke", "--", "{holder}" } },
     { "revoke-kit", 0, { "kit", "revoke", "--", "{holder}" } },
+    { "replace-locker", 0, { "locker", "new", "--instead-of={locker}" } },
+    { "confirm-locker", 0, { "open", "--write", "--", "{locker}" } },
     { "grant", 0, { "locker", "grant", "--", "{locker}", "{contacts}" } },
     { "take-acceptance", 0, { "acks", "--", "{upload}" } },
     { "kit-here",

@@ -30,9 +30,9 @@ struct sl_entry_fields { /* content of entries other than parts */
      * the declared key; an encrypted locker key: its point C */
     uint8_t subject_key[SL_SIGN_PUBLIC_BYTES];
     struct sl_id locker; /* GRANT, REQUEST, LOCKER, LOCKER_NAME: the locker's id */
-    uint32_t row;    /* LOCKER_NAME: its row in the journal's later_lockers.parsed, while loading */
-    uint32_t epoch;  /* for a key announcement: epoch of the trustee's quorum */
-    uint8_t trustee; /* for a key announcement or a text's signature: the trustee's number */
+    uint32_t row;        /* LOCKER_NAME: its row in the journal's later_lockers.parsed */
+    uint32_t epoch;      /* for a key announcement: epoch of the trustee's quorum */
+    uint8_t trustee;     /* for a key announcement or a text's signature: the trustee's number */
     /* DECISION: enum sl_decision, on the entry `subject_hash` by the key `subject_key` */
     uint8_t decision;
     uint8_t next_set, closing_stage; /* NEXT_SET: as in format/next_set.h */

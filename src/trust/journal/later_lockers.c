@@ -213,7 +213,6 @@ sl_rc sl_journal_build_later_locker_list(struct sl_journal *j, struct sl_err *er
     all->at = calloc(all->parsed.count, sizeof *all->at);
     SL_TRY(sl_check_alloc(all->at, err));
     collect_announced_lockers(j);
-    sl_table_clear(&all->parsed);
     assign_unique_locker_names(j->vault, all);
     for (size_t i = 0; i < all->count; i++)
         set_chain_position(j, &all->at[i]);
@@ -280,6 +279,42 @@ sl_journal_newest_replacement_locker(const struct sl_journal *j, const struct sl
             newest = l;
     }
     return newest;
+}
+
+bool sl_journal_is_locker_by_present_admin(const struct sl_journal *j, const struct sl_id *id)
+{
+    const struct sl_journal_later_locker *l = sl_journal_later_locker_by_id(j, id);
+
+    return l != NULL && l->trusted && !sl_journal_session_at(j, l->session).revoked;
+}
+
+struct sl_id sl_journal_claimed_predecessor(const struct sl_journal *j,
+                                            const struct sl_journal_entry *e)
+{
+    struct sl_locker_name announced = { 0 };
+
+    if (e->kind == SL_ENTRY_LOCKER_NAME && !e->malformed &&
+        sl_journal_session_at(j, e->session).role == SL_ROLE_ADMIN)
+        sl_table_get(&j->later_lockers.parsed, sl_journal_entry_row(j, e).other.row, &announced);
+    return announced.replaces;
+}
+
+/* Every entry counts, so a thief cannot end a pause by announcing the locker again. */
+const struct sl_journal_entry *sl_journal_find_locker_pause(const struct sl_journal *j,
+                                                            const struct sl_id *id)
+{
+    if (j == NULL || sl_journal_is_locker_by_present_admin(j, id))
+        return NULL;
+    for (size_t i = 0; i < j->control.count; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
+        if (e->kind != SL_ENTRY_LOCKER_NAME || e->decision != SL_UNDECIDED)
+            continue;
+        const struct sl_id old = sl_journal_claimed_predecessor(j, e);
+        if (sl_id_equal(&old, id) ||
+            (sl_id_equal(&e->fields->locker, id) && sl_journal_locker_name(j, &old) != NULL))
+            return e;
+    }
+    return NULL;
 }
 
 bool sl_journal_same_roll_in_replacement(const struct sl_journal *j, const struct sl_roll *roll,

@@ -36,6 +36,14 @@ const char *sl_journal_locker_name(const struct sl_journal *j, const struct sl_i
 /* Returns the newest trusted replacement of any locker, or NULL. */
 const struct sl_journal_later_locker *
 sl_journal_newest_replacement_locker(const struct sl_journal *j, const struct sl_id *id);
+/* Returns whether an administrator who is not revoked created this locker after setup. */
+bool sl_journal_is_locker_by_present_admin(const struct sl_journal *j, const struct sl_id *id);
+/* Returns the id of the locker that an entry says it replaces, even if it is untrusted; or zero. */
+struct sl_id sl_journal_claimed_predecessor(const struct sl_journal *j,
+                                            const struct sl_journal_entry *e);
+/* Returns an undecided replacement of or by this locker (ARREST-4), or NULL. `j` may be NULL. */
+const struct sl_journal_entry *sl_journal_find_locker_pause(const struct sl_journal *j,
+                                                            const struct sl_id *id);
 /* Returns whether `other` has the name of `roll`, and is in a replacement of its locker. A card
  * that was offloaded before and after a seizure has two such rolls. */
 bool sl_journal_same_roll_in_replacement(const struct sl_journal *j, const struct sl_roll *roll,

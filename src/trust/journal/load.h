@@ -133,7 +133,7 @@ void sl_journal_buffers_clear(struct sl_journal_buffers *buffers);
 struct sl_later_locker_list { /* lockers that were created after setup (later_lockers.h) */
     struct sl_journal_later_locker *at; /* sorted by id */
     size_t count;
-    struct sl_table parsed; /* while loading: the body of each LOCKER_NAME entry */
+    struct sl_table parsed; /* the body of each LOCKER_NAME entry */
 };
 
 struct sl_journal {
