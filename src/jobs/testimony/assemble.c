@@ -26,6 +26,16 @@ static bool has_kind(const struct sl_testimony_entry *item, const char *kind)
     return sl_view_is(item->kind, kind);
 }
 
+/* An undecided file can be read, and holds the export back (ARREST-4). */
+static bool is_attachment_of(const struct sl_testimony_entry *item,
+                             const struct sl_testimony_entry *submission)
+{
+    return has_kind(item, "file") && item->entry->session == submission->entry->session &&
+           item->locker == submission->locker && is_same_id(item->about, submission->id) &&
+           (sl_testimony_entry_is_trusted(item) || item->entry->decision == SL_UNDECIDED ||
+            submission->entry->decision == SL_REJECTED);
+}
+
 /* Collects the testimony's attachments, and notes whether another trusted testimony has the same
  * id. */
 static void link_related_entries(const struct sl_testimony_entries *entries,
@@ -34,10 +44,9 @@ static void link_related_entries(const struct sl_testimony_entries *entries,
     for (size_t i = 0; i < entries->count; i++) {
         const struct sl_testimony_entry *item = &entries->at[i];
         if (item != testimony->submission && has_kind(item, "told") &&
-            item->entry->trust == SL_TRUST_YES && is_same_id(item->id, testimony->submission->id))
+            sl_testimony_entry_is_trusted(item) && is_same_id(item->id, testimony->submission->id))
             testimony->duplicate_id = true;
-        if (has_kind(item, "file") && sl_testimony_entry_is_about(item, testimony->submission) &&
-            item->entry->session == testimony->submission->entry->session &&
+        if (is_attachment_of(item, testimony->submission) &&
             testimony->file_count < SL_ATTACHMENTS_MAX)
             testimony->files[testimony->file_count++] = item;
     }
@@ -61,7 +70,7 @@ sl_rc sl_testimony_list_from_entries(const struct sl_testimony_entries *entries,
 }
 
 /* Several rolls may have the same name ("told-...~2"). The caller finds the right one by fetching
- * the attachment and comparing its hash. */
+ * the attachment and comparing its hash, so even an untrusted roll will do. */
 bool sl_testimony_find_attachment_roll(const struct sl_journal *j,
                                        const struct sl_testimony_entry *file, size_t nth,
                                        struct sl_roll *ret)
@@ -79,6 +88,14 @@ bool sl_testimony_find_attachment_roll(const struct sl_journal *j,
             if (ret->complete && strcspn(ret->name, "~") == name.len && nth-- == 0)
                 return true;
         }
+    }
+    for (size_t i = sl_journal_trusted_roll_count(j);
+         name.len > 0 && i < sl_journal_total_roll_count(j); i++) {
+        *ret = sl_journal_roll_at(j, i);
+        if (ret->complete && ret->locker >= 0 && (ret->locker == file->locker || encrypted) &&
+            strcspn(ret->name, "~") == name.len && memcmp(ret->name, name.at, name.len) == 0 &&
+            nth-- == 0)
+            return true;
     }
     return false;
 }

@@ -110,6 +110,14 @@ static bool id_list_contains_review(struct sl_view after, const struct sl_consen
            memmem(after.at, after.len, review->item->id.at, review->item->id.len) != NULL;
 }
 
+static void mark_replaced(struct sl_consent_review *old, const struct sl_consent_review *by)
+{
+    if (by->item->key_in_doubt)
+        old->replaced_by_doubtful_key = true;
+    else
+        old->replaced = true;
+}
+
 /* A review replaces exactly the reviews that its field "after" lists, and only if its sequence
  * number follows theirs (TELL-8). */
 static void mark_listed_reviews_replaced(struct sl_consent_reviews *reviews,
@@ -132,7 +140,8 @@ static void mark_listed_reviews_replaced(struct sl_consent_reviews *reviews,
     review->in_sequence = review->sequence == sl_consent_next_review_number(highest);
     for (struct sl_consent_review *old = reviews->at;
          review->in_sequence && old < reviews->at + reviews->count; old++)
-        old->replaced |= old != review && id_list_contains_review(after, old);
+        if (old != review && id_list_contains_review(after, old))
+            mark_replaced(old, review);
 }
 
 /* A review with only a sequence number replaces those with lower numbers (TELL-9). Nothing shows
@@ -146,7 +155,21 @@ static void mark_earlier_reviews_replaced(struct sl_consent_reviews *reviews,
         review->in_sequence |= old->in_sequence && old->sequence + 1 == review->sequence;
     for (struct sl_consent_review *old = reviews->at;
          review->in_sequence && old->sequence < review->sequence; old++)
-        old->replaced |= !old->withdraws;
+        if (!old->withdraws)
+            mark_replaced(old, review);
+}
+
+/* Unlike `withdraws`, this also judges a review whose predecessors are unknown or untrusted. */
+static bool may_be_withdrawal(const struct sl_consent_reviews *reviews,
+                              const struct sl_consent_review *review)
+{
+    const unsigned consent = get_allowed_consent(review->item);
+    bool ret = review->withdraws || consent == 0 || !review->in_sequence;
+
+    for (const struct sl_consent_review *old = reviews->at;
+         old < review && has_only_sequence_number(review); old++)
+        ret |= (get_allowed_consent(old->item) & ~consent) != 0;
+    return ret;
 }
 
 sl_rc sl_consent_get_current_reviews(const struct sl_testimony_entries *entries,
@@ -163,6 +186,9 @@ sl_rc sl_consent_get_current_reviews(const struct sl_testimony_entries *entries,
             (has_only_sequence_number(review) ? mark_earlier_reviews_replaced
                                               : mark_listed_reviews_replaced)(ret, review);
     }
+    /* Such a withdrawal stays current until a review by another key lists it, so no chain of reviews lifts it (ARREST-6). */
+    for (struct sl_consent_review *review = ret->at; review < ret->at + ret->count; review++)
+        review->replaced |= review->replaced_by_doubtful_key && !may_be_withdrawal(ret, review);
     for (size_t i = 0; i < ret->count; i++)
         if (!ret->at[i].replaced)
             ret->at[current++] = ret->at[i];
@@ -218,14 +244,19 @@ bool sl_consent_is_withdrawal(const struct sl_testimony_item *testimony, unsigne
 
 /* ---- Withdrawals of consent by revoked and unknown keys (DEED-32) ---- */
 
+static bool can_lift_withdrawal(const struct sl_testimony_entry *review)
+{
+    return review->entry->trust == SL_TRUST_YES && !review->key_in_doubt;
+}
+
 /* A colleague may have reviewed the testimony again while this review was still trusted. */
 static bool is_superseded(const struct sl_testimony_entries *entries,
                           const struct sl_testimony_entry *submission,
-                          const struct sl_testimony_entry *review)
+                          const struct sl_testimony_entry *review, bool by_any_key)
 {
     for (const struct sl_testimony_entry *item = entries->at; item < entries->at + entries->count;
          item++)
-        if (item->entry->trust == SL_TRUST_YES && is_review_of(item, submission) &&
+        if ((by_any_key || can_lift_withdrawal(item)) && is_review_of(item, submission) &&
             id_list_contains_review(sl_testimony_get_field(&item->content, "after"),
                                     &(struct sl_consent_review){ .item = review }))
             return true;
@@ -241,15 +272,9 @@ find_untrusted_withdrawal(const struct sl_testimony_entries *entries,
          item++)
         if (item->entry->decision == decision && is_review_of(item, testimony->submission) &&
             (testimony->consent & consent & ~get_allowed_consent(item)) != 0 &&
-            !is_superseded(entries, testimony->submission, item))
+            !is_superseded(entries, testimony->submission, item, false))
             return item;
     return NULL;
-}
-
-static const char *get_author_name(const struct sl_testimony_entry *item)
-{
-    return item->entry->fields->author.role != 0 ? item->entry->fields->author.alias
-                                                 : _("unknown key");
 }
 
 sl_rc sl_consent_fail_if_withdrawal_undecided(const struct sl_testimony_entries *entries,
@@ -270,7 +295,8 @@ sl_rc sl_consent_fail_if_withdrawal_undecided(const struct sl_testimony_entries 
           "  ask the witness; if the withdrawal is true, the administrator runs: safelight "
           "kit believe %s\n"
           "  if a thief wrote it, add --reject, or --reject-all for all work of that key"),
-        (const char *)testimony->submission->id.at, sl_printable(get_author_name(item)).text, id);
+        (const char *)testimony->submission->id.at,
+        sl_printable(sl_testimony_entry_author(item)).text, id);
 }
 
 void sl_consent_warn_of_rejected_withdrawal(struct sl *sl,
@@ -285,6 +311,60 @@ void sl_consent_warn_of_rejected_withdrawal(struct sl *sl,
                 _("'%s' withdrew consent for testimony %.12s, but this does not count because "
                   "their key is revoked\n"
                   "  ask the author before you pass this testimony on"),
-                sl_printable(get_author_name(item)).text,
+                sl_printable(sl_testimony_entry_author(item)).text,
                 (const char *)testimony->submission->id.at);
+}
+
+/* ---- Consent that was recorded with a revoked, paused or unknown key (ARREST-6) ---- */
+
+/* Returns whether a review that nobody has replaced gives some of `consent`. */
+static bool has_latest_review_allowing(const struct sl_testimony_entries *entries,
+                                       const struct sl_testimony_entry *submission,
+                                       unsigned consent)
+{
+    for (const struct sl_testimony_entry *item = entries->at; item < entries->at + entries->count;
+         item++)
+        if (is_review_of(item, submission) && (get_allowed_consent(item) & consent) != 0 &&
+            !is_superseded(entries, submission, item, true))
+            return true;
+    return false;
+}
+
+sl_rc sl_consent_fail_if_reviewer_untrusted(const struct sl_testimony_entries *entries,
+                                            const struct sl_testimony_item *testimony,
+                                            unsigned consent, struct sl_err *err)
+{
+    const struct sl_testimony_entry *text = testimony->submission, *doubtful = NULL;
+
+    for (const struct sl_testimony_entry *item = entries->at; item < entries->at + entries->count;
+         item++)
+        if (!can_lift_withdrawal(item) && is_review_of(item, text) &&
+            !is_withdrawal_by_prefix(item) && (get_allowed_consent(item) & consent) != 0)
+            doubtful = item;
+    if (doubtful == NULL || !has_latest_review_allowing(entries, text, consent))
+        return SL_OK;
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_CODE("consent-lost"),
+        testimony->withdrawn && testimony->review != NULL
+            ? _("testimony %.12s is held back: a review refuses consent, and '%s' gave it with a "
+                "key that may be stolen\n"
+                "  only if the witness agrees now, record consent again: safelight testimony sort "
+                "%.12s")
+            : _("testimony %.12s is held back: '%s' recorded consent, with a key that is no longer "
+                "trusted\n"
+                "  ask the witness, then record the answer again: safelight testimony sort %.12s"),
+        (const char *)text->id.at, sl_printable(sl_testimony_entry_author(doubtful)).text,
+        (const char *)text->id.at);
+}
+
+void sl_consent_warn_of_doubtful_reviewer(struct sl *sl, const struct sl_testimony_item *testimony)
+{
+    const char *id = (const char *)testimony->submission->id.at;
+
+    if (testimony->review != NULL && testimony->review->key_in_doubt)
+        sl_warn(sl, NULL,
+                _("the consent for testimony %.12s was recorded by '%s', whose key may be stolen\n"
+                  "  ask the witness before you pass it on, and record the answer: safelight "
+                  "testimony sort %.12s"),
+                id, sl_printable(sl_testimony_entry_author(testimony->review)).text, id);
 }

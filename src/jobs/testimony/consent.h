@@ -18,6 +18,7 @@ struct sl_consent_review {
     bool in_sequence;
     bool withdraws; /* it refuses consent, or withdraws part of it */
     bool replaced;
+    bool replaced_by_doubtful_key; /* by a revoked or paused key, which lifts no withdrawal */
 };
 
 /* in ascending order of sequence number */
@@ -56,3 +57,10 @@ sl_rc sl_consent_fail_if_withdrawal_undecided(const struct sl_testimony_entries 
 void sl_consent_warn_of_rejected_withdrawal(struct sl *sl,
                                             const struct sl_testimony_entries *entries,
                                             const struct sl_testimony_item *testimony);
+
+/* SL_E_REFUSED, with advice: a review gives some of `consent`, which the testimony lacks, but its key is revoked, paused or unknown. */
+sl_rc sl_consent_fail_if_reviewer_untrusted(const struct sl_testimony_entries *entries,
+                                            const struct sl_testimony_item *testimony,
+                                            unsigned consent, struct sl_err *err);
+/* Warn if the consent that is in force was recorded with a revoked or paused key. */
+void sl_consent_warn_of_doubtful_reviewer(struct sl *sl, const struct sl_testimony_item *testimony);

@@ -59,19 +59,16 @@ static void exporter_clear(struct exporter *e)
 /* Only the author's consent, recorded in a review, can allow an export. */
 static bool has_export_consent(const struct exporter *e, const struct sl_testimony_item *testimony)
 {
-    return testimony->review != NULL && !testimony->duplicate_id &&
-           testimony->submission->entry->trust == SL_TRUST_YES &&
-           (testimony->consent & (e->job->court ? SL_CONSENT_COURT : SL_CONSENT_FUND)) != 0;
+    return (testimony->consent & (e->job->court ? SL_CONSENT_COURT : SL_CONSENT_FUND)) != 0;
 }
 
-static sl_rc check_undecided_withdrawal(const struct exporter *e,
-                                        const struct sl_testimony_item *testimony,
-                                        struct sl_err *err)
+static sl_rc fail_if_held_back(const struct exporter *e, const struct sl_testimony_item *testimony,
+                               struct sl_err *err)
 {
     const unsigned fund = SL_CONSENT_FUND | (e->job->files ? SL_CONSENT_FILES : 0u);
 
-    return sl_consent_fail_if_withdrawal_undecided(&e->record.entries, testimony,
-                                                   e->job->court ? SL_CONSENT_COURT : fund, err);
+    return sl_testimony_fail_if_held_back(&e->record.entries, testimony,
+                                          e->job->court ? SL_CONSENT_COURT : fund, err);
 }
 
 static bool is_selected(const struct exporter *e, const struct sl_testimony_item *testimony)
@@ -90,6 +87,7 @@ static sl_rc select_by_ids_requiring_consent(struct exporter *e, struct sl_err *
         const struct sl_testimony_item *testimony = NULL;
         SL_TRY(
             sl_testimony_find_unique(e->sl, &e->record.testimonies, job->ids[i], &testimony, err));
+        SL_TRY(fail_if_held_back(e, testimony, err));
         if (!has_export_consent(e, testimony))
             return sl_fail(
                 err, SL_E_REFUSED,
@@ -100,39 +98,51 @@ static sl_rc select_by_ids_requiring_consent(struct exporter *e, struct sl_err *
                         "or the press to see it\n"
                         "  ask the author, then record the answer: safelight testimony sort %s"),
                 job->ids[i], job->ids[i]);
-        SL_TRY(check_undecided_withdrawal(e, testimony, err));
         if (!is_selected(e, testimony))
             e->selected[e->count++].testimony = testimony;
     }
     return SL_OK;
 }
 
-/* Warns of each testimony that is held back by a withdrawal on which the administrator has not
- * decided. If nothing is left to export, the first of these becomes the error. */
+/* Warns of each testimony that is held back. If nothing is left to export, the first of these becomes the error. */
 static sl_rc select_all_with_consent(struct exporter *e, struct sl_err *err)
 {
     const struct sl_testimony_list *list = &e->record.testimonies;
-    const struct sl_testimony_item *first_blocked = NULL;
-    struct sl_err cause = { 0 };
+    struct sl_err first = { 0 };
 
     for (const struct sl_testimony_item *testimony = list->at; testimony < list->at + list->count;
          testimony++) {
-        if (!has_export_consent(e, testimony))
-            continue;
-        if (check_undecided_withdrawal(e, testimony, &cause) == SL_OK)
-            e->selected[e->count++].testimony = testimony;
-        else if (first_blocked == NULL)
-            first_blocked = testimony;
-        else
+        struct sl_err cause = { 0 };
+        if (fail_if_held_back(e, testimony, &cause) == SL_OK) {
+            if (has_export_consent(e, testimony))
+                e->selected[e->count++].testimony = testimony;
+        } else if (first.rc == SL_OK) {
+            first = cause;
+        } else {
             sl_warn(e->sl, SL_CAUSE(&cause), "%s", cause.text);
+        }
     }
-    if (first_blocked == NULL || check_undecided_withdrawal(e, first_blocked, &cause) == SL_OK)
+    if (first.rc == SL_OK)
         return SL_OK;
     if (e->count == 0)
-        return sl_fail_as(err, SL_E_REFUSED, SL_CAUSE(&cause, .code = "undecided"),
-                          _("nothing can be exported yet: %s"), cause.text);
-    sl_warn(e->sl, SL_CAUSE(&cause), "%s", cause.text);
+        return sl_fail_as(err, SL_E_REFUSED, SL_CAUSE(&first, .code = first.kind),
+                          _("nothing can be exported yet: %s"), first.text);
+    sl_warn(e->sl, SL_CAUSE(&first), "%s", first.text);
     return SL_OK;
+}
+
+static void warn_of_undecided_testimonies(const struct exporter *e)
+{
+    const struct sl_testimony_list *list = &e->record.testimonies;
+    size_t count = 0;
+
+    for (const struct sl_testimony_item *t = list->at; t < list->at + list->count; t++)
+        count += t->submission->entry->decision == SL_UNDECIDED && !has_export_consent(e, t);
+    if (count > 0)
+        sl_warn(e->sl, NULL,
+                _("undecided testimonies of revoked or unknown keys, which also lack consent: %zu\n"
+                  "  to see them: safelight kit believe"),
+                count);
 }
 
 static sl_rc select_testimonies_with_consent(struct exporter *e, struct sl_err *err)
@@ -147,6 +157,7 @@ static sl_rc select_testimonies_with_consent(struct exporter *e, struct sl_err *
         sl_warn(e->sl, NULL,
                 _("some testimonies cannot be read in this key folder, and are not exported\n"
                   "  to see which lockers are locked: safelight locker list"));
+    warn_of_undecided_testimonies(e);
     SL_TRY(select_all_with_consent(e, err));
     e->result->left_out = (unsigned)(list->count - e->count);
     if (e->count > 0)
@@ -171,10 +182,11 @@ static bool report_omitted_additions(const struct exporter *e,
     for (const struct sl_testimony_item *testimony = list->at; testimony < list->at + list->count;
          testimony++) {
         const struct sl_testimony_entry *item = testimony->submission;
-        if (item->entry->trust != SL_TRUST_YES || item->about.len != id.len ||
+        const bool trusted = sl_testimony_entry_is_trusted(item);
+        if ((!trusted && item->entry->decision != SL_UNDECIDED) || item->about.len != id.len ||
             memcmp(item->about.at, id.at, id.len) != 0 || is_selected(e, testimony))
             continue;
-        found |= testimony->review == NULL;
+        found |= trusted && testimony->review == NULL;
         sl_warn(e->sl, NULL,
                 testimony->review == NULL
                     ? _("testimony %.12s adds to testimony %.12s, and may correct it, but is not "
@@ -395,8 +407,10 @@ sl_rc sl_record_hand_out(struct sl *sl, const struct sl_record_export *job,
     ret->silent = e.coverage.keepers - e.coverage.answered;
     ret->incomplete = !e.coverage.complete;
     SL_TRY(select_testimonies_with_consent(&e, err));
-    for (size_t i = 0; i < e.count; i++)
+    for (size_t i = 0; i < e.count; i++) {
         sl_consent_warn_of_rejected_withdrawal(sl, &e.record.entries, e.selected[i].testimony);
+        sl_consent_warn_of_doubtful_reviewer(sl, e.selected[i].testimony);
+    }
     SL_TRY(build_export_list(&e, err));
     SL_TRY(sl_export_proofs_init(&e.record, &output, job->court, &e.proofs, err));
     const struct sl_production_state state =

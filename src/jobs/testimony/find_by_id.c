@@ -48,7 +48,7 @@ static bool matches_id_query(const struct id_query *query, const struct sl_testi
 
 static bool is_trusted(const struct sl_testimony_item *testimony)
 {
-    return testimony->submission->entry->trust == SL_TRUST_YES;
+    return sl_testimony_entry_is_trusted(testimony->submission);
 }
 
 static void print_matching_testimonies(struct sl *sl, const struct sl_testimony_list *list,

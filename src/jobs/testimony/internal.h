@@ -116,22 +116,24 @@ struct sl_testimony_entry {
     int locker;
     /* it belongs to a statement, whose "locker" is a key that the trustees unlock */
     bool has_own_key;
+    bool key_in_doubt; /* its author's key is revoked or paused (ARREST-6) */
     struct sl_buf body;
     struct sl_testimony content;
     struct sl_view id, about, kind; /* values of its header fields */
     /* Unlike the id, the fingerprint cannot be copied to another text (TELL-10). */
     char fingerprint[SL_RECORD_ID_TEXT];
 };
-/* Returns whether `item` is trusted, and refers to the id of `submission` from the same locker. */
-bool sl_testimony_entry_is_about(const struct sl_testimony_entry *item,
-                                 const struct sl_testimony_entry *submission);
+/* Returns whether a text or a file is trusted, or has the administrator's Yes (ARREST-2). */
+bool sl_testimony_entry_is_trusted(const struct sl_testimony_entry *item);
+const char *sl_testimony_entry_author(const struct sl_testimony_entry *item);
 struct sl_testimony_entries {
     struct sl_journal_entries journal_entries; /* the journal entries of all testimonies */
     struct sl_testimony_entry *at;
     size_t count, capacity;
     /* unreadable entries by people who may review: one could be a withdrawal */
     uint64_t unreadable;
-    uint64_t locked_count; /* number of entries encrypted to others, which `locked` lists */
+    uint64_t unreadable_undecided; /* the same, by revoked and unknown keys */
+    uint64_t locked_count;         /* number of entries encrypted to others, which `locked` lists */
     const struct sl_journal_entry **locked;
     size_t locked_capacity;
 };
@@ -162,6 +164,10 @@ struct sl_testimony_list {
 sl_rc sl_testimony_list_from_entries(const struct sl_testimony_entries *entries,
                                      struct sl_testimony_list *ret, struct sl_err *err);
 void sl_testimony_list_clear(struct sl_testimony_list *list);
+/* SL_E_REFUSED, with advice: somebody recorded some of `consent`, but the testimony cannot be exported. Success does not mean that it has consent. Defined in export_obstacles.c. */
+sl_rc sl_testimony_fail_if_held_back(const struct sl_testimony_entries *entries,
+                                     const struct sl_testimony_item *testimony, unsigned consent,
+                                     struct sl_err *err);
 /* Find a testimony by a prefix of its id, optionally followed by "~" and a prefix of its
  * fingerprint. Untrusted testimonies count only if no trusted one matches. If several match, they
  * are listed. SL_E_MISSING: none matches. SL_E_USAGE: several match. Defined in find_by_id.c. */

@@ -53,8 +53,8 @@ static sl_rc report_testimony(struct sl *sl, const struct sl_testimony_record *r
     SL_AUTO_CLEAR(testimony_view) view = { 0 };
     struct sl_err cause = { 0 };
 
-    if (sl_consent_fail_if_withdrawal_undecided(&record->entries, testimony, SL_CONSENT_ALL,
-                                                &cause) != SL_OK)
+    if (sl_testimony_fail_if_held_back(&record->entries, testimony, SL_CONSENT_ALL, &cause) !=
+        SL_OK)
         sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     SL_TRY(sl_testimony_convert_to_api_struct(record, testimony, &view, err));
     return callback(ctx, &view.line, err);

@@ -16,6 +16,7 @@ sources = files(
   'export.c',
   'export_csv.c',
   'export_html.c',
+  'export_obstacles.c',
   'export_output.c',
   'export_proof.c',
   'export_proof_pages.c',

@@ -127,7 +127,7 @@ sl_rc sl_testimony_convert_to_api_struct(const struct sl_testimony_record *recor
         .dated_unchecked = date.unverified != NULL ? date.unverified->unverified_time : 0,
         .sorted = testimony->review != NULL,
         .twice = testimony->duplicate_id,
-        .believed = e->trust == SL_TRUST_YES,
+        .believed = sl_testimony_entry_is_trusted(testimony->submission),
         .as = { .date = copy_field(ret, testimony->review, "date"),
                 .until = copy_field(ret, testimony->review, "until"),
                 .act = copy_field(ret, testimony->review, "act"),

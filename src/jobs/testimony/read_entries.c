@@ -8,6 +8,7 @@
 
 #include "base/hex.h"
 #include "base/message.h"
+#include "journal/disk_sets.h"
 #include "testimony/internal.h"
 
 void sl_testimony_entries_clear(struct sl_testimony_entries *all)
@@ -40,12 +41,15 @@ static bool is_statement_with_own_key(const struct sl_journal *j, const struct s
     return locker >= 0 && sl_id_equal(&id, &j->vault->lockers[locker].id);
 }
 
-bool sl_testimony_entry_is_about(const struct sl_testimony_entry *item,
-                                 const struct sl_testimony_entry *submission)
+bool sl_testimony_entry_is_trusted(const struct sl_testimony_entry *item)
 {
-    return item->locker == submission->locker && item->entry->trust == SL_TRUST_YES &&
-           item->about.len == submission->id.len &&
-           memcmp(item->about.at, submission->id.at, submission->id.len) == 0;
+    return item->entry->trust == SL_TRUST_YES || item->entry->decision == SL_ACCEPTED;
+}
+
+const char *sl_testimony_entry_author(const struct sl_testimony_entry *item)
+{
+    return item->entry->fields->author.role != 0 ? item->entry->fields->author.alias
+                                                 : _("unknown key");
 }
 
 /* The fingerprint distinguishes testimonies with the same id (TELL-10). It is a keyed hash, because
@@ -85,6 +89,8 @@ static sl_rc decrypt_testimony_entry(struct sl_production *prod, struct sl_journ
     ret->about = sl_testimony_get_field(&ret->content, "about");
     ret->kind = sl_testimony_get_field(&ret->content, "what");
     ret->entry = e;
+    ret->key_in_doubt =
+        e->fields->author.revoked || sl_decision_find_pause(j, e->fields->author.key) != NULL;
     ret->locker = find_locker_by_identity(prod->vault, identity);
     ret->has_own_key = is_statement_with_own_key(j, e, ret->locker);
     ret->body = body;
@@ -113,6 +119,22 @@ static sl_rc add_locked_entry(struct sl_testimony_entries *all, const struct sl_
     return SL_OK;
 }
 
+/* A thief's entry with invalid content is no withdrawal, and must not stop every export. If the fetch failed instead, its holders no longer count as answering. */
+static void count_possible_withdrawal(const struct sl_journal *j, const struct sl_journal_entry *e,
+                                      sl_rc failure, struct sl_testimony_entries *all)
+{
+    const bool is_invalid =
+        failure == SL_E_BROKEN &&
+        (e->held_by == 0 || (e->held_by & sl_disk_sets_answering_keepers(j)) != 0);
+
+    if (e->fields->author.role == SL_ROLE_CAPTURE || (e->trust != SL_TRUST_YES && is_invalid))
+        return;
+    if (e->trust == SL_TRUST_YES || e->decision == SL_ACCEPTED)
+        all->unreadable++;
+    else if (e->decision == SL_UNDECIDED)
+        all->unreadable_undecided++;
+}
+
 sl_rc sl_testimony_entries_read(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                                 struct sl_testimony_entries *ret, struct sl_err *err)
 {
@@ -128,9 +150,8 @@ sl_rc sl_testimony_entries_read(struct sl *sl, struct sl_production *prod, struc
         SL_TRY(sl_array_grow(&array, ret->count, &ret->capacity, sizeof *ret->at, err));
         ret->at = array;
         sl_rc rc = decrypt_testimony_entry(prod, j, e, &item, &cause);
-        if (rc != SL_OK && rc != SL_E_REFUSED && e->trust == SL_TRUST_YES &&
-            e->fields->author.role != SL_ROLE_CAPTURE)
-            ret->unreadable++;
+        if (rc != SL_OK && rc != SL_E_REFUSED)
+            count_possible_withdrawal(j, e, rc, ret);
         if (rc == SL_OK)
             ret->at[ret->count++] = item;
         else if (rc == SL_E_REFUSED)

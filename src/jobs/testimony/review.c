@@ -241,6 +241,23 @@ static bool is_own_key_revoked(const struct sl_vault *v, const struct sl_journal
                : sl_journal_is_former_admin(j, own_key);
 }
 
+/* The review is still written, because it may also withdraw other consent. */
+static void warn_if_pause_keeps_withdrawal(struct sl *sl, const struct sl_testimony_record *record,
+                                           const struct sl_testimony_item *testimony,
+                                           unsigned consent)
+{
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
+
+    sl_sign_get_public_key(&record->prod.vault->sign_key, own_key);
+    if (testimony->withdrawn && (consent & ~testimony->consent) != 0 &&
+        sl_decision_find_pause(record->journal, own_key) != NULL)
+        sl_warn(
+            sl, NULL,
+            _("this consent does not count yet: it was refused earlier, and your key is paused\n"
+              "  ask a colleague to record it, or the administrator to run: safelight kit "
+              "believe"));
+}
+
 /* Returns SL_E_RETRY if the testimony may be at a keeper that is unreachable. */
 static sl_rc load_testimony_to_review(struct sl *sl, const struct sl_record_sorting *job,
                                       struct sl_testimony_record *record,
@@ -288,6 +305,8 @@ sl_rc sl_record_sort_as(struct sl *sl, const struct sl_record_sorting *job, stru
     if (count > 1 &&
         !can_apply_to_all_duplicates(&record.testimonies, testimony->submission, previous, &review))
         return sl_testimony_fail_ambiguous_id(job->id, count, err);
+
+    warn_if_pause_keeps_withdrawal(sl, &record, testimony, sl_consent_parse(review.may));
 
     /* A refusal counts as a withdrawal even if no consent is known here, because an unreachable
      * keeper may hold a review that gives consent. */

@@ -8,7 +8,9 @@
 
 #include "base/message.h"
 #include "format/review.h"
+#include "journal/internal.h"
 #include "journal/key_work.h"
+#include "journal/roles.h"
 
 static void wipe_body(struct sl_buf *b)
 {
@@ -100,7 +102,9 @@ static sl_rc compare_with_trusted_entry(struct sl_journal *j, const struct sl_jo
             continue;
         if ((sl_review_allowed_consent(&trusted) & ~act->consent) != 0)
             act->kind = SL_WORK_WITHDRAWAL;
-        act->void_review |= can_lift && sl_review_field_contains(&trusted, "after", act->id);
+        /* A withdrawal by prefix may still hold back another testimony. */
+        act->void_review |= can_lift && strcmp(act->about, about) == 0 &&
+                            sl_review_field_contains(&trusted, "after", act->id);
     }
     return SL_OK;
 }
@@ -118,5 +122,67 @@ sl_rc sl_key_work_find_withdrawals(struct sl_journal *j, struct sl_key_work *wor
     for (size_t i = 0; i < all.count; i++)
         if (all.at[i].trust == SL_TRUST_YES && all.fields[i].author.role != SL_ROLE_CAPTURE)
             SL_TRY(compare_with_trusted_entry(j, &all.at[i], work, err));
+    return SL_OK;
+}
+
+/* ---- withdrawals that a flood may hide ---- */
+
+static bool are_unknown_keys_closed(const struct sl_journal *j)
+{
+    for (const struct sl_journal_entry *e = j->control.at; e < j->control.at + j->control.count;
+         e++)
+        if (e->kind == SL_ENTRY_DECISION && e->trust == SL_TRUST_YES &&
+            e->fields->decision == SL_DECISION_REJECT_UNKNOWN)
+            return true;
+    return false;
+}
+
+struct flood_search {
+    struct sl_flooding_reviewer found;
+    uint8_t previous_key[SL_SIGN_PUBLIC_BYTES]; /* saves a search for each session of one flood */
+};
+
+static void examine_flooding_key(const struct sl_journal *j,
+                                 const uint8_t key[SL_SIGN_PUBLIC_BYTES],
+                                 struct flood_search *search)
+{
+    struct sl_flooding_reviewer *found = &search->found;
+    char alias[SL_ALIAS_MAX + 1];
+
+    if (found->can_close || sl_journal_same_key(key, search->previous_key))
+        return;
+    const enum sl_role role = sl_journal_role_of(j, key, alias);
+    if (role == SL_ROLE_CAPTURE || sl_decision_is_key_closed(j, key) ||
+        (role == 0 ? are_unknown_keys_closed(j) : !sl_journal_is_key_revoked(j, key)))
+        return;
+    memcpy(search->previous_key, key, sizeof search->previous_key);
+    found->exists = true;
+    found->can_close = role == 0;
+    for (size_t i = 0; i < j->entry_count && !found->can_close; i++) {
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        found->can_close =
+            (e.decision == SL_UNDECIDED || e.decision == SL_REJECTED) &&
+            sl_key_work_is_act(j, &e) &&
+            sl_journal_same_key(sl_journal_session_at(j, e.session).summary.author, key);
+        if (found->can_close)
+            sl_decision_format_id(sl_journal_entry_row(j, &e).link.hash, found->id);
+    }
+}
+
+sl_rc sl_key_work_find_flooding_reviewer(const struct sl_journal *j,
+                                         struct sl_flooding_reviewer *ret, struct sl_err *err)
+{
+    struct flood_search search = { 0 };
+
+    for (size_t i = 0; j->dropped_sessions > 0 && i < j->session_count; i++) {
+        const struct sl_journal_session s = sl_journal_session_at(j, i);
+        if (s.dropped)
+            examine_flooding_key(j, s.summary.author, &search);
+    }
+    /* These were dropped by an earlier load. Their rows hold the author's key in place of a hash. */
+    for (size_t i = 0; i < j->tables->deferred_count; i++)
+        examine_flooding_key(j, j->tables->deferred[i].row.hash, &search);
+    SL_TRY(sl_journal_io_status(j, err));
+    *ret = search.found;
     return SL_OK;
 }
