@@ -268,26 +268,55 @@ static void reject_advised_key(struct world *w)
         SL_OK);
 }
 
+static void begin_with_revoked_member(struct scene *s)
+{
+    struct sl_member_revoked revoked;
+    struct sl_invited invited;
+    struct world *w = &s->c.w;
+
+    begin(s);
+    team_must(&s->c, team_person(&s->c, NULL, "bob"), "a member");
+    struct sl *sl = world_start(w, NULL);
+    const struct sl_invite invite = { .at = world_at(w, "maker"),
+                                      .card = team_paper(&s->c, "bob", "card") };
+    CHECK_EQ(world_finish(w, sl, sl_invite_person(sl, &invite, &invited, &w->err)), SL_OK);
+    CHECK_EQ(team_accept(&s->c, NULL, "bob"), SL_OK);
+    CHECK_EQ(allow(s, TEAM_EDITOR, s->id, "court"), SL_OK);
+    sl = world_start(w, NULL);
+    CHECK_EQ(world_finish(w, sl, sl_member_revoke(sl, &invite.at, "bob", false, &revoked, &w->err)),
+             SL_OK);
+}
+
+/* ARREST-4. The second export skips the entries that the first has dropped. */
+static void flood__stops_the_export_until_the_key_is_closed(void)
+{
+    struct sl_record_exported got;
+    struct scene s;
+    struct world *w = &s.c.w;
+
+    begin_with_revoked_member(&s);
+    for (unsigned i = 0; i < SL_UNTRUSTED_SESSIONS_MAX + 2; i++)
+        plant_sorting(&s, "bob", "2", "court");
+    for (unsigned run = 0; run < 2; run++) {
+        struct sl *sl = world_start(w, NULL);
+        const struct sl_record_export job = { .at = world_at(w, TEAM_EDITOR),
+                                              .court = true,
+                                              .out = world_path(w, "out") };
+        CHECK_EQ(world_finish(w, sl, sl_record_hand_out(sl, &job, &got, &w->err)), SL_E_RETRY);
+    }
+    reject_advised_key(w);
+    CHECK_EQ(exported(&s, TEAM_EDITOR), 1);
+    team_end(&s.c);
+}
+
 /* TELL-11 */
 static void revoked_key__shadows_nothing(void)
 {
     char text[64] = "";
-    struct sl_member_revoked revoked;
-    struct sl_invited invited;
     struct scene s;
     struct world *w = &s.c.w;
 
-    begin(&s);
-    team_must(&s.c, team_person(&s.c, NULL, "bob"), "a member");
-    struct sl *sl = world_start(w, NULL);
-    const struct sl_invite invite = { .at = world_at(w, "maker"),
-                                      .card = team_paper(&s.c, "bob", "card") };
-    CHECK_EQ(world_finish(w, sl, sl_invite_person(sl, &invite, &invited, &w->err)), SL_OK);
-    CHECK_EQ(team_accept(&s.c, NULL, "bob"), SL_OK);
-    CHECK_EQ(allow(&s, TEAM_EDITOR, s.id, "court"), SL_OK);
-    sl = world_start(w, NULL);
-    CHECK_EQ(world_finish(w, sl, sl_member_revoke(sl, &invite.at, "bob", false, &revoked, &w->err)),
-             SL_OK);
+    begin_with_revoked_member(&s);
     CHECK_EQ(allow(&s, "bob", s.id, ""), SL_E_REFUSED);
     plant_text(&s, "bob", s.id);
     plant_sorting(&s, "bob", "2", "");
@@ -451,6 +480,7 @@ int main(void)
         CASE(withdrawal__is_written_after_any_words),
         CASE(same_id__hides_no_text_and_stops_no_withdrawal),
         CASE(revoked_key__shadows_nothing),
+        LONG_CASE(flood__stops_the_export_until_the_key_is_closed),
         CASE(roll_of_the_same_name__hides_no_file),
         CASE(short_name__of_two_statements_opens_neither),
         CASE(broken_statement__stops_no_withdrawal),

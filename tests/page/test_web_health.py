@@ -242,6 +242,27 @@ def a_keeper_is_given_up_and_used_again(laptop: Laptop) -> None:
     window.reads("Plugged in", "[data-keeper=Oslo]")
 
 
+def lost_disks_lead_to_one_question(laptop: Laptop) -> None:
+    """ARREST-7. Keepers offers it until it is answered."""
+    laptop.found("")
+    for city in ("Paris", "Berlin", "Oslo"):
+        shutil.rmtree(laptop.top / city)
+    for city in ("Paris", "Berlin"):
+        laptop.say("", "keeper", "lost", city)
+    window = keepers_window(laptop)
+    for button in ("keeper-Oslo", "lose", "yes"):
+        window.click(button)
+    window.at("lost-news")
+    window.look("lost-news")
+    window.click("not-yet")
+    window.reads("Paris", "[data-kind=news-lost]")
+    window.click("lost-news")
+    window.click("asked")
+    window.has("#keeper-tasks")
+    until(lambda: window.count("[data-does=lost-news]") == 0)
+    assert laptop.say("", "keeper", "lost", "Oslo")["unread"] == []
+
+
 def a_kit_sends_what_is_waiting(laptop: Laptop) -> None:
     """It shows no roll's name and no country."""
     laptop.found()
@@ -265,5 +286,6 @@ if __name__ == "__main__":
         a_dead_disk_is_replaced, a_keeper_is_given_up_and_used_again, a_kit_sends_what_is_waiting,
         a_set_is_prepared_and_a_replacement_keeps_its_set,
         a_disk_is_filled_to_the_brim_only_on_purpose, a_lost_roll_is_given_up,
+        lost_disks_lead_to_one_question,
         rolls_of_a_revoked_kit_are_decided, a_decision_names_the_keeper_that_lacks_it,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

@@ -115,6 +115,8 @@ rm -rf keepers && mv after keepers
 only a
 two_lost() { as maker keeper lost c && as maker keeper lost d; }
 that "two_keepers__are_marked_lost" two_lost
+that "  which_hides_no_unread_majority" fails 6 "keeper lost --asked" export_by maker # ARREST-7
+that "  until_that_is_confirmed" as maker keeper lost --asked
 that "  so_that_one_is_half" lacks maker "at night"
 only ab
 that "  and_two_are_a_majority" as maker record sort "$new" --may nobody

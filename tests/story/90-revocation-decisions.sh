@@ -74,7 +74,8 @@ unknown_key_withdraws() {
         rm -r friend/productions/film/seen && leaves 6 friend record sort "$one" --may nobody
 }
 held_back_without() { # KEEPER
-    rm -rf "keepers/$1" && abroad keeper lost "k$1" && exports 5 court && heard "unknown key"
+    rm -rf "keepers/$1" && abroad keeper lost "k$1" --asked && exports 5 court &&
+        heard "unknown key"
 }
 that an_unknown_key__withdraws_at_one_disk unknown_key_withdraws
 plug 3

@@ -39,6 +39,7 @@ foreach story, suites : {
   '53-placeholders-and-trash': ['asan'],
   '56-clear': ['main'],
   '57-timestamps': ['long'],
+  '57-consent-after-arrest': ['long'],
   '57-testimony': ['long'],
   '57-verify-an-export': ['long'],
   '57-withdrawn-consent': ['main'],
@@ -129,6 +130,7 @@ foreach story, suites : {
   '97-once-as-root': ['root'],
   '92-check-shut': ['long'],
   '92-stored-verdict': ['long'],
+  '92-lost-news': ['long'],
   '92-keeper-lost': ['long'],
   '92-keeper-moved': ['long'],
   # What a seizure finds: most of the work is searching, and the memory of a running program takes

@@ -61,7 +61,8 @@ export interface KeepersAnswers extends Record<SetJob, ChangedSet> {
     "add-keeper": Filled;
     "add-server": Filled;
     "fill-keeper": Filled;
-    "lose-keeper": Answer;
+    "lose-keeper": Answer & { must_ask?: boolean };
+    "confirm-asked": Answer;
     "keeper-country": Answer;
     "keeper-list": { keepers?: ListedKeeper[] };
     "give-up-roll": Answer;

@@ -17,7 +17,7 @@ import { go, show } from "../core/screen";
 import { lookingForRolls, type SharedStatus, sharedStatus } from "../core/shared_status";
 import { type Keeper, type Status } from "../core/status";
 import { facts, named, plain, say } from "../core/text";
-import { warningNotes } from "../core/warnings";
+import { warnedOf, warningNotes } from "../core/warnings";
 import { world } from "../core/world";
 import { showRaids } from "../home/raid";
 import { receiveParcels } from "../parcels/receive";
@@ -34,6 +34,7 @@ import { diskTasks } from "./disk_tasks";
 import { healthCard } from "./health_card";
 import { holdingsTable } from "./holdings";
 import { credentialsButton, showKeeper } from "./keeper";
+import { confirmTeamWasAsked } from "./lost_news";
 import { addDiskSet } from "./new_set";
 import { connectButton, mayChangeKeepers, startTask, stateCard, taskButton } from "./parts";
 import { addKeeper, replaceDisk } from "./replace_disk";
@@ -93,6 +94,9 @@ async function useMemberKey(key: Key) {
 
 function keeperTasks(status: Status) {
     return make("section card list", { id: "keeper-tasks" }, status.can_read ? [
+        warnedOf(status, "news-lost") &&
+            taskRow("lost-news", "alert", _("Ask your team what happened"), "",
+                () => startTask(confirmTeamWasAsked)),
         taskRow("repair", "shield", _("Verify and repair"), _("Reads every copy"), verifyFilm),
         taskRow("update-disk", "save", _("Update a disk"), _("For a disk that was away"),
             updateDisk),

@@ -19,6 +19,7 @@ import { world } from "../core/world";
 import { explainFailure, tell } from "../people/parts";
 import { openKey } from "../shell/open";
 import { goTo, useChrome } from "../shell/places";
+import { confirmTeamWasAsked } from "./lost_news";
 
 interface StateCard {
     sign: [Icon, Tone];
@@ -89,8 +90,11 @@ export async function runKeeperChange(job: JobName, fields: JobFields, key: Key)
         return false;
     moment();
     const answer = await run(job, fields, key);
-    // These two describe the state before the change. Keepers shows what remains of them.
-    const notes = () => warningNotes(answer, "keeper-unreachable", "journal-untrusted");
+    if ("must_ask" in answer && answer.must_ask)
+        await confirmTeamWasAsked(key);
+    // These describe the state before the change. Keepers shows what remains of them.
+    const notes = () =>
+        warningNotes(answer, "keeper-unreachable", "journal-untrusted", "news-lost");
     if (answer.exit !== 0)
         await explainFailure(() => _("The work was not finished"), answer);
     else if (notes())

@@ -19,6 +19,7 @@ import { alias, amount, named, noAlias, say } from "../core/text";
 import { warnedOf } from "../core/warnings";
 import { type Disk, world } from "../core/world";
 import { codeCheck, explainFailure } from "../people/parts";
+import { confirmTeamWasAsked } from "./lost_news";
 import { addSet } from "./new_set";
 import { canReachServers, mayChangeKeepers, otherKeyButton, taskWithStatus } from "./parts";
 import { addRemoteKeeper } from "./remote_keeper";
@@ -105,8 +106,12 @@ async function fillNewDisk(key: Key, status: Status, dead?: Keeper) {
         if (wanted !== "fill")
             return;
     }
-    if (answer.exit === 0 && dead && !dead.lost)
-        answer = await run("lose-keeper", { keeper: pathOf(dead, "name") }, key);
+    if (answer.exit === 0 && dead && !dead.lost) {
+        const lost = await run("lose-keeper", { keeper: pathOf(dead, "name") }, key);
+        if (lost.must_ask)
+            await confirmTeamWasAsked(key);
+        answer = lost;
+    }
     if (answer.exit !== 0) {
         await explainFailure(() => _("No keeper was changed"), answer);
         return;

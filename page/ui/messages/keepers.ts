@@ -66,6 +66,8 @@ export const KEEPERS_SENTENCES: Sentences = {
     "too-few-reachable": () =>
         [_("Too few keepers are reachable. Plug in their disks, or check the network.")],
     "connect-keepers": () => [_("Connect these keepers, and try again: %s."), "keepers"],
+    "news-lost": () =>
+        [_("An arrest or a withdrawal of consent may be recorded only at %s. Connect them, or see “Ask your team what happened” under Keepers."), "keepers"],
     "news-may-be-missing": () =>
         [_("Some keepers did not answer, so recent rolls or the loss of a key may be unknown here.")],
     "unreachable": () => [_("The keeper is not connected.")],

@@ -14,8 +14,9 @@ import { big, heading, warning, wrong } from "../core/parts";
 import { bytesOf } from "../core/paths";
 import { type Back, BACK, draw, moment, question, within } from "../core/screen";
 import { alias, named, noAlias, say } from "../core/text";
-import { warningNotes } from "../core/warnings";
+import { warnedOf, warningNotes } from "../core/warnings";
 import { type Disk } from "../core/world";
+import { confirmTeamWasAsked } from "../keepers/lost_news";
 import { newPassphrase } from "../setup/passphrase";
 import { type KitJob } from "./answers";
 import { explainFailure, neededVersion, tell } from "./parts";
@@ -97,7 +98,7 @@ async function downloadKit(file: string, ...job: Parameters<typeof begin<KitJob>
     return { ...answer, saveAgain };
 }
 
-function kitMadeView(name: string, disk: Disk | undefined, made: MadeKit) {
+function kitMadeView(name: string, disk: Disk | undefined, made: MadeKit, asked: boolean) {
     return [heading(say(_("The kit for %s is ready"), name)),
         made.saveAgain ? [big(_("The file is in your Downloads folder:"), " ",
             named(name + ".kit")),
@@ -105,7 +106,7 @@ function kitMadeView(name: string, disk: Disk | undefined, made: MadeKit) {
             : big(disk ? say(_("It is on the USB stick %s."), disk.name)
                 : say(_("From now on, back up cards with %s."), name + ".kit")),
         warning(_("Give the passphrase by telephone or in person. Never send it with the kit.")),
-        neededVersion(made), warningNotes(made),
+        neededVersion(made), asked ? warningNotes(made, "news-lost") : warningNotes(made),
         made.saveAgain && button("save", _("Save the file again"), made.saveAgain)];
 }
 
@@ -149,7 +150,8 @@ export async function makeCrewKit(key: Key, given?: string, followsOldKit = fals
             ? within(downloadKit(name + ".kit", ...job)) : run(...job));
         if (made.exit === 0) {
             await host.team.noteKit(place.disk);
-            await tell("kit-made", () => kitMadeView(name, place.disk, made));
+            const asked = warnedOf(made, "news-lost") && await confirmTeamWasAsked(key);
+            await tell("kit-made", () => kitMadeView(name, place.disk, made, asked));
             return true;
         }
         await explainFailure(failed, made);

@@ -9,6 +9,7 @@
 #include "base/message.h"
 #include "context/exposure.h"
 #include "context/later_lockers.h"
+#include "context/lost_news.h"
 #include "context/member_lockers.h"
 #include "context/recipients.h"
 #include "home/later_lockers.h"
@@ -253,6 +254,7 @@ sl_rc sl_recipient_locker_for_card(struct sl *sl, const struct sl_production_sta
     int newest = -1;
 
     *warning = (struct sl_err){ 0 };
+    (void)sl_lost_news_warn_of_seizure(sl, s->prod, s->known);
     SL_TRY(find_newest_locker_by_name(s, name, false, &newest, err));
     *ret = newest;
     if (!is_waiting_for_copies(v, newest)) {

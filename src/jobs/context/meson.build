@@ -18,6 +18,7 @@ sources = files(
   'library_context.c',
   'locker_proof.c',
   'locker_target.c',
+  'lost_news.c',
   'mail_copy.c',
   'mail_outbox.c',
   'member_lockers.c',

@@ -17,6 +17,7 @@
 #include "context/forward_entries.h"
 #include "context/incoming.h"
 #include "context/later_lockers.h"
+#include "context/lost_news.h"
 #include "context/mail_copy.h"
 #include "context/member_lockers.h"
 #include "context/received.h"
@@ -491,6 +492,7 @@ static sl_rc catch_up_with_journal(struct sl *sl, struct sl_production *prod,
         sl_later_lockers_update_readiness(prod, j);
     }
     SL_TRY(sl_rollback_reconcile(j, prod->home, &prod->reporter, err));
+    sl_lost_news_note_reading(prod, j);
     warn_of_journal_anomalies(sl, j);
     if (!prod->expects_missing_entries)
         warn_of_unstored_entries(sl, j);

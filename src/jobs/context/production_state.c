@@ -9,6 +9,7 @@
 
 #include "base/message.h"
 #include "context/later_lockers.h"
+#include "context/lost_news.h"
 #include "context/mail_copy.h"
 #include "context/set_state.h"
 #include "journal/disk_sets.h"
@@ -206,6 +207,8 @@ void sl_production_warn_unreachable(struct sl *sl, const struct sl_production_st
     const struct sl_vault *v = s->prod->vault;
     const uint32_t unreachable = s->unreachable & ~(v->lost | sl_set_state_resting_disks(v));
 
+    if (sl_lost_news_warn_of_seizure(sl, s->prod, s->known))
+        return;
     if ((unsigned)__builtin_popcount(unreachable) > v->need)
         sl_warn(sl, SL_TAG("news-may-be-missing"),
                 _("this key folder may not know of a recent seizure, because these keepers did "

@@ -1,9 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight keeper lost`: marks a keeper as lost in this key folder.
+ * `safelight keeper lost`: marks a keeper as lost in this key folder, and records that the user has asked for the news that was lost with it (ARREST-7).
  */
+#include <safelight/lost.h>
+#include <stdio.h>
+
 #include "base/message.h"
 #include "context/follow_keepers.h"
+#include "context/lost_news.h"
+#include "context/production_state.h"
 #include "home/lost_keepers.h"
 #include "transfer/samples.h"
 
@@ -27,24 +32,60 @@ static void warn_if_still_reachable(struct sl *sl, const struct sl_vault *v, siz
 }
 
 /* Marks a keeper as lost in this home, unless it is the last keeper. */
-sl_rc sl_keeper_lost_one(struct sl *sl, const struct sl_home_at *at, const char *alias,
-                         struct sl_err *err)
+static sl_rc mark_lost(struct sl *sl, struct sl_production *prod, const char *alias,
+                       struct sl_err *err)
 {
-    SL_AUTO_CLEAR(production) prod = { 0 };
     unsigned remaining = 0;
     size_t keeper_index = 0;
 
-    SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
-    SL_TRY(sl_keepers_find_by_name(sl, &prod, alias, &keeper_index, err));
-    for (size_t i = 0; i < prod.vault->keeper_count; i++)
-        remaining += i != keeper_index && !sl_vault_keeper_is_lost(prod.vault, i);
+    SL_TRY(sl_keepers_find_by_name(sl, prod, alias, &keeper_index, err));
+    for (size_t i = 0; i < prod->vault->keeper_count; i++)
+        remaining += i != keeper_index && !sl_vault_keeper_is_lost(prod->vault, i);
     if (remaining == 0)
         return sl_fail_as(err, SL_E_REFUSED, SL_TAG("too-few-keepers"),
                           _("'%s' is the only remaining keeper\n"
                             "  add another first: safelight keeper add NAME=PLACE"),
-                          prod.vault->keepers[keeper_index].alias);
-    SL_TRY(sl_lost_keepers_mark(prod.home, prod.vault, keeper_index, true, err));
-    if ((sl_samples_counterfeit_disks(prod.vault) >> keeper_index & 1) == 0)
-        warn_if_still_reachable(sl, prod.vault, keeper_index);
+                          prod->vault->keepers[keeper_index].alias);
+    SL_TRY(sl_lost_news_note_loss(prod, keeper_index, err));
+    SL_TRY(sl_lost_keepers_mark(prod->home, prod->vault, keeper_index, true, err));
+    if ((sl_samples_counterfeit_disks(prod->vault) >> keeper_index & 1) == 0)
+        warn_if_still_reachable(sl, prod->vault, keeper_index);
+    return SL_OK;
+}
+
+sl_rc sl_keeper_lost_one(struct sl *sl, const struct sl_home_at *at, const char *alias,
+                         struct sl_err *err)
+{
+    SL_AUTO_CLEAR(production) prod = { 0 };
+
+    SL_TRY(sl_production_open_requiring_role(sl, at, 0, &prod, err));
+    return mark_lost(sl, &prod, alias, err);
+}
+
+sl_rc sl_keeper_loss_record(struct sl *sl, const struct sl_keeper_loss *job,
+                            struct sl_keeper_doubt *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(production) prod = { 0 };
+    SL_AUTO_CLEAR(production_state) state = { 0 };
+
+    SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &prod, err));
+    if (job->name != NULL)
+        SL_TRY(mark_lost(sl, &prod, job->name, err));
+    prod.control_only = prod.expects_missing_entries = true;
+    SL_TRY(sl_production_state_read(sl, &prod, SL_READ_QUICK, &state, err));
+    const struct sl_lost_news news = sl_lost_news_find(&prod, state.known);
+    const uint32_t unread = news.seizure | news.withdrawal;
+    struct sl_keeper_doubt doubt = { .must_ask = news.must_ask };
+    for (size_t i = 0; i < prod.vault->keeper_count; i++)
+        if ((unread >> i & 1) != 0)
+            (void)snprintf(doubt.unread[doubt.unread_count++], sizeof *doubt.unread, "%s",
+                           prod.vault->keepers[i].alias);
+    if (!job->asked)
+        sl_lost_news_warn(sl, &prod, state.known);
+    if (unread != 0 && (job->asked || (news.must_ask && job->ask != NULL && job->ask(job->who)))) {
+        SL_TRY(sl_lost_news_confirm(&prod, unread, err));
+        doubt = (struct sl_keeper_doubt){ .confirmed = true };
+    }
+    *ret = doubt;
     return SL_OK;
 }

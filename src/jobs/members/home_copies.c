@@ -13,6 +13,7 @@
 
 #include "base/io_error.h"
 #include "base/message.h"
+#include "context/lost_news.h"
 #include "context/production.h"
 #include "home/lost_keepers.h"
 #include "home/secret_files.h"
@@ -228,6 +229,7 @@ sl_rc sl_copies_clone_with_new_state_key(const struct sl_vault *from, struct sl_
 sl_rc sl_copies_save_notes(struct sl_home *home, struct sl_vault *copy, bool original_in_ram,
                            struct sl_err *err)
 {
+    SL_TRY(sl_lost_news_start_unconfirmed(home, copy, err));
     for (size_t i = 0; i < copy->keeper_count; i++)
         if (sl_vault_keeper_is_lost(copy, i))
             SL_TRY(sl_lost_keepers_mark(home, copy, i, true, err));

@@ -13,6 +13,7 @@
 #include "context/credentials.h"
 #include "context/entry_writer.h"
 #include "context/follow_keepers.h"
+#include "context/lost_news.h"
 #include "context/moved_keepers.h"
 #include "context/private_path.h"
 #include "context/production.h"
@@ -123,6 +124,8 @@ sl_rc sl_home_make_one(struct sl *sl, const struct sl_home_make *job, struct sl_
     if (!on_set)
         SL_TRY(sl_copies_save_notes(home, to, sl_copies_is_only_key_in_ram(prod.home, prod.vault),
                                     err));
+    if (!on_set && to->person != NULL)
+        SL_TRY(sl_lost_news_copy_to_home(&prod, home, err));
     if (!on_set && passphrase != NULL) {
         unsigned work_factor = 0;
         SL_TRY(sl_home_choose_work_factor(prod.home, job->at.low_memory, &work_factor, err));

@@ -11,6 +11,7 @@
 #include "audit/audit.h"
 #include "base/message.h"
 #include "context/duplicate_names.h"
+#include "context/lost_news.h"
 #include "context/misplaced_files.h"
 #include "context/production.h"
 #include "context/quorum.h"
@@ -416,6 +417,7 @@ static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool
     /* Read the settings again, because the journal may have added or moved keepers. */
     fill_production_settings(prod, status);
     sl_samples_warn_of_counterfeits(prod->vault, &prod->reporter);
+    sl_lost_news_warn(sl, prod, rolls->journal);
     fill_journal_counts(rolls->journal, status);
     SL_TRY(sl_duplicate_names_count(rolls->journal, &status->namesakes, err));
     SL_TRY(fill_trustee_status(prod, rolls->journal, status, err));

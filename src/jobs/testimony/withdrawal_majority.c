@@ -8,8 +8,11 @@
 #include <stdio.h>
 
 #include "base/message.h"
+#include "context/lost_news.h"
+#include "context/production_state.h"
 #include "context/received.h"
 #include "journal/disk_sets.h"
+#include "journal/key_work.h"
 #include "journal/unsent_entries.h"
 #include "members/trusted_entries.h"
 
@@ -108,8 +111,47 @@ static sl_rc explain_incomplete_journal(struct sl_testimony_record *record,
     else if (record->entries.unreadable > 0)
         reason = _("a journal entry about a testimony cannot be read\n"
                    "  connect the other keepers, and run 'safelight check'");
+    else if (record->entries.unreadable_undecided > 0)
+        reason = _("an undecided journal entry about a testimony cannot be fetched\n"
+                   "  connect the other keepers, or have it decided: safelight kit believe");
     (void)snprintf(ret, REASON_TEXT, "%s", reason);
     return SL_OK;
+}
+
+/* The flood limit may have dropped a reviewer's withdrawal together with a thief's entries. Closing the key ends the doubt (ARREST-5). */
+static sl_rc explain_flood(struct sl *sl, const struct sl_journal *j, char ret[REASON_TEXT],
+                           struct sl_err *err)
+{
+    struct sl_flooding_reviewer found;
+
+    SL_TRY(sl_key_work_find_flooding_reviewer(j, &found, err));
+    if (found.can_close)
+        (void)snprintf(
+            ret, REASON_TEXT,
+            _("a revoked or unknown key wrote too many journal entries to read them all\n"
+              "  ask who withdrew consent; then the administrator runs: safelight kit believe "
+              "%s%s"),
+            found.id, found.id[0] != '\0' ? " --reject-all" : "--reject-unknown");
+    else if (found.exists)
+        sl_warn(sl, NULL,
+                _("a revoked key wrote too many journal entries to read them all, and one may be a "
+                  "withdrawal of consent\n"
+                  "  ask the authors before you pass this export on"));
+    return SL_OK;
+}
+
+static bool explain_lost_keepers(const struct sl_testimony_record *record, char ret[REASON_TEXT])
+{
+    const uint32_t unread = sl_lost_news_find(&record->prod, record->journal).withdrawal;
+
+    if (unread != 0)
+        (void)snprintf(ret, REASON_TEXT,
+                       _("only these keepers may know: %s\n"
+                         "  connect them; if they are gone, ask your team who was arrested and who "
+                         "withdrew consent\n"
+                         "  record that again, then run: safelight keeper lost --asked"),
+                       sl_production_list_keeper_names(record->prod.vault, unread).text);
+    return unread != 0;
 }
 
 sl_rc sl_majority_require_keepers_read(struct sl *sl, struct sl_testimony_record *record,
@@ -128,13 +170,16 @@ sl_rc sl_majority_require_keepers_read(struct sl *sl, struct sl_testimony_record
     ret->answered = tally.count;
     warn_of_unreachable_keepers(sl, record->journal);
     SL_TRY(explain_incomplete_journal(record, ret, reason, err));
+    if (reason[0] == '\0')
+        SL_TRY(explain_flood(sl, record->journal, reason, err));
+    const bool news_lost = reason[0] == '\0' && explain_lost_keepers(record, reason);
     ret->complete = reason[0] == '\0';
     if (ret->complete)
         return SL_OK;
     advise_closing_if_several_sets(sl, sets);
     if (!allow_incomplete)
-        return sl_fail(
-            err, SL_E_RETRY,
+        return sl_fail_as(
+            err, SL_E_RETRY, news_lost ? SL_CODE("news-lost") : NULL,
             _("no testimony is exported, because an author may have withdrawn consent: %s\n"
               "  or ask each author again, and add --incomplete"),
             reason);

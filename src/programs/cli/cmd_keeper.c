@@ -11,6 +11,7 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/keeper_lost.h"
 #include "cli/keeper_sets.h"
 #include "cli/message_json.h"
 #include "cli/question.h"
@@ -25,7 +26,8 @@ static const char HELP[] = gettext_noop(
     "       safelight keeper move NAME --country TEXT\n"
     "       safelight keeper fill NAME [--quick] [--dry-run]\n"
     "       safelight keeper fill --close-set\n"
-    "       safelight keeper lost NAME\n"
+    "       safelight keeper lost NAME [--asked]\n"
+    "       safelight keeper lost --asked\n"
     "       safelight keeper list\n"
     "       safelight keeper test [NAME]\n"
     "       safelight keeper try ADDRESS [--access FILE]\n"
@@ -56,7 +58,8 @@ static const char HELP[] = gettext_noop(
     "lost marks a keeper as permanently lost, in this key folder only. Nothing is\n"
     "queued for it, it is not counted, and new kits leave it out. Nothing is deleted.\n"
     "If it is found again, it is read like any other keeper, and fill puts it back\n"
-    "into use.\n"
+    "into use. If lost keepers may have held the only record of a seizure or of a\n"
+    "withdrawal of consent, ask your team, record it again, and confirm with --asked.\n"
     "\n"
     "list shows each keeper and what it holds. test measures its response time and\n"
     "its write and read speeds, and shows what this machine's credentials allow\n"
@@ -98,6 +101,7 @@ static const char HELP[] = gettext_noop(
     "      --new-passphrase-fd N\n"
     "      --new-passphrase-command C\n"
     "      --new-no-passphrase\n"
+    "      --asked        lost: I asked who was arrested, and who withdrew consent\n"
     "      --quick        fill: do not read shards that were verified before\n"
     "  -n, --dry-run      only show how much would be copied\n");
 
@@ -307,7 +311,7 @@ struct keeper_args {
     unsigned subcommand;
     const char *operand, *access, *country;
     const char *replaces;
-    bool dry_run, quick, yes, new_set, close_set;
+    bool dry_run, quick, yes, asked, new_set, close_set;
     struct sl_set_add set;
     struct sl_keeper_trial trial;
 };
@@ -486,26 +490,6 @@ static sl_rc choose_among_cloned_keepers(struct sl_cli *c, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc mark_keeper_lost(struct sl_cli *c, struct sl_err *err)
-{
-    char command[SL_CLI_COMMAND_BYTES];
-    const char *name = NULL;
-
-    SL_TRY(sl_cli_get_args(c, 1, 1, "NAME", &name, err));
-    SL_TRY(sl_keeper_lost_one(c->sl, &c->at, name, err));
-    sl_cli_format_suggested_command(c, "keeper fill ", sl_shell_quoted(name).text, command);
-    sl_cli_print_wrapped(
-        &c->out,
-        _("keeper '%s' is marked as lost in this key folder: no more data is queued for it\n"
-          "  existing kits still queue data for it: replace each one (safelight kit)\n"
-          "  if it is found again: %s\n"),
-        sl_cli_escape(name).text, command);
-    struct sl_json_writer *writer =
-        sl_cli_json_begin_subcommand(&c->out, "keeper", SUBCOMMANDS[SUB_LOST]);
-    sl_cli_json_name(writer, "name", "name64", name);
-    return SL_OK;
-}
-
 static sl_rc record_keeper_country(struct sl_cli *c, const struct keeper_args *args,
                                    struct sl_err *err)
 {
@@ -579,6 +563,7 @@ static sl_rc check_options_fit_subcommand(const struct keeper_args *a, struct sl
         { "--access", a->access != NULL, add || trial || a->subcommand == SUB_MOVE },
         { "--dry-run", a->dry_run, add || fill || a->new_set },
         { "--with", a->set.other_count > 0, a->new_set },
+        { "--asked", a->asked, a->subcommand == SUB_LOST },
         { "--quick", a->quick, fill },
         { "--replaces", a->replaces != NULL, add },
         { "--yes", a->yes, add },
@@ -610,6 +595,7 @@ static sl_rc parse_keeper_args(struct sl_cli *c, struct keeper_args *args, struc
     const struct sl_cli_option options[] = {
         { "access", .text = &args->access },
         { "dry-run", .flag = &args->dry_run, .letter = 'n' },
+        { "asked", .flag = &args->asked },
         { "quick", .flag = &args->quick },
         { "kind", .text = &args->trial.kind },
         { "account", .text = &args->trial.account },
@@ -649,7 +635,7 @@ sl_rc sl_cmd_keeper(struct sl_cli *c, struct sl_err *err)
     if (args.subcommand == SUB_TRY)
         return try_keeper_address(c, &args.trial, err);
     if (args.subcommand == SUB_LOST)
-        return mark_keeper_lost(c, err);
+        return sl_cli_mark_keeper_lost(c, args.asked, err);
     if (args.subcommand == SUB_CHOOSE || args.subcommand == SUB_MOVE)
         return args.subcommand == SUB_CHOOSE ? choose_among_cloned_keepers(c, err)
                                              : run_keeper_move(c, args.access, err);

@@ -79,6 +79,7 @@ sources = files(
   'init_key_copy.c',
   'init_questions.c',
   'invitation.c',
+  'keeper_lost.c',
   'keeper_report.c',
   'kit_believe.c',
   'language.c',
