@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: keepers that are gone may have held the only record of a seizure or of a withdrawal of consent (ARREST-7). Include this file in addition to safelight.h if you need it.
+ * Public API: keepers that are gone may have held the only record of a seizure or of a withdrawal
+ * of consent (ARREST-7). Include this file in addition to safelight.h if you need it.
  */
 #ifndef SAFELIGHT_LOST_H
 #define SAFELIGHT_LOST_H
@@ -11,7 +12,8 @@ struct sl_keeper_loss {
     struct sl_home_at at;
     const char *name; /* the keeper to mark as lost, or NULL */
     bool asked;       /* the user has asked who was arrested, and who withdrew consent */
-    /* If set, it is called when only that confirmation can end the doubt, and returns the answer. */
+    /* If set, it is called when only that confirmation can end the doubt, and returns the
+     * answer. */
     bool (*ask)(void *who);
     void *who;
 };

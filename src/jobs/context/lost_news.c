@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Keeps, for each keeper, its peers when it last answered, and which of them were read since. An entry that this key folder has missed is on keepers that were all unread since it was written. So it shows as too many unread peers of the one that answered last.
+ * Keeps, for each keeper, its peers when it last answered, and which of them were read since. An
+ * entry that this key folder has missed is on keepers that were all unread since it was written. So
+ * it shows as too many unread peers of the one that answered last.
  */
 #include "context/lost_news.h"
 
@@ -62,7 +64,8 @@ static struct history decode_history(const struct sl_vault *v, struct sl_view no
     return h;
 }
 
-/* A new mark always comes with the note, so marks without it raise no doubt. An unreadable note confirms nothing. */
+/* A new mark always comes with the note, so marks without it raise no doubt. An unreadable note
+ * confirms nothing. */
 static struct history load_history(const struct sl_production *prod)
 {
     SL_AUTO_FREE(secret) *note = NULL;
@@ -123,7 +126,8 @@ static uint32_t get_set_members(const struct reading *r, size_t keeper)
                            set == SL_SET_EVERY ? r->current_set : set);
 }
 
-/* Returns the keepers that existed when this one was added. The sessions that added later keepers have more slots. */
+/* Returns the keepers that existed when this one was added. The sessions that added later keepers
+ * have more slots. */
 static uint32_t find_first_peers(const struct sl_journal *j, size_t keeper, uint32_t members)
 {
     uint32_t first = members;

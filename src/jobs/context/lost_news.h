@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Decides whether a seizure or a withdrawal of consent may be recorded only at keepers that are gone (ARREST-7). Neither marking them as lost nor adding new disks brings that news back. In each mask, bit i stands for keeper i.
+ * Decides whether a seizure or a withdrawal of consent may be recorded only at keepers that are
+ * gone (ARREST-7). Neither marking them as lost nor adding new disks brings that news back. In each
+ * mask, bit i stands for keeper i.
  */
 #pragma once
 
@@ -19,9 +21,11 @@ bool sl_lost_news_warn_of_seizure(struct sl *sl, const struct sl_production *pro
 /* Warns of both kinds of news. */
 void sl_lost_news_warn(struct sl *sl, const struct sl_production *prod, const struct sl_journal *j);
 
-/* Notes which keepers have answered. Call it once the key folder has recorded their entries as seen. */
+/* Notes which keepers have answered. Call it once the key folder has recorded their entries as
+ * seen. */
 void sl_lost_news_note_reading(const struct sl_production *prod, const struct sl_journal *j);
-/* Call it before a keeper is marked as lost, because an earlier confirmation does not cover that loss. */
+/* Call it before a keeper is marked as lost, because an earlier confirmation does not cover that
+ * loss. */
 sl_rc sl_lost_news_note_loss(const struct sl_production *prod, size_t keeper_index,
                              struct sl_err *err);
 /* Records that the user has asked people for the news that these keepers may hold. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight keeper lost`: marks a keeper as lost in this key folder, and records that the user has asked for the news that was lost with it (ARREST-7).
+ * `safelight keeper lost`: marks a keeper as lost in this key folder, and records that the user has
+ * asked for the news that was lost with it (ARREST-7).
  */
 #include <safelight/lost.h>
 #include <stdio.h>

@@ -186,7 +186,8 @@ sl_rc sl_consent_get_current_reviews(const struct sl_testimony_entries *entries,
             (has_only_sequence_number(review) ? mark_earlier_reviews_replaced
                                               : mark_listed_reviews_replaced)(ret, review);
     }
-    /* Such a withdrawal stays current until a review by another key lists it, so no chain of reviews lifts it (ARREST-6). */
+    /* Such a withdrawal stays current until a review by another key lists it, so no chain of
+     * reviews lifts it (ARREST-6). */
     for (struct sl_consent_review *review = ret->at; review < ret->at + ret->count; review++)
         review->replaced |= review->replaced_by_doubtful_key && !may_be_withdrawal(ret, review);
     for (size_t i = 0; i < ret->count; i++)

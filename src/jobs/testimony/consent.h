@@ -58,7 +58,8 @@ void sl_consent_warn_of_rejected_withdrawal(struct sl *sl,
                                             const struct sl_testimony_entries *entries,
                                             const struct sl_testimony_item *testimony);
 
-/* SL_E_REFUSED, with advice: a review gives some of `consent`, which the testimony lacks, but its key is revoked, paused or unknown. */
+/* SL_E_REFUSED, with advice: a review gives some of `consent`, which the testimony lacks, but its
+ * key is revoked, paused or unknown. */
 sl_rc sl_consent_fail_if_reviewer_untrusted(const struct sl_testimony_entries *entries,
                                             const struct sl_testimony_item *testimony,
                                             unsigned consent, struct sl_err *err);

@@ -104,7 +104,8 @@ static sl_rc select_by_ids_requiring_consent(struct exporter *e, struct sl_err *
     return SL_OK;
 }
 
-/* Warns of each testimony that is held back. If nothing is left to export, the first of these becomes the error. */
+/* Warns of each testimony that is held back. If nothing is left to export, the first of these
+ * becomes the error. */
 static sl_rc select_all_with_consent(struct exporter *e, struct sl_err *err)
 {
     const struct sl_testimony_list *list = &e->record.testimonies;

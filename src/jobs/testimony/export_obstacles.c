@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Explains why a testimony is not exported although somebody recorded consent, and names the step that removes the obstacle (ARREST-4, ARREST-6).
+ * Explains why a testimony is not exported although somebody recorded consent, and names the step
+ * that removes the obstacle (ARREST-4, ARREST-6).
  */
 #include "base/message.h"
 #include "testimony/consent.h"

@@ -164,7 +164,8 @@ struct sl_testimony_list {
 sl_rc sl_testimony_list_from_entries(const struct sl_testimony_entries *entries,
                                      struct sl_testimony_list *ret, struct sl_err *err);
 void sl_testimony_list_clear(struct sl_testimony_list *list);
-/* SL_E_REFUSED, with advice: somebody recorded some of `consent`, but the testimony cannot be exported. Success does not mean that it has consent. Defined in export_obstacles.c. */
+/* SL_E_REFUSED, with advice: somebody recorded some of `consent`, but the testimony cannot be
+ * exported. Success does not mean that it has consent. Defined in export_obstacles.c. */
 sl_rc sl_testimony_fail_if_held_back(const struct sl_testimony_entries *entries,
                                      const struct sl_testimony_item *testimony, unsigned consent,
                                      struct sl_err *err);

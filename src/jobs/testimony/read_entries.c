@@ -119,7 +119,8 @@ static sl_rc add_locked_entry(struct sl_testimony_entries *all, const struct sl_
     return SL_OK;
 }
 
-/* A thief's entry with invalid content is no withdrawal, and must not stop every export. If the fetch failed instead, its holders no longer count as answering. */
+/* A thief's entry with invalid content is no withdrawal, and must not stop every export. If the
+ * fetch failed instead, its holders no longer count as answering. */
 static void count_possible_withdrawal(const struct sl_journal *j, const struct sl_journal_entry *e,
                                       sl_rc failure, struct sl_testimony_entries *all)
 {

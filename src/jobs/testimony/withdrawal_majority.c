@@ -118,7 +118,8 @@ static sl_rc explain_incomplete_journal(struct sl_testimony_record *record,
     return SL_OK;
 }
 
-/* The flood limit may have dropped a reviewer's withdrawal together with a thief's entries. Closing the key ends the doubt (ARREST-5). */
+/* The flood limit may have dropped a reviewer's withdrawal together with a thief's entries. Closing
+ * the key ends the doubt (ARREST-5). */
 static sl_rc explain_flood(struct sl *sl, const struct sl_journal *j, char ret[REASON_TEXT],
                            struct sl_err *err)
 {

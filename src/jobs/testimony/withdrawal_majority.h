@@ -2,7 +2,8 @@
  *
  * Ensures that an export sees every withdrawal of consent (TELL-13, TELL-14). A withdrawal succeeds
  * once more than half of the keepers hold it, and an export reads at least half of them, so one
- * keeper is in both sets. Keepers that are marked as lost do not count here, but see context/lost_news.h.
+ * keeper is in both sets. Keepers that are marked as lost do not count here, but see
+ * context/lost_news.h.
  */
 #pragma once
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Tells a key's testimonies, statements, consent and withdrawals apart, as far as this key folder can decrypt them. No text is kept.
+ * Tells a key's testimonies, statements, consent and withdrawals apart, as far as this key folder
+ * can decrypt them. No text is kept.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -28,7 +29,8 @@ static bool has_locker_key(const struct sl_vault *v)
     return false;
 }
 
-/* *ret stays empty if the entry cannot be read. Neither a thief's damaged entry nor a keeper may block the list, and with it the revocation. */
+/* *ret stays empty if the entry cannot be read. Neither a thief's damaged entry nor a keeper may
+ * block the list, and with it the revocation. */
 static sl_rc decrypt_if_possible(struct sl_journal *j, const struct sl_journal_entry *e,
                                  struct sl_buf *body, struct sl_testimony *ret, struct sl_err *err)
 {
@@ -179,7 +181,8 @@ sl_rc sl_key_work_find_flooding_reviewer(const struct sl_journal *j,
         if (s.dropped)
             examine_flooding_key(j, s.summary.author, &search);
     }
-    /* These were dropped by an earlier load. Their rows hold the author's key in place of a hash. */
+    /* These were dropped by an earlier load. Their rows hold the author's key in place of a
+     * hash. */
     for (size_t i = 0; i < j->tables->deferred_count; i++)
         examine_flooding_key(j, j->tables->deferred[i].row.hash, &search);
     SL_TRY(sl_journal_io_status(j, err));
