@@ -18,6 +18,8 @@ struct sl_status_disks {
     char folders[32][33];      /* the name of each keeper's folder */
     bool has_set_to_close;     /* an older set still counts for majorities */
     bool known_only;           /* from sl_status_show_without_journal() */
+    /* Keepers that lack this person's recovery record, or a grant by or to them, as last seen. */
+    uint32_t lack_recovery_record, lack_grant;
 };
 
 enum sl_raid_outcome { SL_RAID_DESTROYS, SL_RAID_UNKNOWN, SL_RAID_SURVIVED };

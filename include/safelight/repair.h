@@ -48,7 +48,7 @@ struct sl_repaired {
     uint64_t disputed_packs, disputed_entries; /* valid copies contradict each other */
     /* Not rebuilt, because no spare copy confirms them and a keeper is unreachable. */
     uint64_t waiting_packs, waiting_entries;
-    uint64_t revoked_rolls; /* written with a revoked key, and not repaired */
+    uint64_t revoked_rolls; /* written with a revoked or unknown key */
     unsigned keeper_count;
     struct sl_repaired_keeper keepers[32];
     struct sl_health health; /* after the run */

@@ -37,9 +37,11 @@ sl_rc sl_words_test(struct sl *sl, const struct sl_home_at *at, const struct sl_
 /* ---- recovery records: "--way-back" ---- */
 struct sl_way_back_left {
     unsigned number; /* index among this person's recovery records, from 0 */
+    unsigned lacking_count;
+    char lacking[32][65]; /* the keepers that did not get the record, and are not marked as lost */
 };
 /* Store a recovery record at every keeper of an unlocked production. The person's recovery phrase
- * and any one keeper can then restore their access, and this cannot be undone. SL_E_RETRY: no
+ * and a keeper that has the record can then restore their access, and this cannot be undone. SL_E_RETRY: no
  * keeper answers, or none has accepted it yet. SL_E_REFUSED: there is no space for it. */
 sl_rc sl_way_back_leave(struct sl *sl, const struct sl_home_at *at, struct sl_way_back_left *ret,
                         struct sl_err *err);

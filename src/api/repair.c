@@ -6,6 +6,7 @@
 #include "audit/repair.h"
 
 #include "base/message.h"
+#include "context/access_copies.h"
 #include "context/misplaced_files.h"
 #include "context/production.h"
 #include "context/received.h"
@@ -224,8 +225,10 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
                                         .low_memory = job->at.low_memory };
     SL_TRY(sl_audit_repair(&args, job, ret, err));
     sl_misplaced_files_warn(sl, j);
-    if (!job->dry_run)
+    if (!job->dry_run) {
+        (void)sl_access_copies_update(prod.home, j);
         SL_TRY(save_why_repairs_failed(&prod, j, ret, err));
+    }
     SL_TRY(sl_health_survey_keepers(&prod, j, true, &survey, &ret->health, err));
     if (!job->dry_run) {
         SL_TRY(clear_given_up_flag_of_whole_rolls(sl, &survey, err));

@@ -73,18 +73,28 @@ static void revoked_kit__puts_nothing_into_a_command(void)
     world_end(&w);
 }
 
-static sl_rc fill(struct world *w, const char *keeper, struct sl_filled *ret)
+static sl_rc fill(struct world *w, const struct sl_os *os, const char *keeper,
+                  struct sl_filled *ret)
 {
     struct sl_home_at at = world_at(w, "abroad");
-    struct sl *sl = world_start(w, NULL);
+    struct sl *sl = world_start(w, os);
 
     return sl == NULL
                ? w->rc
                : world_finish(w, sl, sl_keeper_fill_one(sl, &at, keeper, false, ret, &w->err));
 }
 
-/* A keeper that lost its shards gets those of believed rolls, and the maker hears of the others. */
-static void keeper_fill__copies_what_is_believed_and_names_the_rest(void)
+static int room_for_one_shard(void *self, int fd, struct sl_os_space *ret)
+{
+    const int rc = sl_os_real()->space(self, fd, ret);
+
+    ret->total_bytes = 100000000; /* The reserve is a hundredth of this. */
+    ret->free_bytes = 1000000 + SL_SHARD_BYTES;
+    return rc;
+}
+
+/* ARREST-1: undecided rolls leave as much room as they take, and the user hears of the rest. */
+static void keeper_fill__copies_undecided_rolls_that_fit(void)
 {
     struct sl_filled filled = { 0 };
     struct sl_verdict v;
@@ -98,11 +108,15 @@ static void keeper_fill__copies_what_is_believed_and_names_the_rest(void)
     waiting(&w, 1, entry);
     (void)snprintf(command, sizeof command, "rm -r '%s'/*/f/*", world_keeper(&w, 3));
     CHECK_EQ(system(command), 0); /* NOLINT(cert-env33-c): a folder of this test */
-    CHECK_EQ(fill(&w, "k3", &filled), SL_OK);
-    CHECK_EQ(filled.shards, 0);
-    CHECK(world_said(&w, "1 roll was written with a revoked key and is not copied"));
+    struct sl_os small = *sl_os_real();
+    small.space = room_for_one_shard;
+    for (unsigned run = 0; run < 2; run++) {
+        CHECK_EQ(fill(&w, &small, "k3", &filled), SL_OK);
+        CHECK_EQ(filled.shards, run == 0 ? 1 : 0);
+        CHECK(world_said(&w, "some undecided work of a revoked or unknown key was not copied"));
+    }
     CHECK_EQ(believe(&w, entry), SL_OK);
-    CHECK_EQ(fill(&w, "k3", &filled), SL_OK);
+    CHECK_EQ(fill(&w, NULL, "k3", &filled), SL_OK);
     CHECK(filled.shards > 0);
     world_end(&w);
 }
@@ -116,7 +130,7 @@ static void revoke__does_not_lead_to_believing_everything(void)
     world_hide(&w, 3, true);
     CHECK_EQ(world_revoke(&w, NULL), SL_OK);
     CHECK(world_said(&w, "'k3' is unreachable: anything from 'on-set' that only this keeper has "
-                         "will be untrusted\n  when it is back, safelight status"));
+                         "will be undecided\n  when it is back, see what it holds"));
     world_end(&w);
 }
 
@@ -211,7 +225,7 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(revoked_home__says_safe_and_the_card_is_found),
         CASE(revoked_kit__puts_nothing_into_a_command),
-        CASE(keeper_fill__copies_what_is_believed_and_names_the_rest),
+        CASE(keeper_fill__copies_undecided_rolls_that_fit),
         CASE(revoke__does_not_lead_to_believing_everything),
         CASE(revoked_home__goes_on_with_what_it_began),
         CASE(card__offered_again_refers_to_what_is_believed_alone),

@@ -4,6 +4,7 @@
  * a production of many years has as many sessions as any flood.
  */
 #include "journal/flood.h"
+#include "journal/untrusted_work.h"
 
 #define OVER  20u
 #define FIRST 1u /* keepers */
@@ -92,6 +93,75 @@ static void limit__a_flood_pushes_out_nothing_that_others_have_seen(void)
     cast_end(&c);
 }
 
+static void decide(struct cast *c, enum sl_decision decision, const uint8_t *entry)
+{
+    SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
+    struct sl_decision_body d = { .decision = (uint16_t)decision };
+
+    sl_sign_get_public_key(&c->capture, d.key);
+    memcpy(d.entry, entry, sizeof d.entry);
+    CHECK_EQ(sl_decision_write(&d, &body, NULL), SL_OK);
+    writer_care(&c->writer, c->writer.maker, SL_ENTRY_DECISION, sl_buf_view(&body), WRITER_ALL);
+}
+
+/* ARREST-1: the testimony is at fewer keepers than the flood, and would be the first to go. */
+static void limit__a_flood_displaces_no_accepted_or_undecided_work(void)
+{
+    SL_AUTO_CLEAR(buf) names = { 0 };
+    bool omits_undecided = false;
+    struct sl_table order;
+    struct cast c;
+
+    cast_new(&c);
+    cast_begin(&c);
+    flood(&c, &c.capture, SL_UNTRUSTED_SESSIONS_MAX + OVER, FIRST | OTHER, NULL);
+    struct sl_session_writer *witness = writer_author(&c.writer, &c.capture),
+                             *member = writer_author(&c.writer, &c.member);
+    writer_opened(&c.writer, witness, OTHER);
+    cast_writes(&c, witness, SL_ENTRY_TESTIMONY);
+    writer_lose(&c.writer, witness, 1, FIRST);
+    cast_writes(&c, member, SL_ENTRY_OPENED);
+    cast_writes(&c, member, SL_ENTRY_TESTIMONY);
+    cast_takes_back(&c, c.writer.maker, &c.capture, NULL, 0);
+    cast_takes_back(&c, c.writer.maker, &c.member, NULL, 0);
+    decide(&c, SL_DECISION_ACCEPT, witness->previous);
+    SL_AUTO_FREE(journal) *j = writer_read(&c.writer, false);
+    CHECK_EQ(cast_belief(j, witness, 1), SL_TRUST_REVOKED);
+    CHECK_EQ(sl_untrusted_work_list_sessions(j, &order, NULL), SL_OK);
+    CHECK_EQ(sl_table_get_number(&order, 0), cast_session(j, witness)->index);
+    CHECK_EQ(sl_table_get_number(&order, 1), cast_session(j, member)->index);
+    CHECK_EQ(sl_untrusted_work_list_excess_names(j, &names, &omits_undecided, NULL), SL_OK);
+    CHECK(omits_undecided && names.len > (size_t)SL_UNTRUSTED_SESSIONS_MAX * SL_NAME_BYTES);
+    sl_table_clear(&order);
+    sl_session_writer_free(witness);
+    sl_session_writer_free(member);
+    cast_end(&c);
+}
+
+/* ARREST-1 */
+static void missing__omits_the_rest_of_a_rejected_session(void)
+{
+    struct cast c;
+
+    cast_new(&c);
+    cast_begin(&c);
+    struct sl_session_writer *thief = shoot(&c), *member = writer_author(&c.writer, &c.member);
+    struct sl_session_head head = cast_head(thief);
+    head.number--;
+    CHECK_EQ(sl_session_writer_set_heads(member, &head, 1, NULL), SL_OK);
+    cast_writes(&c, member, SL_ENTRY_OPENED);
+    cast_takes_back(&c, c.writer.maker, &c.capture, NULL, 0);
+    writer_lose(&c.writer, thief, 0, FIRST | OTHER);
+    SL_AUTO_FREE(journal) *undecided = writer_read(&c.writer, false);
+    CHECK_EQ(undecided->missing, 1);
+    decide(&c, SL_DECISION_REJECT, head.hash);
+    SL_AUTO_FREE(journal) *rejected = writer_read(&c.writer, false);
+    CHECK_EQ(rejected->missing, 0);
+    sl_session_writer_free(thief);
+    sl_session_writer_free(member);
+    cast_end(&c);
+}
+
 static unsigned count_maps(void)
 {
     FILE *maps = fopen("/proc/self/maps", "re");
@@ -128,6 +198,8 @@ int main(void)
     static const struct check_case cases[] = {
         CASE(limit__a_flood_under_drawn_keys_is_counted_and_left_out),
         CASE(limit__a_flood_pushes_out_nothing_that_others_have_seen),
+        CASE(limit__a_flood_displaces_no_accepted_or_undecided_work),
+        CASE(missing__omits_the_rest_of_a_rejected_session),
         CASE(limit__an_author_who_is_named_last_keeps_everything),
     };
 

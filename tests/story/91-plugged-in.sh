@@ -222,7 +222,7 @@ that "init__takes_words_instead_of_a_second_stick" asked 0 80 0 0 4 0 "1 2" red 
     yes "$far" yes yes "#23" "#24" "$near" "$near" -- "$SAFELIGHT" init
 that "init__names_the_word_that_is_wrong" heard "word 24 is wrong"
 that "init__has_made_the_kit_with_them" [ -s fourth/fourth.kit ]
-that "init__says_what_the_paper_does" hears "With any one keeper, it can restore the key folder"
+that "init__says_what_the_paper_does" hears "your recovery record, it can restore the key folder"
 that "status__knows_of_the_paper" \
     asked 0 80 "$far" -- "$SAFELIGHT" --home /media/ana/STICK/safelight --production fourth status
 that "status__does_not_call_that_home_the_only_key" silent "the only key"

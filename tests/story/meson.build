@@ -78,6 +78,7 @@ foreach story, suites : {
   '83-bundles': ['long'],
   '83-kits': ['long'],
   '83-versions': ['main'],
+  '83-work-travels': ['long'],
   '84-passphrase-change': ['long'],
   '84-passphrase-cost': ['main'],
   '85-entries': ['long'],

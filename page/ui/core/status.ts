@@ -67,6 +67,8 @@ export interface Keeper {
     lied_slips: number;
     lacks_shards: number;
     lacks_slips: number;
+    lacks_recovery_record?: boolean;
+    lacks_grant?: boolean;
     first_trouble: string;
     waiting: number;
     answered: number;

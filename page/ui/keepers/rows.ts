@@ -54,7 +54,8 @@ export function setTitle({ rotation }: Status, set: number) {
 }
 
 export function lacksData(status: Status, keeper: Keeper) {
-    return keeper.lacks_slips + keeper.behind + (rotationDisk(status, keeper)?.lacks ?? 0) > 0;
+    return Boolean(keeper.lacks_recovery_record || keeper.lacks_grant) ||
+        keeper.lacks_slips + keeper.behind + (rotationDisk(status, keeper)?.lacks ?? 0) > 0;
 }
 
 export function hasDamage(status: Status, keeper: Keeper) {

@@ -11,6 +11,12 @@ export const KEEPERS_SENTENCES: Sentences = {
     "keeper-refuses": () => [_("%s cannot store data."), "keeper"],
     "keeper-spooled": () =>
         [_("Data for %s is waiting on this computer. Send it when that keeper works again."), "keeper"],
+    "recovery-not-at-keepers": () =>
+        [_("Your recovery phrase may not work yet with these keepers: %s. Connect them, and bring them up to date under Keepers."), "keepers"],
+    "grant-not-at-keepers": () =>
+        [_("These keepers do not have a member's access yet: %s. Connect them, and bring them up to date under Keepers."), "keepers"],
+    "undecided-not-copied": () =>
+        [_("Some undecided work was not copied. See Undecided work, under People. Then try again.")],
     "keeper-missing": () => [_("%s lacks some data. Bring it up to date under Keepers."), "keeper"],
     "keeper-damaged": () => [_("%s has damaged data. Repair it under Keepers."), "keeper"],
     "keeper-worn-out": () => [_("%s damages data again and again. Replace it."), "keeper"],

@@ -245,8 +245,9 @@ export interface PeopleAnswers extends
     Record<"undecided-work" | "rejected-work", WorkList>,
     Record<"take-share" | "verify-share", { number: number }>,
     Record<PageJob, { digits: string, locker?: string, doubt_message?: Message }>,
-    Record<KitJob | "trust-work" | "reject-work" | "grant" | "acceptance-file" | "way-back" |
+    Record<KitJob | "trust-work" | "reject-work" | "grant" | "acceptance-file" |
         "replace-locker" | "confirm-locker" | "mail-reply" | "mail-forget", Answer> {
+    "way-back": { way_back_lacking?: string[] };
     "people": { people?: ListedPerson[] };
     "kits": { kits?: ListedKit[] };
     "mail-state": MailState;

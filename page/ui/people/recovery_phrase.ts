@@ -60,7 +60,8 @@ function isPhraseRefused(answer: Answer) {
 // ---- writing it down ----
 
 /** @param refused the answer to the last attempt to type the phrase */
-function showPhrase(phrase: AnswerOf<"words">, shown: { numbers: boolean }, refused?: Answer) {
+function showPhrase(phrase: AnswerOf<"words">, record: AnswerOf<"way-back">,
+    shown: { numbers: boolean }, refused?: Answer) {
     const { words } = phrase;
     const toggle = () => {
         shown.numbers = !shown.numbers;
@@ -71,7 +72,9 @@ function showPhrase(phrase: AnswerOf<"words">, shown: { numbers: boolean }, refu
         refused && (failedWith(refused, "phrase-columns", "phrase-reversed")
             ? phraseProblem(refused)
             : wrong(_("Your paper has a mistake. Compare it word by word."))),
-        big(_("This phrase and one disk restore the key. Write it by hand. Do not photograph it.")),
+        big(record.way_back_lacking?.length ? _("Write it by hand. Do not photograph it.")
+            : _("This phrase and one disk restore the key. Write it by hand. Do not photograph it.")),
+        warningNotes(record, "keeper-spooled", "phrase-holds-share"),
         make("ol paper words", { lang: "en", dir: "ltr" },
             words.map((one) => make("li", {}, shown.numbers ? digits(one.number) : one.word))),
         soft(shown.numbers ? _("Write the large numbers one below the other, in this order.")
@@ -92,7 +95,8 @@ export async function writePhrase(key: Key): Promise<boolean> {
     const phrase = record.exit === 0 && await run("words", {}, key), shown = { numbers: false };
     let answer: Answer & { right?: boolean } = phrase || record;
     while (phrase && (answer.exit === 0 || isPhraseRefused(answer))) {
-        if (await showPhrase(phrase, shown, answer.exit === 0 ? undefined : answer) === BACK)
+        const refused = answer.exit === 0 ? undefined : answer;
+        if (await showPhrase(phrase, record, shown, refused) === BACK)
             return false;
         const paper = await question<string | Back>("test-words", (done) => [form("test-words",
             () => done(typed("paper")), heading(_("Now type the recovery phrase from your paper")),

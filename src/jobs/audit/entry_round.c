@@ -12,7 +12,6 @@
 #include "audit/health_survey.h"
 #include "base/message.h"
 #include "home/lost_keepers.h"
-#include "journal/decisions.h"
 #include "journal/disk_sets.h"
 #include "pipeline/threads.h"
 
@@ -45,16 +44,6 @@ static int compare_by_position_in_round(const void *a, const void *b, void *unus
     return (x->position > y->position) - (x->position < y->position);
 }
 
-/* A withdrawal of consent must be kept even if an unknown key wrote it. Without the locker's key it
- * looks like any other entry about a testimony, so all such entries are covered. */
-bool sl_audit_must_preserve_entry(const struct sl_journal *j, const struct sl_journal_entry *e)
-{
-    const struct sl_journal_session s = sl_journal_session_at(j, e->session);
-
-    return s.role != 0 || (e->kind == SL_ENTRY_TESTIMONY && !s.outranked &&
-                           (e->decision == SL_UNDECIDED || e->decision == SL_ACCEPTED));
-}
-
 static sl_rc list_round_entries(const struct sl_journal *j, const struct sl_entry_round *round,
                                 struct sl_table *ret, struct sl_err *err)
 {
@@ -62,7 +51,7 @@ static sl_rc list_round_entries(const struct sl_journal *j, const struct sl_entr
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         uint8_t hash[SL_SHA256_BYTES];
         struct round_item item = { .entry = i };
-        if (!sl_audit_must_preserve_entry(j, &e) ||
+        if (sl_untrusted_work_excludes(&e) == round->of_untrusted ||
             (round->skipped != NULL && sl_table_get_number(round->skipped, e.session) != 0) ||
             (round->filter != NULL && !round->filter(round->ctx, &e)))
             continue;

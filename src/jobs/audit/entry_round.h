@@ -8,6 +8,7 @@
 
 #include "audit/internal.h"
 #include "journal/entry_copy.h"
+#include "journal/untrusted_work.h"
 
 /* The copies of one entry. In each set, bit i is keeper i. Only `good` can have a keeper that is
  * marked lost, and only if no other keeper has a good copy. */
@@ -39,6 +40,7 @@ struct sl_entry_round {
     uint64_t budget;
     /* One number for each session, not 0 if its entries are to be left out; or NULL. */
     const struct sl_table *skipped;
+    bool of_untrusted; /* false: it has the trusted and accepted entries; true: the others */
     /* returns whether to visit the entry; NULL: visit all */
     bool (*filter)(void *ctx, const struct sl_journal_entry *e);
     sl_entry_round_visit_fn *on_entry;
@@ -48,11 +50,7 @@ struct sl_entry_round {
     bool finished;  /* every entry up to `to` has been visited */
 };
 
-/* Returns whether the entry is verified and copied: every entry of an authorised or formerly
- * authorised author, and any that may be an unknown key's withdrawal of consent (DEED-32). */
-bool sl_audit_must_preserve_entry(const struct sl_journal *j, const struct sl_journal_entry *e);
-
-/* Verifies and visits the entries that sl_audit_must_preserve_entry() accepts. `audit` comes from
+/* Verifies and visits the entries of a round. `audit` comes from
  * sl_audit_start(). A keeper that fails to answer is not asked again in this run. */
 sl_rc sl_entry_round_verify(struct audit *audit, struct sl_entry_round *round, struct sl_err *err);
 

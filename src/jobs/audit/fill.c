@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Fills a newly added keeper. It receives its shard of every pack, computed from k others and the
- * session's tag key, and a freshly encrypted copy of every entry by a known author. No pack or
+ * session's tag key, and a freshly encrypted copy of every trusted entry. No pack or
  * entry body is decrypted. The other keepers' copies are compared first, and a pack or entry about
  * which they disagree is refused (REPAIR-4). Valid objects that it already holds are not sent
  * again, so a killed run resumes.
  */
 #include <stdlib.h>
 
+#include "audit/copy_untrusted.h"
 #include "audit/entry_round.h"
 #include "audit/fill_plan.h"
 #include "audit/given_up.h"
@@ -177,7 +178,7 @@ static bool is_entry_due(const struct audit *audit, const struct sl_journal_entr
     const struct sl_journal *j = audit->args->journal;
     const struct sl_session_summary s = sl_journal_session_at(j, e->session).summary;
 
-    if (!sl_audit_must_preserve_entry(j, e) ||
+    if (!sl_untrusted_work_excludes(e) ||
         !sl_disk_sets_takes_entries(&j->vault->keepers[audit->fill_index], &s))
         return false;
     return !audit->args->entries_only || !is_of_keepers_set(audit, e->session) ||
@@ -272,6 +273,8 @@ static sl_rc copy_entry_to_keeper(struct audit *audit, void *ctx,
     }
     SL_TRY(rc);
     SL_TRY(put_entry_at_new_keeper(audit, &copies->entry, err));
+    if (!audit->args->entries_only)
+        sl_entry_copy_mark_stored(audit->args->journal, copies->entry.index, audit->fill_index);
     audit->filled->slips++;
     audit->filled->bytes += SL_STORED_ENTRY_BYTES;
     return SL_OK;
@@ -444,6 +447,22 @@ static sl_rc copy_all_data_to_new_keeper(struct audit *audit, struct sl_err *err
     return SL_OK;
 }
 
+static sl_rc copy_untrusted_work(const struct sl_audit_args *args, size_t keeper_index,
+                                 bool dry_run, struct sl_filled *ret, struct sl_err *err)
+{
+    struct sl_untrusted_copy job = { .keepers = 1u << keeper_index &
+                                                ~sl_samples_counterfeit_disks(args->vault),
+                                     .dry_run = dry_run,
+                                     .verifies = !args->quick };
+
+    SL_TRY(sl_audit_copy_untrusted(args, &job, err));
+    ret->slips += job.entries[keeper_index];
+    ret->shards += job.shards[keeper_index];
+    ret->bytes += job.entries[keeper_index] * SL_STORED_ENTRY_BYTES +
+                  job.shards[keeper_index] * SL_SHARD_BYTES;
+    return job.failure.rc == SL_OK ? SL_OK : sl_fail_from(err, job.failure.rc, &job.failure);
+}
+
 sl_rc sl_audit_fill_keeper(const struct sl_audit_args *args, size_t keeper_index, bool dry_run,
                            struct sl_filled *ret, struct sl_err *err)
 {
@@ -470,5 +489,9 @@ sl_rc sl_audit_fill_keeper(const struct sl_audit_args *args, size_t keeper_index
     sl_pack_runs_clear(&audit->not_rebuilt);
     sl_audit_finish(audit);
     free(audit);
-    return rc;
+    if (rc != SL_OK && rc != SL_E_UNSAFE && rc != SL_E_BROKEN)
+        return rc;
+    struct sl_err cause = { 0 };
+    const sl_rc untrusted_rc = copy_untrusted_work(args, keeper_index, dry_run, ret, &cause);
+    return untrusted_rc == SL_OK ? rc : sl_fail_from(err, untrusted_rc, &cause);
 }

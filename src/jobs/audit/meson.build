@@ -3,6 +3,7 @@ sources = files(
   'check.c',
   'check_entries.c',
   'check_journal.c',
+  'copy_untrusted.c',
   'entry_round.c',
   'facts.c',
   'fill.c',

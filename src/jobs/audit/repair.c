@@ -9,6 +9,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "audit/copy_untrusted.h"
 #include "audit/repair_run.h"
 #include "base/message.h"
 #include "home/lost_keepers.h"
@@ -212,6 +213,29 @@ static void warn_of_unknown_files(const struct sl_audit_args *args)
     }
 }
 
+static sl_rc copy_untrusted_work(const struct repair *r, const struct sl_audit_args *args,
+                                 bool verifies, struct sl_err *err)
+{
+    struct sl_untrusted_copy job = { .keepers = sl_repair_writable_mask(r),
+                                     .dry_run = r->dry_run,
+                                     .verifies = verifies,
+                                     .awaited = r->active };
+
+    SL_TRY(sl_audit_copy_untrusted(args, &job, err));
+    if (job.failure.rc != SL_OK) /* It does not end the run (REPAIR-9). */
+        sl_reporter_warn(args->reporter, SL_CAUSE(&job.failure), "%s", job.failure.text);
+    for (size_t i = 0; i < r->ret->keeper_count; i++) {
+        struct sl_repaired_keeper *k = &r->ret->keepers[i];
+        k->missing_entries += job.entries[i];
+        k->copied_entries += job.entries[i];
+        k->missing_shards += job.shards[i];
+        k->rebuilt_shards += job.shards[i];
+        r->ret->written_bytes +=
+            job.entries[i] * SL_STORED_ENTRY_BYTES + job.shards[i] * SL_SHARD_BYTES;
+    }
+    return SL_OK;
+}
+
 sl_rc sl_audit_repair(const struct sl_audit_args *args, const struct sl_repair *request,
                       struct sl_repaired *ret, struct sl_err *err)
 {
@@ -233,6 +257,8 @@ sl_rc sl_audit_repair(const struct sl_audit_args *args, const struct sl_repair *
     sl_table_clear(&r->map.rows);
     sl_table_clear(&r->entry_read);
     sl_table_clear(&r->entry_needed);
+    if (rc == SL_OK)
+        rc = copy_untrusted_work(r, args, !request->limited, err);
     free(r);
     return rc;
 }

@@ -162,7 +162,7 @@ sl_rc sl_repair_copy_missing_entries(struct repair *r, struct sl_err *err)
     SL_TRY(sl_table_grow_to_row_count(&r->entry_read, j->entry_count, err));
     for (size_t i = 0; i < j->entry_count; i++) {
         const struct sl_journal_entry e = sl_journal_entry_at(j, i);
-        if (sl_audit_must_preserve_entry(j, &e))
+        if (sl_untrusted_work_excludes(&e))
             tally_keepers_needing_entry(r, &e);
     }
     while (!r->dry_run && !s.round.finished) {

@@ -57,7 +57,7 @@ struct repair {
     struct pack_map map;
     struct sl_table entry_read;   /* for each entry: whether this run has read its copies */
     struct sl_table entry_needed; /* for each entry: keepers known beforehand to need a copy */
-    uint64_t entries; /* number of entries that sl_audit_must_preserve_entry() accepts */
+    uint64_t entries;             /* number of trusted and accepted entries */
     struct round_cursor cursors[SL_KEEPERS_MAX];
     uint32_t in_round;    /* keepers whose round is not complete */
     uint32_t began_packs; /* keepers whose round reached its first pack in this run */

@@ -10,7 +10,9 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/access_copies.h"
 #include "context/set_state.h"
+#include "format/control_bodies.h"
 #include "home/lost_keepers.h"
 #include "journal/bundle.h"
 #include "journal/mail.h"
@@ -45,9 +47,11 @@ struct sl_entry_writer {
      * entries there. */
     uint32_t refused;
     struct sl_err refusal;
-    uint32_t not_awaited;        /* disks of full or spare sets that did not take the entries */
-    uint32_t in_received;        /* bit mask of the keepers whose received copy has all entries */
-    bool by_mail;                /* no keeper is reachable, and the entries go into a reply file */
+    uint32_t not_awaited; /* disks of full or spare sets that did not take the entries */
+    uint32_t in_received; /* bit mask of the keepers whose received copy has all entries */
+    uint32_t stored;      /* bit mask of the keepers that took all entries */
+    uint32_t access_kind; /* of a recovery record, or a grant to another person; otherwise 0 */
+    bool by_mail;         /* no keeper is reachable, and the entries go into a reply file */
     struct sl_entry_set written; /* entries that the home will remember once a keeper has them */
     struct sl_buf bundle; /* the author's bundle, stored with a testimony or a recovery record */
     struct sl_view bundle_rest; /* the part of `bundle` that is not written yet */
@@ -99,12 +103,17 @@ static sl_rc add_session_start_entry(struct sl_entry_writer *writer, enum sl_rol
 
 /* A session that writes a testimony or a recovery record must store its author's bundle. The first
  * piece goes into the OPENED entry (BUNDLE-4). */
-static sl_rc add_session_start_with_bundle(struct sl_entry_writer *writer, struct sl_err *err)
+static sl_rc add_session_start_with_bundle(struct sl_entry_writer *writer, bool for_vote,
+                                           struct sl_err *err)
 {
     const struct sl_vault *v = writer->vault;
     const struct sl_reporter reporter = sl_production_reporter(writer->sl);
-    const struct sl_bundle_args bundle_args = { writer->home, v, &reporter, .lockers = v->lockers,
-                                                .locker_count = v->locker_count };
+    const struct sl_bundle_args bundle_args = { writer->home,
+                                                v,
+                                                &reporter,
+                                                .lockers = v->lockers,
+                                                .locker_count = for_vote ? 0 : v->locker_count,
+                                                .for_vote = for_vote };
 
     writer->bundle = sl_buf_upto(SL_BUNDLE_BYTES_MAX);
     SL_TRY(sl_bundle_append_encrypted_for_own_key(&bundle_args, &writer->bundle, err));
@@ -112,13 +121,26 @@ static sl_rc add_session_start_with_bundle(struct sl_entry_writer *writer, struc
     return add_session_start_entry(writer, v->role, err);
 }
 
+static sl_rc begin_session(struct sl_entry_writer *writer, const struct sl_journal *j,
+                           const struct sl_name_key *name_key, struct sl_err *err)
+{
+    struct sl_session_head heads[SL_HEADS_MAX];
+    size_t count = 0;
+
+    sl_session_writer_free(SL_TAKE(writer->session_writer));
+    SL_TRY(sl_session_writer_new_with_name_key(sl_context_os(writer->sl), writer->vault, name_key,
+                                               &writer->session_writer, err));
+    if (j == NULL)
+        return SL_OK;
+    SL_TRY(sl_journal_list_heads(j, heads, &count, err));
+    return sl_session_writer_set_heads(writer->session_writer, heads, count, err);
+}
+
 static sl_rc create_entry_writer(struct sl *sl, struct sl_home *home, const struct sl_vault *v,
                                  const struct sl_journal *j, const struct sl_name_key *name_key,
                                  struct sl_entry_writer **ret, struct sl_err *err)
 {
     SL_AUTO_FREE(entry_writer) *writer = calloc(1, sizeof *writer);
-    struct sl_session_head heads[SL_HEADS_MAX];
-    size_t count = 0;
 
     SL_TRY(sl_check_alloc(writer, err));
     if (j != NULL && v->role == SL_ROLE_ADMIN && sl_production_is_own_key_revoked(v, j))
@@ -130,12 +152,7 @@ static sl_rc create_entry_writer(struct sl *sl, struct sl_home *home, const stru
     writer->vault = v;
     writer->by_mail = j != NULL && sl_journal_is_from_mail(j);
     SL_TRY(sl_spool_open(home, v, &writer->spool, err));
-    SL_TRY(sl_session_writer_new_with_name_key(sl_context_os(sl), v, name_key,
-                                               &writer->session_writer, err));
-    if (j != NULL) {
-        SL_TRY(sl_journal_list_heads(j, heads, &count, err));
-        SL_TRY(sl_session_writer_set_heads(writer->session_writer, heads, count, err));
-    }
+    SL_TRY(begin_session(writer, j, name_key, err));
     *ret = SL_TAKE(writer);
     return SL_OK;
 }
@@ -161,7 +178,7 @@ sl_rc sl_entry_writer_open_with_name_key(struct sl *sl, struct sl_home *home,
     SL_AUTO_FREE(entry_writer) *writer = NULL;
 
     SL_TRY(create_entry_writer(sl, home, v, j, name_key, &writer, err));
-    SL_TRY(add_session_start_with_bundle(writer, err));
+    SL_TRY(add_session_start_with_bundle(writer, false, err));
     *ret = SL_TAKE(writer);
     return SL_OK;
 }
@@ -174,7 +191,7 @@ sl_rc sl_entry_writer_open_date_only(struct sl *sl, struct sl_home *home, const 
 
     SL_TRY(create_entry_writer(sl, home, v, j, NULL, &writer, err));
     writer->session_writer->round_to_day = true;
-    SL_TRY(add_session_start_with_bundle(writer, err));
+    SL_TRY(add_session_start_with_bundle(writer, false, err));
     *ret = SL_TAKE(writer);
     return SL_OK;
 }
@@ -247,6 +264,18 @@ sl_rc sl_entry_writer_add_salted(struct sl_entry_writer *writer, uint32_t kind,
     return queue_entry(writer, &args, err);
 }
 
+static bool is_grant_to_other_person(const struct sl_vault *v,
+                                     const struct sl_entry_content *content)
+{
+    struct sl_grant_journal_body grant;
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
+
+    sl_sign_get_public_key(&v->sign_key, own_key);
+    return content->kind == SL_ENTRY_GRANT &&
+           sl_grant_journal_body_read(content->journal_body, &grant, NULL) == SL_OK &&
+           memcmp(grant.grantee, own_key, sizeof own_key) != 0;
+}
+
 sl_rc sl_entry_writer_add(struct sl_entry_writer *writer, const struct sl_entry_content *content,
                           struct sl_err *err)
 {
@@ -254,6 +283,9 @@ sl_rc sl_entry_writer_add(struct sl_entry_writer *writer, const struct sl_entry_
                        salted = sl_buf_upto(SL_STORED_ENTRY_BYTES);
     struct sl_entry_args args = { .kind = content->kind, .file_key = content->file_key };
 
+    if (content->kind == SL_ENTRY_RECOVERY_RECORD ||
+        is_grant_to_other_person(writer->vault, content))
+        writer->access_kind = content->kind;
     if (content->kind == SL_ENTRY_OPENED)
         (void)sl_bundle_attach_next_piece(&writer->bundle_rest, &args);
     if (content->body.len > 0) {
@@ -287,7 +319,7 @@ sl_rc sl_entry_writer_add_author(struct sl_entry_writer *writer,
     return add_journal_body_entry(writer, SL_ENTRY_AUTHOR, &body, err);
 }
 
-sl_rc sl_entry_writer_commit(struct sl_entry_writer *writer, struct sl_err *err)
+static sl_rc end_session(struct sl_entry_writer *writer, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) body = sl_buf_upto(4096);
     struct sl_session_end_body closed = { 0 };
@@ -296,7 +328,12 @@ sl_rc sl_entry_writer_commit(struct sl_entry_writer *writer, struct sl_err *err)
          sl_bundle_attach_next_piece(&writer->bundle_rest, &args);)
         SL_TRY(queue_entry(writer, &args, err));
     SL_TRY(sl_session_end_body_write(&closed, &body, err));
-    SL_TRY(add_journal_body_entry(writer, SL_ENTRY_CLOSED, &body, err));
+    return add_journal_body_entry(writer, SL_ENTRY_CLOSED, &body, err);
+}
+
+sl_rc sl_entry_writer_commit(struct sl_entry_writer *writer, struct sl_err *err)
+{
+    SL_TRY(end_session(writer, err));
     return commit_to_spool(writer, err);
 }
 
@@ -403,6 +440,7 @@ static bool send_to_all_keepers(struct sl_entry_writer *writer)
     sl_connector_query_keepers(&writer->connector, &query, &results);
     for (size_t i = 0; i < writer->vault->keeper_count; i++)
         stored |= results.rc[i] == SL_OK ? query.keepers & 1u << i : 0;
+    writer->stored = stored;
     writer->not_awaited = stored != 0 ? resting & query.keepers & ~stored : 0;
     for (size_t i = 0; i < writer->vault->keeper_count; i++) {
         sl_rc rc = results.rc[i];
@@ -440,6 +478,24 @@ static void unspool_for_resting_disks(struct sl_entry_writer *writer)
     }
 }
 
+uint32_t sl_entry_writer_lacking_keepers(const struct sl_entry_writer *writer)
+{
+    return sl_session_slot_mask(writer->vault->keeper_count) &
+           ~(writer->stored | writer->vault->lost);
+}
+
+static void report_keepers_without_access_entry(const struct sl_entry_writer *writer)
+{
+    const uint32_t lacking = sl_entry_writer_lacking_keepers(writer);
+
+    if (writer->access_kind == 0 || lacking == 0)
+        return;
+    sl_access_copies_note_lacking(writer->home, writer->vault,
+                                  writer->session_writer->session.session, lacking);
+    if (writer->stored != 0)
+        sl_access_copies_warn(writer->sl, writer->vault, writer->access_kind, lacking);
+}
+
 sl_rc sl_entry_writer_send(struct sl_entry_writer *writer, struct sl_err *err)
 {
     struct sl_reporter reporter = sl_production_reporter(writer->sl);
@@ -456,6 +512,7 @@ sl_rc sl_entry_writer_send(struct sl_entry_writer *writer, struct sl_err *err)
     if (sl_spool_queue_unsent_batch_rows(writer->spool, &cause) != SL_OK)
         sl_warn(writer->sl, SL_CAUSE(&cause), "%s", cause.text);
     unspool_for_resting_disks(writer);
+    report_keepers_without_access_entry(writer);
     SL_TRY(sl_check_cancelled(writer->sl, err));
     if (sl_spool_tidy(writer->spool, &cause) != SL_OK)
         sl_warn(writer->sl, SL_CAUSE(&cause), "%s", cause.text);
@@ -518,12 +575,26 @@ sl_rc sl_entry_writer_check_delivered(struct sl_entry_writer *writer, struct sl_
     return SL_OK;
 }
 
+/* The bundle has a session of its own. Other bundles enclose the session of the vote, which they could not do if its first entry had a body (BUNDLE-5). */
+static sl_rc add_bundle_before_vote(struct sl_entry_writer *writer, const struct sl_journal *j,
+                                    struct sl_err *err)
+{
+    SL_TRY(add_session_start_with_bundle(writer, true, err));
+    SL_TRY(end_session(writer, err));
+    sl_entry_set_clear(&writer->written);
+    return begin_session(writer, j, NULL, err);
+}
+
 sl_rc sl_entries_publish(struct sl *sl, struct sl_production *prod, const struct sl_journal *j,
                          const struct sl_entry_content *entries, size_t count, struct sl_err *err)
 {
     SL_AUTO_FREE(entry_writer) *writer = NULL;
 
-    SL_TRY(sl_entry_writer_open(sl, prod->home, prod->vault, j, false, &writer, err));
+    SL_TRY(create_entry_writer(sl, prod->home, prod->vault, j, NULL, &writer, err));
+    if (count > 0 && entries[0].kind == SL_ENTRY_VOTE && j != NULL &&
+        sl_bundle_is_needed_with_vote(j))
+        SL_TRY(add_bundle_before_vote(writer, j, err));
+    SL_TRY(add_session_start_entry(writer, prod->vault->role, err));
     for (size_t i = 0; i < count; i++)
         SL_TRY(sl_entry_writer_add(writer, &entries[i], err));
     SL_TRY(sl_entry_writer_commit(writer, err));

@@ -76,6 +76,8 @@ sl_rc sl_entry_writer_commit(struct sl_entry_writer *writer, struct sl_err *err)
 /* Sends the entries to the keepers. A failure at one keeper is reported, and its entries wait in
  * the spool. */
 sl_rc sl_entry_writer_send(struct sl_entry_writer *writer, struct sl_err *err);
+/* After sending, returns the keepers that did not take the entries and are not marked as lost. */
+uint32_t sl_entry_writer_lacking_keepers(const struct sl_entry_writer *writer);
 void sl_entry_writer_warn_unreachable(const struct sl *sl, const struct sl_vault *v,
                                       size_t keeper_index, const struct sl_err *cause);
 /* Returns SL_E_RETRY if some entry has reached no keeper; it then waits in the spool. Once one

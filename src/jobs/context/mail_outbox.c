@@ -136,6 +136,9 @@ static sl_rc add_session_to_reply_if_own(const struct sl_outbox *outbox, size_t 
         of_roll |= sl_mail_is_offload_entry_kind(end->record.kind);
         has_content |= end->record.kind != SL_ENTRY_OPENED && end->record.kind != SL_ENTRY_CLOSED;
     }
+    /* The bundle that goes with a vote is a session without other content (ARREST-5). */
+    has_content |= first->stored_entry.body.len > 0 && end[-1].record.kind == SL_ENTRY_CLOSED &&
+                   end[-1].record.number == 1;
     *next = (size_t)(end - outbox->at);
     *has_rolls |= of_roll;
     for (const struct outbox_entry *entry = first;

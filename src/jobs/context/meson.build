@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
+  'access_copies.c',
   'added_keepers.c',
   'append_rights.c',
   'chosen_paths.c',

@@ -10,10 +10,10 @@
 
 #include "audit/audit.h"
 #include "base/message.h"
+#include "context/access_copies.h"
 #include "context/follow_keepers.h"
 #include "context/received.h"
 #include "home/lost_keepers.h"
-#include "journal/decisions.h"
 #include "keeper/sets.h"
 
 struct fill_options {
@@ -34,28 +34,15 @@ static sl_rc copy_missing_data_to_keeper(struct sl *sl, struct sl_production *pr
         .low_memory = prod->low_memory,
         .quick = options.quick,
     };
-    uint64_t undecided = 0;
-    size_t first = 0;
 
-    SL_TRY(sl_decision_count_undecided_rolls(j, &undecided, &first, err));
     if (sl_vault_keeper_is_lost(prod->vault, keeper_index) && j->keepers[keeper_index].unreachable)
         sl_warn(sl, SL_TAG("name-taken", .name = prod->vault->keepers[keeper_index].alias),
                 _("a replacement for the lost keeper '%s' needs another name\n"
                   "  the administrator adds it with: safelight keeper add NAME=PLACE"),
                 prod->vault->keepers[keeper_index].alias);
-    /* Untrusted rolls are not copied, because a thief with a stolen key could write any amount of
-     * them. */
-    if (undecided > 0)
-        sl_warn(sl, SL_TAG("untrusted-rolls-skipped", .count = SL_NUMBER((size_t)undecided)),
-                N_("%zu roll was written with a revoked key and is not copied\n"
-                   "  to copy it, mark it as trusted (see: safelight status), then copy them with: "
-                   "safelight keeper fill NAME",
-                   "%zu rolls were written with a revoked key and are not copied\n"
-                   "  mark your own crew's rolls as trusted (see: safelight status), then copy "
-                   "them with: safelight keeper fill NAME",
-                   undecided),
-                (size_t)undecided);
     sl_rc rc = sl_audit_fill_keeper(&args, keeper_index, options.dry_run, ret, err);
+    if (!options.dry_run)
+        (void)sl_access_copies_update(prod->home, j);
     bool reached = rc == SL_OK || rc == SL_E_UNSAFE || rc == SL_E_BROKEN;
     if (options.dry_run || !reached || !sl_vault_keeper_is_lost(prod->vault, keeper_index))
         return rc;

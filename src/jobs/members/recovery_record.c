@@ -122,7 +122,7 @@ static sl_rc derive_next_record_keys(const struct sl_journal *j, const struct sl
 static sl_rc publish_recovery_record(struct sl *sl, struct sl_production *prod,
                                      const struct sl_journal *j,
                                      const struct sl_recovery_keys *keys, struct sl_view body,
-                                     struct sl_err *err)
+                                     struct sl_way_back_left *ret, struct sl_err *err)
 {
     SL_AUTO_FREE(entry_writer) *writer = NULL;
     struct sl_age_recipient me;
@@ -140,6 +140,9 @@ static sl_rc publish_recovery_record(struct sl *sl, struct sl_production *prod,
     SL_TRY(sl_entry_writer_add(writer, &content, err));
     SL_TRY(sl_entry_writer_commit(writer, err));
     SL_TRY(sl_entry_writer_send(writer, err));
+    for (uint32_t left = sl_entry_writer_lacking_keepers(writer); left != 0; left &= left - 1)
+        (void)snprintf(ret->lacking[ret->lacking_count++], sizeof *ret->lacking, "%s",
+                       prod->vault->keepers[__builtin_ctz(left)].alias);
     return sl_entry_writer_check_delivered(writer, err);
 }
 
@@ -167,6 +170,6 @@ sl_rc sl_way_back_leave(struct sl *sl, const struct sl_home_at *at, struct sl_wa
     SL_TRY(sl_secret_new_zeroed(SL_INVITATION_MAX, &buffer, err));
     struct sl_buf plain = sl_buf_fixed(sl_secret_fill(buffer), SL_INVITATION_MAX);
     SL_TRY(encode_record_body(&invitation, &plain, err));
-    SL_TRY(publish_recovery_record(sl, &prod, j, &keys, sl_buf_view(&plain), err));
+    SL_TRY(publish_recovery_record(sl, &prod, j, &keys, sl_buf_view(&plain), ret, err));
     return sl_copies_note_recovery_record(prod.home, prod.vault, err);
 }

@@ -10,7 +10,7 @@
 
 struct listed_name {
     uint8_t name[SL_NAME_BYTES];
-    bool is_recorded;
+    bool is_skipped;
 };
 
 struct keeper_names {
@@ -40,9 +40,24 @@ static sl_rc collect_stored_entry_name(void *ctx, const struct sl_object *name, 
     }
     SL_TRY(
         sl_array_grow((void **)&names->at, names->count, &names->capacity, sizeof *names->at, err));
-    names->at[names->count].is_recorded = false;
+    names->at[names->count].is_skipped = false;
     memcpy(names->at[names->count++].name, name->name, SL_NAME_BYTES);
     return sl_check_cancelled(names->sl, err);
+}
+
+/* Keeps a name from being added to the record. Returns false if the keeper does not list it. */
+static bool skip_name(struct keeper_names *names, const uint8_t name[SL_NAME_BYTES])
+{
+    struct listed_name *found =
+        bsearch(name, names->at, names->count, sizeof *found, compare_names);
+
+    if (found == NULL)
+        return false;
+    /* A name is listed twice if two copies of the keeper are connected. */
+    while (found > names->at && compare_names(found - 1, found) == 0)
+        found--;
+    found->is_skipped = true;
+    return true;
 }
 
 static sl_rc merge_entry_names_into_parcel_record(struct sl_packing *run,
@@ -56,23 +71,19 @@ static sl_rc merge_entry_names_into_parcel_record(struct sl_packing *run,
         const struct sl_recorded_entry *entry = &run->record.entries[i];
         if (!sl_id_equal(&entry->keeper, keeper))
             continue;
-        struct listed_name *found =
-            bsearch(entry->name, names->at, names->count, sizeof *found, compare_names);
-        if (found == NULL)
+        if (!skip_name(names, entry->name))
             continue;
-        /* A name is listed twice if two copies of the keeper are connected. */
-        while (found > names->at && compare_names(found - 1, found) == 0)
-            found--;
-        found->is_recorded = true;
         /* An entry that stays unreadable must not cause two more parcels in every run. */
         if (entry->is_owed && sl_packing_read_entry(run, entry, NULL) != SL_OK)
             names->damaged++;
         else
             listing->entries[i].is_connected = true;
     }
+    for (size_t at = 0; at < run->source->excess_names.len; at += SL_NAME_BYTES)
+        (void)skip_name(names, run->source->excess_names.at + at);
     for (size_t i = 0; i < names->count; i++) {
         struct sl_recorded_entry entry = { .keeper = *keeper, .first_run = run->first };
-        if (names->at[i].is_recorded ||
+        if (names->at[i].is_skipped ||
             (i > 0 && compare_names(&names->at[i - 1], &names->at[i]) == 0))
             continue;
         memcpy(entry.name, names->at[i].name, SL_NAME_BYTES);

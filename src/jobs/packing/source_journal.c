@@ -15,6 +15,7 @@
 #include "journal/decisions.h"
 #include "journal/disk_sets.h"
 #include "journal/roll_name.h"
+#include "journal/untrusted_work.h"
 #include "keeper/sets.h"
 #include "packing/journal_packs.h"
 #include "packing/journal_shards.h"
@@ -334,6 +335,7 @@ static void free_source(struct sl_source *base)
 {
     struct journal_source *s = (struct journal_source *)base;
 
+    sl_buf_clear(&base->excess_names);
     sl_journal_shards_clear(&s->shards);
     sl_table_clear(&s->packs);
     sl_table_clear(&s->indexes);
@@ -362,6 +364,11 @@ sl_rc sl_source_open_from_journal(struct sl *sl, struct sl_production *prod, str
     source->lacks_entries =
         s->journal->missing > sl_findings_given_up_entry_count(s->journal->findings);
     SL_TRY(list_rolls(s, err));
+    bool omits_undecided = false;
+    SL_TRY(sl_untrusted_work_list_excess_names(s->journal, &source->excess_names, &omits_undecided,
+                                               err));
+    if (omits_undecided)
+        sl_untrusted_work_warn_not_copied(&prod->reporter);
     *ret = SL_TAKE(source);
     return SL_OK;
 }

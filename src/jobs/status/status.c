@@ -10,6 +10,7 @@
 
 #include "audit/audit.h"
 #include "base/message.h"
+#include "context/access_copies.h"
 #include "context/duplicate_names.h"
 #include "context/lost_news.h"
 #include "context/misplaced_files.h"
@@ -409,6 +410,17 @@ static void fill_journal_counts(const struct sl_journal *j, struct sl_status *st
         status->foreign_slips += j->keepers[i].unrecognised;
 }
 
+static void report_access_gaps(struct sl *sl, const struct sl_production *prod,
+                               struct sl_status_rolls *rolls)
+{
+    const struct sl_access_gaps gaps = sl_access_copies_update(prod->home, rolls->journal);
+
+    rolls->holdings.disks.lack_recovery_record = gaps.recovery_record;
+    rolls->holdings.disks.lack_grant = gaps.grant;
+    sl_access_copies_warn(sl, prod->vault, SL_ENTRY_RECOVERY_RECORD, gaps.recovery_record);
+    sl_access_copies_warn(sl, prod->vault, SL_ENTRY_GRANT, gaps.grant);
+}
+
 static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool list_all,
                                  struct sl_status *status, struct sl_status_rolls *rolls,
                                  struct sl_err *err)
@@ -431,6 +443,7 @@ static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool
     sl_keepers_group_by_shared_risk(prod->vault, status->lines, rolls->survey.locations,
                                     status->raids, &status->raid_count);
     SL_TRY(sl_holdings_evaluate_raids(&rolls->holdings, &rolls->survey, status, err));
+    report_access_gaps(sl, prod, rolls);
     return summarise_rolls(sl, prod, rolls, err);
 }
 

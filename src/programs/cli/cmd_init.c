@@ -61,7 +61,7 @@ const char *sl_cmd_init_help(void)
              "      --one-arrest-blocks  confirm that T is all of the trustees\n"
              "      --no-passphrase      store this key folder's keys without a passphrase\n"
              "      --way-back           store a recovery record at every keeper: your\n"
-             "                           recovery phrase and any one keeper then restore your\n"
+             "                           recovery phrase and such a keeper then restore your\n"
              "                           access (see safelight person)\n"
              "      --dry-run            check everything; create nothing\n");
 }

@@ -65,7 +65,7 @@ const char *sl_cmd_person_help(void)
              "      --again             revoke: trust what was written since the revocation,\n"
              "                          no matter who wrote it\n"
              "      --way-back          accept, words: store a recovery record at every\n"
-             "                          keeper; your recovery phrase and any one keeper then\n"
+             "                          keeper; your recovery phrase and such a keeper then\n"
              "                          restore your access\n"
              "      --keeper PLACE      restore: a keeper's folder, the folder above it, or a\n"
              "                          folder of parcels\n"

@@ -153,16 +153,6 @@ static void print_repair_warnings(struct sl_cli *c, const struct sl_repaired *r)
                     _("not copied: %s, because the keepers disagree about the content; somebody "
                       "who has the journal key has altered a copy"),
                     sl_amount_format_items(r->disputed_packs, r->disputed_entries).text);
-    if (r->detail.undecided > 0)
-        sl_cli_warn(
-            o,
-            SL_TAG("untrusted-rolls-skipped", .count = SL_NUMBER((uintmax_t)r->detail.undecided)),
-            N_("%ju roll was written with a revoked or unknown key and is not repaired\n"
-               "  see 'safelight status'; the administrator decides with: safelight kit believe",
-               "%ju rolls were written with a revoked or unknown key and are not repaired\n"
-               "  see 'safelight status'; the administrator decides with: safelight kit believe",
-               r->detail.undecided),
-            (uintmax_t)r->detail.undecided);
 }
 
 static void print_keeper_repair(struct sl_cli_out *o, const struct sl_repaired_keeper *k,

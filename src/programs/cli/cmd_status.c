@@ -543,6 +543,10 @@ static void write_status_json(const struct sl_cli *c, struct sl_json_writer *wri
         sl_cli_keeper_details_json(writer, &s->lines[i]);
         sl_json_put_string(writer, "folder", sl_status_get_disks(view.rolls)->folders[i]);
         sl_json_put_u64(writer, "spot_checked", sl_status_get_disks(view.rolls)->spot_checked[i]);
+        sl_json_put_bool(writer, "lacks_recovery_record",
+                         (sl_status_get_disks(view.rolls)->lack_recovery_record >> i & 1) != 0);
+        sl_json_put_bool(writer, "lacks_grant",
+                         (sl_status_get_disks(view.rolls)->lack_grant >> i & 1) != 0);
         sl_json_end(writer);
     }
     sl_json_end(writer);

@@ -53,7 +53,7 @@ const char *sl_cmd_trustee_help(void)
              "                          from the inviter, and open it (see: safelight mail)\n"
              "      --dry-run           accept: show the verification codes; store nothing\n"
              "      --way-back          accept: store a recovery record at every keeper; your\n"
-             "                          recovery phrase and any one keeper then restore your\n"
+             "                          recovery phrase and such a keeper then restore your\n"
              "                          access, and also your share if a vote made you a\n"
              "                          trustee (see: safelight person words)\n"
              "      --no-passphrase     new: store the keys without a passphrase\n");

@@ -38,8 +38,8 @@ static void describe_weak_health(struct text_buffer line, const struct sl_health
 {
     if (detail->entry[0] != '\0')
         append_text(line,
-                    _("health: weak: roll %s was written with a revoked or unknown key, and is not "
-                      "repaired until the administrator trusts it"),
+                    _("health: weak: roll %s was written with a revoked or unknown key, and the "
+                      "administrator has not decided about it"),
                     roll);
     else if (health->next == SL_STEP_DECIDE)
         append_text(line, "%s",

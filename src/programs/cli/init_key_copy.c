@@ -353,8 +353,8 @@ static sl_rc distribute_keys(struct sl_cli *c, struct sl_cli_init_plan *plan,
     if (phrase_written)
         sl_cli_print_wrapped(
             &c->out, "%s",
-            _("Keep the paper with the recovery phrase in a different place. With any "
-              "one keeper, it can restore the key folder.\n"));
+            _("Keep the paper with the recovery phrase in a different place. With one "
+              "keeper that has your recovery record, it can restore the key folder.\n"));
     sl_cli_print(&c->out, "%s", _("Then plug in a card, and run: safelight offload\n"));
     return SL_OK;
 }

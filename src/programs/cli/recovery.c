@@ -23,8 +23,8 @@ static bool ask_to_store_recovery_record(struct sl_cli *c)
 
     ssize_t len = os->prompt_secret(
         os->self,
-        _("Store a recovery record at every keeper? Your recovery phrase and any one "
-          "keeper can then restore your access.\n"
+        _("Store a recovery record at every keeper? Your recovery phrase and a keeper "
+          "that has it can then restore your access.\n"
           "Anyone who gets both can do the same, and the record cannot be removed.\n"
           "Type yes, or anything else for no (typing is hidden): "),
         typed, sizeof typed - 1);
@@ -43,11 +43,19 @@ sl_rc sl_cli_recovery_store_record_if_wanted(struct sl_cli *c, bool requested, b
         return sl_note(err, rc,
                        _("storing the recovery record; everything else is done. To retry: "
                          "safelight person words --way-back"));
-    sl_cli_print(&c->out, "%s",
-                 _("A recovery record is stored at the keepers: your recovery phrase and any one "
-                   "keeper can restore your access.\n"
-                   "Write the phrase down by hand: safelight person words\n"));
+    sl_cli_print(
+        &c->out, "%s",
+        result.lacking_count > 0
+            ? _("A recovery record is stored, but only at some of the keepers.\n"
+                "Write the phrase down by hand: safelight person words\n")
+            : _("A recovery record is stored at the keepers: your recovery phrase and any one "
+                "keeper can restore your access.\n"
+                "Write the phrase down by hand: safelight person words\n"));
     sl_json_put_bool(writer, "way_back", true);
+    sl_json_begin_array(writer, "way_back_lacking");
+    for (unsigned i = 0; i < result.lacking_count; i++)
+        sl_json_put_string(writer, NULL, result.lacking[i]);
+    sl_json_end(writer);
     return SL_OK;
 }
 

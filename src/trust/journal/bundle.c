@@ -61,13 +61,47 @@ static void prioritise_seizures_for_bundle(const struct sl_journal *j, uint8_t *
     for (size_t i = 0; i < j->control.count; i++) {
         const struct sl_journal_entry *e = &j->control.at[i];
         if (e->trust == SL_TRUST_YES &&
-            (e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_TRUSTED) &&
+            (e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_TRUSTED ||
+             e->kind == SL_ENTRY_DECISION) &&
             sl_journal_role_of(j, e->fields->subject_key, alias) != SL_ROLE_CAPTURE)
             sl_spare_raise_session_priority(ranks, e->session, RANK_LAST);
     }
     for (size_t i = 0; i < j->later_lockers.count; i++)
         if (j->later_lockers.at[i].depth > 0)
             sl_spare_raise_session_priority(ranks, j->later_lockers.at[i].session, RANK_LAST);
+}
+
+/* A successor needs every seizure, also of a kit, and the invitations of the revoked keys (DEED-11). The administrators' other sessions follow if they fit. */
+static void prioritise_for_successor(const struct sl_journal *j, uint8_t *ranks)
+{
+    for (size_t i = 0; i < j->control.count; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
+        if (e->fields->author.role == SL_ROLE_ADMIN && e->decision != SL_REJECTED)
+            sl_spare_raise_session_priority(
+                ranks, e->session,
+                e->trust == SL_TRUST_YES && sl_spare_is_seizure(e) ? RANK_USEFUL : RANK_LAST);
+    }
+    for (size_t i = 0; i < j->tables->author_count; i++) {
+        const struct authorisation *a = &j->tables->authors[i];
+        if (sl_journal_is_by_valid_admin(j, &a->position) &&
+            sl_journal_is_key_revoked(j, a->author.key))
+            sl_spare_raise_session_priority(ranks, a->position.session, RANK_USEFUL);
+    }
+}
+
+bool sl_bundle_is_needed_with_vote(const struct sl_journal *j)
+{
+    uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
+    char alias[SL_ALIAS_MAX + 1];
+
+    sl_sign_get_public_key(&j->vault->sign_key, own_key);
+    for (size_t i = 0; i < j->control.count; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
+        if (sl_spare_is_seizure(e) && (e->trust == SL_TRUST_YES || e->decision == SL_UNDECIDED) &&
+            (sl_session_slot_mask(j->keeper_count) & ~e->held_by) != 0)
+            return sl_journal_role_of(j, own_key, alias) != 0;
+    }
+    return false;
 }
 
 /* Adds all of a session's entries to the bundle if they fit. Otherwise it adds none, and sets
@@ -131,6 +165,8 @@ static sl_rc build_bundle_content(const struct sl_bundle_args *args, const uint8
     SL_TRY(sl_check_alloc(ranks, err));
     prioritise_needed_entries(j, author, ranks);
     prioritise_seizures_for_bundle(j, ranks);
+    if (args->for_vote)
+        prioritise_for_successor(j, ranks);
     for (size_t i = 0; i < args->locker_count; i++)
         *complete &= prioritise_locker_for_bundle(j, &args->lockers[i], ranks);
     const sl_rc rc = write_bundle_by_session_priority(j, ranks, args->reporter, out, err);

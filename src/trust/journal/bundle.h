@@ -18,7 +18,11 @@ struct sl_bundle_args {
     const struct sl_entry_set *unsent; /* more entries, which it has just written; or NULL */
     const struct sl_locker_info *lockers;
     size_t locker_count;
+    bool for_vote; /* it also has what a new administrator must know (ARREST-5) */
 };
+
+/* Returns whether some keeper may lack a revocation or a locker that the voter knows of. */
+bool sl_bundle_is_needed_with_vote(const struct sl_journal *j);
 
 /* Appends the unencrypted content of a bundle for this author. It appends nothing if the entries do
  * not authorise the key. */

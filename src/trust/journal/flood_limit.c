@@ -4,9 +4,10 @@
  * the keepers accept, under the kit's key or under new keys. After everything is read, evaluated
  * and counted, sessions beyond the limits in load.h are dropped, so they do not slow down listing,
  * checking or restoring. Sessions that other authors have seen are always kept. The rest are ranked
- * by the number of keepers that hold them, then by claimed age.
+ * by whether the key folder remembers them, by the number of keepers that hold them, and then by claimed age.
  */
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/message.h"
@@ -19,6 +20,7 @@ struct session_rank {
     /* the session is never dropped, for example because another author's trusted entry refers to
      * it */
     bool must_keep;
+    bool is_remembered;
     int copies; /* the highest number of keepers that hold any one of the session's entries */
     int64_t claimed_time;
 };
@@ -58,6 +60,8 @@ static int compare_by_author_then_keep_order(const void *x, const void *y, void 
         return cmp;
     if (a->must_keep != b->must_keep)
         return a->must_keep ? -1 : 1;
+    if (a->is_remembered != b->is_remembered)
+        return a->is_remembered ? -1 : 1;
     if (a->copies != b->copies)
         return a->copies > b->copies ? -1 : 1;
     if (a->claimed_time != b->claimed_time)
@@ -123,6 +127,7 @@ static sl_rc collect_session_ranking_data(struct limiter *limiter, struct sl_err
         struct session_rank r = session_rank_at(limiter, e.session);
         int copies = __builtin_popcount(e.held_by);
         r.copies = copies > r.copies ? copies : r.copies;
+        r.is_remembered |= r.status != AUTHOR_VALID && !e.unread && sl_spare_is_saved(j, &e);
         if (!e.unread && e.claimed_time < r.claimed_time)
             r.claimed_time = e.claimed_time;
         sl_table_set(&limiter->ranks, e.session, &r);
@@ -168,7 +173,7 @@ static sl_rc keep_session_of_referenced_part(void *ctx, const struct sl_journal 
     return SL_OK;
 }
 
-static void mark_vote_session_must_keep(void *ctx, size_t session)
+static void keep_session(void *ctx, size_t session)
 {
     mark_session_must_keep(ctx, session);
 }
@@ -193,6 +198,56 @@ static bool is_admin_locker_announcement(const struct sl_journal *j,
            sl_journal_session_at(j, e->session).role == SL_ROLE_ADMIN;
 }
 
+static int compare_by_accepted_hash(const void *a, const void *b)
+{
+    return memcmp(a, b, SL_SHA256_BYTES);
+}
+
+/* Trust is not evaluated yet when the deferred entries are chosen, so this asks for the session. */
+static sl_rc list_accepted_hashes(const struct sl_journal *j, struct sl_buf *ret,
+                                  struct sl_err *err)
+{
+    for (size_t i = 0; i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        if (e.kind != SL_ENTRY_DECISION || e.malformed ||
+            !sl_journal_is_by_valid_admin(j, &(struct entry_position){ e.session, e.number }))
+            continue;
+        const struct sl_entry_fields f = sl_journal_entry_row(j, &e).other;
+        if (f.decision == SL_DECISION_ACCEPT)
+            SL_TRY(sl_buf_put(ret, (struct sl_view){ f.subject_hash, SL_SHA256_BYTES }, err));
+    }
+    return SL_OK;
+}
+
+sl_rc sl_journal_each_accepted_session(const struct sl_journal *j,
+                                       void (*each)(void *ctx, size_t session), void *ctx,
+                                       bool *lost, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) hashes = sl_buf_upto((j->entry_count + 1) * SL_SHA256_BYTES);
+    size_t found = 0, distinct = 1;
+
+    SL_TRY(list_accepted_hashes(j, &hashes, err));
+    const size_t count = hashes.len / SL_SHA256_BYTES;
+    if (count == 0)
+        return SL_OK;
+    qsort(hashes.at, count, SL_SHA256_BYTES, compare_by_accepted_hash);
+    for (size_t at = SL_SHA256_BYTES; at < hashes.len; at += SL_SHA256_BYTES)
+        distinct += compare_by_accepted_hash(hashes.at + at - SL_SHA256_BYTES, hashes.at + at) != 0;
+    for (size_t i = 0; i < j->entry_count; i++) {
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        if (e.kind != SL_ENTRY_TESTIMONY || e.unread ||
+            bsearch(sl_journal_entry_row(j, &e).link.hash, hashes.at, count, SL_SHA256_BYTES,
+                    compare_by_accepted_hash) == NULL)
+            continue;
+        found += sl_journal_session_at(j, e.session).outranked ? 0 : 1;
+        if (each != NULL)
+            each(ctx, e.session);
+    }
+    if (lost != NULL)
+        *lost |= found < distinct;
+    return SL_OK;
+}
+
 /* Protects the sessions that other authors have seen or that their parts refer to, and the sessions
  * with people's decisions, such as votes and revocations. */
 static sl_rc mark_needed_sessions_must_keep(struct limiter *limiter, struct sl_err *err)
@@ -211,7 +266,8 @@ static sl_rc mark_needed_sessions_must_keep(struct limiter *limiter, struct sl_e
         if (is_trusted_non_roll_entry(&e) || is_admin_locker_announcement(j, &e))
             mark_session_must_keep(limiter, e.session);
     }
-    sl_authority_each_vote_session(j, mark_vote_session_must_keep, limiter);
+    SL_TRY(sl_journal_each_accepted_session(j, keep_session, limiter, NULL, err));
+    sl_authority_each_vote_session(j, keep_session, limiter);
     for (size_t i = 0; i < t->author_count; i++)
         mark_session_must_keep(limiter, t->authors[i].position.session);
     for (size_t i = 0; i < t->revocation_count; i++)

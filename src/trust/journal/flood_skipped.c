@@ -151,6 +151,7 @@ sl_rc sl_journal_requeue_needed_deferred(struct sl_journal *j, bool *more, struc
     read_all = sl_authority_is_motion_missing(j);
     if (!j->control_only)
         SL_TRY(detect_missing_earlier_part(j, &read_all, err));
+    SL_TRY(sl_journal_each_accepted_session(j, NULL, NULL, &read_all, err));
     for (size_t i = 0; i < t->deferred_count; i++) {
         const struct deferred_entry *deferred = &t->deferred[i];
         const struct listing_row listed = get_listing_row(j, deferred);

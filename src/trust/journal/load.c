@@ -247,6 +247,8 @@ static sl_rc build_views(struct sl_journal *j, bool thorough, struct sl_err *err
         SL_TRY(sl_journal_assemble_rolls(j, err));
     SL_TRY(sl_journal_entries_load(j, ~SL_KINDS_MANY, &j->control, err));
     SL_TRY(sl_decision_mark_entries(j, err));
+    if (j->missing > 0 && j->untrusted > 0) /* Rejected work is not missed. */
+        SL_TRY(sl_journal_recount_missing_entries(j, err));
     SL_TRY(sl_journal_flag_misread_rolls(j, err));
     return sl_journal_build_later_locker_list(j, err);
 }

@@ -8,12 +8,13 @@
 #include "base/message.h"
 #include "journal/internal.h"
 #include "journal/mail.h"
+#include "journal/untrusted_work.h"
 
 /* The size limit for each class of untrusted entries, so that a revoked key cannot make the file
  * too large. */
 #define UNTRUSTED_BYTES (512u << 10)
 
-enum trust_class { TRUSTED, UNTRUSTED_MOTIONS, UNTRUSTED_OTHERS, CLASS_COUNT };
+enum trust_class { TRUSTED, UNTRUSTED_MOTIONS, UNTRUSTED_OTHERS };
 
 struct session_time {
     int64_t claimed_time;
@@ -34,7 +35,7 @@ struct exporter {
  * (AUTH-4). */
 static enum trust_class get_trust_class(const struct sl_journal_entry *e)
 {
-    if (e->trust == SL_TRUST_YES || e->trust == SL_TRUST_UNKNOWN_KIND)
+    if (sl_untrusted_work_excludes(e))
         return TRUSTED;
     return e->kind == SL_ENTRY_MOTION || e->kind == SL_ENTRY_VOTE ? UNTRUSTED_MOTIONS
                                                                   : UNTRUSTED_OTHERS;
@@ -115,6 +116,25 @@ static sl_rc add_session_to_mail_file(struct exporter *exporter, size_t session,
     return SL_OK;
 }
 
+/* The sessions without a rank come last. Their keys may be known to the reader. */
+static sl_rc add_untrusted_sessions_by_rank(struct exporter *exporter, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(table) ranked = { 0 }, added = sl_table_new_numbers(exporter->j->pager);
+
+    exporter->limit = exporter->writer->content.len + UNTRUSTED_BYTES;
+    SL_TRY(sl_untrusted_work_list_sessions(exporter->j, &ranked, err));
+    SL_TRY(sl_table_grow_to_row_count(&added, exporter->j->session_count, err));
+    for (size_t i = 0; i < ranked.count; i++) {
+        const size_t session = sl_table_get_number(&ranked, i);
+        sl_table_set_number(&added, session, 1);
+        SL_TRY(add_session_to_mail_file(exporter, session, err));
+    }
+    for (size_t i = 0; i < added.count; i++)
+        if (sl_table_get_number(&added, i) == 0)
+            SL_TRY(add_session_to_mail_file(exporter, i, err));
+    return sl_journal_io_status(exporter->j, err);
+}
+
 static int compare_by_time(const void *a, const void *b)
 {
     const struct session_time *x = a, *y = b;
@@ -139,7 +159,7 @@ static sl_rc add_sessions_to_mail_by_time(struct exporter *exporter, struct sess
     }
     qsort(sessions, count, sizeof *sessions, compare_by_time);
     SL_TRY(sl_journal_buffers_init(&exporter->buffers, err));
-    for (exporter->current_class = TRUSTED; exporter->current_class < CLASS_COUNT;
+    for (exporter->current_class = TRUSTED; exporter->current_class < UNTRUSTED_OTHERS;
          exporter->current_class++) {
         exporter->limit = exporter->current_class == TRUSTED
                               ? SIZE_MAX
@@ -147,7 +167,7 @@ static sl_rc add_sessions_to_mail_by_time(struct exporter *exporter, struct sess
         for (size_t i = 0; i < count; i++)
             SL_TRY(add_session_to_mail_file(exporter, sessions[i].session, err));
     }
-    return sl_journal_io_status(exporter->j, err);
+    return add_untrusted_sessions_by_rank(exporter, err);
 }
 
 sl_rc sl_journal_export_to_mail(struct sl_journal *j, const struct sl_reporter *reporter,

@@ -69,6 +69,7 @@ sources = files(
   'trust_roll.c',
   'trustees.c',
   'unsent_entries.c',
+  'untrusted_work.c',
   'verdicts.c',
   'session_writer.c',
 )

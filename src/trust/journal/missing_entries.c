@@ -12,6 +12,7 @@
 #include "base/message.h"
 #include "format/field_writer.h"
 #include "journal/internal.h"
+#include "journal/untrusted_work.h"
 
 /* ---- messages about missing and conflicting entries ---- */
 
@@ -182,9 +183,12 @@ static void raise_expected_entry_count(struct sl_journal *j, const struct expect
         return;
     }
     sl_table_get(counts, session, &c);
-    if (!sl_journal_session_at(j, session).dropped && expected->head.number > c.entries)
-        sl_table_set(counts, session,
-                     &(struct expected_count){ expected->head.number, expected->seen_by });
+    const struct sl_journal_session s = sl_journal_session_at(j, session);
+    uint64_t entries = expected->head.number;
+    if (j->tables->index_final && sl_untrusted_work_is_rejected(j, session))
+        entries = s.role != 0 ? s.trusted_below : 0;
+    if (!s.dropped && entries > c.entries)
+        sl_table_set(counts, session, &(struct expected_count){ entries, expected->seen_by });
 }
 
 sl_rc sl_journal_recount_missing_entries(struct sl_journal *j, struct sl_err *err)

@@ -70,7 +70,7 @@ static void recount_missing_copy_as_behind(struct sl_journal *j, size_t keeper_i
         return;
     k->missing -= has_slot(j, keeper_index, e->session) ? 1 : 0;
     if (e->trust != SL_TRUST_YES && e->trust != SL_TRUST_UNKNOWN_KIND)
-        return; /* Untrusted entries are never copied to other keepers. */
+        return; /* Only repair and fill copy untrusted entries. */
     e->behind |= 1u << keeper_index;
     sl_journal_update_entry(j, e);
     k->behind++;

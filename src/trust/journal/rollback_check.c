@@ -18,6 +18,7 @@
 #include "format/field_writer.h"
 #include "home/seen_folder.h"
 #include "journal/internal.h"
+#include "journal/untrusted_work.h"
 
 #define MAGIC        "SLSEEN\n\0"
 #define SEEN_FILE    "seen.age"
@@ -294,9 +295,14 @@ static sl_rc merge_record_with_journal(const struct sl_journal *j, const struct 
         memcpy(current.session, sl_journal_session_at(j, i).summary.session,
                sizeof current.session);
         rc = file->make_row(j, i, &current, err);
+        const struct sl_session_head *saved = find_session_row(rows, old->count, &current);
+        /* New keepers may not get a rejected session, so it must not be missed there. */
+        if (saved != NULL && current.number == 0 && sl_untrusted_work_is_rejected(j, i)) {
+            sl_table_set(ret, (size_t)(saved - old->rows), &current);
+            *changed = true;
+        }
         if (rc != SL_OK || current.number == 0)
             continue;
-        const struct sl_session_head *saved = find_session_row(rows, old->count, &current);
         if (saved == NULL)
             rc = sl_table_add(ret, &current, err);
         else if (saved->number < current.number)

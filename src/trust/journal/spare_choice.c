@@ -43,9 +43,10 @@ uint8_t *sl_spare_rank_authority(const struct sl_journal *j, enum spare_rank ran
     sl_authority_each_vote_session(j, raise_vote_session_priority, &r);
     for (size_t i = 0; i < j->control.count; i++) {
         const struct sl_journal_entry *e = &j->control.at[i];
-        const bool revokes = e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_TRUSTED;
+        const bool revokes = e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_TRUSTED ||
+                             (e->kind == SL_ENTRY_DECISION && e->trust == SL_TRUST_YES);
         /* An untrusted revocation of an administrator is kept too: it remains valid even if its own
-         * author is revoked later (ORDER-5). */
+         * author is revoked later (ORDER-5). Without the decisions, the work of that key would be undecided again. */
         if (e->fields->author.role == SL_ROLE_ADMIN &&
             (e->is_setup ||
              (revokes && sl_authority_was_ever_admin(j, e->fields->subject_key, alias))))
@@ -71,8 +72,7 @@ static enum spare_rank priority_for_remembering_entry(const struct sl_journal *j
      * get a higher rank from sl_spare_rank_authority(). */
     if (!by_administrator)
         return RANK_LAST;
-    return e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_LOCKER_NAME ? RANK_NEEDED
-                                                                          : RANK_USEFUL;
+    return sl_spare_is_seizure(e) ? RANK_NEEDED : RANK_USEFUL;
 }
 
 /* The journal cache stores no signatures, so a cached entry must be fetched from a keeper again
@@ -117,6 +117,23 @@ static void collect_entries_to_save(struct sl_journal *j, size_t session,
     }
 }
 
+/* Undecided seizures have a space of their own, because they pause something (ARREST-4). Those that are already remembered come first, so a later flood cannot displace them. */
+static void collect_undecided_seizures(struct sl_journal *j, uint8_t *ranks,
+                                       const struct sl_reporter *reporter, struct sl_err *cause)
+{
+    size_t space = LOWEST_RANK_BYTES;
+
+    for (unsigned pass = 0; pass < 2; pass++)
+        for (size_t i = 0; i < j->control.count && space > 0; i++) {
+            const struct sl_journal_entry *e = &j->control.at[i];
+            if (e->decision != SL_UNDECIDED || !sl_spare_is_seizure(e) ||
+                ranks[e->session] != RANK_LAST || (pass == 0 && !sl_spare_is_saved(j, e)))
+                continue;
+            collect_entries_to_save(j, e->session, reporter, &space, cause);
+            ranks[e->session] = RANK_NONE;
+        }
+}
+
 sl_rc sl_spare_select_copies_to_save(struct sl_journal *j, const struct sl_reporter *reporter,
                                      bool *full, struct sl_err *err)
 {
@@ -128,6 +145,7 @@ sl_rc sl_spare_select_copies_to_save(struct sl_journal *j, const struct sl_repor
     for (size_t i = 0; i < j->control.count; i++)
         sl_spare_raise_session_priority(ranks, j->control.at[i].session,
                                         priority_for_remembering_entry(j, &j->control.at[i]));
+    collect_undecided_seizures(j, ranks, reporter, &cause);
     for (unsigned rank = RANK_FIRST; rank > RANK_NONE; rank--)
         for (size_t i = 0; i < j->session_count; i++)
             if (ranks[i] == rank)

@@ -88,6 +88,13 @@ struct sl_entry_set_item *sl_spare_find_copy(const struct sl_journal *j,
     return sl_entry_set_find(&j->tables->spare.set, s.block_hash, e->number, hash);
 }
 
+bool sl_spare_is_saved(const struct sl_journal *j, const struct sl_journal_entry *e)
+{
+    const struct sl_entry_set_item *copy = sl_spare_find_copy(j, e);
+
+    return copy != NULL && (copy->marks & SPARE_SAVED) != 0;
+}
+
 bool sl_remembered_has_entry(const struct sl_journal *j, const struct sl_journal_entry *e)
 {
     return sl_spare_find_copy(j, e) != NULL;

@@ -44,6 +44,14 @@ sl_rc sl_spare_verify_copy(const struct sl_vault *v, const struct sl_entry_set_i
 /* Returns NULL if the entry has no spare copy. */
 struct sl_entry_set_item *sl_spare_find_copy(const struct sl_journal *j,
                                              const struct sl_journal_entry *e);
+/* Returns whether the key folder remembered the entry before this load. */
+bool sl_spare_is_saved(const struct sl_journal *j, const struct sl_journal_entry *e);
+
+/* Returns whether the entry is of a kind that answers a seizure. */
+static inline bool sl_spare_is_seizure(const struct sl_journal_entry *e)
+{
+    return e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_LOCKER_NAME;
+}
 
 /* Call this for each entry that is added to the journal. */
 sl_rc sl_spare_note_entry(struct sl_journal *j, size_t session,

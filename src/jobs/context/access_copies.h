@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Tracks which keepers lack this person's recovery record, or a grant by or to this person (ARREST-10). No bundle encloses these entries, so a disk that missed one does not get it with the next card. In a mask, bit i is keeper i.
+ */
+#pragma once
+
+#include "context/production.h"
+
+struct sl_access_gaps {
+    uint32_t recovery_record, grant;
+};
+
+/* Records that these keepers did not get a session with such an entry. */
+void sl_access_copies_note_lacking(struct sl_home *home, const struct sl_vault *v,
+                                   const uint8_t session[SL_SESSION_BYTES], uint32_t keepers);
+/* Records what the keepers that answer have now. Returns the gaps of all keepers, as last seen. */
+struct sl_access_gaps sl_access_copies_update(struct sl_home *home, const struct sl_journal *j);
+/* Names the keepers, if there are any. `kind` is SL_ENTRY_RECOVERY_RECORD or SL_ENTRY_GRANT. */
+void sl_access_copies_warn(struct sl *sl, const struct sl_vault *v, uint32_t kind,
+                           uint32_t keepers);
