@@ -537,6 +537,7 @@ struct sl_keeper_line {
     int64_t counted; /* when these shards were listed or spot-checked, as claimed */
     bool lost;       /* marked in this home as permanently lost: not waited for, not counted */
     struct sl_meaning note_meaning, trouble_meaning;
+    bool cancelled; /* only an untrusted entry adds it (ARREST-4); `lost` is set too */
 };
 #define SL_RAIDS_MAX 96u
 struct sl_status_raid {

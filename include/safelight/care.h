@@ -44,6 +44,7 @@ struct sl_check_keeper { /* the result of one keeper for one roll */
     bool on_card; /* stored on the roll's own card, so never counted as verified */
     bool lost;    /* marked in this home as permanently lost: the verdict does not mention it */
     struct sl_meaning first_trouble_meaning;
+    bool cancelled; /* only an untrusted entry adds it (ARREST-4); `lost` is set too */
 };
 struct sl_checked {
     char locker[65], roll[80], author[65]; /* locker "": this home cannot read it */

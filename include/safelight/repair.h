@@ -37,6 +37,7 @@ struct sl_repaired_keeper {
     uint64_t missing_entries, damaged_entries, copied_entries;
     char trouble[256]; /* the error behind `away` or `obstacle`, or "" */
     struct sl_meaning trouble_meaning;
+    bool cancelled; /* only an untrusted entry adds it (ARREST-4); `lost` is set too */
 };
 
 struct sl_repaired {

@@ -208,6 +208,31 @@ static void use_every_number(struct team *c)
     inside_leave(&in);
 }
 
+/* ARREST-4: the ended key repeats the additions of true keepers, and moves each to its own address. */
+static void write_about_true_keepers(struct team *c)
+{
+    struct inside in;
+
+    inside_enter(&in, c, "maker");
+    const size_t true_count = in.o.vault->keeper_count;
+    for (size_t i = true_count - 2; i < true_count; i++) { /* one from the setup, and "attic" */
+        SL_AUTO_CLEAR(buf) added = sl_buf_upto(4096), moved = sl_buf_upto(4096);
+        const struct sl_keeper_body fields = { .keeper = in.o.vault->keepers[i] };
+        CHECK_EQ(sl_keeper_body_write(&fields, &added, NULL), SL_OK);
+        CHECK_EQ(sl_keeper_moved_body_write(&fields, &moved, NULL), SL_OK);
+        const struct sl_entry_content entries[] = {
+            { .kind = SL_ENTRY_KEEPER, .journal_body = sl_buf_view(&added) },
+            { .kind = SL_ENTRY_MOVED, .journal_body = sl_buf_view(&moved) },
+        };
+        inside_must(&in, sl_entries_publish(in.sl, &in.o, NULL, entries, 2, &in.err), "forging");
+    }
+    inside_leave(&in);
+    read_journal(c, HEIR, true);
+    inside_enter(&in, c, HEIR);
+    CHECK_EQ(in.o.vault->lost & ((1u << true_count) - 1), 0);
+    inside_leave(&in);
+}
+
 /* DEED-24 */
 static void ended_key_blocks_nothing(unsigned undone)
 {
@@ -226,6 +251,7 @@ static void ended_key_blocks_nothing(unsigned undone)
     CHECK_EQ(team_accept(&c, NULL, HEIR), SL_OK);
     replace_administrator(&c, undone);
     use_every_number(&c);
+    write_about_true_keepers(&c);
     CHECK_EQ(rename(world_path(&c.w, "attic"), world_path(&c.w, "unplugged")), 0);
     CHECK_EQ(add_keeper(&c, HEIR, "barn"), SL_OK);
     CHECK(strstr(c.w.heard, "limited number of keepers, and replaces keeper 'junk-") != NULL);

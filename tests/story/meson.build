@@ -147,6 +147,7 @@ foreach story, suites : {
   '76-new-trustees': ['main'],
   '77-recovery-after-raid': ['long'],
   '78-appointed-administrator': ['long'],
+  '78-cancelled-keepers': ['long'],
   '79-trustees-by-vote': ['long'],
   '71-seizure-of-memory': ['root'],
 }

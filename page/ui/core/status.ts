@@ -50,6 +50,8 @@ export interface Keeper {
     name: string;
     away: boolean;
     lost: boolean;
+    /** A thief may have added it. `lost` is true as well. */
+    cancelled?: boolean;
     kind: string;
     /** Its path or address. Read it with pathOf(). */
     place?: string;

@@ -35,7 +35,7 @@ async function markLost(key: Key, keeper: Keeper) {
 }
 
 function keeperActions(keeper: Keeper): Content {
-    const fill = !keeper.away && taskButton("update",
+    const fill = !keeper.away && !keeper.cancelled && taskButton("update",
         keeper.lost ? _("Use it again") : _("Update"), (key) => fillKeeper(key, keeper));
     return keeper.lost ? fill : [fill,
         button("replace", say(_("Replace %s"), keeper.name), () => goTo("keepers",
@@ -55,9 +55,12 @@ export function showKeeper(status: Status, keeper: Keeper) {
         make("div row wrap", {}, tile(keeperIcon(keeper)),
             make("div grow", {}, heading(named(keeper.name)), small(keeperFacts(status, keeper))),
             keeperBadge(status, keeper)),
+        keeper.cancelled && [
+            big(_("It gets no data and is not counted. Kits that have it must be replaced.")),
+            big(_("If it is yours, the administrator can add it again, or confirm it in Undecided work, under People."))],
         keeper.proved > 0 && big(say(_("Last verified: %s"), daysAgo(keeper.proved))),
         warnings.length > 0 ? messageList(warnings) : details([keeper.first_trouble]),
-        actions(keeper.away && connectButton("main"),
+        actions(keeper.away && !keeper.cancelled && connectButton("main"),
             status.can_read && keeperActions(keeper), credentialsButton(keeper)),
         back(() => goTo("keepers"))]);
 }

@@ -73,6 +73,8 @@ function diskOfKeeper(keeper: Keeper) {
 
 function connectionText(status: Status, keeper: Keeper) {
     const place = rotationDisk(status, keeper)?.place;
+    if (keeper.cancelled)
+        return _("Cancelled: a thief may have added it");
     if (keeper.lost)
         return _("No longer counted");
     if (!isServer(keeper))

@@ -45,6 +45,14 @@ export const KEEPERS_SENTENCES: Sentences = {
         [_("The administrator changed %s to %s. If you did not expect this, call the administrator first."), "keeper", "address"],
     "keepers-changed": () =>
         [_("Keepers were added or moved. If you expected this, try again. If not, call the administrator.")],
+    "keeper-cancelled": () =>
+        [_("%s is cancelled and gets no more data: a thief may have added it."), "keeper"],
+    "keeper-cancelled-kits": () =>
+        [_("%s is cancelled: a thief may have added it. Kits that have it still write to it, so replace them."), "keeper"],
+    "cancelled-keeper-unused": () =>
+        [_("It gets no data and is not counted. Kits that have it must be replaced.")],
+    "keeper-move-cancelled": () =>
+        [_("The move of %s is cancelled, so its address is again %s. Kits that have the cancelled address must be replaced."), "keeper", "address"],
     "keeper-unused": () =>
         [_("This key does not use the keeper %s. Tell the administrator."), "keeper"],
     "keepers-unused": () =>

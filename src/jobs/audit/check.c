@@ -173,6 +173,7 @@ static void init_check_result_from_roll(const struct audit *audit, const struct 
         (void)snprintf(ret->keepers[i].alias, sizeof ret->keepers[i].alias, "%s",
                        v->keepers[i].alias);
         ret->keepers[i].lost = sl_vault_keeper_is_lost(v, i);
+        ret->keepers[i].cancelled = sl_vault_keeper_is_cancelled(v, i);
     }
 }
 
@@ -184,7 +185,7 @@ static void record_verified_keepers(struct audit *audit, const struct sl_roll *r
     for (size_t i = 0; i < audit->args->vault->keeper_count; i++) {
         struct sl_check_keeper *k = &ret->keepers[i];
         if ((ret->other_sets >> i & 1) != 0) {
-            *k = (struct sl_check_keeper){ .lost = k->lost };
+            *k = (struct sl_check_keeper){ .lost = k->lost, .cancelled = k->cancelled };
             memcpy(k->alias, audit->args->vault->keepers[i].alias, sizeof k->alias);
             continue;
         }

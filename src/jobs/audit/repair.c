@@ -29,6 +29,7 @@ static void mark_unusable_keepers(struct repair *r)
         struct sl_repaired_keeper *k = &r->ret->keepers[i];
         (void)snprintf(k->alias, sizeof k->alias, "%s", args->vault->keepers[i].alias);
         k->lost = sl_vault_keeper_is_lost(args->vault, i);
+        k->cancelled = sl_vault_keeper_is_cancelled(args->vault, i);
         if (k->lost || sl_keeper_in_set(r->ret->other_sets, i))
             continue;
         r->active |= 1u << i;

@@ -10,12 +10,12 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/cancelled_keepers.h"
 #include "context/credentials.h"
 #include "context/follow_keepers.h"
 #include "context/keeper_claims.h"
 #include "context/moved_keepers.h"
 #include "format/control_bodies.h"
-#include "home/lost_keepers.h"
 #include "journal/mail.h"
 #include "transfer/received_reads.h"
 
@@ -93,10 +93,10 @@ static bool can_be_replaced_by(const struct sl_keeper_claim *own,
 {
     if (own->entry != NULL || own->backing == SL_BACKED_BY_SETUP)
         return false;
-    if (sl_id_equal(&own->info.id, &rival->info.id))
-        return !own->has_entries && (rival->has_entries || own->backing == SL_BACKED_BY_NOBODY);
     if (own->backing == SL_BACKED_BY_NOBODY)
         return true;
+    if (sl_id_equal(&own->info.id, &rival->info.id))
+        return !own->has_entries && rival->has_entries;
     return own->backing == SL_BACKED_BY_FORMER && !own->use.has_verified_footage &&
            !own->has_entries &&
            (rival->backing == SL_BACKED_BY_CURRENT || rival->use.has_verified_footage);
@@ -248,6 +248,28 @@ static sl_rc read_entry_credentials(struct sl *sl, struct sl_journal *j,
                   "cannot log in to the keeper with them"),
                 k->info.alias);
     return SL_OK;
+}
+
+sl_rc sl_added_keepers_restore_credentials(struct sl *sl, struct sl_production *prod,
+                                           struct sl_journal *j,
+                                           const struct sl_journal_entry *addition,
+                                           size_t keeper_index, struct sl_err *err)
+{
+    SL_AUTO_FREE(vault) *saved = NULL;
+    const struct sl_keeper_claim claim = { .info = prod->vault->keepers[keeper_index],
+                                           .entry = addition };
+
+    SL_TRY(sl_home_load_vault_no_prompt(prod->home, prod->vault->alias, prod->passphrase, &saved,
+                                        err));
+    const size_t i = sl_keepers_index_of(saved, &claim.info.id);
+    if (i == saved->keeper_count)
+        return SL_OK;
+    memcpy(saved->keepers[i].url, claim.info.url, sizeof claim.info.url);
+    memcpy(saved->keepers[i].labels, claim.info.labels, sizeof claim.info.labels);
+    sl_secret_free(SL_TAKE(saved->credentials[i]));
+    SL_TRY(read_entry_credentials(sl, j, &claim, &saved->credentials[i], err));
+    prod->has_deferred_keepers = true;
+    return sl_home_overwrite_vault(prod->home, saved, prod->passphrase, err);
 }
 
 static void swap_keeper_lists(struct sl_vault *a, struct sl_vault *b)
@@ -413,6 +435,5 @@ sl_rc sl_added_keepers_evict_one_if_replaceable(struct sl *sl, struct sl_product
     swap_keeper_lists(prod->vault, next);
     for (size_t keeper_index = 0; keeper_index < SL_KEEPERS_MAX; keeper_index++)
         sl_keepers_reset_unreachable(sl, prod->vault, keeper_index);
-    sl_lost_keepers_load(prod->home, prod->vault, &prod->reporter);
-    return SL_OK;
+    return sl_cancelled_keepers_load(sl, prod, err);
 }

@@ -15,6 +15,12 @@
 sl_rc sl_added_keepers_adopt(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                              enum sl_timeout_policy policy, struct sl_err *err);
 
+/* Saves the keeper's present address with the credentials of this entry. They apply from the next command, because open handles borrow the old ones. */
+sl_rc sl_added_keepers_restore_credentials(struct sl *sl, struct sl_production *prod,
+                                           struct sl_journal *j,
+                                           const struct sl_journal_entry *addition,
+                                           size_t keeper_index, struct sl_err *err);
+
 /* Returns whether this command has deferred the keeper to the next command. */
 bool sl_added_keepers_is_deferred(const struct sl_production *prod, const struct sl_id *id);
 

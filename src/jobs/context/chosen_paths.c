@@ -26,10 +26,10 @@ struct recorded_addresses {
 static void add_recorded_address(struct recorded_addresses *r, const struct sl_journal_entry *e,
                                  const struct sl_keeper_info *k)
 {
-    if (!sl_id_equal(&k->id, &r->keeper->id))
+    if (!sl_id_equal(&k->id, &r->keeper->id) || (!e->is_setup && e->trust != SL_TRUST_YES))
         return;
     r->has_path |= strcmp(k->url, r->keeper->url) == 0;
-    if (e->kind == SL_ENTRY_MOVED || r->from_setup || (!e->is_setup && e->trust != SL_TRUST_YES))
+    if (e->kind == SL_ENTRY_MOVED || r->from_setup)
         return;
     r->ambiguous |= r->first.url[0] != '\0' && strcmp(r->first.url, k->url) != 0;
     r->from_setup = e->is_setup;

@@ -7,6 +7,7 @@
 
 #include "base/message.h"
 #include "context/added_keepers.h"
+#include "context/cancelled_keepers.h"
 #include "context/moved_keepers.h"
 #include "context/named_folder.h"
 #include "journal/remembered.h"
@@ -17,7 +18,13 @@ sl_rc sl_keepers_adopt_changes(struct sl *sl, struct sl_production *prod, struct
 {
     const size_t old_count = prod->vault->keeper_count;
 
+    *changed = false;
+    SL_TRY(sl_cancelled_keepers_update(sl, prod, j, NULL, changed, err));
+    if (*changed)
+        return SL_OK;
     SL_TRY(sl_added_keepers_adopt(sl, prod, j, policy, err));
+    if (prod->vault->keeper_count == old_count)
+        SL_TRY(sl_cancelled_keepers_adopt_folders(sl, prod, j, NULL, err));
     *changed = prod->vault->keeper_count > old_count;
     /* If keepers were added, moves wait until the journal is loaded again, because the new keepers
      * may know of a later move. */

@@ -11,6 +11,7 @@
 #include "base/message.h"
 #include "context/entry_writer.h"
 #include "context/set_state.h"
+#include "home/lost_keepers.h"
 #include "home/state.h"
 #include "journal/disk_sets.h"
 #include "transfer/handle_pool.h"
@@ -129,7 +130,7 @@ static void send_spooled_to_all(struct sl *sl, struct forwarder *fwd)
         if (k == NULL && (sl_set_state_resting_disks(fwd->vault) >> i & 1) != 0 &&
             !has_read_received_copy(fwd))
             unspool_entries_held_elsewhere(fwd, i);
-        if (k == NULL)
+        if (k == NULL || sl_vault_keeper_is_cancelled(fwd->vault, i))
             continue;
         k->may_use_entry_token = true;
         /* A failure needs no message here: `safelight status` counts what stays in the spool, and

@@ -12,6 +12,7 @@
 #include "context/moved_keepers.h"
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
+#include "home/lost_keepers.h"
 
 void sl_keeper_claims_free(struct sl_keeper_claims *c)
 {
@@ -61,11 +62,9 @@ static sl_rc add_claim_from_entry(struct sl_journal *j, const struct sl_journal_
     const struct sl_keeper_claim claim = {
         .info = body.keeper,
         .entry = e,
-        .backing = e->trust != SL_TRUST_YES    ? SL_BACKED_BY_NOBODY
-                   : e->fields->author.revoked ? SL_BACKED_BY_FORMER
-                                               : SL_BACKED_BY_CURRENT,
+        .backing = e->fields->author.revoked ? SL_BACKED_BY_FORMER : SL_BACKED_BY_CURRENT,
     };
-    if (merge_claim_into_own_keeper(c, &claim) || claim.backing == SL_BACKED_BY_NOBODY)
+    if (merge_claim_into_own_keeper(c, &claim))
         return SL_OK;
     SL_TRY(sl_array_grow(&at, c->added_count, &c->added_capacity, sizeof claim, err));
     c->added = at;
@@ -83,17 +82,15 @@ sl_rc sl_keeper_claims_read(struct sl *sl, struct sl_journal *j, struct sl_keepe
     for (size_t i = 0; i < c->own_count; i++)
         c->own[i] = (struct sl_keeper_claim){
             .info = j->vault->keepers[i],
-            .backing = SL_BACKED_BY_FORMER,
+            .backing = sl_vault_keeper_is_cancelled(j->vault, i) ? SL_BACKED_BY_NOBODY
+                                                                 : SL_BACKED_BY_FORMER,
             .has_entries = !j->keepers[i].unreachable && sl_journal_count_listed_entries(j, i) > 0,
         };
     for (size_t i = 0; i < j->control.count; i++) {
         const struct sl_journal_entry *e = &j->control.at[i];
-        const bool trusted = e->trust == SL_TRUST_YES;
-        const bool cancelled =
-            e->trust == SL_TRUST_REVOKED && e->fields->author.role == SL_ROLE_ADMIN;
         struct sl_err cause = { 0 };
-        if (e->kind == SL_ENTRY_KEEPER && (trusted || cancelled) &&
-            add_claim_from_entry(j, e, c, &cause) != SL_OK && trusted)
+        if (e->kind == SL_ENTRY_KEEPER && e->trust == SL_TRUST_YES &&
+            add_claim_from_entry(j, e, c, &cause) != SL_OK)
             sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
     }
     *ret = SL_TAKE(c);

@@ -113,9 +113,9 @@ static struct reading describe_reading(const struct sl_journal *j)
 
     return (struct reading){ .vault = v,
                              .current_set = sets.current,
-                             .answering = sl_disk_sets_answering_keepers(j),
+                             .answering = sl_disk_sets_answering_keepers(j) & ~v->cancelled,
                              .closed = closed,
-                             .uncounted = sl_disk_sets_uncounted(j) & ~closed };
+                             .uncounted = (sl_disk_sets_uncounted(j) & ~closed) | v->cancelled };
 }
 
 static uint32_t get_set_members(const struct reading *r, size_t keeper)

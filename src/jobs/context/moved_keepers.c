@@ -12,6 +12,7 @@
 #include "context/chosen_paths.h"
 #include "context/follow_keepers.h"
 #include "format/control_bodies.h"
+#include "home/lost_keepers.h"
 #include "home/secret_files.h"
 #include "journal/answered.h"
 #include "keeper/sets.h"
@@ -27,8 +28,8 @@ bool sl_moved_keeper_is_network_address(const char *url)
 
 /* ---- Reading the MOVED entries ---- */
 
-static bool has_later_claimed_time(const struct sl_journal_entry *a,
-                                   const struct sl_journal_entry *b)
+bool sl_moved_keeper_is_later_entry(const struct sl_journal_entry *a,
+                                    const struct sl_journal_entry *b)
 {
     return a->claimed_time != b->claimed_time
                ? a->claimed_time > b->claimed_time
@@ -47,7 +48,7 @@ const struct sl_journal_entry *sl_moved_keeper_latest_entry(struct sl_journal *j
         struct sl_keeper_body move;
         if (e->kind != SL_ENTRY_MOVED || e->trust != SL_TRUST_YES ||
             /* Only the latest move counts (DEED-21). */
-            (last != NULL && !has_later_claimed_time(e, last)) ||
+            (last != NULL && !sl_moved_keeper_is_later_entry(e, last)) ||
             sl_journal_read_journal_body(j, e, &body, NULL) != SL_OK ||
             sl_keeper_moved_body_read(sl_buf_view(&body), &move, NULL) != SL_OK ||
             !sl_id_equal(&move.keeper.id, keeper))
@@ -132,7 +133,7 @@ sl_rc sl_moved_keeper_reject_shared_folder(struct sl *sl, const struct sl_vault 
         bool same_url = strcmp(k->url, other->url) == 0;
         bool may_coincide =
             same_url || !(sl_keeper_is_server_url(k->url) || sl_keeper_is_server_url(other->url));
-        if (i != keeper_index && may_coincide &&
+        if (i != keeper_index && !sl_vault_keeper_is_cancelled(v, i) && may_coincide &&
             sl_moved_keeper_probe_address(sl, v, same_url ? i : keeper_index, &other->id, NULL) ==
                 SL_OK)
             return sl_fail_as(
@@ -164,7 +165,7 @@ void sl_moved_keeper_remove_label(char *labels, const char *name)
 }
 
 /* Each home may record its own country for a keeper, so another country is not a move. */
-static bool has_same_address(struct sl_keeper_info a, struct sl_keeper_info b)
+bool sl_moved_keeper_has_same_address(struct sl_keeper_info a, struct sl_keeper_info b)
 {
     sl_moved_keeper_remove_label(a.labels, "country");
     sl_moved_keeper_remove_label(b.labels, "country");
@@ -289,10 +290,11 @@ void sl_moved_keepers_follow(struct sl *sl, struct sl_production *prod, struct s
         struct sl_keeper_info to;
         char name[MOVE_RECORD_NAME_SIZE];
         const struct sl_journal_entry *move = sl_moved_keeper_latest_entry(j, &k->id, &to);
-        if ((prod->moves_tried >> i & 1) != 0 || move == NULL || has_same_address(to, *k))
+        if ((prod->moves_tried >> i & 1) != 0 || move == NULL ||
+            sl_moved_keeper_has_same_address(to, *k))
             continue;
         const bool is_server = sl_moved_keeper_is_network_address(to.url);
-        if (is_server && !include_servers)
+        if (is_server && (!include_servers || sl_vault_keeper_is_cancelled(prod->vault, i)))
             continue;
         memcpy(to.alias, k->alias, sizeof to.alias);
         make_move_record_name(&k->id, name);

@@ -40,6 +40,12 @@ sl_rc sl_moved_keeper_reject_shared_folder(struct sl *sl, const struct sl_vault 
 sl_rc sl_moved_keeper_save_address(struct sl_production *prod, size_t keeper_index,
                                    struct sl_err *err);
 
+/* Returns whether the move `a` replaces the move `b` (DEED-21). */
+bool sl_moved_keeper_is_later_entry(const struct sl_journal_entry *a,
+                                    const struct sl_journal_entry *b);
+/* Compares the addresses, and all labels except the country and the set. */
+bool sl_moved_keeper_has_same_address(struct sl_keeper_info a, struct sl_keeper_info b);
+
 /* Removes the label `name` from a keeper's labels, if they have it. */
 void sl_moved_keeper_remove_label(char *labels, const char *name);
 

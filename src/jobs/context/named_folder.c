@@ -12,6 +12,7 @@
 #include "base/message.h"
 #include "base/mounts.h"
 #include "context/added_keepers.h"
+#include "context/cancelled_keepers.h"
 #include "context/files.h"
 #include "context/follow_keepers.h"
 #include "context/keeper_claims.h"
@@ -219,7 +220,8 @@ static sl_rc adopt_keepers_from_folder_journal(struct sl *sl, struct sl_producti
     sl_named_folder_undo_temporary_keeper(sl, prod->vault, &slot);
     if (rc != SL_OK || sl_keepers_index_of(prod->vault, &named->id) < prod->vault->keeper_count)
         return rc;
-    return sl_added_keepers_adopt(sl, prod, j, SL_TIMEOUT_INTERACTIVE, err);
+    SL_TRY(sl_added_keepers_adopt(sl, prod, j, SL_TIMEOUT_INTERACTIVE, err));
+    return sl_cancelled_keepers_adopt_folders(sl, prod, j, named, err);
 }
 
 /* ---- Saving a folder that the user named as a keeper's path ---- */
@@ -284,6 +286,7 @@ sl_rc sl_named_folder_save_as_keeper_path(struct sl *sl, struct sl_production *p
     struct sl_keeper_info *k = &v->keepers[keeper_index], previous = *k;
     if (known || !should_keep_address(sl, v, &named, force)) {
         SL_TRY(sl_named_folder_reset_repair_round(prod, keeper_index, err));
+        SL_TRY(sl_cancelled_keepers_note_chosen_path(prod, &named, err));
         memcpy(k->url, named.url, sizeof k->url);
         sl_sets_replace_other_labels(k, named.labels);
     }

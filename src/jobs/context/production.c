@@ -10,6 +10,7 @@
 
 #include "base/message.h"
 #include "context/append_rights.h"
+#include "context/cancelled_keepers.h"
 #include "context/credentials.h"
 #include "context/duplicate_names.h"
 #include "context/files.h"
@@ -28,7 +29,6 @@
 #include "home/keys.h"
 #include "home/later_lockers.h"
 #include "home/locker_keys.h"
-#include "home/lost_keepers.h"
 #include "home/rejected_logins.h"
 #include "home/request_notes.h"
 #include "home/swap.h"
@@ -207,7 +207,7 @@ sl_rc sl_production_open_with_passphrase(struct sl *sl, const struct sl_home_at 
     sl_warn_unlocked(sl);
     ret->low_memory = at->low_memory;
     sl_production_set_net_options(sl, at, ret->vault);
-    sl_lost_keepers_load(ret->home, ret->vault, &ret->reporter);
+    SL_TRY(sl_cancelled_keepers_load(sl, ret, err));
     sl_set_state_load(ret);
     load_saved_locker_keys(sl, ret);
     return SL_OK;
@@ -489,6 +489,7 @@ static sl_rc catch_up_with_journal(struct sl *sl, struct sl_production *prod,
     if (policy != SL_TIMEOUT_SKIP_SLOW && sl_forward_spooled_entries(sl, prod, j)) {
         sl_journal_free(SL_TAKE(j));
         SL_TRY(load_journal_with_fallbacks(sl, prod, options, &j, err));
+        SL_TRY(sl_cancelled_keepers_update(sl, prod, j, NULL, NULL, err));
         sl_later_lockers_update_readiness(prod, j);
     }
     SL_TRY(sl_rollback_reconcile(j, prod->home, &prod->reporter, err));

@@ -12,6 +12,7 @@
 #include "base/message.h"
 #include "base/utf8.h"
 #include "context/added_keepers.h"
+#include "context/cancelled_keepers.h"
 #include "context/follow_keepers.h"
 #include "context/moved_keepers.h"
 #include "context/received.h"
@@ -53,7 +54,8 @@ static sl_rc choose_set(const struct sl_keeper_add *job, const struct sl_journal
     const struct sl_vault *v = j->vault;
     const bool labelled = sl_sets_skip_label(k->labels) != k->labels;
     const uint32_t connected = (sl_disk_sets_answering_keepers(j) | sl_unread_keepers(j)) &
-                               sl_sets_disks(v->keepers, j->keeper_count, UINT32_MAX);
+                               sl_sets_disks(v->keepers, j->keeper_count, UINT32_MAX) &
+                               ~v->cancelled;
     unsigned set = sl_disk_sets_read(j).current;
     size_t old = 0;
 
@@ -247,6 +249,29 @@ static sl_rc bring_keeper_into_use(struct sl *sl, const struct sl_keeper_add *jo
     return rc;
 }
 
+/* A cancelled folder that is added again keeps its footage, but not the labels that a thief may have chosen. In every other case, only its name is used again. */
+static sl_rc reuse_cancelled_name(struct sl_production *prod, const struct sl_journal *j,
+                                  const struct sl_keeper_info *spec, bool dry_run,
+                                  struct sl_err *err)
+{
+    size_t i = 0;
+
+    if (sl_production_find_keeper(prod->vault, spec->alias, &i, NULL) != SL_OK ||
+        !sl_vault_keeper_is_cancelled(prod->vault, i))
+        return SL_OK;
+    if (strcmp(prod->vault->keepers[i].url, spec->url) != 0 ||
+        !sl_journal_keeper_answered(&j->keepers[i])) {
+        sl_cancelled_keepers_free_name(prod->vault, spec->alias);
+        return strcmp(prod->vault->keepers[i].alias, spec->alias) != 0
+                   ? SL_OK
+                   : sl_fail_as(err, SL_E_REFUSED, SL_TAG("name-taken", .name = spec->alias),
+                                _("a cancelled keeper has the name '%s': choose another NAME"),
+                                spec->alias);
+    }
+    sl_sets_replace_other_labels(&prod->vault->keepers[i], spec->labels);
+    return dry_run ? SL_OK : sl_moved_keeper_save_address(prod, i, err);
+}
+
 sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct sl_filled *ret,
                         struct sl_absent_disks *absent, struct sl_err *err)
 {
@@ -264,6 +289,7 @@ sl_rc sl_set_add_keeper(struct sl *sl, const struct sl_keeper_add *job, struct s
     SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
     /* All keepers must be known, so that the new shard number is really unused. */
     SL_TRY(sl_keepers_check_none_deferred(&prod, err));
+    SL_TRY(reuse_cancelled_name(&prod, j, &spec, job->dry_run, err));
     bool known = sl_production_find_keeper(prod.vault, spec.alias, &keeper_index, NULL) == SL_OK;
     if (known) {
         sl_received_settings_of(prod.vault)->excluded = 1u << keeper_index;

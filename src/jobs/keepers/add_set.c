@@ -9,6 +9,8 @@
 
 #include "base/message.h"
 #include "base/path_probe.h"
+#include "context/added_keepers.h"
+#include "context/cancelled_keepers.h"
 #include "context/moved_keepers.h"
 #include "journal/disk_sets.h"
 #include "journal/remembered.h"
@@ -85,14 +87,33 @@ static sl_rc fail_name_in_use(const char *alias, struct sl_err *err)
                       alias);
 }
 
+/* Cancelled keepers give up their names and, in a full vault, their slots. */
+static sl_rc displace_cancelled_keepers(struct sl_set_run *run, const struct sl_set_add *job,
+                                        struct sl_err *err)
+{
+    struct sl_vault *v = run->prod.vault;
+
+    for (size_t i = 0; i < count_disks(job) && v->cancelled != 0; i++) {
+        struct sl_keeper_info spec;
+        SL_TRY(parse_disk(job, i, &spec, err));
+        sl_cancelled_keepers_free_name(v, spec.alias);
+        if (v->keeper_count + count_disks(job) <= SL_KEEPERS_MAX)
+            continue;
+        SL_TRY(sl_added_keepers_evict_one_if_replaceable(run->sl, &run->prod, run->journal, err));
+        SL_TRY(load_available_journal(run, err));
+    }
+    return SL_OK;
+}
+
 static sl_rc choose_set_number(struct sl_set_run *run, const struct sl_set_add *job,
                                struct sl_err *err)
 {
     const struct sl_vault *v = run->prod.vault;
-    const unsigned newest = sl_sets_newest(v->keepers, v->keeper_count);
+    const unsigned newest = sl_sets_newest_without(v->keepers, v->keeper_count, v->cancelled);
     const unsigned current = sl_disk_sets_read(run->journal).current;
     uint32_t known = 0;
 
+    SL_TRY(displace_cancelled_keepers(run, job, err));
     SL_TRY(find_known_disks(v, job, &known, err));
     if (count_disks(job) <= v->need)
         return sl_fail_as(

@@ -11,6 +11,7 @@
 #include "audit/audit.h"
 #include "base/message.h"
 #include "context/access_copies.h"
+#include "context/cancelled_keepers.h"
 #include "context/follow_keepers.h"
 #include "context/received.h"
 #include "home/lost_keepers.h"
@@ -168,6 +169,7 @@ static sl_rc fill_keeper_by_alias(struct sl *sl, const struct sl_home_at *at, co
         SL_TRY(fill_keeper_from_its_received_copy(sl, prod.vault, keeper_index, &options, &copied,
                                                   err));
     SL_TRY(sl_production_load_journal(sl, &prod, false, &j, err));
+    SL_TRY(sl_cancelled_keepers_refuse(prod.vault, keeper_index, err));
     const sl_rc rc = copy_missing_data_to_keeper(sl, &prod, j, keeper_index, options, ret, err);
     count_as_copied(&copied, ret);
     SL_TRY(rc);

@@ -64,6 +64,8 @@ void sl_keepers_describe(const struct sl_production *prod, size_t keeper_index,
     const struct sl_keeper_info *info = &prod->vault->keepers[keeper_index];
 
     *ret = (struct sl_keeper_line){ .shard = info->shard,
+                                    .cancelled =
+                                        sl_vault_keeper_is_cancelled(prod->vault, keeper_index),
                                     .lost = sl_vault_keeper_is_lost(prod->vault, keeper_index) };
     (void)snprintf(ret->alias, sizeof ret->alias, "%s", info->alias);
     (void)snprintf(ret->place, sizeof ret->place, "%s", info->url);

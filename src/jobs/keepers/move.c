@@ -10,11 +10,13 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/cancelled_keepers.h"
 #include "context/credentials.h"
 #include "context/entry_writer.h"
 #include "context/follow_keepers.h"
 #include "context/moved_keepers.h"
 #include "format/control_bodies.h"
+#include "home/lost_keepers.h"
 #include "keeper/keeper.h"
 #include "keeper/sets.h"
 #include "keepers/credentials.h"
@@ -249,6 +251,7 @@ static sl_rc move_keeper(struct sl *sl, const struct sl_keeper_move *job,
         return list_who_needs_new_credentials(sl, job, prod, keeper_index, err);
     /* Do not report or try the outdated address that the journal still has for this keeper. */
     prod->moves_tried |= 1u << keeper_index;
+    prod->moving = 1u << keeper_index;
     SL_TRY(sl_production_load_journal(sl, prod, false, &j, err));
     sl_rc publish_rc = publish_moved_entry(sl, prod, j, keeper_index, &cause);
     /* After SL_E_RETRY the entry waits in the spool and is sent later, so the move continues. */
@@ -278,6 +281,9 @@ sl_rc sl_keeper_move_one(struct sl *sl, const struct sl_keeper_move *job, struct
     else
         SL_TRY(sl_production_open(sl, &job->at, &prod, err));
     SL_TRY(sl_keepers_find_by_name(sl, &prod, job->alias, &keeper_index, err));
+    if (sl_vault_keeper_is_cancelled(prod.vault, keeper_index)) /* It may have a Yes by now. */
+        SL_TRY(sl_keepers_update_from_journal(sl, &prod, SL_TIMEOUT_INTERACTIVE, err));
+    SL_TRY(sl_cancelled_keepers_refuse(prod.vault, keeper_index, err));
     return job->place != NULL ? move_keeper(sl, job, &prod, keeper_index, err)
                               : change_credentials(sl, job, &prod, keeper_index, err);
 }

@@ -219,7 +219,15 @@ sl_rc sl_copies_clone_with_new_state_key(const struct sl_vault *from, struct sl_
 
     SL_TRY(sl_vault_encode(from, &text, err));
     SL_TRY(sl_vault_parse(sl_secret_expose(text), &copy, err));
-    copy->lost = from->lost;
+    copy->keeper_count = 0;
+    for (size_t i = 0; i < from->keeper_count; i++) {
+        SL_AUTO_FREE(secret) *credentials = SL_TAKE(copy->credentials[i]);
+        if (sl_vault_keeper_is_cancelled(from, i))
+            continue;
+        copy->lost |= (from->lost >> i & 1) << copy->keeper_count;
+        copy->credentials[copy->keeper_count] = SL_TAKE(credentials);
+        copy->keepers[copy->keeper_count++] = from->keepers[i];
+    }
     sl_secret_free(SL_TAKE(copy->state_key.bytes));
     SL_TRY(sl_secret_new_random(SL_SESSION_KEY_BYTES, &copy->state_key.bytes, err));
     *ret = SL_TAKE(copy);

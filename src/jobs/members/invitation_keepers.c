@@ -32,6 +32,7 @@ sl_rc sl_invitation_keepers_copy(struct sl *sl, const struct sl_vault *from, str
         SL_TRY(set_keeper(sl, to, i, &from->keepers[i], from->credentials[i], err));
     to->keeper_count = from->keeper_count;
     to->lost = from->lost;
+    to->cancelled = from->cancelled;
     return SL_OK;
 }
 

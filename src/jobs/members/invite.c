@@ -22,6 +22,7 @@
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
 #include "home/keys.h"
+#include "home/lost_keepers.h"
 #include "journal/bundle.h"
 #include "journal/duplicate_names.h"
 #include "journal/roles.h"
@@ -86,6 +87,8 @@ static sl_rc fill_invitation(const struct sl_invite_args *args, struct secret_te
     /* Include every keeper, also those added after setup. Other people get only the read
      * credentials; an invitation to oneself has all of this home's. */
     for (size_t n = 0; n < v->keeper_count; n++) {
+        if (sl_vault_keeper_is_cancelled(v, n))
+            continue;
         struct sl_invitation_keeper *k = &invitation->keepers[invitation->keeper_count++];
         k->info = args->keepers != NULL ? args->keepers[n] : v->keepers[n];
         if (args->to_self && v->credentials[n] != NULL)

@@ -160,8 +160,8 @@ static void add_keepers_of_kit(const struct sl_journal *j, const struct sl_journ
 }
 
 /* A kit for a later set may not have the full disks, although the session that registered it
- * has. */
-static void omit_full_sets_for_later_kit(const struct sl_vault *v, struct sl_person_line *line)
+ * has. The same applies to cancelled keepers. */
+static void omit_keepers_out_of_use(const struct sl_vault *v, struct sl_person_line *line)
 {
     const uint32_t full = sl_sets_disks(v->keepers, v->keeper_count, v->full_sets);
     const uint32_t later = sl_sets_disks(v->keepers, v->keeper_count, ~v->full_sets);
@@ -171,7 +171,7 @@ static void omit_full_sets_for_later_kit(const struct sl_vault *v, struct sl_per
     for (unsigned k = 0; k < line->keeper_count; k++)
         is_later_kit |= line->keepers[k].known && (later >> k & 1) != 0;
     for (unsigned k = 0; k < line->keeper_count; k++)
-        if (!is_later_kit || (full >> k & 1) == 0)
+        if (((v->cancelled | (is_later_kit ? full : 0)) >> k & 1) == 0)
             line->keepers[count++] = line->keepers[k];
     line->keeper_count = count;
 }
@@ -216,7 +216,7 @@ static sl_rc list_people(struct sl *sl, struct sl_home *home, const struct sl_va
             line.accepted = number == 0 || (acceptances.accepted >> number & 1) != 0;
         if (line.role == SL_PERSON_KIT)
             add_keepers_of_kit(j, &people[i], &move_times, &line);
-        omit_full_sets_for_later_kit(v, &line);
+        omit_keepers_out_of_use(v, &line);
         /* Show the invitation's code until the person has accepted. A member sends no
          * acknowledgement, but any entry of theirs shows that they accepted. */
         if (!line.accepted && (line.role != SL_PERSON_MEMBER || line.wrote == 0))

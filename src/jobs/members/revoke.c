@@ -9,7 +9,9 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "context/cancelled_keepers.h"
 #include "context/duplicate_names.h"
+#include "home/lost_keepers.h"
 #include "journal/answered.h"
 #include "journal/disk_sets.h"
 #include "journal/roles.h"
@@ -149,6 +151,9 @@ sl_rc sl_revoke_keys(struct sl *sl, struct sl_production *prod, struct sl_journa
     if (args->dry_run)
         return sl_journal_io_status(j, err);
 
+    /* A keeper that this revocation cancels must not receive it. */
+    const struct sl_planned_revocation planned = { &args->keys, r.trusted_entries };
+    SL_TRY(sl_cancelled_keepers_update(sl, prod, j, &planned, NULL, err));
     for (size_t i = 0; i < args->keys.count; i++)
         SL_TRY(add_revocation(&r, args->keys.at[i], err));
     /* The decisions get a session of their own, so that a successor can cancel them alone. */
@@ -169,7 +174,8 @@ unsigned sl_revoke_list_silent_keepers(const struct sl_journal *j,
     unsigned count = 0;
 
     for (size_t i = 0; i < j->keeper_count; i++)
-        if (!sl_journal_keeper_answered(&j->keepers[i]) || j->keepers[i].partly_read)
+        if (!sl_vault_keeper_is_cancelled(j->vault, i) &&
+            (!sl_journal_keeper_answered(&j->keepers[i]) || j->keepers[i].partly_read))
             (void)snprintf(ret[count++], sizeof ret[0], "%s", j->keepers[i].info->alias);
     return count;
 }

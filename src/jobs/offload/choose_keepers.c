@@ -84,7 +84,7 @@ static enum set_rank rank_set(const struct sl_offload_args *args, const struct d
 static unsigned find_set_in_use(const struct sl_offload_args *args)
 {
     const struct sl_vault *v = args->vault;
-    const unsigned newest = sl_sets_newest(v->keepers, v->keeper_count);
+    const unsigned newest = sl_sets_newest_without(v->keepers, v->keeper_count, v->cancelled);
     struct sl_rotation rotation;
     unsigned set = 1;
 

@@ -4,6 +4,7 @@
  */
 #include <stdlib.h>
 
+#include "context/cancelled_keepers.h"
 #include "keepers/list.h"
 #include "status/holdings.h"
 
@@ -16,8 +17,16 @@ static sl_rc describe_keepers(struct sl *sl, struct sl_production *prod, struct 
     struct sl_err cause = { 0 };
 
     /* Without the journal, the list still says where each keeper is and why it does not answer. */
-    const sl_rc rc = sl_journal_load_with_home(prod->home, prod->vault, false,
-                                               SL_TIMEOUT_INTERACTIVE, &prod->reporter, &j, &cause);
+    sl_rc rc = sl_journal_load_with_home(prod->home, prod->vault, false, SL_TIMEOUT_INTERACTIVE,
+                                         &prod->reporter, &j, &cause);
+    bool changed = false;
+    if (rc == SL_OK)
+        SL_TRY(sl_cancelled_keepers_update(sl, prod, j, NULL, &changed, err));
+    if (changed) {
+        sl_journal_free(SL_TAKE(j));
+        rc = sl_journal_load_with_home(prod->home, prod->vault, false, SL_TIMEOUT_INTERACTIVE,
+                                       &prod->reporter, &j, &cause);
+    }
     SL_TRY(sl_check_cancelled(sl, err));
     if (rc != SL_OK) {
         if (rc != SL_E_RETRY && prod->vault->journal_identity != NULL)

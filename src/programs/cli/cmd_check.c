@@ -37,7 +37,8 @@ struct check_output {
 
 static const char *keeper_state_text(const struct sl_checked *r, const struct sl_check_keeper *k)
 {
-    return k->lost                            ? _("permanently lost")
+    return k->cancelled                       ? _("cancelled, and not counted")
+           : k->lost                          ? _("permanently lost")
            : k->proved                        ? _("fully verified")
            : k->on_card                       ? _("is on the card itself: not counted")
            : k->lied_shards + k->lied_slips   ? _("lied (returned altered data)")

@@ -15,6 +15,7 @@
 #include "cli/keeper_sets.h"
 #include "cli/message_json.h"
 #include "cli/question.h"
+#include "cli/status_keepers.h"
 
 static const char HELP[] = gettext_noop(
     "add, move, refill, list and test a production's keepers\n"
@@ -170,14 +171,16 @@ void sl_cli_print_keeper(struct sl_cli_out *o, const struct sl_keeper_line *l)
         (void)snprintf(holdings, sizeof holdings, _("holds %s"),
                        sl_amount_format_objects(l->shards, l->slips).text);
     sl_cli_print(o, "  %-16s %-7s %s\n", sl_cli_escape(l->alias).text, l->kind,
-                 l->lost     ? _("permanently lost")
-                 : l->away   ? absent
-                 : l->listed ? holdings
-                             : _("reachable"));
+                 l->cancelled ? _("cancelled, and not counted")
+                 : l->lost    ? _("permanently lost")
+                 : l->away    ? absent
+                 : l->listed  ? holdings
+                              : _("reachable"));
     sl_cli_print(o, "    %s%s%s%s%s%s%s\n", sl_cli_escape(l->place).text,
                  l->device[0] != '\0' ? ", device=" : "", sl_cli_escape(l->device).text,
                  l->operator_[0] != '\0' ? ", operator=" : "", sl_cli_escape(l->operator_).text,
                  l->country[0] != '\0' ? ", country=" : "", sl_cli_escape(l->country).text);
+    sl_status_keepers_explain_cancelled(o, l);
     if (l->note[0] != '\0')
         sl_cli_print(o, "    %s\n", l->note);
 }
@@ -192,6 +195,7 @@ void sl_cli_keeper_details_json(struct sl_json_writer *writer, const struct sl_k
     sl_cli_json_name(writer, "disk", "disk64", l->disk);
     sl_json_put_u64(writer, "shard", l->shard);
     sl_json_put_bool(writer, "far", l->far);
+    sl_json_put_bool(writer, "cancelled", l->cancelled);
     sl_json_put_bool(writer, "account_empties", l->account_empties);
     sl_json_put_bool(writer, "listed", l->listed);
     sl_json_put_u64(writer, "shards", l->shards);
@@ -210,7 +214,7 @@ static sl_rc show_listed_keeper(void *ctx, const struct sl_keeper_line *l, struc
     struct sl_cli_rows *rows = ctx;
 
     sl_cli_print_keeper(rows->out, l);
-    if (l->trouble[0] != '\0')
+    if (l->trouble[0] != '\0' && !l->cancelled)
         sl_cli_print(rows->out, "    %s\n", l->trouble);
     sl_json_begin_object(rows->writer, NULL);
     sl_cli_json_name(rows->writer, "name", "name64", l->alias);

@@ -144,7 +144,8 @@ static void print_repair_warnings(struct sl_cli *c, const struct sl_repaired *r)
                     sl_amount_format_items(r->unbuilt_packs, r->lost_entries).text);
     if (can_rebuild_only_from_lost_keeper(r))
         sl_cli_warn(o, SL_TAG("lost-keeper-needed"), "%s",
-                    _("some shards can be rebuilt only from a keeper that is marked as lost, and "
+                    _("some shards can be rebuilt only from a keeper that is marked as lost or "
+                      "cancelled, and "
                       "repair does not read such a keeper\n"
                       "  leave it connected, and run for each keeper that lacks shards: safelight "
                       "keeper fill NAME"));
@@ -168,7 +169,8 @@ static void print_keeper_repair(struct sl_cli_out *o, const struct sl_repaired_k
                    sl_amount_format_objects(shards, entries).text,
                    sl_amount_format_objects(k->rebuilt_shards, k->copied_entries).text);
     sl_cli_print(o, "  %-16s %s\n", sl_cli_escape(k->alias).text,
-                 k->lost                ? _("permanently lost")
+                 k->cancelled           ? _("cancelled, and not counted")
+                 : k->lost              ? _("permanently lost")
                  : shards + entries > 0 ? damage
                  : k->away              ? _("unreachable")
                                         : _("no damage found"));

@@ -29,7 +29,8 @@ static const char *describe_keeper(const struct sl_status *s, const struct sl_st
         return place == SL_DISK_STORED  ? _("stored away")
                : place == SL_DISK_SPARE ? _("not yet in use")
                                         : _("elsewhere");
-    return k->lost                          ? _("permanently lost")
+    return s->lines[i].cancelled            ? _("cancelled, and not counted")
+           : k->lost                        ? _("permanently lost")
            : k->away                        ? _("unreachable")
            : k->lied_shards + k->lied_slips ? _("lied (returned altered data)")
            : ((disks->behind >> i & 1) != 0 && disks->rotation.disks[i].lacks > 0) ? _("behind")
@@ -60,8 +61,20 @@ static void print_holdings(struct sl_cli_out *o, const struct sl_status *s,
                      sl_cli_format_local_time(d->seen_at).text);
 }
 
+void sl_status_keepers_explain_cancelled(struct sl_cli_out *o, const struct sl_keeper_line *l)
+{
+    if (l->cancelled)
+        sl_cli_print_wrapped(
+            o, "%s",
+            _("    a thief may have added it: a disk is only read, a server is not contacted\n"
+              "    kits that have it must be replaced\n"
+              "    if it is yours, the administrator answers Yes (safelight kit believe), or adds "
+              "it again (safelight keeper add)\n"));
+}
+
 static void print_keeper_details(struct sl_cli_out *o, const struct sl_keeper_line *l)
 {
+    sl_status_keepers_explain_cancelled(o, l);
     if (l->listed)
         sl_cli_print(o, _("    holds %s\n"), sl_amount_format_objects(l->shards, l->slips).text);
     if (l->answered > 0)

@@ -17,3 +17,5 @@ void sl_status_keepers_print(struct sl_cli_out *o, const struct sl_status *s,
 struct sl_cli_safe_text sl_status_keepers_names(const struct sl_status *s, uint32_t keepers);
 void sl_status_keepers_holders_json(struct sl_json_writer *writer, const struct sl_status *s,
                                     const struct sl_roll_holders *holders);
+/* Prints what a cancelled keeper is and what to do, or nothing for another keeper. */
+void sl_status_keepers_explain_cancelled(struct sl_cli_out *o, const struct sl_keeper_line *l);

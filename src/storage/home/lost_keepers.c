@@ -63,6 +63,10 @@ void sl_lost_keepers_reword_error(const struct sl_vault *v, size_t keeper_index,
     if (!sl_vault_keeper_is_lost(v, keeper_index) ||
         (rc != SL_E_MISSING && (rc != SL_E_RETRY || sl_keeper_is_server_url(url))))
         return;
+    if (sl_vault_keeper_is_cancelled(v, keeper_index)) {
+        (void)sl_keeper_fail_cancelled(rc, err);
+        return;
+    }
     (void)sl_message_escape(sl_view_of(url), display_url, sizeof display_url);
     (void)sl_fail_as(err, rc, SL_TAG("wrong-keeper-folder"),
                      _("the keeper is marked as lost, and its data is not in '%s'"), display_url);

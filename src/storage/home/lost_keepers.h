@@ -24,6 +24,11 @@ sl_rc sl_lost_keepers_mark(struct sl_home *h, struct sl_vault *v, size_t keeper_
 void sl_lost_keepers_reword_error(const struct sl_vault *v, size_t keeper_index, sl_rc rc,
                                   struct sl_err *err);
 
+static inline bool sl_vault_keeper_is_cancelled(const struct sl_vault *v, size_t keeper_index)
+{
+    return (v->cancelled >> keeper_index & 1) != 0;
+}
+
 static inline bool sl_vault_keeper_is_lost(const struct sl_vault *v, size_t keeper_index)
 {
     return (v->lost >> keeper_index & 1) != 0;

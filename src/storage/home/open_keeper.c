@@ -20,6 +20,7 @@ void sl_vault_keeper_config(const struct sl_os *os, const struct sl_vault *v, si
                                       .labels = info->labels,
                                       .credentials = v->credentials[keeper_index],
                                       .folder = &info->id,
+                                      .cancelled = sl_vault_keeper_is_cancelled(v, keeper_index),
                                       .keepers = v->keepers,
                                       .keeper_count = v->keeper_count };
 }

@@ -50,11 +50,21 @@ sl_rc sl_keeper_kind_of(const char *url, const struct sl_keeper_kind **ret, stru
                            "  a server's address begins with davs://, sftp://, s3:// or keep://"));
 }
 
+sl_rc sl_keeper_fail_cancelled(sl_rc rc, struct sl_err *err)
+{
+    return sl_fail_as(err, rc, SL_TAG("cancelled-keeper-unused"),
+                      _("the keeper is cancelled: a thief may have added it"));
+}
+
 sl_rc sl_keeper_open(const struct sl_keeper_config *config, struct sl_keeper **ret,
                      struct sl_err *err)
 {
     const struct sl_keeper_kind *kind = NULL;
 
+    /* On Windows, the folder "//host/share" is a server too. */
+    if (config->cancelled &&
+        (sl_keeper_is_server_url(config->url) || config->url[1] == '/' || config->url[1] == '\\'))
+        return sl_keeper_fail_cancelled(SL_E_RETRY, err);
     SL_TRY(sl_keeper_kind_of(config->url, &kind, err));
     SL_AUTO_FREE(keeper) *k = calloc(1, kind->handle_size);
     if (k == NULL)
@@ -62,6 +72,7 @@ sl_rc sl_keeper_open(const struct sl_keeper_config *config, struct sl_keeper **r
                           _("out of memory: cannot allocate %zu bytes"), kind->handle_size);
     k->kind = kind;
     k->can_verify = true;
+    k->cancelled = k->read_only = config->cancelled;
     k->declared_uncached = sl_keeper_is_declared_uncached(config->labels);
     (void)sl_message_escape(sl_view_of(config->url), k->display_name, sizeof k->display_name);
     SL_TRY(kind->open(k, config, err));
@@ -127,6 +138,8 @@ static sl_rc fail_if_keeper_has_two_copies(const struct sl_keeper *k, struct sl_
 
 static sl_rc refuse_unwritable_keeper(const struct sl_keeper *k, struct sl_err *err)
 {
+    if (k->cancelled)
+        return sl_keeper_fail_cancelled(SL_E_RETRY, err);
     return k->is_received && k->read_only
                ? sl_keeper_fail_only_received_copy(k->display_name, SL_E_RETRY, err)
                : fail_if_keeper_has_two_copies(k, err);

@@ -73,6 +73,7 @@ struct sl_keeper {
     /* Whether this handle's credentials can verify copies. Some kinds learn this only from their
      * first verification. */
     bool can_verify;
+    bool cancelled;   /* see sl_keeper_config */
     bool is_received; /* this is only a received copy of the keeper (received.h) */
     struct sl_keeper_fallback *fallback; /* a received copy for what the keeper lacks, or NULL */
 };
@@ -85,7 +86,8 @@ struct sl_keeper_config {
     const char *url, *labels;            /* as in struct sl_keeper_info */
     const struct sl_secret *credentials; /* see keeper/credentials.h; NULL: none */
     const struct sl_id *folder;
-    bool create; /* create the folder if it is missing; only when a keeper is added */
+    bool create;    /* create the folder if it is missing; only when a keeper is added */
+    bool cancelled; /* a folder is only read, and a server is not contacted (ARREST-4) */
     /* All keepers of the production. Mount points change, so a folder is also searched for at the
      * other keepers' paths and on every connected disk. If there are none, only `url` is used. */
     const struct sl_keeper_info *keepers;
@@ -164,6 +166,9 @@ sl_rc sl_keeper_kind_of(const char *url, const struct sl_keeper_kind **ret, stru
 
 /* Returns true if the URL names a server rather than a local folder. */
 bool sl_keeper_is_server_url(const char *url);
+
+/* Explains why a cancelled keeper is not used. Returns `rc`. */
+sl_rc sl_keeper_fail_cancelled(sl_rc rc, struct sl_err *err);
 
 /* Sets *ret if anyone with the account could erase this kind of keeper. Fails like
  * sl_keeper_kind_of(). */

@@ -35,12 +35,17 @@ uint32_t sl_sets_members(const struct sl_keeper_info *keepers, size_t count, uns
 
 unsigned sl_sets_newest(const struct sl_keeper_info *keepers, size_t count)
 {
+    return sl_sets_newest_without(keepers, count, 0);
+}
+
+unsigned sl_sets_newest_without(const struct sl_keeper_info *keepers, size_t count,
+                                uint32_t ignored)
+{
     unsigned newest = 1;
 
-    for (size_t i = 0; i < count; i++) {
-        const unsigned number = sl_sets_number_of(&keepers[i]);
-        newest = number > newest ? number : newest;
-    }
+    for (size_t i = 0; i < count; i++)
+        if ((ignored >> i & 1) == 0 && sl_sets_number_of(&keepers[i]) > newest)
+            newest = sl_sets_number_of(&keepers[i]);
     return newest;
 }
 

@@ -17,6 +17,8 @@ unsigned sl_sets_number_of(const struct sl_keeper_info *keeper);
 uint32_t sl_sets_members(const struct sl_keeper_info *keepers, size_t count, unsigned set);
 /* Returns the highest number of a set, which is at least 1. */
 unsigned sl_sets_newest(const struct sl_keeper_info *keepers, size_t count);
+unsigned sl_sets_newest_without(const struct sl_keeper_info *keepers, size_t count,
+                                uint32_t ignored);
 /* Returns the keepers whose own set is among `sets`, in which bit n stands for set n. */
 uint32_t sl_sets_disks(const struct sl_keeper_info *keepers, size_t count, uint32_t sets);
 

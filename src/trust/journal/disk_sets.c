@@ -38,13 +38,14 @@ static unsigned count_bits(uint32_t mask)
 static bool is_usable_closing(const struct sl_vault *v, const struct sl_journal_entry *e)
 {
     return e->kind == SL_ENTRY_NEXT_SET && e->trust == SL_TRUST_YES &&
-           count_bits(sl_sets_disks(v->keepers, v->keeper_count, 1u << e->fields->next_set)) >
-               v->need;
+           count_bits(sl_sets_disks(v->keepers, v->keeper_count, 1u << e->fields->next_set) &
+                      ~v->cancelled) > v->need;
 }
 
 struct sl_disk_sets sl_disk_sets_read(const struct sl_journal *j)
 {
-    const unsigned newest = sl_sets_newest(j->vault->keepers, j->vault->keeper_count);
+    const unsigned newest =
+        sl_sets_newest_without(j->vault->keepers, j->vault->keeper_count, j->vault->cancelled);
     struct sl_disk_sets sets = { 0 };
 
     for (size_t i = 0; i < j->control.count; i++) {
@@ -59,7 +60,8 @@ struct sl_disk_sets sl_disk_sets_read(const struct sl_journal *j)
     /* A kit begins a prepared set without asking anybody. */
     for (size_t i = 0; sets.current < newest && i < j->session_count; i++) {
         const struct sl_journal_session s = sl_journal_session_at(j, i);
-        if (s.trusted && s.trusted_below > 0 && sl_sets_of_session(&s.summary) > sets.current)
+        if (s.trusted && s.trusted_below > 0 && sl_sets_of_session(&s.summary) > sets.current &&
+            sl_sets_of_session(&s.summary) <= newest)
             sets.current = sl_sets_of_session(&s.summary);
     }
     sets.in_use = sets_before(sets.current + 1) & ~sets.closed;
@@ -87,7 +89,7 @@ uint32_t sl_disk_sets_put_away(const struct sl_journal *j)
     uint32_t wanted = 0;
 
     for (size_t i = 0; i < j->keeper_count; i++)
-        if (!j->keepers[i].unreachable)
+        if (!j->keepers[i].unreachable && (j->vault->cancelled >> i & 1) == 0)
             wanted |= 1u << sl_sets_number_of(&j->vault->keepers[i]);
     if ((wanted & ~(1u << SL_SET_EVERY)) == 0)
         wanted = 1u << sl_disk_sets_read(j).current;
@@ -107,7 +109,8 @@ struct sl_set_tally sl_disk_sets_weakest_tally(const struct sl_vault *v, uint32_
     struct sl_set_tally weakest = { 0 };
 
     for (unsigned set = 1; set <= SL_SETS_MAX; set++) {
-        const uint32_t members = sl_sets_members(v->keepers, v->keeper_count, set) & ~ignored;
+        const uint32_t members =
+            sl_sets_members(v->keepers, v->keeper_count, set) & ~(ignored | v->cancelled);
         const struct sl_set_tally tally = { count_bits(members & keepers), count_bits(members) };
         if ((sets >> set & 1) != 0 && members != 0 &&
             (weakest.total == 0 || votes_over_half(tally) < votes_over_half(weakest)))
