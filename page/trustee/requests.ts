@@ -4,7 +4,7 @@
 
 import { type Content, make } from "../common/dom";
 import { _, date, day } from "../common/language";
-import { button } from "../ui/core/controls";
+import { actions, button } from "../ui/core/controls";
 import { row, small, tile, warning } from "../ui/core/parts";
 import { named, say } from "../ui/core/text";
 import { call, type RequestDetails } from "./calls";
@@ -99,6 +99,16 @@ function decideRequest(request: RequestDetails, position: () => Content, onCall:
         buttons(_("Approve"), _("Refuse"))]);
 }
 
+/** ARREST-8: the page knows no key but the first administrator's. */
+function vouchForRequester() {
+    return step<boolean>("vouch", (done) => [
+        title("phone", _("Do you know who made this request?")),
+        warning(_("This page cannot check whose key made this request, or whether it was revoked.")),
+        paragraph(_("Ask who made this request, and whether their key is still safe.")),
+        actions(button("unsure", _("No, or not sure"), () => done(false), "main"),
+            button("vouch", _("Yes, I am sure"), () => done(true)))]);
+}
+
 export function warnOfDifferentCodes() {
     return notice("differ", () => [title("alert", _("The codes differ")),
         warning(_("Somebody may have replaced the file. Tell the administrator now, and ask for a new file.")),
@@ -121,7 +131,8 @@ export async function decideEach(requests: UnlockRequest[], onCall: boolean) {
             if (details.statement)
                 await notice("statement", () => statementView(details));
             const decision = await decideRequest(details, position, onCall);
-            if (decision === "later")
+            if (decision === "later" ||
+                (decision === "yes" && details.maker === undefined && !await vouchForRequester()))
                 postponed = true;
             else if (decision === "differ")
                 await warnOfDifferentCodes();

@@ -8,7 +8,7 @@ import { actions, back, button } from "../ui/core/controls";
 import { blankDisks, diskPicture, shelfOf } from "../ui/core/disks";
 import { host } from "../ui/core/host";
 import { run } from "../ui/core/jobs";
-import { big, heading, wrong } from "../ui/core/parts";
+import { big, heading, soft, wrong } from "../ui/core/parts";
 import { nameOf } from "../ui/core/paths";
 import { type Back, BACK, moment, question, within } from "../ui/core/screen";
 import { say } from "../ui/core/text";
@@ -61,6 +61,7 @@ export const peopleHost: PeopleHost = {
         return !always || question<true | Back>("plug-keeper", (done) => [
             world.plugs !== plugs && done(true), heading(_("Connect a keeper")),
             big(_("Plug in a keeper's disk, or check the network.")), unmountedDisks(),
+            soft(_("Is the keeper a folder on this computer? Ask for the Safelight app, where you can choose that folder.")),
             actions(button("continue", _("Try again"), () => done(true), "main"), back(done))]);
     },
     lookAgain: () => within(host.lookAround()),

@@ -132,10 +132,19 @@ class Steps:
         self.desk()
         return code
 
+    def vouch(self, doubt: str, answer: str = "vouch") -> None:
+        """Answers the question about this doubt (ARREST-8)."""
+        self.user.has(f"[data-doubt={doubt}]")
+        self.click("vouch", answer)
+
     def approve_requests(self, to: pathlib.Path, *codes: str) -> None:
         """A trustee approves the requests of a file, and saves the reply."""
         for code in codes:
+            self.at("request-file")
+            is_unknown = "Somebody asks" in self.user.text("h1")
             self.confirm("request-file", code)
+            if is_unknown:
+                self.vouch("sender-unconfirmed")
         self.save("answers-made", to)
 
     def drop_answers(self, *files: pathlib.Path) -> None:

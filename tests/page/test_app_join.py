@@ -63,6 +63,7 @@ def a_trustee_accepts_and_answers_two_requests_in_one_file(film: Film) -> None:
     film.user.drop([top / "request"])
     film.user.reads("Somebody asks", "h1")  # Without a journal, the editor's key is unknown.
     steps.confirm("request-file", code)
+    steps.vouch("sender-unconfirmed")
     steps.click("answers-made", "back")
     steps.click("answers-unsaved")
     steps.desk()

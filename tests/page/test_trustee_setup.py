@@ -95,7 +95,7 @@ def expired_request_does_not_block(ana: OnAPhone, film: Film, request: str) -> N
     assert ana.skipped == ["expired"]
     ana.count_clicks("accepting an invitation, and skipping a request", 9)
     ana.answer_file(film.top / "ed-camera.txt", ["yes"])
-    ana.count_clicks("approving a request", 6)
+    ana.count_clicks("approving a request", 7)  # One is the answer of ARREST-8.
     ana.seen.pop("ask", None)  # During the call with the administrator, this screen is longer.
     film.run("maker", "acks", f"--in={reply}")
 

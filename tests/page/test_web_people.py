@@ -140,8 +140,62 @@ def a_lost_key_is_restored_from_its_phrase(laptop: Laptop) -> None:
     assert steps.codes()[0] == contact["words"]
 
 
+def a_trustee_vouches_for_each_doubt(laptop: Laptop) -> None:
+    """ARREST-8. Her only keeper is not where her invitation says."""
+    top = laptop.top
+    for kind, home, name in (("trustee", "", "ana"), ("trustee", "bo", "bo"),
+                             ("person", "ed", "ed"), ("person", "fay", "fay")):
+        laptop.say(home, kind, "new", "--name", name, "--out", f"{name}.card", "--no-passphrase")
+    for disk in ("red", "blue"):
+        (top / disk).mkdir()
+    laptop.say("maker", "init", "film", "--need=1", "--locker=camera", "--no-passphrase",
+               "--quorum=2", "--one-arrest-blocks", "--trustee=ana.card", "--trustee=bo.card",
+               *(f"--keeper={disk}={top / disk},device={disk}" for disk in ("red", "blue")))
+    laptop.say("maker", "invite", "ed.card")
+    laptop.say("", "trustee", "accept", "ana.invite")
+    laptop.say("bo", "trustee", "accept", "bo.invite")
+    laptop.say("ed", "person", "accept", "ed.invite")
+    laptop.say("maker", "signers", "--out=paper")
+    (top / "letter.txt").write_text("I take part freely.\n")
+    text = laptop.say("ed", "sign", "letter.txt")["sha256"]
+    laptop.say("maker", "person", "revoke", "ed", "--answer=unseen=unsure")
+    by_file = laptop.say("ed", "unlock", "camera", "--reason=cut", "--out=request")
+    laptop.say("bo", "approve", "--in=request", "--out=from-bo", "--vouch")
+    asked = laptop.say("maker", "unlock", "camera", "--reason=cut")
+    laptop.say("", "approve", laptop.say("", "motion", "maker", "fay.card", exits=6)["order"])
+    for disk in ("red", "blue"):
+        (top / disk).rename(top / f"{disk}-moved")
+
+    window = Window(laptop)
+    steps = Steps(window, top / "downloads")
+    window.open_film()
+    window.place("people")
+    steps.desk("keepers")
+    steps.at("plug-keeper")
+    laptop.plug("red-moved")
+    steps.desk("request-" + asked["request"])
+    steps.confirm("request", asked["words"])
+    window.reads("Call another trustee")
+    steps.vouch("voted-to-replace", "unsure")
+    steps.click("not-vouched")
+    steps.desk("text-" + text)
+    steps.confirm("text")
+    steps.vouch("author-undecided")
+    steps.click("answer-sent")
+    steps.desk()
+    window.drop([top / "request"])
+    steps.confirm("request-file", by_file["words"])
+    steps.vouch("sender-revoked")
+    steps.save("answers-made", top / "from-ana")
+    steps.desk()
+    listed = laptop.say("", "requests")
+    assert not listed["requests"][0]["answered"] and listed["texts"][0]["said_yes"]
+    assert laptop.say("ed", "unlock", "camera", "--in=from-ana", "--in=from-bo")["open"]
+
+
 if __name__ == "__main__":
     sys.exit(run_cases("people", [a_member_joins_proposes_and_carries_a_vote_in,
                                   a_lost_key_is_restored_from_its_phrase,
+                                  a_trustee_vouches_for_each_doubt,
                                   every_screen_fits_and_speaks_every_language,
                                   axe_finds_nothing_on_any_screen]))

@@ -71,8 +71,9 @@ class TrusteePage(Person):
                 self.shown("ask")
                 self.codes.append(self.words()[0])
             if decision == "yes":
-                self.click("[type=checkbox]")
-            self.press("on" if decision == "skip" else decision)
+                self.agree()
+            else:
+                self.press("on" if decision == "skip" else decision)
 
     def accept_file(self, file: pathlib.Path, decisions: Sequence[str] = ()) -> pathlib.Path:
         """Accepts an invitation, decides the requests after it, and returns the reply file."""

@@ -67,9 +67,14 @@ class Person:
         self.click("[type=submit], [data-does=paste]")
 
     def agree(self) -> None:
-        """Ticks the box, and says yes."""
+        """Ticks the box, and says yes. An unknown requester needs a second yes (ARREST-8)."""
+        is_unknown = self.browser.run(
+            "document.querySelector('#at-ask h1')?.textContent.startsWith('Somebody') ?? false")
         self.click("[type=checkbox]")
         self.press("yes")
+        if is_unknown or self.browser.run(SCREEN) == "vouch":
+            self.shown("vouch")
+            self.press("vouch")
 
     def type(self, field: str, text: str) -> None:
         """Replaces the text of a field."""

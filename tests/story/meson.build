@@ -73,6 +73,7 @@ foreach story, suites : {
   '80-nobody-alone': ['main'],
   '81-by-hand': ['main'],
   '81-journal-file': ['long'],
+  '81-prepared-for-arrest': ['long'],
   '81-statement-author': ['long'],
   '82-people-bad-input': ['asan'],
   '83-bundles': ['long'],

@@ -87,6 +87,14 @@ export const PEOPLE_SENTENCES: Sentences = {
         [_("This comes from a revoked key, which a thief may have. Call its owner on a number that you know.")],
     "sender-unconfirmed": () =>
         [_("The sender's key cannot be confirmed here. Call them, and compare the verification code.")],
+    "sender-paused": () =>
+        [_("The key of %s is paused. A former administrator's key revoked it, so it may be stolen."), "name"],
+    "author-undecided": () =>
+        [_("Nobody has confirmed that %s wrote this. A thief may have used the key."), "name"],
+    "author-rejected": () =>
+        [_("The administrator does not accept that %s wrote this. Call the administrator and another trustee first."), "name"],
+    "maybe-replaced": () =>
+        [_("No keeper is connected, and the trustees may have replaced this administrator.")],
     "voted-to-replace": () =>
         [_("You voted to replace the administrator %s. That key may be stolen. Ask the other trustees first."), "name"],
     "candidate-revoked": () =>

@@ -14,7 +14,8 @@ import { type Back, BACK, moment, question } from "../core/screen";
 import { named, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import {
-    type AnswerJob, type Asker, type LockerRequest, type Matter, type Preview, type Testimony,
+    type AnswerJob, type ApproveJob, type Asker, type LockerRequest, type Matter, type Preview,
+    type Testimony,
 } from "./answers";
 import { mailAge } from "./mail";
 import {
@@ -22,6 +23,7 @@ import {
 } from "./parts";
 import { initialOf } from "./roster";
 import { type Team } from "./team_state";
+import { askAboutDoubts, DOUBT_KINDS, doubtsOf } from "./vouch";
 
 /**
  * Exit 6 means that an entry is written, but no keeper has it yet.
@@ -31,7 +33,7 @@ export function isRecorded<T extends Answer>(answer: T, key: keyof T) {
     return answer.exit === 0 || (answer.exit === 6 && answer[key] !== undefined);
 }
 
-export function tryAnswer(job: "try-approve" | "try-sign-anyway", id: string, key: Key) {
+export function tryAnswer(job: `try-${ApproveJob}`, id: string, key: Key) {
     moment();
     return run(job, { id }, key);
 }
@@ -40,12 +42,18 @@ export function tryAnswer(job: "try-approve" | "try-sign-anyway", id: string, ke
 export function groundsOf(tried: Preview) {
     const line = tried.would_approve || tried.would_sign || tried.would_vote;
     return JSON.stringify([Object.keys(tried).filter((name) => name.startsWith("would_")),
+        doubtsOf(tried).map((one) => one.kind),
         ["holds", "next", "revoked", "early", "heard", "namesakes"]
             .map((name) => line && Reflect.get(line, name))]);
 }
 
 /** @param tried the dry run that the screen showed */
 export async function giveAnswer(job: AnswerJob, id: string, key: Key, tried: Preview) {
+    if (job !== "refuse" && doubtsOf(tried).length > 0) {
+        if (!await askAboutDoubts(tried))
+            return undefined;
+        job = job === "sign-early" ? "sign-anyway" : "vouch";
+    }
     const now = job === "refuse" ? tried : await tryAnswer(`try-${job}`, id, key);
     if (now.exit !== 0 && job !== "refuse")
         return explainFailure(() => _("No answer was given"), now);
@@ -57,7 +65,7 @@ export async function giveAnswer(job: AnswerJob, id: string, key: Key, tried: Pr
     if (!isRecorded(answer, "yes"))
         return explainFailure(() => _("No answer was given"), answer);
     return tell(answer.exit === 0 ? "answer-sent" : "answer-waits", () => answer.exit === 0
-        ? [heading(_("Your answer is in the journal")), warningNotes(answer)]
+        ? [heading(_("Your answer is in the journal")), warningNotes(answer, ...DOUBT_KINDS)]
         : [heading(_("Your answer is saved, but not sent yet")),
             big(_("When you have answered everything, save the reply file and send it back."))]);
 }
@@ -173,7 +181,7 @@ export async function decideRequest(decision: RequestDecision | Back, line: Lock
 }
 
 export async function answerRequest(known: LockerRequest, { key, state }: Team) {
-    const tried = await tryAnswer("try-approve", known.request, key);
+    const tried = await tryAnswer("try-vouch", known.request, key);
     const line = tried.would_approve ?? known;
     const decision = await question<RequestDecision | Back>("request", (done) =>
         requestScreen(line, [mailAge(state), journalNotes(tried)], [

@@ -10,13 +10,14 @@ import { big, heading, row, tile, warning } from "../core/parts";
 import { type Back, BACK, moment, question } from "../core/screen";
 import { say } from "../core/text";
 import {
-    approvalForm, codesDiffer, groundsOf, refusal, type RequestDecision, requestScreen,
+    approvalForm, codesDiffer, groundsOf, type RequestDecision, requestScreen,
 } from "./answer";
 import { type LockerRequest, type Preview } from "./answers";
 import {
     explainFailure, journalNotes, ownFileName, productionsOf, runForFile, sendFile, tell,
     type WithFile,
 } from "./parts";
+import { askAboutDoubts, doubtsOf } from "./vouch";
 
 /** @returns the dry run, with the `key` of the request's production */
 async function tryRequest(fields: JobFields, keys: Key[]): Promise<Preview & { key: Key }> {
@@ -39,8 +40,7 @@ async function askAboutRequest(request: LockerRequest, tried: Preview, key: Key)
     const decision = await question<RequestDecision | Back>("request-file", (done) =>
         requestScreen(request, [productionsOf(key)[0].id !== key.id && warning(say(
             _("This request is for %s, not for the production that you joined last."), key.name)),
-        journalNotes(tried)], [line.revoked ? refusal(line, done)
-            : approvalForm(line, call(), done),
+        journalNotes(tried)], [approvalForm(line, call(), done),
             button("later", _("Not now"), () => done(BACK), "link")]));
     return decision === "differ" ? codesDiffer(line) : decision;
 }
@@ -53,11 +53,14 @@ async function answerOneRequest(fields: JobFields, keys: Key[]): Promise<Blob[]>
         const shown = groundsOf(result);
         const decision: "approve" | "refuse" | Back =
             await askAboutRequest(result.would_approve, result, key);
-        if (decision === BACK)
+        if (decision === BACK || (decision === "approve" && !await askAboutDoubts(result)))
             return [];
+        const job: "refuse-file" | "approve-file" | "approve-known-file" =
+            decision === "refuse" ? "refuse-file"
+                : doubtsOf(result).length > 0 ? "approve-file" : "approve-known-file";
         result = await tryRequest(fields, [key]); // A key may be revoked during the call.
         if (groundsOf(result) === shown)
-            result = await runForFile(`${decision}-file`, fields, key);
+            result = await runForFile(job, fields, key);
     }
     if (!result.blob)
         await explainFailure(() => _("No answer was given"), result);

@@ -229,14 +229,15 @@ type RevokeJob = "revoke-person" | "revoke-kit";
 type CloseJob = "close-key" | "reject-unknown";
 export type KitJob = "kit-here" | "kit-on-stick" | "kit-as-file";
 export type PageJob = "trustee-page" | "app-page" | "tell-page";
-export type AnswerJob = "approve" | "sign-anyway" | "refuse";
+export type ApproveJob = "approve" | "vouch" | "sign-early" | "sign-anyway";
+export type AnswerJob = ApproveJob | "refuse";
 
 export interface PeopleAnswers extends
     Record<"ask" | "collect" | "ask-by-file" | "request-file" | "take-answers", Asking>,
     Record<"contact" | "show-contact" | "restore-contact", ContactFile>,
     Record<JoinJob | `try-${JoinJob}` | `${JoinJob}-by-mail` | "invite", Invitation>,
-    Record<"try-approve" | "try-sign-anyway" | "try-approve-file" | "try-watched", Preview>,
-    Record<AnswerJob | "approve-file" | "refuse-file", { yes?: unknown }>,
+    Record<`try-${ApproveJob}` | "try-approve-file" | "try-watched", Preview>,
+    Record<AnswerJob | "approve-file" | "approve-known-file" | "refuse-file", { yes?: unknown }>,
     Record<ProposeJob | `try-${ProposeJob}`, Motion>,
     Record<`mail-${"make" | "open" | "open-incomplete" | "carry"}` | "try-mail-open", JournalFile>,
     Record<"try-seized" | "seized-answered", Seizure>,

@@ -77,7 +77,7 @@ function callAboutText(line: TextToSign) {
 function signingForm(line: TextToSign, anyway: boolean,
     done: (answer: AnswerJob | "watched") => void) {
     const absent = anyway || line.wait_days > 0; // such a text is for when nobody can call them
-    const signing = form("sign", () => done(anyway ? "sign-anyway" : "approve"),
+    const signing = form("sign", () => done(line.early ? "sign-early" : "approve"),
         line.purpose === "release" && host.people.chooseWatched && make("p", {},
             button("watched", _("Compare with the film that I watched"), () => done("watched"),
                 "link")),
@@ -106,7 +106,7 @@ async function compareWatched(id: string, key: Key) {
 
 export async function answerText(known: TextToSign, { key, state }: Team) {
     const id = known.text, anyway = Boolean(known.early || known.revoked);
-    const tried = await tryAnswer(anyway ? "try-sign-anyway" : "try-approve", id, key);
+    const tried = await tryAnswer(known.early ? "try-sign-anyway" : "try-vouch", id, key);
     const line = tried.would_sign ?? known;
     for (;;) {
         const job = await question<AnswerJob | "watched" | Back>("text", (done) => [

@@ -441,19 +441,20 @@ static sl_rc load_journal_with_fallbacks(struct sl *sl, struct sl_production *pr
 {
     bool found = false;
 
-    const sl_rc rc = load_journal_from_keepers(prod, options, ret, err);
+    sl_rc rc = load_journal_from_keepers(prod, options, ret, err);
     if (rc != SL_E_RETRY)
         return rc;
     SL_TRY(sl_keepers_rediscover(sl, prod, options.policy, &found, err));
     if (found)
         return load_journal_from_keepers(prod, options, ret, err);
     if (options.mail_fallback)
-        return load_offline_journal(sl, prod, options, ret, err);
-    if (err == NULL || options.policy == SL_TIMEOUT_SKIP_SLOW)
+        rc = load_offline_journal(sl, prod, options, ret, err);
+    if (rc != SL_E_RETRY || err == NULL || options.policy == SL_TIMEOUT_SKIP_SLOW)
         return rc;
-    sl_received_warn_why_copy_unused(sl, prod);
+    if (!options.mail_fallback)
+        sl_received_warn_why_copy_unused(sl, prod);
     const struct sl_err cause = *err;
-    return sl_fail_as(err, rc, SL_CAUSE(&cause),
+    return sl_fail_as(err, rc, SL_CAUSE(&cause, .code = options.mail_fallback ? cause.kind : NULL),
                       _("%s\n"
                         "  if a keeper is in another folder: safelight keeper choose NAME FOLDER"),
                       cause.text);

@@ -10,6 +10,7 @@
 
 #include "context/testimony_keys.h"
 #include "format/testimony.h"
+#include "journal/roles.h"
 
 /* Fetches the whole entry from a keeper, because the journal cache does not store signatures. */
 static sl_rc fetch_signed_statement(struct sl_journal *j, const struct sl_journal_entry *e,
@@ -64,12 +65,16 @@ static sl_rc find_statement_in_session(struct sl_journal *j, size_t session,
 
     for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, session);
          sl_journal_walk_next(&w, &e);) {
-        if (!sl_testimony_key_read_if_trusted(j, e.index, &t.key))
+        if (!sl_testimony_key_read_if_statement(j, &e, &t.key))
             continue;
+        if (found->has_text && !sl_testimony_key_is_confirmed(&e))
+            break;
         SL_TRY(fetch_signed_statement(j, &e, &t, err));
         if (sl_locker_text_match_author(&t) != SL_AUTHOR_MATCH_OTHER_KEY) {
             found->text = t;
-            found->trusted = true;
+            found->has_text = true;
+            found->confirmed = sl_testimony_key_is_confirmed(&e);
+            found->decision = e.decision;
         }
         break;
     }
@@ -82,19 +87,23 @@ sl_rc sl_testimony_author_find(struct sl_journal *j, const struct sl_id *id,
     /* Continue after a failed fetch: a forged copy that no keeper returns must not hide the true
      * statement. */
     sl_rc first_error = SL_OK;
+    char alias[SL_ALIAS_MAX + 1];
 
     *ret = (struct sl_testimony_author_result){ 0 };
     for (size_t i = 0; i < j->session_count; i++) {
         const struct sl_journal_session s = sl_journal_session_at(j, i);
         struct sl_id key_id;
         sl_testimony_key_id(s.summary.session, &key_id);
-        if (s.role == 0 || !sl_id_equal(&key_id, id))
+        if (!sl_id_equal(&key_id, id))
             continue;
-        ret->author_count++;
-        sl_rc rc = ret->trusted
+        ret->is_claimed = true;
+        ret->author_count += s.role != 0 ? 1 : 0;
+        sl_rc rc = ret->confirmed
                        ? SL_OK
                        : find_statement_in_session(j, i, ret, first_error == SL_OK ? err : NULL);
-        first_error = first_error == SL_OK ? rc : first_error;
+        first_error = first_error == SL_OK && s.role != 0 ? rc : first_error;
     }
-    return ret->trusted || first_error == SL_OK ? sl_journal_io_status(j, err) : first_error;
+    if (ret->has_text && sl_journal_role_of(j, ret->text.author, alias) == 0)
+        ret->author_count++;
+    return ret->has_text || first_error == SL_OK ? sl_journal_io_status(j, err) : first_error;
 }

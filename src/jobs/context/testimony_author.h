@@ -15,8 +15,12 @@ sl_rc sl_testimony_author_is_false_claim(struct sl_journal *j, const struct sl_j
 
 struct sl_testimony_author_result {
     struct sl_locker_text text; /* its name is the author's name in the journal, signed or not */
-    unsigned author_count;      /* number of known keys, trusted or not, that claim its session */
-    bool trusted; /* one claim is trusted and is not a copy; otherwise `text` is empty */
+    /* number of keys that claim its session; an unknown key counts only if `text` is its own */
+    unsigned author_count;
+    bool is_claimed;   /* by any key */
+    bool has_text;     /* one claim is not a copy; otherwise `text` is empty */
+    bool confirmed;    /* see sl_testimony_key_is_confirmed() */
+    unsigned decision; /* on the entry of `text` */
 };
 /* Looks for the testimony with this id. If there is none, ret->author_count is 0. */
 sl_rc sl_testimony_author_find(struct sl_journal *j, const struct sl_id *id,

@@ -33,21 +33,27 @@ sl_rc sl_testimony_key_from_entry(struct sl_journal *j, const struct sl_journal_
                      _("the trustees cannot unlock this testimony: it was not encrypted for them"));
 }
 
-bool sl_testimony_key_read_if_trusted(struct sl_journal *j, size_t index, struct sl_locker_key *key)
+bool sl_testimony_key_read_if_statement(struct sl_journal *j, const struct sl_journal_entry *e,
+                                        struct sl_locker_key *key)
 {
-    const struct sl_journal_entry e = sl_journal_entry_at(j, index);
+    return e->kind == SL_ENTRY_TESTIMONY && !e->unread &&
+           (e->trust == SL_TRUST_YES || e->decision != SL_NOTHING_TO_DECIDE) &&
+           sl_testimony_key_from_entry(j, e, key, NULL) == SL_OK;
+}
 
-    return e.kind == SL_ENTRY_TESTIMONY && e.trust == SL_TRUST_YES && !e.unread &&
-           sl_testimony_key_from_entry(j, &e, key, NULL) == SL_OK;
+bool sl_testimony_key_is_confirmed(const struct sl_journal_entry *e)
+{
+    return e->trust == SL_TRUST_YES || e->decision == SL_ACCEPTED;
 }
 
 /* A statement's id is derived from its session (TELL-3). If the session has several statements,
- * only the first counts. */
+ * only the first counts. A confirmed claim to the session is preferred. */
 bool sl_testimony_key_find(struct sl_journal *j, const struct sl_id *id, struct sl_locker_key *ret)
 {
     struct sl_locker_key key;
     struct sl_journal_entry e;
     struct sl_id key_id;
+    bool found = false;
 
     for (size_t i = 0; i < j->session_count; i++) {
         sl_testimony_key_id(sl_journal_session_at(j, i).summary.session, &key_id);
@@ -55,13 +61,16 @@ bool sl_testimony_key_find(struct sl_journal *j, const struct sl_id *id, struct 
             continue;
         for (struct sl_journal_walk w = sl_journal_begin_session_walk(j, i);
              sl_journal_walk_next(&w, &e);) {
-            if (!sl_testimony_key_read_if_trusted(j, e.index, &key))
+            if (!sl_testimony_key_read_if_statement(j, &e, &key))
                 continue;
             *ret = key;
-            return true;
+            if (sl_testimony_key_is_confirmed(&e))
+                return true;
+            found = true;
+            break;
         }
     }
-    return false;
+    return found;
 }
 
 /* ---- Converting between a statement's id and its "text-" name ---- */
@@ -84,8 +93,9 @@ sl_rc sl_testimony_key_ids_read(struct sl_journal *j, struct sl_testimony_key_id
 
     for (size_t i = 0; i < j->entry_count; i++) {
         struct sl_locker_key key;
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
         void *at = ret->at;
-        if (!sl_testimony_key_read_if_trusted(j, i, &key))
+        if (!sl_testimony_key_read_if_statement(j, &e, &key))
             continue;
         SL_TRY(sl_array_grow(&at, ret->count, &ret->capacity, sizeof *ret->at, err));
         ret->at = at;

@@ -12,7 +12,7 @@
 
 #define SL_TESTIMONY_KEY_NAME_SIZE 38u /* "text-", the 32 digits of an id and NUL */
 
-struct sl_testimony_key_ids { /* ids of all trusted testimonies; sorted, without duplicates */
+struct sl_testimony_key_ids { /* ids of all statements; sorted, without duplicates */
     struct sl_id *at;
     size_t count, capacity;
 };
@@ -26,10 +26,11 @@ void sl_testimony_key_ids_clear(struct sl_testimony_key_ids *ids);
 void sl_testimony_key_short_name(const struct sl_testimony_key_ids *ids, const struct sl_id *id,
                                  char ret[SL_TESTIMONY_KEY_NAME_SIZE]);
 void sl_testimony_key_full_name(const struct sl_id *id, char ret[SL_TESTIMONY_KEY_NAME_SIZE]);
-/* Returns whether entry `index` is a trusted testimony for the trustees. If so, *key is its
- * encrypted key. */
-bool sl_testimony_key_read_if_trusted(struct sl_journal *j, size_t index,
-                                      struct sl_locker_key *key);
+/* Returns whether the entry is a statement. If so, *key is its encrypted key. An undecided or rejected statement counts too, because no single person may keep it from a quorum (ARREST-4). */
+bool sl_testimony_key_read_if_statement(struct sl_journal *j, const struct sl_journal_entry *e,
+                                        struct sl_locker_key *key);
+/* Returns whether the entry is trusted, or the administrator has confirmed its author. */
+bool sl_testimony_key_is_confirmed(const struct sl_journal_entry *e);
 /* Reads the encrypted key of a testimony in the journal. Returns SL_E_MISSING if it has none. */
 sl_rc sl_testimony_key_from_entry(struct sl_journal *j, const struct sl_journal_entry *e,
                                   struct sl_locker_key *ret, struct sl_err *err);

@@ -7,8 +7,8 @@
 
 #include "base/message.h"
 #include "format/signing_bodies.h"
-#include "members/trusted_entries.h"
 #include "publish/letter_files.h"
+#include "trustees/requesters.h"
 #include "trustees/trustee_history.h"
 
 void sl_text_request_clear(struct sl_text_request *request)
@@ -94,6 +94,17 @@ static sl_rc read_request_from_entry(struct sl_journal *j, const struct sl_journ
     return SL_OK;
 }
 
+static const struct sl_journal_entry *next_entry_for_text(const struct sl_journal *j,
+                                                          const uint8_t hash[SL_SHA256_BYTES],
+                                                          enum sl_requester_trust worst,
+                                                          const struct sl_journal_entry *e)
+{
+    do
+        e = sl_requesters_next_entry(j, SL_ENTRY_TEXT, worst, e);
+    while (e != NULL && !sl_constant_time_equal(e->fields->subject_hash, hash, SL_SHA256_BYTES));
+    return e;
+}
+
 /* VOICE-13: the waiting periods set by all the people who request one text */
 struct waiting_periods {
     struct sl_check_in_wait binding, non_binding;
@@ -131,11 +142,12 @@ static sl_rc add_waiting_period(struct waiting_periods *periods, const struct sl
  * exception is an entry by a trustee or a revoked key, if somebody else also requests the text. */
 static bool unread_entry_may_set_waiting_period(struct sl_journal *j,
                                                 const uint8_t hash[SL_SHA256_BYTES],
+                                                enum sl_requester_trust worst,
                                                 const struct waiting_periods *periods)
 {
     const struct sl_journal_entry *e = NULL;
 
-    while ((e = sl_trusted_next_entry_about(j, SL_ENTRY_TEXT, hash, e)) != NULL)
+    while ((e = next_entry_for_text(j, hash, worst, e)) != NULL)
         if ((!cannot_delay_others(e) ||
              (!periods->several_requesters &&
               sl_constant_time_equal(periods->requester, e->fields->author.key,
@@ -158,16 +170,16 @@ static bool has_stronger_waiting_period(const struct sl_journal_entry *e, unsign
 /* Every entry that requests the text is tried, so that one with this hash but another text cannot
  * hide it. The entry with the longest binding waiting period is shown, so that a second request
  * cannot shorten the wait. */
-sl_rc sl_text_request_from_journal(struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
-                                   struct sl_text_request *request, struct sl_err *err)
+static sl_rc read_request_from_entries(struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
+                                       enum sl_requester_trust worst,
+                                       struct sl_text_request *request, struct sl_err *err)
 {
     const struct sl_journal_entry *best = NULL, *last = NULL, *e = NULL;
     __attribute__((cleanup(waiting_periods_clear))) struct waiting_periods periods = { 0 };
     sl_rc rc = SL_E_MISSING;
     unsigned days = 0;
 
-    while (rc != SL_E_SYSTEM &&
-           (e = sl_trusted_next_entry_about(j, SL_ENTRY_TEXT, hash, e)) != NULL) {
+    while (rc != SL_E_SYSTEM && (e = next_entry_for_text(j, hash, worst, e)) != NULL) {
         rc = read_request_from_entry(j, e, request, err);
         last = e;
         if (rc != SL_OK)
@@ -188,8 +200,37 @@ sl_rc sl_text_request_from_journal(struct sl_journal *j, const uint8_t hash[SL_S
     request->wait = *wait;
     *wait = (struct sl_check_in_wait){ 0 };
     request->has_unread_entry =
-        request->has_unread_entry && unread_entry_may_set_waiting_period(j, hash, &periods);
+        request->has_unread_entry && unread_entry_may_set_waiting_period(j, hash, worst, &periods);
     return rc == SL_OK && best == last ? SL_OK : read_request_from_entry(j, best, request, err);
+}
+
+static void ignore_less_trusted_waiting_periods(struct sl_journal *j,
+                                                const uint8_t hash[SL_SHA256_BYTES],
+                                                struct sl_text_request *request)
+{
+    const struct sl_journal_entry *e = NULL;
+    struct sl_text_request other = { 0 };
+
+    while ((e = next_entry_for_text(j, hash, SL_REQUESTER_REJECTED, e)) != NULL)
+        if (sl_requester_trust_of(e) > sl_requester_trust_of(request->entry) &&
+            read_request_from_entry(j, e, &other, NULL) == SL_OK &&
+            other.text.wait_days > request->ignored_wait_days)
+            request->ignored_wait_days = other.text.wait_days;
+    sl_text_request_clear(&other);
+}
+
+/* Only the most trusted entries count, so a revoked key can neither lengthen nor cancel their waiting period (ARREST-4). */
+sl_rc sl_text_request_from_journal(struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
+                                   struct sl_text_request *request, struct sl_err *err)
+{
+    sl_rc rc = SL_E_MISSING;
+
+    for (enum sl_requester_trust worst = SL_REQUESTER_TRUSTED;
+         worst <= SL_REQUESTER_REJECTED && rc != SL_E_SYSTEM && request->entry == NULL; worst++)
+        rc = read_request_from_entries(j, hash, worst, request, err);
+    if (rc == SL_OK)
+        ignore_less_trusted_waiting_periods(j, hash, request);
+    return rc;
 }
 
 static sl_rc read_request_from_file(struct sl *sl, const char *path,

@@ -24,7 +24,7 @@ struct sl_text_request {
     const struct sl_journal_entry *entry;
     /* whose check-ins must stop before signing, according to the journal */
     struct sl_check_in_wait wait;
-    /* a waiting period that does not count, because somebody else also requests the text */
+    /* a waiting period that does not count, because of another request for the text */
     unsigned ignored_wait_days;
     /* No keeper returns a known entry that requests the text, and it may set a waiting period. */
     bool has_unread_entry;
@@ -33,7 +33,7 @@ struct sl_text_request {
 };
 void sl_text_request_clear(struct sl_text_request *request);
 
-/* Reads the request for the text with this hash. SL_E_MISSING: no trusted entry asks for it. The
+/* Reads the request for the text with this hash. SL_E_MISSING: no entry asks for it. The
  * caller clears *request, even after a failure. */
 sl_rc sl_text_request_from_journal(struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
                                    struct sl_text_request *request, struct sl_err *err);

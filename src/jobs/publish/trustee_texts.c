@@ -179,11 +179,10 @@ static sl_rc present_text(struct sl *sl, const struct sl_production *prod,
             ? sl_trustee_check_in_advance_timer(sl, prod, j, request->history_key.hash,
                                                 &request->wait, line, err)
             : sl_trustee_check_in_describe_timer(sl, prod, request->history_key.hash, line, err));
-    /* The key folder saved this waiting period before somebody else requested the text. It no
-     * longer applies. */
-    if (request->wait.days == 0 && line->wait_days <= request->ignored_wait_days) {
-        line->wait_days = 0;
-        line->early = false;
+    /* The key folder saved this waiting period before a more trusted entry requested the text. It no longer applies. */
+    if (line->wait_days <= request->ignored_wait_days) {
+        line->wait_days = request->wait.days;
+        line->early = line->silent_days < line->wait_days;
     }
     line->early |= request->has_unread_entry;
     sl_rc rc = check_can_sign(prod, j, request, &cause);
@@ -398,16 +397,23 @@ static sl_rc answer_text(struct sl *sl, struct sl_production *prod, struct sl_jo
 
 /* A request made before its key was revoked may be a letter that an arrested person prepared, or
  * may come from whoever seized their key folder. So signing it needs --vouch. */
-static sl_rc check_requester_not_revoked(const struct sl_text_line *line, bool vouch,
-                                         struct sl_err *err)
+static sl_rc check_requester(struct sl *sl, const struct sl_journal *j,
+                             const struct sl_journal_entry *e, const struct sl_text_line *line,
+                             bool vouch, struct sl_err *err)
 {
-    if (!line->revoked || vouch)
+    struct sl_doubts doubts = { 0 };
+
+    if (e == NULL)
         return SL_OK;
-    return sl_fail_as(
-        err, SL_E_REFUSED, SL_TAG("sender-revoked"),
-        _("'%s' asked for this signature, but the administrator has since revoked their key\n"
-          "  if you know that the request is theirs, and that they still want it, add --vouch"),
-        line->who);
+    sl_doubts_add_if_paused(&doubts, j, e->fields->author.key);
+    sl_doubts_add_if_unconfirmed(&doubts, e->decision, line->who);
+    if (line->revoked && doubts.count == 0)
+        (void)sl_fail_as(
+            sl_doubts_add(&doubts), SL_E_REFUSED, SL_TAG("sender-revoked"),
+            _("'%s' asked for this signature, but the administrator has since revoked their key\n"
+              "  if you know that the request is theirs, and that they still want it, add --vouch"),
+            line->who);
+    return sl_doubts_require_vouch(sl, &doubts, vouch, err);
 }
 
 static sl_rc confirm_signing(struct sl *sl, struct sl_production *prod,
@@ -421,7 +427,7 @@ static sl_rc confirm_signing(struct sl *sl, struct sl_production *prod,
         SL_TRY(check_can_sign(prod, requesters->journal, request, err));
     SL_TRY(present_text(sl, prod, requesters, request, &line, err));
     if (job->yes) {
-        SL_TRY(check_requester_not_revoked(&line, job->vouch, err));
+        SL_TRY(check_requester(sl, requesters->journal, request->entry, &line, job->vouch, err));
         SL_TRY(sl_trustee_check_in_require_wait_over(&line, job->now, err));
     }
     if (job->yes && job->watched != NULL)

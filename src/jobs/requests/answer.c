@@ -105,6 +105,23 @@ static void match_prefix_to_request_entry(struct trustee_context *trustee,
     sl_buf_clear(&loaded.bytes);
 }
 
+/* A revoked key can claim any hash, so its texts match only if no trusted request does, and a text that this trustee was shown excludes the others. Any other rejected text needs its whole ID. */
+static void match_prefix_to_untrusted_texts(const struct sl_journal *j,
+                                            struct request_search *search)
+{
+    const struct sl_journal_entry *e = NULL;
+
+    if (search->by_hash.count > 1 || search->by_hash.entry != NULL || search->by_id.entry != NULL)
+        return;
+    if (search->by_hash.count == 1)
+        search->prefix = search->by_hash.hash;
+    const enum sl_requester_trust worst = strlen(search->prefix) == SL_HEX_LEN(SL_SHA256_BYTES)
+                                              ? SL_REQUESTER_REJECTED
+                                              : SL_REQUESTER_UNDECIDED;
+    while ((e = sl_requesters_next_entry(j, SL_ENTRY_TEXT, worst, e)) != NULL)
+        match_prefix_to_text_entry(e, search);
+}
+
 static sl_rc find_request_by_id(struct trustee_context *trustee, const char *id,
                                 struct loaded_request *loaded, struct sl_err *err)
 {
@@ -121,6 +138,7 @@ static sl_rc find_request_by_id(struct trustee_context *trustee, const char *id,
         match_prefix_to_request_entry(trustee, &trustee->journal->control.at[i], &search);
     while ((text = sl_trusted_next_entry(trustee->journal, SL_ENTRY_TEXT, text)) != NULL)
         match_prefix_to_text_entry(text, &search);
+    match_prefix_to_untrusted_texts(trustee->journal, &search);
     const struct prefix_matches *matches =
         search.by_hash.count > 0 ? &search.by_hash : &search.by_id;
     if (matches->count > 1)
@@ -142,7 +160,6 @@ static sl_rc load_request_file(struct trustee_context *trustee, const struct sl_
                                struct loaded_request *loaded, struct sl_err *err)
 {
     SL_AUTO_CLEAR(incoming) file_text = { 0 };
-    char alias[SL_ALIAS_MAX + 1], code[SL_VERIFICATION_CODE_BYTES];
 
     loaded->bytes = sl_buf_upto(SL_ARMOR_TEXT_MAX);
     SL_TRY(sl_incoming_read(trustee->sl, job->in, SL_INCOMING_REQUEST, 0, &file_text, err));
@@ -155,18 +172,52 @@ static sl_rc load_request_file(struct trustee_context *trustee, const struct sl_
         rc = SL_E_USAGE;
     if (rc != SL_OK)
         return sl_note(err, rc, _("reading '%s'"), sl_printable(job->in).text);
-    if (job->yes)
-        SL_TRY(sl_requester_check_allowed(&trustee->state, &loaded->request, job->vouch, err));
-    /* A refusal reveals nothing, so it is allowed even if the requester is unknown. */
-    if (sl_requester_is_member(trustee->journal, trustee->prod.vault, &loaded->request, alias) ||
-        job->vouch || !job->yes)
+    return SL_OK;
+}
+
+/* ---- checking who asks ---- */
+
+static sl_rc check_sender_of_file(const struct trustee_context *trustee,
+                                  const struct loaded_request *loaded, struct sl_doubts *doubts,
+                                  struct sl_err *err)
+{
+    char alias[SL_ALIAS_MAX + 1], code[SL_VERIFICATION_CODE_BYTES];
+
+    SL_TRY(sl_requester_check_allowed(&trustee->state, &loaded->request, doubts, err));
+    if (doubts->count > 0 ||
+        sl_requester_is_member(trustee->journal, trustee->prod.vault, &loaded->request, alias))
         return SL_OK;
     sl_verification_code_compute("request", sl_buf_view(&loaded->bytes), code);
-    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("sender-unconfirmed"),
-                      _("this request is signed with a key that this key folder does not know\n"
-                        "  compare this verification code aloud with the requester: %s\n"
-                        "  if it matches, add --vouch"),
-                      code);
+    (void)sl_fail_as(sl_doubts_add(doubts), SL_E_REFUSED, SL_TAG("sender-unconfirmed"),
+                     _("this request is signed with a key that this key folder does not know\n"
+                       "  compare this verification code aloud with the requester: %s\n"
+                       "  if it matches, add --vouch"),
+                     code);
+    return SL_OK;
+}
+
+static sl_rc check_may_approve(const struct trustee_context *trustee,
+                               const struct loaded_request *loaded,
+                               const struct sl_request_line *line, bool vouch, struct sl_err *err)
+{
+    struct sl_doubts doubts = { 0 };
+
+    if (loaded->entry == NULL)
+        SL_TRY(check_sender_of_file(trustee, loaded, &doubts, err));
+    if (line->expired)
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("request-outdated"),
+            _("this request has expired, by this machine's clock\n"
+              "  the requester can ask again: safelight unlock %s --again --reason TEXT"),
+            line->locker);
+    if (line->revoked && doubts.count == 0)
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("sender-revoked"),
+            _("this request cannot be approved: the administrator revoked the key that signed it"));
+    SL_TRY(sl_requester_check_not_voted_out(&trustee->state, &loaded->request, &doubts, err));
+    sl_doubts_add_if_paused(&doubts, trustee->state.known, loaded->request.requester);
+    sl_doubts_add_if_unconfirmed(&doubts, loaded->subject.decision, loaded->subject.shown.author);
+    return sl_doubts_require_vouch(trustee->sl, &doubts, vouch, err);
 }
 
 /* ---- approving or refusing ---- */
@@ -252,19 +303,9 @@ static sl_rc answer_named_request(struct trustee_context *trustee, const struct 
     (void)snprintf(ret->reason, sizeof ret->reason, "%s", loaded->request.reason);
     ret->line.locker = ret->locker;
     ret->line.reason = ret->reason;
-    if (ret->line.expired && job->yes)
-        return sl_fail_as(
-            err, SL_E_REFUSED, SL_TAG("request-outdated"),
-            _("this request has expired, by this machine's clock\n"
-              "  the requester can ask again: safelight unlock %s --again --reason TEXT"),
-            ret->locker);
-    if (ret->line.revoked && job->yes && !(job->vouch && job->in != NULL))
-        return sl_fail_as(
-            err, SL_E_REFUSED, SL_TAG("sender-revoked"),
-            _("this request cannot be approved: the administrator revoked the key that signed it"));
+    /* A refusal reveals nothing, so it is allowed whoever asks. */
     if (job->yes) {
-        SL_TRY(sl_requester_check_not_voted_out(trustee->sl, &trustee->state, &loaded->request,
-                                                job->vouch, err));
+        SL_TRY(check_may_approve(trustee, loaded, &ret->line, job->vouch, err));
         SL_TRY(sl_joint_require_enough_names_to_unlock(trustee->sl, &trustee->prod,
                                                        trustee->journal, loaded->subject.locker,
                                                        job->names, err));

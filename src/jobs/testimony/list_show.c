@@ -74,7 +74,7 @@ static sl_rc list_locked_statements(struct sl *sl, const struct sl_testimony_rec
         char name[SL_TESTIMONY_KEY_NAME_SIZE];
         struct sl_err cause = { 0 };
         bool is_false_claim = false;
-        if (e->trust != SL_TRUST_YES)
+        if (e->trust != SL_TRUST_YES && e->decision == SL_NOTHING_TO_DECIDE)
             continue;
         sl_rc rc = sl_testimony_key_from_entry(record->journal, e, &key, &cause);
         if (rc == SL_OK)
@@ -87,7 +87,17 @@ static sl_rc list_locked_statements(struct sl *sl, const struct sl_testimony_rec
         sl_log(sl, SL_SAY_INFO,
                _("a testimony by '%s' is locked, and the trustees can unlock it: safelight unlock "
                  "%s --reason TEXT"),
-               sl_printable(e->fields->author.alias).text, name);
+               e->fields->author.role != 0 ? sl_printable(e->fields->author.alias).text : "?",
+               name);
+        if (!sl_testimony_key_is_confirmed(e))
+            sl_log(sl, SL_SAY_INFO,
+                   e->decision == SL_REJECTED
+                       ? _("the administrator rejected %s as a thief's work: the trustees must "
+                           "vouch for it")
+                       : _("%s is undecided, because its key is revoked or unknown: the trustees "
+                           "must vouch for it, unless the administrator confirms it (safelight kit "
+                           "believe)"),
+                   name);
     }
     return SL_OK;
 }

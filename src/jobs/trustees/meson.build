@@ -2,6 +2,7 @@
 sources = files(
   'acknowledgements.c',
   'check_in.c',
+  'doubts.c',
   'lockers.c',
   'motion_checks.c',
   'motion_handover.c',

@@ -50,13 +50,14 @@ static sl_rc set_subject_from_journal(struct sl_subject_sources *sources,
                                       const struct sl_testimony_author_result *found,
                                       struct sl_subject *ret, struct sl_err *err)
 {
-    if (!found->trusted)
+    if (!found->has_text)
         return sl_fail(err, SL_E_REFUSED,
                        _("the journal has no trusted testimony with this id: its author's key had "
                          "been revoked, or another key claims to have written it"));
     if (sources->statements.count == 0)
         SL_TRY(sl_testimony_key_ids_read(sources->requesters->journal, &sources->statements, err));
     ret->key = found->text.key;
+    ret->decision = found->decision;
     sl_testimony_key_short_name(&sources->statements, &ret->key.locker, ret->name);
     describe_statement_author(sources, &found->text, found->author_count, &ret->shown);
     return SL_OK;
@@ -109,7 +110,7 @@ static sl_rc find_request_subject(struct sl_subject_sources *sources, const stru
     }
     if (j != NULL)
         SL_TRY(sl_testimony_author_find(j, &r->locker, &found, err));
-    if (found.author_count > 0)
+    if (found.author_count > 0 || (found.is_claimed && attachment_rc != SL_OK))
         return set_subject_from_journal(sources, &found, ret, err);
     if (attachment_rc == SL_OK) {
         set_subject_from_attachment(sources, &text, ret);

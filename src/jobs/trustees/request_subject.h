@@ -21,6 +21,7 @@ struct sl_subject {
     struct sl_locker_key key;    /* its proof has been checked */
     char name[SL_ALIAS_MAX + 1]; /* "?" for an unnamed locker that only the journal has */
     int locker;                  /* index in the vault, or -1 */
+    unsigned decision;           /* on a statement's entry */
     struct sl_request_subject shown;
 };
 

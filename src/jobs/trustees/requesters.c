@@ -72,18 +72,18 @@ bool sl_requester_is_member(const struct sl_journal *j, const struct sl_vault *v
 
 /* Without a keeper, the first administrator is the only requester who needs no --vouch. After a
  * motion, even that key may have been voted out. */
-static sl_rc refuse_possibly_replaced_admin(const struct sl_production_state *state,
-                                            const struct sl_request *r, struct sl_err *err)
+static void doubt_possibly_replaced_admin(const struct sl_production_state *state,
+                                          const struct sl_request *r, struct sl_doubts *doubts)
 {
     char code[SL_VERIFICATION_CODE_BYTES];
 
     if (!sl_constant_time_equal(r->requester, state->prod->vault->admin, sizeof r->requester) ||
         sl_trusted_next_entry(state->remembered, SL_ENTRY_MOTION, NULL) == NULL)
-        return SL_OK;
+        return;
     sl_verification_code_compute("key", (struct sl_view){ r->requester, sizeof r->requester },
                                  code);
-    return sl_fail_as(
-        err, SL_E_REFUSED, SL_TAG("sender-unconfirmed"),
+    (void)sl_fail_as(
+        sl_doubts_add(doubts), SL_E_REFUSED, SL_TAG("maybe-replaced"),
         _("no keeper is reachable, and a motion may have replaced the administrator who "
           "sent this request\n"
           "  connect a keeper; or ask the other trustees, call the requester, and "
@@ -96,26 +96,31 @@ static sl_rc refuse_possibly_replaced_admin(const struct sl_production_state *st
  * revoked member is accepted with --vouch, because a thief with the administrator's key may have
  * revoked them. The trustee calls that member, and decides. */
 sl_rc sl_requester_check_allowed(const struct sl_production_state *state,
-                                 const struct sl_request *r, bool vouch, struct sl_err *err)
+                                 const struct sl_request *r, struct sl_doubts *doubts,
+                                 struct sl_err *err)
 {
     char alias[SL_ALIAS_MAX + 1] = "", code[SL_VERIFICATION_CODE_BYTES];
     const struct sl_journal *j = state->known;
 
-    if (j == NULL || sl_requester_is_member(j, state->prod->vault, r, alias))
-        return vouch ? SL_OK : refuse_possibly_replaced_admin(state, r, err);
+    if (j == NULL || sl_requester_is_member(j, state->prod->vault, r, alias)) {
+        doubt_possibly_replaced_admin(state, r, doubts);
+        return SL_OK;
+    }
     enum sl_role role = sl_journal_role_of(j, r->requester, alias);
-    if (role == 0 || (role == SL_ROLE_MEMBER && vouch))
+    if (role == 0)
         return SL_OK;
     sl_verification_code_compute("key", (struct sl_view){ r->requester, sizeof r->requester },
                                  code);
-    if (role == SL_ROLE_MEMBER)
-        return sl_fail_as(
-            err, SL_E_REFUSED, SL_TAG("sender-revoked"),
+    if (role == SL_ROLE_MEMBER) {
+        (void)sl_fail_as(
+            sl_doubts_add(doubts), SL_E_REFUSED, SL_TAG("sender-revoked"),
             _("the administrator revoked the key of '%s', who sent this request\n"
               "  that key, or the administrator's, may be stolen: call the requester on a number "
               "that you know, and compare the verification code of their key: %s\n"
               "  if it matches, and you would approve without the administrator, add --vouch"),
             alias, code);
+        return SL_OK;
+    }
     return sl_fail_as(
         err, SL_E_REFUSED, SL_TAG("may-be-forged"),
         _("this request is signed by '%s', who may not make requests: the key belongs "
@@ -155,8 +160,9 @@ static sl_rc note_votes_to_replace_admin(void *ctx, const struct sl_journal_moti
 /* A voted-out administrator's key is revoked only by `motion settle`, which a trustee may never
  * see. Another trustee's single vote has no effect here, because one stolen key must not block
  * requests. */
-sl_rc sl_requester_check_not_voted_out(struct sl *sl, const struct sl_production_state *state,
-                                       const struct sl_request *r, bool vouch, struct sl_err *err)
+sl_rc sl_requester_check_not_voted_out(const struct sl_production_state *state,
+                                       const struct sl_request *r, struct sl_doubts *doubts,
+                                       struct sl_err *err)
 {
     struct votes_against votes = { .journal = state->known, .key = r->requester };
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
@@ -177,23 +183,46 @@ sl_rc sl_requester_check_not_voted_out(struct sl *sl, const struct sl_production
                           alias);
     if (!votes.has_own_vote || state->complete)
         return SL_OK;
-    if (!vouch)
-        return sl_fail_as(
-            err, SL_E_REFUSED, SL_TAG("voted-to-replace", .name = alias),
-            _("you voted to replace the administrator '%s', who sent this request, and "
-              "the reachable keepers may lack the other votes\n"
-              "  ask the other trustees; if the motion has failed, add --vouch"),
-            alias);
-    sl_warn(sl, SL_TAG("voted-to-replace", .name = alias),
-            _("you voted to replace the administrator '%s': that key may be stolen"), alias);
+    (void)sl_fail_as(
+        sl_doubts_add(doubts), SL_E_REFUSED, SL_TAG("voted-to-replace", .name = alias),
+        _("you voted to replace the administrator '%s', who sent this request, and "
+          "the reachable keepers may lack the other votes\n"
+          "  call another trustee, not the requester; if the motion has failed, add --vouch"),
+        alias);
     return SL_OK;
 }
 
 /* ---- selecting and sorting the listed requests ---- */
 
+/* A signers file is not prepared for an arrest, and a thief's must never be offered for signing. */
+enum sl_requester_trust sl_requester_trust_of(const struct sl_journal_entry *e)
+{
+    if (e->trust == SL_TRUST_YES)
+        return SL_REQUESTER_TRUSTED;
+    if (e->kind != SL_ENTRY_TEXT || e->decision == SL_NOTHING_TO_DECIDE ||
+        e->fields->is_signers_file || e->fields->author.role == 0 ||
+        e->fields->author.role == SL_ROLE_CAPTURE)
+        return SL_REQUESTER_IGNORED;
+    return e->decision == SL_UNDECIDED ? SL_REQUESTER_UNDECIDED : SL_REQUESTER_REJECTED;
+}
+
+const struct sl_journal_entry *sl_requesters_next_entry(const struct sl_journal *j, uint32_t kind,
+                                                        enum sl_requester_trust worst,
+                                                        const struct sl_journal_entry *e)
+{
+    for (size_t i = e != NULL ? (size_t)(e - j->control.at) + 1 : 0;
+         j != NULL && i < j->control.count; i++)
+        if (j->control.at[i].kind == kind && sl_requester_trust_of(&j->control.at[i]) <= worst)
+            return &j->control.at[i];
+    return NULL;
+}
+
+/* Undecided texts come last whatever their dates, so that a thief's cannot hide the owner's. */
 static int compare_newest_first(const struct sl_requester_entry *x,
                                 const struct sl_requester_entry *y)
 {
+    if (x->entry->trust != y->entry->trust)
+        return x->entry->trust == SL_TRUST_YES ? -1 : 1;
     if (x->entry->claimed_time != y->entry->claimed_time)
         return x->entry->claimed_time > y->entry->claimed_time ? -1 : 1;
     return memcmp(x->entry->fields->hash, y->entry->fields->hash, sizeof x->entry->fields->hash);
@@ -269,11 +298,12 @@ sl_rc sl_requesters_list_ranked_requests(const struct sl_journal *j, uint32_t ki
     const struct sl_journal_entry *e = NULL;
     size_t found = 0, shown = 0;
 
-    while ((e = sl_trusted_next_entry(j, kind, e)) != NULL)
+    while ((e = sl_requesters_next_entry(j, kind, SL_REQUESTER_UNDECIDED, e)) != NULL)
         found++;
     struct sl_requester_entry *rows = calloc(found + 1, sizeof *rows);
     SL_TRY(sl_check_alloc(rows, err));
-    for (size_t i = 0; (e = sl_trusted_next_entry(j, kind, e)) != NULL; i++)
+    for (size_t i = 0; (e = sl_requesters_next_entry(j, kind, SL_REQUESTER_UNDECIDED, e)) != NULL;
+         i++)
         rows[i] = (struct sl_requester_entry){ e, e->fields->author.key, 0, 0 };
 
     /* A request that one person repeated counts once. Each person's requests are then ranked, the

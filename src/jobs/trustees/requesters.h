@@ -12,6 +12,7 @@
 #include "context/production_state.h"
 #include "journal/duplicate_names.h"
 #include "quorum/request.h"
+#include "trustees/doubts.h"
 
 struct sl_requesters {
     struct sl_journal *journal; /* borrowed; NULL if no keeper answered */
@@ -36,13 +37,28 @@ void sl_requester_look_up(const struct sl_requesters *requesters,
 bool sl_requester_is_member(const struct sl_journal *j, const struct sl_vault *v,
                             const struct sl_request *r, char alias[SL_ALIAS_MAX + 1]);
 /* Checks a request that came as a file. Returns SL_E_REFUSED if the journal knows its key and that
- * key's requests must not be approved. */
+ * key's requests must not be approved. Adds a doubt if the key cannot be confirmed. */
 sl_rc sl_requester_check_allowed(const struct sl_production_state *state,
-                                 const struct sl_request *r, bool vouch, struct sl_err *err);
+                                 const struct sl_request *r, struct sl_doubts *doubts,
+                                 struct sl_err *err);
 /* Returns SL_E_REFUSED if the requester is an administrator whom the trustees have voted out. If
- * this trustee voted for that, and cannot know the result, the approval needs `vouch`. */
-sl_rc sl_requester_check_not_voted_out(struct sl *sl, const struct sl_production_state *state,
-                                       const struct sl_request *r, bool vouch, struct sl_err *err);
+ * this trustee voted for that, and cannot know the result, it adds a doubt. */
+sl_rc sl_requester_check_not_voted_out(const struct sl_production_state *state,
+                                       const struct sl_request *r, struct sl_doubts *doubts,
+                                       struct sl_err *err);
+
+/* How far a request is trusted, best first. Only a revoked key's text can be undecided or rejected. */
+enum sl_requester_trust {
+    SL_REQUESTER_TRUSTED,
+    SL_REQUESTER_UNDECIDED,
+    SL_REQUESTER_REJECTED,
+    SL_REQUESTER_IGNORED,
+};
+enum sl_requester_trust sl_requester_trust_of(const struct sl_journal_entry *e);
+/* Like sl_trusted_next_entry(), but down to the trust `worst`. */
+const struct sl_journal_entry *sl_requesters_next_entry(const struct sl_journal *j, uint32_t kind,
+                                                        enum sl_requester_trust worst,
+                                                        const struct sl_journal_entry *e);
 
 struct sl_requester_entry {
     const struct sl_journal_entry *entry;
@@ -50,7 +66,7 @@ struct sl_requester_entry {
     unsigned rank;         /* 0 for its author's newest, by the claimed time */
     unsigned sent;         /* total sent by its author */
 };
-/* Lists the trusted entries of that kind: each author's newest, then each author's next, and so on.
+/* Lists the trusted and undecided entries of that kind: each author's newest, then each author's next, and so on.
  * An item that several people ask for appears once. With `all`, the list is not limited to
  * SL_ASKED_NEWEST per author. The caller frees *ret. */
 sl_rc sl_requesters_list_ranked_requests(const struct sl_journal *j, uint32_t kind, bool all,

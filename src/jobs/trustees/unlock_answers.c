@@ -334,7 +334,7 @@ static sl_rc attach_encrypted_locker_key(struct sl_unlock_state *unlock, struct 
                                             err));
         if (found.author_count == 0)
             return SL_OK;
-        if (!found.trusted)
+        if (!found.has_text)
             return sl_fail(err, SL_E_REFUSED,
                            _("testimony '%s' is untrusted: the journal has only a copy of it, "
                              "written by somebody other than its author"),

@@ -40,10 +40,9 @@ const char *sl_cmd_approve_help(void)
              "      --in FILE    a request that came as a file (- is standard input)\n"
              "      --out FILE   write the answer to FILE, encrypted to the requester, and\n"
              "                   contact no keeper (- is standard output)\n"
-             "      --vouch      with --in: this key folder does not know the requester, but\n"
-             "                   you have compared the verification code aloud. For a text:\n"
-             "                   the requester's key has been revoked, but you know that the\n"
-             "                   text is theirs\n"
+             "      --vouch      approve despite a doubt about the requester's or author's\n"
+             "                   key. First run the command without it: it names each doubt,\n"
+             "                   and whom to call\n"
              "      --now        sign without waiting for the days without a check-in: you\n"
              "                   know more than the journal does, for example of an arrest\n");
 }

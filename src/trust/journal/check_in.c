@@ -123,6 +123,20 @@ static bool track_new_entries(struct sl_check_in_timer *timer, const struct sl_j
     return ret;
 }
 
+/* Notes what a revoked author's key has written, without counting it as a check-in. Otherwise the administrator's Yes to the waiting text itself would restart the count (ARREST-4). */
+static void track_revoked_entries(struct sl_check_in_timer *timer, const struct sl_journal *j,
+                                  const struct sl_check_in_wait *w)
+{
+    for (size_t i = 0; i < j->session_count; i++) {
+        const struct sl_journal_session s = sl_journal_session_at(j, i);
+        if (s.trusted_below >= s.entry_count || !is_awaited_author(w, s.summary.author))
+            continue;
+        struct sl_check_in_session *tracked = find_or_add_session(timer, s.summary.session);
+        if (tracked != NULL && tracked->entries < s.entry_count)
+            tracked->entries = s.entry_count < UINT32_MAX ? (uint32_t)s.entry_count : UINT32_MAX;
+    }
+}
+
 /* ---- counting the time without a check-in ---- */
 
 /* A new entry by an author resets the count. Otherwise the count grows by the time since the last
@@ -134,6 +148,7 @@ void sl_check_in_timer_update(struct sl_check_in_timer *timer, const struct sl_j
          active = track_new_entries(timer, j, w);
     int64_t elapsed = 0;
 
+    track_revoked_entries(timer, j, w);
     if (is_first || active) {
         timer->first_check = is_first ? now : timer->first_check;
         timer->resets += is_first ? 0 : 1;
