@@ -27,6 +27,19 @@ prepare >prepared.txt 2>&1 </dev/null
 that the_story__has_two_testimonies is $? 0
 that keys__are_revoked_while_their_work_is_away work_apart
 
+that export__waits_for_the_decision exports 5 court "$two"
+that one_withdrawal__is_rejected abroad kit believe "$(advised_id)" --reject
+that export__goes_on exports 0 court
+withdrawal=$(advised_id)
+that "  and_its_summary_points_to_the_decision" heard "follow that warning"
+exits 1 "  without_the_undecided_testimony" grep -r "first text" out
+that the_other_withdrawal__is_accepted abroad kit believe "$withdrawal"
+exits 5 "  for_good" abroad kit believe "$withdrawal" --reject
+that "  and_counts" exports 5 court "$one"
+that "  but_allows_nothing_new" exports 5 fund "$one"
+that the_witness__consents_again abroad record sort "$one" --may court
+that "  and_is_exported" exports 0 court "$one"
+
 that seized__may_run_again abroad seized on-set
 that repair__is_not_content leaves 7 abroad repair
 that "  and_says_how_to_decide" heard "kit believe"
@@ -49,19 +62,6 @@ exits 1 "  and_asks_for_no_second_decision" grep "as trusted" .heard
 unplug 1 2
 that the_trusted_roll__was_repaired comes_back A001 back
 plug 1 2
-
-that export__waits_for_the_decision exports 5 court "$two"
-that one_withdrawal__is_rejected abroad kit believe "$(advised_id)" --reject
-that export__goes_on exports 0 court
-withdrawal=$(advised_id)
-that "  and_its_summary_points_to_the_decision" heard "follow that warning"
-exits 1 "  without_the_undecided_testimony" grep -r "first text" out
-that the_other_withdrawal__is_accepted abroad kit believe "$withdrawal"
-exits 5 "  for_good" abroad kit believe "$withdrawal" --reject
-that "  and_counts" exports 5 court "$one"
-that "  but_allows_nothing_new" exports 5 fund "$one"
-that the_witness__consents_again abroad record sort "$one" --may court
-that "  and_is_exported" exports 0 court "$one"
 
 # --- the writer's invitation is lost with a disk, and the other disks are replaced one by one
 unknown_key_withdraws() {

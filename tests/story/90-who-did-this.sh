@@ -73,7 +73,8 @@ that the_question__is_answered dialogue maker "seized friend" yes "no 3 9" "no 1
 that "  with_the_act_its_effect_and_whom_to_call" shown "Did 'friend' do this?" \
     "consent to show testimony $account" "Consent. Yes:" "arrested person's own phone"
 that "  and_unclear_lines_change_nothing" shown "work: yes 1, no 2, not sure 1"
-exits 5 the_thiefs_consent__exports_nothing as maker testimony export --for court --out out "$account"
+exits 5 the_thiefs_consent__exports_nothing \
+    as maker testimony export --for court --out out "$account"
 that seized__is_repeated_with_a_warning fails 0 "were not used" as maker seized friend --undo 4
 exits 5 revoke__is_not_repeated as maker person revoke friend --undo 1
 exits 2 again__takes_no_answers as maker person revoke friend --again --undo 1
@@ -104,7 +105,8 @@ that the_health__is_good_again as maker repair
 flood() {
     as maker kit camera sound --out cam.kit --new-no-passphrase && tiny_card A &&
         as cap offload A --kit cam.kit --to camera --roll A &&
-        as maker kit revoke cam --answer "$(column work id maker kit revoke cam --dry-run)=unsure" &&
+        roll=$(column work id maker kit revoke cam --dry-run) &&
+        as maker kit revoke cam --answer "$roll=unsure" &&
         for _ in $(seq 10); do kit_testifies || return 1; done
 }
 kit_testifies() { as cap testimony add text.txt --kit cam.kit --to sound; }
@@ -114,7 +116,7 @@ that "  and_the_flood_hides_no_other_kind" shown "backs up the roll" --verbose
 that verbose__prints_all is "$(as ed kit believe --verbose 2>&1 | grep -c 'if no:')" 11
 ids=$(undecided id ed)
 that json__has_all is "$(echo "$ids" | wc -w)" 11
-that the_roll__gets_a_yes as maker kit believe "${ids##* }"
+that the_roll__gets_a_yes as maker kit believe "$roll"
 unplug 2
 that reject_all__asks dialogue maker "kit believe ${ids%% *} --reject-all" ""
 that "  about_the_unread_keeper" shown "keeper 'k2' was not read" "nothing was written"
@@ -140,7 +142,7 @@ that no__is_answered eval "$(advice reza no)"
 exits 1 "  and_ends_the_pause" says PAUSED as reza person list
 rm -rf homes keepers && mv saved/* .
 that runs__begin_like_the_list \
-    is "$(column runs said reza motion settle --dry-run | head -n 1)" "revokes the key of 'ed'"
+    is "$(column runs said reza motion settle --dry-run | sed -n 1p)" "revokes the key of 'ed'"
 that settle__closes_the_key fails 0 "old key is closed" as reza motion settle --undo 1
 that "  and_leaves_no_question" waiting "" reza
 that seized__follows as reza seized maker

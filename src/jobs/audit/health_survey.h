@@ -55,7 +55,9 @@ sl_rc sl_survey_roll_health(const struct sl_survey *s, const struct sl_roll *rol
 sl_rc sl_survey_can_give_up_roll(const struct sl_survey *s, const struct sl_roll *roll, bool *ret,
                                  struct sl_err *err);
 
-/* health_undecided.c: counts the undecided rolls. If any work is undecided, and nothing is worse, it lowers *h, and sets *roll to such a roll or to SIZE_MAX. It sets *keeper if that keeper must return first. */
+/* health_undecided.c: counts the undecided rolls. If any work is undecided, and nothing is worse,
+ * it lowers *h, and sets *roll to such a roll or to SIZE_MAX. It sets *keeper if that keeper must
+ * return first. */
 sl_rc sl_survey_lower_health_if_undecided(struct sl_survey *s, struct sl_health *h, size_t *roll,
                                           int *keeper, struct sl_err *err);
 

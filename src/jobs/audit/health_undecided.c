@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The part of the health that concerns the work of revoked and unknown keys. It may be the only copy of a card, or protect a person. The health is therefore weak until the administrator has trusted or rejected it (REPAIR-8, ARREST-1).
+ * The part of the health that concerns the work of revoked and unknown keys. It may be the only
+ * copy of a card, or protect a person. The health is therefore weak until the administrator has
+ * trusted or rejected it (REPAIR-8, ARREST-1).
  */
 #include <stdlib.h>
 #include <string.h>

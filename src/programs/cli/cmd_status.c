@@ -295,7 +295,8 @@ static sl_rc print_rolls(struct sl_cli_out *o, struct status_view view, struct s
     return SL_OK;
 }
 
-/* An undecided roll has its command in the list of undecided work, and a rejected one has it here. */
+/* An undecided roll has its command in the list of undecided work, and a rejected one has it
+ * here. */
 static sl_rc print_rolls_by_revoked_keys(struct sl_cli *c, struct status_view view,
                                          struct sl_err *err)
 {

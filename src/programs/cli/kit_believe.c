@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lists undecided work (ARREST-1), and records answers. At a terminal it asks before the two answers that are final: a Yes (ARREST-2), and closing a key (ARREST-5).
+ * Lists undecided work (ARREST-1), and records answers. At a terminal it asks before the two
+ * answers that are final: a Yes (ARREST-2), and closing a key (ARREST-5).
  */
 #include "cli/kit_believe.h"
 

@@ -8,6 +8,7 @@
 
 /* Prints the undecided or the rejected work. */
 sl_rc sl_cli_kit_believe_list(struct sl_cli *c, bool rejected, struct sl_err *err);
-/* Each of `args` is one ID, or several with commas between them. A Yes to nothing prints the list. */
+/* Each of `args` is one ID, or several with commas between them. A Yes to nothing prints the
+ * list. */
 sl_rc sl_cli_kit_believe(struct sl_cli *c, enum sl_decision decision, const char *const *args,
                          size_t count, bool dry_run, struct sl_err *err);

@@ -64,7 +64,7 @@ static void print_item(const struct sl_cli_work_view *view, size_t index, size_t
     print_fn *print = choose_printer(view->is_question);
     struct sl_cli_out *o = &view->c->out;
 
-    print(o, _("%3zu  %s, dated %s%s\n"), index + 1, sl_cli_work_name_author(item).text,
+    print(o, _("%-3zu  %s, dated %s%s\n"), index + 1, sl_cli_work_name_author(item).text,
           sl_cli_format_local_time(item->claimed).text,
           view->style == SL_CLI_WORK_ANSWERS && item->unseen ? _("; nobody else had seen this yet")
                                                              : "");
@@ -165,9 +165,9 @@ void sl_cli_work_print_question(const struct sl_cli_work_view *view)
           has_one_name ? sl_cli_work_name_author(items).text : _("the key's owner"));
     print(o, "%s",
           _("  A thief who has the key can write in its name, with any date.\n"
-            "  Call somebody who was there: the crew, the witness, or the person or keeper that "
-            "the item names. Never call or write to an arrested person's own phone.\n"
-            "  Yes is final. No can become yes later. No answer deletes anything.\n"));
+            "  Call somebody whom you know, and who was there: the crew, the witness or a trustee. "
+            "Never call or write to an arrested person's own phone.\n"
+            "  Yes is final. No can become yes later. Nothing is deleted.\n"));
     for (unsigned kind = 0; kind < KIND_COUNT; kind++)
         if (listed[kind])
             print(o, "  %s\n", describe_effects((enum sl_work_kind)kind));

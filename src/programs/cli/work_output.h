@@ -23,7 +23,8 @@ struct sl_cli_work_view {
     bool administrator; /* commands name this key folder; others pass them on */
 };
 
-/* Prints the first items of each kind, so that a flood of one kind hides no other. If it leaves anything out, it ends with `how_to_see_all`. */
+/* Prints the first items of each kind, so that a flood of one kind hides no other. If it leaves
+ * anything out, it ends with `how_to_see_all`. */
 void sl_cli_work_print_items(const struct sl_cli_work_view *view, const char *how_to_see_all);
 /* Prints the question, whom to call, and the effect of each answer. The list must not be empty. */
 void sl_cli_work_print_question(const struct sl_cli_work_view *view);

@@ -209,7 +209,8 @@ static bool parse_range(char *text, unsigned count, unsigned *first, unsigned *l
            sl_cli_parse_number_list(dash != NULL ? dash + 1 : text, *first, count, last, 1) == 1;
 }
 
-/* Returns whether a line such as "no 1 3-5" is valid. People type "yes" out of habit, so an answer without numbers never covers several items. */
+/* Returns whether a line such as "no 1 3-5" is valid. People type "yes" out of habit, so an answer
+ * without numbers never covers several items. */
 static bool read_typed_line(const char *typed, struct sl_work_list *list, bool applies)
 {
     enum sl_work_answer answer = SL_WORK_UNSURE;
@@ -351,7 +352,7 @@ void sl_cli_work_report_answers(const struct sl_cli_work_question *q)
                          q->totals[SL_WORK_YES], q->totals[SL_WORK_NO], q->totals[SL_WORK_UNSURE]);
     sl_cli_format_suggested_command(q->c, "kit believe", "", command);
     if (without_yes > 0)
-        sl_cli_print(o, _("To see the work that still needs an answer:\n  %s\n"), command);
+        sl_cli_print(o, _("To see whether any work still needs an answer:\n  %s\n"), command);
 }
 
 sl_rc sl_cli_work_revoke_key(struct sl_cli_work_question *q, struct sl_key_revoke job,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The question that `seized`, `person revoke`, `kit revoke` and `motion settle` ask before they revoke a key (ARREST-3).
+ * The question that `seized`, `person revoke`, `kit revoke` and `motion settle` ask before they
+ * revoke a key (ARREST-3).
  */
 #pragma once
 
@@ -16,7 +17,8 @@ struct sl_cli_work_options {
     {                                                                                              \
         "answer", .list = &(o)->answers, .count = &(o)->answer_count                               \
     }
-/* Returns SL_E_USAGE if an option was given and is not `allowed` with `subcommand`, or has the wrong form. */
+/* Returns SL_E_USAGE if an option was given and is not `allowed` with `subcommand`, or has the
+ * wrong form. */
 sl_rc sl_cli_work_check_options(const struct sl_cli_work_options *options, bool allowed,
                                 const char *subcommand, struct sl_err *err);
 
