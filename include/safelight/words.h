@@ -41,8 +41,9 @@ struct sl_way_back_left {
     char lacking[32][65]; /* the keepers that did not get the record, and are not marked as lost */
 };
 /* Store a recovery record at every keeper of an unlocked production. The person's recovery phrase
- * and a keeper that has the record can then restore their access, and this cannot be undone. SL_E_RETRY: no
- * keeper answers, or none has accepted it yet. SL_E_REFUSED: there is no space for it. */
+ * and a keeper that has the record can then restore their access, and this cannot be undone.
+ * SL_E_RETRY: no keeper answers, or none has accepted it yet. SL_E_REFUSED: there is no space for
+ * it. */
 sl_rc sl_way_back_leave(struct sl *sl, const struct sl_home_at *at, struct sl_way_back_left *ret,
                         struct sl_err *err);
 

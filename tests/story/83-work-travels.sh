@@ -8,7 +8,7 @@
 command -v python3 >/dev/null || no_story "no python3 here"
 
 only() { # KEEPER...: these disks are connected
-    for disk in a b c d e; do [ ! -d $disk ] || mv $disk drawer/shut/; done
+    for disk in a b c d e; do [ ! -d "$disk" ] || mv "$disk" drawer/shut/; done
     for disk; do mv "drawer/shut/$disk" .; done
 }
 begin() { # FOLDER
@@ -111,7 +111,7 @@ that "the_disks_of_a_closed_set__are_named_and_filled" closed_set
 seizure() { # FOLDER: the disks that have the seizure are lost, but the trustee ana has read them
     begin "$1" || return 1
     for who in ana bo cy; do
-        as $who trustee new --name $who --out $who.card --no-passphrase || return 1
+        as "$who" trustee new --name "$who" --out "$who.card" --no-passphrase || return 1
     done
     init --quorum 2 --trustee ana.card --trustee bo.card --trustee cy.card &&
         as ana trustee accept ana.invite && as bo trustee accept bo.invite && member reza &&

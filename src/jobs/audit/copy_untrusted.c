@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Copies untrusted work after all trusted work. A thief can write any amount of it, so an object is stored only while the keeper has as much space left as the work up to that object takes. That limit does not grow when the command is repeated.
+ * Copies untrusted work after all trusted work. A thief can write any amount of it, so an object is
+ * stored only while the keeper has as much space left as the work up to that object takes. That
+ * limit does not grow when the command is repeated.
  */
 #include "audit/copy_untrusted.h"
 
@@ -27,7 +29,8 @@ struct copier {
     bool omits_undecided;
 };
 
-/* Entries may use some of the reserve, because a full disk must still take a withdrawal of consent. */
+/* Entries may use some of the reserve, because a full disk must still take a withdrawal of
+ * consent. */
 static uint64_t measure_room(struct copier *c, size_t keeper, enum sl_object_kind kind)
 {
     struct audit_worker *worker = &c->audit.workers[0];
@@ -167,7 +170,8 @@ static bool has_shard(struct copier *c, const struct sl_pack_ref *pack, size_t k
     return k != NULL && sl_keeper_has_object(k, &name, &present, NULL) == SL_OK && present;
 }
 
-/* Returns the keepers that may need a shard of this pack and have room for it, and fills in the numbers of their shards. */
+/* Returns the keepers that may need a shard of this pack and have room for it, and fills in the
+ * numbers of their shards. */
 static uint32_t choose_keepers_for_pack(struct copier *c, const struct sl_pack_ref *pack,
                                         uint8_t shards[SL_KEEPERS_MAX])
 {

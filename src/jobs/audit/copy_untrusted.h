@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The last step of repair and fill: copies untrusted entries, and the shards of undecided rolls (ARREST-1).
+ * The last step of repair and fill: copies untrusted entries, and the shards of undecided rolls
+ * (ARREST-1).
  */
 #pragma once
 

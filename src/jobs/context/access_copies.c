@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Finds the keepers that lack a recovery record or a grant. For a keeper that is away, the ledger has what was last seen, under the key of the entry's session. It has no row if all went as expected.
+ * Finds the keepers that lack a recovery record or a grant. For a keeper that is away, the ledger
+ * has what was last seen, under the key of the entry's session. It has no row if all went as
+ * expected.
  */
 #include "context/access_copies.h"
 

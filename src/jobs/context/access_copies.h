@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Tracks which keepers lack this person's recovery record, or a grant by or to this person (ARREST-10). No bundle encloses these entries, so a disk that missed one does not get it with the next card. In a mask, bit i is keeper i.
+ * Tracks which keepers lack this person's recovery record, or a grant by or to this person
+ * (ARREST-10). No bundle encloses these entries, so a disk that missed one does not get it with the
+ * next card. In a mask, bit i is keeper i.
  */
 #pragma once
 

@@ -575,7 +575,8 @@ sl_rc sl_entry_writer_check_delivered(struct sl_entry_writer *writer, struct sl_
     return SL_OK;
 }
 
-/* The bundle has a session of its own. Other bundles enclose the session of the vote, which they could not do if its first entry had a body (BUNDLE-5). */
+/* The bundle has a session of its own. Other bundles enclose the session of the vote, which they
+ * could not do if its first entry had a body (BUNDLE-5). */
 static sl_rc add_bundle_before_vote(struct sl_entry_writer *writer, const struct sl_journal *j,
                                     struct sl_err *err)
 {

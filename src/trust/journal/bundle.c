@@ -71,7 +71,8 @@ static void prioritise_seizures_for_bundle(const struct sl_journal *j, uint8_t *
             sl_spare_raise_session_priority(ranks, j->later_lockers.at[i].session, RANK_LAST);
 }
 
-/* A successor needs every seizure, also of a kit, and the invitations of the revoked keys (DEED-11). The administrators' other sessions follow if they fit. */
+/* A successor needs every seizure, also of a kit, and the invitations of the revoked keys
+ * (DEED-11). The administrators' other sessions follow if they fit. */
 static void prioritise_for_successor(const struct sl_journal *j, uint8_t *ranks)
 {
     for (size_t i = 0; i < j->control.count; i++) {

@@ -4,7 +4,8 @@
  * the keepers accept, under the kit's key or under new keys. After everything is read, evaluated
  * and counted, sessions beyond the limits in load.h are dropped, so they do not slow down listing,
  * checking or restoring. Sessions that other authors have seen are always kept. The rest are ranked
- * by whether the key folder remembers them, by the number of keepers that hold them, and then by claimed age.
+ * by whether the key folder remembers them, by the number of keepers that hold them, and then by
+ * claimed age.
  */
 #include <stdio.h>
 #include <stdlib.h>

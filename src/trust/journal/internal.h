@@ -539,7 +539,8 @@ bool sl_journal_same_key(const uint8_t a[SL_SIGN_PUBLIC_BYTES],
                          /* not constant-time: for public keys only */
                          const uint8_t b[SL_SIGN_PUBLIC_BYTES]);
 
-/* Calls `each` for the session of every entry that a decision accepts, and sets *lost if such an entry is not loaded. Both may be NULL (flood_limit.c). */
+/* Calls `each` for the session of every entry that a decision accepts, and sets *lost if such an
+ * entry is not loaded. Both may be NULL (flood_limit.c). */
 sl_rc sl_journal_each_accepted_session(const struct sl_journal *j,
                                        void (*each)(void *ctx, size_t session), void *ctx,
                                        bool *lost, struct sl_err *err);

@@ -46,7 +46,8 @@ uint8_t *sl_spare_rank_authority(const struct sl_journal *j, enum spare_rank ran
         const bool revokes = e->kind == SL_ENTRY_REVOKED || e->kind == SL_ENTRY_TRUSTED ||
                              (e->kind == SL_ENTRY_DECISION && e->trust == SL_TRUST_YES);
         /* An untrusted revocation of an administrator is kept too: it remains valid even if its own
-         * author is revoked later (ORDER-5). Without the decisions, the work of that key would be undecided again. */
+         * author is revoked later (ORDER-5). Without the decisions, the work of that key would be
+         * undecided again. */
         if (e->fields->author.role == SL_ROLE_ADMIN &&
             (e->is_setup ||
              (revokes && sl_authority_was_ever_admin(j, e->fields->subject_key, alias))))
@@ -117,7 +118,8 @@ static void collect_entries_to_save(struct sl_journal *j, size_t session,
     }
 }
 
-/* Undecided seizures have a space of their own, because they pause something (ARREST-4). Those that are already remembered come first, so a later flood cannot displace them. */
+/* Undecided seizures have a space of their own, because they pause something (ARREST-4). Those that
+ * are already remembered come first, so a later flood cannot displace them. */
 static void collect_undecided_seizures(struct sl_journal *j, uint8_t *ranks,
                                        const struct sl_reporter *reporter, struct sl_err *cause)
 {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Ranks the sessions with untrusted entries. Within a rank the keys take turns, so one key's flood does not displace the work of another. Dates play no part, because a thief chooses them.
+ * Ranks the sessions with untrusted entries. Within a rank the keys take turns, so one key's flood
+ * does not displace the work of another. Dates play no part, because a thief chooses them.
  */
 #include "journal/untrusted_work.h"
 
@@ -18,7 +19,8 @@
 #define PARCEL_ENTRIES_MAX      512u
 #define PARCEL_ROLL_ENTRIES_MAX 16384u
 
-/* A cited session is copied even if it was rejected. A head does not name its author, so a reader without the session would count it as missing. */
+/* A cited session is copied even if it was rejected. A head does not name its author, so a reader
+ * without the session would count it as missing. */
 enum work_rank {
     WORK_IN_EFFECT,
     WORK_CITED_UNDECIDED,
@@ -88,7 +90,8 @@ static enum work_rank choose_rank(struct session_work work, bool is_cited, bool 
     return work.has_undecided ? WORK_UNDECIDED : WORK_OTHER;
 }
 
-/* Marks the sessions that trusted heads cite, or that this key folder saw while they were trusted. */
+/* Marks the sessions that trusted heads cite, or that this key folder saw while they were
+ * trusted. */
 static sl_rc mark_cited_sessions(const struct sl_journal *j, struct sl_table *cited,
                                  struct sl_err *err)
 {
