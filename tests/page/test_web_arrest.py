@@ -6,6 +6,7 @@ usage: test_web_arrest.py [CASE...]     as root, with SAFELIGHT and SL_SOURCE
 """
 from __future__ import annotations
 
+import json
 import shutil
 import sys
 
@@ -14,6 +15,12 @@ from short_form import SHORT_FORM
 from test_web_team import holders, newcomer, open_team
 from window import Window, axe_finds_nothing_on_any_screen
 from window import every_screen_fits_and_speaks_every_language
+
+REPLACE_REJECTED_WORK = """{ const { post } = host; host.post = async (...request) => {
+    const reply = await post(...request);
+    return !reply.text.includes('"rejected_work"') ? reply
+        : { ...reply, text: JSON.stringify({ ...JSON.parse(reply.text), rejected_work: FLOOD }) };
+}; }"""
 
 
 def look(window: Window, screen: str) -> None:
@@ -59,12 +66,12 @@ def a_seized_kit_is_answered_for_and_closed(laptop: Laptop) -> None:
     answer_all(window, "testimony", "yes")
     answer_all(window, "roll", "no")
     testify(laptop, "by the thief")
+    back_up(laptop, "X001")
     window.click("yes")
-    window.reads("keys: 1.", "#undecided-note")
-    assert undecided(laptop) == ["testimony"] and not laptop.say("", "status")["rolls"]
+    window.reads("keys: 2.", "#undecided-note")
+    assert undecided(laptop) == ["roll", "testimony"] and not laptop.say("", "status")["rolls"]
 
-    window.place("home")
-    window.click("[data-does=all-keepers]")
+    window.place("keepers")
     window.click("undecided-work")
     window.click("rejected-work")
     look(window, "rejected-work")
@@ -85,9 +92,24 @@ def a_seized_kit_is_answered_for_and_closed(laptop: Laptop) -> None:
     look(window, "confirm-close")
     (laptop.top / "carried").rename(laptop.top / "Oslo")
     window.click("yes")
+    steps.click("keeper-returned")
+    window.click("[data-does^=close-]")
+    window.click("yes")
     window.reads("no such work")
     testify(laptop, "by the thief again")
     assert not undecided(laptop)
+
+
+def a_bad_answer_file_revokes_nothing(laptop: Laptop) -> None:
+    """ARREST-3. An outdated ID is accepted only if the other work stays undecided."""
+    film_with_a_kit(laptop)
+    back_up(laptop, "A001")
+    revoke, outdated = ("", "kit", "revoke", "cam", "--answer-file=answers"), "0" * 32 + "=no"
+    laptop.say(*revoke, exits=3)
+    for text, code in ("", 2), ("other=yes", 2), (outdated, 3), (outdated + "\r\nother=unsure", 0):
+        (laptop.top / "answers").write_text(text)
+        laptop.say(*revoke, exits=code)
+    assert undecided(laptop) == ["roll"]
 
 
 def appoint_successor(laptop: Laptop) -> None:
@@ -176,8 +198,13 @@ def one_answer_covers_many_items(laptop: Laptop) -> None:
     rejected = laptop.say("", "kit", "believe", "--rejected")["rejected_work"]
     assert len(rejected) == 130
     # More IDs than one request can hold: only the last job has the second item.
-    ids = [{"id": one["id"]} for one in [rejected[0]] * 1000 + [rejected[1]] * 900]
-    assert window.run(f"recordWorkAnswer('trust-work', {ids}, sessionKey())")
+    flood = json.dumps([rejected[0]] * 1000 + [rejected[1]] * 900)
+    window.run(REPLACE_REJECTED_WORK.replace("FLOOD", flood))
+    window.click("rejected-work")
+    answer_all(window, "testimony", "yes")
+    window.click("save-answers")
+    window.click("yes")
+    window.at("rejected-work")
     assert len(laptop.say("", "kit", "believe", "--rejected")["rejected_work"]) == 128
 
 
@@ -185,5 +212,7 @@ if __name__ == "__main__":
     sys.exit(run_cases("arrest", [
         a_seized_kit_is_answered_for_and_closed, a_successor_ends_a_pause_and_rejects_unknown_keys,
         a_member_reads_the_list_from_home, one_answer_covers_many_items,
+        a_bad_answer_file_revokes_nothing,
         every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen
-    ], short=[a_successor_ends_a_pause_and_rejects_unknown_keys]))
+    ], short=[a_successor_ends_a_pause_and_rejects_unknown_keys,
+              a_bad_answer_file_revokes_nothing]))

@@ -6,18 +6,20 @@
 import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { actions, back, button } from "../core/controls";
+import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
-import { big, pageHead, soft, warning } from "../core/parts";
+import { big, heading, pageHead, soft, warning } from "../core/parts";
 import { type Back, BACK, moment, question } from "../core/screen";
 import { listed, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
+import { world } from "../core/world";
 import {
     confirmOrCancel, mayChangeKeepers, otherKeyButton, runKeeperChange,
 } from "../keepers/parts";
 import { type KeyWork, type WorkAnswer, type WorkItem } from "./answers";
 import { eachField } from "./kit";
-import { decisionColumns, explainFailure } from "./parts";
+import { decisionColumns, explainFailure, tell } from "./parts";
 import {
     groupWork, phoneWarning, WORK_ANSWERS, workAnswered, type WorkGroup, workOwner, workQuestion,
     workTotals,
@@ -89,12 +91,19 @@ async function closeWorkKey(item: WorkItem, groups: WorkGroup[], key: Key) {
     const plan = await run(`try-${job}`, fields, key);
     if (plan.exit !== 0)
         return explainFailure(() => _("Nothing was changed"), plan);
-    return await question<boolean>("confirm-close", (done) => [pageHead(closingLabel(item)),
+    if (!await question<boolean>("confirm-close", (done) => [pageHead(closingLabel(item)),
         decisionColumns(workQuestion(own, [], ["no"]), [
             big(_("This answers No to all this work, and to any that appears later, even a withdrawal of consent. You are not asked again.")),
             silentKeepersWarning(plan), confirmOrCancel(_("Reject all of it"), done),
-            warningNotes(plan, "keeper-unreachable", "journal-untrusted")])]) &&
-        runKeeperChange(job, fields, key);
+            warningNotes(plan, "keeper-unreachable", "journal-untrusted")])]))
+        return false;
+    moment();
+    const { silent = [] } = plan.silent?.length ? await run(`try-${job}`, fields, key) : plan;
+    // A keeper that was connected meanwhile may hold real work, which the user must see first.
+    return plan.silent?.some((name) => !silent.includes(name))
+        ? tell("keeper-returned", () => [heading(_("Nothing was changed")),
+            big(_("Another keeper has answered. Read the list again before you reject everything."))])
+        : runKeeperChange(job, fields, key);
 }
 
 /** A key cannot be closed while answers are unsaved: that would turn each Yes into a No. */
@@ -132,7 +141,10 @@ async function showWork(key: Key, stored: "unsure" | "no"): Promise<undefined> {
                 phoneWarning(), otherKeyButton()],
         silentKeepersWarning(list), list.over_entries > 0 &&
             warning(_("This list may be incomplete: a key has written too much.")),
-        back(done), warningNotes(list, "journal-untrusted", "keeper-unreachable")])];
+        actions(!!list.silent?.length && button("connect",
+            world.choosesDisks ? _("Choose more keepers' disks") : _("Try again"),
+            () => done(() => host.chooseKeepers(true))), back(done)),
+        warningNotes(list, "journal-untrusted", "keeper-unreachable")])];
     for (;;) {
         const task = await question(rejected ? "rejected-work" : "undecided-work", view);
         if (task === BACK)

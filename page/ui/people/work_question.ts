@@ -11,7 +11,7 @@ import { heading, pill, small, warning } from "../core/parts";
 import { draw } from "../core/screen";
 import { facts, named, say } from "../core/text";
 import { type WorkAnswer, type WorkItem } from "./answers";
-import { dateOf } from "./parts";
+import { dateOf, dayOf } from "./parts";
 import { whomToCall, workEffects } from "./work_effects";
 
 const FIRST_SHOWN = 3, MORE_SHOWN = 50;
@@ -46,14 +46,13 @@ export function workAnswered(groups: WorkGroup[], answer: WorkAnswer) {
 
 /**
  * The answers for a job that revokes, as a file, because a command line is too short for them.
- * `unseen` covers work that is written after the question was shown. Each Not sure is named even
- * so, because another key may see that work meanwhile.
+ * Work that appears or grows after the question was shown stays undecided.
  */
 export function workAnswerField(groups: WorkGroup[]) {
     const answers = groups.flatMap((group) => group.items)
-        .filter((item) => item.answer !== "yes" || item.suggested !== "yes")
+        .filter((item) => item.answer !== "unsure")
         .map((item) => item.id + "=" + item.answer);
-    return { upload: new Blob([["unseen=unsure", ...answers].join()]) };
+    return { upload: new Blob([["unseen=unsure", "other=unsure", ...answers].join()]) };
 }
 
 function workAnswerLabel(answer: WorkAnswer) {
@@ -71,10 +70,15 @@ function workRow(id: string, subject: Content, items: WorkGroup["items"], offere
             { role: "group", "aria-labelledby": id + "-text" }, offered.map(toggle)));
 }
 
+/** Testimony records only its day. A time of midnight would seem to precede that day's arrest. */
+function claimedTime({ claimed }: WorkItem) {
+    return claimed % 86400 === 0 ? dayOf(claimed) : dateOf(claimed);
+}
+
 function workRows(group: WorkGroup, offered: WorkAnswer[]) {
     const { items, shown } = group;
     const subject = (item: WorkItem) => [messageLines(item.acts),
-        small(facts(named(dateOf(item.claimed)), !item.who && named(item.key.slice(0, 8))))];
+        small(facts(named(claimedTime(item)), !item.who && named(item.key.slice(0, 8))))];
     const showMore = () => {
         group.shown += MORE_SHOWN;
         draw();
@@ -111,6 +115,7 @@ export function workTotals(groups: WorkGroup[]): Content {
     return groups.length > 0 && [make("p", { id: "work-totals", role: "status" },
         make("b", {}, say(_("Your answers: %1$s Yes, %2$s No, %3$s Not sure."),
             ...WORK_ANSWERS.map((answer) => workAnswered(groups, answer).length))),
+        groups[0].items[0].suggested && small(_("Do not wait for a call: answer Not sure.")),
         small(_("A Yes is final. The other answers can be changed later. A thief can fake a date."))),
     phoneWarning()];
 }

@@ -16,12 +16,13 @@
 #define UNDO_MAX        1000000u
 #define ID_DIGITS       32u
 #define ANSWER_FILE_MAX (64u << 20)
+#define OTHER           "other"
 #define UNSEEN          "unseen"
 
 /* ---- answers from options ---- */
 
 struct given_answer {
-    char id[ID_DIGITS + 1]; /* or UNSEEN */
+    char id[ID_DIGITS + 1]; /* or UNSEEN or OTHER */
     enum sl_work_answer answer;
 };
 
@@ -37,7 +38,7 @@ static sl_rc parse_answer(struct sl_view pair, struct given_answer *ret, struct 
     (void)snprintf(text, sizeof text, "%.*s", (int)pair.len, (const char *)pair.at);
     const size_t len = strcspn(text, "=");
     const bool has_id =
-        strncmp(text, UNSEEN "=", strlen(UNSEEN "=")) == 0 ||
+        strncmp(text, UNSEEN "=", strlen(UNSEEN "=")) == 0 || strcmp(text, OTHER "=unsure") == 0 ||
         (len == ID_DIGITS && strspn(text, "0123456789abcdef") == len && text[len] == '=');
     for (enum sl_work_answer answer = SL_WORK_UNSURE; has_id && answer <= SL_WORK_NO; answer++)
         if (strcmp(text + len + 1, sl_cli_work_answer_name(answer)) == 0) {
@@ -123,14 +124,27 @@ sl_rc sl_cli_work_check_options(const struct sl_cli_work_options *options, bool 
     return parse_options(options, &undo, &answers, err);
 }
 
-/* Applies either the answers for UNSEEN, or those for single items. */
-static sl_rc apply_answers(const struct sl_buf *answers, bool unseen, struct sl_work_list *list,
-                           struct sl_err *err)
+static bool doubts_other_work(const struct sl_buf *answers)
 {
     struct given_answer given;
 
     for (size_t at = 0; at < answers->len; at += sizeof given) {
-        bool found = unseen;
+        memcpy(&given, answers->at + at, sizeof given);
+        if (strcmp(given.id, OTHER) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* Applies either the answers for UNSEEN, or those for single items. An item that grows gets a new ID. With OTHER it becomes undecided, so a thief cannot delay the revocation by writing. */
+static sl_rc apply_answers(const struct sl_buf *answers, bool unseen, struct sl_work_list *list,
+                           struct sl_err *err)
+{
+    const bool may_be_absent = unseen || doubts_other_work(answers);
+    struct given_answer given;
+
+    for (size_t at = 0; at < answers->len; at += sizeof given) {
+        bool found = may_be_absent;
         memcpy(&given, answers->at + at, sizeof given);
         if (unseen != (strcmp(given.id, UNSEEN) == 0))
             continue;
@@ -164,6 +178,9 @@ static sl_rc apply_options(const struct sl_os *os, const struct sl_cli_work_opti
                        _("nothing was revoked: --undo %u is more than the list has (items: %zu)\n"
                          "  to see the list, run this with --dry-run instead of --undo"),
                        undo, list->count);
+    if (doubts_other_work(&answers))
+        for (size_t i = 0; i < list->count; i++)
+            list->items[i].answer = SL_WORK_UNSURE;
     SL_TRY(apply_answers(&answers, true, list, err));
     for (size_t i = 0; i < undo; i++)
         list->items[i].answer = SL_WORK_NO;
