@@ -194,6 +194,7 @@ def trustees_approve_and_replace(laptop: Laptop) -> None:
     steps.click("whose-key", f"holder-{holders(laptop, ed)['maker']['key']}")
     steps.click("confirm-seizure", "yes")  # with trustees, every locker is replaced
     window.reads("New kits write to the locker camera-2.")
+    assert window.count("[data-kind=answers-not-used]") == 0
     steps.click("seizure-steps", "read")
     steps.desk("locker-camera-2")
     steps.answer("ask", reason="the new cards")

@@ -42,7 +42,7 @@ function personFacts(one: ListedPerson, team: Team) {
 }
 
 function pausedState(one: Holder) {
-    return one.paused && pill(_("paused: see Undecided work"), "clock", "warn");
+    return one.paused && pill(_("paused"), "clock", "warn");
 }
 
 function personState(one: ListedPerson, team: Team) {

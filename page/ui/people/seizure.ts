@@ -15,7 +15,7 @@ import { big, heading, pageHead, row, small, soft, tile, warning } from "../core
 import { type Back, BACK, moment, question } from "../core/screen";
 import { type Keeper, loadStatus } from "../core/status";
 import { facts, listed, named, say } from "../core/text";
-import { warningNotes } from "../core/warnings";
+import { warningNotes, warningsOf } from "../core/warnings";
 import { changeCredentials } from "../keepers/credentials";
 import {
     type Holder, type ListedKit, type ListedPerson, type OldKits, type Seizure,
@@ -205,6 +205,8 @@ export async function afterSeizure(key: Key, whose?: Holder): Promise<unknown> {
     moment(() => _("Leave all disks plugged in"));
     const answer = await run("seized-answered",
         { holder: holder.key, ...eachField(more), ...workAnswerField(work) }, key);
+    if (work.length === 0) // The user gave no answer, as when the key was revoked earlier.
+        answer.warning_messages = warningsOf(answer).filter((m) => m.kind !== "answers-not-used");
     host.team.noteOldKits(answer);
     await readLockers(key); // The next card must go to the new locker.
     return answer.exit === 0 ? showSteps(answer, { people, kits }, key) : seizureFailed(answer);

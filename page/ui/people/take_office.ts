@@ -24,7 +24,8 @@ function confirmOffice(work: WorkGroup[], plan: Takeover) {
         const decision = form("take-office", done, workTotals(work), silentKeepersWarning(plan),
             warning(_("The previous administrator's key will be revoked, for ever.")),
             codeCheck("connected", _("I have connected every keeper that I can.")),
-            actions(submit(_("Take office")), back(done)), warningNotes(plan, "keeper-unreachable"));
+            actions(submit(_("Take office")), back(done)),
+            warningNotes(plan, "keeper-unreachable"));
         return work.length === 0 ? [heading(title), decision]
             : [pageHead(title), decisionColumns(workQuestion(work), decision)];
     });

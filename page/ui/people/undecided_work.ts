@@ -82,7 +82,7 @@ function closingLabel({ who }: WorkItem) {
 }
 
 /** @param item any work of the key to close */
-async function closeWorkKey(item: WorkItem, groups: WorkGroup[], key: Key) {
+async function closeWorkKey(item: WorkItem, groups: WorkGroup[], list: KeyWork, key: Key) {
     const job = item.who ? "close-key" : "reject-unknown", fields = { id: item.id };
     const own = groups.filter((group) => workOwner(group.items[0]) === workOwner(item));
     if (!await mayChangeKeepers())
@@ -98,16 +98,16 @@ async function closeWorkKey(item: WorkItem, groups: WorkGroup[], key: Key) {
             warningNotes(plan, "keeper-unreachable", "journal-untrusted")])]))
         return false;
     moment();
-    const { silent = [] } = plan.silent?.length ? await run(`try-${job}`, fields, key) : plan;
+    const { silent = [] } = list.silent?.length ? await run(`try-${job}`, fields, key) : plan;
     // A keeper that was connected meanwhile may hold real work, which the user must see first.
-    return plan.silent?.some((name) => !silent.includes(name))
+    return list.silent?.some((name) => !silent.includes(name))
         ? tell("keeper-returned", () => [heading(_("Nothing was changed")),
             big(_("Another keeper has answered. Read the list again before you reject everything."))])
         : runKeeperChange(job, fields, key);
 }
 
 /** A key cannot be closed while answers are unsaved: that would turn each Yes into a No. */
-function workButtons(groups: WorkGroup[], stored: WorkAnswer, key: Key,
+function workButtons(groups: WorkGroup[], stored: WorkAnswer, list: KeyWork, key: Key,
     start: (task: WorkTask) => void) {
     const trusted = workAnswered(groups, "yes");
     const rejected = stored === "no" ? [] : workAnswered(groups, "no");
@@ -118,7 +118,7 @@ function workButtons(groups: WorkGroup[], stored: WorkAnswer, key: Key,
     return stored !== "no" && [groups.length > 0 &&
         soft(_("If the rest is a thief's work, you can end these questions.")),
     actions([...owners].map(([owner, item]) => button("close-" + owner, closingLabel(item),
-        () => start(() => closeWorkKey(item, groups, key)))),
+        () => start(() => closeWorkKey(item, groups, list, key)))),
     button("rejected-work", _("Change an earlier No"), () => start(() => showWork(key, "no"))))];
 }
 
@@ -135,12 +135,12 @@ async function showWork(key: Key, stored: "unsure" | "no"): Promise<undefined> {
         pageHead(rejected ? _("Rejected work") : _("Undecided work")),
         decisionColumns(groups.length === 0 ? big(_("The connected keepers have no such work."))
             : workQuestion(groups, list.administrator ? offered : [], offered),
-        [list.administrator ? [workTotals(groups), workButtons(groups, stored, key, done)]
+        [silentKeepersWarning(list), list.over_entries > 0 &&
+            warning(_("This list may be incomplete: a key has written too much.")),
+        list.administrator ? [workTotals(groups), workButtons(groups, stored, list, key, done)]
             : groups.length > 0 && [
                 big(_("Only the administrator can answer. Tell them what you know. If they were arrested, call a trustee.")),
                 phoneWarning(), otherKeyButton()],
-        silentKeepersWarning(list), list.over_entries > 0 &&
-            warning(_("This list may be incomplete: a key has written too much.")),
         actions(!!list.silent?.length && button("connect",
             world.choosesDisks ? _("Choose more keepers' disks") : _("Try again"),
             () => done(() => host.chooseKeepers(true))), back(done)),

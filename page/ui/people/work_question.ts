@@ -96,7 +96,7 @@ function workSection(group: WorkGroup, offered: WorkAnswer[], explained: WorkAns
         make("div row wrap", {}, heading(who ? say(_("Did %s do this?"), who)
             : _("Did one of your people do this, with an unknown key?")),
         unseen && pill(_("Nobody else had seen this yet."), "alert", "warn")),
-        small(whomToCall(kind)), workRows(group, offered),
+        explained.length > 1 && small(whomToCall(kind)), workRows(group, offered),
         make("dl", {}, explained.map((answer) =>
             [make("dt", {}, workAnswerLabel(answer)), make("dd", {}, effects[answer])])));
 }
