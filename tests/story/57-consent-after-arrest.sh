@@ -70,7 +70,7 @@ long_form || the_end
 
 # --- the administrator cannot read the testimony, and later revokes its reviewer unseen
 with_trustees() {
-    rm -rf homes keepers cam.kit && production && opens ed camera ana bo && reader=ed &&
+    rm -rf homes keepers cam.kit && production && opens ed camera ana bo && reader="ed" &&
         as maker kit revoke cam && by_kit=$(submit crew text.txt photo.jpg --kit cam.kit) &&
         review ed "$by_kit" nobody && review ed "$by_kit" court &&
         held_back undecided "$by_kit"
