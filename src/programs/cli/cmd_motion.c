@@ -59,7 +59,7 @@ const char *sl_cmd_motion_help(void)
              "                   as the current quorum (default: the most recently active)\n"
              "      --undo N     settle: answer no to the first N items; 0 cancels none\n"
              "      --answer ID=ANSWER\n"
-             "                   settle: yes, no or unsure (see: safelight help seized)\n"
+             "                   settle: yes, no or unsure (see `safelight help seized`)\n"
              "      --answer-file FILE\n"
              "                   the same, with one ID=ANSWER on each line\n"
              "      --dry-run    show what would be proposed or revoked; change nothing\n");
