@@ -28,7 +28,8 @@ struct sl_locker_line {
     const char *first; /* for a replacement: the first locker of its chain; otherwise NULL */
     const char *replaced_by; /* its newest replacement, or NULL */
     bool paused;             /* a replacement of it, or by it, is undecided: no kit or page */
-    /* The administrator to call before sl_locker_confirm_replacement(), or NULL if that is not due. */
+    /* The administrator to call before sl_locker_confirm_replacement(), or NULL if that is not
+     * due. */
     const char *confirm_with;
 };
 typedef sl_rc sl_locker_each(void *who, const struct sl_locker_line *line, struct sl_err *err);
@@ -58,7 +59,9 @@ struct sl_locker_made {
 sl_rc sl_new_locker(struct sl *sl, const struct sl_locker_new *job, struct sl_locker_made *ret,
                     struct sl_err *err);
 
-/* For a member who holds the key of a replacement, and has heard from the administrator that they created it: write to it from now on. Reason codes: "not-writable" with SL_E_REFUSED, and "locker-unproved" with SL_E_RETRY. */
+/* For a member who holds the key of a replacement, and has heard from the administrator that they
+ * created it: write to it from now on. Reason codes: "not-writable" with SL_E_REFUSED, and
+ * "locker-unproved" with SL_E_RETRY. */
 sl_rc sl_locker_confirm_replacement(struct sl *sl, const struct sl_home_at *at, const char *name,
                                     struct sl_err *err);
 

@@ -102,7 +102,7 @@ long_form || the_end
 back_to unseen
 only_the_revocation() {
     answers reza revocation && no_kit locker-paused reza && answers reza locker --reject &&
-        fails 0 "first run: safelight seized" kit reza warned &&
+        fails 0 "stolen, run: safelight seized" kit reza warned &&
         as reza seized "$(grep -o 'seized [a-z]*$' .heard | cut -d ' ' -f 2)" && safe_kit reza
 }
 that "yes_to_only_the_revocation__warns_until_seized_has_run" only_the_revocation

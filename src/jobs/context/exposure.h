@@ -15,7 +15,8 @@ enum sl_exposure_evidence { /* what the journal says about one key's access to o
 enum sl_exposure_evidence
 sl_exposure_evidence_key_reads_locker(const struct sl_journal *j, const struct sl_id *locker,
                                       const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
-/* Returns whether a revoked reader of the locker wrote an untrusted grant of it to this key. No answer can take the locker's key out of such a grant. */
+/* Returns whether a revoked reader of the locker wrote an untrusted grant of it to this key. No
+ * answer can take the locker's key out of such a grant. */
 bool sl_exposure_has_cancelled_grant(const struct sl_journal *j, const struct sl_id *locker,
                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
 /* Returns a paused member who is known to read the locker (NULL: any paused member), or NULL. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Lets a member write to the replacement of a locker, and ends that if the replacement is cancelled.
+ * Lets a member write to the replacement of a locker, and ends that if the replacement is
+ * cancelled.
  */
 #include "context/member_lockers.h"
 
@@ -78,7 +79,8 @@ static bool is_confirmed(const struct sl_vault *v, int locker)
     return v->quorum_bytes > 0 && v->later[locker].ready && !v->later[locker].created_here;
 }
 
-/* While the entry is undecided, a member stays with the replacement, because a thief may read the old locker. A member who has become administrator makes another. */
+/* While the entry is undecided, a member stays with the replacement, because a thief may read the
+ * old locker. A member who has become administrator makes another. */
 void sl_member_lockers_drop_cancelled(struct sl *sl, struct sl_production *prod,
                                       const struct sl_journal *j)
 {

@@ -43,7 +43,8 @@ void sl_recipient_format_paused_reader(const struct sl_production_state *s, int 
                      sl_printable(alias).text, l->alias);
 }
 
-/* With trustees, the journal does not show a request that was sent as a file. Only the administrator can act on such a suspicion, so members are not told. */
+/* With trustees, the journal does not show a request that was sent as a file. Only the
+ * administrator can act on such a suspicion, so members are not told. */
 static sl_rc warn_of_readers(struct sl *sl, const struct sl_production_state *s, int locker,
                              struct sl_err *err)
 {
@@ -63,7 +64,8 @@ static sl_rc warn_of_readers(struct sl *sl, const struct sl_production_state *s,
         sl_warn(sl, SL_TAG("revoked-key-reads", .name = sl_printable(alias).text),
                 _("the revoked key of '%s' may have unlocked locker '%s', and could then read new "
                   "footage\n"
-                  "  if that key may be stolen, first run: safelight seized %s"),
+                  "  if that key may be stolen, run: safelight seized %s\n"
+                  "  then make new kits and pages"),
                 sl_printable(alias).text, l->alias, sl_shell_quoted(alias).text);
     sl_recipient_format_paused_reader(s, locker, is_admin, &paused);
     if (paused.rc != SL_OK)
@@ -88,7 +90,8 @@ sl_rc sl_recipient_check_locker_not_paused(const struct sl_production_state *s,
         name, sl_printable(pause->fields->author.alias).text, sl_shell_quoted(name).text);
 }
 
-/* Finds the locker's replacement. If the locker is replaced or paused, and this member can change to another, *advice says how. */
+/* Finds the locker's replacement. If the locker is replaced or paused, and this member can change
+ * to another, *advice says how. */
 static sl_rc find_replacement_and_advice(const struct sl_production_state *s, int locker,
                                          const struct sl_journal_later_locker **successor,
                                          struct sl_err *advice, struct sl_err *err)

@@ -40,19 +40,23 @@ sl_rc sl_recipient_lockers_for_kit(struct sl *sl, const struct sl_production_sta
 
 /* ---- Checks (recipient_checks.c) ---- */
 
-/* Returns SL_E_REFUSED, with advice, if the locker is paused or was replaced ("locker-replaced"), or a seized key
- * can read it ("locker-exposed"). It only warns of any other revoked or paused reader. */
+/* Returns SL_E_REFUSED, with advice, if the locker is paused or was replaced ("locker-replaced"),
+ * or a seized key can read it ("locker-exposed"). It only warns of any other revoked or paused
+ * reader. */
 sl_rc sl_recipient_check_not_exposed(struct sl *sl, const struct sl_production_state *s, int locker,
                                      struct sl_err *err);
 /* Returns SL_E_REFUSED, with advice, while a replacement is undecided ("locker-paused"). */
 sl_rc sl_recipient_check_locker_not_paused(const struct sl_production_state *s,
                                            const struct sl_id *locker, struct sl_err *err);
-/* Writes a warning to *ret if a paused member is known to read the locker. With `even_unproved`, any paused member counts. */
+/* Writes a warning to *ret if a paused member is known to read the locker. With `even_unproved`,
+ * any paused member counts. */
 void sl_recipient_format_paused_reader(const struct sl_production_state *s, int locker,
                                        bool even_unproved, struct sl_err *ret);
-/* Writes a warning to *ret if the locker is paused or was replaced, or a revoked key can read it. */
+/* Writes a warning to *ret if the locker is paused or was replaced, or a revoked key can read
+ * it. */
 sl_rc sl_recipient_format_exposure_warning(const struct sl_production_state *s, int locker,
                                            struct sl_err *ret, struct sl_err *err);
-/* Returns SL_E_REFUSED, with advice, if a person's key is revoked ("contact-revoked") or paused ("key-paused"). */
+/* Returns SL_E_REFUSED, with advice, if a person's key is revoked ("contact-revoked") or paused
+ * ("key-paused"). */
 sl_rc sl_recipient_check_not_revoked(struct sl *sl, const struct sl_production_state *s,
                                      const uint8_t key[SL_SIGN_PUBLIC_BYTES], struct sl_err *err);

@@ -44,8 +44,8 @@ struct sl_locker_access_list {
     struct sl_locker_access *at;
     size_t count;
 };
-/* Lists the lockers, later ones too, that were granted to that key or that it requested. With `cancelled_too`, it includes sl_exposure_has_cancelled_grant(). The caller
- * clears *ret. */
+/* Lists the lockers, later ones too, that were granted to that key or that it requested. With
+ * `cancelled_too`, it includes sl_exposure_has_cancelled_grant(). The caller clears *ret. */
 sl_rc sl_trusted_list_locker_access(const struct sl_journal *j,
                                     const uint8_t key[SL_SIGN_PUBLIC_BYTES], bool cancelled_too,
                                     struct sl_locker_access_list *ret, struct sl_err *err);
