@@ -28,9 +28,13 @@ static sl_rc lower_health_for_other_work(struct sl_journal *j, struct sl_health 
                                          int *keeper, struct sl_err *err)
 {
     SL_AUTO_CLEAR(key_work) work = { 0 };
+    bool waits = false;
 
     SL_TRY(sl_key_work_list_undecided(j, &work, err));
-    if (work.count == 0)
+    /* An encrypted item may be a consent, which an administrator who can read it never answers. */
+    for (size_t i = 0; i < work.count; i++)
+        waits |= work.items[i].kind != SL_WORK_ENCRYPTED || j->vault->role == SL_ROLE_ADMIN;
+    if (!waits)
         return SL_OK;
     h->level = SL_HEALTH_WEAK;
     h->next = SL_STEP_DECIDE;
