@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Public API: the work of a key that may be stolen, and the administrator's answers to the question "Did its owner do this?" (docs/format/arrest.md). Include this file in addition to safelight.h if you need it.
+ * Public API: the work of a key that may be stolen, and the administrator's answers to the question
+ * "Did its owner do this?" (docs/format/arrest.md). Include this file in addition to safelight.h if
+ * you need it.
  */
 #ifndef SAFELIGHT_KEY_WORK_H
 #define SAFELIGHT_KEY_WORK_H
@@ -53,7 +55,8 @@ void sl_work_list_clear(struct sl_work_list *list);
 
 /* ---- before a revocation ---- */
 
-/* `ask` is called once, before anything is written, also in a dry run and for an empty list. It may change only each item's `answer`. If it fails, nothing is revoked. */
+/* `ask` is called once, before anything is written, also in a dry run and for an empty list. It may
+ * change only each item's `answer`. If it fails, nothing is revoked. */
 struct sl_work_question {
     sl_rc (*ask)(void *who, struct sl_work_list *list, struct sl_err *err);
     void *who;
@@ -79,7 +82,8 @@ struct sl_work_reader { /* what this key folder can do, and what it could not re
     unsigned silent_count;
     char silent[32][65]; /* the keepers that did not answer */
 };
-/* List the undecided work. `reader` may be NULL. Call the second function from the callback of sl_status_show(). The caller clears *ret, even after a failure. */
+/* List the undecided work. `reader` may be NULL. Call the second function from the callback of
+ * sl_status_show(). The caller clears *ret, even after a failure. */
 sl_rc sl_work_list_undecided(struct sl *sl, const struct sl_home_at *at, struct sl_work_list *ret,
                              struct sl_work_reader *reader, struct sl_err *err);
 sl_rc sl_status_undecided_work(const struct sl_status_rolls *rolls, struct sl_work_list *ret,
@@ -105,7 +109,9 @@ struct sl_work_decide {
     sl_rc (*confirm)(void *who, const struct sl_work_decided *plan, struct sl_err *err);
     void *who;
 };
-/* Records one answer for several items, with the errors of sl_kit_decide(). One bad ID stops the job before it writes anything. Work that already has a Yes is skipped with a warning, unless all work has. The caller clears ret->work, even after a failure. */
+/* Records one answer for several items, with the errors of sl_kit_decide(). One bad ID stops the
+ * job before it writes anything. Work that already has a Yes is skipped with a warning, unless all
+ * work has. The caller clears ret->work, even after a failure. */
 sl_rc sl_work_decide_items(struct sl *sl, const struct sl_work_decide *job,
                            struct sl_work_decided *ret, struct sl_err *err);
 

@@ -208,7 +208,8 @@ static void use_every_number(struct team *c)
     inside_leave(&in);
 }
 
-/* ARREST-4: the ended key repeats the additions of true keepers, and moves each to its own address. */
+/* ARREST-4: the ended key repeats the additions of true keepers, and moves each to its own address.
+ */
 static void write_about_true_keepers(struct team *c)
 {
     struct inside in;

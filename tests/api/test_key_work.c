@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The successor answers for a stolen administrator's key, while the thief floods the journal or writes sessions that no command would, the process is killed, or the disk is full.
+ * The successor answers for a stolen administrator's key, while the thief floods the journal or
+ * writes sessions that no command would, the process is killed, or the disk is full.
  */
 #include <safelight/key_work.h>
 

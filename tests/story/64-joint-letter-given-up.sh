@@ -9,11 +9,15 @@ create() { # PRODUCTION LOCKER
     mkdir "$1.a" "$1.b" && as "$1.admin" init "$1" --no-passphrase --need 1 --locker "$2" \
         --keeper "a=$PWD/$1.a,device=a" --keeper "b=$PWD/$1.b,device=b" \
         --quorum 2 --trustee ana.card --trustee bo.card --trustee cy.card || return 1
-    for name in ana bo cy; do as $name trustee accept $name.invite && rm $name.invite || return 1; done
+    for name in ana bo cy; do
+        as $name trustee accept $name.invite && rm $name.invite || return 1
+    done
 }
 make_letter() { as appeal.admin letter make text.txt --at 50 --out letter; }
 prepare() {
-    for name in ana bo cy; do as $name trustee new --name $name --out $name.card --no-passphrase; done
+    for name in ana bo cy; do
+        as $name trustee new --name $name --out $name.card --no-passphrase
+    done
     create film camera && create appeal names && echo "We ask for their release." >text.txt &&
         text=$(make_letter 2>&1 | grep -owE '[0-9a-f]{64}' | head -n 1 | cut -c-16) &&
         folder=$(find ana/productions -mindepth 1 -maxdepth 1 ! -name film -printf %f) &&

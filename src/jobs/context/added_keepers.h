@@ -15,7 +15,8 @@
 sl_rc sl_added_keepers_adopt(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                              enum sl_timeout_policy policy, struct sl_err *err);
 
-/* Saves the keeper's present address with the credentials of this entry. They apply from the next command, because open handles borrow the old ones. */
+/* Saves the keeper's present address with the credentials of this entry. They apply from the next
+ * command, because open handles borrow the old ones. */
 sl_rc sl_added_keepers_restore_credentials(struct sl *sl, struct sl_production *prod,
                                            struct sl_journal *j,
                                            const struct sl_journal_entry *addition,

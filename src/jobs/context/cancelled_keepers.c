@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Applies undecided and rejected additions and moves of keepers to a key folder. A trusted record always wins, so an ended key cannot harm a keeper by writing about it.
+ * Applies undecided and rejected additions and moves of keepers to a key folder. A trusted record
+ * always wins, so an ended key cannot harm a keeper by writing about it.
  */
 #include "context/cancelled_keepers.h"
 
@@ -57,7 +58,8 @@ static void warn_cancelled(struct sl *sl, const struct sl_vault *v, const struct
                 k->alias);
 }
 
-/* A mark stays until a trusted entry adds the keeper, because a flood can hide the untrusted one. */
+/* A mark stays until a trusted entry adds the keeper, because a flood can hide the untrusted one.
+ */
 static void update_marks(struct sl *sl, struct sl_production *prod,
                          const struct sl_keeper_records *r, bool *changed)
 {
@@ -164,7 +166,8 @@ static sl_rc is_chosen_path(const struct sl_production *prod, const struct sl_ke
     return SL_OK;
 }
 
-/* Returns the trusted entry that adds the keeper, if its address came from an untrusted addition. */
+/* Returns the trusted entry that adds the keeper, if its address came from an untrusted addition.
+ */
 static const struct sl_journal_entry *find_displaced_addition(const struct sl_keeper_records *r,
                                                               const struct sl_keeper_info *k)
 {

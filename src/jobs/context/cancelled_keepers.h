@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * A keeper is cancelled while only undecided or rejected entries add it (ARREST-4). It stays in the vault, and is left out wherever a lost keeper is. In addition, sl_keeper_open() refuses a cancelled server, and opens a cancelled folder only for reading.
+ * A keeper is cancelled while only undecided or rejected entries add it (ARREST-4). It stays in the
+ * vault, and is left out wherever a lost keeper is. In addition, sl_keeper_open() refuses a
+ * cancelled server, and opens a cancelled folder only for reading.
  */
 #pragma once
 
@@ -10,12 +12,15 @@
 /* Fills the vault's `lost` and `cancelled` from the key folder, without contacting a keeper. */
 sl_rc sl_cancelled_keepers_load(struct sl *sl, struct sl_production *prod, struct sl_err *err);
 
-/* Marks the keepers that `j` shows as cancelled, clears the other marks, and undoes cancelled moves. It sets *changed if the journal should be loaded again. `planned` and `changed` may be NULL. */
+/* Marks the keepers that `j` shows as cancelled, clears the other marks, and undoes cancelled
+ * moves. It sets *changed if the journal should be loaded again. `planned` and `changed` may be
+ * NULL. */
 sl_rc sl_cancelled_keepers_update(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                                   const struct sl_planned_revocation *planned, bool *changed,
                                   struct sl_err *err);
 
-/* Appends cancelled keepers that the vault lacks, so that their footage can be read: the one that the user `named`, or with NULL, those whose folders are connected. */
+/* Appends cancelled keepers that the vault lacks, so that their footage can be read: the one that
+ * the user `named`, or with NULL, those whose folders are connected. */
 sl_rc sl_cancelled_keepers_adopt_folders(struct sl *sl, struct sl_production *prod,
                                          struct sl_journal *j, const struct sl_keeper_info *named,
                                          struct sl_err *err);

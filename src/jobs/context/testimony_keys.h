@@ -26,7 +26,8 @@ void sl_testimony_key_ids_clear(struct sl_testimony_key_ids *ids);
 void sl_testimony_key_short_name(const struct sl_testimony_key_ids *ids, const struct sl_id *id,
                                  char ret[SL_TESTIMONY_KEY_NAME_SIZE]);
 void sl_testimony_key_full_name(const struct sl_id *id, char ret[SL_TESTIMONY_KEY_NAME_SIZE]);
-/* Returns whether the entry is a statement. If so, *key is its encrypted key. An undecided or rejected statement counts too, because no single person may keep it from a quorum (ARREST-4). */
+/* Returns whether the entry is a statement. If so, *key is its encrypted key. An undecided or
+ * rejected statement counts too, because no single person may keep it from a quorum (ARREST-4). */
 bool sl_testimony_key_read_if_statement(struct sl_journal *j, const struct sl_journal_entry *e,
                                         struct sl_locker_key *key);
 /* Returns whether the entry is trusted, or the administrator has confirmed its author. */

@@ -249,7 +249,8 @@ static sl_rc bring_keeper_into_use(struct sl *sl, const struct sl_keeper_add *jo
     return rc;
 }
 
-/* A cancelled folder that is added again keeps its footage, but not the labels that a thief may have chosen. In every other case, only its name is used again. */
+/* A cancelled folder that is added again keeps its footage, but not the labels that a thief may
+ * have chosen. In every other case, only its name is used again. */
 static sl_rc reuse_cancelled_name(struct sl_production *prod, const struct sl_journal *j,
                                   const struct sl_keeper_info *spec, bool dry_run,
                                   struct sl_err *err)

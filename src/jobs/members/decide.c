@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `safelight kit believe`: the administrator says whether the owner of a revoked or unknown key did some work (ARREST-2). A Yes lists its sessions as trusted, except for testimony entries: those get a decision, which can never give consent.
+ * `safelight kit believe`: the administrator says whether the owner of a revoked or unknown key did
+ * some work (ARREST-2). A Yes lists its sessions as trusted, except for testimony entries: those
+ * get a decision, which can never give consent.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -50,7 +52,8 @@ static sl_rc check_id(const char *id, struct sl_err *err)
                    sl_printable(id).text, SL_DECISION_ID_DIGITS);
 }
 
-/* Sets found[i] to 1 + the index of the entry with ID number i. Several sessions can have the same entry (SESSION-8); one that waits for an answer is preferred. */
+/* Sets found[i] to 1 + the index of the entry with ID number i. Several sessions can have the same
+ * entry (SESSION-8); one that waits for an answer is preferred. */
 static sl_rc match_ids(const struct decision_run *run, size_t *found, struct sl_err *err)
 {
     uint8_t hash[SL_SHA256_BYTES];

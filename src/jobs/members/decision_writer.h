@@ -17,7 +17,8 @@ struct sl_decision_writer {
 };
 void sl_decision_writer_clear(struct sl_decision_writer *w);
 
-/* `key` and `entry` may be NULL where the decision ignores them. Each decision is valid by itself, so a long series is sent in several sessions. */
+/* `key` and `entry` may be NULL where the decision ignores them. Each decision is valid by itself,
+ * so a long series is sent in several sessions. */
 sl_rc sl_decision_writer_add(struct sl_decision_writer *w, enum sl_decision decision,
                              const uint8_t *key, const uint8_t *entry, struct sl_err *err);
 /* Adds an SL_ENTRY_REVOKED or SL_ENTRY_TRUSTED entry, and empties body->sessions. */

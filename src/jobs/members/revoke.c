@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Revokes keys. The revocation lists the work with a Yes, and decisions then reject the work with a No (ARREST-3). If the command stops between the two, that work is undecided.
+ * Revokes keys. The revocation lists the work with a Yes, and decisions then reject the work with a
+ * No (ARREST-3). If the command stops between the two, that work is undecided.
  */
 #include "members/revoke.h"
 
@@ -39,7 +40,8 @@ static void revocation_clear(struct revocation *r)
 
 /* ---- how much of each session stays trusted ---- */
 
-/* Nobody knows what is in a gap, so the trust ends there. An administrator's session is not listed if its first act is still to come, because that would cancel the act (ARREST-1). */
+/* Nobody knows what is in a gap, so the trust ends there. An administrator's session is not listed
+ * if its first act is still to come, because that would cancel the act (ARREST-1). */
 static uint64_t count_entries_to_trust(const struct sl_journal *j,
                                        const struct sl_journal_session *s)
 {

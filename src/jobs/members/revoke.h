@@ -8,7 +8,9 @@
 #include "context/production.h"
 #include "journal/key_work.h"
 
-/* Revokes the key that job->name identifies (an alias or the beginning of a key), and copies it to `ret_key`. Returns SL_E_MISSING if nobody in that role has the name, SL_E_USAGE if several do, and SL_E_REFUSED if the key is already revoked and job->again is false. */
+/* Revokes the key that job->name identifies (an alias or the beginning of a key), and copies it to
+ * `ret_key`. Returns SL_E_MISSING if nobody in that role has the name, SL_E_USAGE if several do,
+ * and SL_E_REFUSED if the key is already revoked and job->again is false. */
 sl_rc sl_revoke_by_name(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                         const struct sl_key_revoke *job, uint8_t ret_key[SL_SIGN_PUBLIC_BYTES],
                         struct sl_kit_revoked *ret, struct sl_err *err);

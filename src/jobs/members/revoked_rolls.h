@@ -14,7 +14,8 @@ sl_rc sl_revoked_roll_refuse(const struct sl_journal *j, const struct sl_roll *r
 /* Prints a warning if a roll that is being used was written with a revoked key. Does nothing for
  * other rolls. */
 void sl_revoked_roll_warn(struct sl *sl, const struct sl_roll *roll);
-/* Warns if this trusted roll's key is now revoked or paused, and another roll has its name: a thief may have written it before the revocation (ARREST-6). */
+/* Warns if this trusted roll's key is now revoked or paused, and another roll has its name: a thief
+ * may have written it before the revocation (ARREST-6). */
 void sl_revoked_roll_warn_of_namesake(struct sl *sl, const struct sl_journal *j,
                                       const struct sl_roll *roll);
 /* Fills in a roll's fields for `status`, except what the keepers hold of it (status/holdings.c). */

@@ -16,5 +16,6 @@ bool sl_release_is_generated_file(const struct sl_release_file *f, struct sl_vie
  * with. The app does not contain that page. */
 bool sl_release_is_uncheckable_voice_html(const struct sl_release_file *f,
                                           struct sl_view signers_text);
-/* Returns whether this is one of the checksum files that `restore` puts beside a film. Each backup changes them, so they are never part of a new release (RELEASE-6). */
+/* Returns whether this is one of the checksum files that `restore` puts beside a film. Each backup
+ * changes them, so they are never part of a new release (RELEASE-6). */
 bool sl_release_is_backup_checksum_file(const char *path);

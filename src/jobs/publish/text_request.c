@@ -219,7 +219,8 @@ static void ignore_less_trusted_waiting_periods(struct sl_journal *j,
     sl_text_request_clear(&other);
 }
 
-/* Only the most trusted entries count, so a revoked key can neither lengthen nor cancel their waiting period (ARREST-4). */
+/* Only the most trusted entries count, so a revoked key can neither lengthen nor cancel their
+ * waiting period (ARREST-4). */
 sl_rc sl_text_request_from_journal(struct sl_journal *j, const uint8_t hash[SL_SHA256_BYTES],
                                    struct sl_text_request *request, struct sl_err *err)
 {

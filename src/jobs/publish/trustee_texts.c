@@ -179,7 +179,8 @@ static sl_rc present_text(struct sl *sl, const struct sl_production *prod,
             ? sl_trustee_check_in_advance_timer(sl, prod, j, request->history_key.hash,
                                                 &request->wait, line, err)
             : sl_trustee_check_in_describe_timer(sl, prod, request->history_key.hash, line, err));
-    /* The key folder saved this waiting period before a more trusted entry requested the text. It no longer applies. */
+    /* The key folder saved this waiting period before a more trusted entry requested the text. It
+     * no longer applies. */
     if (line->wait_days <= request->ignored_wait_days) {
         line->wait_days = request->wait.days;
         line->early = line->silent_days < line->wait_days;

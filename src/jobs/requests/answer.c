@@ -105,7 +105,8 @@ static void match_prefix_to_request_entry(struct trustee_context *trustee,
     sl_buf_clear(&loaded.bytes);
 }
 
-/* A revoked key can claim any hash, so its texts match only if no trusted request does, and a text that this trustee was shown excludes the others. Any other rejected text needs its whole ID. */
+/* A revoked key can claim any hash, so its texts match only if no trusted request does, and a text
+ * that this trustee was shown excludes the others. Any other rejected text needs its whole ID. */
 static void match_prefix_to_untrusted_texts(const struct sl_journal *j,
                                             struct request_search *search)
 {

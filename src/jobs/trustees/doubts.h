@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The reasons why an approval needs --vouch. One option overrides them all, so the trustee is told all of them together (ARREST-8).
+ * The reasons why an approval needs --vouch. One option overrides them all, so the trustee is told
+ * all of them together (ARREST-8).
  */
 #pragma once
 
@@ -21,7 +22,8 @@ struct sl_err *sl_doubts_add(struct sl_doubts *doubts);
 /* Adds a doubt if the requester's key is paused (ARREST-4). `j` may be NULL. */
 void sl_doubts_add_if_paused(struct sl_doubts *doubts, const struct sl_journal *j,
                              const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
-/* Adds a doubt if a statement or text, whose entry has this `decision`, is undecided or rejected. */
+/* Adds a doubt if a statement or text, whose entry has this `decision`, is undecided or rejected.
+ */
 void sl_doubts_add_if_unconfirmed(struct sl_doubts *doubts, unsigned decision, const char *author);
 /* Without `vouch`, fails with the first doubt. Every other doubt becomes a warning. */
 sl_rc sl_doubts_require_vouch(struct sl *sl, const struct sl_doubts *doubts, bool vouch,

@@ -123,7 +123,8 @@ static sl_rc ask_about_changes(void *ctx, struct sl_work_list *list, struct sl_e
     return SL_OK;
 }
 
-/* Implements `motion settle`. The keys are closed only if no work can still appear that their owners did (ARREST-5). */
+/* Implements `motion settle`. The keys are closed only if no work can still appear that their
+ * owners did (ARREST-5). */
 sl_rc sl_order_settle(struct sl *sl, const struct sl_order_settle *job,
                       struct sl_order_settled *ret, struct sl_err *err)
 {

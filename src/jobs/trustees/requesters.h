@@ -47,7 +47,8 @@ sl_rc sl_requester_check_not_voted_out(const struct sl_production_state *state,
                                        const struct sl_request *r, struct sl_doubts *doubts,
                                        struct sl_err *err);
 
-/* How far a request is trusted, best first. Only a revoked key's text can be undecided or rejected. */
+/* How far a request is trusted, best first. Only a revoked key's text can be undecided or rejected.
+ */
 enum sl_requester_trust {
     SL_REQUESTER_TRUSTED,
     SL_REQUESTER_UNDECIDED,
@@ -66,9 +67,9 @@ struct sl_requester_entry {
     unsigned rank;         /* 0 for its author's newest, by the claimed time */
     unsigned sent;         /* total sent by its author */
 };
-/* Lists the trusted and undecided entries of that kind: each author's newest, then each author's next, and so on.
- * An item that several people ask for appears once. With `all`, the list is not limited to
- * SL_ASKED_NEWEST per author. The caller frees *ret. */
+/* Lists the trusted and undecided entries of that kind: each author's newest, then each author's
+ * next, and so on. An item that several people ask for appears once. With `all`, the list is not
+ * limited to SL_ASKED_NEWEST per author. The caller frees *ret. */
 sl_rc sl_requesters_list_ranked_requests(const struct sl_journal *j, uint32_t kind, bool all,
                                          struct sl_requester_entry **ret, size_t *count,
                                          struct sl_err *err);

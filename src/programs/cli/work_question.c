@@ -136,7 +136,8 @@ static bool doubts_other_work(const struct sl_buf *answers)
     return false;
 }
 
-/* Applies either the answers for UNSEEN, or those for single items. An item that grows gets a new ID. With OTHER it becomes undecided, so a thief cannot delay the revocation by writing. */
+/* Applies either the answers for UNSEEN, or those for single items. An item that grows gets a new
+ * ID. With OTHER it becomes undecided, so a thief cannot delay the revocation by writing. */
 static sl_rc apply_answers(const struct sl_buf *answers, bool unseen, struct sl_work_list *list,
                            struct sl_err *err)
 {

@@ -25,7 +25,9 @@ unsigned sl_review_parse_consent(struct sl_view list)
            (list_contains(list, "files") ? SL_CONSENT_FILES : 0u);
 }
 
-/* Anyone who seizes a kit can submit a false testimony. A review therefore allows nothing unless the reviewer spoke with the author or a colleague, or the facts are public. A withdrawal by prefix has no such field, and only sets a limit (TELL-15). */
+/* Anyone who seizes a kit can submit a false testimony. A review therefore allows nothing unless
+ * the reviewer spoke with the author or a colleague, or the facts are public. A withdrawal by
+ * prefix has no such field, and only sets a limit (TELL-15). */
 unsigned sl_review_allowed_consent(const struct sl_testimony *review)
 {
     if (sl_testimony_get_field(review, "prefix").len == 0 &&

@@ -123,7 +123,8 @@ static bool track_new_entries(struct sl_check_in_timer *timer, const struct sl_j
     return ret;
 }
 
-/* Notes what a revoked author's key has written, without counting it as a check-in. Otherwise the administrator's Yes to the waiting text itself would restart the count (ARREST-4). */
+/* Notes what a revoked author's key has written, without counting it as a check-in. Otherwise the
+ * administrator's Yes to the waiting text itself would restart the count (ARREST-4). */
 static void track_revoked_entries(struct sl_check_in_timer *timer, const struct sl_journal *j,
                                   const struct sl_check_in_wait *w)
 {

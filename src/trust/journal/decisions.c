@@ -73,7 +73,8 @@ static bool is_session_cancelled(const struct sl_journal *j, const struct sl_jou
     return false;
 }
 
-/* A decision on a part is about that roll. One on another entry also covers what the same run wrote: a No all of it, and a Yes the testimony entries up to that one. */
+/* A decision on a part is about that roll. One on another entry also covers what the same run
+ * wrote: a No all of it, and a Yes the testimony entries up to that one. */
 static void mark_session(struct sl_journal *j, const struct decisions *all,
                          const struct sl_journal_session *s)
 {
@@ -154,7 +155,8 @@ bool sl_decision_is_key_closed(const struct sl_journal *j, const uint8_t key[SL_
     return false;
 }
 
-/* An ended key must not hinder the trustees, the present administrator, or the people and kits that this administrator added (P3). */
+/* An ended key must not hinder the trustees, the present administrator, or the people and kits that
+ * this administrator added (P3). */
 static bool can_be_paused(const struct sl_journal *j, const uint8_t key[SL_SIGN_PUBLIC_BYTES])
 {
     char alias[SL_ALIAS_MAX + 1];

@@ -15,7 +15,8 @@ sl_rc sl_decision_mark_entries(struct sl_journal *j, struct sl_err *err);
 
 /* Returns whether the entry is untrusted only because its author is revoked or unknown. */
 bool sl_decision_is_by_untrusted_key(const struct sl_journal_entry *e);
-/* Returns whether the entry changes people, kits, keepers, lockers or earlier decisions. The revocation of an administrator is permanent, so it is not such a change. */
+/* Returns whether the entry changes people, kits, keepers, lockers or earlier decisions. The
+ * revocation of an administrator is permanent, so it is not such a change. */
 bool sl_decision_is_cancellable_change(const struct sl_journal *j,
                                        const struct sl_journal_entry *e);
 /* Returns whether a decision rejects all of this key's work that has no Yes (ARREST-5). */

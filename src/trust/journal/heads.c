@@ -254,7 +254,9 @@ int64_t sl_journal_first_seen_time_of(const struct sl_table *first_seen_times, s
     return when;
 }
 
-/* Returns the time by which the list's author had seen the listed entries, or INT64_MAX if it is unknown. A suspect key's claimed time is not trusted: the time at which others saw its session is used instead. */
+/* Returns the time by which the list's author had seen the listed entries, or INT64_MAX if it is
+ * unknown. A suspect key's claimed time is not trusted: the time at which others saw its session is
+ * used instead. */
 static int64_t trusted_time_when_heads_were_seen(const struct sl_journal *j,
                                                  const struct heads_list *l, const uint8_t *suspect,
                                                  const struct sl_table *first_seen_times)

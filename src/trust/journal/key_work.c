@@ -232,7 +232,8 @@ static bool can_lose_trust(const struct sl_journal *j, const struct sl_journal_e
            (e->kind != SL_ENTRY_REVOKED || sl_decision_is_cancellable_change(j, e));
 }
 
-/* Unseen work comes first. An administrator's rolls come last even so: `--undo N` must reach a thief's invitation without rejecting the footage of a whole shoot. */
+/* Unseen work comes first. An administrator's rolls come last even so: `--undo N` must reach a
+ * thief's invitation without rejecting the footage of a whole shoot. */
 static unsigned choose_group(const struct sl_key_work_item *item, bool by_admin)
 {
     const bool is_roll = item->kind == SL_WORK_ROLL;

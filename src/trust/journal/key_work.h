@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Divides the work of keys into the items about which the administrator is asked (ARREST-1 to ARREST-3). An item is a roll, or the acts of one session. Entries that protect and endanger nobody, such as check-ins, are not acts.
+ * Divides the work of keys into the items about which the administrator is asked (ARREST-1 to
+ * ARREST-3). An item is a roll, or the acts of one session. Entries that protect and endanger
+ * nobody, such as check-ins, are not acts.
  */
 #pragma once
 
@@ -46,11 +48,13 @@ struct sl_key_set { /* one member or kit, or some administrators */
     size_t count;
 };
 bool sl_key_set_contains(const struct sl_key_set *keys, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
-/* Lists the trusted work of these keys, with the likeliest to be a thief's first. It requires a thorough load. */
+/* Lists the trusted work of these keys, with the likeliest to be a thief's first. It requires a
+ * thorough load. */
 sl_rc sl_key_work_list_trusted(struct sl_journal *j, const struct sl_key_set *keys,
                                struct sl_key_work *ret, struct sl_err *err);
 
-/* Lists the undecided or rejected items that end with these entries, which must be different acts. */
+/* Lists the undecided or rejected items that end with these entries, which must be different acts.
+ */
 sl_rc sl_key_work_list_by_entries(struct sl_journal *j, const struct sl_table *entries,
                                   struct sl_key_work *ret, struct sl_err *err);
 
@@ -62,7 +66,8 @@ struct sl_flooding_reviewer {
     bool can_close; /* false if no act of the key was kept, so that no ID names it */
     char id[SL_DECISION_ID_DIGITS + 1]; /* of an act; "" for all unknown keys */
 };
-/* Looks for a revoked or unknown key that is neither a kit nor closed, and has lost sessions to the flood limit. */
+/* Looks for a revoked or unknown key that is neither a kit nor closed, and has lost sessions to the
+ * flood limit. */
 sl_rc sl_key_work_find_flooding_reviewer(const struct sl_journal *j,
                                          struct sl_flooding_reviewer *ret, struct sl_err *err);
 

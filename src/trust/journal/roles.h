@@ -25,7 +25,8 @@ bool sl_journal_is_alias_taken(const struct sl_journal *j, const char *alias, en
  * entry. */
 size_t sl_journal_authorising_entry(const struct sl_journal *j, size_t session);
 
-/* Finds the name and role that an administrator's AUTHOR entry gives, even if it is untrusted. Returns NULL for any other entry. */
+/* Finds the name and role that an administrator's AUTHOR entry gives, even if it is untrusted.
+ * Returns NULL for any other entry. */
 const struct sl_author_body *sl_journal_author_added_by(const struct sl_journal *j,
                                                         const struct sl_journal_entry *e);
 
@@ -34,8 +35,9 @@ bool sl_journal_is_setup_session(const struct sl_journal *j, size_t session);
 /* Returns the index of the entry with this session and number, or entry_count if there is none. */
 size_t sl_journal_entry_index(const struct sl_journal *j, size_t session, uint64_t number);
 /* Computes, for each session index, since when others are known to have seen the session: the
- * earliest time claimed by such an entry from a key other than `suspect` (NULL: other than any administrator's), or INT64_MAX if there is none. An author who backdates an entry cannot backdate those entries. It requires a thorough load. The
- * caller clears *ret, even after a failure. */
+ * earliest time claimed by such an entry from a key other than `suspect` (NULL: other than any
+ * administrator's), or INT64_MAX if there is none. An author who backdates an entry cannot backdate
+ * those entries. It requires a thorough load. The caller clears *ret, even after a failure. */
 sl_rc sl_journal_first_seen_times(const struct sl_journal *j, const uint8_t *suspect,
                                   struct sl_table *ret, struct sl_err *err);
 int64_t sl_journal_first_seen_time_of(const struct sl_table *first_seen_times, size_t session);
