@@ -472,7 +472,7 @@ static void repair__does_not_get_in_the_way_of_a_spool(void)
 }
 
 /* REPAIR-9 */
-static void repair__counts_the_rolls_of_a_revoked_key_and_leaves_them(void)
+static void repair__counts_the_rolls_of_a_revoked_key_and_copies_them(void)
 {
     site_new(&s, 3, 2, 1);
     CHECK_EQ(world_revoke(&s.w, NULL), SL_OK);
@@ -484,7 +484,7 @@ static void repair__counts_the_rolls_of_a_revoked_key_and_leaves_them(void)
     CHECK_EQ(site_repair(&s), SL_E_UNSAFE);
     CHECK(s.done.health.next == SL_STEP_DECIDE && s.done.detail.undecided == 1);
     CHECK(s.done.revoked_rolls == 1 && s.done.verified_packs == 1);
-    CHECK_EQ(world_count(&s.w, "keepers/3", "f"), 1);
+    CHECK_EQ(world_count(&s.w, "keepers/3", "f"), 2); /* ARREST-1 */
     CHECK_EQ(site_repair_as(&s, NULL, "on-set", (struct sl_repair){ 0 }), SL_E_REFUSED);
     site_end(&s);
 }
@@ -565,7 +565,7 @@ int main(void)
         CASE(repair__loses_nothing_and_stores_nothing_twice_if_killed_at_any_write),
         CASE(repair__by_two_homes_at_once_stores_one_shard_and_one_home_runs_once),
         CASE(repair__does_not_get_in_the_way_of_a_spool),
-        CASE(repair__counts_the_rolls_of_a_revoked_key_and_leaves_them),
+        CASE(repair__counts_the_rolls_of_a_revoked_key_and_copies_them),
         CASE(lost__takes_only_a_roll_beyond_repair_until_it_is_whole_again),
         CASE(lost_entries__waits_for_every_keeper_and_hides_no_later_loss),
     };

@@ -6,6 +6,7 @@
 import { part } from "../../common/basics";
 import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
+import { type Answer } from "../core/answers";
 import { back, button, form, submit } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
@@ -108,14 +109,16 @@ export async function grantLockers(person: ListedPerson, key: Key) {
     if (lockers === BACK || lockers.length === 0)
         return undefined;
     moment();
+    let answer: Answer | undefined;
     for (const locker of lockers) {
-        const answer = await run("grant", { locker: bytesOf(locker), ...contactFields([contact]) },
+        answer = await run("grant", { locker: bytesOf(locker), ...contactFields([contact]) },
             key);
         if (answer.exit !== 0)
             return explainFailure(failed, answer);
     }
     return tell("granted", () => [
-        heading(say(_("%1$s can now read %2$s"), person.alias, listed(lockers)))]);
+        heading(say(_("%1$s can now read %2$s"), person.alias, listed(lockers))),
+        warningNotes(answer, "keeper-spooled")]);
 }
 
 // ---- received files ----
