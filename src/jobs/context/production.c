@@ -355,13 +355,15 @@ static void warn_of_unstored_entries(struct sl *sl, const struct sl_journal *j)
 static void warn_of_journal_anomalies(struct sl *sl, const struct sl_journal *j)
 {
     if (j->untrusted > 0)
-        sl_warn(sl, SL_TAG("journal-untrusted"),
-                N_("%ju journal entry is untrusted and ignored: its author is not authorised to "
-                   "write it",
-                   "%ju journal entries are untrusted and ignored: their authors are not "
-                   "authorised to write them",
-                   j->untrusted),
-                (uintmax_t)j->untrusted);
+        sl_warn(
+            sl, SL_TAG("journal-untrusted"),
+            N_("%ju journal entry is untrusted: its key is revoked, or not authorised to write it\n"
+               "  to see whether it needs an answer: safelight kit believe",
+               "%ju journal entries are untrusted: their keys are revoked, or not authorised to "
+               "write them\n"
+               "  to see whether any need an answer: safelight kit believe",
+               j->untrusted),
+            (uintmax_t)j->untrusted);
     if (j->convicted > 0)
         sl_warn(sl, SL_TAG("journal-untrusted"),
                 N_("the journal entries of %ju run of Safelight are untrusted: it signed two "
