@@ -52,7 +52,7 @@ export async function askAboutDoubts(tried: Preview) {
         const wording = () => QUESTIONS[doubt.kind ?? ""](tried);
         moment();
         const isSure = await question<boolean>("vouch", (done) =>
-            make("section card stack", { "data-doubt": doubt.kind }, heading(wording()[0]),
+            make("div stack", { "data-doubt": doubt.kind }, heading(wording()[0]),
                 warning(messageText(doubt)), row(tile("phone"), wording()[1]),
                 actions(button("unsure", _("No, or not sure"), () => done(false), "main"),
                     // The second half of a double click must not answer the next question.
