@@ -14,7 +14,8 @@ snapshot() { find "$@" -type f | sort | cksum; }
 knows() { grep -q "^keeper .*$2\$" "homes/$1/productions/film/vault.txt"; }
 cancelled() { # WHO: the last parts of the cancelled keepers' addresses
     as "$1" --json keeper list 2>/dev/null | python3 -c 'import json, sys
-print(*sorted(k["place"].split("/")[-1] for k in json.load(sys.stdin)["keepers"] if k["cancelled"]))'
+keepers = json.load(sys.stdin)["keepers"]
+print(*sorted(k["place"].split("/")[-1] for k in keepers if k["cancelled"]))'
 }
 item() { # TEXT: the ID of the old administrator's item that mentions it
     python3 -c 'import json, sys
@@ -64,6 +65,7 @@ that fill__is_refused fails 5 "keeper add attic=" as ed keeper fill attic
 that status__explains says "thief may have added it" as ed status
 mv keepers/2 away
 exits 7 cancelled_keepers__make_no_card_safe offloads ed B2
+exits 7 cancelled_keepers__make_no_old_roll_safe as ed check camera/A1
 mv away keepers/2
 that spool__reaches_the_others as ed send
 that copy__is_made as ed home abroad --out homes/copy --new-no-passphrase

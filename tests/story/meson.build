@@ -149,6 +149,7 @@ foreach story, suites : {
   '77-recovery-after-raid': ['long'],
   '78-appointed-administrator': ['long'],
   '78-cancelled-keepers': ['long'],
+  '78-cancelled-server': ['long'],
   '79-trustees-by-vote': ['long'],
   '71-seizure-of-memory': ['root'],
 }

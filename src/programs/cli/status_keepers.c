@@ -68,8 +68,8 @@ void sl_status_keepers_explain_cancelled(struct sl_cli_out *o, const struct sl_k
             o, "%s",
             _("    a thief may have added it: a disk is only read, a server is not contacted\n"
               "    kits that have it must be replaced\n"
-              "    if it is yours, the administrator answers Yes (safelight kit believe), or adds "
-              "it again (safelight keeper add)\n"));
+              "    if it is yours, the administrator adds it again: safelight keeper add\n"
+              "    or answers Yes: safelight kit believe (after a No, add --rejected)\n"));
 }
 
 static void print_keeper_details(struct sl_cli_out *o, const struct sl_keeper_line *l)

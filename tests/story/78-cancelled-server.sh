@@ -1,0 +1,73 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Goal of this test: nobody who knows of its cancellation contacts a server, the health does not
+# depend on it, and a Yes brings it back (ARREST-4).
+# shellcheck disable=SC2154 # $work is set by vault.sh
+. "$SL_SOURCE/tests/story/tap.sh"
+. "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/votes.sh"
+command -v python3 >/dev/null || no_story "no python3 here"
+
+port=$(python3 -c 'import socket; print(socket.create_server(("127.0.0.1", 0)).getsockname()[1])')
+listens() {
+    python3 -c 'import socket, sys
+socket.create_connection(("127.0.0.1", int(sys.argv[1])))' "$port" 2>/dev/null
+}
+start_server() {
+    "$SAFELIGHT" keep --root server --listen "127.0.0.1:$port" >/dev/null 2>&1 &
+    server=$!
+    wait_until "$server" listens
+}
+start_call_log() {
+    python3 -c 'import socket, sys
+s, log = socket.create_server(("127.0.0.1", int(sys.argv[1]))), open("calls", "w", 1)
+while True:
+    with s.accept()[0]:
+        print("call", file=log)' "$port" &
+    server=$!
+    wait_until "$server" test -e calls
+}
+stop_server() { kill "$server" && wait "$server" 2>/dev/null; }
+pick() { python3 -c 'import json, sys; j = json.load(sys.stdin); print(eval(sys.argv[1]))' "$1"; }
+prepare() {
+    small_production && as maker keeper add backup=@line && appoint ed ana bo &&
+        as ed ls
+}
+
+"$SAFELIGHT" keep invite --root server --address "127.0.0.1:$port" >line 2>/dev/null
+start_server
+trap 'stop_server; tidy' EXIT
+that production__is_prepared prepare
+id=$(as ed --json motion settle --dry-run 2>/dev/null |
+    pick 'next(i["id"] for i in j["work"] if i["kind"] == "keeper")')
+stored=$(find server -type f | wc -l)
+that settle__cancels_it as ed motion settle --answer "$id=no"
+that settle__stores_nothing_there is "$(find server -type f | wc -l)" "$stored"
+that trustee__is_told says "'backup' is cancelled" as ana requests
+
+stop_server
+start_call_log
+tiny_card A1
+that kit__is_made as ed kit camera --out new.kit --new-no-passphrase
+that card__is_safe_without_it as cap offload A1 --to camera --roll A1 --kit new.kit
+that journal_file__is_made as ed mail make --out news
+that journal_file__brings_the_news says "'backup' is cancelled" as bo mail open news --yes
+for trustee in ana bo; do that "trustee__works $trustee" as $trustee requests; done
+that repair__does_not_wait as ed repair
+that test__does_not_fail as ed keeper test
+that health__is_good is "$(as ed --json status 2>/dev/null | pick 'j["health"]["level"]')" good
+that recovery_record__is_stored as ed person words --way-back
+on_paper ed >paper 2>/dev/null
+that phrase__recovers from_paper paper again --keeper "$work/keepers/1"
+exits 1 recovery_record__lacks_it grep backup homes/again/productions/film/vault.txt
+that server__was_not_contacted test ! -s calls
+
+stop_server
+start_server
+that yes__is_given as ed kit believe "$id"
+for person in ed ana; do
+    that "server__is_ordinary_again $person" is "$(as $person --json keeper list 2>/dev/null |
+        pick '[k["lost"] or k["away"] for k in j["keepers"]]')" "[False, False, False]"
+done
+the_end
