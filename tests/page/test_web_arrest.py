@@ -84,11 +84,11 @@ def a_seized_kit_is_answered_for_and_closed(laptop: Laptop) -> None:
     window.reads("no such work")
     laptop.say("", "restore", "camera/A001", "out")
 
+    (laptop.top / "Oslo").rename(laptop.top / "carried")
     window.click("back")
     window.at("undecided-work")
-    (laptop.top / "Oslo").rename(laptop.top / "carried")
     window.click("[data-does^=close-]")
-    window.reads("may hold more work: Oslo.")
+    window.reads("may hold more work: Oslo.", "#at-confirm-close")
     look(window, "confirm-close")
     (laptop.top / "carried").rename(laptop.top / "Oslo")
     window.click("yes")

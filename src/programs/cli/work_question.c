@@ -80,7 +80,7 @@ static sl_rc add_answers_from_file(const struct sl_os *os, const char *path, str
                                    struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto(ANSWER_FILE_MAX);
-    SL_AUTO_FD file = { .os = os, .fd = os->open(os->self, AT_FDCWD, path, O_RDONLY, 0, 0) };
+    SL_AUTO_FD file = { .os = os, .fd = os->open(os->self, SL_OS_CWD, path, O_RDONLY, 0, 0) };
     uint8_t block[4096];
     ssize_t count = -1;
 
