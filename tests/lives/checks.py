@@ -3,6 +3,7 @@
 import re
 
 from life import content, event, require
+from trust import NO, YES
 
 
 def unlock_by_file(life, home, locker, trustees):
@@ -22,7 +23,7 @@ def unlock(life, home, locker):
     present, former = life.model.trustees[:2], sorted(life.model.handed_over)
     if unlock_by_file(life, home, locker, present) or len(former) < 2:
         return
-    life.model.counts["requests that needed the old trustees"] += 1
+    life.tolerate("old-trustees")
     for trustee in former:
         life.name_disks(trustee)
     if not unlock_by_file(life, home, locker, former):
@@ -58,13 +59,15 @@ def comes_back(life, home, rolls, disks, kind):
     with life.trial():
         model.plug(disks)
         life.name_disks(home)
-        rolls = entitled(life, home, rolls)
+        life.member(home)
+        rolls, view = entitled(life, home, rolls), model.view(home)
         for options in ((), ("--revoked",)):
-            some = [roll for roll in rolls if model.items[roll].doubtful == bool(options)]
+            some = [roll for roll in rolls
+                    if (model.standing(("item", roll), view) != {YES}) == bool(options)]
             if not some:
                 continue
             if options:
-                life.admit("a roll that a revocation did not see needs --revoked")
+                life.tolerate("untrusted-work")
             missing, result = fetch(life, home, some, *options)
             life.expect(not missing, kind,
                         f"{home} does not get {missing} from {sorted(disks)}: {result}")
@@ -98,26 +101,15 @@ def read(life, home):
     with life.trial():
         model.plug(disk)
         life.name_disks(home)
-        require(entitled(life, home, names[-1:]))
+        require(life.member(home) and entitled(life, home, names[-1:]))
+        standing = model.standing(("item", names[-1]), model.view(home))
+        if NO in standing:
+            return life.tolerate("wrong-no")
         result = life.run(home, "record", "list")
         life.expect(any(row["text"].encode() == content(names[-1])
-                        and (row["believed"] or model.items[names[-1]].doubtful)
+                        and (row["believed"] or standing != {YES})
                         for row in result.json.get("told", [])),
                     "testimony-lost", f"{home} does not get {names[-1]} from {disk}: {result}")
-
-
-@event
-def export(life, home):
-    """No testimony is exported after its consent was withdrawn."""
-    model = life.model
-    life.member(home)
-    withdrawn = [name for name in model.items if model.stored_at(("withdrawn", name))]
-    require(withdrawn)
-    with life.trial():
-        life.run(home, "record", "export", "--for", "court", "--out", life.machine.out / "court")
-        exported = b"".join(life.machine.output())
-        for name in withdrawn:
-            life.expect(content(name) not in exported, "consent-ignored", f"{home} exports {name}")
 
 
 @event
@@ -176,26 +168,48 @@ def handover(life, home, person):
         life.expect(not any(life.machine.output()), "handed-to-thief", f"{home} to {person}")
 
 
-def no_seized_key(life, view, lockers, what):
-    """A new kit or page has no locker that a person can read whom its maker knows to be seized."""
-    model = life.model
-    if model.seized - view.all("seized"):
-        life.admit("a kit or page is made where no record of the seizure can be reached")
+def unheeded_seizures(life, view):
+    """The seized people of whom this view has no news. A rejected seizure is news."""
+    rejected = {record[1] for record in life.model.trust.work if record[0] == "seized"
+                and NO in life.model.standing(record, view)} - view.all("seized")
+    if rejected:
+        life.tolerate("wrong-no")
+    return life.model.seized - view.all("seized") - rejected
+
+
+def no_seized_key(life, view, lockers, what, result):
+    """A new kit or page has no locker that a seized person reads, or its maker was warned."""
+    model, unheeded = life.model, unheeded_seizures(life, view)
     for name, home in model.homes.items():
+        exposed = [locker for locker in lockers if locker in home.lockers
+                   or model.stored_at(("grant", home.key, locker))]
         if home.key in view.all("seized"):
-            exposed = [locker for locker in lockers if locker in home.lockers
-                       or model.stored_at(("grant", home.key, locker))]
             life.expect(not exposed, "seized-key-reused", f"{what} has a key that {name} holds")
+        elif home.key in unheeded and exposed:
+            life.tolerate("warned-kit")
+            life.expect(re.search("seiz|arrest", result.messages), "kit-unwarned",
+                        f"{what} has a key that {name} holds")
 
 
 def health_is_true(life, name, view, result):
     """If any m keepers may be lost, takes the dead ones, then holders of the weakest roll."""
     model, home, health = life.model, life.model.homes[name], result.json["health"]
     counted = {row["name"] for row in result.json["keepers"] if not row["lost"]}
-    unnamed = counted - model.plugged.keys() - set(re.findall(r"'(\w)'", health["says"]))
+    counted -= model.untrusted_keepers(view)
+    unnamed = (counted - model.plugged.keys() - set(re.findall(r"'(\w)'", health["says"]))
+               - {disk for disk in counted if model.standing(("added", disk), view) != {YES}})
     life.expect(not unnamed, "missing-disk-unnamed", f"{sorted(unnamed)} in: {health['says']}")
-    if health["level"] != "good" or home.unnoticed_rot:
+    if health["level"] != "good":
         return
+    notes = {model.first_lockers["notes"], *view.all("locker")}
+    for record, work in model.trust.undecided(view.seen).items():
+        if (work.topic == "testimony" and home.key != model.administrator
+                and not all(model.has_key(name, locker) for locker in notes)):
+            life.tolerate("unreadable-work")
+        else:
+            life.expect(False, "health-untrue", f"good, while {record} is undecided")
+    if home.unnoticed_rot:
+        return life.tolerate("unnoticed-rot")
     if result.json["verb"] == "status":
         undecided = [row["number"] for row in result.json["revoked_rolls"]
                      if not row.get("rejected")]

@@ -7,6 +7,7 @@ import string
 from checks import health_is_true
 from life import event, require
 from model import Disk
+from questions import all_listed, decide
 
 ADVICE_STEPS = 30
 
@@ -55,6 +56,7 @@ def rot(life, disk, everything=""):
     life.model.disks[disk].shards.clear()
     if everything:
         life.model.disks[disk].records.clear()
+        life.model.rotten.add(disk)
     for home in life.model.homes.values():
         home.unnoticed_rot.add(disk)
 
@@ -86,7 +88,7 @@ def add(life, home, disk):
     if disk not in result.got_entries:
         dead(life, disk)
         return
-    model.write(home, ("added", disk), result.got_entries)
+    model.write(home, ("added", disk), result.got_entries, topic="keeper")
     model.learn(home)
     if result.ok:
         model.spread(home, view, disk, spare=0)
@@ -110,14 +112,14 @@ def move(life, home, disk):
     result = life.run(home, "keeper", "move", disk, f"{life.machine.place(address)},device={disk}")
     if result.ok or result.got_entries:
         model.disks[disk].address = model.homes[home].addresses[disk] = address
-        model.write(home, ("moved", disk), result.got_entries)
+        model.write(home, ("moved", disk), result.got_entries, topic="keeper")
     else:
         model.plugged[disk] = disk
 
 
 @event
 def send(life, home):
-    life.writer(home)
+    life.owner(home)
     result = life.run(home, "send")
     for name, roll in life.model.rolls().items():
         if roll.home == home:
@@ -134,6 +136,7 @@ def status(life, home):
     view, result = life.model.view(home), life.run(home, "status")
     if "health" in result.json:
         life.model.learn(home)
+        all_listed(life, view, result.json.get("undecided_work", []))
         health_is_true(life, home, view, result)
     return result
 
@@ -144,7 +147,7 @@ def repair(life, name):
     view, result = model.view(name), life.run(name, "repair")
     if "health" in result.json:
         silent = any(row["away"] and not row["lost"] for row in result.json["keepers"])
-        model.spread(name, view, view.disks, spare=int(silent))  # REPAIR-4
+        model.spread(name, view, view.writable, spare=int(silent))  # REPAIR-4
         model.learn(name)
         home.unnoticed_rot -= view.disks
         health_is_true(life, name, view, result)
@@ -161,6 +164,8 @@ def follow(life, home, health):
         if source and source.key not in model.stolen and send(life, model.items[name].home):
             return
         command = ["repair", "--lost", health["number"]]
+    if step == "decide" and decide(life, home):
+        return
     if step == "fill":
         fill(life, home, health["keeper"])
     elif step in ("add-keeper", "fix-keeper"):

@@ -13,6 +13,10 @@ def unlock(home, locker="camera", by_file=False, trustees=("ana", "bo")):
     return f"ask:{home},{locker}{',file' if by_file else ''} {approvals} collect:{home}"
 
 
+def forge(home, acts):
+    return " ".join(f"forge:{home},{act}" for act in acts.split())
+
+
 def opening(need, disks, trustees):
     """A copy abroad, two members, a kit and a witness page. All stories share these snapshots."""
     return (f"init:{need},{disks}{',trustees' if trustees else ''} phrase:admin copy:admin,abroad "
@@ -20,10 +24,12 @@ def opening(need, disks, trustees):
             + (unlock("reza") if trustees else ""))
 
 
+HANDOVER = "vote:ana vote:bo"
 ELECTION = "propose:reza vote:ana vote:bo settle:reza"
 NEW_TRUSTEES = ("propose:reza,trustees vote:ana vote:bo vote:ana vote:bo induct:reza,dara "
                 "induct:reza,eli induct:reza,fay")
-HANDOVER = "vote:ana vote:bo"
+ADMINISTRATOR_ACTS = "invitation kit locker decision move,b keeper,z"
+REVOKE_ALL = forge("admin", "revocation,ed revocation,reza revocation,cam")
 RAID = "lose:admin dead:{first} advice:abroad"
 SEIZURE = "seized:admin,ed kit:admin,k1 offload:k1,R1 spy:ed"
 
@@ -72,11 +78,53 @@ WITH_TRUSTEES = (
     ("offload:cam,R0", f"{NEW_TRUSTEES} {HANDOVER} status:ana status:bo", (
         "status:ed restore:ed", "kit:admin,k1 offload:k1,R1 restore:abroad")),
 )
+# The same for arrests. These rules do not depend on k, so only the first plan plays them.
+ARRESTS_WITHOUT_TRUSTEES = (
+    ("steal:cam", forge("cam", "roll testimony"), (
+        "seized:admin,cam,truth all distrust:ed advice:abroad distrust:ed",)),
+    ("seized:admin,cam", forge("cam", "roll testimony"), (
+        "distrust:ed close:admin,cam forge:cam,roll advice:admin",)),
+    ("", "offload:cam,R1 testify:cam,t1 consent:ed,t1", (
+        "seized:admin,cam,click all export:ed repair:ed dead:{first} decide:admin restore:ed "
+        "read:ed export:ed",)),
+    ("testify:cam,t0 consent:reza,t0 withdraw:reza,t0 steal:ed", "forge:ed,consent,t0", (
+        "seized:admin,ed all decide:admin,yes export:reza",)),
+    ("testify:cam,t0 steal:ed", "forge:ed,consent,t0", ("seized:admin,ed all export:reza",)),
+    ("testify:cam,t0 consent:reza,t0 seized:admin,ed", "forge:ed,withdrawal,t0", (
+        "close:admin,ed all forge:ed,withdrawal,t0 export:reza",)),
+    ("testify:cam,t0 consent:ed,t0 testify:cam,t1 consent:ed,t1", "withdraw:ed,t0", (
+        "dead:{first} lost:admin,{first} add:admin,x add:admin,y export:admin export:reza",)),
+    ("", "seized:admin,ed", (
+        "dead:{first} lost:abroad,{first} add:abroad,x add:abroad,y kit:abroad,k1",
+        "grant:admin,reza offload:reza,R1 spy:ed")),
+    ("", "phrase:ed", ("recover:ed,ed2",)),
+)
+ARRESTS_WITH_TRUSTEES = (
+    ("signers:admin", "state:ed,s1 letter:ed,l1", (
+        "seized:admin,ed,click all status:reza hear:reza sign:ana decide:admin hear:reza",)),
+    ("signers:admin seized:admin,ed", forge("ed", "statement text checkin request phrase motion"), (
+        "status:admin quorum",)),
+    (unlock("ed"), "seized:admin,ed", (
+        f"steal:admin {ELECTION} all kit:reza,k1 beg:ed,cy decide:reza seized:reza,admin "
+        "kit:reza,k2 offload:k2,R1 spy:ed",
+        f"{unlock('reza')} adopt:reza offload:reza,R1 spy:ed")),
+    (unlock("ed"), "seized:admin,ed status:ana", (
+        f"dead:{{first}} steal:admin {ELECTION} kit:reza,k1 beg:ed,cy",)),
+    (unlock("admin") + " steal:admin", forge("admin", "grant,ed " + ADMINISTRATOR_ACTS), (
+        f"{ELECTION},truth all offload:ed,R1 advice:reza resume:reza,ed",)),
+    ("steal:admin", REVOKE_ALL, ("quorum",)),
+    (f"offload:cam,R0 steal:admin only:ab {ELECTION}", REVOKE_ALL + " forge:admin,locker", (
+        "quorum restore:ed close:reza,admin forge:admin,locker resume:reza,ed",)),
+    ("", "add:admin,x offload:admin,R1", (
+        f"steal:admin {ELECTION},keeper all offload:reza,R2 restore:reza,x",)),
+)
+TABLES = ((PLANS, False, WITHOUT_TRUSTEES), (PLANS, True, WITH_TRUSTEES),
+          (PLANS[:1], False, ARRESTS_WITHOUT_TRUSTEES), (PLANS[:1], True, ARRESTS_WITH_TRUSTEES))
 
 
 def stories():
-    for need, disks in PLANS:
-        for trustees, table in ((False, WITHOUT_TRUSTEES), (True, WITH_TRUSTEES)):
+    for plans, trustees, table in TABLES:
+        for need, disks in plans:
             for before, act, later_acts in table:
                 for split in range(1, len(disks)):
                     first, others = disks[:split], disks[split:]

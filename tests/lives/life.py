@@ -5,7 +5,8 @@ import hashlib
 import pickle
 import re
 
-from model import Model
+from model import Hideout, Model
+from tolerated import TOLERATED
 
 EVENTS = {}
 
@@ -37,13 +38,15 @@ def generation(row):
 class Life:
     def __init__(self, machine):
         self.machine, self.model = machine, Model()
+        self.loot = {}  # stolen key: snapshots from the theft, and from the thief's latest act
 
     def snapshot(self):
-        return self.machine.snapshot(), pickle.dumps(vars(self.model))
+        return self.machine.snapshot(), pickle.dumps(vars(self.model)), dict(self.loot)
 
     def roll_back(self, snapshot):
         self.machine.roll_back(snapshot[0])
         vars(self.model).update(pickle.loads(snapshot[1]))
+        self.loot = dict(snapshot[2])
 
     @contextlib.contextmanager
     def trial(self):
@@ -63,9 +66,16 @@ class Life:
             if self.machine.verbose:
                 print(f"#   FAULT {kind}: {details}")
 
-    def admit(self, limit):
-        """Counts a limit that the manual admits."""
-        self.model.counts["admitted: " + limit] += 1
+    def tolerate(self, outcome):
+        """Counts a bad outcome that the threat model admits."""
+        assert outcome in TOLERATED
+        self.model.counts["tolerated: " + outcome] += 1
+
+    def steal(self, key):
+        if key not in self.loot:
+            self.loot[key] = (self.machine.snapshot(),) * 2
+            self.model.hideouts[key] = Hideout(
+                {name: disk.address for name, disk in self.model.disks.items()})
 
     def run(self, home, *arguments, typed=""):
         if home in self.model.homes and self.model.homes[home].is_kit:
@@ -73,6 +83,8 @@ class Life:
         result = self.machine.run(home, arguments, self.model.plugged, typed)
         self.expect(0 <= result.exit <= 7 and result.json.get("exit") == result.exit, "crash",
                     f"{arguments[0]} by {home}: {result} {result.messages[-200:]}")
+        if result.got_entries:
+            self.model.writes.add(frozenset(result.got_entries))
         if result.exit not in (0, 7):
             self.model.counts["refused: " + arguments[0]] += 1
         return result
@@ -88,14 +100,14 @@ class Life:
         require(name not in self.model.used_names)
         self.model.used_names.add(name)
 
-    def writer(self, name):
+    def owner(self, name):
         """The key folder or kit of that name, if its owner still has it."""
         require(name in self.model.homes and self.model.homes[name].key not in self.model.stolen)
         return self.model.homes[name]
 
     def member(self, name):
-        home = self.writer(name)
-        require(not home.is_kit and home.key not in self.model.doubted)
+        home = self.owner(name)
+        require(not home.is_kit and self.model.is_welcome(home.key, self.model.view(name)))
         return home
 
     def administrator(self, name):

@@ -19,16 +19,19 @@ import sys
 import tempfile
 
 import random_stories
-import disk_events  # noqa: F401 (these four define events)
+import arrest_checks  # noqa: F401 (the modules with this mark define events)
+import disk_events  # noqa: F401
 import enumeration
 import parcel_events  # noqa: F401
 import people_events  # noqa: F401
 import spoilers
+import thief_events  # noqa: F401
+import tolerated
 import work_events  # noqa: F401
 from life import EVENTS, Impossible, Life
 from machine import Machine
 
-LIVES, SHORT_LIVES, SHORT_SPLITS = 200, 4, 20
+LIVES, SHORT_LIVES, SHORT_SPLITS = 200, 3, 16
 BATCH = 60  # stories that one job plays in a row
 
 
@@ -178,6 +181,10 @@ def main():
         print("ok" if passed else "not ok", len(results), "-", name)
 
     if options.spoilers:
+        differences = tolerated.differences()
+        report(not differences, "tolerated_outcomes__are_those_of_the_threat_model")
+        for one in differences:
+            print("# differs:", one)
         with new_player(options) as player:
             for kind in spoilers.SPOILERS:
                 report(spoilers.noticed(player, kind), f"model__notices_{kind}")

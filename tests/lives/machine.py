@@ -5,6 +5,7 @@ A disk is the folder disks/NAME, which is at media/ADDRESS only while a command 
 are in homes/, and all that people pass around is in post/files. Key folders store absolute paths,
 so a snapshot is always restored in place.
 """
+import contextlib
 import dataclasses
 import itertools
 import json
@@ -82,6 +83,7 @@ class Machine:
         for folder in (*GROUPS, "media", "pool", "post/files"):
             os.mkdir(f"{top}/{folder}")
         self.environment = {**os.environ, "HOME": self.home("nobody"), "LC_ALL": "C.UTF-8"}
+        self.wrapper = []  # the command that runs the program
         self.listings = {}  # of the trees that have not changed since they were listed
         self.saved = {}  # the latest snapshot
 
@@ -102,13 +104,22 @@ class Machine:
     def trees(self):
         return [item.path for group in GROUPS for item in os.scandir(f"{self.top}/{group}")]
 
+    @contextlib.contextmanager
+    def false_clock(self, days):
+        self.wrapper = ["env", "DONT_FAKE_MONOTONIC=1", "NO_FAKE_STAT=1", "faketime", "-m", "-f",
+                        f"{days:+}d"]
+        try:
+            yield
+        finally:
+            self.wrapper = []
+
     def execute(self, home, arguments, typed):
         """Returns the exit code, the output and the messages. The spoilers replace this."""
         try:
             done = subprocess.run(
-                [self.program, "--json", "--home", self.home(home), *arguments], input=typed,
-                cwd=self.files, capture_output=True, text=True, errors="replace", timeout=DEADLINE,
-                env=self.environment)
+                [*self.wrapper, self.program, "--json", "--home", self.home(home), *arguments],
+                input=typed, cwd=self.files, capture_output=True, text=True, errors="replace",
+                timeout=DEADLINE, env=self.environment)
         except subprocess.TimeoutExpired:
             return -1, "", "the command hangs"
         return done.returncode, done.stdout, done.stderr
@@ -153,6 +164,16 @@ class Machine:
             path.unlink()
             path.write_bytes(data)
         self.listings.pop(self.disk(disk), None)
+
+    def plant(self, disk, earlier, later):
+        """Adds the files that a disk gained between two snapshots."""
+        tree = self.disk(disk)
+        old, new = earlier.get(tree, ({}, {}))[1], later[tree][1]
+        for path in new.keys() - old.keys():
+            if not os.path.exists(path):
+                os.makedirs(os.path.dirname(path), 0o700, exist_ok=True)
+                new[path].put(path)
+        self.listings.pop(tree, None)
 
     def snapshot(self):
         self.saved = {tree: self.save(tree) for tree in self.trees()}

@@ -3,14 +3,17 @@
 
 All knowledge is a lower bound: the program may know more, but never less. A record is a tuple:
 
-    ("added", disk)  ("moved", disk)  ("named", key)  ("revoked", key)  ("seized", person)
+    ("added", disk)  ("moved", disk)  ("named", key)  ("revoked", key, n)  ("seized", person)
     ("grant", person, locker)  ("locker", locker)  ("phrase", person)  ("motion", step)
-    ("item", roll or testimony)  ("withdrawn", testimony)
+    ("item", roll or testimony)  ("consent", testimony, n)  ("withdrawn", testimony, n)
+    ("statement", name)  ("text", name)  ("signers",)  ("decided", n)
 
 A key is the name of a person or a kit. A locker is its public key, because names can repeat.
 """
 import collections
 from dataclasses import dataclass, field
+
+from trust import NO, YES, Trust, Work
 
 NEVER_FORGOTTEN = {"added", "moved", "revoked", "seized", "locker", "motion"}
 
@@ -34,7 +37,7 @@ class Home:
     is_kit: bool = False
     records: set = empty(set)
     lockers: set = empty(set)  # that it has unlocked
-    created: set = empty(set)  # lockers
+    adopted: set = empty(set)  # the later lockers that it created or named
     marked_lost: set = empty(set)
     given_up: set = empty(set)  # rolls
     received: set = empty(set)  # rolls
@@ -52,7 +55,14 @@ class Item:
     safe: bool
     hidden_from: set  # the seized people who must not read it
     spooled_for: set  # disks
-    doubtful: bool  # a revocation may not have seen it
+
+
+@dataclass
+class Hideout:
+    """A thief's copy of the disks."""
+    plugged: dict
+    records: set = empty(set)  # that the thief wrote
+    acts: int = 0
 
 
 @dataclass
@@ -72,8 +82,10 @@ class Series:
 class View:
     """What a key folder can learn now."""
     disks: set
-    records: set
+    seen: set
     addresses: dict
+    records: set = empty(set)  # those of `seen` that are sure to have an effect
+    writable: set = empty(set)  # those of `disks` that are sure to be trusted
 
     def all(self, kind):
         return {record[1] for record in self.records if record[0] == kind}
@@ -92,17 +104,20 @@ class Model:
     series: dict = empty(dict)
     used_names: set = empty(set)
 
-    administrator: str = "admin"
+    trust: Trust = empty(Trust)
     trustees: tuple = ()
-    stolen: set = empty(set)  # keys
-    doubted: set = empty(set)  # keys that somebody has tried to revoke
+    hideouts: dict = empty(dict)  # by stolen key
     seized: set = empty(set)  # people for whom `seized` succeeded
     lockers_changed: bool = False
+    newest_camera: str = ""  # a locker
+    unconfirmed: set = empty(set)  # withdrawals whose command reported a failure
+    writes: set = empty(set)  # for each command, the disks that got its entries
+    rotten: set = empty(set)  # disks that have lost their entries
     authority: set = empty(set)  # the records of the motions so far
     depends: dict = empty(dict)  # record: the records without which it means nothing
 
     invitations: dict = empty(dict)  # person: the Home that accepting gives
-    phrases: dict = empty(dict)  # person: (phrase, lockers)
+    phrases: dict = empty(dict)  # person: (phrase, lockers, the disks that were promised)
     requests: dict = empty(dict)  # key folder: (row of `locker list`, ID or None, answers)
     pages: dict = empty(dict)  # name: locker
     motion: str = ""
@@ -110,6 +125,39 @@ class Model:
 
     faults: list = empty(list)  # (kind, details)
     counts: collections.Counter = empty(collections.Counter)
+
+    @property
+    def administrator(self):
+        return self.trust.administrator
+
+    @property
+    def stolen(self):
+        return self.hideouts.keys()
+
+    def numbered(self, *record):
+        """A record for an act that can happen more than once."""
+        return (*record, len(self.depends))
+
+    def standing(self, record, view=None):
+        """Without a view: for any reader."""
+        return self.trust.standing(record, view.seen if view else ())
+
+    def is_welcome(self, key, view):
+        """Whether the owner has this key, and it is neither revoked nor unknown."""
+        return key not in self.stolen and (
+            key == self.administrator or not self.trust.revocations_of(key, view.seen)
+            and self.standing(("named", key), view) == {YES})
+
+    def trusted_keepers(self, view):
+        return {disk for disk in view.addresses if self.standing(("added", disk), view)
+                == self.standing(("moved", disk), view) == {YES}}
+
+    def untrusted_keepers(self, view):
+        return {disk for disk in self.disks.keys() | self.dead
+                if YES not in self.standing(("added", disk), view)}
+
+    def may_miss_entries(self):
+        return any(disks <= self.dead | self.rotten for disks in self.writes)
 
     def plug(self, disks):
         self.plugged = {name: disk.address for name, disk in self.disks.items() if name in disks}
@@ -124,20 +172,25 @@ class Model:
             if home.is_kit:
                 break
             found = home.records.union(*(self.disks[disk].records for disk in view.disks))
-            view.records = {one for one in found if self.depends.get(one, set()) <= found}
+            view.seen = {one for one in found if self.depends.get(one, set()) <= found}
+            view.records = view.seen  # a folder is read even if its entry is untrusted
             for disk in view.all("added"):
                 view.addresses.setdefault(disk, disk)
             for disk in view.all("moved") & view.addresses.keys() & self.plugged.keys():
                 if self.plugged[disk] == self.disks[disk].address and self.disks[disk].records:
                     view.addresses[disk] = self.plugged[disk]
+        view.records = {one for one in view.seen if self.trust.binds(one, view.seen)}
+        view.writable = view.disks if home.is_kit else view.disks & self.trusted_keepers(view)
         return view
 
     def learn(self, name):
         view, home = self.view(name), self.homes[name]
         home.addresses = view.addresses
-        home.records |= {record for record in view.records if record[0] in NEVER_FORGOTTEN}
+        home.records |= {record for record in view.seen if record[0] in NEVER_FORGOTTEN}
 
-    def write(self, name, record, disks, depends=()):
+    def write(self, name, record, disks, depends=(), topic="", is_item=True):
+        if topic:
+            self.trust.work[record] = Work(self.homes[name].key, topic, is_item=is_item)
         self.depends[record] = set(depends)
         if record[0] not in ("item", "motion") and self.homes[name].key != "admin":
             self.depends[record] |= self.authority
@@ -157,44 +210,31 @@ class Model:
 
     def spread(self, name, view, targets, spare):
         """A repair or a fill copies all for which it has enough sources, and `spare` more."""
-        doubtful = {("item", one) for one, item in self.items.items() if item.doubtful}
-        records = {record for record in view.records - doubtful
-                   if len(self.stored_at(record) & view.disks) > spare}
+        records = {record for record in view.seen if NO not in self.standing(record, view)
+                   and len(self.stored_at(record) & view.writable) > spare}
         rolls = {roll for roll in self.rolls().keys() - self.homes[name].given_up
                  if ("item", roll) in records
-                 and len(self.holders(roll) & view.disks) >= self.need + spare}
+                 and len(self.holders(roll) & view.writable) >= self.need + spare}
         for disk in targets:
             self.disks[disk].records |= records
             self.disks[disk].shards |= rolls
-
-    def doubt(self, key, view):
-        """A revocation keeps only that work of the key trusted which it has seen."""
-        self.doubted.add(key)
-        for name, item in self.items.items():
-            item.doubtful |= item.key == key and name not in view.all("item")
-
-    def cancel_unseen(self, view):
-        """A new administrator keeps only those decisions of the old one which they have seen."""
-        unseen = {record for record in self.depends.keys() - view.records
-                  if record[0] not in ("item", "motion", "withdrawn", "phrase")}
-        for holder in (*self.disks.values(), *self.homes.values()):
-            holder.records -= unseen
-        for kind, key, *_ in unseen:
-            if kind == "named":
-                self.doubt(key, View(set(), set(), {}))
 
     def has_key(self, name, locker):
         home = self.homes[name]
         return (not self.trustees and home.key == self.administrator or locker in home.lockers
                 or ("grant", home.key, locker) in self.view(name).records)
 
-    def can_avoid_old_lockers(self, name, view):
-        """Whether a key folder has a replacement to write to (LATER-6, LATER-7)."""
-        home = self.homes[name]
-        later = view.all("locker") - home.created
-        return home.key == self.administrator and all(
-            not self.trustees and len(self.stored_at(("locker", one)) & view.disks) > self.need
-            for one in later)
+    def can_write_to(self, name, locker, view):
+        """Whether a key folder can use a locker without naming it (LATER-6, ARREST-9)."""
+        if locker in self.first_lockers.values() or locker in self.homes[name].adopted:
+            return True
+        return not self.trustees and self.can_adopt(name, locker, view)
+
+    def can_adopt(self, name, locker, view):
+        record = ("locker", locker)
+        return (self.trust.in_force(record, view.seen) and self.has_key(name, locker)
+                and self.trust.work[record].key == self.administrator
+                and len(self.stored_at(record) & view.writable) > self.need)
 
     def weakest(self, roll):
         """The k holders of a roll that know least about everything else."""

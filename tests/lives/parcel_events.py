@@ -3,12 +3,20 @@
 from checks import comes_back
 from life import event, require
 from model import Series
+from trust import YES
 
 UPLOADS = "uploads"
 
 
 def rolls_with(model, numbers):
     return [name for name, roll in model.rolls().items() if roll.number in numbers]
+
+
+def is_trusted(life, roll, view=None):
+    if life.model.standing(("item", roll), view) == {YES}:
+        return True
+    life.tolerate("untrusted-work")
+    return False
 
 
 def packable(model, name):
@@ -26,8 +34,8 @@ def packable(model, name):
 def pack(life, home, courier=""):
     """Uploads what is new; `pack:cam,courier` all that was not reported as arrived."""
     model = life.model
-    life.writer(home)
-    due = {roll for roll in packable(model, home) if not model.items[roll].doubtful}
+    life.owner(home)
+    due = {roll for roll in packable(model, home) if is_trusted(life, roll, model.view(home))}
     result = life.run(home, "send", "--parcels", UPLOADS, *(["--courier"] if courier else []))
     packed = set(rolls_with(model, [row["number"] for row in result.json.get("rolls", [])
                                     if row["state"] != "only-here"]))
@@ -83,10 +91,10 @@ def receive(life, home):
         series.again, series.arrived = row["again"], series.rolls & set(arrived)
         if not series.damaged or not series.again and row["count"] >= series.count:
             missing = [roll for roll in series.rolls - series.arrived - model.homes[home].given_up
-                       if not model.items[roll].doubtful]
+                       if is_trusted(life, roll)]
             elsewhere = series.not_repeated.intersection(absent) - model.homes[home].received
             if series.damaged and elsewhere:
-                life.admit("after a courier, a roll that another receiver has is only named")
+                life.tolerate("courier")
                 missing = [roll for roll in missing if roll not in elsewhere]
             life.expect(not missing, "card-not-received", f"{home} lacks {missing}: {result}")
     if arrived:
@@ -100,7 +108,7 @@ def receive(life, home):
 def telephone(life, home):
     """A sender hears the latest receiver's result, and packs the missing parcels again."""
     model = life.model
-    life.writer(home)
+    life.owner(home)
     for series in model.series.values():
         if series.sender == home and series.again:
             life.run(home, "send", "--parcels", UPLOADS, "--again", series.again)

@@ -6,6 +6,8 @@ from checks import no_seized_key
 from disk_events import blank_disk
 from life import event, require
 from model import Home
+from questions import record_decision, record_revocation, run_revocation
+from trust import PROTECTIVE, YES
 
 TRUSTEES = ("ana", "bo", "cy")
 SUCCESSORS = ("dara", "eli", "fay")
@@ -42,6 +44,7 @@ def init(life, need, disks, trustees=""):
     with life.trial():
         rows = life.must("admin", "locker", "list").json["lockers"]
     model.first_lockers = {row["locker"]: row["recipient"] for row in rows}
+    model.newest_camera = model.first_lockers["camera"]
 
 
 @event
@@ -62,9 +65,11 @@ def kit(life, home, name):
     result = life.run(home, "kit", "camera", "notes", "--out", f"{name}.kit", "--new-no-passphrase")
     if result.ok:
         model.learn(home)
-        model.write(home, ("named", name), result.got_entries)
-        model.homes[name] = Home(name, dict(view.addresses), is_kit=True, records=view.records)
-        no_seized_key(life, view, [row["recipient"] for row in life.lockers(name)], f"kit {name}")
+        model.write(home, ("named", name), result.got_entries, topic="invitation")
+        addresses = {disk: view.addresses[disk] for disk in model.trusted_keepers(view)}
+        model.homes[name] = Home(name, addresses, is_kit=True, records=view.seen)
+        lockers = [row["recipient"] for row in life.lockers(name)]
+        no_seized_key(life, view, lockers, f"kit {name}", result)
 
 
 @event
@@ -72,7 +77,7 @@ def invite(life, home, person, bare=""):
     """Without trustees, a first invitation grants the first lockers, unless it is `bare`."""
     model = life.model
     life.administrator(home)
-    require(person not in model.stolen | model.doubted)
+    require(model.is_welcome(person, model.view(home)))
     is_new = person not in model.used_names
     if is_new:
         contact(life, "person", person)
@@ -83,7 +88,7 @@ def invite(life, home, person, bare=""):
     if result.ok:
         model.learn(home)
         if is_new:
-            model.write(home, ("named", person), result.got_entries)
+            model.write(home, ("named", person), result.got_entries, topic="invitation")
         model.invitations[person] = Home(person, dict(model.homes[home].addresses),
                                          lockers=set(lockers.values()))
 
@@ -107,12 +112,12 @@ def newest(life, home, first):
 def grant(life, home, person, first="camera"):
     model = life.model
     life.administrator(home)
-    require(person in model.invitations and person not in model.stolen | model.doubted)
+    require(person in model.invitations and model.is_welcome(person, model.view(home)))
     row = newest(life, home, first)
     result = life.run(home, "locker", "grant", row["locker"], f"{person}.card")
     if result.ok:
         later = [("locker", row["recipient"])] if row.get("later") else []
-        model.write(home, ("grant", person, row["recipient"]), result.got_entries, later)
+        model.write(home, ("grant", person, row["recipient"]), result.got_entries, later, "grant")
 
 
 @event
@@ -149,6 +154,18 @@ def collect(life, home):
 
 
 @event
+def adopt(life, name):
+    """With trustees, a member names the replacement once, and then writes to it (ARREST-9)."""
+    model, home = life.model, life.member(name)
+    require(model.trustees and home.key != model.administrator)
+    require(model.can_adopt(name, model.newest_camera, model.view(name)))
+    row = newest(life, name, "camera")
+    require(row["recipient"] == model.newest_camera)
+    life.must(name, "unlock", row["locker"], "--write")
+    home.adopted.add(model.newest_camera)
+
+
+@event
 def phrase(life, name):
     """Stores a recovery record, and writes the recovery phrase down."""
     model, home = life.model, life.member(name)
@@ -156,24 +173,38 @@ def phrase(life, name):
     result = life.run(name, "person", "words", "--way-back")
     if result.ok:
         words = result.json.get("words") or life.must(name, "person", "words").json["words"]
+        lacking = set(result.json.get("way_back_lacking", []))
         model.phrases[home.key] = (" ".join(row["word"] for row in words),
-                                   set() if model.trustees else set(home.lockers))
+                                   set() if model.trustees else set(home.lockers),
+                                   model.trusted_keepers(model.view(name)) - lacking)
         model.write(name, ("phrase", home.key), result.got_entries)
+
+
+def type_phrase(life, person, name, disk):
+    result = life.run(name, "person", "restore", "--no-passphrase", "--words-fd", 0,
+                      "--keeper", life.machine.place(life.model.plugged[disk]),
+                      typed=life.model.phrases[person][0] + "\n")
+    life.expect(result.ok, "phrase-fails", f"{person} at {disk}: {result}")
+    return result.ok
 
 
 @event
 def recover(life, person, name):
-    """The recovery phrase works with any one keeper; this takes the newest connected one."""
+    """The phrase works with each disk not named as lacking it. The life goes on with the newest."""
     model = life.model
-    disks = [disk for disk in model.stored_at(("phrase", person))
-             if model.plugged.get(disk) == model.disks[disk].address]
-    require(disks and person not in model.stolen | model.doubted)
+    require(person in model.phrases and person not in model.stolen)
+    require(not model.trust.revocations_of(person, ()))
+    _, lockers, promised = model.phrases[person]
+    holders = model.stored_at(("phrase", person)) | promised - model.dead - model.rotten
+    disks = sorted(disk for disk in holders if model.plugged.get(disk) == model.disks[disk].address)
+    require(disks)
     life.new_name(name)
-    disk, (words, lockers) = max(disks), model.phrases[person]
-    result = life.run(name, "person", "restore", "--no-passphrase", "--words-fd", 0,
-                      "--keeper", life.machine.place(model.plugged[disk]), typed=words + "\n")
-    life.expect(result.ok, "phrase-fails", f"{person} at {disk}: {result}")
-    if result.ok:
+    disk = disks.pop()
+    for other in disks:
+        with life.trial():
+            model.plug(other)
+            type_phrase(life, person, name, other)
+    if type_phrase(life, person, name, disk):
         addresses = first_addresses(life) | {disk: model.plugged[disk]}
         model.homes[name] = Home(person, addresses, lockers=set(lockers))
         model.learn(name)
@@ -188,53 +219,48 @@ def forget(life, home):
 @event
 def lose(life, home):
     """A laptop is destroyed, with its spool."""
-    require(life.writer(home).key not in life.model.trustees)
+    require(life.owner(home).key not in life.model.trustees)
     del life.model.homes[home]
 
 
 @event
-def steal(life, home):
-    """Without trustees nothing is promised against a stolen administrator, so that is left out."""
-    key = life.writer(home).key
-    require(life.model.trustees or key != life.model.administrator)
-    life.model.stolen.add(key)
-
-
-@event
-def revoke(life, home, name):
+def revoke(life, home, name, policy=YES):
     """Revokes a kit that nobody has stolen; its crew may go on using it."""
     model = life.model
     require(life.administrator(home) and ("named", name) in model.depends)
-    model.doubt(name, model.view(home))
-    life.run(home, "kit", "revoke", name)
+    view, result = model.view(home), run_revocation(life, home, policy, "kit", "revoke", name)
+    if result.ok:
+        record_revocation(life, home, name, view, policy, result)
 
 
 @event
-def seized(life, name, key):
+def seized(life, name, key, policy=YES):
     model, home = life.model, life.administrator(name)
     require(("named", key) in model.depends and key not in (home.key, *model.trustees))
     view, is_person = model.view(name), key == "admin" or key in model.invitations
-    model.stolen.add(key)
-    model.doubt(key, view)
+    life.steal(key)
     model.lockers_changed |= is_person
-    result = life.run(name, "seized", "maker" if key == "admin" else key)
-    if len(view.disks) > model.need and key in view.all("named"):
+    result = run_revocation(life, name, policy, "seized", "maker" if key == "admin" else key)
+    if len(view.writable) > model.need and key in view.all("named"):
         life.expect(result.ok, "seized-refused", f"with {sorted(view.disks)}: {result}")
     if result.json.get("revoked") and not result.json["again"]:
-        model.write(name, ("revoked", key), result.got_entries)
+        record_revocation(life, name, key, view, policy, result)
     replacements = {row["replacement"]: row["again"] for row in result.json.get("lockers", [])}
     records = set()
     for row in life.lockers(name) if replacements else ():
         if row["locker"] in replacements:
             records.add(("locker", row["recipient"]))
             if not replacements[row["locker"]]:
-                model.write(name, ("locker", row["recipient"]), result.got_entries)
+                model.write(name, ("locker", row["recipient"]), result.got_entries,
+                            topic="seizure", is_item=False)
+                if row["locker"].startswith("camera"):
+                    model.newest_camera = row["recipient"]
             if row["writable"]:
-                home.created.add(row["recipient"])
+                home.adopted.add(row["recipient"])
     if result.ok and is_person:
         model.learn(name)
         if key not in model.seized:
-            model.write(name, ("seized", key), result.got_entries, records)
+            model.write(name, ("seized", key), result.got_entries, records, "seizure", False)
         model.seized.add(key)
         model.counts["seizures answered"] += 1
 
@@ -269,6 +295,12 @@ def vote(life, trustee):
     require(life.member(trustee) and model.motion)
     result = life.run(trustee, "approve", model.motion, "--yes")
     motion_step(life, trustee, result)
+    if result.json.get("did") == "yes":  # ARREST-5: a vote stores what the voter remembers
+        model.learn(trustee)
+        news = {record for record in model.view(trustee).records & model.homes[trustee].records
+                if record[0] in PROTECTIVE and model.standing(record) == {YES}}
+        for disk in result.got_entries:
+            model.disks[disk].records |= news
     if result.json.get("did") == "handed-over":
         model.handed_over.add(trustee)
         if len(model.handed_over) == 2:
@@ -289,14 +321,19 @@ def induct(life, home, trustee):
 
 
 @event
-def settle(life, name):
+def settle(life, name, policy=YES):
     model, home = life.model, life.member(name)
     require(model.motion and home.key != model.administrator)
-    view, result = model.view(name), life.run(name, "order", "settle", "--undo", 0)
+    view, result = model.view(name), run_revocation(life, name, policy, "order", "settle")
     if result.ok:
-        model.doubt(model.administrator, view)
-        model.cancel_unseen(view)
         model.learn(name)
-        model.write(name, ("revoked", model.administrator), result.got_entries)
-        model.administrator = home.key
+        former = model.administrator
+        record_revocation(life, name, former, view, policy, result)
+        model.trust.administrator = home.key
+        if result.json.get("closed"):
+            unread = model.trusted_keepers(view) & model.disks.keys() - model.plugged.keys()
+            waiting = [work for work in model.trust.undecided(model.view(name).seen).values()
+                       if work.key == former]
+            life.expect(not unread and not waiting, "closed-blindly", f"{unread}, {waiting}")
+            record_decision(life, name, result, closes=former)
         model.counts["administrators replaced"] += 1

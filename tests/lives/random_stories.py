@@ -7,10 +7,13 @@ import itertools
 import random
 import string
 
-from enumeration import ELECTION, HANDOVER, NEW_TRUSTEES, opening, unlock
+from enumeration import ADMINISTRATOR_ACTS, ELECTION, HANDOVER, NEW_TRUSTEES, opening, unlock
 
 PLANS = ((1, "abc"), (1, "abc"), (2, "abc"), (2, "abcd"), (2, "abcde"), (3, "abcde"))
 EVERYDAY = "shoot new_kit upkeep new_home newcomer mishap"
+KIT_ACTS = "roll testimony"
+MEMBER_ACTS = KIT_ACTS + " checkin phrase"
+POLICIES = ("yes", "yes", "truth", "truth", "click", "unsure")
 THEMES = {  # the first episode is certain
     "years": "replace_disk replace_disk replace_disk mishap move_disk",
     "set": "kit_ends new_kit shoot raid",
@@ -32,6 +35,7 @@ class Dice:
         self.disks, self.blank = list(disks), iter("fghijklmnopqrs")
         self.administrator, self.offices = "admin", ["admin", "abroad"]
         self.members, self.kits, self.pages, self.thieves = ["ed", "reza"], ["cam"], ["p0"], []
+        self.testimonies = []
         self.story = opening(self.need, disks, self.trustees).split() + ["offload:cam,R0"]
 
     def chance(self, probability):
@@ -61,6 +65,21 @@ class Dice:
     def give_key(self, member, locker="camera"):
         self.add(unlock(member, locker, self.chance(0.5), self.trustees) if self.trustees
                  else f"grant:{self.office()},{member},{locker}", 0.1)
+
+    def forge(self, thief, acts):
+        for act in self.random.sample(acts.split(), self.pick([0, 1, 1, 2])):
+            self.add(f"forge:{thief},{act}", 0.4)
+
+    def member_acts(self):
+        reviews = "".join(f" consent,{name} withdrawal,{name}" * 2 for name in self.testimonies)
+        return MEMBER_ACTS + reviews + (" statement request motion" if self.trustees else "")
+
+    def aftermath(self, thief, acts):
+        """The thief goes on writing, and the administrator may answer."""
+        self.forge(thief, acts)
+        office = self.office()
+        self.add(self.pick(["", f"decide:{office}", f"decide:{office},{self.pick(['yes', 'no'])}",
+                            f"close:{office},{thief} forge:{thief},{self.pick(acts.split())}"]))
 
     def shoot(self, writer=None):
         writer = writer or self.pick([self.pick(self.kits), self.person()])
@@ -113,8 +132,13 @@ class Dice:
     def kit_ends(self):
         kit, office = self.pick(self.kits), self.office()
         self.shoot(kit)
-        self.add(self.pick([f"steal:{kit} seized:{office},{kit}", f"revoke:{office},{kit}",
-                            f"lose:{kit}"]), 0.7)
+        policy = self.pick(POLICIES)
+        if self.chance(0.5):
+            return self.add(self.pick([f"revoke:{office},{kit},{policy}", f"lose:{kit}"]), 0.7)
+        self.add(f"steal:{kit}")
+        self.forge(kit, KIT_ACTS)
+        self.add(f"seized:{office},{kit},{policy}", 0.7)
+        self.aftermath(kit, KIT_ACTS)
 
     def seizure(self):
         victims = [member for member in self.members if member != "reza"]
@@ -125,30 +149,43 @@ class Dice:
             self.give_key(victim)
         self.members.remove(victim)
         self.thieves.append(victim)
-        self.add(f"steal:{victim} seized:{office},{victim}")
+        if self.trustees and self.chance(0.4):
+            self.add(f"state:{victim},{self.name('s')}")
+        self.add(f"steal:{victim}")
+        self.forge(victim, self.member_acts())
+        self.add(f"seized:{office},{victim},{self.pick(POLICIES)}")
         if self.chance(0.5):
             self.add(f"all seized:{self.pick([office, self.office()])},{victim}")
         if self.chance(0.3):
             self.give_key("reza")
+            self.add("adopt:reza", 0)
+        self.aftermath(victim, self.member_acts())
         self.pick([self.new_kit, self.shoot])()
 
     def testimony(self):
-        name, reviewer = self.name("t"), self.pick(self.members or self.offices)
+        name, reviewer = self.name("t", self.testimonies), self.pick(self.members or self.offices)
         if self.chance(0.3):
             self.add(f"page:{self.person()},{self.name('p', self.pages)}")
         self.add(self.pick([f"testify:{self.pick([self.kits[-1], self.person()])},{name}",
                             f"testify:{self.person()},{name},{self.pick(self.pages)}"]))
-        if self.chance(0.6):
+        if self.chance(0.8):
             if self.trustees:
                 self.give_key(reviewer, "notes")
-            self.add(f"consent:{reviewer},{name} withdraw:{reviewer},{name}")
+            self.add(f"consent:{reviewer},{name}")
+            if self.chance(0.6):
+                self.add(f"withdraw:{reviewer},{name}")
 
     def election(self):
         if self.administrator == "admin":
             votes = ELECTION.replace("ana", self.trustees[0]).replace("bo", self.trustees[1])
-            self.add(f"steal:admin {votes} seized:reza,admin phrase:reza", 0.15)
+            acts = f"{ADMINISTRATOR_ACTS} roll motion revocation,ed revocation,cam"
+            self.add("steal:admin")
+            self.forge("admin", acts)
+            self.add(f"{votes},{self.pick(POLICIES)} seized:reza,admin phrase:reza", 0.15)
             self.administrator, self.offices = "reza", ["reza"]
             self.thieves.append("admin")
+            self.aftermath("admin", acts + " revocation,reza")
+            self.add(self.pick(["quorum", "resume:reza,ed"]), 0)
         self.new_kit()
 
     def new_trustees(self):
@@ -164,7 +201,7 @@ class Dice:
             self.add(f"spy:{thief} handover:{self.person()},{thief}")
             if self.trustees:
                 self.add(f"beg:{thief},{self.trustees[0]}")
-        self.add(f"export:{self.person()} read:{self.person()}")
+        self.add(f"export:{self.person()} read:{self.person()} hear:reza distrust:reza")
         self.add(f"restore:{self.pick(self.members)} restore:{self.office()} "
                  f"advice:{self.office()}", 0)
 

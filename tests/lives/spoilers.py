@@ -3,6 +3,8 @@
 import json
 import os
 
+from enumeration import ELECTION
+
 
 def pretend(code=0, **fields):
     """The command does nothing, and reports this."""
@@ -59,7 +61,17 @@ def claim_arrival(report):
     report["arrived"] = [row["number"] for row in report["rolls"]]
 
 
+def answer_yes(machine, run, arguments):
+    return run([one.replace("=no", "=yes") for one in arguments])
+
+
+def keep_quiet(machine, run, arguments):
+    return (*run(arguments)[:2], "")
+
+
 START = "init:1,ab phrase:admin invite:admin,ed accept:ed offload:admin,R1 testify:ed,t1 "
+VOTERS = "init:1,ab,trustees invite:admin,ed accept:ed invite:admin,reza accept:reza "
+FORGED = START + "seized:admin,ed forge:ed,testimony "
 # The kind of fault: the story, the command, and its misbehaviour.
 SPOILERS = {
     "crash": (START + "status:ed", "status", pretend(-11)),
@@ -86,8 +98,28 @@ SPOILERS = {
     "card-not-packed": (START + "pack:ed", "send", pretend()),
     "card-not-received": (START + "pack:admin receive:ed", "receive", pretend()),
     "arrived-untrue": (START + "pack:admin damage:cut receive:ed", "receive", amend(claim_arrival)),
-    "thief-approved": ("init:1,ab,trustees invite:admin,ed accept:ed seized:admin,ed beg:ed,ana",
-                       "seized", claim_revocation),
+    "work-not-shown": (START + "seized:admin,ed", "seized",
+                       amend(lambda report: report.update(work=[]))),
+    "work-hidden": (FORGED + "decide:admin", "kit believe", pretend()),
+    "answer-refused": (FORGED + "decide:admin", "kit believe ", pretend(5)),
+    "closed-blindly": (FORGED + "only:a close:admin,ed", "kit believe ", pretend(silent=[])),
+    "forgery-trusted": (START + "steal:ed forge:ed,roll seized:admin,ed,truth distrust:admin",
+                        "seized", answer_yes),
+    "kit-unwarned": (START + "add:admin,x copy:admin,h only:ab seized:admin,ed only:x kit:h,k1",
+                     "kit", keep_quiet),
+    "reviewer-unnamed": (START + "consent:ed,t1 seized:admin,ed export:admin", "record export",
+                         keep_quiet),
+    "testimony-withheld": (START + "consent:ed,t1 export:ed", "record export", pretend(5)),
+    "needless-question": (START + "consent:ed,t1 export:ed", "record export",
+                          pretend(6, error_kind="news-lost")),
+    "thief-approved": (VOTERS + "seized:admin,ed beg:ed,ana", "seized", claim_revocation),
+    "statement-lost": (VOTERS + "state:ed,s1 hear:reza", "record list", pretend()),
+    "text-lost": (VOTERS + "signers:admin letter:ed,l1 sign:ana", "requests", pretend()),
+    "quorum-blocked": (VOTERS + "quorum", "motion", pretend(5)),
+    "pause-endless": (VOTERS + "resume:admin,ed", "kit", pretend(5)),
+    "false-keeper-used": (
+        VOTERS + f"steal:admin forge:admin,keeper,z {ELECTION},truth offload:reza,R1",
+        "order settle", answer_yes),
 }
 
 
@@ -102,7 +134,7 @@ def noticed(player, kind):
             return honest(home, arguments, typed)
         return spoiled(machine, lambda changed: honest(home, changed, typed), arguments)
 
-    start = START.split() if story.startswith(START) else []
+    start = next(one for one in (FORGED, START, VOTERS) if story.startswith(one)).split()
     player.play(start)
     machine.execute = execute
     found = player.play(story.split())

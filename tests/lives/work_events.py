@@ -1,11 +1,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Events that store something: cards and testimony."""
+"""Events that store something: cards, testimony, statements and texts to sign."""
 import io
 import re
 import subprocess
 import tarfile
 
-from checks import no_seized_key
+from checks import no_seized_key, unheeded_seizures
 from life import content, event, require
 from model import Item
 
@@ -13,36 +13,52 @@ from model import Item
 def hidden_from(life, home, view, warning=""):
     """The seized people who must not read what this key folder or kit writes now."""
     model = life.model
-    if model.seized - view.all("seized"):
-        life.admit("an old kit, or a key folder that reaches no record of it, ignores a seizure")
-    if (view.all("seized") and "replaced" in warning and not model.homes[home].is_kit
-            and not model.can_avoid_old_lockers(home, view)):
-        life.admit("a key folder with no other locker offloads to the old one, with a warning")
+    if unheeded_seizures(life, view):
+        life.tolerate("no-news")
+    if (view.all("seized") and "replace" in warning and not model.homes[home].is_kit
+            and not model.can_write_to(home, model.newest_camera, view)):
+        life.tolerate("no-replacement")
         return set()
     return view.all("seized")
 
 
-@event
-def offload(life, home, name):
-    model, key = life.model, life.writer(home).key
-    life.new_name(name)
+def new_card(life, name):
     clip = life.machine.files / name / f"{name}.BIN"  # no video: thumbnails would cost time
     clip.parent.mkdir()
     clip.write_bytes(content(name))
+    return name
+
+
+def new_text(life, name):
+    (life.machine.files / f"{name}.txt").write_bytes(content(name))
+    return f"{name}.txt"
+
+
+def new_letter(life, name):
+    (life.machine.files / f"{name}.txt").write_text(f"Letter {name}.\n", encoding="utf-8")
+    return f"{name}.txt"
+
+
+@event
+def offload(life, home, name):
+    model, key = life.model, life.owner(home).key
+    life.new_name(name)
     view = model.view(home)
-    result = life.run(home, "offload", name, "--to", "camera", "--roll", name)
+    result = life.run(home, "offload", new_card(life, name), "--to", "camera", "--roll", name)
     if not result.json.get("number"):
         return
     safe = result.json["safe"]
     model.counts["safe cards" if safe else "unsafe cards"] += 1
-    life.expect(view.disks <= result.got_shards, "keeper-left-out",
-                f"{home} writes {name} to {sorted(result.got_shards)} of {sorted(view.disks)}")
+    life.expect(view.writable <= result.got_shards, "keeper-left-out",
+                f"{home} writes {name} to {sorted(result.got_shards)} of {sorted(view.writable)}")
+    untrusted = model.untrusted_keepers(view) & (result.got_shards | result.got_entries)
+    life.expect(not untrusted, "false-keeper-used", f"{home} writes {name} to {sorted(untrusted)}")
     life.expect(not safe or len(result.got_shards) > model.need, "safe-too-early", name)
     item = Item(True, home, key, life.target(home, "camera"), result.json["number"], safe,
                 hidden_from(life, home, view, str(result.json["remarks"])),
-                view.addresses.keys() - result.got_shards, key in model.doubted)
+                view.addresses.keys() - result.got_shards)
     model.items[name] = item
-    model.write(home, ("item", name), result.got_entries)
+    model.write(home, ("item", name), result.got_entries, topic="roll")
     model.learn(home)
     for disk in result.got_shards:
         model.disks[disk].shards.add(name)
@@ -61,7 +77,7 @@ def from_page(text, recipient):
 @event
 def testify(life, home, name, page_name=""):
     """Adds a testimony: a text, or a file that a witness made with that page."""
-    model, key = life.model, life.writer(home).key
+    model, key = life.model, life.owner(home).key
     require(not page_name or page_name in model.pages)
     life.new_name(name)
     text, file = content(name), life.machine.files / (name + (".age" if page_name else ".txt"))
@@ -69,9 +85,9 @@ def testify(life, home, name, page_name=""):
     view, result = model.view(home), life.run(home, "record", "add", file.name)
     if result.json.get("told"):
         item = Item(False, home, key, life.target(home, "notes"), result.json["told"][0]["id"],
-                    False, hidden_from(life, home, view), set(), key in model.doubted)
+                    False, hidden_from(life, home, view), set())
         model.items[name] = item
-        model.write(home, ("item", name), result.got_entries)
+        model.write(home, ("item", name), result.got_entries, topic="testimony")
         model.counts["testimonies"] += 1
 
 
@@ -80,25 +96,60 @@ def page(life, home, name):
     life.member(home)
     life.new_name(name)
     view = life.model.view(home)
-    if life.run(home, "record", "page", "--out", life.machine.out / "page.html").ok:
+    result = life.run(home, "record", "page", "--out", life.machine.out / "page.html")
+    if result.ok:
         locker = re.search(rb"age1[a-z0-9]{58}", life.machine.output()[0])[0].decode()
         life.model.pages[name] = locker
-        no_seized_key(life, view, [locker], f"page {name}")
+        no_seized_key(life, view, [locker], f"page {name}", result)
 
 
-def review(life, home, name, *options):
+def review(life, home, kind, name, *options):
     model = life.model
-    require(life.member(home) and name in model.items and ("withdrawn", name) not in model.depends)
-    return life.run(home, "record", "sort", model.items[name].number, *options)
+    require(life.member(home) and name in model.items)
+    require(all(work.forged for record, work in model.trust.work.items()
+                if record[:2] == ("withdrawn", name)))
+    result = life.run(home, "record", "sort", model.items[name].number, *options)
+    if result.got_entries:
+        record = model.numbered(kind, name)
+        model.write(home, record, result.got_entries, topic="testimony")
+        if not result.ok:
+            model.unconfirmed.add(record)
 
 
 @event
 def consent(life, home, name):
-    review(life, home, name, "--heard", "self", "--may", "court")
+    review(life, home, "consent", name, "--heard", "self", "--may", "court")
 
 
 @event
 def withdraw(life, home, name):
-    result = review(life, home, name, "--may", "nobody")
+    review(life, home, "withdrawn", name, "--may", "nobody")
+
+
+@event
+def state(life, home, name):
+    """Adds a statement that only the trustees can unlock."""
+    require(life.member(home) and life.model.trustees)
+    life.new_name(name)
+    result = life.run(home, "record", "add", new_text(life, name), "--for", "trustees")
     if result.ok:
-        life.model.write(home, ("withdrawn", name), result.got_entries)
+        life.model.write(home, ("statement", name), result.got_entries, topic="testimony")
+
+
+@event
+def signers(life, home):
+    require(life.administrator(home) and life.model.trustees)
+    life.new_name("signers")
+    result = life.run(home, "signers", "--out", life.machine.out / "signers")
+    if result.ok:
+        life.model.write(home, ("signers",), result.got_entries)
+
+
+@event
+def letter(life, home, name):
+    """Asks the trustees to sign a text."""
+    key = life.member(home).key
+    life.new_name(name)
+    result = life.run(home, "sign", new_letter(life, name))
+    if result.ok:
+        life.model.write(home, ("text", name), result.got_entries, [("named", key)], topic="text")

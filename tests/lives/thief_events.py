@@ -1,0 +1,189 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What thieves write.
+
+A thief works in a *hideout*: a copy of the key folder and of all disks from the day of the theft,
+which never learns of a revocation. The new files are then planted on the connected disks.
+"""
+import os
+
+from life import event, require
+from model import Disk
+from trust import UNSURE, YES, Revocation, Work
+from work_events import new_card, new_letter, new_text
+
+FALSE_CLOCKS = (-400, 5, 4000, -5)  # days
+FORGERIES = {}
+
+
+def forgery(function):
+    """Registers an act, which returns its command, and its record and topic if it is listed."""
+    FORGERIES[function.__name__] = function
+    return function
+
+
+@forgery
+def roll(life, name):
+    return (["offload", new_card(life, name), "--to", "camera", "--roll", name],
+            ("item", name), "roll")
+
+
+@forgery
+def testimony(life, name):
+    return ["record", "add", new_text(life, name)], ("item", name), "testimony"
+
+
+@forgery
+def statement(life, name):
+    return (["record", "add", new_text(life, name), "--for", "trustees"],
+            ("statement", name), "testimony")
+
+
+def review(life, kind, name, *options):
+    require(name in life.model.items)
+    return (["record", "sort", life.model.items[name].number, *options],
+            life.model.numbered(kind, name), "testimony")
+
+
+@forgery
+def consent(life, name):
+    return review(life, "consent", name, "--heard", "self", "--may", "court,fund")
+
+
+@forgery
+def withdrawal(life, name):
+    return review(life, "withdrawn", name, "--may", "nobody")
+
+
+@forgery
+def text(life, name):
+    return ["sign", new_letter(life, name)], ("text", name), "text"
+
+
+@forgery
+def checkin(life, name):
+    return ["check-in"], None, None
+
+
+@forgery
+def request(life, name):
+    return ["unlock", "camera", "--reason", name, "--again"], None, None
+
+
+@forgery
+def phrase(life, name):
+    return ["person", "words", "--way-back"], None, None
+
+
+def accomplice(life, name):
+    life.machine.run(name, ["person", "new", "--name", name, "--out", f"{name}.card",
+                            "--no-passphrase"], {})
+    return f"{name}.card"
+
+
+@forgery
+def motion(life, name):
+    return ["motion", "maker", accomplice(life, name)], None, None
+
+
+@forgery
+def invitation(life, name):
+    return ["invite", accomplice(life, name)], ("named", name), "invitation"
+
+
+@forgery
+def kit(life, name):
+    return (["kit", "camera", "--out", f"{name}.kit", "--new-no-passphrase"],
+            ("named", name), "invitation")
+
+
+@forgery
+def grant(life, person):
+    return (["locker", "grant", "camera", f"{person}.card"],
+            life.model.numbered("false grant"), "grant")
+
+
+@forgery
+def revocation(life, key):
+    return (["person" if key in life.model.invitations else "kit", "revoke", key],
+            life.model.numbered("revoked", key), "seizure")
+
+
+@forgery
+def decision(life, name):
+    return ["kit", "believe", "--reject-unknown"], life.model.numbered("decided"), "decision"
+
+
+@forgery
+def locker(life, name):
+    life.model.lockers_changed = True
+    return ["locker", "new", "--instead-of", "camera"], ("false locker", name), "seizure"
+
+
+@forgery
+def keeper(life, disk):
+    life.new_name(disk)
+    os.mkdir(life.machine.disk(disk))
+    life.model.plugged[disk] = disk
+    return (["keeper", "add", f"{disk}={life.machine.place(disk)},device={disk}"],
+            ("added", disk), "keeper")
+
+
+@forgery
+def move(life, disk):
+    require(disk in life.model.plugged)
+    address = life.model.plugged[disk] = disk + "-false"
+    return (["keeper", "move", disk, f"{life.machine.place(address)},device={disk}"],
+            ("false move", disk), "keeper")
+
+
+@event
+def steal(life, home):
+    key = life.owner(home).key
+    if key == life.model.administrator and not life.model.trustees:
+        life.tolerate("no-trustees")
+    else:
+        life.steal(key)
+
+
+def act_in_hideout(life, home, act, target):
+    model, machine, key = life.model, life.machine, life.model.homes[home].key
+    hideout = model.hideouts[key]
+    at_theft, latest = life.loot[key]
+    present, plugged = machine.snapshot(), model.plugged
+    machine.roll_back(latest)
+    model.plugged = dict(hideout.plugged)
+    hideout.acts += 1
+    try:
+        command, record, topic = FORGERIES[act](life, target or f"F{key}{hideout.acts}")
+        with machine.false_clock(FALSE_CLOCKS[(hideout.acts + len(plugged)) % len(FALSE_CLOCKS)]):
+            require(life.run(home, *command).got_entries)
+        life.loot[key] = at_theft, machine.snapshot()
+        hideout.plugged = model.plugged
+    finally:
+        machine.roll_back(present)
+        model.plugged = plugged
+    return record, topic
+
+
+@event
+def forge(life, home, act, target=""):
+    """`forge:ed,roll`, `forge:ed,consent,t1`, `forge:admin,keeper,z`: see FORGERIES."""
+    model = life.model
+    require(home in model.homes and model.homes[home].key in model.hideouts)
+    key = model.homes[home].key
+    record, topic = act_in_hideout(life, home, act, target)
+    model.counts["forged: " + act] += 1
+    if record:
+        model.trust.work[record] = Work(key, topic, forged=True)
+        model.depends[record] = set() if record[0] == "item" else {("named", key)}
+        model.hideouts[key].records.add(record)
+    if act == "revocation":
+        model.trust.revocations.append(
+            Revocation(record, {one: {YES, UNSURE} for one in model.trust.work}))
+    if act == "keeper":
+        model.disks[target], model.plugged[target] = Disk(target), target
+    disks = model.plugged.keys() & model.hideouts[key].plugged.keys()
+    model.writes.add(frozenset(disks))
+    for disk in disks:
+        life.machine.plant(disk, *life.loot[key])
+        model.disks[disk].records |= model.hideouts[key].records

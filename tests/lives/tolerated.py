@@ -1,0 +1,56 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Every bad outcome that the model tolerates, with the threat model's sentence for it."""
+import pathlib
+import re
+
+HERE = pathlib.Path(__file__).parent
+PAGE, HEADING = HERE / "../../docs/security/threat-model.md", "### Accepted risks"
+
+TOLERATED = {
+    "thief-before-news":
+        "A stolen key acts as its owner for everybody who has not read of its revocation. "
+        "A voted-out administrator's key works until `motion settle`.",
+    "wrong-yes":
+        "Nothing proves who held a key, or when. A wrong Yes is permanent, and any copy of the "
+        "administrator's key folder can give it. A script answers Yes by default.",
+    "wrong-no":
+        "A wrong No, or closing a key too early, cancels its owner's work, even a seizure or a "
+        "withdrawal of consent.",
+    "pause":
+        "Until a revoked key is closed, it can raise questions, and pause people, kits or exports.",
+    "untrusted-work":
+        "Until it gets a Yes, a roll of a revoked or unknown key is restored only with "
+        "`--revoked`, and may be left out of parcels. Such a key's testimony is not exported.",
+    "no-news":
+        "Old kits, old pages and people without the news act as before, so the thief may read "
+        "what they write. Call them.",
+    "warned-kit":
+        "A key folder that reaches no record of a seizure can make a kit or a page for an old "
+        "locker, after a warning about the unread keepers.",
+    "no-replacement":
+        "A key folder that cannot use a locker's replacement offloads to the old locker, with a "
+        "warning.",
+    "lost-disks":
+        "What only lost disks held is gone. Once you confirm that you have asked everybody, a "
+        "withdrawal of consent on those disks no longer stops an export.",
+    "no-trustees":
+        "Without trustees, nothing protects against a thief with the administrator's key.",
+    "old-trustees":
+        "If the reachable keepers lack a handover, a request may need the former trustees.",
+    "unnoticed-rot":
+        "The health does not show damage that no check or repair has read yet.",
+    "unreadable-work":
+        "Undecided testimony that a member cannot read does not lower the health that they see.",
+    "courier":
+        "A courier's disk omits the rolls that were reported as arrived. A second receiver is only "
+        "told that they are absent.",
+}
+
+
+def differences():
+    """The sentences that only the page or only this list has, and the entries without a use."""
+    section = PAGE.read_text(encoding="utf-8").partition(HEADING)[2].partition("\n#")[0]
+    documented = {" ".join(item.split()) for item in section.split("\n- ")[1:]}
+    used = {name for path in HERE.glob("*.py")
+            for name in re.findall(r'tolerate\("([a-z-]+)"', path.read_text(encoding="utf-8"))}
+    return sorted(documented ^ set(TOLERATED.values())) + sorted(used ^ TOLERATED.keys())

@@ -1,0 +1,76 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Whose work counts, according to docs/format/arrest.md. No I/O.
+
+A reader may know more than the model can be sure of, so the *standing* of a record is the set of
+answers that may apply to it. A check demands only what holds for each of them.
+"""
+from dataclasses import dataclass, field
+
+YES, NO, UNSURE = "yes", "no", "unsure"
+PROTECTIVE = {"revoked", "seized", "locker", "withdrawn"}  # these bind while undecided (ARREST-4)
+
+
+@dataclass
+class Work:
+    key: str
+    topic: str  # under which the program lists it
+    forged: bool = False
+    is_item: bool = True  # False: it may be part of another item of that topic
+
+
+@dataclass
+class Revocation:
+    record: tuple
+    answers: dict  # record: its standing afterwards. All other work of the key is undecided
+
+
+@dataclass
+class Decision:
+    record: tuple
+    answers: dict = field(default_factory=dict)  # record: its standing, if it was undecided
+    closes: str = ""  # a key
+
+
+@dataclass
+class Trust:
+    administrator: str = "admin"
+    work: dict = field(default_factory=dict)  # by record
+    revocations: list = field(default_factory=list)
+    decisions: list = field(default_factory=list)
+
+    def revocations_of(self, key, seen):
+        """Those that may be in force for a reader who has seen these records."""
+        return [one for one in self.revocations if one.record[1] == key != self.administrator
+                and YES in self.standing(one.record, seen)]
+
+    def in_force(self, record, seen):
+        return record in seen and self.standing(record, seen) == {YES}
+
+    def binds(self, record, seen):
+        allowed = {YES, UNSURE} if record[0] in PROTECTIVE else {YES}
+        return self.standing(record, seen) <= allowed
+
+    def standing(self, record, seen):
+        work = self.work.get(record)
+        if not work or work.key == self.administrator:
+            return {YES}
+        revocations = self.revocations_of(work.key, seen)
+        answers = set().union(*(one.answers.get(record, {UNSURE}) for one in revocations))
+        if not any(self.in_force(one.record, seen) for one in revocations):
+            answers.add(YES)
+        invited = self.standing(("named", work.key), seen)
+        if invited != {YES}:  # the key may be unknown, and then only a kit's work is listed
+            answers = answers if YES in invited or revocations else set()
+            answers |= {UNSURE} if record[0] == "item" else {UNSURE, NO}
+        for decision in self.decisions if record[0] != "consent" else ():
+            given = {NO} if decision.closes == work.key else decision.answers.get(record)
+            if given and UNSURE in answers:
+                if self.in_force(decision.record, seen):
+                    answers.remove(UNSURE)
+                answers |= given
+        return answers
+
+    def undecided(self, seen):
+        """The work that this reader must be asked about (ARREST-1)."""
+        return {record: work for record, work in self.work.items() if record in seen
+                and record[0] != "consent" and self.standing(record, seen) == {UNSURE}}
