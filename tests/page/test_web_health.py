@@ -199,7 +199,8 @@ def a_decision_names_the_keeper_that_lacks_it(laptop: Laptop) -> None:
     window = health(laptop, "weak")
     for button in ("undecided-work", "[data-answer=yes]", "save-answers"):
         window.click(button)
-    (laptop.top / "Oslo").rename(laptop.top / "carried")
+    for city in ("Oslo", "Lyon"):  # One absent disk of five is normal (SHOOT-4).
+        (laptop.top / city).rename(laptop.top / f"{city}.away")
     window.click("yes")
     window.at("keeper-changed")
     window.reads("Oslo", ".warning-notes")
