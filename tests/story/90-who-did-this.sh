@@ -146,4 +146,12 @@ that runs__begin_like_the_list \
 that settle__closes_the_key fails 0 "old key is closed" as reza motion settle --undo 1
 that "  and_leaves_no_question" waiting "" reza
 that seized__follows as reza seized maker
+
+# --- the vote cites a thief's invitation, but not the administrator's last testimony
+invites_then_testifies() {
+    newcomer person spy && as reza invite cards/spy.card && appoint ed ana bo && testify reza last
+}
+that the_successor__is_replaced_too invites_then_testifies
+that changes__come_before_unseen_testimony \
+    is "$(column work kind ed motion settle --dry-run | awk '{ print $NF }')" encrypted
 the_end

@@ -38,7 +38,7 @@ const char *sl_cmd_motion_help(void)
              "lockers.\n"
              "\n"
              "settle is run once by the new administrator. It lists the previous\n"
-             "administrator's work, starting with what nobody else had seen, and asks whether\n"
+             "administrator's work, starting with changes of access, and asks whether\n"
              "they did it. The old key is permanently revoked, and only work with a yes stays\n"
              "trusted. Without a terminal, give --undo or --answer; other answers are yes.\n"
              "\n"

@@ -232,14 +232,13 @@ static bool can_lose_trust(const struct sl_journal *j, const struct sl_journal_e
            (e->kind != SL_ENTRY_REVOKED || sl_decision_is_cancellable_change(j, e));
 }
 
-/* Unseen work comes first. An administrator's rolls come last even so: `--undo N` must reach a
- * thief's invitation without rejecting the footage of a whole shoot. */
+/* Unseen work comes first. For an administrator, the kind matters more: `--undo N` must reach a
+ * thief's invitation without rejecting a withdrawal of consent, a statement or footage. */
 static unsigned choose_group(const struct sl_key_work_item *item, bool by_admin)
 {
-    const bool is_roll = item->kind == SL_WORK_ROLL;
-    const bool is_early = item->seen_since == INT64_MAX && !(by_admin && is_roll);
+    const unsigned rank = item->kind == SL_WORK_ROLL ? 2u : item->kind > SL_WORK_DECISION ? 1u : 0u;
 
-    return (is_early ? 0u : 3u) + (is_roll ? 2u : item->kind > SL_WORK_DECISION ? 1u : 0u);
+    return by_admin || item->seen_since == INT64_MAX ? rank : rank + 3u;
 }
 
 sl_rc sl_key_work_list_trusted(struct sl_journal *j, const struct sl_key_set *keys,
