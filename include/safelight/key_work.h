@@ -98,6 +98,8 @@ struct sl_work_decided {
     /* When a key is closed: the keepers that did not answer, and may hold more of its work. */
     unsigned silent_count;
     char silent[32][65];
+    /* Only during `confirm`: the undecided work that closing rejects although no ID names it. */
+    const struct sl_work_list *also_rejected;
 };
 struct sl_work_decide {
     struct sl_home_at at;

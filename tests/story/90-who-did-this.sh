@@ -121,6 +121,8 @@ unplug 2
 that reject_all__asks dialogue maker "kit believe ${ids%% *} --reject-all" ""
 that "  about_the_unread_keeper" shown "keeper 'k2' was not read" "nothing was written"
 plug 2
+that reject_all__asks_again dialogue maker "kit believe ${ids%% *} --reject-all" ""
+that "  about_the_keys_other_work" shown "also rejects" "1 of the 9 items" "nothing was written"
 that reject_all__closes_the_key as maker kit believe "${ids%% *}" --reject-all
 that the_thief__writes_again kit_testifies
 that "  and_raises_no_question" waiting "" ed

@@ -139,6 +139,49 @@ static sl_rc find_work(struct decision_run *run, struct sl_err *err)
     return sl_key_work_list_by_entries(run->j, &entries, &run->work, err);
 }
 
+static bool is_rejected_without_id(const struct decision_run *run, const struct sl_journal_entry *e)
+{
+    const struct sl_journal_session s = sl_journal_session_at(run->j, e->session);
+    bool is_closed = run->job->decision == SL_DECISION_REJECT_UNKNOWN && s.role == 0;
+
+    for (size_t i = 0; i < run->work.count; i++) {
+        const struct sl_journal_entry *named = &run->work.items[i].last->entry;
+        if (named->index == e->index)
+            return false;
+        is_closed = is_closed || sl_constant_time_equal(
+                                     sl_journal_session_at(run->j, named->session).summary.author,
+                                     s.summary.author, SL_SIGN_PUBLIC_BYTES);
+    }
+    return is_closed;
+}
+
+/* The work of a key that is about to be closed may include a real revocation (ARREST-5). */
+static sl_rc list_also_rejected(struct decision_run *run, struct sl_work_list *ret,
+                                struct sl_err *err)
+{
+    SL_AUTO_CLEAR(key_work) all = { 0 };
+    size_t kept = 0;
+
+    SL_TRY(sl_key_work_list_undecided(run->j, &all, err));
+    for (size_t i = 0; i < all.count; i++)
+        if (is_rejected_without_id(run, &all.items[i].last->entry))
+            all.items[kept++] = all.items[i];
+    all.count = kept;
+    return sl_work_list_describe(run->j, &all, ret, err);
+}
+
+static sl_rc confirm_plan(struct decision_run *run, bool closes,
+                          const struct sl_work_decided *found, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(work_list) also_rejected = { 0 };
+    struct sl_work_decided plan = *found;
+
+    if (closes)
+        SL_TRY(list_also_rejected(run, &also_rejected, err));
+    plan.also_rejected = &also_rejected;
+    return run->job->confirm(run->job->who, &plan, err);
+}
+
 /* ---- recording the answer ---- */
 
 static sl_rc add_decision(struct decision_run *run, const struct sl_key_act *act,
@@ -251,10 +294,11 @@ static sl_rc decide(struct sl *sl, const struct sl_work_decide *job, sl_kind_set
     SL_TRY(answer_items(&run, err));
     ret->sessions = run.sessions;
     SL_TRY(sl_work_list_describe(run.j, &run.work, &ret->work, err));
-    if (all_unknown || job->decision == SL_DECISION_REJECT_KEY)
+    const bool closes = all_unknown || job->decision == SL_DECISION_REJECT_KEY;
+    if (closes)
         ret->silent_count = sl_revoke_list_silent_keepers(run.j, ret->silent);
     if (job->confirm != NULL)
-        SL_TRY(job->confirm(job->who, ret, err));
+        SL_TRY(confirm_plan(&run, closes, ret, err));
     if (job->dry_run)
         return SL_OK;
 

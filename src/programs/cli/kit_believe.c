@@ -76,6 +76,17 @@ static sl_rc require_yes(struct sl_cli *c, const char *question, const char *def
                    advice);
 }
 
+static void print_also_rejected(struct sl_cli *c, const struct sl_work_list *list, bool asks)
+{
+    const struct sl_cli_work_view view = { .c = c, .list = list, .is_question = asks };
+
+    if (list->count == 0)
+        return;
+    (asks ? sl_cli_print_wrapped_stderr : sl_cli_print_wrapped)(&c->out, "%s",
+                                                                _("This command also rejects:\n"));
+    sl_cli_work_print_items(&view, _("to see everything, add --verbose"));
+}
+
 static sl_rc confirm_decision(void *who, const struct sl_work_decided *plan, struct sl_err *err)
 {
     const struct decision_run *run = who;
@@ -88,6 +99,7 @@ static sl_rc confirm_decision(void *who, const struct sl_work_decided *plan, str
 
     sl_cli_erase_progress(&c->out);
     sl_cli_work_print_items(&view, "");
+    print_also_rejected(c, plan->also_rejected, asks);
     sl_cli_work_print_silent_keepers(&c->out, asks, plan->silent, plan->silent_count);
     if (!asks)
         return SL_OK;
@@ -96,8 +108,12 @@ static sl_rc confirm_decision(void *who, const struct sl_work_decided *plan, str
         return require_yes(c, _("Your answer"), _("not sure"),
                            _("if the answer is no, run this again with --reject"), err);
     }
-    if (plan->silent_count == 0)
+    if (plan->silent_count == 0 && plan->also_rejected->count == 0)
         return SL_OK;
+    if (plan->silent_count == 0)
+        return require_yes(
+            c, _("Did a thief do all of this? yes / no"), _("no"),
+            _("first answer for the work that may be genuine: safelight kit believe"), err);
     sl_cli_print_wrapped_stderr(&c->out, "%s",
                                 _("Such work would be rejected without a question, even a real "
                                   "revocation or withdrawal of consent.\n"));
@@ -141,7 +157,8 @@ static void print_decision(struct sl_cli_out *o, enum sl_decision decision,
     if (!accepts)
         sl_cli_print_wrapped(
             o, "%s",
-            _("  nothing was deleted; to accept an item after all: safelight kit believe ID\n"));
+            _("  nothing was deleted; to accept an item after all: safelight kit believe ID\n"
+              "  to see the IDs: safelight kit believe --rejected\n"));
 }
 
 static void write_decision_json(const struct decision_run *run, const struct sl_work_decided *done)
