@@ -136,6 +136,7 @@ elect() {
 that the_old_key__revokes_at_one_disk elect
 unplug 2
 that settle__asks dialogue reza "motion settle" "yes all" ""
+that "  with_a_warning_about_its_suggestions" shown "Check each suggested yes"
 that "  and_says_what_it_could_not_see" shown "keeper 'k2' was not read" "is not closed"
 plug 2
 that the_revocation__appears waiting revocation reza

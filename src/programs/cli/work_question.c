@@ -287,7 +287,8 @@ static sl_rc ask_at_terminal(struct sl_cli_work_question *q, struct sl_work_list
     sl_cli_work_print_question(&view);
     sl_cli_print_wrapped_stderr(
         o, "%s",
-        _("\nDo not wait for a call: answer not sure, and decide later. To change answers, type "
+        _("\nCheck each suggested yes: it does not show that the owner still had the key.\n"
+          "Do not wait for a call: answer not sure, and decide later. To change answers, type "
           "for example \"yes 1\", \"no 2 4-6\" or \"not sure all\".\n"));
     for (;;) {
         count_answers(q, list);
