@@ -48,12 +48,14 @@ prepare() {
         member friend sound && member ed &&
         account=$(on_day 900 testify friend "three days" | grep -owE '[0-9a-f]{12}' | head -n 1) &&
         as maker testimony sort "$account" --heard self --may nobody &&
-        on_day -100 as friend testimony sort "$account" --may court &&
-        on_day -200 testify friend forged && on_day -300 testify friend genuine
+        on_day -100 testify friend genuine && on_day -200 testify friend forged &&
+        on_day -300 as friend testimony sort "$account" --may court
 }
 that a_thief__writes_with_false_dates prepare
 that unseen_work__comes_first_whatever_its_date \
     is "$(column work suggested maker seized friend --dry-run)" "unsure unsure unsure yes"
+that "  and_the_newest_is_the_first" \
+    is "$(column work kind maker seized friend --dry-run)" "consent testimony testimony testimony"
 that a_script__answers_yes \
     is "$(column work answer maker person revoke friend --dry-run)" "yes yes yes yes"
 ids=$(column work id maker seized friend --dry-run)
@@ -152,9 +154,12 @@ that seized__follows as reza seized maker
 
 # --- the vote cites a thief's invitation, but not the administrator's last testimony
 invites_then_testifies() {
-    newcomer person spy && as reza invite cards/spy.card && appoint ed ana bo && testify reza last
+    newcomer person spy && as reza invite cards/spy.card && mkdir evil &&
+        as reza keeper add "evil=$work/evil,device=evil" && appoint ed ana bo && testify reza last
 }
 that the_successor__is_replaced_too invites_then_testifies
 that changes__come_before_unseen_testimony \
     is "$(column work kind ed motion settle --dry-run | awk '{ print $NF }')" encrypted
+that a_keeper__that_only_the_vote_cites_starts_as_not_sure \
+    is "$(column work suggested ed motion settle --dry-run | cut -d' ' -f1,2)" "unsure yes"
 the_end

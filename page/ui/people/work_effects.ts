@@ -10,7 +10,7 @@ function effects(yes: string, no: string, unsure = no): Record<WorkAnswer, strin
 }
 
 export function workEffects(kind: WorkKind) {
-    const forTrustees = effects(_("The trustees can approve it as usual."), _("It is ignored."),
+    const forTrustees = effects(_("The trustees can approve it as usual."),
         _("A trustee must vouch for it before approving it."));
     return {
         revocation: effects(_("The named key is revoked."), _("The named key works as before."),

@@ -253,6 +253,15 @@ static sl_rc describe_acts(struct sl_journal *j, const struct sl_key_work_item *
     return SL_OK;
 }
 
+/* The vote that replaces a stolen administrator's key cites all that the thief did until then. A
+ * wrong Yes to a keeper can never be corrected, so that vote is not enough for one. */
+static bool starts_unsure(const struct sl_key_work_item *item)
+{
+    if (item->kind == SL_WORK_KEEPER)
+        return !item->citations.in_daily_work;
+    return item->seen_since == INT64_MAX && item->kind != SL_WORK_ROLL;
+}
+
 sl_rc sl_work_list_describe(struct sl_journal *j, const struct sl_key_work *work,
                             struct sl_work_list *ret, struct sl_err *err)
 {
@@ -270,8 +279,7 @@ sl_rc sl_work_list_describe(struct sl_journal *j, const struct sl_key_work *work
         item->claimed = from->acts->entry.claimed_time;
         item->unseen = from->seen_since == INT64_MAX;
         item->answer = from->last->entry.trust == SL_TRUST_YES ? SL_WORK_YES : SL_WORK_UNSURE;
-        item->suggested =
-            item->unseen && item->kind != SL_WORK_ROLL ? SL_WORK_UNSURE : item->answer;
+        item->suggested = starts_unsure(from) ? SL_WORK_UNSURE : item->answer;
         SL_TRY(describe_acts(j, from, item, err));
     }
     return sl_journal_io_status(j, err);

@@ -95,7 +95,8 @@ static sl_rc validate_changed_review_fields(const struct sl_record_sorted *previ
         (review->heard[0] == '\0' || strcmp(review->heard, "unheard") == 0))
         return sl_fail(err, SL_E_REFUSED,
                        _("cannot record consent: nobody has spoken with the witness\n"
-                         "  ask the witness first; until then, the testimony cannot be exported"));
+                         "  ask the witness first, and add --heard self; until then, the testimony "
+                         "cannot be exported"));
     return SL_OK;
 }
 

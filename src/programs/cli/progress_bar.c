@@ -39,6 +39,17 @@ struct sl_cli_time_text sl_cli_format_duration(uint64_t seconds)
     return ret;
 }
 
+struct sl_cli_time_text sl_cli_format_utc_day(int64_t seconds)
+{
+    struct sl_cli_time_text d = { "-" };
+    time_t t = (time_t)seconds;
+    struct tm tm;
+
+    if (gmtime_r(&t, &tm) == NULL || strftime(d.text, sizeof d.text, "%Y-%m-%d", &tm) == 0)
+        memcpy(d.text, "?", 2);
+    return d;
+}
+
 struct sl_cli_time_text sl_cli_format_local_time(int64_t seconds)
 {
     struct sl_cli_time_text ret = { "-" };

@@ -59,3 +59,5 @@ struct sl_cli_time_text sl_cli_format_duration(uint64_t seconds);
  * machine (reports, requests, checksum manifests) uses UTC instead, so that it does not reveal
  * where it was written. */
 struct sl_cli_time_text sl_cli_format_local_time(int64_t seconds);
+/* For testimony, which claims only its day (TELL-5). */
+struct sl_cli_time_text sl_cli_format_utc_day(int64_t seconds);

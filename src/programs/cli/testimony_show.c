@@ -12,21 +12,6 @@
 #define SHORT_ID_LEN  12
 #define PREVIEW_CHARS 60u /* A list shows this many characters of each testimony. */
 
-struct day_text {
-    char text[16];
-};
-
-static struct day_text format_utc_day(int64_t seconds)
-{
-    struct day_text d = { "-" };
-    time_t t = (time_t)seconds;
-    struct tm tm;
-
-    if (gmtime_r(&t, &tm) == NULL || strftime(d.text, sizeof d.text, "%Y-%m-%d", &tm) == 0)
-        memcpy(d.text, "?", 2);
-    return d;
-}
-
 static const char *describe_incident_type(const char *type_name)
 {
     struct sl_record_act act;
@@ -126,7 +111,7 @@ void sl_cli_testimony_print(struct sl_cli_out *o, const struct sl_record_line *t
 
     make_text_preview(testimony->text, preview);
     sl_cli_print(o, _("%.*s  submitted %s by %s%s%.*s\n"), SHORT_ID_LEN, testimony->id,
-                 format_utc_day(testimony->day).text,
+                 sl_cli_format_utc_day(testimony->day).text,
                  testimony->author[0] != '\0' ? sl_cli_escape(testimony->author).text : "?",
                  testimony->about[0] != '\0' ? _(", about ") : "", SHORT_ID_LEN, testimony->about);
     if (!full_text && testimony->as.summary[0] == '\0' && preview[0] != '\0')
@@ -142,12 +127,12 @@ void sl_cli_testimony_print(struct sl_cli_out *o, const struct sl_record_line *t
         sl_cli_print(o,
                      _("  stamped  %s, timestamp not verified: this machine does not trust a "
                        "timestamp authority's root certificate\n"),
-                     format_utc_day(testimony->dated_unchecked).text);
+                     sl_cli_format_utc_day(testimony->dated_unchecked).text);
     if (testimony->dated > 0)
         sl_cli_print(
             o,
             _("  stamped  this testimony existed by %s, according to two timestamp authorities\n"),
-            format_utc_day(testimony->dated).text);
+            sl_cli_format_utc_day(testimony->dated).text);
     print_review(o, testimony);
     if (full_text && testimony->text[0] != '\0')
         print_verbatim(o, "\n", testimony->text);
@@ -162,7 +147,7 @@ void sl_cli_testimony_json(struct sl_json_writer *writer, const struct sl_record
     sl_json_put_string(writer, "text", testimony->text);
     sl_json_put_string(writer, "locker", testimony->locker);
     sl_cli_json_name(writer, "author", "author64", testimony->author);
-    sl_json_put_string(writer, "day", format_utc_day(testimony->day).text);
+    sl_json_put_string(writer, "day", sl_cli_format_utc_day(testimony->day).text);
     sl_json_put_i64(writer, "dated", testimony->dated);
     sl_json_put_i64(writer, "dated_unchecked", testimony->dated_unchecked);
     sl_json_put_bool(writer, "believed", testimony->believed);

@@ -63,9 +63,10 @@ static void print_item(const struct sl_cli_work_view *view, size_t index, size_t
     const struct sl_work_item *item = &view->list->items[index];
     print_fn *print = choose_printer(view->is_question);
     struct sl_cli_out *o = &view->c->out;
+    const bool is_testimony = item->kind >= SL_WORK_CONSENT && item->kind != SL_WORK_ROLL;
 
     print(o, _("%-3zu  %s, dated %s%s\n"), index + 1, sl_cli_work_name_author(item).text,
-          sl_cli_format_local_time(item->claimed).text,
+          (is_testimony ? sl_cli_format_utc_day : sl_cli_format_local_time)(item->claimed).text,
           view->style == SL_CLI_WORK_ANSWERS && item->unseen ? _("; nobody else had seen this yet")
                                                              : "");
     for (size_t i = 0; i < act_count; i++)
@@ -127,8 +128,8 @@ static const char *describe_effects(enum sl_work_kind kind)
         return _("A grant. Yes: it counts. No or not sure: it does not, but a locker's key that "
                  "was already received still reads that locker.");
     case SL_WORK_TEXT:
-        return _("A text to sign. Yes: the trustees can approve it. No: it is dropped. Not sure: "
-                 "they must vouch for it.");
+        return _("A text to sign. Yes or not sure: the trustees see it, and must vouch for it. No: "
+                 "they are no longer asked, but can still sign it.");
     case SL_WORK_CONSENT:
         return _("Consent. Yes: it counts, but lifts no withdrawal. No or not sure: it never "
                  "counts; ask the witness, and record it again.");
@@ -136,8 +137,8 @@ static const char *describe_effects(enum sl_work_kind kind)
         return _("A withdrawal of consent. Yes: it counts. No: the testimony can be exported as "
                  "before. Not sure: the export waits.");
     case SL_WORK_STATEMENT:
-        return _("A statement. Yes: the trustees can release it. No: it is dropped. Not sure: they "
-                 "must vouch for it.");
+        return _("A statement. Yes: the trustees can release it. No or not sure: they must vouch "
+                 "for it first.");
     case SL_WORK_TESTIMONY:
         return _("Testimony. Yes: it can be reviewed and exported. No: it is left out. Not sure: "
                  "it can be read, but not exported.");

@@ -128,6 +128,8 @@ static int compare_items(const void *a, const void *b)
         return x->group < y->group ? -1 : 1;
     if (x->seen_since != y->seen_since)
         return x->seen_since > y->seen_since ? -1 : 1;
+    if (x->citations.count != y->citations.count)
+        return x->citations.count < y->citations.count ? -1 : 1;
     if (x->acts->entry.claimed_time != y->acts->entry.claimed_time)
         return x->acts->entry.claimed_time > y->acts->entry.claimed_time ? -1 : 1;
     return memcmp(x->last->fields.hash, y->last->fields.hash, SL_SHA256_BYTES);
@@ -245,6 +247,7 @@ sl_rc sl_key_work_list_trusted(struct sl_journal *j, const struct sl_key_set *ke
                                struct sl_key_work *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(table) seen_since = { 0 };
+    SL_AUTO_CLEAR(table) citations = { 0 };
     char alias[SL_ALIAS_MAX + 1];
     const bool by_admin = sl_authority_was_ever_admin(j, keys->at[0], alias);
 
@@ -262,8 +265,10 @@ sl_rc sl_key_work_list_trusted(struct sl_journal *j, const struct sl_key_set *ke
     }
     SL_TRY(group_acts(ret, err));
     SL_TRY(sl_journal_first_seen_times(j, by_admin ? NULL : keys->at[0], &seen_since, err));
+    SL_TRY(sl_journal_count_citations(j, &citations, err));
     for (struct sl_key_work_item *item = ret->items; item < ret->items + ret->count; item++) {
         item->seen_since = sl_journal_first_seen_time_of(&seen_since, item->last->entry.session);
+        sl_table_get(&citations, item->last->entry.session, &item->citations);
         item->group = choose_group(item, by_admin);
     }
     qsort(ret->items, ret->count, sizeof *ret->items, compare_items);

@@ -10,6 +10,7 @@
 
 #include "format/testimony.h"
 #include "journal/decisions.h"
+#include "journal/roles.h"
 #include "journal/succession.h"
 
 struct sl_key_act {
@@ -28,8 +29,9 @@ struct sl_key_act {
 struct sl_key_work_item {
     const struct sl_key_act *acts, *last; /* the hash of the last act is the item's ID */
     enum sl_work_kind kind;
-    int64_t seen_since; /* see sl_journal_first_seen_times(); 0 after a revocation */
-    unsigned group;     /* the list is sorted by this first */
+    int64_t seen_since;            /* see roles.h; 0 after a revocation */
+    struct sl_citations citations; /* zero after a revocation */
+    unsigned group;                /* the list is sorted by this first */
 };
 
 struct sl_key_work {
