@@ -49,6 +49,24 @@ static void warn_of_unreachable_keepers(struct sl *sl, const struct sl_journal *
                     j->keepers[i].first_error.text);
 }
 
+/* A damaged entry that is known from nowhere else may be a withdrawal. Once all keepers answer, no
+ * better copy can appear, so junk at a keeper cannot block the export for ever. */
+static uint32_t find_fully_read_keepers(struct sl *sl, const struct sl_journal *j, uint32_t sets)
+{
+    const uint32_t answering = sl_disk_sets_answering_keepers(j);
+    const uint32_t counted = get_counted_keepers(j->vault, sets);
+    uint32_t damaged = 0;
+
+    for (size_t i = 0; i < j->keeper_count; i++)
+        damaged |= j->keepers[i].unrecognised > 0 ? 1u << i & counted : 0;
+    if (damaged != 0)
+        sl_warn(sl, NULL,
+                _("these keepers have damaged journal entries, and one may be a withdrawal of "
+                  "consent: %s"),
+                sl_production_list_keeper_names(j->vault, damaged).text);
+    return (counted & ~answering) != 0 ? answering & ~damaged : answering;
+}
+
 /* The journal never counts untrusted entries as missing. But the administrator's decision to accept
  * a withdrawal proves that its entry exists. */
 static bool is_accepted_withdrawal_missing(const struct sl_testimony_record *record)
@@ -164,7 +182,7 @@ sl_rc sl_majority_require_keepers_read(struct sl *sl, struct sl_testimony_record
     /* A closed set cannot answer in place of a later one whose keepers are all lost. */
     const uint32_t ignored = get_counted_keepers(v, sets) == 0 && v->full_sets != 0 ? 0 : v->lost;
     const struct sl_set_tally tally = sl_disk_sets_weakest_tally(
-        v, sets, sl_disk_sets_answering_keepers(record->journal), ignored);
+        v, sets, find_fully_read_keepers(sl, record->journal, sets), ignored);
     char reason[REASON_TEXT];
 
     ret->keepers = tally.total;
