@@ -84,7 +84,7 @@ export const PEOPLE_SENTENCES: Sentences = {
     "may-be-forged": () =>
         [_("This may be forged. Do not go on. Call the sender, and warn the others.")],
     "sender-revoked": () =>
-        [_("This comes from a revoked key, which a thief may have. Call its owner on a number that you know.")],
+        [_("This comes from a revoked key, which a thief may have.")],
     "sender-unconfirmed": () =>
         [_("The sender's key cannot be confirmed here. Call them, and compare the verification code.")],
     "sender-paused": () =>

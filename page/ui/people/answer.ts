@@ -23,7 +23,7 @@ import {
 } from "./parts";
 import { initialOf } from "./roster";
 import { type Team } from "./team_state";
-import { askAboutDoubts, DOUBT_KINDS, doubtsOf } from "./vouch";
+import { adviceBeforeCall, askAboutDoubts, DOUBT_KINDS, doubtsOf } from "./vouch";
 
 /**
  * Exit 6 means that an entry is written, but no keeper has it yet.
@@ -183,9 +183,10 @@ export async function decideRequest(decision: RequestDecision | Back, line: Lock
 export async function answerRequest(known: LockerRequest, { key, state }: Team) {
     const tried = await tryAnswer("try-vouch", known.request, key);
     const line = tried.would_approve ?? known;
+    const calls = () => [adviceBeforeCall(tried), callRow(line.who)];
     const decision = await question<RequestDecision | Back>("request", (done) =>
         requestScreen(line, [mailAge(state), journalNotes(tried)], [
             tried.exit !== 0 ? [failureBox(tried), refusal(line, done)] : tried.would_approve &&
-                !line.said_yes && approvalForm(line, callRow(line.who), done), back(done)]));
+                !line.said_yes && approvalForm(line, calls(), done), back(done)]));
     await decideRequest(decision, line, key, tried);
 }

@@ -17,7 +17,7 @@ import {
     explainFailure, journalNotes, ownFileName, productionsOf, runForFile, sendFile, tell,
     type WithFile,
 } from "./parts";
-import { askAboutDoubts, doubtsOf } from "./vouch";
+import { adviceBeforeCall, askAboutDoubts, doubtsOf } from "./vouch";
 
 /** @returns the dry run, with the `key` of the request's production */
 async function tryRequest(fields: JobFields, keys: Key[]): Promise<Preview & { key: Key }> {
@@ -40,7 +40,7 @@ async function askAboutRequest(request: LockerRequest, tried: Preview, key: Key)
     const decision = await question<RequestDecision | Back>("request-file", (done) =>
         requestScreen(request, [productionsOf(key)[0].id !== key.id && warning(say(
             _("This request is for %s, not for the production that you joined last."), key.name)),
-        journalNotes(tried)], [approvalForm(line, call(), done),
+        journalNotes(tried)], [approvalForm(line, [adviceBeforeCall(tried), call()], done),
             button("later", _("Not now"), () => done(BACK), "link")]));
     return decision === "differ" ? codesDiffer(line) : decision;
 }

@@ -12,10 +12,11 @@ import { moment, question } from "../core/screen";
 import { warningsOf } from "../core/warnings";
 import { type Preview } from "./answers";
 import { tell } from "./parts";
+import { phoneWarning } from "./work_question";
 
 function aboutKey() {
     return [_("Does only its owner have this key?"),
-        _("Call its owner, and somebody who has seen them. Ask whether they were arrested, or their computer was taken.")];
+        _("First call somebody who has seen the key's owner. Ask whether the owner was arrested, or their computer was taken.")];
 }
 
 function aboutAdministrator() {
@@ -44,6 +45,14 @@ export const DOUBT_KINDS = Object.keys(QUESTIONS);
 
 export function doubtsOf(tried: Preview) {
     return warningsOf(tried).filter(({ kind = "" }) => DOUBT_KINDS.includes(kind));
+}
+
+/** Comes before the advice to call the requester, whose phone the police may have. */
+export function adviceBeforeCall(tried: Preview) {
+    const advice = new Set(doubtsOf(tried).filter(({ kind }) => kind !== "sender-unconfirmed")
+        .map(({ kind = "" }) => QUESTIONS[kind](tried)[1]));
+    return advice.size > 0 && [[...advice].map((text) => row(tile("phone"), text)), phoneWarning(),
+        big(_("Go on only if no doubt remains:"))];
 }
 
 /** Returns whether every answer was Yes. No is the main button, because Yes is permanent. */

@@ -28,7 +28,7 @@ void sl_doubts_add_if_paused(struct sl_doubts *doubts, const struct sl_journal *
     (void)sl_fail_as(sl_doubts_add(doubts), SL_E_REFUSED, SL_TAG("sender-paused", .name = alias),
                      _("the key of '%s' is paused: a former administrator's key revoked it, so it "
                        "may be stolen\n"
-                       "  call its owner, and somebody who has seen them\n"
+                       "  call somebody who has seen its owner, never an arrested person's phone\n"
                        "  if they are free and their key was never taken, add --vouch"),
                      alias);
 }
