@@ -20,7 +20,7 @@ print(*sorted(k["place"].split("/")[-1] for k in keepers if k["cancelled"]))'
 item() { # TEXT: the ID of the old administrator's item that mentions it
     python3 -c 'import json, sys
 print(*(i["id"] for i in json.load(open("items"))["work"]
-        if i["kind"] == "keeper" and sys.argv[1] in str(i["acts"])), sep=",")' "$1"
+        if i["kind"] == "keeper" and sys.argv[1] in str(i["acts"])), sep=",")' "'$1'"
 }
 offloads() { # WHO ROLL OPTION...
     crew=$1 roll=$2
@@ -42,6 +42,7 @@ prepare() {
         knows ana lair && cp -a keepers/lair keepers/2
 }
 that production__is_prepared prepare
+that question__shows_the_address grep -q "keeper 'k2' to [^\"]*/lair" items
 
 # --- Cancelling
 suspects="keepers/attic keepers/shed keepers/lair keepers/s1 keepers/s2"

@@ -172,8 +172,9 @@ export const PEOPLE_SENTENCES: Sentences = {
     "change-trusts-roll": () => [_("Trusts work by the revoked key %s."), "name"],
     "change-adds-kit": () => [_("Adds the kit %s."), "name"],
     "change-adds-member": () => [_("Adds the member %s."), "name"],
-    "change-adds-keeper": () => [_("Adds the keeper %s."), "keeper"],
-    "change-moves-keeper": () => [_("Changes the address of the keeper %s."), "keeper"],
+    "change-adds-keeper": () => [_("Adds the keeper %s at %s."), "keeper", "address"],
+    "change-moves-keeper": () =>
+        [_("Changes the address of the keeper %s to %s."), "keeper", "address"],
     "change-accepts-withdrawal": () =>
         [_("Accepts a testimony or a withdrawal of consent by a revoked or unknown key.")],
     "change-rejects": () => [_("Rejects work by a revoked or unknown key.")],

@@ -15,7 +15,8 @@ export function workEffects(kind: WorkKind) {
     return {
         revocation: effects(_("The named key is revoked."), _("The named key works as before."),
             _("The named key is paused: it is given no locker or clip.")),
-        locker: effects(_("New kits write to this locker."), _("New kits do not use this locker."),
+        locker: effects(_("This locker is trusted. New kits still need a locker that you create."),
+            _("New kits do not use this locker."),
             _("No kit can be made for this locker, or the one that it replaces. Backups go on.")),
         keeper: effects(_("Backups follow this change of keepers."),
             _("A new keeper or address gets no backups, and is not counted.")),

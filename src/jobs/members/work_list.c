@@ -90,12 +90,13 @@ static sl_rc describe_keeper(struct sl_journal *j, const struct sl_key_act *act,
     SL_TRY((moves ? sl_keeper_moved_body_read : sl_keeper_body_read)(sl_buf_view(&journal_body),
                                                                      &body, err));
     const struct sl_printable_name name = sl_printable(body.keeper.alias);
+    const struct sl_printable_name address = sl_printable(body.keeper.url);
     if (moves)
-        add_line(item, SL_TAG("change-moves-keeper", .keeper = name.text),
-                 _("changes the location of the keeper '%s'"), name.text);
+        add_line(item, SL_TAG("change-moves-keeper", .keeper = name.text, .address = address.text),
+                 _("changes the location of the keeper '%s' to %s"), name.text, address.text);
     else
-        add_line(item, SL_TAG("change-adds-keeper", .keeper = name.text), _("adds the keeper '%s'"),
-                 name.text);
+        add_line(item, SL_TAG("change-adds-keeper", .keeper = name.text, .address = address.text),
+                 _("adds the keeper '%s' at %s"), name.text, address.text);
     return SL_OK;
 }
 
