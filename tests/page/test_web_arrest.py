@@ -142,7 +142,10 @@ def a_successor_ends_a_pause_and_rejects_unknown_keys(laptop: Laptop) -> None:
     (laptop.top / "carried").rename(laptop.top / "Oslo")
     laptop.say("", "send")
     back_up(laptop, "X001")
-    window.click("continue")
+    window.click("seized")
+    window.click("holder-" + holders(laptop)["maker"]["key"])
+    window.reads("Undecided kits, such as cam,")
+    window.click("no")
     mina = f"#row-{holders(laptop)['mina']['key']}"
     window.reads("paused", mina)
     look(window, "people")

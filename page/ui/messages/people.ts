@@ -40,6 +40,8 @@ export const PEOPLE_SENTENCES: Sentences = {
     "work-replaces-locker": () => [_("Replaces the locker %s with %s."), "locker", "name"],
     "locker-paused": () =>
         [_("The key of the locker %s may be stolen. The administrator decides: see Undecided work, under People."), "locker"],
+    "undecided-kits-exposed": () =>
+        [_("Undecided kits, such as %s, may still encrypt for the key that was taken. If your crew uses one, make a new kit under People."), "name"],
     "paused-key-reads": () =>
         [_("The key of %s may be stolen, and may read new footage. The administrator decides: see Undecided work, under People."), "name"],
     "contact-paused": () =>

@@ -14,6 +14,7 @@
 #include "context/later_lockers.h"
 #include "home/lost_keepers.h"
 #include "journal/later_lockers.h"
+#include "journal/roles.h"
 #include "members/new_locker.h"
 #include "members/old_kits.h"
 #include "members/revoke.h"
@@ -187,6 +188,28 @@ static sl_rc replace_exposed_lockers(struct seizure *s, bool certainly_exposed, 
     return SL_OK;
 }
 
+/* The list of old kits has only trusted ones, but a crew may be using an undecided kit. One warning
+ * covers them all, because a thief can add any number. */
+static void warn_of_undecided_kits(const struct seizure *s)
+{
+    const struct sl_journal *j = s->journal;
+
+    for (size_t i = 0; s->exposed.count > 0 && i < j->control.count; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
+        const struct sl_author_body *added =
+            e->decision == SL_UNDECIDED ? sl_journal_author_added_by(j, e) : NULL;
+        if (added == NULL || added->role != SL_ROLE_CAPTURE)
+            continue;
+        const struct sl_printable_name name = sl_printable(added->alias);
+        sl_warn(
+            s->sl, SL_TAG("undecided-kits-exposed", .name = name.text),
+            _("undecided kits, such as '%s', may still encrypt for the seized key\n"
+              "  if your crew uses one, give them a new kit: safelight kit LOCKER... --out FILE"),
+            name.text);
+        return;
+    }
+}
+
 /* Writes the arguments that repeat this job. Returns false if they do not fit. */
 static bool format_retry_command(const struct sl_seized *job, char *ret, size_t size)
 {
@@ -248,5 +271,6 @@ sl_rc sl_seized_respond(struct sl *sl, const struct sl_seized *job, struct sl_se
     /* The table of lockers can fill up, so those that the key certainly reads come first. */
     SL_TRY(replace_exposed_lockers(&s, true, err));
     SL_TRY(replace_exposed_lockers(&s, false, err));
+    warn_of_undecided_kits(&s);
     return fail_if_replacement_pending(&s, err);
 }
