@@ -106,6 +106,11 @@ closed_set() { # ARREST-10
         is "$(lacking recovery_record admin)" c && only a && from_paper paper new --keeper "$PWD/a"
 }
 that "the_disks_of_a_closed_set__are_named_and_filled" closed_set
+later_grant() {
+    only d e && member ed && fails 0 "lack a grant" as admin locker grant camera ed.card &&
+        as admin status >.out 2>&1 && ! grep "lack a grant" .out
+}
+that "status__does_not_ask_for_them_after_each_grant" later_grant
 
 # --- ARREST-5
 seizure() { # FOLDER: the disks that have the seizure are lost, but the trustee ana has read them

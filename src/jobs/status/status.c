@@ -17,6 +17,7 @@
 #include "context/production.h"
 #include "context/quorum.h"
 #include "context/received.h"
+#include "context/set_state.h"
 #include "home/lost_keepers.h"
 #include "home/state.h"
 #include "journal/later_lockers.h"
@@ -418,7 +419,9 @@ static void report_access_gaps(struct sl *sl, const struct sl_production *prod,
     rolls->holdings.disks.lack_recovery_record = gaps.recovery_record;
     rolls->holdings.disks.lack_grant = gaps.grant;
     sl_access_copies_warn(sl, prod->vault, SL_ENTRY_RECOVERY_RECORD, gaps.recovery_record);
-    sl_access_copies_warn(sl, prod->vault, SL_ENTRY_GRANT, gaps.grant);
+    /* A grant can be given again, so it is no reason to bring full disks out of hiding. */
+    sl_access_copies_warn(sl, prod->vault, SL_ENTRY_GRANT,
+                          gaps.grant & ~sl_set_state_resting_disks(prod->vault));
 }
 
 static sl_rc collect_full_status(struct sl *sl, struct sl_production *prod, bool list_all,
