@@ -114,8 +114,7 @@ export const PEOPLE_SENTENCES: Sentences = {
     "vote-needed": () => [_("Only a vote of the trustees can replace this person. Tell them now.")],
     "already-revoked": () => [_("%s is already revoked."), "name"],
     "answers-not-used": () =>
-        [_("The key was already revoked, so these answers were not used. The earlier answers " +
-            "remain. See Undecided work, under People.")],
+        [_("The key was already revoked, so these answers were not used. The earlier answers remain. See Undecided work, under People.")],
     "reason-needed": () => [_("Ask the trustees, and give your reason.")],
     "waiting-for-trustees": () =>
         [_("Some trustees have not answered yet. Call them, and try again later.")],
