@@ -40,9 +40,9 @@ export const KEEPERS_SENTENCES: Sentences = {
     "credentials-shared": () =>
         [_("Everybody has the same account at %s. Whoever takes a computer on set may be able to delete the data there."), "keeper"],
     "keeper-added": () =>
-        [_("The administrator added the keeper %s at %s. If you did not expect this, call the administrator first."), "keeper", "address"],
+        [_("The administrator added the keeper %s at %s. If you did not expect this, first ask a colleague whether the administrator is safe."), "keeper", "address"],
     "keeper-moved": () =>
-        [_("The administrator changed %s to %s. If you did not expect this, call the administrator first."), "keeper", "address"],
+        [_("The administrator changed %s to %s. If you did not expect this, first ask a colleague whether the administrator is safe."), "keeper", "address"],
     "keepers-changed": () =>
         [_("Keepers were added or moved. If you expected this, try again. If not, call the administrator.")],
     "keeper-cancelled": () =>

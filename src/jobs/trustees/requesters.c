@@ -115,8 +115,9 @@ sl_rc sl_requester_check_allowed(const struct sl_production_state *state,
         (void)sl_fail_as(
             sl_doubts_add(doubts), SL_E_REFUSED, SL_TAG("sender-revoked"),
             _("the administrator revoked the key of '%s', who sent this request\n"
-              "  that key, or the administrator's, may be stolen: call the requester on a number "
-              "that you know, and compare the verification code of their key: %s\n"
+              "  that key, or the administrator's, may be stolen: ask a colleague whether the "
+              "requester is free. Only then call them, and compare the verification code of their "
+              "key: %s\n"
               "  if it matches, and you would approve without the administrator, add --vouch"),
             alias, code);
         return SL_OK;
