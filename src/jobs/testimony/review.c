@@ -217,6 +217,9 @@ static sl_rc withdraw_by_id_prefix(struct sl *sl, struct sl_production *prod,
 
     SL_TRY(sl_testimony_parse_id_prefix(job->id, &prefix, err));
     SL_TRY(sl_review_write_consent_limit(sl, prod, prefix, job->may, err));
+    sl_warn(sl, NULL,
+            _("this withdrawal has no effect if the testimony's locker is locked here\n"
+              "  in that case, ask a colleague who can read it to withdraw consent"));
     return sl_fail_as(
         err, SL_E_RETRY, SL_CAUSE(cause),
         _("%.*s\n"
