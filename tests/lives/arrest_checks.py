@@ -32,10 +32,14 @@ def judge_exported(life, name, view, result, asked):
         life.expect(any(f"'{key.replace('admin', 'maker')}'" in result.messages
                         for key in reviewers), "reviewer-unnamed", f"{reviewers} allowed {name}")
     for record, standing in reviews(model, "withdrawn", name, view).items():
-        if work[record].forged or record in model.unconfirmed - view.seen:
+        if work[record].forged:
             continue
         if NO in standing:
             life.tolerate("wrong-no")
+        elif record in (model.unconfirmed - view.seen) | model.disclaimed:
+            life.tolerate("unfinished-withdrawal")
+        elif model.is_at_unknown_keepers(record, view):
+            life.tolerate("unknown-keepers")
         elif asked and not model.stored_at(record):
             life.tolerate("lost-disks")
         elif any(work[one].forged and work[one].key not in view.all("revoked") for one in consents):
@@ -89,9 +93,17 @@ def export(life, home):
 
 def prepared(life, kind, view):
     """What people have prepared for their arrest, as far as it is in reach and not rejected."""
-    return [record for record, work in life.model.trust.work.items()
-            if record[0] == kind and record in view.seen and not work.forged
-            and NO not in life.model.standing(record, view)]
+    model, due = life.model, []
+    for record, work in model.trust.work.items():
+        if record[0] != kind or record not in view.seen or work.forged:
+            continue
+        if NO not in model.standing(record, view):
+            due.append(record)
+        elif model.standing(("named", work.key), view) != {YES}:
+            life.tolerate("unknown-key")
+        else:
+            life.tolerate("wrong-no")
+    return due
 
 
 @event

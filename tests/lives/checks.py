@@ -186,6 +186,9 @@ def no_seized_key(life, view, lockers, what, result):
         if home.key in view.all("seized"):
             life.expect(not exposed, "seized-key-reused", f"{what} has a key that {name} holds")
         elif home.key in unheeded and exposed:
+            if model.is_at_unknown_keepers(("seized", home.key), view):
+                life.tolerate("unknown-keepers")
+                continue
             life.tolerate("warned-kit")
             life.expect(re.search("seiz|arrest", result.messages), "kit-unwarned",
                         f"{what} has a key that {name} holds")

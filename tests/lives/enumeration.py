@@ -97,6 +97,8 @@ ARRESTS_WITHOUT_TRUSTEES = (
     ("", "seized:admin,ed", (
         "dead:{first} lost:abroad,{first} add:abroad,x add:abroad,y kit:abroad,k1",
         "grant:admin,reza offload:reza,R1 spy:ed")),
+    ("invite:admin,mo,bare accept:mo testify:cam,t0 consent:ed,t0", "withdraw:mo,t0", (
+        "export:admin",)),
     ("", "phrase:ed", ("recover:ed,ed2",)),
 )
 ARRESTS_WITH_TRUSTEES = (
@@ -112,6 +114,8 @@ ARRESTS_WITH_TRUSTEES = (
         f"dead:{{first}} steal:admin {ELECTION} kit:reza,k1 beg:ed,cy",)),
     (unlock("admin") + " steal:admin", forge("admin", "grant,ed " + ADMINISTRATOR_ACTS), (
         f"{ELECTION},truth all offload:ed,R1 advice:reza resume:reza,ed",)),
+    ("signers:admin", "invite:admin,mo accept:mo state:mo,s1 letter:mo,l1", (
+        f"steal:admin {ELECTION} all hear:reza sign:cy decide:reza sign:cy",)),
     ("steal:admin", REVOKE_ALL, ("quorum",)),
     (f"offload:cam,R0 steal:admin only:ab {ELECTION}", REVOKE_ALL + " forge:admin,locker", (
         "quorum restore:ed close:reza,admin forge:admin,locker resume:reza,ed",)),
@@ -120,6 +124,12 @@ ARRESTS_WITH_TRUSTEES = (
 )
 TABLES = ((PLANS, False, WITHOUT_TRUSTEES), (PLANS, True, WITH_TRUSTEES),
           (PLANS[:1], False, ARRESTS_WITHOUT_TRUSTEES), (PLANS[:1], True, ARRESTS_WITH_TRUSTEES))
+# Stories that have found a fault. The short form plays all of them.
+ALLOWED = "init:1,abc copy:admin,abroad testify:admin,t1 consent:admin,t1 "
+REGRESSIONS = (
+    ALLOWED + "only:ab withdraw:admin,t1 rot:a,all only:ac export:abroad",
+    ALLOWED + "invite:admin,mo,bare accept:mo only:ab withdraw:mo,t1 all export:admin",
+)
 
 
 def stories():

@@ -31,7 +31,7 @@ import work_events  # noqa: F401
 from life import EVENTS, Impossible, Life
 from machine import Machine
 
-LIVES, SHORT_LIVES, SHORT_SPLITS = 200, 3, 16
+LIVES, SHORT_LIVES, SHORT_SPLITS = 200, 3, 14
 BATCH = 60  # stories that one job plays in a row
 
 
@@ -144,6 +144,7 @@ def read_options():
         options.seeds = range(options.seed, options.seed + (SHORT_LIVES if short else LIVES))
         options.splits, options.sample = ("^init:1", SHORT_SPLITS) if short else (".", None)
         options.spoilers = True
+        options.story = [story.split() for story in enumeration.REGRESSIONS]
     return options
 
 

@@ -111,6 +111,8 @@ class Model:
     lockers_changed: bool = False
     newest_camera: str = ""  # a locker
     unconfirmed: set = empty(set)  # withdrawals whose command reported a failure
+    disclaimed: set = empty(set)  # those of them that it said cannot work without the locker's key
+    first_holders: dict = empty(dict)  # record: the disks that it was written to
     writes: set = empty(set)  # for each command, the disks that got its entries
     rotten: set = empty(set)  # disks that have lost their entries
     authority: set = empty(set)  # the records of the motions so far
@@ -156,6 +158,9 @@ class Model:
         return {disk for disk in self.disks.keys() | self.dead
                 if YES not in self.standing(("added", disk), view)}
 
+    def is_at_unknown_keepers(self, record, view):
+        return record not in view.seen and self.first_holders[record] - view.addresses.keys()
+
     def may_miss_entries(self):
         return any(disks <= self.dead | self.rotten for disks in self.writes)
 
@@ -191,7 +196,7 @@ class Model:
     def write(self, name, record, disks, depends=(), topic="", is_item=True):
         if topic:
             self.trust.work[record] = Work(self.homes[name].key, topic, is_item=is_item)
-        self.depends[record] = set(depends)
+        self.depends[record], self.first_holders[record] = set(depends), set(disks)
         if record[0] not in ("item", "motion") and self.homes[name].key != "admin":
             self.depends[record] |= self.authority
         for disk in disks:

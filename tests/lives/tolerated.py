@@ -33,6 +33,15 @@ TOLERATED = {
     "lost-disks":
         "What only lost disks held is gone. Once you confirm that you have asked everybody, a "
         "withdrawal of consent on those disks no longer stops an export.",
+    "unfinished-withdrawal":
+        "A withdrawal of consent that ended with an error may not stop an export. It needs "
+        "enough keepers, and a key folder that can read the testimony.",
+    "unknown-keepers":
+        "A key folder does not count keepers that it has never heard of. It can miss, without a "
+        "warning, a seizure or a withdrawal of consent that relies on them.",
+    "unknown-key":
+        "While a person's invitation is undecided, the trustees do not see that person's texts "
+        "to sign.",
     "no-trustees":
         "Without trustees, nothing protects against a thief with the administrator's key.",
     "old-trustees":

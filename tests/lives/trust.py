@@ -59,9 +59,9 @@ class Trust:
         if not any(self.in_force(one.record, seen) for one in revocations):
             answers.add(YES)
         invited = self.standing(("named", work.key), seen)
-        if invited != {YES}:  # the key may be unknown, and then only a kit's work is listed
+        if invited != {YES}:  # the key may be unknown
             answers = answers if YES in invited or revocations else set()
-            answers |= {UNSURE} if record[0] == "item" else {UNSURE, NO}
+            answers |= {UNSURE, NO} if record[0] == "text" else {UNSURE}
         for decision in self.decisions if record[0] != "consent" else ():
             given = {NO} if decision.closes == work.key else decision.answers.get(record)
             if given and UNSURE in answers:

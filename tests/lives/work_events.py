@@ -109,11 +109,13 @@ def review(life, home, kind, name, *options):
     require(all(work.forged for record, work in model.trust.work.items()
                 if record[:2] == ("withdrawn", name)))
     result = life.run(home, "record", "sort", model.items[name].number, *options)
-    if result.got_entries:
+    if result.ok or result.got_entries and kind == "withdrawn":
         record = model.numbered(kind, name)
         model.write(home, record, result.got_entries, topic="testimony")
         if not result.ok:
             model.unconfirmed.add(record)
+        if "locked here" in result.messages and not model.has_key(home, model.items[name].locker):
+            model.disclaimed.add(record)
 
 
 @event
