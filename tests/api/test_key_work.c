@@ -107,8 +107,9 @@ static size_t list_undecided(struct scene *s)
     const struct sl_home_at at = world_at(&s->c.w, HEIR);
 
     sl_work_list_clear(&s->list);
-    CHECK_EQ(world_finish(&s->c.w, sl, sl_work_list_undecided(sl, &at, &s->list, &s->c.w.err)),
-             SL_OK);
+    CHECK_EQ(
+        world_finish(&s->c.w, sl, sl_work_list_undecided(sl, &at, &s->list, NULL, &s->c.w.err)),
+        SL_OK);
     return s->list.count;
 }
 
