@@ -119,6 +119,9 @@ that "  and_answers" ends 6 "refuse ID" ID "$id"
 that "  in_a_reply_file" types "mail reply --out reply.age"
 mv keepers.away keepers
 that "  which_the_member_carries_in" by_ed "mail carry reply.age"
+mv keepers/1 elsewhere
+that "a_moved_keeper__is_chosen" types "keeper choose NAME FOLDER" "NAME FOLDER" "k1 ../elsewhere"
+mv elsewhere keepers/1
 # A browser writes that key file, and tests/page/test_trustee.py types this with it.
 echo "safelight trustee accept KEY.txt" >>.typed
 that "the_sheet__has_no_other_command" left_out

@@ -7,7 +7,7 @@
 . "$SL_SOURCE/tests/story/health.sh"
 
 prepare() {
-    found 2 1 && for card in A001 FAKE B001 A002 A003; do shoot $card; done &&
+    found 2 1 && for card in A001 FAKE B001 A002 A003; do shoot "$card"; done &&
         offload A001 A001 && offload FAKE A001 && offload B001 B001 && abroad kit revoke on-set &&
         offload A002 A002 && offload A003 A003
 }

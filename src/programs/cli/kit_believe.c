@@ -72,7 +72,7 @@ static sl_rc require_yes(struct sl_cli *c, const char *question, const char *def
     SL_TRY(sl_cli_ask(c, question, default_answer, validate_full_answer, NULL, typed, err));
     if (sl_cli_parse_yes(typed) == SL_CLI_ANSWER_YES)
         return SL_OK;
-    return sl_fail(err, SL_E_CANCELLED, "%s\n  %s", _("nothing was written: you did not type yes"),
+    return sl_fail(err, SL_E_CANCELLED, _("nothing was written: you did not type yes\n  %s"),
                    advice);
 }
 
