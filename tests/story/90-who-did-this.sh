@@ -162,4 +162,19 @@ that changes__come_before_unseen_testimony \
     is "$(column work kind ed motion settle --dry-run | awk '{ print $NF }')" encrypted
 that a_keeper__that_only_the_vote_cites_starts_as_not_sure \
     is "$(column work suggested ed motion settle --dry-run | cut -d' ' -f1,2)" "unsure yes"
+
+# --- a No was corrected to Yes at one disk, and the next administrator takes office at the other
+corrects_unseen() {
+    rm -rf homes cards keepers && small_production && member reza && member fay &&
+        appoint reza ana bo && as maker person revoke ed &&
+        revocation=$(column work id reza motion settle --dry-run | cut -d' ' -f1) &&
+        as reza motion settle --undo 1 && appoint fay ana bo &&
+        unplug 2 && as reza kit believe "$revocation" && plug 2 &&
+        unplug 1 && as fay motion settle --undo 0 && plug 1
+}
+that a_yes__is_missed_by_the_next_takeover corrects_unseen
+that "  so_its_subject_is_undecided_again" waiting "revocation decision" fay
+that "  and_the_editor_is_paused" fails 0 PAUSED as fay person list
+that the_present_administrator__says_no as fay kit believe "$revocation" --reject
+that "  which_no_undecided_yes_reopens" waiting decision fay
 the_end

@@ -31,11 +31,13 @@ bool sl_decision_is_cancellable_change(const struct sl_journal *j, const struct 
 
 /* ---- marking the entries ---- */
 
+#define UNDECIDED_YES ((enum sl_decision)0) /* never stored */
+
 struct decision {
     uint8_t kind;                     /* enum sl_decision */
     uint8_t subject[SL_SHA256_BYTES]; /* an entry's hash, a key, or zeros for all unknown keys */
 };
-struct decisions { /* the trusted ones, sorted */
+struct decisions { /* sorted */
     struct decision *at;
     size_t count;
 };
@@ -118,24 +120,70 @@ static bool is_trusted_decision(const struct sl_journal_entry *e)
     return e->kind == SL_ENTRY_DECISION && e->trust == SL_TRUST_YES;
 }
 
-sl_rc sl_decision_mark_entries(struct sl_journal *j, struct sl_err *err)
+static void add_trusted_decisions(const struct sl_journal *j, bool with_former_rejections,
+                                  struct decisions *all)
 {
-    struct decisions all = { .at = calloc(j->control.count + 1, sizeof *all.at) };
-
-    SL_TRY(sl_check_alloc(all.at, err));
     for (size_t i = 0; i < j->control.count; i++) {
         const struct sl_entry_fields *f = j->control.at[i].fields;
-        if (is_trusted_decision(&j->control.at[i]))
-            all.at[all.count++] =
+        if (is_trusted_decision(&j->control.at[i]) &&
+            (with_former_rejections || !f->author.revoked || f->decision == SL_DECISION_ACCEPT))
+            all->at[all->count++] =
                 make_decision(f->decision, f->decision == SL_DECISION_REJECT_KEY ? f->subject_key
                                                                                  : f->subject_hash);
     }
-    qsort(all.at, all.count, sizeof *all.at, compare_decisions);
+    qsort(all->at, all->count, sizeof *all->at, compare_decisions);
+}
+
+static bool is_entry_undecided(const struct sl_journal *j, size_t index)
+{
+    return index < j->entry_count && sl_journal_entry_at(j, index).decision == SL_UNDECIDED;
+}
+
+/* A former administrator may have corrected a No. While that Yes is undecided, so is its subject,
+ * unless the present administrator rejects it. */
+static void reopen_sessions_with_undecided_yes(struct sl_journal *j, struct decisions *all)
+{
+    all->count = 0;
+    for (size_t i = 0; i < j->control.count; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
+        if (e->fields->decision == SL_DECISION_ACCEPT && is_entry_undecided(j, e->index))
+            all->at[all->count++] = make_decision(UNDECIDED_YES, e->fields->subject_hash);
+    }
+    for (size_t i = 0; i < j->tables->range_count; i++) {
+        const struct trusted_range *r = &j->tables->ranges[i];
+        if (r->accepted_later && is_entry_undecided(j, sl_journal_find_entry(j, r->position.session,
+                                                                             r->position.number)))
+            all->at[all->count++] = make_decision(UNDECIDED_YES, r->head.hash);
+    }
+    if (all->count == 0)
+        return;
+    add_trusted_decisions(j, false, all);
+    for (size_t i = 0; i < j->session_count; i++) {
+        const struct sl_journal_session s = sl_journal_session_at(j, i);
+        struct sl_journal_walk w = sl_journal_begin_session_walk(j, i);
+        struct sl_journal_entry e;
+        bool named = false;
+        while (!named && sl_journal_walk_next(&w, &e))
+            named = e.decision != SL_NOTHING_TO_DECIDE &&
+                    has_decision(all, UNDECIDED_YES, sl_journal_entry_row(j, &e).link.hash);
+        if (named)
+            mark_session(j, all, &s);
+    }
+}
+
+sl_rc sl_decision_mark_entries(struct sl_journal *j, struct sl_err *err)
+{
+    struct decisions all = { .at = calloc(j->control.count + j->tables->range_count + 1,
+                                          sizeof *all.at) };
+
+    SL_TRY(sl_check_alloc(all.at, err));
+    add_trusted_decisions(j, true, &all);
     for (size_t i = 0; i < j->session_count; i++) {
         const struct sl_journal_session s = sl_journal_session_at(j, i);
         if (s.role == 0 || s.trusted_below < s.entry_count)
             mark_session(j, &all, &s);
     }
+    reopen_sessions_with_undecided_yes(j, &all);
     free(all.at);
     for (size_t i = 0; i < j->control.count; i++)
         j->control.at[i].decision = sl_journal_entry_at(j, j->control.at[i].index).decision;

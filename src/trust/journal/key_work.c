@@ -104,6 +104,7 @@ static bool continues_item(const struct sl_key_act *previous, const struct sl_ke
 
 static sl_rc group_acts(struct sl_key_work *work, struct sl_err *err)
 {
+    work->count = 0;
     work->items = calloc(work->act_count + 1, sizeof *work->items);
     SL_TRY(sl_check_alloc(work->items, err));
     for (size_t i = 0; i < work->act_count; i++) {
@@ -266,7 +267,8 @@ sl_rc sl_key_work_list_trusted(struct sl_journal *j, const struct sl_key_set *ke
     SL_TRY(group_acts(ret, err));
     SL_TRY(sl_journal_first_seen_times(j, by_admin ? NULL : keys->at[0], &seen_since, err));
     SL_TRY(sl_journal_count_citations(j, &citations, err));
-    for (struct sl_key_work_item *item = ret->items; item < ret->items + ret->count; item++) {
+    for (size_t i = 0; i < ret->count; i++) {
+        struct sl_key_work_item *item = &ret->items[i];
         item->seen_since = sl_journal_first_seen_time_of(&seen_since, item->last->entry.session);
         sl_table_get(&citations, item->last->entry.session, &item->citations);
         item->group = choose_group(item, by_admin);
