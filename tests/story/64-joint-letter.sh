@@ -150,7 +150,7 @@ for n in $(seq 10 56); do sign "Signer $n" "+1 555 010 00$n"; done >in/mail/box
 sign "Mohammad Karimi" "Signal +98 912 000 1122" >in/karimi.txt
 sign "لیلا احمدی" "از سارا بپرسید" | tee in/leila.txt | sent as_a_file >in/leila.age
 that "names__of_49_stay_shut" fails 6 "49 names; too few have signed" count in # LETTER-3
-that "names__says_how_it_ends" fails 6 "every trustee must delete" count in
+that "names__says_how_it_ends" fails 6 "see: safelight help letter" count in
 request=$(asks maker names "they are all here")
 that "approve__wants_to_count" fails 5 "--names DIR" as ana approve "$request" --yes # LETTER-7
 that "approve__does_not_open_49" fails 5 "49 signed, and it promises at least 50" \

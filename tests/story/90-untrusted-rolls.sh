@@ -31,7 +31,7 @@ that "  and_names_the_rolls_too" left_out "A002 A003"
 that ls__shows_them_for_a_pattern says A003 abroad ls 'camera/A*'
 
 that another_pattern__restores restores 1 'camera/B*'
-exits 1 "  without_a_warning" grep revoked .heard
+exits 1 "  without_a_warning_about_a_roll" grep -E "left out|is by|written with" .heard
 that a_namesake__is_restored restores 1 camera/A001
 that "  with_the_revoked_key" heard "is by 'on-set'"
 that "  and_the_other_roll" heard "camera/A001~2"
