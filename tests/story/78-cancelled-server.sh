@@ -54,6 +54,8 @@ that card__is_safe_without_it as cap offload A1 --to camera --roll A1 --kit new.
 that journal_file__is_made as ed mail make --out news
 that journal_file__brings_the_news says "'backup' is cancelled" as bo mail open news --yes
 for trustee in ana bo; do that "trustee__works $trustee" as $trustee requests; done
+as ed testimony export --for court --out court >export.txt 2>&1 # There is no testimony.
+that export__names_it_as_unread grep "may hold a withdrawal of consent: .*backup" export.txt
 that repair__does_not_wait as ed repair
 that test__does_not_fail as ed keeper test
 that health__is_good is "$(as ed --json status 2>/dev/null | pick 'j["health"]["level"]')" good

@@ -49,6 +49,19 @@ static void warn_of_unreachable_keepers(struct sl *sl, const struct sl_journal *
                     j->keepers[i].first_error.text);
 }
 
+/* A keeper may be cancelled by mistake. This is no refusal, because a thief's never answers. */
+static void warn_of_unread_cancelled_keepers(struct sl *sl, const struct sl_journal *j)
+{
+    const uint32_t unread = j->vault->cancelled & ~sl_disk_sets_answering_keepers(j);
+
+    if (unread != 0)
+        sl_warn(
+            sl, NULL,
+            _("these cancelled keepers were not read, and may hold a withdrawal of consent: %s\n"
+              "  if your team used them, ask the authors before you pass this export on"),
+            sl_production_list_keeper_names(j->vault, unread).text);
+}
+
 /* A damaged entry that is known from nowhere else may be a withdrawal. Once all keepers answer, no
  * better copy can appear, so junk at a keeper cannot block the export for ever. */
 static uint32_t find_fully_read_keepers(struct sl *sl, const struct sl_journal *j, uint32_t sets)
@@ -188,6 +201,7 @@ sl_rc sl_majority_require_keepers_read(struct sl *sl, struct sl_testimony_record
     ret->keepers = tally.total;
     ret->answered = tally.count;
     warn_of_unreachable_keepers(sl, record->journal);
+    warn_of_unread_cancelled_keepers(sl, record->journal);
     SL_TRY(explain_incomplete_journal(record, ret, reason, err));
     if (reason[0] == '\0')
         SL_TRY(explain_flood(sl, record->journal, reason, err));
