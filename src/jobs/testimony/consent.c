@@ -89,8 +89,7 @@ static sl_rc collect_reviews(const struct sl_testimony_entries *entries,
     for (const struct sl_testimony_entry *item = entries->at; item < entries->at + entries->count;
          item++) {
         void *array = ret->at;
-        if ((item->entry->trust != SL_TRUST_YES && item->entry->decision != SL_ACCEPTED) ||
-            !is_review_of(item, submission))
+        if (!sl_testimony_entry_is_trusted(item) || !is_review_of(item, submission))
             continue;
         SL_TRY(sl_array_grow(&array, ret->count, &ret->capacity, sizeof *ret->at, err));
         ret->at = array;

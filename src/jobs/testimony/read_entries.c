@@ -8,6 +8,7 @@
 
 #include "base/hex.h"
 #include "base/message.h"
+#include "context/testimony_keys.h"
 #include "journal/disk_sets.h"
 #include "testimony/internal.h"
 
@@ -43,7 +44,7 @@ static bool is_statement_with_own_key(const struct sl_journal *j, const struct s
 
 bool sl_testimony_entry_is_trusted(const struct sl_testimony_entry *item)
 {
-    return item->entry->trust == SL_TRUST_YES || item->entry->decision == SL_ACCEPTED;
+    return sl_testimony_key_is_confirmed(item->entry);
 }
 
 const char *sl_testimony_entry_author(const struct sl_testimony_entry *item)
@@ -130,7 +131,7 @@ static void count_possible_withdrawal(const struct sl_journal *j, const struct s
 
     if (e->fields->author.role == SL_ROLE_CAPTURE || (e->trust != SL_TRUST_YES && is_invalid))
         return;
-    if (e->trust == SL_TRUST_YES || e->decision == SL_ACCEPTED)
+    if (sl_testimony_key_is_confirmed(e))
         all->unreadable++;
     else if (e->decision == SL_UNDECIDED)
         all->unreadable_undecided++;
