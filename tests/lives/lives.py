@@ -31,7 +31,7 @@ import work_events  # noqa: F401
 from life import EVENTS, Impossible, Life
 from machine import Machine
 
-LIVES, SHORT_LIVES, SHORT_SPLITS = 200, 3, 14
+LIVES, SHORT_LIVES, SHORT_SPLITS = 200, 4, 20
 BATCH = 60  # stories that one job plays in a row
 
 

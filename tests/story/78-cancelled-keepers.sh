@@ -85,7 +85,7 @@ that named_folder__is_read restores copy A1
 that named_folder__stays_cancelled is "$(cancelled copy)" attic
 mv shelf/* keepers
 that unknown_folder__is_read restores nima A1
-as ed keeper fill k1 >/dev/null 2>&1 # The later rolls are missing for now.
+exits 4 fill__reports_the_rolls_whose_shards_were_moved_away as ed keeper fill k1
 mv keepers/attic keepers/barn keepers/shed shelf
 that fill__has_copied_from_it restores nima A1
 mv shelf/* keepers
