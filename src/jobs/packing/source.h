@@ -10,12 +10,14 @@
 #include "format/session.h"
 
 struct sl_source_roll {
+    struct sl_id id;
     char number[SL_ROLL_NUMBER_TEXT];
     /* The packs of its finished parts, counted from 0 in the order of the card. An unfinished roll
      * may gain packs later, and more entries can shift a member's indexes: only ids are stable. */
     uint64_t packs;
     uint32_t keepers; /* bit i: keeper i of the vault was given some of its shards and entries */
     bool is_proxy;    /* it holds proxy clips */
+    bool goes_early;  /* it holds recordings of testimony, proxy clips, or sound that has none */
     bool is_finished; /* its last part was written */
     /* The source does not know all of its packs, so the roll cannot arrive from here. The first
      * `packs` packs can still be sent. */
@@ -35,12 +37,33 @@ struct sl_source_shard {
 typedef sl_rc sl_source_shard_fn(void *ctx, const struct sl_source_shard *shard,
                                  struct sl_view bytes, struct sl_err *err);
 
+enum sl_source_entry_use {
+    SL_SOURCE_ENTRY_URGENT,  /* it is about keys, people or consent */
+    SL_SOURCE_ENTRY_OF_ROLL, /* a roll cannot arrive without it */
+    SL_SOURCE_ENTRY_OTHER    /* it can wait for the named rolls, like one that is not described */
+};
+
+struct sl_source_entry { /* one keeper's copy of an entry; it need not exist */
+    struct sl_id id;     /* the same for all copies, of which the receiver needs only one */
+    struct sl_id keeper;
+    uint8_t name[SL_NAME_BYTES];
+    enum sl_source_entry_use use;
+    size_t roll; /* for SL_SOURCE_ENTRY_OF_ROLL */
+};
+
+/* An entry that several rolls need is described once for each. */
+typedef sl_rc sl_source_entry_fn(void *ctx, const struct sl_source_entry *entry,
+                                 struct sl_err *err);
+
 struct sl_source;
 
 /* One implementation. The contracts are on the functions below. */
 struct sl_source_kind {
     /* Finds a roll by something other than its number. NULL: rolls have only numbers. */
     sl_rc (*find_roll)(struct sl_source *s, const char *typed, size_t *ret, struct sl_err *err);
+    /* Describes every entry that the source can identify, in any order. */
+    sl_rc (*describe_entries)(struct sl_source *s, sl_source_entry_fn *each, void *ctx,
+                              struct sl_err *err);
     sl_rc (*get_pack_id)(struct sl_source *s, size_t roll, uint64_t pack, struct sl_id *ret,
                          struct sl_err *err);
     sl_rc (*find_manifest_pack)(struct sl_source *s, size_t roll, uint64_t pack, uint64_t *ret,

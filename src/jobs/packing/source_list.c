@@ -56,6 +56,7 @@ static sl_rc take_rolls_from_index(struct list_source *s, struct sl_err *err)
         s->indexed[s->base.roll_count] = from;
         struct sl_source_roll *to = &s->base.rolls[s->base.roll_count++];
         *to = (struct sl_source_roll){
+            .id = from->id,
             .packs = from->packs,
             .is_proxy = from->is_proxy,
             .is_finished = from->is_finished,
