@@ -23,6 +23,9 @@ for package in libgcrypt-mingw-w64-dev libgpg-error-mingw-w64-dev \
     mingw-w64-common gcc-mingw-w64-base ca-certificates; do
     cp "/usr/share/doc/$package/copyright" "$folder/licences/$package.txt"
 done
+if [ -z "${SL_NO_MEDIABUNNY:-}" ]; then # it is in the app, which the program contains
+    cp build-page/sources/mediabunny/LICENSE "$folder/licences/mediabunny.txt"
+fi
 for licence in Apache-2.0 GPL-2 LGPL-2.1; do # Debian's notices refer to these
     cp "/usr/share/common-licenses/$licence" "$folder/licences/$licence.txt"
 done

@@ -23,6 +23,7 @@ jobs:
         with:
           persist-credentials: false
       - run: tools/need.sh package build
+      - run: tools/mediabunny.sh --install-npm build-page/sources
       - run: page/build
       - run: windows/build
       - uses: actions/upload-artifact@v6

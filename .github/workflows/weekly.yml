@@ -29,6 +29,7 @@ jobs:
           setting=/proc/sys/kernel/apparmor_restrict_unprivileged_userns
           [ ! -e "$setting" ] || echo 0 >"$setting"
       - run: apt-get install -y --no-install-recommends npm && tools/axe.sh
+      - run: tools/mediabunny.sh build-page/sources
       - run: ./check --all
         timeout-minutes: 345 # leaves time to save the logs
       - uses: actions/upload-artifact@v6

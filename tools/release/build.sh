@@ -16,6 +16,7 @@ git archive --prefix="safelight-$version/" -o "$out/safelight_${version}_source.
 gzip -n "$out/safelight_${version}_source.tar"
 tools/fetch_sources.py --download "$work/library-sources"
 export SL_SOURCE_FILES="$work/library-sources"
+tools/mediabunny.sh "$SL_SOURCE_FILES" >/dev/null
 tar -C "$work" --sort=name --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX,a-s \
     --mtime="@$(git log -1 --format=%ct)" -cf "$out/safelight_${version}_library-sources.tar" \
     library-sources

@@ -95,6 +95,10 @@ def build(commit: str, work: pathlib.Path) -> pathlib.Path:
     for name in ("files", "home", "safelight", "tmp"):
         (work / name).mkdir()
     (work / "home/.gitconfig").write_text("[safe]\n\tdirectory = *\n", "ascii")
+    # npm needs the caller's settings to find its registry. build.sh verifies the file again.
+    if subprocess.call([TOP / "tools/mediabunny.sh", "--install-npm", work / "library-sources"],
+                       stdout=subprocess.DEVNULL) != 0:
+        raise Failure("a release needs mediabunny: see the messages above")
     # Tags differ between clones, and would get into the text of --version.
     for command in (["git", "init", "-q"],
                     ["git", "fetch", "-q", "--no-tags", "--depth=1", str(TOP), commit],
