@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 sources = files(
+  'arrival_code.c',
   'bodies.c',
   'bundle.c',
   'contact.c',

@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Computes arrival codes, and finds them in typed or pasted text.
+ */
+#include "format/arrival_code.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/confusables.h"
+#include "base/message.h"
+#include "crypto/derive.h"
+
+#define CODE_DIGITS  10u
+#define HALF_DIGITS  5u
+#define HALF_MODULUS 100000u
+/* A wrong digit, or two swapped neighbours, never leave a multiple of 13. */
+#define CHECK_FACTOR 13u
+#define CODE_COUNT   769230769u
+
+static void format_code(uint64_t value, char ret[SL_ARRIVAL_CODE_TEXT])
+{
+    snprintf(ret, SL_ARRIVAL_CODE_TEXT, "%05u-%05u",
+             (unsigned)(value / HALF_MODULUS % HALF_MODULUS), (unsigned)(value % HALF_MODULUS));
+}
+
+void sl_arrival_code_compute(const uint8_t production[SL_PRODUCTION_BYTES],
+                             const struct sl_id *roll, char ret[SL_ARRIVAL_CODE_TEXT])
+{
+    uint8_t derived[8];
+
+    sl_hkdf_sha256((struct sl_view){ roll->bytes, sizeof roll->bytes },
+                   (struct sl_view){ production, SL_PRODUCTION_BYTES },
+                   sl_view_of("safelight/1 arrived"), derived, sizeof derived);
+    struct sl_cur c = sl_cur_over((struct sl_view){ derived, sizeof derived });
+    format_code(sl_cur_u64(&c) % CODE_COUNT * CHECK_FACTOR, ret);
+}
+
+/* Consumes one visible character. Returns it as an ASCII digit, '-' for any dash or dot, ' ' for
+ * any space, or '?' for anything else. Returns NUL at the end. */
+static char read_character(const char **text)
+{
+    while (**text != '\0') {
+        size_t len = 0;
+        const uint32_t point = sl_utf8_decode_char(
+            (struct sl_view){ (const uint8_t *)*text, strnlen(*text, 4) }, &len);
+        *text += len > 0 ? len : 1;
+        if (len > 0 && sl_confusables_digit_value(point) < 10)
+            return (char)('0' + sl_confusables_digit_value(point));
+        if (point == '-' || point == '.' || point == 0x640 || point == 0x2212 ||
+            (point >= 0x2010 && point <= 0x2015))
+            return '-';
+        if (point == ' ' || point == 0xa0 || point == 0x202f ||
+            (point >= 0x2000 && point <= 0x200a))
+            return ' ';
+        if (point != 0x61c && point != 0xfeff && (point < 0x200b || point > 0x206f))
+            return '?';
+    }
+    return '\0';
+}
+
+struct digit_groups {
+    struct sl_typed_arrival_code typed;
+    uint64_t value;
+    unsigned digits, groups, longest;
+    const char *end;
+};
+
+/* Appends the next group of digits, unless more than spaces and dashes come before it. */
+static bool append_group(struct digit_groups *g)
+{
+    const char *at = g->end;
+    size_t used = strlen(g->typed.text);
+    unsigned length = 0;
+    char c = read_character(&at);
+
+    while (g->groups > 0 && (c == ' ' || c == '-'))
+        c = read_character(&at);
+    for (; c >= '0' && c <= '9'; c = read_character(&at), length++) {
+        if (used + 2 < sizeof g->typed.text) {
+            if (length == 0 && used > 0)
+                g->typed.text[used++] = '-';
+            g->typed.text[used++] = c;
+        }
+        if (g->digits++ < CODE_DIGITS)
+            g->value = g->value * 10 + (unsigned)(c - '0');
+        g->end = at;
+    }
+    g->groups += length > 0;
+    g->longest = length > g->longest ? length : g->longest;
+    return length > 0;
+}
+
+static struct digit_groups read_groups(const char *text, unsigned wanted_digits)
+{
+    struct digit_groups g = { .end = text };
+
+    while (g.digits < wanted_digits && append_group(&g))
+        continue;
+    return g;
+}
+
+/* A message also has dates, telephone numbers, and ranges of parcels before their "(series". */
+static bool resembles_code(const struct digit_groups *g)
+{
+    if (g->digits + 1 < CODE_DIGITS || g->digits > CODE_DIGITS + 1 ||
+        strncmp(g->end + strspn(g->end, "0123456789,-"), " (", 2) == 0)
+        return false;
+    return g->groups == 1 || (g->groups == 2 && g->longest <= HALF_DIGITS + 1) ||
+           (g->longest <= 2 && g->digits == CODE_DIGITS && *g->end != ':');
+}
+
+bool sl_arrival_code_find_next(const char *text, size_t *offset, struct sl_typed_arrival_code *ret)
+{
+    for (const char *at = text + *offset; *at != '\0';) {
+        const struct digit_groups shorter = read_groups(at, CODE_DIGITS - 1);
+        struct digit_groups g = read_groups(at, CODE_DIGITS);
+        const bool is_valid = g.digits == CODE_DIGITS && g.value % CHECK_FACTOR == 0;
+
+        if (g.digits != CODE_DIGITS)
+            g = shorter;
+        if (is_valid || resembles_code(&g)) {
+            *ret = g.typed;
+            ret->is_mistyped = !is_valid;
+            if (g.digits == CODE_DIGITS)
+                format_code(g.value, ret->text);
+            *offset = (size_t)(g.end - text);
+            return true;
+        }
+        if (g.groups == 0)
+            read_character(&at);
+        else /* A roll's number is skipped whole, so that its end cannot begin a code. */
+            at = g.groups == 3 && g.longest == 3 ? g.end : read_groups(at, 1).end;
+    }
+    return false;
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * The code by which the receiver of parcels reports that a roll has arrived, such as "48210-93758"
+ * (docs/format/arrival-code.md). The sender's side verifies codes, and must never show one.
+ */
+#pragma once
+
+#include "format/session.h"
+
+#define SL_ARRIVAL_CODE_TEXT 12u /* with NUL */
+
+void sl_arrival_code_compute(const uint8_t production[SL_PRODUCTION_BYTES],
+                             const struct sl_id *roll, char ret[SL_ARRIVAL_CODE_TEXT]);
+
+struct sl_typed_arrival_code {
+    char text[32];    /* as sl_arrival_code_compute() writes it, if it has ten digits */
+    bool is_mistyped; /* no roll of any production has this code */
+};
+
+/* Finds the next code in what a person typed or pasted, from *offset, and advances *offset.
+ * Returns false if there is none. Words, dates and the numbers of rolls and parcels are skipped. */
+bool sl_arrival_code_find_next(const char *text, size_t *offset, struct sl_typed_arrival_code *ret);
