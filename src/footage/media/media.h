@@ -13,6 +13,11 @@
 #define SL_MEDIA_REEL_BYTES       128u
 #define SL_MEDIA_AUDIO_TRACKS_MAX 62u /* with video and timecode, SL_MP4_TRACKS_MAX */
 
+/* With stereo sound, 2.2 hours of proxy clips must fit into 1.2 GB of parcels. */
+#define SL_MEDIA_PROXY_VIDEO_BITS_S   900000u
+#define SL_MEDIA_PROXY_CHANNEL_BITS_S 48000u
+#define SL_MEDIA_PROXY_SAMPLE_RATE    48000u
+
 struct sl_media_info {
     bool has_video;                  /* it has video that can be decoded here */
     char codec[SL_MEDIA_NAME_BYTES]; /* video codec: "h264" */
@@ -31,9 +36,14 @@ struct sl_media_info {
     uint32_t frame_rate;                         /* frames per second, rounded; 0: unknown */
     uint8_t channels[SL_MEDIA_AUDIO_TRACKS_MAX]; /* of each sound track; 0: unknown format */
     char reel[SL_MEDIA_REEL_BYTES];              /* not safe to print; or "" */
+
+    /* The caller of sl_media_make_proxy() sets the remaining members. */
+    bool is_sound_file; /* the proxy gets no video */
+    /* a recorder's samples since midnight, at SL_MEDIA_PROXY_SAMPLE_RATE; 0: none */
+    uint64_t time_reference;
 };
 
-/* Gets a clip's properties. `clip` is an open file; O_PATH is enough. Returns SL_E_BROKEN if it
+/* Gets the properties of a clip or sound file. For `clip`, O_PATH is enough. SL_E_BROKEN: the file
  * cannot be read. A file that does not state its number of frames is read in full, so this returns
  * SL_E_CANCELLED as soon as `reporter` asks to stop. */
 sl_rc sl_media_probe(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
@@ -59,7 +69,8 @@ struct sl_media_progress { /* progress callback for a copy */
 /* Makes a proxy of a video clip, as an MP4 that every editing program opens, with the same frames,
  * sound channels, timecode and reel name. Returns SL_E_BROKEN if ffmpeg failed or a frame is
  * missing; then discard everything that was written to the sink. Returns SL_E_CANCELLED as soon as
- * `reporter` asks to stop. */
+ * `reporter` asks to stop. The timecode and reel name come from `info`, because `clip` may be a
+ * camera's proxy that lacks them. A sound file gives an M4A with the tag "time_reference". */
 sl_rc sl_media_make_proxy(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
                           const struct sl_media_info *info, const struct sl_media_sink *sink,
                           const struct sl_media_progress *progress, struct sl_err *err);
