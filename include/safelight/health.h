@@ -71,6 +71,8 @@ struct sl_health_detail {
         int64_t verified_at; /* 0: never */
     } stored[32];
     bool omits_later_sets; /* only an older set is connected, so later rolls may not be counted */
+    /* Only in a status: data is missing, and the copy from parcels cannot supply any of it. */
+    bool parcels_exhausted;
 };
 
 struct sl_roll_health {

@@ -9,11 +9,11 @@
 #include "context/access_copies.h"
 #include "context/misplaced_files.h"
 #include "context/production.h"
-#include "context/received.h"
 #include "home/lost_keepers.h"
 #include "home/seen_folder.h"
 #include "journal/second_copy.h"
 #include "status/health.h"
+#include "status/received_surplus.h"
 #include "transfer/findings.h"
 #include "transfer/samples.h"
 #include "transfer/upload.h"
@@ -237,7 +237,7 @@ sl_rc sl_repair_run(struct sl *sl, const struct sl_repair *job, struct sl_repair
     ret->detail = survey.detail;
     sl_health_advise_repair_if_new_keeper(&prod, &ret->health);
     if (!ret->health.restorable)
-        sl_received_warn_copy_may_have_lost_data(sl, &prod);
+        sl_received_warn_of_surplus(sl, &prod, j);
     sl_samples_warn_of_counterfeits(prod.vault, &prod.reporter);
     ret->ran = true;
     return fail_if_unhealthy_after_repair(j, ret, err);

@@ -10,9 +10,9 @@
 #include "base/message.h"
 #include "context/misplaced_files.h"
 #include "context/production.h"
-#include "context/received.h"
 #include "journal/roll_name.h"
 #include "status/health.h"
+#include "status/received_surplus.h"
 #include "transfer/findings.h"
 
 /* A card that was offloaded twice has two rolls with one name, so only damaged ones are chosen. */
@@ -86,7 +86,7 @@ sl_rc sl_repair_give_up(struct sl *sl, const struct sl_give_up *job, struct sl_g
     SL_TRY(
         sl_production_load_journal_with_timeout(sl, &prod, false, SL_TIMEOUT_INTERACTIVE, &j, err));
     sl_misplaced_files_warn(sl, j);
-    sl_received_warn_copy_may_have_lost_data(sl, &prod);
+    sl_received_warn_of_surplus(sl, &prod, j);
     SL_TRY(sl_health_survey_keepers(&prod, j, true, &survey, &result.health, err));
     SL_TRY(job->roll != NULL ? find_unrepairable_roll(&survey, job->roll, &roll, err)
                              : fail_unless_entries_are_lost(&survey, err));

@@ -114,6 +114,32 @@ for shard in keepers/*/*/f/*/*; do flip "$shard" 5000; done
 that restore__passes_over_rotten_disks reads old
 that status__knows_of_the_rot says damaged as old status
 
+# --- a raid interrupts an upload, and the advice must come to an end
+rm -r homes keepers parcels to
+interrupted() {
+    mkdir homes big && head -c 9000000 /dev/urandom >big/A.MXF &&
+        as maker init film --need 1 --locker camera --no-passphrase \
+            --keeper "$(disk a)" --keeper "$(disk b)" && clone maker far &&
+        as maker offload big --to camera --roll BIG &&
+        as maker send --parcels parcels --budget 8MB &&
+        as maker send --parcels late --budget 8MB && rm -r keepers || return 1
+    as far receive parcels to
+    leaves 4 as far keeper add "$(disk x)" && leaves 4 as far keeper add "$(disk y)" &&
+        as far keeper lost a && as far keeper lost b
+}
+advises_no_fill() { fails "$1" "repair --lost" as far "$2" && silent_on 'keeper fill'; }
+that new_keepers__get_a_part_of_the_roll interrupted
+that status__does_not_advise_another_fill advises_no_fill 0 status
+that repair__does_not_either advises_no_fill 4 repair
+late() { as far receive late to; fails 0 "fill each keeper from it" as far status; }
+that a_late_parcel__brings_the_advice_back late
+that fill__takes_the_late_parcel fails 4 "copied: 1 shard" as far keeper fill x
+gives_up() {
+    leaves 4 as far keeper fill y && advises_no_fill 0 status && as far repair --lost camera/BIG
+    as far repair && fails 0 "health: good" as far status && silent_on 'keeper fill'
+}
+that the_last_advice__ends_in_good_health gives_up
+
 # --- trustees, and a server and a locker that the editor has never heard of
 rm -r homes keepers parcels to
 with_trustees() {

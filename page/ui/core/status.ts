@@ -31,6 +31,7 @@ export interface Health {
     roll: string;
     number: string;
     restorable: boolean;
+    parcels_exhausted?: boolean;
     /** The keeper that `next` is about, or "". */
     keeper: string;
     keeper_reached: number;

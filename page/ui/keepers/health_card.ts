@@ -103,8 +103,8 @@ function parcelsOnlyCard(status: Status, health: Health, isFirst: boolean) {
 
 /** @param isFirst no job's result is above it */
 export function healthCard(status: Status, health: Health, isFirst: boolean) {
-    if (status.received_copy && !health.restorable && health.next !== "decide" &&
-        ["weak", "damaged"].includes(health.level))
+    if (status.received_copy && !health.restorable && !health.parcels_exhausted &&
+        health.next !== "decide" && ["weak", "damaged"].includes(health.level))
         return parcelsOnlyCard(status, health, isFirst);
     const work = health.next !== "decide" && !!status.undecided_work?.length && workListButton();
     if (lacksOnlyAbsentDisks(status)) {

@@ -208,28 +208,29 @@ void sl_received_report_copy_in_use(struct sl *sl, const struct sl_journal *j)
            folder, sl_production_list_keeper_names(j->vault, silent).text);
 }
 
+struct sl_keeper *sl_received_open_copy(struct sl *sl, const struct sl_production *prod,
+                                        size_t keeper_index)
+{
+    struct sl_received_folders folders = { 0 };
+    struct sl_keeper_config config;
+    struct sl_keeper *k = NULL;
+
+    append_remembered_folders(sl, prod, &folders);
+    sl_vault_keeper_config(sl_context_os(sl), prod->vault, keeper_index, &config);
+    return sl_keeper_open_received_copies(&config, &folders, &k, NULL) == SL_OK ? k : NULL;
+}
+
 bool sl_received_is_any_copy_available(struct sl *sl, const struct sl_production *prod)
 {
     struct sl_received_folders folders = { 0 };
 
     append_remembered_folders(sl, prod, &folders);
     for (size_t i = 0; folders.count > 0 && i < prod->vault->keeper_count; i++) {
-        SL_AUTO_FREE(keeper) *k = NULL;
-        struct sl_keeper_config config;
-        sl_vault_keeper_config(sl_context_os(sl), prod->vault, i, &config);
-        if (sl_keeper_open_received_copies(&config, &folders, &k, NULL) == SL_OK && k != NULL)
+        SL_AUTO_FREE(keeper) *k = sl_received_open_copy(sl, prod, i);
+        if (k != NULL)
             return true;
     }
     return sl_received_keepers_replaced_by_copy(prod->vault) != 0;
-}
-
-void sl_received_warn_copy_may_have_lost_data(struct sl *sl, const struct sl_production *prod)
-{
-    if (sl_received_is_any_copy_available(sl, prod))
-        sl_warn(sl, SL_TAG("received-may-help"), "%s",
-                _("the copy from parcels may have the data that the keepers lack\n"
-                  "  before you give anything up, run this for each keeper: safelight keeper fill "
-                  "NAME"));
 }
 
 void sl_received_warn_why_copy_unused(struct sl *sl, const struct sl_production *prod)

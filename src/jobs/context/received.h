@@ -48,8 +48,9 @@ void sl_received_report_copy_in_use(struct sl *sl, const struct sl_journal *j);
 /* Returns whether a received copy of any keeper is connected, even if this command reads none. */
 bool sl_received_is_any_copy_available(struct sl *sl, const struct sl_production *prod);
 
-/* For a command that calls data lost: warns that a connected received copy may still have it. */
-void sl_received_warn_copy_may_have_lost_data(struct sl *sl, const struct sl_production *prod);
+/* Opens the connected received copies of one keeper, for reading. NULL: there is none. */
+struct sl_keeper *sl_received_open_copy(struct sl *sl, const struct sl_production *prod,
+                                        size_t keeper_index);
 
 /* For a command that reached no keeper: says why the remembered folders were of no use. */
 void sl_received_warn_why_copy_unused(struct sl *sl, const struct sl_production *prod);

@@ -7,6 +7,7 @@ sources = files(
   'holdings_recall.c',
   'keeper_list.c',
   'parcels.c',
+  'received_surplus.c',
   'roll_lookup.c',
   'same_card.c',
   'status.c',

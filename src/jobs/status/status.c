@@ -32,6 +32,7 @@
 #include "status/health.h"
 #include "status/holdings.h"
 #include "status/parcels.h"
+#include "status/received_surplus.h"
 #include "status/roll_lookup.h"
 #include "status/rotation_report.h"
 #include "transfer/samples.h"
@@ -534,7 +535,9 @@ static sl_rc run_status(struct sl *sl, const struct sl_home_at *at, enum depth d
     if (!rolls.holdings.disks.known_only)
         sl_parcels_overview_load(sl, &prod, rolls.journal, &rolls.parcels);
     rolls.has_received_copy = rolls.journal != NULL && sl_received_is_any_copy_available(sl, &prod);
-    if (rolls.has_received_copy)
+    rolls.survey.detail.parcels_exhausted = rolls.has_received_copy && !rolls.health.restorable &&
+                                            !sl_received_has_surplus(sl, &prod, rolls.journal);
+    if (rolls.has_received_copy && !rolls.survey.detail.parcels_exhausted)
         sl_warn(sl, SL_TAG("received-is-no-keeper"), "%s",
                 _("this status counts only the keepers; `safelight restore` also reads the rolls "
                   "that arrived in parcels"));

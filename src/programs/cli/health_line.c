@@ -155,6 +155,10 @@ static void describe_health(struct text_buffer line, const struct sl_health *hea
         append_text(line,
                     _("; untrusted rolls that wait for the administrator's 'kit believe': %llu"),
                     (unsigned long long)detail->undecided);
+    if (detail->parcels_exhausted)
+        append_text(
+            line, "%s",
+            _("; the parcels that have come do not have the rest, so wait if more can come"));
     if (detail->omits_later_sets)
         append_text(line, "%s",
                     _("; this is about the connected set only, and not about later rolls"));
@@ -356,7 +360,7 @@ void sl_cli_health_print_with_parcel_advice(struct sl_cli *c, const struct sl_he
     char text[SL_CLI_HEALTH_BYTES] = "", command[SL_CLI_COMMAND_BYTES];
     struct sl_health without_step = *health;
 
-    if (health->restorable || health->level == SL_HEALTH_DISPUTED ||
+    if (health->restorable || detail->parcels_exhausted || health->level == SL_HEALTH_DISPUTED ||
         health->next == SL_STEP_DECIDE) {
         sl_cli_health_print(c, health, detail);
         return;
@@ -425,6 +429,7 @@ void sl_cli_health_json(const struct sl_cli *c, struct sl_json_writer *writer,
     sl_json_end(writer);
     sl_json_put_bool(writer, "copies_elsewhere", detail->has_copies_elsewhere);
     sl_json_put_bool(writer, "omits_later_sets", detail->omits_later_sets);
+    sl_json_put_bool(writer, "parcels_exhausted", detail->parcels_exhausted);
     sl_json_begin_array(writer, "stored");
     for (unsigned i = 0; i < detail->stored_count; i++) {
         sl_json_begin_object(writer, NULL);

@@ -118,9 +118,13 @@ static void suggest_next_steps(const struct step_sink *sink, const struct sl_sta
     /* `keeper fill` does not repair damage, and would fail where the last attempt did. */
     const uint32_t distrusted = health != NULL ? health->distrusted : 0,
                    blocked = health != NULL ? sl_status_health_detail(rolls)->blocked : 0;
+    const uint32_t without_source =
+        health != NULL && sl_status_health_detail(rolls)->parcels_exhausted ? ~disks->rotation.fill
+                                                                            : 0;
     const uint32_t fillable =
-        status->here & ~(status->have_all | distrusted | blocked | disks->rotation.update |
-                         (disks->rotation.blocked & disks->behind & ~disks->rotation.fill));
+        status->here &
+        ~(status->have_all | without_source | distrusted | blocked | disks->rotation.update |
+          (disks->rotation.blocked & disks->behind & ~disks->rotation.fill));
     bool has_spooled_data = false;
 
     for (unsigned i = 0; i < status->keeper_count; i++)
@@ -221,7 +225,9 @@ void sl_cli_print_raid_outlook(struct sl_cli *c, const struct sl_status *status,
                              ? _("left now: %u of %u keepers, %u needed: %s\n")
                              : _("reachable now: %u of %u keepers, %u needed: %s\n"),
                          status->left, sl_cli_count_keepers_not_lost(status), status->need,
-                         sl_status_has_received_copy(rolls) && status->left < status->need
+                         sl_status_has_received_copy(rolls) &&
+                                 !sl_status_health_detail(rolls)->parcels_exhausted &&
+                                 status->left < status->need
                              ? _("a restore depends on the copy from parcels")
                              : describe_remaining_safety(status, disks));
     print_unreachable_keepers(c, status, disks);
