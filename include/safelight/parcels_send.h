@@ -22,6 +22,8 @@ struct sl_parcels_roll {
     bool is_proxy, is_finished;
     uint64_t packs, packed;
     uint32_t first_parcel, last_parcel; /* its packs are in this range of parcels; 0: none */
+    bool goes_early;                    /* it goes before the originals */
+    bool was_packed_earlier;            /* it was named, but earlier parcels hold all of it */
 };
 
 struct sl_parcels_sent {
@@ -37,6 +39,10 @@ struct sl_parcels_sent {
     struct sl_parcels_roll *rolls;
     size_t roll_count;
     bool has_result; /* false: the run failed before it had a plan */
+    /* A budget that fits the named rolls, the early rolls and the entries that go with them; how
+     * much of that waits for the next run; and how many of these rolls wait. */
+    uint64_t early_bytes, early_left_bytes, early_rolls_left;
+    char last_batch[24]; /* the numbers of this route's previous run, such as "4-7"; or "" */
 };
 void sl_parcels_sent_clear(struct sl_parcels_sent *sent);
 

@@ -25,6 +25,7 @@ struct sl_source_roll {
     /* It is sent only if the user names it: it was rejected, given up as lost, or misread and
      * offloaded again. */
     bool only_on_request;
+    bool has_undescribed_entries; /* describe_entries() does not know all that it needs */
 };
 
 struct sl_source_shard {

@@ -141,6 +141,8 @@ static void write_rolls_json(struct sl_json_writer *writer, const struct sl_parc
         sl_json_put_string(writer, "number", roll->number);
         sl_json_put_string(writer, "state", STATE_CODES[roll->state]);
         sl_json_put_bool(writer, "proxy", roll->is_proxy);
+        sl_json_put_bool(writer, "early", roll->goes_early);
+        sl_json_put_bool(writer, "packed_earlier", roll->was_packed_earlier);
         sl_json_put_bool(writer, "finished", roll->is_finished);
         sl_json_put_u64(writer, "packs", roll->packs);
         sl_json_put_u64(writer, "packed", roll->packed);
@@ -162,6 +164,10 @@ static void write_parcels_json(struct sl_json_writer *writer, const struct sl_pa
     sl_json_put_u64(writer, "bytes", sent->bytes);
     sl_json_put_u64(writer, "upload_seconds", estimate_upload_seconds(sent->bytes));
     sl_json_put_u64(writer, "left_bytes", sent->left_bytes);
+    sl_json_put_u64(writer, "early_bytes", sent->early_bytes);
+    sl_json_put_u64(writer, "early_left_bytes", sent->early_left_bytes);
+    sl_json_put_u64(writer, "early_rolls_left", sent->early_rolls_left);
+    sl_json_put_string(writer, "last_batch", sent->last_batch);
     sl_json_put_u64(writer, "left_out", sent->left_out);
     sl_json_put_u64(writer, "unknown_packs", sent->unknown_packs);
     sl_json_put_bool(writer, "full", sent->full);

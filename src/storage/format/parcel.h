@@ -13,6 +13,7 @@
 #define SL_PARCEL_CONTENT_MAX     (UINT64_C(1) << 30)
 #define SL_PARCEL_OBJECTS_MAX     16384u
 #define SL_PARCEL_NUMBER_MAX      9999999u
+#define SL_PARCEL_COURIER_BASE    500000u /* a courier's series begins after this number */
 #define SL_PARCEL_SERIES_BYTES    4u
 #define SL_PARCEL_SERIES_TEXT     9u  /* in hex, with NUL */
 #define SL_PARCEL_NAME_TEXT       32u /* "3fa9c01e-000012.bin", with NUL */
