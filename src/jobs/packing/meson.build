@@ -4,6 +4,8 @@ sources = files(
   'arrived.c',
   'entry_listing.c',
   'folder.c',
+  'journal_early.c',
+  'journal_entries.c',
   'journal_packs.c',
   'journal_shards.c',
   'pack_index.c',

@@ -17,6 +17,8 @@
 #include "journal/roll_name.h"
 #include "journal/untrusted_work.h"
 #include "keeper/sets.h"
+#include "packing/journal_early.h"
+#include "packing/journal_entries.h"
 #include "packing/journal_packs.h"
 #include "packing/journal_shards.h"
 #include "transfer/findings.h"
@@ -85,6 +87,7 @@ static sl_rc describe_roll(const struct sl_journal *j, const struct sl_roll *rol
 
     if (roll->revoked)
         SL_TRY(sl_decision_on_roll(j, roll, &decision, err));
+    ret->id = roll->id;
     memcpy(ret->number, roll->number, sizeof ret->number);
     ret->is_proxy = !roll->revoked && sl_source_holds_proxy_clips(roll);
     ret->is_finished = roll->complete;
@@ -132,6 +135,8 @@ static sl_rc list_rolls(struct journal_source *s, struct sl_err *err)
     for (size_t i = 0; i < count; i++) {
         const struct sl_roll roll = get_journal_roll(s, i);
         SL_TRY(describe_roll(s->journal, &roll, &s->base.rolls[i], err));
+        SL_TRY(sl_journal_early_judge_roll(&s->base, s->journal, &roll,
+                                           &s->base.rolls[i].goes_early, err));
     }
     s->base.roll_count = count;
     return SL_OK;
@@ -193,6 +198,14 @@ static sl_rc report_skipped_rolls(struct sl_source *base, uint64_t *unknown_pack
             warn_of_unseen_rolls(base, s->journal, set);
     *unknown_packs = 0;
     return sl_journal_io_status(s->journal, err);
+}
+
+static sl_rc describe_entries(struct sl_source *base, sl_source_entry_fn *each, void *ctx,
+                              struct sl_err *err)
+{
+    const struct journal_source *s = (struct journal_source *)base;
+
+    return sl_journal_entries_describe(s->journal, &s->indexes, each, ctx, err);
 }
 
 /* ---- finding a roll by its name ---- */
@@ -343,6 +356,7 @@ static void free_source(struct sl_source *base)
 }
 
 static const struct sl_source_kind JOURNAL_KIND = { .find_roll = find_roll,
+                                                    .describe_entries = describe_entries,
                                                     .get_pack_id = get_pack_id,
                                                     .find_manifest_pack = find_manifest_pack,
                                                     .read_pack = read_pack,

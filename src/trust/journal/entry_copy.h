@@ -25,6 +25,10 @@ bool sl_entry_copy_is_misplaced(const struct sl_journal *j, const struct sl_jour
                                 size_t keeper_index);
 uint32_t sl_entry_copy_misplaced_at(const struct sl_journal *j, const struct sl_journal_entry *e);
 
+/* Gets the name of the keeper's best copy, without reading it. Returns false if it has none. */
+bool sl_entry_copy_find_name(struct sl_journal *j, size_t keeper_index,
+                             const struct sl_journal_entry *e, uint8_t ret[SL_NAME_BYTES]);
+
 /* Works like sl_journal_fetch_from_keeper(). Neither reads a misplaced file. */
 sl_rc sl_entry_copy_fetch(struct sl_journal *j, size_t keeper_index,
                           const struct sl_journal_entry *e, struct sl_journal_buffers *buffers,

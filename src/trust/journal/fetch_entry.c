@@ -264,6 +264,18 @@ sl_rc sl_entry_copy_fetch(struct sl_journal *j, size_t keeper_index,
     return rc;
 }
 
+bool sl_entry_copy_find_name(struct sl_journal *j, size_t keeper_index,
+                             const struct sl_journal_entry *e, uint8_t ret[SL_NAME_BYTES])
+{
+    struct entry_request request;
+
+    if ((e->held_by >> keeper_index & 1) == 0 ||
+        !sl_journal_find_in_listing(j, &j->keepers[keeper_index], e, NULL, &request))
+        return false;
+    memcpy(ret, request.listed.name, SL_NAME_BYTES);
+    return true;
+}
+
 bool sl_entry_copy_is_misplaced(const struct sl_journal *j, const struct sl_journal_entry *e,
                                 size_t keeper_index)
 {

@@ -377,6 +377,10 @@ sl_rc sl_journal_list_heads(const struct sl_journal *j, struct sl_session_head r
 sl_rc sl_journal_fetch_newest_entries(struct sl_journal *j, const struct sl_reporter *reporter,
                                       struct sl_err *err);
 
+/* Returns the session by the same author whose roll this one resumes, or session_count
+ * (unreadable_rolls.c). */
+size_t sl_journal_find_session_resumed_by(const struct sl_journal *j, size_t session);
+
 /* Finds a roll, even a revoked one, by locker and name ("A001~2"; "A001~1" is "A001"). Returns
  * false if there is none. */
 bool sl_journal_find_roll(const struct sl_journal *j, int locker, struct sl_view name,
