@@ -13,6 +13,7 @@
 #include "context/access_copies.h"
 #include "context/set_state.h"
 #include "format/control_bodies.h"
+#include "home/entry_names.h"
 #include "home/lost_keepers.h"
 #include "journal/bundle.h"
 #include "journal/mail.h"
@@ -331,9 +332,22 @@ static sl_rc end_session(struct sl_entry_writer *writer, struct sl_err *err)
     return add_journal_body_entry(writer, SL_ENTRY_CLOSED, &body, err);
 }
 
+/* PLIST-10. After a failure the entries still go into parcels, but later. */
+static void record_urgent_names(const struct sl_entry_writer *writer)
+{
+    const struct sl_session_writer *session = writer->session_writer;
+    struct sl_err cause = { 0 };
+
+    if (sl_entry_names_record_urgent(writer->home, writer->vault, &session->name_key,
+                                     session->next_number, &cause) != SL_OK)
+        sl_warn(writer->sl, SL_CAUSE(&cause), "%s", cause.text);
+}
+
 sl_rc sl_entry_writer_commit(struct sl_entry_writer *writer, struct sl_err *err)
 {
     SL_TRY(end_session(writer, err));
+    if (writer->vault->journal_identity == NULL)
+        record_urgent_names(writer);
     return commit_to_spool(writer, err);
 }
 

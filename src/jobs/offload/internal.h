@@ -196,8 +196,9 @@ struct offload {
     size_t spooled_saved; /* bytes of `spooled` that are recorded in the ledger */
     struct sl_ledger *ledger;
     struct {
-        struct sl_packing_lists *lists; /* NULL if this run writes none */
-        uint64_t run;                   /* orders the rolls */
+        struct sl_packing_lists *lists;    /* NULL if this run writes none */
+        uint64_t run;                      /* orders the rolls */
+        uint64_t sound_bytes, other_bytes; /* of the card's files */
         bool has_warned;
     } packing;
     struct keeper_choice choice;
@@ -391,6 +392,7 @@ sl_rc sl_offload_record_shard_checksum_if_needed(struct offload *o,
                                                  size_t count, struct sl_err *err);
 
 /* packing_list.c */
+void sl_offload_measure_sound(struct offload *o, const struct sl_card_item *item);
 void sl_offload_open_packing_lists(struct offload *o);
 void sl_offload_warn_packing_list_not_saved(struct offload *o, const struct sl_err *cause);
 /* Returns the place of a shard in its part's list. `column` is a slot, or an absent disk. */
@@ -401,6 +403,8 @@ struct sl_listed_shard *sl_offload_shard_in_packing_list(const struct offload *o
 void sl_offload_save_pending_packing_list(struct offload *o, const struct pending_part *p,
                                           const struct sl_encrypted_entry *entry);
 void sl_offload_commit_packing_list(struct offload *o);
+/* PLIST-9: call this after a session's opening entries, and after its last entry. */
+void sl_offload_record_entry_names(struct offload *o, bool has_ended);
 /* Records which keepers hold the finished roll (SHOOT-5). */
 void sl_offload_record_holders(struct offload *o);
 /* Call this when the roll in `state` starts again, so that no disk is behind for lacking it. */

@@ -424,6 +424,7 @@ static void pass_item_to_scanners(void *ctx, const struct sl_card_item *item)
         sl_notices_add_item(&s->o->notices, s->o->card, item);
     sl_offload_mhl_note_if_manifest(s->o, item);
     sl_reports_note_item(s->o, item);
+    sl_offload_measure_sound(s->o, item);
     sl_offload_add_to_memory_estimate(s->o, item);
 }
 

@@ -9,7 +9,9 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "card/proxy_pairs.h"
 #include "format/field_writer.h"
+#include "home/entry_names.h"
 #include "offload/internal.h"
 #include "update/update.h"
 
@@ -26,15 +28,28 @@ void sl_offload_warn_packing_list_not_saved(struct offload *o, const struct sl_e
         cause->text);
 }
 
+void sl_offload_measure_sound(struct offload *o, const struct sl_card_item *item)
+{
+    if (item->type != SL_CARD_FILE || item->is_os_file)
+        return;
+    if (sl_proxy_pairs_is_audio(item->path))
+        o->packing.sound_bytes += item->stamp.size;
+    else
+        o->packing.other_bytes += item->stamp.size;
+}
+
+/* PLIST-1. A card of sound may also have a recorder's settings, or a few photographs. */
+static bool goes_early(const struct offload *o)
+{
+    return o->args->proxy_run != NULL || o->args->date_only ||
+           o->packing.sound_bytes / 3 > o->packing.other_bytes;
+}
+
 void sl_offload_open_packing_lists(struct offload *o)
 {
     SL_AUTO_FREE(packing_lists) *lists = NULL;
     struct sl_err cause = { 0 };
 
-    /* PLIST-1: a list for the attachments of testimony would show that, and when, this machine
-     * submitted some. */
-    if (o->args->date_only)
-        return;
     if (sl_packing_lists_open(o->args->home, o->args->vault, true, &lists, &cause) != SL_OK ||
         sl_packing_lists_begin_roll(lists, &o->state.roll, &o->packing.run, &cause) != SL_OK) {
         sl_offload_warn_packing_list_not_saved(o, &cause);
@@ -63,7 +78,7 @@ void sl_offload_save_pending_packing_list(struct offload *o, const struct pendin
                                     .run = o->packing.run,
                                     .part = p->number,
                                     .is_last = p->last,
-                                    .is_proxy = o->args->proxy_run != NULL,
+                                    .goes_early = goes_early(o),
                                     .manifest_in_pack = p->manifest_in_pack,
                                     .keeper_count = (uint8_t)(o->slot_count + o->absent.count),
                                     .pack_count = (uint8_t)p->pack_count,
@@ -102,6 +117,45 @@ void sl_offload_commit_packing_list(struct offload *o)
                          _("an earlier run did not list its data"));
     if (rc != SL_OK)
         sl_offload_warn_packing_list_not_saved(o, &cause);
+}
+
+/* ---- recording the names of the roll's entries ---- */
+
+static sl_rc store_entry_names(const struct offload *o, bool has_ended, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(entry_names) names = { 0 };
+    const struct sl_session_writer *session = o->session;
+
+    SL_TRY(sl_entry_names_load(o->packing.lists, o->args->vault, &names, err));
+    for (size_t i = 0; i + 1 < sl_state_session_count(&o->state); i++) {
+        struct sl_name_key key = { NULL };
+        uint64_t packs = 0, entries = 0;
+        SL_TRY(sl_state_get_session(&o->state, i, &key, &packs, &entries, err));
+        const sl_rc rc = sl_entry_names_add_session(&names, &key, entries, err);
+        sl_secret_free(key.bytes);
+        SL_TRY(rc);
+    }
+    if (!o->verdict_only)
+        SL_TRY(sl_entry_names_add_session(&names, &session->name_key, session->next_number, err));
+    names.is_complete = has_ended;
+    SL_TRY(sl_entry_names_store(o->packing.lists, &names, err));
+    if (!has_ended || o->args->proxy_run != NULL)
+        return SL_OK;
+    /* PLIST-10: so testimony is not the only cause of urgent names, or of that file's date. */
+    return sl_entry_names_record_urgent(o->args->home, o->args->vault, &session->name_key,
+                                        o->verdict_only ? session->next_number : 0, err);
+}
+
+void sl_offload_record_entry_names(struct offload *o, bool has_ended)
+{
+    struct sl_err cause = { 0 };
+
+    if (o->packing.lists == NULL || o->args->vault->journal_identity != NULL)
+        return;
+    /* The second call makes up for a failure of the first. Entries without a recorded name are
+     * still sent, but later. */
+    if (store_entry_names(o, has_ended, &cause) != SL_OK && has_ended && !o->packing.has_warned)
+        sl_reporter_warn(o->args->reporter, SL_CAUSE(&cause), "%s", cause.text);
 }
 
 /* ---- recording which keepers hold the roll ---- */
@@ -153,11 +207,12 @@ void sl_offload_record_holders(struct offload *o)
                                    .set = o->choice.set,
                                    .packs = o->state.total_packs,
                                    .is_proxy = o->args->proxy_run != NULL,
+                                   .goes_early = goes_early(o),
                                    .unseen = o->choice.members & ~o->choice.used,
                                    .reuses_packs = o->state.reused_bytes > 0 };
     struct sl_err cause = { 0 };
 
-    if (o->args->date_only || !o->state.complete)
+    if (!o->state.complete)
         return;
     sl_session_roll_number(o->state.first_session, note.number);
     classify_copies(o, &note);
@@ -192,8 +247,7 @@ void sl_offload_drop_replaced_roll(const struct offload *o)
 {
     const bool keeps_id = o->args->proxy_run != NULL && o->args->proxy_run->chain->next_part > 0;
 
-    if (o->args->date_only || keeps_id ||
-        (o->state.complete && !o->misread_pending && may_reach_every_disk(o)))
+    if (keeps_id || (o->state.complete && !o->misread_pending && may_reach_every_disk(o)))
         return;
     (void)sl_update_drop_roll(o->args->home, o->args->vault, &o->state.roll, NULL);
 }

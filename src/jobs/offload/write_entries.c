@@ -114,7 +114,9 @@ sl_rc sl_offload_write_session_start(struct offload *o, bool resuming, struct sl
     o->state.entries = 0;
     SL_TRY(sl_state_add_session(&o->state, &o->session->name_key, err));
     SL_TRY(sl_unplug_mark_session_checksummed(o, err));
-    return write_opening_entries(o, &body, err);
+    SL_TRY(write_opening_entries(o, &body, err));
+    sl_offload_record_entry_names(o, false);
+    return SL_OK;
 }
 
 sl_rc sl_offload_write_misread_entry(struct offload *o, struct sl_err *err)
@@ -177,6 +179,7 @@ void sl_offload_write_session_end(struct offload *o)
 
     if (sl_session_end_body_write(&closed, &body, NULL) == SL_OK)
         (void)write_entry_with_journal_body(o, SL_ENTRY_CLOSED, &body, NULL);
+    sl_offload_record_entry_names(o, true);
 }
 
 /* ---- writing a part as an entry ---- */

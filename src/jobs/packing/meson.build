@@ -8,6 +8,7 @@ sources = files(
   'journal_entries.c',
   'journal_packs.c',
   'journal_shards.c',
+  'own_entries.c',
   'pack_index.c',
   'plan.c',
   'plan_entries.c',
@@ -20,6 +21,7 @@ sources = files(
   'source.c',
   'source_journal.c',
   'source_list.c',
+  'source_spool.c',
   'unlisted_shards.c',
   'write_parcels.c',
 )

@@ -14,6 +14,7 @@
 #include "home/lost_keepers.h"
 #include "keeper/read_warning.h"
 #include "packing/source_journal.h"
+#include "transfer/spool.h"
 
 sl_rc sl_source_open_sendable_rolls(struct sl *sl, struct sl_production *prod,
                                     struct sl_source **ret, struct sl_err *err)
@@ -30,6 +31,7 @@ void sl_source_free(struct sl_source *s)
     s->kind->free(s);
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
         sl_keeper_free(s->keepers[i]);
+    sl_spool_free(s->spool);
     free(s->rolls);
     free(s);
 }

@@ -16,7 +16,7 @@ struct sl_source_roll {
      * may gain packs later, and more entries can shift a member's indexes: only ids are stable. */
     uint64_t packs;
     uint32_t keepers; /* bit i: keeper i of the vault was given some of its shards and entries */
-    bool is_proxy;    /* it holds proxy clips */
+    bool is_proxy;    /* it holds proxy clips; a kit knows only `goes_early`, and repeats that */
     bool goes_early;  /* it holds recordings of testimony, proxy clips, or sound that has none */
     bool is_finished; /* its last part was written */
     /* The source does not know all of its packs, so the roll cannot arrive from here. The first
@@ -90,6 +90,7 @@ struct sl_source {
     uint32_t tried;     /* bit i: sl_source_get_disk_keeper() has tried to open keeper i */
     struct sl_buf excess_names; /* of the stored entries of a flood, which are not sent */
     struct sl_keeper *keepers[SL_KEEPERS_MAX];
+    struct sl_spool *spool; /* opened when it is first needed */
 };
 
 /* Opens the source that suits the production, which must outlive it. The caller owns *ret. */
@@ -126,8 +127,19 @@ sl_rc sl_source_warn_of_footage_left_out(struct sl_source *s, uint64_t *unknown_
 /* Returns keeper i of the vault, which the source owns, or NULL if it cannot be read from here. */
 struct sl_keeper *sl_source_get_disk_keeper(struct sl_source *s, size_t keeper_index);
 
+/* Lists the entries that a write-only key has in its spool for keeper i. */
+sl_rc sl_source_list_spooled_entries(struct sl_source *s, size_t keeper_index,
+                                     sl_keeper_object_fn each, void *ctx, struct sl_err *err);
+/* Returns false unless an intact copy could be read from the spool. */
+bool sl_source_read_spooled_entry(struct sl_source *s, const struct sl_id *keeper,
+                                  const struct sl_object *name, uint8_t to[SL_STORED_ENTRY_BYTES]);
+
 /* ---- for the implementations ---- */
 
+/* Does the same for any object. *ret points into `buffer`, which has SL_SPOOL_BUFFER_BYTES. */
+bool sl_source_read_spooled_object(struct sl_source *s, const struct sl_id *keeper,
+                                   const struct sl_object *name, uint8_t *buffer,
+                                   struct sl_view *ret);
 /* Opens the packing lists. No keeper is opened until a pack is read. */
 sl_rc sl_source_open_from_packing_lists(struct sl *sl, struct sl_production *prod,
                                         struct sl_source **ret, struct sl_err *err);

@@ -10,6 +10,7 @@
 #include "base/io_error.h"
 #include "base/message.h"
 #include "card/digests.h"
+#include "packing/own_entries.h"
 #include "packing/unlisted_shards.h"
 #include "transfer/spool.h"
 #include "update/spot_check.h"
@@ -22,7 +23,6 @@ struct list_source {
     struct sl_roll_parts parts;
     const struct sl_listed_part *loaded; /* the part that `list` describes, or NULL */
     struct sl_packing_list list;
-    struct sl_spool *spool; /* opened when a disk first lacks a shard */
     uint8_t *buffer; /* holds the shard that is being read; its size is SL_SPOOL_BUFFER_BYTES */
 };
 
@@ -58,7 +58,8 @@ static sl_rc take_rolls_from_index(struct list_source *s, struct sl_err *err)
         *to = (struct sl_source_roll){
             .id = from->id,
             .packs = from->packs,
-            .is_proxy = from->is_proxy,
+            .is_proxy = from->goes_early,
+            .goes_early = from->goes_early,
             .is_finished = from->is_finished,
             .has_gaps = from->has_gaps || (from->is_noted && from->packs < from->noted_packs)
         };
@@ -172,20 +173,6 @@ static sl_rc compare_checksum(struct sl_view bytes, const struct sl_listed_shard
     return SL_OK;
 }
 
-static bool read_from_spool(struct list_source *s, const struct sl_source_shard *shard,
-                            struct sl_view *ret)
-{
-    const struct sl_production *prod = s->base.prod;
-    struct sl_id group;
-
-    if (s->spool == NULL && sl_spool_open(prod->home, prod->vault, &s->spool, NULL) != SL_OK)
-        return false;
-    return sl_spool_read_and_verify(s->spool, &shard->keeper, false, &shard->name, s->buffer, ret,
-                                    &group, NULL) == SL_OK ||
-           sl_spool_read_and_verify(s->spool, &shard->keeper, true, &shard->name, s->buffer, ret,
-                                    &group, NULL) == SL_OK;
-}
-
 /* Reads a shard from its keeper's disk, or else from the spool. *ret is empty if neither has a copy
  * that matches the list. */
 static sl_rc read_verified_shard(struct list_source *s, size_t keeper_index,
@@ -199,7 +186,8 @@ static sl_rc read_verified_shard(struct list_source *s, size_t keeper_index,
 
     if (k != NULL && sl_keeper_get(k, &shard->name, 0, bytes.len, s->buffer, NULL) == SL_OK)
         SL_TRY(compare_checksum(bytes, listed, &matches, err));
-    if (!matches && read_from_spool(s, shard, &bytes))
+    if (!matches &&
+        sl_source_read_spooled_object(&s->base, &shard->keeper, &shard->name, s->buffer, &bytes))
         SL_TRY(compare_checksum(bytes, listed, &matches, err));
     *ret = matches ? bytes : (struct sl_view){ 0 };
     return SL_OK;
@@ -255,6 +243,15 @@ static sl_rc read_pack(struct sl_source *base, size_t roll, uint64_t pack, sl_so
     return good == need ? SL_OK : sl_source_fail_too_few_shards(base, roll, good, absent, err);
 }
 
+static sl_rc describe_entries(struct sl_source *base, sl_source_entry_fn *each, void *ctx,
+                              struct sl_err *err)
+{
+    struct list_source *s = (struct list_source *)base;
+
+    s->loaded = NULL;
+    return sl_own_entries_describe(base, &s->index, s->indexed, each, ctx, err);
+}
+
 static sl_rc count_unknown_packs(struct sl_source *base, uint64_t *ret, struct sl_err *err)
 {
     struct list_source *s = (struct list_source *)base;
@@ -270,13 +267,13 @@ static void free_list_source(struct sl_source *base)
     struct list_source *s = (struct list_source *)base;
 
     sl_roll_index_clear(&s->index);
-    sl_spool_free(s->spool);
     sl_roll_parts_clear(&s->parts);
     free(s->indexed);
     free(s->buffer);
 }
 
-static const struct sl_source_kind LIST_SOURCE = { .get_pack_id = get_pack_id,
+static const struct sl_source_kind LIST_SOURCE = { .describe_entries = describe_entries,
+                                                   .get_pack_id = get_pack_id,
                                                    .find_manifest_pack = find_manifest_pack,
                                                    .read_pack = read_pack,
                                                    .count_unknown_packs = count_unknown_packs,

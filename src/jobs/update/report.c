@@ -45,7 +45,7 @@ sl_rc sl_update_note_roll(struct sl_home *h, const struct sl_vault *v,
     roll->id = note->roll;
     roll->set = (uint8_t)note->set;
     roll->noted_packs = note->packs;
-    roll->is_proxy = note->is_proxy;
+    roll->goes_early = note->goes_early;
     roll->reuses_packs |= note->reuses_packs;
     roll->is_noted = true;
     for (size_t i = 0; i < v->keeper_count; i++) {
@@ -56,8 +56,19 @@ sl_rc sl_update_note_roll(struct sl_home *h, const struct sl_vault *v,
         if ((note->unseen >> i & 1) == 0 || copy->state == SL_HOLDING_UNKNOWN)
             sl_roll_index_set_state(sl_home_os(h), v, copy, state);
         /* A guided offload leaves its proxy clips for sl_update_read_back(). */
-        copy->is_pending |= roll->is_proxy && copy->state == SL_HOLDING_COPIED;
+        copy->is_pending |= note->is_proxy && copy->state == SL_HOLDING_COPIED;
     }
+    return sl_roll_index_save(&index, err);
+}
+
+sl_rc sl_update_clear_early_flag(struct sl_home *h, const struct sl_vault *v, const char *number,
+                                 struct sl_err *err)
+{
+    SL_AUTO_CLEAR(roll_index) index = { 0 };
+
+    SL_TRY(sl_roll_index_open(h, v, true, &index, err));
+    for (size_t i = 0; i < index.count; i++)
+        index.rolls[i].goes_early &= strcmp(index.rolls[i].number, number) != 0;
     return sl_roll_index_save(&index, err);
 }
 
@@ -86,7 +97,7 @@ static struct sl_rotation_roll describe_roll(const struct sl_vault *v,
 {
     const uint64_t packs = roll->is_noted ? roll->noted_packs : roll->packs;
     struct sl_rotation_roll ret = { .set = roll->set,
-                                    .is_proxy = roll->is_proxy,
+                                    .is_proxy = roll->goes_early,
                                     .bytes_each = packs * SL_SHARD_BYTES +
                                                   (uint64_t)roll->lists * SL_STORED_ENTRY_BYTES };
 

@@ -9,9 +9,6 @@
 
 #include "keeper/sets.h"
 
-#define LOCK_NAME    "index.lock"
-#define LOCK_WAIT_MS 10000u
-
 /* ---- summarising a roll ---- */
 
 static sl_rc read_top_once(struct sl_roll_index *index, struct sl_err *err)
@@ -62,7 +59,8 @@ static sl_rc add_parts_to_roll(struct sl_roll_index *index, const struct sl_roll
             memcpy(roll->number, list.number, sizeof roll->number);
             roll->id = list.roll;
             roll->order = list.run;
-            roll->is_proxy = list.is_proxy;
+            if (!roll->is_noted) /* The flag may have been cleared since. */
+                roll->goes_early = list.goes_early;
         }
         for (size_t i = 0, column = 0; i < v->keeper_count; i++) {
             if (!sl_roll_parts_find_column(&list, &v->keepers[i].id, &column))
@@ -220,7 +218,8 @@ sl_rc sl_roll_index_open(struct sl_home *h, const struct sl_vault *v, bool lock,
     if (rc != SL_OK)
         return rc == SL_E_MISSING && !lock ? SL_OK : sl_fail_from(err, rc, &cause);
     if (lock)
-        SL_TRY(sl_packing_lists_lock(ret->lists, LOCK_NAME, LOCK_WAIT_MS, &ret->lock, err));
+        SL_TRY(sl_packing_lists_lock(ret->lists, SL_PACKING_LIST_INDEX_LOCK,
+                                     SL_PACKING_LIST_LOCK_WAIT_MS, &ret->lock, err));
     SL_TRY(read_file(ret, &file, &plain, ret->hash, err));
     if (plain.len > 0)
         SL_TRY(sl_roll_index_parse(plain, ret, err));
@@ -240,7 +239,7 @@ sl_rc sl_roll_index_save(struct sl_roll_index *index, struct sl_err *err)
     if (index->count == 0 || memcmp(hash, index->hash, sizeof hash) == 0)
         return SL_OK;
     if (index->lock.os == NULL) {
-        SL_TRY(sl_packing_lists_lock(index->lists, LOCK_NAME, 0, &lock, err));
+        SL_TRY(sl_packing_lists_lock(index->lists, SL_PACKING_LIST_INDEX_LOCK, 0, &lock, err));
         SL_TRY(read_file(index, &file, &stored, hash, err));
         if (memcmp(hash, index->hash, sizeof hash) != 0)
             return SL_OK;

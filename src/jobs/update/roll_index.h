@@ -47,7 +47,7 @@ struct sl_indexed_roll {
     char number[SL_ROLL_NUMBER_TEXT];
     uint64_t order, noted_packs;
     uint8_t set;
-    bool is_proxy, reuses_packs;
+    bool goes_early, reuses_packs;
     bool is_noted;   /* an offload reported it as complete, whatever its lists say */
     bool is_dropped; /* another roll of the same card replaces it */
     bool has_top_lists;

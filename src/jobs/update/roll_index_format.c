@@ -38,7 +38,7 @@ static void write_roll(struct sl_writer *w, const struct sl_vault *v,
                        const struct sl_indexed_roll *roll)
 {
     const uint32_t keepers = sl_sets_members(v->keepers, v->keeper_count, roll->set);
-    const uint8_t flags[] = { roll->is_proxy,   roll->reuses_packs,  roll->is_noted,
+    const uint8_t flags[] = { roll->goes_early, roll->reuses_packs,  roll->is_noted,
                               roll->is_dropped, roll->has_top_lists, roll->has_gaps,
                               roll->is_finished };
 
@@ -63,7 +63,7 @@ static void write_roll(struct sl_writer *w, const struct sl_vault *v,
 
 static bool read_roll(struct sl_cur *c, const struct sl_vault *v, struct sl_indexed_roll *roll)
 {
-    bool *const flags[] = { &roll->is_proxy,   &roll->reuses_packs,  &roll->is_noted,
+    bool *const flags[] = { &roll->goes_early, &roll->reuses_packs,  &roll->is_noted,
                             &roll->is_dropped, &roll->has_top_lists, &roll->has_gaps,
                             &roll->is_finished };
     char number[SL_ROLL_NUMBER_TEXT] = "";

@@ -142,6 +142,7 @@ static sl_rc record_bad_sources(struct update *u, uint32_t sources, struct sl_er
 static void record_target(struct update *u, const struct copy_result *result)
 {
     struct sl_indexed_copy *copy = &u->roll->copies[u->target];
+    const bool may_be_whole_proxies = u->roll->goes_early && !copy->is_updatable;
 
     if (result->moved_damaged && !u->is_read_back)
         warn_of_damage(u, u->target);
@@ -155,7 +156,7 @@ static void record_target(struct update *u, const struct copy_result *result)
         /* No list has checksums of reused packs, or of the entries that a guided offload gave to a
          * disk before that disk left. */
         const bool has_unread =
-            u->roll->reuses_packs || (u->is_read_back && copy->was_given && !u->roll->is_proxy &&
+            u->roll->reuses_packs || (u->is_read_back && copy->was_given && !may_be_whole_proxies &&
                                       copy->state != SL_HOLDING_VERIFIED);
         sl_roll_index_set_state(u->args->os, u->args->vault, copy,
                                 result->is_unverified || has_unread ? SL_HOLDING_COPIED

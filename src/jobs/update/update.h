@@ -30,7 +30,7 @@ struct sl_update_note {
     char number[SL_ROLL_NUMBER_TEXT];
     unsigned set;
     uint64_t packs;
-    bool is_proxy;
+    bool is_proxy, goes_early;          /* only the second is stored (PLIST-1) */
     uint32_t verified, copied, spooled; /* copied: stored, but not verified */
     uint32_t unseen;                    /* absent or left out in this run */
     bool reuses_packs;                  /* it needs packs of earlier rolls */
@@ -42,6 +42,10 @@ struct sl_update_note {
 /* Call this whenever an offload ends with a complete roll, even if its lists could not be saved. */
 sl_rc sl_update_note_roll(struct sl_home *h, const struct sl_vault *v,
                           const struct sl_update_note *note, struct sl_err *err);
+
+/* Lets a card of sound wait with the originals. Call this once all its sound has proxies. */
+sl_rc sl_update_clear_early_flag(struct sl_home *h, const struct sl_vault *v, const char *number,
+                                 struct sl_err *err);
 
 /* Stops reporting and updating a roll, because its card is offloaded again as a new roll. */
 sl_rc sl_update_drop_roll(struct sl_home *h, const struct sl_vault *v, const struct sl_id *id,

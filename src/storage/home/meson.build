@@ -2,6 +2,7 @@
 sources = files(
   'change_passphrase.c',
   'deferred_removal.c',
+  'entry_names.c',
   'home.c',
   'identity.c',
   'issued_pages.c',

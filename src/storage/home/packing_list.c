@@ -27,7 +27,7 @@
 #define FILE_BYTES_MAX   (160u << 10)
 #define LOCK_PAUSE_MS    20u
 #define FLAG_LAST        1u
-#define FLAG_PROXY       2u
+#define FLAG_EARLY       2u
 #define FLAG_MANIFEST    4u
 #define ALL_HEADS_BYTES  ((size_t)SL_PACKING_LIST_PACKS_MAX * SL_PACKING_LIST_HEAD_BYTES)
 /* Lists leave this much space for an offload's state, without which no card becomes safe. */
@@ -58,8 +58,9 @@ static sl_rc encode_list(const struct sl_packing_list *list, struct sl_buf *out,
     sl_writer_bytes(&w, list->number, SL_ROLL_NUMBER_TEXT - 1);
     sl_writer_u64(&w, list->run);
     sl_writer_u64(&w, list->part);
-    sl_writer_u8(&w, (uint8_t)((list->is_last ? FLAG_LAST : 0) | (list->is_proxy ? FLAG_PROXY : 0) |
-                               (list->manifest_in_pack ? FLAG_MANIFEST : 0)));
+    sl_writer_u8(&w,
+                 (uint8_t)((list->is_last ? FLAG_LAST : 0) | (list->goes_early ? FLAG_EARLY : 0) |
+                           (list->manifest_in_pack ? FLAG_MANIFEST : 0)));
     sl_writer_u8(&w, list->keeper_count);
     sl_writer_u8(&w, list->pack_count);
     sl_writer_bytes(&w, list->keepers, list->keeper_count * sizeof *list->keepers);
@@ -108,11 +109,11 @@ sl_rc sl_packing_list_parse(struct sl_view plain, struct sl_packing_list *ret, s
     list.part = sl_cur_u64(&c);
     const uint8_t flags = sl_cur_u8(&c);
     list.is_last = (flags & FLAG_LAST) != 0;
-    list.is_proxy = (flags & FLAG_PROXY) != 0;
+    list.goes_early = (flags & FLAG_EARLY) != 0;
     list.manifest_in_pack = (flags & FLAG_MANIFEST) != 0;
     list.keeper_count = sl_cur_u8(&c);
     list.pack_count = sl_cur_u8(&c);
-    if (flags > (FLAG_LAST | FLAG_PROXY | FLAG_MANIFEST) || list.keeper_count == 0 ||
+    if (flags > (FLAG_LAST | FLAG_EARLY | FLAG_MANIFEST) || list.keeper_count == 0 ||
         list.keeper_count > SL_KEEPERS_MAX || list.pack_count > SL_PACKING_LIST_PACKS_MAX ||
         !sl_session_parse_roll_number(number, list.number))
         return fail_damaged(err);
@@ -175,6 +176,16 @@ static struct file name_file(const char *folder, const struct sl_id *id, const c
     sl_id_text(id, hex);
     (void)snprintf(file.path, sizeof file.path, "%s%s%s%s", folder, folder[0] != '\0' ? "/" : "",
                    hex, suffix);
+    return file;
+}
+
+static struct file name_entry_names(const struct sl_packing_lists *lists)
+{
+    struct file file;
+
+    (void)snprintf(file.path, sizeof file.path, "%s%sentries", lists->folder,
+                   lists->folder[0] != '\0' ? "/" : "");
+    file.id = derive_id(lists, (const uint8_t *)file.path, strlen(file.path));
     return file;
 }
 
@@ -482,6 +493,13 @@ sl_rc sl_packing_lists_store_index(struct sl_packing_lists *lists, struct sl_buf
     return store_file(lists, INDEX_FILE, plain, err);
 }
 
+sl_rc sl_packing_lists_store_entry_names(struct sl_packing_lists *lists, struct sl_buf *plain,
+                                         struct sl_err *err)
+{
+    SL_TRY(check_may_store(lists, err));
+    return store_file(lists, name_entry_names(lists), plain, err);
+}
+
 /* ---- reading ---- */
 
 sl_rc sl_packing_lists_load(struct sl_packing_lists *lists, const struct sl_id *id,
@@ -508,4 +526,10 @@ sl_rc sl_packing_lists_load_index(struct sl_packing_lists *lists, struct sl_buf 
                                   struct sl_view *ret, struct sl_err *err)
 {
     return load_file(lists, INDEX_FILE, file, ret, err);
+}
+
+sl_rc sl_packing_lists_load_entry_names(struct sl_packing_lists *lists, struct sl_buf *file,
+                                        struct sl_view *ret, struct sl_err *err)
+{
+    return load_file(lists, name_entry_names(lists), file, ret, err);
 }

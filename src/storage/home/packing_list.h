@@ -13,6 +13,8 @@
 #define SL_PACKING_LIST_PACKS_MAX      (SL_PART_PACKS_MAX + 1u) /* the manifest may add a pack */
 #define SL_PACKING_LIST_CHECKSUM_BYTES 16u
 #define SL_PACKING_LIST_HEAD_BYTES     1056u /* the rest of a shard's head is zero */
+#define SL_PACKING_LIST_INDEX_LOCK     "index.lock"
+#define SL_PACKING_LIST_LOCK_WAIT_MS   10000u
 
 struct sl_listed_shard {
     uint8_t name[SL_NAME_BYTES];                    /* at its keeper, or in the spool */
@@ -24,7 +26,8 @@ struct sl_packing_list {
     char number[SL_ROLL_NUMBER_TEXT]; /* of the roll; the list of its first part decides */
     uint64_t run;                     /* orders the offloads without recording their times */
     uint64_t part;
-    bool is_last, is_proxy, manifest_in_pack;
+    bool is_last, manifest_in_pack;
+    bool goes_early; /* one flag for proxy clips, sound and the files of testimony (PLIST-1) */
     uint8_t keeper_count, pack_count;
     struct sl_id keepers[SL_KEEPERS_MAX];
     /* Borrowed. The shard of pack p at keeper i is at index p * keeper_count + i. */
@@ -106,6 +109,11 @@ sl_rc sl_packing_lists_load_index(struct sl_packing_lists *lists, struct sl_buf 
                                   struct sl_view *ret, struct sl_err *err);
 sl_rc sl_packing_lists_store_index(struct sl_packing_lists *lists, struct sl_buf *plain,
                                    struct sl_err *err);
+/* These do the same for the selected folder's entry names (home/entry_names.h). */
+sl_rc sl_packing_lists_load_entry_names(struct sl_packing_lists *lists, struct sl_buf *file,
+                                        struct sl_view *ret, struct sl_err *err);
+sl_rc sl_packing_lists_store_entry_names(struct sl_packing_lists *lists, struct sl_buf *plain,
+                                         struct sl_err *err);
 /* Takes the lock of this name, until the caller clears *ret. SL_E_RETRY: another command held it
  * for `wait_ms`. */
 sl_rc sl_packing_lists_lock(struct sl_packing_lists *lists, const char *name, unsigned wait_ms,

@@ -432,6 +432,23 @@ sl_rc sl_spool_for_each_object(struct sl_spool *s, const struct sl_id *keeper,
     return for_each_folder(s, keeper, false, visit_folder_objects, &visitor, err);
 }
 
+static sl_rc append_names(struct name_list *n, void *ctx, struct sl_err *err)
+{
+    return sl_buf_put(
+        ctx, (struct sl_view){ (const uint8_t *)n->names, n->count * sizeof *n->names }, err);
+}
+
+sl_rc sl_spool_list_entries(struct sl_spool *s, const struct sl_id *keeper, struct sl_buf *names,
+                            struct sl_err *err)
+{
+    char id[SL_ID_TEXT], unverified[SL_ID_TEXT + sizeof UNVERIFIED_DIR];
+
+    sl_id_text(keeper, id);
+    (void)snprintf(unverified, sizeof unverified, "%s%s", UNVERIFIED_DIR, id);
+    SL_TRY(for_each_folder_of_kind(s, id, SL_OBJECT_ENTRY, append_names, names, err));
+    return for_each_folder_of_kind(s, unverified, SL_OBJECT_ENTRY, append_names, names, err);
+}
+
 /* One page of the sorted list of object names. */
 struct name_page {
     const struct sl_object *after;

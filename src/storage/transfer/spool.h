@@ -105,6 +105,10 @@ sl_rc sl_spool_list_names(struct sl_spool *s, const struct sl_id *keeper, bool u
                           const struct sl_object *after, struct sl_object *ret, size_t capacity,
                           size_t *count, struct sl_err *err);
 
+/* Appends a struct sl_object for each of a keeper's entries that is here, waiting or unverified. */
+sl_rc sl_spool_list_entries(struct sl_spool *s, const struct sl_id *keeper, struct sl_buf *names,
+                            struct sl_err *err);
+
 /* Iterates over a keeper's waiting objects, oldest first. `iter` must be zero initially. After the
  * last object it is zero again and the result is SL_E_MISSING, which is not an error. Objects added
  * meanwhile come last. */
