@@ -2,6 +2,7 @@
 """Builds the engine of app.html: the whole command as WebAssembly, and the worker that runs it."""
 import base64
 import gzip
+import pathlib
 import sys
 
 import libraries
@@ -77,6 +78,14 @@ class Engine:
     def test_module(self) -> bytes:
         """The engine with the main() of tests/page/engine_cases.c."""
         return self.link("engine_cases", self.tests + self.own, False)
+
+
+def converter_element(library: pathlib.Path) -> str:
+    """The worker that makes proxies, after mediabunny as its authors publish it."""
+    script = ((library / "dist/bundles/mediabunny.cjs").read_text("utf-8") + ";\n" +
+              bundle("app/converter/worker.ts"))
+    packed = base64.b64encode(gzip.compress(script.encode(), 9, mtime=0)).decode()
+    return f'<script type="application/gzip" id="converter-worker">{packed}</script>'
 
 
 def elements(module: bytes) -> str:

@@ -169,3 +169,10 @@ def notices(sources: pathlib.Path, wanted: dict[str, str]) -> str:
         texts.append(f"{name}:\n\n" + re.sub(r"-{2,}", "", files[0].read_text("utf-8")).strip())
     return ("<!--\nThis page contains code of " + ", ".join(wanted) + ".\n\n" +
             "\n\n".join(texts) + "\n-->\n")
+
+
+def mediabunny_notice(sources: pathlib.Path) -> str:
+    """Its licence also asks us to say where its source is (MPL 2.0, section 3.2)."""
+    return (notices(sources, {"mediabunny": "mediabunny/LICENSE"}) +
+            "<!-- The source of mediabunny is in its npm package, and in library-sources.tar of "
+            "each Safelight release. -->\n")

@@ -193,12 +193,13 @@ def small_page(page: Page, words: dict[str, dict[str, str]], compiler: SmallPage
                         "media-src blob:")
 
 
-def app_page(words: dict[str, dict[str, str]], module: bytes, trustee_page: bytes) -> str:
+def app_page(words: dict[str, dict[str, str]], module: bytes, trustee_page: bytes,
+             converter: str) -> str:
     """The page that runs the whole command. Its checklist hands out the trustees' page."""
     packed = base64.b64encode(gzip.compress(trustee_page, 9, mtime=0)).decode()
     return put_together(PAGES[APP], words,
                         {"engine": engine.elements(module), "jobs": job_table.as_json(),
-                         "trustee": packed},
+                         "trustee": packed, "converter": converter},
                         "worker-src blob:; media-src blob:; img-src data: blob:")
 
 
@@ -229,8 +230,13 @@ def main() -> None:
             print(out / name)
     if app:
         words = catalogue(PAGES[APP], given.po.resolve(), tools.work)
-        page = app_page(words, app.module(given.quick), (out / TRUSTEE).read_bytes())
-        (out / APP).write_text(page + libraries.notices(sources, libraries.APP_NOTICES), "utf-8")
+        library = sources / "mediabunny"  # Without it, the app makes no proxies.
+        page = app_page(words, app.module(given.quick), (out / TRUSTEE).read_bytes(),
+                        engine.converter_element(library) if library.is_dir() else "")
+        page += libraries.notices(sources, libraries.APP_NOTICES)
+        if library.is_dir():
+            page += libraries.mediabunny_notice(sources)
+        (out / APP).write_text(page, "utf-8")
         (out / "engine_cases.wasm").write_bytes(app.test_module())
         print(out / APP)
 

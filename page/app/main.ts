@@ -19,6 +19,7 @@ import { isAndroid } from "./android";
 import { backupHost } from "./backup";
 import { findUnlisted } from "./backup_card";
 import { watchKeeperDisks } from "./disk_watch";
+import { unpacked } from "./embedded";
 import { askKeepers, takeDrop } from "./folder_screens";
 import { addFolder, canWriteFolders, keeperPresent } from "./folders";
 import { clipLimits, footageHost } from "./footage";
@@ -38,7 +39,7 @@ import { teamHost } from "./people_team";
 import { enterPractice, isPractice, languageInAddress } from "./practice/mode";
 import { practiceBar, startPractice } from "./practice/practice";
 import {
-    confirmSafeBrowsingOff, engine, mayWrite, removeFolder, setFolder, startCommand, unpacked,
+    confirmSafeBrowsingOff, engine, mayWrite, removeFolder, setFolder, startCommand,
 } from "./runner";
 import { setupHost } from "./setup";
 

@@ -3,7 +3,9 @@
 // Runs the command, safelight, inside the page: each run is a new worker (page/app/engine/). The
 // folders that the user has chosen appear to every run as /media/NAME.
 
+import { converterProblem, ConverterWorker } from "./converter_workers";
 import { keeperSpace, noteShardAdded } from "./disk_space";
+import { textIn, unpacked, workerScript } from "./embedded";
 import { readForWorker } from "./engine/blob_read";
 import { type Ending, type Handlers, type InputFiles, type ToPage } from "./engine/messages";
 import { type Chosen } from "./engine/volume";
@@ -95,24 +97,9 @@ export function engineProblem() {
     return "DecompressionStream" in window ? "" : "decompression";
 }
 
-function textIn(id: string) {
-    return document.getElementById(id)?.textContent || "";
-}
-
-/** @param id of an element that holds a gzip file in Base64 */
-export function unpacked(id: string) {
-    const packed = Uint8Array.from(atob(textIn(id)), (sign) => sign.charCodeAt(0));
-    return new Response(new Response(packed).body
-        ?.pipeThrough(new window.DecompressionStream("gzip"))).arrayBuffer();
-}
-
 async function loadEngine() {
-    const { trustedTypes } = window;
-    const bytes = await unpacked("engine-module");
-    const url = URL.createObjectURL(
-        new Blob([textIn("engine-worker")], { type: "text/javascript" }));
-    const policy = trustedTypes?.createPolicy("engine", { createScriptURL: (_: string) => url });
-    return { module: await WebAssembly.compile(bytes), script: policy?.createScriptURL("") ?? url };
+    return { module: await WebAssembly.compile(await unpacked("engine-module")),
+        script: workerScript("engine", textIn("engine-worker")) };
 }
 
 // ---- writing only while offline (engine/write_gate.ts enforces it) ----
@@ -269,6 +256,7 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
         stderr: new CommandOutput((line) => onLine?.(line, "stderr"), STDERR_KEPT),
     };
     const locks = new CommandLocks(), listings = new CommandListings(!!request.mayUseKeptListings);
+    const converter = new ConverterWorker();
     let resolve: (result: CommandResult) => void = () => {};
     const done: Promise<CommandResult> = new Promise((given) => { resolve = given; });
     let stopped = false;
@@ -278,6 +266,7 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
         started.then((worker) => worker.terminate(), () => {});
         [...locks.held.keys()].forEach((path) => locks.release(path));
         listings.end();
+        converter.end();
         resolve({ exit, kept, removed, crash, stdout: output.stdout.text,
             stderr: output.stderr.text });
     }
@@ -310,6 +299,9 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
         changesKeeper: () => listings.noteChange(),
         scrypt: (asked) =>
             request.scrypt?.get(asked.request, runScrypt) ?? runScrypt(asked.request),
+        hasConverter: () => converterProblem() === "",
+        startConverter: ({ port }) => converter.start(port),
+        endConverter: () => converter.end(),
         keeperSpace, shardAdded: noteShardAdded,
         lostLargeFile, end,
     };

@@ -18,12 +18,13 @@ import {
 } from "../ui/setup/disks";
 import { type KeyFolder, type SetupHost } from "../ui/setup/host";
 import { changeSetup, nothingCreatedYet, type Setup } from "../ui/setup/setup";
+import { unpacked } from "./embedded";
 import { askFolder, folderChooser } from "./folder_screens";
 import { addFolder, dropFolder, type Folder, folders, rescan } from "./folders";
 import { addJobs } from "./job_table";
 import { allowWriting, askOffline } from "./offline";
 import { unfitStick } from "./people";
-import { mayWrite, unpacked } from "./runner";
+import { mayWrite } from "./runner";
 
 addJobs({
     "try-init": { is: ["KEYLESS"], words: ["init", "--dry-run", "--no-passphrase", "--home={home}",

@@ -10,6 +10,7 @@ import { FileStream } from "./file_stream";
 import { Bytes, CHUNK_BYTES } from "./memory_volume";
 import { tellPage } from "./page_link";
 import { mayBeHeld, Retrier } from "./retry";
+import { SpilledChunks, spilling } from "./spilled_chunks";
 import { writeGate } from "./write_gate";
 
 const STREAM_FROM_BYTES = 256 << 10; // one write of this size is not worth collecting
@@ -24,6 +25,8 @@ export class DiskFile {
     snapshot: File | null = null;
     /** all of the content, with changes that are not on the disk */
     collected: Bytes | null = null;
+    /** of a proxy's scratch file; `collected` then has only what follows them */
+    spilled: SpilledChunks | null = null;
     stream: FileStream | null = null;
     streamSize = 0;
     unlinked = false;
@@ -69,8 +72,8 @@ export class DiskFile {
     stat() {
         return this.inTurn(async () => {
             if (this.collected || this.stream)
-                return { folder: false, size: this.collected?.size ?? this.streamSize,
-                    modified: Date.now() };
+                return { folder: false, modified: Date.now(),
+                    size: (this.spilled?.size ?? 0) + (this.collected?.size ?? this.streamSize) };
             const file = await this.look();
             return { folder: false, size: file.size, modified: file.lastModified };
         });
@@ -80,8 +83,10 @@ export class DiskFile {
         // Both are queued at once, so that no other thread's write comes between them.
         const finished = this.inTurn(async () => this.stream && this.finishChanges(), true);
         const read = this.inTurn(async () => {
+            if (this.spilled && at < this.spilled.size)
+                return this.spilled.read(at, count);
             if (this.collected)
-                return this.collected.view(at, count).slice();
+                return this.collected.view(at - (this.spilled?.size ?? 0), count).slice();
             const known = this.snapshot;
             if (known && at < known.size)
                 try {
@@ -134,6 +139,12 @@ export class DiskFile {
         return this.inTurn(async () => {
             const count = view().length;
             await this.beginChange();
+            if (this.collected && this.spilled) {
+                if (at < this.spilled.size)
+                    fail(ERRNO.ENOTSUP);
+                this.collected.write(at - this.spilled.size, view());
+                return this.spilled.takeFrom(this.collected);
+            }
             if (this.collected && !this.unlinked &&
                 (count >= STREAM_FROM_BYTES || at + count > CHUNK_BYTES))
                 await this.streamCollected(this.collected);
@@ -156,6 +167,8 @@ export class DiskFile {
 
     truncate(size: number) {
         return this.inTurn(async () => {
+            if (this.spilled)
+                fail(ERRNO.ENOTSUP);
             await this.beginChange(size);
             if (this.collected && !this.unlinked && size > CHUNK_BYTES)
                 await this.streamCollected(this.collected);
@@ -207,6 +220,7 @@ export class DiskFile {
             await this.beginChange();
         }, true).catch(errnoOf); // the next use of the file reports it
         this.unlinked = true;
+        this.spilled = spilling.isOn ? new SpilledChunks(this.folder, this.retrier) : null;
         await this.dropStream();
     }
 
@@ -218,6 +232,7 @@ export class DiskFile {
             if (--this.users === 0) {
                 this.onClosed();
                 this.collected?.resize(0);
+                await this.spilled?.removeAll();
                 await this.dropStream();
             }
         }

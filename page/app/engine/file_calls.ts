@@ -44,7 +44,7 @@ function descriptorOf(fd: number) {
     return descriptors.get(fd) || fail(ERRNO.EBADF);
 }
 
-function fileOf(fd: number) {
+export function fileOf(fd: number) {
     return descriptorOf(fd).file || fail(ERRNO.EISDIR);
 }
 

@@ -29,6 +29,10 @@ enum page_call {
     CALL_READY,
     CALL_SLEEP,
     CALL_SCRYPT,
+    CALL_CONVERTER_AVAILABLE,
+    CALL_CONVERTER_START,
+    CALL_CONVERTER_READ,
+    CALL_CONVERTER_END,
 };
 
 /* Suspends this thread until the script has answered. Returns the answer, or -1 with errno.

@@ -50,12 +50,16 @@ export interface ToPage {
     shardAdded: { keeper: string };
     /** Another program may have held a file that was too large for the worker to write again. */
     lostLargeFile: object;
+    hasConverter: object;
+    startConverter: { port: MessagePort };
+    endConverter: object;
     end: Partial<Ending>;
 }
 
 /** The page's answers to the messages that are questions. */
 export interface PageAnswers {
     lock: boolean;
+    hasConverter: boolean;
     scrypt: Uint8Array | undefined;
     readAdded: Uint8Array | undefined;
     readBlob: Uint8Array | ReadFailure;

@@ -3,6 +3,7 @@
 // The worker: runs one command, and is then ended by runner.ts, together with every key that it
 // held. The scripts know files and threads, and nothing of Safelight's formats.
 
+import { converterCalls } from "./converter_calls";
 import { errnoOf } from "./errors";
 import { fileCalls } from "./file_calls";
 import { heap } from "./heap";
@@ -28,6 +29,7 @@ const CALLS: ((...values: number[]) => Promise<number | void>)[] = [
         heap.bytes(address, size).set(computed ?? []);
         computed?.fill(0);
     },
+    converterCalls.available, converterCalls.start, converterCalls.read, converterCalls.end,
 ];
 
 const threads = new Threads((call, ...values) =>

@@ -11,6 +11,7 @@ import { type Key } from "../core/keys";
 import { nameOf, pathOf } from "../core/paths";
 import { never, pause } from "../core/screen";
 import { type FolderEntry } from "./answers";
+import { type ReadBytes } from "./boxes";
 
 const REQUEST_BYTES = 256 << 10;
 const BLOCK_BYTES = 8 << 10;
@@ -24,8 +25,6 @@ export interface StoredFile {
     /** In seconds since 1970. */
     modified: number;
 }
-
-export type ReadBytes = (from: number, count: number) => Promise<Uint8Array>;
 
 /** The keepers did not supply something. Any other exception means an unreadable format. */
 export class ReadFailure extends Error {

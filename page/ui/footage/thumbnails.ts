@@ -4,8 +4,9 @@
 
 import { pause } from "../core/screen";
 import { sessionState } from "../core/session";
+import { type ReadBytes } from "./boxes";
 import { type FirstFrame } from "./clip_headers";
-import { byteArray, FootageReader, type ReadBytes, type StoredFile } from "./reader";
+import { byteArray, FootageReader, type StoredFile } from "./reader";
 
 const WIDTH = 320, HEIGHT = 180; // as in a stored report
 const FRAME_BYTES_MAX = 8 << 20;

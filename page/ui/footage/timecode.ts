@@ -22,3 +22,11 @@ export function timecodeOf(frame: number, rate: number, drops: boolean) {
     return twoDigits(seconds / 3600 % 24, seconds / 60 % 60, seconds % 60) + (drops ? ";" : ":") +
         String(number % rate).padStart(String(rate - 1).length, "0");
 }
+
+/** The opposite of timecodeOf(). */
+export function frameOf(timecode: string, rate: number) {
+    const [hours, minute, seconds, frames] = timecode.split(/[:;]/).map(Number);
+    const minutes = 60 * hours + minute, skipped = timecode.includes(";") ? rate / 15 : 0;
+    return (60 * minutes + seconds) * rate + frames -
+        skipped * (minutes - Math.floor(minutes / 10));
+}

@@ -3,7 +3,7 @@
 // Reads the length and timecode of a sound recorder's file (BWF or RF64), by the rules of
 // src/footage/media/wave.c. A damaged file throws a RangeError.
 
-import { type ReadBytes } from "./reader";
+import { type ReadBytes } from "./boxes";
 import { canDropFrames, timecodeOf } from "./timecode";
 
 const CHUNKS_MAX = 256;

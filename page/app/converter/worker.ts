@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The converter: a worker that inspects one clip or makes its proxy, as FFmpeg does in its sandbox.
+// It has no key, folder or file name. It has one port, through which the engine serves the clip's
+// bytes and takes the result. Nothing here may become a Blob, which a browser can save to a disk.
+
+import { describeClip, openClip } from "./clip";
+import { type Job, type Outcome, Refusal, type ToEngine } from "./messages";
+import { makeProxy } from "./proxy";
+
+const READ_BYTES = 1 << 20;
+
+let port: MessagePort, lastAnswer: Promise<unknown> = Promise.resolve();
+let readAhead = { at: 0, bytes: new Uint8Array(0) };
+
+function askEngine(message: ToEngine) {
+    return lastAnswer = lastAnswer.then(() => new Promise<Uint8Array>((resolve) => {
+        port.onmessage = ({ data }) => resolve(data);
+        port.postMessage(message);
+    }));
+}
+
+/** Each read of a card is slow in a browser, so small ones are served from a larger one. */
+async function read(at: number, count: number) {
+    if (at < readAhead.at || at + count > readAhead.at + readAhead.bytes.length)
+        readAhead =
+            { at, bytes: await askEngine({ type: "read", at, count: Math.max(count, READ_BYTES) }) };
+    return readAhead.bytes.slice(at - readAhead.at, at - readAhead.at + count);
+}
+
+function write(bytes: Uint8Array) {
+    return askEngine({ type: "write", bytes });
+}
+
+function end(outcome: Outcome) {
+    askEngine({ type: "end", outcome });
+}
+
+async function run(job: Job, size: number) {
+    const clip = await openClip(read, size);
+    await (job.task === "probe" ? write(new TextEncoder().encode(await describeClip(clip)))
+        : makeProxy(clip, job, write));
+}
+
+// The codecs' callbacks throw outside run().
+for (const type of ["error", "unhandledrejection"])
+    addEventListener(type, (event) => {
+        event.preventDefault();
+        end("failed");
+    });
+
+onmessage = ({ ports }) => {
+    [port] = ports;
+    port.onmessage = ({ data }) => run(data.job, data.size).then(() => end("done"),
+        (error) => end(error instanceof Refusal ? error.outcome : "failed"));
+};
