@@ -9,11 +9,12 @@
 #include <safelight.h>
 
 struct sl_parcels_receive {
-    struct sl_home_at at; /* a key folder that reads the journal; it needs no locker */
-    const char *from;     /* a folder with parcels, or one parcel; it is never changed */
-    const char *to;       /* the same folder for every batch; it is created if necessary */
-    bool dry_run;         /* store nothing; the rolls are reported as they are in `to` now */
-    bool read_all;        /* also read the files in `to` that seem unchanged since the last run */
+    struct sl_home_at at;  /* a key folder that reads the journal; it needs no locker */
+    const char *from;      /* a folder with parcels, or one parcel; it is never changed */
+    const char *to;        /* the same folder for every batch; it is created if necessary */
+    bool dry_run;          /* store nothing; the rolls are reported as they are in `to` now */
+    bool read_all;         /* also read the files in `to` that seem unchanged since the last run */
+    bool from_may_be_gone; /* if `from` does not exist, warn, and report what is in `to` */
 };
 
 enum sl_arrival {
@@ -30,6 +31,21 @@ struct sl_received_roll {
     enum sl_arrival state;
     uint64_t packs, arrived_packs; /* including the packs that it reuses from earlier rolls */
     bool lacks_entries;
+};
+
+enum sl_opened_by {                       /* the best key that is known to decrypt a roll */
+                    SL_OPENED_BY_UNKNOWN, /* a dry run, which adopts no grants, cannot tell */
+                    SL_OPENED_BY_THIS_KEY,
+                    SL_OPENED_BY_TRUSTEES,
+                    SL_OPENED_BY_MEMBER, /* another member has a locker that the roll may be in */
+                    SL_OPENED_BY_NOBODY,
+};
+
+struct sl_arrival_report { /* all zeros for a roll that has not arrived */
+    char code[12];         /* "48210-93758", which the sender's side verifies */
+    bool is_new;           /* no earlier run has found the roll as it is now */
+    bool in_message;       /* it is new, or the sender may not have had its code yet */
+    enum sl_opened_by opened_by;
 };
 
 struct sl_parcel_range {
@@ -56,6 +72,9 @@ struct sl_parcels_received {
     uint64_t foreign; /* parcels of another production, or of unknown keepers */
     uint64_t newer;   /* parcels in a later version of the format */
     uint64_t archives, unreadable, ignored;
+    uint64_t not_downloaded; /* placeholders and unfinished downloads that may be needed */
+    bool has_unread_files;   /* a needed parcel must still be downloaded or extracted */
+    struct sl_arrival_report *reports; /* one for each of `rolls` */
 };
 
 /* Stores what verifies, and makes the key folder read from `to`. Returns SL_E_RETRY if an announced

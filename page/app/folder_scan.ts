@@ -31,6 +31,8 @@ export type Findings = Record<"keepers" | "homes" | "kits", Found[]>;
 const SCAN_DEPTH = 3;
 const SCAN_FOLDERS = 1500; // the user may have chosen a computer's whole disk
 const SCAN_NAMES = 2000; // in one folder
+const KEEPER_FOLDER = /^[0-9a-f]{32}$/;
+const PARCEL_LABEL = /^[0-9a-f]{8}-\d{6,7}\.sha256$/;
 const NOT_SCANNED = /^[.$]|^System Volume Information$/;
 
 export function handleTree(handle: FileSystemDirectoryHandle | FileSystemFileHandle): Tree {
@@ -88,13 +90,17 @@ export async function scanTree(top: Tree): Promise<Findings> {
         const { tree, path } = queue[i];
         const children = await (i === 0 ? tree.children() : tree.children().catch(() => []));
         const has = (name: RegExp) => children.some((one) => name.test(one.name));
-        if (/^[0-9a-f]{32}$/.test(tree.name) &&
+        if (KEEPER_FOLDER.test(tree.name) &&
             children.some((one) => one.folder && /^[sf]$/.test(one.name))) {
             if (!found.keepers.some((one) => one.id === tree.name)) // else a copy, further down
                 found.keepers.push({ tree, path, id: tree.name, handle: tree.source().handle,
                     received: has(/^RECEIVED\.txt$/) });
             continue;
         }
+        // A parcel that a click has unpacked looks like a film, but only `receive` can use it.
+        if (children.filter((one) => PARCEL_LABEL.test(one.name)).length === 1 &&
+            children.every((one) => !one.folder || KEEPER_FOLDER.test(one.name)) && i > 0)
+            continue;
         const isHome = has(/^(productions|identity\.(age|txt))$/);
         if (isHome)
             found.homes.push({ tree, path, productions: await productionsIn(children),

@@ -103,6 +103,14 @@ export const FOOTAGE_SENTENCES: Sentences = {
     "received-damaged": () =>
         [_("Data that was received earlier is lost or damaged. Check that disk, and receive the parcels again.")],
     "parcels-missing": () => [_("Not all parcels are here yet. Wait for them, or ask the sender.")],
+    "rolls-continue": () =>
+        [_("Every announced parcel has come. The rest of the footage comes when the sender packs it.")],
+    "parcels-not-downloaded": () =>
+        [_("Files that are not downloaded completely: %s, such as %s. Download them with the cloud service's app or the browser, and try again."), "count", "file"],
+    "parcels-not-ready": () =>
+        [_("Some parcels must be downloaded or extracted first. If that fails, remove their files and try again, to get the numbers for the sender.")],
+    "no-key-abroad": () =>
+        [_("Rolls that no key known here opens: %s. Ask the administrator to grant their locker to somebody abroad, with the sender's disks plugged in. The next parcels then bring the key."), "count"],
     "parcels-unverified": () =>
         [_("Some parcels cannot be verified yet. Keep them, and ask the sender to send again with all disks plugged in.")],
     "parcels-unreadable": () => [_("Some parcels could not be read.")],

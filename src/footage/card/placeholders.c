@@ -58,7 +58,15 @@ static bool match_name(const struct pattern *p, const char *name, char *ret)
     char *tag = strrchr(ret, '.');
     if (strcmp(p->suffix, ".partial") == 0 && tag != NULL && strlen(tag + 1) == RCLONE_TAG_LEN)
         *tag = '\0';
-    return !p->only_clips || sl_proxy_pairs_is_recording(ret);
+    return true;
+}
+
+bool sl_card_match_placeholder_name(const char *name, uint64_t bytes, char *ret)
+{
+    for (size_t i = 0; i < sizeof PATTERNS / sizeof *PATTERNS; i++)
+        if (bytes <= PATTERNS[i].bytes_max && match_name(&PATTERNS[i], name, ret))
+            return true;
+    return false;
 }
 
 /* Copying a downloaded folder over an earlier copy leaves the old placeholders beside the files. */
@@ -113,7 +121,9 @@ bool sl_card_is_placeholder(const struct sl_card *card, const struct sl_card_ite
         return !is_downloaded(card, path);
     memcpy(path, item->path, folder_len);
     for (size_t i = 0; i < sizeof PATTERNS / sizeof *PATTERNS; i++)
-        if (item->stamp.size <= PATTERNS[i].bytes_max && match_name(&PATTERNS[i], name, real_name))
+        if (item->stamp.size <= PATTERNS[i].bytes_max &&
+            match_name(&PATTERNS[i], name, real_name) &&
+            (!PATTERNS[i].only_clips || sl_proxy_pairs_is_recording(real_name)))
             return !sl_system_files_match_name(real_name) && !is_downloaded(card, path);
     /* Outside Dropbox, an empty clip is an interrupted recording, which no download can cure. */
     return item->stamp.size == 0 && !item->is_os_file && sl_proxy_pairs_is_recording(name) &&

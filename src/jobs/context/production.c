@@ -296,8 +296,8 @@ static sl_rc save_granted_locker_key(struct sl_production *prod, struct sl_journ
 }
 
 /* Sets *changed if this person can now read a locker that was locked before. */
-static sl_rc accept_new_grants(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
-                               bool *changed, struct sl_err *err)
+sl_rc sl_production_accept_grants(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                  bool *changed, struct sl_err *err)
 {
     uint8_t own_key[SL_SIGN_PUBLIC_BYTES];
 
@@ -321,7 +321,7 @@ static sl_rc accept_new_grants(struct sl *sl, struct sl_production *prod, struct
                     prod->vault->lockers[e->locker].alias, cause.text);
         *changed |= rc == SL_OK;
     }
-    return SL_OK;
+    return sl_later_lockers_add_granted(sl, prod, j, changed, err);
 }
 
 static void warn_of_unstored_entries(struct sl *sl, const struct sl_journal *j)
@@ -478,8 +478,7 @@ static sl_rc catch_up_with_journal(struct sl *sl, struct sl_production *prod,
     sl_set_state_update(prod, j);
     sl_received_report_copy_in_use(sl, j);
     sl_duplicate_names_warn(sl, j);
-    SL_TRY(accept_new_grants(sl, prod, j, &gained_access, err));
-    SL_TRY(sl_later_lockers_add_granted(sl, prod, j, &gained_access, err));
+    SL_TRY(sl_production_accept_grants(sl, prod, j, &gained_access, err));
     SL_TRY(sl_append_rights_adopt_tokens(sl, prod, j, &gained_access, err));
     sl_role_changes_apply(sl, prod, j);
     sl_member_lockers_drop_cancelled(sl, prod, j);

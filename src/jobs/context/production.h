@@ -56,6 +56,10 @@ sl_rc sl_production_open_requiring_role(struct sl *sl, const struct sl_home_at *
  * home. */
 sl_rc sl_production_require_admin(const struct sl_vault *v, struct sl_err *err);
 
+/* Saves the locker keys that `j` grants to this person. If that sets *changed, load it again. */
+sl_rc sl_production_accept_grants(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
+                                  bool *changed, struct sl_err *err);
+
 /* Loads the journal of an open production. It first follows added and moved keepers, which may
  * append to the vault's (follow_keepers.h). It adopts new grants to this person, and compares
  * the journal with the entries that this home saw before. The caller owns *ret. */

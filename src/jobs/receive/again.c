@@ -14,6 +14,8 @@ enum {                    /* what is known about one number of a series */
        TWIN_COMPLETE = 8, /* the other copy of its entries has come */
        /* the parcel comes after its run's parcels of entries, so it holds only shards */
        ONLY_SHARDS = 16,
+       IN_SOURCE = 32, /* a file with this number was read in this run */
+       UNREAD = 64,    /* the receiver can get it without the sender */
 };
 
 /* summary of the states of one parcel's objects */
@@ -67,6 +69,8 @@ static void find_parcel_number_range(struct series *s)
         if (!p->label_damaged && p->head.since > s->since)
             s->since = p->head.since;
     }
+    if (s->parcels[0].head.number > SL_PARCEL_COURIER_BASE && s->since <= SL_PARCEL_COURIER_BASE)
+        s->since = SL_PARCEL_COURIER_BASE + 1;
 }
 
 static void flag_completeness_of_each_parcel(struct series *s)
@@ -82,10 +86,12 @@ static void flag_completeness_of_each_parcel(struct series *s)
         const uint32_t number = p->head.number, end = p->label_damaged ? number : p->head.count;
 
         s->facts[number] |= (complete ? COMPLETE : 0) | (content.any_known_needed ? LACKING : 0) |
-                            (p->was_complete ? ONCE_COMPLETE : 0);
+                            (p->was_complete ? ONCE_COMPLETE : 0) |
+                            (p->path != NULL ? IN_SOURCE : 0);
         if (complete && !content.has_unusable && p->head.twin <= s->count)
             s->facts[p->head.twin] |= TWIN_COMPLETE;
-        if (!content.has_shards)
+        /* Entries may follow a parcel that calls itself the first of its run. */
+        if (!content.has_shards || p->head.first == number)
             continue;
         if (next_unmarked < number)
             next_unmarked = number;
@@ -109,6 +115,26 @@ static bool must_resend_parcel(const struct series *s, uint32_t number, bool all
     return (facts & ONLY_SHARDS) == 0 || !all_packs_here;
 }
 
+/* An archive was extracted already if its parcel is beside it, however damaged. */
+static void match_unread_files(struct series *s)
+{
+    for (size_t i = 0; i < s->catalogue->unread_count; i++) {
+        struct sl_catalogue_unread *u = &s->catalogue->unread[i];
+        if (u->first == 0 || !sl_parcel_series_equal(&u->series, &s->parcels[0].head.series))
+            continue;
+        u->is_superfluous = u->first <= s->count;
+        for (uint32_t number = u->first; number <= u->last && number <= s->count; number++) {
+            const uint8_t facts = s->facts[number];
+            if (!must_resend_parcel(s, number, false) &&
+                (u->first < u->last || (facts & (COMPLETE | TWIN_COMPLETE | IN_SOURCE)) != 0))
+                continue;
+            u->is_superfluous = false;
+            if (u->kind != SL_UNREAD_ARCHIVE || (facts & IN_SOURCE) == 0)
+                s->facts[number] |= UNREAD;
+        }
+    }
+}
+
 static sl_rc list_parcel_ranges_to_resend(const struct series *s, bool all_packs_here,
                                           struct sl_received_series *ret, struct sl_err *err)
 {
@@ -116,7 +142,8 @@ static sl_rc list_parcel_ranges_to_resend(const struct series *s, bool all_packs
 
     for (uint32_t number = 1; number <= s->count; number++) {
         /* While an earlier parcel is missing, there may be rolls that nobody here knows of. */
-        if (!must_resend_parcel(s, number, all_packs_here && ret->again_count == 0))
+        if ((s->facts[number] & UNREAD) != 0 ||
+            !must_resend_parcel(s, number, all_packs_here && ret->again_count == 0))
             continue;
         if (ret->again_count == 0 || ret->again[ret->again_count - 1].last + 1 != number) {
             void *ranges = ret->again;
@@ -154,6 +181,7 @@ static sl_rc add_series_with_resend_ranges(struct series *s, struct sl_parcels_r
     if (s->facts == NULL)
         return sl_fail_memory(err);
     flag_completeness_of_each_parcel(s);
+    match_unread_files(s);
     const sl_rc rc = list_parcel_ranges_to_resend(s, are_all_packs_here(result), added, err);
     free(s->facts);
     return rc;
@@ -178,4 +206,12 @@ sl_rc sl_again_list_parcels_to_resend(struct sl_catalogue *c, struct sl_parcels_
             SL_TRY(add_series_with_resend_ranges(&s, result, &capacity, err));
     }
     return SL_OK;
+}
+
+bool sl_again_is_any_asked_for(const struct sl_parcels_received *result)
+{
+    for (size_t i = 0; i < result->series_count; i++)
+        if (result->series[i].again_count > 0)
+            return true;
+    return false;
 }

@@ -209,6 +209,9 @@ static enum sl_arrival classify_roll_arrival(const struct sl_journal *j, const s
 
     if (counts->arrived_packs < counts->packs && !check->is_begun)
         return SL_ARRIVAL_ABSENT;
+    /* A kit sends another kit's entries in no order, so a roll's first part may come last. */
+    if (roll->part_count == 0)
+        return SL_ARRIVAL_ABSENT;
     if (counts->arrived_packs < counts->packs || counts->lacks_entries)
         return SL_ARRIVAL_PARTIAL;
     if (roll->misread)
@@ -270,7 +273,8 @@ sl_rc sl_receive_find_which_rolls_arrived(struct sl_receive_run *run, struct sl_
         return SL_OK;
     SL_TRY(build_coverage_index(&run->catalogue, &index, err));
     result->rolls = calloc(sl_journal_total_roll_count(j) + 1, sizeof *result->rolls);
-    if (result->rolls == NULL)
+    result->reports = calloc(sl_journal_total_roll_count(j) + 1, sizeof *result->reports);
+    if (result->rolls == NULL || result->reports == NULL)
         return sl_fail_memory(err);
     for (size_t i = 0; i < sl_journal_total_roll_count(j); i++) {
         const struct sl_roll roll = sl_journal_roll_at(j, i);

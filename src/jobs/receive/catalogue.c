@@ -21,6 +21,9 @@ void sl_catalogue_clear(struct sl_catalogue *c)
         free(c->parcels[i].objects);
         free(c->parcels[i].path);
     }
+    for (size_t i = 0; i < c->unread_count; i++)
+        free(c->unread[i].path);
+    free(c->unread);
     free(c->parcels);
     free(c->objects);
     sl_hash_index_clear(&c->by_name);
@@ -88,6 +91,19 @@ sl_rc sl_catalogue_add_parcel(struct sl_catalogue *c, const struct sl_parcel_hea
         return sl_fail_memory(err);
     c->parcels[c->parcel_count++] = added;
     return SL_OK;
+}
+
+sl_rc sl_catalogue_add_unread(struct sl_catalogue *c, const char *path,
+                              struct sl_catalogue_unread unread, struct sl_err *err)
+{
+    void *all = c->unread;
+
+    SL_TRY(fail_if_catalogue_full(c->unread_count, err));
+    SL_TRY(sl_array_grow(&all, c->unread_count, &c->unread_capacity, sizeof unread, err));
+    c->unread = all;
+    unread.path = strdup(path);
+    c->unread[c->unread_count++] = unread;
+    return sl_check_alloc(unread.path, err);
 }
 
 static int compare_parcels(const void *a, const void *b)

@@ -36,7 +36,9 @@ struct sl_catalogue_parcel {
     struct sl_parcel_head head; /* with `label_damaged`: at most the series and the number */
     uint32_t *objects;          /* owned; indices into the catalogue's objects */
     uint32_t object_count;
-    char *path; /* owned; NULL if only an earlier run saw this file */
+    char *path;          /* owned; NULL if only an earlier run saw this file */
+    uint64_t position;   /* for sl_parcel_reader_open_at() */
+    bool is_downloading; /* so damage is to be expected */
     bool label_damaged;
     bool was_complete; /* the destination once had all of its content */
     bool ours;         /* it belongs to this production */
@@ -45,10 +47,26 @@ struct sl_catalogue_parcel {
     bool waiting;      /* it has a shard whose entries have not come */
 };
 
+enum sl_unread_kind {
+    SL_UNREAD_ARCHIVE,        /* the receiver must extract it */
+    SL_UNREAD_DOWNLOAD,       /* the receiver must finish its download */
+    SL_UNREAD_OTHER_DOWNLOAD, /* the same, but its name does not suggest parcels */
+};
+
+struct sl_catalogue_unread { /* parcels that the receiver can get without the sender */
+    char *path;              /* owned */
+    enum sl_unread_kind kind;
+    struct sl_parcel_series series;
+    uint32_t first, last; /* the numbers that the file may hold; 0 if even the series is unknown */
+    bool is_superfluous;  /* the destination needs none of them */
+};
+
 struct sl_catalogue { /* must not be moved */
     struct sl_catalogue_object *objects;
     struct sl_catalogue_parcel *parcels;
     size_t object_count, object_capacity, parcel_count, parcel_capacity;
+    struct sl_catalogue_unread *unread;
+    size_t unread_count, unread_capacity;
     struct sl_pager pager;
     struct sl_hash_index by_name;
 };
@@ -66,6 +84,9 @@ sl_rc sl_catalogue_find_or_add_object(struct sl_catalogue *c, const struct sl_id
 /* Appends a parcel that has no objects yet, but space for `capacity` of them. */
 sl_rc sl_catalogue_add_parcel(struct sl_catalogue *c, const struct sl_parcel_head *head,
                               size_t capacity, struct sl_err *err);
+/* Appends `unread` with a copy of `path`. */
+sl_rc sl_catalogue_add_unread(struct sl_catalogue *c, const char *path,
+                              struct sl_catalogue_unread unread, struct sl_err *err);
 
 /* Sorts by series and number. Among the copies of a parcel, the best label comes first. */
 void sl_catalogue_sort_parcels(struct sl_catalogue *c);

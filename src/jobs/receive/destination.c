@@ -276,8 +276,9 @@ sl_rc sl_receive_load_destination(struct sl_receive_run *run, struct sl_err *err
     const bool exists =
         run->os->fstatat(run->os->self, SL_OS_CWD, job->to, &st) == 0 || errno != ENOENT;
     bool is_within = false;
-    SL_TRY(sl_file_is_within_folder(run->os, exists ? job->to : parent.text, job->from, &is_within,
-                                    err));
+    if (!run->is_source_gone)
+        SL_TRY(sl_file_is_within_folder(run->os, exists ? job->to : parent.text, job->from,
+                                        &is_within, err));
     if (is_within)
         return sl_fail_as(err, SL_E_USAGE, SL_TAG("inside-parcels"),
                           _("'%s' is inside the folder of the parcels, where others may delete it\n"

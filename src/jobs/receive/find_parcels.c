@@ -16,17 +16,19 @@
 /* Upload links and extracted archives make subfolders. */
 #define DEPTH_MAX       8u
 #define NAMES_PER_BATCH 4u
-#define ZIP_TAIL_BYTES  (256u << 10) /* enough for the names of about 2,000 files */
 
 /* ---- Reading the labels ---- */
 
 static sl_rc add_parcel(struct sl_catalogue *c, const char *path,
-                        const struct sl_parcel_reader *reader, struct sl_err *err)
+                        const struct sl_parcel_reader *reader, bool is_downloading,
+                        struct sl_err *err)
 {
     const struct sl_parcel_label *label = &reader->label;
 
     SL_TRY(sl_catalogue_add_parcel(c, &label->head, label->object_count, err));
     struct sl_catalogue_parcel *p = &c->parcels[c->parcel_count - 1];
+    p->position = reader->position;
+    p->is_downloading = is_downloading;
     p->label_damaged = reader->label_damaged || reader->type != SL_PARCEL_FILE_PARCEL;
     p->damaged = p->label_damaged || reader->whole_count < label->object_count;
     for (; p->object_count < label->object_count; p->object_count++) {
@@ -54,67 +56,63 @@ static void warn_unreadable(struct sl_receive_run *run, const struct sl_err *cau
     sl_warn(run->sl, SL_CAUSE(cause), "%s", cause->text);
 }
 
-/* A zip file ends with the uncompressed names of its files. They show whether it has new parcels,
- * or is unrelated, or was extracted already. */
-static sl_rc note_zipped_parcels(struct sl_receive_run *run, const struct sl_parcel_reader *zip,
-                                 struct sl_err *err)
-{
-    const uint64_t start = zip->file_bytes > ZIP_TAIL_BYTES ? zip->file_bytes - ZIP_TAIL_BYTES : 0;
-    const ssize_t got =
-        sl_os_pread_all(run->os, zip->file.fd, run->buffer, ZIP_TAIL_BYTES, (off_t)start);
-    const size_t stem = strlen("3fa9c01e-000012"), extension = strlen(".bin");
+struct source_file {
+    const char *path;
+    uint64_t next; /* the position of the next parcel in a tar file, or 0 */
+    bool is_recognised, is_downloading, is_archive;
+    struct sl_catalogue_unread download;
+};
 
-    for (size_t at = 0; got > 0 && at + stem + extension <= (size_t)got; at++) {
-        const struct sl_view name = { run->buffer + at, stem };
-        struct sl_parcel_head head = { 0 };
-        if (memcmp(name.at + stem, ".bin", extension) != 0 ||
-            !sl_parcel_name_parse(name, &head.series, &head.number))
-            continue;
-        void *all = run->zipped;
-        SL_TRY(sl_array_grow(&all, run->zipped_count, &run->zipped_capacity, sizeof head, err));
-        run->zipped = all;
-        run->zipped[run->zipped_count++] = head;
-    }
-    return SL_OK;
-}
-
-bool sl_receive_has_parcels_only_in_zip_files(const struct sl_receive_run *run)
-{
-    const struct sl_catalogue *c = &run->catalogue;
-    bool seen = true;
-
-    for (size_t i = 0; i < run->zipped_count && seen; i++) {
-        seen = false;
-        for (size_t k = 0; k < c->parcel_count && !seen; k++)
-            seen = c->parcels[k].head.number == run->zipped[i].number &&
-                   sl_parcel_series_equal(&c->parcels[k].head.series, &run->zipped[i].series);
-    }
-    return !seen;
-}
-
-static sl_rc add_file_to_catalogue_if_parcel(struct sl_receive_run *run, const char *path,
-                                             struct sl_err *err)
+static sl_rc add_next_parcel_of_file(struct sl_receive_run *run, struct source_file *file,
+                                     struct sl_err *err)
 {
     SL_AUTO_CLEAR(parcel_reader) reader = { 0 };
+    struct sl_parcel_head *head = &reader.label.head;
+    const char *path = file->path;
     struct sl_err cause = { 0 };
 
-    if (sl_parcel_reader_open(run->os, SL_OS_CWD, path, &reader, &cause) != SL_OK)
+    if (sl_parcel_reader_open_at(run->os, SL_OS_CWD, path, file->next, &reader, &cause) != SL_OK)
         warn_unreadable(run, &cause);
+    file->next = reader.next_position;
+    if (head->number > 0)
+        file->download =
+            (struct sl_catalogue_unread){ .kind = SL_UNREAD_DOWNLOAD,
+                                          .series = head->series,
+                                          .first = reader.is_in_tar ? 1 : head->number,
+                                          .last = reader.is_in_tar ? SL_PARCEL_NUMBER_MAX
+                                                                   : head->number };
+    file->is_downloading |= reader.is_tar_cut_short;
     if (reader.type == SL_PARCEL_FILE_ARCHIVE) {
-        run->result->archives++;
-        SL_TRY(note_zipped_parcels(run, &reader, err));
-        sl_warn(run->sl, SL_TAG("parcels-in-archive", .file = sl_printable(path).text),
-                _("'%s' is a zip or similar archive, and was not read\n"
-                  "  if it contains parcels, extract it into the same folder, and run this again"),
-                sl_printable(path).text);
+        if (!file->is_archive && !file->is_downloading)
+            SL_TRY(sl_receive_note_archive(run, path, &reader, err));
+        file->is_archive = true;
     } else if (reader.type == SL_PARCEL_FILE_NEWER) {
         run->result->newer++;
         sl_warn(run->sl, SL_TAG("newer-version"),
                 _("parcel '%s' needs a newer version of Safelight"), sl_printable(path).text);
-    } else if (take_number_from_name(path, &reader.label.head) ||
+    } else if ((!file->is_downloading && !reader.is_in_tar && take_number_from_name(path, head)) ||
                reader.type == SL_PARCEL_FILE_PARCEL) {
-        return add_parcel(&run->catalogue, path, &reader, err);
+        SL_TRY(add_parcel(&run->catalogue, path, &reader, file->is_downloading, err));
     } else if (cause.rc == SL_OK) {
+        return SL_OK;
+    }
+    file->is_recognised = true;
+    return sl_check_cancelled(run->sl, err);
+}
+
+static sl_rc add_file_to_catalogue_if_parcel(struct sl_receive_run *run, const char *path,
+                                             const struct stat *st, struct sl_err *err)
+{
+    struct source_file file = { .path = path, .download.kind = SL_UNREAD_OTHER_DOWNLOAD };
+
+    file.is_downloading = S_ISREG(st->st_mode) && sl_receive_is_unfinished_download(
+                                                      path, (uint64_t)st->st_size, &file.download);
+    do {
+        SL_TRY(add_next_parcel_of_file(run, &file, err));
+    } while (file.next != 0);
+    if (file.is_downloading)
+        return sl_catalogue_add_unread(&run->catalogue, path, file.download, err);
+    if (!file.is_recognised) {
         run->result->ignored++;
         sl_log(run->sl, SL_SAY_DETAIL, _("'%s' is not a parcel"), sl_printable(path).text);
     }
@@ -144,7 +142,7 @@ static sl_rc find_parcels_in_folder_tree(struct sl_receive_run *run, char *path,
             else if (depth < DEPTH_MAX && S_ISDIR(st.st_mode))
                 SL_TRY(find_parcels_in_folder_tree(run, path, depth + 1, err));
             else
-                SL_TRY(add_file_to_catalogue_if_parcel(run, path, err));
+                SL_TRY(add_file_to_catalogue_if_parcel(run, path, &st, err));
             path[len] = '\0';
         }
     }
@@ -165,7 +163,7 @@ sl_rc sl_receive_find_parcels(struct sl_receive_run *run, struct sl_err *err)
     (void)snprintf(path, sizeof path, "%s", run->job->from);
     SL_TRY(sl_path_stat(run->os, SL_OS_CWD, path, &st, err));
     if (S_ISREG(st.st_mode))
-        SL_TRY(add_file_to_catalogue_if_parcel(run, path, err));
+        SL_TRY(add_file_to_catalogue_if_parcel(run, path, &st, err));
     else
         SL_TRY(find_parcels_in_folder_tree(run, path, 0, err));
     /* The sender has put the most urgent footage first, which matters if this run is stopped. */
@@ -211,6 +209,11 @@ static void mark_own_parcels_in_series(struct sl_receive_run *run,
         foreign += !parcels[i].ours && parcels[i].object_count > 0;
     }
     run->result->foreign += foreign;
+    for (size_t i = 0; series_owner == OWNER_OTHER && i < run->catalogue.unread_count; i++) {
+        struct sl_catalogue_unread *u = &run->catalogue.unread[i];
+        u->is_superfluous |=
+            u->first > 0 && sl_parcel_series_equal(&u->series, &parcels[0].head.series);
+    }
     sl_parcel_series_text(&parcels[0].head.series, name);
     if (foreign > 0 && series_owner == OWNER_UNKNOWN)
         sl_warn(run->sl, SL_TAG("series-skipped", .name = name),

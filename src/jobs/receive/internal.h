@@ -37,12 +37,11 @@ struct sl_receive_run {
     struct sl_secret *plaintext; /* of an entry */
     struct sl_aead *aead;
 
-    struct sl_parcel_head *zipped; /* the series and numbers in the names that archives list */
-    size_t zipped_count, zipped_capacity;
-
-    size_t missing_rolls;    /* rolls of which more is expected */
-    size_t absent_rolls;     /* rolls that the sender may have chosen not to send */
-    bool has_unread_parcels; /* of a series that nothing else identifies */
+    size_t missing_rolls; /* rolls of which more is expected */
+    size_t absent_rolls;  /* rolls that the sender may have chosen not to send */
+    bool is_source_gone;
+    bool must_download, must_extract; /* a needed parcel is in the source, but not readable yet */
+    bool has_unread_parcels;          /* of a series that nothing else identifies */
 };
 
 /* ---- verify.c ---- */
@@ -71,8 +70,19 @@ sl_rc sl_receive_save_receipt(struct sl_receive_run *run, struct sl_err *err);
 sl_rc sl_receive_find_parcels(struct sl_receive_run *run, struct sl_err *err);
 /* Decides which parcels belong to this production, and reports the others. */
 void sl_receive_mark_own_parcels(struct sl_receive_run *run);
-/* Returns whether an archive lists a parcel that no run has seen outside an archive. */
-bool sl_receive_has_parcels_only_in_zip_files(const struct sl_receive_run *run);
+
+/* ---- unread_files.c ---- */
+
+/* Returns whether the file's name or size shows that its download has not finished. If so, it sets
+ * the kind of *ret, and the series and the number if the name has them. */
+bool sl_receive_is_unfinished_download(const char *path, uint64_t bytes,
+                                       struct sl_catalogue_unread *ret);
+/* Adds the parcels that a compressed archive lists to the catalogue's unread files. */
+struct sl_parcel_reader;
+sl_rc sl_receive_note_archive(struct sl_receive_run *run, const char *path,
+                              const struct sl_parcel_reader *archive, struct sl_err *err);
+/* Names the unread files that matter. Call it once the numbers to send again are known. */
+void sl_receive_warn_of_unread_files(struct sl_receive_run *run);
 
 /* ---- unpack.c ---- */
 
@@ -84,3 +94,15 @@ sl_rc sl_receive_unpack_objects(struct sl_receive_run *run, enum sl_object_kind 
 
 /* Decides for each roll whether it has arrived, and marks the objects that are covered. */
 sl_rc sl_receive_find_which_rolls_arrived(struct sl_receive_run *run, struct sl_err *err);
+
+/* ---- keys_abroad.c ---- */
+
+/* Sets `opened_by` in the report of each arrived roll. */
+sl_rc sl_receive_find_who_opens_rolls(struct sl_receive_run *run, struct sl_err *err);
+/* Warns if no known key opens a roll of the message. */
+void sl_receive_warn_of_rolls_without_key(struct sl_receive_run *run);
+
+/* ---- new_arrivals.c ---- */
+
+/* Computes the codes, chooses the rolls for the message, and records them in the destination. */
+sl_rc sl_receive_report_new_arrivals(struct sl_receive_run *run, struct sl_err *err);

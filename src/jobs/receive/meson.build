@@ -5,8 +5,11 @@ sources = files(
   'catalogue.c',
   'destination.c',
   'find_parcels.c',
+  'keys_abroad.c',
+  'new_arrivals.c',
   'receipt.c',
   'receive.c',
   'unpack.c',
+  'unread_files.c',
   'verify.c',
 )

@@ -45,6 +45,22 @@ static bool parcel_belongs_in_receipt(const struct sl_catalogue *c,
     return known && p->ours && p->head.number > 0;
 }
 
+/* A parcel without objects only fills its number, which the parcels around it must confirm. */
+static bool fills_known_number(const struct sl_catalogue *c, size_t index,
+                               const struct sl_catalogue_parcel *previous)
+{
+    const struct sl_catalogue_parcel *p = &c->parcels[index];
+
+    if (!p->ours || p->label_damaged || p->object_count > 0)
+        return false;
+    bool known = previous != NULL &&
+                 sl_parcel_series_equal(&p->head.series, &previous->head.series) &&
+                 p->head.number <= previous->head.count + 1;
+    for (size_t i = sl_catalogue_end_of_series(c, index) - 1; i > index && !known; i--)
+        known = parcel_belongs_in_receipt(c, &c->parcels[i]);
+    return known;
+}
+
 /* Returns the next parcel to record after `previous` (NULL: the first), one for each number. */
 static const struct sl_catalogue_parcel *
 next_parcel_for_receipt(const struct sl_catalogue *c, const struct sl_catalogue_parcel *previous)
@@ -55,7 +71,7 @@ next_parcel_for_receipt(const struct sl_catalogue *c, const struct sl_catalogue_
         const struct sl_catalogue_parcel *p = &c->parcels[i];
         const bool repeated = previous != NULL && p->head.number == previous->head.number &&
                               sl_parcel_series_equal(&p->head.series, &previous->head.series);
-        if (!repeated && parcel_belongs_in_receipt(c, p))
+        if (!repeated && (parcel_belongs_in_receipt(c, p) || fills_known_number(c, i, previous)))
             return p;
     }
     return NULL;

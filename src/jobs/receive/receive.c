@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "base/message.h"
+#include "base/path_probe.h"
 #include "context/follow_keepers.h"
 #include "context/received.h"
 #include "crypto/aead.h"
@@ -36,7 +37,6 @@ static sl_rc begin_receive(struct sl_receive_run *run, struct sl_err *err)
 
 static void sl_receive_run_clear(struct sl_receive_run *run)
 {
-    free(run->zipped);
     free(run->buffer);
     sl_aead_free(run->aead);
     sl_secret_free(run->plaintext);
@@ -48,6 +48,24 @@ static void sl_receive_run_clear(struct sl_receive_run *run)
     sl_journal_free(run->journal);
     sl_catalogue_clear(&run->catalogue);
     sl_production_clear(&run->prod);
+}
+
+static sl_rc look_for_source(struct sl_receive_run *run, struct sl_err *err)
+{
+    struct sl_err cause = { 0 };
+    struct stat st;
+
+    run->is_source_gone =
+        sl_path_stat(run->os, SL_OS_CWD, run->job->from, &st, &cause) == SL_E_MISSING;
+    if (!run->is_source_gone)
+        return SL_OK;
+    if (!run->job->from_may_be_gone)
+        return sl_fail_as(err, SL_E_MISSING, SL_CAUSE(&cause),
+                          _("%s\n"
+                            "  to see only what has arrived earlier, add: --all"),
+                          cause.text);
+    sl_warn(run->sl, SL_CAUSE(&cause), "%s", cause.text);
+    return SL_OK;
 }
 
 static bool has_verified_entry(const struct sl_receive_run *run, bool at_known_keeper)
@@ -63,6 +81,13 @@ static bool has_verified_entry(const struct sl_receive_run *run, bool at_known_k
     return false;
 }
 
+static sl_rc load_journal(struct sl_receive_run *run, struct sl_err *err)
+{
+    sl_journal_free(SL_TAKE(run->journal));
+    return sl_journal_load_with_home(run->prod.home, run->prod.vault, false, SL_TIMEOUT_INTERACTIVE,
+                                     &run->prod.reporter, &run->journal, err);
+}
+
 /* The key folder learns of the destination before any shard is stored, so that a restore works
  * after a run that was stopped. */
 static sl_rc adopt_destination(struct sl_receive_run *run, struct sl_err *err)
@@ -76,8 +101,13 @@ static sl_rc adopt_destination(struct sl_receive_run *run, struct sl_err *err)
         SL_TRY(sl_received_register_folder(run->sl, prod, run->job->to, err));
     if (!has_verified_entry(run, true))
         return SL_OK;
-    SL_TRY(sl_journal_load_with_home(prod->home, prod->vault, false, SL_TIMEOUT_INTERACTIVE,
-                                     &prod->reporter, &run->journal, err));
+    /* The parcels may bring a grant, which decides whether this key opens their rolls. */
+    bool gained_keys = false;
+    SL_TRY(load_journal(run, err));
+    if (!run->job->dry_run)
+        SL_TRY(sl_production_accept_grants(run->sl, prod, run->journal, &gained_keys, err));
+    if (gained_keys)
+        SL_TRY(load_journal(run, err));
     sl_journal_shrink_memory(run->journal);
     return SL_OK;
 }
@@ -110,10 +140,10 @@ static void summarise_parcels(struct sl_receive_run *run)
         const struct sl_catalogue_parcel *p = &c->parcels[i];
         if (p->path == NULL || (!p->ours && p->object_count > 0))
             continue;
-        run->has_unread_parcels |= !p->ours && p->head.number > 0;
+        run->has_unread_parcels |= !p->ours && p->head.number > 0 && p->label_damaged;
         result->parcels++;
         result->waiting += p->waiting && !run->job->dry_run;
-        if (!p->damaged && !p->badly_packed)
+        if ((!p->damaged || p->is_downloading) && !p->badly_packed)
             continue;
         result->damaged++;
         sl_log_as(run->sl, result->damaged > DAMAGE_WARNINGS_MAX ? SL_SAY_DETAIL : SL_SAY_WARNING,
@@ -142,11 +172,15 @@ static sl_rc fail_if_anything_missing(const struct sl_receive_run *run, struct s
 {
     const struct sl_parcels_received *result = run->result;
 
-    for (size_t i = 0; i < result->series_count; i++)
-        if (result->series[i].again_count > 0)
-            return sl_fail_as(err, SL_E_RETRY, SL_TAG("parcels-missing"),
-                              _("parcels are missing: wait for the upload to finish, or read these "
-                                "numbers to the sender"));
+    if (sl_again_is_any_asked_for(result))
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("parcels-missing"),
+                          _("parcels are missing: wait for the upload to finish, or read these "
+                            "numbers to the sender"));
+    if (run->must_download || (run->must_extract && result->parcels > 0))
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("parcels-not-ready"),
+                          _("some parcels have come, but must be downloaded or extracted first\n"
+                            "  if that fails, remove their files and run this again, to get the "
+                            "numbers for the sender"));
     if (result->waiting > 0 && run->prod.has_deferred_keepers)
         return sl_fail_as(err, SL_E_RETRY, SL_TAG("keepers-changed"),
                           _("some parcels come from a new keeper\n"
@@ -165,17 +199,14 @@ static sl_rc fail_if_anything_missing(const struct sl_receive_run *run, struct s
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("no-parcels"),
                           _("'%s' contains no parcels of this production"),
                           sl_printable(run->job->from).text);
-    if (sl_receive_has_parcels_only_in_zip_files(run))
-        return sl_fail_as(err, SL_E_RETRY, SL_TAG("parcels-unreadable"),
-                          _("some parcels could not be read"));
     /* Only the labels show that an absent roll was not sent. */
     const bool labels_unknown = result->series_count == 0;
     const bool expects_more = run->missing_rolls > 0 || (run->absent_rolls > 0 && labels_unknown);
     /* A dry run does not know which rolls the new parcels would complete. */
     if (expects_more && !(run->job->dry_run && result->stored_objects > 0))
-        return sl_fail_as(err, SL_E_RETRY, SL_TAG("parcels-missing"),
-                          _("no parcel is known to be lost, but some rolls are not all here yet\n"
-                            "  ask the sender for the next parcels"));
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("rolls-continue"),
+                          _("every announced parcel has come; the rest of the footage comes when "
+                            "the sender packs it"));
     return SL_OK;
 }
 
@@ -186,8 +217,10 @@ sl_rc sl_parcels_receive(struct sl *sl, const struct sl_parcels_receive *job,
 
     *ret = (struct sl_parcels_received){ 0 };
     SL_TRY(begin_receive(&run, err));
+    SL_TRY(look_for_source(&run, err));
     SL_TRY(sl_receive_load_destination(&run, err));
-    SL_TRY(sl_receive_find_parcels(&run, err));
+    if (!run.is_source_gone)
+        SL_TRY(sl_receive_find_parcels(&run, err));
 
     SL_TRY(receive_entries(&run, err));
     SL_TRY(adopt_destination(&run, err));
@@ -199,6 +232,10 @@ sl_rc sl_parcels_receive(struct sl *sl, const struct sl_parcels_receive *job,
     SL_TRY(sl_receive_find_which_rolls_arrived(&run, err));
     SL_TRY(sl_again_list_parcels_to_resend(&run.catalogue, ret, err));
     SL_TRY(sl_receive_save_receipt(&run, err));
+    sl_receive_warn_of_unread_files(&run);
+    SL_TRY(sl_receive_find_who_opens_rolls(&run, err));
+    SL_TRY(sl_receive_report_new_arrivals(&run, err));
+    sl_receive_warn_of_rolls_without_key(&run);
     ret->ran = true;
     return fail_if_anything_missing(&run, err);
 }
@@ -209,5 +246,6 @@ void sl_parcels_received_clear(struct sl_parcels_received *received)
         free(received->series[i].again);
     free(received->series);
     free(received->rolls);
+    free(received->reports);
     *received = (struct sl_parcels_received){ 0 };
 }

@@ -68,7 +68,8 @@ static sl_rc unpack_parcel(struct sl_receive_run *run, struct sl_catalogue_parce
     SL_AUTO_CLEAR(parcel_reader) reader = { 0 };
     struct sl_err cause = { 0 };
 
-    if (sl_parcel_reader_open(run->os, SL_OS_CWD, p->path, &reader, &cause) != SL_OK) {
+    if (sl_parcel_reader_open_at(run->os, SL_OS_CWD, p->path, p->position, &reader, &cause) !=
+        SL_OK) {
         sl_warn(run->sl, SL_CAUSE(&cause), "%s", cause.text);
         p->damaged = true;
     }

@@ -9,63 +9,6 @@
 #include "base/limits.h"
 #include "base/message.h"
 
-#define CHECKSUM_OFFSET  148u
-#define CHECKSUM_BYTES   8u
-#define MODE_OWNER_BYTES 24u /* The mode, user id and group id are between the name and the size. */
-
-struct tar_header {
-    char name[SL_TAR_NAME_TEXT];
-    uint64_t bytes;
-    bool is_file;
-};
-
-/* The field has optional leading spaces and octal digits, and may end with a space or a zero
- * byte. */
-static bool parse_octal_field(struct sl_view in, uint64_t *ret)
-{
-    size_t i = 0, digits = 0;
-
-    *ret = 0;
-    while (i < in.len && in.at[i] == ' ')
-        i++;
-    for (; i < in.len && in.at[i] >= '0' && in.at[i] <= '7'; i++, digits++)
-        *ret = *ret << 3 | (uint64_t)(in.at[i] - '0');
-    return digits > 0 && (i == in.len || in.at[i] == ' ' || in.at[i] == '\0');
-}
-
-/* The checksum is the sum of all header bytes, with the checksum field itself counted as spaces. */
-static uint64_t compute_header_checksum(struct sl_view block)
-{
-    uint64_t sum = (uint64_t)CHECKSUM_BYTES * ' ';
-
-    for (size_t i = 0; i < block.len; i++)
-        if (i < CHECKSUM_OFFSET || i >= CHECKSUM_OFFSET + CHECKSUM_BYTES)
-            sum += block.at[i];
-    return sum;
-}
-
-static sl_rc parse_tar_header(struct sl_view block, struct tar_header *ret, struct sl_err *err)
-{
-    struct sl_cur c = sl_cur_over(block);
-    struct tar_header header = { 0 };
-    uint64_t sum = 0;
-
-    sl_cur_copy(&c, (uint8_t *)header.name, SL_TAR_NAME_TEXT - 1);
-    (void)sl_cur_take(&c, MODE_OWNER_BYTES);
-    bool valid = parse_octal_field(sl_cur_take(&c, 12), &header.bytes);
-    (void)sl_cur_take(&c, 12); /* Skip the modification time. */
-    valid &= parse_octal_field(sl_cur_take(&c, CHECKSUM_BYTES), &sum) &&
-             sum == compute_header_checksum(block);
-    uint8_t type = sl_cur_u8(&c);
-    if (c.failed || !valid || header.bytes > SL_FILE_BYTES_MAX)
-        return sl_fail(
-            err, SL_E_BROKEN,
-            _("this encrypted file is not a testimony: it does not contain a tar archive"));
-    header.is_file = type == '0' || type == '\0';
-    *ret = header;
-    return SL_OK;
-}
-
 static bool is_zero_block(const uint8_t block[SL_TAR_BLOCK])
 {
     for (size_t i = 0; i < SL_TAR_BLOCK; i++)
@@ -76,14 +19,17 @@ static bool is_zero_block(const uint8_t block[SL_TAR_BLOCK])
 
 static sl_rc consume_header_block(struct sl_tar_reader *reader, struct sl_err *err)
 {
-    struct tar_header header;
+    struct sl_tar_header header;
 
     reader->header_len = 0;
     reader->ended = is_zero_block(reader->header);
     if (reader->ended)
         return SL_OK;
-    SL_TRY(
-        parse_tar_header((struct sl_view){ reader->header, sizeof reader->header }, &header, err));
+    if (!sl_tar_header_decode((struct sl_view){ reader->header, sizeof reader->header }, &header) ||
+        header.bytes > SL_FILE_BYTES_MAX)
+        return sl_fail(
+            err, SL_E_BROKEN,
+            _("this encrypted file is not a testimony: it does not contain a tar archive"));
     reader->content_left = header.bytes;
     reader->padding_left = (SL_TAR_BLOCK - header.bytes % SL_TAR_BLOCK) % SL_TAR_BLOCK;
     reader->in_file = header.is_file;

@@ -7,8 +7,6 @@
 
 #include "format/tar.h"
 
-#define SL_TAR_NAME_TEXT 101u /* with NUL */
-
 struct sl_tar_reader_sink {
     void *ctx;
     sl_rc (*begin)(void *ctx, const char *name, uint64_t bytes, struct sl_err *err);

@@ -1,22 +1,31 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * safelight receive: verifies parcels, and prints which rolls have arrived and which numbers the
- * sender must send again. Those lines come last, to be read out by telephone.
+ * safelight receive: verifies parcels, and prints which rolls have arrived. The message for the
+ * sender comes last. It has only codes and numbers, so any messenger may carry it.
  */
 #include <safelight/parcels_receive.h>
 
+#include <stdarg.h>
 #include <stdio.h>
 
 #include "base/message.h"
 #include "cli/cmd.h"
 
-#define RANGE_TEXT      24u
-#define RANGES_PER_LINE 50u
+#define RANGE_TEXT       24u
+#define RANGES_PER_LINE  50u
+#define LINE_TEXT        2048u
+#define ROLLS_LISTED_MAX 3u /* of each state; more are only counted */
 
 static const char *const STATE_NAMES[] = {
     [SL_ARRIVAL_ABSENT] = "absent",         [SL_ARRIVAL_PARTIAL] = "partial",
     [SL_ARRIVAL_UNFINISHED] = "unfinished", [SL_ARRIVAL_UNTRUSTED] = "untrusted",
     [SL_ARRIVAL_MISREAD] = "misread",       [SL_ARRIVAL_ARRIVED] = "arrived",
+};
+
+static const char *const OPENER_NAMES[] = {
+    [SL_OPENED_BY_UNKNOWN] = "unknown",   [SL_OPENED_BY_THIS_KEY] = "this-key",
+    [SL_OPENED_BY_TRUSTEES] = "trustees", [SL_OPENED_BY_MEMBER] = "member",
+    [SL_OPENED_BY_NOBODY] = "nobody",
 };
 
 const char *sl_cmd_receive_help(void)
@@ -28,16 +37,17 @@ const char *sl_cmd_receive_help(void)
              "\n"
              "example: safelight receive parcels received\n"
              "\n"
-             "usage: safelight receive FROM TO [--read-all] [--dry-run]\n"
+             "usage: safelight receive FROM TO [--all] [--read-all] [--dry-run]\n"
              "\n"
              "Use the same TO for every batch, and keep it outside any shared folder. FROM is\n"
              "never changed, and the names and the order of its files do not matter.\n"
              "\n"
+             "  --all       list every roll, and show all codes again; FROM may be gone\n"
              "  --read-all  also verify again everything that TO already holds\n"
              "  --dry-run   check the parcels, and store nothing\n"
              "\n"
-             "The last lines say which rolls have arrived, and which parcels to send again:\n"
-             "read them to the sender. Exit 0: every announced parcel has come, and no roll is\n"
+             "The last lines are a message for the sender, with a code for each roll that has\n"
+             "newly arrived. Exit 0: every announced parcel has come, and no roll is\n"
              "only partly here; 6: more must come; 3: there are no parcels of this production.\n");
 }
 
@@ -83,8 +93,20 @@ static void print_roll(struct sl_cli_out *o, const struct sl_received_roll *roll
                              roll->number);
 }
 
-static sl_rc print_parcel_numbers_to_resend(struct sl_cli_out *o,
-                                            const struct sl_received_series *s, struct sl_err *err)
+__attribute__((format(printf, 3, 4))) static sl_rc
+add_line(struct sl_buf *message, struct sl_err *err, const char *format, ...)
+{
+    char line[LINE_TEXT];
+    va_list values;
+
+    va_start(values, format);
+    (void)vsnprintf(line, sizeof line, format, values);
+    va_end(values);
+    return sl_buf_put(message, sl_view_of(line), err);
+}
+
+static sl_rc add_series_to_message(const struct sl_received_series *s, struct sl_buf *message,
+                                   struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) text = sl_buf_upto((size_t)RANGES_PER_LINE * RANGE_TEXT);
 
@@ -92,14 +114,125 @@ static sl_rc print_parcel_numbers_to_resend(struct sl_cli_out *o,
         const size_t left = s->again_count - i;
         SL_TRY(format_ranges(s->again + i, left < RANGES_PER_LINE ? left : RANGES_PER_LINE, &text,
                              err));
-        sl_cli_print(o, _("send again: %s (series %s)\n"), (const char *)text.at, s->name);
+        SL_TRY(add_line(message, err, _("send again: %s (series %s)\n"), (const char *)text.at,
+                        s->name));
+    }
+    return SL_OK;
+}
+
+/* Parcels that are still to be downloaded or extracted may have higher numbers. */
+static bool knows_last_parcel(const struct sl_parcels_received *r, size_t series)
+{
+    return !r->has_unread_files && r->series[series].again_count == 0;
+}
+
+/* Writes the lines of the message, and a NUL. */
+static sl_rc compose_message(const struct sl_parcels_received *r, bool all, struct sl_buf *message,
+                             struct sl_err *err)
+{
+    message->len = 0;
+    for (size_t i = 0; i < r->roll_count; i++) {
+        const struct sl_arrival_report *report = &r->reports[i];
+        if (r->rolls[i].state == SL_ARRIVAL_ARRIVED && (all || report->in_message))
+            SL_TRY(add_line(
+                message, err,
+                report->opened_by == SL_OPENED_BY_NOBODY
+                    ? _("%s code %s but no key known here opens it: tell the administrator\n")
+                    : _("%s code %s\n"),
+                r->rolls[i].number, report->code));
+    }
+    for (size_t i = 0; i < r->series_count; i++) {
+        SL_TRY(add_series_to_message(&r->series[i], message, err));
+        /* This number shows the sender that a whole batch was lost. */
+        if (knows_last_parcel(r, i))
+            SL_TRY(add_line(message, err, _("last parcel: %u (series %s)\n"),
+                            (unsigned)r->series[i].count, r->series[i].name));
+    }
+    return sl_buf_put(message, (struct sl_view){ (const uint8_t *)"", 1 }, err);
+}
+
+static sl_rc print_message(struct sl_cli_out *o, const struct sl_parcels_received *r, bool all,
+                           struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) message = sl_buf_upto(SIZE_MAX);
+
+    SL_TRY(compose_message(r, all, &message, err));
+    struct sl_view rest = sl_view_of((const char *)message.at);
+    if (rest.len > 0)
+        sl_cli_print(o, "\n%s", _("send this message to the sender:\n"));
+    while (rest.len > 0) {
+        const struct sl_view line = sl_view_until(&rest, '\n');
+        sl_cli_print(o, "%.*s\n", (int)line.len, (const char *)line.at);
         SL_TRY(sl_cli_flush_if_full(o, err));
     }
     return SL_OK;
 }
 
+static size_t count_rolls(const struct sl_parcels_received *r, enum sl_arrival state)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < r->roll_count; i++)
+        count += r->rolls[i].state == state;
+    return count;
+}
+
+/* Originals wait for weeks, and arrived rolls add up. The other states are rare. */
+static sl_rc print_rolls(struct sl_cli_out *o, const struct sl_parcels_received *r, bool all,
+                         struct sl_err *err)
+{
+    bool is_shortened = false, needs_other_key = false;
+
+    for (enum sl_arrival state = SL_ARRIVAL_ABSENT; state <= SL_ARRIVAL_ARRIVED; state++) {
+        const bool is_listed =
+            state > SL_ARRIVAL_PARTIAL || count_rolls(r, state) <= ROLLS_LISTED_MAX;
+        for (size_t i = 0; i < r->roll_count; i++) {
+            if (r->rolls[i].state != state)
+                continue;
+            if (!all && !(state == SL_ARRIVAL_ARRIVED ? r->reports[i].in_message : is_listed)) {
+                is_shortened = true;
+                continue;
+            }
+            print_roll(o, &r->rolls[i]);
+            needs_other_key |= r->reports[i].opened_by == SL_OPENED_BY_MEMBER;
+            SL_TRY(sl_cli_flush_if_full(o, err));
+        }
+    }
+    if (needs_other_key)
+        sl_cli_print_wrapped(o, "%s",
+                             _("some of these rolls are in a locker that you do not have: a member "
+                               "who has it must be abroad\n"));
+    if (is_shortened)
+        sl_cli_print_wrapped(
+            o, _("rolls here: %zu; partly here: %zu; still to come: %zu; to list them: --all\n"),
+            count_rolls(r, SL_ARRIVAL_ARRIVED), count_rolls(r, SL_ARRIVAL_PARTIAL),
+            count_rolls(r, SL_ARRIVAL_ABSENT));
+    return SL_OK;
+}
+
+static void print_advice_for_lost_batch(struct sl_cli_out *o, const struct sl_parcels_received *r)
+{
+    bool is_introduced = false;
+
+    if (count_rolls(r, SL_ARRIVAL_ABSENT) + count_rolls(r, SL_ARRIVAL_PARTIAL) +
+            count_rolls(r, SL_ARRIVAL_UNFINISHED) ==
+        0)
+        return;
+    for (size_t i = 0; i < r->series_count; i++) {
+        if (!knows_last_parcel(r, i))
+            continue;
+        if (!is_introduced)
+            sl_cli_print_wrapped(
+                o, "%s",
+                _("only if later parcels were uploaded and never came, the sender runs:\n"));
+        is_introduced = true;
+        sl_cli_print(o, _("  for series %s: safelight send --parcels FOLDER --again %u-\n"),
+                     r->series[i].name, (unsigned)r->series[i].count + 1);
+    }
+}
+
 static sl_rc print_result(struct sl_cli_out *o, const struct sl_parcels_receive *job,
-                          const struct sl_parcels_received *r, struct sl_err *err)
+                          const struct sl_parcels_received *r, bool all, struct sl_err *err)
 {
     sl_cli_print_wrapped(o,
                          job->dry_run ? _("parcels found: %ju; would be stored: %s\n")
@@ -110,18 +243,11 @@ static sl_rc print_result(struct sl_cli_out *o, const struct sl_parcels_receive 
             o, _("parcels that wait for their journal entries: %ju; do not delete any yet\n"),
             (uintmax_t)r->waiting);
     if (r->stored_objects > 0 && !job->dry_run)
-        sl_cli_print_wrapped(o, _("'%s' has no redundancy: copy it to a second disk\n"),
+        sl_cli_print_wrapped(o, _("keep a copy of '%s' on a second disk\n"),
                              sl_cli_escape(job->to).text);
-    for (enum sl_arrival state = SL_ARRIVAL_ABSENT; state <= SL_ARRIVAL_ARRIVED; state++) {
-        for (size_t i = 0; i < r->roll_count; i++) {
-            if (r->rolls[i].state == state)
-                print_roll(o, &r->rolls[i]);
-            SL_TRY(sl_cli_flush_if_full(o, err));
-        }
-    }
-    for (size_t i = 0; i < r->series_count; i++)
-        SL_TRY(print_parcel_numbers_to_resend(o, &r->series[i], err));
-    return SL_OK;
+    SL_TRY(print_rolls(o, r, all, err));
+    print_advice_for_lost_batch(o, r);
+    return print_message(o, r, all, err);
 }
 
 static sl_rc write_rolls_json(struct sl_cli_out *o, struct sl_json_writer *writer,
@@ -136,6 +262,12 @@ static sl_rc write_rolls_json(struct sl_cli_out *o, struct sl_json_writer *write
         sl_json_put_u64(writer, "packs", roll->packs);
         sl_json_put_u64(writer, "arrived_packs", roll->arrived_packs);
         sl_json_put_bool(writer, "lacks_entries", roll->lacks_entries);
+        if (roll->state == SL_ARRIVAL_ARRIVED) {
+            sl_json_put_string(writer, "code", r->reports[i].code);
+            sl_json_put_bool(writer, "new", r->reports[i].is_new);
+            sl_json_put_bool(writer, "in_message", r->reports[i].in_message);
+            sl_json_put_string(writer, "opened_by", OPENER_NAMES[r->reports[i].opened_by]);
+        }
         sl_json_end(writer);
         SL_TRY(sl_cli_flush_if_full(o, err));
     }
@@ -149,9 +281,10 @@ static sl_rc write_rolls_json(struct sl_cli_out *o, struct sl_json_writer *write
 }
 
 static sl_rc write_result_json(struct sl_cli_out *o, const struct sl_parcels_receive *job,
-                               const struct sl_parcels_received *r, struct sl_err *err)
+                               const struct sl_parcels_received *r, bool all, struct sl_err *err)
 {
     struct sl_json_writer *writer = sl_cli_json_begin(o, "receive");
+    SL_AUTO_CLEAR(buf) message = sl_buf_upto(SIZE_MAX);
 
     sl_json_put_bool(writer, "dry_run", job->dry_run);
     sl_json_put_u64(writer, "parcels", r->parcels);
@@ -165,6 +298,11 @@ static sl_rc write_result_json(struct sl_cli_out *o, const struct sl_parcels_rec
     sl_json_put_u64(writer, "stored_objects", r->stored_objects);
     sl_json_put_u64(writer, "stored_bytes", r->stored_bytes);
     sl_json_put_u64(writer, "lost_objects", r->lost_objects);
+    sl_json_put_u64(writer, "not_downloaded", r->not_downloaded);
+    SL_TRY(compose_message(r, all, &message, err));
+    sl_json_put_string(writer, "message", (const char *)message.at);
+    SL_TRY(compose_message(r, true, &message, err));
+    sl_json_put_string(writer, "message_all", (const char *)message.at);
     SL_TRY(write_rolls_json(o, writer, r, err));
     sl_json_begin_array(writer, "series");
     for (size_t i = 0; i < r->series_count; i++) {
@@ -186,7 +324,9 @@ sl_rc sl_cmd_receive(struct sl_cli *c, struct sl_err *err)
     SL_AUTO_CLEAR(parcels_received) result = { 0 };
     struct sl_parcels_receive job = { 0 };
     const char *folders[2] = { NULL };
+    bool all = false;
     const struct sl_cli_option options[] = {
+        { "all", .flag = &all },
         { "read-all", .flag = &job.read_all },
         { "dry-run", .flag = &job.dry_run },
         { 0 },
@@ -197,12 +337,13 @@ sl_rc sl_cmd_receive(struct sl_cli *c, struct sl_err *err)
     job.at = c->at;
     job.from = folders[0];
     job.to = folders[1];
+    job.from_may_be_gone = all;
     const sl_rc rc = sl_parcels_receive(c->sl, &job, &result, err);
     if (!result.ran)
         return rc;
     sl_cli_erase_progress(&c->out);
     if (rc != SL_E_MISSING)
-        SL_TRY(print_result(&c->out, &job, &result, err));
-    SL_TRY(write_result_json(&c->out, &job, &result, err));
+        SL_TRY(print_result(&c->out, &job, &result, all, err));
+    SL_TRY(write_result_json(&c->out, &job, &result, all, err));
     return rc;
 }

@@ -329,6 +329,23 @@ sl_rc sl_parcel_label_decode(struct sl_view in, struct sl_parcel_label *ret, str
 
 /* ---- parcels among other files ---- */
 
+bool sl_parcel_label_restore_header(struct sl_view start, uint64_t bytes, uint8_t ret[SL_TAR_BLOCK])
+{
+    static const char PREFIX[] = MAGIC "1\n# series ";
+    struct sl_cur c = sl_cur_over(start);
+    struct sl_parcel_head head = { 0 };
+    char name[SL_PARCEL_NAME_TEXT];
+
+    if (bytes > label_text_bytes(SL_PARCEL_OBJECTS_MAX) ||
+        !sl_view_is(sl_cur_take(&c, strlen(PREFIX)), PREFIX) ||
+        !sl_hex_decode(sl_cur_take(&c, SL_PARCEL_SERIES_TEXT - 1), head.series.bytes,
+                       sizeof head.series.bytes))
+        return false;
+    read_head(start, &head);
+    sl_parcel_name_with_extension(&head.series, head.number, "sha256", name);
+    return encode_header(name, (size_t)bytes, ret, NULL) == SL_OK;
+}
+
 enum sl_parcel_file_type sl_parcel_identify(struct sl_view start)
 {
     static const char *const ARCHIVES[] = { "PK\3\4", "\x1f\x8b\x08", "7z\xbc\xaf", "Rar!\x1a" };

@@ -71,6 +71,10 @@ sl_rc sl_parcel_label_header_decode(struct sl_view block, struct sl_parcel_label
                                     struct sl_err *err);
 /* Decodes exactly the bytes that sl_parcel_label_encode() writes, or returns SL_E_BROKEN. */
 sl_rc sl_parcel_label_decode(struct sl_view in, struct sl_parcel_label *ret, struct sl_err *err);
+/* Writes the tar header that an unpacked label of `bytes` bytes had. Returns false if `start` is
+ * not the beginning of a label. */
+bool sl_parcel_label_restore_header(struct sl_view start, uint64_t bytes,
+                                    uint8_t ret[SL_TAR_BLOCK]);
 
 /* Encode and decode the block before an object. It does not contain the SHA-256. */
 sl_rc sl_parcel_object_header_encode(const struct sl_parcel_object *object,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Writes ustar headers, and a pax header for any name, size or time that ustar cannot represent.
+ * Reads the name and the size from a header.
  */
 #include "format/tar.h"
 
@@ -13,9 +14,11 @@
 #include "base/message.h"
 #include "base/utf8.h"
 
-#define NAME_BYTES  100u
-#define OCTAL_MAX   UINT64_C(077777777777) /* the largest value of the size and time fields */
-#define RECORDS_MAX (SL_PATH_MAX + SL_ALIAS_MAX + 256u)
+#define NAME_BYTES      100u
+#define CHECKSUM_OFFSET 148u
+#define CHECKSUM_BYTES  8u
+#define OCTAL_MAX       UINT64_C(077777777777) /* the largest value of the size and time fields */
+#define RECORDS_MAX     (SL_PATH_MAX + SL_ALIAS_MAX + 256u)
 
 /* Every field of a ustar header is text. */
 struct ustar_header {
@@ -135,4 +138,51 @@ sl_rc sl_tar_write_headers(const struct sl_tar_entry *e, struct sl_buf *out, str
     }
     return write_ustar_header(e->is_folder ? '5' : '0', ascii_name, e, e->is_folder ? 0 : e->bytes,
                               out, err);
+}
+
+/* ---- Reading a header that any program wrote ---- */
+
+/* The field has optional leading spaces and octal digits, and may end with a space or a zero
+ * byte. */
+static bool parse_octal_field(struct sl_view in, uint64_t *ret)
+{
+    size_t i = 0, digits = 0;
+
+    *ret = 0;
+    while (i < in.len && in.at[i] == ' ')
+        i++;
+    for (; i < in.len && in.at[i] >= '0' && in.at[i] <= '7'; i++, digits++)
+        *ret = *ret << 3 | (uint64_t)(in.at[i] - '0');
+    return digits > 0 && (i == in.len || in.at[i] == ' ' || in.at[i] == '\0');
+}
+
+/* The checksum is the sum of all header bytes, with the checksum field itself counted as spaces. */
+static uint64_t compute_header_checksum(struct sl_view block)
+{
+    uint64_t sum = (uint64_t)CHECKSUM_BYTES * ' ';
+
+    for (size_t i = 0; i < block.len; i++)
+        if (i < CHECKSUM_OFFSET || i >= CHECKSUM_OFFSET + CHECKSUM_BYTES)
+            sum += block.at[i];
+    return sum;
+}
+
+bool sl_tar_header_decode(struct sl_view block, struct sl_tar_header *ret)
+{
+    struct sl_cur c = sl_cur_over(block);
+    struct sl_tar_header header = { 0 };
+    uint64_t sum = 0;
+
+    sl_cur_copy(&c, (uint8_t *)header.name, sizeof header.name - 1);
+    (void)sl_cur_take(&c, 24); /* Skip the mode, the user and the group. */
+    bool valid = parse_octal_field(sl_cur_take(&c, 12), &header.bytes);
+    (void)sl_cur_take(&c, 12); /* Skip the modification time. */
+    valid &= parse_octal_field(sl_cur_take(&c, CHECKSUM_BYTES), &sum) &&
+             sum == compute_header_checksum(block);
+    const uint8_t type = sl_cur_u8(&c);
+    if (c.failed || !valid)
+        return false;
+    header.is_file = type == '0' || type == '\0';
+    *ret = header;
+    return true;
 }

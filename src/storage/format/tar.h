@@ -23,3 +23,14 @@ struct sl_tar_entry {
 sl_rc sl_tar_write_headers(const struct sl_tar_entry *e, struct sl_buf *out, struct sl_err *err);
 /* Returns the number of zero bytes that must follow content of this size. */
 size_t sl_tar_padding(uint64_t bytes);
+
+#define SL_TAR_NAME_TEXT 101u /* with NUL */
+
+struct sl_tar_header {
+    char name[SL_TAR_NAME_TEXT];
+    uint64_t bytes;
+    bool is_file; /* false for folders and links, and for the extra headers of pax and GNU tar */
+};
+
+/* Returns false if the block is not a header. */
+bool sl_tar_header_decode(struct sl_view block, struct sl_tar_header *ret);

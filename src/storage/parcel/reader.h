@@ -2,6 +2,7 @@
  *
  * Reads the objects of a parcel, in any order. A damaged or truncated parcel still gives its whole
  * objects. Nothing here authenticates an object: the caller must verify its signature or its tags.
+ * A parcel may also be inside a tar file, or unpacked beside its label (PARCEL-8).
  */
 #pragma once
 
@@ -14,9 +15,16 @@ struct sl_parcel_reader {
     /* The label is damaged or truncated, so the objects were found by their tar headers and have
      * no SHA-256. The head has at most the series and the number; an unknown number is 0. */
     bool label_damaged;
-    size_t whole_count; /* this many objects end within the file; the others were cut off */
-    uint64_t file_bytes;
+    size_t whole_count;  /* this many objects end within the file; the others were cut off */
+    uint64_t file_bytes; /* in a tar file: of this member */
 
+    bool is_in_tar, is_tar_cut_short;
+    /* Positions for sl_parcel_reader_open_at(). The next one is 0 at the end of the file. */
+    uint64_t position, next_position;
+
+    uint64_t start;       /* the offset of this member's content in a tar file */
+    char *unpacked_label; /* its path below `dir`, if the objects are files beside it */
+    int dir;
     struct sl_fd file;
     char display_name[SL_NAME_MAX + 1];
     uint64_t *offsets; /* of each object's tar header */
@@ -26,6 +34,9 @@ struct sl_parcel_reader {
  * be read. A link, a folder, a pipe or a device has the type SL_PARCEL_FILE_OTHER. */
 sl_rc sl_parcel_reader_open(const struct sl_os *os, int dir, const char *path,
                             struct sl_parcel_reader *ret, struct sl_err *err);
+/* Does the same for position 0. In a tar file, it opens the first parcel or archive from there. */
+sl_rc sl_parcel_reader_open_at(const struct sl_os *os, int dir, const char *path, uint64_t position,
+                               struct sl_parcel_reader *ret, struct sl_err *err);
 /* Closes the file. A reader that is all zeros may be cleared too. */
 void sl_parcel_reader_clear(struct sl_parcel_reader *reader);
 

@@ -34,10 +34,23 @@ struct parcel_walk {
     sl_rc *result;         /* the result of the last call of `visit` */
 };
 
+static void visit_parcels_in_file(const struct parcel_walk *walk, int dir, const char *path,
+                                  struct sl_err *cause)
+{
+    uint64_t position = 0;
+
+    do {
+        SL_AUTO_CLEAR(parcel_reader) parcel = { 0 };
+        if (sl_parcel_reader_open_at(walk->os, dir, path, position, &parcel, cause) == SL_OK &&
+            parcel.type == SL_PARCEL_FILE_PARCEL)
+            *walk->result = walk->visit(walk->ctx, path, &parcel, cause);
+        position = parcel.next_position;
+    } while (position != 0 && *walk->result == SL_OK);
+}
+
 /* A forbidden subfolder, such as "lost+found", is normal on a disk. */
 static sl_rc visit_folder_entry(void *ctx, const struct sl_os_entry *entry, struct sl_err *err)
 {
-    SL_AUTO_CLEAR(parcel_reader) parcel = { 0 };
     struct parcel_walk walk = *(struct parcel_walk *)ctx;
     const int dir = sl_filestore_dir_fd(walk.store);
     char path[SL_PATH_MAX];
@@ -52,9 +65,8 @@ static sl_rc visit_folder_entry(void *ctx, const struct sl_os_entry *entry, stru
     const bool is_dir = walk.os->fstatat(walk.os->self, dir, path, &st) == 0 && S_ISDIR(st.st_mode);
     if (is_dir && ++walk.depth < DEPTH_MAX)
         (void)sl_filestore_list(walk.store, path, visit_folder_entry, &walk, &cause);
-    else if (sl_parcel_reader_open(walk.os, dir, path, &parcel, &cause) == SL_OK &&
-             parcel.type == SL_PARCEL_FILE_PARCEL)
-        *walk.result = walk.visit(walk.ctx, path, &parcel, &cause);
+    else
+        visit_parcels_in_file(&walk, dir, path, &cause);
     if (sl_is_io_error(cause.rc) && !(is_dir && errno == EACCES))
         *walk.unread = cause;
     return *walk.result == SL_OK ? SL_OK : sl_fail_from(err, *walk.result, &cause);
@@ -111,8 +123,9 @@ sl_rc sl_parcel_entries_list_keepers(const struct sl_os *os, const char *folder,
 
 struct packed_entry {
     struct sl_object name;
-    char *path;   /* the path of the parcel that contains the entry */
-    size_t index; /* the entry's index among the objects in the parcel's label */
+    char *path;        /* the path of the parcel that contains the entry */
+    size_t index;      /* the entry's index among the objects in the parcel's label */
+    uint64_t position; /* of the parcel, in a tar file */
 };
 
 struct parcel_keeper {
@@ -154,7 +167,8 @@ static sl_rc index_entries(void *ctx, const char *path, const struct sl_parcel_r
                            k->keeper.display_name);
         SL_TRY(sl_array_grow(&at, k->count, &k->capacity, sizeof *k->entries, err));
         k->entries = at;
-        k->entries[k->count] = (struct packed_entry){ o->object, strdup(path), i };
+        k->entries[k->count] =
+            (struct packed_entry){ o->object, strdup(path), i, parcel->position };
         SL_TRY(sl_check_alloc(k->entries[k->count].path, err));
         k->count++;
     }
@@ -174,8 +188,8 @@ static bool read_entry(struct parcel_keeper *k, const struct packed_entry *entry
 {
     SL_AUTO_CLEAR(parcel_reader) parcel = { 0 };
 
-    return sl_parcel_reader_open(k->os, sl_filestore_dir_fd(k->store), entry->path, &parcel,
-                                 cause) == SL_OK &&
+    return sl_parcel_reader_open_at(k->os, sl_filestore_dir_fd(k->store), entry->path,
+                                    entry->position, &parcel, cause) == SL_OK &&
            entry->index < parcel.whole_count &&
            parcel.label.objects[entry->index].object.kind == SL_OBJECT_ENTRY &&
            sl_parcel_reader_read_object(&parcel, entry->index, k->content, cause) == SL_OK &&

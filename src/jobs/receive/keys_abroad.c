@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Finds out who can decrypt the rolls that have arrived (RECEIVED-7). Without its key, a roll does
+ * not show its locker, so it may be in any locker that this key folder cannot open.
+ */
+#include "base/message.h"
+#include "context/quorum.h"
+#include "journal/later_lockers.h"
+#include "journal/roles.h"
+#include "receive/internal.h"
+
+static bool holds_key(const struct sl_vault *v, const struct sl_id *locker)
+{
+    const int index = sl_vault_find_locker_by_id(v, locker, 0);
+
+    return index >= 0 && v->locker_identities[index] != NULL;
+}
+
+/* The administrator does not count, because the journal does not show a copy of that key abroad. */
+static bool is_granted_to_member(const struct sl_journal *j, const struct sl_id *locker)
+{
+    char alias[SL_ALIAS_MAX + 1];
+
+    for (size_t i = 0; i < j->control.count; i++) {
+        const struct sl_journal_entry *e = &j->control.at[i];
+        if (e->kind == SL_ENTRY_GRANT && e->trust == SL_TRUST_YES &&
+            sl_id_equal(&e->fields->locker, locker) &&
+            sl_journal_role_of(j, e->fields->subject_key, alias) == SL_ROLE_MEMBER &&
+            !sl_journal_is_key_revoked(j, e->fields->subject_key))
+            return true;
+    }
+    return false;
+}
+
+/* A replacement that the old locker's readers did not get is the likely place of a new roll. */
+static bool may_member_open(const struct sl_journal *j)
+{
+    const struct sl_vault *v = j->vault;
+    bool any_granted = false;
+
+    for (size_t i = 0; i < j->later_lockers.count; i++) {
+        const struct sl_journal_later_locker *l = &j->later_lockers.at[i];
+        if (!l->trusted || holds_key(v, &l->announced.id))
+            continue;
+        const bool is_granted = is_granted_to_member(j, &l->announced.id);
+        if (l->depth > 0 && (holds_key(v, &l->chain_root) || holds_key(v, &l->announced.replaces) ||
+                             (!is_granted && is_granted_to_member(j, &l->chain_root))))
+            return false;
+        any_granted |= is_granted;
+    }
+    for (size_t i = 0; i < v->locker_count; i++)
+        any_granted |=
+            v->locker_identities[i] == NULL && is_granted_to_member(j, &v->lockers[i].id);
+    return any_granted;
+}
+
+/* Trustees need their shares, and the locker's key as it is encrypted to them. */
+static bool can_trustees_open(struct sl_journal *j)
+{
+    const struct sl_vault *v = j->vault;
+    struct sl_locker_key key;
+    struct sl_acceptances accepted = { 0 };
+
+    if (v->quorum_bytes == 0 ||
+        (sl_quorum_tally_acceptances(v, j, &accepted, NULL) == SL_OK && !accepted.unlocked))
+        return false;
+    for (size_t i = 0; i < j->later_lockers.count; i++) {
+        const struct sl_journal_later_locker *l = &j->later_lockers.at[i];
+        if (l->trusted && !holds_key(v, &l->announced.id) &&
+            sl_quorum_find_encrypted_locker_key(v, j, &l->announced.id, 0, &key, NULL) != SL_OK)
+            return false;
+    }
+    return true;
+}
+
+static enum sl_opened_by find_other_key(const struct sl_receive_run *run)
+{
+    if (run->job->dry_run)
+        return SL_OPENED_BY_UNKNOWN;
+    if (can_trustees_open(run->journal))
+        return SL_OPENED_BY_TRUSTEES;
+    return may_member_open(run->journal) ? SL_OPENED_BY_MEMBER : SL_OPENED_BY_NOBODY;
+}
+
+sl_rc sl_receive_find_who_opens_rolls(struct sl_receive_run *run, struct sl_err *err)
+{
+    const struct sl_parcels_received *result = run->result;
+
+    if (run->journal == NULL)
+        return SL_OK;
+    const enum sl_opened_by other = find_other_key(run);
+    for (size_t i = 0; i < result->roll_count; i++)
+        if (result->rolls[i].state == SL_ARRIVAL_ARRIVED)
+            result->reports[i].opened_by =
+                sl_journal_roll_at(run->journal, i).locker >= 0 ? SL_OPENED_BY_THIS_KEY : other;
+    return sl_journal_io_status(run->journal, err);
+}
+
+void sl_receive_warn_of_rolls_without_key(struct sl_receive_run *run)
+{
+    const struct sl_parcels_received *result = run->result;
+    uint64_t count = 0;
+    bool is_news = false;
+
+    for (size_t i = 0; i < result->roll_count; i++) {
+        if (result->reports[i].opened_by != SL_OPENED_BY_NOBODY)
+            continue;
+        count++;
+        is_news |= result->reports[i].in_message;
+    }
+    if (is_news)
+        sl_warn(run->sl, SL_TAG("no-key-abroad", .count = &count),
+                _("rolls that have arrived, but that no key known here opens: %ju\n"
+                  "  ask the administrator to grant their locker to somebody abroad, with the "
+                  "sender's disks plugged in; the next parcels then bring the key"),
+                (uintmax_t)count);
+}
