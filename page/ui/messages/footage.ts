@@ -76,6 +76,7 @@ export const FOOTAGE_SENTENCES: Sentences = {
         [_("This disk continues the courier's earlier disks, which must arrive too.")],
     "parcel-unknown": () =>
         [_("This computer and key made no parcel with that number. Ask the receiver for the numbers again.")],
+    "never-packed": () => [_("Some of this was never packed, so it cannot be made again. Go back, and pack new parcels.")],
     "small-budget": () => [_("This amount is too small for the next parcel. Choose a larger one.")],
     "not-all-packed": () => [_("Not everything could be packed.")],
     "roll-needs-disks": () =>

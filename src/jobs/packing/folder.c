@@ -227,7 +227,7 @@ sl_rc sl_packing_open_output_folder(struct sl_packing *run, struct sl_err *err)
     return reject_unsuitable_place(run, parent, err);
 }
 
-/* Returns the number of the parcel of our series that has exactly this name, or 0. */
+/* Returns the label of the parcel of our series that has exactly this name, or 0. */
 static uint32_t parse_parcel_number_in_own_series(const struct sl_packing *run, const char *name)
 {
     char expected[SL_PARCEL_NAME_TEXT];
@@ -236,20 +236,26 @@ static uint32_t parse_parcel_number_in_own_series(const struct sl_packing *run, 
 
     if (!sl_parcel_name_parse(sl_view_of(name), &series, &number))
         return 0;
-    sl_parcel_file_name(&run->record.series, number, expected);
+    series = sl_parcel_record_get_series(&run->record, number > SL_PARCEL_COURIER_BASE);
+    sl_parcel_file_name(&series, number, expected);
     return strcmp(name, expected) == 0 ? number : 0;
 }
 
 sl_rc sl_packing_prepare_output_folder(struct sl_packing *run, struct sl_err *err)
 {
     struct sl_os_entry names[NAMES_PER_CALL];
-    bool has_later_number = false;
     ssize_t count = 0;
 
     run->first = (uint32_t)run->record.parcel_count + 1;
     run->earlier = calloc(run->first, sizeof *run->earlier);
     if (run->earlier == NULL)
         return sl_fail_memory(err);
+    for (uint32_t number = 1; number < run->first; number++) {
+        const struct sl_recorded_parcel *parcel = &run->record.parcels[number - 1];
+        run->earlier[number].is_cancelled = parcel->state == SL_RECORDED_CANCELLED;
+        SL_TRY(sl_number_list_add(&run->labelled[sl_parcel_record_is_for_courier(parcel)], number,
+                                  err));
+    }
     if (!run->folder_exists)
         return SL_OK;
     SL_AUTO_FD dir = { run->os, run->os->open(run->os->self, SL_OS_CWD, run->job->folder,
@@ -257,23 +263,25 @@ sl_rc sl_packing_prepare_output_folder(struct sl_packing *run, struct sl_err *er
     while (dir.fd >= 0 &&
            (count = run->os->list(run->os->self, dir.fd, names, NAMES_PER_CALL)) > 0) {
         for (ssize_t i = 0; i < count; i++) {
-            const uint32_t number = parse_parcel_number_in_own_series(run, names[i].name);
-            if (number < run->first)
-                run->earlier[number].is_in_folder = true;
-            else
-                has_later_number = true;
+            const uint32_t label = parse_parcel_number_in_own_series(run, names[i].name);
+            const uint32_t number = sl_packing_find_label(run, label);
+            run->earlier[number].is_in_folder = true;
+            run->has_later_label |= label != 0 && number == 0;
         }
     }
     if (dir.fd < 0 || count < 0)
         return fail_cannot_use_parcel_folder(run, err);
-    if (!run->job->dry_run)
-        sl_parcel_remove_unfinished(run->os, run->folder.fd, &run->record.series);
-    if (has_later_number && run->job->again == NULL) {
+    for (int courier = 0; courier <= 1 && !run->job->dry_run; courier++) {
+        const struct sl_parcel_series series = sl_parcel_record_get_series(&run->record, courier);
+        sl_parcel_remove_unfinished(run->os, run->folder.fd, &series);
+    }
+    if (run->has_later_label && run->job->again == NULL) {
         sl_warn(run->sl, SL_TAG("parcels-new-series"),
                 _("the folder has parcels from another copy of this key folder: a new series "
                   "begins, so that no number is used twice"));
         sl_parcel_record_start_new_series(&run->record);
         run->first = 1;
+        run->labelled[0].count = run->labelled[1].count = 0;
     }
     return SL_OK;
 }

@@ -126,6 +126,7 @@ size_t sl_packing_count_rolls_sharing_number(const struct sl_packing *run, uint3
 static void set_parcel_number_of_its_packs(struct sl_packing *run, uint32_t number)
 {
     const struct sl_recorded_parcel *parcel = &run->record.parcels[number - 1];
+    const bool is_on_route = sl_packing_is_on_route(run, number);
 
     if (parcel->roll == SL_PARCEL_RECORD_NO_ROLL)
         return;
@@ -136,10 +137,10 @@ static void set_parcel_number_of_its_packs(struct sl_packing *run, uint32_t numb
         const bool is_omitted = (parcel->omitted[i / 8] & 1u << i % 8) != 0;
         pack->has_failed = is_omitted || parcel->state == SL_RECORDED_UNREADABLE;
         if (!sl_parcel_record_is_written(parcel)) {
-            pack->planned = number >= run->trip_first ? number : 0;
-        } else if (!is_omitted) {
-            pack->written = number;
-            pack->is_carried |= parcel->state == SL_RECORDED_CARRIED && number >= run->trip_first;
+            pack->planned = is_on_route ? number : pack->planned;
+        } else if (!is_omitted && parcel->state != SL_RECORDED_CANCELLED) {
+            pack->written = is_on_route || !pack->is_sent ? number : pack->written;
+            pack->is_sent |= is_on_route;
         }
     }
 }
@@ -163,6 +164,7 @@ void sl_packing_set_roll_packed_status(struct sl_packing *run, size_t roll)
     struct sl_recorded_roll *recorded = &run->record.rolls[run->rolls[roll].recorded];
 
     *to = (struct sl_parcels_roll){ .is_proxy = from->is_proxy,
+                                    .goes_early = from->goes_early,
                                     .is_finished = from->is_finished,
                                     .packs = from->packs };
     memcpy(to->number, from->number, sizeof to->number);
@@ -170,10 +172,11 @@ void sl_packing_set_roll_packed_status(struct sl_packing *run, size_t roll)
         const uint32_t number = sl_packing_get_pack_of_roll(run, roll, i)->written;
         if (number == 0)
             continue;
-        if (to->packed++ == 0 || number < to->first_parcel)
-            to->first_parcel = number;
-        if (number > to->last_parcel)
-            to->last_parcel = number;
+        const uint32_t label = run->record.parcels[number - 1].label;
+        if (to->packed++ == 0 || label < to->first_parcel)
+            to->first_parcel = label;
+        if (label > to->last_parcel)
+            to->last_parcel = label;
     }
     /* A roll that reuses packs can have all of them in parcels before its entries are. A roll that
      * the source knows only in part today may have been packed while other disks were here. Nothing
@@ -181,7 +184,7 @@ void sl_packing_set_roll_packed_status(struct sl_packing *run, size_t roll)
     if (to->packed < to->packs ||
         sl_packing_count_rolls_sharing_number(run, run->rolls[roll].recorded) > 1)
         recorded->is_packed = false;
-    else if (from->is_finished && !from->has_gaps && (from->keepers & run->packed_keepers) != 0)
+    else if (from->is_finished && !from->has_gaps && sl_packing_are_roll_entries_packed(run, roll))
         recorded->is_packed = true;
     to->state = sl_packing_roll_state(&run->record, from->number);
 }

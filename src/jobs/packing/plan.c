@@ -38,83 +38,6 @@ static sl_rc set_size_limits(struct sl_packing *run, struct sl_err *err)
     return SL_OK;
 }
 
-static bool was_parcel_written_for_courier(const struct sl_packing *run, uint32_t number)
-{
-    return run->record.parcels[number - 1].state == SL_RECORDED_CARRIED;
-}
-
-/* Returns whether the folder still has every parcel of the latest run for a courier. */
-static bool is_last_courier_disk(const struct sl_packing *run)
-{
-    uint32_t last = run->first - 1;
-
-    while (last > 0 && !was_parcel_written_for_courier(run, last))
-        last--;
-    if (last == 0 || last < run->record.trip_first)
-        return false;
-    for (uint32_t number = run->record.parcels[last - 1].first; number <= last; number++)
-        if (was_parcel_written_for_courier(run, number) && !run->earlier[number].is_in_folder)
-            return false;
-    return true;
-}
-
-/* A trip is the set of disks for one courier. It continues after a full disk or an interruption,
- * and when more is added to its last disk. Otherwise a new trip packs everything again. */
-static void choose_courier_trip(struct sl_packing *run)
-{
-    uint32_t lowest = 0, highest = 0;
-
-    run->trip_first =
-        run->record.trip_is_open || is_last_courier_disk(run) ? run->record.trip_first : run->first;
-    for (uint32_t number = 1; number < run->first; number++) {
-        if (number < run->trip_first || !was_parcel_written_for_courier(run, number) ||
-            run->earlier[number].is_in_folder)
-            continue;
-        lowest = lowest != 0 ? lowest : number;
-        highest = number;
-    }
-    if (highest != 0)
-        sl_warn(run->sl, SL_TAG("parcels-continue"),
-                _("this disk continues the courier's earlier disks, which must arrive too\n"
-                  "  if they are lost, make their parcels again with: --again %u-%u"),
-                lowest, highest);
-}
-
-/* Returns whether the courier will have every pack of earlier parcels that has not arrived. */
-static bool courier_trip_replaces_earlier_parcels(const struct sl_packing *run)
-{
-    if (!run->job->courier || run->refused_bytes > 0 || run->result->left_out > 0)
-        return false;
-    for (uint32_t number = 1; number < run->trip_first; number++) {
-        const struct sl_recorded_parcel *parcel = &run->record.parcels[number - 1];
-        if (parcel->roll == SL_PARCEL_RECORD_NO_ROLL || run->record.rolls[parcel->roll].has_arrived)
-            continue;
-        for (uint32_t i = 0; i < parcel->items; i++) {
-            const struct sl_packing_pack *pack = sl_packing_find_pack_in_parcel(run, parcel, i);
-            if (pack == NULL || (!pack->is_carried && !pack->is_waiting))
-                return false;
-        }
-    }
-    return true;
-}
-
-static void label_new_parcels(struct sl_packing *run)
-{
-    struct sl_parcel_record *record = &run->record;
-    const uint32_t since = courier_trip_replaces_earlier_parcels(run) ? run->trip_first : 1;
-
-    for (size_t i = run->first - 1; i < record->parcel_count; i++) {
-        record->parcels[i].first = run->first;
-        record->parcels[i].count = (uint32_t)record->parcel_count;
-        record->parcels[i].since = since;
-    }
-    /* The receiver will not ask for the parcels with these entries, and the courier lacks them. */
-    for (size_t i = 0; i < run->absent_entries.count; i++) {
-        struct sl_recorded_entry *entry = &record->entries[run->absent_entries.at[i]];
-        entry->is_owed |= entry->first_run < since;
-    }
-}
-
 /* A member knows only the rolls that the connected keepers know, but the record remembers more. */
 static void report_absent_rolls(struct sl_packing *run)
 {
@@ -164,14 +87,16 @@ sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *er
 {
     SL_TRY(set_size_limits(run, err));
     if (run->job->courier)
-        choose_courier_trip(run);
+        sl_packing_choose_courier_trip(run);
+    sl_packing_map_entries_to_parcels(run);
     SL_TRY(sl_packing_list_unsent(run, err));
-    SL_TRY(sl_packing_assign_entries_to_parcels(run, err));
-    SL_TRY(sl_packing_assign_packs_to_parcels(run, err));
+    sl_packing_report_rolls_without_entries(run);
+    sl_packing_find_interrupted_run(run);
+    SL_TRY(sl_packing_choose_by_urgency(run, err));
     /* Footage that no earlier parcel holds must not affect the labels, so they come first. */
     if (run->queue.count > 0)
-        label_new_parcels(run);
-    if (run->job->roll_count == 0)
+        SL_TRY(sl_packing_finish_route(run, err));
+    if (run->named_end == 0)
         SL_TRY(warn_of_omitted_rolls(run, err));
     run->result->full = run->refused_bytes > 0 && run->is_limited_by_disk;
     if (run->queue.count == 0)

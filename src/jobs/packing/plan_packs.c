@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Chooses the packs that a run sends, and divides them into parcels. Proxy clips come first, and
- * each roll goes in the order of its card, so that every clip that has gone is usable at once.
+ * Chooses the packs that a run sends, and divides them into parcels. Each roll goes in the order of
+ * its card, so that every clip that has gone is usable at once.
  */
 #include "packing/run.h"
 
@@ -24,21 +24,59 @@ static bool is_roll_sent_by_default(const struct sl_packing *run, size_t roll)
            sl_packing_count_rolls_sharing_number(run, recorded) > 1;
 }
 
-static sl_rc append_rolls_to_send_order(struct sl_packing *run, bool proxies, struct sl_err *err)
+static sl_rc append_named_rolls(struct sl_packing *run, bool early, struct sl_err *err)
 {
     for (size_t i = 0; i < run->job->roll_count; i++) {
         size_t roll = 0;
         SL_TRY(sl_source_find_roll(run->source, run->job->rolls[i], &roll, err));
         run->rolls[roll].is_named = true;
-        if (run->source->rolls[roll].is_proxy == proxies)
+        if (run->source->rolls[roll].goes_early == early)
             SL_TRY(append_roll_once(run, roll, err));
     }
-    if (!proxies && run->job->roll_count > 0)
-        return SL_OK;
+    return SL_OK;
+}
+
+static sl_rc append_other_rolls(struct sl_packing *run, bool early, struct sl_err *err)
+{
     for (size_t roll = 0; roll < run->source->roll_count; roll++)
-        if (run->source->rolls[roll].is_proxy == proxies && is_roll_sent_by_default(run, roll))
+        if (run->source->rolls[roll].goes_early == early && is_roll_sent_by_default(run, roll))
             SL_TRY(append_roll_once(run, roll, err));
     return SL_OK;
+}
+
+static uint64_t measure_whole_roll(const struct sl_packing *run, size_t index)
+{
+    const struct sl_source_roll *roll = &run->source->rolls[index];
+    const uint64_t entries = roll->has_undescribed_entries ? run->other_entries.count : 0;
+
+    return roll->packs * run->prod.vault->need * SL_SHARD_BYTES + entries * SL_STORED_ENTRY_BYTES;
+}
+
+/* The smallest go first, so that a voice memo never waits behind a camera's proxy clips. */
+static void sort_early_rolls(struct sl_packing *run)
+{
+    uint32_t *order = run->order.at;
+
+    for (size_t i = run->named_end; i < run->early_end; i++) {
+        const uint32_t roll = order[i];
+        size_t at = i;
+        for (; at > run->named_end &&
+               measure_whole_roll(run, order[at - 1]) > measure_whole_roll(run, roll);
+             at--)
+            order[at] = order[at - 1];
+        order[at] = roll;
+    }
+}
+
+static sl_rc order_rolls(struct sl_packing *run, struct sl_err *err)
+{
+    SL_TRY(append_named_rolls(run, true, err));
+    SL_TRY(append_named_rolls(run, false, err));
+    run->named_end = run->order.count;
+    SL_TRY(append_other_rolls(run, true, err));
+    run->early_end = run->order.count;
+    sort_early_rolls(run);
+    return run->named_end == 0 ? append_other_rolls(run, false, err) : SL_OK;
 }
 
 static bool roll_has_enough_connected_disks(struct sl_packing *run, size_t roll)
@@ -81,7 +119,7 @@ static sl_rc find_waiting_packs(struct sl_packing *run, size_t roll, struct sl_e
     for (uint32_t i = 0; i < run->source->rolls[roll].packs; i++) {
         struct sl_packing_pack *pack = sl_packing_get_pack_of_roll(run, roll, i);
         SL_TRY(sl_check_cancelled(run->sl, err));
-        if (pack->is_waiting || (run->job->courier ? pack->is_carried : pack->written != 0))
+        if (pack->is_waiting || pack->is_sent)
             continue;
         if (!is_reachable && !probe_pack(run, roll, i))
             break;
@@ -122,8 +160,7 @@ static void report_incomplete_roll(struct sl_packing *run, size_t index)
 
 sl_rc sl_packing_list_unsent(struct sl_packing *run, struct sl_err *err)
 {
-    SL_TRY(append_rolls_to_send_order(run, true, err));
-    SL_TRY(append_rolls_to_send_order(run, false, err));
+    SL_TRY(order_rolls(run, err));
     sl_packing_map_packs_to_parcels(run);
     for (size_t i = 0; i < run->order.count; i++) {
         const size_t roll = run->order.at[i];
@@ -161,42 +198,48 @@ static sl_rc move_manifest_pack_forward(struct sl_packing *run, size_t roll, siz
     return sl_check_cancelled(run->sl, err);
 }
 
-/* A parcel holds packs of only one roll, so that a missing disk never holds up another roll. */
-static sl_rc assign_roll_packs_to_parcels(struct sl_packing *run, size_t index, struct sl_err *err)
+static size_t packs_per_parcel(const struct sl_packing *run)
 {
-    const struct sl_packing_roll *roll = &run->rolls[index];
-    const size_t capacity = (size_t)(run->parcel_bytes / SL_SHARD_BYTES / run->prod.vault->need);
+    return (size_t)(run->parcel_bytes / SL_SHARD_BYTES / run->prod.vault->need);
+}
+
+sl_rc sl_packing_choose_packs(struct sl_packing *run, size_t roll, struct sl_err *err)
+{
+    struct sl_packing_roll *state = &run->rolls[roll];
     size_t used = 0; /* packs in the parcel that is being filled */
 
-    for (size_t i = 0; i < roll->waiting.count; i++) {
-        if (run->refused_bytes == 0)
-            SL_TRY(move_manifest_pack_forward(run, index, i, err));
-        const uint32_t planned =
-            sl_packing_get_pack_of_roll(run, index, roll->waiting.at[i])->planned;
-        if (planned != 0) {
+    while (state->chosen_packs < state->waiting.count && run->refused_bytes == 0) {
+        SL_TRY(move_manifest_pack_forward(run, roll, state->chosen_packs, err));
+        const uint32_t pack = state->waiting.at[state->chosen_packs];
+        const uint32_t planned = sl_packing_get_pack_of_roll(run, roll, pack)->planned;
+        const uint64_t bytes = sl_packing_parcel_bytes_for_packs(run, used + 1) -
+                               sl_packing_parcel_bytes_for_packs(run, used);
+        if (planned != 0 && (run->is_resuming || run->earlier[planned].is_queued)) {
             SL_TRY(sl_packing_queue_old_parcel_if_fits(run, planned, err));
-            if (run->earlier[planned].is_queued)
-                continue;
+        } else if (sl_packing_reserve_for_new_parcel(run, bytes)) {
+            SL_TRY(sl_number_list_add(&run->section.rolls, (uint32_t)roll, err));
+            SL_TRY(sl_number_list_add(&run->section.packs, pack, err));
+            used = used + 1 < packs_per_parcel(run) ? used + 1 : 0;
         }
-        if (!sl_packing_reserve_from_budget(run,
-                                            sl_packing_parcel_bytes_for_packs(run, used + 1) -
-                                                sl_packing_parcel_bytes_for_packs(run, used))) {
-            run->result->left_bytes += sl_packing_parcel_bytes_for_packs(run, 1);
-            continue;
-        }
-        if (used == 0) {
-            SL_TRY(sl_parcel_record_add_parcel(&run->record, roll->recorded, err));
-            SL_TRY(sl_number_list_add(&run->queue, (uint32_t)run->record.parcel_count, err));
-        }
-        SL_TRY(sl_packing_add_pack_to_last_parcel(run, index, roll->waiting.at[i], err));
-        used = used + 1 < capacity ? used + 1 : 0;
+        state->chosen_packs += run->refused_bytes == 0;
     }
+    run->has_footage |= state->chosen_packs > 0;
     return SL_OK;
 }
 
+/* A parcel holds packs of only one roll, so that a missing disk never holds up another roll. */
 sl_rc sl_packing_assign_packs_to_parcels(struct sl_packing *run, struct sl_err *err)
 {
-    for (size_t i = 0; i < run->order.count; i++)
-        SL_TRY(assign_roll_packs_to_parcels(run, run->order.at[i], err));
+    struct sl_packing_section *section = &run->section;
+
+    for (size_t i = 0, used = 0; i < section->packs.count; i++, used++) {
+        const uint32_t roll = section->rolls.at[i];
+        if (i == 0 || roll != section->rolls.at[i - 1] || used == packs_per_parcel(run)) {
+            SL_TRY(sl_packing_queue_new_parcel(run, run->rolls[roll].recorded, err));
+            used = 0;
+        }
+        SL_TRY(sl_packing_add_pack_to_last_parcel(run, roll, section->packs.at[i], err));
+    }
+    section->rolls.count = section->packs.count = 0;
     return SL_OK;
 }

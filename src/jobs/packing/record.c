@@ -62,14 +62,34 @@ sl_rc sl_parcel_record_add_pack(struct sl_parcel_record *r, const struct sl_id *
     return SL_OK;
 }
 
-sl_rc sl_parcel_record_add_parcel(struct sl_parcel_record *r, uint32_t roll, struct sl_err *err)
+struct sl_parcel_series sl_parcel_record_get_series(const struct sl_parcel_record *r, bool courier)
 {
-    if (r->parcel_count == SL_PARCEL_NUMBER_MAX)
+    struct sl_parcel_series series = r->series;
+
+    for (size_t i = 0; courier && i < sizeof series.bytes; i++)
+        series.bytes[i] ^= 0xff;
+    return series;
+}
+
+uint32_t sl_parcel_record_last_label(const struct sl_parcel_record *r, bool courier)
+{
+    return courier ? SL_PARCEL_COURIER_BASE + r->courier_parcels
+                   : (uint32_t)r->parcel_count - r->courier_parcels;
+}
+
+sl_rc sl_parcel_record_add_parcel(struct sl_parcel_record *r, uint32_t roll, bool courier,
+                                  struct sl_err *err)
+{
+    const uint32_t label = sl_parcel_record_last_label(r, courier) + 1;
+
+    if (label > (courier ? SL_PARCEL_NUMBER_MAX : SL_PARCEL_COURIER_BASE))
         return sl_fail(err, SL_E_USAGE, _("this series of parcels has no numbers left"));
     SL_TRY(sl_array_grow((void **)&r->parcels, r->parcel_count, &r->parcel_capacity,
                          sizeof *r->parcels, err));
-    r->parcels[r->parcel_count++] =
-        (struct sl_recorded_parcel){ .roll = roll, .first_span = (uint32_t)r->span_count };
+    r->parcels[r->parcel_count++] = (struct sl_recorded_parcel){
+        .label = label, .roll = roll, .first_span = (uint32_t)r->span_count
+    };
+    r->courier_parcels += courier;
     return SL_OK;
 }
 
@@ -106,8 +126,9 @@ struct sl_parcel_head sl_parcel_record_get_series_position(const struct sl_parce
 {
     const struct sl_recorded_parcel *parcel = &r->parcels[number - 1];
 
-    return (struct sl_parcel_head){ .series = r->series,
-                                    .number = number,
+    return (struct sl_parcel_head){ .series = sl_parcel_record_get_series(
+                                        r, sl_parcel_record_is_for_courier(parcel)),
+                                    .number = parcel->label,
                                     .first = parcel->first,
                                     .count = parcel->count,
                                     .since = parcel->since,
@@ -118,7 +139,7 @@ void sl_parcel_record_start_new_series(struct sl_parcel_record *r)
 {
     sl_random_bytes(r->series.bytes, sizeof r->series.bytes);
     r->entry_count = r->span_count = r->parcel_count = 0;
-    r->trip_first = 0;
+    r->trip_first = r->courier_parcels = 0;
     r->trip_is_open = false;
     for (size_t i = 0; i < r->roll_count; i++) {
         r->rolls[i].first_run = 1;

@@ -3,6 +3,9 @@
  * The sender's record of parcels (docs/format/parcel-record.md): what each number holds, whether it
  * was written, and which rolls were reported as arrived. A plan is saved before its first parcel is
  * written, so a number never gets other content.
+ *
+ * Uploads and couriers each have a series. Within this module, a parcel's "number" counts through
+ * both of them, and its "label" is the number that people see.
  */
 #pragma once
 
@@ -14,19 +17,19 @@
 #define SL_PARCEL_RECORD_PACKS_MAX 256u       /* in one parcel: 1 GiB at k = 1 */
 #define SL_PARCEL_RECORD_NO_ROLL   UINT32_MAX /* the parcel holds entries */
 
+enum sl_recorded_route { SL_RECORDED_UPLOAD = 1, SL_RECORDED_COURIER = 2 };
+
 struct sl_recorded_roll {
     char number[SL_ROLL_NUMBER_TEXT];
-    /* The first number of the run that first saw the roll. A kit cannot read entries, but it knows
-     * that earlier runs did not pack those of this roll. */
-    uint32_t first_run;
+    uint32_t first_run; /* the first number of the run that first saw the roll */
     bool is_packed, has_arrived;
 };
 
 struct sl_recorded_entry {
     struct sl_id keeper;
     uint8_t name[SL_NAME_BYTES];
-    uint32_t first_run; /* the first number of the run that first planned it */
-    bool is_owed;       /* a parcel went without it, so it must be packed again */
+    uint32_t first_run;  /* the first number of the run that first recorded it */
+    uint8_t owed_routes; /* it must be packed again for these routes */
 };
 
 struct sl_recorded_span { /* consecutive packs or entries of the record */
@@ -37,12 +40,13 @@ enum sl_recorded_state {
     SL_RECORDED_PLANNED,
     SL_RECORDED_UNREADABLE, /* not written, because none of its content could be read */
     SL_RECORDED_WRITTEN,
-    SL_RECORDED_CARRIED, /* written for a courier */
+    SL_RECORDED_CARRIED,   /* written for a courier */
+    SL_RECORDED_CANCELLED, /* written empty, because something more urgent came first */
 };
 
 struct sl_recorded_parcel {
-    uint32_t first, count, since, twin; /* as in struct sl_parcel_head */
-    uint32_t roll;                      /* an index into `rolls`, or SL_PARCEL_RECORD_NO_ROLL */
+    uint32_t label, first, count, since, twin; /* as in struct sl_parcel_head */
+    uint32_t roll; /* an index into `rolls`, or SL_PARCEL_RECORD_NO_ROLL */
     uint32_t first_span, span_count;
     uint32_t items; /* the packs or entries in all its spans */
     enum sl_recorded_state state;
@@ -50,7 +54,8 @@ struct sl_recorded_parcel {
 };
 
 struct sl_parcel_record {
-    struct sl_parcel_series series;
+    struct sl_parcel_series series; /* of the uploads */
+    uint32_t courier_parcels;       /* how many parcels the couriers' series has */
     uint32_t trip_first; /* the first number of the latest courier's disks; 0: there was none */
     bool trip_is_open;   /* that courier needs another disk */
     bool was_damaged;    /* the file could not be decrypted, so the record is empty */
@@ -75,7 +80,8 @@ sl_rc sl_parcel_record_add_entry(struct sl_parcel_record *r, const struct sl_rec
 sl_rc sl_parcel_record_add_pack(struct sl_parcel_record *r, const struct sl_id *id,
                                 struct sl_err *err);
 /* Append an empty parcel, and append a pack or an entry to the last parcel. */
-sl_rc sl_parcel_record_add_parcel(struct sl_parcel_record *r, uint32_t roll, struct sl_err *err);
+sl_rc sl_parcel_record_add_parcel(struct sl_parcel_record *r, uint32_t roll, bool courier,
+                                  struct sl_err *err);
 sl_rc sl_parcel_record_add_to_last_parcel(struct sl_parcel_record *r, uint32_t item,
                                           struct sl_err *err);
 /* Returns the pack or entry at `position` of a parcel, which must be less than its `items`. */
@@ -83,12 +89,27 @@ uint32_t sl_parcel_record_item_at(const struct sl_parcel_record *r,
                                   const struct sl_recorded_parcel *parcel, uint32_t position);
 struct sl_parcel_head sl_parcel_record_get_series_position(const struct sl_parcel_record *r,
                                                            uint32_t number);
+struct sl_parcel_series sl_parcel_record_get_series(const struct sl_parcel_record *r, bool courier);
+/* Returns the label before that of the route's next parcel. */
+uint32_t sl_parcel_record_last_label(const struct sl_parcel_record *r, bool courier);
 /* Starts a new series without parcels. The rolls that have arrived stay so. */
 void sl_parcel_record_start_new_series(struct sl_parcel_record *r);
 
 static inline bool sl_parcel_record_is_written(const struct sl_recorded_parcel *parcel)
 {
     return parcel->state >= SL_RECORDED_WRITTEN;
+}
+
+static inline bool sl_parcel_record_is_for_courier(const struct sl_recorded_parcel *parcel)
+{
+    return parcel->label > SL_PARCEL_COURIER_BASE;
+}
+
+/* A notice belongs to the uploads' series, but a courier carries it. Its label says that the
+ * earlier uploads are no longer needed. */
+static inline bool sl_parcel_record_is_notice(const struct sl_recorded_parcel *parcel)
+{
+    return parcel->roll == SL_PARCEL_RECORD_NO_ROLL && parcel->twin == 0;
 }
 
 /* ---- record_format.c ---- */

@@ -46,7 +46,7 @@ sl_rc sl_parcel_record_encode(const struct sl_parcel_record *r, struct sl_buf *o
         sl_writer_bytes(&w, r->entries[i].keeper.bytes, SL_ID_BYTES);
         sl_writer_bytes(&w, r->entries[i].name, SL_NAME_BYTES);
         sl_writer_u32(&w, r->entries[i].first_run);
-        sl_writer_u8(&w, r->entries[i].is_owed);
+        sl_writer_u8(&w, r->entries[i].owed_routes);
     }
     sl_writer_u32(&w, (uint32_t)r->pack_count);
     for (size_t i = 0; i < r->pack_count; i++)
@@ -84,7 +84,7 @@ static sl_rc decode_entry(struct sl_cur *c, struct sl_parcel_record *r, struct s
     sl_cur_copy(c, entry.keeper.bytes, SL_ID_BYTES);
     sl_cur_copy(c, entry.name, SL_NAME_BYTES);
     entry.first_run = sl_cur_u32(c);
-    entry.is_owed = sl_cur_u8(c) != 0;
+    entry.owed_routes = sl_cur_u8(c);
     return sl_parcel_record_add_entry(r, &entry, err);
 }
 
@@ -124,9 +124,12 @@ static sl_rc decode_rows(struct sl_cur *c, decode_row_fn *decode_row, struct sl_
 
 static sl_rc decode_parcel(struct sl_cur *c, struct sl_parcel_record *r, struct sl_err *err)
 {
-    SL_TRY(sl_parcel_record_add_parcel(r, sl_cur_u32(c), err));
+    const uint32_t roll = sl_cur_u32(c);
+    const uint32_t first = sl_cur_u32(c);
+
+    SL_TRY(sl_parcel_record_add_parcel(r, roll, first > SL_PARCEL_COURIER_BASE, err));
     struct sl_recorded_parcel *parcel = &r->parcels[r->parcel_count - 1];
-    parcel->first = sl_cur_u32(c);
+    parcel->first = first;
     parcel->count = sl_cur_u32(c);
     parcel->since = sl_cur_u32(c);
     parcel->twin = sl_cur_u32(c);
@@ -135,7 +138,7 @@ static sl_rc decode_parcel(struct sl_cur *c, struct sl_parcel_record *r, struct 
     SL_TRY(decode_rows(c, decode_item_range, r, err));
     const struct sl_parcel_head head =
         sl_parcel_record_get_series_position(r, (uint32_t)r->parcel_count);
-    if (!sl_parcel_head_is_valid(&head) || parcel->state > SL_RECORDED_CARRIED ||
+    if (!sl_parcel_head_is_valid(&head) || parcel->state > SL_RECORDED_CANCELLED ||
         parcel->items == 0 ||
         (parcel->roll >= r->roll_count && parcel->roll != SL_PARCEL_RECORD_NO_ROLL))
         return fail_invalid_parcel_record(err);

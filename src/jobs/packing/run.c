@@ -49,6 +49,8 @@ void sl_packing_clear(struct sl_packing *run)
         return;
     for (size_t i = 0; run->rolls != NULL && i < run->source->roll_count; i++)
         sl_number_list_clear(&run->rolls[i].waiting);
+    for (size_t i = 0; run->rolls != NULL && i < run->source->roll_count; i++)
+        sl_number_list_clear(&run->rolls[i].entries);
     free(run->rolls);
     free(run->packs);
     free(run->earlier);
@@ -56,7 +58,14 @@ void sl_packing_clear(struct sl_packing *run)
     sl_number_list_clear(&run->pack_of_record);
     sl_number_list_clear(&run->order);
     sl_number_list_clear(&run->queue);
-    sl_number_list_clear(&run->absent_entries);
+    sl_number_list_clear(&run->labelled[0]);
+    sl_number_list_clear(&run->labelled[1]);
+    sl_number_list_clear(&run->urgent_entries);
+    sl_number_list_clear(&run->other_entries);
+    sl_number_list_clear(&run->section.entries);
+    sl_number_list_clear(&run->section.rolls);
+    sl_number_list_clear(&run->section.packs);
+    sl_entry_listing_clear(&run->listing);
     sl_parcel_record_clear(&run->record);
     sl_source_free(run->source);
     sl_fd_clear(&run->folder);
@@ -80,6 +89,8 @@ uint64_t sl_packing_parcel_bytes(const struct sl_packing *run, uint32_t number)
 {
     const struct sl_recorded_parcel *parcel = &run->record.parcels[number - 1];
 
+    if (number < run->first && run->earlier[number].is_cancelled)
+        return sl_parcel_file_bytes(0, 0);
     return parcel->roll == SL_PARCEL_RECORD_NO_ROLL
                ? sl_parcel_file_bytes(parcel->items, 0)
                : sl_packing_parcel_bytes_for_packs(run, parcel->items);
@@ -93,6 +104,42 @@ bool sl_packing_reserve_from_budget(struct sl_packing *run, uint64_t bytes)
         return false;
     run->available -= bytes;
     return true;
+}
+
+bool sl_packing_reserve_for_new_parcel(struct sl_packing *run, uint64_t bytes)
+{
+    if (!sl_packing_reserve_from_budget(run, bytes + run->cancelling_bytes))
+        return false;
+    run->cancelling_bytes = 0;
+    /* People upload the lowest numbers first, so an older number would overtake this one. */
+    run->is_resuming &= run->job->courier;
+    return true;
+}
+
+bool sl_packing_is_on_route(const struct sl_packing *run, uint32_t number)
+{
+    const struct sl_recorded_parcel *parcel = &run->record.parcels[number - 1];
+    const bool is_for_courier = sl_parcel_record_is_written(parcel)
+                                    ? parcel->state == SL_RECORDED_CARRIED
+                                    : sl_parcel_record_is_for_courier(parcel);
+
+    return is_for_courier == run->job->courier && number >= run->trip_first;
+}
+
+uint32_t sl_packing_find_label(const struct sl_packing *run, uint64_t label)
+{
+    const bool courier = label > SL_PARCEL_COURIER_BASE;
+    const uint64_t position = courier ? label - SL_PARCEL_COURIER_BASE : label;
+    const struct sl_number_list *numbers = &run->labelled[courier];
+
+    return position >= 1 && position <= numbers->count ? numbers->at[position - 1] : 0;
+}
+
+sl_rc sl_packing_queue_new_parcel(struct sl_packing *run, uint32_t recorded_roll,
+                                  struct sl_err *err)
+{
+    SL_TRY(sl_parcel_record_add_parcel(&run->record, recorded_roll, run->job->courier, err));
+    return sl_number_list_add(&run->queue, (uint32_t)run->record.parcel_count, err);
 }
 
 sl_rc sl_packing_queue_old_parcel_if_fits(struct sl_packing *run, uint32_t number,

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "base/amount.h"
+#include "packing/entry_listing.h"
 #include "packing/roll_state.h"
 #include "packing/source.h"
 
@@ -24,20 +25,27 @@ struct sl_packing_roll {           /* what the run knows about one roll of the s
     bool is_named;                 /* the user asked for this roll */
     bool is_left_out;              /* it could not be read completely, and the user was warned */
     struct sl_number_list waiting; /* its packs that need a parcel */
+    size_t chosen_packs;           /* how many of these the run takes */
+    struct sl_number_list entries; /* its own entries, as indexes in the listing */
 };
 
 struct sl_packing_pack {
     uint32_t same_as;  /* rolls can share a pack; only this index in `packs` has its state */
     uint32_t recorded; /* its index in the record, or SL_PACKING_NO_PACK */
-    uint32_t written;  /* the latest written parcel that holds it, or 0 */
+    uint32_t written;  /* the latest written parcel with it, by this route if possible; or 0 */
     uint32_t planned;  /* the latest unwritten parcel that will hold it, or 0 */
-    bool is_carried;   /* it is on one of the current courier's disks */
+    bool is_sent;      /* an upload holds it; for a courier, one of the current trip's disks */
     bool has_failed;   /* an earlier run could not read it */
     bool is_waiting;   /* it is in some roll's `waiting` */
 };
 
 struct sl_packing_earlier { /* what the run knows about a parcel that an earlier run planned */
-    bool is_in_folder, is_queued;
+    bool is_in_folder, is_queued, is_cancelled;
+};
+
+struct sl_packing_section { /* entries and packs that were chosen, but have no parcels yet */
+    struct sl_number_list entries;
+    struct sl_number_list rolls, packs; /* for each pack, its roll and its index there */
 };
 
 struct sl_packing {
@@ -49,27 +57,40 @@ struct sl_packing {
     struct sl_source *source;
     struct sl_parcel_record record;
     struct sl_fd lock, folder;
-    bool folder_exists; /* if not, `folder` is its parent */
+    bool folder_exists;   /* if not, `folder` is its parent */
+    bool has_later_label; /* the folder has a parcel that the record does not know */
 
     struct sl_packing_roll *rolls;        /* by index in the source */
     struct sl_packing_pack *packs;        /* of all rolls */
     struct sl_number_list pack_of_record; /* for each recorded pack, its index in `packs` */
     struct sl_packing_earlier *earlier;   /* by number */
     struct sl_number_list order;          /* the rolls to send, most urgent first */
-    uint32_t first;                       /* the first new number */
-    uint32_t trip_first;                  /* the first number of this courier's disks, or 0 */
+    size_t named_end, early_end;          /* where the named and the early rolls end in `order` */
+    struct sl_number_list labelled[2];    /* the earlier parcels of uploads, and of couriers */
+    struct sl_entry_listing listing;
+    struct sl_number_list urgent_entries, other_entries; /* indexes in the listing */
+    uint32_t first;                                      /* the first new number */
+    uint32_t trip_first; /* the first number of this courier's disks, or 0 */
 
     uint64_t parcel_bytes;       /* the most content in a new parcel */
     uint64_t available;          /* the bytes that the plan may still use */
     bool is_limited_by_disk;     /* the free space is less than the budget */
     uint64_t refused_bytes;      /* the first thing that did not fit, and ended the plan; or 0 */
     struct sl_number_list queue; /* the parcels to write, in order */
-    struct sl_number_list absent_entries; /* recorded, but on no connected disk */
-    uint32_t packed_keepers;      /* bit i: all the entries of keeper i are in parcels, or queued */
+    size_t early_parcels;        /* so many of them come before the originals */
+    struct sl_packing_section section;
+    bool is_resuming;          /* the unwritten parcels of an interrupted run may still be used */
+    bool has_footage;          /* the plan has a pack */
+    uint64_t cancelling_bytes; /* the empty parcels that must precede the first new one */
     struct sl_err left_out_cause; /* why something was left out */
     struct sl_progress progress;
     uint8_t *entry_buffer; /* SL_STORED_ENTRY_BYTES */
 };
+
+static inline uint8_t sl_packing_route(const struct sl_packing *run)
+{
+    return run->job->courier ? SL_RECORDED_COURIER : SL_RECORDED_UPLOAD;
+}
 
 /* ---- run.c ---- */
 
@@ -84,6 +105,15 @@ uint64_t sl_packing_parcel_bytes_for_packs(const struct sl_packing *run, size_t 
 /* Takes `bytes` from what is available. After one refusal it refuses everything, so that nothing
  * overtakes what is more urgent. */
 bool sl_packing_reserve_from_budget(struct sl_packing *run, uint64_t bytes);
+/* Does the same for content that gets a new number. */
+bool sl_packing_reserve_for_new_parcel(struct sl_packing *run, uint64_t bytes);
+/* Returns whether an earlier parcel is an upload; for a courier, whether it is of this trip. */
+bool sl_packing_is_on_route(const struct sl_packing *run, uint32_t number);
+/* Returns the earlier parcel with this label, or 0. */
+uint32_t sl_packing_find_label(const struct sl_packing *run, uint64_t label);
+/* Adds an empty parcel to the record and to the queue. */
+sl_rc sl_packing_queue_new_parcel(struct sl_packing *run, uint32_t recorded_roll,
+                                  struct sl_err *err);
 /* Queues a parcel that an earlier run planned, if it fits and is not queued yet. */
 sl_rc sl_packing_queue_old_parcel_if_fits(struct sl_packing *run, uint32_t number,
                                           struct sl_err *err);
@@ -125,19 +155,46 @@ size_t sl_packing_count_rolls_sharing_number(const struct sl_packing *run, uint3
 /* Appends a roll to the result, and notes in the record whether all of it is packed. */
 void sl_packing_set_roll_packed_status(struct sl_packing *run, size_t roll);
 
-/* ---- plan.c, plan_packs.c, plan_entries.c and again.c ---- */
+/* ---- plan.c, plan_order.c, plan_route.c and again.c ---- */
 
 /* Fills `queue`, and adds the new parcels to the record in memory. */
 sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *err);
 sl_rc sl_packing_queue_parcels_to_remake(struct sl_packing *run, struct sl_err *err);
+/* Spends the budget, and notes in the result what is left. */
+sl_rc sl_packing_choose_by_urgency(struct sl_packing *run, struct sl_err *err);
+/* Sets `trip_first`. */
+void sl_packing_choose_courier_trip(struct sl_packing *run);
+/* Sets `is_resuming` and `cancelling_bytes`. */
+void sl_packing_find_interrupted_run(struct sl_packing *run);
+/* Labels the new parcels, and queues those that tell the receiver what is no longer needed. */
+sl_rc sl_packing_finish_route(struct sl_packing *run, struct sl_err *err);
+
+/* ---- plan_packs.c ---- */
+
 /* Fills `order`, and each roll's `waiting`. */
 sl_rc sl_packing_list_unsent(struct sl_packing *run, struct sl_err *err);
-sl_rc sl_packing_assign_entries_to_parcels(struct sl_packing *run, struct sl_err *err);
+/* Chooses as many of a roll's waiting packs as fit. */
+sl_rc sl_packing_choose_packs(struct sl_packing *run, size_t roll, struct sl_err *err);
 sl_rc sl_packing_assign_packs_to_parcels(struct sl_packing *run, struct sl_err *err);
+
+/* ---- plan_entries.c ---- */
+
+/* The next two functions concern the entries that this route lacks, and those that it first carried
+ * in a parcel after number `repeat_after`. */
+#define SL_PACKING_REPEAT_ALL  0u
+#define SL_PACKING_REPEAT_NONE UINT32_MAX
+/* Returns a budget that fits those of the entries that were not chosen yet. */
+uint64_t sl_packing_measure_entries(const struct sl_packing *run,
+                                    const struct sl_number_list *entries, uint32_t repeat_after);
+/* Chooses as many as fit both the budget and `max_bytes`. */
+sl_rc sl_packing_choose_entries(struct sl_packing *run, const struct sl_number_list *entries,
+                                uint32_t repeat_after, uint64_t max_bytes, struct sl_err *err);
+sl_rc sl_packing_assign_entries_to_parcels(struct sl_packing *run, struct sl_err *err);
+/* Updates the state of each listed entry from the record. */
+void sl_packing_map_entries_to_parcels(struct sl_packing *run);
+bool sl_packing_are_roll_entries_packed(const struct sl_packing *run, size_t roll);
+void sl_packing_report_rolls_without_entries(struct sl_packing *run);
 
 /* ---- write_parcels.c ---- */
 
 sl_rc sl_packing_write_parcels(struct sl_packing *run, struct sl_err *err);
-/* Reads an entry from its keeper into `entry_buffer`. */
-sl_rc sl_packing_read_entry(struct sl_packing *run, const struct sl_recorded_entry *entry,
-                            struct sl_err *err);

@@ -2,8 +2,8 @@
  *
  * `safelight send --parcels`: plans the next parcels, records the plan, and writes them.
  */
+#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "packing/run.h"
 #include "parcel/writer.h"
@@ -42,21 +42,45 @@ static sl_rc write_planned_parcels(struct sl_packing *run, struct sl_err *err)
         run->job->planned(run->job->ctx, run->queue.count, run->progress.all_bytes);
     if (!run->job->dry_run)
         return sl_packing_write_parcels(run, err);
-    memcpy(result->numbers, run->queue.at, run->queue.count * sizeof *result->numbers);
+    for (size_t i = 0; i < run->queue.count; i++)
+        result->numbers[i] = run->record.parcels[run->queue.at[i] - 1].label;
     result->parcel_count = run->queue.count;
     result->bytes = run->progress.all_bytes;
-    run->packed_keepers = 0;
     return SL_OK;
+}
+
+static void describe_last_batch(struct sl_packing *run)
+{
+    const struct sl_recorded_parcel *parcels = run->record.parcels;
+    uint32_t number = run->first - 1;
+
+    while (number > 0 && (!sl_packing_is_on_route(run, number) ||
+                          sl_parcel_record_is_notice(&parcels[number - 1])))
+        number--;
+    if (number > 0)
+        (void)snprintf(run->result->last_batch, sizeof run->result->last_batch, "%u-%u",
+                       parcels[number - 1].first, parcels[number - 1].count);
 }
 
 static void fill_result(struct sl_packing *run)
 {
+    const bool courier = run->job->courier || (run->result->parcel_count > 0 &&
+                                               run->result->numbers[0] > SL_PARCEL_COURIER_BASE);
+    const struct sl_parcel_series series = sl_parcel_record_get_series(&run->record, courier);
+
     /* A first dry run saves no series, so the real run will have another. */
     if (run->first > 1 || (!run->job->dry_run && run->record.parcel_count > 0))
-        sl_parcel_series_text(&run->record.series, run->result->series);
+        sl_parcel_series_text(&series, run->result->series);
     sl_packing_map_packs_to_parcels(run);
-    for (size_t i = 0; i < run->source->roll_count; i++)
+    sl_packing_map_entries_to_parcels(run);
+    for (size_t i = 0; i < run->source->roll_count; i++) {
+        const struct sl_packing_roll *roll = &run->rolls[i];
+        const bool was_packed = run->record.rolls[roll->recorded].is_packed;
         sl_packing_set_roll_packed_status(run, i);
+        run->result->rolls[i].was_packed_earlier =
+            was_packed && roll->is_named && roll->waiting.count == 0 && !roll->is_left_out;
+    }
+    describe_last_batch(run);
     run->result->has_result = true;
 }
 
@@ -91,6 +115,7 @@ sl_rc sl_parcels_send(struct sl *sl, const struct sl_parcels_send *job, struct s
     SL_TRY(sl_packing_index_packs(&run, err));
     SL_TRY(sl_packing_open_output_folder(&run, err));
     SL_TRY(sl_packing_prepare_output_folder(&run, err));
+    SL_TRY(sl_entry_listing_scan_keepers(&run, err));
     SL_TRY(job->again != NULL ? sl_packing_queue_parcels_to_remake(&run, err)
                               : sl_packing_plan_parcels_to_write(&run, err));
     const sl_rc rc = run.queue.count > 0 ? write_planned_parcels(&run, err) : SL_OK;

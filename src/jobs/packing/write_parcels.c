@@ -26,58 +26,35 @@ static void open_parcel_clear(struct open_parcel *parcel)
     sl_number_list_clear(&parcel->omitted);
 }
 
-static struct sl_object entry_name(const struct sl_recorded_entry *entry)
+static uint8_t *owed_routes_at(const struct open_parcel *parcel, uint32_t position)
 {
-    struct sl_object name = { .kind = SL_OBJECT_ENTRY };
+    const struct sl_packing *run = parcel->run;
+    const uint32_t row = sl_parcel_record_item_at(&run->record, parcel->recorded, position);
 
-    memcpy(name.name, entry->name, SL_NAME_BYTES);
-    return name;
-}
-
-sl_rc sl_packing_read_entry(struct sl_packing *run, const struct sl_recorded_entry *entry,
-                            struct sl_err *err)
-{
-    const struct sl_vault *v = run->prod.vault;
-    const struct sl_object name = entry_name(entry);
-
-    for (size_t i = 0; i < v->keeper_count; i++) {
-        if (!sl_id_equal(&v->keepers[i].id, &entry->keeper))
-            continue;
-        struct sl_keeper *keeper = sl_source_get_disk_keeper(run->source, i);
-        if (keeper != NULL)
-            return sl_keeper_get(keeper, &name, 0, SL_STORED_ENTRY_BYTES, run->entry_buffer, err);
-        return sl_fail_as(
-            err, SL_E_RETRY,
-            SL_TAG("keepers-not-packed", .keepers = sl_printable(v->keepers[i].alias).text),
-            _("the entries of keeper '%s' cannot be packed\n"
-              "  plug in its disk, and run the command again"),
-            sl_printable(v->keepers[i].alias).text);
-    }
-    return sl_fail_as(err, SL_E_MISSING, SL_TAG("not-all-packed"),
-                      _("some entries are at a keeper that is no longer known here"));
+    return sl_entry_listing_owed_routes(run, sl_entry_listing_find_recorded(run, row));
 }
 
 static sl_rc copy_entries_into_parcel(struct open_parcel *parcel, struct sl_err *err)
 {
     struct sl_packing *run = parcel->run;
     const struct sl_view content = { run->entry_buffer, SL_STORED_ENTRY_BYTES };
+    /* A kit cannot verify entries, so the second twin takes them from another keeper. */
+    const bool is_second = parcel->recorded->twin < parcel->recorded->label;
 
     for (uint32_t i = 0; i < parcel->recorded->items; i++) {
-        struct sl_recorded_entry *entry =
-            &run->record.entries[sl_parcel_record_item_at(&run->record, parcel->recorded, i)];
-        const struct sl_object name = entry_name(entry);
+        const uint32_t row = sl_parcel_record_item_at(&run->record, parcel->recorded, i);
+        const struct sl_listed_copy *copy = NULL;
         struct sl_err cause = { 0 };
-        const sl_rc rc = sl_packing_read_entry(run, entry, &cause);
+        const sl_rc rc = sl_entry_listing_read(run, row, is_second, &copy, &cause);
         SL_TRY(sl_check_cancelled(run->sl, err));
         if (rc == SL_OK) {
-            SL_TRY(
-                sl_parcel_writer_add_object(parcel->writer, &entry->keeper, &name, content, err));
+            SL_TRY(sl_parcel_writer_add_object(parcel->writer, &copy->keeper, &copy->name, content,
+                                               err));
             continue;
         }
         if (parcel->omitted.count == 0)
             sl_packing_report_omission(run, &cause);
-        entry->is_owed = true;
-        run->packed_keepers = 0;
+        *owed_routes_at(parcel, i) = SL_RECORDED_UPLOAD | SL_RECORDED_COURIER;
         SL_TRY(sl_number_list_add(&parcel->omitted, i, err));
     }
     return SL_OK;
@@ -133,17 +110,58 @@ static sl_rc copy_packs_into_parcel(struct open_parcel *parcel, struct sl_err *e
     return SL_OK;
 }
 
+static void settle_owed_entries(const struct open_parcel *parcel)
+{
+    for (uint32_t i = 0, next = 0; i < parcel->recorded->items; i++) {
+        if (next < parcel->omitted.count && parcel->omitted.at[next] == i)
+            next++;
+        else
+            *owed_routes_at(parcel, i) &= (uint8_t)~sl_packing_route(parcel->run);
+    }
+}
+
 static void mark_written(const struct open_parcel *parcel)
 {
     struct sl_recorded_parcel *recorded = parcel->recorded;
 
     if (!sl_parcel_record_is_written(recorded))
         recorded->state = parcel->run->job->courier ? SL_RECORDED_CARRIED : SL_RECORDED_WRITTEN;
-    if (recorded->roll == SL_PARCEL_RECORD_NO_ROLL)
+    if (recorded->roll == SL_PARCEL_RECORD_NO_ROLL) {
+        settle_owed_entries(parcel);
         return;
+    }
     memset(recorded->omitted, 0, sizeof recorded->omitted);
     for (size_t i = 0; i < parcel->omitted.count; i++)
         recorded->omitted[parcel->omitted.at[i] / 8] |= (uint8_t)(1u << parcel->omitted.at[i] % 8);
+}
+
+static sl_rc finish_file(struct sl_packing *run, struct sl_parcel_writer *writer, uint32_t label,
+                         struct sl_err *err)
+{
+    uint64_t bytes = 0;
+
+    SL_TRY(sl_parcel_writer_finish(writer, &bytes, err));
+    run->result->numbers[run->result->parcel_count++] = label;
+    run->result->bytes += bytes;
+    return SL_OK;
+}
+
+/* The receiver would ask for a number that never comes, so a cancelled parcel goes empty. */
+static sl_rc write_cancelled_parcel(struct sl_packing *run, uint32_t number, struct sl_err *err)
+{
+    struct sl_recorded_parcel *recorded = &run->record.parcels[number - 1];
+    struct sl_parcel_head head = sl_parcel_record_get_series_position(&run->record, number);
+    SL_AUTO_FREE(parcel_writer) *writer = NULL;
+
+    head.twin = 0;
+    if (!run->earlier[number].is_in_folder || run->job->again != NULL) {
+        SL_TRY(sl_parcel_writer_new(run->os, run->folder.fd, &head, 0, &writer, err));
+        SL_TRY(finish_file(run, writer, head.number, err));
+    }
+    if (recorded->state == SL_RECORDED_UNREADABLE)
+        memset(recorded->omitted, 0xff, sizeof recorded->omitted);
+    recorded->state = SL_RECORDED_CANCELLED;
+    return SL_OK;
 }
 
 static sl_rc write_parcel(struct sl_packing *run, uint32_t number, struct sl_err *err)
@@ -152,12 +170,16 @@ static sl_rc write_parcel(struct sl_packing *run, uint32_t number, struct sl_err
     __attribute__((cleanup(open_parcel_clear))) struct open_parcel parcel = { .run = run,
                                                                               .recorded =
                                                                                   recorded };
-    const struct sl_parcel_head head = sl_parcel_record_get_series_position(&run->record, number);
+    struct sl_parcel_head head = sl_parcel_record_get_series_position(&run->record, number);
     const bool has_entries = recorded->roll == SL_PARCEL_RECORD_NO_ROLL;
     const bool was_written = sl_parcel_record_is_written(recorded);
     const size_t objects = (size_t)recorded->items * (has_entries ? 1u : run->prod.vault->need);
-    uint64_t bytes = 0;
+    const bool is_notice = run->job->courier && sl_parcel_record_is_notice(recorded);
 
+    if (number < run->first && run->earlier[number].is_cancelled)
+        return write_cancelled_parcel(run, number, err);
+    if (is_notice)
+        head.since = head.number;
     SL_TRY(sl_parcel_writer_new(run->os, run->folder.fd, &head, objects, &parcel.writer, err));
     SL_TRY(has_entries ? copy_entries_into_parcel(&parcel, err)
                        : copy_packs_into_parcel(&parcel, err));
@@ -168,13 +190,12 @@ static sl_rc write_parcel(struct sl_packing *run, uint32_t number, struct sl_err
     }
     /* The file in the folder may hold what the disks have lost, so it is not replaced by less. */
     if (parcel.omitted.count == 0 || number >= run->first || !run->earlier[number].is_in_folder) {
-        SL_TRY(sl_parcel_writer_finish(parcel.writer, &bytes, err));
-        run->result->numbers[run->result->parcel_count++] = number;
-        run->result->bytes += bytes;
+        SL_TRY(finish_file(run, parcel.writer, head.number, err));
     } else if (was_written) {
         return SL_OK;
     }
-    mark_written(&parcel);
+    if (!is_notice) /* The uploads still lack its number. */
+        mark_written(&parcel);
     return SL_OK;
 }
 
@@ -204,10 +225,12 @@ sl_rc sl_packing_write_parcels(struct sl_packing *run, struct sl_err *err)
 
     const sl_rc rc = write_queued_parcels(run, &done, &cause);
     for (size_t i = done; i < run->queue.count; i++) {
-        run->result->left_bytes += sl_packing_parcel_bytes(run, run->queue.at[i]);
-        if (run->record.parcels[run->queue.at[i] - 1].roll == SL_PARCEL_RECORD_NO_ROLL)
-            run->packed_keepers = 0;
+        const uint64_t bytes = sl_packing_parcel_bytes(run, run->queue.at[i]);
+        run->result->left_bytes += bytes;
+        run->result->early_left_bytes += i < run->early_parcels ? bytes : 0;
     }
+    if (done < run->early_parcels && run->early_end > 0 && run->result->early_rolls_left == 0)
+        run->result->early_rolls_left = 1; /* at least */
     if (rc != SL_OK && strcmp(cause.kind, SL_PARCEL_DISK_FULL) != 0)
         return sl_fail_from(err, rc, &cause);
     run->result->full |= rc != SL_OK;

@@ -56,8 +56,8 @@ static void print_roll(struct sl_cli *c, const struct sl_parcels_roll *roll)
     else
         sl_cli_print(&c->out, _("only here; packs in parcels: %llu of %llu"),
                      (unsigned long long)roll->packed, (unsigned long long)roll->packs);
-    if (roll->is_proxy)
-        sl_cli_print(&c->out, " (%s)", _("proxy clips"));
+    if (roll->goes_early)
+        sl_cli_print(&c->out, " (%s)", _("proxy clips or sound"));
     if (!roll->is_finished && roll->state == SL_PARCELS_ONLY_HERE)
         sl_cli_print(&c->out, " (%s)", _("its offload is unfinished"));
     sl_cli_print(&c->out, "\n");
@@ -75,22 +75,64 @@ static void print_parcel_number_ranges(struct sl_cli *c, const uint32_t *numbers
     sl_cli_print(&c->out, "\n");
 }
 
-static bool has_proxy_roll(const struct sl_parcels_sent *sent)
+static bool has_early_roll(const struct sl_parcels_sent *sent)
 {
     for (size_t i = 0; i < sent->roll_count; i++)
-        if (sent->rolls[i].is_proxy)
+        if (sent->rolls[i].goes_early)
             return true;
     return false;
+}
+
+static void print_state_of_early_rolls(struct sl_cli *c, const struct sl_parcels_send *job,
+                                       const struct sl_parcels_sent *sent)
+{
+    const uint64_t budget = job->dry_run ? sent->early_bytes : sent->early_left_bytes;
+
+    if (sent->early_rolls_left > 0)
+        sl_cli_print_wrapped(
+            &c->out, _("rolls that go first (named, proxy clips or sound), but do NOT fit: %llu\n"),
+            (unsigned long long)sent->early_rolls_left);
+    else if (has_early_roll(sent))
+        sl_cli_print_wrapped(
+            &c->out, "%s",
+            _("All proxy clips and sound listed above are in these or earlier parcels.\n"));
+    if (sent->early_left_bytes == 0)
+        return;
+    if (sent->early_rolls_left == 0)
+        sl_cli_print_wrapped(&c->out, "%s", _("Some journal entries do not fit.\n"));
+    sl_cli_print_wrapped(&c->out,
+                         _("  to pack them too, run the command again with: --budget %lluM\n"),
+                         (unsigned long long)((budget + 999999) / 1000000));
+}
+
+static void print_how_to_replace_lost_parcels(struct sl_cli *c, const struct sl_parcels_sent *sent)
+{
+    if (sent->parcel_count == 0)
+        sl_cli_print_wrapped(&c->out, "%s", _("There is nothing new to pack.\n"));
+    if (sent->parcel_count == 0 && sent->last_batch[0] != '\0')
+        sl_cli_print(&c->out, _("  if the last batch was lost, make it again with: --again %s\n"),
+                     sent->last_batch);
+    for (size_t i = 0; i < sent->roll_count; i++)
+        if (sent->rolls[i].was_packed_earlier)
+            sl_cli_print(&c->out,
+                         _("roll %s is in earlier parcels\n"
+                           "  if they were lost, give this instead of the roll: --again %s\n"),
+                         sent->rolls[i].number, sent->rolls[i].number);
 }
 
 static void print_footage_not_yet_packed(struct sl_cli *c, const struct sl_parcels_send *job,
                                          const struct sl_parcels_sent *sent, sl_rc rc)
 {
+    if (sent->parcel_count > 0 && rc == SL_OK && job->again == NULL)
+        print_state_of_early_rolls(c, job, sent);
+    if (sent->left_bytes > 0 && rc == SL_OK && job->again != NULL)
+        sl_cli_print_wrapped(&c->out, _("left for later: %s; continue without --again\n"),
+                             sl_amount_format_bytes(sent->left_bytes).text);
     if (sent->left_bytes > 0 && !sent->full && job->again == NULL) {
-        if (!job->courier && !has_proxy_roll(sent))
+        if (!job->courier && !has_early_roll(sent))
             sl_cli_print_wrapped(&c->out, "%s",
                                  _("There is no roll of proxy clips to send first. On Linux, "
-                                   "offload with --proxies to make one.\n"));
+                                   "offload with --shrink to make one.\n"));
         sl_cli_print_wrapped(&c->out,
                              _("left for later: %s; run the same command again to continue\n"),
                              sl_amount_format_bytes(sent->left_bytes).text);
@@ -125,10 +167,8 @@ static void print_result(struct sl_cli *c, const struct sl_parcels_send *job,
     if (sent->parcel_count > 0 && sent->needs_earlier)
         sl_cli_print_wrapped(&c->out, "%s",
                              _("The receiver may need the earlier parcels to use these.\n"));
-    if (sent->parcel_count == 0 && rc == SL_OK)
-        sl_cli_print_wrapped(
-            &c->out, "%s",
-            _("There is nothing new to pack. To replace lost parcels, use --again NUMBERS.\n"));
+    if (rc == SL_OK)
+        print_how_to_replace_lost_parcels(c, sent);
     print_footage_not_yet_packed(c, job, sent, rc);
 }
 
