@@ -56,7 +56,8 @@ static ssize_t read_file(void *self, int, const struct iovec *to, int, off_t at)
     return (ssize_t)count;
 }
 
-static void read_as_parcel(struct memory_file file)
+/* Returns the position of the next parcel in a tar file, or 0. */
+static uint64_t read_parcel_at(struct memory_file file, uint64_t position)
 {
     static uint8_t content[SL_SHARD_BYTES];
     const struct sl_os os = { .self = &file,
@@ -67,7 +68,7 @@ static void read_as_parcel(struct memory_file file)
                               .preadv = read_file };
     SL_AUTO_CLEAR(parcel_reader) reader = { 0 };
 
-    if (sl_parcel_reader_open(&os, SL_OS_CWD, "input", &reader, NULL) != SL_OK ||
+    if (sl_parcel_reader_open_at(&os, SL_OS_CWD, "input", position, &reader, NULL) != SL_OK ||
         reader.whole_count > reader.label.object_count)
         abort();
     if (reader.type == SL_PARCEL_FILE_PARCEL && !reader.label_damaged &&
@@ -76,6 +77,14 @@ static void read_as_parcel(struct memory_file file)
     for (size_t i = 0; i < reader.label.object_count; i++)
         if (sl_parcel_reader_read_object(&reader, i, content, NULL) == SL_OK &&
             i >= reader.whole_count)
+            abort();
+    return reader.next_position;
+}
+
+static void read_as_parcel(struct memory_file file)
+{
+    for (uint64_t at = 0, next = 0; (next = read_parcel_at(file, at)) != 0; at = next)
+        if (next <= at)
             abort();
 }
 

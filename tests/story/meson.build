@@ -184,6 +184,9 @@ test('story clip-names', find_program('clip_names.py'), args: [safelight],
   suite: 'asan', protocol: 'tap', timeout: 600)
 test('story receive-parcels', find_program('receive_parcels.py'), args: [safelight],
   suite: 'long', protocol: 'tap', timeout: 600, env: { 'MALLOC_PERTURB_': '0' })
+test('story receive-nightly', find_program('receive_nightly.py'), args: [safelight],
+  suite: 'long', protocol: 'tap', timeout: 600,
+  env: { 'MALLOC_PERTURB_': '0', 'PYTHONDONTWRITEBYTECODE': '1' })
 test('story age-forms', find_program('age_forms.py'), args: [safelight],
   suite: 'main', protocol: 'tap', timeout: 600, env: { 'PYTHONDONTWRITEBYTECODE': '1' })
 test('story saved-mail', find_program('saved_mail.py'), args: [safelight],

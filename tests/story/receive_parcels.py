@@ -37,12 +37,12 @@ def must(home, *arguments, codes=(0,)):
 class Film:
     """A production whose key folder abroad was copied before any kit was made."""
 
-    def __init__(self, need=1, spare=1):
+    def __init__(self, need=1, spare=1, options=()):
         self.top = Path(tempfile.mkdtemp(dir=".")).resolve()
         self.admin, self.need = self.top / "admin", need
         keepers = [f"--keeper={self.disk(f'k{n}')}" for n in range(need + spare)]
         must(self.admin, "init", "film", "--no-passphrase", f"--need={need}", "--locker=camera",
-             *keepers)
+             *keepers, *options)
         must(self.admin, "home", "abroad", "--out", self.top / "abroad", "--new-no-passphrase")
 
     def disk(self, name):
@@ -69,8 +69,8 @@ class Film:
     def send(self, *options, who="a"):
         """Returns the new parcels by number. Each has the entries, or one pack."""
         out = Path(tempfile.mkdtemp(dir=self.top))
-        must(*self.sender(who, "send"), "--parcels", out, f"--parcel-size={4 * self.need}MiB",
-             *options)
+        size = [] if "--again" in options else [f"--parcel-size={4 * self.need}MiB"]
+        must(*self.sender(who, "send"), "--parcels", out, *size, *options)
         return {int(path.stem[9:]): path for path in sorted(out.glob("*.bin"))}
 
     def raid(self):
@@ -243,7 +243,7 @@ def a_roll_with_lost_files_has_not_arrived():
     deliver(parcels, 2)
     receive(0, "", 1)
     assert film.restored("A") == 3
-    flip(next(TO.glob("receipts/*")), 50)
+    flip(min(TO.glob("receipts/*")), 50)
     deliver(parcels)
     receive(0, "", 1, stored_objects=0)
 
@@ -498,6 +498,10 @@ def main():
                   clips_restore_from_one_or_three_shards, no_entry_of_a_roll_may_be_missing,
                   a_repaired_shard_arrives_under_its_second_name,
                   a_resumed_roll_arrives_from_either_sender, an_unfinished_roll_has_not_arrived]
+    return run_cases(cases)
+
+
+def run_cases(cases):
     failed = 0
     print(f"1..{len(cases)}")
     with tempfile.TemporaryDirectory(dir=os.environ.get("SL_STORY_DIR", "/var/tmp")) as top:

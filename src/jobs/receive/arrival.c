@@ -209,8 +209,8 @@ static enum sl_arrival classify_roll_arrival(const struct sl_journal *j, const s
 
     if (counts->arrived_packs < counts->packs && !check->is_begun)
         return SL_ARRIVAL_ABSENT;
-    /* A kit sends another kit's entries in no order, so a roll's first part may come last. */
-    if (roll->part_count == 0)
+    /* Some entries of a roll may come without it, and name no pack. */
+    if (counts->packs == 0 && (counts->lacks_entries || !is_offload_finished(j, roll)))
         return SL_ARRIVAL_ABSENT;
     if (counts->arrived_packs < counts->packs || counts->lacks_entries)
         return SL_ARRIVAL_PARTIAL;

@@ -131,10 +131,21 @@ static sl_rc receive_shards(struct sl_receive_run *run, struct sl_err *err)
     return rc;
 }
 
+/* A bad download stays in the folder long after a good copy has come. */
+static bool was_received_earlier(const struct sl_catalogue *c, const struct sl_catalogue_parcel *p)
+{
+    for (size_t i = 0; i < c->parcel_count; i++)
+        if (c->parcels[i].was_complete && c->parcels[i].head.number == p->head.number &&
+            sl_parcel_series_equal(&c->parcels[i].head.series, &p->head.series))
+            return true;
+    return false;
+}
+
 static void summarise_parcels(struct sl_receive_run *run)
 {
     const struct sl_catalogue *c = &run->catalogue;
     struct sl_parcels_received *result = run->result;
+    unsigned warnings = 0;
 
     for (size_t i = 0; i < c->parcel_count; i++) {
         const struct sl_catalogue_parcel *p = &c->parcels[i];
@@ -146,11 +157,15 @@ static void summarise_parcels(struct sl_receive_run *run)
         if ((!p->damaged || p->is_downloading) && !p->badly_packed)
             continue;
         result->damaged++;
-        sl_log_as(run->sl, result->damaged > DAMAGE_WARNINGS_MAX ? SL_SAY_DETAIL : SL_SAY_WARNING,
+        const bool is_minor = warnings == DAMAGE_WARNINGS_MAX ||
+                              (result->lost_objects == 0 && was_received_earlier(c, p));
+        warnings += !is_minor;
+        sl_log_as(run->sl, is_minor ? SL_SAY_DETAIL : SL_SAY_WARNING,
                   SL_TAG(p->damaged ? "parcel-damaged" : "parcel-altered",
                          .file = sl_printable(p->path).text),
                   p->damaged
-                      ? _("parcel '%s' is damaged, cut short, or still being synced")
+                      ? _("parcel '%s' is damaged, cut short, or still being synced\n"
+                          "  download it again before you ask the sender")
                       : _("parcel '%s' has data that does not verify: a disk of the sender is "
                           "failing, or somebody altered the parcel"),
                   sl_printable(p->path).text);
@@ -194,7 +209,8 @@ static sl_rc fail_if_anything_missing(const struct sl_receive_run *run, struct s
     if (result->newer > 0 || run->has_unread_parcels)
         return sl_fail_as(err, SL_E_RETRY, SL_TAG("parcels-unreadable"),
                           _("some parcels could not be read"));
-    const bool only_skipped_files = result->parcels == 0 && result->archives + result->foreign > 0;
+    const bool only_skipped_files =
+        result->parcels == 0 && result->archives + result->foreign + result->not_downloaded > 0;
     if (only_skipped_files || (result->series_count == 0 && run->journal == NULL))
         return sl_fail_as(err, SL_E_MISSING, SL_TAG("no-parcels"),
                           _("'%s' contains no parcels of this production"),

@@ -198,6 +198,8 @@ static sl_rc print_rolls(struct sl_cli_out *o, const struct sl_parcels_received 
             SL_TRY(sl_cli_flush_if_full(o, err));
         }
     }
+    if (count_rolls(r, SL_ARRIVAL_PARTIAL) > 0)
+        sl_cli_print_wrapped(o, "%s", _("each clip can be restored as soon as it has come\n"));
     if (needs_other_key)
         sl_cli_print_wrapped(o, "%s",
                              _("some of these rolls are in a locker that you do not have: a member "
