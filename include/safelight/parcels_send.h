@@ -11,9 +11,9 @@
 #define SL_PARCELS_BUDGET_DEFAULT UINT64_C(5000000000)
 
 enum sl_parcels_state {
-    SL_PARCELS_ONLY_HERE, /* some or all of the roll is in no parcel */
+    SL_PARCELS_ONLY_HERE, /* some or all of the roll is in no parcel of this sender */
     SL_PARCELS_PACKED,
-    SL_PARCELS_ARRIVED /* as the user was told; nothing here verifies it */
+    SL_PARCELS_ARRIVED /* as the user was told, unless it is confirmed */
 };
 
 struct sl_parcels_roll {
@@ -24,6 +24,7 @@ struct sl_parcels_roll {
     uint32_t first_parcel, last_parcel; /* its packs are in this range of parcels; 0: none */
     bool goes_early;                    /* it goes before the originals */
     bool was_packed_earlier;            /* it was named, but earlier parcels hold all of it */
+    bool is_confirmed;                  /* it has arrived, and its code was verified */
 };
 
 struct sl_parcels_sent {
@@ -42,7 +43,9 @@ struct sl_parcels_sent {
     /* A budget that fits the named rolls, the early rolls and the entries that go with them; how
      * much of that waits for the next run; and how many of these rolls wait. */
     uint64_t early_bytes, early_left_bytes, early_rolls_left;
-    char last_batch[24]; /* the numbers of this route's previous run, such as "4-7"; or "" */
+    char last_batch[24];     /* the numbers of this route's previous run, such as "4-7"; or "" */
+    char (*other_codes)[12]; /* reported codes that belong to no roll of this sender */
+    size_t other_code_count;
 };
 void sl_parcels_sent_clear(struct sl_parcels_sent *sent);
 
@@ -69,6 +72,7 @@ sl_rc sl_parcels_send(struct sl *sl, const struct sl_parcels_send *job, struct s
                       struct sl_err *err);
 
 /* Records that the receiver reported these rolls as arrived: all of them or, on failure, none.
+ * Each string is a roll, an arrival code, or the receiver's message, of which only codes count.
  * *ret lists only these rolls, and the caller clears it. */
 sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const char *const *rolls,
                               size_t count, bool dry_run, struct sl_parcels_sent *ret,

@@ -153,9 +153,11 @@ def a_damaged_parcel_is_made_again(page, world):
     page.click("pack")
     page.click("done")
     assert parcels[-1].read_bytes() == whole
+    shutil.copytree(world.top / "editor", world.top / "abroad")
+    received = world.native("receive", "--home=abroad", downloads, "whole")
     page.click("arrived")
-    page.look("mark-arrived")
-    page.click("yes")
+    page.answer("parcels-codes", codes=received["message"])
+    page.click("done")
     page.has("[data-parcels=arrived]")
 
 

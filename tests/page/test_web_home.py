@@ -3,6 +3,7 @@
 """Home, its advice about raids, and parcels, in the window. Prints TAP."""
 import re
 import shutil
+import shutil
 import sys
 
 from app_production import files_in
@@ -182,9 +183,29 @@ def pack_for_a_courier(laptop: Laptop, window: Window) -> None:
     window.click("done")
     window.at("send-abroad")
     assert window.count("[data-parcels=packed]") == window.count("[data-parcels=only-here]") == 1
+    number = window.text("[data-parcels=packed] b")
     window.click("arrived")
-    window.click("yes")
-    window.has("[data-parcels=arrived]")
+    window.answer("parcels-codes", codes=number)
+    window.reads("A roll's number is not enough", ".wrong")
+    window.look("parcels-codes")
+    window.click("back")
+    window.reads("Rolls known to have arrived: 0 of 2")
+    window.look("send-abroad")
+
+
+def enter_codes(window: Window, message: str) -> None:
+    """The member has packed nothing, and learns from the codes what the kit has sent."""
+    window.place("keepers")
+    window.click("send-abroad")
+    window.reads("Not sent with this key")
+    window.click("arrived")
+    window.answer("parcels-codes", codes="48210-93759")
+    window.reads("48210-93759 has a mistake", ".wrong")
+    window.answer("parcels-codes", codes="48210-93758 " * 400 + message)
+    window.reads("Rolls confirmed as arrived: 2")
+    window.look("parcels-confirmed")
+    window.click("done")
+    window.has("[data-parcels=arrived]", 2)
 
 
 def receive_status(laptop: Laptop, window: Window, source: object) -> int:
@@ -213,8 +234,17 @@ def a_kit_sends_parcels_and_a_member_receives_them(laptop: Laptop) -> None:
     window.look("parcels-too-few-disks")
     laptop.plug(DISKS[0])
     window.click("retry")
+    window.reads("How much can you upload tonight?")
     window.click("pack")
     window.reads("Folder: parcels, in your personal folder")
+    window.click("done")
+    window.click("again")
+    window.has("[data-does=no-numbers]")
+    window.look("parcels-again")
+    shutil.rmtree(f"{laptop.person}/parcels")  # The whole batch is lost.
+    window.click("no-numbers")
+    window.click("here")
+    window.click("pack")
     window.click("done")
     window.click("again")
     window.answer("parcels-again", numbers="99")
@@ -247,12 +277,20 @@ def a_kit_sends_parcels_and_a_member_receives_them(laptop: Laptop) -> None:
     window.answer("parcels-source", source="parcels")
     window.click("here")
     window.reads("Every known roll has arrived")
+    window.click("copy-message")
+    window.reads("Copied.")
+    window.look("parcels-received")
+    window.click(".parcel-report summary")
+    message = window.text("#all-codes")
     window.click("footage")
     window.has("[data-does=clip]", 2)
     window.place("home")
     window.has("[data-step=received]")
     assert "would survive" not in window.text()
     window.look("home-received")
+    for name in DISKS:
+        laptop.plug(name)
+    enter_codes(window, message)
 
 
 if __name__ == "__main__":

@@ -43,7 +43,8 @@ first=$(store crew A001 --kit cam.kit)
 rotten=$(find disks/a -type f -size +1M)
 cp -a A001 A002 && clip A002/CLIP/C0002.MXF 1
 second=$(store admin A002)
-that "status__lists_a_kits_rolls" says "$first: only here" as crew status --kit cam.kit
+that "status__lists_a_kits_rolls" \
+    says "$first: not sent with this key" as crew status --kit cam.kit
 that "  without_their_names" test "$(grep -c 'A001\|camera' .heard)" = 0
 that "a_locked_roll__has_no_name" fails 3 "give its number" as friend send --parcels none A002
 that "its_number__packs_it" as friend send --parcels reused "$second"

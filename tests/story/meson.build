@@ -67,6 +67,7 @@ foreach story, suites : {
   '68-check-in': ['long'],
   '69-forced-withdrawal': ['long'],
   '69-unreadable-withdrawals': ['long'],
+  '69-arrival-codes': ['long'],
   '69-parcels-from-a-member': ['long'],
   # People.
   '45-recover-from-trustees': ['long'],

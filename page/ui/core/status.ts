@@ -160,7 +160,9 @@ export interface Status extends Answer {
     rolls: StatusRoll[];
     undecided_work?: WorkItem[];
     revoked_rolls: RevokedRoll[];
-    parcel_rolls: { number: string, parcels: ParcelState, proxy: boolean, finished: boolean }[];
+    parcel_rolls: {
+        number: string, parcels: ParcelState, confirmed: boolean, proxy: boolean, finished: boolean,
+    }[];
 
     exposed_lockers: { locker: string, alias: string, certain: boolean }[];
     exposed_kits: { alias: string }[];

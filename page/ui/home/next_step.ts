@@ -28,6 +28,7 @@ import { goHome, goOutside, goTo } from "../shell/places";
 import { lacksTrustees, protectKey, raidRisk } from "./risks";
 
 const EXIT_RETRY = 6; // `status` ends with it if no keeper answers.
+const RECENT_SECONDS = 2 * 86400;
 
 interface NextStep {
     name: string;
@@ -131,9 +132,23 @@ export function urgentStep(key: Key, status?: Status): NextStep | false {
             healthStep(status, "weak")) || workStep(status) || peopleStep(status);
 }
 
+/** Older rolls are left out, because a kit has probably sent them. */
+function tonightStep(status: Status): NextStep | false {
+    const recent = new Set(status.rolls.map((roll) =>
+        Date.now() / 1000 - roll.claimed < RECENT_SECONDS && !roll.misread && roll.number));
+    return !status.received_copy && status.parcel_rolls.some((roll) =>
+        roll.proxy && roll.finished && roll.parcels === "only-here" && recent.has(roll.number)) &&
+        { name: "tonight", sign: "parcel", title: _("Send the new proxy clips abroad tonight"),
+            text: _("If another key has sent them, enter the receiver's codes instead."),
+            label: _("Send abroad"), act: () => goTo("keepers", sendAbroad) };
+}
+
 /** For a Home that has neither an urgent step nor a card to offer. */
 export function routineStep(status: Status, hasDiskTasks: boolean): NextStep | false {
     const hasRolls = status.rolls.length > 0, raid = raidRisk(status);
+    const tonight = raid.level !== "survives" && tonightStep(status);
+    if (tonight)
+        return tonight;
     if (hasRolls && raid.level === "lost")
         return { name: "raid", sign: "pin", title: _("One raid could lose footage"),
             label: _("See what to do"), act: raid.act };

@@ -13,6 +13,7 @@ import { pathOf } from "../core/paths";
 import { go, show } from "../core/screen";
 import { sharedStatus, statusPending } from "../core/shared_status";
 import { type Raid, type Status } from "../core/status";
+import { say } from "../core/text";
 import { diskTasks } from "../keepers/disk_tasks";
 import { addKeeper } from "../keepers/replace_disk";
 import { isServer } from "../keepers/rows";
@@ -33,6 +34,7 @@ function raidView(key: Key, status: Status) {
     const away = status.keepers.filter((one) => one.away && !one.lost);
     const failing = away.filter((one) => isServer(one) || diskOf(pathOf(one, "place")));
     const isPluggedIn = away.some((one) => diskOf(pathOf(one, "place")));
+    const unsent = status.parcel_rolls.filter((roll) => roll.parcels === "only-here").length;
     return [
         pageHead(_("What would one raid take?"), "",
             needs((raid) => raid.add_keepers + raid.add_on_set) &&
@@ -48,6 +50,8 @@ function raidView(key: Key, status: Status) {
             warning(_("Part of the film cannot be restored even now.")),
         here.length > 0 && make("section card stack", { id: "raid-here" },
             make("h2", {}, _("If everything here is taken")), here.map((line) => big(line))),
+        unsent > 0 && soft(say(_("Rolls not sent abroad with this key: %s."), unsent), " ",
+            _("Parcels of other keys are not counted.")),
         taskPanel(diskTasks(key, status, true)),
         raidLines({ ...status, raids: otherRaids(status) }), oneKeeperWarning(status.need),
         big(_("Keep the recovery phrase or a spare key in another place too.")),

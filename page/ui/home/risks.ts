@@ -26,6 +26,7 @@ interface Risk {
     /** "elsewhere": the film survives on a condition that only the user can check. */
     level: "survives" | "elsewhere" | "unknown" | "lost" | "pending";
     outcome: Content;
+    limit?: Content;
     advice: Content;
     act: () => unknown;
 }
@@ -120,6 +121,7 @@ export function raidRisk(status: Status): Risk & { raid?: Raid } {
     if (here || dangers.length > 0) {
         const isAbroad = rolls.length > 0 && rolls.every((roll) => roll.parcels === "arrived");
         return { ...link, level: isAbroad ? "unknown" : "lost", outcome: lossOutcome(status, here),
+            limit: rolls.length > 0 && !isAbroad && _("Parcels of other keys are not counted."),
             raid: here || dangers[0].what === "machine" ? undefined : dangers[0],
             advice: dangers.length === 0 || hasAbsentKeeper(status) ? _("See what to do")
                 : shortRaidAdvice(dangers, status) };
@@ -166,6 +168,7 @@ function riskCard(name: string, sign: Icon, event: Content, risk: Risk) {
             : risk.level === "pending" ? tile("clock")
                 : tile("alert", risk.level === "lost" ? "bad" : "warn"),
         make("div grow", {}, small(event), make("h2", {}, risk.outcome),
+            risk.limit && small(risk.limit),
             button("risk-" + name, risk.advice, risk.act, "link")));
 }
 

@@ -18,7 +18,7 @@ const FIRST_ROLLS = 50; // The table is drawn again several times a second.
 
 /** If a restore needs several keepers, a raid can destroy a roll that is also on an absent disk. */
 export function atRiskLabel({ need }: Status) {
-    return need === 1 ? _("Only here") : _("Too few copies elsewhere");
+    return need === 1 ? _("At no keeper elsewhere") : _("Too few copies elsewhere");
 }
 
 /** An absent keeper shows what it held when it was last seen, without a warning. */

@@ -115,8 +115,8 @@ function keeperTasks(status: Status) {
 function spoolCard(status: Status, isFirst: boolean) {
     const { unfinished } = status, waits = status.waiting_objects > 0, kind = isFirst ? "main" : "";
     const absent = activeKeepers(status).filter((one) => one.away && one.waiting > 0);
-    const onlyHere = status.parcel_rolls.filter((roll) =>
-        roll.finished && !roll.proxy && roll.parcels === "only-here").length;
+    const unsent = status.parcel_rolls.filter((roll) =>
+        roll.finished && roll.parcels === "only-here").length;
     const due = waits || unfinished > 0;
     return (due || !status.health) && stateCard({ id: "spool" }, {
         sign: due ? ["clock", "warn"] : ["laptop", ""], marked: isFirst && due,
@@ -128,7 +128,7 @@ function spoolCard(status: Status, isFirst: boolean) {
                     unfinished), " ", _("Plug each card in again when its keepers are working.")),
             !status.can_read && status.rotation &&
                 raidSentences(status.rotation).map((sentence) => soft(sentence)),
-            onlyHere > 0 && soft(say(_("Rolls not yet packed to be sent abroad: %s."), onlyHere))],
+            unsent > 0 && soft(say(_("Rolls not sent abroad with this key: %s."), unsent))],
         buttons: waits
             ? button("send", _("Send waiting data"), () => goTo("keepers", sendWaiting), kind)
             : due && button("back-up", _("Back up"), () => goTo("backup"), kind),

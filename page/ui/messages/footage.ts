@@ -88,6 +88,12 @@ export const FOOTAGE_SENTENCES: Sentences = {
     "no-packing-list": () =>
         [_("This kit cannot put all of the footage into parcels here. A member's key can.")],
     "roll-not-packed": () => [_("Roll %s is not packed."), "roll"],
+    "arrival-code-mistyped": () =>
+        [_("The code %s has a mistake, so nothing was recorded. Ask for its ten digits again."), "name"],
+    "arrival-code-unknown": () =>
+        [_("This key knows no roll with the code %s. Check its digits, or open the kit or key that sent the roll."), "name"],
+    "arrival-code-missing": () =>
+        [_("This has no code. A code has ten digits, and only the receiver sees it. A roll's number is not enough.")],
     "roll-skipped": () =>
         [_("Roll %s was not completely packed here, and will now be skipped. Make sure that it has really arrived."), "roll"],
     "roll-sent-again": () =>

@@ -2,7 +2,7 @@
 //
 // The answers of the jobs that the parcels screens run (docs/reference/json.md).
 
-import { type Status } from "../core/status";
+import { type ParcelState, type Status } from "../core/status";
 
 /** A run that failed before it had a plan has none of these. */
 interface Packed {
@@ -11,6 +11,10 @@ interface Packed {
     bytes: number;
     upload_seconds: number;
     left_bytes: number;
+    early_bytes: number;
+    early_rolls_left: number;
+    last_batch: string;
+    rolls?: { number: string, state: ParcelState, early: boolean, packed_earlier: boolean }[];
     full: boolean;
     needs_earlier: boolean;
 }
@@ -20,6 +24,9 @@ export interface ReceivedRoll {
     state: "absent" | "partial" | "unfinished" | "untrusted" | "misread" | "arrived";
     packs: number;
     arrived_packs: number;
+    /** Only a roll that has arrived has these. */
+    code?: string;
+    in_message?: boolean;
 }
 
 interface Received {
@@ -29,6 +36,8 @@ interface Received {
     parcels: number;
     stored_bytes: number;
     waiting: number;
+    message: string;
+    message_all: string;
 }
 
 export interface ParcelsAnswers {
@@ -37,6 +46,6 @@ export interface ParcelsAnswers {
     "try-courier": Packed;
     "pack-parcels": Packed;
     "pack-courier": Packed;
-    "parcels-arrived": object;
+    "parcels-codes": { rolls: { number: string }[], other_codes: string[] };
     "receive": Received;
 }

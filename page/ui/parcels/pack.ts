@@ -3,7 +3,7 @@
 // One run of packing parcels: its destination, its size, and what to do with the files.
 
 import { type Content, make } from "../../common/dom";
-import { _, locale } from "../../common/language";
+import { _ } from "../../common/language";
 import { type AnswerOf } from "../core/answers";
 import { actions, back, button } from "../core/controls";
 import { host } from "../core/host";
@@ -15,17 +15,12 @@ import { type Back, BACK, moment, question } from "../core/screen";
 import { amount, facts, say } from "../core/text";
 import { warningNotes, warningsOf } from "../core/warnings";
 import { type Run, world } from "../core/world";
+import { budgetField, HOUR_BYTES, proposedBudget, uploadTime } from "./amount";
 import { acknowledgeRun, folderWords, followRun, numberedSteps, startParcelRun } from "./parts";
 
 type PackAnswer = AnswerOf<"pack-parcels">;
 
 const PARCEL_FOLDER = "parcels"; // as in src/programs/web/job_table.c
-
-function uploadTime(seconds: number) {
-    const [unit, size] = seconds > 5400 ? ["hour", 3600] : ["minute", 60];
-    return new Intl.NumberFormat(locale(), { style: "unit", unit, unitDisplay: "long" })
-        .format(Math.ceil(seconds / size));
-}
 
 function packedFacts(answer: PackAnswer) {
     return facts(amount(answer.bytes), say(_("Parcels: %s"), answer.parcels),
@@ -40,15 +35,41 @@ function packingProblem(answer: PackAnswer): Content {
     return answer.exit !== 0 && [wrong(problemText(answer)), details([answer.error])];
 }
 
-function askToPack(plan: PackAnswer, courier: boolean) {
+/** Says whether tonight's amount holds what must not wait. */
+function earlyRollsNote(plan: PackAnswer, hasTicked: boolean): Content {
+    if (plan.early_rolls_left > 0)
+        return warning(say(hasTicked ? _("The ticked rolls, proxy clips and sound need %s, and do not all fit.")
+            : _("The proxy clips and sound need %s, and do not all fit."), amount(plan.early_bytes)));
+    if (plan.exit !== 0 || plan.left_bytes === 0 || hasTicked)
+        return false;
+    return big(plan.rolls?.some((roll) => roll.early && roll.state === "only-here")
+        ? _("All waiting proxy clips and sound fit. Originals fill the rest.")
+        : _("No proxy clips are waiting, so this is only a part of the originals. Make proxy clips when you back up a card."));
+}
+
+/** What to make again if the user expected parcels, but they were all made before. */
+function earlierParcels({ rolls = [], last_batch: lastBatch }: PackAnswer) {
+    return rolls.filter((roll) => roll.packed_earlier).map((roll) => roll.number).join() ||
+        (rolls.some((roll) => roll.state !== "arrived") ? lastBatch : "");
+}
+
+type PlanChoice = "pack" | "retry" | "elsewhere" | "again" | { budget: number } | Back;
+
+/** @param budget 0 if the amount cannot be chosen */
+function askToPack(plan: PackAnswer, courier: boolean, budget: number, hasTicked: boolean) {
     const canPack = plan.parcels > 0, failed = plan.exit !== 0;
-    return question<"pack" | "retry" | "elsewhere" | Back>("parcels-plan", (done) => [
+    return question<PlanChoice>("parcels-plan", (done) => [
         heading(canPack ? _("Ready to pack") : failed ? _("Nothing can be packed yet")
             : _("There is nothing new to pack")),
-        canPack && [make("p paper", {}, packedFacts(plan)), !courier &&
-            big(say(_("Uploading takes about %s at 2 Mbit/s."), uploadTime(plan.upload_seconds)))],
+        canPack && [budget > 0 && budgetField(plan, budget, (bytes) => done({ budget: bytes })),
+            make("p paper", {}, packedFacts(plan)), !courier &&
+            big(say(_("Uploading takes about %s at 2 Mbit/s."), uploadTime(plan.bytes))),
+            budget > 0 && earlyRollsNote(plan, hasTicked)],
         packingProblem(plan), !canPack && warningNotes(plan),
         actions(canPack && button("pack", _("Pack the parcels"), () => done("pack"), "main"),
+            budget > 0 && !failed && (!canPack || plan.rolls?.some((one) => one.packed_earlier)) &&
+                earlierParcels(plan) &&
+                button("again", _("Make the earlier parcels again"), () => done("again")),
             (failed || warningsOf(plan).length > 0) && [
                 !failedWith(plan, "parcels-folder") &&
                     button("retry", _("I have plugged in more disks"), () => done("retry")),
@@ -57,24 +78,44 @@ function askToPack(plan: PackAnswer, courier: boolean) {
         canPack && warningNotes(plan)]); // A long list must not push the button out of view.
 }
 
+/** Without a chosen budget, an upload gets the proposed one. */
+async function planParcels(key: Key, courier: boolean, order: JobFields, chosen?: number) {
+    const attempt = async (budget: number) => {
+        const fields = budget > 0 ? { ...order, budget: String(budget) } : order;
+        const plan = await run(courier ? "try-courier" : "try-parcels", fields, key);
+        return { budget, fields, plan };
+    };
+    if (courier || order.again)
+        return attempt(0);
+    const first = await attempt(chosen ?? HOUR_BYTES);
+    const budget = chosen ?? proposedBudget(first.plan.early_bytes);
+    return budget === first.budget ? first : attempt(budget);
+}
+
 /** Starts the run, unless the user goes back. `order` has rolls, or the numbers to repeat. */
 export async function packParcels(key: Key, courier: boolean, order: JobFields): Promise<void> {
     const place = await host.parcels.chooseOutbox(() => courier
         ? [heading(_("Choose the courier's disk")),
             warning(_("A courier must never carry a key or a recovery phrase together with parcels."))]
         : heading(_("Where shall the parcels wait for the upload?")), courier);
+    let wanted = order, chosen: number | undefined;
     while (place !== BACK && await host.allowWriting() !== BACK) {
         moment();
-        const fields = { ...order, place };
-        const plan = await run(courier ? "try-courier" : "try-parcels", fields, key);
-        const next = await askToPack(plan, courier);
+        const { budget, fields, plan } =
+            await planParcels(key, courier, { ...wanted, place }, chosen);
+        const next = await askToPack(plan, courier, budget, "each0" in wanted);
         if (next === "pack")
             return startParcelRun(courier ? "pack-courier" : "pack-parcels", fields, key);
         if (next === "elsewhere")
-            return packParcels(key, courier, order);
+            return packParcels(key, courier, wanted);
         if (next === BACK)
             break;
-        await host.chooseKeepers(true);
+        if (next === "retry")
+            await host.chooseKeepers(true);
+        else if (next === "again")
+            wanted = { again: earlierParcels(plan) };
+        else
+            chosen = next.budget;
     }
     return undefined;
 }
@@ -82,7 +123,7 @@ export async function packParcels(key: Key, courier: boolean, order: JobFields):
 function deliverySteps(one: Run) {
     const folder = folderWords(one, PARCEL_FOLDER);
     const call: [Content, Content] = [_("Call the receiver"),
-        _("Then record here which rolls have arrived, and make lost parcels again.")];
+        _("Then enter their codes here, and make lost parcels again.")];
     return one.errand === "pack-courier" ? [
         warning(_("A courier must never carry a key or a recovery phrase together with parcels.")),
         numberedSteps([_("Eject the disk, and give it to the courier"), folder], call),
@@ -107,8 +148,10 @@ export async function followPacking(started: Run) {
         one.stopped && answer.exit !== 0 ? warning(_("You have stopped it."))
             : packingProblem(answer),
         hasParcels && deliverySteps(one),
-        (answer.left_bytes > 0 || answer.exit !== 0) &&
-            big(_("This is not everything. Pack again to continue.")),
+        answer.exit !== 0 || answer.early_rolls_left > 0
+            ? big(_("This is not everything. Pack again to continue."))
+            : one.errand === "pack-parcels" &&
+                big(_("Send again every night, after the day's last card.")),
         hasParcels && answer.needs_earlier && big(_("The receiver needs the earlier parcels too.")),
         warningNotes(answer)]);
     await acknowledgeRun(one);

@@ -9,22 +9,22 @@ import { button } from "../core/controls";
 import { host } from "../core/host";
 import { resultOf } from "../core/jobs";
 import { type Key, readers } from "../core/keys";
-import { details, problemOf, problemText } from "../core/messages";
-import { big, heading, listPanel, pageHead, pill, row, tile, warning, wrong } from "../core/parts";
+import { details, failedWith, problemOf, problemText } from "../core/messages";
+import { big, heading, pageHead, warning, wrong } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { poll } from "../core/poll";
 import { BACK, question, show, within } from "../core/screen";
 import { session } from "../core/session";
-import { amount, facts, percent, say } from "../core/text";
+import { amount, facts, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Run } from "../core/world";
 import { showLostOrTaken } from "../people/lost";
 import { useKey } from "../shell/open";
 import { goHome, goOutside, goTo, useChrome } from "../shell/places";
-import { type ReceivedRoll } from "./answers";
 import {
-    acknowledgeRun, folderWords, followRun, numberedSteps, parcelRun, readOut, startParcelRun,
+    acknowledgeRun, folderWords, followRun, numberedSteps, parcelRun, startParcelRun,
 } from "./parts";
+import { allCodes, reportPanel } from "./report";
 
 type ReceiveAnswer = AnswerOf<"receive">;
 
@@ -33,40 +33,22 @@ function chooseParcels() {
         big(_("Download them into a folder of their own, and extract any zip file. Or plug in the courier's disk."))]);
 }
 
-function arrivalPill(roll: ReceivedRoll) {
-    return roll.state === "arrived" ? pill(_("Arrived"), "check") : pill({
-        absent: _("Has not come"),
-        partial: facts(_("Incomplete"),
-            roll.arrived_packs < roll.packs && percent(roll.arrived_packs / roll.packs)),
-        unfinished: _("Backup not finished"),
-        untrusted: _("Written with a revoked or unknown key"),
-        misread: _("The card was misread"),
-    }[roll.state], "alert", "warn");
-}
-
-function reportPanel(rolls: ReceivedRoll[], series: ReceiveAnswer["series"]) {
-    const rank = (roll: ReceivedRoll) => Number(roll.state === "arrived");
-    return listPanel(_("Read this to the sender"), "",
-        series.map((one) => one.again !== "" && row(tile("parcel", "warn"),
-            [_("Send these parcels again:"), " ", readOut(one.again)],
-            say(_("Series %s"), one.series))),
-        [...rolls].sort((a, b) => rank(a) - rank(b)).map((roll) =>
-            row(tile("film"), readOut(roll.number), "", arrivalPill(roll))));
-}
-
 function receivedView(one: Run, answer: ReceiveAnswer, done: (next: "more" | "footage") => void) {
-    const { rolls } = answer, isComplete = answer.exit === 0;
+    // On an ordinary night, the parcels end in the middle of an original.
+    const { rolls } = answer, isComplete = answer.exit === 0 || failedWith(answer, "rolls-continue");
     const more = (text: string, kind: string) => button("more", text, () => done("more"), kind);
     if (rolls === undefined || answer.code === "missing")
         return [heading(_("The parcels were not received")),
             wrong(one.stopped ? _("You have stopped it.") : problemText(answer)),
-            warningNotes(answer), details([answer.error]), more(_("Try again"), "main")];
+            warningNotes(answer), details([answer.error]), more(_("Try again"), "main"),
+            allCodes(answer)];
     const hasFootage = rolls.some((roll) => roll.arrived_packs > 0);
     const isAll = rolls.length > 0 && rolls.every((roll) => roll.state === "arrived");
     const footageFirst = isComplete && hasFootage;
     return [
         pageHead(isComplete && isAll ? _("Every known roll has arrived")
-            : _("Not everything has arrived"),
+            : isComplete ? _("These parcels are stored. More footage is still to come")
+                : _("Not everything has arrived"),
         facts(say(_("Parcels: %s"), answer.parcels),
             say(_("Newly stored: %s"), amount(answer.stored_bytes))),
         more(_("Receive more parcels"), footageFirst ? "" : "main"),
@@ -74,13 +56,12 @@ function receivedView(one: Run, answer: ReceiveAnswer, done: (next: "more" | "fo
             footageFirst ? "main" : "")),
         answer.waiting > 0 &&
             warning(_("Do not delete any parcel yet. Some cannot be verified until others come.")),
-        !isComplete && problemOf(answer),
-        make("div two parcel-report", {}, reportPanel(rolls, answer.series), numberedSteps(
-            [_("Call the sender"), _("Report the rolls that have arrived, and any missing parcels.")],
+        !isComplete && problemOf(answer), warningNotes(answer),
+        make("div two parcel-report", {}, reportPanel(answer), numberedSteps(
+            [_("Call the sender"), _("Send the message, or read out each code and any missing parcels.")],
             [_("Copy the stored film to a second disk"),
                 folderWords(one, host.parcels.storeFolder)],
-            [_("Save each roll once"), _("Only that shows that your key can decrypt it.")])),
-        warningNotes(answer)];
+            [_("Save each roll once"), _("Only that shows that your key can decrypt it.")]))];
 }
 
 async function followReceiving(started: Run) {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// "Send abroad": shows which rolls are only here, packed or arrived, and offers the routes.
+// "Send abroad": shows which rolls are packed or have arrived, and offers the routes.
 
 import { make } from "../../common/dom";
-import { _ } from "../../common/language";
+import { _, digits } from "../../common/language";
 import { awayWords } from "../backup/disk_trouble";
 import { actions, back, button, choice, field, form, submit, typed } from "../core/controls";
 import { host } from "../core/host";
@@ -15,20 +15,26 @@ import {
 } from "../core/parts";
 import { type Back, BACK, draw, go, moment, question, show } from "../core/screen";
 import { sessionState } from "../core/session";
-import { type ParcelState, type Status, type StatusRoll } from "../core/status";
+import { type Status, type StatusRoll } from "../core/status";
 import { daysAgo, facts, named, say } from "../core/text";
 import { requireMemberKey } from "../shell/open";
 import { goTo, useChrome } from "../shell/places";
+import { enterCodes } from "./codes";
 import { followPacking, packParcels } from "./pack";
 import { PACKING_JOBS, parcelRun, readOut } from "./parts";
 
 type ParcelRoll = Status["parcel_rolls"][number];
+
+const FIRST_PARCEL_ROLLS = 30; // The list is drawn again several times a second.
+const AGAIN_MAX = 300; // Their numbers must fit into one field of a job.
+const TICKED_MAX = 50; // The window runs no command with many more arguments.
 
 const sending = sessionState(() => ({
     /** The numbers of the ticked rolls. They stay ticked, because a roll may take several runs. */
     chosen: new Set<string>(),
     /** The keys whose user has answered whether a key is abroad. */
     asked: new Set<string>(),
+    showsAll: false,
 }));
 
 /** Parcels are of no use if every key that reads them is taken together with the disks. */
@@ -52,54 +58,48 @@ async function askKeyAbroad(key: Key, status: Status): Promise<boolean> {
     return goesOn === true;
 }
 
-/** A marked roll is left off the next courier's disk, so a false report could lose it. */
-async function markArrived(key: Key, number: string) {
-    if (await question<true | Back>("mark-arrived", (done) => [
-        heading(_("Did the receiver report this roll as arrived?")),
-        make("p paper", {}, readOut(number)),
-        warning(_("Be sure who is speaking. Safelight cannot check this, and skips the roll from now on.")),
-        actions(button("yes", _("Mark as arrived"), () => done(true), "main"), back(done)),
-    ]) === BACK)
-        return;
-    moment();
-    const answer = await run("parcels-arrived", { id: number }, key);
-    if (answer.exit === 0)
-        sending().chosen.delete(number);
-    else
-        await trouble(() => _("The work was not finished"), answer);
-}
-
 /** Persian and Arabic keyboards have their own digits and comma. */
 function asciiNumbers(text: string) {
-    return text.replace(/[٠-٩۰-۹]/g, (digit) => String(digit.charCodeAt(0) % 16))
+    return text.replace(/\p{Cf}/gu, "")
+        .replace(/[٠-٩۰-۹]/g, (digit) => String(digit.charCodeAt(0) % 16))
         .replace(/\s*[-–]\s*/g, "-").split(/[\s,،٬]+/).filter(Boolean).join(",");
 }
 
-async function packAgain(key: Key) {
+/** The receiver cannot ask for a batch of which nothing came, so its rolls can be chosen too. */
+async function packAgain(key: Key, status: Status) {
+    const packed = status.parcel_rolls.filter((roll) => roll.parcels === "packed");
+    const ticked = packed.filter((roll) => sending().chosen.has(roll.number));
+    const lost = (ticked.length > 0 ? ticked : packed.slice(-AGAIN_MAX)).map((roll) => roll.number);
     for (let refused = false; ; refused = true) {
         const again = await question<string | Back>("parcels-again", (done) => form("again",
             () => done(asciiNumbers(typed("numbers"))), heading(_("Make lost parcels again")),
             field("numbers", _("The numbers that the receiver asks for"),
                 { required: true, dir: "ltr", maxlength: 1000 }),
             wrong(refused && [_("Type only numbers, like this:"), " ", readOut("3,4,6-9")]),
-            actions(submit(_("Continue")), back(done))));
+            small(_("To repeat everything from one number on, add a dash:"), " ", readOut("7-")),
+            actions(submit(_("Continue")), back(done)),
+            lost.length > 0 && choice("no-numbers", "parcel", _("The receiver has no numbers"),
+                say(ticked.length > 0 ? _("Repeat the ticked rolls: %s")
+                    : _("Repeat the packed rolls that have no code yet: %s"), lost.length),
+                () => done(lost.join()))));
         if (again === BACK)
             return;
-        if (again.split(",").every((range) => /^\d+(-\d+)?$/.test(range))) {
+        if (again.split(",").every((range) => /^\d+(-\d*|-\d{3}-\d{3})?$/.test(range))) {
             await packParcels(key, false, { again });
             return;
         }
     }
 }
 
-function parcelPill(state: ParcelState) {
-    return state === "arrived" ? pill(_("Arrived, as you were told"), "check")
-        : state === "packed" ? pill(_("Packed"), "parcel", "act")
-            : pill(_("Only here"), "pin", "warn");
+function parcelPill({ parcels, confirmed }: ParcelRoll) {
+    if (parcels === "arrived")
+        return confirmed ? pill(_("Arrived"), "check") : pill(_("Arrived, as you were told"));
+    return parcels === "packed" ? pill(_("Packed, no code yet"), "parcel", "act")
+        : pill(_("Not sent with this key"));
 }
 
 /** @param known absent with a kit, which knows a roll only by its number */
-function parcelRollRow(roll: ParcelRoll, known: StatusRoll | undefined, arrived: () => void) {
+function parcelRollRow(roll: ParcelRoll, known: StatusRoll | undefined) {
     const { chosen } = sending(), { number } = roll;
     const onchange = () => {
         if (!chosen.delete(number))
@@ -108,40 +108,58 @@ function parcelRollRow(roll: ParcelRoll, known: StatusRoll | undefined, arrived:
     };
     return make("div row", { id: "roll-" + number, "data-parcels": roll.parcels },
         make("label check grow", {},
-            make("input", { type: "checkbox", checked: chosen.has(number), onchange }),
+            make("input", { type: "checkbox", checked: chosen.has(number), onchange,
+                disabled: !chosen.has(number) && chosen.size >= TICKED_MAX }),
             make("span", {}, make("b", {}, readOut(number)), small(facts(
                 known?.readable && named(known.roll), known && daysAgo(known.claimed),
-                roll.proxy && _("proxy clips"), !roll.finished && _("Backup not finished"))))),
-        roll.parcels === "packed" && button("arrived", _("Mark as arrived"), arrived, "link"),
-        parcelPill(roll.parcels));
+                roll.proxy && _("proxy clips or sound"),
+                !roll.finished && _("Backup not finished"))))),
+        parcelPill(roll));
+}
+
+/** The newest rolls come first, and those that have arrived last. */
+function parcelRollList(status: Status) {
+    const known = new Map(status.rolls.map((roll) => [roll.number, roll]));
+    const rank = (roll: ParcelRoll) => Number(roll.parcels === "arrived");
+    const rolls = [...status.parcel_rolls].reverse().sort((a, b) => rank(a) - rank(b));
+    const shown = rolls.filter((roll, i) =>
+        i < FIRST_PARCEL_ROLLS || sending().showsAll || sending().chosen.has(roll.number));
+    const showAll = () => {
+        sending().showsAll = true;
+        draw();
+    };
+    return [listPanel(say(_("Rolls known to have arrived: %s of %s"), rolls.filter(rank).length,
+        rolls.length), rolls.length > 0 && small(_("Tick a roll to send it first.")),
+    rolls.length === 0 && soft(_("No roll was found.")),
+    shown.map((roll) => parcelRollRow(roll, known.get(roll.number)))),
+    shown.length < rolls.length && actions(
+        button("all-rolls", [_("Show all rolls"), " (", digits(rolls.length), ")"], showAll))];
 }
 
 function sendView(key: Key, status: Status) {
     const rolls = status.parcel_rolls;
-    const known = new Map(status.rolls.map((roll) => [roll.number, roll]));
     const chosen = rolls.filter((roll) => sending().chosen.has(roll.number));
     const fields = Object.fromEntries(chosen.map((roll, i) => ["each" + i, roll.number]));
     const ticked = chosen.length > 0 &&
-        say(_("Only the ticked rolls are packed: %s"), chosen.length);
+        say(_("Ticked rolls: %s. Other originals are left out."), chosen.length);
     const away = status.keepers.filter((one) => one.away && !one.lost);
     const then = (step: Promise<unknown>) => step.then(() => go(sendAbroad, key));
     const pack = (courier: boolean) => () => then(askKeyAbroad(key, status)
         .then((yes) => yes ? packParcels(key, courier, fields) : undefined));
     return [
         pageHead(_("Send abroad"), _("Parcels are numbered, encrypted files. You upload them, or somebody carries them."),
-            button("again", _("Make lost parcels again"), () => then(packAgain(key)))),
+            button("arrived", _("Enter the receiver's codes"), () => then(enterCodes(key)
+                .then((numbers) => numbers.forEach((one) => sending().chosen.delete(one))))),
+            button("again", _("Make lost parcels again"), () => then(packAgain(key, status)))),
         key.memory && warning(_("This key is only in memory. After a lock, it forgets which parcels it has made.")),
         make("div two", {},
             choice("upload", "globe", _("Pack for uploading"),
-                ticked || _("A part at a time. Proxy clips go first."), pack(false), true),
+                ticked || _("Do this every night. Proxy clips and sound go first."), pack(false), true),
             choice("courier", "disk", _("Pack a disk for a courier"),
                 ticked || _("Everything that has not arrived yet."), pack(true))),
         big(_("Parcels never make a card safe to format. Keep the disks.")),
         away.length > 0 && soft(awayWords(away.map((one) => one.name))),
-        listPanel(_("Rolls"), rolls.length > 0 && small(_("To send only some rolls, tick them.")),
-            rolls.length === 0 && soft(_("No roll was found.")),
-            rolls.map((roll) => parcelRollRow(roll, known.get(roll.number),
-                () => then(markArrived(key, roll.number))))),
+        parcelRollList(status),
         key.kit && actions(small(_("A kit sends only the rolls that it has backed up here.")),
             button("member-key", _("Use a member's key"),
                 () => requireMemberKey().then(() => goTo("keepers", sendAbroad)), "link"))];

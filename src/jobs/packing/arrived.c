@@ -2,31 +2,136 @@
  *
  * `safelight send --arrived`: records what the receiver has reported. Later runs skip these rolls.
  */
+#include <stdlib.h>
+#include <string.h>
+
+#include "format/arrival_code.h"
 #include "packing/run.h"
 
-static sl_rc set_roll_as_arrived(struct sl_packing *run, const char *typed, struct sl_err *err)
-{
-    size_t roll = 0;
+#define REPORT_BYTES_MAX (1u << 20)
 
-    SL_TRY(sl_source_find_roll(run->source, typed, &roll, err));
+struct sl_arrival_report {
+    struct sl_number_list told; /* the arguments that name a roll, as indexes of the source */
+    struct sl_buf text;         /* all other arguments, with a final NUL */
+    struct sl_err no_roll;      /* why one of those names no roll */
+    bool has_unknown_number;
+    char (*expected)[SL_ARRIVAL_CODE_TEXT]; /* for each roll; never to be shown (ARRIVAL-2) */
+    size_t other_capacity;
+};
+
+static void sl_arrival_report_clear(struct sl_arrival_report *report)
+{
+    sl_number_list_clear(&report->told);
+    sl_buf_clear(&report->text);
+    free(report->expected);
+}
+
+static void set_roll_as_arrived(struct sl_packing *run, size_t roll, bool by_code)
+{
     struct sl_recorded_roll *recorded = &run->record.rolls[run->rolls[roll].recorded];
+
     if (run->rolls[roll].is_named)
-        return SL_OK;
+        return;
     run->rolls[roll].is_named = true;
-    if (!run->source->rolls[roll].is_finished && !run->source->rolls[roll].has_gaps &&
-        !recorded->is_packed)
-        return sl_fail_as(err, SL_E_USAGE, SL_TAG("roll-incomplete", .roll = recorded->number),
-                          _("roll %s cannot have arrived: its offload is unfinished"),
-                          recorded->number);
-    /* This is no error, because another computer may have sent the roll. */
-    if (!recorded->is_packed)
+    recorded->is_confirmed = by_code || sl_packing_is_confirmed(&run->record, recorded->number);
+    recorded->has_arrived = true;
+    sl_packing_set_roll_packed_status(run, roll);
+}
+
+static sl_rc accept_told_roll(struct sl_packing *run, size_t roll, struct sl_err *err)
+{
+    const struct sl_recorded_roll *recorded = &run->record.rolls[run->rolls[roll].recorded];
+
+    if (!recorded->is_packed && !recorded->has_arrived) {
+        if (!run->source->rolls[roll].is_finished && !run->source->rolls[roll].has_gaps)
+            return sl_fail_as(err, SL_E_USAGE, SL_TAG("roll-incomplete", .roll = recorded->number),
+                              _("roll %s cannot have arrived: its offload is unfinished"),
+                              recorded->number);
+        /* This is no error, because another computer may have sent the roll. */
         sl_warn(run->sl, SL_TAG("roll-skipped", .roll = recorded->number),
                 _("roll %s was not completely packed here, and will now be skipped\n"
                   "  if nobody else has sent it: safelight send --parcels DIR %s"),
                 recorded->number, recorded->number);
-    recorded->has_arrived = true;
-    sl_packing_set_roll_packed_status(run, roll);
+    }
+    set_roll_as_arrived(run, roll, false);
     return SL_OK;
+}
+
+static sl_rc add_argument(struct sl_packing *run, struct sl_arrival_report *report,
+                          const char *typed, struct sl_err *err)
+{
+    char number[SL_ROLL_NUMBER_TEXT];
+    struct sl_err cause = { 0 };
+    size_t roll = 0;
+    const bool is_pasted = strchr(typed, '\n') != NULL;
+
+    if (!is_pasted && sl_source_find_roll(run->source, typed, &roll, &cause) == SL_OK)
+        return sl_number_list_add(&report->told, (uint32_t)roll, err);
+    if (!report->has_unknown_number) {
+        report->no_roll = cause;
+        report->has_unknown_number = sl_session_parse_roll_number(typed, number);
+    }
+    SL_TRY(sl_buf_put(&report->text, sl_view_of(typed), err));
+    return sl_buf_put(&report->text, sl_view_of(" "), err);
+}
+
+static sl_rc accept_code(struct sl_packing *run, struct sl_arrival_report *report, const char *code,
+                         struct sl_err *err)
+{
+    struct sl_parcels_sent *result = run->result;
+
+    for (size_t roll = 0; roll < run->source->roll_count; roll++) {
+        if (strcmp(report->expected[roll], code) == 0) {
+            set_roll_as_arrived(run, roll, true);
+            return SL_OK;
+        }
+    }
+    SL_TRY(sl_array_grow((void **)&result->other_codes, result->other_code_count,
+                         &report->other_capacity, sizeof *result->other_codes, err));
+    memcpy(result->other_codes[result->other_code_count++], code, sizeof *result->other_codes);
+    return SL_OK;
+}
+
+static sl_rc accept_codes(struct sl_packing *run, struct sl_arrival_report *report,
+                          struct sl_err *err)
+{
+    struct sl_typed_arrival_code code;
+
+    SL_TRY(sl_buf_put(&report->text, (struct sl_view){ (const uint8_t *)"", 1 }, err));
+    report->expected = calloc(run->source->roll_count + 1, sizeof *report->expected);
+    if (report->expected == NULL)
+        return sl_fail_memory(err);
+    for (size_t i = 0; i < run->source->roll_count; i++)
+        sl_arrival_code_compute(run->prod.vault->production, &run->source->rolls[i].id,
+                                report->expected[i]);
+    const char *text = (const char *)report->text.at;
+    for (size_t offset = 0; sl_arrival_code_find_next(text, &offset, &code);) {
+        if (code.is_mistyped)
+            return sl_fail_as(err, SL_E_MISSING, SL_TAG("arrival-code-mistyped", .name = code.text),
+                              _("the code '%s' has a mistake, so nothing was recorded\n"
+                                "  ask the receiver for its ten digits again"),
+                              code.text);
+        SL_TRY(accept_code(run, report, code.text, err));
+    }
+    if (run->result->roll_count == 0 && run->result->other_code_count > 0)
+        return sl_fail_as(err, SL_E_MISSING,
+                          SL_TAG("arrival-code-unknown", .name = run->result->other_codes[0]),
+                          _("the code '%s' belongs to no roll that this key knows, so nothing was "
+                            "recorded\n"
+                            "  check its digits, or use the kit or key folder that sent the roll"),
+                          run->result->other_codes[0]);
+    /* A message also lists the rolls that have not come (ARRIVAL-3). */
+    const bool is_message = sl_arrival_code_is_message(text);
+    if (is_message)
+        report->told.count = 0;
+    if (run->result->roll_count > 0 && (is_message || !report->has_unknown_number))
+        return SL_OK;
+    if (report->no_roll.rc != SL_OK)
+        return sl_fail_as(err, report->no_roll.rc, SL_CAUSE(&report->no_roll), "%s",
+                          report->no_roll.text);
+    return sl_fail_as(err, SL_E_MISSING, SL_TAG("arrival-code-missing"),
+                      _("this text has no code, so nothing was recorded\n"
+                        "  ask the receiver for the ten-digit code of each roll that has arrived"));
 }
 
 sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const char *const *rolls,
@@ -35,13 +140,18 @@ sl_rc sl_parcels_mark_arrived(struct sl *sl, const struct sl_home_at *at, const 
 {
     const struct sl_parcels_send job = { .at = *at, .dry_run = dry_run };
     SL_AUTO_CLEAR(packing) run = { 0 };
+    SL_AUTO_CLEAR(arrival_report) report = { .text = sl_buf_upto(REPORT_BYTES_MAX) };
 
     *ret = (struct sl_parcels_sent){ 0 };
     SL_TRY(sl_packing_open(sl, &job, ret, &run, err));
     SL_TRY(sl_packing_index_packs(&run, err));
     sl_packing_map_packs_to_parcels(&run);
     for (size_t i = 0; i < count; i++)
-        SL_TRY(set_roll_as_arrived(&run, rolls[i], err));
+        SL_TRY(add_argument(&run, &report, rolls[i], err));
+    if (report.text.len > 0)
+        SL_TRY(accept_codes(&run, &report, err));
+    for (size_t i = 0; i < report.told.count; i++)
+        SL_TRY(accept_told_roll(&run, report.told.at[i], err));
     SL_TRY(sl_packing_save_parcel_record(&run, err));
     ret->has_result = true;
     return SL_OK;

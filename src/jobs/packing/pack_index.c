@@ -168,6 +168,7 @@ void sl_packing_set_roll_packed_status(struct sl_packing *run, size_t roll)
                                     .is_finished = from->is_finished,
                                     .packs = from->packs };
     memcpy(to->number, from->number, sizeof to->number);
+    to->is_confirmed = sl_packing_is_confirmed(&run->record, from->number);
     for (uint32_t i = 0; i < from->packs; i++) {
         const uint32_t number = sl_packing_get_pack_of_roll(run, roll, i)->written;
         if (number == 0)

@@ -23,6 +23,7 @@ struct sl_recorded_roll {
     char number[SL_ROLL_NUMBER_TEXT];
     uint32_t first_run; /* the first number of the run that first saw the roll */
     bool is_packed, has_arrived;
+    bool is_confirmed; /* with `has_arrived`: its code was verified */
 };
 
 struct sl_recorded_entry {

@@ -39,7 +39,7 @@ sl_rc sl_parcel_record_encode(const struct sl_parcel_record *r, struct sl_buf *o
         sl_writer_bytes(&w, r->rolls[i].number, SL_ROLL_NUMBER_TEXT - 1);
         sl_writer_u32(&w, r->rolls[i].first_run);
         sl_writer_u8(&w, r->rolls[i].is_packed);
-        sl_writer_u8(&w, r->rolls[i].has_arrived);
+        sl_writer_u8(&w, r->rolls[i].has_arrived ? 1 + r->rolls[i].is_confirmed : 0);
     }
     sl_writer_u32(&w, (uint32_t)r->entry_count);
     for (size_t i = 0; i < r->entry_count; i++) {
@@ -73,7 +73,9 @@ static sl_rc decode_roll(struct sl_cur *c, struct sl_parcel_record *r, struct sl
     SL_TRY(sl_parcel_record_find_or_add_roll(r, number, &index, err));
     r->rolls[index].first_run = sl_cur_u32(c);
     r->rolls[index].is_packed = sl_cur_u8(c) != 0;
-    r->rolls[index].has_arrived = sl_cur_u8(c) != 0;
+    const uint8_t arrived = sl_cur_u8(c);
+    r->rolls[index].has_arrived = arrived != 0;
+    r->rolls[index].is_confirmed = arrived == 2;
     return index == next ? SL_OK : fail_invalid_parcel_record(err);
 }
 

@@ -17,3 +17,11 @@ static inline enum sl_parcels_state sl_packing_roll_state(const struct sl_parcel
         return SL_PARCELS_ARRIVED;
     return roll != NULL && roll->is_packed ? SL_PARCELS_PACKED : SL_PARCELS_ONLY_HERE;
 }
+
+static inline bool sl_packing_is_confirmed(const struct sl_parcel_record *record,
+                                           const char *number)
+{
+    const struct sl_recorded_roll *roll = sl_parcel_record_find_roll(record, number);
+
+    return roll != NULL && roll->has_arrived && roll->is_confirmed;
+}

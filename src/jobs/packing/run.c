@@ -35,7 +35,7 @@ sl_rc sl_packing_open(struct sl *sl, const struct sl_parcels_send *job,
         sl_warn(sl, SL_TAG("parcels-new-series"),
                 _("the record of earlier parcels is damaged: a new series begins, and every roll "
                   "is packed again\n"
-                  "  to skip a roll that has arrived: safelight send --arrived ROLL"));
+                  "  to skip a roll that has arrived: safelight send --arrived CODE"));
     SL_TRY(sl_source_open_sendable_rolls(sl, &run->prod, &run->source, err));
     result->rolls = calloc(run->source->roll_count + 1, sizeof *result->rolls);
     SL_TRY(sl_check_alloc(result->rolls, err));

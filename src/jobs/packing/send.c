@@ -12,6 +12,7 @@ void sl_parcels_sent_clear(struct sl_parcels_sent *sent)
 {
     free(sent->numbers);
     free(sent->rolls);
+    free(sent->other_codes);
     *sent = (struct sl_parcels_sent){ 0 };
 }
 

@@ -52,5 +52,6 @@ sl_rc sl_parcels_overview_get_roll(const struct sl_parcels_overview *overview, s
         ret->is_finished = roll->is_finished;
     }
     ret->state = sl_packing_roll_state(&overview->record, ret->number);
+    ret->is_confirmed = sl_packing_is_confirmed(&overview->record, ret->number);
     return SL_OK;
 }

@@ -28,7 +28,7 @@ const char *sl_cmd_send_help(void)
              "usage: safelight send [--kit FILE] [--new-kit FILE] [--stay] [--dry-run]\n"
              "       safelight send --disk NAME=DIR [--kit FILE]\n"
              "       safelight send --parcels DIR [ROLL...] [--kit FILE] [--courier]\n"
-             "       safelight send --arrived ROLL... [--kit FILE]\n"
+             "       safelight send --arrived CODE... [--kit FILE]\n"
              "\n"
              "Exit 6: data is still waiting; run it again when the keeper is reachable. Exit 0\n"
              "means that nothing is waiting, NOT that a card is safe to format. For that\n"
@@ -54,7 +54,8 @@ const char *sl_cmd_send_help(void)
              "      --again NUMBERS make these parcels again, such as 3,4,6-9\n"
              "      --courier       fill the disk with everything that has not arrived\n"
              "      --dry-run       show the size and the upload time, and write nothing\n"
-             "      --arrived       record that the receiver reported these rolls as arrived\n");
+             "      --arrived       verify and record the receiver's codes, or whole message;\n"
+             "                      a roll's number is accepted too, but cannot be checked\n");
 }
 
 /* Prints the one command with which the keeper's owner copies the files from the disk. The owner

@@ -269,8 +269,7 @@ static void print_roll(struct sl_cli_out *o, const struct sl_status *s,
         sl_cli_print(o, "%s",
                      _("    all its proxy clips (low-resolution copies) have arrived; the "
                        "originals have not yet\n"));
-    sl_status_parcels_print_roll(o, s, &roll->parcels,
-                                 roll->holders.verified | roll->holders.copied);
+    sl_status_parcels_print_roll(o, &roll->parcels);
 }
 
 static sl_rc print_rolls(struct sl_cli_out *o, struct status_view view, struct sl_err *err)
@@ -343,7 +342,7 @@ static sl_rc print_rolls_by_revoked_keys(struct sl_cli *c, struct status_view vi
             sl_cli_print(o, "%s",
                          _("    no reachable keeper has the beginning of this roll, so it cannot "
                            "be marked as trusted now\n"));
-        sl_status_parcels_print_roll(o, s, &parcels, s->here);
+        sl_status_parcels_print_roll(o, &parcels);
     }
     return SL_OK;
 }
@@ -388,7 +387,7 @@ static sl_rc print_status(struct sl_cli *c, struct status_view view, struct sl_e
                      (unsigned long long)s->entries, (unsigned long long)s->sessions);
     } else {
         sl_cli_print(o, "%s", _("this key folder is write-only, so it cannot read the journal\n"));
-        SL_TRY(sl_status_parcels_print_offloaded_here(o, s, view.rolls, err));
+        SL_TRY(sl_status_parcels_print_offloaded_here(o, view.rolls, err));
     }
     print_journal_problems(o, s);
     sl_cli_print_wrapped(

@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/status_parcels.h"
 
 #define UPLOAD_BYTES_PER_SECOND 250000u /* 2 Mbit/s */
 
@@ -47,14 +48,10 @@ static void print_parcel_plan(void *ctx, size_t parcels, uint64_t bytes)
 static void print_roll(struct sl_cli *c, const struct sl_parcels_roll *roll)
 {
     sl_cli_print(&c->out, "%s  ", roll->number);
-    if (roll->state == SL_PARCELS_ARRIVED)
-        sl_cli_print(&c->out, "%s", _("arrived, as you were told"));
-    else if (roll->state == SL_PARCELS_PACKED)
-        sl_cli_print(&c->out, "%s", _("packed"));
-    else if (roll->packed == 0)
-        sl_cli_print(&c->out, "%s", _("only here"));
+    if (roll->state != SL_PARCELS_ONLY_HERE || roll->packed == 0)
+        sl_cli_print(&c->out, "%s", sl_status_parcels_describe(roll->state, roll->is_confirmed));
     else
-        sl_cli_print(&c->out, _("only here; packs in parcels: %llu of %llu"),
+        sl_cli_print(&c->out, _("partly packed; packs in parcels: %llu of %llu"),
                      (unsigned long long)roll->packed, (unsigned long long)roll->packs);
     if (roll->goes_early)
         sl_cli_print(&c->out, " (%s)", _("proxy clips or sound"));
@@ -161,8 +158,8 @@ static void print_result(struct sl_cli *c, const struct sl_parcels_send *job,
                     "courier.\n")
                 : _("These parcels are not abroad yet: upload them, the lowest numbers first.\n"));
         sl_cli_print_wrapped(&c->out, "%s",
-                             _("When the receiver reports that a roll has arrived, record it with "
-                               "--arrived ROLL.\n"));
+                             _("The receiver gets a code for each roll that arrives. Record it "
+                               "with --arrived CODE.\n"));
     }
     if (sent->parcel_count > 0 && sent->needs_earlier)
         sl_cli_print_wrapped(&c->out, "%s",
@@ -180,6 +177,7 @@ static void write_rolls_json(struct sl_json_writer *writer, const struct sl_parc
         sl_json_begin_object(writer, NULL);
         sl_json_put_string(writer, "number", roll->number);
         sl_json_put_string(writer, "state", STATE_CODES[roll->state]);
+        sl_json_put_bool(writer, "confirmed", roll->is_confirmed);
         sl_json_put_bool(writer, "proxy", roll->is_proxy);
         sl_json_put_bool(writer, "early", roll->goes_early);
         sl_json_put_bool(writer, "packed_earlier", roll->was_packed_earlier);
@@ -241,17 +239,37 @@ static sl_rc make_parcels(struct sl_cli *c, const struct sl_cli_parcel_options *
     return rc;
 }
 
+static void print_unconfirmed_rolls(struct sl_cli *c, const struct sl_parcels_sent *sent)
+{
+    for (size_t i = 0; i < sent->roll_count; i++)
+        if (!sent->rolls[i].is_confirmed)
+            sl_cli_print(&c->out,
+                         _("A roll's number cannot be checked: ask the receiver for its code.\n"
+                           "Roll %s is now left off the courier's disk, and out of uploads.\n"
+                           "  if it has not arrived, use: --parcels DIR --courier %s\n"),
+                         sent->rolls[i].number, sent->rolls[i].number);
+}
+
 static sl_rc mark_named_rolls_arrived(struct sl_cli *c, bool dry_run, struct sl_parcels_sent *sent,
                                       struct sl_err *err)
 {
     const char *const *rolls = NULL;
     size_t count = 0;
 
-    SL_TRY(sl_cli_get_one_or_more_args(c, "ROLL", &rolls, &count, err));
+    SL_TRY(sl_cli_get_one_or_more_args(c, "CODE", &rolls, &count, err));
     SL_TRY(sl_parcels_mark_arrived(c->sl, &c->at, rolls, count, dry_run, sent, err));
     sl_cli_erase_progress(&c->out);
     for (size_t i = 0; i < sent->roll_count; i++)
         print_roll(c, &sent->rolls[i]);
+    print_unconfirmed_rolls(c, sent);
+    for (size_t i = 0; i < sent->other_code_count; i++)
+        sl_cli_print(&c->out, _("%s  not recorded: give this code to the key that sent its roll\n"),
+                     sent->other_codes[i]);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "send");
+    sl_json_begin_array(writer, "other_codes");
+    for (size_t i = 0; i < sent->other_code_count; i++)
+        sl_json_put_string(writer, NULL, sent->other_codes[i]);
+    sl_json_end(writer);
     return SL_OK;
 }
 

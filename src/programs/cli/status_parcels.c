@@ -4,63 +4,41 @@
  */
 #include "cli/status_parcels.h"
 
-#include <string.h>
-
 #include "base/message.h"
 
-/* "Only here" would be false for a roll that keepers elsewhere can restore, or that no disk here
- * holds. */
-static bool depends_on_local_disks(const struct sl_status *s, uint32_t keepers_with_roll)
+/* No key knows what the others have sent. */
+const char *sl_status_parcels_describe(enum sl_parcels_state state, bool is_confirmed)
 {
-    unsigned folders = 0, elsewhere = 0;
-
-    for (unsigned i = 0; i < s->keeper_count; i++) {
-        if ((keepers_with_roll >> i & 1) == 0)
-            continue;
-        if (strcmp(s->lines[i].kind, "folder") == 0 && !s->lines[i].away)
-            folders++;
-        else
-            elsewhere++;
-    }
-    return folders > 0 && elsewhere < s->need;
+    if (state == SL_PARCELS_ARRIVED)
+        return is_confirmed ? _("arrived, confirmed by its code") : _("arrived, as you were told");
+    return state == SL_PARCELS_PACKED ? _("packed") : _("not sent with this key");
 }
 
-static const char *describe_roll_delivery_state(const struct sl_status *s,
-                                                const struct sl_status_parcels *roll,
-                                                uint32_t keepers_with_roll)
-{
-    if (roll->state == SL_PARCELS_ARRIVED)
-        return _("arrived, as you were told");
-    if (roll->state == SL_PARCELS_PACKED)
-        return _("packed");
-    return depends_on_local_disks(s, keepers_with_roll) ? _("only here") : _("not sent from here");
-}
-
-void sl_status_parcels_print_roll(struct sl_cli_out *o, const struct sl_status *s,
-                                  const struct sl_status_parcels *roll, uint32_t keepers_with_roll)
+void sl_status_parcels_print_roll(struct sl_cli_out *o, const struct sl_status_parcels *roll)
 {
     sl_cli_print(o,
                  roll->is_proxy ? _("    parcels: %s (proxy clips, not a card)\n")
                                 : _("    parcels: %s\n"),
-                 describe_roll_delivery_state(s, roll, keepers_with_roll));
+                 sl_status_parcels_describe(roll->state, roll->is_confirmed));
 }
 
-sl_rc sl_status_parcels_print_offloaded_here(struct sl_cli_out *o, const struct sl_status *s,
+sl_rc sl_status_parcels_print_offloaded_here(struct sl_cli_out *o,
                                              const struct sl_status_rolls *rolls,
                                              struct sl_err *err)
 {
     const size_t count = sl_status_parcels_count(rolls);
 
     if (count > 0)
-        sl_cli_print(o, "%s", _("parcels of the rolls that were offloaded on this computer:\n"));
+        sl_cli_print(o, "%s",
+                     _("parcels of the rolls that this key offloaded on this computer:\n"));
     for (size_t i = 0; i < count; i++) {
         struct sl_status_parcels roll;
         SL_TRY(sl_status_parcels_at(rolls, i, &roll, err));
         sl_cli_print(o,
                      !roll.is_finished ? _("  %s: %s (its offload is unfinished)\n")
-                     : roll.is_proxy   ? _("  %s: %s (proxy clips, not a card)\n")
+                     : roll.is_proxy   ? _("  %s: %s (proxy clips or sound)\n")
                                        : "  %s: %s\n",
-                     roll.number, describe_roll_delivery_state(s, &roll, UINT32_MAX));
+                     roll.number, sl_status_parcels_describe(roll.state, roll.is_confirmed));
     }
     return SL_OK;
 }
@@ -72,6 +50,7 @@ void sl_status_parcels_delivery_json(struct sl_json_writer *writer,
                        roll->state == SL_PARCELS_ARRIVED  ? "arrived"
                        : roll->state == SL_PARCELS_PACKED ? "packed"
                                                           : "only-here");
+    sl_json_put_bool(writer, "confirmed", roll->is_confirmed);
 }
 
 sl_rc sl_status_parcels_offloaded_here_json(struct sl_json_writer *writer,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * The part of `safelight status` that shows whether a roll is only here, packed or arrived.
+ * The part of `safelight status` that shows whether a roll is packed or has arrived.
  */
 #pragma once
 
@@ -8,12 +8,12 @@
 
 #include "cli/cmd.h"
 
-/* Prints the lines below a roll of the journal. `keepers_with_roll` has a bit for each keeper with
- * all of it. */
-void sl_status_parcels_print_roll(struct sl_cli_out *o, const struct sl_status *s,
-                                  const struct sl_status_parcels *roll, uint32_t keepers_with_roll);
+const char *sl_status_parcels_describe(enum sl_parcels_state state, bool is_confirmed);
+
+/* Prints the line below a roll of the journal. */
+void sl_status_parcels_print_roll(struct sl_cli_out *o, const struct sl_status_parcels *roll);
 /* Prints the rolls that a write-only key knows. */
-sl_rc sl_status_parcels_print_offloaded_here(struct sl_cli_out *o, const struct sl_status *s,
+sl_rc sl_status_parcels_print_offloaded_here(struct sl_cli_out *o,
                                              const struct sl_status_rolls *rolls,
                                              struct sl_err *err);
 

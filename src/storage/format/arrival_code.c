@@ -37,7 +37,7 @@ void sl_arrival_code_compute(const uint8_t production[SL_PRODUCTION_BYTES],
 }
 
 /* Consumes one visible character. Returns it as an ASCII digit, '-' for any dash or dot, ' ' for
- * any space, or '?' for anything else. Returns NUL at the end. */
+ * any space, 'a' for a Latin or Arabic letter, or '?' for anything else. NUL is the end. */
 static char read_character(const char **text)
 {
     while (**text != '\0') {
@@ -53,10 +53,20 @@ static char read_character(const char **text)
         if (point == ' ' || point == 0xa0 || point == 0x202f ||
             (point >= 0x2000 && point <= 0x200a))
             return ' ';
+        if (((point | 0x20) >= 'a' && (point | 0x20) <= 'z') || (point >= 0x621 && point <= 0x64a))
+            return 'a';
         if (point != 0x61c && point != 0xfeff && (point < 0x200b || point > 0x206f))
             return '?';
     }
     return '\0';
+}
+
+bool sl_arrival_code_is_message(const char *text)
+{
+    while (*text != '\0')
+        if (read_character(&text) == 'a')
+            return true;
+    return false;
 }
 
 struct digit_groups {
@@ -106,20 +116,27 @@ static bool resembles_code(const struct digit_groups *g)
     if (g->digits + 1 < CODE_DIGITS || g->digits > CODE_DIGITS + 1 ||
         strncmp(g->end + strspn(g->end, "0123456789,-"), " (", 2) == 0)
         return false;
-    return g->groups == 1 || (g->groups == 2 && g->longest <= HALF_DIGITS + 1) ||
-           (g->longest <= 2 && g->digits == CODE_DIGITS && *g->end != ':');
+    return g->groups == 1 ? g->digits == CODE_DIGITS
+                          : g->groups == 2 && g->longest <= HALF_DIGITS + 1;
 }
 
 bool sl_arrival_code_find_next(const char *text, size_t *offset, struct sl_typed_arrival_code *ret)
 {
+    const bool is_message = sl_arrival_code_is_message(text);
+
     for (const char *at = text + *offset; *at != '\0';) {
-        const struct digit_groups shorter = read_groups(at, CODE_DIGITS - 1);
         struct digit_groups g = read_groups(at, CODE_DIGITS);
         const bool is_valid = g.digits == CODE_DIGITS && g.value % CHECK_FACTOR == 0;
 
         if (g.digits != CODE_DIGITS)
-            g = shorter;
-        if (is_valid || resembles_code(&g)) {
+            g = read_groups(at, CODE_DIGITS - 1);
+        if (g.groups == 0) {
+            read_character(&at);
+        } else if (g.digits == 9 && g.groups == 3 && g.longest == 3) {
+            at = g.end; /* A roll's number is skipped whole, so that its end cannot begin a code. */
+        } else if (is_message && (!is_valid || *g.end == ':') && !resembles_code(&g)) {
+            at = read_groups(at, 1).end;
+        } else {
             *ret = g.typed;
             ret->is_mistyped = !is_valid;
             if (g.digits == CODE_DIGITS)
@@ -127,10 +144,6 @@ bool sl_arrival_code_find_next(const char *text, size_t *offset, struct sl_typed
             *offset = (size_t)(g.end - text);
             return true;
         }
-        if (g.groups == 0)
-            read_character(&at);
-        else /* A roll's number is skipped whole, so that its end cannot begin a code. */
-            at = g.groups == 3 && g.longest == 3 ? g.end : read_groups(at, 1).end;
     }
     return false;
 }

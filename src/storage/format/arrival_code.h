@@ -17,6 +17,9 @@ struct sl_typed_arrival_code {
     bool is_mistyped; /* no roll of any production has this code */
 };
 
+/* Returns whether the text has words. Without any, all of its digits are meant as codes. */
+bool sl_arrival_code_is_message(const char *text);
+
 /* Finds the next code in what a person typed or pasted, from *offset, and advances *offset.
  * Returns false if there is none. Words, dates and the numbers of rolls and parcels are skipped. */
 bool sl_arrival_code_find_next(const char *text, size_t *offset, struct sl_typed_arrival_code *ret);

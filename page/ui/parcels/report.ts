@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What the receiver reports to the sender: the codes, and the parcels that are missing.
+
+import { part } from "../../common/basics";
+import { make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { type AnswerOf } from "../core/answers";
+import { actions, button } from "../core/controls";
+import { folded, listPanel, pill, row, small, tile } from "../core/parts";
+import { draw } from "../core/screen";
+import { sessionState } from "../core/session";
+import { facts, percent, say } from "../core/text";
+import { type ReceivedRoll } from "./answers";
+import { readOut } from "./parts";
+
+const copying = sessionState(() => ({ message: "", worked: false }));
+
+/** The text stays selected, in case the browser refuses to copy it. */
+function messageToCopy(id: string, message: string) {
+    const copy = () => {
+        getSelection()?.selectAllChildren(part(id));
+        Object.assign(copying(), { message, worked: document.execCommand("copy") });
+        draw();
+    };
+    return message && make("div stack parcel-message", {},
+        actions(button("copy-" + id, _("Copy the message"), copy),
+            make("small", { role: "status" }, copying().message === message &&
+                (copying().worked ? _("Copied. Paste it into a message to the sender.")
+                    : _("Press Ctrl+C to copy it.")))),
+        make("p paper", { id, dir: "ltr", lang: "en" },
+            message.trim().split(/(\s)/).map((word) => word.trim() ? make("span", {}, word) : word)));
+}
+
+function receivedRollRow(roll: ReceivedRoll) {
+    const name = [_("Roll"), " ", readOut(roll.number)];
+    if (roll.state === "arrived")
+        return row(tile("film"), make("bdi arrival-code", { dir: "ltr" }, roll.code), name,
+            pill(_("Arrived"), "check"));
+    const isOrdinary = roll.state === "absent" || roll.state === "partial";
+    return make("div row", {}, make("div grow", {}, small(name)), pill({
+        absent: _("Has not come"),
+        partial: facts(_("Incomplete"),
+            roll.arrived_packs < roll.packs && percent(roll.arrived_packs / roll.packs)),
+        unfinished: _("Backup not finished"),
+        untrusted: _("Written with a revoked or unknown key"),
+        misread: _("The card was misread"),
+    }[roll.state], isOrdinary ? "clock" : "alert", isOrdinary ? "" : "warn"));
+}
+
+export function allCodes({ rolls = [], message_all: message }: AnswerOf<"receive">) {
+    const arrived = rolls.filter((roll) => roll.state === "arrived").reverse();
+    return arrived.length > 0 && folded(say(_("All codes, with earlier ones: %s"), arrived.length),
+        messageToCopy("all-codes", message), arrived.map(receivedRollRow));
+}
+
+export function reportPanel(answer: AnswerOf<"receive">) {
+    const { rolls = [] } = answer, absent = rolls.filter((roll) => roll.state === "absent");
+    return listPanel(_("Send or read this to the sender"), "",
+        messageToCopy("message", answer.message),
+        answer.series.map((one) => one.again !== "" && row(tile("parcel", "warn"),
+            [_("Send these parcels again:"), " ", readOut(one.again)],
+            say(_("Series %s"), one.series))),
+        rolls.filter((roll) => roll.in_message).map(receivedRollRow),
+        rolls.filter((roll) => roll.state !== "arrived" && roll.state !== "absent")
+            .map(receivedRollRow),
+        absent.length > 0 && folded(facts(_("Has not come"), say(_("Rolls: %s"), absent.length)),
+            absent.map(receivedRollRow)),
+        rolls.some((roll) => roll.state === "arrived" && !roll.in_message) && allCodes(answer));
+}

@@ -1,0 +1,52 @@
+#!/bin/sh
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Two kits verify the receiver's codes (ARRIVAL-2, ARRIVAL-3, ARRIVAL-4).
+. "$SL_SOURCE/tests/story/tap.sh"
+. "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/people.sh"
+
+one() { as one "$@" --kit one.kit; }
+two() { as two "$@" --kit two.kit; }
+store() { # KIT CARD: prints the roll's number
+    clip "$2/CLIP/C0001.MXF" 1
+    "$1" --json offload "$2" --to camera --roll "$2" 2>.err |
+        grep -o '[0-9]\{3\}-[0-9]\{3\}-[0-9]\{3\}' | head -n 1
+}
+new_code() { as far receive "$1" received 2>.err | grep -o '[0-9]\{5\}-[0-9]\{5\}' | head -n 1; }
+set_up() {
+    mkdir -p homes disks/a disks/b &&
+        as admin init film --need 1 --locker camera --no-passphrase \
+            --keeper "a=$work/disks/a,device=a" --keeper "b=$work/disks/b,device=b" &&
+        as admin kit camera --out one.kit --new-no-passphrase &&
+        as admin kit camera --out two.kit --new-no-passphrase && cp -a homes/admin homes/far &&
+        first=$(store one A001) && one send --parcels out1 >sender.log &&
+        other=$(store two B001) && two send --parcels out2 && second=$(store one A002)
+}
+set_up >.log 2>&1
+code=$(new_code out1) other_code=$(new_code out2)
+that "the_receiver__has_two_codes" is "${#code} ${#other_code}" "11 11"
+{ one status && one --json status && one --json send --parcels out1 --dry-run; } >>sender.log 2>&1
+that "the_sender__sees_no_code" test "$(grep -c -e "$code" sender.log)" = 0
+
+wrong=${code%?}$(printf %s "${code#??????????}" | tr 0-9 1-90)
+that "a_mistyped_code__is_named" fails 3 "$wrong" one send --arrived "$code" "$wrong"
+that "another_kits_code__is_named" fails 3 "$other_code" one send --arrived "$other_code"
+that "an_unknown_number__is_named" fails 3 111-222-333 one send --arrived "$code" 111-222-333
+that "a_message__needs_a_code" fails 3 "no code" one send --arrived "arrived:
+$first"
+that "  and_nothing_was_recorded" says "$first: packed" one status
+
+that "a_message__may_be_unquoted" says "$other_code  not recorded" \
+    one send --arrived codes: "${code%-*}" "${code#*-}" "$other_code" missing: "$second"
+that "  its_code_counts" says "$first: arrived, confirmed" one status
+that "  its_number_does_not" says "$second: not sent with this key" one status
+that "  the_other_kit_takes_it_too" \
+    says "$other  arrived, confirmed" two send --arrived "codes: $code $other_code"
+that "  and_so_does_a_member" says '"confirmed":true' as admin --json send --arrived "$code"
+that "a_number__keeps_a_confirmation" says confirmed one send --arrived "$first"
+that "a_number__cannot_be_checked" says "cannot be checked" one send --arrived "$second"
+that "  and_is_only_told" says "$second: arrived, as you were told" one status
+that "  the_advice_sends_the_roll" one send --parcels courier --courier "$second"
+that "  which_gets_a_code" \
+    says "$second  arrived, confirmed" one send --arrived "$(new_code courier)"
+the_end
