@@ -298,9 +298,7 @@ struct sl_offload {
     sl_clear_ask *clear_ask;
     void *clear_who;
     /* Only sl_offload_queue() uses the next three members. */
-    /* create missing proxy clips once the card is stored. If a keeper is remote, the camera's own
-     * proxy clips are always uploaded first */
-    bool proxies;
+    bool proxies;          /* create missing proxy clips once the card is stored */
     sl_queue_begun *begun; /* called before anything starts; may be NULL */
     bool remember;         /* remember safe rolls until sl_offload_done() */
     /* the user's own folder: a folder inside it counts as a card only if a camera wrote it; NULL:
@@ -321,6 +319,9 @@ struct sl_offload {
     /* Asked, with `unplug_who`, if only a guided offload can make the card safe, as with NTFS disks
      * on Linux. After a yes it takes the place of `unplug`. Only sl_offload_queue() uses it. */
     sl_unplug_ask *unplug_offer;
+    /* For sl_offload_queue(): after the verdicts, make small proxies. It excludes `clear`. */
+    bool shrink;
+    struct sl_shrink *shrunk; /* `shrink` needs one for each card (safelight/shrink.h) */
 };
 
 #define SL_REASON_MAX  24u

@@ -60,6 +60,11 @@ sl_rc sl_cli_offload_check_supported(const struct sl_offload *job, struct sl_err
             _("--clear does not work on Windows: offload without it, or use Safelight on "
               "Linux to erase the card"),
             err);
+    if (job->shrink)
+        return fail_not_on_windows(
+            _("--shrink does not work in safelight.exe: offload without it, or back up the card "
+              "with the app (app.html) in Chrome or Edge, which makes small proxy clips"),
+            err);
     if (job->proxies)
         return fail_not_on_windows(
             _("--proxies does not work on Windows: offload without it, or use Safelight "

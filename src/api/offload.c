@@ -115,7 +115,7 @@ static sl_rc open_production_for_offload(struct sl *sl, const struct sl_offload 
                                      .dry_run = job->dry_run,
                                      .one_thread = job->one_thread,
                                      .low_memory = job->at.low_memory,
-                                     .clear_ask = job->clear ? NULL : job->clear_ask,
+                                     .clear_ask = job->clear || job->shrink ? NULL : job->clear_ask,
                                      .clear_ctx = job->clear_who,
                                      .unplug = job->unplug,
                                      .unplug_ctx = job->unplug_who,
@@ -128,6 +128,8 @@ static sl_rc open_production_for_offload(struct sl *sl, const struct sl_offload 
     /* A guided offload never overwrites the card (PAGE-9). */
     if (job->unplug != NULL && (job->clear || job->proxies))
         return sl_fail(err, SL_E_USAGE, _("--unplug cannot be used with --clear or --proxies"));
+    if (job->shrink && (job->clear || job->proxies))
+        return sl_fail(err, SL_E_USAGE, _("--shrink cannot be used with --clear or --proxies"));
     SL_TRY(sl_production_open(sl, &job->at, prod, err));
     if (prod->vault->role == SL_ROLE_TRUSTEE)
         return sl_fail_as(
@@ -205,6 +207,20 @@ sl_rc sl_offload_card(struct sl *sl, const struct sl_offload *job, struct sl_ver
     return rc == SL_OK || rc == SL_E_UNSAFE
                ? rc
                : sl_note(err, rc, _("offloading '%s'"), sl_printable(job->card).text);
+}
+
+sl_rc sl_shrink_preview(struct sl *sl, const struct sl_offload *job, const char *card,
+                        struct sl_shrink *ret, struct sl_err *err)
+{
+    const struct sl_reporter reporter = sl_production_reporter(sl);
+    const struct sl_offload_args args = { .os = sl_context_os(sl),
+                                          .reporter = &reporter,
+                                          .card = card,
+                                          .leave_out = job->leave_out,
+                                          .leave_out_count = job->leave_out_count,
+                                          .dry_run = true };
+
+    return sl_proxy_roll_estimate(&args, ret, err);
 }
 
 /* Deletes the saved state of an unfinished roll, so that its offload is not resumed. */
@@ -346,12 +362,17 @@ void sl_offload_done(struct sl *sl)
 {
     SL_AUTO_FREE(offload_cleanup) *pending = SL_TAKE(sl->offload_cleanup);
     SL_AUTO_FREE(spool) *spool = NULL;
-    bool any_safe = false;
+    bool any_safe = false, is_paused = false;
 
+    /* The user repeats the whole command, so its finished cards must be remembered too. */
+    for (size_t i = 0; pending != NULL && i < pending->count; i++)
+        is_paused |= sl_proxy_roll_is_paused(pending->proxy_rolls[i]);
     for (size_t i = 0; pending != NULL && i < pending->count; i++) {
-        if (pending->proxy_rolls[i] != NULL)
+        if (pending->proxy_rolls[i] != NULL && !is_paused)
             sl_proxy_roll_drop_progress_if_complete(pending->proxy_rolls[i], true);
-        if (pending->states[i] != NULL)
+        if (pending->states[i] != NULL && is_paused)
+            (void)sl_state_pause(pending->states[i], NULL);
+        else if (pending->states[i] != NULL)
             (void)sl_state_rename_file_as_retired(pending->states[i], NULL);
         any_safe |= pending->states[i] != NULL;
     }
@@ -412,31 +433,44 @@ static sl_rc report_ready_verdicts(const struct sl_offload *job, struct sl_card_
 /* ---- Offloading all cards of a queue, and their proxy clips ---- */
 
 static sl_rc start_proxy_roll(const struct sl_offload *job, struct sl_offload_args *args,
-                              const struct sl_queued *card, struct sl_proxy_roll **ret,
-                              struct sl_err *err)
+                              const struct sl_queued *card, size_t index,
+                              struct sl_proxy_roll **ret, struct sl_err *err)
 {
+    const enum sl_proxy_mode mode = job->shrink    ? SL_PROXY_SHRINK
+                                    : job->proxies ? SL_PROXY_GENERATE_MISSING
+                                                   : SL_PROXY_COPY;
+
     args->card = card->card;
     args->roll = card->roll;
-    SL_TRY(sl_proxy_roll_new_if_needed(args, job->proxies, ret, err));
-    /* A guided offload writes nothing until the user has connected the disks and agreed. */
-    if (args->unplug != NULL)
-        args->guided_proxies = *ret;
+    args->proxies = NULL;
+    SL_TRY(sl_proxy_roll_new_if_needed(args, mode, job->shrink ? &job->shrunk[index] : NULL, ret,
+                                       err));
+    if (*ret != NULL && sl_proxy_roll_follows_card(*ret))
+        args->proxies = *ret;
     else if (*ret != NULL)
         sl_proxy_roll_send_camera_proxies(*ret);
     return SL_OK;
 }
 
+static bool was_card_copied(const struct sl_card_result *result)
+{
+    return result->verdict.sentence[0] != '\0' &&
+           (result->outcome.rc == SL_OK || result->outcome.rc == SL_E_UNSAFE);
+}
+
 /* Generates the missing proxy clips. All verdicts have been reported by now, and nothing here
  * changes them. */
-static void complete_proxy_rolls(struct sl_proxy_roll **proxy_rolls,
+static void complete_proxy_rolls(const struct sl_offload *job, struct sl_proxy_roll **proxy_rolls,
                                  const struct sl_card_result *results, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
-        const sl_rc rc = results[i].outcome.rc;
-        if (proxy_rolls[i] != NULL && (rc == SL_OK || rc == SL_E_UNSAFE))
+        if (proxy_rolls[i] == NULL)
+            continue;
+        if (job->shrink && was_card_copied(&results[i]))
+            sl_proxy_roll_shrink(proxy_rolls[i], results[i].verdict.number);
+        else if (was_card_copied(&results[i]))
             sl_proxy_roll_generate_missing(proxy_rolls[i]);
-        if (proxy_rolls[i] != NULL)
-            sl_proxy_roll_finish(proxy_rolls[i], rc == SL_OK);
+        sl_proxy_roll_finish(proxy_rolls[i], results[i].outcome.rc == SL_OK);
     }
 }
 
@@ -445,11 +479,14 @@ static void complete_proxy_rolls(struct sl_proxy_roll **proxy_rolls,
 static bool has_unsampled_writes(const struct sl_offload *job, const struct sl_card_result *results,
                                  size_t count)
 {
-    bool any_safe = false;
+    bool any_safe = false, any_shrunk = false;
 
-    for (size_t i = 0; i < count; i++)
+    for (size_t i = 0; i < count; i++) {
         any_safe |= results[i].verdict.safe;
-    return job->proxies || (any_safe && results[count - 1].verdict.sentence[0] == '\0');
+        any_shrunk |= job->shrink && job->shrunk[i].card_in_use;
+    }
+    return job->proxies || any_shrunk ||
+           (any_safe && results[count - 1].verdict.sentence[0] == '\0');
 }
 
 static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
@@ -473,19 +510,21 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
         args->in_user_dir = is_in_user_directory(sl, job, results[i].card->card);
         args->clear_request = results[i].clear_request;
         args->slow = &results[i].slow;
-        rc = start_proxy_roll(job, args, results[i].card, &proxy_rolls[i], err);
+        rc = start_proxy_roll(job, args, results[i].card, i, &proxy_rolls[i], err);
         if (rc == SL_OK) {
             offload_queued_card(sl, args, results[i].card, &results[i].verdict,
                                 &results[i].outcome);
             if (results[i].verdict.sentence[0] != '\0') /* A verdict has allowed for them. */
                 known_counterfeits = sl_samples_counterfeit_disks(args->vault);
+            if (sl_proxy_roll_will_shrink(proxy_rolls[i]))
+                job->shrunk[i].card_in_use = was_card_copied(&results[i]);
             report_rotation(sl, job, &pending->prod, &results[i].verdict, &results[i].outcome);
             rc = report_ready_verdicts(job, results, count, i + 1, &reported_count, callback, ctx,
                                        err);
         }
     }
     args->named_slow_keepers = NULL;
-    complete_proxy_rolls(proxy_rolls, results, count);
+    complete_proxy_rolls(job, proxy_rolls, results, count);
     if (rc == SL_OK && has_unsampled_writes(job, results, count)) {
         (void)sl_samples_reread(args->vault, UINT32_MAX, SL_SAMPLES_ALL, true, args->reporter);
         rc = sl_samples_refuse_counterfeit(args->vault, ~known_counterfeits, err);
@@ -545,6 +584,8 @@ sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct
     SL_TRY(validate_queued_cards(sl_context_os(sl), cards, count, err));
     if (job->unplug != NULL && count > 1)
         return sl_fail(err, SL_E_USAGE, _("--unplug works with only one card: name that card"));
+    if (job->shrink && job->shrunk == NULL)
+        return sl_fail(err, SL_E_USAGE, "sl_offload_queue(): `shrink` needs `shrunk`");
     SL_TRY(sl_offload_cleanup_new(count, &pending, err));
     SL_TRY(open_production_for_offload(sl, job, &pending->prod, &args, err));
     for (size_t i = 0; i < count; i++)

@@ -3,12 +3,12 @@
 # Does every step of `offload --unplug`, for stories that use vault.sh.
 
 # Renaming a folder stands for pulling its disk.
-guided() { # CARD
-    python3 - "$SAFELIGHT" "$1" <<'END'
+guided() { # CARD [OPTION]...
+    python3 - "$SAFELIGHT" "$@" <<'END'
 import json, os, subprocess, sys
-program, card = sys.argv[1:]
+program, card, *options = sys.argv[1:]
 run = subprocess.Popen([program, "--home", "on-set", "offload", card, "--to", "camera", "--roll",
-                        "guided", "--unplug", "--progress=json"],
+                        "guided", "--unplug", "--progress=json", *options],
                        stdin=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
 for line in run.stderr:
     print(line, end="")

@@ -50,6 +50,7 @@ foreach story, suites : {
   '58-find-a-clip': ['main'],
   '59-camera-proxies': ['long'],
   '59-offload-proxy-clips': ['long'],
+  '59-offload-shrink': ['long'],
   '59-report': ['long'],
   '59-report-day': ['long'],
   '59-restore-proxy-clips': ['long'],

@@ -90,6 +90,11 @@ export const BACKUP_SENTENCES: Sentences = {
         [_("Not every disk can store this card's file names. Later, save this roll to a Linux disk.")],
     "proxies-incomplete": () =>
         [_("Some proxy clips could not be made or stored separately. This does not affect the originals.")],
+    "proxies-card-removed": () => [_("The card was removed before all proxy clips were made.")],
+    "proxies-stopped": () => [_("You stopped before this proxy clip was made.")],
+    "proxies-unavailable": () => [_("Proxy clips cannot be made on this computer.")],
+    "proxy-failed": () => [_("This recording could not be converted. The original is not affected.")],
+    "proxy-lacks-track": () => [_("This proxy clip lacks the timecode or some of the sound.")],
     "only-proxies": () => [_("This roll may hold only proxy clips, and not the originals.")],
     "report-incomplete": () =>
         [_("The roll's report is missing, or lacks pictures. The footage is not affected.")],

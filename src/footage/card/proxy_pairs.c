@@ -22,12 +22,13 @@ struct media_file {
     uint64_t bytes;
     size_t stem_len; /* length of the path without its extension */
     bool is_clip, is_audio;
+    int64_t mtime_s;
 };
 
 struct sl_proxy_scan {
     struct media_file *files;
     size_t count, capacity;
-    bool with_audio;
+    bool with_audio, for_proxy_roll;
     size_t max_files, path_bytes;
     uint64_t omitted;
     struct sl_err cause; /* the first failure */
@@ -49,6 +50,14 @@ bool sl_proxy_pairs_is_recording(const char *path)
            (sl_proxy_pairs_is_audio(path) || sl_extensions_include(SL_EXTENSIONS_VIDEO, dot + 1));
 }
 
+static bool is_in_proxy_folder(const char *path, const char *name)
+{
+    const size_t len = strlen(SL_PROXY_FOLDER "/"), folder_len = (size_t)(name - path);
+
+    return (folder_len == len || (folder_len > len && path[folder_len - len - 1] == '/')) &&
+           strncasecmp(name - len, SL_PROXY_FOLDER, len - 1) == 0;
+}
+
 void sl_proxy_scan_add_if_media(void *ctx, const struct sl_card_item *item)
 {
     struct sl_proxy_scan *scan = ctx;
@@ -61,6 +70,9 @@ void sl_proxy_scan_add_if_media(void *ctx, const struct sl_card_item *item)
     bool clip = sl_extensions_include(SL_EXTENSIONS_VIDEO, dot + 1);
     /* Of sound files, only these have a recorder's timecode for the report. */
     bool audio = scan->with_audio && sl_extensions_include("wav|bwf|rf64", dot + 1);
+    /* Sound in a folder of proxies could take the path of another file's proxy. */
+    audio |= scan->for_proxy_roll && sl_proxy_pairs_is_audio(name) &&
+             !is_in_proxy_folder(item->path, name);
     if (!clip && !audio && !sl_extensions_include(SL_EXTENSIONS_PROXY, dot + 1))
         return;
     if (scan->with_audio && (scan->count >= scan->max_files ||
@@ -74,8 +86,10 @@ void sl_proxy_scan_add_if_media(void *ctx, const struct sl_card_item *item)
         SL_OK)
         return;
     scan->files = at;
-    struct media_file f = { strdup(item->path), item->stamp.size, (size_t)(dot - item->path), clip,
-                            audio };
+    struct media_file f = {
+        strdup(item->path), item->stamp.size, (size_t)(dot - item->path), clip, audio,
+        item->stamp.mtime_s
+    };
     if (sl_check_alloc(f.path, &scan->cause) == SL_OK)
         scan->files[scan->count++] = f;
 }
@@ -93,6 +107,11 @@ void sl_proxy_scan_include_audio(struct sl_proxy_scan *scan, size_t max_files)
 {
     scan->with_audio = true;
     scan->max_files = max_files;
+}
+
+void sl_proxy_scan_for_proxy_roll(struct sl_proxy_scan *scan)
+{
+    scan->for_proxy_roll = true;
 }
 
 void sl_proxy_scan_free(struct sl_proxy_scan *scan)
@@ -182,6 +201,7 @@ struct pairing {
     const struct media_file **sorted; /* sorted by path without extension, ignoring case */
     size_t count;
     const struct media_file **proxy; /* the proxy of each file in `sorted`, or NULL */
+    bool for_proxy_roll;
 };
 
 /* Returns the index of a clip with this path that has no proxy yet, or p->count if there is none.
@@ -280,6 +300,8 @@ static const char *choose_proxy_extension(const struct media_file *clip,
     const char *clip_ext = clip->path + clip->stem_len,
                *proxy_ext = proxy != NULL ? proxy->path + proxy->stem_len : "";
 
+    if (clip->is_audio)
+        return ".m4a";
     if (strcasecmp(proxy_ext, ".MXF") == 0)
         return proxy_ext;
     if (strcasecmp(clip_ext, ".MP4") == 0 || strcasecmp(clip_ext, ".MOV") == 0)
@@ -300,17 +322,23 @@ static char *make_proxy_path(const struct media_file *clip, const struct media_f
     return ret;
 }
 
+static void drop_path_if_taken(char **path, const struct sl_proxy_pair *other)
+{
+    if (*path != NULL && ((other->roll_path != NULL && strcasecmp(*path, other->roll_path) == 0) ||
+                          (other->small_path != NULL && strcasecmp(*path, other->small_path) == 0)))
+        free(SL_TAKE(*path));
+}
+
 /* Clips that differ only in extension can get the same proxy path. They are adjacent in the list,
  * and only the first keeps the path. */
-static void drop_duplicate_proxy_paths(struct sl_proxy_pairs *pairs)
+static void drop_duplicate_proxy_paths(struct sl_proxy_pairs *pairs, size_t stem_len)
 {
-    for (size_t i = 1, last = 0; i < pairs->count; i++) {
-        if (pairs->at[i].roll_path != NULL && pairs->at[last].roll_path != NULL &&
-            strcasecmp(pairs->at[i].roll_path, pairs->at[last].roll_path) == 0) {
-            free(SL_TAKE(pairs->at[i].roll_path));
-            continue;
-        }
-        last = i;
+    struct sl_proxy_pair *last = &pairs->at[pairs->count - 1];
+
+    for (size_t i = pairs->count - 1;
+         i > 0 && strncasecmp(pairs->at[i - 1].path, last->path, stem_len + 1) == 0; i--) {
+        drop_path_if_taken(&last->roll_path, &pairs->at[i - 1]);
+        drop_path_if_taken(&last->small_path, &pairs->at[i - 1]);
     }
 }
 
@@ -331,11 +359,14 @@ static sl_rc list_clips_with_their_proxies(const struct pairing *p, const bool *
                                         .bytes = f->bytes,
                                         .proxy = proxy != NULL ? strdup(proxy->path) : NULL,
                                         .proxy_bytes = proxy != NULL ? proxy->bytes : 0,
-                                        .roll_path = make_proxy_path(f, proxy) };
+                                        .mtime_s = proxy != NULL ? proxy->mtime_s : f->mtime_s,
+                                        .is_sound = p->for_proxy_roll && f->is_audio };
+        pair->roll_path = pair->is_sound ? strdup(f->path) : make_proxy_path(f, proxy);
+        pair->small_path = p->for_proxy_roll ? make_proxy_path(f, NULL) : NULL;
         if (pair->path == NULL || (proxy != NULL && pair->proxy == NULL))
             return sl_fail_memory(err);
+        drop_duplicate_proxy_paths(ret, f->stem_len);
     }
-    drop_duplicate_proxy_paths(ret);
     if (ret->count > 0)
         qsort(ret->at, ret->count, sizeof *ret->at, compare_by_path);
     return SL_OK;
@@ -346,6 +377,7 @@ sl_rc sl_proxy_pairs_find(const struct sl_proxy_scan *scan, struct sl_proxy_pair
 {
     struct pairing p = { .sorted = calloc(scan->count + 1, sizeof(void *)),
                          .count = scan->count,
+                         .for_proxy_roll = scan->for_proxy_roll,
                          .proxy = calloc(scan->count + 1, sizeof(void *)) };
     bool *is_proxy = calloc(scan->count + 1, sizeof *is_proxy);
     sl_rc rc = scan->cause.rc;
@@ -361,7 +393,7 @@ sl_rc sl_proxy_pairs_find(const struct sl_proxy_scan *scan, struct sl_proxy_pair
     if (rc == SL_OK && scan->count > 0)
         qsort(p.sorted, scan->count, sizeof(void *), compare_by_stem);
     for (size_t i = 0; rc == SL_OK && i < scan->count; i++)
-        is_proxy[i] = pair_proxy_with_clip(&p, p.sorted[i]);
+        is_proxy[i] = !p.sorted[i]->is_audio && pair_proxy_with_clip(&p, p.sorted[i]);
     if (rc == SL_OK)
         rc = list_clips_with_their_proxies(&p, is_proxy, ret, err);
     free(p.sorted);
@@ -376,6 +408,7 @@ void sl_proxy_pairs_clear(struct sl_proxy_pairs *pairs)
         free(pairs->at[i].path);
         free(pairs->at[i].proxy);
         free(pairs->at[i].roll_path);
+        free(pairs->at[i].small_path);
     }
     free(pairs->at);
     *pairs = (struct sl_proxy_pairs){ 0 };

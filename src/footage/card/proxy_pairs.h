@@ -15,9 +15,13 @@ struct sl_proxy_pair {
     uint64_t bytes;
     char *proxy; /* path of its proxy clip on the card; NULL if it has none */
     uint64_t proxy_bytes;
+    int64_t mtime_s; /* of the camera's proxy clip, or else of the clip */
     /* The path of its proxy in the proxy roll, such as "CLIP/Proxy/C0001.MP4". NULL if another clip
      * in the folder already takes that name. */
     char *roll_path;
+    /* These are set only after sl_proxy_scan_for_proxy_roll(). */
+    char *small_path; /* like `roll_path`, for a generated proxy, which may have another format */
+    bool is_sound;    /* `roll_path` is its own path, because it serves as its own proxy */
 };
 
 struct sl_proxy_pairs {
@@ -41,6 +45,8 @@ SL_OWNED(proxy_scan)
 /* Makes audio recordings count as clips too, and keeps only the first `max_files` files (fewer if
  * their paths are very long). Call this before the walk. */
 void sl_proxy_scan_include_audio(struct sl_proxy_scan *scan, size_t max_files);
+/* Also lists every sound file. Call this before the walk. */
+void sl_proxy_scan_for_proxy_roll(struct sl_proxy_scan *scan);
 /* The callback for struct sl_card_observer. It returns no error; sl_proxy_pairs_find() reports any
  * failure. */
 void sl_proxy_scan_add_if_media(void *ctx, const struct sl_card_item *item);

@@ -203,7 +203,8 @@ static void stat_node(const struct sl_virtual_card *card, const struct node *n, 
     *ret = (struct stat){ .st_mode = file ? S_IFREG | FILE_MODE : S_IFDIR | FOLDER_MODE,
                           .st_ino = n != NULL ? (ino_t)(n - card->nodes) + 2 : 1,
                           .st_size = file ? (off_t)n->file->size : 0,
-                          .st_mtim.tv_sec = card->mtime_s };
+                          .st_mtim.tv_sec =
+                              file && n->file->mtime_s != 0 ? n->file->mtime_s : card->mtime_s };
 }
 
 static int virtual_fstat(void *self, int fd, struct stat *ret)

@@ -17,6 +17,7 @@ struct sl_virtual_file {
     int (*read)(const void *ctx, uint64_t at, void *to, size_t count);
     const void *ctx;
     uint64_t size;
+    int64_t mtime_s; /* of a generated file; 0: the card's time */
 };
 
 struct sl_virtual_card;

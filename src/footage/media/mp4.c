@@ -363,6 +363,13 @@ sl_rc sl_mp4_index_fragments(struct sl_mp4 *m, struct sl_view in, struct sl_err 
     return SL_OK;
 }
 
+uint64_t sl_mp4_duration_ms(const struct sl_mp4 *m)
+{
+    const struct mp4_track *t = m->tracks;
+
+    return m->track_count > 0 && t->timescale > 0 ? t->ticks * 1000 / t->timescale : 0;
+}
+
 uint64_t sl_mp4_frame_count(const struct sl_mp4 *m)
 {
     for (size_t i = 0; i < m->track_count; i++)

@@ -24,6 +24,8 @@ SL_OWNED(mp4)
 sl_rc sl_mp4_index_fragments(struct sl_mp4 *m, struct sl_view bytes, struct sl_err *err);
 /* Returns the number of video frames parsed so far. */
 uint64_t sl_mp4_frame_count(const struct sl_mp4 *m);
+/* Returns the duration of the first track so far. */
+uint64_t sl_mp4_duration_ms(const struct sl_mp4 *m);
 /* sl_mp4_patch_end_offset() returns the offset at which the bytes to be patched end, or 0 until
  * that is known. */
 #define SL_MP4_PATCH_BYTES 8u

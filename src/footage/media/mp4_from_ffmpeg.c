@@ -13,6 +13,7 @@
 #include "media/mp4.h"
 
 #define PIECE_BYTES     (64u << 10)
+#define SOUND_SLACK_MS  50u
 #define POLL_MS         200u
 /* The longest wait for output from ffmpeg. No laptop needs this long to encode one group of
  * pictures. */
@@ -118,6 +119,9 @@ static sl_rc finish_mp4(struct conversion *c, struct sl_err *err)
                          "frames, but the copy has %llu"),
                        (unsigned long long)info.frames,
                        (unsigned long long)sl_mp4_frame_count(c->mp4));
+    /* FFmpeg takes a read error for the end of the file. */
+    if (info.is_sound_file && sl_mp4_duration_ms(c->mp4) + SOUND_SLACK_MS < info.duration_ms)
+        return sl_fail(err, SL_E_BROKEN, _("the converted sound is shorter than the original"));
     SL_TRY(sl_mp4_write_index(c->mp4, patch, &index, err));
     size_t patch_end = (size_t)sl_mp4_patch_end_offset(c->mp4);
     memcpy(c->prefix.at + patch_end - sizeof patch, patch, sizeof patch);

@@ -13,7 +13,7 @@
 #define SL_PREVIEW_HEADER_BYTES 512u
 bool sl_preview_is_media_file(struct sl_view header);
 
-/* Like sl_media_probe(), but also accepts a recorder's sound files, and does not count frames.
+/* Like sl_media_probe(), but also reads a recorder's timecode, and does not count frames.
  * `clip` must be open for reading. */
 sl_rc sl_preview_probe_clip_info(const struct sl_os *os, const struct sl_reporter *reporter,
                                  int clip, struct sl_media_info *ret, struct sl_err *err);

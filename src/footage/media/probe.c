@@ -302,13 +302,14 @@ sl_rc sl_preview_probe_clip_info(const struct sl_os *os, const struct sl_reporte
     SL_TRY(run_ffprobe(os, reporter, clip, SL_MEDIA_CAMERA_FORMATS ",wav", NULL, &info, err));
     SL_TRY(find_timecode_in_video(os, reporter, clip, &info, err));
     if (!info.has_video)
-        SL_TRY(sl_wave_read_start(os, clip, info.audio_start, err));
+        SL_TRY(sl_wave_read_start(os, clip, &info, err));
     *ret = info;
     return SL_OK;
 }
 
-sl_rc sl_media_probe_stream(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
-                            const char *stream, struct sl_media_info *ret, struct sl_err *err)
+static sl_rc probe_and_count_frames(const struct sl_os *os, const struct sl_reporter *reporter,
+                                    int clip, const char *formats, const char *stream,
+                                    struct sl_media_info *ret, struct sl_err *err)
 {
     const char *const count_args[] = {
         "-v",
@@ -329,7 +330,7 @@ sl_rc sl_media_probe_stream(const struct sl_os *os, const struct sl_reporter *re
     SL_AUTO_CLEAR(buf) output = sl_buf_upto(4096);
     struct sl_media_info info, counted;
 
-    SL_TRY(run_ffprobe(os, reporter, clip, SL_MEDIA_CAMERA_FORMATS, stream, &info, err));
+    SL_TRY(run_ffprobe(os, reporter, clip, formats, stream, &info, err));
     if (stream == NULL)
         SL_TRY(find_timecode_in_video(os, reporter, clip, &info, err));
     if (info.has_video && info.frames == 0) {
@@ -342,8 +343,14 @@ sl_rc sl_media_probe_stream(const struct sl_os *os, const struct sl_reporter *re
     return SL_OK;
 }
 
+sl_rc sl_media_probe_stream(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
+                            const char *stream, struct sl_media_info *ret, struct sl_err *err)
+{
+    return probe_and_count_frames(os, reporter, clip, SL_MEDIA_CAMERA_FORMATS, stream, ret, err);
+}
+
 sl_rc sl_media_probe(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
                      struct sl_media_info *ret, struct sl_err *err)
 {
-    return sl_media_probe_stream(os, reporter, clip, NULL, ret, err);
+    return probe_and_count_frames(os, reporter, clip, SL_MEDIA_ALL_FORMATS, NULL, ret, err);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Makes a proxy clip with FFmpeg: 540 lines at 1 Mbit/s or less, with every frame and sound channel
- * of the original, its timecode and its reel name.
+ * of the original, its timecode and its reel name. The proxy of a sound file has only its channels.
  */
 #include <stdio.h>
 #include <string.h>
@@ -13,11 +13,9 @@
 #define ARGS_PER_TRACK    6u
 
 static const char *const COMMON_ARGS[] = {
-    "-nostdin", "-v", "quiet", "-protocol_whitelist", "file,pipe", SL_MEDIA_FORMAT_ARGS, "-i",
-    SL_MEDIA_SANDBOX_CLIP, "-map", "0:v:0", "-map_metadata", "-1", "-vf",
-    "scale=-2:'2*trunc(min(540,ih)/2)':flags=bilinear,format=yuv420p", "-fps_mode", "passthrough",
-    "-c:v", "libx264", "-preset", "veryfast", "-crf", "28", "-maxrate", "1M", "-bufsize", "2M",
-    "-g", "50", "-bf", "0", "-c:a", "aac", "-ar", "48000",
+    "-nostdin", "-v", "quiet", "-protocol_whitelist", "file,pipe", "-format_whitelist",
+    SL_MEDIA_ALL_FORMATS, "-i", SL_MEDIA_SANDBOX_CLIP, "-map_metadata", "-1", "-c:a", "aac", "-ar",
+    "48000",
     /* At these bit rates, the default AAC encoder changes the level of a reference tone by 0.7
      * dB. */
     "-aac_coder", "fast",
@@ -29,14 +27,25 @@ static const char *const COMMON_ARGS[] = {
     "-movflags", "+frag_keyframe+delay_moov"
 };
 
+/* Each clip may exceed the rate by one buffer, which adds up over a day of short clips. */
+static const char *const VIDEO_ARGS[] = {
+    "-map", "0:v:0", "-vf", "scale=-2:'2*trunc(min(540,ih)/2)':flags=bilinear,format=yuv420p",
+    "-fps_mode", "passthrough", "-c:v", "libx264", "-preset", "veryfast", "-crf", "28", "-g", "50",
+    "-bf", "0",
+    /* This is SL_MEDIA_PROXY_VIDEO_BITS_S. */
+    "-maxrate", "900k", "-bufsize", "900k"
+};
+
 struct command {
-    const char *args[sizeof COMMON_ARGS / sizeof *COMMON_ARGS +
-                     (size_t)ARGS_PER_TRACK * SL_MEDIA_AUDIO_TRACKS_MAX + 3];
+    const char
+        *args[sizeof COMMON_ARGS / sizeof *COMMON_ARGS + sizeof VIDEO_ARGS / sizeof *VIDEO_ARGS +
+              (size_t)ARGS_PER_TRACK * SL_MEDIA_AUDIO_TRACKS_MAX + 3];
     size_t count;
     struct track_args {
         char source[24], filter_option[24], filter[32], rate_option[24];
     } tracks[SL_MEDIA_AUDIO_TRACKS_MAX];
     unsigned track_count;
+    char time_reference[40];
 };
 
 static void add_ffmpeg_option(struct command *c, const char *name, const char *value)
@@ -109,22 +118,44 @@ const char *sl_media_proxy_omission_text(const struct sl_media_info *info)
     return NULL;
 }
 
+static void add_video_args(struct command *c, const struct sl_media_info *info)
+{
+    memcpy(c->args + c->count, VIDEO_ARGS, sizeof VIDEO_ARGS);
+    c->count += sizeof VIDEO_ARGS / sizeof *VIDEO_ARGS;
+    if (needs_timecode_track(info) && can_store_timecode(info))
+        add_ffmpeg_option(c, "-timecode",
+                          info->timecode[0] != '\0' ? info->timecode : "00:00:00:00");
+}
+
+static void add_sound_file_args(struct command *c, const struct sl_media_info *info)
+{
+    /* Without key frames, FFmpeg would hold the whole file in memory as one fragment. */
+    add_ffmpeg_option(c, "-frag_duration", "2000000");
+    if (info->time_reference == 0)
+        return;
+    (void)snprintf(c->time_reference, sizeof c->time_reference, "time_reference=%llu",
+                   (unsigned long long)info->time_reference);
+    add_ffmpeg_option(c, "-metadata", c->time_reference);
+    add_ffmpeg_option(c, "-movflags", "+use_metadata_tags");
+}
+
 sl_rc sl_media_make_proxy(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
                           const struct sl_media_info *info, const struct sl_media_sink *sink,
                           const struct sl_media_progress *progress, struct sl_err *err)
 {
     struct command c = { .count = sizeof COMMON_ARGS / sizeof *COMMON_ARGS };
 
-    if (!info->has_video)
+    if (!info->has_video && !info->is_sound_file)
         return sl_fail(err, SL_E_BROKEN,
                        _("ffmpeg finds no video in this file that it can decode"));
     memcpy(c.args, COMMON_ARGS, sizeof COMMON_ARGS);
+    if (info->is_sound_file)
+        add_sound_file_args(&c, info);
+    else
+        add_video_args(&c, info);
     if (!add_all_audio_args(&c, info))
         return sl_fail(err, SL_E_BROKEN, _("a proxy clip can have at most %u sound tracks"),
                        SL_MEDIA_AUDIO_TRACKS_MAX);
-    if (needs_timecode_track(info) && can_store_timecode(info))
-        add_ffmpeg_option(&c, "-timecode",
-                          info->timecode[0] != '\0' ? info->timecode : "00:00:00:00");
 
     /* The size limit is twice what the bit rates allow, plus 16 MiB for very short clips. */
     uint64_t max_bytes =

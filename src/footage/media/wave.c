@@ -109,7 +109,7 @@ static uint64_t timecode_seconds(uint64_t frame, struct timecode_rate rate)
     return (frame + skipped * (9 * (frame / ten_minutes) + minutes)) / rate.frames;
 }
 
-void sl_wave_format_start(const struct sl_wave_chunks *chunks, char ret[SL_MEDIA_NAME_BYTES])
+uint64_t sl_wave_format_start(const struct sl_wave_chunks *chunks, char ret[SL_MEDIA_NAME_BYTES])
 {
     struct sl_cur format = sl_cur_over(chunks->format), bext = sl_cur_over(chunks->bext);
     const struct timecode_rate rate =
@@ -127,15 +127,16 @@ void sl_wave_format_start(const struct sl_wave_chunks *chunks, char ret[SL_MEDIA
         sample_rate = sl_cur_u32(&format);
     ret[0] = '\0';
     if (sample_rate == 0 || samples > SAMPLES_MAX || (samples == 0 && bext.failed))
-        return;
+        return 0;
     /* A frame can begin in the middle of a sample, so the sample's end decides. */
     const uint64_t frame =
         ((samples + 1) * rate.frames * 1000 - 1) / (sample_rate * (rate.is_slow ? 1001 : 1000));
     const unsigned s = (unsigned)(timecode_seconds(frame, rate) % 86400);
     (void)snprintf(ret, SL_MEDIA_NAME_BYTES, "%02u:%02u:%02u", s / 3600, s / 60 % 60, s % 60);
+    return samples * SL_MEDIA_PROXY_SAMPLE_RATE / sample_rate;
 }
 
-sl_rc sl_wave_read_start(const struct sl_os *os, int file, char ret[SL_MEDIA_NAME_BYTES],
+sl_rc sl_wave_read_start(const struct sl_os *os, int file, struct sl_media_info *info,
                          struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) head = sl_buf_upto(24);
@@ -171,6 +172,6 @@ sl_rc sl_wave_read_start(const struct sl_os *os, int file, char ret[SL_MEDIA_NAM
     }
     const struct sl_wave_chunks chunks = { sl_buf_view(&format), sl_buf_view(&bext),
                                            sl_buf_view(&ixml) };
-    sl_wave_format_start(&chunks, ret);
+    info->time_reference = sl_wave_format_start(&chunks, info->audio_start);
     return SL_OK;
 }

@@ -388,7 +388,8 @@ static uint32_t verdict_flags_trusting_user_answers(const struct offload *o)
         sl_verdict_flag_unsafe_reason(&f, SL_UNSAFE_OTHER_PARTITIONS);
     /* These proxy clips are an extra copy of files that the card's own roll verifies. A cache must
      * not make every later check of the film fail on their account (BODY-24). */
-    if (o->args->proxy_run != NULL && o->args->proxy_run->guided) {
+    if (o->args->proxy_run != NULL &&
+        (o->args->proxy_run->guided || o->args->needs_unplugging || f.cannot_bypass_cache)) {
         f.cannot_bypass_cache = false;
         f.reasons &= ~(1u << SL_UNSAFE_CACHED);
     }

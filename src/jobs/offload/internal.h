@@ -292,6 +292,9 @@ bool sl_offload_folder_already_in_roll(const struct offload *o);
 /* Call this when everything is at the keepers or in the spool. Gives the spooled objects priority
  * over the rest of the spool, and passes the chain and the state to the caller. */
 void sl_offload_end_proxy_run(struct offload *o);
+/* Called by a card's offload once its keepers are chosen. Stores the camera's proxy clips and the
+ * sound as a separate roll, which parcels carry early. A failure is only a warning. */
+void sl_offload_store_proxies_first(struct offload *o);
 
 /* clearing.c */
 /* Records which card this is, in case it is cleared at the end. */

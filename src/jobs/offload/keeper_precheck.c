@@ -19,6 +19,8 @@ struct precheck {
     struct offload *o;
     struct sl_connector connector;
     uint64_t free_bytes[SL_KEEPERS_MAX]; /* indexed by keeper slot */
+    bool is_quiet;                       /* a later check reports the keepers that do not answer */
+    uint32_t away;                       /* the slots of those keepers */
 };
 
 /* A server that has rejected the login is not asked, which is then the reason to show. */
@@ -112,7 +114,10 @@ static void probe_all_keepers(struct precheck *precheck)
     precheck->connector.reporter = o->args->reporter;
     sl_connector_query_keepers(&precheck->connector, &request, &results);
     sl_connector_clear(&precheck->connector);
-    report_probe_results(o, &results);
+    for (size_t i = 0; i < o->slot_count; i++)
+        precheck->away |= results.rc[o->slots[i].queue.keeper_index] != SL_OK ? 1u << i : 0;
+    if (!precheck->is_quiet)
+        report_probe_results(o, &results);
 }
 
 /* Each keeper receives one shard for each pack, and a few journal entries. */
@@ -201,7 +206,7 @@ static bool can_spool_for_full_keepers(const struct offload *o, uint32_t full, u
 
 bool sl_offload_has_space_for_extra_roll(struct offload *o, uint64_t bytes)
 {
-    struct precheck precheck = { .o = o };
+    struct precheck precheck = { .o = o, .is_quiet = true };
     const uint64_t packs = bytes / sl_pack_content_bytes(o->args->vault->need) + 1;
     /* The margin is for parts that end early, each with a partly filled pack. */
     const uint64_t bytes_each =
@@ -214,7 +219,8 @@ bool sl_offload_has_space_for_extra_roll(struct offload *o, uint64_t bytes)
         if (precheck.free_bytes[i] <
             bytes_needed_on_disk(o, &precheck, i, same_disk[i], bytes_each))
             return false;
-    return true;
+    return precheck.away == 0 || o->unplug != NULL ||
+           can_spool_for_full_keepers(o, precheck.away, bytes_each);
 }
 
 sl_rc sl_offload_precheck_keepers(struct offload *o, struct sl_err *err)

@@ -296,9 +296,11 @@ static sl_rc run_guided_read_back(struct offload *o, struct sl_err *err)
     SL_TRY(start_upload_queues(o, err));
     if (o->unplug->content_differs && o->unplug->card != CARD_SAME && !sl_unreadable_has_any(o)) {
         sl_offload_mark_misread(o);
-        if (o->args->guided_proxies != NULL)
-            sl_proxy_roll_delete_progress_file(o->args->guided_proxies);
+        if (o->args->proxies != NULL)
+            sl_proxy_roll_abandon(o->args->proxies);
     }
+    if (o->args->proxies != NULL)
+        sl_proxy_roll_set_card_path(o->args->proxies, o->unplug->card_path);
     return sl_offload_write_misread_entry(o, err);
 }
 
@@ -497,8 +499,8 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
     if (o->args->unplug != NULL) {
         SL_TRY(sl_unplug_new(o, err));
         SL_TRY(sl_unplug_confirm_start(o, err));
-        sl_unplug_store_proxies(o);
     }
+    sl_offload_store_proxies_first(o);
     sl_offload_save_card_id_for_clearing(o);
     SL_TRY(sl_pace_new(o, err));
     SL_TRY(sl_offload_reader_init(o, err));

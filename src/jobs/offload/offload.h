@@ -105,7 +105,7 @@ struct sl_offload_args {
     bool needs_unplugging; /* only a guided offload, now or later, can make the card safe */
     /* receives the details of a guided offload's verdict; may be NULL */
     struct sl_unplugged *unplugged;
-    struct sl_proxy_roll *guided_proxies;         /* what a guided offload stores first; or NULL */
+    struct sl_proxy_roll *proxies; /* goes to the same keepers as the card; or NULL */
     const struct sl_offload_proxy_run *proxy_run; /* NULL for an ordinary card */
     /* Bit i: keeper i was reported as slow for an earlier card, and is not reported again. May be
      * NULL. */

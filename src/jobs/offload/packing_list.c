@@ -13,6 +13,7 @@
 #include "format/field_writer.h"
 #include "home/entry_names.h"
 #include "offload/internal.h"
+#include "offload/proxies.h"
 #include "update/update.h"
 
 void sl_offload_warn_packing_list_not_saved(struct offload *o, const struct sl_err *cause)
@@ -42,7 +43,7 @@ void sl_offload_measure_sound(struct offload *o, const struct sl_card_item *item
 static bool goes_early(const struct offload *o)
 {
     return o->args->proxy_run != NULL || o->args->date_only ||
-           o->packing.sound_bytes / 3 > o->packing.other_bytes;
+           sl_proxy_is_sound_card(o->packing.sound_bytes, o->packing.other_bytes);
 }
 
 void sl_offload_open_packing_lists(struct offload *o)

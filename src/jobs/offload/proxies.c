@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Manages the roll of proxy clips: finds the proxies on the card, runs the offloads that store
+ * Manages the roll of proxy clips: chooses the files for it, runs the offloads that store
  * them, and saves the progress so that an interrupted run can resume.
  */
 #include "offload/proxies.h"
@@ -9,8 +9,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/extensions.h"
 #include "base/message.h"
-#include "card/notices.h"
 #include "home/proxy_state.h"
 #include "journal/load.h"
 #include "keeper/keeper.h"
@@ -23,7 +23,7 @@
 #define PROGRESS_VERSION 1u
 
 /* The header of the progress file, which never leaves this machine. It is followed by a hash of
- * each finished clip's path and size. */
+ * each finished clip's path and size, which is inverted if the proxy was generated. */
 struct saved_progress {
     uint32_t version, ended;
     struct sl_offload_roll_chain chain;
@@ -53,8 +53,9 @@ static sl_rc write_progress_file(struct sl_proxy_roll *proxies, struct sl_err *e
     progress.chain = proxies->chain;
     SL_TRY(sl_buf_put(&text, (struct sl_view){ (const uint8_t *)&progress, sizeof progress }, err));
     for (size_t i = 0; i < proxies->clips.count; i++) {
-        const uint64_t hash = hash_clip_identity(&proxies->clips.at[i]);
-        if (proxies->is_stored[i])
+        const uint64_t hash = hash_clip_identity(&proxies->clips.at[i]) ^
+                              (proxies->stored[i] == PROXY_GENERATED ? UINT64_MAX : 0);
+        if (proxies->stored[i] != PROXY_NONE)
             SL_TRY(sl_buf_put(&text, (struct sl_view){ (const uint8_t *)&hash, sizeof hash }, err));
     }
     return sl_proxy_state_save(proxies->args.home, proxies->args.vault, proxies->identity,
@@ -101,16 +102,24 @@ static void load_progress_file(struct sl_proxy_roll *proxies)
     proxies->ended = progress.ended != 0;
     /* The saved hashes are in the same order as the clips. */
     for (size_t i = 0, at = sizeof progress; i < proxies->clips.count; i++) {
-        const uint64_t hash = hash_clip_identity(&proxies->clips.at[i]);
-        proxies->is_stored[i] =
-            at + sizeof hash <= text.len && memcmp(text.at + at, &hash, sizeof hash) == 0;
-        at += proxies->is_stored[i] ? sizeof hash : 0;
-        if (proxies->is_stored[i] && !proxies->ended && proxies->clips.at[i].roll_path != NULL)
-            proxies->stored_paths[proxies->stored_count++] = proxies->clips.at[i].roll_path;
+        const struct sl_proxy_pair *clip = &proxies->clips.at[i];
+        const uint64_t hash = hash_clip_identity(clip);
+        uint64_t saved = 0;
+        if (at + sizeof saved > text.len)
+            break;
+        memcpy(&saved, text.at + at, sizeof saved);
+        if (saved != hash && saved != ~hash)
+            continue;
+        at += sizeof saved;
+        const bool is_copy = saved == hash && (clip->proxy != NULL || clip->is_sound);
+        const char *path = is_copy ? clip->roll_path : clip->small_path;
+        proxies->stored[i] = is_copy ? PROXY_COPIED : PROXY_GENERATED;
+        if (!proxies->ended && path != NULL)
+            proxies->stored_paths[proxies->stored_count++] = path;
     }
 }
 
-/* ---- finding the proxies on the card ---- */
+/* ---- deciding what each clip needs ---- */
 
 /* Decides from the keeper's URL alone, without connecting to it. */
 static bool is_remote_keeper(const struct sl_vault *v, const struct sl_keeper_info *k)
@@ -132,50 +141,41 @@ static bool has_remote_keeper(const struct sl_offload_args *args)
     return false;
 }
 
-/* Proxy clips are sent before the card's offload has named the deleted files. */
-static void add_unless_in_trash(void *scan, const struct sl_card_item *item)
+bool sl_proxy_roll_needs_generating(const struct sl_proxy_roll *proxies, size_t clip)
 {
-    if (!sl_notices_is_in_trash(item->path))
-        sl_proxy_scan_add_if_media(scan, item);
+    const struct sl_proxy_pair *pair = &proxies->clips.at[clip];
+
+    if (proxies->mode == SL_PROXY_COPY || proxies->stored[clip] == PROXY_GENERATED)
+        return false;
+    if (proxies->mode == SL_PROXY_GENERATE_MISSING)
+        return pair->proxy == NULL && !pair->is_sound;
+    /* Sound in any other format is small already. */
+    return !pair->is_sound || sl_extensions_include("aif|aifc|aiff|bwf|caf|flac|rf64|w64|wav|wave",
+                                                    strrchr(pair->path, '.') + 1);
 }
 
-static sl_rc scan_card_for_clips(struct sl_proxy_roll *proxies, const struct sl_offload_args *args,
-                                 struct sl_err *err)
+static bool needs_copying(const struct sl_proxy_roll *proxies, size_t clip)
 {
-    SL_AUTO_FREE(proxy_scan) *scan = NULL;
-    struct sl_card_identity identity;
+    const struct sl_proxy_pair *pair = &proxies->clips.at[clip];
 
-    SL_TRY(sl_proxy_scan_new(&scan, err));
-    SL_TRY(sl_card_open(args->os, args->card, &proxies->card, err));
-    SL_TRY(sl_card_exclude_paths(proxies->card, args->leave_out, args->leave_out_count, err));
-    sl_card_allow_bad_areas(proxies->card);
-    SL_TRY(sl_card_identify(proxies->card, &(struct sl_card_observer){ add_unless_in_trash, scan },
-                            &identity, err));
-    memcpy(proxies->identity, identity.card, sizeof proxies->identity);
-    proxies->card_bytes = identity.totals.bytes;
-    SL_TRY(sl_proxy_pairs_find(scan, &proxies->clips, err));
-    proxies->is_stored = calloc(proxies->clips.count + 1, sizeof *proxies->is_stored);
-    proxies->stored_paths = calloc(proxies->clips.count + 1, sizeof *proxies->stored_paths);
-    return proxies->is_stored != NULL && proxies->stored_paths != NULL ? SL_OK
-                                                                       : sl_fail_memory(err);
-}
-
-static void tally_proxies(struct sl_proxy_roll *proxies)
-{
-    for (size_t i = 0; i < proxies->clips.count; i++) {
-        const struct sl_proxy_pair *clip = &proxies->clips.at[i];
-        proxies->camera_proxies += clip->proxy != NULL && clip->roll_path != NULL ? 1 : 0;
-        proxies->missing += clip->proxy == NULL && !proxies->is_stored[i] ? 1 : 0;
-    }
+    return !proxies->has_no_name && proxies->stored[clip] == PROXY_NONE &&
+           pair->roll_path != NULL &&
+           (pair->is_sound ? !proxies->is_sound_card : pair->proxy != NULL);
 }
 
 static void report_proxy_counts(const struct sl_proxy_roll *proxies)
 {
-    if (proxies->camera_proxies > 0 && proxies->chain.next_part == 0)
+    size_t clips = 0, camera_proxies = 0;
+
+    for (size_t i = 0; i < proxies->clips.count; i++) {
+        clips += proxies->clips.at[i].is_sound ? 0 : 1;
+        camera_proxies += !proxies->clips.at[i].is_sound && needs_copying(proxies, i) ? 1 : 0;
+    }
+    if (camera_proxies > 0)
         sl_reporter_say(proxies->reporter, SL_SAY_INFO, NULL,
                         _("proxy clips: the camera wrote %zu for %zu clips; they are sent first"),
-                        proxies->camera_proxies, proxies->clips.count);
-    if (proxies->generate && proxies->missing > 0)
+                        camera_proxies, clips);
+    if (proxies->missing > 0)
         sl_reporter_say(
             proxies->reporter, SL_SAY_INFO, NULL,
             _("missing proxy clips: %zu; they will be generated after the card has been read"),
@@ -244,28 +244,34 @@ static void derive_proxy_offload_args(struct sl_proxy_roll *proxies,
     proxies->guided = args->unplug != NULL;
     proxies->args.unplug = NULL;
     proxies->args.unplugged = NULL;
+    proxies->args.proxies = NULL;
+    proxies->leave_out = args->leave_out;
+    proxies->leave_out_count = args->leave_out_count;
 }
 
-sl_rc sl_proxy_roll_new_if_needed(const struct sl_offload_args *args, bool generate,
-                                  struct sl_proxy_roll **ret, struct sl_err *err)
+sl_rc sl_proxy_roll_new_if_needed(const struct sl_offload_args *args, enum sl_proxy_mode mode,
+                                  struct sl_shrink *shrunk, struct sl_proxy_roll **ret,
+                                  struct sl_err *err)
 {
     SL_AUTO_FREE(proxy_roll) *proxies = NULL;
     struct sl_err cause = { 0 }, unread = { 0 };
+    const bool generate = mode != SL_PROXY_COPY;
 
     *ret = NULL;
     /* Users arrange their own folders as they like, so those are not searched for a camera's
      * proxies. */
-    if (!generate && (args->in_user_dir || (args->unplug == NULL && !has_remote_keeper(args))))
+    if (!generate && args->in_user_dir)
         return SL_OK;
     proxies = calloc(1, sizeof *proxies);
     SL_TRY(sl_check_alloc(proxies, err));
-    proxies->generate = generate;
+    proxies->mode = mode;
+    proxies->shrunk = shrunk;
     sl_rc name_rc = make_proxy_roll_name(proxies, args, &cause);
-    if (name_rc != SL_OK && generate)
+    if (name_rc != SL_OK && mode == SL_PROXY_GENERATE_MISSING)
         return sl_fail_from(err, name_rc, &cause);
     derive_proxy_offload_args(proxies, args);
     /* The card's own offload goes on, and reports a wrong path or argument. */
-    const sl_rc scan_rc = scan_card_for_clips(proxies, args, &unread);
+    const sl_rc scan_rc = sl_proxy_roll_scan_card(proxies, &unread);
     if (scan_rc == SL_E_SYSTEM || scan_rc == SL_E_RETRY)
         sl_reporter_warn(args->reporter, SL_TAG("proxies-incomplete", .cause = &unread),
                          _("the proxy clips could not be stored: %s"), unread.text);
@@ -273,20 +279,39 @@ sl_rc sl_proxy_roll_new_if_needed(const struct sl_offload_args *args, bool gener
         return SL_OK;
     if (name_rc == SL_OK && !args->dry_run)
         load_progress_file(proxies);
-    tally_proxies(proxies);
-    /* An interrupted run may have left the proxy roll unfinished. */
-    bool unfinished = proxies->chain.next_part > 0 && !proxies->ended;
-    if (proxies->camera_proxies == 0 && !unfinished && (!generate || proxies->clips.count == 0))
+    for (size_t i = 0; i < proxies->clips.count; i++)
+        proxies->missing += sl_proxy_roll_needs_generating(proxies, i) ? 1 : 0;
+    /* An earlier run may have left a roll to end, or a progress file to delete. */
+    if (!generate && sl_proxy_roll_unsent_bytes(proxies) == 0 && proxies->chain.next_part == 0)
         return SL_OK;
-    if (name_rc != SL_OK) {
+    proxies->obstacle = cause;
+    proxies->has_no_name = name_rc != SL_OK;
+    if (name_rc != SL_OK && !generate) {
         sl_reporter_warn(proxies->reporter, SL_CAUSE(&cause), "%s", cause.text);
         return SL_OK;
     }
-    report_proxy_counts(proxies);
+    if (mode == SL_PROXY_SHRINK)
+        sl_shrink_estimate(proxies);
+    else
+        report_proxy_counts(proxies);
     /* Close the card, because clearing it needs to unmount it. */
     sl_card_free(SL_TAKE(proxies->card));
     if (!args->dry_run)
         *ret = SL_TAKE(proxies);
+    return SL_OK;
+}
+
+sl_rc sl_proxy_roll_estimate(const struct sl_offload_args *args, struct sl_shrink *ret,
+                             struct sl_err *err)
+{
+    SL_AUTO_FREE(proxy_roll) *proxies = calloc(1, sizeof *proxies);
+
+    SL_TRY(sl_check_alloc(proxies, err));
+    proxies->mode = SL_PROXY_SHRINK;
+    proxies->shrunk = ret;
+    derive_proxy_offload_args(proxies, args);
+    SL_TRY(sl_proxy_roll_scan_card(proxies, err));
+    sl_shrink_estimate(proxies);
     return SL_OK;
 }
 
@@ -296,7 +321,9 @@ void sl_proxy_roll_free(struct sl_proxy_roll *proxies)
         return;
     sl_state_slot_free(proxies->state);
     sl_proxy_pairs_clear(&proxies->clips);
-    free(proxies->is_stored);
+    free(proxies->stored);
+    free(proxies->problems);
+    sl_buf_clear(&proxies->frame_folders);
     free(proxies->stored_paths);
     sl_card_free(proxies->card);
     sl_wipe(proxies, sizeof *proxies);
@@ -343,24 +370,34 @@ sl_rc sl_proxy_roll_offload_files(struct sl_proxy_roll *proxies,
     return SL_OK;
 }
 
-static sl_rc store_camera_proxies(struct sl_proxy_roll *proxies, struct sl_err *err)
+sl_rc sl_proxy_roll_end(struct sl_proxy_roll *proxies, struct sl_err *err)
 {
-    struct sl_virtual_file *files = calloc(proxies->camera_proxies, sizeof *files);
+    if (proxies->ended || proxies->chain.next_part == 0)
+        return SL_OK;
+    SL_TRY(sl_proxy_roll_offload_files(proxies, NULL, 0, false, err));
+    return sl_proxy_roll_save_progress(proxies, err);
+}
+
+sl_rc sl_proxy_roll_store_copies(struct sl_proxy_roll *proxies, bool more_follow,
+                                 struct sl_err *err)
+{
+    struct sl_virtual_file *files = calloc(proxies->clips.count + 1, sizeof *files);
     size_t count = 0;
 
     SL_TRY(sl_check_alloc(files, err));
     for (size_t i = 0; i < proxies->clips.count; i++) {
         const struct sl_proxy_pair *clip = &proxies->clips.at[i];
-        if (clip->proxy != NULL && clip->roll_path != NULL)
+        if (needs_copying(proxies, i))
             files[count++] =
-                (struct sl_virtual_file){ .path = clip->roll_path, .real_path = clip->proxy };
+                (struct sl_virtual_file){ .path = clip->roll_path,
+                                          .real_path = clip->is_sound ? clip->path : clip->proxy };
     }
-    sl_rc rc = sl_proxy_roll_offload_files(proxies, files, count,
-                                           proxies->generate && proxies->missing > 0, err);
+    sl_rc rc = sl_proxy_roll_offload_files(proxies, files, count, more_follow, err);
     free(files);
     SL_TRY(rc);
     for (size_t i = 0; i < proxies->clips.count; i++)
-        proxies->is_stored[i] |= proxies->clips.at[i].proxy != NULL;
+        if (needs_copying(proxies, i))
+            proxies->stored[i] = PROXY_COPIED;
     /* Discard the loaded journal. The card's offload then loads a new one that includes the
      * proxies. */
     sl_journal_free(SL_TAKE(*proxies->args.journal));
@@ -373,39 +410,60 @@ void sl_proxy_roll_send_camera_proxies(struct sl_proxy_roll *proxies)
 
     /* An earlier run may already have stored the proxies, before it was interrupted or ended
      * without a safe card. */
-    if (proxies->camera_proxies == 0 || proxies->chain.next_part > 0)
+    if (sl_proxy_roll_unsent_bytes(proxies) == 0)
         return;
-    sl_rc rc = store_camera_proxies(proxies, &cause);
+    sl_rc rc = sl_proxy_roll_store_copies(
+        proxies, proxies->mode == SL_PROXY_GENERATE_MISSING && proxies->missing > 0, &cause);
     if (rc == SL_OK || rc == SL_E_CANCELLED)
         return;
     sl_reporter_warn(proxies->reporter, SL_TAG("proxies-incomplete", .cause = &cause),
                      _("the proxy clips could not be sent first: %s"), cause.text);
 }
 
-void sl_proxy_roll_send_to_set(struct sl_proxy_roll *proxies, unsigned set,
+/* A guided offload writes nothing until the user has connected the disks and agreed. A server gets
+ * the proxies at once, because asking for its free space may take long. */
+bool sl_proxy_roll_follows_card(const struct sl_proxy_roll *proxies)
+{
+    return proxies->guided || proxies->mode == SL_PROXY_SHRINK ||
+           (proxies->mode == SL_PROXY_COPY && !has_remote_keeper(&proxies->args));
+}
+
+void sl_proxy_roll_set_card_path(struct sl_proxy_roll *proxies, const char *path)
+{
+    (void)snprintf(proxies->card_path, sizeof proxies->card_path, "%s", path);
+    proxies->args.card = proxies->card_path;
+}
+
+void sl_proxy_roll_set_keepers(struct sl_proxy_roll *proxies, unsigned set,
                                uint32_t skipped_keepers)
 {
     proxies->args.set = set;
     proxies->args.without = skipped_keepers;
-    sl_proxy_roll_send_camera_proxies(proxies);
 }
 
 uint64_t sl_proxy_roll_unsent_bytes(const struct sl_proxy_roll *proxies)
 {
     uint64_t bytes = 0;
 
-    for (size_t i = 0; i < proxies->clips.count && proxies->chain.next_part == 0; i++) {
+    for (size_t i = 0; i < proxies->clips.count; i++) {
         const struct sl_proxy_pair *clip = &proxies->clips.at[i];
-        bytes += clip->proxy != NULL && clip->roll_path != NULL ? clip->proxy_bytes : 0;
+        if (needs_copying(proxies, i))
+            bytes += clip->is_sound ? clip->bytes : clip->proxy_bytes;
     }
     return bytes;
 }
 
-void sl_proxy_roll_delete_progress_file(struct sl_proxy_roll *proxies)
+static void delete_progress_file(struct sl_proxy_roll *proxies)
 {
     (void)sl_proxy_state_delete(proxies->args.home, proxies->args.vault, proxies->identity,
                                 &proxies->args.vault->lockers[proxies->args.locker].id,
                                 proxies->roll, NULL);
+}
+
+void sl_proxy_roll_abandon(struct sl_proxy_roll *proxies)
+{
+    proxies->abandoned = true;
+    delete_progress_file(proxies);
 }
 
 void sl_proxy_roll_finish(struct sl_proxy_roll *proxies, bool card_is_safe)
@@ -413,19 +471,21 @@ void sl_proxy_roll_finish(struct sl_proxy_roll *proxies, bool card_is_safe)
     unsigned dropped = 0;
     bool all_stored = true;
 
+    if (proxies->has_no_name)
+        return;
     for (size_t i = 0; i < proxies->clips.count; i++)
-        all_stored &= proxies->is_stored[i] || !proxies->generate;
+        all_stored &= !sl_proxy_roll_needs_generating(proxies, i) && !needs_copying(proxies, i);
     proxies->ignore_stop = true;
     /* After a guided offload, the disks are ejected, so nothing more can be written. */
-    if (card_is_safe && !proxies->guided && proxies->chain.next_part > 0 && !proxies->ended &&
-        sl_proxy_roll_offload_files(proxies, NULL, 0, false, NULL) == SL_OK)
-        (void)sl_proxy_roll_save_progress(proxies, NULL);
+    if (card_is_safe && !proxies->guided)
+        (void)sl_proxy_roll_end(proxies, NULL);
     /* Delete any resume state left by a run that was killed while storing proxies, because it can
      * no longer be resumed. */
     if (card_is_safe)
         (void)sl_state_delete_by_roll_name(proxies->args.home, proxies->args.vault, proxies->roll,
                                            false, &dropped, NULL);
-    proxies->complete = card_is_safe && all_stored;
+    proxies->complete = card_is_safe && !proxies->paused &&
+                        (all_stored || proxies->mode != SL_PROXY_GENERATE_MISSING);
 }
 
 void sl_proxy_roll_drop_progress_if_complete(struct sl_proxy_roll *proxies, bool retire)
@@ -436,5 +496,5 @@ void sl_proxy_roll_drop_progress_if_complete(struct sl_proxy_roll *proxies, bool
         return;
     if (!retire || sl_proxy_state_retire(proxies->args.home, proxies->args.vault, proxies->identity,
                                          locker, proxies->roll, NULL) != SL_OK)
-        sl_proxy_roll_delete_progress_file(proxies);
+        delete_progress_file(proxies);
 }

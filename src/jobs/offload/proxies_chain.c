@@ -6,7 +6,9 @@
  */
 #include <string.h>
 
+#include "base/message.h"
 #include "offload/internal.h"
+#include "offload/proxies.h"
 
 /* The spool sends its oldest objects first, so proxies are backdated to 1980. Each minute since
  * 2024 adds one second to that date, which keeps the proxies in order among themselves. */
@@ -94,4 +96,24 @@ void sl_offload_end_proxy_run(struct offload *o)
     }
     save_roll_state_for_next_run(o, o->args->proxy_run->chain);
     *o->args->proxy_run->state = SL_TAKE(o->state_file);
+}
+
+void sl_offload_store_proxies_first(struct offload *o)
+{
+    struct sl_proxy_roll *proxies = o->args->proxies;
+
+    if (proxies == NULL)
+        return;
+    sl_proxy_roll_set_keepers(proxies, o->choice.set, ~(o->choice.used | o->choice.entries_only));
+    const uint64_t bytes = sl_proxy_roll_unsent_bytes(proxies);
+    if (bytes == 0 || sl_proxy_roll_will_shrink(proxies))
+        return;
+    /* The second copy of the proxy clips must not take the space that the card needs. */
+    if (sl_offload_has_space_for_extra_roll(o, bytes))
+        sl_proxy_roll_send_camera_proxies(proxies);
+    else
+        sl_reporter_warn(
+            o->args->reporter, SL_TAG("proxies-incomplete"),
+            _("the proxy clips get no separate roll, because a disk is nearly full: they are "
+              "copied only with the rest of the card"));
 }

@@ -1,24 +1,20 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * Generates the proxy clips that the camera did not write, one at a time with ffmpeg, from the card
- * in the reader. No proxy reaches a disk in plaintext: each stays in the home's encrypted scratch
- * space until it is stored, together with the others finished in the same minute.
+ * Generates proxies, one at a time, from the card in the reader. No proxy reaches a disk in
+ * plaintext: each stays in the home's encrypted scratch space until its batch is stored.
  */
 #include <errno.h>
-#include <fcntl.h>
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/message.h"
-#include "home/scratch.h"
-#include "media/media.h"
-#include "media/sandbox.h"
 #include "offload/proxies_internal.h"
 
 #define BATCH_FILES_MAX 32u /* maximum number of proxies that are stored in one run */
 /* A batch is also stored once it takes this much scratch space in the key folder. */
 #define BATCH_BYTES_MAX (256u << 20)
+/* Each batch ends with a padded pack and several entries, which parcels must carry. */
+#define SHRINK_BATCH_MS 1800000u
 #define FAILURES_SHOWN  5u
 
 struct generator {
@@ -33,8 +29,7 @@ struct generator {
     uint64_t batch_bytes, batch_start_ns;
     uint64_t done_bytes, all_bytes; /* progress, in bytes of the original clips */
     size_t generated, failed;
-    const struct sl_proxy_pair *current;
-    uint64_t frames; /* number of frames in the current clip */
+    struct proxy_conversion current;
 };
 
 /* ---- progress and warnings ---- */
@@ -47,7 +42,7 @@ static void report_progress(const struct generator *gen, uint64_t clip_done_byte
                              .all_bytes = gen->all_bytes,
                              .done_files = gen->generated + gen->failed,
                              .all_files = gen->proxies->missing,
-                             .name = gen->current != NULL ? gen->current->path : NULL };
+                             .name = gen->current.pair != NULL ? gen->current.pair->path : NULL };
 
     if (reporter->progress != NULL)
         reporter->progress(reporter->ctx, &p);
@@ -56,44 +51,45 @@ static void report_progress(const struct generator *gen, uint64_t clip_done_byte
 static void report_encoding_progress(void *ctx, uint64_t frames)
 {
     const struct generator *gen = ctx;
-    double fraction = gen->frames > frames ? (double)frames / (double)gen->frames : 1.0;
+    const uint64_t all = gen->current.frames;
+    double fraction = all > frames ? (double)frames / (double)all : 1.0;
 
-    report_progress(gen, gen->frames > 0 ? (uint64_t)(fraction * (double)gen->current->bytes) : 0);
+    report_progress(gen, all > 0 ? (uint64_t)(fraction * (double)gen->current.pair->bytes) : 0);
 }
 
-static void warn_card_removed(const struct generator *gen)
+/* --shrink lists every failure in its result. Otherwise the first few are reported by name. */
+static void report_failed_clip(struct generator *gen, size_t clip, const struct sl_err *cause)
 {
-    sl_reporter_warn(
-        gen->proxies->reporter, SL_TAG("proxies-incomplete"),
-        _("the card was removed while proxy clips were being generated: the finished ones are "
-          "kept"));
+    struct sl_proxy_roll *proxies = gen->proxies;
+    char shown[300];
+
+    gen->failed++;
+    if (proxies->mode == SL_PROXY_SHRINK) {
+        (void)sl_fail_as(&proxies->problems[clip], cause->rc,
+                         SL_TAG("proxy-failed", .cause = cause), "%s", cause->text);
+        proxies->paused |= cause->rc != SL_E_BROKEN; /* The clip is not to blame. */
+    } else if (gen->failed <= FAILURES_SHOWN) {
+        sl_reporter_warn(
+            proxies->reporter, SL_TAG("proxies-incomplete", .cause = cause),
+            _("no proxy clip for '%s': %s"),
+            sl_message_escape(sl_view_of(proxies->clips.at[clip].path), shown, sizeof shown),
+            cause->text);
+    }
 }
 
-/* Only the first few failures are reported by name. The summary at the end gives the total. */
-static void report_failed_clip(struct generator *gen, const struct sl_proxy_pair *pair,
-                               const struct sl_err *cause)
+static void report_omission(const struct generator *gen, size_t clip)
 {
     char shown[300];
 
-    if (++gen->failed > FAILURES_SHOWN)
-        return;
-    sl_reporter_warn(gen->proxies->reporter, SL_TAG("proxies-incomplete", .cause = cause),
-                     _("no proxy clip for '%s': %s"),
-                     sl_message_escape(sl_view_of(pair->path), shown, sizeof shown), cause->text);
-}
-
-static void warn_if_proxy_is_incomplete(const struct generator *gen,
-                                        const struct sl_media_info *info)
-{
-    const char *reason = sl_media_proxy_omission_text(info);
-    char shown[300];
-
-    if (reason == NULL)
-        return;
-    sl_reporter_warn(gen->proxies->reporter, SL_TAG("proxies-incomplete"),
-                     _("the proxy clip for '%s' is incomplete: %s"),
-                     sl_message_escape(sl_view_of(gen->current->path), shown, sizeof shown),
-                     reason);
+    if (gen->proxies->mode == SL_PROXY_SHRINK)
+        (void)sl_fail_as(&gen->proxies->problems[clip], SL_E_BROKEN, SL_TAG("proxy-lacks-track"),
+                         "%s", gen->current.omission);
+    else
+        sl_reporter_warn(
+            gen->proxies->reporter, SL_TAG("proxies-incomplete"),
+            _("the proxy clip for '%s' is incomplete: %s"),
+            sl_message_escape(sl_view_of(gen->current.pair->path), shown, sizeof shown),
+            gen->current.omission);
 }
 
 /* ---- storing a batch of proxies ---- */
@@ -120,155 +116,148 @@ static sl_rc store_proxy_batch(struct generator *gen, bool more_follow, struct s
 {
     struct sl_proxy_roll *proxies = gen->proxies;
     struct sl_virtual_file files[BATCH_FILES_MAX];
+    struct sl_err cause = { 0 };
 
     if (gen->batch_count == 0 && (more_follow || proxies->ended || proxies->chain.next_part == 0))
         return SL_OK;
+    /* By the time of its source, a restore recognises two versions of one proxy. */
     for (size_t i = 0; i < gen->batch_count; i++)
         files[i] =
-            (struct sl_virtual_file){ .path = proxies->clips.at[gen->batch[i].clip].roll_path,
+            (struct sl_virtual_file){ .path = proxies->clips.at[gen->batch[i].clip].small_path,
+                                      .mtime_s = proxies->clips.at[gen->batch[i].clip].mtime_s,
                                       .read = read_scratch_file,
                                       .ctx = gen->batch[i].text,
                                       .size = sl_scratch_bytes(gen->batch[i].text) };
     proxies->ignore_stop = true;
-    sl_rc rc = sl_proxy_roll_offload_files(proxies, files, gen->batch_count, more_follow, err);
+    sl_rc rc = sl_proxy_roll_offload_files(proxies, files, gen->batch_count, more_follow, &cause);
     proxies->ignore_stop = false;
     for (size_t i = 0; rc == SL_OK && i < gen->batch_count; i++)
-        proxies->is_stored[gen->batch[i].clip] = true;
+        proxies->stored[gen->batch[i].clip] = PROXY_GENERATED;
     if (rc == SL_OK)
-        rc = sl_proxy_roll_save_progress(proxies, err);
+        rc = sl_proxy_roll_save_progress(proxies, &cause);
     discard_proxy_batch(gen);
-    return rc;
+    return rc == SL_OK ? SL_OK
+                       : sl_fail_as(err, rc, SL_TAG("proxies-incomplete", .cause = &cause),
+                                    _("the proxy clips could not be stored: %s"), cause.text);
 }
 
 static bool is_proxy_batch_due(const struct generator *gen)
 {
     const struct sl_os *os = gen->proxies->args.os;
+    const uint64_t limit_ms =
+        gen->proxies->mode == SL_PROXY_SHRINK ? SHRINK_BATCH_MS : SL_PART_MS_MAX;
 
     return gen->batch_count > 0 &&
            (gen->batch_count == BATCH_FILES_MAX || gen->batch_bytes >= BATCH_BYTES_MAX ||
-            os->monotonic_ns(os->self) - gen->batch_start_ns >= SL_PART_MS_MAX * UINT64_C(1000000));
+            os->monotonic_ns(os->self) - gen->batch_start_ns >= limit_ms * UINT64_C(1000000));
 }
 
-/* ---- generating one proxy ---- */
+/* ---- generating the proxies ---- */
 
-static sl_rc append_to_scratch(void *ctx, struct sl_view bytes, struct sl_err *err)
+static sl_rc generate_proxy(struct generator *gen, size_t clip, struct sl_err *err)
 {
-    return sl_scratch_append(ctx, bytes, err);
-}
+    const struct sl_os *os = gen->proxies->args.os;
 
-static void patch_scratch_start(void *ctx, struct sl_view first_bytes)
-{
-    sl_scratch_overwrite_start(ctx, first_bytes);
-}
-
-static sl_rc generate_proxy(struct generator *gen, size_t clip_index, struct sl_err *err)
-{
-    struct sl_proxy_roll *proxies = gen->proxies;
-    const struct sl_os *os = proxies->args.os;
-    const struct sl_proxy_pair *pair = &proxies->clips.at[clip_index];
-    SL_AUTO_FREE(scratch) *content = NULL;
-    SL_AUTO_FD clip = { os, sl_card_open_path(proxies->card, sl_view_of(pair->path), O_NONBLOCK) };
-    struct sl_media_info info;
-
-    if (clip.fd < 0)
-        return sl_fail_errno(err, _("the clip cannot be opened"));
-    if (pair->roll_path == NULL)
-        return sl_fail(err, SL_E_BROKEN,
-                       _("another clip in the same folder would get the same proxy name"));
-    SL_TRY(sl_media_probe(os, proxies->reporter, clip.fd, &info, err));
-    SL_TRY(sl_scratch_new(proxies->args.home, proxies->args.vault, &content, err));
-    gen->frames = info.frames;
-    const struct sl_media_sink sink = { content, append_to_scratch, patch_scratch_start };
-    const struct sl_media_progress progress = { gen, report_encoding_progress };
-    SL_TRY(sl_media_make_proxy(os, proxies->reporter, clip.fd, &info, &sink, &progress, err));
-    warn_if_proxy_is_incomplete(gen, &info);
+    gen->current = (struct proxy_conversion){ .proxies = gen->proxies,
+                                              .pair = &gen->proxies->clips.at[clip],
+                                              .progress = { gen, report_encoding_progress } };
+    report_progress(gen, 0);
+    SL_TRY(sl_proxy_convert(&gen->current, err));
+    if (gen->current.omission != NULL)
+        report_omission(gen, clip);
     if (gen->batch_count == 0)
         gen->batch_start_ns = os->monotonic_ns(os->self);
-    gen->batch_bytes += sl_scratch_bytes(content);
-    gen->batch[gen->batch_count].clip = clip_index;
-    gen->batch[gen->batch_count++].text = SL_TAKE(content);
+    gen->batch_bytes += sl_scratch_bytes(gen->current.content);
+    gen->batch[gen->batch_count].clip = clip;
+    gen->batch[gen->batch_count++].text = SL_TAKE(gen->current.content);
     gen->generated++;
     return SL_OK;
 }
 
-/* ---- generating all missing proxies ---- */
-
-/* Returns early, with SL_OK, if the user stops the run or the card is removed. */
 static sl_rc add_generated_proxies(struct generator *gen, struct sl_err *err)
 {
     struct sl_proxy_roll *proxies = gen->proxies;
 
     for (size_t i = 0; i < proxies->clips.count; i++) {
         struct sl_err cause = { 0 };
-        if (proxies->is_stored[i] || proxies->clips.at[i].proxy != NULL)
+        if (!sl_proxy_roll_needs_generating(proxies, i))
             continue;
-        gen->current = &proxies->clips.at[i];
-        report_progress(gen, 0);
-        sl_rc rc = generate_proxy(gen, i, &cause);
-        if (rc == SL_E_CANCELLED)
-            return SL_OK;
-        if (rc != SL_OK && sl_card_is_gone(proxies->card)) {
-            warn_card_removed(gen);
-            return SL_OK;
-        }
-        if (rc != SL_OK)
-            report_failed_clip(gen, gen->current, &cause);
-        gen->done_bytes += gen->current->bytes;
         if (is_proxy_batch_due(gen))
             SL_TRY(store_proxy_batch(gen, true, err));
+        SL_TRY(sl_reporter_check_cancelled(proxies->reporter, err));
+        if (generate_proxy(gen, i, &cause) != SL_OK) {
+            SL_TRY(sl_reporter_check_cancelled(proxies->reporter, err));
+            if (sl_card_is_gone(proxies->card))
+                return sl_proxy_roll_fail_card_removed(err);
+            SL_TRY(sl_proxy_roll_reopen_card(proxies, err));
+            report_failed_clip(gen, i, &cause);
+        }
+        gen->done_bytes += proxies->clips.at[i].bytes;
     }
+    report_progress(gen, 0);
     return SL_OK;
 }
 
-static void report_generated_proxy_count(const struct generator *gen)
+sl_rc sl_proxy_roll_generate(struct sl_proxy_roll *proxies, struct sl_err *err)
 {
-    const size_t total = gen->proxies->missing;
+    struct generator gen = { .proxies = proxies };
 
-    if (gen->generated == total)
-        sl_reporter_say(gen->proxies->reporter, SL_SAY_INFO, NULL, _("proxy clips generated: %zu"),
-                        gen->generated);
-    else
-        sl_reporter_warn(gen->proxies->reporter, SL_TAG("proxies-incomplete"),
-                         _("proxy clips generated: %zu of %zu; clips without one: %zu"),
-                         gen->generated, total, total - gen->generated);
+    for (size_t i = 0; i < proxies->clips.count; i++)
+        gen.all_bytes +=
+            sl_proxy_roll_needs_generating(proxies, i) ? proxies->clips.at[i].bytes : 0;
+    const sl_rc rc = add_generated_proxies(&gen, err);
+    /* With --shrink, the files that were not shrunk follow in the same roll. */
+    const bool more_follow =
+        proxies->mode == SL_PROXY_SHRINK && gen.generated < proxies->clips.count;
+    SL_TRY(store_proxy_batch(&gen, more_follow, err));
+    return rc;
 }
 
-void sl_proxy_roll_generate_missing(struct sl_proxy_roll *proxies)
+/* ---- --proxies ---- */
+
+static void report_generated_proxy_count(const struct sl_proxy_roll *proxies)
+{
+    size_t left = 0;
+
+    for (size_t i = 0; i < proxies->clips.count; i++)
+        left += sl_proxy_roll_needs_generating(proxies, i) ? 1 : 0;
+    if (left == 0)
+        sl_reporter_say(proxies->reporter, SL_SAY_INFO, NULL, _("proxy clips generated: %zu"),
+                        proxies->missing);
+    else
+        sl_reporter_warn(proxies->reporter, SL_TAG("proxies-incomplete"),
+                         _("proxy clips generated: %zu of %zu; clips without one: %zu"),
+                         proxies->missing - left, proxies->missing, left);
+}
+
+static sl_rc generate_if_available(struct sl_proxy_roll *proxies, struct sl_err *err)
 {
     struct generator gen = { .proxies = proxies };
     struct sl_err cause = { 0 };
 
-    if (!proxies->generate || proxies->missing == 0 ||
-        sl_reporter_check_cancelled(proxies->reporter, NULL) != SL_OK)
-        return;
-    if (sl_card_open(proxies->args.os, proxies->args.card, &proxies->card, NULL) != SL_OK) {
-        warn_card_removed(&gen);
-        return;
+    SL_TRY(sl_proxy_roll_reopen_card(proxies, err));
+    if (sl_proxy_check_converter(proxies->args.os, &cause) != SL_OK) {
+        for (size_t i = 0; i < proxies->clips.count; i++)
+            if (sl_proxy_roll_needs_generating(proxies, i))
+                report_failed_clip(&gen, i, &cause);
+        return store_proxy_batch(&gen, false, err);
     }
-    const char *sandbox_problem =
-        sl_media_sandbox_problem_text(sl_media_sandbox_check_ffmpeg_runs(proxies->args.os));
-    if (sandbox_problem != NULL)
-        (void)sl_fail(&cause, SL_E_SYSTEM, "%s", sandbox_problem);
-    for (size_t i = 0; i < proxies->clips.count; i++) {
-        const struct sl_proxy_pair *pair = &proxies->clips.at[i];
-        if (proxies->is_stored[i] || pair->proxy != NULL)
-            continue;
-        gen.all_bytes += pair->bytes;
-        if (sandbox_problem != NULL)
-            report_failed_clip(&gen, pair, &cause);
-    }
-    if (sandbox_problem == NULL)
-        sl_reporter_say(proxies->reporter, SL_SAY_INFO, NULL,
-                        _("%s has been read. Proxy clips to generate: %zu. Leave the card in the "
-                          "reader, or press Ctrl-C"),
-                        proxies->card_roll, proxies->missing);
-    sl_rc rc = sandbox_problem != NULL ? SL_OK : add_generated_proxies(&gen, &cause);
-    if (rc == SL_OK)
-        rc = store_proxy_batch(&gen, false, &cause);
-    discard_proxy_batch(&gen);
+    sl_reporter_say(proxies->reporter, SL_SAY_INFO, NULL,
+                    _("%s has been read. Proxy clips to generate: %zu. Leave the card in the "
+                      "reader, or press Ctrl-C"),
+                    proxies->card_roll, proxies->missing);
+    return sl_proxy_roll_generate(proxies, err);
+}
+
+void sl_proxy_roll_generate_missing(struct sl_proxy_roll *proxies)
+{
+    struct sl_err cause = { 0 };
+
+    if (proxies->missing == 0 || sl_reporter_check_cancelled(proxies->reporter, NULL) != SL_OK)
+        return;
+    const sl_rc rc = generate_if_available(proxies, &cause);
     sl_card_free(SL_TAKE(proxies->card));
-    if (rc != SL_OK)
-        sl_reporter_warn(proxies->reporter, SL_TAG("proxies-incomplete", .cause = &cause),
-                         _("the proxy clips could not be stored: %s"), cause.text);
-    report_generated_proxy_count(&gen);
+    if (rc != SL_OK && rc != SL_E_CANCELLED)
+        sl_reporter_warn(proxies->reporter, SL_CAUSE(&cause), "%s", cause.text);
+    report_generated_proxy_count(proxies);
 }

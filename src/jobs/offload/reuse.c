@@ -39,6 +39,7 @@ static struct sl_reuse_args make_reuse_args(const struct offload *o)
                                    .unverified = o->state.reused_unverified | o->not_reverified |
                                                  ~o->choice.used,
                                    .set = o->choice.set,
+                                   .skips_proxy_rolls = o->args->proxies != NULL,
                                    .one_thread = o->args->one_thread,
                                    .low_memory = o->args->low_memory };
 }

@@ -14,7 +14,6 @@
 #include "base/message.h"
 #include "base/mounts.h"
 #include "offload/internal.h"
-#include "offload/proxies.h"
 
 bool sl_unplug_applies(const struct offload *o)
 {
@@ -216,24 +215,6 @@ sl_rc sl_unplug_confirm_start(struct offload *o, struct sl_err *err)
         reply = sl_unplug_prompt_step(o, SL_UNPLUG_BEGIN, UINT32_MAX, false).reply;
     o->stopped = reply != SL_UNPLUG_YES;
     return o->stopped ? fail_not_started(err) : SL_OK;
-}
-
-void sl_unplug_store_proxies(struct offload *o)
-{
-    struct sl_proxy_roll *proxies = o->args->guided_proxies;
-    const uint64_t bytes = proxies != NULL ? sl_proxy_roll_unsent_bytes(proxies) : 0;
-
-    if (bytes == 0)
-        return;
-    /* The second copy of the proxy clips must not take the space that the card needs. */
-    if (sl_offload_has_space_for_extra_roll(o, bytes))
-        sl_proxy_roll_send_to_set(proxies, o->choice.set,
-                                  ~(o->choice.used | o->choice.entries_only));
-    else
-        sl_reporter_warn(
-            o->args->reporter, SL_TAG("proxies-incomplete"),
-            _("the proxy clips get no separate roll, because a disk is nearly full: they are "
-              "copied only with the rest of the card"));
 }
 
 void sl_unplug_warn_if_home_on_keeper_disk(const struct offload *o)

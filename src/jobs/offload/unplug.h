@@ -60,9 +60,6 @@ struct sl_unplug_answer sl_unplug_prompt_step(const struct offload *o, enum sl_u
                                               uint32_t slots, bool again);
 /* Asks what the program cannot know about the card (PAGE-8), and whether to start. */
 sl_rc sl_unplug_confirm_start(struct offload *o, struct sl_err *err);
-/* Stores the camera's proxy clips as a separate roll, so that parcels can carry them first. Nothing
- * depends on that roll, so it is not read back, and a failure is only a warning. */
-void sl_unplug_store_proxies(struct offload *o);
 /* On Windows, warns of each keeper whose disk cannot be ejected because it holds the home. */
 void sl_unplug_warn_if_home_on_keeper_disk(const struct offload *o);
 /* Fails if a keeper of a guided offload has disappeared or is full. Does nothing otherwise. */
@@ -82,7 +79,7 @@ sl_rc sl_unplug_run_steps(struct offload *o, struct sl_err *err);
 /* Verifies what `send` copied earlier to the disks that were unplugged now (SHOOT-2). The verdict
  * does not depend on it. */
 void sl_unplug_read_back_updates(const struct offload *o);
-/* Asks the user to eject the disks after the last entry (PAGE-10). */
+/* Asks the user to eject the disks after the last entry (PAGE-10), unless proxies follow. */
 void sl_unplug_prompt_to_eject(struct offload *o);
 
 /* ---- read_back.c ---- */

@@ -9,6 +9,7 @@
 
 #include "base/message.h"
 #include "offload/internal.h"
+#include "offload/proxies.h"
 #include "update/update.h"
 
 #define POLL_MS   250u
@@ -304,7 +305,8 @@ void sl_unplug_prompt_to_eject(struct offload *o)
     for (size_t i = 0; i < o->slot_count; i++)
         slots |= o->unplug->slots[i].unplugged_with != 0 ? 1u << i : 0;
     for (bool again = false; (slots = connected_slots(o, slots)) != 0; again = true)
-        if (sl_unplug_prompt_step(o, SL_UNPLUG_EJECT, slots, again).reply != SL_UNPLUG_YES)
+        if (sl_proxy_roll_will_shrink(o->args->proxies) ||
+            sl_unplug_prompt_step(o, SL_UNPLUG_EJECT, slots, again).reply != SL_UNPLUG_YES)
             break;
     o->unplug->not_ejected = slots != 0;
 }

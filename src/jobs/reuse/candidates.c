@@ -263,6 +263,8 @@ sl_rc sl_reuse_index_candidates(struct reuse_search *search, struct sl_err *err)
 
     for (size_t i = 0; i < j->roll_count; i++) {
         const struct sl_roll r = sl_journal_roll_at(j, i);
+        if (search->args->skips_proxy_rolls && sl_is_proxy_roll_name(r.name))
+            continue;
         if (r.locker == search->args->locker && !is_roll_below_smallest_card_file(search, &r) &&
             (search->args->set == 0 || sl_disk_sets_of_roll(j, &r) == search->args->set))
             SL_TRY(sl_table_add(&rolls, &(struct roll_sort_key){ r.claimed_time, r.id, i }, err));

@@ -52,6 +52,8 @@ struct sl_reuse_args {
     uint32_t unverified; /* keepers (bit i: keeper i) that do not count for reused data */
     unsigned set;        /* only packs in this set of disks are reused (SHOOT-8); 0: any */
     size_t extents_max;  /* 0: use the limit above */
+    /* Disks that return cannot verify reused packs, which only an upload makes worthwhile. */
+    bool skips_proxy_rolls;
     bool one_thread, low_memory;
 };
 

@@ -14,12 +14,14 @@
 #include "cli/cmd.h"
 #include "cli/find_card.h"
 #include "cli/offload_json.h"
+#include "cli/offload_shrink.h"
 #include "cli/offload_support.h"
 #include "cli/question.h"
 #include "cli/rotation_output.h"
 #include "cli/unplug_prompt.h"
 
 #define SHOWN_PATH_MAX   60u
+#define VERDICT_JSON_MAX (1u << 20)
 #define CARD_LABEL_BYTES (SL_ALIAS_MAX + SL_PATH_MAX + 32u)
 
 const char *sl_cmd_offload_help(void)
@@ -60,8 +62,9 @@ const char *sl_cmd_offload_help(void)
              "                        interruption; if no clip is left on the card, omit --to\n"
              "                        and --roll\n"
              "      --proxies         after the card is stored, make proxy clips for clips\n"
-             "                        that have none, as the roll NAME-proxies. The camera's\n"
-             "                        own proxy clips are sent first if a keeper is remote\n"
+             "                        that have none, as the roll NAME-proxies.\n"
+             "      --shrink          after the verdict, make a small proxy of every clip and\n"
+             "                        sound file, to send abroad. The card must stay in\n"
              "      --send-all        also send clips that earlier rolls already hold\n"
              "      --unplug          guide you through unplugging the card and each disk,\n"
              "                        then read everything back. For systems whose cache\n"
@@ -119,6 +122,7 @@ static sl_rc forget_unfinished_roll(struct sl_cli *c, const struct sl_offload *j
         sl_cli_check_option_allowed(job->deleted_count > 0, false, "--deleted", "--forget", err));
     SL_TRY(sl_cli_check_option_allowed(job->clear, false, "--clear", "--forget", err));
     SL_TRY(sl_cli_check_option_allowed(job->proxies, false, "--proxies", "--forget", err));
+    SL_TRY(sl_cli_check_option_allowed(job->shrink, false, "--shrink", "--forget", err));
     SL_TRY(sl_cli_check_option_allowed(job->unplug != NULL, false, "--unplug", "--forget", err));
     SL_TRY(sl_offload_forget(c->sl, &c->at, roll, job->dry_run, &dropped, err));
     /* The roll will never be finished, so the verdict on its card is "do not format". */
@@ -154,6 +158,7 @@ struct card_queue {
     struct sl_cli *cli;
     struct sl_queued *cards; /* The cards, in the order in which they are offloaded. */
     struct card_result *results;
+    struct sl_shrink *shrunk; /* one for each card */
     /* The cards that were found plugged in, or NULL if the command line names the cards. */
     struct sl_cli_found_cards *detected;
     size_t count, reported;
@@ -224,6 +229,40 @@ static void withdraw_verdicts_if_counterfeit(struct card_queue *q, const char *r
     update_verdict_line(q);
 }
 
+/* A screen shows the verdict while the proxies are made, long before the final JSON. */
+static void print_early_verdict_json(const struct card_queue *q, size_t i)
+{
+    SL_AUTO_CLEAR(buf) line = sl_buf_upto(VERDICT_JSON_MAX);
+    const struct card_result *r = &q->results[i];
+    struct sl_err err = { 0 };
+    struct sl_json_writer writer = sl_json_writer_new(&line, &err);
+
+    sl_json_begin_object(&writer, NULL);
+    sl_json_begin_object(&writer, "verdict");
+    sl_cli_offload_json_card(&writer, &q->cards[i], &r->verdict, &r->unplugged, &r->slow,
+                             &r->outcome);
+    sl_cli_offload_shrink_json(&writer, &q->shrunk[i]);
+    sl_cli_json_rotation(&writer, &q->rotation);
+    sl_json_end(&writer);
+    sl_json_put_bool(&writer, "card_in_use", true);
+    sl_json_end(&writer);
+    if (sl_json_finish(&writer) == SL_OK)
+        sl_cli_write_stderr(&q->cli->out, (const char *)line.at, line.len);
+}
+
+static void announce_card_in_use(const struct card_queue *q, size_t i)
+{
+    struct sl_cli_out *o = &q->cli->out;
+
+    if (o->json || o->progress == SL_CLI_PROGRESS_JSON)
+        print_early_verdict_json(q, i);
+    if (q->count == 1)
+        print_card_verdict(q, i);
+    sl_cli_print_wrapped(o, "%s",
+                         _("the card is still in use for its small proxy clips: leave it and the "
+                           "disks plugged in, or press Ctrl-C once to stop\n"));
+}
+
 /* Records and prints the result of one card. If the queue has only one card, main() prints its
  * error. */
 static sl_rc on_card_done(void *ctx, const struct sl_queued *, const struct sl_verdict *v,
@@ -256,6 +295,8 @@ static sl_rc on_card_done(void *ctx, const struct sl_queued *, const struct sl_v
         withdraw_verdicts_if_counterfeit(q, v->reason_kinds[i]);
     if (q->count > 1 && !has_verdict)
         sl_cli_report_error(o, outcome);
+    if (q->shrunk[q->reported - 1].card_in_use)
+        announce_card_in_use(q, q->reported - 1);
     /* Flush now, so that the user sees this card's verdict without waiting for the next card. */
     (void)sl_cli_flush(o, NULL);
     return SL_OK;
@@ -356,11 +397,16 @@ static void write_results_as_json(const struct card_queue *q, struct sl_json_wri
         sl_json_begin_array(writer, "cards");
     for (size_t i = 0; i < q->reported; i++) {
         const struct card_result *r = &q->results[i];
-        if (q->count > 1)
+        if (q->count > 1) {
+            sl_json_begin_object(writer, NULL);
             sl_cli_offload_json_card(writer, &q->cards[i], &r->verdict, &r->unplugged, &r->slow,
                                      &r->outcome);
-        else
+            sl_cli_offload_shrink_json(writer, &q->shrunk[i]);
+            sl_json_end(writer);
+        } else {
             sl_cli_offload_json_result(writer, &r->verdict, &r->unplugged, &r->slow, &r->outcome);
+            sl_cli_offload_shrink_json(writer, &q->shrunk[i]);
+        }
     }
     if (q->count > 1)
         sl_json_end(writer);
@@ -376,6 +422,8 @@ static sl_rc run_offload_queue(struct card_queue *q, const struct sl_offload *jo
     sl_cli_erase_progress(&q->cli->out);
     if (rc != SL_OK)
         withdraw_verdicts_if_counterfeit(q, err->kind);
+    for (size_t i = 0; i < q->reported; i++)
+        sl_cli_offload_shrink_print(&q->cli->out, q->cards[i].roll, &q->shrunk[i]);
     write_results_as_json(q, writer);
     sl_cli_json_rotation(writer, &q->rotation);
     if (!job->dry_run)
@@ -439,11 +487,16 @@ static sl_rc offload_cards(struct sl_cli *c, const struct sl_offload *job,
     full_job.rotation = &q.rotation;
     q.cards = calloc(q.count + 1, sizeof *q.cards);
     q.results = calloc(q.count + 1, sizeof *q.results);
-    sl_rc rc = q.cards != NULL && q.results != NULL ? SL_OK : sl_fail_memory(err);
+    full_job.shrunk = q.shrunk = calloc(q.count + 1, sizeof *q.shrunk);
+    sl_rc rc =
+        q.shrunk != NULL && q.cards != NULL && q.results != NULL ? SL_OK : sl_fail_memory(err);
     for (size_t i = 0; i < q.count && rc == SL_OK; i++)
         q.cards[i] = (struct sl_queued){ args->cards[i], args->rolls[i] };
     if (rc == SL_OK)
         rc = run_offload_queue(&q, &full_job, err);
+    for (size_t i = 0; q.shrunk != NULL && i < q.count; i++)
+        sl_shrink_clear(&q.shrunk[i]);
+    free(q.shrunk);
     free(q.cards);
     free(q.results);
     return rc;
@@ -500,6 +553,7 @@ static sl_rc parse_offload_options(struct sl_cli *c, struct sl_offload *job,
         { "send-all", .flag = &job->send_all },
         { "clear", .flag = &job->clear },
         { "proxies", .flag = &job->proxies },
+        { "shrink", .flag = &job->shrink },
         { "unplug", .flag = &unplug },
         { "mhl-hash", .text = &hash },
         { "mhl-author", .text = &job->mhl.author },
@@ -589,6 +643,7 @@ sl_rc sl_cmd_offload(struct sl_cli *c, struct sl_err *err)
         return forget_unfinished_roll(c, &job, args.roll_to_forget, err);
     }
     SL_TRY(sl_cli_check_option_allowed(job.clear, !job.proxies, "--clear", "--proxies", err));
+    SL_TRY(sl_cli_check_option_allowed(job.clear, !job.shrink, "--clear", "--shrink", err));
     SL_TRY(sl_cli_check_option_allowed(job.clear, job.unplug == NULL, "--clear", "--unplug", err));
     /* Proxy clips are made from the card, so with --proxies there is no offer to overwrite it. */
     if (job.clear || (sl_cli_can_ask(&c->out) && !job.proxies))
@@ -600,6 +655,9 @@ sl_rc sl_cmd_offload(struct sl_cli *c, struct sl_err *err)
     if (job.clear && !job.dry_run && args.card_count == 1 && job.locker == NULL &&
         args.roll_count == 0)
         return resume_overwriting_card(c, args.cards[0], err);
+    if (job.shrink && job.dry_run && args.card_count == 1 && job.locker == NULL &&
+        args.roll_count == 0)
+        return sl_cli_offload_shrink_preview(c, &job, args.cards[0], err);
     SL_TRY(check_offload_args(&job, &args, err));
     return offload_cards(c, &job, &args, err);
 }

@@ -98,7 +98,6 @@ void sl_cli_offload_json_card(struct sl_json_writer *writer, const struct sl_que
                               const struct sl_verdict *v, const struct sl_unplugged *unplugged,
                               const struct sl_slow_devices *slow, const struct sl_err *outcome)
 {
-    sl_json_begin_object(writer, NULL);
     sl_cli_json_name(writer, "card", "card64", card->card);
     sl_cli_json_message(writer, "roll", card->roll);
     sl_cli_offload_json_result(writer, v, unplugged, slow, outcome);
@@ -108,5 +107,4 @@ void sl_cli_offload_json_card(struct sl_json_writer *writer, const struct sl_que
         sl_cli_json_message(writer, "error", outcome->text);
         sl_cli_message_put(writer, "error_message", outcome->text, &outcome->meaning);
     }
-    sl_json_end(writer);
 }

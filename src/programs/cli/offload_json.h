@@ -11,7 +11,7 @@
 void sl_cli_offload_json_result(struct sl_json_writer *writer, const struct sl_verdict *v,
                                 const struct sl_unplugged *unplugged,
                                 const struct sl_slow_devices *slow, const struct sl_err *outcome);
-/* Writes the object for one of several cards: its path, roll, result and exit code. */
+/* Adds a card's path, roll, result and exit code to the open object. */
 void sl_cli_offload_json_card(struct sl_json_writer *writer, const struct sl_queued *card,
                               const struct sl_verdict *v, const struct sl_unplugged *unplugged,
                               const struct sl_slow_devices *slow, const struct sl_err *outcome);

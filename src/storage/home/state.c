@@ -87,6 +87,7 @@ static sl_rc derive_slot_file_names(struct sl_state_slot *slot, const struct sl_
     (void)snprintf(slot->file, sizeof slot->file, "%s-%s.state", prefix, hex);
     (void)snprintf(slot->lock_file, sizeof slot->lock_file, "%s-%s.lock", prefix, hex);
     (void)snprintf(slot->retired_file, sizeof slot->retired_file, "%s" STATE_RETIRED_SUFFIX, hex);
+    (void)snprintf(slot->paused_file, sizeof slot->paused_file, "%s" STATE_PAUSED_SUFFIX, hex);
     return SL_OK;
 }
 
@@ -327,7 +328,8 @@ static sl_rc lock_first_free_slot(struct sl_state_slot *slot, const struct sl_id
     for (unsigned slot_number = 0; slot_number < SL_STATE_SLOTS_MAX && !*acquired; slot_number++) {
         SL_TRY(derive_slot_file_names(slot, locker, roll, slot_number, err));
         if (with_state && !sl_state_has_file(slot, slot->file) &&
-            !sl_state_has_file(slot, slot->retired_file))
+            !sl_state_has_file(slot, slot->retired_file) &&
+            !sl_state_has_file(slot, slot->paused_file))
             continue;
         SL_TRY(sl_state_slot_try_lock(slot, acquired, err));
         if (*acquired && with_state)

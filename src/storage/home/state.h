@@ -120,6 +120,10 @@ sl_rc sl_state_delete(struct sl_state_slot *slot, struct sl_err *err);
  * does not count as unfinished and its file name does not contain the roll's tag. The same offload
  * still finds it until sl_state_delete_retired(). */
 sl_rc sl_state_rename_file_as_retired(struct sl_state_slot *slot, struct sl_err *err);
+/* Retires the state of a safe card whose proxies are unfinished. sl_state_delete_retired() spares
+ * it for SL_STATE_PAUSE_DAYS, so that other cards can be offloaded first. */
+#define SL_STATE_PAUSE_DAYS 3
+sl_rc sl_state_pause(struct sl_state_slot *slot, struct sl_err *err);
 /* Removes all retired files of this production, including those of earlier runs, and lock files
  * left by a kill. The removal is not durable. */
 sl_rc sl_state_delete_retired(struct sl_home *h, const struct sl_vault *v, struct sl_err *err);

@@ -12,6 +12,7 @@
 
 /* Extension of a file whose roll has had its verdict: see sl_state_rename_file_as_retired(). */
 #define STATE_RETIRED_SUFFIX ".done"
+#define STATE_PAUSED_SUFFIX  ".wait" /* see sl_state_pause() */
 
 /* Serialises a state for encryption. The caller owns *ret. */
 sl_rc sl_state_encode(const struct sl_roll_state *s, const struct sl_state_pending_entry *pending,

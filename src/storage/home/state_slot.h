@@ -29,7 +29,7 @@ struct sl_state_slot {
     uint8_t card_identity[SL_SHA256_BYTES];
     uint8_t header[HEADER_BYTES]; /* header of the file last read or saved; zero: none */
     char file[NAME_PREFIX_HEX + NAME_HEX + 8], lock_file[NAME_PREFIX_HEX + NAME_HEX + 8];
-    char retired_file[NAME_HEX + 8];
+    char retired_file[NAME_HEX + 8], paused_file[NAME_HEX + 8];
     bool retired; /* by this handle */
 };
 

@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Prints the estimate and the result of `offload --shrink`.
+ */
+#include "cli/offload_shrink.h"
+
+#include "base/message.h"
+#include "cli/message_json.h"
+#include "cli/question.h"
+
+static void write_shrink_problems(struct sl_json_writer *writer, const struct sl_shrink *shrunk,
+                                  bool incomplete)
+{
+    for (size_t i = 0; i < shrunk->problem_count; i++) {
+        const struct sl_shrink_problem *problem = &shrunk->problems[i];
+        if ((problem->flaw == SL_SHRINK_INCOMPLETE) != incomplete)
+            continue;
+        sl_json_begin_object(writer, NULL);
+        sl_cli_json_name(writer, "path", "path64", problem->path);
+        sl_cli_json_message(writer, "text", problem->why.text);
+        sl_cli_message_put(writer, "text_message", problem->why.text, &problem->why.meaning);
+        sl_json_put_bool(writer, "unshrunk", problem->flaw == SL_SHRINK_UNSHRUNK);
+        sl_json_end(writer);
+    }
+}
+
+void sl_cli_offload_shrink_json(struct sl_json_writer *writer, const struct sl_shrink *shrunk)
+{
+    if (!shrunk->estimated)
+        return;
+    sl_json_begin_object(writer, "shrink");
+    sl_json_put_u64(writer, "clips", shrunk->clips);
+    sl_json_put_u64(writer, "sounds", shrunk->sounds);
+    sl_json_put_u64(writer, "seconds", shrunk->seconds);
+    sl_json_put_u64(writer, "bytes", shrunk->bytes);
+    sl_json_put_bool(writer, "available", shrunk->available);
+    sl_json_end(writer);
+    if (!shrunk->tried)
+        return;
+    sl_json_begin_object(writer, "proxies");
+    sl_json_put_u64(writer, "made", shrunk->made);
+    sl_json_put_bool(writer, "stopped", shrunk->stopped);
+    sl_json_begin_array(writer, "without");
+    write_shrink_problems(writer, shrunk, false);
+    sl_json_end(writer);
+    sl_json_begin_array(writer, "incomplete");
+    write_shrink_problems(writer, shrunk, true);
+    sl_json_end(writer);
+    sl_json_end(writer);
+}
+
+sl_rc sl_cli_offload_shrink_preview(struct sl_cli *c, const struct sl_offload *job,
+                                    const char *card, struct sl_err *err)
+{
+    struct sl_shrink estimate = { 0 };
+
+    SL_TRY(sl_shrink_preview(c->sl, job, card, &estimate, err));
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "offload");
+    sl_json_put_bool(writer, "dry_run", true);
+    sl_cli_offload_shrink_json(writer, &estimate);
+    return SL_OK;
+}
+
+void sl_cli_offload_shrink_print(struct sl_cli_out *o, const char *roll,
+                                 const struct sl_shrink *shrunk)
+{
+    if (!shrunk->tried || o->json)
+        return;
+    sl_cli_print_wrapped(o, _("small proxy clips of %s: %llu\n"), sl_cli_escape(roll).text,
+                         (unsigned long long)shrunk->made);
+    for (size_t i = 0; i < shrunk->problem_count; i++) {
+        const struct sl_shrink_problem *problem = &shrunk->problems[i];
+        sl_cli_print_wrapped_stderr(
+            o,
+            problem->flaw == SL_SHRINK_NO_PROXY ? _("no proxy clip for '%s': %s")
+            : problem->flaw == SL_SHRINK_UNSHRUNK
+                ? _("no small proxy clip for '%s', so a larger file goes early: %s")
+                : _("the proxy clip for '%s' is incomplete: %s"),
+            sl_cli_escape(problem->path).text, problem->why.text);
+        sl_cli_print_stderr(o, "\n");
+    }
+    if (shrunk->stopped)
+        sl_cli_print_wrapped_stderr(o,
+                                    _("to make the remaining proxy clips of %s, run the same "
+                                      "offload again before you format the card\n"),
+                                    sl_cli_escape(roll).text);
+}
