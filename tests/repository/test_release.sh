@@ -10,6 +10,8 @@ mkdir -p source/tools/release
 cp "$SL_SOURCE/release" source/
 cp "$SL_SOURCE"/tools/release/*.py source/tools/release/
 ln -s /bin/true source/tools/need.sh
+printf '#!/bin/sh\ntest ! -e "%s/no-npm"\n' "$work" >source/tools/mediabunny.sh
+chmod +x source/tools/mediabunny.sh
 deb=safelight_1_amd64.deb buildinfo=safelight_1_amd64.buildinfo
 dpkg_version=$(dpkg-query -W dpkg | cut -f2)
 cat >source/tools/release/build.sh <<END
@@ -126,6 +128,9 @@ that "upload__publishes_nothing" is "$(grep -cxE -- '--draft|--verify-tag' gh-ar
 that "upload__attaches_a_set_that_verifies" prints 0 "verified: 12 files" check hub/v1
 that "upload__keeps_an_earlier_release" uploads_nothing "already has a release" v1 "the set"
 
+touch no-npm
+that "release_without_mediabunny__is_refused" refuses_quickly 2 "needs mediabunny" make out/new
+rm no-npm
 echo "rm \"\$1/voice.html\"" >>source/tools/release/build.sh
 that "uncommitted_source__is_refused" refuses_quickly 2 "not committed" make out/new
 commit

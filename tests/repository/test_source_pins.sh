@@ -123,7 +123,7 @@ mkdir bin package axe && echo other >package/axe.min.js
 cat >bin/npm <<END
 #!/bin/sh
 for last; do :; done
-tar -C "$work" -czf "axe-core-\${last#*@}.tgz" package
+tar -C "$work" -czf "\${last%@*}-\${last#*@}.tgz" package
 END
 chmod +x bin/npm
 PATH=$work/bin:$PATH
@@ -131,4 +131,12 @@ exits 3 "other_bytes_from_npm__stop" "$SL_SOURCE/tools/axe.sh" axe
 that "other_bytes_from_npm__are_not_kept" is "$(ls -A axe)" ""
 that "changed_axe_in_the_cache__stops" stops "'package/axe.min.js' does not match" \
     "$SL_SOURCE/tools/axe.sh" package
+cp "$SL_SOURCE/tools/mediabunny.sh" tools/
+unset SL_SOURCE_FILES
+exits 3 "other_mediabunny_from_npm__stops" tools/mediabunny.sh library
+that "other_mediabunny_from_npm__is_not_kept" test ! -e library
+exits 1 "folder_without_mediabunny__is_not_replaced_by_npm" \
+    env SL_SOURCE_FILES=package tools/mediabunny.sh library
+echo "exit 1" >>bin/npm
+exits 1 "failing_npm__is_no_mismatch" tools/mediabunny.sh library
 the_end
