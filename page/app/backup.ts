@@ -11,6 +11,7 @@ import {
 } from "../ui/backup/card_parts";
 import { guidedRun, isFolder, offloads, stepOf } from "../ui/backup/cards";
 import { type BackupHost } from "../ui/backup/host";
+import { proxyChoice } from "../ui/backup/proxy_choice";
 import { replyToStep } from "../ui/backup/replies";
 import { back, button, form, submit } from "../ui/core/controls";
 import { begin, ending } from "../ui/core/jobs";
@@ -24,8 +25,10 @@ import { sessionState } from "../ui/core/session";
 import { loadStatus } from "../ui/core/status";
 import { named, noAlias, say } from "../ui/core/text";
 import { type Run } from "../ui/core/world";
+import { SOUND_FILE, VIDEO_FILE } from "../ui/footage/extensions";
 import { goTo } from "../ui/shell/places";
 import { cardListing, chooseCardAgain, forgetCard, mountCard } from "./backup_card";
+import { converterProblem } from "./converter_workers";
 import { diskSizeForm } from "./disk_size_form";
 import { folderChooser } from "./folder_screens";
 import { type Folder, folders } from "./folders";
@@ -93,6 +96,8 @@ async function readStatus(key: Key) {
 /** Asks for the card's name, and for its handle (PAGE-2). */
 function askRoll(card: Folder, key: Key) {
     let problem: View = () => "", busy = false;
+    const identity = Symbol(), hasClips = (card.files ?? []).some(({ name }) =>
+        VIDEO_FILE.test(name) || SOUND_FILE.test(name));
     const pick = async (done: (to: RollChoice) => void) => {
         const to = typedRoll("roll", key);
         busy = to.roll !== "";
@@ -116,7 +121,8 @@ function askRoll(card: Folder, key: Key) {
             make("div drop", { "aria-busy": String(busy) },
                 submit(_("Choose the same card once more")),
                 soft(busy ? _("Looking into the folder.")
-                    : _("The browser shows a card in two ways, and each way can miss something."))))),
+                    : _("The browser shows a card in two ways, and each way can miss something."))),
+            proxyChoice(card.path, identity, hasClips))),
         back(done)]);
 }
 
@@ -204,6 +210,9 @@ export const backupHost: BackupHost = {
     diskChooser: (kind) => choosers().disk(_("Choose the disk"), kind),
     returnedCardChooser: (one) =>
         choosers().returnedCard(isFolder(one) ? undefined : _("Choose the card")),
+    proxyRemedy: () => converterProblem() === "library"
+        ? _("This app was built without its video library. Use the app of a published release.")
+        : _("To make them, open this app in a recent Chrome or Edge."),
     copyPace: [50e6, 15e6],
     readPace: [240e6, 80e6],
 };

@@ -10,7 +10,7 @@ import { show } from "../ui/core/screen";
 import { keepWakeLock, type WakeLockHolder } from "../ui/core/wake_lock";
 import { lockNow } from "../ui/shell/lock";
 import { canWriteFolders } from "./folders";
-import { isWorking } from "./jobs";
+import { awaitsVerdict, isWorking } from "./jobs";
 import { isPractice } from "./practice/mode";
 import { engineProblem } from "./runner";
 
@@ -43,7 +43,7 @@ function isBusy() {
  */
 export function guardWork(touched: boolean) {
     const playing = isClipPlaying();
-    const needed = guard.holders > 0 || isWorking("CARD", "GUIDED");
+    const needed = guard.holders > 0 || awaitsVerdict();
     const idle = Math.abs(Date.now() - guard.touched) > IDLE_MS && !needed; // a clock can go back
     if (touched || playing || needed || idle)
         guard.touched = Date.now();

@@ -91,7 +91,8 @@ function repeatedArgument(argument: string, fields: Fields) {
 
 /** As web_job_build_command() does. {name?} omits its argument if that field is absent or empty. */
 function argumentsOf(job: Job, fields: Fields) {
-    const own: Record<string, string> = { text: RUN_FILE, file: RUN_FILE, home: OWN_HOME };
+    const own: Record<string, string> =
+        { text: RUN_FILE, file: RUN_FILE, home: OWN_HOME, shrink: "" };
     const fill = (word: string) => word.replace(/\{(\w+)\??\}/g, (all, name) =>
         /^upload\d*$/.test(name) ? RUN_FILE + "." + Number(name.slice(6))
             : own[name] ?? fieldText(fields[name]));
@@ -112,9 +113,11 @@ function argumentsOf(job: Job, fields: Fields) {
 
 /** @param line of standard error */
 function noteLine(one: AppRun, line: string) {
-    const told = answerOf<{ task?: string, say?: string }>(line);
+    const told = answerOf<{ task?: string, say?: string, verdict?: object }>(line);
     if (told.task !== undefined)
-        one.progress = line;
+        one[one.verdict ? "later_progress" : "progress"] = line;
+    else if (told.verdict !== undefined)
+        Object.assign(one, { verdict: line, verdict_s: Math.floor(Date.now() / 1000) });
     else if (told.say === "warning" && one.shared)
         one.warnings.push(line);
     else if (told.say === "warning" && one.session === jobs.session)
@@ -308,6 +311,11 @@ export async function outputOf(begun: { run?: number }): Promise<Blob | undefine
 export function isWorking(...flags: string[]) {
     return [...jobs.runs.values()].some((one) => !one.ended &&
         flags.some((flag) => one.is.includes(flag)));
+}
+
+export function awaitsVerdict() {
+    return [...jobs.runs.values()].some((one) => !one.ended && !one.verdict &&
+        (one.is.includes("CARD") || one.is.includes("GUIDED")));
 }
 
 export function isPausedOnline() {

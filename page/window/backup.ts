@@ -13,6 +13,7 @@ import {
 import { offloads, rollOf, verdictOf } from "../ui/backup/cards";
 import { unmountedDisks } from "../ui/backup/disk_trouble";
 import { type BackupHost } from "../ui/backup/host";
+import { proxyChoice } from "../ui/backup/proxy_choice";
 import { replyButton } from "../ui/backup/questions";
 import { actions, button, form } from "../ui/core/controls";
 import { host } from "../ui/core/host";
@@ -107,6 +108,7 @@ function cardForm(card: Disk, key: Key, isMain: boolean) {
                 soft(cardFacts(card))), rollFields(id, key, proposed),
             make(isMain ? "button main large" : "button large", { type: "submit" },
                 _("Back up this card"))),
+            proxyChoice(card.path, [id, world.plugs].join(), Boolean(card.clips)),
             card.half_cleared && warning(
                 _("Overwriting this card was interrupted. Footage can still be recovered from it.")),
             wrong(was?.problem?.())));
@@ -167,6 +169,9 @@ export const backupHost: BackupHost = {
     listing: () => [],
     diskSizes: () => [],
     diskChooser: () => [],
+    proxyRemedy: () => world.guided
+        ? _("To make them, back up the card with the app (app.html) in Chrome or Edge.")
+        : _("Install FFmpeg and Bubblewrap, and put the card in again. Or use the app (app.html)."),
     copyPace: [120e6, 30e6],
     readPace: [200e6, 60e6],
 };

@@ -45,6 +45,7 @@ def prove(page, card, disks):
         page.at("step-return-card")
     page.list_folder(card)
     page.has(".verdict.amber")
+    page.gone("#at-making-proxies")
 
 
 def back_up(page, card, roll, disks):

@@ -23,7 +23,7 @@ if 'cli' in module_dep
     protocol: 'tap', timeout: 2400)
   # The window of `safelight web`. Its cards and disks are mounted, which takes root.
   foreach part : ['server', 'practice', 'team', 'disks', 'offload', 'setup', 'alone',
-                  'film', 'health', 'people', 'home', 'arrest']
+                  'film', 'health', 'people', 'home', 'arrest', 'proxies']
     test('window ' + part, find_program('test_web_' + part + '.py'), suite: ['root', 'browser'],
       protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})

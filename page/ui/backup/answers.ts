@@ -7,6 +7,29 @@ import { type Message } from "../core/messages";
 import { type Disk } from "../core/world";
 import { type Rotation } from "../rotation/answers";
 
+export interface ProxyEstimate {
+    clips: number;
+    sounds: number;
+    seconds: number;
+    bytes: number;
+    available: boolean;
+}
+
+export interface ProxyProblem {
+    path: string;
+    text_message: Message;
+    /** The camera's proxy clip, or the sound itself, is sent early instead. */
+    unshrunk?: boolean;
+}
+
+/** After a crash, only `stopped` is known. */
+interface ProxyResults {
+    stopped: boolean;
+    made?: number;
+    without?: ProxyProblem[];
+    incomplete?: ProxyProblem[];
+}
+
 /** An offload that ends with an error has at most `reason_kinds` and `rotation`. */
 export interface Verdict extends Answer {
     verb?: string;
@@ -27,10 +50,12 @@ export interface Verdict extends Answer {
     files: number;
     bytes: number;
     rotation?: Rotation;
+    proxies?: ProxyResults;
 }
 
 export interface BackupAnswers {
     "offload": Verdict;
+    "estimate-proxies": { shrink?: ProxyEstimate };
     "try-offload": Verdict;
     "guided-offload": Verdict;
 }

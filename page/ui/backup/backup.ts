@@ -24,6 +24,7 @@ import {
 } from "./cards";
 import { copyingView } from "./copying";
 import { diskAdvice, keeperShelf, otherCards, unfinishedNote, waitingData } from "./overview";
+import { cardsInUseNote } from "./proxies";
 import { guidedView } from "./questions";
 import { verdictView } from "./verdict";
 
@@ -119,8 +120,8 @@ function backupView(key: Key) {
     const advice = one ? [] : diskAdvice(key);
     return [make("div stack", { id: "top" },
         one ? answer ? verdictView(one, answer, key) : copyingView(one)
-            : [pageHead(_("Back up")), redCardsStripe(), unfinishedNote(key), newLockers(key),
-                advice.some(Boolean) ? advice : backupSteps(0)]),
+            : [pageHead(_("Back up")), redCardsStripe(), cardsInUseNote(), unfinishedNote(key),
+                newLockers(key), advice.some(Boolean) ? advice : backupSteps(0)]),
     make("div stack", { id: "cards" },
         usable ? host.backup.newCards(key, !one) : !one && kitNeeded(key)),
     make("div stack", { id: "rest" }, one ? unfinishedNote(key) : keeperShelf(key),
@@ -156,5 +157,5 @@ export function backupBanner(): Content {
     return !["backup", "start"].includes(stage.name) && [
         red && redCardsStripe(undefined, session.key && button("open-card", _("Show"), open)),
         !session.key && offloads().filter((one) => isCurrent(one) && colourOf(one) !== "red")
-            .map((one) => make("p box", {}, safeLine(one)))];
+            .map((one) => make("p box", {}, safeLine(one))), cardsInUseNote()];
 }

@@ -21,6 +21,7 @@ import { stopUpdateForBackup } from "../rotation/update";
 import { useKey } from "../shell/open";
 import { guidedRun, isGuided, redCards, rollOf, stepOf, verdictOf } from "./cards";
 import { keyForNextCard } from "./other_kits";
+import { shouldMakeProxies } from "./proxy_choice";
 
 export function cardPicture(label = "") {
     return make("span card-picture", { "aria-hidden": "true" },
@@ -107,7 +108,7 @@ export async function beginOffload(job: "offload" | "guided-offload", disk: stri
         useKey(key);
     const fields = { disk, roll: bytesOf(to.roll), locker: bytesOf(to.locker) };
     return begin(job === "offload" && await needsUnplugging(fields, key) ? "guided-offload" : job,
-        fields, key);
+        { ...fields, shrink: shouldMakeProxies(disk) ? "yes" : undefined }, key);
 }
 
 /** A box that asks for a card. */

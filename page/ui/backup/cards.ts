@@ -5,7 +5,7 @@
 
 import { _ } from "../../common/language";
 import { type KeeperProgress } from "../core/answers";
-import { resultOf } from "../core/jobs";
+import { answerOf, resultOf } from "../core/jobs";
 import { hasKind } from "../core/messages";
 import { sessionState } from "../core/session";
 import { clockTime, say } from "../core/text";
@@ -13,15 +13,41 @@ import { type Run, world } from "../core/world";
 import { type Rotation } from "../rotation/answers";
 import { type Step, type StepReply, type Verdict } from "./answers";
 
+/** So small a card is usually finished before anybody could read that it is still in use. */
+const SMALL_CARD_BYTES = 50e6, SMALL_CARD_WAIT_S = 5;
+
+/** Once a verdict is reported, only a counterfeit disk changes it. Not even a crash does. */
+function reportedVerdict(one: Run): Verdict | undefined {
+    const last = resultOf<"offload">(one);
+    const early = one.verdict && answerOf<{ verdict?: Verdict }>(one.verdict).verdict;
+    if (!early || last?.safe === false || last?.reason_kinds?.includes("counterfeit"))
+        return last;
+    if (last)
+        return { ...early, verb: "offload", rotation: last.rotation ?? early.rotation,
+            proxies: last.proxies ?? { stopped: true } };
+    const waits = early.bytes < SMALL_CARD_BYTES &&
+        Math.abs(Date.now() / 1000 - verdictTime(one)) < SMALL_CARD_WAIT_S;
+    return waits ? undefined : { ...early, verb: "offload" };
+}
+
+function verdictTime(one: Run) {
+    return one.verdict_s ?? one.ended_s;
+}
+
+/** The card has its verdict, but it and the disks are still in use. */
+export function isMakingProxies(one: Run) {
+    return resultOf(one) === undefined && reportedVerdict(one) !== undefined;
+}
+
 function laterCounterfeitVerdict(one: Run) {
-    return world.runs.filter((other) => other.run > one.run || other.ended_s > one.ended_s)
-        .map((other) => resultOf<"offload">(other))
+    return world.runs.filter((other) => other.run > one.run || other.ended_s > verdictTime(one))
+        .map(reportedVerdict)
         .find((later) => later?.reason_kinds?.includes("counterfeit"));
 }
 
 /** A safe verdict is withdrawn when a later card finds a counterfeit disk (SAFE-34). */
 export function verdictOf(one: Run): Verdict | undefined {
-    const answer = resultOf<"offload">(one);
+    const answer = reportedVerdict(one);
     if (!answer?.safe)
         return answer;
     const notes = notesOf(one), later = notes.withdrawnBy ?? laterCounterfeitVerdict(one);
@@ -59,7 +85,7 @@ export function offloads() {
 
 /** Only one runs at a time, because the user unplugs the keepers' disks. */
 export function guidedRun() {
-    return offloads().find((one) => isGuided(one) && verdictOf(one) === undefined);
+    return offloads().find((one) => isGuided(one) && resultOf(one) === undefined);
 }
 
 /** A verdict is no longer current once its card may have been in a camera again. */
@@ -78,7 +104,7 @@ export function rollOf(one: Run) {
 }
 
 export function timeOf(one: Run) {
-    return clockTime(one.ended_s * 1000);
+    return clockTime(verdictTime(one) * 1000);
 }
 
 /** Whether the user of a guided offload said that the source is not a card. */

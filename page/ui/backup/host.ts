@@ -33,6 +33,8 @@ export interface BackupHost {
     /** The app asks for the sizes of the disks. The window sees them. */
     diskSizes: View;
     returnedCardChooser(one: Run): Content;
+    /** What to do if proxy clips cannot be made here. */
+    proxyRemedy: View;
     /** A guess for the first card: bytes of it a second, on a fast and on a slow laptop. */
     copyPace: number[];
     /** The same for all that is read back. */

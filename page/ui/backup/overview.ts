@@ -33,6 +33,7 @@ import {
 import { shareDone } from "./copying";
 import { keysInUse, tasksOfKeys } from "./disk_tasks";
 import { keeperBars } from "./keeper_rows";
+import { proxyPill } from "./proxies";
 
 export function unfinishedCards(key: Key) {
     return sharedStatus(key).status?.unfinished ?? 0;
@@ -120,7 +121,7 @@ function currentRow(one: Run) {
             open)
         : row(colour === "green" ? tile("check") : tile("alert", "warn"), safeLine(one),
             facts(named(answer.number), named(timeOf(one)),
-                colour === "amber" && conditionOf(one, answer)), open);
+                colour === "amber" && conditionOf(one, answer)), proxyPill(one, answer), open);
 }
 
 /** A kit shows no name of an earlier card (P1). Its number is on the card report. */

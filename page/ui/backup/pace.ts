@@ -3,6 +3,7 @@
 // The warnings about a slow backup, and the speed of the last card, from which the screens estimate
 // the time for the next one.
 
+import { locale } from "../../common/language";
 import { type Progress } from "../core/answers";
 import { host } from "../core/host";
 import { hasKind } from "../core/messages";
@@ -29,6 +30,13 @@ export function rememberPace(at: Progress) {
     if (left >= LEFT_S_MIN && done < all &&
         (task === "offload" || (task === "read-back" && done < all / 2)))
         measured().set(task, (all - done) / left);
+}
+
+export function duration(seconds: number) {
+    const hours = seconds > 90 * 60;
+    return new Intl.NumberFormat(locale(),
+        { style: "unit", unit: hours ? "hour" : "minute", unitDisplay: "long" })
+        .format(hours ? Math.ceil(seconds / 1800) / 2 : Math.max(1, Math.ceil(seconds / 60)));
 }
 
 /** Each pace is in bytes a second: at best, and at worst. */

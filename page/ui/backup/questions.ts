@@ -3,7 +3,7 @@
 // The questions of `offload --unplug` before it copies (PAGE-8), for the app and for Windows.
 
 import { type Content, make } from "../../common/dom";
-import { _, locale } from "../../common/language";
+import { _ } from "../../common/language";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { big, heading, small, soft, wrong } from "../core/parts";
@@ -15,18 +15,11 @@ import { type Step, type StepReply } from "./answers";
 import { cardNotices, runningHead, runWarnings } from "./card_parts";
 import { notesOf, stepOf } from "./cards";
 import { copyingView, pauseButton } from "./copying";
-import { expectedPaces } from "./pace";
+import { duration, expectedPaces } from "./pace";
 import { replyToStep } from "./replies";
 import { unpluggingView } from "./unplugging";
 
 const UNPLUG_S = 60; // for each disk
-
-function duration(seconds: number) {
-    const hours = seconds > 90 * 60;
-    return new Intl.NumberFormat(locale(),
-        { style: "unit", unit: hours ? "hour" : "minute", unitDisplay: "long" })
-        .format(hours ? Math.ceil(seconds / 1800) / 2 : Math.max(1, Math.ceil(seconds / 60)));
-}
 
 /** @param seconds at least, and at most */
 function timeRange(seconds: number[]) {
@@ -143,7 +136,8 @@ function currentQuestion(one: Run, step: Step) {
 /** The question, the instruction or the progress of a guided offload. */
 export function guidedView(one: Run) {
     const step = stepOf(one);
-    const hasMovedOn = one.step_answered && one.progress !== notesOf(one).progressAtStep;
+    const hasMovedOn = one.verdict !== undefined ||
+        (one.step_answered && one.progress !== notesOf(one).progressAtStep);
     if (step && !["connect", "source", "one-drive", "begin"].includes(step.step))
         return hasMovedOn || step.step === "eject" ? copyingView(one) : unpluggingView(one, step);
     if (step?.step === "begin" && one.step_answered)

@@ -25,13 +25,16 @@ import { type Verdict } from "./answers";
 import { leaveCard } from "./backup";
 import { redCardsStripe, runFacts, runWarnings, waitingCount } from "./card_parts";
 import {
-    colourOf, hasReason, isCurrent, isFolder, isGuided, notesOf, offloads, redCards, rollOf,
-    safeLine, timeOf,
+    colourOf, hasReason, isCurrent, isFolder, isGuided, isMakingProxies, notesOf, offloads,
+    redCards, rollOf, safeLine, timeOf,
 } from "./cards";
 import { diskTasks, keysInUse, rotationAfter, storedDisks } from "./disk_tasks";
 import { unmountedDisks } from "./disk_trouble";
 import { FULL, isFull, keeperResults, keepersOfRun, refusalOf } from "./keeper_rows";
 import { unfinishedCards } from "./overview";
+import {
+    cardsInUseNote, proxyProgress, proxyResults, resumeProxiesTask, sendTask,
+} from "./proxies";
 
 /** The screen says these in its own way. */
 const EXPLAINED_REMARKS = ["eject-disks", "unplugging-claimed"];
@@ -68,7 +71,7 @@ function raidPanel(one: Run, key: Key) {
 }
 
 function ejectTask(one: Run) {
-    return isGuided(one) && [_("Eject each disk before you pull it out")];
+    return isGuided(one) && !isMakingProxies(one) && [_("Eject each disk before you pull it out")];
 }
 
 /** For a verdict that could not say which disks to carry. */
@@ -97,15 +100,19 @@ function confirmationTask(one: Run, answer: Verdict) {
 
 function safeTasks(one: Run, answer: Verdict, key: Key) {
     const declared = colourOf(one) === "amber" && !answer.pulled_card, { confirmed } = notesOf(one);
+    const isFree = !isMakingProxies(one), areDisksFree = !offloads().some(isMakingProxies);
     return tasks(declared && confirmationTask(one, answer),
         [_("Write this on the card report:"), make("span", { id: "report-line" }, safeLine(one),
             APART, named(answer.number), APART, named(timeOf(one)),
             declared && confirmed && [APART, _("disks confirmed")])],
-        !isFolder(one) && (!declared || confirmed) &&
+        resumeProxiesTask(one, answer, key),
+        isFree && !isFolder(one) && (!declared || confirmed) &&
             [say(_("Does the tape on the card say %s?"), rollOf(one)),
                 _("Then take the tape off, and format the card in the camera."), " ",
                 _("A formatted card can still be read if it is taken.")],
-        ...tasksForDisks(one, key) ?? [moveTask(answer)], ejectTask(one));
+        ...areDisksFree
+            ? [sendTask(answer), ...tasksForDisks(one, key) ?? [moveTask(answer)], ejectTask(one)]
+            : [[_("Wait for the proxy clips. The next steps then appear here")]]);
 }
 
 /** Green is only an outline while another card is not green, lest it be read for that card. */
@@ -179,7 +186,7 @@ function redView(one: Run, answer: Verdict, key: Key) {
     const forDisks = (tasksForDisks(one, key) ?? [])
         .filter((task) => !full || task.kind !== "room");
     return [verdictBox("stripe", "x", say(_("Do not format %s"), rollOf(one)), cause),
-        updateCard(),
+        cardsInUseNote(), proxyProgress(one), updateCard(),
         keepers.some((to) => to.away) && unmountedDisks(),
         make("div two verdict-panels", {}, make("div col", {},
             tasks([_("Keep the card with you"), _("Leave its tape on.")],
@@ -192,19 +199,21 @@ function redView(one: Run, answer: Verdict, key: Key) {
                 button("other-disk", _("Add or replace a disk"), () => goTo("keepers"))),
             reasonsPanel(one, answer)),
         make("div col", {}, keeperResults(one, answer), otherWarnings(one),
-            remarksPanel(answer)))];
+            remarksPanel(answer), proxyResults(answer)))];
 }
 
 export function verdictView(one: Run, answer: Verdict, key: Key) {
-    const red = colourOf(one) === "red";
+    const red = colourOf(one) === "red", busy = isMakingProxies(one);
     return [pageHead(say(_("Card %s"), rollOf(one)), runFacts(one), waitingCount(one),
-        !red && button("send-abroad", _("Send abroad"), () => goTo("keepers", sendAbroad)),
-        button("next-card", _("Back up another card"), () => leaveCard(one), red ? "" : "main"),
-        red && cures(one, key)),
+        !red && !busy &&
+            button("send-abroad", _("Send abroad"), () => goTo("keepers", sendAbroad)),
+        !(busy && isGuided(one)) && button("next-card", _("Back up another card"),
+            () => leaveCard(one), red || busy ? "" : "main"),
+        red && !busy && cures(one, key)),
     redCardsStripe(one),
     make("div stack", { id: red ? "at-not-safe" : "at-safe" }, red ? redView(one, answer, key)
-        : [safeBox(one, answer, key), updateCard(),
+        : [safeBox(one, answer, key), cardsInUseNote(), proxyProgress(one), updateCard(),
             make("div two verdict-panels", {}, safeTasks(one, answer, key),
-                make("div col", {}, runWarnings(one), remarksPanel(answer),
+                make("div col", {}, runWarnings(one), remarksPanel(answer), proxyResults(answer),
                     keeperResults(one, answer), raidPanel(one, key)))])];
 }

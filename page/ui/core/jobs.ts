@@ -29,7 +29,8 @@ const READING_JOBS: JobName[] = ["status", "known-status", "parcel-status", "kee
     "undecided-work", "rejected-work"];
 
 /** These do not change the film either, but their callers decide when they end. */
-const OTHER_READERS: JobName[] = ["cards", "unlock", "browse", "mount", "fetch-clip"];
+const OTHER_READERS: JobName[] = ["cards", "unlock", "browse", "mount", "fetch-clip",
+    "estimate-proxies"];
 
 let changes = 0;
 

@@ -64,6 +64,11 @@ export interface Run {
     superseded?: boolean;
     /** The newest line of progress, for progressOf(). */
     progress: string;
+    /** The line with which an offload reports its verdict before it makes proxy clips. */
+    verdict?: string;
+    verdict_s?: number;
+    /** After that line, this changes instead of `progress`. */
+    later_progress?: string;
     /** The window's server keeps only the newest step, as JSON. */
     step?: string;
     steps: Step[];

@@ -20,6 +20,7 @@
 #define STDERR_LINE_MAX      65536u
 #define REQUEST_MAX          128u
 #define PROGRESS_PREFIX      "{\"task\""
+#define VERDICT_PREFIX       "{\"verdict\""
 
 void web_run_temp_file_name(const struct web_run *run, char ret[WEB_NAME_TEXT])
 {
@@ -41,6 +42,8 @@ void web_run_clear(struct web_server *server, struct web_run *run)
     sl_buf_clear(&run->result);
     sl_buf_clear(&run->stderr_line);
     sl_buf_clear(&run->progress);
+    sl_buf_clear(&run->verdict);
+    sl_buf_clear(&run->later_progress);
     sl_buf_clear(&run->step);
     web_warnings_clear(&run->warnings);
     for (struct web_ticket *t = server->tickets; t < server->tickets + WEB_TICKETS_MAX; t++)
@@ -71,6 +74,15 @@ void web_run_detach_window(struct web_run *run)
 
 /* ---- collecting a run's output ---- */
 
+static void store_line_with_prefix(const struct sl_buf *line, const char *prefix,
+                                   struct sl_buf *newest)
+{
+    if (line->len <= strlen(prefix) || memcmp(line->at, prefix, strlen(prefix)) != 0)
+        return;
+    newest->len = 0;
+    (void)sl_buf_put(newest, sl_buf_view(line), NULL);
+}
+
 static void parse_stderr_lines(struct web_run *run, struct sl_view data)
 {
     while (data.len > 0) {
@@ -78,11 +90,9 @@ static void parse_stderr_lines(struct web_run *run, struct sl_view data)
         (void)sl_buf_put(&run->stderr_line, sl_view_until(&data, '\n'), NULL);
         if (!line_complete)
             return;
-        if (run->stderr_line.len > strlen(PROGRESS_PREFIX) &&
-            memcmp(run->stderr_line.at, PROGRESS_PREFIX, strlen(PROGRESS_PREFIX)) == 0) {
-            run->progress.len = 0;
-            (void)sl_buf_put(&run->progress, sl_buf_view(&run->stderr_line), NULL);
-        }
+        store_line_with_prefix(&run->stderr_line, VERDICT_PREFIX, &run->verdict);
+        store_line_with_prefix(&run->stderr_line, PROGRESS_PREFIX,
+                               run->verdict.len > 0 ? &run->later_progress : &run->progress);
         web_warnings_store_if_warning(run, sl_buf_view(&run->stderr_line));
         web_step_store_if_question(run, sl_buf_view(&run->stderr_line));
         run->stderr_line.len = 0;
@@ -133,6 +143,8 @@ void web_run_poll(struct web_server *server, struct web_run *run)
     run->ended = run->exit_status >= 0 || errno != EAGAIN;
     read_child_output(server->os, run, run->child.process.stdout_fd);
     read_child_output(server->os, run, run->child.process.stderr_fd);
+    if (run->verdict.len > 0 && run->verdict_s == 0)
+        run->verdict_s = web_now_s(server);
     if (!run->ended)
         return;
     run->ended_s = web_now_s(server);
@@ -156,6 +168,7 @@ static bool start_child_process(struct web_server *server, struct web_run *run, 
         return false;
     run->result = sl_buf_upto(RESULT_MAX);
     run->stderr_line = run->progress = run->step = sl_buf_upto(STDERR_LINE_MAX);
+    run->verdict = run->later_progress = sl_buf_upto(STDERR_LINE_MAX);
     if (sl_buf_put(&run->result, (struct sl_view){ zeros, sizeof zeros }, NULL) != SL_OK)
         return false;
     run->result.len = 0;

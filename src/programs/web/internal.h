@@ -87,6 +87,10 @@ struct web_run {
     char name[SL_PATH_MAX + 1]; /* its roll, or other subject */
     /* stdout; the unfinished stderr line; the newest progress line */
     struct sl_buf result, stderr_line, progress;
+    /* An offload reports its verdict before it makes proxy clips. `progress` then keeps the line
+     * that names the card's keepers, and newer lines go to `later_progress`. */
+    struct sl_buf verdict, later_progress;
+    int64_t verdict_s;
     struct web_warnings warnings; /* only for a shared run */
     unsigned upload_count;        /* files that were written for it */
     struct sl_buf piped_upload;   /* with WEB_PIPED: the upload, until all of it is sent */

@@ -27,13 +27,15 @@ static const struct web_job JOBS[] = {
     { "known-status", 0, { "status", "--known" } },
     { "offload",
       WEB_SHARED | WEB_CARD,
-      { "offload", "--connected-only", "--to={locker}", "--roll={roll}", "{disk}" } },
+      { "offload", "--connected-only", "--shrink{shrink?}", "--to={locker}", "--roll={roll}",
+        "{disk}" } },
+    { "estimate-proxies", WEB_KEYLESS, { "offload", "--dry-run", "--shrink", "{disk}" } },
     { "try-offload",
       0,
       { "offload", "--dry-run", "--connected-only", "--to={locker}", "--roll={roll}", "{disk}" } },
     { "guided-offload",
       WEB_SHARED | WEB_CARD | WEB_GUIDED,
-      { "offload", "--unplug", "--to={locker}", "--roll={roll}", "{disk}" } },
+      { "offload", "--unplug", "--shrink{shrink?}", "--to={locker}", "--roll={roll}", "{disk}" } },
     { "send", WEB_SHARED, { "send" } },
     { "update-disks", WEB_SHARED, { "send" } },
     /* Jobs that create a production and back up its key. */
@@ -413,6 +415,8 @@ static bool expand_placeholder(const struct args_builder *builder, const char *k
     const struct web_server *server = builder->request->server;
     char value[SL_PATH_MAX + 1];
 
+    if (strcmp(key, "shrink") == 0) /* This field only switches its option on. */
+        return true;
     if (strcmp(key, "keepers") == 0)
         return append_keeper_args(builder);
     if (strcmp(key, "home") == 0)

@@ -52,11 +52,11 @@ static void end_session_if_idle(struct web_server *server)
     unsigned idle_limit_s =
         server->options->alone_s > 0 ? server->options->alone_s : SL_WEB_ALONE_S;
 
-    /* A running offload counts as activity, but not while it waits for an answer, which could take
-     * all night. */
+    /* A running offload counts as activity, but not while it waits for an answer or makes proxy
+     * clips, which could take all night. */
     for (const struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
         if (run->id != 0 && !run->ended && (run->job->flags & WEB_CARD) != 0 &&
-            run->steps_answered == run->steps_asked)
+            run->steps_answered == run->steps_asked && run->verdict.len == 0)
             reset_idle_timer(server);
     if (!server->has_activity || (server->os->monotonic_ns(server->os->self) - server->activity_ns <
                                       idle_limit_s * SECOND_NS &&
@@ -184,6 +184,13 @@ static void write_run_json(struct sl_json_writer *writer, const struct web_run *
     sl_json_put_bool(writer, "superseded", run->superseded);
     sl_json_put_name(writer, "progress", "progress64",
                      run->progress.len > 0 ? sl_buf_view(&run->progress) : sl_view_of(""));
+    if (run->verdict.len > 0) {
+        sl_json_put_name(writer, "verdict", "verdict64", sl_buf_view(&run->verdict));
+        sl_json_put_i64(writer, "verdict_s", run->verdict_s);
+    }
+    if (run->later_progress.len > 0)
+        sl_json_put_name(writer, "later_progress", "later_progress64",
+                         sl_buf_view(&run->later_progress));
     web_step_write_json(writer, run);
     web_warnings_write_json(writer, &run->warnings);
     sl_json_end(writer);

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What a verdict shows of its card's proxy clips: their progress, and then those that are missing.
+
+import { type Content, make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { type Progress } from "../core/answers";
+import { actions, button } from "../core/controls";
+import { host } from "../core/host";
+import { answerOf } from "../core/jobs";
+import { type Key } from "../core/keys";
+import { details, messageLines } from "../core/messages";
+import { pill, progressRow, small, warning } from "../core/parts";
+import { poll } from "../core/poll";
+import { keepInFrontNote, timeLeft } from "../core/progress";
+import { facts, listed, named, percent, say } from "../core/text";
+import { type Run } from "../core/world";
+import { sendAbroad } from "../parcels/send";
+import { goTo } from "../shell/places";
+import { type ProxyProblem, type Verdict } from "./answers";
+import { isMakingProxies, offloads, rollOf } from "./cards";
+import { setWantsProxies, wantsProxies } from "./proxy_choice";
+
+/** Names every card that has its verdict, but is still being read. */
+export function cardsInUseNote() {
+    const names = offloads().filter(isMakingProxies).map(rollOf);
+    return names.length > 0 && make("div", { id: "cards-in-use" }, warning(say(
+        _("Still in use for proxy clips: %s. Leave the card and the disks plugged in."),
+        listed(names))));
+}
+
+function proxyProgressRow(one: Run) {
+    const at = answerOf<Progress>(one.later_progress ?? "");
+    const { done_bytes: done = 0, all_bytes: all = 0 } = at;
+    return progressRow(one.stopped || (at.task ?? "proxies") !== "proxies"
+        ? _("Storing the finished proxy clips") : _("Making proxy clips"), done, all,
+    !one.stopped && facts(all > 0 && percent(done / all), timeLeft(at)));
+}
+
+export function proxyProgress(one: Run) {
+    const stop = () => host.post("/stop", { run: one.run }).then(poll);
+    return isMakingProxies(one) && make("section card stack", { id: "at-making-proxies" },
+        proxyProgressRow(one), actions(!one.stopped && button("stop", _("Stop for now"), stop),
+            small(one.stopped ? _("This can take a few minutes.")
+                : _("Stopping does not change the verdict.")), keepInFrontNote()));
+}
+
+/** Comes before the task to format the card, because a kit cannot read the stored originals. */
+export function resumeProxiesTask(one: Run, answer: Verdict, key: Key): Content[] | false {
+    const resume = () => {
+        setWantsProxies(true);
+        return host.backup.retry(one, key);
+    };
+    return Boolean(answer.proxies?.stopped) && [
+        _("The proxy clips are not finished. If you need them, do this before you format"),
+        one.pulled && [_("Put the card in again."), " "],
+        _("Back up the card again with the same name. It is verified again, and the proxy clips continue."),
+        !one.pulled && actions(button("resume-proxies", _("Continue the proxy clips"), resume))];
+}
+
+/** Comes before the tasks that carry disks away, because parcels are made from the disks. */
+export function sendTask({ proxies }: Verdict): Content[] | false {
+    return (proxies !== undefined || wantsProxies()) && [
+        _("After today's last card, send the day's work abroad"),
+        _("Do it while the disks are still plugged in."), " ",
+        button("send-tonight", _("Send abroad"), () => goTo("keepers", sendAbroad), "link")];
+}
+
+function clipList(title: Content, clips: ProxyProblem[]) {
+    return clips.length > 0 && make("div", {}, make("b", {}, title),
+        make("ul card-names", { tabindex: 0, "aria-label": _("Names on the card") },
+            clips.map(({ path }) => make("li", {}, named(path)))),
+        messageLines(clips.map((clip) => clip.text_message)));
+}
+
+export function proxyResults({ proxies, number }: Verdict) {
+    const { made, stopped, without = [], incomplete = [] } = proxies ?? {};
+    const missing = without.filter((clip) => !clip.unshrunk);
+    const large = without.filter((clip) => clip.unshrunk);
+    return made !== undefined && made + without.length > 0 &&
+        make("section card stack", { id: "proxy-results" },
+            make("h2", {}, say(_("Proxy clips made: %s"), made)),
+            clipList(say(_("Without a proxy clip: %s"), missing.length), missing),
+            !stopped && missing.length > 0 && small(say(
+                _("To send the originals first, tick the roll %s in “Send abroad”. For the next cards, set the camera to record proxy clips."),
+                number)),
+            clipList(say(_("Not made smaller, but among the first to send: %s"), large.length),
+                large),
+            clipList(say(_("With an incomplete proxy clip: %s"), incomplete.length), incomplete),
+            details([...without, ...incomplete].map((clip) => clip.text_message.text)));
+}
+
+/** For a card's row below another card. */
+export function proxyPill(one: Run, { proxies }: Verdict) {
+    const missing = proxies?.without?.filter((clip) => !clip.unshrunk).length ?? 0;
+    if (isMakingProxies(one))
+        return pill(_("Still in use: leave it in"), "clock", "warn");
+    return missing > 0 && pill(say(_("Without a proxy clip: %s"), missing), "alert", "warn");
+}

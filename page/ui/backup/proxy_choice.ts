@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Asks, on a card's form, whether its backup also makes proxy clips, and says how long that takes.
+
+import { make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { host } from "../core/host";
+import { begin, ending } from "../core/jobs";
+import { small } from "../core/parts";
+import { draw } from "../core/screen";
+import { session, sessionState } from "../core/session";
+import { amount, say } from "../core/text";
+import { world } from "../core/world";
+import { type ProxyEstimate } from "./answers";
+import { duration } from "./pace";
+
+/** It outlasts a lock, but not the page, which stores nothing in the browser. */
+let lastAnswer: boolean | undefined;
+
+interface Estimating {
+    identity: unknown;
+    ended: boolean;
+    estimate?: ProxyEstimate;
+}
+
+/** By the card's path. */
+const estimates = sessionState(() => new Map<string, Estimating>());
+
+/** Parcels are unnecessary if the servers alone can restore the film. */
+export function wantsProxies() {
+    const { keepers = [], need = 1 } = session.status ?? {};
+    return lastAnswer ?? keepers.filter((to) => to.far && !to.lost).length < need;
+}
+
+export function setWantsProxies(wanted: boolean) {
+    lastAnswer = wanted;
+    // A box that was once clicked no longer follows its attribute.
+    for (const box of document.querySelectorAll<HTMLInputElement>(".proxy-choice input"))
+        box.checked = wanted;
+    draw();
+}
+
+/** Only safelight.exe is always guided, and it refuses the option. */
+function isAvailable(estimate?: ProxyEstimate) {
+    return !world.guided && estimate?.available !== false;
+}
+
+function hasFootage(estimate: ProxyEstimate) {
+    return estimate.clips + estimate.sounds > 0;
+}
+
+/** A backup never waits for the estimate. */
+export function shouldMakeProxies(path: string) {
+    const estimate = estimates().get(path)?.estimate;
+    return wantsProxies() && isAvailable(estimate) && (!estimate || hasFootage(estimate));
+}
+
+function estimateOnce(path: string, identity: unknown) {
+    const known = estimates().get(path), state: Estimating = { identity, ended: false };
+    if (known && known.identity === identity)
+        return known;
+    estimates().set(path, state);
+    if (isAvailable())
+        begin("estimate-proxies", { disk: path }).then(ending).then((answer) => {
+            Object.assign(state, { ended: true, estimate: answer.shrink });
+            draw();
+        });
+    return state;
+}
+
+function costText({ estimate, ended }: Estimating) {
+    if (estimate)
+        return say(_("The card stays in for about %s after its backup. To send: about %s."),
+            duration(estimate.seconds), amount(estimate.bytes));
+    return ended ? _("The time is not known. You can stop at any moment.")
+        : _("Calculating the time.");
+}
+
+/**
+ * @param identity changes when another card may be at this path
+ * @param hasClips a guess, so that no button moves when the estimate comes
+ */
+export function proxyChoice(path: string, identity: unknown, hasClips: boolean) {
+    const state = estimateOnce(path, identity), { estimate } = state;
+    const onchange = ({ target }: { target: HTMLInputElement }) => setWantsProxies(target.checked);
+    if (!(estimate ? hasFootage(estimate) : hasClips))
+        return false;
+    if (!isAvailable(estimate))
+        return make("p proxy-choice", {},
+            make("b", {}, _("Small copies for sending abroad cannot be made here")),
+            small(host.backup.proxyRemedy()));
+    return make("label check proxy-choice", {},
+        make("input", { type: "checkbox", autocomplete: "off", checked: wantsProxies(), onchange }),
+        make("span", {}, make("b", {}, _("Also make small copies (proxy clips) to send abroad")),
+            small(costText(state))));
+}
