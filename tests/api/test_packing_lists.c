@@ -7,6 +7,7 @@
 
 #include "api/guided_offload_fixture.h"
 #include "packing/source.h"
+#include "update/update.h"
 
 #define A_MINUTE  UINT64_C(61000000000) /* if the clock jumps this far, each pack ends a part */
 #define TWO_PACKS 4500000u              /* with k = 1 */
@@ -16,7 +17,7 @@ static struct world_os os;
 static struct sl_verdict verdict;
 static struct {
     struct sl_source_roll rolls[4];
-    size_t roll_count, unreadable, shards;
+    size_t roll_count, unreadable, shards, described;
     struct sl_id pack_ids[8];
     uint64_t packs, unknown;
     uint32_t damaged;
@@ -30,6 +31,21 @@ static sl_rc count_shard(void *, const struct sl_source_shard *, struct sl_view 
     return SL_OK;
 }
 
+/* Counts the described copies that the first keeper has. */
+static sl_rc count_entry(void *ctx, const struct sl_source_entry *entry, struct sl_err *)
+{
+    struct sl_source *s = ctx;
+    struct sl_object name = { .kind = SL_OBJECT_ENTRY };
+    struct sl_keeper *first = sl_source_get_disk_keeper(s, 0);
+    bool exists = false;
+
+    memcpy(name.name, entry->name, sizeof name.name);
+    if (first != NULL && sl_id_equal(&entry->keeper, &s->prod->vault->keepers[0].id))
+        CHECK_EQ(sl_keeper_has_object(first, &name, &exists, NULL), SL_OK);
+    found.described += exists;
+    return SL_OK;
+}
+
 static sl_rc read_source(struct sl *sl, const struct sl_home_at *at, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production) prod = { 0 };
@@ -38,7 +54,8 @@ static sl_rc read_source(struct sl *sl, const struct sl_home_at *at, struct sl_e
     memset(&found, 0, sizeof found);
     SL_TRY(sl_production_open(sl, at, &prod, err));
     SL_TRY(sl_source_open_sendable_rolls(sl, &prod, &s, err));
-    SL_TRY(sl_source_warn_of_footage_left_out(s, &found.unknown, err));
+    SL_TRY(sl_source_count_footage_left_out(s, &found.unknown, err));
+    SL_TRY(s->kind->describe_entries(s, count_entry, s, err));
     found.roll_count = s->roll_count;
     found.unreadable = s->unreadable_rolls;
     for (size_t i = 0; i < s->roll_count; i++) {
@@ -90,6 +107,58 @@ static void flip(const char *pattern, size_t index)
     CHECK_EQ(pwrite(fd, &byte, 1, 4200), 1);
     (void)close(fd);
     globfree(&files);
+}
+
+static size_t count_stored_entries(void)
+{
+    glob_t files = { 0 };
+
+    world_must(glob(world_path(&w, "keepers/1/*/s/*/*"), 0, NULL, &files) == 0, "entries");
+    const size_t count = files.gl_pathc;
+    globfree(&files);
+    return count;
+}
+
+/* PLIST-9 */
+static void source__describes_entries_without_the_lists_or_else_from_them(void)
+{
+    begin(2, 1, 1000);
+    const size_t of_setup = count_stored_entries();
+    CHECK_EQ(world_offload(&w, NULL, "A001", &verdict), SL_OK);
+    for (int is_old = 0; is_old <= 1; is_old++) {
+        const size_t expected = is_old ? verdict.parts : count_stored_entries() - of_setup;
+        glob_t files = { 0 };
+        CHECK_EQ(read_all(&w, NULL), SL_OK);
+        CHECK(found.described == expected && found.rolls[0].has_undescribed_entries == is_old);
+        flip("on-set/*/*/packing/*/*.list", 0);
+        CHECK_EQ(read_all(&w, NULL), SL_E_MISSING);
+        CHECK(found.described == expected && found.rolls[0].has_undescribed_entries == is_old);
+        flip("on-set/*/*/packing/*/*.list", 0);
+        world_must(glob(world_path(&w, "on-set/*/*/packing/*/entries"), 0, NULL, &files) == 0,
+                   "names");
+        CHECK_EQ(unlink(files.gl_pathv[0]), 0);
+        globfree(&files);
+    }
+    world_end(&w);
+}
+
+/* PLIST-1 */
+static void sound__goes_early_until_it_has_proxies(void)
+{
+    struct sl_production prod = { 0 };
+
+    begin(2, 1, 1000);
+    world_file(&w, "card/take.WAV", 2, 9000);
+    CHECK_EQ(world_offload(&w, NULL, "S001", &verdict), SL_OK);
+    CHECK(read_all(&w, NULL) == SL_OK && found.rolls[0].goes_early);
+    const struct sl_home_at at = world_on_set(&w);
+    struct sl *sl = world_start(&w, NULL);
+    world_must(sl_production_open(sl, &at, &prod, &w.err) == SL_OK, "key folder");
+    const sl_rc rc = sl_update_clear_early_flag(prod.home, prod.vault, verdict.number, &w.err);
+    sl_production_clear(&prod);
+    CHECK_EQ(world_finish(&w, sl, rc), SL_OK);
+    CHECK(read_all(&w, NULL) == SL_OK && !found.rolls[0].goes_early);
+    world_end(&w);
 }
 
 /* PLIST-4 */
@@ -169,6 +238,7 @@ static void list__is_written_by_a_guided_offload_in_a_browser(void)
     desk_plug_all();
     CHECK_EQ(read_all(&desk.w, &desk.m.os), SL_OK);
     CHECK(newest_roll_is(&desk.v) && found.damaged == 0 && found.unknown == 0);
+    CHECK(found.described >= desk.v.parts + 3 && !found.rolls[0].has_undescribed_entries);
     desk_end();
 }
 
@@ -210,6 +280,7 @@ static void list__is_whole_after_a_kill_and_no_pack_changes(void)
         CHECK_EQ(read_all(&w, NULL), SL_OK);
         CHECK(found.roll_count == 1 && newest_roll_is(&verdict));
         CHECK(memcmp(before.pack_ids, found.pack_ids, before.packs * sizeof(struct sl_id)) == 0);
+        CHECK(found.described >= verdict.parts + 3); /* The others: opening, verdict and closing. */
         world_thaw(&w);
     }
     CHECK(steps_left > 8);
@@ -232,7 +303,7 @@ static void offload__is_safe_without_a_list_and_the_source_says_so(void)
     /* The same key on another computer has no lists at all. */
     folder_remove(world_path(&w, "on-set/productions/film/packing"));
     CHECK_EQ(read_all(&w, NULL), SL_OK);
-    CHECK(found.roll_count == 0 && found.unknown == 4 && world_said(&w, "no packing list"));
+    CHECK(found.roll_count == 0 && found.unknown == 4);
     world_end(&w);
 }
 
@@ -302,6 +373,8 @@ static void source__estimates_unlisted_footage_on_a_large_disk(void)
 int main(void)
 {
     static const struct check_case cases[] = {
+        CASE(source__describes_entries_without_the_lists_or_else_from_them),
+        CASE(sound__goes_early_until_it_has_proxies),
         CASE(source__replaces_a_rotten_shard_or_names_the_disk_to_plug_in),
         CASE(source__follows_the_spool_and_skips_a_left_out_disk),
         CASE(list__has_the_name_of_a_second_attempt),

@@ -11,6 +11,21 @@ import age
 import vault
 
 HEAD_BYTES, KEEPER_COUNT_AT, BYTES_PER_KEEPER = 62, 56, 32 + 65 * 32
+MAGICS = {"index": b"SLROLLS\n", "entries": b"SLNAMES\n", ".list": b"SLPLIST\n"}
+
+
+def file_id(state_key: bytes, path: pathlib.Path) -> bytes:
+    if path.name == "entries":
+        salt = str(path).rsplit("/packing/", 1)[1].encode()
+        return age.hkdf(state_key, salt, b"safelight/1 packing list name")[:16]
+    return bytes(16) if path.name == "index" else bytes.fromhex(path.stem)
+
+
+def check_entry_names(plain: bytes, is_urgent: bool) -> None:
+    keepers, rows = plain[14], int.from_bytes(plain[15:19], "little")
+    assert len(plain) == 19 + 16 * keepers * (1 + rows)
+    if is_urgent:  # PLIST-10: no row looks unused.
+        assert len({plain[at:at + 16] for at in range(19, len(plain), 16)}) == keepers * 513
 
 
 def main() -> None:
@@ -23,12 +38,13 @@ def main() -> None:
         data = path.read_bytes()
         if path.suffix == ".lock" and not data:
             continue
-        is_index = path.name == "index"
-        file_id = bytes(16) if is_index else bytes.fromhex(path.stem)
-        key = age.hkdf(state_key, data[:32] + file_id, b"safelight/1 packing list")
+        key = age.hkdf(state_key, data[:32] + file_id(state_key, path), b"safelight/1 packing list")
         plain = age.opened(key, bytes(12), data[32:])
-        assert plain and plain.startswith(b"SLROLLS\n" if is_index else b"SLPLIST\n"), path
-        assert is_index or len(plain) == HEAD_BYTES + plain[KEEPER_COUNT_AT] * BYTES_PER_KEEPER
+        assert plain and plain.startswith(MAGICS[path.suffix or path.name]), path
+        if path.suffix == ".list":
+            assert len(plain) == HEAD_BYTES + plain[KEEPER_COUNT_AT] * BYTES_PER_KEEPER
+        elif path.name == "entries":
+            check_entry_names(plain, path.parent.name == "packing")
         path.with_suffix(".plain").write_bytes(plain)
 
 

@@ -36,7 +36,7 @@ head -c 5000 /dev/urandom >"Ana's summons.JPG"
 head -c 7000 /dev/urandom >memo.ogg
 with_files() { kit add "Ana's summons.JPG" memo.ogg >.said && grep -q "delete it yourself" .said; }
 that "with_a_kit__a_photograph_and_a_voice_memo" with_files
-that "  they_get_no_packing_list" is "$(find set/home -name packing)" "" # PLIST-1
+that "  they_get_a_packing_list" is "$(find set/home -name '*.list' | wc -l)" 1 # PLIST-1
 no_word_stays() {
     # shellcheck disable=SC2251 # none of these may be found
     ! grep -rqaE "my mother|Ana's|summons|memo\.ogg" set keepers spare.kit

@@ -87,6 +87,8 @@ export const FOOTAGE_SENTENCES: Sentences = {
         [_("Later rolls are left out, because only the newest disks list them. Plug in one of these: %s."), "keepers"],
     "no-packing-list": () =>
         [_("This kit cannot put all of the footage into parcels here. A member's key can.")],
+    "earlier-kit": () =>
+        [_("Rolls of an earlier kit, or of another one, may be waiting. Send them with that kit, or with a member's key.")],
     "roll-not-packed": () => [_("Roll %s is not packed."), "roll"],
     "arrival-code-mistyped": () =>
         [_("The code %s has a mistake, so nothing was recorded. Ask for its ten digits again."), "name"],

@@ -8,6 +8,7 @@ sources = files(
   'journal_entries.c',
   'journal_packs.c',
   'journal_shards.c',
+  'other_senders.c',
   'own_entries.c',
   'pack_index.c',
   'plan.c',

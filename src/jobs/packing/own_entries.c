@@ -61,6 +61,7 @@ sl_rc sl_own_entries_describe(struct sl_source *source, struct sl_roll_index *in
         SL_TRY(sl_entry_names_load(index->lists, index->vault, &names, err));
         if (!names.is_complete)
             SL_TRY(add_names_from_lists(index, rolls[i], &names, err));
+        source->rolls[i].has_undescribed_entries = !names.has_sessions;
         SL_TRY(describe_rows(&names, of_roll, each, ctx, err));
     }
     sl_packing_lists_select(index->lists, NULL);

@@ -7,7 +7,8 @@
 #include "packing/source.h"
 #include "update/roll_index.h"
 
-/* Describes the urgent entries, and those of `rolls`, which are in the source's order. */
+/* Describes the urgent entries, and those of `rolls`, which are in the source's order. Sets
+ * their `has_undescribed_entries`. */
 sl_rc sl_own_entries_describe(struct sl_source *source, struct sl_roll_index *index,
                               struct sl_indexed_roll *const *rolls, sl_source_entry_fn *each,
                               void *ctx, struct sl_err *err);

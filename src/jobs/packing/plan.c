@@ -3,6 +3,7 @@
  * Plans one run: its limits, its entries, its packs and its labels. Only parcels that fit get a
  * number, so tomorrow's proxy clips never wait behind today's footage.
  */
+#include "packing/other_senders.h"
 #include "packing/run.h"
 
 static unsigned megabytes_rounded_up(uint64_t bytes)
@@ -55,12 +56,10 @@ static void report_absent_rolls(struct sl_packing *run)
     }
 }
 
-static sl_rc warn_of_omitted_rolls(struct sl_packing *run, struct sl_err *err)
+static void warn_of_omitted_rolls(struct sl_packing *run)
 {
     struct sl_err cause = { 0 };
 
-    run->source->must_find_all = run->job->courier;
-    SL_TRY(sl_source_warn_of_footage_left_out(run->source, &run->result->unknown_packs, err));
     if (run->prod.vault->journal_identity != NULL)
         report_absent_rolls(run);
     if (run->source->lacks_entries) {
@@ -69,10 +68,7 @@ static sl_rc warn_of_omitted_rolls(struct sl_packing *run, struct sl_err *err)
                            "  plug in the other disks, and run the command again"));
         sl_packing_report_omission(run, &cause);
     }
-    /* Two kits may share the disks, and each uploads its own rolls. But a courier is expected to
-     * carry everything. */
-    if (run->source->unreadable_rolls > 0 ||
-        (run->result->unknown_packs > 0 && (run->job->courier || run->source->roll_count == 0))) {
+    if (run->source->unreadable_rolls > 0) {
         (void)sl_fail_as(
             &cause, SL_E_MISSING, SL_TAG("no-packing-list"),
             _("this computer has no usable packing list for some of the footage\n"
@@ -80,7 +76,6 @@ static sl_rc warn_of_omitted_rolls(struct sl_packing *run, struct sl_err *err)
               "key folder"));
         sl_packing_report_omission(run, &cause);
     }
-    return SL_OK;
 }
 
 sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *err)
@@ -96,8 +91,9 @@ sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *er
     /* Footage that no earlier parcel holds must not affect the labels, so they come first. */
     if (run->queue.count > 0)
         SL_TRY(sl_packing_finish_route(run, err));
+    SL_TRY(sl_other_senders_report(run, err));
     if (run->named_end == 0)
-        SL_TRY(warn_of_omitted_rolls(run, err));
+        warn_of_omitted_rolls(run);
     run->result->full = run->refused_bytes > 0 && run->is_limited_by_disk;
     if (run->queue.count == 0)
         return run->refused_bytes == 0 || run->result->full

@@ -9,7 +9,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/amount.h"
 #include "base/message.h"
 #include "home/lost_keepers.h"
 #include "keeper/read_warning.h"
@@ -89,22 +88,13 @@ sl_rc sl_source_read_shards_of_pack(struct sl_source *s, size_t roll, uint64_t p
     return s->kind->read_pack(s, roll, pack, each, ctx, err);
 }
 
-sl_rc sl_source_warn_of_footage_left_out(struct sl_source *s, uint64_t *unknown_packs,
-                                         struct sl_err *err)
+sl_rc sl_source_count_footage_left_out(struct sl_source *s, uint64_t *unknown_packs,
+                                       struct sl_err *err)
 {
     uint64_t count = 0;
 
     if (s->kind->count_unknown_packs != NULL)
         SL_TRY(s->kind->count_unknown_packs(s, &count, err));
-    if (count > 0)
-        sl_warn(s->sl, SL_TAG("no-packing-list"),
-                _("about %s on the disks has no packing list here, and does NOT go into these "
-                  "parcels\n"
-                  "  it may be from another kit or computer, an earlier version, or an interrupted "
-                  "offload\n"
-                  "  send it with the kit and the computer that offloaded it, or with a member's "
-                  "key folder"),
-                sl_amount_format_bytes(count * s->prod->vault->need * SL_SHARD_BYTES).text);
     *unknown_packs = count;
     return SL_OK;
 }

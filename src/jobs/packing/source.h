@@ -119,10 +119,10 @@ sl_rc sl_source_find_manifest_pack(struct sl_source *s, size_t roll, uint64_t pa
 sl_rc sl_source_read_shards_of_pack(struct sl_source *s, size_t roll, uint64_t pack,
                                     sl_source_shard_fn *each, void *ctx, struct sl_err *err);
 
-/* Warns if the connected disks hold footage that this source cannot send: that of another kit or
- * computer, or of a release without packing lists. *packs estimates the number of such packs. */
-sl_rc sl_source_warn_of_footage_left_out(struct sl_source *s, uint64_t *unknown_packs,
-                                         struct sl_err *err);
+/* Estimates the packs on the connected disks that this source cannot send: those of another kit or
+ * computer, or of a release without packing lists. */
+sl_rc sl_source_count_footage_left_out(struct sl_source *s, uint64_t *unknown_packs,
+                                       struct sl_err *err);
 
 /* Returns keeper i of the vault, which the source owns, or NULL if it cannot be read from here. */
 struct sl_keeper *sl_source_get_disk_keeper(struct sl_source *s, size_t keeper_index);

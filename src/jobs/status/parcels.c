@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "packing/other_senders.h"
 #include "packing/roll_state.h"
 #include "packing/source_journal.h"
 
@@ -19,6 +20,8 @@ void sl_parcels_overview_load(struct sl *sl, struct sl_production *prod,
     *ret = (struct sl_parcels_overview){ .journal = journal };
     if (journal == NULL)
         rc = sl_source_open_from_packing_lists(sl, prod, &ret->lists, &cause);
+    if (ret->lists != NULL)
+        sl_other_senders_mention(ret->lists);
     if (rc == SL_OK) {
         ret->roll_count =
             journal != NULL ? sl_journal_total_roll_count(journal) : ret->lists->roll_count;

@@ -137,9 +137,10 @@ static void print_footage_not_yet_packed(struct sl_cli *c, const struct sl_parce
             print_estimated_upload_time(c, sent->left_bytes);
     }
     if (sent->unknown_packs > 0 && rc == SL_OK)
-        sl_cli_print_wrapped(&c->out, "%s",
-                             _("The disks also hold footage that is NOT packed here: see the "
-                               "warning above.\n"));
+        sl_cli_print_wrapped(
+            &c->out, "%s",
+            _("The disks also hold footage that is NOT packed here. The other or earlier kit that "
+              "offloaded it can send it, and so can a member.\n"));
 }
 
 static void print_result(struct sl_cli *c, const struct sl_parcels_send *job,

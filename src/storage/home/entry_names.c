@@ -29,6 +29,7 @@ sl_rc sl_entry_names_parse(struct sl_view plain, struct sl_entry_names *ret, str
 
     SL_TRY(sl_field_read_magic(&c, MAGIC, _("packing list"), err));
     names.is_complete = sl_cur_u8(&c) != 0;
+    names.has_sessions = sl_cur_u8(&c) != 0;
     names.keeper_count = sl_cur_u8(&c);
     const uint64_t bytes = (uint64_t)sl_cur_u32(&c) * sl_entry_names_row_bytes(&names);
     const bool fits = names.keeper_count > 0 && names.keeper_count <= SL_KEEPERS_MAX &&
@@ -75,6 +76,7 @@ sl_rc sl_entry_names_store(struct sl_packing_lists *lists, const struct sl_entry
         count++;
     sl_writer_magic(&w, MAGIC);
     sl_writer_u8(&w, names->is_complete);
+    sl_writer_u8(&w, names->has_sessions);
     sl_writer_u8(&w, names->keeper_count);
     sl_writer_u32(&w, count);
     sl_writer_bytes(&w, names->keepers, names->keeper_count * sizeof *names->keepers);

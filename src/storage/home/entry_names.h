@@ -11,7 +11,8 @@
 #define SL_ENTRY_NAMES_URGENT    512u
 
 struct sl_entry_names {
-    bool is_complete; /* false: the roll's lists may name further entries */
+    bool is_complete;  /* false: the roll's lists may name further entries */
+    bool has_sessions; /* false: the names came from the lists, so they are only those of parts */
     uint8_t keeper_count;
     struct sl_id keepers[SL_KEEPERS_MAX];
     struct sl_buf rows; /* for each entry, its name at each keeper; zeros if that is unknown */

@@ -12,6 +12,7 @@ sources = files(
   'lost_keepers.c',
   'request_notes.c',
   'open_keeper.c',
+  'other_kits.c',
   'packing_list.c',
   'passphrase.c',
   'passphrase_encryption.c',
