@@ -11,11 +11,14 @@
 #define SHORT_STRIDE 11u
 #define LARGE_PACKS  480000u /* 2 TB at k = 1 */
 
+static size_t entries_before_roll;
+
 static void start_with_two_packs(struct world *w)
 {
     struct sl_verdict verdict;
 
     world_new(w, 2, 1);
+    entries_before_roll = world_count(w, "keepers", "s");
     world_file(w, "card/a", 1, 5000000);
     CHECK_EQ(world_offload(w, NULL, "A001", &verdict), SL_OK);
 }
@@ -56,7 +59,8 @@ static size_t count_objects(const struct world *w, const char *folder, enum sl_o
 static void check_folder(const struct world *w, const char *folder, size_t shards)
 {
     CHECK_EQ(count_objects(w, folder, SL_OBJECT_SHARD), shards);
-    CHECK_EQ(count_objects(w, folder, SL_OBJECT_ENTRY), 2 * world_count(w, "keepers", "s"));
+    /* Each twin has one copy of the roll's entries, and both copies of the others. */
+    CHECK_EQ(count_objects(w, folder, SL_OBJECT_ENTRY), world_count(w, "keepers", "s") + entries_before_roll);
 }
 
 static void fail_each_write(enum fault_how how, int error, bool courier)
@@ -74,7 +78,7 @@ static void fail_each_write(enum fault_how how, int error, bool courier)
             CHECK_EQ(send_parcels(&w, NULL, "out", courier, &sent), SL_OK);
         was_hit = os_fault_hit(&fault);
         CHECK(sent.roll_count == 1 && sent.rolls[0].state == SL_PARCELS_PACKED &&
-              sent.rolls[0].last_parcel == 4);
+              sent.rolls[0].last_parcel == (courier ? SL_PARCEL_COURIER_BASE : 0) + 4);
         check_folder(&w, "out", 2);
         folder_remove(world_path(&w, "out"));
         world_thaw(&w);
@@ -155,6 +159,7 @@ static size_t plan_invented_roll(struct sl *sl, const struct world *w, uint64_t 
     world_must(sl_packing_index_packs(&run, NULL) == SL_OK &&
                    sl_packing_open_output_folder(&run, NULL) == SL_OK &&
                    sl_packing_prepare_output_folder(&run, NULL) == SL_OK &&
+                   sl_entry_listing_scan_keepers(&run, NULL) == SL_OK &&
                    sl_packing_plan_parcels_to_write(&run, NULL) == SL_OK,
                "plan");
     CHECK(sent.left_bytes == 0 && run.rolls[0].waiting.at[0] == 0);

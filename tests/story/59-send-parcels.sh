@@ -15,16 +15,21 @@ sends() { # EXIT FOLDER ARGUMENT...
 }
 json() { python3 -S -c "import json; j = json.load(open('.json')); print($1)"; }
 states() { json '*(r["state"] for r in j["rolls"])'; }
+is_notice() { case $1 in disk*-0*) true ;; *) false ;; esac; }
 packed() { # KIND PARCEL...
     kind=$1
     shift
-    for parcel; do tar -tf "$parcel"; done | grep "/$kind/" | sort
+    for parcel; do is_notice "$parcel" || tar -tf "$parcel"; done | grep "/$kind/" | sort
 }
 shards() { packed f "$1"/*.bin | wc -l; }
 stored_entries() { find keepers -path '*/s/*' -type f | cut -d/ -f3- | sort; }
-has_all_entries_twice() { is "$(packed s "$1"/*.bin)" "$(stored_entries | sed p)"; }
+# The twins have two of the three copies of a roll's entry, and every copy of an unknown entry.
+has_all_entries_twice() {
+    packed s "$1"/*.bin >.packed && uniq -d .packed >.unknown &&
+        is "$(($(uniq -u .packed | wc -l) * 3))" "$(($(stored_entries | grep -cvFf .unknown) * 2))"
+}
 bytes() { stat -c %s "$1"/*.bin | awk '{ sum += $1 } END { print sum }'; }
-since() { set -- "$1"/*.bin && head -c 1024 "$1" | sed -n 's/.*since[^1-9]*//p'; }
+since() { set -- "$1"/*-5*.bin && head -c 1024 "$1" | sed -n 's/.*since[^1-9]*//p'; }
 unplug() { for n; do mv "keepers/$n" "away$n"; done; }
 plug() { for n; do mv "away$n" "keepers/$n"; done; }
 new_roll() { # NAME MIB
@@ -120,10 +125,10 @@ unreadable_folders() {
 first_batch() {
     sends 0 one --budget 10M --dry-run && [ ! -e one ] && planned=$(json 'j["bytes"]') &&
         leaves 0 kit send --parcels one --budget 10M && heard "2 Mbit/s" &&
-        heard "left for later" && heard --proxies &&
+        heard "left for later" && heard --shrink &&
         ! grep format .heard && is "$(bytes one)" "$planned" && [ "$planned" -le 10000000 ] &&
         is "$(shards one)" 1 && has_all_entries_twice one &&
-        is "$(packed s one/*1.bin)" "$(stored_entries)"
+        is "$(packed s one/*[12].bin)" "$(packed s one/*)"
 }
 that "send__packs_the_entries_first_and_stops_at_the_budget" first_batch
 
@@ -142,7 +147,7 @@ that "a_later_batch__repeats_unconfirmed_entries_but_no_pack" last_batch
 
 again() {
     sends 0 again --again 3,1-2,2 && diff -r one again && sends 3 again --again 1-99999999999 &&
-        for list in '' 0 3-1 1- -1 x 1-2-3; do sends 2 again --again "$list" || return 1; done &&
+        for list in '' 0 3-1 0- -1 x 1-2-3; do sends 2 again --again "$list" || return 1; done &&
         unplug 3 && sends 6 again --again 1 && plug 3 && heard "'k3'" && diff -r one again
 }
 that "again__makes_the_same_parcels_and_replaces_none_by_less" again
@@ -154,9 +159,10 @@ two_at_once() {
 that "a_second_run__is_refused" two_at_once
 
 courier() {
-    sends 0 disk1 --courier --budget 13M && sends 0 disk2 --courier && heard "--again 8-10" &&
+    sends 0 disk1 --courier --budget 13M && sends 0 disk2 --courier && heard "--again 500001-500003" &&
         has_all_entries_twice disk1 && has_all_entries_twice disk2 &&
-        is "$(packed f disk1/* disk2/* | uniq -u | wc -l) $(since disk1) $(since disk2)" "3 1 8" &&
+        is "$(packed f disk1/* disk2/* | uniq -u | wc -l) $(since disk1) $(since disk2)" \
+            "3 500001 500001" &&
         sends 0 disk2 --courier && is "$(json 'j["parcels"]')" 0
 }
 that "a_courier__gets_everything_again_on_several_disks" courier
@@ -164,7 +170,8 @@ that "a_courier__gets_everything_again_on_several_disks" courier
 courier_without_a_disk() {
     unplug 3 && sends 0 disk3 --courier && plug 3 && is "$(shards disk3)" 3 &&
         cp -a abroad editor && "$SAFELIGHT" --home editor receive disk3 received &&
-        sends 0 owed && has_all_entries_twice owed && is "$(shards owed)" 0
+        is "$(since disk3)" 500007 && sends 0 owed && is "$(shards owed)" 0 &&
+        is "$(packed s owed/* | uniq)" "$(cat .unknown)"
 }
 that "entries_that_a_courier_missed__go_when_their_disk_returns" courier_without_a_disk
 
@@ -184,12 +191,13 @@ rotten() {
 }
 that "a_rotten_pack__holds_up_no_other_and_follows_later" rotten
 that "confirmed_entries__are_not_repeated" \
-    is "$(packed s five/* | uniq)" "$(stored_entries | grep -vFf .old)"
+    is "$(packed s five/* | grep -cFf .old) $(packed s five/* | wc -l)" \
+    "0 $(($(stored_entries | grep -cvFf .old) * 2 / 3))"
 
 chosen() {
     sends 0 disk4 --courier && is "$(shards disk4)" 2 && has_all_entries_twice disk4 &&
         cp laptop/kits/*/parcels/record old-record && sends 0 disk5 --courier "$a001" &&
-        is "$(shards disk5) $(since disk5) $(states)" "3 1 packed packed"
+        is "$(shards disk5) $(since disk5) $(states)" "3 500001 packed packed"
 }
 that "a_roll_that_has_arrived__is_sent_only_by_name" chosen
 
@@ -205,12 +213,13 @@ proxies_first() {
     clip B001/PRIVATE/M4ROOT/CLIP/C0001.MP4 1 && clip B001/PRIVATE/M4ROOT/SUB/C0001S03.MP4 1 &&
         kit offload B001 --to camera --roll B001 --proxies && sends 0 six "$a001" &&
         is "$(json '[r["proxy"] for r in sorted(j["rolls"], key=lambda r: r["first_parcel"])
-            if r["packed"]]')" "[True, False]"
+            if r["packed"]]')" "[False, True]"
 }
-that "proxy_clips__go_before_the_chosen_roll" proxies_first
+that "proxy_clips__go_after_the_chosen_roll" proxies_first
 
 member() {
-    abroad send --parcels seven camera/A002 && is "$(shards seven)" 3 && has_all_entries_twice seven
+    abroad send --parcels seven camera/A002 && is "$(shards seven)" 3 &&
+        is "$(packed s seven/* | uniq -d)" ""
 }
 that "a_member__sends_a_roll_by_name" member
 
@@ -218,7 +227,7 @@ another_sender() {
     clip C001/CLIP/C0001.MXF 1 && unplug 3 &&
         abroad offload C001 --to camera --roll C001 --without k3 && plug 3 &&
         leaves 0 kit send --parcels eight --dry-run && heard "NOT packed here" &&
-        (umask 022 && sends 3 disk6 --courier) && [ "$(since disk6)" -gt 1 ] &&
+        (umask 022 && sends 3 disk6 --courier) && [ "$(since disk6)" -gt 500001 ] &&
         is "$(stat -c %a disk6/* | uniq)" 644
 }
 that "a_courier__is_not_complete_without_the_rolls_of_other_senders" another_sender
