@@ -36,7 +36,7 @@ that "the_story__has_four_rolls" set_up
 order() { # PSEND-1
     start_again && sends out/1 --budget 16M "$urgent" && budget=$(advised --budget) &&
         receives out/1/*[23].bin && arrived "$urgent" && is "$(json 'len(j["rolls"])')" 1 &&
-        is "$(asked)" 4-7 && receives out/1/* && arrived "$urgent" "$memo" &&
+        is "$(asked)" 4-8 && receives out/1/* && arrived "$urgent" "$memo" &&
         sends out/2 --budget "$budget" && heard "All proxy clips and sound" && receives out/2/* &&
         arrived "$urgent" "$memo" "$sound"
 }

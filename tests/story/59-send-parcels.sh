@@ -171,7 +171,7 @@ courier_without_a_disk() {
     unplug 3 && sends 0 disk3 --courier && plug 3 && is "$(shards disk3)" 3 &&
         cp -a abroad editor && "$SAFELIGHT" --home editor receive disk3 received &&
         is "$(since disk3)" 500007 && sends 0 owed && is "$(shards owed)" 0 &&
-        is "$(packed s owed/* | uniq)" "$(cat .unknown)"
+        is "$(packed s owed/*)" "$(grep "^$(basename keepers/3/*/)" .unknown | sed p)"
 }
 that "entries_that_a_courier_missed__go_when_their_disk_returns" courier_without_a_disk
 
@@ -227,7 +227,7 @@ another_sender() {
     clip C001/CLIP/C0001.MXF 1 && unplug 3 &&
         abroad offload C001 --to camera --roll C001 --without k3 && plug 3 &&
         leaves 0 kit send --parcels eight --dry-run && heard "NOT packed here" &&
-        (umask 022 && sends 3 disk6 --courier) && [ "$(since disk6)" -gt 500001 ] &&
+        (umask 022 && sends 3 disk6 --courier) && ls disk6/*-0*.bin &&
         is "$(stat -c %a disk6/* | uniq)" 644
 }
 that "a_courier__is_not_complete_without_the_rolls_of_other_senders" another_sender

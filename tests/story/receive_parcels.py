@@ -244,7 +244,7 @@ def a_roll_with_lost_files_has_not_arrived():
     receive(0, "", 1)
     assert film.restored("A") == 3
     flip(min(TO.glob("receipts/*")), 50)
-    deliver(parcels)
+    deliver(parcels, 2, 3, 4, 5)  # Parcel 1 has another keeper's copies of the entries.
     receive(0, "", 1, stored_objects=0)
 
 
@@ -345,7 +345,7 @@ def unsent_rolls_are_named_but_not_awaited():
     film.shoot("A", 1, who="admin")
     film.shoot("B", 1, who="admin", card="A")
     film.shoot("C", 1, who="admin")
-    parcels, later = film.send("camera/A", who="admin"), film.send("camera/C", who="admin")
+    parcels, later = film.send("--budget=8M", who="admin"), film.send("camera/C", who="admin")
     film.raid()
     deliver(parcels)
     absent = [roll for roll in receive(0, "", 1)["rolls"] if roll["state"] == "absent"]
