@@ -45,8 +45,10 @@ static void report_same_name_in_locker(const struct restore *r, int locker, bool
             continue;
         }
         const struct sl_roll other = sl_journal_roll_at(j, i);
-        if (i != roll->index && other.complete && !other.misread && !other.withheld &&
-            other.locker == locker &&
+        /* With --proxies, the rolls of one card have exactly the same name. */
+        if (other.locker == roll->locker && strcmp(other.name, roll->name) == 0)
+            continue;
+        if (other.complete && !other.misread && !other.withheld && other.locker == locker &&
             (sl_journal_same_roll_name(&other, roll) ||
              sl_journal_same_roll_in_replacement(j, roll, &other)))
             report_same_name_roll(r, &other, files_missing);

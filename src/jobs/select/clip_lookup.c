@@ -344,7 +344,8 @@ static sl_rc record_name_in_cut(struct sl_clip_match *m, const struct sl_cut_ref
     const bool only_known = c->by_proxy_name || c->file.traits.role == SL_CLIP_OTHER;
     SL_TRY(sl_clip_name_find_suffix(written, only_known ? NULL : closest.stem, &suffix, err));
     const enum sl_clip_role role = file.traits.role;
-    const bool is_proxy = suffix.names_proxy || c->by_proxy_name || role == SL_CLIP_PROXY;
+    const bool is_proxy =
+        suffix.names_proxy || c->by_proxy_name || role == SL_CLIP_PROXY || file.is_shrunk_sound;
     const bool same_stem = strcmp(closest.stem, file.stem) == 0;
     m->names_original = !is_proxy && m->found_by == SL_BY_FILE_NAME;
     m->file_row = c->row + 1;

@@ -249,6 +249,10 @@ sl_rc sl_clip_name_describe(const char *path, struct sl_clip_file *ret, struct s
     ret->traits = split_off_extension(ret->stem);
     ret->series[0] = '\0';
     copy_key(ret->key, ret->stem);
+    ret->is_shrunk_sound =
+        ret->traits.role == SL_CLIP_SOUND && is_last_folder_named(folder, "proxy", strlen("proxy"));
+    if (ret->is_shrunk_sound)
+        strip_proxy_folder(folder);
     if (ret->traits.role == SL_CLIP_STILL) {
         classify_picture(folder, ret);
         return SL_OK;

@@ -40,6 +40,7 @@ struct sl_clip_file {
     char key[SL_CLIP_KEY_BYTES];
     /* A second key of a numbered still, or "". Only a frame range or pattern leads to it. */
     char series[SL_CLIP_KEY_BYTES];
+    bool is_shrunk_sound; /* it is sound in a folder "Proxy" */
 };
 /* Describes the stored file with this path in its roll. Fails only if out of memory. */
 sl_rc sl_clip_name_describe(const char *path, struct sl_clip_file *ret, struct sl_err *err);

@@ -15,6 +15,7 @@ sources = files(
   'plug_in.c',
   'proxies.c',
   'proxy_selection.c',
+  'proxy_versions.c',
   'restore_setup.c',
   'restore_warnings.c',
   'selection.c',

@@ -2,7 +2,8 @@
  *
  * Chooses the files for `restore --proxies`. A clip's proxy comes from a proxy roll if there is
  * one, because that is uploaded first. Otherwise the camera's own proxy comes from the original
- * roll, under the name that it would have in a proxy roll. Sound files are their own proxies.
+ * roll, under the name that it would have in a proxy roll. Sound that was not shrunk is its own
+ * proxy.
  */
 #include "select/proxy_selection.h"
 
@@ -13,12 +14,14 @@
 #include "base/message.h"
 #include "card/clip_parts.h"
 #include "card/proxy_pairs.h"
+#include "select/proxy_versions.h"
 
 enum file_group { ORIGINAL_FILES, FRAME_FOLDERS, PROXY_ROLL_FILES };
 
 struct stored_file {
     struct sl_selection_path info;
     size_t roll; /* index in the journal */
+    int64_t mtime_s;
 };
 
 /* The state of the search for the proxy clips of one original roll. */
@@ -35,7 +38,7 @@ struct proxy_search {
     struct sl_proxy_scan *scan;
     struct sl_card_item item;           /* the file, or folder of frames, that was listed last */
     struct sl_name_index without_proxy; /* paths of clips without a proxy */
-    bool found;
+    bool found, has_replaced_files;
 };
 
 void sl_proxy_selection_clear(struct sl_proxy_selection *s)
@@ -70,7 +73,9 @@ static bool is_proxy_roll(const struct sl_selection *selection, const struct sl_
 static sl_rc index_file(void *search, const struct sl_manifest_line *line, struct sl_err *err)
 {
     struct proxy_search *s = search;
-    struct stored_file file = { { .is_file = true, .bytes = line->size }, s->listed_roll };
+    struct stored_file file = { { .is_file = true, .bytes = line->size },
+                                s->listed_roll,
+                                line->mtime_s };
     struct sl_view path = { line->path, line->path_bytes };
     const uint8_t *slash = memrchr(path.at, '/', path.len);
 
@@ -159,10 +164,32 @@ static sl_rc select_file(struct proxy_search *s, const char *path, const struct 
     return sl_selection_add_path(s->to, &roll, sl_view_of(path), &file->info, err);
 }
 
-/* Looks in the proxy rolls for `name` with any extension. Two cards can share a roll name, so the
- * file must equal the camera's proxy, or if there is none, belong to the same offload. */
+static bool has_namesake(const struct proxy_search *s)
+{
+    char second[SL_ROLL_NAME_TEXT + 2];
+    struct sl_roll found;
+
+    (void)snprintf(second, sizeof second, "%.*s~2", (int)strcspn(s->roll.name, "~"), s->roll.name);
+    return sl_journal_find_roll(s->from->journal, s->roll.locker, sl_view_of(second), &found);
+}
+
+/* Two cards can share a roll name, so a proxy must equal the card's file `source`, or belong to the
+ * same offload. A file that was shrunk from `source` has its time. */
+static bool is_proxy_of(const struct proxy_search *s, const struct stored_file *proxy,
+                        const struct stored_file *source)
+{
+    if (source != NULL && proxy->info.hash_prefix == source->info.hash_prefix)
+        return true;
+    if (strcmp(sl_journal_roll_at(s->from->journal, proxy->roll).name, s->roll.name) != 0)
+        return false;
+    return source == NULL || !has_namesake(s) ||
+           (proxy->mtime_s == source->mtime_s && proxy->info.bytes != source->info.bytes);
+}
+
+/* Looks in the proxy rolls for `name` with any extension of its kind. `source` is NULL for a clip
+ * that has no proxy on the card. */
 static bool find_in_proxy_rolls(const struct proxy_search *s, const char *name,
-                                const struct stored_file *from_camera,
+                                const struct stored_file *source,
                                 char path[SL_NAME_INDEX_NAME_MAX + 1], struct stored_file *ret)
 {
     const struct sl_view stem = { (const uint8_t *)name, (size_t)(strrchr(name, '.') - name) + 1 };
@@ -174,9 +201,9 @@ static bool find_in_proxy_rolls(const struct proxy_search *s, const char *name,
             break;
         (void)sl_name_index_get_value(&s->files, row, ret);
         const struct sl_roll roll = sl_journal_roll_at(s->from->journal, ret->roll);
-        if (from_camera != NULL
-                ? ret->info.hash_prefix == from_camera->info.hash_prefix
-                : strcmp(roll.name, s->roll.name) == 0 && strchr(path + stem.len, '.') == NULL)
+        if (strchr(path + stem.len, '.') == NULL &&
+            sl_proxy_pairs_is_audio(path) == sl_proxy_pairs_is_audio(name) &&
+            is_proxy_of(s, ret, source) && !sl_proxy_versions_is_replaced(s->from, &roll, path))
             return true;
     }
     return false;
@@ -228,6 +255,23 @@ static sl_rc select_proxy_for_clip(struct proxy_search *s, const struct sl_proxy
                : sl_name_index_add(&s->without_proxy, 0, sl_view_of(clip->path), NULL, err);
 }
 
+/* A proxy roll has a copy of the sound at its own path, or a smaller one in the folder "Proxy". */
+static sl_rc select_sound(struct proxy_search *s, const char *original,
+                          const struct stored_file *file, struct sl_err *err)
+{
+    const char *slash = strrchr(original, '/'), *name = slash != NULL ? slash + 1 : original;
+    char shrunk[SL_NAME_INDEX_NAME_MAX + sizeof SL_PROXY_FOLDER "/"];
+    char path[SL_NAME_INDEX_NAME_MAX + 1];
+    struct stored_file proxy;
+
+    (void)snprintf(shrunk, sizeof shrunk, "%.*s" SL_PROXY_FOLDER "/%s", (int)(name - original),
+                   original, name);
+    if ((find_in_proxy_rolls(s, original, file, path, &proxy) && strcmp(path, original) == 0) ||
+        find_in_proxy_rolls(s, shrunk, file, path, &proxy))
+        return select_file(s, path, &proxy, err);
+    return select_file(s, original, file, err);
+}
+
 /* Selects sound files, and proxy clips whose originals are on the camera's other card. */
 static sl_rc select_unpaired_files(struct proxy_search *s, struct sl_err *err)
 {
@@ -242,7 +286,9 @@ static sl_rc select_unpaired_files(struct proxy_search *s, struct sl_err *err)
             continue;
         if (row >= frames)
             SL_TRY(sl_name_index_add(&s->without_proxy, 0, sl_view_of(path), NULL, err));
-        else if (sl_proxy_pairs_is_audio(path) || sl_proxy_pairs_is_proxy(path))
+        else if (sl_proxy_pairs_is_audio(path))
+            SL_TRY(select_sound(s, path, &file, err));
+        else if (sl_proxy_pairs_is_proxy(path))
             SL_TRY(select_file(s, path, &file, err));
     }
     return SL_OK;
@@ -280,6 +326,44 @@ static sl_rc select_proxies_for_roll(struct proxy_search *s, struct sl_proxy_pai
     return warn_of_missing_proxies(s, err);
 }
 
+static sl_rc note_if_replaced(void *search, const struct sl_manifest_line *line, struct sl_err *err)
+{
+    struct proxy_search *s = search;
+    const struct stored_file file = { .info = { .is_file = true, .bytes = line->size },
+                                      .roll = s->roll.index };
+    char path[SL_PATH_MAX + 1];
+
+    (void)snprintf(path, sizeof path, "%.*s", (int)line->path_bytes, (const char *)line->path);
+    if (line->type != SL_MANIFEST_FILE || line->generated_kind[0] != '\0' ||
+        !is_path_selected(s, path))
+        return SL_OK;
+    if (!sl_proxy_versions_is_replaced(s->from, &s->roll, path))
+        return sl_name_index_add(&s->files, PROXY_ROLL_FILES, sl_view_of(path), &file, err);
+    s->has_replaced_files = true;
+    return SL_OK;
+}
+
+/* If a later roll replaces some of the selected files, this selects the others one by one. A roll
+ * that cannot be listed stays as it is, so that its restore reports the failure. */
+static sl_rc select_files_not_replaced(struct proxy_search *s, struct sl_err *err)
+{
+    const struct sl_restore_args args =
+        sl_restore_setup_args(s->sl, s->prod, s->from->journal, &s->roll);
+    char path[SL_NAME_INDEX_NAME_MAX + 1];
+    struct sl_err ignored = { 0 };
+    struct stored_file file;
+
+    if (sl_restore_list_files(&args, note_if_replaced, s, &ignored) != SL_OK)
+        s->has_replaced_files = false;
+    SL_TRY(sl_name_index_build(&s->files, err));
+    for (size_t row = 0; s->has_replaced_files && row < s->files.count; row++) {
+        (void)sl_name_index_get_name(&s->files, row, path);
+        (void)sl_name_index_get_value(&s->files, row, &file);
+        SL_TRY(select_file(s, path, &file, err));
+    }
+    return SL_OK;
+}
+
 static sl_rc copy_proxy_roll_selection(struct proxy_search *s, struct sl_err *err)
 {
     const struct sl_name_index *paths = &s->from->paths;
@@ -287,6 +371,10 @@ static sl_rc copy_proxy_roll_selection(struct proxy_search *s, struct sl_err *er
     struct stored_file file = { .roll = s->roll.index };
     char path[SL_NAME_INDEX_NAME_MAX + 1];
 
+    if (s->from->proxy_versions.count > 0)
+        SL_TRY(select_files_not_replaced(s, err));
+    if (s->has_replaced_files)
+        return SL_OK;
     if (s->selected.all_files)
         return sl_selection_add_roll(s->to, &s->roll, err);
     for (size_t row = sl_name_index_lower_bound(paths, s->selected.group, sl_view_of(""));

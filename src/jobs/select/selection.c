@@ -16,6 +16,7 @@
 #include "select/find.h"
 #include "select/misread.h"
 #include "select/proxies.h"
+#include "select/proxy_versions.h"
 #include "select/untrusted_rolls.h"
 
 /* One match of a search term. In the resolver's `hits`, each is followed by its path. */
@@ -62,6 +63,7 @@ static void clear_contents(struct sl_selection *selection)
 {
     sl_name_index_clear(&selection->paths);
     sl_name_index_clear(&selection->proxy_rolls);
+    sl_name_index_clear(&selection->proxy_versions);
     sl_table_clear(&selection->rolls);
     sl_table_clear(&selection->positions);
 }
@@ -632,6 +634,7 @@ static sl_rc load_journal_for_selection(struct sl *sl, struct sl_production *pro
         return SL_OK;
     ret->proxies = ret->in_folders = true;
     SL_TRY(sl_proxies_rename_rolls_as_originals(ret->journal, &ret->proxy_rolls, err));
+    SL_TRY(sl_proxy_versions_compare(sl, prod, ret, err));
     return ret->journal->roll_count + ret->journal->revoked_count > 0 || job->used_in_count > 0
                ? SL_OK
                : sl_fail_as(err, SL_E_MISSING, SL_TAG("no-proxies"),
@@ -669,4 +672,12 @@ sl_rc sl_selection_resolve(struct sl *sl, struct sl_production *prod, const stru
         sl_revoked_roll_warn_of_namesake(sl, ret->journal, &roll);
     }
     return SL_OK;
+}
+
+sl_rc sl_selection_resolve_in_journal(struct sl *sl, struct sl_production *prod,
+                                      const struct sl_restore *job, struct sl_selection *selection,
+                                      struct sl_err *err)
+{
+    SL_TRY(build_selection_from_arguments(sl, prod, job, selection, err));
+    return sl_selection_resolve_misread(sl, prod, job->used_in_count > 0, selection, err);
 }

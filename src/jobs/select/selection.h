@@ -41,6 +41,7 @@ struct sl_selection {
     bool in_folders; /* each roll gets its own folder, even if there is only one */
     bool proxies;    /* the journal has its proxy rolls under the names of their originals */
     struct sl_name_index proxy_rolls;         /* see sl_proxies_rename_rolls_as_originals() */
+    struct sl_name_index proxy_versions;      /* see proxy_versions.h */
     const struct sl_restore_renames *renames; /* borrowed; or NULL */
 };
 
@@ -48,6 +49,10 @@ struct sl_selection {
  * argument matches nothing, and the message suggests similar names. */
 sl_rc sl_selection_resolve(struct sl *sl, struct sl_production *prod, const struct sl_restore *job,
                            struct sl_selection *ret, struct sl_err *err);
+/* Does the same, without `proxies`, in the journal that the caller has put into *selection. */
+sl_rc sl_selection_resolve_in_journal(struct sl *sl, struct sl_production *prod,
+                                      const struct sl_restore *job, struct sl_selection *selection,
+                                      struct sl_err *err);
 /* Return an empty selection. `pager` must outlive it. */
 struct sl_selection sl_selection_empty(struct sl_pager *pager);
 void sl_selection_clear(struct sl_selection *selection);
