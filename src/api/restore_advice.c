@@ -11,6 +11,7 @@
 #include "audit/given_up.h"
 #include "base/message.h"
 #include "context/received.h"
+#include "journal/answered.h"
 #include "journal/disk_sets.h"
 #include "journal/unsent_entries.h"
 #include "keepers/list.h"
@@ -126,10 +127,12 @@ void sl_restore_advice_explain_failed_roll(const struct sl_production *prod,
     char names[SL_KEEPERS_MAX * (SL_ALIAS_MAX + 4) + 1];
 
     if (sl_received_keepers_replaced_by_copy(prod->vault) != 0) {
-        (void)sl_advise(failure, failure->rc, SL_TAG("parcels-missing"),
-                        _("the copy from parcels does not have all of roll '%s': `safelight "
-                          "receive` says which parcels are missing"),
-                        roll->name);
+        (void)sl_advise(
+            failure, failure->rc, SL_TAG("parcels-missing"),
+            _("the copy from parcels does not have all of roll '%s': `safelight "
+              "receive` says which parcels are missing\n"
+              "  if none is, ask the sender for roll %s, or for the clips that you need"),
+            roll->name, roll->number);
         return;
     }
     const struct sl_keeper_report *refusing = find_refusing_keeper(result, prod->vault->need);
@@ -175,7 +178,9 @@ void sl_restore_advice_explain_not_found(struct sl *sl, const struct sl_producti
     struct sl_err cause = { 0 };
 
     sl_restore_advice_warn_unsent(sl, prod, j);
-    if (j != NULL && sl_plug_in_require_newest_set(j, &cause) != SL_OK)
+    if (j != NULL && sl_journal_is_only_from_parcels(j))
+        sl_received_warn_may_be_unsent(sl);
+    else if (j != NULL && sl_plug_in_require_newest_set(j, &cause) != SL_OK)
         sl_warn(sl, SL_CAUSE(&cause), "%s", cause.text);
 }
 

@@ -120,6 +120,11 @@ export const FOOTAGE_SENTENCES: Sentences = {
         [_("Some parcels must be downloaded or extracted first. If that fails, remove their files and try again, to get the numbers for the sender.")],
     "no-key-abroad": () =>
         [_("Rolls that no key known here opens: %s. Ask the administrator to grant their locker to somebody abroad, with the sender's disks plugged in. The next parcels then bring the key."), "count"],
+    "parcels-partial": () => [_("The parcels have brought only part of the film so far.")],
+    "not-in-parcels": () =>
+        [_("Some of this footage has not come in parcels. Ask the sender for it.")],
+    "clips-need-key": () =>
+        [_("Single clips can be sent only from a locker that is unlocked here. Send the whole roll instead.")],
     "parcels-unverified": () =>
         [_("Some parcels cannot be verified yet. Keep them, and ask the sender to send again with all disks plugged in.")],
     "parcels-unreadable": () => [_("Some parcels could not be read.")],

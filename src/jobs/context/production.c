@@ -32,6 +32,7 @@
 #include "home/rejected_logins.h"
 #include "home/request_notes.h"
 #include "home/swap.h"
+#include "journal/answered.h"
 #include "journal/disk_sets.h"
 #include "journal/remembered.h"
 #include "journal/roles.h"
@@ -329,6 +330,13 @@ static void warn_of_unstored_entries(struct sl *sl, const struct sl_journal *j)
     const uint64_t count = sl_remembered_count_held_by_no_keeper(j);
     const uint32_t answering = sl_disk_sets_answering_keepers(j);
 
+    if (sl_journal_is_only_from_parcels(j)) {
+        if (j->missing > 0)
+            sl_warn(sl, SL_TAG("parcels-partial"),
+                    _("the parcels have brought only part of the journal, so the film may have "
+                      "more rolls or testimony than this shows"));
+        return;
+    }
     /* Disks that were stored away cannot have what was written since. */
     if (answering != 0 && (answering & ~sl_disk_sets_uncounted(j)) == 0)
         return;

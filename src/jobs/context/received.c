@@ -220,6 +220,13 @@ struct sl_keeper *sl_received_open_copy(struct sl *sl, const struct sl_productio
     return sl_keeper_open_received_copies(&config, &folders, &k, NULL) == SL_OK ? k : NULL;
 }
 
+void sl_received_warn_may_be_unsent(struct sl *sl)
+{
+    sl_warn(sl, SL_TAG("not-in-parcels"),
+            _("only the footage that came in parcels can be found here\n"
+              "  ask the sender for the rolls or clips that you need"));
+}
+
 bool sl_received_is_any_copy_available(struct sl *sl, const struct sl_production *prod)
 {
     struct sl_received_folders folders = { 0 };

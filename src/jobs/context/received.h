@@ -45,6 +45,9 @@ sl_rc sl_received_adopt_unknown_keepers(struct sl *sl, struct sl_production *pro
 /* Reports, once in a command, that the journal came from received copies. */
 void sl_received_report_copy_in_use(struct sl *sl, const struct sl_journal *j);
 
+/* For footage that was not found in a journal from parcels alone. */
+void sl_received_warn_may_be_unsent(struct sl *sl);
+
 /* Returns whether a received copy of any keeper is connected, even if this command reads none. */
 bool sl_received_is_any_copy_available(struct sl *sl, const struct sl_production *prod);
 

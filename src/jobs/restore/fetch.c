@@ -11,6 +11,7 @@
 #include "base/aligned_memory.h"
 #include "base/io_error.h"
 #include "base/message.h"
+#include "journal/answered.h"
 #include "restore/internal.h"
 #include "restore/record_damage.h"
 #include "transfer/fetch_salvage.h"
@@ -351,6 +352,16 @@ static bool is_pack_refused(const struct pack_fetch *fetch)
     return refused && fetched->count + unread >= fetch->plan->need;
 }
 
+static bool is_pack_still_to_come(const struct pack_fetch *fetch)
+{
+    const struct sl_fetched_shards *fetched = &fetch->pack_job->fetched;
+
+    for (size_t i = 0; i < fetch->r->args->vault->keeper_count; i++)
+        if (fetched->results[i].finished && fetched->results[i].state == SL_COPY_ALTERED)
+            return false;
+    return sl_journal_is_only_from_parcels(fetch->r->args->journal);
+}
+
 static sl_rc decrypt_fetched_shards(struct pack_fetch *fetch, struct sl_err *err)
 {
     unsigned count = fetch->pack_job->fetched.count;
@@ -358,6 +369,9 @@ static sl_rc decrypt_fetched_shards(struct pack_fetch *fetch, struct sl_err *err
     if (count < fetch->plan->need && is_pack_refused(fetch))
         return sl_fail_as(err, SL_E_BROKEN, SL_TAG("data-refused"),
                           _("a server refuses to return this data for now"));
+    if (count < fetch->plan->need && is_pack_still_to_come(fetch))
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("not-in-parcels"),
+                          _("the parcels have not brought all of it"));
     if (count < fetch->plan->need)
         return sl_fail_as(
             err, SL_E_BROKEN, SL_TAG("cannot-rebuild"),

@@ -198,6 +198,8 @@ sl_rc sl_clip_index_build(struct sl *sl, const struct sl_production *prod,
     for (size_t i = 0; i < selection->journal->keeper_count; i++)
         unreachable += sl_journal_keeper_answered(&selection->journal->keepers[i]) ? 0 : 1;
     ret->may_be_incomplete |= unreachable > prod->vault->need;
+    /* Parcels bring the proxy clips first, so their originals are still to come. */
+    ret->may_be_incomplete &= !sl_journal_is_only_from_parcels(selection->journal);
     return sl_name_index_build(&ret->rows, err);
 }
 

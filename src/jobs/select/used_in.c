@@ -10,6 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "context/received.h"
+#include "journal/answered.h"
 #include "select/card_hints.h"
 #include "select/clip_match.h"
 #include "select/sound_reels.h"
@@ -260,6 +262,8 @@ static sl_rc select_used_clips(struct sl *sl, const struct sl_restore *job, stru
                    : report_unless_redundant(s, &s->reference, err));
     }
     mark_shared_clips_ambiguous(s);
+    if (sl_used_in_misses_media(s->report) && sl_journal_is_only_from_parcels(s->from->journal))
+        sl_received_warn_may_be_unsent(sl);
     return sl_selection_io_status(s->from, err);
 }
 

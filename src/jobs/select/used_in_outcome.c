@@ -50,6 +50,14 @@ static void mark_undelivered_as_missing(struct sl_cut_report *report)
     }
 }
 
+bool sl_used_in_misses_media(const struct sl_cut_report *report)
+{
+    for (size_t i = 0; i < report->media_count; i++)
+        if (report->media[i].result == SL_USED_MISSING)
+            return true;
+    return report->file_count > 0 && report->media_count == 0;
+}
+
 struct tally {
     size_t count;
     const char *first;

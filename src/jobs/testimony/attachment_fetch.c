@@ -11,6 +11,7 @@
 #include "base/hex.h"
 #include "base/message.h"
 #include "crypto/age_stream.h"
+#include "journal/answered.h"
 #include "restore/restore.h"
 #include "testimony/export_output.h"
 #include "testimony/internal.h"
@@ -163,6 +164,13 @@ sl_rc sl_testimony_fetch_attachment(struct sl_testimony_record *record,
          nth++)
         roll = next;
     SL_TRY(sl_journal_io_status(record->journal, err));
+    if (!found && sl_journal_is_only_from_parcels(record->journal))
+        return sl_fail_as(
+            err, SL_E_MISSING, SL_TAG("not-in-parcels"),
+            _("the attached file '%s' has not come in parcels, or is in a locker that "
+              "is locked here\n"
+              "  ask the sender for the next parcels"),
+            name);
     if (!found)
         return sl_fail(err, SL_E_MISSING,
                        _("the attached file '%s' was not uploaded with its testimony, or is in a "
