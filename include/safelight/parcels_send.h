@@ -7,6 +7,7 @@
 #define SAFELIGHT_PARCELS_SEND_H
 
 #include <safelight.h>
+#include <safelight/cut.h>
 
 #define SL_PARCELS_BUDGET_DEFAULT UINT64_C(5000000000)
 
@@ -46,6 +47,7 @@ struct sl_parcels_sent {
     char last_batch[24];     /* the numbers of this route's previous run, such as "4-7"; or "" */
     char (*other_codes)[12]; /* reported codes that belong to no roll of this sender */
     size_t other_code_count;
+    struct sl_cut_report cut; /* with `used_in`; it may be filled without `has_result` */
 };
 void sl_parcels_sent_clear(struct sl_parcels_sent *sent);
 
@@ -63,6 +65,10 @@ struct sl_parcels_send {
     void (*planned)(void *ctx, size_t parcels, uint64_t bytes);
     void *ctx;
     bool disk_stays; /* only the folder leaves, so the rest of its disk may hold keys */
+    /* A member's `rolls` may also name clips, and these cuts choose clips, as in a restore. If video
+     * of a cut is not found, the rest is packed, and the result is as of sl_restore_cut(). */
+    const char *const *used_in;
+    size_t used_in_count;
 };
 
 /* Writes the next parcels. Stopping at the budget is SL_OK. SL_E_RETRY: the disk is full, another

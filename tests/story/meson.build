@@ -71,6 +71,7 @@ foreach story, suites : {
   '69-unreadable-withdrawals': ['long'],
   '69-arrival-codes': ['long'],
   '69-parcels-from-a-member': ['long'],
+  '69-parcels-of-clips': ['long'],
   # People.
   '45-recover-from-trustees': ['long'],
   '80-nobody-alone': ['main'],

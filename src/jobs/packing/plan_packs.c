@@ -26,13 +26,9 @@ static bool is_roll_sent_by_default(const struct sl_packing *run, size_t roll)
 
 static sl_rc append_named_rolls(struct sl_packing *run, bool early, struct sl_err *err)
 {
-    for (size_t i = 0; i < run->job->roll_count; i++) {
-        size_t roll = 0;
-        SL_TRY(sl_source_find_roll(run->source, run->job->rolls[i], &roll, err));
-        run->rolls[roll].is_named = true;
-        if (run->source->rolls[roll].goes_early == early)
-            SL_TRY(append_roll_once(run, roll, err));
-    }
+    for (size_t i = 0; i < run->named.count; i++)
+        if (run->source->rolls[run->named.at[i]].goes_early == early)
+            SL_TRY(append_roll_once(run, run->named.at[i], err));
     return SL_OK;
 }
 
@@ -114,12 +110,13 @@ static bool probe_pack(struct sl_packing *run, size_t roll, uint32_t pack)
  * and the receiver would ask for numbers that cannot be made. */
 static sl_rc find_waiting_packs(struct sl_packing *run, size_t roll, struct sl_err *err)
 {
+    const bool *wanted = run->rolls[roll].wanted_packs;
     bool is_reachable = roll_has_enough_connected_disks(run, roll);
 
     for (uint32_t i = 0; i < run->source->rolls[roll].packs; i++) {
         struct sl_packing_pack *pack = sl_packing_get_pack_of_roll(run, roll, i);
         SL_TRY(sl_check_cancelled(run->sl, err));
-        if (pack->is_waiting || pack->is_sent)
+        if (pack->is_waiting || pack->is_sent || (wanted != NULL && !wanted[i]))
             continue;
         if (!is_reachable && !probe_pack(run, roll, i))
             break;

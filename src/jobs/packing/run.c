@@ -47,15 +47,17 @@ void sl_packing_clear(struct sl_packing *run)
 {
     if (run->os == NULL)
         return;
-    for (size_t i = 0; run->rolls != NULL && i < run->source->roll_count; i++)
+    for (size_t i = 0; run->rolls != NULL && i < run->source->roll_count; i++) {
         sl_number_list_clear(&run->rolls[i].waiting);
-    for (size_t i = 0; run->rolls != NULL && i < run->source->roll_count; i++)
+        free(run->rolls[i].wanted_packs);
         sl_number_list_clear(&run->rolls[i].entries);
+    }
     free(run->rolls);
     free(run->packs);
     free(run->earlier);
     free(run->entry_buffer);
     sl_number_list_clear(&run->pack_of_record);
+    sl_number_list_clear(&run->named);
     sl_number_list_clear(&run->order);
     sl_number_list_clear(&run->queue);
     sl_number_list_clear(&run->labelled[0]);

@@ -23,6 +23,7 @@ struct sl_packing_roll {           /* what the run knows about one roll of the s
     uint32_t recorded;             /* its index in the record */
     size_t first_pack;             /* its first index in `packs` */
     bool is_named;                 /* the user asked for this roll */
+    bool *wanted_packs;            /* for each pack, if only clips were named; otherwise NULL */
     bool is_left_out;              /* it could not be read completely, and the user was warned */
     struct sl_number_list waiting; /* its packs that need a parcel */
     size_t chosen_packs;           /* how many of these the run takes */
@@ -64,6 +65,7 @@ struct sl_packing {
     struct sl_packing_pack *packs;        /* of all rolls */
     struct sl_number_list pack_of_record; /* for each recorded pack, its index in `packs` */
     struct sl_packing_earlier *earlier;   /* by number */
+    struct sl_number_list named;          /* the rolls that the user asked for */
     struct sl_number_list order;          /* the rolls to send, most urgent first */
     size_t named_end, early_end;          /* where the named and the early rolls end in `order` */
     struct sl_number_list labelled[2];    /* the earlier parcels of uploads, and of couriers */
@@ -121,6 +123,12 @@ sl_rc sl_packing_queue_old_parcel_if_fits(struct sl_packing *run, uint32_t numbe
 void sl_packing_report_omission(struct sl_packing *run, const struct sl_err *cause);
 void sl_packing_report_roll_omission_once(struct sl_packing *run, size_t roll,
                                           const struct sl_err *cause);
+
+/* ---- named.c ---- */
+
+/* Fills `named`, and each roll's `is_named` and `wanted_packs`. If the user named anything, it fails
+ * rather than leave `named` empty. */
+sl_rc sl_packing_resolve_names(struct sl_packing *run, struct sl_err *err);
 
 /* ---- folder.c ---- */
 

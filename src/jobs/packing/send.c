@@ -7,12 +7,14 @@
 
 #include "packing/run.h"
 #include "parcel/writer.h"
+#include "select/used_in.h"
 
 void sl_parcels_sent_clear(struct sl_parcels_sent *sent)
 {
     free(sent->numbers);
     free(sent->rolls);
     free(sent->other_codes);
+    sl_cut_report_clear(&sent->cut);
     *sent = (struct sl_parcels_sent){ 0 };
 }
 
@@ -20,8 +22,8 @@ static sl_rc validate_parcel_options(const struct sl_parcels_send *job, struct s
 {
     if (job->folder == NULL || job->folder[0] == '\0')
         return sl_fail(err, SL_E_USAGE, _("--parcels needs a folder"));
-    if (job->again != NULL &&
-        (job->roll_count > 0 || job->courier || job->budget != 0 || job->parcel_bytes != 0))
+    if (job->again != NULL && (job->roll_count + job->used_in_count > 0 || job->courier ||
+                               job->budget != 0 || job->parcel_bytes != 0))
         return sl_fail(err, SL_E_USAGE,
                        _("--again makes the same parcels as before: it cannot be used with rolls, "
                          "--courier, --budget or --parcel-size\n"
@@ -78,8 +80,9 @@ static void fill_result(struct sl_packing *run)
         const struct sl_packing_roll *roll = &run->rolls[i];
         const bool was_packed = run->record.rolls[roll->recorded].is_packed;
         sl_packing_set_roll_packed_status(run, i);
-        run->result->rolls[i].was_packed_earlier =
-            was_packed && roll->is_named && roll->waiting.count == 0 && !roll->is_left_out;
+        run->result->rolls[i].was_packed_earlier = (was_packed || roll->wanted_packs != NULL) &&
+                                                   roll->is_named && roll->waiting.count == 0 &&
+                                                   !roll->is_left_out;
     }
     describe_last_batch(run);
     run->result->has_result = true;
@@ -114,6 +117,7 @@ sl_rc sl_parcels_send(struct sl *sl, const struct sl_parcels_send *job, struct s
     SL_TRY(validate_parcel_options(job, err));
     SL_TRY(sl_packing_open(sl, job, ret, &run, err));
     SL_TRY(sl_packing_index_packs(&run, err));
+    SL_TRY(sl_packing_resolve_names(&run, err));
     SL_TRY(sl_packing_open_output_folder(&run, err));
     SL_TRY(sl_packing_prepare_output_folder(&run, err));
     SL_TRY(sl_entry_listing_scan_keepers(&run, err));
@@ -127,5 +131,6 @@ sl_rc sl_parcels_send(struct sl *sl, const struct sl_parcels_send *job, struct s
     const sl_rc saved = sl_packing_save_parcel_record(&run, rc == SL_OK ? err : NULL);
     SL_TRY(rc);
     SL_TRY(saved);
-    return fail_if_incomplete(&run, err);
+    SL_TRY(fail_if_incomplete(&run, err));
+    return sl_used_in_fail_if_video_missing(&ret->cut, SL_OK, err);
 }

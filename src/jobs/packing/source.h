@@ -81,7 +81,7 @@ struct sl_source {
     const struct sl_source_kind *kind;
     struct sl *sl;
     struct sl_production *prod;
-    struct sl_source_roll *rolls; /* oldest first; sl_source_free() frees them */
+    struct sl_source_roll *rolls; /* mostly oldest first; sl_source_free() frees them */
     size_t roll_count;
     size_t unreadable_rolls; /* damaged lists; each may hide a roll, or the end of one */
     bool lacks_entries;      /* some are known to exist, but not here; each may hide a roll too */

@@ -22,8 +22,10 @@
 #include "packing/journal_packs.h"
 #include "packing/journal_shards.h"
 #include "transfer/findings.h"
+#include "update/roll_index.h"
 
-#define MATCHES_SHOWN 4u
+#define MATCHES_SHOWN      4u
+#define SMALL_ROLL_DIVISOR 4u
 
 struct journal_source {
     struct sl_source base;
@@ -34,6 +36,7 @@ struct journal_source {
     size_t listed_roll;
     size_t examined_part; /* the index of the entry that `manifest_in_pack` is of, or SIZE_MAX */
     bool manifest_in_pack;
+    uint64_t most_packs; /* of any trusted roll */
     struct sl_journal_shards shards;
 };
 
@@ -44,15 +47,24 @@ static struct sl_roll get_journal_roll(const struct journal_source *s, size_t ro
 
 /* ---- listing the rolls ---- */
 
+/* In a locked locker, only its size suggests that a roll is a sound recorder's. */
+static bool may_be_sound(const struct journal_source *s, const struct sl_roll *roll)
+{
+    return roll->locker < 0 && roll->complete && roll->packs <= s->most_packs / SMALL_ROLL_DIVISOR;
+}
+
 /* An untrusted roll may be the last work of somebody who was arrested, so it is sent. It may also
  * be a thief's, so it never delays a trusted one. */
-static int compare_send_priority(const void *a, const void *b, void *journal)
+static int compare_send_priority(const void *a, const void *b, void *source)
 {
-    const struct sl_roll x = sl_journal_roll_at(journal, *(const uint32_t *)a);
-    const struct sl_roll y = sl_journal_roll_at(journal, *(const uint32_t *)b);
+    const struct journal_source *s = source;
+    const struct sl_roll x = sl_journal_roll_at(s->journal, *(const uint32_t *)a);
+    const struct sl_roll y = sl_journal_roll_at(s->journal, *(const uint32_t *)b);
 
     if (x.revoked != y.revoked)
         return x.revoked ? 1 : -1;
+    if (may_be_sound(s, &x) != may_be_sound(s, &y))
+        return may_be_sound(s, &x) ? -1 : 1;
     if (x.claimed_time != y.claimed_time)
         return x.claimed_time < y.claimed_time ? -1 : 1;
     const int cmp = strcmp(x.name, y.name);
@@ -101,23 +113,47 @@ static sl_rc describe_roll(const struct sl_journal *j, const struct sl_roll *rol
     return sl_journal_packs_count(j, roll, &ret->packs, &ret->has_gaps, err);
 }
 
+static bool begins_with(const struct sl_journal *j, const struct sl_roll *whole,
+                        const struct sl_roll *start)
+{
+    const size_t last = start->part_count - 1;
+
+    return start->part_count > 0 && whole->part_count > last &&
+           sl_journal_roll_part(j, whole, last).index == sl_journal_roll_part(j, start, last).index;
+}
+
 /* If a key was revoked during an offload, the journal has two rolls with one number: the trusted
  * start, and the untrusted whole. Unless the whole was rejected, it carries the start too. */
 static bool is_start_of_untrusted_roll(const struct sl_journal *j, const struct sl_roll *start)
 {
-    if (start->revoked || start->complete || start->part_count == 0)
+    if (start->revoked || start->complete)
         return false;
-    const size_t last = start->part_count - 1;
     for (size_t i = sl_journal_trusted_roll_count(j); i < sl_journal_total_roll_count(j); i++) {
         const struct sl_roll whole = sl_journal_roll_at(j, i);
         struct sl_roll_decision decision;
-        if (whole.part_count > last &&
-            sl_journal_roll_part(j, &whole, last).index ==
-                sl_journal_roll_part(j, start, last).index &&
+        if (begins_with(j, &whole, start) &&
             sl_decision_on_roll(j, &whole, &decision, NULL) == SL_OK && !decision.rejected)
             return true;
     }
     return false;
+}
+
+/* The packing lists show which locked rolls go early, if they were offloaded here. The lists only
+ * improve the order, so a member can send without them. */
+static void take_early_flags_from_lists(struct journal_source *s)
+{
+    SL_AUTO_CLEAR(roll_index) index = { 0 };
+    struct sl_err ignored = { 0 };
+
+    if (s->journal->locked_count == 0 || sl_roll_index_open(s->base.prod->home, s->base.prod->vault,
+                                                            false, &index, &ignored) != SL_OK)
+        return;
+    for (size_t i = 0; i < s->base.roll_count; i++) {
+        const struct sl_roll roll = get_journal_roll(s, i);
+        for (size_t k = 0; k < index.count && roll.locker < 0 && !roll.revoked; k++)
+            s->base.rolls[i].goes_early |=
+                index.rolls[k].goes_early && strcmp(index.rolls[k].number, roll.number) == 0;
+    }
 }
 
 static sl_rc list_rolls(struct journal_source *s, struct sl_err *err)
@@ -125,11 +161,13 @@ static sl_rc list_rolls(struct journal_source *s, struct sl_err *err)
     s->indexes = sl_table_new_numbers(s->journal->pager);
     for (size_t i = 0; i < sl_journal_total_roll_count(s->journal); i++) {
         const struct sl_roll roll = sl_journal_roll_at(s->journal, i);
+        if (!roll.revoked && roll.packs > s->most_packs)
+            s->most_packs = roll.packs;
         if (!is_start_of_untrusted_roll(s->journal, &roll))
             SL_TRY(sl_table_add_number(&s->indexes, i, err));
     }
     const size_t count = s->indexes.count;
-    SL_TRY(sl_table_sort(&s->indexes, compare_send_priority, s->journal, err));
+    SL_TRY(sl_table_sort(&s->indexes, compare_send_priority, s, err));
     s->base.rolls = calloc(count + 1, sizeof *s->base.rolls);
     SL_TRY(sl_check_alloc(s->base.rolls, err));
     for (size_t i = 0; i < count; i++) {
@@ -139,6 +177,7 @@ static sl_rc list_rolls(struct journal_source *s, struct sl_err *err)
                                            &s->base.rolls[i].goes_early, err));
     }
     s->base.roll_count = count;
+    take_early_flags_from_lists(s);
     return SL_OK;
 }
 
@@ -264,6 +303,22 @@ static sl_rc find_roll(struct sl_source *base, const char *typed, size_t *ret, s
     return sl_set_error_kind(err, SL_E_MISSING, "no-roll");
 }
 
+sl_rc sl_source_find_journal_roll(const struct sl_source *source, const struct sl_roll *roll,
+                                  size_t *ret, struct sl_err *err)
+{
+    const struct journal_source *s = (const struct journal_source *)source;
+
+    for (size_t i = 0; i < source->roll_count; i++) {
+        const struct sl_roll listed = get_journal_roll(s, i);
+        if (listed.index == roll->index || begins_with(s->journal, &listed, roll)) {
+            *ret = i;
+            return sl_journal_io_status(s->journal, err);
+        }
+    }
+    return sl_fail_as(err, SL_E_BROKEN, SL_TAG("not-all-packed"),
+                      _("a part of roll %s is no longer known here"), roll->number);
+}
+
 /* ---- locating and reading a roll's packs ---- */
 
 static sl_rc cache_pack_list_of_roll(struct journal_source *s, size_t roll, struct sl_err *err)
@@ -362,6 +417,11 @@ static const struct sl_source_kind JOURNAL_KIND = { .find_roll = find_roll,
                                                     .read_pack = read_pack,
                                                     .count_unknown_packs = report_skipped_rolls,
                                                     .free = free_source };
+
+struct sl_journal *sl_source_get_journal(const struct sl_source *source)
+{
+    return source->kind == &JOURNAL_KIND ? ((const struct journal_source *)source)->journal : NULL;
+}
 
 sl_rc sl_source_open_from_journal(struct sl *sl, struct sl_production *prod, struct sl_source **ret,
                                   struct sl_err *err)

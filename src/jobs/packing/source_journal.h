@@ -11,5 +11,11 @@
 sl_rc sl_source_open_from_journal(struct sl *sl, struct sl_production *prod, struct sl_source **ret,
                                   struct sl_err *err);
 
+/* Returns the journal, which the source owns, or NULL if the source is of another kind. */
+struct sl_journal *sl_source_get_journal(const struct sl_source *source);
+/* Finds the source's roll whose packs begin with those of this roll of its journal. */
+sl_rc sl_source_find_journal_roll(const struct sl_source *source, const struct sl_roll *roll,
+                                  size_t *ret, struct sl_err *err);
+
 /* Returns whether the roll is known to hold only proxy clips. */
 bool sl_source_holds_proxy_clips(const struct sl_roll *roll);

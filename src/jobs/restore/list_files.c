@@ -40,8 +40,9 @@ static sl_rc walk_part_manifest_lines(struct restore *r, const struct file_walk 
     for (size_t i = 0; i < p->count; i++) {
         const struct plan_line *l = &p->lines[i];
         struct sl_view path = sl_restore_line_path(p, l);
-        if (!walk->with_extents && (l->until < l->size || !sl_restore_wants_path(r, path) ||
-                                    sl_restore_is_replaced_by_generated(r, l)))
+        if (!sl_restore_wants_path(r, path) ||
+            (!walk->with_extents &&
+             (l->until < l->size || sl_restore_is_replaced_by_generated(r, l))))
             continue;
         r->found = true;
         line->type = l->type;

@@ -28,6 +28,7 @@ const char *sl_cmd_send_help(void)
              "usage: safelight send [--kit FILE] [--new-kit FILE] [--stay] [--dry-run]\n"
              "       safelight send --disk NAME=DIR [--kit FILE]\n"
              "       safelight send --parcels DIR [ROLL...] [--kit FILE] [--courier]\n"
+             "       safelight send --parcels DIR [LOCKER/ROLL/CLIP...] [--used-in CUT]\n"
              "       safelight send --arrived CODE... [--kit FILE]\n"
              "\n"
              "Exit 6: data is still waiting; run it again when the keeper is reachable. Exit 0\n"
@@ -49,6 +50,7 @@ const char *sl_cmd_send_help(void)
              "where the last one stopped. Abroad, 'safelight receive' reads them.\n"
              "\n"
              "      --parcels DIR   write the next parcels into the folder DIR\n"
+             "      --used-in CUT   send the clips that this edit uses; needs their locker\n"
              "      --budget SIZE   stop after this much (default: 5G)\n"
              "      --parcel-size SIZE\n"
              "                      the most data in one parcel (default: 64MiB)\n"
@@ -200,6 +202,7 @@ sl_rc sl_cmd_send(struct sl_cli *c, struct sl_err *err)
         { "budget", .text = &parcels.budget },
         { "parcel-size", .text = &parcels.parcel_size },
         { "again", .text = &parcels.again },
+        { "used-in", .list = &parcels.used_in, .count = &parcels.used_in_count },
         { "courier", .flag = &parcels.courier },
         { "dry-run", .flag = &parcels.dry_run },
         { "arrived", .flag = &parcels.arrived },

@@ -8,6 +8,7 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/print_cut.h"
 #include "cli/status_parcels.h"
 
 #define UPLOAD_BYTES_PER_SECOND 250000u /* 2 Mbit/s */
@@ -111,10 +112,14 @@ static void print_how_to_replace_lost_parcels(struct sl_cli *c, const struct sl_
                      sent->last_batch);
     for (size_t i = 0; i < sent->roll_count; i++)
         if (sent->rolls[i].was_packed_earlier)
-            sl_cli_print(&c->out,
-                         _("roll %s is in earlier parcels\n"
-                           "  if they were lost, give this instead of the roll: --again %s\n"),
-                         sent->rolls[i].number, sent->rolls[i].number);
+            sl_cli_print(
+                &c->out,
+                sent->rolls[i].packed < sent->rolls[i].packs
+                    ? _("the named clips of roll %s are in earlier parcels\n"
+                        "  if they were lost, give this instead of the clips: --again %s\n")
+                    : _("roll %s is in earlier parcels\n"
+                        "  if they were lost, give this instead of the roll: --again %s\n"),
+                sent->rolls[i].number, sent->rolls[i].number);
 }
 
 static void print_footage_not_yet_packed(struct sl_cli *c, const struct sl_parcels_send *job,
@@ -220,6 +225,8 @@ static sl_rc make_parcels(struct sl_cli *c, const struct sl_cli_parcel_options *
     struct sl_parcels_send job = { .at = c->at,
                                    .folder = options->folder,
                                    .again = options->again,
+                                   .used_in = options->used_in,
+                                   .used_in_count = options->used_in_count,
                                    .courier = options->courier,
                                    .dry_run = options->dry_run,
                                    .planned = print_parcel_plan,
@@ -233,6 +240,9 @@ static sl_rc make_parcels(struct sl_cli *c, const struct sl_cli_parcel_options *
         SL_TRY(sl_cli_parse_size(options->parcel_size, "--parcel-size", &job.parcel_bytes, err));
     const sl_rc rc = sl_parcels_send(c->sl, &job, sent, err);
     sl_cli_erase_progress(&c->out);
+    if (sent->cut.file_count > 0)
+        sl_cli_show_clips_used_in_cut(&c->out, sl_cli_json_begin(&c->out, "send"), &sent->cut,
+                                      false);
     if (sent->has_result) {
         print_result(c, &job, sent, rc);
         write_parcels_json(sl_cli_json_begin(&c->out, "send"), sent);
@@ -277,7 +287,7 @@ static sl_rc mark_named_rolls_arrived(struct sl_cli *c, bool dry_run, struct sl_
 static bool has_packing_option(const struct sl_cli_parcel_options *options)
 {
     return options->folder != NULL || options->budget != NULL || options->parcel_size != NULL ||
-           options->again != NULL || options->courier;
+           options->again != NULL || options->used_in_count > 0 || options->courier;
 }
 
 bool sl_cli_has_parcel_option(const struct sl_cli_parcel_options *options)

@@ -8,6 +8,8 @@
 
 struct sl_cli_parcel_options {
     const char *folder, *budget, *parcel_size, *again;
+    const char *const *used_in;
+    size_t used_in_count;
     bool courier, dry_run, arrived;
 };
 

@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Follows the extents of the selected files to their packs, which may be those of an earlier roll.
+ */
+#include "packing/journal_clips.h"
+
+#include "packing/journal_packs.h"
+
+struct extent_walk {
+    const struct sl_journal *journal;
+    struct sl_pack_runs *runs;
+};
+
+/* A part that no keeper returns makes the roll one with gaps, which the plan reports. */
+static sl_rc add_packs_of_line(void *ctx, const struct sl_manifest_line *line, struct sl_err *err)
+{
+    const struct extent_walk *walk = ctx;
+
+    for (size_t i = 0; i < line->extent_count; i++) {
+        const struct sl_extent *extent = &line->extents[i];
+        struct sl_journal_entry part;
+        bool found = false;
+        SL_TRY(sl_journal_find_part_by_hash(walk->journal, extent->entry, &part, &found, err));
+        if (found)
+            SL_TRY(sl_pack_runs_append(walk->runs,
+                                       (struct sl_pack_run){ part.session, extent->pack, 1 }, err));
+    }
+    return SL_OK;
+}
+
+/* A restore searches every part of the roll, so it needs all the manifests. */
+static sl_rc add_packs_of_manifests(const struct sl_restore_args *args, struct sl_pack_runs *runs,
+                                    struct sl_err *err)
+{
+    for (size_t i = 0; i < args->roll->part_count; i++) {
+        const struct sl_journal_entry part = sl_journal_roll_part(args->journal, args->roll, i);
+        struct sl_part_fields fields;
+        if (part.pack_count == 0 || !sl_journal_packs_hold_manifest(args->journal, &part))
+            continue;
+        SL_TRY(sl_journal_part_fields(args->journal, &part, &fields, err));
+        const uint64_t last = fields.first_pack + part.pack_count - 1;
+        SL_TRY(sl_pack_runs_append(runs, (struct sl_pack_run){ part.session, last, 1 }, err));
+    }
+    return SL_OK;
+}
+
+/* Runs that overlap compare as equal. */
+static int compare_runs(const void *a, const void *b, void *)
+{
+    const struct sl_pack_run *x = a, *y = b;
+
+    if (x->session != y->session)
+        return x->session < y->session ? -1 : 1;
+    return (x->first >= y->first + y->count) - (y->first >= x->first + x->count);
+}
+
+static bool includes_pack(const struct sl_pack_runs *runs, const struct sl_journal_pack *pack)
+{
+    const struct sl_pack_run key = { pack->session, pack->number, 1 };
+    const size_t at = sl_table_lower_bound(&runs->at, &key, compare_runs, NULL);
+
+    if (at == runs->at.count)
+        return false;
+    const struct sl_pack_run run = sl_pack_run_at(runs, at);
+    return compare_runs(&run, &key, NULL) == 0;
+}
+
+sl_rc sl_journal_clips_mark_packs(const struct sl_restore_args *args, bool *wanted,
+                                  struct sl_err *err)
+{
+    SL_AUTO_CLEAR(pack_runs) runs = sl_pack_runs_new(args->journal);
+    SL_AUTO_CLEAR(table) packs = { 0 };
+    struct extent_walk walk = { args->journal, &runs };
+
+    SL_TRY(sl_journal_packs_list(args->journal, args->roll, &packs, err));
+    SL_TRY(add_packs_of_manifests(args, &runs, err));
+    const sl_rc listed = sl_restore_list_lines_with_extents(args, add_packs_of_line, &walk, err);
+    SL_TRY(sl_pack_runs_normalise(&runs, err));
+    for (size_t i = 0; i < packs.count; i++) {
+        struct sl_journal_pack pack;
+        sl_table_get(&packs, i, &pack);
+        wanted[i] |= includes_pack(&runs, &pack);
+    }
+    return sl_journal_final_status(args->journal, listed, err);
+}
