@@ -16,7 +16,9 @@ record() { # PATH SIZE RATE CHANNELS [OPTION]...
     mkdir -p "$(dirname "$file")" && ffmpeg -v error -f lavfi -i "testsrc=s=$size:r=$rate:d=0.4" \
         -f lavfi -i sine=d=0.4 -ac "$channels" -c:v mpeg4 "$@" "$file"
 }
-probe() { ffprobe -v error -select_streams "$2" -show_entries "$3" -of default=nw=1:nk=1 "$1" | xargs; }
+probe() { # FILE STREAMS ENTRIES
+    ffprobe -v error -select_streams "$2" -show_entries "$3" -of default=nw=1:nk=1 "$1" | xargs
+}
 picture() { probe "$1" v stream=codec_name,width,nb_frames:stream_tags=timecode; }
 result() { python3 -c "import json; j = json.load(open('result')); print($1)"; }
 summary() {
@@ -97,12 +99,14 @@ leads_back() {
 that "a_cut__leads_back_to_the_originals" leads_back
 
 stopped() {
-    at_second_clip "kill -TERM \$PPID" && shrink two B001 && is "$(summary)" "True 1 True C0012.MP4+"
+    at_second_clip "kill -TERM \$PPID" && shrink two B001 &&
+        is "$(summary)" "True 1 True C0012.MP4+"
 }
 that "a_stop__keeps_the_verdict_and_stores_the_cameras_proxy" stopped
 plain() {
     offload mixed C001 && abroad restore camera/C001-proxies early &&
-        cmp mixed/memo.mp3 early/memo.mp3 && cmp mixed/$subs/C0001S03.MP4 early/$clips/Proxy/C0001.MP4
+        cmp mixed/memo.mp3 early/memo.mp3 &&
+        cmp mixed/$subs/C0001S03.MP4 early/$clips/Proxy/C0001.MP4
 }
 that "a_plain_offload__gives_proxies_and_sound_their_roll" plain
 continues() { # ROLL
@@ -125,7 +129,9 @@ without_ffmpeg() {
         --json >result && is "$(summary)" "True 0 True C0011.MP4+ C0012.MP4+" && continues E001
 }
 that "without_ffmpeg__the_cameras_proxies_go_early" without_ffmpeg
-long_name() { shrink two "$(printf %064d 1)" && is "$(summary)" "True 0 False C0011.MP4 C0012.MP4"; }
+long_name() {
+    shrink two "$(printf %064d 1)" && is "$(summary)" "True 0 False C0011.MP4 C0012.MP4"
+}
 that "a_long_name__does_not_stop_the_backup" long_name
 several() {
     at_second_clip "kill -TERM \$PPID" && shrink sound F001 two --roll F002 &&

@@ -75,8 +75,9 @@ void sl_proxy_scan_add_if_media(void *ctx, const struct sl_card_item *item)
              !is_in_proxy_folder(item->path, name);
     if (!clip && !audio && !sl_extensions_include(SL_EXTENSIONS_PROXY, dot + 1))
         return;
-    if (scan->with_audio && (scan->count >= scan->max_files ||
-                             scan->path_bytes >= scan->max_files * AVERAGE_PATH_MAX)) {
+    if ((scan->with_audio || scan->max_files > 0) &&
+        (scan->count >= scan->max_files ||
+         scan->path_bytes >= scan->max_files * AVERAGE_PATH_MAX)) {
         scan->omitted += clip || audio ? 1 : 0;
         return;
     }
@@ -109,8 +110,9 @@ void sl_proxy_scan_include_audio(struct sl_proxy_scan *scan, size_t max_files)
     scan->max_files = max_files;
 }
 
-void sl_proxy_scan_for_proxy_roll(struct sl_proxy_scan *scan)
+void sl_proxy_scan_for_proxy_roll(struct sl_proxy_scan *scan, size_t max_files)
 {
+    scan->max_files = max_files;
     scan->for_proxy_roll = true;
 }
 

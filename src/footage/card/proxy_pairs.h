@@ -45,8 +45,8 @@ SL_OWNED(proxy_scan)
 /* Makes audio recordings count as clips too, and keeps only the first `max_files` files (fewer if
  * their paths are very long). Call this before the walk. */
 void sl_proxy_scan_include_audio(struct sl_proxy_scan *scan, size_t max_files);
-/* Also lists every sound file. Call this before the walk. */
-void sl_proxy_scan_for_proxy_roll(struct sl_proxy_scan *scan);
+/* The same for sound in any format. If `max_files` is 0, there is no limit. */
+void sl_proxy_scan_for_proxy_roll(struct sl_proxy_scan *scan, size_t max_files);
 /* The callback for struct sl_card_observer. It returns no error; sl_proxy_pairs_find() reports any
  * failure. */
 void sl_proxy_scan_add_if_media(void *ctx, const struct sl_card_item *item);

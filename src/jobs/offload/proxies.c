@@ -171,6 +171,9 @@ static void report_proxy_counts(const struct sl_proxy_roll *proxies)
         clips += proxies->clips.at[i].is_sound ? 0 : 1;
         camera_proxies += !proxies->clips.at[i].is_sound && needs_copying(proxies, i) ? 1 : 0;
     }
+    if (proxies->clips.omitted > 0)
+        sl_reporter_warn(proxies->reporter, SL_TAG("proxies-incomplete"),
+                         _("the card has so many clips that only some proxy clips are sent first"));
     if (camera_proxies > 0)
         sl_reporter_say(proxies->reporter, SL_SAY_INFO, NULL,
                         _("proxy clips: the camera wrote %zu for %zu clips; they are sent first"),
@@ -421,11 +424,11 @@ void sl_proxy_roll_send_camera_proxies(struct sl_proxy_roll *proxies)
 }
 
 /* A guided offload writes nothing until the user has connected the disks and agreed. A server gets
- * the proxies at once, because asking for its free space may take long. */
+ * the camera's proxies at once, even with --shrink, because the card's upload may take hours. */
 bool sl_proxy_roll_follows_card(const struct sl_proxy_roll *proxies)
 {
-    return proxies->guided || proxies->mode == SL_PROXY_SHRINK ||
-           (proxies->mode == SL_PROXY_COPY && !has_remote_keeper(&proxies->args));
+    return proxies->guided ||
+           (proxies->mode != SL_PROXY_GENERATE_MISSING && !has_remote_keeper(&proxies->args));
 }
 
 void sl_proxy_roll_set_card_path(struct sl_proxy_roll *proxies, const char *path)

@@ -10,6 +10,9 @@
 #include "card/notices.h"
 #include "offload/proxies_internal.h"
 
+/* The memory of an ordinary offload must not grow with the number of files. */
+#define COPIED_FILES_MAX 20000u
+
 bool sl_proxy_is_sound_card(uint64_t sound_bytes, uint64_t other_bytes)
 {
     return sound_bytes / 3 > other_bytes;
@@ -98,7 +101,7 @@ sl_rc sl_proxy_roll_scan_card(struct sl_proxy_roll *proxies, struct sl_err *err)
 
     proxies->frame_folders = sl_buf_upto(SIZE_MAX / 2);
     SL_TRY(sl_proxy_scan_new(&media, err));
-    sl_proxy_scan_for_proxy_roll(media);
+    sl_proxy_scan_for_proxy_roll(media, proxies->mode == SL_PROXY_COPY ? COPIED_FILES_MAX : 0);
     struct clip_scan scan = { .proxies = proxies, .media = media };
     SL_TRY(open_and_identify_card(proxies, &(struct sl_card_observer){ note_card_item, &scan },
                                   &identity, err));

@@ -86,7 +86,8 @@ static void shrink_and_store(struct sl_proxy_roll *proxies, struct sl_err *why_s
     const sl_rc rc = make_small_proxies(proxies, why_stopped);
 
     if (rc == SL_E_CANCELLED)
-        (void)sl_fail_as(why_stopped, rc, SL_TAG("proxies-stopped"), _("stopped before its turn"));
+        (void)sl_fail_as(why_stopped, rc, SL_TAG("proxies-stopped"),
+                         _("you stopped before it was made"));
     proxies->paused |= rc != SL_OK;
     proxies->ignore_stop = true;
     if (store_unshrunk_files(proxies, &cause) != SL_OK && (rc == SL_OK || rc == SL_E_CANCELLED))
