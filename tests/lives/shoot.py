@@ -4,6 +4,7 @@
 
 On a copy of each day, a raid takes everything on set. Every card of the earlier days must come
 back, and each statement about copies, raids and room must be true (SHOOT-1 to SHOOT-10).
+If the user sends parcels each night, every day must also play abroad without any disk.
 Without a choice, this plays every variant and the spoilers; with SL_SHORT, a sample of them.
 """
 import argparse
@@ -34,8 +35,16 @@ VARIANTS = {
     "dead_returning_disk": Plan(mishap="the returning disk dies"),
     "dead_staying_disk": Plan(mishap="the disk that stayed dies"),
     "revoked_kit": Plan(mishap="the kit is seized"),
+    "nightly": Plan(sends=True),
+    "nightly_two_kits": Plan(sends=True, crews=2),
+    "nightly_at_2_of_5": Plan(sends=True, need=2, disks=5),
+    "nightly_member": Plan(sends=True, has_kits=False),
+    "nightly_trustees": Plan(sends=True, trustees=("ana", "bo", "cy")),
+    "nightly_guided": Plan(sends=True, options=("--unplug",)),
+    "nightly_revoked_kit": Plan(sends=True, mishap="the kit is seized"),
 }
-SHORT_VARIANTS, SHORT_DAYS = ["three_disks"], 5
+ALL_SPOILERS = [shoot_spoilers.ALL, shoot_spoilers.NIGHTLY]
+SHORT_VARIANTS, SHORT_DAYS = ["three_disks", "nightly"], 5
 
 
 def read_options():
@@ -47,14 +56,14 @@ def read_options():
         help="play these: " + ", ".join(VARIANTS))
     add("--days", type=int, default=SHORT_DAYS if os.getenv("SL_SHORT") else Plan.days,
         help="the length of the shoot; a shorter one has smaller disks")
-    add("--spoilers", action="store_const", const=shoot_spoilers.ALL,
+    add("--spoilers", action="store_const", const=ALL_SPOILERS, default=[],
         help="show that each check can fail")
     add("-v", "--verbose", action="store_true", help="print each command, its advice and each trip")
     options = parser.parse_args()
     if not (options.variants or options.spoilers):
         options.variants, options.spoilers = (
-            (SHORT_VARIANTS, shoot_spoilers.QUICK) if os.getenv("SL_SHORT")
-            else (VARIANTS, shoot_spoilers.ALL))
+            (SHORT_VARIANTS, [shoot_spoilers.QUICK]) if os.getenv("SL_SHORT")
+            else (VARIANTS, ALL_SPOILERS))
     return options
 
 
@@ -75,13 +84,13 @@ def main():
             faults, sets = user.shoot(), len(user.world.first_days)
         disks_filled_up = sets * plan.days_per_set >= plan.days
         report(disks_filled_up and not faults, f"{name}__loses_nothing")
-        print(f"# days {user.world.day}, cards {len(user.world.rolls)}, sets {sets}")
+        print(f"# days {user.world.day}, rolls {len(user.world.rolls)}, sets {sets}")
         for kind, details in faults.items():
             print(f"# {kind} on {details}")
         counts += user.world.counts
-    if options.spoilers:
+    for spoilers in options.spoilers:
         with new_machine(options.program, options.verbose) as machine:
-            for kind, noticed in shoot_spoilers.play(machine, options.spoilers):
+            for kind, noticed in shoot_spoilers.play(machine, spoilers):
                 report(noticed, f"checks__notice_{kind}")
     print("# checked:", ", ".join(f"{kind} {count}" for kind, count in sorted(counts.items())))
     print(f"1..{len(results)}")

@@ -73,6 +73,7 @@ def check_room(world, key, rotation, rolls, connected):
     room = [max(0, world.machine.free_bytes(disk) - RESERVE_BYTES) // CARD_BYTES
             - len(rolls & world.rolls_of(disk) - world.held(disk))
             for disk in world.disks_of(rotation["set"]) & connected]
+    room = [count // world.rolls_per_card for count in room]
     if room and rotation["cards_left"] >= 0:
         world.expect(abs(rotation["cards_left"] - min(room)) <= max(1, min(room) / 5),
                      "room-untrue", f"{key} says {rotation['cards_left']} cards, not {min(room)}")
@@ -103,17 +104,18 @@ def check_visitor(world):
         check_statements(world, ADMIN, world.run(ADMIN, "status").json, world.at(ON_SET))
 
 
-def unlock(world, disks):
-    world.run(ABROAD, "unlock", "camera", "--reason", "raid", "--out", "request", disks=disks)
+def unlock(world, disks, key=ABROAD):
+    world.run(key, "unlock", "camera", "--reason", "raid", "--out", "request", disks=disks)
     for name in world.trustees[:2]:
         world.must(Key(name), "approve", "--in", "request", "--vouch", "--out", name, disks=())
-    world.must(ABROAD, "unlock", "camera", *(f"--in={name}" for name in world.trustees[:2]),
+    world.must(key, "unlock", "camera", *(f"--in={name}" for name in world.trustees[:2]),
                disks=disks)
 
 
 def not_restored(world, rolls):
     clips = {path.stem: path.read_bytes() for path in world.machine.out.rglob("*.BIN")}
-    return sorted(roll for roll in rolls if clips.get(roll.name) != content(roll.name))
+    return sorted(roll for roll in rolls
+                  if not roll.is_proxy and clips.get(roll.name) != content(roll.name))
 
 
 def check_restore(world, rolls, disks, kind):

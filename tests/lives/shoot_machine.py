@@ -5,6 +5,7 @@ It finds a roll's shards by the rules of docs/format/, and never asks the progra
 """
 import contextlib
 import functools
+import hashlib
 import hmac
 import itertools
 import json
@@ -29,6 +30,12 @@ def shard_names(name_key, keeper_id):
     start = b"safelight/1 namef" + bytes.fromhex(keeper_id)
     return {hmac.digest(name_key, start + struct.pack("<QBI", 0, *rest), "sha256").hex()[:32]
             for rest in itertools.product(range(256), range(4))}
+
+
+def roll_number(session):
+    """SESSION-7."""
+    digest = hashlib.sha256(b"safelight/1 roll\0" + session).digest()
+    return f"{int.from_bytes(digest[:8], 'little') % 10 ** 9:011,}".replace(",", "-")
 
 
 class ShootMachine(Machine):
@@ -79,12 +86,13 @@ class ShootMachine(Machine):
         return {path for path in paths if path[-38:-35] == f"/{kind}/"}
 
     def find_name_keys(self, entries):
-        """The name keys of the sessions that wrote a part of a roll among these stored entries."""
+        """The name key and the roll number of each session with a part among these entries."""
         vault = pathlib.Path(self.home("admin"), "productions/film/vault.txt").read_bytes()
         keys = b"\n".join(re.findall(rb"AGE-SECRET-KEY-1\w+", vault))
         plain = [subprocess.check_output(["age", "-d", "-i", "-", path], input=keys)
                  for path in entries]
-        return {entry[388:420] for entry in plain if entry[28] == PART_ENTRY}
+        return {entry[388:420]: roll_number(entry[64:96]) for entry in plain
+                if entry[28] == PART_ENTRY}
 
     def with_shard_at(self, keeper, name_keys):
         """Those of the name keys whose session has its shard at the keeper."""

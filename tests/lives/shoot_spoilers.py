@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Shows that each check of a shoot can fail: from the second day on, one command misbehaves."""
 import copy
+import dataclasses
 import pathlib
 
 from shoot_user import Plan, User
@@ -51,6 +52,11 @@ def fill_new_disk(machine, run, arguments):
     return run([one for one in arguments if one != disk])
 
 
+def with_budget(budget):
+    return lambda machine, run, arguments: run([budget if one.endswith("KiB") else one
+                                                for one in arguments])
+
+
 # The kind of fault: the command, and its misbehaviour. The first group shows within a day or two.
 QUICK = {
     "crash": ("offload", lambda machine, run, arguments: (-11, "", "")),
@@ -76,11 +82,19 @@ ALL = QUICK | {
     "full-set-neglected": ("status", rotation(update=[])),
     "sets-mixed": ("keeper", fill_new_disk),
 }
+NIGHTLY = {
+    "budget-exceeded": ("send", with_budget("1GB")),
+    "needless-warning": ("send", amend(lambda report: report.update(warning_messages=[{}]))),
+    "needless-request": ("receive", amend(lambda report: report["series"][0].update(again="3"))),
+    "arrival-untrue": ("receive", amend(lambda report: report.update(arrived=[]))),
+    "day-not-abroad": ("receive", pretend(verb="receive")),
+}
 
 
 def play(machine, spoilers):
     """Yields each kind of fault, and whether it was found while its spoiler was at work."""
-    start, honest = User(machine, PLAN), machine.execute
+    plan = dataclasses.replace(PLAN, sends=spoilers is NIGHTLY)
+    start, honest = User(machine, plan), machine.execute
     start.set_up()
     start.live_one_day()
     start.was_warned = False

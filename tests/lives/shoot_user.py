@@ -6,6 +6,7 @@ The user knows where the disks are, but never looks at what they hold.
 import contextlib
 import dataclasses
 
+import shoot_abroad as abroad
 import shoot_checks as checks
 from life import content
 from shoot_machine import SERVER
@@ -22,6 +23,7 @@ class Plan:
     has_kits: bool = True  # otherwise each crew has a member's key folder
     trustees: tuple = ()
     has_server: bool = False
+    sends: bool = False  # each card gets small proxy clips, and parcels go abroad each night
     options: tuple = ("--connected-only",)  # of each offload, as the screens pass them
     new_set: str = "when full"  # or "when warned", "when refused", or "in advance"
     mishap: str = ""
@@ -30,7 +32,9 @@ class Plan:
 
 class User:
     def __init__(self, machine, plan):
-        self.plan, self.world = plan, World(machine, plan.need, plan.trustees)
+        self.plan = plan
+        self.world = World(machine, plan.need, plan.trustees, 2 if plan.sends else 1)
+        self.senders = set()  # the keys that have packed parcels
         self.keys, self.old_kits = [], []
         self.kits_made = 0
         self.advice = {}  # the latest rotation that each key has shown
@@ -62,8 +66,9 @@ class User:
                    *options, *(["--quorum=2"] if plan.trustees else []))
         for name in plan.trustees:
             world.must(Key(name), "trustee", "accept", f"{name}.invite", "--yes")
-        world.must(ADMIN, "home", "abroad", "--out", world.machine.home("abroad"),
-                   "--new-no-passphrase")
+        for home in ["abroad", *([abroad.EDITOR.home] if plan.sends else [])]:
+            world.must(ADMIN, "home", "abroad", "--out", world.machine.home(home),
+                       "--new-no-passphrase")
         for number in (2, 3) if plan.new_set == "in advance" else ():
             world.must(ADMIN, "keeper", "add", "--new-set", "--in-advance", *self.buy_set())
             world.carry(world.disks_of(number), SAFE_PLACE)
@@ -147,7 +152,8 @@ class User:
         if options == ("--without",):
             known = {row["name"] for row in world.run(key, "status").json["keepers"]}
             options = [f"--without={disk}" for disk in sorted(known - world.at(ON_SET))]
-        return world.run(key, "offload", name, "--to", "camera", "--roll", name, *options)
+        return world.run(key, "offload", name, "--to", "camera", "--roll", name, *options,
+                         *(["--shrink"] if self.plan.sends else []))
 
     def make_room(self, key, refusal):
         promised = self.verdict.get("rotation", {}).get("cards_left", 0)
@@ -162,6 +168,8 @@ class User:
         world, name = self.world, f"{'AB'[crew]}{self.world.day:03}"
         (world.machine.files / name).mkdir()
         (world.machine.files / name / f"{name}.BIN").write_bytes(content(name))
+        if self.plan.sends:
+            abroad.record(world.machine.files / name)
         entries, result = world.entries_on_set(), self.offload(self.keys[crew], name)
         if result.json.get("error_message", {}).get("kind") == "disks-full":
             self.make_room(self.keys[crew], result)
@@ -170,7 +178,10 @@ class User:
                      f"{name}: {result} {result.json.get('reasons', '')}")
         key, self.verdict = self.keys[crew], result.json
         checks.check_verdict(world, world.record_roll(name, key, result, entries), self.verdict)
-        advice = self.read(key, result)
+        if self.plan.sends:  # The verdict is older than the proxy clips, so it does not count them.
+            advice = self.verdict["rotation"] = self.ask(key, "status")
+        else:
+            advice = self.read(key, result)
         self.was_warned |= advice.get("few_cards_left", False) and advice["cards_left"] > 0
 
     def bring(self, disks):
@@ -205,6 +216,13 @@ class User:
         self.bring(bring)
         world.due = set(world.rolls)
 
+    def send_abroad(self, is_ordinary):
+        """A key's first night may bring news, such as that an earlier kit's rolls are waiting."""
+        for key in self.keys:
+            abroad.send_tonight(self.world, key, is_ordinary and key in self.senders)
+            self.senders.add(key)
+        abroad.raid_everything(self.world)
+
     def wants_new_set(self):
         advice = self.verdict.get("rotation")
         return advice and not advice["next_set"] and {
@@ -230,6 +248,8 @@ class User:
         for key in self.old_kits + self.keys:
             self.update_disks(key)
         checks.raid(world)
+        if self.plan.sends:
+            self.send_abroad(is_ordinary=not mishap)
         if mishap != "the swap is forgotten":
             self.make_evening_trip()
 

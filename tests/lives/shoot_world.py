@@ -35,14 +35,17 @@ class Roll:
     writer: Key
     set: int
     name_key: bytes
+    is_proxy: bool = False
 
     def __repr__(self):
         return self.name
 
 
 class World:
-    def __init__(self, machine, need, trustees):
+    def __init__(self, machine, need, trustees, rolls_per_card):
         self.machine, self.need, self.trustees = machine, need, trustees
+        self.rolls_per_card = rolls_per_card
+        self.played = {}  # the content of each proxy clip that was decoded abroad
         self.day = 0
         self.places, self.sets = {}, {}  # of each disk
         self.servers = set()
@@ -92,7 +95,7 @@ class World:
         """It has room for the entries of the setup and of earlier rolls too."""
         earlier = sum(roll.set < number for roll in self.rolls) * (CARD_BYTES - SHARD_BYTES)
         self.places[name], self.sets[name] = ON_SET, number
-        room = cards * CARD_BYTES + earlier + SHARD_BYTES * 5 // 8
+        room = cards * self.rolls_per_card * CARD_BYTES + earlier + SHARD_BYTES * 5 // 8
         return self.machine.new_disk(name, room + RESERVE_BYTES)
 
     def carry(self, disks, place):
@@ -126,9 +129,13 @@ class World:
         disk = max(result.got_shards, key=self.sets.get)
         name_keys = self.machine.find_name_keys(self.machine.stored(disk, "s")
                                                 - earlier_entries[disk])
-        name_key, = name_keys - {roll.name_key for roll in self.rolls}
-        roll = Roll(name, result.json["number"], key, self.sets[disk], name_key)
-        self.rolls.add(roll)
+        known = {roll.name_key for roll in self.rolls}
+        new = {number: name_key for name_key, number in name_keys.items() if name_key not in known}
+        self.insist(len(new) == self.rolls_per_card, "rolls-left-out", f"{name} has {list(new)}")
+        number = result.json["number"]
+        roll = Roll(name, number, key, self.sets[disk], new.pop(number))
+        self.rolls |= {roll, *(Roll(f"{name}-proxies", other, key, roll.set, name_key, True)
+                               for other, name_key in new.items())}
         self.first_days.setdefault(roll.set, self.day)
         return roll
 
