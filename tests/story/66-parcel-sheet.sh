@@ -23,11 +23,12 @@ set_up() {
         receiver kit camera --out sender/cam.kit --new-no-passphrase
 }
 shoot() { # ROLL
-    clip "$1/DCIM/100CANON/MVI_0001.MP4" 1 && sender offload "$1" --to camera --roll "$1"
+    clip "$1/DCIM/100GOPRO/GH010001.MP4" 1 && clip "$1/DCIM/100GOPRO/GL010001.LRV" 1 &&
+        sender offload "$1" --to camera --roll "$1"
 }
 send="send --parcels out --kit cam.kit"
 receive="receive downloads received"
-restore="restore camera/A001 restored"
+restore="restore camera --proxies restored"
 
 reads sender crew/parcels.md
 that "the_production__has_a_kit" set_up
@@ -40,18 +41,21 @@ that "the_sender__makes_them_again" by sender \
     types "send --parcels out --again 3,4 --kit cam.kit" 3,4 "$again"
 mv sender/out/*.bin receiver/downloads
 that "the_roll__arrives" by receiver types "$receive"
-roll_number=$(sed -n 's/^arrived: //p' .heard)
+code=$(grep -oE '[0-9]{5}-[0-9]{5}' .heard | tail -n 1)
 that "the_sender__records_it" by sender \
-    types "send --arrived 947-825-276 --kit cam.kit" 947-825-276 "$roll_number"
-that "status__shows_it" says "arrived, as you were told" sender status
+    types "send --arrived 48210-93758 --kit cam.kit" 48210-93758 "$code"
+that "status__shows_it" says '"confirmed":true' sender --json status
 
 that "the_second_card__is_backed_up" shoot A002
 that "  and_packed_but_never_uploaded" by sender types "$send"
 that "a_courier__takes_it" by sender types "send --parcels DISK --courier --kit cam.kit" DISK stick
 mv sender/stick receiver && rm -rf sender disks receiver/downloads
 that "the_couriers_disk__leaves_nothing_missing" by receiver types "$receive" downloads stick
+that "the_proxy_clips__are_restored" by receiver types "$restore"
 for roll in A001 A002; do
-    that "${roll}__is_restored" by receiver types "$restore" "A001 restored" "$roll $roll"
+    that "${roll}__has_its_proxy_clip" cmp "$roll"/DCIM/*/*.LRV \
+        "$(find "receiver/restored/$roll" -name 'GH010001.*')"
+    that "${roll}__is_restored" receiver restore "camera/$roll" "receiver/$roll"
     that "  and_equals_card_$roll" same "$roll" "receiver/$roll"
 done
 that "the_sheet__has_no_other_command" left_out
