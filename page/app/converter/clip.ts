@@ -69,7 +69,7 @@ export async function measureVideo(clip: Clip, video: Mediabunny.VideoTrack, fra
     return { frames, timescale, frameTicks };
 }
 
-/** In the form of ffprobe's output, which sl_media_parse_probe_output() reads. */
+/** Returns ffprobe's fields for each stream, and then for the file. */
 export async function describeClip(clip: Clip) {
     const { video, sounds, movie } = clip, streams: object[] = [], main = video ?? sounds[0];
     if (video) {
@@ -85,7 +85,5 @@ export async function describeClip(clip: Clip) {
     streams.push({ "duration": (end - clip.start).toFixed(3), "TAG:reel_name": movie?.reel,
         // An empty timecode means one that cannot be read, such as AVCHD's.
         "TAG:timecode": clip.isTransportStream ? "" : movie?.timecode });
-    return streams.flatMap((fields, index) => Object.entries({ index, ...fields }))
-        .filter(([, value]) => value !== undefined)
-        .map(([name, value]) => `${name}=${String(value).replace(/\n/g, " ")}\n`).join("");
+    return streams;
 }

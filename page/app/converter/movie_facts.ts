@@ -16,6 +16,8 @@ export interface MovieFacts {
     editEnds: Map<number, number>;
     /** An edit list joins several parts, or changes the speed. */
     hasComplexEdits: boolean;
+    /** The library silently leaves out what is beyond the end of the file. */
+    isTruncated: boolean;
 }
 
 /** The field after the two dates of "mvhd" or "tkhd": the timescale, or the track's id. */
@@ -44,7 +46,8 @@ async function addTrack(read: ReadBytes, track: Box, timescale: number, facts: M
     const head = async (path: string) => headOf(read, await findBox(read, track, path));
     const handler = tagAt(await head("mdia/hdlr"), 8);
     if (handler === "soun" || handler === "vide") {
-        const edits = await head("edts/elst").then(editsIn, () => []);
+        const list = await head("edts/elst").catch(() => undefined);
+        const edits = list ? editsIn(list) : [];
         const parts = edits.filter((edit) => !edit.isEmpty);
         facts.soundTracks += Number(handler === "soun");
         facts.hasComplexEdits ||= parts.length > 1 || parts.some((edit) => edit.speed !== 1);
@@ -62,11 +65,12 @@ async function addTrack(read: ReadBytes, track: Box, timescale: number, facts: M
 }
 
 export async function readMovieFacts(read: ReadBytes, size: number) {
-    const movie = await findBox(read, { type: "", from: 0, end: size }, "moov");
+    const file = { type: "", from: 0, end: size }, movie = await findBox(read, file, "moov");
     const timescale = fieldAfterDates(await headOf(read, await findBox(read, movie, "mvhd")));
     const headers = await readClipHeaders(read, size).catch(() => undefined);
     const facts: MovieFacts = { timecode: headers?.facts.timecode, soundTracks: 0,
-        editEnds: new Map(), hasComplexEdits: false };
+        editEnds: new Map(), hasComplexEdits: false,
+        isTruncated: await findBox(read, file, "mdat").then(() => false, () => true) };
     for await (const box of boxesIn(read, movie))
         if (box.type === "trak")
             await addTrack(read, box, timescale, facts);

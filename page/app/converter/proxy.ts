@@ -27,6 +27,8 @@ export async function makeProxy(clip: Clip, job: Job,
     write: (bytes: Uint8Array) => Promise<unknown>) {
     if (clip.hidesSound || clip.movie?.hasComplexEdits)
         throw new Refusal(clip.hidesSound ? "sound" : "format");
+    if (clip.movie?.isTruncated)
+        throw new Refusal("failed");
     let written: Promise<unknown> = Promise.resolve();
     const send = (bytes: Uint8Array) => { written = write(bytes.slice()); };
     const output = new Mediabunny.Output({ target: new Mediabunny.NullTarget(),

@@ -14,7 +14,8 @@ function planeOf(format: string, index: number, width: number, height: number): 
     if (index === 0 || index === 3)
         return { width, height, components: /RGB|BGR/.test(format) ? 4 : 1 };
     return { width: /444/.test(format) ? width : width / 2,
-        height: /444|422/.test(format) ? height : height / 2, components: format === "NV12" ? 2 : 1 };
+        height: /444|422/.test(format) ? height : height / 2,
+        components: format === "NV12" ? 2 : 1 };
 }
 
 /** Each new sample is the mean of some of the samples that it covers. Returns their number. */

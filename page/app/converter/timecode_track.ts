@@ -46,10 +46,12 @@ export class TimecodeTrack {
         const format = box("tmcd", 0, 1, 0, flags, this.timescale, this.frameTicks,
             Uint8Array.of(this.rate, 0));
         return box("trak",
-            box("tkhd", ENABLED_IN_MOVIE, 0, 0, this.id, new Uint8Array(24), ...IDENTITY_MATRIX, 0, 0),
+            box("tkhd", ENABLED_IN_MOVIE, 0, 0, this.id, new Uint8Array(24),
+                ...IDENTITY_MATRIX, 0, 0),
             box("mdia", box("mdhd", 0, 0, 0, this.timescale, 0, UNDEFINED_LANGUAGE),
                 box("hdlr", 0, 0, "tmcd", 0, 0, 0, "TimeCodeHandler\0"),
-                box("minf", box("nmhd", 0), box("dinf", box("dref", 0, 1, box("url ", IN_THIS_FILE))),
+                box("minf", box("nmhd", 0),
+                    box("dinf", box("dref", 0, 1, box("url ", IN_THIS_FILE))),
                     box("stbl", box("stsd", 0, 1, format)))));
     }
 

@@ -6,11 +6,12 @@
 
 import { describeClip, openClip } from "./clip";
 import { type Job, type Outcome, Refusal, type ToEngine } from "./messages";
+import { describeMxf } from "./mxf_facts";
 import { makeProxy } from "./proxy";
 
 const READ_BYTES = 1 << 20;
 
-let port: MessagePort, lastAnswer: Promise<unknown> = Promise.resolve();
+let port: MessagePort, lastAnswer = Promise.resolve(new Uint8Array(0));
 let readAhead = { at: 0, bytes: new Uint8Array(0) };
 
 function askEngine(message: ToEngine) {
@@ -23,8 +24,8 @@ function askEngine(message: ToEngine) {
 /** Each read of a card is slow in a browser, so small ones are served from a larger one. */
 async function read(at: number, count: number) {
     if (at < readAhead.at || at + count > readAhead.at + readAhead.bytes.length)
-        readAhead =
-            { at, bytes: await askEngine({ type: "read", at, count: Math.max(count, READ_BYTES) }) };
+        readAhead = { at,
+            bytes: await askEngine({ type: "read", at, count: Math.max(count, READ_BYTES) }) };
     return readAhead.bytes.slice(at - readAhead.at, at - readAhead.at + count);
 }
 
@@ -36,10 +37,18 @@ function end(outcome: Outcome) {
     askEngine({ type: "end", outcome });
 }
 
+/** In the form that sl_media_parse_probe_output() reads. */
+function probeOutput(streams: object[]) {
+    return streams.flatMap((fields, index) => Object.entries({ index, ...fields }))
+        .filter(([, value]) => value !== undefined)
+        .map(([name, value]) => `${name}=${String(value).replace(/\n/g, " ")}\n`).join("");
+}
+
 async function run(job: Job, size: number) {
-    const clip = await openClip(read, size);
-    await (job.task === "probe" ? write(new TextEncoder().encode(await describeClip(clip)))
-        : makeProxy(clip, job, write));
+    if (job.task === "proxy")
+        return makeProxy(await openClip(read, size), job, write);
+    const streams = await describeMxf(read) ?? await describeClip(await openClip(read, size));
+    await write(new TextEncoder().encode(probeOutput(streams)));
 }
 
 // The codecs' callbacks throw outside run().

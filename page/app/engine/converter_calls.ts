@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The calls of converter.c. The converter (../converter/) parses footage, so it is not trusted: it
-// can only read the one clip, and send bytes that the C checks. It waits until the C has taken them.
+// can only read the one clip, and send bytes that the C checks. It waits until the C has them.
 
 import { type Job, type Outcome, OUTCOMES, type ToEngine } from "../converter/messages";
 import { ERRNO, errnoOf, fail } from "./errors";

@@ -21,6 +21,14 @@ sl_rc sl_media_collect_output(const struct sl_os *os, const struct sl_reporter *
 /* Like sl_media_probe(), for the stream with this index, or for all streams if `stream` is NULL. */
 sl_rc sl_media_probe_stream(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
                             const char *stream, struct sl_media_info *ret, struct sl_err *err);
+/* The same, for a file in one of these FFmpeg formats. */
+sl_rc sl_media_probe_formats(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
+                             const char *formats, const char *stream, struct sl_media_info *ret,
+                             struct sl_err *err);
+
+/* Returns the start of the proxy's timecode track, or "" if it gets none. */
+const char *sl_media_proxy_timecode(const struct sl_media_info *info);
+uint64_t sl_media_proxy_max_bytes(const struct sl_media_info *info);
 
 /* Reduces info->frames by the frames that an edit list hides. Reads the whole file, and may fail
  * unless it is a MOV or MP4. */

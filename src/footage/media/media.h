@@ -43,6 +43,9 @@ struct sl_media_info {
     uint64_t time_reference;
 };
 
+/* Returns why no proxy can be made on this computer, or NULL. */
+const char *sl_media_converter_problem_text(const struct sl_os *os);
+
 /* Gets the properties of a clip or sound file. For `clip`, O_PATH is enough. SL_E_BROKEN: the file
  * cannot be read. A file that does not state its number of frames is read in full, so this returns
  * SL_E_CANCELLED as soon as `reporter` asks to stop. */

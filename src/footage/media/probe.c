@@ -307,9 +307,9 @@ sl_rc sl_preview_probe_clip_info(const struct sl_os *os, const struct sl_reporte
     return SL_OK;
 }
 
-static sl_rc probe_and_count_frames(const struct sl_os *os, const struct sl_reporter *reporter,
-                                    int clip, const char *formats, const char *stream,
-                                    struct sl_media_info *ret, struct sl_err *err)
+sl_rc sl_media_probe_formats(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
+                             const char *formats, const char *stream, struct sl_media_info *ret,
+                             struct sl_err *err)
 {
     const char *const count_args[] = {
         "-v",
@@ -346,11 +346,5 @@ static sl_rc probe_and_count_frames(const struct sl_os *os, const struct sl_repo
 sl_rc sl_media_probe_stream(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
                             const char *stream, struct sl_media_info *ret, struct sl_err *err)
 {
-    return probe_and_count_frames(os, reporter, clip, SL_MEDIA_CAMERA_FORMATS, stream, ret, err);
-}
-
-sl_rc sl_media_probe(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
-                     struct sl_media_info *ret, struct sl_err *err)
-{
-    return probe_and_count_frames(os, reporter, clip, SL_MEDIA_ALL_FORMATS, NULL, ret, err);
+    return sl_media_probe_formats(os, reporter, clip, SL_MEDIA_CAMERA_FORMATS, stream, ret, err);
 }

@@ -2,6 +2,7 @@
  *
  * Makes a proxy clip with FFmpeg: 540 lines at 1 Mbit/s or less, with every frame and sound channel
  * of the original, its timecode and its reel name. The proxy of a sound file has only its channels.
+ * The app has page/app/engine/converter.c instead.
  */
 #include <stdio.h>
 #include <string.h>
@@ -9,8 +10,7 @@
 #include "base/message.h"
 #include "media/internal.h"
 
-#define TIMECODE_RATE_MAX 255u /* An MP4 timecode track stores its frame rate in one byte. */
-#define ARGS_PER_TRACK    6u
+#define ARGS_PER_TRACK 6u
 
 static const char *const COMMON_ARGS[] = {
     "-nostdin", "-v", "quiet", "-protocol_whitelist", "file,pipe", "-format_whitelist",
@@ -87,44 +87,13 @@ static bool add_all_audio_args(struct command *c, const struct sl_media_info *in
     return true;
 }
 
-/* The reel name is stored in the timecode track. */
-static bool needs_timecode_track(const struct sl_media_info *info)
-{
-    return info->timecode[0] != '\0' || info->reel[0] != '\0';
-}
-
-static bool can_store_timecode(const struct sl_media_info *info)
-{
-    const bool drop_frame = strchr(info->timecode, ';') != NULL;
-    const size_t frames_at = strlen("hh:mm:ss:");
-
-    /* The original's timecode may count faster than its video. The proxy clip's cannot. */
-    if (strlen(info->timecode) > frames_at && info->frame_rate > 0 &&
-        sl_view_number(sl_view_of(info->timecode + frames_at)) >= info->frame_rate)
-        return false;
-    return info->frame_rate <= TIMECODE_RATE_MAX && (!drop_frame || info->frame_rate % 30 == 0);
-}
-
-const char *sl_media_proxy_omission_text(const struct sl_media_info *info)
-{
-    if (needs_timecode_track(info) && !can_store_timecode(info))
-        return _("MP4 cannot store its timecode and reel name at this frame rate");
-    if (info->declares_timecode && info->timecode[0] == '\0')
-        return _(
-            "ffmpeg cannot read the timecode of the original, so relink this clip by its name");
-    for (unsigned i = 0; i < info->audio_tracks && i < SL_MEDIA_AUDIO_TRACKS_MAX; i++)
-        if (info->channels[i] == 0)
-            return _("ffmpeg does not support the format of a sound track");
-    return NULL;
-}
-
 static void add_video_args(struct command *c, const struct sl_media_info *info)
 {
     memcpy(c->args + c->count, VIDEO_ARGS, sizeof VIDEO_ARGS);
     c->count += sizeof VIDEO_ARGS / sizeof *VIDEO_ARGS;
-    if (needs_timecode_track(info) && can_store_timecode(info))
-        add_ffmpeg_option(c, "-timecode",
-                          info->timecode[0] != '\0' ? info->timecode : "00:00:00:00");
+    const char *timecode = sl_media_proxy_timecode(info);
+    if (timecode[0] != '\0')
+        add_ffmpeg_option(c, "-timecode", timecode);
 }
 
 static void add_sound_file_args(struct command *c, const struct sl_media_info *info)
@@ -157,9 +126,6 @@ sl_rc sl_media_make_proxy(const struct sl_os *os, const struct sl_reporter *repo
         return sl_fail(err, SL_E_BROKEN, _("a proxy clip can have at most %u sound tracks"),
                        SL_MEDIA_AUDIO_TRACKS_MAX);
 
-    /* The size limit is twice what the bit rates allow, plus 16 MiB for very short clips. */
-    uint64_t max_bytes =
-        info->duration_ms / 1000 * (250000u + c.track_count * 24000u) + (16u << 20);
     const struct sl_media_convert_args job = { .os = os,
                                                .reporter = reporter,
                                                .clip = clip,
@@ -167,9 +133,19 @@ sl_rc sl_media_make_proxy(const struct sl_os *os, const struct sl_reporter *repo
                                                .info = info,
                                                .may_be_trimmed = true,
                                                .reel = sl_view_of(info->reel),
-                                               .max_bytes =
-                                                   info->duration_ms > 0 ? max_bytes : UINT32_MAX,
+                                               .max_bytes = sl_media_proxy_max_bytes(info),
                                                .sink = sink,
                                                .progress = progress };
     return sl_media_convert_to_mp4(&job, err);
+}
+
+sl_rc sl_media_probe(const struct sl_os *os, const struct sl_reporter *reporter, int clip,
+                     struct sl_media_info *ret, struct sl_err *err)
+{
+    return sl_media_probe_formats(os, reporter, clip, SL_MEDIA_ALL_FORMATS, NULL, ret, err);
+}
+
+const char *sl_media_converter_problem_text(const struct sl_os *os)
+{
+    return sl_media_sandbox_problem_text(sl_media_sandbox_check_ffmpeg_runs(os));
 }

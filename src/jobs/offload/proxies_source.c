@@ -7,13 +7,12 @@
 #include <string.h>
 
 #include "base/message.h"
-#include "media/sandbox.h"
 #include "media/wave.h"
 #include "offload/proxies_internal.h"
 
 sl_rc sl_proxy_check_converter(const struct sl_os *os, struct sl_err *err)
 {
-    const char *problem = sl_media_sandbox_problem_text(sl_media_sandbox_check_ffmpeg_runs(os));
+    const char *problem = sl_media_converter_problem_text(os);
 
     return problem == NULL
                ? SL_OK

@@ -1,0 +1,110 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * Inspects clips and makes proxies in a browser, in place of media/proxy_clip.c. The converter
+ * (page/app/converter/) answers in the same forms as FFmpeg, and is trusted as little.
+ */
+#include <errno.h>
+#include <stdio.h>
+
+#include "base/message.h"
+#include "crypto/secret.h"
+#include "host.h"
+#include "media/mp4_stream.h"
+
+#define PIECE_BYTES (64u << 10)
+
+/* In the order of OUTCOMES in converter/messages.ts. */
+enum outcome { DONE, UNKNOWN_FORMAT, NO_VIDEO_DECODER, NO_SOUND_DECODER, NO_ENCODER, FAILED, HUNG };
+
+static sl_rc check_outcome(enum outcome outcome, struct sl_err *err)
+{
+    const char *text = "the browser could not convert this file, which may be damaged";
+
+    switch (outcome) {
+    case DONE: return SL_OK;
+    case UNKNOWN_FORMAT: text = "a browser cannot read the format of this file"; break;
+    case NO_VIDEO_DECODER: text = "this browser cannot decode the video of this file"; break;
+    case NO_SOUND_DECODER: text = "this browser cannot decode the sound of this file"; break;
+    case NO_ENCODER: text = "this browser has no encoder for this proxy clip"; break;
+    case HUNG: text = "the browser has stopped making progress with this file"; break;
+    case FAILED: break;
+    }
+    return sl_fail(err, SL_E_BROKEN, "%s", text);
+}
+
+static sl_rc run_converter(const struct sl_reporter *reporter, int clip, const char *job,
+                           const struct sl_media_sink *output, struct sl_err *err)
+{
+    uint8_t piece[PIECE_BYTES];
+    sl_rc rc = SL_OK;
+
+    SL_TRY(sl_reporter_check_cancelled(reporter, err));
+    if (page_call(CALL_CONVERTER_START, clip, (intptr_t)job, 0, 0, 0) < 0)
+        return sl_fail_errno(err, _("the clip cannot be opened"));
+    for (int got = 1; rc == SL_OK && got != 0;) {
+        got = (int)page_call(CALL_CONVERTER_READ, (intptr_t)piece, sizeof piece, 0, 0, 0);
+        if (got > 0)
+            rc = output->put(output->ctx, (struct sl_view){ piece, (size_t)got }, err);
+        else if (got < 0 && errno != EAGAIN)
+            rc = sl_fail_errno(err, "the clip cannot be read");
+        if (rc == SL_OK)
+            rc = sl_reporter_check_cancelled(reporter, err);
+    }
+    sl_wipe(piece, sizeof piece);
+    const int outcome = (int)page_call(CALL_CONVERTER_END, 0, 0, 0, 0, 0);
+    return rc == SL_OK ? check_outcome((enum outcome)outcome, err) : rc;
+}
+
+const char *sl_media_converter_problem_text(const struct sl_os *)
+{
+    return page_call(CALL_CONVERTER_AVAILABLE, 0, 0, 0, 0, 0) > 0
+               ? NULL
+               : "this browser lacks WebCodecs, or this page was built without mediabunny";
+}
+
+static sl_rc append_to_buffer(void *ctx, struct sl_view bytes, struct sl_err *err)
+{
+    return sl_buf_put(ctx, bytes, err);
+}
+
+sl_rc sl_media_probe(const struct sl_os *, const struct sl_reporter *reporter, int clip,
+                     struct sl_media_info *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) text = sl_buf_upto(SL_MEDIA_OUTPUT_MAX);
+    const struct sl_media_sink output = { .ctx = &text, .put = append_to_buffer };
+
+    SL_TRY(run_converter(reporter, clip, "{\"task\":\"probe\"}", &output, err));
+    sl_media_parse_probe_output(sl_buf_view(&text), ret);
+    return SL_OK;
+}
+
+static sl_rc append_to_mp4(void *ctx, struct sl_view bytes, struct sl_err *err)
+{
+    return sl_mp4_stream_append(ctx, bytes, err);
+}
+
+sl_rc sl_media_make_proxy(const struct sl_os *, const struct sl_reporter *reporter, int clip,
+                          const struct sl_media_info *info, const struct sl_media_sink *sink,
+                          const struct sl_media_progress *progress, struct sl_err *err)
+{
+    const struct sl_media_convert_args args = { .reel = sl_view_of(info->reel),
+                                                .max_bytes = sl_media_proxy_max_bytes(info),
+                                                .sink = sink,
+                                                .progress = progress };
+    SL_AUTO_CLEAR(mp4_stream) stream = { 0 };
+    const struct sl_media_sink output = { .ctx = &stream, .put = append_to_mp4 };
+    char job[256];
+
+    if (!info->has_video && !info->is_sound_file)
+        return check_outcome(NO_VIDEO_DECODER, err);
+    /* A parsed timecode has only digits and separators. */
+    (void)snprintf(job, sizeof job,
+                   "{\"task\":\"proxy\",\"timecode\":\"%s\",\"isSoundFile\":%s,"
+                   "\"timeReference\":%llu,\"videoRate\":%u,\"channelRate\":%u,\"sampleRate\":%u}",
+                   sl_media_proxy_timecode(info), info->is_sound_file ? "true" : "false",
+                   (unsigned long long)info->time_reference, SL_MEDIA_PROXY_VIDEO_BITS_S,
+                   SL_MEDIA_PROXY_CHANNEL_BITS_S, SL_MEDIA_PROXY_SAMPLE_RATE);
+    SL_TRY(sl_mp4_stream_start(&stream, &args, err));
+    SL_TRY(run_converter(reporter, clip, job, &output, err));
+    return sl_mp4_stream_finish(&stream, info, err);
+}
