@@ -57,6 +57,7 @@ foreach story, suites : {
   '59-failing-connection': ['long'],
   '59-mount': ['root'],
   '59-parcel-routes': ['long'],
+  '59-parcels-from-kits': ['long'],
   '59-send-parcels': ['long'],
   '60-wipe-lie-restore': ['main', 'tsan'],
   '61-letters': ['main'],

@@ -138,6 +138,10 @@ static sl_rc store_entry_names(const struct offload *o, bool has_ended, struct s
     }
     if (!o->verdict_only)
         SL_TRY(sl_entry_names_add_session(&names, &session->name_key, session->next_number, err));
+    /* PLIST-1: the files of testimony always get a qualification, and a card may get none. */
+    if (has_ended && !o->verdict_only &&
+        !sl_offload_get_verdict_caveats(o, &(struct sl_qualification){ 0 }))
+        SL_TRY(sl_entry_names_add_padding(&names, err));
     /* The state has no sessions of a roll's earlier runs of proxy clips. */
     names.has_sessions |= o->args->proxy_run == NULL || o->args->proxy_run->chain->next_part == 0;
     names.is_complete = has_ended;

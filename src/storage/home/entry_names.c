@@ -139,6 +139,14 @@ sl_rc sl_entry_names_add_part(struct sl_entry_names *names, const struct sl_pack
     return is_row_known(names, names->rows.len, &row) ? SL_OK : append_row(names, &row, err);
 }
 
+sl_rc sl_entry_names_add_padding(struct sl_entry_names *names, struct sl_err *err)
+{
+    struct row row = { 0 };
+
+    sl_random_bytes((uint8_t *)&row, sl_entry_names_row_bytes(names));
+    return append_row(names, &row, err);
+}
+
 /* PLIST-10: random rows look like real ones, so the file does not show whether it has any. */
 sl_rc sl_entry_names_record_urgent(struct sl_home *h, const struct sl_vault *v,
                                    const struct sl_name_key *key, uint64_t count,
@@ -153,11 +161,8 @@ sl_rc sl_entry_names_record_urgent(struct sl_home *h, const struct sl_vault *v,
                                  &lock, err));
     SL_TRY(sl_entry_names_load(lists, v, &names, err));
     const size_t bytes = SL_ENTRY_NAMES_URGENT * sl_entry_names_row_bytes(&names);
-    while (names.rows.len < bytes) {
-        struct row row;
-        sl_random_bytes((uint8_t *)&row, sl_entry_names_row_bytes(&names));
-        SL_TRY(append_row(&names, &row, err));
-    }
+    while (names.rows.len < bytes)
+        SL_TRY(sl_entry_names_add_padding(&names, err));
     SL_TRY(sl_entry_names_add_session(&names, key, count, err));
     if (names.rows.len > bytes)
         memmove(names.rows.at, names.rows.at + names.rows.len - bytes, bytes);

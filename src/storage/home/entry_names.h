@@ -38,6 +38,8 @@ sl_rc sl_entry_names_add_session(struct sl_entry_names *names, const struct sl_n
                                  uint64_t count, struct sl_err *err);
 sl_rc sl_entry_names_add_part(struct sl_entry_names *names, const struct sl_packing_list *list,
                               struct sl_err *err);
+/* Adds a row of random names. */
+sl_rc sl_entry_names_add_padding(struct sl_entry_names *names, struct sl_err *err);
 
 /* Records the first `count` entries of a session as urgent. The file is rewritten even for 0. */
 sl_rc sl_entry_names_record_urgent(struct sl_home *h, const struct sl_vault *v,
