@@ -60,7 +60,8 @@ static void check_folder(const struct world *w, const char *folder, size_t shard
 {
     CHECK_EQ(count_objects(w, folder, SL_OBJECT_SHARD), shards);
     /* Each twin has one copy of the roll's entries, and both copies of the others. */
-    CHECK_EQ(count_objects(w, folder, SL_OBJECT_ENTRY), world_count(w, "keepers", "s") + entries_before_roll);
+    CHECK_EQ(count_objects(w, folder, SL_OBJECT_ENTRY),
+             world_count(w, "keepers", "s") + entries_before_roll);
 }
 
 static void fail_each_write(enum fault_how how, int error, bool courier)

@@ -93,4 +93,12 @@ backlog() { # PSEND-1: a kit cannot tell these files from another kit's entries.
         is "$(entries out/4/* out/5/* | grep -c /00/000000)" 120
 }
 that "a_backlog_of_entries__neither_blocks_the_sound_nor_starves" backlog
+
+rotated_disks() {
+    mv keepers/3 .away && clip B001/B001C001.mov 1 &&
+        kit offload B001 --to camera --roll B001 --without k3 && mv keepers .others &&
+        mkdir keepers && mv .away keepers/3 && start_again && sends out/1 --budget 6M --dry-run &&
+        leaves 6 kit send --parcels out/1 --dry-run && heard "plug in"
+}
+that "an_absent_original__is_reported_only_if_the_budget_reaches_it" rotated_disks
 the_end

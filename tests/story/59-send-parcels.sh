@@ -159,7 +159,8 @@ two_at_once() {
 that "a_second_run__is_refused" two_at_once
 
 courier() {
-    sends 0 disk1 --courier --budget 13M && sends 0 disk2 --courier && heard "--again 500001-500003" &&
+    sends 0 disk1 --courier --budget 13M && sends 0 disk2 --courier &&
+        heard "--again 500001-500003" &&
         has_all_entries_twice disk1 && has_all_entries_twice disk2 &&
         is "$(packed f disk1/* disk2/* | uniq -u | wc -l) $(since disk1) $(since disk2)" \
             "3 500001 500001" &&

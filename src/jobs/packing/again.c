@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
- * `send --again`: queues the parcels that the receiver has asked for, by their labels or their roll.
+ * `send --again`: queues the parcels that the receiver has asked for, by label or by roll.
  */
 #include <string.h>
 

@@ -85,7 +85,6 @@ sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *er
         sl_packing_choose_courier_trip(run);
     sl_packing_map_entries_to_parcels(run);
     SL_TRY(sl_packing_list_unsent(run, err));
-    sl_packing_report_rolls_without_entries(run);
     sl_packing_find_interrupted_run(run);
     SL_TRY(sl_packing_choose_by_urgency(run, err));
     /* Footage that no earlier parcel holds must not affect the labels, so they come first. */

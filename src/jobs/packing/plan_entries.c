@@ -176,20 +176,3 @@ bool sl_packing_are_roll_entries_packed(const struct sl_packing *run, size_t rol
            are_entries_packed(run, &run->rolls[roll].entries) &&
            (!from->has_undescribed_entries || are_entries_packed(run, &run->other_entries));
 }
-
-void sl_packing_report_rolls_without_entries(struct sl_packing *run)
-{
-    for (size_t i = 0; i < run->order.count; i++) {
-        const struct sl_source_roll *roll = &run->source->rolls[run->order.at[i]];
-        struct sl_err cause = { 0 };
-        if (!roll->is_finished || (roll->keepers & run->listing.keepers) != 0 ||
-            (!run->job->courier &&
-             sl_packing_roll_state(&run->record, roll->number) != SL_PARCELS_ONLY_HERE))
-            continue;
-        (void)sl_fail_as(&cause, SL_E_RETRY, SL_TAG("roll-needs-disks", .roll = roll->number),
-                         _("the connected disks may lack entries of roll %s\n"
-                           "  plug in another disk that holds it, and run the command again"),
-                         roll->number);
-        sl_packing_report_roll_omission_once(run, run->order.at[i], &cause);
-    }
-}

@@ -186,9 +186,9 @@ static sl_rc announce_rolls(struct sl_packing *run, struct sl_err *err)
 
 static uint64_t as_valid_budget(const struct sl_packing *run, uint64_t bytes)
 {
-    const uint64_t least = sl_packing_parcel_bytes_for_packs(run, 1);
+    const uint64_t min = sl_packing_parcel_bytes_for_packs(run, 1);
 
-    return bytes > 0 && bytes < least ? least : bytes;
+    return bytes > 0 && bytes < min ? min : bytes;
 }
 
 /* Returns the size of the chosen entries that the next run repeats with the early rolls' packs. */
@@ -221,7 +221,7 @@ static void report_remainder(struct sl_packing *run)
     }
     const uint64_t early = measure_early(run) + measure_next_repeats(run);
     result->early_left_bytes = as_valid_budget(run, early);
-    result->left_bytes = early + measure_rolls(run, run->early_end, run->order.count);
+    result->left_bytes += early + measure_rolls(run, run->early_end, run->order.count);
     if (result->left_bytes == 0) /* Only entries of rolls outside `order` can still wait. */
         result->left_bytes = run->refused_bytes;
 }
@@ -241,6 +241,7 @@ sl_rc sl_packing_choose_by_urgency(struct sl_packing *run, struct sl_err *err)
         SL_TRY(announce_rolls(run, err));
     SL_TRY(choose_rolls(run, run->early_end, run->order.count, err));
     SL_TRY(sl_packing_assign_entries_to_parcels(run, err));
+    sl_packing_report_rolls_on_absent_disks(run);
     report_remainder(run);
     return SL_OK;
 }

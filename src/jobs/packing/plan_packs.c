@@ -118,8 +118,13 @@ static sl_rc find_waiting_packs(struct sl_packing *run, size_t roll, struct sl_e
         SL_TRY(sl_check_cancelled(run->sl, err));
         if (pack->is_waiting || pack->is_sent || (wanted != NULL && !wanted[i]))
             continue;
-        if (!is_reachable && !probe_pack(run, roll, i))
+        if (!is_reachable &&
+            sl_source_read_shards_of_pack(run->source, roll, i, discard_shard, NULL,
+                                          &run->rolls[roll].read_error) != SL_OK) {
+            SL_TRY(sl_check_cancelled(run->sl, err));
+            run->rolls[roll].unreachable_packs = (uint32_t)run->source->rolls[roll].packs - i;
             break;
+        }
         is_reachable = true;
         if (pack->has_failed && !probe_pack(run, roll, i))
             continue;
@@ -150,7 +155,7 @@ static void report_incomplete_roll(struct sl_packing *run, size_t index)
         /* An abandoned offload must not make every later run fail. */
         if (run->rolls[index].is_named)
             sl_packing_report_roll_omission_once(run, index, &cause);
-        else
+        else if (run->rolls[index].waiting.count > 0)
             sl_warn(run->sl, SL_CAUSE(&cause), "%s", cause.text);
     }
 }
@@ -173,6 +178,40 @@ sl_rc sl_packing_list_unsent(struct sl_packing *run, struct sl_err *err)
         }
     }
     return SL_OK;
+}
+
+static void report_roll_without_entries(struct sl_packing *run, size_t index)
+{
+    const struct sl_source_roll *roll = &run->source->rolls[index];
+    struct sl_err cause = { 0 };
+
+    if (!roll->is_finished || (roll->keepers & run->listing.keepers) != 0 ||
+        (!run->job->courier &&
+         sl_packing_roll_state(&run->record, roll->number) != SL_PARCELS_ONLY_HERE))
+        return;
+    (void)sl_fail_as(&cause, SL_E_RETRY, SL_TAG("roll-needs-disks", .roll = roll->number),
+                     _("the connected disks may lack entries of roll %s\n"
+                       "  plug in another disk that holds it, and run the command again"),
+                     roll->number);
+    sl_packing_report_roll_omission_once(run, index, &cause);
+}
+
+void sl_packing_report_rolls_on_absent_disks(struct sl_packing *run)
+{
+    for (size_t i = 0; i < run->order.count; i++) {
+        const size_t index = run->order.at[i];
+        const uint32_t packs = run->rolls[index].unreachable_packs;
+        /* Disks are rotated every night, and the budget had no place for this original anyway. */
+        const bool can_wait = i >= run->early_end && !run->job->courier && run->refused_bytes > 0 &&
+                              run->rolls[index].chosen_packs == 0;
+        if (can_wait) {
+            run->result->left_bytes += packs * sl_packing_parcel_bytes_for_packs(run, 1);
+            continue;
+        }
+        if (packs > 0)
+            sl_packing_report_roll_omission_once(run, index, &run->rolls[index].read_error);
+        report_roll_without_entries(run, index);
+    }
 }
 
 /* No clip of a part can be restored without the part's manifest, and a long manifest is in the

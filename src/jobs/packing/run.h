@@ -27,6 +27,8 @@ struct sl_packing_roll {           /* what the run knows about one roll of the s
     bool is_left_out;              /* it could not be read completely, and the user was warned */
     struct sl_number_list waiting; /* its packs that need a parcel */
     size_t chosen_packs;           /* how many of these the run takes */
+    uint32_t unreachable_packs;    /* about so many more are on disks that are not connected */
+    struct sl_err read_error;      /* says which disks */
     struct sl_number_list entries; /* its own entries, as indexes in the listing */
 };
 
@@ -181,6 +183,8 @@ sl_rc sl_packing_finish_route(struct sl_packing *run, struct sl_err *err);
 
 /* Fills `order`, and each roll's `waiting`. */
 sl_rc sl_packing_list_unsent(struct sl_packing *run, struct sl_err *err);
+/* Call this after the budget was spent. */
+void sl_packing_report_rolls_on_absent_disks(struct sl_packing *run);
 /* Chooses as many of a roll's waiting packs as fit. */
 sl_rc sl_packing_choose_packs(struct sl_packing *run, size_t roll, struct sl_err *err);
 sl_rc sl_packing_assign_packs_to_parcels(struct sl_packing *run, struct sl_err *err);
@@ -201,7 +205,6 @@ sl_rc sl_packing_assign_entries_to_parcels(struct sl_packing *run, struct sl_err
 /* Updates the state of each listed entry from the record. */
 void sl_packing_map_entries_to_parcels(struct sl_packing *run);
 bool sl_packing_are_roll_entries_packed(const struct sl_packing *run, size_t roll);
-void sl_packing_report_rolls_without_entries(struct sl_packing *run);
 
 /* ---- write_parcels.c ---- */
 
