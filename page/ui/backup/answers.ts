@@ -50,6 +50,7 @@ export interface Verdict extends Answer {
     files: number;
     bytes: number;
     rotation?: Rotation;
+    shrink?: ProxyEstimate;
     proxies?: ProxyResults;
 }
 

@@ -51,6 +51,9 @@ export function resumeProxiesTask(one: Run, answer: Verdict, key: Key): Content[
         setWantsProxies(true);
         return host.backup.retry(one, key);
     };
+    if (answer.proxies?.stopped && answer.shrink?.available === false)
+        return [_("Small copies for sending abroad cannot be made here"),
+            host.backup.proxyRemedy()];
     return Boolean(answer.proxies?.stopped) && [
         _("The proxy clips are not finished. If you need them, do this before you format"),
         one.pulled && [_("Put the card in again."), " "],
@@ -59,11 +62,12 @@ export function resumeProxiesTask(one: Run, answer: Verdict, key: Key): Content[
 }
 
 /** Comes before the tasks that carry disks away, because parcels are made from the disks. */
-export function sendTask({ proxies }: Verdict): Content[] | false {
-    return (proxies !== undefined || wantsProxies()) && [
+export function sendTask(one: Run, answer: Verdict): Content[] | false {
+    return (answer.proxies !== undefined || wantsProxies()) && [
         _("After today's last card, send the day's work abroad"),
         _("Do it while the disks are still plugged in."), " ",
-        button("send-tonight", _("Send abroad"), () => goTo("keepers", sendAbroad), "link")];
+        button("send-tonight", _("Send abroad"), () => goTo("keepers", sendAbroad), "link"), " ",
+        proxyPill(one, answer)];
 }
 
 function clipList(title: Content, clips: ProxyProblem[]) {
@@ -82,7 +86,7 @@ export function proxyResults({ proxies, number }: Verdict) {
             make("h2", {}, say(_("Proxy clips made: %s"), made)),
             clipList(say(_("Without a proxy clip: %s"), missing.length), missing),
             !stopped && missing.length > 0 && small(say(
-                _("To send the originals first, tick the roll %s in “Send abroad”. For the next cards, set the camera to record proxy clips."),
+                _("Their originals go later. If they are urgent, send once as usual, and then again with the roll %s ticked. For the next cards, set the camera to record proxy clips."),
                 number)),
             clipList(say(_("Not made smaller, but among the first to send: %s"), large.length),
                 large),
@@ -90,7 +94,6 @@ export function proxyResults({ proxies, number }: Verdict) {
             details([...without, ...incomplete].map((clip) => clip.text_message.text)));
 }
 
-/** For a card's row below another card. */
 export function proxyPill(one: Run, { proxies }: Verdict) {
     const missing = proxies?.without?.filter((clip) => !clip.unshrunk).length ?? 0;
     if (isMakingProxies(one))

@@ -111,7 +111,8 @@ function safeTasks(one: Run, answer: Verdict, key: Key) {
                 _("Then take the tape off, and format the card in the camera."), " ",
                 _("A formatted card can still be read if it is taken.")],
         ...areDisksFree
-            ? [sendTask(answer), ...tasksForDisks(one, key) ?? [moveTask(answer)], ejectTask(one)]
+            ? [sendTask(one, answer), ...tasksForDisks(one, key) ?? [moveTask(answer)],
+                ejectTask(one)]
             : [[_("Wait for the proxy clips. The next steps then appear here")]]);
 }
 
