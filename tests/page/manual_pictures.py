@@ -51,7 +51,7 @@ def pictures_are_taken(laptop):
     window.has("canvas", 3)
     take(window, "home")
     window.click(".waiting [type=submit]")
-    window.has(".verdict")
+    window.has("#proxy-results")
     take(window, "verdict")
     window.place("keepers")
     window.has("#health")

@@ -192,6 +192,8 @@ class Assistant(AppUser):
 
     def result(self, screen: str, name: str = "") -> dict:
         """The command's answer, once the page shows it."""
+        self.at(screen)
+        self.gone("#at-making-proxies")
         self.see(screen, name)
         return dict(json.loads(self.run(f"host.post('/answer', {LAST_BACKUP})")["text"]))
 

@@ -208,6 +208,7 @@ def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
             { kind: "keeper-disk-slow", values: { keeper: "Berlin", speed: 28 }, text: "slow" }];
         const asLine = (message) => JSON.stringify(message);
         const runs = [{ ...ended, run: 99, ended: false, warnings: warnings.map(asLine),
+            verdict: undefined,
             progress: JSON.stringify({ ...at, task: "offload", all_bytes, done_bytes: 32e9,
                 read_bytes: 32e9, left_s: 540, keepers }) }];
         Object.defineProperty(world, "runs", { get: () => runs, set() {} }); poll()""")

@@ -37,6 +37,7 @@ def back_up_the_sample(page):
     page.click("choose-folder")
     page.click("practice-SAMPLE")
     page.has(".verdict.amber")
+    page.gone("#at-making-proxies")
 
 
 def a_card_is_backed_up_a_disk_is_lost_and_the_film_comes_back(laptop):

@@ -16,15 +16,14 @@ import { type Step, type StepReply, type Verdict } from "./answers";
 /** So small a card is usually finished before anybody could read that it is still in use. */
 const SMALL_CARD_BYTES = 50e6, SMALL_CARD_WAIT_S = 5;
 
-/** Once a verdict is reported, only a counterfeit disk changes it. Not even a crash does. */
+/** The final result repeats or withdraws the early verdict. After a crash, the early one stays. */
 function reportedVerdict(one: Run): Verdict | undefined {
     const last = resultOf<"offload">(one);
     const early = one.verdict && answerOf<{ verdict?: Verdict }>(one.verdict).verdict;
-    if (!early || last?.safe === false || last?.reason_kinds?.includes("counterfeit"))
+    if (!early || last?.safe !== undefined || last?.reason_kinds?.includes("counterfeit"))
         return last;
     if (last)
-        return { ...early, verb: "offload", rotation: last.rotation ?? early.rotation,
-            proxies: last.proxies ?? { stopped: true } };
+        return { ...early, verb: "offload", proxies: { stopped: true } };
     const waits = early.bytes < SMALL_CARD_BYTES &&
         Math.abs(Date.now() / 1000 - verdictTime(one)) < SMALL_CARD_WAIT_S;
     return waits ? undefined : { ...early, verb: "offload" };

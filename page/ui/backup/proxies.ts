@@ -61,13 +61,18 @@ export function resumeProxiesTask(one: Run, answer: Verdict, key: Key): Content[
         !one.pulled && actions(button("resume-proxies", _("Continue the proxy clips"), resume))];
 }
 
+function missingCount({ proxies }: Verdict) {
+    const count = proxies?.without?.filter((clip) => !clip.unshrunk).length ?? 0;
+    return count > 0 && say(_("Without a proxy clip: %s"), count);
+}
+
 /** Comes before the tasks that carry disks away, because parcels are made from the disks. */
-export function sendTask(one: Run, answer: Verdict): Content[] | false {
+export function sendTask(answer: Verdict): Content[] | false {
     return (answer.proxies !== undefined || wantsProxies()) && [
         _("After today's last card, send the day's work abroad"),
         _("Do it while the disks are still plugged in."), " ",
-        button("send-tonight", _("Send abroad"), () => goTo("keepers", sendAbroad), "link"), " ",
-        proxyPill(one, answer)];
+        button("send-tonight", _("Send abroad"), () => goTo("keepers", sendAbroad), "link"),
+        make("p", {}, make("b", {}, missingCount(answer)))];
 }
 
 function clipList(title: Content, clips: ProxyProblem[]) {
@@ -94,9 +99,8 @@ export function proxyResults({ proxies, number }: Verdict) {
             details([...without, ...incomplete].map((clip) => clip.text_message.text)));
 }
 
-export function proxyPill(one: Run, { proxies }: Verdict) {
-    const missing = proxies?.without?.filter((clip) => !clip.unshrunk).length ?? 0;
-    if (isMakingProxies(one))
-        return pill(_("Still in use: leave it in"), "clock", "warn");
-    return missing > 0 && pill(say(_("Without a proxy clip: %s"), missing), "alert", "warn");
+/** For a card's row below another card. */
+export function proxyPill(one: Run, answer: Verdict) {
+    return isMakingProxies(one) ? pill(_("Still in use: leave it in"), "clock", "warn")
+        : missingCount(answer) && pill(missingCount(answer), "alert");
 }

@@ -111,8 +111,7 @@ function safeTasks(one: Run, answer: Verdict, key: Key) {
                 _("Then take the tape off, and format the card in the camera."), " ",
                 _("A formatted card can still be read if it is taken.")],
         ...areDisksFree
-            ? [sendTask(one, answer), ...tasksForDisks(one, key) ?? [moveTask(answer)],
-                ejectTask(one)]
+            ? [sendTask(answer), ...tasksForDisks(one, key) ?? [moveTask(answer)], ejectTask(one)]
             : [[_("Wait for the proxy clips. The next steps then appear here")]]);
 }
 
