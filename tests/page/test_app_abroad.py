@@ -93,7 +93,12 @@ def save_the_roll(page, out):
 
 
 def an_editor_abroad_gets_the_film(page, world):
-    begin_with_parcels(page, packed(page, world))
+    """A click has unpacked the last parcel (PARCEL-8)."""
+    downloads = shutil.copytree(packed(page, world), world.top / "clicked")
+    last = max(downloads.iterdir())
+    shutil.unpack_archive(last, last.with_suffix(""), "tar")
+    last.unlink()
+    begin_with_parcels(page, downloads)
     give(page, "key", world.top / "editor")
     give(page, "parcels-store", folder(world, "received"))
     page.reads("Every known roll has arrived")

@@ -8,12 +8,13 @@ import json
 import os
 import re
 import shutil
+import subprocess
 import sys
 import tarfile
 import zipfile
 
-from receive_parcels import (FROM, MIB, TO, Film, after_raid, deliver, flip, members, must, receive,
-                             run_cases)
+from receive_parcels import (FROM, MIB, PROGRAM, TO, Film, after_raid, deliver, flip, members, must,
+                             receive, run_cases)
 
 
 def codes_in(text):
@@ -153,6 +154,8 @@ def trustees_count_once_they_have_accepted():
     film = Film(options=["--quorum=2", *(f"--trustee={name}.card" for name in names)])
     begin_abroad(film)
     add_member(film, "runner")
+    must(film.admin, "kit", "camera", "--out", film.top / "a.kit", "--new-no-passphrase",
+         "--before-acceptance")
     film.shoot("A", 1)
     deliver(film.send())
     assert receive(0, "", 1)["rolls"][0]["opened_by"] == "nobody"
@@ -173,6 +176,23 @@ def the_advice_replaces_a_lost_last_batch():
     film.send()
     [numbers] = re.findall(r"--again (\d+-)", printed(6).stdout)
     deliver(film.send("--again", numbers))
+    receive(0, "", 1)
+
+
+def the_advice_replaces_rotten_entries():
+    film = Film()
+    begin_abroad(film)
+    film.sender("a", "offload")
+    before = set(film.top.glob("disks/k0/*/s/*/*"))
+    film.shoot("A", 1)
+    for entry in set(film.top.glob("disks/k0/*/s/*/*")) - before:
+        flip(entry, 60000)
+    (film.top / "disks/k1").rename(film.top / "away")
+    [roll] = json.loads(must(*film.sender("a", "send"), "--parcels", FROM,
+                             "--json").stdout)["rolls"]
+    assert "--again ROLL" in printed(6).stdout
+    (film.top / "away").rename(film.top / "disks/k1")
+    deliver(film.send("--again", roll["number"]))
     receive(0, "", 1)
 
 
@@ -214,12 +234,36 @@ def waiting_rolls_are_counted_and_early_codes_repeated():
     assert codes_in(first) < codes_in(printed(0).stdout)
 
 
+def a_recovery_phrase_reads_a_tar_or_unpacked_parcels():
+    """PARCEL-8"""
+    film = Film()
+    words = json.loads(must(film.admin, "person", "words", "--json").stdout)["words"]
+    must(film.admin, "person", "words", "--way-back")
+    film.shoot("A", 1)
+    parcels = film.send()
+    for is_tar in (True, False):
+        film.raid()
+        shutil.rmtree("editor")
+        if is_tar:
+            shutil.make_archive(FROM / "batch", "tar", parcels[1].parent)
+        else:
+            for parcel in parcels.values():
+                shutil.unpack_archive(parcel, FROM / parcel.stem, "tar")
+        done = subprocess.run([PROGRAM, "--home=editor", "person", "restore", "--no-passphrase",
+                               "--words-fd=0", "--keeper", FROM], capture_output=True, check=False,
+                              input=" ".join(one["word"] for one in words).encode())
+        assert done.returncode == 0, done
+        receive(0, "", 1)
+        assert film.restored("A") == 1
+
+
 def main():
     cases = [each_night_has_only_its_own_codes, a_providers_tar_is_read,
              unpacked_parcels_are_read_and_verified, parcels_at_the_provider_are_not_asked_for,
              a_grant_ends_the_warning_of_no_key, the_advice_replaces_a_lost_last_batch]
     if os.environ.get("SL_SHORT") != "1":
-        cases += [trustees_count_once_they_have_accepted,
+        cases += [trustees_count_once_they_have_accepted, the_advice_replaces_rotten_entries,
+                  a_recovery_phrase_reads_a_tar_or_unpacked_parcels,
                   a_courier_is_asked_only_for_what_the_disk_lacks,
                   waiting_rolls_are_counted_and_early_codes_repeated]
     return run_cases(cases)

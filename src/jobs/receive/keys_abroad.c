@@ -54,7 +54,8 @@ static bool may_member_open(const struct sl_journal *j)
     return any_granted;
 }
 
-/* Trustees need their shares, and the locker's key as it is encrypted to them. */
+/* Trustees need their shares, and the locker's key as it is encrypted to them. While entries are
+ * still to come, their acceptances may be among those. */
 static bool can_trustees_open(struct sl_journal *j)
 {
     const struct sl_vault *v = j->vault;
@@ -62,7 +63,8 @@ static bool can_trustees_open(struct sl_journal *j)
     struct sl_acceptances accepted = { 0 };
 
     if (v->quorum_bytes == 0 ||
-        (sl_quorum_tally_acceptances(v, j, &accepted, NULL) == SL_OK && !accepted.unlocked))
+        (j->missing == 0 && sl_quorum_tally_acceptances(v, j, &accepted, NULL) == SL_OK &&
+         !accepted.unlocked))
         return false;
     for (size_t i = 0; i < j->later_lockers.count; i++) {
         const struct sl_journal_later_locker *l = &j->later_lockers.at[i];

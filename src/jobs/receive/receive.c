@@ -4,10 +4,10 @@
  * first, because only the journal that they form has the keys that verify the shards.
  * sl_parcels_receive() has the steps.
  */
+#include <errno.h>
 #include <stdlib.h>
 
 #include "base/message.h"
-#include "base/path_probe.h"
 #include "context/follow_keepers.h"
 #include "context/received.h"
 #include "crypto/aead.h"
@@ -55,10 +55,10 @@ static sl_rc look_for_source(struct sl_receive_run *run, struct sl_err *err)
     struct sl_err cause = { 0 };
     struct stat st;
 
-    run->is_source_gone =
-        sl_path_stat(run->os, SL_OS_CWD, run->job->from, &st, &cause) == SL_E_MISSING;
-    if (!run->is_source_gone)
+    if (run->os->fstatat(run->os->self, SL_OS_CWD, run->job->from, &st) == 0 || errno != ENOENT)
         return SL_OK;
+    (void)sl_fail_errno(&cause, _("cannot open folder '%s'"), sl_printable(run->job->from).text);
+    run->is_source_gone = true;
     if (!run->job->from_may_be_gone)
         return sl_fail_as(err, SL_E_MISSING, SL_CAUSE(&cause),
                           _("%s\n"

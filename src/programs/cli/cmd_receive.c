@@ -233,6 +233,24 @@ static void print_advice_for_lost_batch(struct sl_cli_out *o, const struct sl_pa
     }
 }
 
+/* An ordinary run does not repeat an entry whose only copy was damaged on the sender's disk. */
+static void print_advice_for_missing_entries(struct sl_cli_out *o,
+                                             const struct sl_parcels_received *r)
+{
+    bool is_stuck = r->waiting > 0;
+
+    for (size_t i = 0; i < r->roll_count; i++)
+        is_stuck |= r->rolls[i].state == SL_ARRIVAL_PARTIAL &&
+                    r->rolls[i].arrived_packs == r->rolls[i].packs;
+    for (size_t i = 0; i < r->series_count; i++)
+        is_stuck &= knows_last_parcel(r, i);
+    if (is_stuck)
+        sl_cli_print(o, "%s",
+                     _("if the next parcels lack the entries too, the sender plugs in every disk, "
+                       "and runs:\n"
+                       "  safelight send --parcels FOLDER --again ROLL\n"));
+}
+
 static sl_rc print_result(struct sl_cli_out *o, const struct sl_parcels_receive *job,
                           const struct sl_parcels_received *r, bool all, struct sl_err *err)
 {
@@ -249,6 +267,7 @@ static sl_rc print_result(struct sl_cli_out *o, const struct sl_parcels_receive 
                              sl_cli_escape(job->to).text);
     SL_TRY(print_rolls(o, r, all, err));
     print_advice_for_lost_batch(o, r);
+    print_advice_for_missing_entries(o, r);
     return print_message(o, r, all, err);
 }
 
