@@ -1,12 +1,25 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Fuzz target: names of stored objects and ids as text. What is believed is written back the same.
+ * The same text is searched for arrival codes.
  */
 #include <stdlib.h>
 #include <string.h>
 
+#include "format/arrival_code.h"
 #include "format/object_name.h"
 #include "fuzz/fuzz.h"
+
+static void find_arrival_codes(const uint8_t *data, size_t size)
+{
+    char *text = size > 0 ? strndup((const char *)data, size) : NULL;
+    struct sl_typed_arrival_code code;
+
+    for (size_t offset = 0; text != NULL && sl_arrival_code_find_next(text, &offset, &code);)
+        if (offset > size || (!code.is_mistyped && strlen(code.text) != SL_ARRIVAL_CODE_TEXT - 1))
+            abort();
+    free(text);
+}
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
@@ -26,5 +39,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         if (size != strlen(folder) || memcmp(folder, data, size) != 0)
             abort();
     }
+    find_arrival_codes(data, size);
     return 0;
 }

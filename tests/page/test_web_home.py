@@ -1,6 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Home, its advice about raids, and parcels, in the window. Prints TAP."""
+import os
+import pathlib
 import re
 import shutil
 import shutil
@@ -272,7 +274,8 @@ def a_kit_sends_parcels_and_a_member_receives_them(laptop: Laptop) -> None:
     window.click("more")
     window.click("disk-COURIER")
     window.click("here")
-    window.reads("Has not come")
+    window.has(".arrival-code")
+    assert window.count(".arrival-code") == 1  # The courier has only the ticked roll.
     window.click("more")
     window.answer("parcels-source", source="parcels")
     window.click("here")
@@ -293,11 +296,65 @@ def a_kit_sends_parcels_and_a_member_receives_them(laptop: Laptop) -> None:
     enter_codes(window, message)
 
 
+def tonights_amount_is_packed_from_the_spool(laptop: Laptop) -> None:
+    three_disks(laptop, 1, "maker")
+    kit = f"--kit={laptop.kit('x')}"
+    for name in DISKS:
+        laptop.pull(name)
+    (laptop.top / "S001").mkdir()
+    (laptop.top / "S001/TAKE1.WAV").write_bytes(os.urandom(80_000_000))
+    laptop.say("", "offload", "S001", "--to=camera", "--roll=S001", kit, *laptop.gate(), exits=7)
+    window = Window(laptop, *laptop.gate())
+    window.open_film()
+    window.place("keepers")
+    for step in ("send-abroad", "upload", "yes", "here"):
+        window.click(step)
+    window.has("#budget")
+    assert "do not all fit" not in window.text()
+    window.run("budget.selectedIndex = 0, budget.onchange()")
+    window.reads("do not all fit")
+    window.look("parcels-plan")
+    window.click("pack")
+    window.reads("Pack again to continue")
+    outbox = pathlib.Path(laptop.person, "parcels")
+    assert sum(one.stat().st_size for one in outbox.iterdir()) <= 75_000_000
+    for step in ("done", "upload", "here", "pack"):
+        window.click(step)
+    window.reads("Send again every night")
+    window.look("parcels-packed")
+    max(outbox.iterdir()).unlink()
+    for step in ("done", "upload", "here"):
+        window.click(step)
+    window.reads("There is nothing new to pack")
+    for step in ("again", "pack", "done"):
+        window.click(step)
+    assert laptop.say("maker", "receive", outbox, "received")["rolls"][0]["state"] == "arrived"
+
+
+def home_asks_to_send_new_proxy_clips(laptop: Laptop) -> None:
+    three_disks(laptop, 1)
+    laptop.say("", "home", "abroad", f"--out={laptop.plug('SPARE')}/key", "--new-no-passphrase")
+    laptop.pull("SPARE")
+    proxy = laptop.top / "A001/PRIVATE/M4ROOT/SUB/A001C001_260120DBS03.MP4"
+    proxy.parent.mkdir(parents=True)
+    proxy.write_bytes(b"proxy")
+    shoot(laptop, "A001", "--proxies")
+    window = Window(laptop)
+    window.open_film()
+    window.has("[data-step=tonight]")
+    window.look("home-tonight")
+    for step in ("next-step", "upload", "yes", "here", "pack", "done"):
+        window.click(step)
+    window.place("home")
+    window.has("[data-step=raid]")
+
+
 if __name__ == "__main__":
     CHECKS = [every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]
     sys.exit(run_cases("web_home", [
         the_advice_saves_a_film_that_needs_two_disks, the_advice_saves_a_film_that_needs_one_disk,
         the_next_step_is_the_most_urgent, each_dangerous_raid_is_named,
         trustees_count_once_they_have_accepted, a_revoked_member_is_told,
+        tonights_amount_is_packed_from_the_spool, home_asks_to_send_new_proxy_clips,
         a_kit_sends_parcels_and_a_member_receives_them, *CHECKS,
     ], short=[the_advice_saves_a_film_that_needs_two_disks, *CHECKS]))

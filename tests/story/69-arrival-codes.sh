@@ -32,7 +32,7 @@ wrong=${code%?}$(printf %s "${code#??????????}" | tr 0-9 1-90)
 that "a_mistyped_code__is_named" fails 3 "$wrong" one send --arrived "$code" "$wrong"
 that "another_kits_code__is_named" fails 3 "$other_code" one send --arrived "$other_code"
 that "an_unknown_number__is_named" fails 3 111-222-333 one send --arrived "$code" 111-222-333
-that "a_message__needs_a_code" fails 3 "no code" one send --arrived "arrived:
+that "a_message__needs_a_code" fails 2 "no code" one send --arrived "arrived:
 $first"
 that "  and_nothing_was_recorded" says "$first: packed" one status
 
@@ -43,6 +43,7 @@ that "  its_number_does_not" says "$second: not sent with this key" one status
 that "  the_other_kit_takes_it_too" \
     says "$other  arrived, confirmed" two send --arrived "codes: $code $other_code"
 that "  and_so_does_a_member" says '"confirmed":true' as admin --json send --arrived "$code"
+that "the_groups__may_be_reversed" says confirmed one send --arrived "${code#*-}-${code%-*}"
 that "a_number__keeps_a_confirmation" says confirmed one send --arrived "$first"
 that "a_number__cannot_be_checked" says "cannot be checked" one send --arrived "$second"
 that "  and_is_only_told" says "$second: arrived, as you were told" one status

@@ -50,7 +50,7 @@ export async function enterCodes(key: Key): Promise<string[]> {
         answer.other_codes.length > 0 && big(say(
             _("Codes that this key does not know: %s. Pass the message on to the other senders."),
             answer.other_codes.length)),
-        big(_("If the receiver also asks for parcels, choose “Make lost parcels again”.")),
+        big(_("If the receiver asks for parcels, or an uploaded roll gets no code, choose “Make lost parcels again”.")),
         actions(button("done", _("Continue"), done, "main"))]);
     return answer.rolls.map((roll) => roll.number);
 }

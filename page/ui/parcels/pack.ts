@@ -42,7 +42,7 @@ function earlyRollsNote(plan: PackAnswer, hasTicked: boolean): Content {
             : _("The proxy clips and sound need %s, and do not all fit."), amount(plan.early_bytes)));
     if (plan.exit !== 0 || plan.left_bytes === 0 || hasTicked)
         return false;
-    return big(plan.rolls?.some((roll) => roll.early && roll.state === "only-here")
+    return big(plan.rolls?.some((roll) => roll.early && roll.state !== "arrived")
         ? _("All waiting proxy clips and sound fit. Originals fill the rest.")
         : _("No proxy clips are waiting, so this is only a part of the originals. Make proxy clips when you back up a card."));
 }

@@ -76,7 +76,7 @@ async function packAgain(key: Key, status: Status) {
             field("numbers", _("The numbers that the receiver asks for"),
                 { required: true, dir: "ltr", maxlength: 1000 }),
             wrong(refused && [_("Type only numbers, like this:"), " ", readOut("3,4,6-9")]),
-            small(_("To repeat everything from one number on, add a dash:"), " ", readOut("7-")),
+            small(_("If nothing came after parcel 6, for example, type:"), " ", readOut("7-")),
             actions(submit(_("Continue")), back(done)),
             lost.length > 0 && choice("no-numbers", "parcel", _("The receiver has no numbers"),
                 say(ticked.length > 0 ? _("Repeat the ticked rolls: %s")

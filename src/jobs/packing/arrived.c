@@ -2,6 +2,7 @@
  *
  * `safelight send --arrived`: records what the receiver has reported. Later runs skip these rolls.
  */
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -75,20 +76,35 @@ static sl_rc add_argument(struct sl_packing *run, struct sl_arrival_report *repo
     return sl_buf_put(&report->text, sl_view_of(" "), err);
 }
 
-static sl_rc accept_code(struct sl_packing *run, struct sl_arrival_report *report, const char *code,
-                         struct sl_err *err)
+/* A messenger may show the two groups in reverse order, in right-to-left text. */
+static bool matches_code(const char *expected, const char *typed)
+{
+    char reversed[SL_ARRIVAL_CODE_TEXT];
+
+    (void)snprintf(reversed, sizeof reversed, "%.5s-%.5s", expected + 6, expected);
+    return strcmp(expected, typed) == 0 || strcmp(reversed, typed) == 0;
+}
+
+static sl_rc accept_code(struct sl_packing *run, struct sl_arrival_report *report,
+                         const struct sl_typed_arrival_code *code, struct sl_err *err)
 {
     struct sl_parcels_sent *result = run->result;
 
     for (size_t roll = 0; roll < run->source->roll_count; roll++) {
-        if (strcmp(report->expected[roll], code) == 0) {
+        if (matches_code(report->expected[roll], code->text)) {
             set_roll_as_arrived(run, roll, true);
             return SL_OK;
         }
     }
+    if (code->is_mistyped)
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("arrival-code-mistyped", .name = code->text),
+                          _("the code '%s' has a mistake, so nothing was recorded\n"
+                            "  ask the receiver for its ten digits again"),
+                          code->text);
     SL_TRY(sl_array_grow((void **)&result->other_codes, result->other_code_count,
                          &report->other_capacity, sizeof *result->other_codes, err));
-    memcpy(result->other_codes[result->other_code_count++], code, sizeof *result->other_codes);
+    memcpy(result->other_codes[result->other_code_count++], code->text,
+           sizeof *result->other_codes);
     return SL_OK;
 }
 
@@ -105,14 +121,8 @@ static sl_rc accept_codes(struct sl_packing *run, struct sl_arrival_report *repo
         sl_arrival_code_compute(run->prod.vault->production, &run->source->rolls[i].id,
                                 report->expected[i]);
     const char *text = (const char *)report->text.at;
-    for (size_t offset = 0; sl_arrival_code_find_next(text, &offset, &code);) {
-        if (code.is_mistyped)
-            return sl_fail_as(err, SL_E_MISSING, SL_TAG("arrival-code-mistyped", .name = code.text),
-                              _("the code '%s' has a mistake, so nothing was recorded\n"
-                                "  ask the receiver for its ten digits again"),
-                              code.text);
-        SL_TRY(accept_code(run, report, code.text, err));
-    }
+    for (size_t offset = 0; sl_arrival_code_find_next(text, &offset, &code);)
+        SL_TRY(accept_code(run, report, &code, err));
     if (run->result->roll_count == 0 && run->result->other_code_count > 0)
         return sl_fail_as(err, SL_E_MISSING,
                           SL_TAG("arrival-code-unknown", .name = run->result->other_codes[0]),
@@ -126,10 +136,10 @@ static sl_rc accept_codes(struct sl_packing *run, struct sl_arrival_report *repo
         report->told.count = 0;
     if (run->result->roll_count > 0 && (is_message || !report->has_unknown_number))
         return SL_OK;
-    if (report->no_roll.rc != SL_OK)
+    if (report->no_roll.rc != SL_OK && (!is_message || run->source->kind->find_roll != NULL))
         return sl_fail_as(err, report->no_roll.rc, SL_CAUSE(&report->no_roll), "%s",
                           report->no_roll.text);
-    return sl_fail_as(err, SL_E_MISSING, SL_TAG("arrival-code-missing"),
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("arrival-code-missing"),
                       _("this text has no code, so nothing was recorded\n"
                         "  ask the receiver for the ten-digit code of each roll that has arrived"));
 }

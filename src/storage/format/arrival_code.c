@@ -20,8 +20,9 @@
 
 static void format_code(uint64_t value, char ret[SL_ARRIVAL_CODE_TEXT])
 {
-    snprintf(ret, SL_ARRIVAL_CODE_TEXT, "%05u-%05u",
-             (unsigned)(value / HALF_MODULUS % HALF_MODULUS), (unsigned)(value % HALF_MODULUS));
+    (void)snprintf(ret, SL_ARRIVAL_CODE_TEXT, "%05u-%05u",
+                   (unsigned)(value / HALF_MODULUS % HALF_MODULUS),
+                   (unsigned)(value % HALF_MODULUS));
 }
 
 void sl_arrival_code_compute(const uint8_t production[SL_PRODUCTION_BYTES],
