@@ -5,7 +5,6 @@ import os
 import pathlib
 import re
 import shutil
-import shutil
 import sys
 
 from app_production import files_in
@@ -195,6 +194,21 @@ def pack_for_a_courier(laptop: Laptop, window: Window) -> None:
     window.look("send-abroad")
 
 
+def repeat_a_lost_batch(laptop: Laptop, window: Window) -> None:
+    window.click("again")
+    window.has("[data-does=no-numbers]")
+    window.look("parcels-again")
+    shutil.rmtree(f"{laptop.person}/parcels")  # The whole batch is lost.
+    window.click("no-numbers")
+    window.click("here")
+    window.click("pack")
+    window.click("done")
+    window.click("again")
+    window.answer("parcels-again", numbers="99")
+    window.click("here")
+    window.reads("made no parcel with that number")
+
+
 def enter_codes(window: Window, message: str) -> None:
     """The member has packed nothing, and learns from the codes what the kit has sent."""
     window.place("keepers")
@@ -240,18 +254,7 @@ def a_kit_sends_parcels_and_a_member_receives_them(laptop: Laptop) -> None:
     window.click("pack")
     window.reads("Folder: parcels, in your personal folder")
     window.click("done")
-    window.click("again")
-    window.has("[data-does=no-numbers]")
-    window.look("parcels-again")
-    shutil.rmtree(f"{laptop.person}/parcels")  # The whole batch is lost.
-    window.click("no-numbers")
-    window.click("here")
-    window.click("pack")
-    window.click("done")
-    window.click("again")
-    window.answer("parcels-again", numbers="99")
-    window.click("here")
-    window.reads("made no parcel with that number")
+    repeat_a_lost_batch(laptop, window)
     window.place("keepers")  # That result stays unread, and belongs to the kit alone.
     window.click("member-key")
     laptop.plug("KEY", "maker")

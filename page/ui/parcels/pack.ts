@@ -38,8 +38,10 @@ function packingProblem(answer: PackAnswer): Content {
 /** Says whether tonight's amount holds what must not wait. */
 function earlyRollsNote(plan: PackAnswer, hasTicked: boolean): Content {
     if (plan.early_rolls_left > 0)
-        return warning(say(hasTicked ? _("The ticked rolls, proxy clips and sound need %s, and do not all fit.")
-            : _("The proxy clips and sound need %s, and do not all fit."), amount(plan.early_bytes)));
+        return warning(say(hasTicked
+            ? _("The ticked rolls, proxy clips and sound need %s, and do not all fit.")
+            : _("The proxy clips and sound need %s, and do not all fit."),
+        amount(plan.early_bytes)));
     if (plan.exit !== 0 || plan.left_bytes === 0 || hasTicked)
         return false;
     return big(plan.rolls?.some((roll) => roll.early && roll.state !== "arrived")

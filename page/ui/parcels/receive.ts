@@ -35,7 +35,8 @@ function chooseParcels() {
 
 function receivedView(one: Run, answer: ReceiveAnswer, done: (next: "more" | "footage") => void) {
     // On an ordinary night, the parcels end in the middle of an original.
-    const { rolls } = answer, isComplete = answer.exit === 0 || failedWith(answer, "rolls-continue");
+    const { rolls } = answer;
+    const isComplete = answer.exit === 0 || failedWith(answer, "rolls-continue");
     const more = (text: string, kind: string) => button("more", text, () => done("more"), kind);
     if (rolls === undefined || answer.code === "missing")
         return [heading(_("The parcels were not received")),

@@ -29,7 +29,8 @@ function messageToCopy(id: string, message: string) {
                 (copying().worked ? _("Copied. Paste it into a message to the sender.")
                     : _("Press Ctrl+C to copy it.")))),
         make("p paper", { id, dir: "ltr", lang: "en" },
-            message.trim().split(/(\s)/).map((word) => word.trim() ? make("span", {}, word) : word)));
+            message.trim().split(/(\s)/).map((word) =>
+                word.trim() ? make("span", {}, word) : word)));
 }
 
 function receivedRollRow(roll: ReceivedRoll) {

@@ -130,7 +130,8 @@ function parcelRollList(status: Status) {
     };
     return [listPanel(say(_("Rolls known to have arrived: %s of %s"), rolls.filter(rank).length,
         rolls.length), rolls.length > 0 && small(_("Tick a roll to send it first.")),
-    rolls.length === 0 && soft(_("No roll was found.")),
+    rolls.length === 0 && soft(_("No roll was found."), " ", !status.can_read &&
+        _("Rolls of an earlier kit, or of another one, may be waiting. Send them with that kit, or with a member's key.")),
     shown.map((roll) => parcelRollRow(roll, known.get(roll.number)))),
     shown.length < rolls.length && actions(
         button("all-rolls", [_("Show all rolls"), " (", digits(rolls.length), ")"], showAll))];

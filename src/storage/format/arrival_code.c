@@ -111,11 +111,21 @@ static struct digit_groups read_groups(const char *text, unsigned wanted_digits)
     return g;
 }
 
-/* A message also has dates, telephone numbers, and ranges of parcels before their "(series". */
+/* In every language, the numbers of parcels come before something like "(series 3fa9c01e)". */
+static bool is_range_of_parcels(const struct digit_groups *g)
+{
+    const char *rest = g->end + strspn(g->end, "0123456789,-");
+
+    if (strncmp(rest, " (", 2) != 0)
+        return false;
+    rest = strchr(rest + 2, ' ');
+    return rest != NULL && strspn(rest + 1, "0123456789abcdef") == 8;
+}
+
+/* A message also has dates and telephone numbers. */
 static bool resembles_code(const struct digit_groups *g)
 {
-    if (g->digits + 1 < CODE_DIGITS || g->digits > CODE_DIGITS + 1 ||
-        strncmp(g->end + strspn(g->end, "0123456789,-"), " (", 2) == 0)
+    if (g->digits + 1 < CODE_DIGITS || g->digits > CODE_DIGITS + 1)
         return false;
     return g->groups == 1 ? g->digits == CODE_DIGITS
                           : g->groups == 2 && g->longest <= HALF_DIGITS + 1;
@@ -133,7 +143,7 @@ bool sl_arrival_code_find_next(const char *text, size_t *offset, struct sl_typed
             g = read_groups(at, CODE_DIGITS - 1);
         if (g.groups == 0) {
             read_character(&at);
-        } else if (g.digits == 9 && g.groups == 3 && g.longest == 3) {
+        } else if ((g.digits == 9 && g.groups == 3 && g.longest == 3) || is_range_of_parcels(&g)) {
             at = g.end; /* A roll's number is skipped whole, so that its end cannot begin a code. */
         } else if (is_message && (!is_valid || *g.end == ':') && !resembles_code(&g)) {
             at = read_groups(at, 1).end;
