@@ -67,13 +67,14 @@ class Hideout:
 
 @dataclass
 class Series:
-    """The parcels of one sender."""
+    """The parcels of one sender. Uploads and couriers have a series each, and can replace each
+    other's parcels."""
     sender: str
-    count: int = 0
+    counts: dict = empty(dict)  # the highest number in each series
     damaged: bool = False
     rolls: set = empty(set)
     arrived: set = empty(set)  # the rolls that the latest receiver reported
-    again: str = ""  # the parcels that it asked for
+    again: list = empty(list)  # the parcels that it asked for, in each series
     confirmed: set = empty(set)  # the rolls that the sender has marked as arrived
     not_repeated: set = empty(set)  # those of them that a later courier has left out
 

@@ -40,8 +40,8 @@ def pack(life, home, courier=""):
     packed = set(rolls_with(model, [row["number"] for row in result.json.get("rolls", [])
                                     if row["state"] != "only-here"]))
     if result.json.get("series"):
-        series = model.series.setdefault(result.json["series"], Series(home))
-        series.count = max([series.count, *result.json["numbers"]])
+        series, name = model.series.setdefault(home, Series(home)), result.json["series"]
+        series.counts[name] = max([series.counts.get(name, 0), *result.json["numbers"]])
         series.rolls |= packed & due
         packed |= series.confirmed
         if courier:
@@ -52,14 +52,15 @@ def pack(life, home, courier=""):
 @event
 def damage(life, how, index="-1"):
     """One of the uploaded parcels is dropped, cut, altered or renamed: `damage:cut,0`."""
-    parcels = [path for series in life.model.series  # their names are random, but not this order
-               for path in sorted((life.machine.files / UPLOADS).glob(f"{series}-*.bin"))]
+    # The names of the series are random, but this order is not.
+    parcels = [(series, path) for series in life.model.series.values() for name in series.counts
+               for path in sorted((life.machine.files / UPLOADS).glob(f"{name}-*.bin"))]
     require(parcels and how in ("drop", "cut", "alter", "rename"))
-    parcel = parcels[int(index) % len(parcels)]
+    series, parcel = parcels[int(index) % len(parcels)]
     if how == "rename":
         parcel.rename(parcel.with_suffix(".download"))
         return
-    life.model.series[parcel.name[:8]].damaged = True
+    series.damaged = True
     data = parcel.read_bytes()
     half = len(data) // 2
     if how == "drop":
@@ -86,10 +87,13 @@ def receive(life, home):
                                 if row["state"] == "absent"])
     model.homes[home].received |= set(arrived)
     rows = {row["series"]: row for row in result.json.get("series", [])}
-    for name, series in model.series.items():
-        row = rows.get(name, {"again": "", "count": 0})
-        series.again, series.arrived = row["again"], series.rolls & set(arrived)
-        if not series.damaged or not series.again and row["count"] >= series.count:
+    for series in model.series.values():
+        series.again = [rows[name]["again"] for name in series.counts
+                        if rows.get(name, {}).get("again")]
+        series.arrived = series.rolls & set(arrived)
+        knows_all = all(rows.get(name, {}).get("count", 0) >= count
+                        for name, count in series.counts.items())
+        if not series.damaged or not series.again and knows_all:
             missing = [roll for roll in series.rolls - series.arrived - model.homes[home].given_up
                        if is_trusted(life, roll)]
             elsewhere = series.not_repeated.intersection(absent) - model.homes[home].received
@@ -110,8 +114,8 @@ def telephone(life, home):
     model = life.model
     life.owner(home)
     for series in model.series.values():
-        if series.sender == home and series.again:
-            life.run(home, "send", "--parcels", UPLOADS, "--again", series.again)
+        for numbers in series.again if series.sender == home else ():
+            life.run(home, "send", "--parcels", UPLOADS, "--again", numbers)
         if series.sender == home and series.arrived:
             numbers = sorted(model.items[roll].number for roll in series.arrived)
             if life.run(home, "send", "--arrived", *numbers).ok:

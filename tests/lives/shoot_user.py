@@ -34,7 +34,7 @@ class User:
     def __init__(self, machine, plan):
         self.plan = plan
         self.world = World(machine, plan.need, plan.trustees, 2 if plan.sends else 1)
-        self.senders = set()  # the keys that have packed parcels
+        self.senders = set()  # the keys that have packed parcels from this set
         self.keys, self.old_kits = [], []
         self.kits_made = 0
         self.advice = {}  # the latest rotation that each key has shown
@@ -89,6 +89,7 @@ class User:
     def add_set(self):
         self.world.expect(self.was_warned, "full-without-warning", "no verdict had warned of it")
         self.was_warned = False
+        self.senders = set()  # The editor is rightly warned of new keepers.
         self.full_disks = self.world.at(ON_SET)  # This command says to update and store them.
         command = ("keeper", "add", "--new-set", *self.buy_set())
         if self.plan.has_kits:
