@@ -5,6 +5,9 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 
+# A folder inside the personal folder gets no proxy roll by itself.
+mkdir cards && HOME="$work/cards"
+
 shoot() { # ROLL FILE...
     roll=$1
     shift

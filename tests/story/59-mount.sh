@@ -100,8 +100,9 @@ that "the_story__has_a_roll" offload card
 clip other/B1.MXF 1 && that "the_story__has_another_one" offload other B001
 
 that "mount__shows_what_there_is" look_at
-that "mount__shows_rolls_as_folders" is "$(cd look && echo ./*/*)" "./camera/A001 ./camera/B001"
-that "mount__says_what_it_shows" grep -q "rolls: 2" .look
+that "mount__shows_rolls_as_folders" is "$(cd look && echo ./*/*)" \
+    "./camera/A001 ./camera/A001-proxies ./camera/B001"
+that "mount__says_what_it_shows" grep -q "rolls: 3" .look
 names() { (cd "$1" && find . -mindepth 1 -printf '%y %s %T@ %P\n' | sed 's/^d [0-9]*/d/' | sort); }
 names card >.names
 names look/camera/A001 | grep -avE ' (ascmhl|safelight-report)(/|$)' >.seen

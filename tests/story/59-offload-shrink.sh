@@ -120,7 +120,8 @@ exits 2 "shrink__does_not_clear_its_card" shrink two D001 --clear
 long_form || the_end
 
 pulled() {
-    at_second_clip "mkdir away && mv two/* away && cp -r mixed/* two" && shrink two D001 &&
+    at_second_clip "cp -a two away && : >two/$clips/C0012.MP4 && cp -r mixed/* two" &&
+        shrink two D001 &&
         is "$(summary)" "True 1 True C0012.MP4" && rm -r two && mv away two && continues D001
 }
 that "another_card_in_the_reader__is_not_mistaken_for_the_first" pulled

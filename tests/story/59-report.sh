@@ -92,7 +92,8 @@ set_of_rolls() {
     mkdir set && on_set offload two --to sound --roll P001 --proxies &&
         abroad report camera sound --out set && no_picture set &&
         python3 "$SL_SOURCE/tests/report/read_set.py" set/rolls.json \
-            "(totals['rolls'], totals['proxy_rolls'], totals['files']) == (3, 1, 7)" &&
+            "(totals['rolls'], totals['proxy_rolls'], totals['files']) == (4, 2, 7)
+            and totals['unsafe_rolls'] == 0" &&
         abroad report camera --report-pictures >with.html && is "$(pictures with.html)" "$both"
 }
 that "report_of_a_set__has_them_only_where_asked_and_counts_no_proxy_clips" set_of_rolls

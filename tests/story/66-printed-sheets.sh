@@ -155,7 +155,7 @@ that "the_same_line__once_more" types "$line" /media/card "$work/card"
 that "  takes_the_tape_off__where_the_disks_are_what_was_said" \
     orders "safe to format: A001, if 5 disks are what you said"
 that "the_line_that_makes_small_copies__counts_as_well" \
-    types "$line --proxies" /media/card "$work/card"
+    types "$line --shrink" /media/card "$work/card"
 that "the_line_that_clears__says_what_it_cannot_clear" \
     ends 5 "$line --clear" /media/card "$work/card"
 that "  a_folder_on_this_computer" hears "not overwritten"

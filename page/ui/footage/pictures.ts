@@ -96,7 +96,7 @@ async function examine(previews: Previews, clip: Clip, withPicture: boolean) {
             await still(clip.thumbnail);
     // A stored report may give a take's time by the clock, instead of its timecode.
     const needsFacts = !reported?.facts.seconds || clip.kind === "sound";
-    for (const file of clip.proxy ? [clip.proxy, clip] : [clip]) {
+    for (const file of clip.proxy && clip.kind === "video" ? [clip.proxy, clip] : [clip]) {
         const needsFrame = withPicture && !picture && clip.kind === "video";
         if (!needsFacts && !needsFrame)
             break;

@@ -69,6 +69,9 @@ function sharedName(file: StoredFile, suffix = /$/) {
     return stemOf(file).toUpperCase().replace(suffix, "").replace(/^G[HLX](\d{6})$/, "GL$1");
 }
 
+const inRoll = (file: StoredFile) => "/" + file.path.split("/").slice(2).join("/");
+const rollOf = (file: StoredFile) => file.path.split("/", 2).join("/");
+
 /** Returns a function that finds a clip's companion. Of namesakes, only a neighbour will do. */
 function companions(files: StoredFile[], suffix: RegExp, clips: StoredFile[]) {
     const counts = new Map<string, number>();
@@ -79,7 +82,6 @@ function companions(files: StoredFile[], suffix: RegExp, clips: StoredFile[]) {
         const name = sharedName(file, suffix);
         byName.set(name, [...byName.get(name) ?? [], file]);
     }
-    const inRoll = (file: StoredFile) => "/" + file.path.split("/").slice(2).join("/");
     return (clip: StoredFile) => {
         const found = byName.get(sharedName(clip)) ?? [];
         return found.length === 1 && counts.get(sharedName(clip)) === 1 ? found[0]
@@ -108,18 +110,38 @@ function joinSequences(files: StoredFile[], roll: string): Clip[] {
     return [...clips.values()];
 }
 
+/** A clip may have a proxy in its own roll and in each proxy roll. The last one is played. */
+function attachProxies(all: Clip[], originals: Clip[], roll: string) {
+    const attached = new Set<StoredFile>();
+    const attach = (clip?: Clip, proxy?: StoredFile) => {
+        if (clip && proxy)
+            attached.add(clip.proxy = proxy);
+    };
+    const proxies = all.filter((one) => one.kind === "video" && PROXY.test(one.path));
+    for (const from of new Set(proxies.map(rollOf))) {
+        const proxyOf =
+            companions(proxies.filter((one) => rollOf(one) === from), /(S0\d|_PROXY)$/, originals);
+        for (const clip of originals)
+            attach(clip, proxyOf(clip));
+    }
+    const sounds = all.filter((one) => one.kind === "sound"), takes = new Map<string, Clip>();
+    for (const take of sounds.filter((one) => rollOf(one) === roll))
+        takes.set(inRoll(take), take)
+            .set(inRoll(take).replace(/([^/]*)\.\w+$/, "Proxy/$1.m4a"), take);
+    for (const copy of sounds.filter((one) => rollOf(one) !== roll))
+        attach(takes.get(inRoll(copy)), copy);
+    return attached;
+}
+
 export function contentOf(roll: string, files: StoredFile[]): RollContent {
     const all = joinSequences(
         files.filter(({ path }) => !REPORT.test(path) && !CHECKSUMS.test(path)), roll);
-    const videos = all.filter((one) => one.kind === "video");
-    const originals = videos.filter((one) => !PROXY.test(one.path));
-    const proxyOf =
-        companions(videos.filter((one) => PROXY.test(one.path)), /(S0\d|_PROXY)$/, originals);
+    const originals = all.filter((one) => one.kind === "video" && !PROXY.test(one.path));
     const thumbnailOf =
         companions(all.filter((one) => THUMBNAIL.test(one.path)), /T01$/, originals);
     for (const clip of originals)
-        Object.assign(clip, { proxy: proxyOf(clip), thumbnail: thumbnailOf(clip) });
-    const proxies = new Set(videos.map((one) => one.proxy));
+        clip.thumbnail = thumbnailOf(clip);
+    const proxies = attachProxies(all, originals, roll);
     const isClip = (one: Clip) => one.kind !== "other" && !proxies.has(one);
     return {
         clips: all.filter(isClip), others: all.filter((one) => !isClip(one)),

@@ -188,8 +188,8 @@ static struct sl_verdict_line_text format_verdict_line(const struct sl_report_ro
     const struct sl_verdict *v = roll->verdict;
     struct sl_verdict_line line = { 0 };
 
-    (v != NULL && v->kept ? sl_verdict_line_add_folder
-                          : sl_verdict_line_add_card)(&line, roll->path, v != NULL && v->safe);
+    (v != NULL && v->kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(
+        &line, roll->path, v != NULL && (v->safe || v->kept));
     if (v != NULL)
         sl_verdict_line_add_conditions(&line, v->said_disks, &roll->unplugged);
     return sl_verdict_line_build_text(&line, true);

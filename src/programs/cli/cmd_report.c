@@ -99,8 +99,8 @@ static void record_roll(void *ctx, const struct sl_report_roll *roll)
         sl_cli_json_message(output->writer, "why", roll->why);
     }
     if (v != NULL) { /* If a roll has no verdict, the command fails and prints no verdict line. */
-        (v->kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(&output->cards,
-                                                                          roll->path, v->safe);
+        (v->kept ? sl_verdict_line_add_folder
+                 : sl_verdict_line_add_card)(&output->cards, roll->path, v->safe || v->kept);
         sl_verdict_line_add_conditions(&output->cards, v->said_disks, &roll->unplugged);
         sl_cli_verdict_json(output->writer, v, &roll->unplugged);
         sl_json_put_bool(output->writer, "kept", v->kept);
