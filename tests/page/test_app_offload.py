@@ -359,6 +359,62 @@ def disks_that_are_pulled_together_count_as_one(laptop: Laptop) -> None:
         assert "A safe card needs" not in page.text("#keeper-results")
 
 
+def proxies_follow_the_verdict_and_continue_after_a_stop(laptop: Laptop) -> None:
+    """The page locks meanwhile. The disks are ejected only at the end."""
+    desk = Desk(laptop)
+    if not shutil.which("ffmpeg") or not (app.PAGE.parent / "sources/mediabunny").exists():
+        raise Skip("no ffmpeg, or the app was built without mediabunny")
+    subprocess.run(["ffmpeg", "-v", "error", "-f", "lavfi", "-i", "testsrc=s=320x180:r=25:d=1",
+                    "-pix_fmt", "yuv420p", desk.card("G001", 5000) / CLIP / "G001C002.MP4"],
+                   check=True)
+
+    def back_up_card() -> None:
+        page.list_folder(desk.places["G001"])
+        page.reads("for about 1 minute", ".proxy-choice")
+        page.see("roll")
+        name_card(page, desk.places["G001"], "G001")
+        page.start_copying()
+        page.pull("pull-card", "G001")
+        for name in KEEPERS:
+            page.cycle_disk(name)
+        page.return_card("G001")
+
+    with Assistant(desk, *KEEPERS) as page:
+        page.run("""window.hang = "VideoDecoder.prototype.flush = () => new Promise(() => {});";
+            const address = URL.createObjectURL, scripts = new Map();
+            URL.createObjectURL = (blob) => {
+                const url = address(blob); scripts.set(url, blob); return url; };
+            const policy = trustedTypes.createPolicy("test", { createScriptURL: (url) => url });
+            window.Worker = class extends Worker { constructor(url, options) {
+                const script = hang && scripts.get(String(url));
+                super(script ? policy.createScriptURL(address(new Blob([hang, script]))) : url,
+                      options); } }; true""")
+        back_up_card()
+        page.see("making-proxies")
+        line = page.text("#report-line")
+        assert page.filled() == {"amber"} and page.count("[data-does=next-card]") == 0
+        assert "Eject" not in page.text() and "format the card" not in page.text()
+        page.run("guard.touched -= 601000; guardWork(false)")
+        page.at("locked")
+        page.click("on")
+        page.at("making-proxies")
+        page.click("stop")
+        page.reads("G001C002", "#proxy-results")
+        assert page.filled() == {"amber"} and page.text("#report-line") == line
+        page.run("hang = ''")
+        page.click("resume-proxies")
+        back_up_card()
+        page.reads("Proxy clips made: 1")
+        page.see("safe", "proxies-made")
+        page.click("send-tonight")
+        page.has("[data-parcels]", 2)
+    assert len(laptop.say("maker", "ls")["entries"][1:]) == 2
+    laptop.say("maker", "restore", "G001-proxies", "back")
+    assert subprocess.check_output(
+        ["ffprobe", "-v", "error", "-count_frames", "-show_entries", "stream=nb_read_frames",
+         "-of", "csv=p=0", *laptop.top.glob("back/**/G001C002.*")]).split() == [b"25"]
+
+
 def an_assistant_with_a_kit_needs_15_clicks(laptop: Laptop) -> None:
     """The first card of a day. No shard is renamed, or read before the unplugging. Then a disk is
     full, which is said before any unplugging."""
@@ -509,6 +565,7 @@ sys.exit(run_cases("app_offload", [
     a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not,
     a_killed_tab_proves_nothing_and_the_offload_resumes, two_of_three_disks_are_enough_on_set,
     disks_that_are_pulled_together_count_as_one,
+    proxies_follow_the_verdict_and_continue_after_a_stop,
     each_question_takes_a_no, a_member_backs_up_without_a_kit,
     trash_and_placeholders_are_named_before_the_copy,
     window.every_screen_fits_and_speaks_every_language, window.axe_finds_nothing_on_any_screen
