@@ -24,7 +24,7 @@ export class ConverterWorker {
         this.end();
         script ??= unpacked(SCRIPT_ID).then((text) => workerScript("converter", text));
         this.worker = script.then((url) => new Worker(url));
-        this.worker.then((worker) => worker.postMessage(null, [port]));
+        this.worker.then((worker) => worker.postMessage({ type: "port" }, [port]));
     }
 
     end() {
