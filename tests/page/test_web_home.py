@@ -224,6 +224,22 @@ def enter_codes(window: Window, message: str) -> None:
     window.has("[data-parcels=arrived]", 2)
 
 
+def plan_to_send_one_clip(window: Window) -> None:
+    window.place("footage")
+    window.has("[data-does=clip]", 2)
+    window.click("clip")
+    window.click("send-clip")
+    window.reads("Chosen clips and rolls: 1")
+    window.look("send-clip")
+    window.click("upload")
+    window.click("yes")
+    window.click("here")
+    window.reads("Parcels: 3")  # The entries go twice, and only one roll has a parcel.
+    window.click("back")
+    window.click("remove-clip")
+    window.reads("Do this every night")
+
+
 def receive_status(laptop: Laptop, window: Window, source: object) -> int:
     """How the server answers a request that did not pass the screen's own check."""
     return int(window.run(f"""host.post("/run", {{ errand: "receive", session: world.session,
@@ -261,6 +277,7 @@ def a_kit_sends_parcels_and_a_member_receives_them(laptop: Laptop) -> None:
     window.has("[data-does=receive-parcels]")
     window.click("send-abroad")
     window.reads("A002")
+    plan_to_send_one_clip(window)
     for name in DISKS[::2]:
         laptop.pull(name)
     window.place("home")

@@ -15,6 +15,7 @@ import { draw, within } from "../core/screen";
 import { amount, facts, named, plain, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { startTask } from "../keepers/parts";
+import { sendClipButton } from "../parcels/send";
 import { showUndecidedWork } from "../people/undecided_work";
 import { type Library } from "./footage";
 import { clipLength, formatTime } from "./grid";
@@ -181,6 +182,7 @@ function clipPanel(library: Library, playing: Playing) {
             () => aside(() => saveClip(clip, key)), isMain ? "main" : ""),
         encryptClip && button("seal", _("Encrypt for someone"),
             () => aside(() => encryptClip(clip, key))),
+        host.canWrite && sendClipButton(clip.path),
         [proxyReason, source?.obstacle].includes("too-large") && savedWith(clip) &&
             button("play-saved", _("Play the saved clip"), () => playClip(library, clip))),
         small(_("A saved clip is not encrypted.")),

@@ -13,6 +13,7 @@ import { trouble } from "../core/messages";
 import {
     big, heading, listPanel, pageHead, pill, small, soft, warning, wrong,
 } from "../core/parts";
+import { nameOf } from "../core/paths";
 import { type Back, BACK, draw, go, moment, question, show } from "../core/screen";
 import { sessionState } from "../core/session";
 import { type Status, type StatusRoll } from "../core/status";
@@ -32,10 +33,16 @@ const TICKED_MAX = 50; // The window runs no command with many more arguments.
 const sending = sessionState(() => ({
     /** The numbers of the ticked rolls. They stay ticked, because a roll may take several runs. */
     chosen: new Set<string>(),
+    /** The paths of the clips that were chosen under "Footage". */
+    clips: new Set<string>(),
     /** The keys whose user has answered whether a key is abroad. */
     asked: new Set<string>(),
     showsAll: false,
 }));
+
+function isChoiceFull() {
+    return sending().chosen.size + sending().clips.size >= TICKED_MAX;
+}
 
 /** Parcels are of no use if every key that reads them is taken together with the disks. */
 async function askKeyAbroad(key: Key, status: Status): Promise<boolean> {
@@ -109,7 +116,7 @@ function parcelRollRow(roll: ParcelRoll, known: StatusRoll | undefined) {
     return make("div row", { id: "roll-" + number, "data-parcels": roll.parcels },
         make("label check grow", {},
             make("input", { type: "checkbox", checked: chosen.has(number), onchange,
-                disabled: !chosen.has(number) && chosen.size >= TICKED_MAX }),
+                disabled: !chosen.has(number) && isChoiceFull() }),
             make("span", {}, make("b", {}, readOut(number)), small(facts(
                 known?.readable && named(known.roll), known && daysAgo(known.claimed),
                 roll.proxy && _("proxy clips or sound"),
@@ -137,12 +144,25 @@ function parcelRollList(status: Status) {
         button("all-rolls", [_("Show all rolls"), " (", digits(rolls.length), ")"], showAll))];
 }
 
+function chosenClipList(paths: string[]) {
+    const remove = (path: string) => () => {
+        sending().clips.delete(path);
+        draw();
+    };
+    return paths.length > 0 && listPanel(_("Clips that go first"), "", paths.map((path) =>
+        make("div row chosen-clip", {}, make("b grow", {}, named(nameOf(path))),
+            button("remove-clip", _("Remove"), remove(path)))));
+}
+
 function sendView(key: Key, status: Status) {
     const rolls = status.parcel_rolls;
     const chosen = rolls.filter((roll) => sending().chosen.has(roll.number));
-    const fields = Object.fromEntries(chosen.map((roll, i) => ["each" + i, roll.number]));
-    const ticked = chosen.length > 0 &&
-        say(_("Ticked rolls: %s. Other originals are left out."), chosen.length);
+    const clips = key.kit ? [] : [...sending().clips];
+    const names = [...clips, ...chosen.map((roll) => roll.number)];
+    const fields = Object.fromEntries(names.map((name, i) => ["each" + i, name]));
+    const ticked = names.length > 0 && say(clips.length > 0
+        ? _("Chosen clips and rolls: %s. Other originals are left out.")
+        : _("Ticked rolls: %s. Other originals are left out."), names.length);
     const away = status.keepers.filter((one) => one.away && !one.lost);
     const then = (step: Promise<unknown>) => step.then(() => go(sendAbroad, key));
     const pack = (courier: boolean) => () => then(askKeyAbroad(key, status)
@@ -161,7 +181,7 @@ function sendView(key: Key, status: Status) {
                 ticked || _("Everything that has not arrived yet."), pack(true))),
         big(_("Parcels never make a card safe to format. Keep the disks.")),
         away.length > 0 && soft(awayWords(away.map((one) => one.name))),
-        parcelRollList(status),
+        chosenClipList(clips), parcelRollList(status),
         key.kit && actions(small(_("A kit sends only the rolls that it has backed up here.")),
             button("member-key", _("Use a member's key"),
                 () => requireMemberKey().then(() => goTo("keepers", sendAbroad)), "link"))];
@@ -183,4 +203,12 @@ export async function sendAbroad(key: Key): Promise<unknown> {
     await trouble(() => _("Send abroad"), status);
     await host.chooseKeepers(true);
     return go(sendAbroad, key);
+}
+
+/** Returns nothing if no more clips can be chosen. */
+export function sendClipButton(path: string) {
+    return !isChoiceFull() && button("send-clip", _("Send abroad"), () => {
+        sending().clips.add(path);
+        goTo("keepers", sendAbroad);
+    });
 }
