@@ -17,6 +17,7 @@
 #include "keepers/list.h"
 #include "restore/holders.h"
 #include "select/plug_in.h"
+#include "select/proxies.h"
 #include "transfer/ledger_verified.h"
 #include "transfer/spool.h"
 
@@ -215,6 +216,23 @@ uint32_t sl_restore_advice_disks_not_to_name(const struct sl_restore *job,
             (!wants_newer_rolls || sl_sets_number_of(&j->vault->keepers[i]) < current))
             disks |= 1u << i;
     return disks;
+}
+
+void sl_restore_advice_warn_of_unsent_original(struct sl *sl, const struct sl_restore *job,
+                                               const struct sl_journal *j,
+                                               const struct sl_roll *roll)
+{
+    char name[SL_ROLL_NAME_TEXT];
+    struct sl_roll original;
+
+    if (!sl_proxies_is_proxy_roll(roll->name) || !sl_journal_is_only_from_parcels(j) ||
+        !may_mean_unlisted_rolls(job, j->vault))
+        return;
+    sl_proxies_original_roll_name(roll->name, name);
+    if (strchr(name, '~') == NULL &&
+        !sl_journal_find_roll(j, roll->locker, sl_view_of(name), &original))
+        sl_warn(sl, SL_TAG("not-in-parcels"),
+                _("only the proxy clips of roll '%s' have come in parcels"), name);
 }
 
 sl_rc sl_restore_advice_require_every_roll(const struct sl_restore *job, const struct sl_journal *j,

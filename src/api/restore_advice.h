@@ -27,3 +27,8 @@ uint32_t sl_restore_advice_disks_not_to_name(const struct sl_restore *job,
 /* Fails if the job asks for a locker or a pattern, and later rolls may be left out. */
 sl_rc sl_restore_advice_require_every_roll(const struct sl_restore *job, const struct sl_journal *j,
                                            struct sl_err *err);
+
+/* For each roll of a restore by locker or pattern. A proxy roll shows that its original exists. */
+void sl_restore_advice_warn_of_unsent_original(struct sl *sl, const struct sl_restore *job,
+                                               const struct sl_journal *j,
+                                               const struct sl_roll *roll);

@@ -96,6 +96,8 @@ that "both__go_with_a_named_clip" sends 0 4 admin Z.MOV
 that "the_sound__is_restored" restores camera/S001
 that "the_proxies__are_restored" restores --proxies camera/P001 camera/P001~2
 that "  each_cards_in_its_folder" cmp q/M4ROOT/SUB/* back/P001~2/M4ROOT/CLIP/Proxy/C0001.MP4
+that "a_pattern__names_the_roll_that_is_left_out" fails 0 "only the proxy clips of roll 'P001'" \
+    far restore 'camera/P*' matched
 cut_of C0001.MP4 >late.edl
 that "their_originals__are_awaited" fails 4 "not uploaded yet" far restore --used-in late.edl back
 the_end
