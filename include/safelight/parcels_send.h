@@ -65,8 +65,8 @@ struct sl_parcels_send {
     void (*planned)(void *ctx, size_t parcels, uint64_t bytes);
     void *ctx;
     bool disk_stays; /* only the folder leaves, so the rest of its disk may hold keys */
-    /* A member's `rolls` may also name clips, and these cuts choose clips, as in a restore. If video
-     * of a cut is not found, the rest is packed, and the result is as of sl_restore_cut(). */
+    /* A member's `rolls` may also name clips, and these cuts choose clips, as in a restore. If
+     * video of a cut is missing, the rest is packed, and the result is as of sl_restore_cut(). */
     const char *const *used_in;
     size_t used_in_count;
 };

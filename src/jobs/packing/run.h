@@ -128,8 +128,8 @@ void sl_packing_report_roll_omission_once(struct sl_packing *run, size_t roll,
 
 /* ---- named.c ---- */
 
-/* Fills `named`, and each roll's `is_named` and `wanted_packs`. If the user named anything, it fails
- * rather than leave `named` empty. */
+/* Fills `named`, and each roll's `is_named` and `wanted_packs`. If the user named anything, it
+ * fails rather than leave `named` empty. */
 sl_rc sl_packing_resolve_names(struct sl_packing *run, struct sl_err *err);
 
 /* ---- folder.c ---- */

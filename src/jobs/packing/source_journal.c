@@ -36,7 +36,7 @@ struct journal_source {
     size_t listed_roll;
     size_t examined_part; /* the index of the entry that `manifest_in_pack` is of, or SIZE_MAX */
     bool manifest_in_pack;
-    uint64_t most_packs; /* of any trusted roll */
+    uint64_t max_packs; /* of any trusted roll */
     struct sl_journal_shards shards;
 };
 
@@ -50,7 +50,7 @@ static struct sl_roll get_journal_roll(const struct journal_source *s, size_t ro
 /* In a locked locker, only its size suggests that a roll is a sound recorder's. */
 static bool may_be_sound(const struct journal_source *s, const struct sl_roll *roll)
 {
-    return roll->locker < 0 && roll->complete && roll->packs <= s->most_packs / SMALL_ROLL_DIVISOR;
+    return roll->locker < 0 && roll->complete && roll->packs <= s->max_packs / SMALL_ROLL_DIVISOR;
 }
 
 /* An untrusted roll may be the last work of somebody who was arrested, so it is sent. It may also
@@ -161,8 +161,8 @@ static sl_rc list_rolls(struct journal_source *s, struct sl_err *err)
     s->indexes = sl_table_new_numbers(s->journal->pager);
     for (size_t i = 0; i < sl_journal_total_roll_count(s->journal); i++) {
         const struct sl_roll roll = sl_journal_roll_at(s->journal, i);
-        if (!roll.revoked && roll.packs > s->most_packs)
-            s->most_packs = roll.packs;
+        if (!roll.revoked && roll.packs > s->max_packs)
+            s->max_packs = roll.packs;
         if (!is_start_of_untrusted_roll(s->journal, &roll))
             SL_TRY(sl_table_add_number(&s->indexes, i, err));
     }
