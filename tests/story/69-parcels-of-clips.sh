@@ -33,14 +33,15 @@ sends() { # EXIT PACKS WHO ARGUMENT...: the parcels are also received
 }
 restores() { rm -rf back && leaves 0 far restore "$@" back; }
 is_calm() { ! grep -E 'repair|lacks|lied|intact|no reachable keeper|another offload' .heard; }
+# Two rolls of the same second may get their suffixes in either order.
 set_up() {
     mkdir -p homes disks/a disks/b drawer/far/away &&
         as admin init film --need 1 --locker camera --no-passphrase \
             --keeper "a=$work/disks/a,device=a" --keeper "b=$work/disks/b,device=b" &&
         cp -a homes/admin homes/far &&
         clip one/A.MOV 1 && clip one/B.MOV 13 && clip one/C.MOV 1 && store one A001 &&
-        tiny one/D.MOV && store one A001 &&
-        tiny x/X.MOV && store x CARD && tiny y/Y.MOV && store y CARD &&
+        sleep 1 && tiny one/D.MOV && store one A001 &&
+        tiny x/X.MOV && store x CARD && sleep 1 && tiny y/Y.MOV && store y CARD &&
         tiny z/Z.MOV && store z Z001 &&
         tiny g/GH010001.MP4 && clip g/GH010002.MP4 9 && tiny g/GH020001.MP4 && store g G001 &&
         as friend person new --name Friend --out friend.card --no-passphrase &&
@@ -87,7 +88,7 @@ that "  and_completes_it" restores camera/G001
 shoot() {
     for card in p q; do
         tiny "$card/M4ROOT/CLIP/C0001.MP4" && tiny "$card/M4ROOT/SUB/C0001S03.MP4" &&
-            store "$card" P001 --proxies || return 1
+            store "$card" P001 --proxies && sleep 1 || return 1
     done
     tiny s/T01.WAV && store s S001
 }
@@ -100,4 +101,9 @@ that "a_pattern__names_the_roll_that_is_left_out" fails 0 "only the proxy clips 
     far restore 'camera/P*' matched
 cut_of C0001.MP4 >late.edl
 that "their_originals__are_awaited" fails 4 "not uploaded yet" far restore --used-in late.edl back
+again() {
+    tiny q/M4ROOT/CLIP/C0002.MP4 && store q P001 --proxies &&
+        as admin restore --proxies camera/P001~3 third && is "$(ls third)" P001~3
+}
+that "a_card_offloaded_again__gets_its_own_proxies" again
 the_end

@@ -48,6 +48,10 @@ static void report_same_name_in_locker(const struct restore *r, int locker, bool
         /* With --proxies, the rolls of one card have exactly the same name. */
         if (other.locker == roll->locker && strcmp(other.name, roll->name) == 0)
             continue;
+        struct sl_roll first;
+        if (r->args->card_only && sl_journal_find_roll(j, locker, sl_view_of(other.name), &first) &&
+            first.index != i)
+            continue;
         if (other.complete && !other.misread && !other.withheld && other.locker == locker &&
             (sl_journal_same_roll_name(&other, roll) ||
              sl_journal_same_roll_in_replacement(j, roll, &other)))

@@ -187,12 +187,13 @@ static bool is_proxy_of(const struct proxy_search *s, const struct stored_file *
 }
 
 /* Looks in the proxy rolls for `name` with any extension of its kind. `source` is NULL for a clip
- * that has no proxy on the card. */
+ * that has no proxy on the card. The same offload's proxy roll is preferred. */
 static bool find_in_proxy_rolls(const struct proxy_search *s, const char *name,
                                 const struct stored_file *source,
                                 char path[SL_NAME_INDEX_NAME_MAX + 1], struct stored_file *ret)
 {
     const struct sl_view stem = { (const uint8_t *)name, (size_t)(strrchr(name, '.') - name) + 1 };
+    size_t best = SIZE_MAX;
 
     for (size_t row = sl_name_index_lower_bound(&s->files, PROXY_ROLL_FILES, stem);
          row < s->files.count; row++) {
@@ -203,10 +204,12 @@ static bool find_in_proxy_rolls(const struct proxy_search *s, const char *name,
         const struct sl_roll roll = sl_journal_roll_at(s->from->journal, ret->roll);
         if (strchr(path + stem.len, '.') == NULL &&
             sl_proxy_pairs_is_audio(path) == sl_proxy_pairs_is_audio(name) &&
-            is_proxy_of(s, ret, source) && !sl_proxy_versions_is_replaced(s->from, &roll, path))
-            return true;
+            is_proxy_of(s, ret, source) && !sl_proxy_versions_is_replaced(s->from, &roll, path) &&
+            (best == SIZE_MAX || strcmp(roll.name, s->roll.name) == 0))
+            best = row;
     }
-    return false;
+    return best != SIZE_MAX && sl_name_index_get_name(&s->files, best, path) > 0 &&
+           sl_name_index_get_value(&s->files, best, ret);
 }
 
 static sl_rc select_camera_proxy(struct proxy_search *s, const struct sl_proxy_pair *clip,
