@@ -286,7 +286,7 @@ static void put_verdict_as_html(struct report_writer *w, struct sl_view header,
 
     (void)header;
     (v->kept ? sl_verdict_line_add_folder : sl_verdict_line_add_card)(&line, verdict_info->roll,
-                                                                      v->safe);
+                                                                      v->safe || v->kept);
     sl_verdict_line_add_conditions(&line, v->said_disks, &verdict_info->unplugged);
     /* The verdict declares its own language, because the stored page may be in another language
      * than the user's. */

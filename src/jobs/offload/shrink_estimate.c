@@ -94,6 +94,8 @@ static void estimate_kind(const struct sl_proxy_roll *proxies, enum source_kind 
     struct sl_shrink *shrunk = proxies->shrunk;
     struct cost sum = { 0 };
     uint64_t bytes = 0, files = 0, passed = 0;
+    /* A screen has had its estimate from a dry run, and must not wait for a decoder again. */
+    const bool takes_samples = shrunk->available && (proxies->args.dry_run || !proxies->guided);
 
     for (size_t i = 0; i < proxies->clips.count; i++)
         bytes += is_waiting_source(proxies, i, kind) ? proxies->clips.at[i].bytes : 0;
@@ -104,7 +106,7 @@ static void estimate_kind(const struct sl_proxy_roll *proxies, enum source_kind 
         const uint64_t samples_before = (passed + step / 2) / step;
         passed += proxies->clips.at[i].bytes;
         files++;
-        if (shrunk->available && (passed + step / 2) / step > samples_before)
+        if (takes_samples && (passed + step / 2) / step > samples_before)
             add_sample(proxies, &proxies->clips.at[i], &sum);
     }
     if (files == 0)

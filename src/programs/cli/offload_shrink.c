@@ -68,6 +68,7 @@ void sl_cli_offload_shrink_print(struct sl_cli_out *o, const char *roll,
         return;
     sl_cli_print_wrapped(o, _("small proxy clips of %s: %llu\n"), sl_cli_escape(roll).text,
                          (unsigned long long)shrunk->made);
+    (void)sl_cli_flush(o, NULL); /* That line says which card the following clips are on. */
     for (size_t i = 0; i < shrunk->problem_count; i++) {
         const struct sl_shrink_problem *problem = &shrunk->problems[i];
         sl_cli_print_wrapped_stderr(
