@@ -235,6 +235,18 @@ def a_long_proxy_waits_encrypted_on_the_disk(page, world):
                 assert not file.is_file() or piece not in file.read_bytes(), file
 
 
+def a_full_key_disk_leaves_the_proxy_in_memory(page, world):
+    card = Card(page, world, "A011")
+    card.add("long.wav", "-f lavfi -i anoisesrc=d=500 -ac 2 -c:a pcm_u8")
+    with changed_workers(page, "", """const { createWritable } = FileSystemFileHandle.prototype;
+            FileSystemFileHandle.prototype.createWritable = async function (how) {
+                if (this.name === "scratch-part-2")
+                    throw new DOMException("", "QuotaExceededError");
+                return createWritable.call(this, how); };"""):
+        assert not card.finish(card.start())
+    assert int(card.restored()["long"].format["size"]) > 4.6e6
+
+
 def a_removed_card_ends_the_work(page, world):
     card, running = long_card(page, world, "A007")
     card.top.rename(world.top / "pulled")
@@ -283,6 +295,7 @@ def a_page_without_the_library_says_so(page, world):
 CASES = [proxies_lead_back_to_their_originals, a_cameras_proxy_gets_the_timecode_of_its_original,
          unusual_clips_keep_their_frames, what_would_lose_something_is_named,
          grain_does_not_break_the_bit_rate, a_long_proxy_waits_encrypted_on_the_disk,
+         a_full_key_disk_leaves_the_proxy_in_memory,
          a_removed_card_ends_the_work, a_hung_decoder_can_be_stopped_and_fails_only_its_clip,
          an_older_encoder_gets_ten_bits_through_a_canvas, a_page_without_the_library_says_so]
 

@@ -30,32 +30,42 @@ declare namespace Mediabunny {
         getSampleRate(): Promise<number>;
     }
 
-    class CustomSource {
-        constructor(options: { getSize(): number, prefetchProfile: string,
-            read(start: number, end: number): Promise<Uint8Array> });
-    }
-    class Input {
-        constructor(options: { source: CustomSource, formats: object[] });
+    const CustomSource: {
+        new(options: { getSize(): number, prefetchProfile: string,
+            read(start: number, end: number): Promise<Uint8Array> }): object;
+    };
+    const Input: {
+        new(options: { source: object, formats: object[] }): Input;
+    };
+    interface Input {
         canRead(): Promise<boolean>;
         getFormat(): Promise<object>;
         getVideoTracks(): Promise<VideoTrack[]>;
         getAudioTracks(): Promise<AudioTrack[]>;
     }
-    class EncodedPacketSink {
-        constructor(track: Track);
+    const EncodedPacketSink: {
+        new(track: Track): EncodedPacketSink;
+    };
+    interface EncodedPacketSink {
         packets(from: undefined, to: undefined, how: { metadataOnly: true }): AsyncIterable<Timed>;
     }
-    class VideoSampleSink {
-        constructor(track: VideoTrack);
+    const VideoSampleSink: {
+        new(track: VideoTrack): VideoSampleSink;
+    };
+    interface VideoSampleSink {
         samples(): AsyncIterable<Timed & { toVideoFrame(): VideoFrame, close(): void }>;
     }
-    class AudioSampleSink {
-        constructor(track: AudioTrack);
+    const AudioSampleSink: {
+        new(track: AudioTrack): AudioSampleSink;
+    };
+    interface AudioSampleSink {
         samples(): AsyncIterable<AudioSample>;
     }
-    class AudioSample {
-        constructor(init: { data: Float32Array, format: "f32-planar", numberOfChannels: number,
-            sampleRate: number, timestamp: number });
+    const AudioSample: {
+        new(init: { data: Float32Array, format: "f32-planar", numberOfChannels: number,
+            sampleRate: number, timestamp: number }): AudioSample;
+    };
+    interface AudioSample {
         timestamp: number;
         sampleRate: number;
         numberOfFrames: number;
@@ -65,18 +75,24 @@ declare namespace Mediabunny {
         close(): void;
     }
 
-    class EncodedPacket {
-        static fromEncodedChunk(chunk: object): EncodedPacket;
+    const EncodedPacket: {
+        fromEncodedChunk(chunk: object): EncodedPacket;
+    };
+    interface EncodedPacket {
         clone(changes: Timed): EncodedPacket;
     }
-    class EncodedVideoPacketSource {
-        constructor(codec: string);
+    const EncodedVideoPacketSource: {
+        new(codec: string): EncodedVideoPacketSource;
+    };
+    interface EncodedVideoPacketSource {
         add(packet: EncodedPacket, metadata?: object): Promise<void>;
         close(): void;
     }
-    class AudioSampleSource {
-        constructor(options: { codec: string, bitrate: number, transform: { sampleRate?: number },
-            onEncoderConfig(config: object): void });
+    const AudioSampleSource: {
+        new(options: { codec: string, bitrate: number, transform: { sampleRate?: number },
+            onEncoderConfig(config: object): void }): AudioSampleSource;
+    };
+    interface AudioSampleSource {
         add(sample: AudioSample): Promise<void>;
         close(): void;
     }
@@ -84,13 +100,15 @@ declare namespace Mediabunny {
         options: { numberOfChannels: number, sampleRate: number, bitrate: number }):
         Promise<boolean>;
 
-    class NullTarget {}
-    class Mp4OutputFormat {
-        constructor(options: { fastStart: "fragmented", metadataFormat: "mdta" } &
-            Record<"onFtyp" | "onMoov" | "onMoof" | "onMdat", (box: Uint8Array) => void>);
-    }
-    class Output {
-        constructor(options: { format: Mp4OutputFormat, target: NullTarget });
+    const NullTarget: new () => object;
+    const Mp4OutputFormat: {
+        new(options: { fastStart: "fragmented", metadataFormat: "mdta" } &
+            Record<"onFtyp" | "onMoov" | "onMoof" | "onMdat", (box: Uint8Array) => void>): object;
+    };
+    const Output: {
+        new(options: { format: object, target: object }): Output;
+    };
+    interface Output {
         addVideoTrack(source: EncodedVideoPacketSource,
             metadata: { rotation: number, flip: boolean, frameRate: number }): void;
         addAudioTrack(source: AudioSampleSource): void;
@@ -100,8 +118,10 @@ declare namespace Mediabunny {
     }
 }
 
-declare class VideoFrame {
-    constructor(source: OffscreenCanvas | ArrayBufferView, init: object);
+declare const VideoFrame: {
+    new(source: OffscreenCanvas | ArrayBufferView, init: object): VideoFrame;
+};
+interface VideoFrame {
     colorSpace: object;
     visibleRect: { width: number, height: number };
     format: string | null;
@@ -113,10 +133,12 @@ declare class VideoFrame {
 
 interface EncodedVideoChunk { timestamp: number, byteLength: number }
 
-declare class VideoEncoder {
-    static isConfigSupported(config: object): Promise<{ supported: boolean }>;
-    constructor(callbacks: { output(chunk: EncodedVideoChunk, metadata?: object): void,
-        error(error: Error): void });
+declare const VideoEncoder: {
+    isConfigSupported(config: object): Promise<{ supported: boolean }>;
+    new(callbacks: { output(chunk: EncodedVideoChunk, metadata?: object): void,
+        error(error: Error): void }): VideoEncoder;
+};
+interface VideoEncoder {
     encodeQueueSize: number;
     ondequeue: (event: unknown) => void;
     configure(config: object): void;

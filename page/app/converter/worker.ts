@@ -12,7 +12,7 @@ import { makeProxy } from "./proxy";
 const READ_BYTES = 1 << 20;
 
 let port: MessagePort, lastAnswer = Promise.resolve(new Uint8Array(0));
-let readAhead = { at: 0, bytes: new Uint8Array(0) };
+const readAhead = { at: 0, bytes: new Uint8Array(0) };
 
 function askEngine(message: ToEngine) {
     return lastAnswer = lastAnswer.then(() => new Promise<Uint8Array>((resolve) => {
@@ -24,8 +24,8 @@ function askEngine(message: ToEngine) {
 /** Each read of a card is slow in a browser, so small ones are served from a larger one. */
 async function read(at: number, count: number) {
     if (at < readAhead.at || at + count > readAhead.at + readAhead.bytes.length)
-        readAhead = { at,
-            bytes: await askEngine({ type: "read", at, count: Math.max(count, READ_BYTES) }) };
+        Object.assign(readAhead, { at,
+            bytes: await askEngine({ type: "read", at, count: Math.max(count, READ_BYTES) }) });
     return readAhead.bytes.slice(at - readAhead.at, at - readAhead.at + count);
 }
 
