@@ -121,7 +121,8 @@ def edl(*names):
 
 def results():
     for name, paths in {**CLIPS, **ARGUMENTS}.items():
-        copies = [one.replace("/", "-proxies/", 1) for one in paths if one.lower().endswith(".wav")]
+        copies = [one.replace("/", "-proxies/", 1) for one in paths
+                  if one.lower().endswith(".wav") and not name.startswith("camera/A/")]
         yield f"ls__finds {name}", listed(name), sorted(paths + copies)
         yield f"restore__finds {name}", restored(name), (0, sorted(paths))
     for name, paths in CLIPS.items():
