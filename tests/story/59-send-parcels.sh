@@ -227,7 +227,7 @@ that "a_member__sends_a_roll_by_name" member
 another_sender() {
     clip C001/CLIP/C0001.MXF 1 && unplug 3 &&
         abroad offload C001 --to camera --roll C001 --without k3 && plug 3 &&
-        leaves 0 kit send --parcels eight --dry-run && heard "NOT packed here" &&
+        leaves 0 kit send --parcels eight --dry-run && heard "only its own rolls" &&
         (umask 022 && sends 3 disk6 --courier) && ls disk6/*-0*.bin &&
         is "$(stat -c %a disk6/* | uniq)" 644
 }

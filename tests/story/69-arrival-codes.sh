@@ -50,4 +50,18 @@ that "  and_is_only_told" says "$second: arrived, as you were told" one status
 that "  the_advice_sends_the_roll" one send --parcels courier --courier "$second"
 that "  which_gets_a_code" \
     says "$second  arrived, confirmed" one send --arrived "$(new_code courier)"
+
+# --- the message's lines about parcels
+message() { as far receive "$1" received 2>.err | sed '1,/^send this message/d'; }
+advised() { sed -n 's/.*--again //p' .heard; }
+third=$(store two B002) && two send --parcels lost >.log 2>&1
+that "a_second_upload__does_not_warn_of_the_other_kit" is "$(grep -c 'NOT\|^safelight:' .log)" 0
+that "a_lost_batch__is_noticed" says "had not come" two send --arrived "$(message out2)"
+two send --parcels gap --again "$(advised)" >.log 2>&1 && find gap -size +4000k -delete
+request=$(message gap | grep '^send again')
+that "a_request__is_for_one_key" fails 2 "another key made" one send --arrived "$request"
+that "  which_is_told_what_to_do" fails 2 "of this key" two send --arrived "$request"
+two send --parcels gap --again "$(advised)" >.log 2>&1
+that "  and_the_roll_arrives" says "$third  arrived, confirmed" two send --arrived "$(message gap)"
+that "  which_ends_the_advice" is "$(advised)" ""
 the_end

@@ -94,6 +94,8 @@ export const FOOTAGE_SENTENCES: Sentences = {
         [_("The code %s has a mistake, so nothing was recorded. Ask for its ten digits again."), "name"],
     "arrival-code-unknown": () =>
         [_("This key knows no roll with the code %s. Check its digits, or open the kit or key that sent the roll."), "name"],
+    "nothing-arrived": () =>
+        [_("This message reports no roll as arrived. If it asks for parcels, go back and choose “Make lost parcels again”.")],
     "arrival-code-missing": () =>
         [_("This has no code. A code has ten digits, and only the receiver sees it. A roll's number is not enough.")],
     "roll-skipped": () =>

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "format/arrival_code.h"
+#include "packing/requests.h"
 #include "packing/run.h"
 
 #define REPORT_BYTES_MAX (1u << 20)
@@ -121,6 +122,7 @@ static sl_rc accept_codes(struct sl_packing *run, struct sl_arrival_report *repo
         sl_arrival_code_compute(run->prod.vault->production, &run->source->rolls[i].id,
                                 report->expected[i]);
     const char *text = (const char *)report->text.at;
+    const bool is_from_receiver = sl_requests_explain(run, text);
     for (size_t offset = 0; sl_arrival_code_find_next(text, &offset, &code);)
         SL_TRY(accept_code(run, report, &code, err));
     if (run->result->roll_count == 0 && run->result->other_code_count > 0)
@@ -136,6 +138,9 @@ static sl_rc accept_codes(struct sl_packing *run, struct sl_arrival_report *repo
         report->told.count = 0;
     if (run->result->roll_count > 0 && (is_message || !report->has_unknown_number))
         return SL_OK;
+    if (is_from_receiver) /* No roll has arrived yet, so the receiver has no code to give. */
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("nothing-arrived"),
+                          _("this message has no code, because it reports no roll as arrived"));
     if (report->no_roll.rc != SL_OK && (!is_message || run->source->kind->find_roll != NULL))
         return sl_fail_as(err, report->no_roll.rc, SL_CAUSE(&report->no_roll), "%s",
                           report->no_roll.text);

@@ -21,6 +21,7 @@ sources = files(
   'record.c',
   'record_file.c',
   'record_format.c',
+  'requests.c',
   'run.c',
   'send.c',
   'source.c',

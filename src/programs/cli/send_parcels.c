@@ -144,8 +144,8 @@ static void print_footage_not_yet_packed(struct sl_cli *c, const struct sl_parce
     if (sent->unknown_packs > 0 && rc == SL_OK)
         sl_cli_print_wrapped(
             &c->out, "%s",
-            _("The disks also hold footage that is NOT packed here. The other or earlier kit that "
-              "offloaded it can send it, and so can a member.\n"));
+            _("This key sends only its own rolls. Those of another or an earlier kit go with that "
+              "kit, or with a member's key folder.\n"));
 }
 
 static void print_result(struct sl_cli *c, const struct sl_parcels_send *job,
