@@ -36,6 +36,7 @@ that "the_first_card__is_backed_up" shoot A001
 that "the_sender__packs" types "$send"
 mv sender/out/*-000001.bin receiver/downloads && rm sender/out/*.bin
 that "the_receiver__misses_parcels" by receiver ends 6 "$receive"
+that "  and_learns_what_helps_if_the_kit_is_gone" heard "ignore its numbers"
 again=$(sed -n 's/^send again: \([-0-9,]*\).*/\1/p' .heard)
 that "the_sender__makes_them_again" by sender \
     types "send --parcels out --again 3,4 --kit cam.kit" 3,4 "$again"

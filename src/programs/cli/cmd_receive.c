@@ -251,6 +251,17 @@ static void print_advice_for_missing_entries(struct sl_cli_out *o,
                        "  safelight send --parcels FOLDER --again ROLL\n"));
 }
 
+/* No other key can make a seized kit's parcels, so they are asked for in every run. */
+static void print_advice_for_lost_kit(struct sl_cli_out *o, const struct sl_parcels_received *r)
+{
+    for (size_t i = 0; i < r->series_count; i++)
+        if (r->series[i].again_count > 0)
+            sl_cli_print_wrapped(o,
+                                 _("if the key that packed series %s is gone, ignore its numbers: "
+                                   "a member can send its rolls\n"),
+                                 r->series[i].name);
+}
+
 static sl_rc print_result(struct sl_cli_out *o, const struct sl_parcels_receive *job,
                           const struct sl_parcels_received *r, bool all, struct sl_err *err)
 {
@@ -268,6 +279,7 @@ static sl_rc print_result(struct sl_cli_out *o, const struct sl_parcels_receive 
     SL_TRY(print_rolls(o, r, all, err));
     print_advice_for_lost_batch(o, r);
     print_advice_for_missing_entries(o, r);
+    print_advice_for_lost_kit(o, r);
     return print_message(o, r, all, err);
 }
 
