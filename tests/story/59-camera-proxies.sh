@@ -61,5 +61,12 @@ that "restore_proxies__takes_a_cut" brings "$a B/CLIP/Proxy/C0004.MP4" --used-in
 sleep 1 # two rolls of the same second may get their suffixes in either order
 that "a_card__is_offloaded_again" shoot A CLIP/C0006.MXF
 that "  and_its_proxy_comes_once" brings "A~2/CLIP/Proxy/C0001.MP4" camera/A 'camera/A~2'
+with_proxy_rolls() {
+    HOME="$work/.person"
+    shoot E CLIP/C0007.MXF SUB/C0007S03.MP4 && sleep 1 && shoot E CLIP/C0008.MXF &&
+        brings "E~2/CLIP/Proxy/C0007.MP4" camera/E 'camera/E~2' &&
+        brings E/CLIP/Proxy/C0007.MP4 camera/E
+}
+that "  also_if_each_offload_has_a_proxy_roll" with_proxy_rolls
 
 the_end

@@ -101,7 +101,7 @@ that "a_cut__leads_back_to_the_originals" leads_back
 
 stopped() {
     at_second_clip "kill -TERM \$PPID" && shrink two B001 &&
-        is "$(summary)" "True 1 True C0012.MP4+"
+        is "$(summary)" "True 1 True C0012.MP4+" && abroad restore camera/B001 --proxies daily
 }
 that "a_stop__keeps_the_verdict_and_stores_the_cameras_proxy" stopped
 plain() {
@@ -117,6 +117,13 @@ continues() { # ROLL
         is "$(find on-set -path '*/state/*' -type f)" ""
 }
 that "the_same_offload__continues_after_another_card_and_then_forgets" continues B001
+restored_again() {
+    kept=daily/B001/$clips/Proxy/C0012.MP4
+    abroad restore camera/B001 --proxies daily && cmp two/$subs/C0012S03.MP4 $kept &&
+        printf x | dd of=$kept conv=notrunc &&
+        leaves 1 abroad restore camera/B001 --proxies daily && heard "is in the way"
+}
+that "a_proxy__that_was_restored_before_it_was_shrunk_stays_if_intact" restored_again
 exits 2 "shrink__does_not_clear_its_card" shrink two D001 --clear
 long_form || the_end
 

@@ -252,6 +252,32 @@ static bool is_extended_mhl_chain(struct restore *r, const struct plan_line *l, 
     return memcmp(actual, l->sha256, sizeof actual) == 0;
 }
 
+/* Returns whether the existing file is an intact, earlier proxy of the same recording. */
+static bool is_earlier_proxy(struct restore *r, const struct plan_line *l, int parent_fd,
+                             const char *name, uint64_t bytes)
+{
+    if (r->args->renames == NULL || bytes == l->size)
+        return false;
+    const struct sl_name_index *index = &r->args->renames->earlier;
+    const struct sl_view path = sl_restore_line_path(r->plan, l);
+    const uint32_t locker = (uint32_t)r->args->roll->locker;
+
+    for (size_t row = sl_name_index_lower_bound(index, locker, path);
+         sl_name_index_row_matches(index, row, locker, path); row++) {
+        SL_AUTO_FREE(sha256) *hash = NULL;
+        struct sl_restore_earlier_proxy earlier;
+        uint8_t actual[SL_SHA256_BYTES];
+        if (!sl_name_index_get_value(index, row, &earlier) || earlier.bytes != bytes ||
+            earlier.mtime_s != l->mtime_s || sl_sha256_new(&hash, NULL) != SL_OK ||
+            !hash_file_prefix(r, parent_fd, name, bytes, hash))
+            continue;
+        sl_sha256_get_digest(hash, actual);
+        if (memcmp(actual, &earlier.hash_prefix, sizeof earlier.hash_prefix) == 0)
+            return true;
+    }
+    return false;
+}
+
 sl_rc sl_restore_rename_temp_file(struct restore *r, const struct plan_line *l, const char *temp,
                                   struct sl_err *err)
 {
@@ -344,7 +370,8 @@ sl_rc sl_restore_existing_file_matches(struct restore *r, const struct plan_line
             return sl_restore_fail_case_collision(r, path, err);
         if (is_original_of_generated_file(r, l, parent_fd, name))
             return SL_OK;
-        *ret = is_extended_mhl_chain(r, l, parent_fd, name, (uint64_t)st.st_size);
+        *ret = is_extended_mhl_chain(r, l, parent_fd, name, (uint64_t)st.st_size) ||
+               is_earlier_proxy(r, l, parent_fd, name, (uint64_t)st.st_size);
         if (*ret)
             return SL_OK;
         if (!S_ISREG(st.st_mode) || (uint64_t)st.st_size != l->size)

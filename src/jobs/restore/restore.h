@@ -18,6 +18,12 @@
 struct sl_restore_renames {
     struct sl_name_index stored; /* of sl_restore_rename; the group is the roll's index */
     struct sl_paged paths;
+    struct sl_name_index earlier; /* of sl_restore_earlier_proxy; the group is the locker */
+};
+/* A proxy clip whose path a smaller one has taken. If it is at the destination, it stays. */
+struct sl_restore_earlier_proxy {
+    uint64_t bytes, hash_prefix;
+    int64_t mtime_s; /* of both */
 };
 struct sl_restore_rename { /* where the new path is in `paths`; at most SL_PATH_MAX bytes */
     size_t at, bytes;

@@ -14,6 +14,7 @@
 #include "base/message.h"
 #include "card/clip_parts.h"
 #include "card/proxy_pairs.h"
+#include "journal/answered.h"
 #include "select/proxy_versions.h"
 
 enum file_group { ORIGINAL_FILES, FRAME_FOLDERS, PROXY_ROLL_FILES };
@@ -38,12 +39,13 @@ struct proxy_search {
     struct sl_proxy_scan *scan;
     struct sl_card_item item;           /* the file, or folder of frames, that was listed last */
     struct sl_name_index without_proxy; /* paths of clips without a proxy */
-    bool found, has_replaced_files;
+    bool found, selects_each_file;
 };
 
 void sl_proxy_selection_clear(struct sl_proxy_selection *s)
 {
     sl_name_index_clear(&s->renames.stored);
+    sl_name_index_clear(&s->renames.earlier);
     sl_paged_clear(&s->renames.paths);
 }
 
@@ -164,6 +166,16 @@ static sl_rc select_file(struct proxy_search *s, const char *path, const struct 
     return sl_selection_add_path(s->to, &roll, sl_view_of(path), &file->info, err);
 }
 
+static sl_rc note_earlier_proxy(struct proxy_search *s, const char *path,
+                                const struct stored_file *file, struct sl_err *err)
+{
+    const struct sl_restore_earlier_proxy earlier = { file->info.bytes, file->info.hash_prefix,
+                                                      file->mtime_s };
+
+    return sl_name_index_add(&s->result->renames.earlier, (uint32_t)s->roll.locker,
+                             sl_view_of(path), &earlier, err);
+}
+
 static bool has_namesake(const struct proxy_search *s)
 {
     char second[SL_ROLL_NAME_TEXT + 2];
@@ -249,8 +261,11 @@ static sl_rc select_proxy_for_clip(struct proxy_search *s, const struct sl_proxy
         sl_name_index_mark_deleted(&s->files, row);
     }
     if (clip->roll_path != NULL &&
-        find_in_proxy_rolls(s, clip->roll_path, paired ? &from_camera : NULL, path, &uploaded))
+        find_in_proxy_rolls(s, clip->roll_path, paired ? &from_camera : NULL, path, &uploaded)) {
+        if (paired)
+            SL_TRY(note_earlier_proxy(s, path, &from_camera, err));
         return select_file(s, path, &uploaded, err);
+    }
     if (paired)
         return select_camera_proxy(s, clip, &from_camera, err);
     return sl_proxy_pairs_is_proxy(clip->path)
@@ -332,18 +347,20 @@ static sl_rc select_proxies_for_roll(struct proxy_search *s, struct sl_proxy_pai
 static sl_rc note_if_replaced(void *search, const struct sl_manifest_line *line, struct sl_err *err)
 {
     struct proxy_search *s = search;
-    const struct stored_file file = { .info = { .is_file = true, .bytes = line->size },
-                                      .roll = s->roll.index };
+    struct stored_file file = { .info = { .is_file = true, .bytes = line->size },
+                                .roll = s->roll.index,
+                                .mtime_s = line->mtime_s };
     char path[SL_PATH_MAX + 1];
 
     (void)snprintf(path, sizeof path, "%.*s", (int)line->path_bytes, (const char *)line->path);
     if (line->type != SL_MANIFEST_FILE || line->generated_kind[0] != '\0' ||
         !is_path_selected(s, path))
         return SL_OK;
+    memcpy(&file.info.hash_prefix, line->sha256, sizeof file.info.hash_prefix);
     if (!sl_proxy_versions_is_replaced(s->from, &s->roll, path))
         return sl_name_index_add(&s->files, PROXY_ROLL_FILES, sl_view_of(path), &file, err);
-    s->has_replaced_files = true;
-    return SL_OK;
+    s->selects_each_file = true;
+    return note_earlier_proxy(s, path, &file, err);
 }
 
 /* If a later roll replaces some of the selected files, this selects the others one by one. A roll
@@ -357,9 +374,9 @@ static sl_rc select_files_not_replaced(struct proxy_search *s, struct sl_err *er
     struct stored_file file;
 
     if (sl_restore_list_files(&args, note_if_replaced, s, &ignored) != SL_OK)
-        s->has_replaced_files = false;
+        s->selects_each_file = false;
     SL_TRY(sl_name_index_build(&s->files, err));
-    for (size_t row = 0; s->has_replaced_files && row < s->files.count; row++) {
+    for (size_t row = 0; s->selects_each_file && row < s->files.count; row++) {
         (void)sl_name_index_get_name(&s->files, row, path);
         (void)sl_name_index_get_value(&s->files, row, &file);
         SL_TRY(select_file(s, path, &file, err));
@@ -374,9 +391,13 @@ static sl_rc copy_proxy_roll_selection(struct proxy_search *s, struct sl_err *er
     struct stored_file file = { .roll = s->roll.index };
     char path[SL_NAME_INDEX_NAME_MAX + 1];
 
-    if (s->from->proxy_versions.count > 0)
+    /* Of a card that was offloaded twice, only single files can be left out as duplicates. From
+     * parcels both come, because the later one may not have arrived. */
+    s->selects_each_file =
+        s->roll.complete && has_namesake(s) && !sl_journal_is_only_from_parcels(s->from->journal);
+    if (s->selects_each_file || s->from->proxy_versions.count > 0)
         SL_TRY(select_files_not_replaced(s, err));
-    if (s->has_replaced_files)
+    if (s->selects_each_file)
         return SL_OK;
     if (s->selected.all_files)
         return sl_selection_add_roll(s->to, &s->roll, err);
@@ -396,6 +417,8 @@ sl_rc sl_proxy_selection_swap_in_proxies(struct sl *sl, const struct sl_producti
     SL_AUTO_CLEAR(selection) proxies = sl_selection_empty(selection->pager);
 
     ret->renames.stored = sl_name_index_new(selection->pager, sizeof(struct sl_restore_rename));
+    ret->renames.earlier =
+        sl_name_index_new(selection->pager, sizeof(struct sl_restore_earlier_proxy));
     ret->renames.paths.pager = selection->pager;
     for (size_t i = 0; i < selection->rolls.count; i++) {
         SL_AUTO_CLEAR(proxy_pairs) clips = { 0 };
@@ -419,6 +442,7 @@ sl_rc sl_proxy_selection_swap_in_proxies(struct sl *sl, const struct sl_producti
         SL_TRY(rc);
     }
     SL_TRY(sl_name_index_build(&ret->renames.stored, err));
+    SL_TRY(sl_name_index_build(&ret->renames.earlier, err));
     if (proxies.rolls.count == 0 && ret->list_error.rc != SL_OK)
         return sl_fail_from(err, ret->list_error.rc, &ret->list_error);
     if (proxies.rolls.count == 0)
