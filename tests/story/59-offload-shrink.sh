@@ -124,6 +124,17 @@ restored_again() {
         leaves 1 abroad restore camera/B001 --proxies daily && heard "is in the way"
 }
 that "a_proxy__that_was_restored_before_it_was_shrunk_stays_if_intact" restored_again
+first_probe_hangs() {
+    cat >bin/bwrap <<END && chmod +x bin/bwrap
+#!/bin/sh
+PATH='$PATH'
+case "\$*" in *show_entries*) rm "$work/bin/bwrap" && exec sleep 100 ;; esac
+exec bwrap "\$@"
+END
+    PATH="$work/bin:$PATH" timeout 25 "$SAFELIGHT" --home on-set offload sound --to camera \
+        --roll H001 --shrink && [ ! -e bin/bwrap ]
+}
+that "the_backup__does_not_wait_for_its_estimate" first_probe_hangs
 exits 2 "shrink__does_not_clear_its_card" shrink two D001 --clear
 long_form || the_end
 

@@ -12,6 +12,8 @@
 #include "offload/proxies_internal.h"
 
 #define SAMPLES_PER_KIND        2u
+/* A backup waits no longer than this for its estimate. */
+#define BACKUP_DELAY_NS_MAX     UINT64_C(2000000000)
 /* These are seconds of work on a laptop with two cores. */
 #define WORK_PER_FILE           0.5
 #define WORK_PER_PIXEL          16e-9
@@ -31,6 +33,21 @@ static const struct cost TYPICAL[SOURCE_KINDS] = {
     [FROM_SOUND] = { 288e3, 0.02, 12e3 },
 };
 
+struct sampling {
+    const struct sl_proxy_roll *proxies;
+    uint64_t start_ns;
+};
+
+static bool has_sampling_ended(void *ctx)
+{
+    const struct sampling *s = ctx;
+    const struct sl_offload_args *args = &s->proxies->args;
+
+    return sl_reporter_check_cancelled(s->proxies->reporter, NULL) != SL_OK ||
+           (!args->dry_run &&
+            args->os->monotonic_ns(args->os->self) - s->start_ns > BACKUP_DELAY_NS_MAX);
+}
+
 static bool is_waiting_source(const struct sl_proxy_roll *proxies, size_t clip,
                               enum source_kind kind)
 {
@@ -42,26 +59,27 @@ static bool is_waiting_source(const struct sl_proxy_roll *proxies, size_t clip,
 }
 
 /* Gives zeros on failure. Other video formats would be read in full, to count their frames. */
-static struct sl_media_info examine_file(const struct sl_proxy_roll *proxies, const char *path)
+static struct sl_media_info examine_file(struct sampling *s, const char *path)
 {
+    const struct sl_proxy_roll *proxies = s->proxies;
+    const struct sl_reporter limit = { .ctx = s, .is_cancelled = has_sampling_ended };
     struct sl_media_info info = { 0 };
 
-    if (path == NULL ||
+    if (path == NULL || has_sampling_ended(s) ||
         !sl_extensions_include("mov|mp4|mxf|" SL_EXTENSIONS_PROXY "|" SL_EXTENSIONS_SOUND,
                                strrchr(path, '.') + 1))
         return info;
     SL_AUTO_FD file = { proxies->args.os,
                         sl_card_open_path(proxies->card, sl_view_of(path), O_NONBLOCK) };
     if (file.fd >= 0)
-        (void)sl_media_probe(proxies->args.os, proxies->reporter, file.fd, &info, NULL);
+        (void)sl_media_probe(proxies->args.os, &limit, file.fd, &info, NULL);
     return info;
 }
 
-static void add_sample(const struct sl_proxy_roll *proxies, const struct sl_proxy_pair *pair,
-                       struct cost *sum)
+static void add_sample(struct sampling *s, const struct sl_proxy_pair *pair, struct cost *sum)
 {
-    const struct sl_media_info original = examine_file(proxies, pair->path);
-    const struct sl_media_info proxy = examine_file(proxies, pair->proxy);
+    const struct sl_media_info original = examine_file(s, pair->path);
+    const struct sl_media_info proxy = examine_file(s, pair->proxy);
     const bool uses_proxy =
         proxy.has_video && (!original.has_video || (proxy.frames == original.frames &&
                                                     sl_proxy_count_channels(&proxy, 0) >=
@@ -71,7 +89,7 @@ static void add_sample(const struct sl_proxy_roll *proxies, const struct sl_prox
                  channels = sl_proxy_count_channels(info, 0);
     const double pixels = (double)info->width * info->height;
 
-    if (info->duration_ms == 0)
+    if (info->duration_ms == 0 || has_sampling_ended(s))
         return;
     sum->original_bytes += (double)pair->bytes;
     sum->seconds +=
@@ -89,8 +107,9 @@ static uint64_t round_estimate_up(double value)
 }
 
 /* The samples are spread evenly over the bytes, so that long recordings decide. */
-static void estimate_kind(const struct sl_proxy_roll *proxies, enum source_kind kind)
+static void estimate_kind(struct sampling *s, enum source_kind kind)
 {
+    const struct sl_proxy_roll *proxies = s->proxies;
     struct sl_shrink *shrunk = proxies->shrunk;
     struct cost sum = { 0 };
     uint64_t bytes = 0, files = 0, passed = 0;
@@ -107,7 +126,7 @@ static void estimate_kind(const struct sl_proxy_roll *proxies, enum source_kind 
         passed += proxies->clips.at[i].bytes;
         files++;
         if (takes_samples && (passed + step / 2) / step > samples_before)
-            add_sample(proxies, &proxies->clips.at[i], &sum);
+            add_sample(s, &proxies->clips.at[i], &sum);
     }
     if (files == 0)
         return;
@@ -126,8 +145,9 @@ void sl_shrink_estimate(struct sl_proxy_roll *proxies)
     *shrunk = (struct sl_shrink){ .estimated = true };
     shrunk->available =
         !proxies->has_no_name && sl_proxy_check_converter(proxies->args.os, obstacle) == SL_OK;
+    struct sampling s = { proxies, proxies->args.os->monotonic_ns(proxies->args.os->self) };
     for (enum source_kind kind = 0; kind < SOURCE_KINDS; kind++)
-        estimate_kind(proxies, kind);
+        estimate_kind(&s, kind);
     const size_t files = (size_t)(shrunk->clips + shrunk->sounds);
     if (files == 0)
         return;
