@@ -90,6 +90,7 @@ def save_the_roll(page, out):
     page.click(f"save-roll-{ROLL}")
     save_to(page, out)
     assert result(page) == "saved" and files_in(out / ROLL) == CARD, page.text()
+    assert page.count("#lack") == 0, page.text()
 
 
 def an_editor_abroad_gets_the_film(page, world):

@@ -71,6 +71,22 @@ that "ls__says_that_there_is_more" fails 0 "only part of the journal" far ls cam
 that "an_unsent_clip__is_asked_of_the_sender" fails 4 "ask the sender" \
     far restore camera/A001/B.MOV back
 that "  without_blame" is_calm
+browse() {
+    mkfifo requests replies
+    far split --batch <requests >replies &
+    python3 -c '
+import json
+def ask(line):
+    print(line, flush=True)
+    return json.loads(input())
+at = 1
+for name in "camera", "A001", "B.MOV":
+    [at] = [one["id"] for one in ask(f"list {at} 0")["entries"] if one["name"] == name]
+open("reply", "w").write(str(ask(f"read {at} 6000000 1")))
+print()' >requests <replies
+    wait $! && grep not-in-parcels reply
+}
+that "  also_on_the_screens" browse
 that "an_unknown_roll__too" fails 3 "ask the sender" far restore camera/Z001 back
 that "a_clip_of_a_namesake__goes_alone" sends 0 1 admin camera/CARD~2/Y
 that "  and_keeps_its_path" restores camera/CARD~2/Y

@@ -3,6 +3,7 @@
 // The answers of the jobs that the footage screens run (docs/reference/json.md).
 
 import { type Answer } from "../core/answers";
+import { type Message } from "../core/messages";
 
 /** A locker or roll in the answer of `ls`. Read `path` with pathOf(). */
 export interface ListedRoll {
@@ -38,6 +39,7 @@ export interface AskedKeeper {
     lied_slips: number;
     lacks_shards: number;
     lacks_slips: number;
+    first_trouble_message?: Message;
 }
 
 export interface CutMedia {

@@ -72,7 +72,8 @@ export async function playClip(library: Library, clip: Clip, proxyReason?: Playi
 function useSource(library: Library, playing: Playing, source: ClipSource) {
     playing.source = source;
     if (library.playing === playing && playing.clip.proxy && !playing.proxyReason &&
-        (source.obstacle === "format" || source.obstacle === "too-large"))
+        (source.obstacle === "format" || source.obstacle === "too-large" ||
+            (source.answer && failedWith(source.answer, "parcels-missing"))))
         playClip(library, playing.clip, source.obstacle);
     draw();
 }

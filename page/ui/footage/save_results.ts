@@ -86,7 +86,9 @@ export function keeperReport(answer?: Restored, path?: string) {
     const names = (which: (keeper: AskedKeeper) => boolean) =>
         listed((answer?.keepers ?? []).filter(which).map((one) => one.name));
     const lied = names((one) => one.lied_shards + one.lied_slips > 0);
-    const lack = names((one) => !one.away && one.lacks_shards + one.lacks_slips > 0);
+    // Parcels carry only as many shards as a restore needs.
+    const lack = names((one) => !one.away && one.lacks_shards + one.lacks_slips > 0 &&
+        !hasKind(one.first_trouble_message, "received-is-no-keeper"));
     const away = !plugInAdvice(path) && names((one) => one.away && !one.lost);
     return [lied && make("div", { id: "lied" }, warning(
         say(_("These keepers returned altered data, which was not used: %s."), lied), " ",
@@ -155,7 +157,8 @@ function wasSaved(one: Run, answer: Restored) {
         warnedOf(one, "roll-misread") ? warning(_("This copy differs from its card."))
             : big(lacksOnlyClips(answer) && !hasOnlyDoubts(answer)
                 ? _("The other clips are verified, and saved here:")
-                : _("Every byte matches the original card. It is saved here:")),
+                : one.errand === "restore-proxies" ? _("They are verified, and saved here:")
+                    : _("Every byte matches the original card. It is saved here:")),
         make("p paper", { dir: "ltr" },
             named(host.footage.shownPath(answer.dest ?? answer.out ?? ""))),
         kept > 0 && small(say(_("Files that were already there: %s."), kept))];

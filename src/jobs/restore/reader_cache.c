@@ -141,6 +141,17 @@ void sl_reader_complete_fetch(struct sl_reader *reader, struct leaf_load *load,
 
 /* ---- reading from the cache ---- */
 
+static sl_rc fail_unavailable_leaf(const struct sl_reader *reader, sl_rc rc, struct sl_err *err)
+{
+    if (rc == SL_E_RETRY)
+        return sl_fail_as(err, rc, SL_TAG("too-few-reachable"), _("too few keepers are reachable"));
+    if (reader->is_only_from_parcels)
+        return sl_fail_as(err, SL_E_BROKEN, SL_TAG("not-in-parcels"),
+                          _("the parcels have not brought all of it"));
+    return sl_fail_as(err, SL_E_BROKEN, SL_TAG("cannot-rebuild"),
+                      _("too few keepers have an intact copy of this data"));
+}
+
 /* Copies up to *len bytes from the leaf that holds the offset `at`, and updates *len. If the leaf
  * is not cached, requests it, waits briefly, and sets *len to 0. */
 static sl_rc try_copy_from_leaf(struct sl_reader *reader, struct reader_pack *p, uint64_t at,
@@ -159,11 +170,7 @@ static sl_rc try_copy_from_leaf(struct sl_reader *reader, struct reader_pack *p,
     }
     *len = 0;
     if (slot != NULL && has_failed_recently(reader, slot))
-        return slot->error == SL_E_RETRY
-                   ? sl_fail_as(err, SL_E_RETRY, SL_TAG("too-few-reachable"),
-                                _("too few keepers are reachable"))
-                   : sl_fail_as(err, SL_E_BROKEN, SL_TAG("cannot-rebuild"),
-                                _("too few keepers have an intact copy of this data"));
+        return fail_unavailable_leaf(reader, slot->error, err);
     if (slot != NULL && slot->state == LEAF_LOADING)
         sl_reader_ask_other_keepers_if_late(reader, slot->load);
     else

@@ -201,6 +201,7 @@ void sl_reader_distrust_forging_keeper(struct sl_reader *reader, unsigned keeper
 
 struct sl_reader {
     struct sl_reader_args args;
+    bool is_only_from_parcels;
     int64_t locker_mtimes[SL_LOCKERS_MAX]; /* when the last roll of each locker was begun */
     struct sl_mutex *journal_mutex;        /* locked before `mutex` */
     struct sl_mutex *tree_mutex; /* protects the pager; no other mutex is locked while it is held */

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/message.h"
+#include "journal/answered.h"
 #include "restore/reader_internal.h"
 
 #define FIRST_LOCKER_ID 2u
@@ -511,6 +512,7 @@ sl_rc sl_reader_new(const struct sl_reader_args *args, struct sl_reader **ret, s
 
     SL_TRY(sl_check_alloc(reader, err));
     reader->args = *args;
+    reader->is_only_from_parcels = sl_journal_is_only_from_parcels(args->journal);
     reader->pager.spill = args->spill;
     SL_TRY(init_reader(reader, err));
     *ret = SL_TAKE(reader);
