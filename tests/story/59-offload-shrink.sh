@@ -138,6 +138,18 @@ that "the_backup__does_not_wait_for_its_estimate" first_probe_hangs
 exits 2 "shrink__does_not_clear_its_card" shrink two D001 --clear
 long_form || the_end
 
+# B001-proxies~2 continues B001, so B001~2 gets B001-proxies~3.
+recorded_more() {
+    cp -a two more && cp two/$clips/C0011.MP4 more/$clips/C0013.MP4 &&
+        cp two/$subs/C0011S03.MP4 more/$subs/C0013S03.MP4 && shrink more B001 &&
+        on_set send --parcels out && cp -a abroad far && mv keepers .person/away || return 1
+    "$SAFELIGHT" --home far receive out received &&
+        "$SAFELIGHT" --home far restore --proxies camera/B001~2 late
+    mv .person/away keepers &&
+        is "$(picture late/*/$clips/Proxy/C0013.MP4)" "h264 64 20 10:00:00:07"
+}
+that "a_card_that_grew_after_a_stop__needs_no_originals_abroad" recorded_more
+
 pulled() {
     at_second_clip "cp -a two away && : >two/$clips/C0012.MP4 && cp -r mixed/* two" &&
         shrink two D001 &&

@@ -192,10 +192,13 @@ static bool is_proxy_of(const struct proxy_search *s, const struct stored_file *
 {
     if (source != NULL && proxy->info.hash_prefix == source->info.hash_prefix)
         return true;
+    const bool is_shrunk = source != NULL && proxy->mtime_s == source->mtime_s &&
+                           proxy->info.bytes != source->info.bytes;
+    /* After a stop, the suffixes of a card's rolls no longer match. The card's own file is then the
+     * better choice, unless it may not have arrived. */
     if (strcmp(sl_journal_roll_at(s->from->journal, proxy->roll).name, s->roll.name) != 0)
-        return false;
-    return source == NULL || !has_namesake(s) ||
-           (proxy->mtime_s == source->mtime_s && proxy->info.bytes != source->info.bytes);
+        return is_shrunk && sl_journal_is_only_from_parcels(s->from->journal);
+    return source == NULL || is_shrunk || !has_namesake(s);
 }
 
 /* Looks in the proxy rolls for `name` with any extension of its kind. `source` is NULL for a clip
