@@ -46,7 +46,7 @@ def bytes_until_arrival(ours: Safelight, parcels: pathlib.Path, number: str) -> 
 
 
 def measure(ours: Safelight, number: str, work: pathlib.Path) -> dict[str, float]:
-    figures = {}
+    figures: dict[str, float] = {}
     peer = common.timed(["sh", "-ec", "find red/*/s blue/*/s -type f -exec cat {} + >/dev/null"],
                         at=work)
     ours.run(ours.abroad, "status")  # A member who follows the shoot has the journal in her cache.

@@ -585,7 +585,7 @@ sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct
     if (job->unplug != NULL && count > 1)
         return sl_fail(err, SL_E_USAGE, _("--unplug works with only one card: name that card"));
     if (job->shrink && job->shrunk == NULL)
-        return sl_fail(err, SL_E_USAGE, "sl_offload_queue(): `shrink` needs `shrunk`");
+        return sl_fail(err, SL_E_USAGE, _("sl_offload_queue(): `shrink` needs `shrunk`"));
     SL_TRY(sl_offload_cleanup_new(count, &pending, err));
     SL_TRY(open_production_for_offload(sl, job, &pending->prod, &args, err));
     for (size_t i = 0; i < count; i++)

@@ -21,6 +21,23 @@ static void find_arrival_codes(const uint8_t *data, size_t size)
     free(text);
 }
 
+/* Whatever the production and the roll are, their code is read back as it was written. */
+static void read_back_arrival_code(const uint8_t *data, size_t size)
+{
+    char text[SL_ARRIVAL_CODE_TEXT];
+    struct sl_typed_arrival_code code;
+    struct sl_id roll;
+    size_t offset = 0;
+
+    if (size < SL_PRODUCTION_BYTES)
+        return;
+    memcpy(roll.bytes, data + size - sizeof roll.bytes, sizeof roll.bytes);
+    sl_arrival_code_compute(data, &roll, text);
+    if (!sl_arrival_code_find_next(text, &offset, &code) || code.is_mistyped ||
+        strcmp(code.text, text) != 0)
+        abort();
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     struct sl_view in = { data, size };
@@ -40,5 +57,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
             abort();
     }
     find_arrival_codes(data, size);
+    read_back_arrival_code(data, size);
     return 0;
 }

@@ -64,12 +64,13 @@ static bool is_cheap_to_list(struct sl_journal *j, const struct sl_roll *roll)
 }
 
 /* Finds the roll that has this place, counted from 1, among those with the name of `name`. */
-static bool find_namesake(const struct sl_journal *j, int locker, const char *name,
-                          unsigned long place, struct sl_roll *ret)
+static bool find_namesake(const struct sl_journal *j, int locker, const char *name, uint64_t place,
+                          struct sl_roll *ret)
 {
     char numbered[SL_ALIAS_MAX + 64];
 
-    (void)snprintf(numbered, sizeof numbered, "%.*s~%lu", (int)strcspn(name, "~"), name, place);
+    (void)snprintf(numbered, sizeof numbered, "%.*s~%llu", (int)strcspn(name, "~"), name,
+                   (unsigned long long)place);
     return sl_journal_find_roll(j, locker, sl_view_of(numbered), ret) && !ret->revoked;
 }
 
@@ -78,7 +79,7 @@ static bool find_namesake(const struct sl_journal *j, int locker, const char *na
 static bool has_proxies(const struct sl_journal *j, const struct sl_roll *roll, uint64_t files)
 {
     const char *suffix = strchr(roll->name, '~');
-    const unsigned long place = suffix != NULL ? strtoul(suffix + 1, NULL, 10) : 1;
+    const uint64_t place = suffix != NULL ? sl_view_number(sl_view_of(suffix + 1)) : 1;
     char name[SL_ALIAS_MAX + 32];
     struct sl_roll other;
 

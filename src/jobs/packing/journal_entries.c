@@ -113,7 +113,7 @@ static sl_rc add_starts_of_namesakes(struct describer *d, const struct sl_roll *
                                      struct sl_err *err)
 {
     const char *suffix = roll->locker >= 0 ? strchr(roll->name, '~') : NULL;
-    const unsigned long place = suffix != NULL ? strtoul(suffix + 1, NULL, 10) : 1;
+    const uint64_t place = suffix != NULL ? sl_view_number(sl_view_of(suffix + 1)) : 1;
 
     for (unsigned i = 1; i < place && place <= NAMESAKES_MAX; i++) {
         char name[SL_ROLL_NAME_TEXT];
