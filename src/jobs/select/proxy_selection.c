@@ -285,10 +285,10 @@ static sl_rc select_sound(struct proxy_search *s, const char *original,
     char path[SL_NAME_INDEX_NAME_MAX + 1];
     struct stored_file proxy;
 
-    (void)snprintf(shrunk, sizeof shrunk, "%.*s" SL_PROXY_FOLDER "/%s", (int)(name - original),
-                   original, name);
+    const int length = snprintf(shrunk, sizeof shrunk, "%.*s" SL_PROXY_FOLDER "/%s",
+                                (int)(name - original), original, name);
     if ((find_in_proxy_rolls(s, original, file, path, &proxy) && strcmp(path, original) == 0) ||
-        find_in_proxy_rolls(s, shrunk, file, path, &proxy))
+        ((size_t)length < sizeof shrunk && find_in_proxy_rolls(s, shrunk, file, path, &proxy)))
         return select_file(s, path, &proxy, err);
     return select_file(s, original, file, err);
 }
