@@ -150,6 +150,23 @@ recorded_more() {
 }
 that "a_card_that_grew_after_a_stop__needs_no_originals_abroad" recorded_more
 
+# One tape name for four days, and the camera begins with C0001 on each.
+day() { # NUMBER
+    sleep 1 && rm -rf same && record same/C0001.MP4 "$((16 * $1))x36" 25 1 &&
+        cp same/C0001.MP4 same/C0002.MP4 && touch -d "2026-03-0$1" same/*
+}
+widths() {
+    for clip in "$1"/*/Proxy/*; do echo "$clip" | cut -d/ -f2 && probe "$clip" v stream=width; done |
+        paste -d: - - | LC_ALL=C sort | xargs
+}
+namesakes() {
+    day 1 && offload same N && day 2 && shrink same N &&
+        day 3 && at_second_clip "kill -TERM \$PPID" && shrink same N && shrink same N &&
+        day 4 && shrink same N && abroad restore 'camera/N*' --proxies days &&
+        is "$(widths days)" "N~2:32 N~2:32 N~3:48 N~3:48 N~4:64 N~4:64"
+}
+that "cards_with_one_name__get_their_own_proxies_after_a_gap_and_a_stop" namesakes
+
 pulled() {
     at_second_clip "cp -a two away && : >two/$clips/C0012.MP4 && cp -r mixed/* two" &&
         shrink two D001 &&

@@ -14,6 +14,7 @@ sources = files(
   'name_scanner.c',
   'plug_in.c',
   'proxies.c',
+  'proxy_origins.c',
   'proxy_selection.c',
   'proxy_versions.c',
   'restore_setup.c',

@@ -57,8 +57,7 @@ static sl_rc add_version(void *ctx, const struct sl_manifest_line *line, struct 
                              &version, err);
 }
 
-/* Only rolls without a suffix can share a folder. An unreadable roll is reported when it is
- * restored. */
+/* An unreadable roll is reported when it is restored. */
 static sl_rc list_versions(struct sl *sl, const struct sl_production *prod,
                            struct sl_selection *selection, struct sl_err *err)
 {
@@ -70,9 +69,9 @@ static sl_rc list_versions(struct sl *sl, const struct sl_production *prod,
         (void)sl_name_index_get_value(rolls, row, &index);
         l.roll = sl_journal_roll_at(selection->journal, index);
         const uint32_t locker = (uint32_t)l.roll.locker;
-        const size_t first = sl_name_index_lower_bound(rolls, locker, sl_view_of(l.roll.name));
-        if (l.roll.revoked ||
-            !sl_name_index_row_matches(rolls, first + 1, locker, sl_view_of(l.roll.name)))
+        const struct sl_view card = { (const uint8_t *)l.roll.name, strcspn(l.roll.name, "~") };
+        const size_t first = sl_name_index_lower_bound(rolls, locker, card);
+        if (l.roll.revoked || !sl_name_index_row_matches(rolls, first + 1, locker, card))
             continue;
         l.place = row - first + 1;
         const struct sl_restore_args args =
@@ -91,13 +90,38 @@ static bool is_same_recording(const struct version *first, const struct version 
            (later->mtime_s == first->mtime_s && later->bytes != first->bytes);
 }
 
-static bool restore_suffix(const struct sl_journal *, struct sl_roll *roll, void *places)
-{
-    const uint32_t place = sl_table_get_number(places, roll->index);
-    const size_t len = strlen(roll->name);
+struct renaming {
+    struct sl_table *places;
+    struct sl_roll last; /* the roll that was renamed last */
+    uint32_t last_place;
+};
 
-    if (place > 0)
-        (void)snprintf(roll->name + len, sizeof roll->name - len, "~%u", place);
+static bool is_name_taken(const struct sl_journal *j, const struct sl_roll *roll)
+{
+    for (size_t i = 0; i < j->roll_count; i++) {
+        const struct sl_roll other = sl_journal_roll_at(j, i);
+        if (other.locker == roll->locker && strcmp(other.name, roll->name) == 0)
+            return true;
+    }
+    return false;
+}
+
+static bool give_free_suffix(const struct sl_journal *j, struct sl_roll *roll, void *ctx)
+{
+    struct renaming *r = ctx;
+    uint32_t place = sl_table_get_number(r->places, roll->index);
+    const size_t len = strcspn(roll->name, "~");
+
+    if (place == 0)
+        return true;
+    if (r->last.locker == roll->locker && r->last.name[len] == '~' &&
+        memcmp(r->last.name, roll->name, len) == 0 && place <= r->last_place)
+        place = r->last_place + 1;
+    do {
+        r->last_place = place++;
+        (void)snprintf(roll->name + len, sizeof roll->name - len, "~%u", r->last_place);
+    } while (is_name_taken(j, roll));
+    r->last = *roll;
     return true;
 }
 
@@ -123,7 +147,8 @@ sl_rc sl_proxy_versions_compare(struct sl *sl, const struct sl_production *prod,
                 sl_table_set_number(&places, later.roll, later.place);
     }
     SL_TRY(sl_selection_io_status(selection, err));
-    return sl_journal_filter_rolls(j, restore_suffix, &places, err);
+    return sl_journal_filter_rolls(j, give_free_suffix, &(struct renaming){ .places = &places },
+                                   err);
 }
 
 bool sl_proxy_versions_is_replaced(const struct sl_selection *selection, const struct sl_roll *roll,

@@ -7,7 +7,7 @@
 
 #include "select/selection.h"
 
-/* Fills selection->proxy_versions, and gives another card's proxy roll its suffix back. Call it
+/* Fills selection->proxy_versions, and gives another card's proxy roll its own suffix. Call it
  * after sl_proxies_rename_rolls_as_originals(). */
 sl_rc sl_proxy_versions_compare(struct sl *sl, const struct sl_production *prod,
                                 struct sl_selection *selection, struct sl_err *err);

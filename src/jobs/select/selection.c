@@ -16,6 +16,7 @@
 #include "select/find.h"
 #include "select/misread.h"
 #include "select/proxies.h"
+#include "select/proxy_origins.h"
 #include "select/proxy_versions.h"
 #include "select/untrusted_rolls.h"
 
@@ -633,6 +634,7 @@ static sl_rc load_journal_for_selection(struct sl *sl, struct sl_production *pro
     if (!job->proxies)
         return SL_OK;
     ret->proxies = ret->in_folders = true;
+    SL_TRY(sl_proxy_origins_match_suffixes(sl, prod, ret->journal, err));
     SL_TRY(sl_proxies_rename_rolls_as_originals(ret->journal, &ret->proxy_rolls, err));
     SL_TRY(sl_proxy_versions_compare(sl, prod, ret, err));
     return ret->journal->roll_count + ret->journal->revoked_count > 0 || job->used_in_count > 0
