@@ -156,8 +156,9 @@ day() { # NUMBER
         cp same/C0001.MP4 same/C0002.MP4 && touch -d "2026-03-0$1" same/*
 }
 widths() {
-    for clip in "$1"/*/Proxy/*; do echo "$clip" | cut -d/ -f2 && probe "$clip" v stream=width; done |
-        paste -d: - - | LC_ALL=C sort | xargs
+    for clip in "$1"/*/Proxy/*; do
+        echo "$clip" | cut -d/ -f2 && probe "$clip" v stream=width
+    done | paste -d: - - | LC_ALL=C sort | xargs
 }
 namesakes() {
     day 1 && offload same N && day 2 && shrink same N &&

@@ -20,7 +20,7 @@ void sl_parcels_overview_load(struct sl *sl, struct sl_production *prod,
     *ret = (struct sl_parcels_overview){ .journal = journal };
     if (journal == NULL)
         rc = sl_source_open_from_packing_lists(sl, prod, &ret->lists, &cause);
-    if (ret->lists != NULL)
+    if (journal == NULL && rc == SL_OK)
         sl_other_senders_mention(ret->lists);
     if (rc == SL_OK) {
         ret->roll_count =
