@@ -10,7 +10,10 @@
 
 /* The largest of this many recent cards stands for the next ones, because a sound card or a short
  * take would promise too much room. */
-#define RECENT_CARDS 10u
+#define RECENT_CARDS       10u
+/* For both rolls' other entries. A card that does not fit is refused in time, but its proxy clips
+ * would fail only after the verdict. */
+#define PROXY_MARGIN_BYTES (UINT64_C(1) << 20)
 
 uint32_t sl_rotation_keepers_of_set(const struct sl_rotation_facts *facts, unsigned set)
 {
@@ -79,7 +82,7 @@ static uint64_t estimate_card_bytes(const struct sl_rotation_facts *facts)
         *largest = roll->bytes_each > *largest ? roll->bytes_each : *largest;
         cards += roll->is_proxy ? 0 : 1;
     }
-    return card + proxies;
+    return card + (proxies > 0 ? proxies + PROXY_MARGIN_BYTES : 0);
 }
 
 uint64_t sl_rotation_missing_bytes(const struct sl_rotation_facts *facts, unsigned set,
