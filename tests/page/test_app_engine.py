@@ -146,7 +146,8 @@ def restores_with_a_keeper_missing(page, world):
     world.give(page, "b", "c")
     result = passes(world.restore(page, "A001", "/media/out/one"))
     assert files_in(world.top / "out/one") == CLIPS
-    assert result.json["free_bytes"] == 0 and len(warnings_of(result)) == 1, result
+    assert result.json["free_bytes"] == 0 and result.json["keepers"][0]["away"], result
+    assert not warnings_of(result), "a disk that is elsewhere is normal (SHOOT-4)"
     assert not [name for name in os.listdir(world.top / "out/one") if name.startswith(".")]
 
 
@@ -290,9 +291,12 @@ def reads_the_productions_of_earlier_releases(page, world):
         top = world.top / archive.stem / "safelight-stored"
         for keeper in (top / "k").iterdir():
             page.give(keeper, "stored-" + keeper.name)
-        passes(page.start("--home", page.give(top / "home/ed", in_memory=True), "restore",
-                          "camera/A001", page.give(world.top / "out") + "/" + archive.stem,
-                          "--passphrase-fd=0", input=(top / "pass").read_text() + "\n"))
+        has_passphrase = (top / "pass").exists()
+        home = page.give(top / ("home/ed" if has_passphrase else "home/late"), in_memory=True)
+        passes(page.start("--home", home, "restore", "camera/A001",
+                          page.give(world.top / "out") + "/" + archive.stem,
+                          *(["--passphrase-fd=0"] if has_passphrase else []),
+                          input=(top / "pass").read_text() + "\n" if has_passphrase else ""))
         wanted = ([line.lstrip(b"\\")[:64].decode()
                    for line in (top / "manifest.txt").read_bytes().splitlines()]
                   if (top / "manifest.txt").exists() else
