@@ -19,6 +19,7 @@ def potfiles(source):
     """Files with a sentence in them, relative to the source folder, sorted."""
     top = pathlib.Path(source)
     files = [p for p in (*top.glob("src/**/*.[ch]"), *top.glob("page/*/*.[cjh]*"),
+                         *top.glob("page/app/engine/*.c"),
                          *top.glob("page/**/*.ts"), *top.glob("windows/*.c"))
              if p.suffix != ".pyc" and re.search(r"\b(_|N_)\(", p.read_text("utf-8"))]
     return sorted(str(p.relative_to(source)) for p in files)

@@ -52,7 +52,7 @@ export function resumeProxiesTask(one: Run, answer: Verdict, key: Key): Content[
         return host.backup.retry(one, key);
     };
     if (answer.proxies?.stopped && answer.shrink?.available === false)
-        return [_("Small copies for sending abroad cannot be made here"),
+        return [_("Proxy clips for sending abroad cannot be made here"),
             host.backup.proxyRemedy()];
     return Boolean(answer.proxies?.stopped) && [
         _("The proxy clips are not finished. If you need them, do this before you format"),

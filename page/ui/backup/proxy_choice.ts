@@ -87,10 +87,10 @@ export function proxyChoice(path: string, identity: unknown, hasClips: boolean) 
         return false;
     if (!isAvailable(estimate))
         return make("p proxy-choice", {},
-            make("b", {}, _("Small copies for sending abroad cannot be made here")),
+            make("b", {}, _("Proxy clips for sending abroad cannot be made here")),
             small(host.backup.proxyRemedy()));
     return make("label check proxy-choice", {},
         make("input", { type: "checkbox", autocomplete: "off", checked: wantsProxies(), onchange }),
-        make("span", {}, make("b", {}, _("Also make small copies (proxy clips) to send abroad")),
+        make("span", {}, make("b", {}, _("Also make small proxy clips to send abroad")),
             small(costText(state))));
 }
