@@ -236,7 +236,6 @@ static sl_rc list_other_entries(struct sl_packing *run, struct sl_err *err)
 sl_rc sl_entry_listing_scan_keepers(struct sl_packing *run, struct sl_err *err)
 {
     struct sl_entry_listing *listing = &run->listing;
-    bool any_found = false;
 
     listing->copies_by_name = sl_hash_index_new(&listing->pager);
     listing->entries_by_id = sl_hash_index_new(&listing->pager);
@@ -247,11 +246,7 @@ sl_rc sl_entry_listing_scan_keepers(struct sl_packing *run, struct sl_err *err)
         copy->recorded = i;
     }
     for (size_t i = 0; i < run->prod.vault->keeper_count; i++)
-        SL_TRY(scan_keeper(run, i, &any_found, err));
-    if (!any_found)
-        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-keeper-reachable", .code = "no-keeper"),
-                          _("no keeper's disk is connected: parcels are made from the disks\n"
-                            "  plug them in, and run the command again"));
+        SL_TRY(scan_keeper(run, i, &listing->has_source, err));
     SL_TRY(run->source->kind->describe_entries(run->source, apply_description, run, err));
     for (size_t i = 0; i < listing->copy_count; i++)
         if (listing->copies[i].entry == NONE)

@@ -43,11 +43,11 @@ struct sl_entry_listing {
     struct sl_pager pager;
     struct sl_hash_index copies_by_name, entries_by_id;
     uint32_t keepers; /* bit i: keeper i was listed completely */
+    bool has_source;  /* a keeper or the spool can be read */
 };
 void sl_entry_listing_clear(struct sl_entry_listing *listing);
 
-/* Fills the run's `listing`, `urgent_entries` and `other_entries`, and each roll's `entries`.
- * SL_E_RETRY: there is nothing to read from. */
+/* Fills the run's `listing`, `urgent_entries` and `other_entries`, and each roll's `entries`. */
 sl_rc sl_entry_listing_scan_keepers(struct sl_packing *run, struct sl_err *err);
 /* Returns the entry of which a row of the record is a copy. */
 struct sl_listed_entry *sl_entry_listing_find_recorded(const struct sl_packing *run,

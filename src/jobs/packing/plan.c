@@ -85,6 +85,10 @@ sl_rc sl_packing_plan_parcels_to_write(struct sl_packing *run, struct sl_err *er
         sl_packing_choose_courier_trip(run);
     sl_packing_map_entries_to_parcels(run);
     SL_TRY(sl_packing_list_unsent(run, err));
+    if (!run->listing.has_source)
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("no-keeper-reachable", .code = "no-keeper"),
+                          _("no keeper's disk is connected: parcels are made from the disks\n"
+                            "  plug them in, and run the command again"));
     sl_packing_find_interrupted_run(run);
     SL_TRY(sl_packing_choose_by_urgency(run, err));
     /* Footage that no earlier parcel holds must not affect the labels, so they come first. */
