@@ -6,15 +6,18 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "fixed_keys.h"
 #include "format/arrival_code.h"
 #include "format/object_name.h"
 #include "fuzz/fuzz.h"
 
 static void find_arrival_codes(const uint8_t *data, size_t size)
 {
-    char *text = size > 0 ? strndup((const char *)data, size) : NULL;
+    char *text = calloc(size + 1, 1);
     struct sl_typed_arrival_code code;
 
+    if (text != NULL && size > 0)
+        memcpy(text, data, size);
     for (size_t offset = 0; text != NULL && sl_arrival_code_find_next(text, &offset, &code);)
         if (offset > size || (!code.is_mistyped && strlen(code.text) != SL_ARRIVAL_CODE_TEXT - 1))
             abort();
@@ -31,6 +34,7 @@ static void read_back_arrival_code(const uint8_t *data, size_t size)
 
     if (size < SL_PRODUCTION_BYTES)
         return;
+    fixed_start();
     memcpy(roll.bytes, data + size - sizeof roll.bytes, sizeof roll.bytes);
     sl_arrival_code_compute(data, &roll, text);
     if (!sl_arrival_code_find_next(text, &offset, &code) || code.is_mistyped ||
