@@ -13,6 +13,7 @@ import { guidedRun, isFolder, offloads, stepOf } from "../ui/backup/cards";
 import { type BackupHost } from "../ui/backup/host";
 import { proxyChoice } from "../ui/backup/proxy_choice";
 import { replyToStep } from "../ui/backup/replies";
+import { nextRollName } from "../ui/backup/roll_names";
 import { back, button, form, submit } from "../ui/core/controls";
 import { begin, ending } from "../ui/core/jobs";
 import { type Key } from "../ui/core/keys";
@@ -117,12 +118,12 @@ function askRoll(card: Folder, key: Key) {
             make("div row wrap", {}, cardPicture(), make("div grow", {},
                 make("h2 title", {}, _("What is written on the card's tape?")), soft(
                     _("If you started this card before, type the same name. The backup then continues."))),
-            rollFields("roll", key, choosing().proposed)), wrong(problem()),
+            rollFields("roll", key, { roll: nextRollName(), ...choosing().proposed })),
+            wrong(problem()), proxyChoice(card.path, identity, hasClips),
             make("div drop", { "aria-busy": String(busy) },
                 submit(_("Choose the same card once more")),
                 soft(busy ? _("Looking into the folder.")
-                    : _("The browser shows a card in two ways, and each way can miss something."))),
-            proxyChoice(card.path, identity, hasClips))),
+                    : _("The browser shows a card in two ways, and each way can miss something."))))),
         back(done)]);
 }
 

@@ -15,6 +15,7 @@ import { unmountedDisks } from "../ui/backup/disk_trouble";
 import { type BackupHost } from "../ui/backup/host";
 import { proxyChoice } from "../ui/backup/proxy_choice";
 import { replyButton } from "../ui/backup/questions";
+import { nextRollName } from "../ui/backup/roll_names";
 import { actions, button, form } from "../ui/core/controls";
 import { host } from "../ui/core/host";
 import { type Key, offloadLockers } from "../ui/core/keys";
@@ -93,7 +94,7 @@ function cardForm(card: Disk, key: Key, isMain: boolean) {
     const likeness = [card.maker, card.roll, card.files, card.bytes].join();
     const was = forms().byPath.get(card.path);
     const proposed = was?.plugs === world.plugs && was.roll ? was
-        : forms().choices.get(likeness) ?? { roll: card.roll };
+        : forms().choices.get(likeness) ?? { roll: card.roll || nextRollName() };
     const start = async () => {
         const to = typedRoll(id, key);
         if (card.card && to.roll !== "")

@@ -82,7 +82,7 @@ function adviceByReason(one: Run, answer: Verdict): [string[], Advice | false][]
 }
 
 export function adviceFor(one: Run, answer: Verdict): Advice {
-    const resume = _("You can resume later from where it stopped.");
+    const resume = _("You can continue later. The unfinished part then starts again.");
     const [reason] = answer.reason_messages ?? [];
     if (one.stopped)
         return [_("You have stopped it."), resume];

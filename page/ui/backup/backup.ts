@@ -131,6 +131,15 @@ function backupView(key: Key) {
         !key.kit && small(_("Encrypted for:"), " ", keyWords(key)))];
 }
 
+/** A guided backup, from its steps to its verdict, for the lock screen. It needs no key. */
+export function lockedBackupView(): Content {
+    const one = shownCard(), answer = one && verdictOf(one);
+    if (!one || !isGuided(one))
+        return false;
+    keepInView(one);
+    return answer ? verdictView(one, answer) : guidedView(one);
+}
+
 export function showBackup(key: Key) {
     show("backup", () => backupView(session.key ?? key));
 }

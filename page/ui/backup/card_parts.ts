@@ -20,6 +20,7 @@ import { type Disk, type Run, world } from "../core/world";
 import { stopUpdateForBackup } from "../rotation/update";
 import { useKey } from "../shell/open";
 import { guidedRun, isGuided, redCards, rollOf, stepOf, verdictOf } from "./cards";
+import { chimeSwitch } from "./chime";
 import { keyForNextCard } from "./other_kits";
 import { shouldMakeProxies } from "./proxy_choice";
 
@@ -67,8 +68,9 @@ export function waitingCount(one: Run) {
 
 /** The top of the screen while a card has no verdict. */
 export function runningHead(one: Run, step: number, tool: Content, text?: Content) {
-    return [pageHead(say(_("Backing up %s"), rollOf(one)), runFacts(one), waitingCount(one), tool),
-        step > 0 && stripe("not-yet", _("Do not format this card yet."), text), backupSteps(step)];
+    return [pageHead(say(_("Backing up %s"), rollOf(one)), runFacts(one), waitingCount(one),
+        chimeSwitch(), tool),
+    step > 0 && stripe("not-yet", _("Do not format this card yet."), text), backupSteps(step)];
 }
 
 export interface RollChoice {

@@ -150,9 +150,13 @@ class RunNotes {
 
 const runNotes = sessionState(() => new Map<number, RunNotes>());
 
+/** A guided backup continues behind the lock. Its notes hold nothing that a kit may not show. */
+const guidedNotes = new Map<number, RunNotes>();
+
 export function notesOf(one: Run) {
-    const notes = runNotes().get(one.run) ?? new RunNotes();
-    runNotes().set(one.run, notes);
+    const all = isGuided(one) ? guidedNotes : runNotes();
+    const notes = all.get(one.run) ?? new RunNotes();
+    all.set(one.run, notes);
     return notes;
 }
 

@@ -7,7 +7,7 @@ import { _ } from "../../common/language";
 import { button } from "../core/controls";
 import { host } from "../core/host";
 import { progressOf } from "../core/jobs";
-import { pill, small, soft, tile, warning } from "../core/parts";
+import { big, pill, small, soft, tile, warning } from "../core/parts";
 import { poll } from "../core/poll";
 import { isSlow, keepInFrontNote, timeLeft } from "../core/progress";
 import { amount, named, percent, say } from "../core/text";
@@ -28,10 +28,16 @@ function wires(count: number) {
         Array.from({ length: count }, wire)));
 }
 
+/** The camera's proxy clips go first, as a roll of their own. Their bytes are not the card's. */
+function isCopyingProxies(one: Run) {
+    return progressOf(one).roll === rollOf(one) + "-proxies";
+}
+
 /** The share of the current task that is done. */
 export function shareDone(one: Run) {
     const { read_bytes: read, done_bytes: done = 0, all_bytes: all = 0, task } = progressOf(one);
-    return all > 0 ? (task === "offload" ? read ?? done : done) / all : 0;
+    return all > 0 && !isCopyingProxies(one)
+        ? (task === "offload" ? read ?? done : done) / all : 0;
 }
 
 function hasStalled(one: Run) {
@@ -52,7 +58,16 @@ export function pauseButton(one: Run) {
         : button("stop", _("Stop for now"), () => host.post("/stop", { run: one.run }).then(poll));
 }
 
+function cameraProxiesView(one: Run) {
+    return [runningHead(one, 1, pauseButton(one), _("Leave everything plugged in.")),
+        redCardsStripe(one), make("section card stack", { id: "at-copying" },
+            big(_("The camera's proxy clips are copied first. The whole card follows.")),
+            make("progress", { "aria-hidden": "true" })), runWarnings(one), keepInFrontNote()];
+}
+
 export function copyingView(one: Run) {
+    if (isCopyingProxies(one) && !hasStalled(one))
+        return cameraProxiesView(one);
     const at = progressOf(one), share = shareDone(one), all = at.all_bytes ?? 0;
     const readsBack = isGuided(one) && stepOf(one)?.step !== "begin";
     const verifies = readsBack ||

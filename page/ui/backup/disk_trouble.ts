@@ -65,8 +65,9 @@ export function unmountedDisks() {
         other: [_("The disk was ejected or never opened, or this laptop cannot read it."), open],
     };
     return world.unmounted.map((disk) => warning([
-        make("b", {}, say(_("%s (%s) is plugged in, but not mounted."), disk.label || disk.device,
-            amount(disk.bytes))), " ", known[disk.reason_kind]?.join(" ") || named(disk.reason)]));
+        make("b", {}, say(_("%s (%s) is plugged in, but not mounted."),
+            disk.label || _("A disk without a name"), amount(disk.bytes))), " ",
+        known[disk.reason_kind]?.join(" ") || named(disk.reason)]));
 }
 
 /**

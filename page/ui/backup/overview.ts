@@ -119,7 +119,8 @@ function currentRow(one: Run) {
     return colour === "red"
         ? row(tile("x", "bad"), say(_("Do not format %s"), rollOf(one)), adviceFor(one, answer)[0],
             open)
-        : row(colour === "green" ? tile("check") : tile("alert", "warn"), safeLine(one),
+        : row(colour === "green" ? tile("check")
+            : tile(answer.pulled_card ? "check" : "alert", "warn"), safeLine(one),
             facts(named(answer.number), named(timeOf(one)),
                 colour === "amber" && conditionOf(one, answer)), proxyPill(one, answer), open);
 }

@@ -32,9 +32,12 @@ export function cardsInUseNote() {
 function proxyProgressRow(one: Run) {
     const at = answerOf<Progress>(one.later_progress ?? "");
     const { done_bytes: done = 0, all_bytes: all = 0 } = at;
-    return progressRow(one.stopped || (at.task ?? "proxies") !== "proxies"
-        ? _("Storing the finished proxy clips") : _("Making proxy clips"), done, all,
-    !one.stopped && facts(all > 0 && percent(done / all), timeLeft(at)));
+    // Storing counts other bytes, so its bar would seem to start again.
+    return one.stopped || (at.task ?? "proxies") !== "proxies"
+        ? make("div progress-row", {}, make("b", {}, _("Storing the finished proxy clips")),
+            make("progress", { "aria-hidden": "true" }))
+        : progressRow(_("Making proxy clips"), done, all,
+            facts(all > 0 && percent(done / all), timeLeft(at)));
 }
 
 export function proxyProgress(one: Run) {
@@ -46,10 +49,10 @@ export function proxyProgress(one: Run) {
 }
 
 /** Comes before the task to format the card, because a kit cannot read the stored originals. */
-export function resumeProxiesTask(one: Run, answer: Verdict, key: Key): Content[] | false {
+export function resumeProxiesTask(one: Run, answer: Verdict, key?: Key): Content[] | false {
     const resume = () => {
         setWantsProxies(true);
-        return host.backup.retry(one, key);
+        return key && host.backup.retry(one, key);
     };
     if (answer.proxies?.stopped && answer.shrink?.available === false)
         return [_("Proxy clips for sending abroad cannot be made here"),
@@ -58,7 +61,8 @@ export function resumeProxiesTask(one: Run, answer: Verdict, key: Key): Content[
         _("The proxy clips are not finished. If you need them, do this before you format"),
         one.pulled && [_("Put the card in again."), " "],
         _("Back up the card again with the same name. It is verified again, and the proxy clips continue."),
-        !one.pulled && actions(button("resume-proxies", _("Continue the proxy clips"), resume))];
+        key && !one.pulled &&
+            actions(button("resume-proxies", _("Continue the proxy clips"), resume))];
 }
 
 function missingCount({ proxies }: Verdict) {

@@ -9,6 +9,7 @@ import { poll } from "../core/poll";
 import { type Run, world } from "../core/world";
 import { type Step, type StepReply } from "./answers";
 import { hasReason, isGuided, notesOf, offloads, stepOf } from "./cards";
+import { chimeAfterWork } from "./chime";
 
 export async function replyToStep(one: Run, given: StepReply) {
     const step = stepOf(one), notes = notesOf(one);
@@ -63,6 +64,16 @@ function routineReply(one: Run, step: Step): StepReply | false {
     }
 }
 
+function chimeIfNeeded(one: Run) {
+    const step = stepOf(one);
+    if (one.stopped)
+        return;
+    if (one.ended || one.state === "online" || (step && !one.step_answered))
+        chimeAfterWork(one.run, "waiting");
+    else if (!isGuided(one) || step?.step === "begin" || step?.step === "return-card")
+        chimeAfterWork(one.run, "working");
+}
+
 /** Called after each poll, so that a backup also continues while another place is shown. */
 export function followBackups() {
     for (const one of world.runs.filter((run) => isGuided(run) && hasReason(run, "not-started")))
@@ -79,4 +90,5 @@ export function followBackups() {
             one.step_answered = true;
         }
     }
+    offloads().forEach(chimeIfNeeded);
 }

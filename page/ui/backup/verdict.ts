@@ -55,7 +55,11 @@ function tasks(...all: (Content[] | DiskTask | false)[]) {
             : taskRow(task, { text: digits(i + 1) }))));
 }
 
-function tasksForDisks(one: Run, key: Key) {
+/** The advice depends on the film's other kits, so the lock screen cannot give it. */
+function tasksForDisks(one: Run, key?: Key): DiskTask[] | undefined {
+    if (!key)
+        return [{ kind: "unlock", sign: ["lock", "act"],
+            title: _("Unlock Safelight to see which disk to take away tonight") }];
     const rotation = rotationAfter(one, key);
     return rotation && diskTasks(key, rotation,
         keysInUse(key).filter((other) => other.key.id !== key.id), true);
@@ -98,7 +102,7 @@ function confirmationTask(one: Run, answer: Verdict) {
         actions(button("confirm", _("Confirmed: the disks are different"), toggle))];
 }
 
-function safeTasks(one: Run, answer: Verdict, key: Key) {
+function safeTasks(one: Run, answer: Verdict, key?: Key) {
     const declared = colourOf(one) === "amber" && !answer.pulled_card, { confirmed } = notesOf(one);
     const isFree = !isMakingProxies(one), areDisksFree = !offloads().some(isMakingProxies);
     return tasks(declared && confirmationTask(one, answer),
@@ -116,8 +120,8 @@ function safeTasks(one: Run, answer: Verdict, key: Key) {
 }
 
 /** Green is only an outline while another card is not green, lest it be read for that card. */
-function safeBox(one: Run, answer: Verdict, key: Key) {
-    const allGreen = redCards().length === 0 && unfinishedCards(key) === 0 &&
+function safeBox(one: Run, answer: Verdict, key?: Key) {
+    const allGreen = redCards().length === 0 && key && unfinishedCards(key) === 0 &&
         offloads().filter(isCurrent).every((other) => colourOf(other) === "green");
     if (colourOf(one) === "green")
         return verdictBox(allGreen ? "safe green" : "safe outline", "check",
@@ -126,7 +130,8 @@ function safeBox(one: Run, answer: Verdict, key: Key) {
     if (isFolder(one))
         return verdictBox("safe amber", "alert", safeLine(one),
             _("Do not delete the originals because of this."));
-    return verdictBox("safe amber", "alert", say(_("%s is safe to format, if…"), rollOf(one)),
+    return verdictBox("safe amber", answer.pulled_card ? "check" : "alert",
+        say(_("%s is safe to format, if…"), rollOf(one)),
         answer.pulled_card ? say(
             _("…you really unplugged the card and %s disks, and the card is one drive. If not, keep the card."),
             answer.pulled_disks ?? 0)
@@ -177,7 +182,7 @@ function otherWarnings(one: Run) {
 }
 
 /** Advice covers one reason at most, so all of the command's reasons are shown too. */
-function redView(one: Run, answer: Verdict, key: Key) {
+function redView(one: Run, answer: Verdict, key?: Key) {
     const [cause, ...steps] = adviceFor(one, answer), keepers = keepersOfRun(one);
     const needsDisk = keepers.some((to) => refusalOf(one, to)) ||
         hasReason(one, "keeper-lies", "keeper-lacks", "counterfeit") ||
@@ -192,28 +197,29 @@ function redView(one: Run, answer: Verdict, key: Key) {
             tasks([_("Keep the card with you"), _("Leave its tape on.")],
                 Boolean(one.pulled) && isGuided(one) && [_("Put the card in again.")],
                 ...steps.filter(Boolean).map((step) => [step]),
-                full && roomTask(key, rotationAfter(one, key), _("Continue on new disks")),
+                full && !!key &&
+                    roomTask(key, rotationAfter(one, key), _("Continue on new disks")),
                 ...forDisks, ejectTask(one)),
-            full && host.backup.diskSizes(),
-            needsDisk && actions(
+            full && key && host.backup.diskSizes(),
+            needsDisk && key && actions(
                 button("other-disk", _("Add or replace a disk"), () => goTo("keepers"))),
             reasonsPanel(one, answer)),
         make("div col", {}, keeperResults(one, answer), otherWarnings(one),
             remarksPanel(answer), proxyResults(answer)))];
 }
 
-export function verdictView(one: Run, answer: Verdict, key: Key) {
+export function verdictView(one: Run, answer: Verdict, key?: Key) {
     const red = colourOf(one) === "red", busy = isMakingProxies(one);
     return [pageHead(say(_("Card %s"), rollOf(one)), runFacts(one), waitingCount(one),
-        !red && !busy &&
+        key && !red && !busy &&
             button("send-abroad", _("Send abroad"), () => goTo("keepers", sendAbroad)),
-        !(busy && isGuided(one)) && button("next-card", _("Back up another card"),
+        key && !(busy && isGuided(one)) && button("next-card", _("Back up another card"),
             () => leaveCard(one), red || busy ? "" : "main"),
-        red && !busy && cures(one, key)),
+        key && red && !busy && cures(one, key)),
     redCardsStripe(one),
     make("div stack", { id: red ? "at-not-safe" : "at-safe" }, red ? redView(one, answer, key)
         : [safeBox(one, answer, key), cardsInUseNote(), proxyProgress(one), updateCard(),
             make("div two verdict-panels", {}, safeTasks(one, answer, key),
                 make("div col", {}, runWarnings(one), remarksPanel(answer), proxyResults(answer),
-                    keeperResults(one, answer), raidPanel(one, key)))])];
+                    keeperResults(one, answer), key && raidPanel(one, key)))])];
 }

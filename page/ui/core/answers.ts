@@ -43,6 +43,7 @@ export interface KeeperProgress {
 /** A line of `--progress=json`. A job that has printed none has no fields. */
 export interface Progress {
     task?: string;
+    roll?: string;
     name?: string;
     done_bytes?: number;
     all_bytes?: number;

@@ -45,6 +45,7 @@ export function stopButton(one: Partial<Pick<Run, "run" | "stopped">>, clicked?:
     };
     return one.stopped ? big(_("Stopping in a few seconds."))
         : [button("stop", _("Stop for now"), stop),
-            make("span soft", {}, _("You can resume later from where it stopped.")),
+            make("span soft", {},
+                _("You can continue later. The unfinished part then starts again.")),
             keepInFrontNote()];
 }

@@ -96,7 +96,7 @@ function resultCard(one: Run, answer: AnswerOf<"update-disks">) {
                 _("Eject the disk before you unplug it. Otherwise files may be incomplete."))
             : [one.stopped ? big(_("You have stopped it."))
                 : answer.exit !== 0 && problemOf(answer),
-            soft(_("You can resume later from where it stopped."))],
+            soft(_("You can continue later. The unfinished part then starts again."))],
         warningNotes(one, "keeper-cached", ...complete ? ["keeper-unreachable"] : [])],
         buttons: button("dismiss-update", _("OK"), dismissUpdate) });
 }
