@@ -40,12 +40,14 @@ def main() -> None:
             continue
         key = age.hkdf(state_key, data[:32] + file_id(state_key, path), b"safelight/1 packing list")
         plain = age.opened(key, bytes(12), data[32:])
-        assert plain and plain.startswith(MAGICS[path.suffix or path.name]), path
-        if path.suffix == ".list":
+        # PLIST-2: a kill just before a part's state is saved leaves its list as ID.new.
+        kind = ".list" if path.suffix == ".new" else path.suffix or path.name
+        assert plain and plain.startswith(MAGICS[kind]), path
+        if kind == ".list":
             assert len(plain) == HEAD_BYTES + plain[KEEPER_COUNT_AT] * BYTES_PER_KEEPER
-        elif path.name == "entries":
+        elif kind == "entries":
             check_entry_names(plain, path.parent.name == "packing")
-        path.with_suffix(".plain").write_bytes(plain)
+        path.with_name(path.name + ".plain").write_bytes(plain)
 
 
 main()

@@ -80,6 +80,8 @@ goes_on() {
     python3 -c 'import json; assert json.load(open(".json"))["resumed_bytes"] > 0'
 }
 that "offload__knows_the_whole_card" goes_on
+# Only some kills leave a prepared list (PLIST-2), so every run gets one.
+list=$(find one/cap -name '*.list' | head -n 1) && cp "$list" "${list%.list}.new"
 that "the_capture_home__holds_only_packing_lists_afterwards" python3 -B \
     "$SL_SOURCE/tests/seizure/packing_lists.py" "$SAFELIGHT" one/cap.kit passphrase one/cap
 that "seizure__finds_nothing_on_disk_afterwards" nothing_there
