@@ -58,12 +58,12 @@ async function askInvitation(home: string, noRecord: boolean, parcels?: string):
         const file: File | Back = await question<File | Back>("invitation-file", (done) => [
             heading(_("Choose your invitation")),
             noRecord && big(_("These keepers have no recovery record for that recovery phrase.")),
-            big(_("An invitation is a file that a member of the production made for you.")),
+            big(_("An invitation is a file that the film's administrator made for you.")),
             refused && [wrong(failedWith(refused, "newer-version") ? problemText(refused)
                 : _("That file is not an invitation for this recovery phrase.")),
             details([refused.error?.split("\n")[0]])],
             fileButton("invitation", _("Choose the invitation"), ([chosen]) => done(chosen)),
-            soft(_("If you have none, ask a member of the production to invite you again.")),
+            soft(_("If you have none, ask the film's administrator to invite you again.")),
             back(done)]);
         if (file === -1)
             return [];
@@ -144,7 +144,7 @@ function noKeyIn(among: () => KeyFile[], disk: Folder) {
         return say(_("%s has only a kit. A kit backs up cards, but cannot read the film."),
             disk.name);
     if (disk.homes.some((home) => home.productions?.length === 0))
-        return say(_("The key in %s has not joined a production yet."), disk.name);
+        return say(_("The key in %s has not joined a film yet."), disk.name);
     return say(_("No key was found in %s. Choose the USB stick, or the key's folder."), disk.name);
 }
 

@@ -112,7 +112,7 @@ async function prepareKeeperFolders(keepers: KeeperDisk[]) {
 async function tryKeepers(keepers: KeeperDisk[]) {
     const answer = await run("try-init", keeperFields(keepers));
     if (answer.exit !== 0)
-        await trouble(() => _("The production was not created"), answer);
+        await trouble(() => _("The film was not created"), answer);
     return answer.proposed_need;
 }
 

@@ -60,10 +60,10 @@ export async function acceptInvitation(file: Uint8Array) {
     await step("accepted", (done) => [
         title("mail", _("Send this reply to the administrator.")),
         paragraph(invitation.need === "1"
-            ? _("Your share of the key is valid. Your approval alone unlocks a locker, so guard your key file well.")
-            : say(_("Your share of the key is valid. Any %1$s of the %2$s trustees can unlock a locker. You cannot unlock anything alone."),
+            ? _("Your share of the key is valid. Your approval alone unlocks the footage, so guard your key file well.")
+            : say(_("Your share of the key is valid. Any %1$s of the %2$s trustees can unlock the footage. You cannot unlock anything alone."),
                 Number(invitation.need), Number(invitation.count))),
-        small(_("This text tells the administrator that you accepted. Nobody outside the production can read it."),
+        small(_("This text tells the administrator that you accepted. Nobody outside the team can read it."),
             " ", answers.length > 0 && _("It also contains your answers. The administrator passes them on.")),
         reply.view(),
         warning(postponed

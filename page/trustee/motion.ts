@@ -18,15 +18,15 @@ export async function showMotion(file: Uint8Array) {
             : say(_("Motion: %s replaces all current administrators of the film"),
                 motion["who-1"])),
         paragraph(motion.need
-            ? say(_("Any %1$s of these %2$s people will be able to unlock every locker, for ever."),
+            ? say(_("Any %1$s of these %2$s people will be able to unlock the whole film, for ever."),
                 Number(motion.need), people.length)
-            : _("An administrator decides who works on the film, and where it is stored. An administrator cannot unlock a locker alone.")),
+            : _("An administrator decides who works on the film, and where it is stored. An administrator cannot unlock the footage alone.")),
         paragraph(_("These people are proposed. Call each of them, on a number that you already have. Each must read you the verification code under their name:")),
         warning(_("If any number differs, do not vote for the motion, and tell the other trustees.")),
         people.map((i) => make("div stack", {}, heading(named(motion[`who-${i}`])),
             codeGrid("code-" + i,
                 { words: motion[`words-${i}`], numbers: motion[`numbers-${i}`] }))),
         heading(_("If you want to vote for the motion")),
-        paragraph(_("You cannot vote on this page. To vote, ask anybody in the production for the Safelight app and a journal file. The app accepts your key file.")),
+        paragraph(_("You cannot vote on this page. To vote, ask anybody in the team for the Safelight app and a journal file. The app accepts your key file.")),
         paragraph(_("To oppose the motion, do nothing. You do not have to tell anybody."))]);
 }

@@ -6,6 +6,7 @@ import { type Content, make } from "../common/dom";
 import { _, date, day } from "../common/language";
 import { actions, button } from "../ui/core/controls";
 import { row, small, tile, warning } from "../ui/core/parts";
+import { accessTo } from "../ui/core/terms";
 import { named, say } from "../ui/core/text";
 import { call, type RequestDetails } from "./calls";
 import { asProblem, Problem } from "./problems";
@@ -44,11 +45,8 @@ export async function readRequests(file: Uint8Array) {
 }
 
 function headline({ maker, statement, locker = "" }: RequestDetails) {
-    if (statement)
-        return maker === undefined ? _("Somebody asks to unlock a statement")
-            : _("The film's administrator asks to unlock a statement");
-    return say(maker === undefined ? _("Somebody asks to unlock the locker “%s”")
-        : _("The film's administrator asks to unlock the locker “%s”"), locker);
+    return say(maker === undefined ? _("Somebody asks to %s")
+        : _("The film's administrator asks to %s"), accessTo(statement ? undefined : locker));
 }
 
 function reason(request: RequestDetails) {
@@ -69,7 +67,7 @@ function statementView(request: RequestDetails) {
         !author && warning(_("This page cannot check the author's name. Do not rely on the person who asks: call a trustee who has the Safelight program.")),
         words && numbers && [small(_("The verification code of the author's key:")),
             codeGrid("author-code", { words, numbers })],
-        small(_("This page cannot check whether the author is a member, has the same name as somebody else, or was revoked. A trustee who has the Safelight program can check this statement:"),
+        small(_("This page cannot check whether the author is in the team, has the same name as somebody else, or was revoked. A trustee who has the Safelight program can check this statement:"),
             " ", named("text-" + request.statement)),
         warning(_("The reason below is only the claim of the person who asks. If it names a different author than the one shown above, say no.")),
         reason(request));
@@ -85,7 +83,7 @@ function decideRequest(request: RequestDetails, position: () => Content, onCall:
         reason(request),
         make("small", { id: "expires" }, _("Expires"), ": ",
             expires === 0 ? _("Never") : date(new Date(expires))),
-        request.later !== undefined && small(_("This locker was added after the production was set up. This page cannot check who created it.")),
+        request.later !== undefined && small(_("This part of the film was added after the setup. This page cannot check who added it.")),
         onCall ? row(tile("phone"), _("Stay on the call, and listen to this code"),
             _("Ask the administrator who made this request. You may also call that person."))
             : row(tile("phone"), _("Call the sender, and listen to the code"),
@@ -93,7 +91,7 @@ function decideRequest(request: RequestDetails, position: () => Content, onCall:
         codeGrid("code", request), tick(_("I called. All six numbers are the same.")),
         warning(request.statement
             ? _("Your approval unlocks only this statement (one testimony), and cannot be revoked. Approve only if its author would want that now.")
-            : _("Your approval unlocks this locker only, and cannot be revoked. Approve only if you would make the same decision alone.")),
+            : _("A yes cannot be revoked. Say yes only if you would decide so alone.")),
         small(_("You do not have to answer. Not answering unlocks nothing."), " ",
             button("later", _("Decide later"), () => done("later"), "link")),
         buttons(_("Approve"), _("Refuse"))]);

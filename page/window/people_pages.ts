@@ -14,6 +14,7 @@ import { messageList, problemOf } from "../ui/core/messages";
 import { big, heading, pageHead, small, tile, warning } from "../ui/core/parts";
 import { type Back, BACK, moment, question, within } from "../ui/core/screen";
 import { session } from "../ui/core/session";
+import { lockerContents } from "../ui/core/terms";
 import { named, say } from "../ui/core/text";
 import { warningNotes } from "../ui/core/warnings";
 import { type PageJob } from "../ui/people/answers";
@@ -46,12 +47,13 @@ function hasNotesLocker(key: Key) {
 
 function testimonyLinks(page?: WrittenPage) {
     return page ? [pageLinks(page, "tell.html"),
-        page.locker && small(_("Encrypted for:"), " ", named(page.locker)), page.doubt_message && [
+        page.locker && small(_("Encrypted for:"), " ", named(lockerContents(page.locker))),
+            page.doubt_message && [
             warning(_("Give this page to nobody until the trustees have accepted.")),
             messageList([page.doubt_message])]]
-        : big(_("This key has no locker called notes. Testimony needs a locker of its own."), " ",
+        : big(_("This film was set up without testimony, which needs a key of its own."), " ",
             _("Otherwise all who can unlock the footage, even the editor, could read testimony."),
-            " ", _("Ask a friend abroad to set up a locker for testimony and send you its page."));
+            " ", _("Ask a friend abroad to set up a film with testimony and send you its page."));
 }
 
 export async function showPagesForOthers(key = session.key): Promise<void> {

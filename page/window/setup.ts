@@ -27,7 +27,7 @@ function findConnectedSetup() {
     return question<KeyFolder | KeyFile | Back>("find-setup", (done) => [
         hasSetup() && done(checklistFolders()[0]),
         readers().length > 0 ? keyChoices(readers(), done)
-            : heading(_("Continue setting up your production")),
+            : heading(_("Continue setting up your film")),
         big(_("Plug in the USB stick with your key.")), unmountedDisks(), nothingCreatedYet(),
         back(done)]);
 }

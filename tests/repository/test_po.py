@@ -55,6 +55,15 @@ ROOM = {
 # What a dictionary gives for a card or a call, and people read as something else: a visiting card,
 # or that a recorded voice will do.
 MISREAD = {"fa": ("کارت ویزیت", "با صدای خودتان"), "ar": ("بصوتك",), "fr": ("carte de visite",)}
+SCREENS = ("page/app/", "page/trustee/", "page/ui/", "page/window/")
+# Terms of the terminal that users of the screens did not understand. The glossary has the others.
+NOT_ON_SCREENS = {
+    "en": r"(?<!SAFELIGHT )locker|\bmember|(?<!film-)maker|production|carr(y|ied) in\b",
+    "fr": r"coffre|\bmembre|\bproduction",
+    "fa": "صندوق(?! حمایتی)|عضو|اعضا|پروژه",
+    "ar": "خزان|خزائن|عضو|أعضاء",
+}
+SAFE_PLACE = "جای امن|آمن"  # where a disk is carried, so parcels must not go there too
 QUOTED = r'((?:"(?:\\.|[^"\\])*"\s*)+)'
 
 
@@ -98,6 +107,12 @@ def placeholders(sentence: str) -> list[str]:
     return [kind for _, kind in found]
 
 
+def on_screens(known: list[Entry]) -> list[str]:
+    """The sentences of the window, the app and the trustee's page."""
+    return [entry.sentence for entry in known
+            if any(file.startswith(SCREENS) and not file.endswith(".c") for file in entry.files)]
+
+
 def judge(po: pathlib.Path, known: list[Entry], have: dict[str, Entry]) -> dict[str, list[str]]:
     """What is wrong with a catalogue, by the name of the case."""
     text = po.read_text("utf-8")
@@ -106,6 +121,7 @@ def judge(po: pathlib.Path, known: list[Entry], have: dict[str, Entry]) -> dict[
     sentences = {entry.sentence for entry in known}
     orders = [have[order].translations[0].split()[0] for order in
               ("safe to format: %s", "do not format: %s") if order in have]
+    shown = {one: have[one].translations[0] for one in on_screens(known) if one in have}
     return {
         "is_taken_by_msgfmt": checked.stderr.splitlines() if checked.returncode else [],
         "says_that_no_native_speaker_has_read_it":
@@ -127,6 +143,12 @@ def judge(po: pathlib.Path, known: list[Entry], have: dict[str, Entry]) -> dict[
         "says_nothing_that_is_read_otherwise":
             [told for entry in have.values() for told in entry.translations
              if any(words in told for words in MISREAD.get(po.stem, ()))],
+        "keeps_the_terms_of_the_terminal_off_the_screens":
+            [text for pair in shown.items() for language, text in zip(("en", po.stem), pair)
+             if language in NOT_ON_SCREENS and re.search(NOT_ON_SCREENS[language], text, re.I)],
+        "distinguishes_sending_abroad_from_carrying_a_disk_away":
+            [text for english, text in shown.items()
+             if re.search("[Ss]en[dt][^.]* abroad", english) and re.search(SAFE_PLACE, text)],
         "begins_the_two_orders_with_different_words":
             [] if len(set(orders)) == 2 else [" and ".join(orders)],
     }

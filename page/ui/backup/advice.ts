@@ -70,7 +70,7 @@ function adviceByReason(one: Run, answer: Verdict): [string[], Advice | false][]
             [_("The card was copied, but the copy is not proved."),
                 _("Click “Try again”, and do every step. What was copied is not copied twice.")]],
         [["cannot-prove", "unproved"], [_("This laptop cannot verify the keepers' copies."),
-            say(_("Wait until this roll is verified on another computer, with a member's key: %s"),
+            say(_("Wait until this roll is verified on another computer, with the film's key: %s"),
                 answer.number ?? "")]],
         [["memory"],
             [_("The second read may have come from the laptop's memory, not from the card.")]],

@@ -14,6 +14,7 @@ import { hasKind, type Message } from "../core/messages";
 import { heading, pageHead, pill, stepBar } from "../core/parts";
 import { bytesOf, nameOf, pathOf } from "../core/paths";
 import { within } from "../core/screen";
+import { lockerContents } from "../core/terms";
 import { alias, amount, facts, listed, named, plain, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Disk, type Run, world } from "../core/world";
@@ -80,9 +81,10 @@ export interface RollChoice {
 
 export function rollFields(id: string, key: Key, proposed: Partial<RollChoice>) {
     const lockers = offloadLockers(key);
-    return [lockers.length > 1 && make("label field", {}, _("Locker"),
+    return [lockers.length > 1 && make("label field", {}, _("What is on the card?"),
         make("select", { id: id + "-locker" }, lockers.map((name) =>
-            make("option", { value: name, selected: name === proposed.locker }, plain(name))))),
+            make("option", { value: name, selected: name === proposed.locker },
+                plain(lockerContents(name)))))),
     make("div roll-name", {},
         field(id, _("Name on the tape"), { value: proposed.roll, dir: "ltr" }))];
 }

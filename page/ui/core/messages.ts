@@ -14,6 +14,7 @@ import { type Answer } from "./answers";
 import { button } from "./controls";
 import { big, folded, heading } from "./parts";
 import { question, type View } from "./screen";
+import { lockerContents, personName } from "./terms";
 import { plain, say } from "./text";
 
 /** See "Message objects" in docs/reference/json.md. */
@@ -57,13 +58,26 @@ function shortValue(name: string, value: string | number = "?") {
         ? value.split("/").filter(Boolean).pop() ?? value : value;
 }
 
+/** In these kinds, `name` is a second locker. */
+const REPLACEMENT_KINDS = ["locker-replaced", "work-replaces-locker"];
+
+function shownValue({ kind = "", values = {} }: Message, name: string) {
+    const value = shortValue(name, values[name]);
+    if (typeof value === "number")
+        return value;
+    if (name === "locker" || REPLACEMENT_KINDS.includes(kind))
+        return lockerContents(value);
+    return name === "name" && kind in PEOPLE_SENTENCES ? personName(value) : value;
+}
+
 /** The sentences of a message and its causes, each with its values. */
 function sentencesOf(message: Message | undefined): Parameters<typeof say>[] {
     const byKind = new Map<unknown, Parameters<typeof say>>();
-    for (const { kind = "", values = {} } of withCauses(message)) {
+    for (const one of withCauses(message)) {
+        const { kind = "" } = one;
         const [sentence, ...names] = SENTENCES[kind]?.() ?? [];
         if (sentence && !byKind.has(kind))
-            byKind.set(kind, [sentence, ...names.map((name) => shortValue(name, values[name]))]);
+            byKind.set(kind, [sentence, ...names.map((name) => shownValue(one, name))]);
     }
     return [...byKind.values()];
 }

@@ -47,5 +47,5 @@ export function keyChoices(keys: KeyFile[], choose: (key: KeyFile) => void) {
     return [heading(_("Which key do you want to open?")), keys.map((key, i) =>
         choice("key-" + i, key.kit ? "card" : "key", keyWords(key),
             key.kit ? _("A kit backs up cards, but cannot read the film.")
-                : _("A member's key shows the film and its state."), () => choose(key)))];
+                : _("The film's key shows the film and its state."), () => choose(key)))];
 }

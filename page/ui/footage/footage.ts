@@ -13,6 +13,7 @@ import { hasKind, type Message, problemOf } from "../core/messages";
 import { heading, pageHead, small, soft, tile } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
 import { draw, go, moment, onLeave, question, show, stage, within } from "../core/screen";
+import { lockerContents } from "../core/terms";
 import { facts, listed, named, say } from "../core/text";
 import { warningNotes, warningsOf } from "../core/warnings";
 import { world } from "../core/world";
@@ -62,7 +63,8 @@ function narrowTo(library: Library, scope: string, query: string) {
 
 function lockerButtons({ key, locked, aside }: Library, kind: string) {
     return locked.map((path) => button("locker-" + nameOf(path),
-        [icon("lock"), make("span", {}, say(_("%s: ask to unlock"), nameOf(path)))],
+        [icon("lock"), make("span", {},
+            say(_("%s: ask to unlock"), lockerContents(nameOf(path))))],
         () => aside(() => askToUnlock(path, key)), kind));
 }
 
@@ -87,8 +89,8 @@ function filterBar(library: Library) {
         type: "button", "data-does": "only-" + nameOf(scope),
         "aria-pressed": String(scope === library.scope && library.query === ""),
         onclick: () => narrowTo(library, scope, ""),
-    }, scope ? named(nameOf(scope)) : _("All rolls"))), lockerButtons(library, "pill"),
-    pictureSwitch(library));
+    }, scope ? named(lockers.includes(scope) ? lockerContents(nameOf(scope)) : nameOf(scope))
+        : _("All rolls"))), lockerButtons(library, "pill"), pictureSwitch(library));
 }
 
 function isListed(roll: Roll) {
@@ -100,7 +102,7 @@ function searchResult({ rolls, locked }: Library, sections: Section[]) {
     return !rolls.every(isListed) ? soft(_("One moment.")) : make("div", { role: "status" },
         make("p", { id: "found", "data-count": count }, count > 0 ? say(_("Found: %s."), count)
             : _("Nothing has that name. Try a shorter part of it, such as 0043.")),
-        locked.length > 0 && small(_("Locked lockers were not searched.")),
+        locked.length > 0 && small(_("The locked parts of the film were not searched.")),
         rolls.some((roll) => roll.failure || !roll.readable) &&
             small(_("Rolls that cannot be read were not searched.")));
 }

@@ -13,6 +13,7 @@ import { failedWith, problemOf } from "../core/messages";
 import { big, heading, warning } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
 import { type Back, BACK, go, moment, never, question, within } from "../core/screen";
+import { lockerContents } from "../core/terms";
 import { say } from "../core/text";
 import { unlock } from "../core/unlock";
 import { warningNotes } from "../core/warnings";
@@ -35,12 +36,12 @@ function requestView(asking: AnswerOf<"collect">, key: Key, done: (next: NextSte
 
 /** Returns only if the locker stays locked. */
 export async function askToUnlock(locker: string, key: Key) {
-    const title = () => heading(say(_("The locker %s is locked"), nameOf(locker)));
+    const title = () => heading(say(_("Locked: %s"), lockerContents(nameOf(locker))));
     if (!key.lockers.some((one) => pathOf(one, "locker") === locker)) // Only the journal has it.
         await readLockers(key, OVERVIEW);
     if (!key.lockers.some((one) => pathOf(one, "locker") === locker && one.quorum))
         return question<Back>("locker", (done) => [title(),
-            big(_("Ask the production's administrator to grant it to you.")), back(done)]);
+            big(_("Ask the film's administrator to give you access.")), back(done)]);
     let next: NextStep = await within(host.footage.mayAsk(key)) === BACK ? BACK : {};
     while (next !== BACK) {
         moment();

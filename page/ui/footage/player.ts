@@ -12,6 +12,7 @@ import { details, failedWith, problemOf } from "../core/messages";
 import { big, small, soft, tile, warning } from "../core/parts";
 import { nameOf } from "../core/paths";
 import { draw, within } from "../core/screen";
+import { personName } from "../core/terms";
 import { amount, facts, named, plain, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { startTask } from "../keepers/parts";
@@ -221,7 +222,7 @@ function rollPanel(library: Library, roll: Roll) {
         : privateWindowQuestion(library))),
     make("div chosen-text", {}, make("h2 title", {}, named(roll.name)),
         !roll.whole && warning(_("Not all of this roll has arrived yet.")),
-        soft(say(_("Number %s, from %s"), roll.number, roll.author || "?")),
+        soft(say(_("Number %s, from %s"), roll.number, personName(roll.author || "?"))),
         factList([_("Backed up"), dateAndTime(roll.claimed)], [_("Size"), amount(roll.bytes)]),
         roll.readable && actions(button("save", [icon("save"), _("Save the roll")],
             () => library.aside(() => saveRoll(roll, library.key)))))];

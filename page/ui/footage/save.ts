@@ -55,7 +55,7 @@ export function notEncrypted() {
 /** A save from all rolls skips the lockers that the key cannot read. */
 export function lockedLockers(key?: Key) {
     return key?.lockers.some((one) => one.state === "shut") &&
-        warning(_("Locked lockers were not searched."));
+        warning(_("The locked parts of the film were not searched."));
 }
 
 /** Waits until the job appears among the runs, or explains why it was refused. */

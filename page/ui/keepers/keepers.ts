@@ -105,7 +105,7 @@ function keeperTasks(status: Status) {
         taskRow("places", "pin", _("Where are the keepers?"), _("Record each one's country"),
             recordPlaces),
     ] : taskRow("member-key", "key", _("Verify, repair or replace"),
-        _("This needs a member's key"), useMemberKey),
+        _("This needs the film's key"), useMemberKey),
     taskRow("disks-full", "plus", _("The disks are full"), _("Continue the film on new disks"),
         addDiskSet),
     taskRow("raids", "alert", _("What would one raid take?"), "", showRaids));

@@ -162,7 +162,7 @@ export const BACKUP_SENTENCES: Sentences = {
     "kit-disks-absent": () =>
         [_("None of this kit's disks is plugged in. A new set of disks needs the new kit.")],
     "holdings-unknown": () =>
-        [_("It is unknown which rolls each disk holds. A member can check that under Keepers.")],
+        [_("It is unknown which rolls each disk holds. Check that under Keepers, with the film's key.")],
     "packing-list-unsaved": () =>
-        [_("This kit cannot update a disk with this roll, or put it into parcels. A member's key can.")],
+        [_("This kit cannot update a disk with this roll, or put it into parcels. The film's key can.")],
 };

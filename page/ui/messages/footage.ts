@@ -86,9 +86,9 @@ export const FOOTAGE_SENTENCES: Sentences = {
     "later-rolls-unlisted": () =>
         [_("Later rolls are left out, because only the newest disks list them. Plug in one of these: %s."), "keepers"],
     "no-packing-list": () =>
-        [_("This kit cannot put all of the footage into parcels here. A member's key can.")],
+        [_("This kit cannot put all of the footage into parcels here. The film's key can.")],
     "earlier-kit": () =>
-        [_("Rolls of an earlier kit, or of another one, may be waiting. Send them with that kit, or with a member's key.")],
+        [_("Rolls of an earlier kit, or of another one, may be waiting. Send them with that kit, or with the film's key.")],
     "roll-not-packed": () => [_("Roll %s is not packed."), "roll"],
     "arrival-code-mistyped": () =>
         [_("The code %s has a mistake, so nothing was recorded. Ask for its ten digits again."), "name"],
@@ -121,12 +121,12 @@ export const FOOTAGE_SENTENCES: Sentences = {
     "parcels-not-ready": () =>
         [_("Some parcels must be downloaded or extracted first. If that fails, remove their files and try again, to get the numbers for the sender.")],
     "no-key-abroad": () =>
-        [_("Rolls that no key known here opens: %s. Ask the administrator to grant their locker to somebody abroad, with the sender's disks plugged in. The next parcels then bring the key."), "count"],
+        [_("Rolls that no key known here opens: %s. Ask the administrator to give somebody abroad access to them, with the sender's disks plugged in. The next parcels then bring the key."), "count"],
     "parcels-partial": () => [_("The parcels have brought only part of the film so far.")],
     "not-in-parcels": () =>
         [_("Some of this footage has not come in parcels. Ask the sender for it.")],
     "clips-need-key": () =>
-        [_("Single clips can be sent only from a locker that is unlocked here. Send the whole roll instead.")],
+        [_("Single clips can be sent only from footage that is unlocked here. Send the whole roll instead.")],
     "parcels-unverified": () =>
         [_("Some parcels cannot be verified yet. Keep them, and ask the sender to send again with all disks plugged in.")],
     "parcels-unreadable": () => [_("Some parcels could not be read.")],

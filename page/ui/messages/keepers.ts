@@ -14,7 +14,7 @@ export const KEEPERS_SENTENCES: Sentences = {
     "recovery-not-at-keepers": () =>
         [_("Your recovery phrase may not work yet with these keepers: %s. Connect them, and bring them up to date under Keepers."), "keepers"],
     "grant-not-at-keepers": () =>
-        [_("These keepers do not have a member's access yet: %s. Connect them, and bring them up to date under Keepers."), "keepers"],
+        [_("These keepers do not have one person's access yet: %s. Connect them, and bring them up to date under Keepers."), "keepers"],
     "undecided-not-copied": () =>
         [_("Some undecided work was not copied. See Undecided work, under People. Then try again.")],
     "keeper-missing": () => [_("%s lacks some data. Bring it up to date under Keepers."), "keeper"],
@@ -24,7 +24,7 @@ export const KEEPERS_SENTENCES: Sentences = {
     "keeper-not-writable": () =>
         [_("%s needs repair, but this key may not write there. Ask the administrator."), "keeper"],
     "keeper-unverified": () =>
-        [_("The copy at %s is not fully verified. A member can verify it under Keepers."), "keeper"],
+        [_("The copy at %s is not fully verified. Verify it under Keepers, with the film's key."), "keeper"],
     "keeper-unknown-files": () =>
         [_("Some files at %s cannot be read, and may be damaged. If a disk is away, repair again with it."), "keeper"],
     "keeper-cached": () =>
@@ -115,7 +115,7 @@ export const KEEPERS_SENTENCES: Sentences = {
     "update-unrecorded": () => [_("The update cannot be recorded beside your key or kit.")],
     "update-unplugged": () => [_("%s was unplugged. Plug it in, and update again."), "keeper"],
     "update-needs-member": () =>
-        [_("%s still lacks some of roll %s. Update it under Keepers, with a member's key."), "keeper", "roll"],
+        [_("%s still lacks some of roll %s. Update it under Keepers, with the film's key."), "keeper", "roll"],
     "update-source-damaged": () =>
         [_("%s still lacks some of roll %s, which is damaged on the connected disks. Update it from another disk."), "keeper", "roll"],
     "update-copy-damaged": () =>

@@ -27,19 +27,19 @@ export const PEOPLE_SENTENCES: Sentences = {
     "only-key": () =>
         [_("Whoever has this key and its passphrase can read the whole film. Keep it away from the set.")],
     "administrator-needed": () => [_("Only the administrator's key can do this.")],
-    "member-needed": () => [_("This key cannot do this. Use a member's key.")],
+    "member-needed": () => [_("This key cannot do this. Use the key of the administrator or an editor.")],
     "trustee-needed": () => [_("Only a current trustee can do this.")],
     "no-trustees": () => [_("This film has no trustees.")],
     "locker-locked": () =>
-        [_("This locker is locked for your key. Ask the trustees or the administrator for access.")],
+        [_("This footage is locked for your key. Ask the trustees or the administrator for access.")],
     "locker-exposed": () =>
-        [_("This footage goes to a locker whose key may be stolen. For the next cards, get a new kit from the administrator.")],
+        [_("The key that reads this footage may be stolen. For the next cards, get a new kit from the administrator.")],
     "revoked-key-reads": () =>
-        [_("The revoked key of %s can still read its lockers. If somebody else may have it, the administrator opens “Lost or taken?”."), "name"],
-    "locker-replaced": () => [_("Newer rolls of the locker %s are in %s."), "locker", "name"],
-    "work-replaces-locker": () => [_("Replaces the locker %s with %s."), "locker", "name"],
+        [_("The revoked key of %s can still read the same footage. If somebody else may have it, the administrator opens “Lost or taken?”."), "name"],
+    "locker-replaced": () => [_("Newer rolls of %s are in %s."), "locker", "name"],
+    "work-replaces-locker": () => [_("Continues %s as %s, with a new key."), "locker", "name"],
     "locker-paused": () =>
-        [_("The key of the locker %s may be stolen. The administrator decides: see Undecided work, under People."), "locker"],
+        [_("The key for %s may be stolen. The administrator decides: see Undecided work, under People."), "locker"],
     "undecided-kits-exposed": () =>
         [_("Undecided kits, such as %s, may still encrypt for the key that was taken. If your crew uses one, make a new kit under People."), "name"],
     "paused-key-reads": () =>
@@ -47,18 +47,18 @@ export const PEOPLE_SENTENCES: Sentences = {
     "contact-paused": () =>
         [_("This person's key may be stolen. The administrator decides: see Undecided work, under People.")],
     "replacement-not-granted": () =>
-        [_("The old locker's key may be stolen. Ask the administrator for the new locker %s, or for a new kit."), "locker"],
+        [_("The old key may be stolen. Ask the administrator for access to %s, or for a new kit."), "locker"],
     "replacement-locked": () =>
-        [_("The old locker's key may be stolen. Ask for the new locker %s under People, or get a new kit from the administrator."), "locker"],
+        [_("The old key may be stolen. Ask for %s under People, or get a new kit from the administrator."), "locker"],
     "replacement-unconfirmed": () =>
-        [_("The old locker's key may be stolen. Confirm the new locker %s under People."), "locker"],
+        [_("The old key may be stolen. Confirm the new key for %s under People."), "locker"],
     "replacement-cancelled": () =>
-        [_("Your cards no longer go to the locker %s. The new administrator has not accepted it."), "locker"],
+        [_("Your cards no longer go to %s. The new administrator has not accepted its key."), "locker"],
     "locker-not-writable": () =>
-        [_("Only the key that created this locker can write to it. Use a kit that was made with that key.")],
+        [_("Only the key that created this part of the film can write to it. Use a kit that was made with that key.")],
     "grant-failed": () =>
-        [_("Access to the locker %s did not take effect. The administrator can give it again."), "locker"],
-    "lockers-not-listed": () => [_("This person has more lockers than are listed.")],
+        [_("Access to %s did not take effect. The administrator can give it again."), "locker"],
+    "lockers-not-listed": () => [_("This person has access to more than is listed.")],
     "too-few-accepted": () =>
         [_("Too few trustees have accepted, so the footage might never be readable. Wait until more have accepted.")],
     "acceptance-unknown": () =>
@@ -163,7 +163,7 @@ export const PEOPLE_SENTENCES: Sentences = {
         [_("This is not the right verification code. Have it read to you again.")],
     "setup-not-ready": () => [_("The setup is not finished. Continue with its checklist.")],
     "old-film-kept": () =>
-        [_("The earlier production is kept, and old kits still write to it. Give every crew a new kit.")],
+        [_("The earlier film is kept, and old kits still write to it. Give every crew a new kit.")],
     "kit-still-works": () => [_("The kit of %s still works until you revoke it."), "name"],
     "trustee-not-accepted": () =>
         [_("%s has not accepted, and the invitation cannot be sent again."), "name"],
@@ -172,7 +172,7 @@ export const PEOPLE_SENTENCES: Sentences = {
     "change-revokes": () => [_("Revokes the key of %s."), "name"],
     "change-trusts-roll": () => [_("Trusts work by the revoked key %s."), "name"],
     "change-adds-kit": () => [_("Adds the kit %s."), "name"],
-    "change-adds-member": () => [_("Adds the member %s."), "name"],
+    "change-adds-member": () => [_("Adds %s to the team."), "name"],
     "change-adds-keeper": () => [_("Adds the keeper %s at %s."), "keeper", "address"],
     "change-moves-keeper": () =>
         [_("Changes the address of the keeper %s to %s."), "keeper", "address"],
@@ -180,8 +180,8 @@ export const PEOPLE_SENTENCES: Sentences = {
         [_("Accepts a testimony or a withdrawal of consent by a revoked or unknown key.")],
     "change-rejects": () => [_("Rejects work by a revoked or unknown key.")],
     "change-closes-set": () => [_("Closes a set of disks.")],
-    "change-adds-locker": () => [_("Creates a locker named %s."), "locker"],
-    "work-grants": () => [_("Grants the locker %s to %s."), "locker", "name"],
+    "change-adds-locker": () => [_("Creates a separate key for %s."), "locker"],
+    "work-grants": () => [_("Unlocks %s for %s."), "locker", "name"],
     "work-withdraws": () => [_("Withdraws consent for testimony %s."), "name"],
     "work-withdraws-part": () => [_("Withdraws part of the consent for testimony %s."), "name"],
     "work-allows-court": () => [_("Records consent to show testimony %s to a court only."), "name"],
@@ -200,7 +200,7 @@ export const PEOPLE_SENTENCES: Sentences = {
     "work-already-trusted": () => [_("Some of this work already has a Yes, which is final.")],
     "work-not-found": () =>
         [_("This work is not at the connected keepers. Plug in the disks, and try again.")],
-    "locker-may-stay-locked": () => [_("It may never be possible to unlock this locker.")],
+    "locker-may-stay-locked": () => [_("It may never be possible to unlock this part of the film.")],
     "testimony-shares-locker": () =>
         [_("Everybody who can unlock %s, even an editor, can read the testimony."), "locker"],
 };

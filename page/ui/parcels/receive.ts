@@ -108,7 +108,7 @@ export async function openFromParcels(): Promise<unknown> {
     const source = await chooseParcels();
     const key = source === BACK ? BACK : await host.chooseKey({
         among: readers, fromPhrase: true, parcels: source,
-        view: () => [heading(_("This needs a member's key")),
+        view: () => [heading(_("This needs the film's key")),
             big(_("Plug in the USB stick with your key."))],
         more: () => button("no-key", _("My key is lost"), () => goOutside(showLostOrTaken), "link"),
     });

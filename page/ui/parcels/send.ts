@@ -138,7 +138,7 @@ function parcelRollList(status: Status) {
     return [listPanel(say(_("Rolls known to have arrived: %s of %s"), rolls.filter(rank).length,
         rolls.length), rolls.length > 0 && small(_("Tick a roll to send it first.")),
     rolls.length === 0 && soft(_("No roll was found."), " ", !status.can_read &&
-        _("Rolls of an earlier kit, or of another one, may be waiting. Send them with that kit, or with a member's key.")),
+        _("Rolls of an earlier kit, or of another one, may be waiting. Send them with that kit, or with the film's key.")),
     shown.map((roll) => parcelRollRow(roll, known.get(roll.number)))),
     shown.length < rolls.length && actions(
         button("all-rolls", [_("Show all rolls"), " (", digits(rolls.length), ")"], showAll))];
@@ -183,7 +183,7 @@ function sendView(key: Key, status: Status) {
         away.length > 0 && soft(awayWords(away.map((one) => one.name))),
         chosenClipList(clips), parcelRollList(status),
         key.kit && actions(small(_("A kit sends only the rolls that it has backed up here.")),
-            button("member-key", _("Use a member's key"),
+            button("member-key", _("Use the film's key"),
                 () => requireMemberKey().then(() => goTo("keepers", sendAbroad)), "link"))];
 }
 

@@ -11,6 +11,7 @@ import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { big, heading, pageHead, row, sixNumbers, small, soft, tile, warning } from "../core/parts";
 import { type Back, BACK, moment, question } from "../core/screen";
+import { accessTo, personName } from "../core/terms";
 import { named, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import {
@@ -74,7 +75,7 @@ export async function giveAnswer(job: AnswerJob, id: string, key: Key, tried: Pr
 export function askerWarnings(line: Asker) {
     return [line.namesakes > 0 && warning(say(
         _("Another key is also called %1$s. This one was added on %2$s."),
-        line.who ?? "?", dateOf(line.named))),
+        personName(line.who ?? "?"), dateOf(line.named))),
     line.revoked && warning(_("That key is revoked, and may be stolen. Warn the others.")),
     line.sent > 8 && warning(say(_("This person has sent %s requests."), line.sent))];
 }
@@ -93,7 +94,7 @@ export function refusal(line: { answered: boolean }, done: (answer: "refuse") =>
 
 function statementBox(about: Testimony) {
     return make("div stack", {}, heading(_("This is one person's testimony")),
-        about.author ? big(say(_("Author: %s"), about.author))
+        about.author ? big(say(_("Author: %s"), personName(about.author)))
             : warning(_("The author's name cannot be checked.")),
         about.author && !about.name_signed &&
             soft(_("The name comes from the journal. The author did not sign it.")),
@@ -106,9 +107,10 @@ function statementBox(about: Testimony) {
 
 export type RequestDecision = "approve" | "refuse" | "differ";
 
-export function requestTitle({ who, locker }: LockerRequest) {
-    return who ? say(_("%1$s asks to unlock the locker %2$s"), who, locker)
-        : say(_("Somebody asks to unlock the locker %s"), locker);
+export function requestTitle({ who, locker, statement }: LockerRequest) {
+    const access = accessTo(statement ? undefined : locker);
+    return who ? say(_("%1$s asks to %2$s"), personName(who), access)
+        : say(_("Somebody asks to %s"), access);
 }
 
 export function approvalsNeeded(need: number, line: Matter) {
@@ -118,7 +120,7 @@ export function approvalsNeeded(need: number, line: Matter) {
 export function requestWarnings(line: LockerRequest) {
     return [...askerWarnings(line), line.expired && warning(_("This request has expired.")),
         line.locker_trusted === false &&
-            warning(_("A previous administrator created this locker, and it was cancelled.")),
+            warning(_("A previous administrator created this part of the film, and it was cancelled.")),
         line.statement && statementBox(line.statement)];
 }
 
@@ -132,15 +134,16 @@ function requestFacts(line: LockerRequest) {
     return small([
         line.claimed !== 0 && say(_("Sent on %s, by their own clock."), dateOf(line.claimed)),
         line.expires !== 0 && say(_("Expires on %s."), dateOf(line.expires)),
-        line.later && _("This locker was added after the production was set up."),
-        _("All approvals for this locker add up, whoever asked, and whenever."),
-        line.others > 0 && say(_("Other requests for this locker: %s."), line.others),
+        line.later && _("This part of the film was added after the setup."),
+        _("All approvals for this part of the film add up, whoever asked, and whenever."),
+        line.others > 0 && say(_("Number of other requests for it: %s."), line.others),
     ].map((sentence) => sentence && [sentence, " "]));
 }
 
 export function callRow(who = "") {
     return row(tile("phone"),
-        say(_("Call %s, on a number that you already have. They must read you:"), who || "?"));
+        say(_("Call %s, on a number that you already have. They must read you:"),
+            personName(who || "?")));
 }
 
 /** @param call says whom to call */

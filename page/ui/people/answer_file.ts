@@ -39,7 +39,7 @@ async function askAboutRequest(request: LockerRequest, tried: Preview, key: Key)
         !line.who && _("Ask who made this request, and whether their key is still safe."));
     const decision = await question<RequestDecision | Back>("request-file", (done) =>
         requestScreen(request, [productionsOf(key)[0].id !== key.id && warning(say(
-            _("This request is for %s, not for the production that you joined last."), key.name)),
+            _("This request is for %s, not for the film that you joined last."), key.name)),
         journalNotes(tried)], [approvalForm(line, [adviceBeforeCall(tried), call()], done),
             button("later", _("Not now"), () => done(BACK), "link")]));
     return decision === "differ" ? codesDiffer(line) : decision;

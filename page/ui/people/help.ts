@@ -35,7 +35,7 @@ function helpView(start: (task: HelpTask) => void) {
         choice("join", "mail", _("Accept an invitation"),
             _("You need the USB stick with your key."), () => start(joinWithInvitation)),
         choice("waiting", "people", _("See what is waiting for me"),
-            _("Answer, sign, vote, or ask for a locker."), () => start(chooseOwnKey)),
+            _("Answer, sign, vote, or ask for the footage."), () => start(chooseOwnKey)),
         choice("key-file", "key", say(_("I have a key file from %s"), "safelight.html"),
             _("You need a USB stick for your key."), () => start(joinWithKeyFile))),
     dropZone(routeFiles),

@@ -99,7 +99,7 @@ export async function contactAgain() {
 
 function askInvitationFile() {
     return askFiles("invitation", () => [heading(_("Choose your invitation")),
-        big(_("An invitation is a file that a member of the production made for you."))]);
+        big(_("An invitation is a file that the film's administrator made for you."))]);
 }
 
 type CheckedInvitation = Answer & Invitation & { as: "member" | "trustee" };
@@ -124,7 +124,7 @@ async function askJournalSource(): Promise<Blob[] | undefined> {
     const how = await question<string | Back>("journal-source", (done) => [
         heading(_("Can you reach the keepers?")),
         big(_("The film is stored in encrypted pieces on several disks, called keepers.")),
-        big(_("They also hold the journal: the list of members, requests and votes.")),
+        big(_("They also hold the journal: the list of people, requests and votes.")),
         button("keepers", _("Yes, I have a keeper"), () => done("keepers"), "main"),
         button("mail", _("No, I work by mail"), () => done("mail")), back(done)]);
     if (how === "keepers")
@@ -174,9 +174,9 @@ async function acceptInvitation(stick: string, invitation: Blob,
         return key; // the invitation is still needed
     if (checked.as === "member")
         await offerFirstRequest(key);
-    await question("joined", (done) => [heading(_("You have joined the production")),
+    await question("joined", (done) => [heading(_("You have joined the film")),
         productionsOf(key).length > 1 && big(say(
-            _("Your stick has several productions. When you are asked, this one is called %s."),
+            _("Your stick has several films. When you are asked, this one is called %s."),
             key.name)),
         joined.error_kind === "mail-incomplete" && warning([
             _("The journal file is incomplete, and was not opened."), " ",

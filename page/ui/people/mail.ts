@@ -10,6 +10,7 @@ import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { big, heading, sixNumbers, soft, warning } from "../core/parts";
 import { type Back, BACK, moment, question } from "../core/screen";
+import { personName } from "../core/terms";
 import { amount, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type JournalFile, type MailState } from "./answers";
@@ -34,7 +35,7 @@ export async function makeJournalFile({ key }: Team) {
     if (!made.blob)
         return explainFailure(() => _("The file was not made"), made);
     return sendFile("journal-made", made.blob, ".age", () => [heading(_("Send this journal file")),
-        big(_("It is encrypted, and shows no names. One file serves all trustees and members.")),
+        big(_("It is encrypted, and shows no names. One file serves the whole team.")),
         made.answered < made.keepers && warning(say(
             _("Only %1$s of %2$s keepers were connected, so the file may be incomplete."),
             made.answered, made.keepers)), soft(newestEntry(made), " ", amount(made.bytes))],
@@ -55,7 +56,7 @@ export async function openJournalFile(key: Key, dropped?: Blob[]) {
     const refused = () => _("The file was not opened");
     const [file] = dropped || await askFiles("journal-file", () => [
         heading(_("Choose the journal file")),
-        big(_("Anybody in the production who has the keepers can make one and mail it to you."))]);
+        big(_("Anybody in the team who has the keepers can make one and mail it to you."))]);
     if (!file)
         return;
     const fields = { upload: file };
@@ -64,7 +65,7 @@ export async function openJournalFile(key: Key, dropped?: Blob[]) {
     if (tried.exit !== 0 && !incomplete)
         return explainFailure(refused, tried);
     if ((incomplete && !await acceptIncomplete(tried)) || !await compareCode("journal-code", () => [
-        heading(say(_("Call %s"), tried.sender)), big(newestEntry(tried)),
+        heading(say(_("Call %s"), personName(tried.sender))), big(newestEntry(tried)),
         tried.added === 0 && warning(_("This file contains nothing new.")),
         big(_("Ask whether that day is right. They must read you this code:")), sixNumbers(tried),
         journalNotes(tried)]))
@@ -79,22 +80,22 @@ export async function makeReplyFile({ key }: Team) {
     if (!made.blob)
         return explainFailure(() => _("The file was not made"), made);
     return sendFile("reply-made", made.blob, ".age", () => [heading(_("Send this reply file")),
-        big(_("Mail it to anybody in the production who has the keepers.")),
+        big(_("Mail it to anybody in the team who has the keepers.")),
         big(_("It contains all your answers so far. Sending it twice does no harm."))]);
 }
 
 export async function carryReplies(key: Key, dropped?: Blob[]) {
     const files = dropped || await askFiles("reply-files", () => [
-        heading(_("Carry in a reply file")),
-        big(_("It comes from a trustee or member who has no keeper. It goes into the journal."))],
+        heading(_("Add a reply that you received")),
+        big(_("A trustee or editor sent you their answers as a file. Add it, so that the answers count."))],
     true);
     for (const file of files) {
         moment();
         const got = await run("mail-carry", { upload: file }, key);
-        await (got.exit !== 0 ? explainFailure(() => _("The reply was not carried in"), got)
+        await (got.exit !== 0 ? explainFailure(() => _("The reply was not added"), got)
             : tell(got.added > 0 ? "carried" : "carried-before", () => [heading(say(got.added > 0
                 ? _("The reply from %s is now in the journal")
-                : _("The reply from %s was already in the journal"), got.sender)),
+                : _("The reply from %s was already in the journal"), personName(got.sender))),
             warningNotes(got)]));
     }
 }

@@ -11,6 +11,7 @@ import { type Key } from "../core/keys";
 import { messageList } from "../core/messages";
 import { big, heading, pageHead, sixNumbers, small, soft, warning } from "../core/parts";
 import { type Back, moment, question } from "../core/screen";
+import { personName } from "../core/terms";
 import { listed, say } from "../core/text";
 import { callRow, giveAnswer, isRecorded, tryAnswer } from "./answer";
 import { type Candidate, type Motion, type Preview } from "./answers";
@@ -54,14 +55,14 @@ export function motionPeople(line: Motion, asks: boolean) {
 export function motionEffects(line: Motion) {
     if (line.what === "maker")
         return [warning(say(_("%s will replace every current administrator."), line.alias)),
-            big(_("An administrator adds people and keepers, but unlocks no locker."))];
+            big(_("An administrator adds people and keepers, but unlocks no footage."))];
     const count = line.newcomers.length;
-    return [warning(say(_("Any %1$s of these %2$s people can then unlock every locker, for ever."),
+    return [warning(say(_("Any %1$s of these %2$s people can then unlock the whole film, for ever."),
         line.quorum, count)),
     line.quorum < line.quorum_before &&
         warning(say(_("That is fewer than today: %s are needed now."), line.quorum_before)),
     count < 2 * line.quorum - 1 && warning(say(
-        _("If %s of them lose their shares, no locker can ever be unlocked again."),
+        _("If %s of them lose their shares, the film can never be unlocked again."),
         count - line.quorum + 1))];
 }
 
@@ -75,7 +76,7 @@ function motionState(line: Motion) {
 
 function voteButton(line: Motion) {
     return [warning(_("A yes cannot be revoked. Say yes only if you would decide so alone.")),
-        !line.holds && soft(_("To say no, do nothing. All members can see who voted yes.")),
+        !line.holds && soft(_("To say no, do nothing. The whole team can see who voted yes.")),
         submit(!line.holds ? _("Yes, vote for it") : line.next === "deal"
             ? _("Yes, hand my share on") : _("Yes, confirm the handover"))];
 }
@@ -101,7 +102,7 @@ export async function openMotion(known: Motion, team: Team) {
     const asks = tried.would_vote !== undefined;
     const step = await question<string | Back>("motion", (done) => {
         const head = pageHead(motionTitle(line), line.who && line.claimed !== 0 &&
-            say(_("Proposed by %1$s on %2$s, by their own clock."), line.who,
+            say(_("Proposed by %1$s on %2$s, by their own clock."), personName(line.who),
                 dateOf(line.claimed)));
         const decision = [motionState(line), tried.exit !== 0 && failureBox(tried),
             takes ? button("take-share", _("Take over my share"), () => done("take"), "main")

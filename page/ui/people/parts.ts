@@ -124,12 +124,12 @@ export function journalNotes(answer: Answer) {
 /** @param kind the reason code */
 export function mailProblem(kind = "") {
     const all: Record<string, () => string> = {
-        "not-for-me": () => _("That file belongs to another production or person."),
+        "not-for-me": () => _("That file belongs to another film or person."),
         "mail-damaged": () => _("That is the wrong file, or it was damaged. Ask for it again."),
-        "mail-foreign": () => _("That file belongs to another production or person."),
+        "mail-foreign": () => _("That file belongs to another film or person."),
         "mail-is-reply": () => _("That is a reply file. Give it to somebody who has the keepers."),
         "mail-is-journal": () => _("That is a journal file. Ask the trustee for their reply file."),
-        "mail-stranger": () => _("The sender is not known in this production. Call the others."),
+        "mail-stranger": () => _("The sender is not known in this team. Call the others."),
         "mail-revoked": () => _("That key is revoked, and may be stolen. Warn the others."),
         "mail-inviter": () => _("Ask the person who invited you for a journal file of their own."),
         "mail-nothing": () => _("You have no answers to send."),

@@ -68,7 +68,7 @@ async function askContact(view: View, known: Holder[] = [], given?: Blob):
         problem = chosen === "" ? noAlias : () => _("That name is taken. Add a number to it.");
         return draw();
     }, heading(say(_("This is the contact file of %s"), card.name)), wrong(problem()),
-    field("alias", _("Their name in this production"),
+    field("alias", _("Their name in this team"),
         { required: true, value: same?.alias || alias(card.name) }),
     submit(_("Continue")), back(done))]);
     moment();
@@ -148,7 +148,7 @@ export async function proposeTrustees(team: Team) {
         return;
     const how = await question<JobFields | Back>("new-quorum", (done) => [
         form("new-quorum", () => check(done), heading(_("The new trustees")), wrong(problem()),
-            field("need", _("How many of them must agree to unlock a locker?"), {
+            field("need", _("How many of them must agree to unlock the footage?"), {
                 required: true, inputmode: "numeric", value: Math.floor(people.length / 2) + 1 }),
             make("fieldset", {}, make("legend", {}, say(
                 _("Which %s of today's trustees are free, and will hand their shares on?"),

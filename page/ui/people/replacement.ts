@@ -11,6 +11,7 @@ import { familyOf, type Key, type Locker, writable } from "../core/keys";
 import { big, heading, row, tile, warning } from "../core/parts";
 import { bytesOf, pathOf } from "../core/paths";
 import { type Back, BACK, moment, question } from "../core/screen";
+import { lockerContents, personName } from "../core/terms";
 import { listed, say } from "../core/text";
 import { explainFailure, tell } from "./parts";
 import { readLockers } from "./request";
@@ -32,10 +33,11 @@ export async function replaceUnusableLockers(key: Key): Promise<boolean> {
     if (names.length === 0)
         return true;
     if (await question<true | Back>("replace-lockers", (done) => [
-        heading(_("A new kit needs new lockers")),
-        warning(say(_("The keys of these lockers may be stolen: %s."), listed(names))),
-        big(_("Connect all keepers. The old footage stays readable, and editors need access to the new lockers.")),
-        button("replace", _("Make new lockers"), () => done(true), "main"), back(done)]) === BACK)
+        heading(_("A new kit needs new keys")),
+        warning(say(_("The keys for these parts of the film may be stolen: %s."),
+            listed(names.map(lockerContents)))),
+        big(_("Connect all keepers. The old footage stays readable, and editors need new access for future cards.")),
+        button("replace", _("Make keys for future cards"), () => done(true), "main"), back(done)]) === BACK)
         return false;
     moment(() => _("Leave all disks plugged in"));
     for (const name of names) {
@@ -54,8 +56,8 @@ export function unconfirmedLockers(key: Key) {
 }
 
 export function confirmationTexts(one: Locker) {
-    return { title: say(_("Confirm the new locker %s"), one.locker),
-        about: _("Until then, your cards go to a locker whose key may be stolen.") };
+    return { title: say(_("Confirm the new key for %s"), lockerContents(one.locker)),
+        about: _("Until then, a key that may be stolen can read your new cards.") };
 }
 
 /** For the screen that asks for a card. */
@@ -68,8 +70,9 @@ export function confirmationRows(key: Key, start: (one: Locker) => unknown) {
 export async function confirmLocker(one: Locker, key: Key) {
     const { locker, confirm_with: administrator = "" } = one;
     if (!await question<boolean>("confirm-locker", (done) => [
-        heading(say(_("Did %1$s create the locker %2$s?"), administrator, locker)),
-        big(_("Call the administrator, and ask. With Yes, your cards and testimony go to this locker from now on.")),
+        heading(say(_("Did %1$s create the key for %2$s?"), personName(administrator),
+            lockerContents(locker))),
+        big(_("Call the administrator, and ask. With Yes, your cards and testimony are encrypted for this key from now on.")),
         warning(_("If they did not, a thief may have their key. Tell the trustees.")),
         button("yes", _("Yes: I called and asked"), () => done(true), "main"),
         button("no", _("No, or not sure"), () => done(false))]))
@@ -79,5 +82,5 @@ export async function confirmLocker(one: Locker, key: Key) {
     await readLockers(key);
     await (answer.exit !== 0 ? explainFailure(() => _("The work was not finished"), answer)
         : tell("locker-confirmed",
-            () => heading(say(_("Your cards now go to the locker %s"), locker))));
+            () => heading(say(_("Your cards now go to %s"), lockerContents(locker)))));
 }

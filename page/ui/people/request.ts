@@ -12,6 +12,7 @@ import { type Key, type Locker } from "../core/keys";
 import { big, heading, pill, sixNumbers, warning, wrong } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { type Back, BACK, moment, never, question, type View } from "../core/screen";
+import { lockerContents } from "../core/terms";
 import { named, say } from "../core/text";
 import { useKey } from "../shell/open";
 import { goTo } from "../shell/places";
@@ -64,7 +65,7 @@ export async function saveRequest(asking: WithFile<Asking>, key: Key) {
 
 export function reasonForm(done: (reason: string) => void, value?: string) {
     return form("ask", () => done(typed("reason")),
-        field("reason", _("Why do you need this locker? The trustees read this."),
+        field("reason", _("Why do you need it? The trustees read this."),
             { required: true, maxlength: 250, value }), submit(_("Ask the trustees")));
 }
 
@@ -86,7 +87,7 @@ export async function offerFirstRequest(key: Key) {
         asking = await askTrustees(locker, key, reason);
     }
     await (asking.request || asking.open ? saveRequest(asking, key)
-        : explainFailure(() => say(_("The locker %s is locked"), locker.locker), asking));
+        : explainFailure(() => say(_("Locked: %s"), lockerContents(locker.locker)), asking));
 }
 
 export function isRefused(asking: Asking) {
@@ -99,8 +100,8 @@ function answersView(asking: Asking) {
         no: pill(_("has refused"), "x", "bad"), lied: pill(_("invalid answer"), "alert", "bad") };
     const missing = asking.quorum - asking.yes;
     return [big(isRefused(asking) ? _("Too many trustees have refused.")
-        : missing === 1 ? _("One more approval will unlock the locker.")
-            : say(_("%s more approvals will unlock the locker."), missing)),
+        : missing === 1 ? _("One more approval will unlock it.")
+            : say(_("%s more approvals will unlock it."), missing)),
     actions(asking.trustees?.map((one) => make("div trustee-answer", {},
         make("b", {}, named(one.alias)), ": ",
         said[one.said] ?? pill(_("no answer yet"), "clock"))))];
@@ -114,7 +115,7 @@ export function pendingView(asking: Asking, key: Key, onSave: () => unknown) {
 }
 
 export async function askForLocker(locker: Locker, key: Key) {
-    const title = () => say(_("The locker %s is locked"), locker.locker);
+    const title = () => say(_("Locked: %s"), lockerContents(locker.locker));
     for (let reason = ""; ;) {
         const asking = await askTrustees(locker, key, reason);
         if (asking.open)
@@ -141,7 +142,7 @@ export async function askForLocker(locker: Locker, key: Key) {
 
 async function showUnlocked(lockers: string[], key: Key, above: View = () => []) {
     if (await question<void | Back>("unlocked", (done) => [above(),
-        lockers.map((name) => heading(say(_("The locker %s is unlocked"), name))),
+        lockers.map((name) => heading(say(_("Unlocked: %s"), lockerContents(name)))),
         button("film", _("Go to the film"), done, "main"), back(done)]) === BACK ||
         await host.people.chooseKeepers() === BACK)
         return undefined;
@@ -179,7 +180,7 @@ export async function takeAnswers(files: Blob[], anyKey: Key): Promise<Key | und
         await showUnlocked(open.map((one) => one.locker), open[0].key);
     else if (partial.length > 0)
         await tell("answers-missing", () => [partial.map((one) => [
-            heading(say(_("The locker %s is locked"), one.locker)), answersView(one)]),
+            heading(say(_("Locked: %s"), lockerContents(one.locker))), answersView(one)]),
         wrong(partial.every((one) => one.foreign) &&
             _("This file has answers to another request.")),
         dropZone((more) => routeFiles(more, anyKey))]);

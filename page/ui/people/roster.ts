@@ -9,6 +9,7 @@ import { _ } from "../../common/language";
 import { back, button, choice } from "../core/controls";
 import { heading, listPanel, pill, row, small, soft, tile, type Tone } from "../core/parts";
 import { type Back, BACK, question } from "../core/screen";
+import { lockerContents, personName } from "../core/terms";
 import { facts, listed, named, plain, say } from "../core/text";
 import { type Holder, type ListedKit, type ListedPerson } from "./answers";
 import { makeCrewKit } from "./kit";
@@ -18,24 +19,26 @@ import { askToRevoke, grantLockers, lockersToGrant } from "./team_changes";
 import { isAdministrator, type StartTask, type Team, type TeamTask } from "./team_state";
 
 export function initialOf(name: string, tone: Tone = "") {
-    return tile({ text: [...plain(name)][0]?.toUpperCase() ?? "?" }, tone);
+    return tile({ text: [...plain(personName(name))][0]?.toUpperCase() ?? "?" }, tone);
 }
 
 /** Two holders can have one name. */
 export function distinctName(one: Holder, all: Holder[]) {
     const shared = all.some((other) => other !== one && other.alias === one.alias);
-    return facts(named(one.alias), ...shared ? [named(one.key.slice(0, 8)), dayOf(one.named)] : []);
+    return facts(named(personName(one.alias)),
+        ...shared ? [named(one.key.slice(0, 8)), dayOf(one.named)] : []);
 }
 
 export function holderRole({ role }: { role: string }) {
     const names: Record<string, string> =
         { maker: _("administrator"), trustee: _("trustee"), kit: _("kit") };
-    return names[role] ?? _("member");
+    return names[role] ?? _("editor or crew");
 }
 
 function personFacts(one: ListedPerson, team: Team) {
     const lockers = (granted: boolean) => listed(one.lockers
-        .filter((locker) => locker.granted === granted).map((locker) => locker.locker));
+        .filter((locker) => locker.granted === granted)
+        .map((locker) => lockerContents(locker.locker)));
     return facts(holderRole(one), one === team.me && _("your key"),
         lockers(true) && say(_("can read %s"), lockers(true)),
         lockers(false) && say(_("has asked for %s"), lockers(false)));
@@ -76,7 +79,7 @@ async function manageHolder(one: ListedPerson | ListedKit, team: Team) {
         heading(distinctName(one, [...team.people, ...team.kits])),
         soft(person ? personFacts(person, team) : "rolls" in one && kitFacts(one)),
         person && state.quorum === 0 && lockersToGrant(key.lockers, person).length > 0 &&
-            choice("grant", "film", _("Grant a locker"), _("Choose that person's contact file."),
+            choice("grant", "film", _("Give access"), _("Choose that person's contact file."),
                 () => done(() => grantLockers(person, key))),
         !person && button("make-kit", _("Make a kit"), () => done(() => makeCrewKit(key))),
         heading(_("Revoke the key")),
@@ -110,7 +113,7 @@ export function roster(team: Team, start: StartTask) {
                 state.trustees.length), false,
             people.length > 0 ? rows(true)
                 : state.trustees.map((one) => row(initialOf(one.alias), named(one.alias)))),
-        people.length > 0 && listPanel(_("Members"), false, rows(false)),
+        people.length > 0 && listPanel(_("Team"), false, rows(false)),
         (kits.length > 0 || isAdministrator(team)) && listPanel(
             [_("Kits"), small(_("A kit backs up cards, but cannot read the film."))],
             isAdministrator(team) &&

@@ -14,6 +14,7 @@ import { type Key, type Locker } from "../core/keys";
 import { big, heading, pageHead, row, small, soft, tile, warning } from "../core/parts";
 import { type Back, BACK, moment, question } from "../core/screen";
 import { type Keeper, loadStatus } from "../core/status";
+import { lockerContents, personName } from "../core/terms";
 import { facts, listed, named, say } from "../core/text";
 import { warningNotes, warningsOf } from "../core/warnings";
 import { changeCredentials } from "../keepers/credentials";
@@ -57,14 +58,17 @@ function askWhose(holders: Holder[]) {
 
 function lockerLines({ lockers, role }: Seizure) {
     return [lockers.filter((one) => one.state === "doubtful").map((one) => warning(say(
-        _("The locker %s is not replaced, although this key may have received it."), one.locker))),
+        _("The key for %s is not replaced, although this person may have received it."),
+            lockerContents(one.locker)))),
     lockers.filter((one) => one.state !== "doubtful").map((one) => row(tile("lock", "warn"),
-        say(one.certain ? _("Whoever has this key can read the locker %s for ever.")
-            : _("Whoever has this key may be able to read the locker %s."), one.locker),
-        one.state === "replaced" ? say(_("New kits write to the locker %s."), one.replacement)
-            : _("A new locker will replace it for future cards."))),
+        say(one.certain ? _("Whoever has this key can read %s for ever.")
+            : _("Whoever has this key may be able to read %s."),
+                lockerContents(one.locker)),
+        one.state === "replaced" ? say(_("New kits write to %s, which has a new key."),
+            lockerContents(one.replacement))
+            : _("Future cards will get a new key."))),
     role === "kit" ? big(_("A kit cannot read footage, so it is only revoked."))
-        : lockers.length === 0 && big(_("The journal shows no locker that this key could read."))];
+        : lockers.length === 0 && big(_("The journal shows nothing that this key could read."))];
 }
 
 /**
@@ -82,12 +86,13 @@ function confirmSeizure(plan: Seizure, lockers: Locker[], work: WorkGroup[]):
     const ticked = () => others.filter((locker, i) =>
         (part("also-" + i) as HTMLInputElement).checked);
     return question("confirm-seizure", (done) => [
-        pageHead(say(_("Revoke the key of %s?"), plan.alias)),
+        pageHead(say(_("Revoke the key of %s?"), personName(plan.alias))),
         decisionColumns([lockerLines(plan), others.length > 0 && make("fieldset", {},
             make("legend", {},
-                _("Could this person read any of these lockers? Each ticked locker is replaced.")),
+                _("Could this person read any of these? Each one that you tick gets a new key.")),
             others.map((locker, i) => make("label check", {},
-                make("input", { id: "also-" + i, type: "checkbox" }), named(locker)))),
+                make("input", { id: "also-" + i, type: "checkbox" }),
+                    named(lockerContents(locker))))),
         workQuestion(work)],
         [workTotals(work), warning(_("This cannot be undone. Nothing has been changed yet.")),
             actions(button("yes", _("Revoke the key"), () => done(ticked()), "main"),
@@ -100,8 +105,8 @@ function seizureStepText(step: string) {
         "credentials": _("Have the keepers' passwords changed, and enter the new ones."),
         "new-kit":
             _("Give each crew a new kit. Until it arrives, the crew goes on with the old one."),
-        "request": _("Each editor asks the trustees for the new locker."),
-        "grant": _("Grant the new locker to each editor."),
+        "request": _("Each editor asks the trustees for the new footage."),
+        "grant": _("Give each editor access to the new footage."),
         "revoke-kit":
             _("Revoke an old kit only when its crew has the new one, and has sent everything."),
         "connect": _("Some keepers did not answer. When they are back, repeat these steps."),
@@ -127,7 +132,7 @@ function stepList(answer: Seizure, { people, kits }: Holders, keepers: Keeper[],
                     () => done(() => changeCredentials(one, key)))),
         "new-kit": button("make-kit", _("Make a kit"), () => done(() => makeCrewKit(key))),
         "grant": people.filter((one) => one.role === "member" && remains(one)).map((one) =>
-            button("grant-" + one.key, say(_("Grant a locker to %s"), one.alias),
+            button("grant-" + one.key, say(_("Give %s access"), one.alias),
                 () => done(() => grantLockers(one, key)))),
         "revoke-kit": kits.filter((one) => remains(one) && oldKitNames(answer).includes(one.alias))
             .map((one) => button("revoke-" + one.key,
@@ -148,10 +153,10 @@ async function showSteps(answer: Seizure, holders: Holders, key: Key) {
     });
     for (;;) {
         const task = await question<(() => unknown) | Back>("seizure-steps", (done) => [
-            pageHead(say(_("The key of %s is revoked"), answer.alias)),
+            pageHead(say(_("The key of %s is revoked"), personName(answer.alias))),
             decisionColumns([oldKitsWarning(answer), replaced.length > 0 && warning(
-                _("Witnesses' pages and members' key folders still use the old key."), " ",
-                _("Give each witness a new page, and each member who backs up cards a new kit.")),
+                _("Witnesses' pages and the team's key folders still use the old key."), " ",
+                _("Give each witness a new page, and each person who backs up cards a new kit.")),
             lockerLines(answer), undecidedNote(answer), warningNotes(answer)], [
                 heading(_("What to do next")),
                 kit ? big(say(_("From now on, back up cards with %s."), kit.name)) : renew &&
@@ -169,7 +174,7 @@ async function showSteps(answer: Seizure, holders: Holders, key: Key) {
 /** @param answer of `seized`, or of a list */
 function seizureFailed(answer: Answer & { revoked?: boolean }) {
     return question("seizure-failed", (done) => [heading(_("The work was not finished")),
-        answer.revoked && big(_("The key is revoked. Repeat these steps to replace its lockers.")),
+        answer.revoked && big(_("The key is revoked. Repeat these steps to protect future cards.")),
         failureBox(answer), button("read", _("OK"), done, "main"), warningNotes(answer)]);
 }
 

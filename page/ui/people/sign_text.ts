@@ -12,6 +12,7 @@ import { type Key } from "../core/keys";
 import { messageList } from "../core/messages";
 import { big, heading, pageHead, small, soft, warning } from "../core/parts";
 import { type Back, BACK, question } from "../core/screen";
+import { personName } from "../core/terms";
 import { plain, say } from "../core/text";
 import {
     approvalsNeeded, askerWarnings, callRow, earlierAnswer, giveAnswer, refusal, tryAnswer,
@@ -58,7 +59,7 @@ function textContent(line: TextToSign) {
 }
 
 export function textTitle(line: TextToSign) {
-    return say(_("%s asks you to sign a text"), line.who || "?");
+    return say(_("%s asks you to sign a text"), personName(line.who || "?"));
 }
 
 function textView(line: TextToSign) {

@@ -42,7 +42,7 @@ function peopleHead(team: Team, start: StartTask) {
     const { role } = team.state, { dropListings } = host;
     return pageHead(_("People"), facts(named(team.key.name),
         role === "trustee" ? _("You are a trustee")
-            : role === "maker" ? _("You are the administrator") : _("You are a member")),
+            : role === "maker" ? _("You are the administrator") : _("You are in the team")),
     dropListings && button("refresh", _("Refresh"), () => start(dropListings), "link"),
     isAdministrator(team) &&
         button("invite", [icon("plus"), _("Invite somebody")], () => start(invitePerson)));
@@ -57,7 +57,7 @@ function otherTasks(team: Team, start: StartTask) {
             link("write-phrase", "paper", _("Write down my recovery phrase"), writeOwnPhrase),
             !worksAlone(team) && [
                 link("make-journal", "mail", _("Make a journal file"), makeJournalFile),
-                link("carry", "save", _("Carry in a reply file"), () => carryReplies(key))],
+                link("carry", "save", _("Add a reply that you received"), () => carryReplies(key))],
             !isAdministrator(team) && !team.me?.revoked && link("invite-again", "plus",
                 _("Invite a returning or elected person"), invitePerson)],
         team.journal && state.quorum > 0 && !team.me?.revoked && [

@@ -14,6 +14,7 @@ import { type Key, type Locker } from "../core/keys";
 import { big, folded, heading, pageHead, warning } from "../core/parts";
 import { bytesOf } from "../core/paths";
 import { type Back, BACK, moment, question } from "../core/screen";
+import { lockerContents } from "../core/terms";
 import { listed, named, say } from "../core/text";
 import { warningNotes, warningsOf } from "../core/warnings";
 import { confirmOrCancel } from "../keepers/parts";
@@ -36,7 +37,7 @@ function confirmRevocation(holder: Holder, work: WorkGroup[], plan: KeyWork) {
         const decision = [holder.role === "kit" ? [big(_(
             "Revoke an old kit only when its crew has the new one, and has sent everything.")),
         big(_("Tell the crew. A revoked kit still calls cards safe, but they are not."))]
-            : big(_("This person can still read the same lockers, even future cards.")),
+            : big(_("This person can still read the same footage, even future cards.")),
         workTotals(work), warning(_("This cannot be undone. Nothing has been changed yet.")),
         confirmOrCancel(_("Revoke the key"), done), warningNotes(plan, "keeper-unreachable")];
         return work.length === 0 ? [heading(title), decision]
@@ -84,17 +85,18 @@ export function askGrants(name: string, lockers: string[]): Promise<string[] | B
     return question("grants", (done) => [form("grants", () => done(ticked()),
         heading(say(_("What may %s read?"), name)),
         make("fieldset", {},
-            make("legend", {}, _("Tick the lockers. With none ticked, you grant nothing.")),
+            make("legend", {}, _("Tick what they may read. With nothing ticked, they get no access.")),
             lockers.map((locker, i) => make("label check", {},
-                make("input", { id: "locker-" + i, type: "checkbox" }), named(locker)))),
-        warning(_("They can read these lockers for ever, even future cards.")),
+                make("input", { id: "locker-" + i, type: "checkbox" }),
+                    named(lockerContents(locker))))),
+        warning(_("They can read what you tick for ever, even future cards.")),
         submit(_("Continue")), back(done))]);
 }
 
 export async function grantLockers(person: ListedPerson, key: Key) {
     const failed = () => _("The work was not finished");
     const [file] = await askFiles("contact-file", () => [
-        heading(say(_("Grant a locker to %s"), person.alias)),
+        heading(say(_("Give %s access"), person.alias)),
         big(_("Choose that person's contact file."))]);
     if (!file)
         return undefined;
@@ -117,7 +119,8 @@ export async function grantLockers(person: ListedPerson, key: Key) {
             return explainFailure(failed, answer);
     }
     return tell("granted", () => [
-        heading(say(_("%1$s can now read %2$s"), person.alias, listed(lockers))),
+        heading(say(_("%1$s can now read %2$s"), person.alias,
+            listed(lockers.map(lockerContents)))),
         warningNotes(answer, "keeper-spooled")]);
 }
 
@@ -146,7 +149,7 @@ export async function takeTeamFile(file: Blob, team: Team) {
         return addRemoteKeeper({ key, invitation: file });
     if (has("request"))
         return tell("request-for-trustees", () => [heading(_("Send this file to the trustees")),
-            big(_("It asks for a locker. Only the trustees can approve that."))]);
+            big(_("It asks to unlock footage. Only the trustees can approve that."))]);
     return takeAcceptance(file, key);
 }
 
@@ -184,7 +187,7 @@ export async function replaceAdministrator(team: Team) {
     return await explainVote("replace-administrator", () => _("Replace the administrator"), () => [
         _("You choose the new administrator's contact file."),
         _("More than half of today's trustees vote yes, each after a call."),
-        _("You invite the new administrator, unless they are a member already."),
+        _("You invite the new administrator, unless they are in the team already."),
         _("The new administrator takes office. That revokes the old key.")]) &&
         proposeAdministrator(team);
 }

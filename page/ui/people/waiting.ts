@@ -8,6 +8,7 @@ import { _ } from "../../common/language";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { row, tile } from "../core/parts";
+import { lockerContents } from "../core/terms";
 import { named, say } from "../core/text";
 import { answerRequest, requestTitle } from "./answer";
 import { type LockerRequest, type Matter } from "./answers";
@@ -72,7 +73,7 @@ export function waitingItems(team: Team): WaitingItem[] {
         ...key.lockers.filter((one) => state.role !== "trustee" && needsTrustees(one))
             .map((one): WaitingItem => ({
                 does: "locker-" + one.locker, sign: "lock", due: true, optional: true,
-                title: say(_("The locker %s is locked"), one.locker),
+                title: say(_("Locked: %s"), lockerContents(one.locker)),
                 about: _("Ask the trustees, or collect their answers."),
                 task: () => askForLocker(one, key) })),
     ];
@@ -89,7 +90,7 @@ export function mailPanels(team: Team, start: StartTask) {
     !hasKeeper(team) && make("section card stack", { id: "source", "data-source": state.source },
         byMail ? mailAge(state) : row(tile("disk", "warn"), _("No keeper is connected"),
             state.source === "outdated" ? _("Your journal file is out of date. Ask for a new one.")
-                : _("Connect a keeper, or ask somebody in the production for a journal file.")),
+                : _("Connect a keeper, or ask somebody in the team for a journal file.")),
         actions(button("keepers", _("Connect a keeper"),
             () => start(() => host.people.chooseKeepers(true))),
         button("open-journal", _("Open a journal file"),

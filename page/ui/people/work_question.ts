@@ -9,6 +9,7 @@ import { button } from "../core/controls";
 import { messageLines } from "../core/messages";
 import { heading, pill, small, warning } from "../core/parts";
 import { draw } from "../core/screen";
+import { personName } from "../core/terms";
 import { facts, named, say } from "../core/text";
 import { type WorkAnswer, type WorkItem } from "./answers";
 import { dateOf, dayOf } from "./parts";
@@ -93,7 +94,7 @@ function workRows(group: WorkGroup, offered: WorkAnswer[]) {
 function workSection(group: WorkGroup, offered: WorkAnswer[], explained: WorkAnswer[]) {
     const [{ who, kind, unseen }] = group.items, effects = workEffects(kind);
     return make("div work-group", { "data-work": kind },
-        make("div row wrap", {}, heading(who ? say(_("Did %s do this?"), who)
+        make("div row wrap", {}, heading(who ? say(_("Did %s do this?"), personName(who))
             : _("Did one of your people do this, with an unknown key?")),
         unseen && pill(_("Nobody else had seen this yet."), "alert", "warn")),
         explained.length > 1 && small(whomToCall(kind)), workRows(group, offered),

@@ -42,7 +42,7 @@ export function updateTasks(key: Key, rotation: Rotation, isMain = false): DiskT
         ...update.includes(name) ? { text: _("Update it before you take any disk away."),
             tool: updateButton(key, name, isMain && name === update[0] ? "main" : "") }
         : fill.includes(name) ? {
-            text: key.kit ? _("A kit cannot copy these rolls. Update the disk with a member's key.")
+            text: key.kit ? _("A kit cannot copy these rolls. Update the disk with the film's key.")
                 : _("Update it before you take any disk away."),
             tool: button("fill-" + name, say(_("Update %s"), name),
                 () => goTo("keepers", fillAsMember)) }
@@ -64,7 +64,7 @@ export function tripTasks(rotation: Rotation): DiskTask[] {
     const all: DiskTask[] = [
         { kind: "doubtful", sign: ["disk", "warn"], title: doubtful.length > 0 &&
             say(_("This key cannot check all rolls on: %s"), listed(doubtful)),
-        text: _("Before such a disk leaves, a member must update it under Keepers.") },
+        text: _("Before such a disk leaves, update it under Keepers, with the film's key.") },
         { kind: "trip", sign: ["moon", "act"], title: tripTitle(rotation),
             text: take.length > 0 && _("Choose a safe place, away from the set and this laptop.") },
         { kind: "update-there", sign: ["disk", "act"],

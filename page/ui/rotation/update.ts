@@ -84,7 +84,7 @@ function resultCard(one: Run, answer: AnswerOf<"update-disks">) {
     const complete = (answer.exit === 0 || failedWith(answer, "data-waiting")) &&
         updated.length > 0 && answer.rotation?.update.length === 0;
     const verifier = answer.rotation?.few_cards_left // A full disk gets no further backup.
-        ? _("Ask a member to verify it under Keepers.")
+        ? _("Verify it under Keepers, with the film's key.")
         : _("The next backup to this disk verifies the copy.");
     return stateCard({ id: "disk-update", "data-state": complete ? "complete" : "incomplete" }, {
         sign: complete ? ["check", "act"] : ["alert", "warn"],

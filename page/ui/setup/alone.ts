@@ -133,7 +133,7 @@ async function createFilm(plan: FilmPlan, passphrases: Passphrases) {
         const created = await run("init", { disk: plan.stick.path, name: bytesOf(plan.name),
             need: plan.need, ...keeperFields(plan.keepers) }, { passphrase: passphrases.film });
         if (created.exit !== 0) {
-            await trouble(() => _("The production was not created"), created);
+            await trouble(() => _("The film was not created"), created);
             continue;
         }
         await host.setup.refresh();

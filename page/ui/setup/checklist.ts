@@ -73,7 +73,7 @@ function protectionPanel(list: Checklist, done: Choose) {
         list.stage === "collecting" &&
             button("change", _("Change"), () => done(changeRules), "link"),
         setupRules(list), setupRaids(list), list.previous && soft(say(
-            _("The earlier production is kept as “%s”, because it may hold footage."),
+            _("The earlier film is kept as “%s”, because it may hold footage."),
             list.previous)));
 }
 

@@ -68,7 +68,7 @@ function whatIsMissing([first]: SetupObstacle[]) {
         "keeper-address": _("Waiting for a keeper's address or credentials"),
         "trustees": _("Waiting for more trustees"),
         "contacts": _("Waiting for contact files"),
-        "production": _("Waiting until the production is created"),
+        "production": _("Waiting until the film is created"),
         "calls": _("Waiting for your calls to the trustees"),
         "acceptances": _("Waiting until enough trustees have accepted"),
         "restart": _("Waiting for new keys"),
@@ -126,8 +126,8 @@ function ownSteps(list: Checklist): SetupRow[] {
     });
     const hasKit = world.keys.some((key) => key.name === list.production + ".kit");
     return [
-        own(_("Production"), list.stage !== "collecting", list.create_missing, { id: "create",
-            icon: "film", title: () => _("Create the production"), task: createProduction }),
+        own(_("Film"), list.stage !== "collecting", list.create_missing, { id: "create",
+            icon: "film", title: () => _("Create the film"), task: createProduction }),
         own(_("Copy abroad"), list.copy, list.kit_missing, { id: "copy", icon: "stick",
             title: () => _("Copy your key folder for somebody abroad"), card: copyAbroadCard }),
         own(_("Recovery phrase"), list.phrase, list.kit_missing, { id: "phrase", icon: "paper",

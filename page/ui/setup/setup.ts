@@ -142,7 +142,7 @@ async function unlockSetup(folder: KeyFolder): Promise<Setup | void> {
             return explainFailure(() => _("This step did not work"), list);
         const wasWrong: boolean = passphrase !== "";
         passphrase = await question<string | Back>("setup-passphrase", (done) => form("unlock",
-            () => done(typed("passphrase")), heading(_("Continue setting up your production")),
+            () => done(typed("passphrase")), heading(_("Continue setting up your film")),
             field("passphrase", _("Type the passphrase of the film"),
                 { type: "password", required: true }),
             wrong(wasWrong && _("That passphrase is wrong. Is Caps Lock on?")),
@@ -162,7 +162,7 @@ async function chooseSetup(): Promise<KeyFolder | KeyFile | Back> {
     if (all.length < 2)
         return all[0] ?? host.setup.findUnfinished();
     return question<KeyFolder | Back>("which-setup", (done) => [
-        heading(_("Which production is this for?")), all.map((one, i) =>
+        heading(_("Which film is this for?")), all.map((one, i) =>
             choice("setup-" + i, one.disk ? "stick" : "laptop",
                 one.disk ? named(one.disk.name) : _("On this laptop"), "", () => done(one))),
         back(done)]);

@@ -14,6 +14,7 @@ import { readers } from "../core/keys";
 import { big, heading, listPanel, pageHead, row, small, soft, tile, wrong } from "../core/parts";
 import { bytesOf } from "../core/paths";
 import { type Back, BACK, draw, go, moment, question, type View } from "../core/screen";
+import { lockerContents } from "../core/terms";
 import { alias, named, noAlias } from "../core/text";
 import { unlock } from "../core/unlock";
 import { type Disk, world } from "../core/world";
@@ -73,26 +74,24 @@ export function freeFilmName() {
 
 export function filmNameProblem(name: string): View | undefined {
     return name === "" ? noAlias
-        : isFilmNameTaken(name) ? () => _("Another production has this name.") : undefined;
+        : isFilmNameTaken(name) ? () => _("Another film has this name.") : undefined;
 }
 
 export function filmNameField(value: string) {
-    return field("name", [_("Choose a name for the production"),
+    return field("name", [_("Choose a name for the film"),
         small(_("Anyone who takes this laptop can read the name. Choose one that reveals nothing."))
     ], { value });
 }
 
-/** Each locker appears under the name that all other screens use, with an explanation. */
+/** Each locker appears under the name that all other screens use. */
 export function storedBoxes(chosen: string[]) {
-    const about = [_("Camera cards"), _("Sound, recorded separately"), _("Interviews"),
-        _("Testimony")];
     return make("fieldset", { id: "lockers" }, make("legend", {}, _("What will you store?"),
-        small(_("Each gets its own locker. Somebody who may see one does not see the others."))),
+        small(_("Each gets its own key. Somebody who may see one does not see the others."))),
     make("div two", {}, [...new Set([...SETUP_LOCKERS, ...chosen])].map((locker) =>
         make("label check", {}, make("input", {
             type: "checkbox", value: locker, checked: chosen.includes(locker) && "",
             disabled: locker === "camera" && chosen.includes(locker) && "",
-        }), make("span", {}, named(locker), small(about[SETUP_LOCKERS.indexOf(locker)]))))));
+        }), named(lockerContents(locker))))));
 }
 
 export function tickedStored() {

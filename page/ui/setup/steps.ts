@@ -12,6 +12,7 @@ import { type JobFields, run } from "../core/jobs";
 import { big, heading, pageHead, small, warning } from "../core/parts";
 import { bytesOf } from "../core/paths";
 import { type Back, BACK, go, moment, question, type View } from "../core/screen";
+import { lockerContents } from "../core/terms";
 import { listed, say } from "../core/text";
 import { type Disk } from "../core/world";
 import { oneKeeperWarning, raidLines } from "../home/raid_lines";
@@ -60,7 +61,8 @@ export function setupRules(list: Checklist) {
             ? say(_("Only %s can unlock the film."), trustees[0].name)
             : say(_("Trustees needed to unlock the film: any %1$s of %2$s."), list.quorum,
                 trustees.length)),
-        make("li", {}, say(_("Separate lockers: %s."), listed(list.lockers))));
+        make("li", {}, say(_("Each with its own key: %s."),
+            listed(list.lockers.map(lockerContents)))));
 }
 
 /** Unfolded only if some raid would cost the film. */
@@ -77,7 +79,7 @@ export async function createProduction(setup: Setup) {
     const { list } = setup, trustees = peopleWithRole(list, "trustee");
     const names = (rows: { name: string }[]) => listed(rows.map((one) => one.name));
     const agreed = await question<true | Back>("setup-create", (done) => [
-        pageHead(say(_("Create the production “%s”?"), list.production),
+        pageHead(say(_("Create the film “%s”?"), list.production),
             _("Leave all disks plugged in")),
         make("div setup-columns", {}, make("div card first stack", {},
             trustees.length > 0 && big(say(_("Trustees: %s."), names(trustees))),

@@ -67,7 +67,7 @@ export async function openFilm(wanted?: Partial<KeyRequest>) {
 /** Returns the open key. If that is a kit, a member's key is opened in its place. */
 export async function requireMemberKey(): Promise<Key | Back> {
     return session.key && !session.key.kit ? session.key : openKey({ among: readers, view: () => [
-        heading(_("This needs a member's key")),
+        heading(_("This needs the film's key")),
         big(_("A kit backs up cards, but cannot read the film.")),
         big(_("Plug in the USB stick with your key."))] });
 }

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What screens call the names that the program stores. The glossary maps them to the terminal's.
+
+import { _, digits } from "../../common/language";
+
+/** The first administrator has this alias in every film, and nobody else can be given it. */
+const FIRST_ADMINISTRATOR = "maker";
+
+export function personName(alias: string): string {
+    return alias === FIRST_ADMINISTRATOR ? _("Administrator") : alias;
+}
+
+/** What a locker holds: "camera footage (part 2)". A name that the user chose stays as it is. */
+export function lockerContents(locker: string): string {
+    const [, first, part] = /^([a-z]+)(?:-([1-9]\d{0,3}))?$/.exec(locker) ?? [];
+    const contents = new Map([["camera", _("camera footage")], ["sound", _("sound recordings")],
+        ["interviews", _("interviews")], ["notes", _("testimony")]]).get(first);
+    if (!contents)
+        return locker;
+    return part ? _("%s (part %s)").replace("%s", contents).replace("%s", digits(part)) : contents;
+}
+
+/**
+ * What a trustee's approval allows. It ends the sentence "Somebody asks to".
+ * @param locker undefined for a single statement
+ */
+export function accessTo(locker: string | undefined): string {
+    if (locker === undefined)
+        return _("read one person's testimony, for ever");
+    const access = new Map([["camera", _("watch all camera footage, for ever")],
+        ["sound", _("hear all sound recordings, for ever")],
+        ["interviews", _("watch all interviews, for ever")],
+        ["notes", _("read all testimony, for ever")]]);
+    return access.get(locker) ??
+        _("see everything in “%s”, for ever").replace("%s", () => lockerContents(locker));
+}
