@@ -260,8 +260,8 @@ async function passphraseAdvice(_fields: RouteRequest, input: string) {
     const begun = startRun(Object.assign({ errand } as Fields, { session: jobs.session }),
         input + "\n");
     const text = typeof begun === "number" ? begun : await runAnswer(begun);
-    const answer = answerOf<{ passphrase?: string, weak?: boolean }>(String(text));
-    return { drawn: answer.passphrase, weak: answer.weak };
+    const answer = answerOf<{ passphrase?: string, numbers?: string, weak?: boolean }>(String(text));
+    return { drawn: answer.passphrase, drawn_numbers: answer.numbers, weak: answer.weak };
 }
 
 /** A route about one run. */

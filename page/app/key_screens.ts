@@ -5,17 +5,18 @@
 
 import { _ } from "../common/language";
 import { type AnswerOf } from "../ui/core/answers";
-import { actions, back, button, field, fileButton, form, submit, typed } from "../ui/core/controls";
+import { actions, back, button, fileButton, form, submit } from "../ui/core/controls";
 import { run, UPLOAD_BYTES } from "../ui/core/jobs";
 import { type Key, type KeyFile, keyOf, type KeyRequest } from "../ui/core/keys";
 import { details, failedWith, problemText } from "../ui/core/messages";
 import { big, heading, sixNumbers, soft, wrong } from "../ui/core/parts";
 import { pathOf } from "../ui/core/paths";
+import { PhraseField } from "../ui/core/phrase_field";
 import { type Back, BACK, draw, moment, never, question, type View } from "../ui/core/screen";
 import { say } from "../ui/core/text";
 import { keyChoices, unlock } from "../ui/core/unlock";
 import { world } from "../ui/core/world";
-import { phraseProblem } from "../ui/people/recovery_phrase";
+import { phraseProblem, wrongPosition } from "../ui/people/recovery_phrase";
 import { continueSetup } from "../ui/setup/setup";
 import { goOutside } from "../ui/shell/places";
 import { askKeepers, folderChooser } from "./folder_screens";
@@ -89,7 +90,7 @@ async function recoverInMemory(phrase: string, home: string, parcels?: string): 
     for (const disk of folders().filter((one) => one.keepers > 0 || one.path === parcels)) {
         answer = await run("recover-in-memory", { keeper: disk.path },
             { paths: { home } }, [phrase]);
-        if (answer.exit === 0 || answer.exit === 2)
+        if (answer.exit === 0 || answer.exit === 2 || wrongPosition(answer))
             break;
     }
     return answer;
@@ -102,9 +103,9 @@ async function recoverInMemory(phrase: string, home: string, parcels?: string): 
 async function askPhrase(invited: boolean, parcels?: string): Promise<KeyFile[]> {
     let refused: Recovered | undefined;
     let busy = false;
-    const home = newMemoryHome();
+    const home = newMemoryHome(), input = new PhraseField("phrase");
     const check = async (done: (answer: Recovered) => void) => {
-        const phrase = typed("phrase");
+        const phrase = input.read();
         busy = true;
         draw();
         const record = invited ? NO_RECORD : await recoverInMemory(phrase, home, parcels);
@@ -112,6 +113,7 @@ async function askPhrase(invited: boolean, parcels?: string): Promise<KeyFile[]>
             {}, { paths: { home } }, [phrase]);
         busy = false;
         refused = answer.exit === 0 ? undefined : answer;
+        input.mark(wrongPosition(refused));
         if (refused)
             return draw();
         memoryOwners().set(home, answer.recipient);
@@ -124,7 +126,7 @@ async function askPhrase(invited: boolean, parcels?: string): Promise<KeyFile[]>
             big(_("An invitation opens only with your key. Your recovery phrase is that key.")),
         big(_("Type the 24 words, or their numbers, from your paper. Put spaces between them.")),
         refused && phraseProblem(refused),
-        field("phrase", _("Recovery phrase"), { rows: 5, required: true, autocapitalize: "none" }),
+        input.view(_("Recovery phrase")),
         soft(_("The key stays in memory. Nothing is stored on this computer.")),
         busy ? big(_("One moment.")) : submit(_("Continue")), back(done))]);
     return found === -1 ? [] : found.films?.map((film: { production?: string }) =>

@@ -26,6 +26,17 @@ export function digits(number: string | number) {
     return new Intl.NumberFormat(locale(), { useGrouping: false }).format(Number(number));
 }
 
+/** Converts the digits of a Persian or Arabic keyboard to ASCII. */
+export function asciiDigits(text: string) {
+    return text.replace(/[\u0660-\u0669\u06f0-\u06f9]/g, (digit) =>
+        String(digit.charCodeAt(0) & 15));
+}
+
+/** A Persian or Arabic keyboard has no letters for the English word list. */
+export function prefersNumbers() {
+    return ["fa", "ar"].includes(language);
+}
+
 /** A sentence of the C: the numbers in it, which word() has marked, as the reader writes them. */
 export function spoken(sentence: string) {
     return sentence.split("\x02").map((piece) => {

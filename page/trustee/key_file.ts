@@ -4,38 +4,50 @@
 
 import { type Content, make } from "../common/dom";
 import { icon } from "../common/icons";
-import { _, digits } from "../common/language";
+import { _, asciiDigits } from "../common/language";
 import { actions, button, field, form, submit, typed } from "../ui/core/controls";
 import { folded, small, warning } from "../ui/core/parts";
+import { Suggestion } from "../ui/core/passphrase_parts";
 import { draw } from "../ui/core/screen";
 import { named } from "../ui/core/text";
 import { call, readBeginning } from "./calls";
 import { Problem } from "./problems";
 import { recoverKey } from "./recovery";
 import {
-    asciiDigits, fileBox, fileButton, Output, paragraph, pasteField, step, stepUntilValid, title,
+    fileBox, fileButton, Output, paragraph, pasteField, step, stepUntilValid, title,
 } from "./screens";
 import { closeKey, fileName, session } from "./session";
 import { beginTask } from "./start";
 
-/** Encrypts the key that the C holds, and returns the key file. */
-export async function choosePassphrase() {
-    const suggested = await call("page_suggest_passphrase");
-    const numbers = () => suggested.numbers.split(" ").map(digits).join(" ");
+/** Returns the typed text, and the key file that is encrypted with it. */
+function askPassphrase(suggestion: Suggestion) {
     const encrypt = async () => {
-        if (typed("new") !== typed("new-again"))
+        const text = typed("new");
+        if (text !== typed("new-again"))
             throw new Problem("differ");
-        return (await call("page_lock", asciiDigits(typed("new")))).key;
+        return [text, (await call("page_lock", asciiDigits(text))).key];
     };
-    return stepUntilValid<string>("passphrase", (attempt, problem) => [
+    return stepUntilValid<string[]>("passphrase", (attempt, problem) => [
         title("lock", _("Choose a passphrase.")),
         warning(_("It protects your key file. If you forget it, nobody can reset it.")),
         small(_("We made this passphrase at random. Nobody can guess it. Write it down, or think of one that is as long:")),
-        make("p paper", { id: "suggested" }, document.dir === "rtl" ? numbers() : suggested.words),
+        suggestion.view(),
         form("form", () => attempt(encrypt), make("div two", {},
             field("new", _("Passphrase"), { type: "password" }),
             field("new-again", _("Repeat the passphrase"), { type: "password" })),
         problem, actions(submit(_("Continue"))))]);
+}
+
+/** Encrypts the key that the C holds, and returns the key file. */
+export async function choosePassphrase() {
+    const { words, numbers } = await call("page_suggest_passphrase");
+    const suggestion = new Suggestion(words, numbers);
+    for (;;) {
+        const [text, keyFile] = await askPassphrase(suggestion);
+        if (suggestion.match(text) ||
+            await step<boolean>("other-passphrase", (done) => suggestion.questionView(text, done)))
+            return keyFile;
+    }
 }
 
 /** @param kind begins the file's name, so that a person's key files do not look alike */

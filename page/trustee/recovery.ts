@@ -3,14 +3,15 @@
 // Writes a key on paper as a recovery phrase, and restores a key from that paper.
 
 import { make } from "../common/dom";
-import { _, digits } from "../common/language";
+import { _, asciiDigits, digits } from "../common/language";
 import { actions, button, field, form, submit, typed } from "../ui/core/controls";
 import { warning } from "../ui/core/parts";
+import { PhraseField } from "../ui/core/phrase_field";
 import { say } from "../ui/core/text";
 import { call } from "./calls";
 import { choosePassphrase, saveKeyFile } from "./key_file";
-import { Problem } from "./problems";
-import { asciiDigits, notice, paragraph, step, stepUntilValid, title } from "./screens";
+import { asProblem, Problem } from "./problems";
+import { notice, paragraph, step, stepUntilValid, title } from "./screens";
 import { closeKey, session } from "./session";
 
 /** Returns false if the user wants to see the numbers again. */
@@ -18,8 +19,10 @@ function checkPaper(numbers: string[]) {
     const places = [...numbers.keys()];
     while (places.length > 3)
         places.splice(Math.floor(Math.random() * places.length), 1);
+    let mistakes: number[] = [];
     const compare = () => {
-        if (places.some((i) => asciiDigits(typed("number-" + i)).trim() !== numbers[i]))
+        mistakes = places.filter((i) => asciiDigits(typed("number-" + i)).trim() !== numbers[i]);
+        if (mistakes.length > 0)
             throw new Problem("not-same");
         return true;
     };
@@ -27,7 +30,8 @@ function checkPaper(numbers: string[]) {
         title("paper", _("Type three of the numbers from your paper.")),
         form("form", () => attempt(compare),
             make("div three", {}, places.map((i) => field("number-" + i, say(_("Number %s"), i + 1),
-                { inputmode: "numeric", dir: "ltr" }))), problem,
+                { inputmode: "numeric", dir: "ltr",
+                    "aria-invalid": mistakes.includes(i) && "true" }))), problem,
             actions(submit(_("Continue")), button("see-again", _("Show the 24 numbers again"),
                 () => attempt(() => false), "link")))]);
 }
@@ -57,11 +61,15 @@ export async function offerPaper(isTrustee: boolean) {
 
 export async function recoverKey() {
     closeKey();
+    const phrase = new PhraseField("phrase");
+    const recover = () => call("page_recover", phrase.read()).catch((error) => {
+        phrase.mark(asProblem(error).position);
+        throw error;
+    });
     await stepUntilValid("from-paper", (attempt, problem) => [
         title("paper", _("Type the 24 numbers from your paper.")),
-        form("form", () => attempt(() => call("page_recover", typed("phrase"))),
-            field("phrase", _("Keep their order, and put a space between them. You can also type the 24 words of the recovery phrase."),
-                { rows: 5, dir: "ltr", autocapitalize: "off" }),
+        form("form", () => attempt(recover),
+            phrase.view(_("Keep their order, and put a space between them. You can also type the 24 words of the recovery phrase.")),
             problem, actions(submit(_("Continue"))))]);
     await saveKeyFile(await choosePassphrase(), "restored-key");
     session.key = { hasShare: false };

@@ -159,12 +159,6 @@ export function downloadNotice() {
     return small(_("Chrome can send the name and fingerprint of a saved file to Google. To prevent this, turn off the internet before you save."));
 }
 
-/** Converts the digits of a Persian or Arabic keyboard to ASCII. */
-export function asciiDigits(text: string) {
-    return text.replace(/[\u0660-\u0669\u06f0-\u06f9]/g, (digit) =>
-        String(digit.charCodeAt(0) & 15));
-}
-
 /** A screen that only informs. */
 export function notice(name: string, view: () => Content) {
     return step(name, (done) => [view(), actions(button("on", _("Continue"), done, "main"))]);

@@ -4,7 +4,7 @@
 // the journal would show, and says what it cannot check.
 
 import { type Content, make } from "../common/dom";
-import { _, day, digits } from "../common/language";
+import { _, asciiDigits, day, digits } from "../common/language";
 import { actions, button, field, form, submit, typed } from "../ui/core/controls";
 import { heading, row, small, tile, warning } from "../ui/core/parts";
 import { named, say } from "../ui/core/text";
@@ -12,8 +12,8 @@ import { call, readBeginning, type TextToSign } from "./calls";
 import { Problem } from "./problems";
 import { warnOfDifferentCodes } from "./requests";
 import {
-    asciiDigits, decide, downloadNotice, facts, fileButton, notice, Output, paragraph, step,
-    stepUntilValid, title,
+    decide, downloadNotice, facts, fileButton, notice, Output, paragraph, step, stepUntilValid,
+    title,
 } from "./screens";
 
 const TRUSTEES_MAX = 16;

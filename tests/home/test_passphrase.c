@@ -190,7 +190,9 @@ static void passphrase__a_wrong_one_may_be_typed_again(void)
                                          opens_apples, &tried, &s, NULL),
              SL_OK);
     CHECK(strcmp(typed.prompt[0], "your passphrase: ") == 0);
-    CHECK(strcmp(typed.prompt[1], "wrong passphrase; your passphrase: ") == 0);
+    CHECK(strcmp(typed.prompt[1],
+                 "Check the keyboard layout and Caps Lock.\nwrong passphrase; your passphrase: ") ==
+          0);
     CHECK_EQ(typed.asked, 2);
     CHECK_EQ(tried, 2);
     check_got(s, "apples");

@@ -74,6 +74,8 @@ def three_empty_disks_become_a_production(laptop: Laptop) -> None:
     words = window.text(".paper").split()
     window.click("on")
     window.answer("test-words", paper="\n".join(words[::-1]))
+    window.has("#at-test-words .wrong")
+    window.click("back")
     window.has("#at-words .wrong")
     window.look("words")
     window.click("on")

@@ -125,7 +125,6 @@ def a_lost_key_is_restored_from_its_phrase(laptop: Laptop) -> None:
     window.click("#at-words [data-does=on]")
     window.answer("test-words", paper=columns)
     window.has("[data-kind=phrase-columns]")
-    steps.click("words", "on")
     window.answer("test-words", paper=numbered)
     window.click("#at-phrase-right [data-does=continue]")
     steps.desk("", "people-alone")

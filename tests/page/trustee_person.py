@@ -176,6 +176,8 @@ class Person:
         self.type("#new", self.passphrase)
         self.type("#new-again", self.passphrase)
         self.submit()
+        self.shown("other-passphrase")
+        self.press("use-typed")
 
     def keep(self) -> str:
         """Saves the key file."""

@@ -192,6 +192,7 @@ static void passphrase__has_one_spelling(void)
         { "\xe2\x80\x8f"
           "abc\xe2\x80\x8e",
           "abc" },
+        { "۱۲ ٣٤", "12 34" },
         { "\xff latin", "\xff latin" }, /* no UTF-8: bytes */
     };
 
@@ -201,6 +202,8 @@ static void passphrase__has_one_spelling(void)
         CHECK(spelt(table[i].one, SL_TEXT_FORM_CANONICAL, table[i].one));
         CHECK(spelt(table[i].typed, SL_TEXT_FORM_TYPED, table[i].typed));
     }
+    CHECK(spelt("a۰٩5", SL_TEXT_FORM_ASCII_DIGITS, "a095"));
+    CHECK(spelt("09 ٣ ", SL_TEXT_FORM_PERSIAN_DIGITS, "۰۹ ۳"));
     CHECK(spelt("caf\xc3\xa9 ", SL_TEXT_FORM_DECOMPOSED, "cafe\xcc\x81 "));
 }
 

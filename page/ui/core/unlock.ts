@@ -7,7 +7,8 @@ import { actions, back, choice, field, form, submit, typed } from "./controls";
 import { run } from "./jobs";
 import { type Key, type KeyFile, keyWords } from "./keys";
 import { needsPassphrase, trouble } from "./messages";
-import { heading, wrong } from "./parts";
+import { heading } from "./parts";
+import { wrongPassphrase } from "./passphrase_parts";
 import { moment, question } from "./screen";
 import { session } from "./session";
 import { say } from "./text";
@@ -36,7 +37,7 @@ export async function unlock(key: KeyFile): Promise<Key | undefined> {
             heading(key.kit ? _("Type the passphrase of the kit")
                 : _("Type the passphrase of the film")),
             field("passphrase", keyWords(key), { type: "password", required: true }),
-            wrong(wasWrong && _("That passphrase is wrong. Is Caps Lock on?")),
+            wasWrong && wrongPassphrase(),
             actions(submit(_("Continue")), back(() => done("")))));
         if (passphrase === "")
             return undefined;

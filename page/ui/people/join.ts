@@ -11,7 +11,8 @@ import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { needsPassphrase } from "../core/messages";
-import { big, heading, sixNumbers, soft, warning, wrong } from "../core/parts";
+import { big, heading, sixNumbers, soft, warning } from "../core/parts";
+import { wrongPassphrase } from "../core/passphrase_parts";
 import { bytesOf } from "../core/paths";
 import { type Back, BACK, moment, question } from "../core/screen";
 import { alias, say } from "../core/text";
@@ -45,7 +46,7 @@ async function withPassphrase<T extends Answer>(attempt: (passphrase: string) =>
         const passphrase = await question<string | Back>("own-passphrase", (done) => [form(
             "unlock", () => done(typed("passphrase")),
             heading(_("Type the passphrase of your key")),
-            wrong(again && _("That passphrase is wrong. Is Caps Lock on?")),
+            again && wrongPassphrase(),
             field("passphrase", _("Passphrase"), { type: "password", required: true }),
             submit(_("Continue")), back(done))]);
         if (passphrase === BACK)

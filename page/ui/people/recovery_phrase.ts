@@ -5,15 +5,17 @@
 import { make } from "../../common/dom";
 import { _, digits } from "../../common/language";
 import { type Answer, type AnswerOf } from "../core/answers";
-import { actions, back, button, field, form, submit, typed } from "../core/controls";
+import { actions, back, button, form, submit } from "../core/controls";
 import { diskPicture, shelfOf } from "../core/disks";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { details, failedWith } from "../core/messages";
 import { big, heading, soft, warning, wrong } from "../core/parts";
+import { WordsOrNumbers } from "../core/passphrase_parts";
 import { bytesOf } from "../core/paths";
-import { type Back, BACK, draw, moment, never, question } from "../core/screen";
+import { PhraseField } from "../core/phrase_field";
+import { type Back, BACK, draw, moment, never, question, type View } from "../core/screen";
 import { say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
@@ -34,54 +36,82 @@ function phraseLine(text: string) {
     return text.trim().replace(/\s+/g, " ") + "\x04";
 }
 
+/** From 1 to 24, if the command knows which word is wrong. */
+export function wrongPosition(answer?: Answer) {
+    return Number(answer?.error_message?.values?.word) || undefined;
+}
+
 /** @param answer of a command that refused the phrase */
 export function phraseProblem(answer: Answer) {
     const orders: Record<string, string> = {
         "phrase-columns": _("The order seems wrong. Did you mix up rows and columns?"),
         "phrase-reversed": _("The order seems wrong. Did you mix up right and left?"),
     };
-    const order = orders[answer.error_kind ?? ""];
+    const order = orders[answer.error_kind ?? ""], position = wrongPosition(answer);
     return make("div", { "data-kind": answer.error_kind }, order
         ? [wrong(order),
             soft(_("If you are sure of the order, compare each word with your paper."))]
-        : [wrong(_("That recovery phrase does not work. Compare each word with your paper.")),
-            details([answer.error?.split("\n")[0]])]);
-}
-
-function phraseField() {
-    return field("paper", _("All 24 words or their numbers, as they are on your paper"),
-        { rows: 6, required: true, dir: "ltr", autocapitalize: "none", maxlength: 1500 });
+        : [wrong(position
+            ? say(_("The word or number in position %s is wrong. Compare it with your paper."), position)
+            : _("That recovery phrase does not work. Compare each word with your paper.")),
+        !position && details([answer.error?.split("\n")[0]])]);
 }
 
 function isPhraseRefused(answer: Answer) {
     return answer.error_kind?.startsWith("phrase-");
 }
 
+/**
+ * The text stays in its field while the phrase is refused.
+ * @returns the attempt's answer, with `line`
+ */
+function askUntilAccepted<T extends Answer>(name: string, view: View, input: PhraseField,
+    attempt: (line: string) => Promise<T>, backTitle = () => _("Back")) {
+    let refused: Answer | undefined;
+    let busy = false;
+    const check = async (done: (answer: T & { line: string }) => void) => {
+        const line = phraseLine(input.read());
+        [busy, refused] = [true, undefined];
+        draw();
+        const answer = await attempt(line);
+        if (!isPhraseRefused(answer))
+            return done({ ...answer, line });
+        [busy, refused] = [false, answer];
+        input.mark(wrongPosition(answer));
+        return draw();
+    };
+    return question<(T & { line: string }) | Back>(name, (done) => form(name,
+        () => busy || check(done), view(), refused && phraseProblem(refused),
+        input.view(_("All 24 words or their numbers, as they are on your paper")),
+        busy ? big(_("One moment.")) : actions(submit(_("Continue")),
+            button("back", backTitle(), () => {
+                input.read();
+                done(BACK);
+            }, "link"))));
+}
+
 // ---- writing it down ----
 
 /** @param refused the answer to the last attempt to type the phrase */
 function showPhrase(phrase: AnswerOf<"words">, record: AnswerOf<"way-back">,
-    shown: { numbers: boolean }, refused?: Answer) {
-    const { words } = phrase;
-    const toggle = () => {
-        shown.numbers = !shown.numbers;
-        draw();
-    };
+    shown: WordsOrNumbers, refused?: Answer) {
+    const items = () => phrase.words.map((one, i) => make("li", {},
+        make(i + 1 === wrongPosition(refused) ? "mark" : "span", {},
+            shown.numbers ? digits(one.number) : one.word)));
     return question<void | Back>("words", (done) => [
-        heading(_("Write this recovery phrase (24 words) on paper")),
+        heading(shown.numbers ? _("Write this recovery phrase (24 numbers) on paper")
+            : _("Write this recovery phrase (24 words) on paper")),
         refused && (failedWith(refused, "phrase-columns", "phrase-reversed")
             ? phraseProblem(refused)
             : wrong(_("Your paper has a mistake. Compare it word by word."))),
         big(record.way_back_lacking?.length ? _("Write it by hand. Do not photograph it.")
             : _("This phrase and one disk restore the key. Write it by hand. Do not photograph it.")),
         warningNotes(record, "keeper-spooled", "phrase-holds-share"),
-        make("ol paper words", { lang: "en", dir: "ltr" },
-            words.map((one) => make("li", {}, shown.numbers ? digits(one.number) : one.word))),
+        make("ol paper words", shown.numbers ? {} : { lang: "en", dir: "ltr" }, items()),
         soft(shown.numbers ? _("Write the large numbers one below the other, in this order.")
             : _("Write the numbers 1 to 24 too. They keep the words in order.")),
         actions(button("on", _("I have written it down"), done, "main"),
-            button("numbers", shown.numbers ? _("Show words") : _("Show numbers instead of words"),
-                toggle), back(done)),
+            shown.button(), back(done)),
         warningNotes(phrase)]);
 }
 
@@ -92,19 +122,17 @@ function showPhrase(phrase: AnswerOf<"words">, record: AnswerOf<"way-back">,
 export async function writePhrase(key: Key): Promise<boolean> {
     moment();
     const record = await run("way-back", {}, key);
-    const phrase = record.exit === 0 && await run("words", {}, key), shown = { numbers: false };
+    const phrase = record.exit === 0 && await run("words", {}, key);
+    const shown = new WordsOrNumbers(), input = new PhraseField("paper");
     let answer: Answer & { right?: boolean } = phrase || record;
+    const test = async (line: string) => answer = await run("test-words", {}, key, [line]);
     while (phrase && (answer.exit === 0 || isPhraseRefused(answer))) {
         const refused = answer.exit === 0 ? undefined : answer;
         if (await showPhrase(phrase, record, shown, refused) === BACK)
             return false;
-        const paper = await question<string | Back>("test-words", (done) => [form("test-words",
-            () => done(typed("paper")), heading(_("Now type the recovery phrase from your paper")),
-            phraseField(), submit(_("Continue")), back(done))]);
-        if (paper === BACK)
-            continue;
-        moment();
-        answer = await run("test-words", {}, key, [phraseLine(paper)]);
+        await askUntilAccepted("test-words",
+            () => heading(_("Now type the recovery phrase from your paper")), input, test,
+            () => _("Show the recovery phrase again"));
         if (answer.right)
             return true;
     }
@@ -147,27 +175,9 @@ async function askRecoveryDisk(): Promise<boolean | Back> {
     }
 }
 
-/**
- * The text stays in its field while the phrase is refused.
- * @returns the attempt's answer, with `line`
- */
-function withPhrase<T extends Answer>(attempt: (line: string) => Promise<T>):
-    Promise<(T & { line: string }) | Back> {
-    let refused: Answer | undefined;
-    let busy = false;
-    const check = async (done: (answer: T & { line: string }) => void) => {
-        const line = phraseLine(typed("paper"));
-        [busy, refused] = [true, undefined];
-        draw();
-        const answer = await attempt(line);
-        if (!isPhraseRefused(answer))
-            return done({ ...answer, line });
-        [busy, refused] = [false, answer];
-        return draw();
-    };
-    return question("own-phrase", (done) => [form("own-phrase", () => busy || check(done),
-        heading(_("Type your recovery phrase")), refused && phraseProblem(refused), phraseField(),
-        busy ? big(_("One moment.")) : [submit(_("Continue")), back(done)])]);
+function withPhrase<T extends Answer>(input: PhraseField, attempt: (line: string) => Promise<T>) {
+    return askUntilAccepted("own-phrase", () => heading(_("Type your recovery phrase")), input,
+        attempt);
 }
 
 /**
@@ -180,8 +190,8 @@ async function restoreFromKeepers(stick: string, lines: string[]):
     const answers = [];
     for (const disk of connectedKeepers())
         answers.push(await run("restore-key", { stick, disk: disk.path }, {}, lines));
-    return answers.find((one) => one.exit === 0) || answers.find((one) => one.exit !== 3) ||
-        { exit: 3 };
+    return answers.find((one) => one.exit === 0) || answers.find(wrongPosition) ||
+        answers.find((one) => one.exit !== 3) || { exit: 3 };
 }
 
 /** @returns whether to try the keepers again */
@@ -202,7 +212,7 @@ async function restoreContact(stick: string, passphrase: string, line?: string) 
     const attempt = (phrase: string) =>
         run("restore-contact", paths, {}, [phrase, passphrase]);
     moment();
-    const answer = await (line ? attempt(line) : withPhrase(attempt));
+    const answer = await (line ? attempt(line) : withPhrase(new PhraseField("paper"), attempt));
     if (answer === BACK)
         return;
     if (answer.exit !== 0) {
@@ -239,8 +249,10 @@ export async function restoreKey(): Promise<undefined> {
         big(_("It protects the key on this USB stick. You type the recovery phrase afterwards."))]);
     if (stick === BACK || passphrase === BACK)
         return undefined;
+    const input = new PhraseField("paper");
     while (withKeeper === true) {
-        const answer = await withPhrase((text) => restoreFromKeepers(stick, [text, passphrase]));
+        const answer = await withPhrase(input,
+            (text) => restoreFromKeepers(stick, [text, passphrase]));
         if (answer === BACK)
             return undefined;
         if (answer.exit === 0 && answer.films)

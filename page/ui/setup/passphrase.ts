@@ -1,18 +1,46 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Asks for a new passphrase: suggests one, and refuses one that is easy to guess.
+// Asks for a new passphrase: suggests one, questions any other, and refuses a weak one.
 
-import { make } from "../../common/dom";
-import { _ } from "../../common/language";
+import { _, asciiDigits } from "../../common/language";
 import { actions, back, field, form, submit, typed } from "../core/controls";
 import { host } from "../core/host";
 import { answerOf } from "../core/jobs";
 import { big, heading, wrong } from "../core/parts";
-import { type Back, draw, moment, question, type View, within } from "../core/screen";
+import { Suggestion } from "../core/passphrase_parts";
+import { type Back, BACK, draw, moment, question, type View, within } from "../core/screen";
 
 async function passphraseAdvice(passphrase?: string) {
     const { text } = await within(host.post("/passphrase", {}, passphrase));
-    return answerOf<{ drawn?: string, weak?: boolean }>(text);
+    return answerOf<{ drawn: string, drawn_numbers: string, weak?: boolean }>(text);
+}
+
+function comparable(passphrase: string) {
+    return asciiDigits(passphrase).normalize("NFKC").trim();
+}
+
+function askTwice(name: string, view: View, suggestion: Suggestion, other?: string) {
+    let problem = () => "";
+    const check = async (done: (text: string) => void) => {
+        const chosen = typed("first"), twice = typed("twice");
+        const { weak } = await passphraseAdvice(chosen);
+        if (asciiDigits(chosen) !== asciiDigits(twice))
+            problem = () => _("The two passphrases differ. Type them again.");
+        else if (other && comparable(chosen) === comparable(other))
+            problem = () => _("That is the passphrase of the film. Choose another one.");
+        else if (weak !== false)
+            problem = () => _("This is too easy to guess. Use the suggested passphrase, or a much longer one.");
+        else
+            return done(chosen);
+        return draw();
+    };
+    const secret = (id: string, label: string) => field(id, label, { type: "password",
+        required: true, maxlength: 200, dir: suggestion.shown.numbers ? document.dir : "auto" });
+    return question<string | Back>(name, (done) => form(name, () => check(done),
+        view(), suggestion.view(), wrong(problem()),
+        secret("first", _("Type it from your paper, with the spaces, or type a passphrase of your own")),
+        secret("twice", _("Type it again")),
+        actions(submit(_("Continue")), suggestion.shown.button("link"), back(done))));
 }
 
 /**
@@ -20,26 +48,20 @@ async function passphraseAdvice(passphrase?: string) {
  * @param view the heading, and what the passphrase is for
  * @param other the film's passphrase, if the new one must differ from it
  */
-export async function newPassphrase(name: string, view: View, other?: string) {
+export async function newPassphrase(name: string, view: View, other?: string):
+    Promise<string | Back> {
     moment();
-    const { drawn } = await passphraseAdvice();
-    const secret = { type: "password", required: true, maxlength: 200 };
-    let problem = () => "";
-    return question<string | Back>(name, (done) => form(name, async () => {
-        const chosen = typed("first"), twice = typed("twice");
-        const { weak } = await passphraseAdvice(chosen);
-        if (chosen !== twice)
-            problem = () => _("The two passphrases differ. Type them again.");
-        else if (other && chosen.normalize("NFKC").trim() === other.normalize("NFKC").trim())
-            problem = () => _("That is the passphrase of the film. Choose another one.");
-        else if (weak !== false)
-            problem = () => _("That passphrase is too easy to guess. Use the suggested words.");
-        else
-            return done(chosen);
-        return draw();
-    }, view(), make("p paper", { lang: "en", dir: "ltr" }, drawn), wrong(problem()),
-    field("first", _("Type these words from your paper, or a passphrase of your own"), secret),
-    field("twice", _("Type it again"), secret), actions(submit(_("Continue")), back(done))));
+    const advice = await passphraseAdvice();
+    const suggestion = new Suggestion(advice.drawn, advice.drawn_numbers);
+    for (;;) {
+        const text = await askTwice(name, view, suggestion, other);
+        if (text === BACK)
+            return BACK;
+        const suggested = suggestion.match(text);
+        if (suggested || await question<boolean>("other-passphrase",
+            (done) => suggestion.questionView(text, done)))
+            return suggested ?? text;
+    }
 }
 
 export function filmPassphrase() {

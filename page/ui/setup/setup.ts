@@ -10,7 +10,8 @@ import { host } from "../core/host";
 import { type JobFields, run } from "../core/jobs";
 import { type Key, type KeyFile, keyOf, readers } from "../core/keys";
 import { type Message, needsPassphrase } from "../core/messages";
-import { heading, soft, wrong } from "../core/parts";
+import { heading, soft } from "../core/parts";
+import { wrongPassphrase } from "../core/passphrase_parts";
 import { type Back, BACK, go, moment, question, stage, type View } from "../core/screen";
 import { session } from "../core/session";
 import { named } from "../core/text";
@@ -145,7 +146,7 @@ async function unlockSetup(folder: KeyFolder): Promise<Setup | void> {
             () => done(typed("passphrase")), heading(_("Continue setting up your film")),
             field("passphrase", _("Type the passphrase of the film"),
                 { type: "password", required: true }),
-            wrong(wasWrong && _("That passphrase is wrong. Is Caps Lock on?")),
+            wasWrong && wrongPassphrase(),
             actions(submit(_("Continue")), back(done))));
     }
     return undefined;

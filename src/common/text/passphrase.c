@@ -12,6 +12,8 @@
 #include "text/internal.h"
 #include "text/text.h"
 
+#define PERSIAN_ZERO 0x6f0
+
 /* Removes invisible marks and the spaces at either end, and replaces Arabic characters with their
  * Persian look-alikes. Returns the new count. */
 static size_t normalise_passphrase_chars(utf8proc_int32_t *points, size_t count)
@@ -28,6 +30,22 @@ static size_t normalise_passphrase_chars(utf8proc_int32_t *points, size_t count)
         trimmed_len = is_space ? trimmed_len : kept;
     }
     return trimmed_len;
+}
+
+static bool is_persian_numbers(const utf8proc_int32_t *points, size_t count)
+{
+    for (size_t i = 0; i < count; i++)
+        if (points[i] != ' ' && (points[i] < PERSIAN_ZERO || points[i] > PERSIAN_ZERO + 9))
+            return false;
+    return true;
+}
+
+static void replace_digits(utf8proc_int32_t *points, size_t count, utf8proc_int32_t old_zero,
+                           utf8proc_int32_t new_zero)
+{
+    for (size_t i = 0; i < count; i++)
+        if (points[i] >= old_zero && points[i] <= old_zero + 9)
+            points[i] += new_zero - old_zero;
 }
 
 /* Encoding in place is safe, because no character needs more than the four bytes of its code
@@ -48,13 +66,13 @@ sl_rc sl_text_normalise_passphrase(const struct sl_secret *typed, enum sl_text_f
     struct sl_view in = sl_secret_expose(typed);
     const utf8proc_option_t composed = UTF8PROC_STABLE | UTF8PROC_COMPOSE;
     const utf8proc_option_t options =
-        form == SL_TEXT_FORM_CANONICAL ? composed : UTF8PROC_DECOMPOSE;
+        form != SL_TEXT_FORM_DECOMPOSED ? composed : UTF8PROC_DECOMPOSE;
     SL_AUTO_FREE(secret) *buffer = NULL;
     SL_AUTO_FREE(secret) *text = NULL;
 
     if (form == SL_TEXT_FORM_TYPED)
         return sl_secret_copy(in, ret, err);
-    if (form == SL_TEXT_FORM_CANONICAL && text_make_decoder(in).encoding != TEXT_UTF8) {
+    if (form != SL_TEXT_FORM_DECOMPOSED && text_make_decoder(in).encoding != TEXT_UTF8) {
         SL_TRY(sl_secret_new_zeroed(SL_TEXT_OUTPUT_MAX(in.len), &text, err));
         struct sl_buf utf8 = { .at = sl_secret_fill(text),
                                .cap = SL_TEXT_OUTPUT_MAX(in.len),
@@ -68,11 +86,16 @@ sl_rc sl_text_normalise_passphrase(const struct sl_secret *typed, enum sl_text_f
     SL_TRY(sl_secret_new_zeroed((size_t)count * sizeof(utf8proc_int32_t), &buffer, err));
     utf8proc_int32_t *points = (utf8proc_int32_t *)(void *)sl_secret_fill(buffer);
     (void)utf8proc_decompose(in.at, (utf8proc_ssize_t)in.len, points, count, options);
-    if (form == SL_TEXT_FORM_CANONICAL) {
+    if (form != SL_TEXT_FORM_DECOMPOSED) {
         count = utf8proc_normalize_utf32(points, count, composed);
         assert(count >= 0);
         count = (utf8proc_ssize_t)normalise_passphrase_chars(points, (size_t)count);
     }
+    if (form == SL_TEXT_FORM_ASCII_DIGITS ||
+        (form == SL_TEXT_FORM_CANONICAL && is_persian_numbers(points, (size_t)count)))
+        replace_digits(points, (size_t)count, PERSIAN_ZERO, '0');
+    if (form == SL_TEXT_FORM_PERSIAN_DIGITS)
+        replace_digits(points, (size_t)count, '0', PERSIAN_ZERO);
     size_t len = encode_utf8_in_place(points, (size_t)count);
     if (len == 0)
         return sl_fail_as(err, SL_E_USAGE, SL_TAG("passphrase-needed"),

@@ -104,6 +104,9 @@ sl_rc sl_text_for_each_variant(struct sl_view word, sl_text_variant_fn *visit, v
 enum sl_text_form {
     /* the canonical form, used for encryption: see sl_text_normalise_passphrase() */
     SL_TEXT_FORM_CANONICAL,
+    /* the canonical form with the digits of another keyboard */
+    SL_TEXT_FORM_ASCII_DIGITS,
+    SL_TEXT_FORM_PERSIAN_DIGITS,
     SL_TEXT_FORM_TYPED,      /* the bytes as typed, for files from release 0.1 */
     SL_TEXT_FORM_DECOMPOSED, /* as a Mac sends accents: a letter, then its mark */
     SL_TEXT_FORM_COUNT,
@@ -112,7 +115,7 @@ enum sl_text_form {
 
 /* Converts `typed` to the given form. The canonical form is NFC, with plain spaces and none at
  * either end, no bidi marks, and Persian characters in place of their Arabic look-alikes (ye, kaf,
- * 0 to 9). Input that is not UTF-8 is unchanged in every form. The caller owns *ret. Returns
+ * 0 to 9). Persian numbers without any other text, as a page suggests them, become ASCII. Input that is not UTF-8 is unchanged in every form. The caller owns *ret. Returns
  * SL_E_USAGE if nothing remains. */
 sl_rc sl_text_normalise_passphrase(const struct sl_secret *typed, enum sl_text_form form,
                                    struct sl_secret **ret, struct sl_err *err);

@@ -22,20 +22,24 @@
 
 /* The suggested passphrase is part of the terminal prompt, because an ordinary message may end up
  * in a log. `weakness` says what was wrong with the previous attempt, or is NULL for the first. */
-static void format_passphrase_prompt(const char *weakness, const char *prompt,
-                                     char ret[SL_PASSPHRASE_PROMPT_SIZE])
+static sl_rc prompt_with_suggestion(const struct sl *sl, const char *weakness, const char *prompt,
+                                    struct sl_secret **ret, struct sl_err *err)
 {
-    char suggestion[SL_VERIFICATION_CODE_BYTES];
+    char suggestion[SL_VERIFICATION_CODE_BYTES], full_prompt[SL_PASSPHRASE_PROMPT_SIZE];
 
     sl_bip39_generate_passphrase(suggestion);
-    (void)snprintf(ret, SL_PASSPHRASE_PROMPT_SIZE,
+    (void)snprintf(full_prompt, sizeof full_prompt,
                    _("%s%s%syou can use these six random words, which nobody can guess:\n"
                      "    %s\n"
                      "%s"),
                    weakness != NULL ? _("a thief could guess that passphrase: ") : "",
                    weakness != NULL ? weakness : "", weakness != NULL ? "\n  " : "", suggestion,
                    prompt);
+    const sl_rc rc =
+        sl_passphrase_prompt_twice(sl_context_os(sl), full_prompt, suggestion, ret, err);
     sl_wipe(suggestion, sizeof suggestion);
+    sl_wipe(full_prompt, sizeof full_prompt);
+    return rc;
 }
 
 /* `hint` is added to the error if there is no terminal. It is NULL if the default message is
@@ -43,15 +47,11 @@ static void format_passphrase_prompt(const char *weakness, const char *prompt,
 static sl_rc prompt_for_strong_passphrase(const struct sl *sl, const char *prompt, const char *hint,
                                           struct sl_secret **ret, struct sl_err *err)
 {
-    static const struct sl_passphrase_from terminal = { .fd = -1 };
-    char full_prompt[SL_PASSPHRASE_PROMPT_SIZE];
     const char *weakness = NULL;
 
-    format_passphrase_prompt(NULL, prompt, full_prompt);
     for (unsigned i = 0; i < SL_PASSPHRASE_TRIES; i++) {
         SL_AUTO_FREE(secret) *typed = NULL;
-        sl_rc rc = sl_passphrase_read(sl_context_os(sl), &terminal, full_prompt, true, &typed, err);
-        sl_wipe(full_prompt, sizeof full_prompt);
+        sl_rc rc = prompt_with_suggestion(sl, weakness, prompt, &typed, err);
         if (rc != SL_OK)
             return rc == SL_E_USAGE && hint != NULL ? sl_note(err, rc, "%s", hint) : rc;
         weakness = sl_passphrase_describe_weakness(sl_secret_expose(typed));
@@ -59,9 +59,7 @@ static sl_rc prompt_for_strong_passphrase(const struct sl *sl, const char *promp
             *ret = SL_TAKE(typed);
             return SL_OK;
         }
-        format_passphrase_prompt(weakness, prompt, full_prompt);
     }
-    sl_wipe(full_prompt, sizeof full_prompt);
     return sl_fail_as(err, SL_E_USAGE, SL_TAG("passphrase-weak"),
                       _("this passphrase is too weak: %s"), weakness);
 }

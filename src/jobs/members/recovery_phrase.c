@@ -242,11 +242,10 @@ static bool phrase_finds_recovery_record(void *ctx,
 {
     const struct phrase_check *check = ctx;
     SL_AUTO_FREE(age_identity) *person = NULL;
-    struct sl_err cause = { 0 };
 
     return derive_identity_from_phrase(check->input, numbers, &person) &&
-           sl_recovery_record_find(check->sl, check->keeper, person, ignore_record, NULL, &cause) ==
-               SL_OK;
+           sl_recovery_record_find(check->sl, check->keeper, person, ignore_record, NULL,
+                                   &(struct sl_err){ 0 }) == SL_OK;
 }
 
 static const char *describe_word_order(enum sl_phrase_order order)
@@ -278,7 +277,23 @@ static void swap_words(struct phrase_input *input, unsigned a, unsigned b)
     input->phrase.numbers[b] = original;
 }
 
-/* Tries all 276 swaps of two words, then all 24 * 2047 replacements of one word (WORDS-3). This is
+/* Tries all 24 * 2047 replacements of one word, and keeps the correct one. Returns its position
+ * from 1, or 0 if there is none. */
+static unsigned replace_wrong_word(struct phrase_check *check, sl_phrase_confirm_fn *is_correct)
+{
+    unsigned *numbers = check->input->phrase.numbers;
+
+    for (unsigned position = 0; position < SL_RECOVERY_PHRASE_LENGTH; position++) {
+        const unsigned original = numbers[position];
+        for (numbers[position] = 1; numbers[position] <= SL_WORD_COUNT; numbers[position]++)
+            if (is_correct(check, numbers))
+                return position + 1;
+        numbers[position] = original;
+    }
+    return 0;
+}
+
+/* Tries all 276 swaps of two words, then all replacements of one word (WORDS-3). This is
  * fast, because the checksum rejects 255 of 256 candidates. */
 static bool correct_single_mistake(const struct sl *sl, struct phrase_input *input,
                                    const struct sl_contact_info *contact)
@@ -296,21 +311,14 @@ static bool correct_single_mistake(const struct sl *sl, struct phrase_input *inp
             swap_words(input, a, b);
         }
     }
-    for (unsigned position = 0; position < SL_RECOVERY_PHRASE_LENGTH; position++) {
-        unsigned original = input->phrase.numbers[position];
-        for (unsigned n = 1; n <= SL_WORD_COUNT; n++) {
-            input->phrase.numbers[position] = n;
-            if (input_matches_contact(input, contact)) {
-                sl_log(sl, SL_SAY_INFO,
-                       _("word %u was wrong in the recovery phrase: correct your paper copy with "
-                         "the word shown by safelight person words"),
-                       position + 1);
-                return true;
-            }
-        }
-        input->phrase.numbers[position] = original;
-    }
-    return false;
+    const unsigned position = replace_wrong_word(
+        &(struct phrase_check){ .input = input, .contact = contact }, phrase_matches_contact);
+    if (position > 0)
+        sl_log(sl, SL_SAY_INFO,
+               _("word %u was wrong in the recovery phrase: correct your paper copy with "
+                 "the word shown by safelight person words"),
+               position);
+    return position > 0;
 }
 
 /* A valid checksum does not prove that another word order is right, so that order is only
@@ -354,9 +362,18 @@ sl_rc sl_recovery_phrase_read_identity(struct sl *sl, const struct sl_words_from
             _("this recovery phrase does not match the contact file '%s': more than one "
               "word is wrong, or it is another person's phrase"),
             sl_printable(contact.path).text);
-    if (!sl_recovery_phrase_decode(input->phrase.numbers, input->key))
+    if (sl_recovery_phrase_decode(input->phrase.numbers, input->key))
+        return sl_age_identity_from_bytes((struct sl_view){ input->key, sizeof input->key }, ret,
+                                          err);
+    /* A mistyped number is usually in the word list too, so only the record shows which it is. */
+    const unsigned position =
+        keeper_path != NULL ? replace_wrong_word(&check, phrase_finds_recovery_record) : 0;
+    if (position == 0)
         return fail_invalid_phrase(input, err);
-    return sl_age_identity_from_bytes((struct sl_view){ input->key, sizeof input->key }, ret, err);
+    return sl_fail_as(
+        err, SL_E_REFUSED,
+        SL_TAG("phrase-word-wrong", .word = SL_NUMBER(position), .code = "phrase-wrong"),
+        _("word %u is wrong in the recovery phrase that you typed"), position);
 }
 
 /* ---- Showing and testing the phrase ---- */

@@ -7,6 +7,7 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "crypto/secret.h"
 
 const char *sl_cmd_passphrase_help(void)
 {
@@ -37,9 +38,14 @@ enum subcommand { SUB_CHANGE, SUB_SUGGEST, SUB_TEST };
 static void show_suggested_passphrase(void *ctx, const char *passphrase)
 {
     struct sl_cli *c = ctx;
+    char numbers[SL_WORDS_TEXT];
 
     sl_cli_print(&c->out, "%s\n", passphrase);
-    sl_json_put_string(sl_cli_json_begin(&c->out, "passphrase"), "passphrase", passphrase);
+    struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "passphrase");
+    sl_json_put_string(writer, "passphrase", passphrase);
+    sl_words_numbers(passphrase, numbers);
+    sl_json_put_string(writer, "numbers", numbers);
+    sl_wipe(numbers, sizeof numbers);
 }
 
 static sl_rc suggest_or_test_passphrase(struct sl_cli *c, unsigned subcommand, struct sl_err *err)

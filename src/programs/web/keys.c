@@ -9,6 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include <safelight/people.h>
+
 #include "base/io_error.h"
 #include "base/raid_plan.h"
 #include "crypto/secret.h"
@@ -153,7 +155,7 @@ unsigned web_handle_list_keys(const struct web_request *request)
  * warning. */
 unsigned web_handle_passphrase(const struct web_request *request)
 {
-    char passphrase[SL_VERIFICATION_CODE_BYTES];
+    char passphrase[SL_VERIFICATION_CODE_BYTES], numbers[SL_WORDS_TEXT];
 
     if (request->input.len > 0) {
         sl_json_put_bool(request->writer, "weak",
@@ -162,6 +164,9 @@ unsigned web_handle_passphrase(const struct web_request *request)
     }
     sl_bip39_generate_passphrase(passphrase);
     sl_json_put_string(request->writer, "drawn", passphrase);
+    sl_words_numbers(passphrase, numbers);
+    sl_json_put_string(request->writer, "drawn_numbers", numbers);
+    sl_wipe(numbers, sizeof numbers);
     sl_wipe(passphrase, sizeof passphrase);
     return 200;
 }

@@ -173,15 +173,29 @@ static sl_rc prompt_for_passphrase(const struct sl_os *os, const char *prompt,
     return extract_one_line_passphrase(raw, (size_t)len, _("nothing was typed"), ret, err);
 }
 
-static sl_rc prompt_for_passphrase_twice(const struct sl_os *os, const char *prompt,
-                                         struct sl_secret **ret, struct sl_err *err)
+/* Typing a passphrase twice does not reveal a wrong keyboard layout, so the second prompt does. */
+static void format_second_prompt(const char *prompt, const struct sl_secret *first,
+                                 const char *suggestion, char ret[SL_PASSPHRASE_PROMPT_SIZE])
+{
+    const bool differs = suggestion != NULL && !sl_view_is(sl_secret_expose(first), suggestion);
+    char last_line[300];
+
+    (void)snprintf(last_line, sizeof last_line, _("%s, once more"), prompt);
+    (void)snprintf(ret, SL_PASSPHRASE_PROMPT_SIZE, "%s%s",
+                   differs ? _("You did not type the suggested words. Is that on purpose?\n"
+                               "If not, check the keyboard layout and Caps Lock first.\n")
+                           : "",
+                   last_line);
+}
+
+sl_rc sl_passphrase_prompt_twice(const struct sl_os *os, const char *prompt, const char *suggestion,
+                                 struct sl_secret **ret, struct sl_err *err)
 {
     const char *newline = strrchr(prompt, '\n');
     /* Only the last line of the prompt is repeated. The earlier lines are shown once. */
     const char *last_line = newline != NULL ? newline + 1 : prompt;
-    char confirm_prompt[300];
+    char confirm_prompt[SL_PASSPHRASE_PROMPT_SIZE];
 
-    (void)snprintf(confirm_prompt, sizeof confirm_prompt, _("%s, once more"), last_line);
     for (unsigned i = 0; i < SL_PASSPHRASE_TRIES; i++) {
         SL_AUTO_FREE(secret) *first = NULL;
         SL_AUTO_FREE(secret) *second = NULL;
@@ -190,6 +204,7 @@ static sl_rc prompt_for_passphrase_twice(const struct sl_os *os, const char *pro
         (void)snprintf(retry_prompt, sizeof retry_prompt, _("the passphrases do not match; %s"),
                        last_line);
         SL_TRY(prompt_for_passphrase(os, i == 0 ? prompt : retry_prompt, &first, err));
+        format_second_prompt(last_line, first, suggestion, confirm_prompt);
         SL_TRY(prompt_for_passphrase(os, confirm_prompt, &second, err));
         if (sl_secret_equal(first, second)) {
             *ret = SL_TAKE(first);
@@ -213,7 +228,7 @@ sl_rc sl_passphrase_read(const struct sl_os *os, const struct sl_passphrase_from
     }
     if (from->command != NULL)
         return run_passphrase_command(os, from->command, ret, err);
-    return twice ? prompt_for_passphrase_twice(os, prompt, ret, err)
+    return twice ? sl_passphrase_prompt_twice(os, prompt, NULL, ret, err)
                  : prompt_for_passphrase(os, prompt, ret, err);
 }
 
@@ -230,7 +245,8 @@ sl_rc sl_passphrase_read_verified(const struct sl_os *os, const struct sl_passph
     char retry_prompt[SL_PASSPHRASE_PROMPT_SIZE];
     sl_rc rc = SL_E_REFUSED;
 
-    (void)snprintf(retry_prompt, sizeof retry_prompt, _("wrong passphrase; %s"), prompt);
+    (void)snprintf(retry_prompt, sizeof retry_prompt,
+                   _("Check the keyboard layout and Caps Lock.\nwrong passphrase; %s"), prompt);
     for (unsigned i = 0; i < tries && rc == SL_E_REFUSED; i++) {
         SL_AUTO_FREE(secret) *typed = NULL;
         SL_TRY(sl_passphrase_read(os, from, i == 0 ? prompt : retry_prompt, false, &typed, err));

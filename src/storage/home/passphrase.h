@@ -45,3 +45,8 @@ typedef sl_rc sl_passphrase_check_fn(void *ctx, const struct sl_secret *passphra
 sl_rc sl_passphrase_read_verified(const struct sl_os *os, const struct sl_passphrase_from *from,
                                   const char *prompt, sl_passphrase_check_fn *check, void *ctx,
                                   struct sl_secret **ret, struct sl_err *err);
+
+/* Asks twice at the terminal. Unless `suggestion` is NULL, the second prompt questions a passphrase
+ * that differs from it. */
+sl_rc sl_passphrase_prompt_twice(const struct sl_os *os, const char *prompt, const char *suggestion,
+                                 struct sl_secret **ret, struct sl_err *err);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Encrypts and decrypts files with a passphrase. Encryption uses one normalised Unicode spelling
- * (text/text.h), so that the keyboard does not matter. Decryption also tries the bytes as typed and
- * the spelling of a Mac, for files in the older format.
+ * (text/text.h), so that the keyboard does not matter. Decryption also tries the digits of other
+ * keyboards and, for files in the older format, the bytes as typed and the spelling of a Mac.
  */
 #include "home/internal.h"
 
