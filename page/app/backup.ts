@@ -7,9 +7,12 @@ import { _ } from "../common/language";
 import { type StepReply } from "../ui/backup/answers";
 import { showCard } from "../ui/backup/backup";
 import {
-    backupSteps, beginOffload, cardPicture, emptyReader, type RollChoice, rollFields, typedRoll,
+    addNextCard, backupSteps, beginOffload, cardPicture, emptyReader, type RollChoice, rollFields,
+    typedRoll,
 } from "../ui/backup/card_parts";
-import { guidedRun, isFolder, offloads, stepOf } from "../ui/backup/cards";
+import { guidedRun, isFolder, notesOf, offloads, stepOf } from "../ui/backup/cards";
+import { wholeRun } from "../ui/backup/evening";
+import { nextCardReader } from "../ui/backup/evening_steps";
 import { type BackupHost } from "../ui/backup/host";
 import { proxyChoice } from "../ui/backup/proxy_choice";
 import { replyToStep } from "../ui/backup/replies";
@@ -18,9 +21,10 @@ import { back, button, form, submit } from "../ui/core/controls";
 import { begin, ending } from "../ui/core/jobs";
 import { type Key } from "../ui/core/keys";
 import { pageHead, soft, wrong } from "../ui/core/parts";
+import { nameOf } from "../ui/core/paths";
 import { poll } from "../ui/core/poll";
 import {
-    type Back, BACK, draw, moment, onLeave, question, stage, type View, within,
+    type Back, BACK, draw, moment, onLeave, question, show, stage, type View, within,
 } from "../ui/core/screen";
 import { sessionState } from "../ui/core/session";
 import { loadStatus } from "../ui/core/status";
@@ -28,7 +32,7 @@ import { named, noAlias, say } from "../ui/core/text";
 import { type Run } from "../ui/core/world";
 import { SOUND_FILE, VIDEO_FILE } from "../ui/footage/extensions";
 import { goTo } from "../ui/shell/places";
-import { cardListing, chooseCardAgain, forgetCard, mountCard } from "./backup_card";
+import { cardListing, chooseCardAgain, forgetCard, mountReturnedCard } from "./backup_card";
 import { converterProblem } from "./converter_workers";
 import { diskSizeForm } from "./disk_size_form";
 import { folderChooser } from "./folder_screens";
@@ -42,6 +46,9 @@ function newChoosers() {
         journey: stage.journey,
         card: folderChooser({ list: true }, (card) =>
             goTo("backup", (key) => startCard(card, key))),
+        nextCard: folderChooser({ list: true }, takeNextCard),
+        /** Once the next card is chosen. */
+        nextRoll: undefined as View | undefined,
         returnedCard: folderChooser({ list: true }, takeReturnedCard),
         disk: folderChooser({ write: true, refuse: (disk) => disk.keepers === 0 &&
             say(_("No keeper was found in %s."), disk.name) }, takeDisk),
@@ -94,12 +101,16 @@ async function readStatus(key: Key) {
         .finally(() => removeFolder(copy)));
 }
 
-/** Asks for the card's name, and for its handle (PAGE-2). */
-function askRoll(card: Folder, key: Key) {
+/**
+ * Asks for the card's name, and for its handle (PAGE-2).
+ * @param key none for a further card of the running backup
+ */
+function rollForm(card: Folder, key: Key | undefined, done: (to: RollChoice | Back) => void): View {
+    const proposed = { roll: nextRollName(), ...key && choosing().proposed };
     let problem: View = () => "", busy = false;
     const identity = Symbol(), hasClips = (card.files ?? []).some(({ name }) =>
         VIDEO_FILE.test(name) || SOUND_FILE.test(name));
-    const pick = async (done: (to: RollChoice) => void) => {
+    const pick = async () => {
         const to = typedRoll("roll", key);
         busy = to.roll !== "";
         problem = () => to.roll === "" && noAlias();
@@ -112,19 +123,37 @@ function askRoll(card: Folder, key: Key) {
                 _("That is another folder, or it cannot be read. Choose the same card.");
         return result === "same" ? done(to) : draw();
     };
-    return question<RollChoice | Back>("roll", (done) => [
-        pageHead(_("Back up"), named(card.name)), backupSteps(0),
-        make("section card waiting first", {}, form("roll-form", () => busy || pick(done),
+    return () => [
+        make("section card waiting first", {}, form("roll-form", () => busy || pick(),
             make("div row wrap", {}, cardPicture(), make("div grow", {},
                 make("h2 title", {}, _("What is written on the card's tape?")), soft(
                     _("If you started this card before, type the same name. The backup then continues."))),
-            rollFields("roll", key, { roll: nextRollName(), ...choosing().proposed })),
+            rollFields("roll", key, proposed)),
             wrong(problem()), proxyChoice(card.path, identity, hasClips),
             make("div drop", { "aria-busy": String(busy) },
                 submit(_("Choose the same card once more")),
                 soft(busy ? _("Looking into the folder.")
                     : _("The browser shows a card in two ways, and each way can miss something."))))),
-        back(done)]);
+        back(done)];
+}
+
+function askRoll(card: Folder, key: Key) {
+    let view: View | undefined;
+    return question<RollChoice | Back>("roll", (done) => [pageHead(_("Back up"), named(card.name)),
+        backupSteps(0), (view ??= rollForm(card, key, done))()]);
+}
+
+function takeNextCard(card: Folder): void {
+    choosers().nextRoll = rollForm(card, undefined, (to) => {
+        choosers().nextRoll = undefined;
+        return to === BACK ? draw() : addNextCard(card.path, to);
+    });
+}
+
+function nextCard() {
+    const { nextCard: chooser, nextRoll } = choosers();
+    return nextRoll ? make("div stack", { id: "at-roll" }, nextRoll())
+        : nextCardReader(chooser(_("Choose the card")));
 }
 
 async function startCard(card: Folder, key: Key) {
@@ -144,16 +173,29 @@ async function startCard(card: Folder, key: Key) {
 
 function takeReturnedCard(card: Folder) {
     const one = guidedRun();
-    mountCard(card);
+    mountReturnedCard(card);
     return one && stepOf(one)?.step === "return-card" && replyToStep(one, card);
 }
 
 async function takeDisk(disk: Folder) {
+    const { name, view } = stage;
     const allowed = await within(allowWriting(disk)) !== BACK, one = guidedRun();
     if (allowed && one && stepOf(one)?.step === "connect")
         await within(replyToStep(one, "yes"));
-    if (stage.name !== "backup")
-        goTo("backup");
+    if (allowed && one && stepOf(one)?.step === "return-disk")
+        notesOf(one).diskChosenAt = notesOf(one).stepNumber;
+    if (stage.name !== name) // The browser's permission had its own screen.
+        show(name, view);
+}
+
+function replyLine(given: StepReply) {
+    if (typeof given === "string")
+        return given;
+    if (!("source" in given))
+        return "at /media/" + given.name;
+    const { roll, locker, shrink, source } = given;
+    return ["roll", roll, ...locker ? ["to", locker] : [], shrink ? "shrink" : "no-shrink", "at",
+        "/media/" + nameOf(source)].join(" ");
 }
 
 /** A reply names its step, so that a late click cannot answer the next one. */
@@ -162,13 +204,12 @@ async function reply(one: Run, given: StepReply) {
     if (!live?.command || live.step_answered || live.step_number !== one.step_number)
         return false;
     live.step_answered = true;
-    const line = typeof given === "string" ? given : "at /media/" + given.name;
-    return (await post("/write", { run: one.run }, line + "\n")).status === 200;
+    return (await post("/write", { run: one.run }, replyLine(given) + "\n")).status === 200;
 }
 
 /** The page cannot see a card leave, so a verdict is current until the user leaves it. */
 function supersede(one: Run) {
-    for (const copy of [one, hostRun(one)])
+    for (const copy of [wholeRun(one), hostRun(one)])
         if (copy?.ended)
             copy.superseded = true;
 }
@@ -188,7 +229,8 @@ function newCards(_key: Key, alone: boolean) {
     const { card } = choosers(), { roll } = choosing().proposed;
     return alone && emptyReader(
         roll ? say(_("Choose the card %s again"), roll) : _("Put a card into the reader"),
-        soft(_("Choose the card itself, not a folder on it.")), card(_("Choose the card")));
+        soft(_("Choose the card itself, not a folder on it."), " ",
+            _("You can add more cards after this one is copied.")), card(_("Choose the card")));
 }
 
 function firstCard(_key: Key, isMain: boolean) {
@@ -203,7 +245,7 @@ function firstCard(_key: Key, isMain: boolean) {
 }
 
 export const backupHost: BackupHost = {
-    firstCard, newCards, close, retry, reply, readStatus,
+    firstCard, newCards, nextCard, close, retry, reply, readStatus,
     prepareState: mountKitState,
     waitingCards: () => [],
     listing: cardListing,

@@ -32,10 +32,15 @@ function chosenCards() {
     return folders().filter((disk) => disk.card);
 }
 
-/** Drops the names of the card's files, unless a running offload still needs them. */
+/** What the handles of tonight's cards have shown, with marks by which a card is recognised. */
+const seenCards: { marks: Set<string>, unlisted: Unlisted }[] = [];
+
+/** Drops the names of the cards' files, unless a running offload still needs them. */
 export function forgetCard() {
-    if (!isWorking("CARD"))
-        chosenCards().forEach(dropFolder);
+    if (isWorking("CARD"))
+        return;
+    seenCards.length = 0;
+    chosenCards().forEach(dropFolder);
 }
 
 function pathOnCard(file: File) {
@@ -91,13 +96,29 @@ export async function chooseCardAgain(card: Folder): Promise<"same" | "other" | 
     }
     if (card.unlisted === undefined)
         return "other";
+    seenCards.push({ marks: new Set(marksOf(card)), unlisted: card.unlisted });
     mountCard(card);
     return "same";
 }
 
-/** A card that returns has a new list (PAGE-7), and keeps what its handle showed before. */
-export function mountCard(card: Folder) {
-    card.unlisted ??= chosenCards().find((other) => other.unlisted)?.unlisted;
+function marksOf(card: Folder) {
+    return (card.files ?? []).flatMap((file) =>
+        [`${pathOnCard(file)}/${file.size}`, `${pathOnCard(file)}/${file.lastModified}`]);
+}
+
+/**
+ * A card that returns has a new list (PAGE-7), and keeps what its handle showed before. Cards often
+ * share a name, and a system adds files, so the closest list is taken. The command verifies it.
+ */
+export function mountReturnedCard(card: Folder) {
+    const now = marksOf(card);
+    card.unlisted = seenCards.map(({ marks, unlisted }) => (
+        { unlisted, likeness: 2 * now.filter((mark) => marks.has(mark)).length - marks.size }))
+        .sort((a, b) => a.likeness - b.likeness).pop()?.unlisted;
+    mountCard(card);
+}
+
+function mountCard(card: Folder) {
     chosenCards().filter((other) => other !== card).forEach(dropFolder);
     setFolder(card.name, { files: card.files, ...card.unlisted });
 }

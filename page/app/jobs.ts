@@ -111,9 +111,21 @@ function argumentsOf(job: Job, fields: Fields) {
                 : repeatedArgument(word, fields)).map(fill)];
 }
 
+/** As web_step_store_line() does. */
+function noteCardEvent(one: AppRun, line: { step?: string, verdict?: object }) {
+    if (line.step && line.step !== "eject")
+        Object.assign(one, { verdict: undefined, later_progress: undefined });
+    if (line.step !== "return-disk")
+        one.card_events = [...one.card_events ?? [], JSON.stringify({ line,
+            time_s: Math.floor(Date.now() / 1000), warnings: one.warnings.length,
+            progress: line.verdict && answerOf(one.progress) })];
+}
+
 /** @param line of standard error */
 function noteLine(one: AppRun, line: string) {
-    const told = answerOf<{ task?: string, say?: string, verdict?: object }>(line);
+    const told = answerOf<{ task?: string, say?: string, step?: string, verdict?: object }>(line);
+    if (told.step || told.verdict)
+        noteCardEvent(one, told);
     if (told.task !== undefined)
         one[one.verdict ? "later_progress" : "progress"] = line;
     else if (told.verdict !== undefined)

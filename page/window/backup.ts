@@ -4,14 +4,16 @@
 
 import { make } from "../common/dom";
 import { _ } from "../common/language";
-import { type StepReply } from "../ui/backup/answers";
+import { type NextCard, type StepReply } from "../ui/backup/answers";
 import { showCard } from "../ui/backup/backup";
 import {
-    beginOffload, cardFacts, cardNotices, cardPicture, emptyReader, type RollChoice, rollFields,
-    typedRoll,
+    addNextCard, beginOffload, cardFacts, cardNotices, cardPicture, emptyReader, type RollChoice,
+    rollFields, typedRoll,
 } from "../ui/backup/card_parts";
-import { offloads, rollOf, verdictOf } from "../ui/backup/cards";
+import { guidedRun, offloads, rollOf, verdictOf } from "../ui/backup/cards";
 import { unmountedDisks } from "../ui/backup/disk_trouble";
+import { wholeRun } from "../ui/backup/evening";
+import { nextCardReader } from "../ui/backup/evening_steps";
 import { type BackupHost } from "../ui/backup/host";
 import { proxyChoice } from "../ui/backup/proxy_choice";
 import { replyButton } from "../ui/backup/questions";
@@ -21,9 +23,9 @@ import { host } from "../ui/core/host";
 import { type Key, offloadLockers } from "../ui/core/keys";
 import { problemOf } from "../ui/core/messages";
 import { folded, soft, warning, wrong } from "../ui/core/parts";
-import { pathOf } from "../ui/core/paths";
+import { bytesOf, pathOf } from "../ui/core/paths";
 import { poll } from "../ui/core/poll";
-import { reveal, stage, type View, within } from "../ui/core/screen";
+import { draw, reveal, stage, type View, within } from "../ui/core/screen";
 import { sessionState } from "../ui/core/session";
 import { loadStatus } from "../ui/core/status";
 import { noAlias, say } from "../ui/core/text";
@@ -43,7 +45,8 @@ const forms = sessionState(() => ({
 }));
 
 function freeDisks() {
-    const taken = offloads().filter((one) => !one.pulled).map((one) => pathOf(one, "disk"));
+    const taken = offloads().map(wholeRun).filter((one) => !one.pulled)
+        .map((one) => pathOf(one, "disk"));
     return host.isKnown() ? world.disks.filter((disk) => !taken.includes(disk.path)) : [];
 }
 
@@ -76,6 +79,12 @@ async function startCard(path: string, to: RollChoice, key: Key) {
     return !card.problem;
 }
 
+function startNextCard(path: string, to: RollChoice) {
+    forms().byPath.set(path,
+        { ...forms().byPath.get(path), problem: to.roll ? undefined : noAlias });
+    return to.roll === "" ? draw() : addNextCard(path, to);
+}
+
 /** Returns to the card's name if that may have been the fault. */
 async function retry(one: Run, key: Key) {
     const path = pathOf(one, "disk"), roll = rollOf(one), was = forms().byPath.get(path);
@@ -87,7 +96,8 @@ async function retry(one: Run, key: Key) {
     await poll();
 }
 
-function cardForm(card: Disk, key: Key, isMain: boolean) {
+/** @param key none for a further card of the running backup */
+function cardForm(card: Disk, key: Key | undefined, isMain: boolean) {
     // The form is new for every card, also in the same reader.
     const id = ["roll", btoa(card.path), card.roll, card.files, card.bytes].join("_")
         .replace(/\W/g, "");
@@ -99,7 +109,9 @@ function cardForm(card: Disk, key: Key, isMain: boolean) {
         const to = typedRoll(id, key);
         if (card.card && to.roll !== "")
             forms().choices.set(likeness, to);
-        if (await startCard(card.path, to, key) && stage.name !== "backup")
+        if (key === undefined)
+            await startNextCard(card.path, to);
+        else if (await startCard(card.path, to, key) && stage.name !== "backup")
             goTo("backup");
     };
     return make(isMain ? "section card waiting first" : "section card waiting",
@@ -118,7 +130,7 @@ function cardForm(card: Disk, key: Key, isMain: boolean) {
 function unrecognisedCards() {
     const take = (disk: Disk) => {
         forms().byPath.set(disk.path, { plugs: world.plugs });
-        showCard();
+        return guidedRun() ? draw() : showCard();
     };
     return folded(_("Is a card plugged in but not shown?"),
         make("p", {}, _("Open the card once in the file manager, or choose it here.")),
@@ -128,7 +140,7 @@ function unrecognisedCards() {
                 cardFacts({ name: disk.name, built_in: disk.built_in })), () => take(disk)))));
 }
 
-function newCards(key: Key, alone: boolean) {
+function newCards(key: Key | undefined, alone: boolean) {
     const cards = waitingCards();
     return [make("div stack", { id: "card-trouble" },
         freeDisks().filter((disk) => disk.trouble).map((disk) => warning(
@@ -137,7 +149,8 @@ function newCards(key: Key, alone: boolean) {
         world.cardsFailure && problemOf(world.cardsFailure)),
     cards.map((card, i) => cardForm(card, key, alone && i === 0)),
     alone && (cards.length > 0 ? unrecognisedCards()
-        : emptyReader(_("Put a card into the reader"), unrecognisedCards()))];
+        : key ? emptyReader(_("Put a card into the reader"), unrecognisedCards())
+        : nextCardReader(unrecognisedCards()))];
 }
 
 function firstCard(key: Key, isMain: boolean) {
@@ -145,10 +158,16 @@ function firstCard(key: Key, isMain: boolean) {
     return card && cardForm(card, key, isMain);
 }
 
+function cardFields(card: Disk | NextCard) {
+    return "source" in card ? { disk: btoa(card.source), roll: btoa(bytesOf(card.roll)),
+        locker: card.locker && btoa(bytesOf(card.locker)), shrink: card.shrink || undefined }
+    : { disk: btoa(card.path) };
+}
+
 async function reply(one: Run, given: StepReply) {
     const fields = { run: one.run, step_number: one.step_number };
     const { status } = await (typeof given === "string" ? host.post("/reply", fields, given)
-        : host.post("/reply", { ...fields, disk: btoa(given.path) }));
+        : host.post("/reply", { ...fields, ...cardFields(given) }));
     return status === 200;
 }
 
@@ -165,6 +184,7 @@ function returnedCardChooser(one: Run) {
 export const backupHost: BackupHost = {
     waitingCards, firstCard, newCards, retry, reply, returnedCardChooser,
     close: () => {}, // The verdict stays in the list until its card is exchanged.
+    nextCard: () => newCards(undefined, true),
     readStatus: loadStatus,
     prepareState: async () => {},
     listing: () => [],

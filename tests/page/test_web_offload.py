@@ -13,6 +13,7 @@ import socket
 import subprocess
 import sys
 
+from backup_screens import answer_step, unplugged
 from laptop import NTFS, PATIENCE, Laptop, run_cases, until
 from window import Window, axe_finds_nothing_on_any_screen
 from window import every_screen_fits_and_speaks_every_language
@@ -125,7 +126,7 @@ def red_with_two_keepers_away(laptop: Laptop) -> None:
     window.click(GO)
     window.reads("Not connected or unreachable: Berlin, Lisbon.")
     window.reads("Verified keepers: 3. A safe card needs 4.")
-    window.reads("Cards started here and not yet safe, because their backup is unfinished: 1.")
+    window.reads("Some cards are not safe to format yet (1 in all)")
     seen = window.seen()
     assert "Do not format A001" in seen
     assert "green" not in seen and not any("safe to format" in one for one in seen), seen
@@ -513,6 +514,54 @@ def a_guided_offload_survives_the_lock(laptop: Laptop) -> None:
     assert not window.filled()
 
 
+def an_evening_survives_a_closed_window(laptop: Laptop) -> None:
+    """As on Windows, where each card gets the reader's letter. The last card is skipped."""
+    for name in "ab":
+        (laptop.top / name).mkdir()
+    laptop.say("maker", "init", "film", "--need=1", "--locker=camera", "--no-passphrase",
+               *[f"--keeper={name}={laptop.top / name}" for name in "ab"])
+    laptop.kit()
+    rolls = "A001", "A002", "A003"
+    for roll in rolls:
+        laptop.card(roll, roll)
+    laptop.plug("READER", "A001")
+    window = Window(laptop)
+    window.run("""Object.defineProperty(world, "guided", { get: () => true, set() {} }); 0""")
+    for roll in rolls:
+        if roll != "A001":
+            window.at("step-next-card")
+            laptop.plug("READER", roll)
+            window.reads(roll, ".card-picture")
+            window.look("evening-window")
+        window.click(GO)
+        answer_step(window, "source")
+        window.at("step-pull-card")
+        laptop.pull("READER")
+        answer_step(window, "pull-card", "yes" if roll == "A003" else "another-card")
+    for name in "ab":
+        window.at("step-pull-disk")
+        with unplugged(laptop.top / name):
+            answer_step(window, "pull-disk")
+            window.at("step-return-disk")
+    for roll in "A002", "A001":
+        window.at("step-return-card")
+        window.gone("[data-does=returned-READER]")
+        laptop.plug("READER", roll)
+        window.click("returned-READER")
+        window.reads(f"{roll}: safe to format, if you pulled 2 disks", f"[data-roll={roll}]")
+        window.at("step-return-card")
+        laptop.pull("READER")
+    window.close()
+    window = Window(laptop)
+    window.reads("Do not format yet: A003.")
+    answer_step(window, "return-card", "no")
+    window.reads("Format only the cards whose tape says: A001, A002\n")
+    window.reads("Do not format A003", "[data-roll=A003]")
+    laptop.plug("READER", "A001")  # It may have new clips by now.
+    window.gone("#evening")
+    window.reads("Do not format A003")
+
+
 def ntfs_disks_get_a_guided_offload(laptop: Laptop) -> None:
     """Also after an ordinary one, which began before they were plugged in."""
     laptop.say("maker", "init", "film", "--need=1", "--locker=camera", "--no-passphrase",
@@ -616,6 +665,7 @@ if __name__ == "__main__":
         the_window_is_closed_in_the_middle_of_a_card,
         a_card_is_stopped_and_pulled, a_laptop_that_is_left_alone_is_locked,
         a_guided_offload_survives_the_lock, ntfs_disks_get_a_guided_offload,
+        an_evening_survives_a_closed_window,
         names_from_a_card_are_text, of_two_kits_and_two_lockers_one_is_chosen,
         a_counterfeit_disk_is_named,
         a_revoked_key_is_told, every_screen_fits_and_speaks_every_language,

@@ -33,6 +33,9 @@ interface ProxyResults {
 /** An offload that ends with an error has at most `reason_kinds` and `rotation`. */
 export interface Verdict extends Answer {
     verb?: string;
+    roll?: string;
+    /** A run with several cards has these instead of a verdict of its own. */
+    cards?: Verdict[];
     safe?: boolean;
     dry_run?: boolean;
     reason_kinds?: string[];
@@ -63,9 +66,15 @@ export interface BackupAnswers {
 
 /** A step of `offload --unplug`. */
 export interface Step {
-    step: "connect" | "source" | "one-drive" | "begin" | "pull-card" | "pull-disk" |
-        "return-disk" | "return-card" | "eject";
+    step: "connect" | "source" | "one-drive" | "begin" | "pull-card" | "next-card" |
+        "pull-disk" | "return-disk" | "return-card" | "eject";
     again: boolean;
+    /** The card that it is about, or "". */
+    roll?: string;
+    /** Another card may follow. */
+    more?: boolean;
+    /** Why the last reply was refused. */
+    problem_message?: Message;
     card: boolean;
     keepers: string[];
     need: number;
@@ -75,5 +84,13 @@ export interface Step {
     bytes_each: number;
 }
 
+/** The reply to "next-card". Without a locker, it goes where the previous card went. */
+export interface NextCard {
+    source: string;
+    roll: string;
+    locker?: string;
+    shrink: boolean;
+}
+
 /** A disk is the card that has returned. */
-export type StepReply = "yes" | "no" | "folder" | "stop" | Disk;
+export type StepReply = "yes" | "no" | "folder" | "more" | "stop" | Disk | NextCard;

@@ -7,6 +7,7 @@ import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
+import { resultOf } from "../core/jobs";
 import { type Key, keyWords, offloadLockers, writers } from "../core/keys";
 import { big, heading, pageHead, row, small, tile } from "../core/parts";
 import { draw, go, show, stage } from "../core/screen";
@@ -20,9 +21,12 @@ import { openKey } from "../shell/open";
 import { goOutside, goTo } from "../shell/places";
 import { backupSteps, redCardsStripe } from "./card_parts";
 import {
-    colourOf, guidedRun, isCurrent, isGuided, offloads, redCards, safeLine, stepOf, verdictOf,
+    colourOf, guidedRun, isCurrent, isGuided, offloads, redCards, rollOf, safeLine, stepOf,
+    verdictOf,
 } from "./cards";
 import { copyingView } from "./copying";
+import { wholeRun } from "./evening";
+import { eveningResult } from "./evening_result";
 import { diskAdvice, keeperShelf, otherCards, unfinishedNote, waitingData } from "./overview";
 import { cardsInUseNote } from "./proxies";
 import { guidedView } from "./questions";
@@ -33,13 +37,15 @@ const viewing = sessionState(() => ({
     newest: 0,
     /** The run at the top. With 0, the screen asks for a card. */
     chosen: 0,
+    /** One card of that run, if it has several. With "", all of them are shown. */
+    roll: "",
     /** What the top showed when it was last scrolled into view. */
     revealed: "",
 }));
 
 export function showCard(one?: Run) {
     shownCard();
-    viewing().chosen = one?.run ?? 0;
+    Object.assign(viewing(), { chosen: one?.run ?? 0, roll: one?.card?.roll ?? "" });
     draw();
 }
 
@@ -51,14 +57,28 @@ export function leaveCard(one: Run) {
 function shownCard() {
     const state = viewing(), newest = offloads().pop()?.run ?? 0;
     if (newest > state.newest)
-        state.newest = state.chosen = newest;
-    return guidedRun() ?? offloads().find((one) => one.run === state.chosen && isCurrent(one));
+        Object.assign(state, { newest, chosen: newest, roll: "" });
+    const cards = offloads().filter((one) => one.run === state.chosen && isCurrent(one));
+    return guidedRun() ?? cards.find((one) => rollOf(one) === state.roll) ?? cards.shift();
+}
+
+function isBeingGuided(one: Run) {
+    return isGuided(one) && !(one.card ? resultOf(one) : verdictOf(one));
+}
+
+function cardView(one: Run, key?: Key) {
+    const answer = verdictOf(one);
+    if (isBeingGuided(one))
+        return guidedView(one);
+    if (one.card && viewing().roll === "")
+        return eveningResult(one, key);
+    return answer ? verdictView(one, answer, key) : copyingView(one);
 }
 
 /** The screen keeps its name, so draw() does not know when it has something new to read. */
 function keepInView(one?: Run) {
     const step = one && stepOf(one), listens = step?.step !== "return-disk" && !one?.step_answered;
-    const now = [one?.run, one && verdictOf(one)?.exit, step?.step, listens].join();
+    const now = [one?.run, viewing().roll, one && verdictOf(one)?.exit, step?.step, listens].join();
     if (now !== viewing().revealed)
         queueMicrotask(() => {
             window.scrollTo(0, 0);
@@ -112,32 +132,33 @@ function newLockers(key: Key) {
 }
 
 function backupView(key: Key) {
-    const one = shownCard(), answer = one && verdictOf(one), usable = canBackUp(key);
+    const one = shownCard(), usable = canBackUp(key);
     sharedStatus(key); // This also stops its reading while a backup runs.
     keepInView(one);
-    if (one && isGuided(one) && !answer)
+    if (one && isBeingGuided(one))
         return guidedView(one);
     const advice = one ? [] : diskAdvice(key);
     return [make("div stack", { id: "top" },
-        one ? answer ? verdictView(one, answer, key) : copyingView(one)
+        one ? cardView(one, key)
             : [pageHead(_("Back up")), redCardsStripe(), cardsInUseNote(), unfinishedNote(key),
                 newLockers(key), advice.some(Boolean) ? advice : backupSteps(0)]),
     make("div stack", { id: "cards" },
         usable ? host.backup.newCards(key, !one) : !one && kitNeeded(key)),
-    make("div stack", { id: "rest" }, one ? unfinishedNote(key) : keeperShelf(key),
+    make("div stack", { id: "rest" },
+        one ? !one.card && unfinishedNote(key) : keeperShelf(key),
         otherCards(key, one), waitingData(key), !one && usable && keyNote(key),
         world.windows > 1 && small(_("Another window is open. Both show the same cards.")),
         // A kit's file is often named after the film (P1).
         !key.kit && small(_("Encrypted for:"), " ", keyWords(key)))];
 }
 
-/** A guided backup, from its steps to its verdict, for the lock screen. It needs no key. */
+/** A backup, from its steps to its verdict, for the lock screen. It needs no key. */
 export function lockedBackupView(): Content {
-    const one = shownCard(), answer = one && verdictOf(one);
-    if (!one || !isGuided(one))
+    const one = shownCard();
+    if (one === undefined)
         return false;
     keepInView(one);
-    return answer ? verdictView(one, answer) : guidedView(one);
+    return [cardView(one), otherCards(undefined, one)];
 }
 
 export function showBackup(key: Key) {
@@ -150,7 +171,9 @@ export function hasWaitingCard() {
 
 /** The box at the top of Home. */
 export function waitingCard(key: Key, isMain: boolean): Content {
-    return host.canWrite && !guidedRun() && canBackUp(key) && host.backup.firstCard(key, isMain);
+    const box = host.canWrite && !guidedRun() && canBackUp(key) &&
+        host.backup.firstCard(key, isMain);
+    return box && [unfinishedNote(key), box];
 }
 
 /**
@@ -160,7 +183,7 @@ export function waitingCard(key: Key, isMain: boolean): Content {
 export function backupBanner(): Content {
     const [red] = redCards().filter(isCurrent);
     const open = () => {
-        showCard(red);
+        showCard(wholeRun(red));
         goTo("backup");
     };
     return !["backup", "start"].includes(stage.name) && [

@@ -20,10 +20,12 @@ import { warningNotes } from "../core/warnings";
 import { type Disk, type Run, world } from "../core/world";
 import { stopUpdateForBackup } from "../rotation/update";
 import { useKey } from "../shell/open";
-import { guidedRun, isGuided, redCards, rollOf, stepOf, verdictOf } from "./cards";
+import { guidedRun, isGuided, isSameCard, redCards, rollOf, stepOf, verdictOf } from "./cards";
 import { chimeSwitch } from "./chime";
+import { eveningHead } from "./evening_list";
 import { keyForNextCard } from "./other_kits";
-import { shouldMakeProxies } from "./proxy_choice";
+import { setWantsProxies, shouldMakeProxies, wantsProxies } from "./proxy_choice";
+import { replyToStep } from "./replies";
 
 export function cardPicture(label = "") {
     return make("span card-picture", { "aria-hidden": "true" },
@@ -37,6 +39,10 @@ export function cardFacts(card: Partial<Disk>) {
 }
 
 export function runFacts(one: Run) {
+    if (one.card) { // The run's path is that of another card.
+        const { clips, bytes } = one.card.step ?? {};
+        return cardFacts({ clips, bytes });
+    }
     const path = pathOf(one, "disk"), disk = one.pulled ? undefined : diskOf(path);
     const counted = [verdictOf(one), stepOf(one), disk].find((from) => from?.bytes);
     return cardFacts({ name: nameOf(path), maker: disk?.maker, clips: counted?.clips,
@@ -55,7 +61,9 @@ export function stripe(id: string, title: Content, text?: Content, tool?: Conten
 
 /** Names the red cards, so that nobody takes another card's verdict for theirs. */
 export function redCardsStripe(except?: Run, tool?: Content) {
-    const names = redCards().filter((one) => one.run !== except?.run).map(rollOf);
+    const names = redCards().filter((one) => !isSameCard(one, except))
+        .filter((one) => one.ended || one.run !== except?.run) // runningHead() names these.
+        .map(rollOf);
     return names.length > 0 &&
         stripe("red-cards", say(_("Do not format %s"), listed(names)), "", tool);
 }
@@ -63,12 +71,14 @@ export function redCardsStripe(except?: Run, tool?: Content) {
 /** The form of a waiting card may be out of view, below the card that is shown. */
 export function waitingCount(one: Run) {
     const count = host.backup.waitingCards().length;
-    return count > 0 && one !== guidedRun() &&
+    return count > 0 && one.run !== guidedRun()?.run &&
         pill(say(_("Other cards waiting: %s"), count), "card", "warn");
 }
 
 /** The top of the screen while a card has no verdict. */
 export function runningHead(one: Run, step: number, tool: Content, text?: Content) {
+    if (one.card || stepOf(one)?.step === "next-card")
+        return eveningHead(one, tool, text);
     return [pageHead(say(_("Backing up %s"), rollOf(one)), runFacts(one), waitingCount(one),
         chimeSwitch(), tool),
     step > 0 && stripe("not-yet", _("Do not format this card yet."), text), backupSteps(step)];
@@ -79,8 +89,16 @@ export interface RollChoice {
     locker: string;
 }
 
-export function rollFields(id: string, key: Key, proposed: Partial<RollChoice>) {
-    const lockers = offloadLockers(key);
+/** Further cards use the key of the first, and may be added behind the lock. */
+let lockersOfRun: string[] = [];
+
+function lockersFor(key?: Key) {
+    return key ? offloadLockers(key) : lockersOfRun;
+}
+
+/** @param key none for a further card of the running backup */
+export function rollFields(id: string, key: Key | undefined, proposed: Partial<RollChoice>) {
+    const lockers = lockersFor(key);
     return [lockers.length > 1 && make("label field", {}, _("What is on the card?"),
         make("select", { id: id + "-locker" }, lockers.map((name) =>
             make("option", { value: name, selected: name === proposed.locker },
@@ -90,8 +108,8 @@ export function rollFields(id: string, key: Key, proposed: Partial<RollChoice>) 
 }
 
 /** `roll` is empty if the typed text cannot be a name. */
-export function typedRoll(id: string, key: Key): RollChoice {
-    const lockers = offloadLockers(key);
+export function typedRoll(id: string, key?: Key): RollChoice {
+    const lockers = lockersFor(key);
     return { roll: alias(typed(id)),
         locker: lockers.length > 1 ? typed(id + "-locker") : lockers[0] };
 }
@@ -110,9 +128,18 @@ export async function beginOffload(job: "offload" | "guided-offload", disk: stri
     await within(stopUpdateForBackup());
     if (key !== open)
         useKey(key);
+    lockersOfRun = [...new Set([to.locker, ...offloadLockers(key)])];
+    setWantsProxies(wantsProxies()); // The default depends on the status, which a lock discards.
     const fields = { disk, roll: bytesOf(to.roll), locker: bytesOf(to.locker) };
     return begin(job === "offload" && await needsUnplugging(fields, key) ? "guided-offload" : job,
         { ...fields, shrink: shouldMakeProxies(disk) ? "yes" : undefined }, key);
+}
+
+/** Adds a card to the running backup. */
+export async function addNextCard(source: string, to: RollChoice) {
+    const one = guidedRun();
+    if (one && stepOf(one)?.step === "next-card")
+        await replyToStep(one, { ...to, source, shrink: shouldMakeProxies(source) });
 }
 
 /** A box that asks for a card. */
@@ -133,5 +160,5 @@ export function cardNotices(messages: Message[] = []) {
 /** Every read before the unplugging may come from a cache, which is why the steps exist. */
 export function runWarnings(one: Run, ...explained: string[]) {
     return warningNotes(one, ...explained, ...NOTICE_KINDS,
-        ...isGuided(one) ? ["keeper-cached"] : []);
+        ...isGuided(one) ? ["keeper-cached", "eject-disks"] : []);
 }

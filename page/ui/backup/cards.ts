@@ -12,12 +12,15 @@ import { clockTime, say } from "../core/text";
 import { type Run, world } from "../core/world";
 import { type Rotation } from "../rotation/answers";
 import { type Step, type StepReply, type Verdict } from "./answers";
+import { activeCard, cardsOf, verdictInEvening, wholeRun } from "./evening";
 
 /** So small a card is usually finished before anybody could read that it is still in use. */
 const SMALL_CARD_BYTES = 50e6, SMALL_CARD_WAIT_S = 5;
 
 /** The final result repeats or withdraws the early verdict. After a crash, the early one stays. */
 function reportedVerdict(one: Run): Verdict | undefined {
+    if (one.card)
+        return verdictInEvening(one, one.card);
     const last = resultOf<"offload">(one);
     const early = one.verdict && answerOf<{ verdict?: Verdict }>(one.verdict).verdict;
     if (!early || last?.safe !== undefined || last?.reason_kinds?.includes("counterfeit"))
@@ -35,12 +38,13 @@ function verdictTime(one: Run) {
 
 /** The card has its verdict, but it and the disks are still in use. */
 export function isMakingProxies(one: Run) {
-    return resultOf(one) === undefined && reportedVerdict(one) !== undefined;
+    return resultOf(one) === undefined &&
+        (one.card?.result?.isInUse ?? reportedVerdict(one) !== undefined);
 }
 
 function laterCounterfeitVerdict(one: Run) {
     return world.runs.filter((other) => other.run > one.run || other.ended_s > verdictTime(one))
-        .map(reportedVerdict)
+        .filter((other) => other.run !== one.run).flatMap(cardsOf).map(reportedVerdict)
         .find((later) => later?.reason_kinds?.includes("counterfeit"));
 }
 
@@ -78,13 +82,14 @@ export function isGuided(one: Run) {
 }
 
 export function offloads() {
-    return world.runs.filter((one) =>
+    return world.runs.flatMap(cardsOf).filter((one) =>
         (one.errand === "offload" || isGuided(one)) && !hasReason(one, "not-started"));
 }
 
 /** Only one runs at a time, because the user unplugs the keepers' disks. */
 export function guidedRun() {
-    return offloads().find((one) => isGuided(one) && resultOf(one) === undefined);
+    const run = world.runs.find((one) => isGuided(one) && resultOf(one) === undefined);
+    return run && activeCard(run);
 }
 
 /** A verdict is no longer current once its card may have been in a camera again. */
@@ -102,13 +107,17 @@ export function rollOf(one: Run) {
     return one.name ?? "";
 }
 
+export function isSameCard(one: Run, other?: Run) {
+    return one.run === other?.run && one.name === other.name;
+}
+
 export function timeOf(one: Run) {
     return clockTime(verdictTime(one) * 1000);
 }
 
 /** Whether the user of a guided offload said that the source is not a card. */
 export function isFolder(one: Run) {
-    return one.steps.some((step) => !step.card);
+    return one.card ? one.card.step?.card === false : one.steps.some((step) => !step.card);
 }
 
 /** The verdict of a card that is not red, as one line with its condition. */
@@ -140,6 +149,8 @@ class RunNotes {
     plugs = world.plugs;
     /** A reply that was clicked while the command was looking for these keepers. */
     queued?: { reply: StepReply, keepers: string };
+    /** The number of the step at which the user last pointed to a disk. */
+    diskChosenAt = Infinity;
     /** Somebody has vouched for the disks of an amber verdict. */
     confirmed = false;
     /** The advice that has replaced that of the verdict. */
@@ -158,6 +169,12 @@ export function notesOf(one: Run) {
     const notes = all.get(one.run) ?? new RunNotes();
     all.set(one.run, notes);
     return notes;
+}
+
+/** Whether the command has done more than to check the reply to its newest step. */
+export function hasMovedOn(one: Run) {
+    return one.verdict !== undefined ||
+        (one.step_answered && wholeRun(one).progress !== notesOf(one).progressAtStep);
 }
 
 /** The newest step of a guided offload. */

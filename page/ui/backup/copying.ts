@@ -15,6 +15,7 @@ import { warningsOf } from "../core/warnings";
 import { type Run } from "../core/world";
 import { cardNotices, cardPicture, redCardsStripe, runningHead, runWarnings } from "./card_parts";
 import { isGuided, notesOf, rollOf, stepOf } from "./cards";
+import { otherCardNote } from "./evening_steps";
 import { keeperBars } from "./keeper_rows";
 import { rememberPace, SLOW_KINDS, slowNotes } from "./pace";
 
@@ -78,7 +79,7 @@ export function copyingView(one: Run) {
     return [runningHead(one, verifies ? 2 : 1, pauseButton(one), readsBack
         ? _("Safelight reads everything back. You can walk away.")
         : _("Leave everything plugged in.")),
-    redCardsStripe(one),
+    redCardsStripe(one), otherCardNote(one),
     stalled && warning(_("A keeper or the card is not responding. It may be in sleep mode."), " ",
         _("Leave everything plugged in. Safelight keeps trying.")),
     at.task === "reread" &&

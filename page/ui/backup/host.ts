@@ -16,6 +16,8 @@ export interface BackupHost {
     firstCard(key: Key, isMain: boolean): Content;
     /** Lets the user choose and name a card. `alone`: no other card is above it. */
     newCards(key: Key, alone: boolean): Content;
+    /** The same for a further card of the running backup. It needs no key. */
+    nextCard: View;
     /** The status, with the cards that were started with this key. */
     readStatus(key: Key): Promise<Status>;
     /** Call this before a job that writes the state beside a kit. */

@@ -80,10 +80,8 @@ export function diskAdvice(key: Key) {
 export function unfinishedNote(key: Key) {
     return unfinishedCards(key) > 0 && world.runs.every((one) => one.ended) &&
         make("p box warn", { id: "unfinished" },
-            say(_("Cards started here and not yet safe, because their backup is unfinished: %s."),
-                unfinishedCards(key)), " ", world.choosesDisks
-                ? _("Choose such a card again to continue it.")
-                : _("Plug each card in again when its keepers are working."));
+            say(_("Some cards are not safe to format yet (%s in all): back each up again under the same name, and its finished parts are not copied twice."),
+                unfinishedCards(key)));
 }
 
 export function waitingData(key: Key) {
@@ -126,18 +124,18 @@ function currentRow(one: Run) {
 }
 
 /** A kit shows no name of an earlier card (P1). Its number is on the card report. */
-function earlierRow(one: Run, key: Key) {
+function earlierRow(one: Run, key?: Key) {
     const answer = verdictOf(one);
     if (answer === undefined)
         return false;
-    const name = key.kit ? answer.number : `${rollOf(one)} (${answer.number})`;
+    const name = !key || key.kit ? answer.number : `${rollOf(one)} (${answer.number})`;
     return isFolder(one) ? row(tile("clock"), safeLine(one, name), named(timeOf(one)))
         : row(tile("clock"), say(_("Earlier: %s was safe at %s."), name, timeOf(one)),
             [colourOf(one) === "amber" && conditionOf(one, answer), " ",
                 _("Anything shot since then is not backed up.")]);
 }
 
-export function otherCards(key: Key, shown?: Run) {
+export function otherCards(key: Key | undefined, shown?: Run) {
     const others = offloads().filter((one) => one.run !== shown?.run).reverse();
     const rows = [...others.filter(isCurrent).map(currentRow), ...others
         .filter((one) => !isCurrent(one) && colourOf(one) !== "red")

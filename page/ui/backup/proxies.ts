@@ -13,12 +13,14 @@ import { details, messageLines } from "../core/messages";
 import { pill, progressRow, small, warning } from "../core/parts";
 import { poll } from "../core/poll";
 import { keepInFrontNote, timeLeft } from "../core/progress";
+import { session } from "../core/session";
 import { facts, listed, named, percent, say } from "../core/text";
 import { type Run } from "../core/world";
 import { sendAbroad } from "../parcels/send";
 import { goTo } from "../shell/places";
 import { type ProxyProblem, type Verdict } from "./answers";
-import { isMakingProxies, offloads, rollOf } from "./cards";
+import { isMakingProxies, offloads, rollOf, verdictOf } from "./cards";
+import { eveningOf } from "./evening";
 import { setWantsProxies, wantsProxies } from "./proxy_choice";
 
 /** Names every card that has its verdict, but is still being read. */
@@ -45,7 +47,9 @@ export function proxyProgress(one: Run) {
     return isMakingProxies(one) && make("section card stack", { id: "at-making-proxies" },
         proxyProgressRow(one), actions(!one.stopped && button("stop", _("Stop for now"), stop),
             small(one.stopped ? _("This can take a few minutes.")
-                : _("Stopping does not change the verdict.")), keepInFrontNote()));
+                : eveningOf(one).every(verdictOf) ? _("Stopping does not change the verdict.")
+                : _("If you stop, the cards without a verdict must be backed up again.")),
+            keepInFrontNote()));
 }
 
 /** Comes before the task to format the card, because a kit cannot read the stored originals. */
@@ -81,7 +85,7 @@ export function sendTask(answer: Verdict): Content[] | false {
 
 function clipList(title: Content, clips: ProxyProblem[]) {
     return clips.length > 0 && make("div", {}, make("b", {}, title),
-        make("ul card-names", { tabindex: 0, "aria-label": _("Names on the card") },
+        session.key && make("ul card-names", { tabindex: 0, "aria-label": _("Names on the card") },
             clips.map(({ path }) => make("li", {}, named(path)))),
         messageLines(clips.map((clip) => clip.text_message)));
 }

@@ -6,15 +6,16 @@ import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
-import { big, heading, small, soft, wrong } from "../core/parts";
+import { big, heading, small, soft, warning, wrong } from "../core/parts";
 import { draw } from "../core/screen";
 import { amount, facts, listed, say } from "../core/text";
 import { warningsOf } from "../core/warnings";
 import { type Run, world } from "../core/world";
 import { type Step, type StepReply } from "./answers";
 import { cardNotices, runningHead, runWarnings } from "./card_parts";
-import { notesOf, stepOf } from "./cards";
+import { hasMovedOn, notesOf, stepOf } from "./cards";
 import { copyingView, pauseButton } from "./copying";
+import { afterVerdictView, nextCardView } from "./evening_steps";
 import { duration, expectedPaces } from "./pace";
 import { replyToStep } from "./replies";
 import { unpluggingView } from "./unplugging";
@@ -89,7 +90,7 @@ function folderReply(one: Run) {
 
 function missingDisks(one: Run, step: Step) {
     return [questionPanel(_("Plug in the missing disks"),
-        wrong(say(_("Not connected or unreachable: %s."), listed(step.keepers))),
+        warning(say(_("Not connected or unreachable: %s."), listed(step.keepers))),
         step.again && make("p", {}, world.choosesDisks
             ? _("These keepers are still missing. Choose their disks.")
             : _("The disk is not found. Check its cable, and try again.")),
@@ -136,16 +137,19 @@ function currentQuestion(one: Run, step: Step) {
 /** The question, the instruction or the progress of a guided offload. */
 export function guidedView(one: Run) {
     const step = stepOf(one);
-    const hasMovedOn = one.verdict !== undefined ||
-        (one.step_answered && one.progress !== notesOf(one).progressAtStep);
-    if (step && !["connect", "source", "one-drive", "begin"].includes(step.step))
-        return hasMovedOn || step.step === "eject" ? copyingView(one) : unpluggingView(one, step);
+    if (one.card && one.verdict !== undefined)
+        return afterVerdictView(one);
+    if (step && !["connect", "source", "one-drive", "begin", "next-card"].includes(step.step))
+        return hasMovedOn(one) || step.step === "eject" ? copyingView(one)
+            : unpluggingView(one, step);
     if (step?.step === "begin" && one.step_answered)
         return copyingView(one);
     if (step === undefined || one.step_answered || one.stopped)
         return [runningHead(one, 0, pauseButton(one)), make("section card stack",
             { id: "at-looking" }, big(_("Safelight is looking at the card and the disks.")),
             make("progress", { "aria-hidden": "true" }))];
+    if (step.step === "next-card")
+        return nextCardView(one, step);
     return [runningHead(one, 0, replyButton(one, "back", _("Back"), "stop")),
         make("div stack", { id: "at-step-" + step.step }, currentQuestion(one, step)),
         runWarnings(one)];

@@ -10,6 +10,7 @@ import { type Run, world } from "../core/world";
 import { type Step, type StepReply } from "./answers";
 import { hasReason, isGuided, notesOf, offloads, stepOf } from "./cards";
 import { chimeAfterWork } from "./chime";
+import { wholeRun } from "./evening";
 
 export async function replyToStep(one: Run, given: StepReply) {
     const step = stepOf(one), notes = notesOf(one);
@@ -30,6 +31,10 @@ function noteNewStep(one: Run, step: Step) {
     Object.assign(notes, { stepNumber: one.step_number, progressAtStep: one.progress });
     if (step.step !== "return-disk" || notes.queued?.keepers !== step.keepers.join())
         notes.queued = undefined;
+    if (step.step !== "return-disk")
+        notes.diskChosenAt = Infinity;
+    if (step.step === "next-card") // Each card has its own questions (PAGE-8).
+        Object.assign(notes, { questions: undefined, acceptedNotices: false });
     if (step.step === "source" && step.again)
         notes.questions = "one-by-one";
     if (step.step === "begin")
@@ -78,7 +83,8 @@ function chimeIfNeeded(one: Run) {
 export function followBackups() {
     for (const one of world.runs.filter((run) => isGuided(run) && hasReason(run, "not-started")))
         host.post("/forget", { run: one.run });
-    for (const one of offloads().filter((run) => !run.ended)) {
+    const runs = [...new Set(offloads().map(wholeRun))];
+    for (const one of runs.filter((run) => !run.ended)) {
         const step = stepOf(one), notes = notesOf(one);
         notes.keepers = progressOf(one).keepers ?? notes.keepers;
         if (step && notes.stepNumber !== one.step_number)
@@ -90,5 +96,5 @@ export function followBackups() {
             one.step_answered = true;
         }
     }
-    offloads().forEach(chimeIfNeeded);
+    runs.forEach(chimeIfNeeded);
 }

@@ -8,12 +8,14 @@ import { _ } from "../../common/language";
 import { actions } from "../core/controls";
 import { host } from "../core/host";
 import { progressOf } from "../core/jobs";
-import { folded, heading, pill, soft, wrong } from "../core/parts";
+import { messageText } from "../core/messages";
+import { folded, heading, pill, small, soft, wrong } from "../core/parts";
 import { listed, named, say } from "../core/text";
 import { type Run, world } from "../core/world";
 import { type Step } from "./answers";
 import { runningHead, runWarnings } from "./card_parts";
-import { notesOf, rollOf } from "./cards";
+import { colourOf, notesOf, rollOf } from "./cards";
+import { justFinishedCard } from "./evening";
 import { replyButton } from "./questions";
 
 interface Instruction {
@@ -23,12 +25,27 @@ interface Instruction {
     problem?: string;
 }
 
-function instructionFor(step: Step): Instruction {
+function returnOneOfSeveral(one: Run): Instruction {
+    const last = justFinishedCard(one);
+    return { title: say(_("Put the card %s in again, and choose it"), rollOf(one)),
+        text: last && colourOf(last) !== "red"
+            ? say(_("First take out the card that was just verified. Its tape must say %s."),
+                rollOf(last))
+            : _("Each card is compared with its copies, and gets its own verdict."),
+        problem: _("That is not one of the waiting cards, or its files have changed.") };
+}
+
+function instructionFor(one: Run, step: Step): Instruction {
+    if (one.card && step.step === "return-card")
+        return returnOneOfSeveral(one);
     switch (step.step) {
     case "pull-card":
         return { title: step.card ? _("Eject the card, and pull it out")
             : _("Eject the phone or stick, and pull it out"),
-        text: _("Copying is finished. Now Safelight proves that the copies are really on the disks."),
+        text: step.more
+            ? say(_("Its tape must say %s. Leave the reader empty until you are asked for a card."),
+                rollOf(one))
+            : _("Copying is finished. Now Safelight proves that the copies are really on the disks."),
         problem: _("The files can still be read. Did you pull out something else?") };
     case "pull-disk":
         return { title: say(_("Eject the disk “%s”, and pull out its cable"), step.keepers[0]),
@@ -58,12 +75,22 @@ function device(sign: Icon, name: Content, isAsked: boolean, state: Content) {
         make("b", {}, name), state);
 }
 
+/** Both replies say that the card is out. Only the last card is followed by the disks. */
+function pulledButtons(one: Run, step: Step) {
+    return step.step !== "pull-card" || !step.more
+        ? replyButton(one, "yes", _("It is in my hand"), "yes", "main")
+        : [actions(
+            replyButton(one, "another-card", _("It is in my hand. I have another card"), "more"),
+            replyButton(one, "yes", _("It is in my hand. It is the last card"), "yes", "main")),
+        small(_("Copy all of tonight's cards first. Then each disk is unplugged only once."))];
+}
+
 function devices(one: Run, step: Step) {
     const { keepers, unplugging } = notesOf(one);
     const pulls = step.step === "pull-card" || step.step === "pull-disk";
-    const action = !pulls ? pill(_("Plug it in"), "clock", "act")
+    const action = () => !pulls ? pill(_("Plug it in"), "clock", "act")
         : one.step_answered ? pill(_("Keep it out"), "clock", "act")
-            : replyButton(one, "yes", _("It is in my hand"), "yes", "main");
+            : pulledButtons(one, step);
     const asked = pulls ? step.keepers.slice(0, 1) : step.keepers;
     const stateOf = (name: string) => ({
         next: pill(_("Not yet"), "clock"), back: pill(_("Out and back"), "check"),
@@ -72,10 +99,11 @@ function devices(one: Run, step: Step) {
     const names = new Set([...keepers.map((to) => to.name), ...step.keepers]);
     const isCardOut = step.step === "pull-disk" || progressOf(one).task !== "read-back";
     return make("div devices", {},
+        (!one.card || asked.length === 0) &&
         device("card", say(_("Card %s"), rollOf(one)), asked.length === 0,
-            asked.length === 0 ? action : isCardOut && pill(_("Keep it out"), "check")),
+            asked.length === 0 ? action() : isCardOut && pill(_("Keep it out"), "check")),
         [...names].map((name) => device("disk", named(name), asked.includes(name),
-            !asked.includes(name) ? stateOf(name) : pulls ? action : action.cloneNode(true))));
+            !asked.includes(name) ? stateOf(name) : action())));
 }
 
 function tooFewLeft(one: Run, step: Step) {
@@ -85,26 +113,38 @@ function tooFewLeft(one: Run, step: Step) {
         _("Too few disks count, so this attempt cannot make the card safe. Stop, and try again.");
 }
 
-function diskNotFound(one: Run) {
-    return world.choosesDisks
-        ? [soft(_("Is it plugged in, and nothing happens? It may have a new name: choose it again.")),
-            host.backup.diskChooser("")]
-        : actions(soft(_("The disk is not found. Check its cable, and try again.")),
-            replyButton(one, "yes", _("Try again"), "yes"));
+function diskNotFound(one: Run, step: Step) {
+    const text = say(_("“%s” is not back yet: check the name on the disk, and its cable."),
+        listed(step.keepers));
+    if (!world.choosesDisks)
+        return actions(soft(text), replyButton(one, "yes", _("Try again"), "yes"));
+    const { stepNumber, diskChosenAt } = notesOf(one);
+    return [stepNumber > diskChosenAt ? wrong(text)
+        : soft(text, " ", _("If both are right, choose the disk again.")),
+    host.backup.diskChooser("")];
+}
+
+function skipButton(one: Run, step: Step) {
+    if (one.card && step.step === "return-card")
+        return replyButton(one, "no", say(_("Skip %s: it will not be safe to format"), rollOf(one)),
+            "no", "link");
+    return step.keepers.length > 0 &&
+        replyButton(one, "no", _("Skip these keepers: they will not count"), "no", "link");
 }
 
 export function unpluggingView(one: Run, step: Step) {
-    const { title, text, problem } = instructionFor(step);
+    const { title, text, problem } = instructionFor(one, step);
+    const refusal = step.problem_message ? messageText(step.problem_message) : problem;
     const waits = step.step === "return-disk";
     const listens = !one.stopped && (waits ? !notesOf(one).queued : !one.step_answered);
     return [runningHead(one, 2, listens
         ? replyButton(one, "give-up", _("Stop for now"), "stop") : soft(_("One moment."))),
     make("div stack", { id: listens ? "at-step-" + step.step : "at-looking" },
         make("div instruction", {}, heading(title, true), soft(text)),
-        wrong((listens && step.again && problem) || tooFewLeft(one, step)),
+        wrong((listens && step.again && refusal) || tooFewLeft(one, step)),
         listens && step.step === "return-card" && host.backup.returnedCardChooser(one),
-        devices(one, step), listens && waits && step.again && diskNotFound(one),
-        make("div actions step-help", {}, howToEject(), listens && step.keepers.length > 0 &&
-            replyButton(one, "no", _("Skip these keepers: they will not count"), "no", "link"))),
+        listens && waits && step.again && diskNotFound(one, step),
+        !(one.card && step.step === "return-card") && devices(one, step),
+        make("div actions step-help", {}, howToEject(), listens && skipButton(one, step))),
     runWarnings(one)];
 }

@@ -22,7 +22,7 @@ import { copyKey } from "../setup/finish";
 import { goTo } from "../shell/places";
 import { adviceFor } from "./advice";
 import { type Verdict } from "./answers";
-import { leaveCard } from "./backup";
+import { leaveCard, showCard } from "./backup";
 import { redCardsStripe, runFacts, runWarnings, waitingCount } from "./card_parts";
 import {
     colourOf, hasReason, isCurrent, isFolder, isGuided, isMakingProxies, notesOf, offloads,
@@ -30,6 +30,7 @@ import {
 } from "./cards";
 import { diskTasks, keysInUse, rotationAfter, storedDisks } from "./disk_tasks";
 import { unmountedDisks } from "./disk_trouble";
+import { wholeRun } from "./evening";
 import { FULL, isFull, keeperResults, keepersOfRun, refusalOf } from "./keeper_rows";
 import { unfinishedCards } from "./overview";
 import {
@@ -48,7 +49,7 @@ function verdictBox(look: string, sign: Icon, title: Content, ...text: Content[]
 }
 
 /** A task for the card is a title and, perhaps, more text. */
-function tasks(...all: (Content[] | DiskTask | false)[]) {
+export function taskList(...all: (Content[] | DiskTask | false)[]) {
     return make("div", { id: "tasks" }, listPanel(_("What to do now"), "",
         all.flatMap((task) => task ? [task] : []).map((task, i) => Array.isArray(task)
             ? row(tile({ text: digits(i + 1) }, "act"), task[0], task.slice(1))
@@ -56,7 +57,7 @@ function tasks(...all: (Content[] | DiskTask | false)[]) {
 }
 
 /** The advice depends on the film's other kits, so the lock screen cannot give it. */
-function tasksForDisks(one: Run, key?: Key): DiskTask[] | undefined {
+export function tasksForDisks(one: Run, key?: Key): DiskTask[] | undefined {
     if (!key)
         return [{ kind: "unlock", sign: ["lock", "act"],
             title: _("Unlock Safelight to see which disk to take away tonight") }];
@@ -65,7 +66,7 @@ function tasksForDisks(one: Run, key?: Key): DiskTask[] | undefined {
         keysInUse(key).filter((other) => other.key.id !== key.id), true);
 }
 
-function raidPanel(one: Run, key: Key) {
+export function raidPanel(one: Run, key: Key) {
     const rotation = rotationAfter(one, key), stored = rotation ? storedDisks(key, rotation) : [];
     const lines = !rotation ? [] : [!rotation.few_cards_left && roomText(rotation),
         stored.length > 0 && say(_("Keep these full disks away from here: %s."), listed(stored)),
@@ -74,12 +75,12 @@ function raidPanel(one: Run, key: Key) {
         lines.map((line) => small(line)));
 }
 
-function ejectTask(one: Run) {
+export function ejectTask(one: Run) {
     return isGuided(one) && !isMakingProxies(one) && [_("Eject each disk before you pull it out")];
 }
 
 /** For a verdict that could not say which disks to carry. */
-function moveTask({ move_disks: count }: Verdict) {
+export function moveTask({ move_disks: count }: Verdict) {
     return count > 0 && [count === 1
         ? say(_("Take %s of the verified disks to another place today."), count)
         : say(_("Take %s of the verified disks away today, each to a different place"), count),
@@ -105,7 +106,7 @@ function confirmationTask(one: Run, answer: Verdict) {
 function safeTasks(one: Run, answer: Verdict, key?: Key) {
     const declared = colourOf(one) === "amber" && !answer.pulled_card, { confirmed } = notesOf(one);
     const isFree = !isMakingProxies(one), areDisksFree = !offloads().some(isMakingProxies);
-    return tasks(declared && confirmationTask(one, answer),
+    return taskList(declared && confirmationTask(one, answer),
         [_("Write this on the card report:"), make("span", { id: "report-line" }, safeLine(one),
             APART, named(answer.number), APART, named(timeOf(one)),
             declared && confirmed && [APART, _("disks confirmed")])],
@@ -157,9 +158,13 @@ function messagePanel(id: string, title: string, content: Content) {
     return make("section card stack", { id }, make("h2", {}, title), content);
 }
 
-function remarksPanel(answer: Verdict) {
-    const remarks = (answer.remark_messages ?? [])
+export function remarksOf(answer: Verdict) {
+    return (answer.remark_messages ?? [])
         .filter((message) => !hasKind(message, ...EXPLAINED_REMARKS, ...TRASH_REMARKS));
+}
+
+function remarksPanel(answer: Verdict) {
+    const remarks = remarksOf(answer);
     return remarks.length > 0 && messagePanel("remarks", _("Remarks"), messageList(remarks));
 }
 
@@ -194,7 +199,7 @@ function redView(one: Run, answer: Verdict, key?: Key) {
         cardsInUseNote(), proxyProgress(one), updateCard(),
         keepers.some((to) => to.away) && unmountedDisks(),
         make("div two verdict-panels", {}, make("div col", {},
-            tasks([_("Keep the card with you"), _("Leave its tape on.")],
+            taskList([_("Keep the card with you"), _("Leave its tape on.")],
                 Boolean(one.pulled) && isGuided(one) && [_("Put the card in again.")],
                 ...steps.filter(Boolean).map((step) => [step]),
                 full && !!key &&
@@ -211,6 +216,7 @@ function redView(one: Run, answer: Verdict, key?: Key) {
 export function verdictView(one: Run, answer: Verdict, key?: Key) {
     const red = colourOf(one) === "red", busy = isMakingProxies(one);
     return [pageHead(say(_("Card %s"), rollOf(one)), runFacts(one), waitingCount(one),
+        one.card && button("all-cards", _("Tonight's cards"), () => showCard(wholeRun(one))),
         key && !red && !busy &&
             button("send-abroad", _("Send abroad"), () => goTo("keepers", sendAbroad)),
         key && !(busy && isGuided(one)) && button("next-card", _("Back up another card"),

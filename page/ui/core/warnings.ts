@@ -35,8 +35,8 @@ const news = sessionState(() => ({ seen: new Set<string>(), unread: [] as Messag
 export function warningsOf(from: Source): Message[] {
     if (from === undefined || !("errand" in from))
         return from?.warning_messages ?? [];
-    return session.answers.get(from.run)?.warning_messages ??
-        from.warnings.map((line) => answerOf<Message>(line));
+    const answer = from.card ? undefined : session.answers.get(from.run); // It covers all cards.
+    return answer?.warning_messages ?? from.warnings.map((line) => answerOf<Message>(line));
 }
 
 function countOmitted(from: Source) {

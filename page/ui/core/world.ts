@@ -4,6 +4,7 @@
 // Whatever needs a passphrase belongs to the session (session.ts).
 
 import { type Step } from "../backup/answers";
+import { type EveningCard } from "../backup/evening";
 import { type Answer } from "./answers";
 import { type KeyFile } from "./keys";
 import { type Message } from "./messages";
@@ -74,6 +75,10 @@ export interface Run {
     steps: Step[];
     step_number?: number;
     step_answered?: boolean;
+    /** The steps and verdicts of a guided offload so far, as JSON (backup/evening.ts). */
+    card_events?: string[];
+    /** This is one of several cards of the host's run. cardsOf() makes such views. */
+    card?: EveningCard;
     /** In the app: "online" while the job waits for the network to be turned off. */
     state?: string;
     warnings: string[];

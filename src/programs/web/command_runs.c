@@ -18,9 +18,9 @@
  * copies it. */
 #define RESULT_INITIAL_BYTES 16384u
 #define STDERR_LINE_MAX      65536u
+#define CARD_EVENTS_MAX      (1u << 20)
 #define REQUEST_MAX          128u
 #define PROGRESS_PREFIX      "{\"task\""
-#define VERDICT_PREFIX       "{\"verdict\""
 
 void web_run_temp_file_name(const struct web_run *run, char ret[WEB_NAME_TEXT])
 {
@@ -45,6 +45,7 @@ void web_run_clear(struct web_server *server, struct web_run *run)
     sl_buf_clear(&run->verdict);
     sl_buf_clear(&run->later_progress);
     sl_buf_clear(&run->step);
+    sl_buf_clear(&run->card_events);
     web_warnings_clear(&run->warnings);
     for (struct web_ticket *t = server->tickets; t < server->tickets + WEB_TICKETS_MAX; t++)
         if (t->run_id == run->id)
@@ -83,18 +84,18 @@ static void store_line_with_prefix(const struct sl_buf *line, const char *prefix
     (void)sl_buf_put(newest, sl_buf_view(line), NULL);
 }
 
-static void parse_stderr_lines(struct web_run *run, struct sl_view data)
+static void parse_stderr_lines(struct web_run *run, struct sl_view data, int64_t now_s)
 {
     while (data.len > 0) {
         bool line_complete = memchr(data.at, '\n', data.len) != NULL;
         (void)sl_buf_put(&run->stderr_line, sl_view_until(&data, '\n'), NULL);
         if (!line_complete)
             return;
-        store_line_with_prefix(&run->stderr_line, VERDICT_PREFIX, &run->verdict);
+        store_line_with_prefix(&run->stderr_line, WEB_VERDICT_PREFIX, &run->verdict);
         store_line_with_prefix(&run->stderr_line, PROGRESS_PREFIX,
                                run->verdict.len > 0 ? &run->later_progress : &run->progress);
         web_warnings_store_if_warning(run, sl_buf_view(&run->stderr_line));
-        web_step_store_if_question(run, sl_buf_view(&run->stderr_line));
+        web_step_store_line(run, sl_buf_view(&run->stderr_line), now_s);
         run->stderr_line.len = 0;
     }
 }
@@ -108,8 +109,9 @@ static void append_to_result(struct web_run *run, struct sl_view data)
             run->result.limit = run->result.len;
 }
 
-static void read_child_output(const struct sl_os *os, struct web_run *run, int fd)
+static void read_child_output(const struct web_server *server, struct web_run *run, int fd)
 {
+    const struct sl_os *os = server->os;
     uint8_t buffer[RESULT_INITIAL_BYTES];
     ssize_t got = 0;
 
@@ -117,7 +119,7 @@ static void read_child_output(const struct sl_os *os, struct web_run *run, int f
            (got = os->read(os->self, fd, buffer, sizeof buffer)) > 0) {
         const struct sl_view data = { buffer, (size_t)got };
         if (fd == run->child.process.stderr_fd)
-            parse_stderr_lines(run, data);
+            parse_stderr_lines(run, data, web_now_s(server));
         else
             append_to_result(run, data);
         sl_wipe(buffer, data.len);
@@ -141,8 +143,8 @@ void web_run_poll(struct web_server *server, struct web_run *run)
     web_upload_feed_stdin(server, run);
     run->exit_status = sl_child_wait(&run->child, 0);
     run->ended = run->exit_status >= 0 || errno != EAGAIN;
-    read_child_output(server->os, run, run->child.process.stdout_fd);
-    read_child_output(server->os, run, run->child.process.stderr_fd);
+    read_child_output(server, run, run->child.process.stdout_fd);
+    read_child_output(server, run, run->child.process.stderr_fd);
     if (run->verdict.len > 0 && run->verdict_s == 0)
         run->verdict_s = web_now_s(server);
     if (!run->ended)
@@ -168,6 +170,7 @@ static bool start_child_process(struct web_server *server, struct web_run *run, 
         return false;
     run->result = sl_buf_upto(RESULT_MAX);
     run->stderr_line = run->progress = run->step = sl_buf_upto(STDERR_LINE_MAX);
+    run->card_events = sl_buf_upto(CARD_EVENTS_MAX);
     run->verdict = run->later_progress = sl_buf_upto(STDERR_LINE_MAX);
     if (sl_buf_put(&run->result, (struct sl_view){ zeros, sizeof zeros }, NULL) != SL_OK)
         return false;

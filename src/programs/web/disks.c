@@ -148,6 +148,7 @@ void web_detect_disk_changes(struct web_server *server)
     if (server->mount_changes != changes_before ||
         server->os->monotonic_ns(server->os->self) - server->volumes_ns >= VOLUME_POLL_NS)
         added |= poll_new_volumes(server);
+    /* Of several cards, all but one have been removed by the end of their run. */
     for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
-        run->superseded |= run->disk_removed && added;
+        run->superseded |= added && (run->has_more_cards ? run->ended : run->disk_removed);
 }

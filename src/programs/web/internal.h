@@ -25,6 +25,8 @@
  * without blocking. */
 #define WEB_INPUT_MAX   4096u
 
+#define WEB_VERDICT_PREFIX "{\"verdict\""
+
 /* One row of the table in job_table.c. */
 struct web_job {
     const char *name;
@@ -97,6 +99,9 @@ struct web_run {
     size_t piped_sent;
     struct sl_buf step; /* with WEB_GUIDED: the newest question, as a line of JSON */
     unsigned steps_asked, steps_answered;
+    struct sl_buf
+        card_events; /* with WEB_GUIDED: lines of JSON, from which windows list the cards */
+    bool has_more_cards;
     bool awaits_reply; /* with WEB_STREAM: the last request has no complete reply yet */
     struct web_run_keys keys;
 };
@@ -226,8 +231,8 @@ void web_upload_remove(const struct web_server *server, struct web_run *run);
 web_route web_handle_step_reply;
 /* Sends a request, if there is one, to a run with WEB_STREAM, and replies with its new output. */
 web_route web_handle_exchange;
-/* Stores a line of standard error if it is a question of a guided offload. */
-void web_step_store_if_question(struct web_run *run, struct sl_view line);
+/* Stores a line of standard error if it is a question or verdict of a guided offload. */
+void web_step_store_line(struct web_run *run, struct sl_view line, int64_t now_s);
 /* Writes the newest question, if any, as members of the open JSON object. */
 void web_step_write_json(struct sl_json_writer *writer, const struct web_run *run);
 

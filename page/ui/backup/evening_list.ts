@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The list of tonight's cards. Each has its name as on the tape, and its own state or verdict.
+
+import { type Content, make } from "../../common/dom";
+import { type Icon, icon } from "../../common/icons";
+import { _ } from "../../common/language";
+import { button } from "../core/controls";
+import { resultOf } from "../core/jobs";
+import { pageHead } from "../core/parts";
+import { listed, named, say } from "../core/text";
+import { type Run } from "../core/world";
+import { adviceFor } from "./advice";
+import { showCard } from "./backup";
+import { runFacts, stripe } from "./card_parts";
+import {
+    colourOf, guidedRun, hasMovedOn, isMakingProxies, isSameCard, rollOf, safeLine, stepOf,
+    verdictOf,
+} from "./cards";
+import { chimeSwitch } from "./chime";
+import { eveningOf } from "./evening";
+
+/** Whether the screen is about this very card, and not about the disks or the next card. */
+function isActive(one: Run) {
+    return isSameCard(one, guidedRun()) && (isMakingProxies(one) ||
+        (!verdictOf(one) && Boolean(stepOf(one)?.roll)));
+}
+
+function waitingText(one: Run) {
+    const step = isActive(one) ? stepOf(one)?.step : undefined;
+    if (step === "return-card")
+        return hasMovedOn(one) ? _("Verifying") : _("Put it in now");
+    return step && step !== "pull-card" ? _("In the reader") : _("Copied, not yet verified");
+}
+
+function lookOf(one: Run): [string, Icon] {
+    if (verdictOf(one) === undefined)
+        return [isActive(one) ? "first" : "", "card"];
+    return colourOf(one) === "red" ? ["stripe", "x"] : ["safe amber", "check"];
+}
+
+function stateText(one: Run) {
+    const answer = verdictOf(one);
+    if (answer === undefined)
+        return waitingText(one);
+    return colourOf(one) === "red"
+        ? [make("strong", {}, say(_("Do not format %s"), rollOf(one))), adviceFor(one, answer)[0]]
+        : safeLine(one);
+}
+
+function cardTile(one: Run) {
+    const [look, sign] = lookOf(one), isOver = resultOf(one) !== undefined;
+    return make(`li ${look} ${isOver ? "verdict" : ""}`, { "data-roll": rollOf(one) },
+        make("div row", {}, icon(sign), make("b grow", {}, named(rollOf(one))),
+            isOver && button("show-" + rollOf(one), _("Show"), () => showCard(one), "link")),
+        make("div", {}, stateText(one)));
+}
+
+export function eveningList(one: Run) {
+    return make("ul", { id: "evening", "aria-label": _("Tonight's cards") },
+        eveningOf(one).map(cardTile));
+}
+
+/** The top of the screen during an evening. The list takes the place of the step bar. */
+export function eveningHead(one: Run, tool: Content, text?: Content) {
+    const unsafe = eveningOf(one).filter((card) => colourOf(card) === "red").map(rollOf);
+    return [pageHead(isActive(one) ? say(_("Backing up %s"), rollOf(one)) : _("Tonight's cards"),
+        isActive(one) && runFacts(one), chimeSwitch(), tool),
+    unsafe.length > 0 && stripe("not-yet", say(_("Do not format yet: %s."), listed(unsafe)), text),
+    eveningList(one)];
+}

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The steps that only an evening with several cards has: the next card, and what follows a verdict.
+
+import { type Content, make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { type Progress } from "../core/answers";
+import { host } from "../core/host";
+import { answerOf } from "../core/jobs";
+import { messageText } from "../core/messages";
+import { big, soft, warning, wrong } from "../core/parts";
+import { say } from "../core/text";
+import { type Run } from "../core/world";
+import { type Step } from "./answers";
+import { emptyReader, runningHead } from "./card_parts";
+import { isMakingProxies, rollOf, stepOf, verdictOf } from "./cards";
+import { pauseButton } from "./copying";
+import { justFinishedCard, wholeRun } from "./evening";
+import { eveningHead } from "./evening_list";
+import { cardsInUseNote, proxyProgress } from "./proxies";
+import { replyButton } from "./questions";
+
+/** A card that has failed gets no step for pulling it out. */
+function failedCardNote(one: Run) {
+    const failed = justFinishedCard(one), answer = failed && verdictOf(failed);
+    return answer && wrong([
+        say(_("%s is not backed up. Try it again, or put it aside with its tape on."),
+            rollOf(failed)), " ", (answer.reason_messages ?? []).slice(0, 1).map(messageText)]);
+}
+
+export function nextCardView(one: Run, step: Step) {
+    return [runningHead(one, 0, replyButton(one, "no", _("No more cards: continue"), "no")),
+        make("div stack", { id: "at-step-next-card" }, failedCardNote(one),
+            wrong(step.problem_message && messageText(step.problem_message)),
+            host.backup.nextCard())];
+}
+
+/** A box that asks for the next card. */
+export function nextCardReader(chooser: Content) {
+    return emptyReader(_("Put the next card into the reader"),
+        soft(_("Keep the copied cards near you, with their tape on. Each goes in once more.")),
+        chooser);
+}
+
+/** The command recognises a card by its files. An unexpected one may have the wrong tape. */
+export function otherCardNote(one: Run) {
+    const step = stepOf(one);
+    return one.card && step?.step === "return-card" && step.roll !== rollOf(one) && warning(say(
+        _("The card in the reader is %s, not %s. Any order is fine, but check its tape."),
+        rollOf(one), step.roll ?? ""));
+}
+
+/** A card has its verdict, and the command has not yet asked for the next one. */
+export function afterVerdictView(one: Run) {
+    const busy = isMakingProxies(one);
+    return [eveningHead(one, !busy && pauseButton(wholeRun(one))),
+        busy ? [cardsInUseNote(), proxyProgress(one)] : make("section card stack",
+            { id: "at-looking" }, big(_("Leave everything plugged in.")),
+            answerOf<Progress>(one.later_progress ?? "").task === "update-read-back" &&
+                soft(_("Safelight now also verifies the rolls that an update has copied.")),
+            make("progress", { "aria-hidden": "true" }))];
+}
