@@ -35,7 +35,7 @@ static const struct web_job JOBS[] = {
       { "offload", "--dry-run", "--connected-only", "--to={locker}", "--roll={roll}", "{disk}" } },
     { "guided-offload",
       WEB_SHARED | WEB_CARD | WEB_GUIDED,
-      { "offload", "--unplug", "--more-cards", "--shrink{shrink?}", "--to={locker}",
+      { "offload", "--unplug", "--shrink{shrink?}", "--to={locker}",
         "--roll={roll}", "{disk}" } },
     { "send", WEB_SHARED, { "send" } },
     { "update-disks", WEB_SHARED, { "send" } },
