@@ -66,7 +66,7 @@ static const struct sl_err *why_footage_may_be_unusable(const struct sl_producti
             why, SL_E_UNSAFE, SL_TAG("key-revoked"),
             _("the key of this key folder is revoked: its offloads are untrusted until the "
               "administrator accepts them"));
-    else if (v->journal_identity != NULL && v->locker_identities[locker] == NULL)
+    else if (v->journal_identity != NULL && !sl_vault_owns_locker_key(v, locker))
         sl_quorum_format_too_few_accepted_warning(v, state->journal, why);
     return why;
 }
@@ -147,6 +147,9 @@ static sl_rc open_production_for_offload(struct sl *sl, const struct sl_offload 
     ret->vault = prod->vault;
     ret->journal = &prod->journal;
     ret->kit = prod->is_kit;
+    /* Only the search for files that earlier rolls hold needs a locker's key. */
+    const bool searches = job->unplug == NULL && !job->send_all;
+    sl_production_wipe_reading_keys(prod, searches ? ret->locker : -1);
     return SL_OK;
 }
 
@@ -201,6 +204,7 @@ sl_rc sl_offload_card(struct sl *sl, const struct sl_offload *job, struct sl_ver
     args.roll = job->roll;
     args.in_user_dir = is_in_user_directory(sl, job, job->card);
     args.clear_request = consent;
+    args.wipe_after_search = prod.vault;
     sl_rc rc = sl_report_offload_with_local_report(sl, &args, verdict, err);
     free(consent);
     report_rotation(sl, job, &prod, verdict, rc != SL_OK ? err : NULL);
@@ -510,6 +514,7 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
         args->in_user_dir = is_in_user_directory(sl, job, results[i].card->card);
         args->clear_request = results[i].clear_request;
         args->slow = &results[i].slow;
+        args->wipe_after_search = i + 1 == count ? pending->prod.vault : NULL;
         rc = start_proxy_roll(job, args, results[i].card, i, &proxy_rolls[i], err);
         if (rc == SL_OK) {
             offload_queued_card(sl, args, results[i].card, &results[i].verdict,

@@ -226,6 +226,8 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
     if (prod.vault->person != NULL && prod.vault->journal_identity != NULL && !job->dry_run &&
         sl_production_load_journal(sl, &prod, false, &j, &unread) == SL_E_SYSTEM)
         sl_warn(sl, SL_CAUSE(&unread), "%s", unread.text);
+    sl_journal_free(SL_TAKE(j));
+    sl_production_wipe_reading_keys(&prod, -1);
     sl_rc updated = update_disks(sl, job, &prod, &failure);
     if (updated == SL_E_CANCELLED)
         return sl_fail_from(err, updated, &failure);
@@ -238,7 +240,6 @@ sl_rc sl_send_as(struct sl *sl, const struct sl_send *job, struct sl_sent *ret, 
             updated = cause.rc;
         }
     }
-    sl_journal_free(SL_TAKE(j));
     /* A dry run must not load the journal, which would send entries. */
     if (job->rotation != NULL && job->dry_run)
         SL_TRY(sl_update_report_rotation(sl_context_os(sl), prod.home, prod.vault, 0,

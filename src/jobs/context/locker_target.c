@@ -24,8 +24,8 @@ bool sl_later_locker_is_writable(const struct sl_vault *v, int locker)
     if (!l->is_later || l->created_here)
         return true;
     if (sl_vault_is_admin_without_trustees(v))
-        return v->locker_identities[locker] != NULL;
-    return l->ready || (v->quorum_bytes == 0 && v->locker_identities[locker] != NULL &&
+        return sl_vault_owns_locker_key(v, locker);
+    return l->ready || (v->quorum_bytes == 0 && sl_vault_owns_locker_key(v, locker) &&
                         sl_member_lockers_follows_chain(v, &l->chain_root));
 }
 

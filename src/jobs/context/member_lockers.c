@@ -33,7 +33,7 @@ static bool holds_key(const struct sl_vault *v, const struct sl_journal_later_lo
 {
     const int locker = sl_vault_find_locker_by_id(v, &l->announced.id, 0);
 
-    return locker >= 0 && v->locker_identities[locker] != NULL;
+    return locker >= 0 && sl_vault_owns_locker_key(v, locker);
 }
 
 static void describe_next_step(const struct sl_vault *v, const struct sl_journal_later_locker *l,

@@ -24,6 +24,7 @@
 #include "context/received.h"
 #include "context/role_changes.h"
 #include "context/set_state.h"
+#include "crypto/scrypt_cache.h"
 #include "format/control_bodies.h"
 #include "format/field_writer.h"
 #include "home/keys.h"
@@ -273,6 +274,15 @@ sl_rc sl_production_open_requiring_role(struct sl *sl, const struct sl_home_at *
     return SL_OK;
 }
 
+void sl_production_wipe_reading_keys(struct sl_production *prod, int kept_locker)
+{
+    if (kept_locker < 0) /* The journal holds what the lockers' keys have decrypted. */
+        sl_journal_free(SL_TAKE(prod->journal));
+    sl_secret_free(SL_TAKE(prod->passphrase));
+    sl_scrypt_cache_wipe();
+    sl_vault_wipe_reading_keys(prod->vault, kept_locker);
+}
+
 void sl_production_clear(struct sl_production *prod)
 {
     sl_journal_free(prod->journal);
@@ -478,6 +488,12 @@ static sl_rc catch_up_with_journal(struct sl *sl, struct sl_production *prod,
     const enum sl_timeout_policy policy = options.policy;
     bool gained_access = false;
 
+    if (prod->vault->keys_wiped) {
+        SL_TRY(load_journal_from_keepers(prod, options, &j, err));
+        SL_TRY(sl_rollback_reconcile(j, prod->home, &prod->reporter, err));
+        *ret = SL_TAKE(j);
+        return SL_OK;
+    }
     for (bool changed = true; changed;) {
         sl_journal_free(SL_TAKE(j));
         SL_TRY(load_journal_with_fallbacks(sl, prod, options, &j, err));

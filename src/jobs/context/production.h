@@ -56,6 +56,11 @@ sl_rc sl_production_open_requiring_role(struct sl *sl, const struct sl_home_at *
  * home. */
 sl_rc sl_production_require_admin(const struct sl_vault *v, struct sl_err *err);
 
+/* For a long command that only writes, and may continue behind a locked screen. Wipes the
+ * passphrase, the keys derived from it, and the keys that sl_vault_wipe_reading_keys() names. The
+ * journal can still be loaded, but the next command applies its changes to the home. */
+void sl_production_wipe_reading_keys(struct sl_production *prod, int kept_locker);
+
 /* Saves the locker keys that `j` grants to this person. If that sets *changed, load it again. */
 sl_rc sl_production_accept_grants(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                                   bool *changed, struct sl_err *err);

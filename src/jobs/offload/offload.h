@@ -56,6 +56,9 @@ struct sl_offload_args {
     const struct sl_reporter *reporter;
     struct sl_home *home;
     const struct sl_vault *vault;
+    /* For the last card, `vault` again: the locker's key is wiped once the earlier rolls have been
+     * searched. Otherwise NULL. */
+    struct sl_vault *wipe_after_search;
     /* A recently loaded journal, or NULL. The first function that needs a journal takes ownership
      * of it. */
     struct sl_journal **journal;

@@ -51,8 +51,8 @@ static sl_rc reverify_reused_packs(struct offload *o, struct sl_err *err)
     struct sl_err cause = { 0 };
     uint32_t verified = 0;
 
-    sl_rc rc = sl_reuse_reverify_packs_reused_by_roll(&args, &o->state.roll, o->state.total_parts,
-                                                      &verified, &cause);
+    sl_rc rc = sl_reuse_reverify_packs_reused_by_roll(&args, o->state.last_part,
+                                                      o->state.total_parts, &verified, &cause);
     o->not_reverified = ~verified;
     /* A keeper that was unreachable when the packs were first reused may be back now. */
     o->state.reused_unverified &= ~verified;
@@ -102,6 +102,8 @@ sl_rc sl_offload_find_reusable_files(struct offload *o, struct sl_err *err)
 
     if (o->args->journal != NULL) /* Free the journal, because the pack buffers need its memory. */
         sl_journal_free(SL_TAKE(*o->args->journal));
+    if (o->args->wipe_after_search != NULL && o->args->proxy_run == NULL)
+        sl_vault_wipe_reading_keys(o->args->wipe_after_search, -1);
     return rc;
 }
 

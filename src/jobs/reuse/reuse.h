@@ -96,7 +96,9 @@ SL_OWNED(reuse)
 
 /* Verifies everything that a roll's first `parts` parts, and any further parts present, reuse. Sets
  * *verified_keepers to the keepers (bit i: keeper i) that hold all of it, or to none if the roll is
- * not found. Fails if the journal cannot be read or the user asks to stop. */
+ * not found. Fails if the journal cannot be read or the user asks to stop. Without the locker's
+ * key, the roll is recognised by `last_part`, the hash of the last of those parts. */
 sl_rc sl_reuse_reverify_packs_reused_by_roll(const struct sl_reuse_args *args,
-                                             const struct sl_id *roll, uint64_t parts,
-                                             uint32_t *verified_keepers, struct sl_err *err);
+                                             const uint8_t last_part[SL_SHA256_BYTES],
+                                             uint64_t parts, uint32_t *verified_keepers,
+                                             struct sl_err *err);

@@ -5,6 +5,8 @@
  * content was already compared with the card, and a shard with a valid tag is the same one that was
  * compared.
  */
+#include <string.h>
+
 #include "audit/verify.h"
 #include "reuse/internal.h"
 
@@ -96,8 +98,9 @@ static sl_rc verify_reused_packs(const struct sl_reuse_args *args, struct sl_jou
 }
 
 sl_rc sl_reuse_reverify_packs_reused_by_roll(const struct sl_reuse_args *args,
-                                             const struct sl_id *roll, uint64_t parts,
-                                             uint32_t *verified_keepers, struct sl_err *err)
+                                             const uint8_t last_part[SL_SHA256_BYTES],
+                                             uint64_t parts, uint32_t *verified_keepers,
+                                             struct sl_err *err)
 {
     const struct sl_reporter quiet = { .ctx = args->reporter->ctx,
                                        .is_cancelled = args->reporter->is_cancelled };
@@ -106,9 +109,10 @@ sl_rc sl_reuse_reverify_packs_reused_by_roll(const struct sl_reuse_args *args,
     *verified_keepers = 0;
     SL_TRY(sl_journal_load_with_home(args->home, args->vault, false, SL_TIMEOUT_SKIP_SLOW, &quiet,
                                      &j, err));
-    for (size_t i = 0; i < j->roll_count; i++) {
+    for (size_t i = 0; i < sl_journal_trusted_roll_count(j); i++) {
         const struct sl_roll r = sl_journal_roll_at(j, i);
-        if (sl_id_equal(&r.id, roll) && r.part_count >= parts)
+        if (r.part_count >= parts && (sl_id_equal(&r.id, &args->roll) ||
+                                      memcmp(r.last_part_hash, last_part, SL_SHA256_BYTES) == 0))
             return verify_reused_packs(args, j, &r, verified_keepers, err);
     }
     return sl_journal_io_status(j, err);

@@ -89,6 +89,8 @@ struct sl_vault {
     struct sl_locker_info lockers[SL_LOCKERS_MAX];
     /* NULL for lockers that this home cannot read */
     struct sl_age_identity *locker_identities[SL_LOCKERS_MAX];
+    /* See sl_vault_wipe_reading_keys(). */
+    bool keys_wiped, locker_key_wiped[SL_LOCKERS_MAX];
     struct sl_later_locker later[SL_LOCKERS_MAX]; /* by index; these are not in the vault file */
     /* all later lockers that the home knows, even those that are not in `lockers` */
     struct sl_later_locker *remembered_lockers;
@@ -114,6 +116,12 @@ struct sl_vault {
 sl_rc sl_vault_new(struct sl_vault **ret, struct sl_err *err);
 void sl_vault_free(struct sl_vault *v); /* wipes the keys */
 SL_OWNED(vault)
+
+/* Wipes the owner's key, and the key of every locker but `kept_locker` (-1: all). The vault can
+ * still write rolls and read the journal, but it can no longer be saved. */
+void sl_vault_wipe_reading_keys(struct sl_vault *v, int kept_locker);
+/* Returns whether the home has this locker's key, even if it was wiped from memory. */
+bool sl_vault_owns_locker_key(const struct sl_vault *v, int locker);
 
 /* Convert a vault to and from its line-based text (docs/format/vault.md). The text and its keys are
  * only ever in guarded memory. */

@@ -5,6 +5,7 @@
  * last because it may contain spaces. Identities use age's own format, so that `age -d` and `grep`
  * can extract them without Safelight (docs/editor/recover.md).
  */
+#include <assert.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -52,6 +53,25 @@ void sl_vault_free(struct sl_vault *v)
     /* The address of the network proxy may contain a password. */
     sl_wipe(v->net.proxy, sizeof v->net.proxy);
     free(v);
+}
+
+void sl_vault_wipe_reading_keys(struct sl_vault *v, int kept_locker)
+{
+    v->keys_wiped = true;
+    sl_age_identity_free(SL_TAKE(v->person));
+    sl_secret_free(SL_TAKE(v->text_sign_key.bytes));
+    for (int i = 0; i < (int)v->locker_count; i++) {
+        if (i == kept_locker || v->locker_identities[i] == NULL)
+            continue;
+        sl_age_identity_free(SL_TAKE(v->locker_identities[i]));
+        v->locker_key_wiped[i] = true;
+    }
+    sl_wipe_stack_deep();
+}
+
+bool sl_vault_owns_locker_key(const struct sl_vault *v, int locker)
+{
+    return v->locker_identities[locker] != NULL || v->locker_key_wiped[locker];
 }
 
 int sl_vault_find_locker(const struct sl_vault *v, const char *alias)
@@ -186,6 +206,7 @@ sl_rc sl_vault_encode(const struct sl_vault *v, struct sl_secret **ret, struct s
 {
     SL_AUTO_FREE(secret) *buffer = NULL;
 
+    assert(!v->keys_wiped); /* Saving such a vault would destroy the keys on the disk. */
     SL_TRY(sl_secret_new_zeroed(SL_VAULT_TEXT_MAX, &buffer, err));
     struct sl_buf text = sl_buf_fixed(sl_secret_fill(buffer), SL_VAULT_TEXT_MAX);
     struct sl_writer writer = sl_writer_to(&text, NULL);

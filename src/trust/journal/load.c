@@ -280,7 +280,8 @@ sl_rc sl_journal_load_with_state(const struct sl_os *os, const struct sl_vault *
      * that error, and blames no keeper. */
     SL_TRY(sl_journal_final_status(j, build_entry_tables(j, state, thorough, reporter, err), err));
     SL_TRY(build_views(j, thorough, err));
-    if (state->home != NULL && state->mail == NULL && !state->offline)
+    /* Without the owner's key, a grant cannot be tested before it is saved (SESSION-10). */
+    if (state->home != NULL && state->mail == NULL && !state->offline && !v->keys_wiped)
         sl_remembered_save_control_entries(j, state->home, reporter);
     /* Close the extra connections, which would occupy memory that packs need. */
     if (v->net.low_memory)
