@@ -9,6 +9,7 @@ import { icon } from "../common/icons";
 import { _ } from "../common/language";
 import { small, wrong } from "../ui/core/parts";
 import { within } from "../ui/core/screen";
+import { session } from "../ui/core/session";
 import { amount, named, say } from "../ui/core/text";
 import { FRAME_FILE, SOUND_FILE, VIDEO_FILE } from "../ui/footage/extensions";
 import { dropFolder, type Folder, folders } from "./folders";
@@ -131,8 +132,11 @@ export function cardListing() {
     const shown = (clips.length > 0 ? clips : files).map((file) =>
         ({ path: pathOnCard(file), file })).sort((a, b) => a.path < b.path ? -1 : 1);
     const missing = card?.unlisted?.unreadable ?? [];
-    return [wrong(missing.length > 0 &&
-        _("The browser cannot read these files, so the card will not be safe:")),
+    const unreadable = wrong(missing.length > 0 &&
+        _("The browser cannot read these files, so the card will not be safe:"));
+    if (session.key === undefined)
+        return [unreadable, small(_("Unlock Safelight to see the names of the clips."))];
+    return [unreadable,
     make("ul card-names", { id: "card-names", tabindex: 0, "aria-label": _("Names on the card") },
         missing.slice(0, NAMES_SHOWN).map((path) => make("li bad", {}, named(path), icon("x"))),
         shown.slice(0, NAMES_SHOWN).map(({ path, file }) =>

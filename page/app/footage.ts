@@ -63,8 +63,8 @@ function dropFetched() {
 
 /** Restores a clip into memory. */
 export async function fetchClip(file: StoredFile, key: Key,
-    state: ClipFetch): Promise<FetchedClip> {
-    const begun = state.begun = await begin("fetch-clip", { what: file.path }, key);
+    state: ClipFetch, fields = {}): Promise<FetchedClip> {
+    const begun = state.begun = await begin("fetch-clip", { what: file.path, ...fields }, key);
     const answer = await ending(begun);
     const bytes = Object.entries(hostRun(begun)?.kept ?? {}).find(([path, one]) =>
         path.startsWith("/tmp/clip/") && one.length === file.bytes)?.[1];

@@ -14,13 +14,16 @@ import { details, trouble } from "../ui/core/messages";
 import { big, heading, soft, wrong } from "../ui/core/parts";
 import { type Back, BACK, question, show, within } from "../ui/core/screen";
 import { amount, named, say } from "../ui/core/text";
+import { world } from "../ui/core/world";
 import { type StoredFile } from "../ui/footage/reader";
 import { notEncrypted } from "../ui/footage/save";
 import { keeperReport } from "../ui/footage/save_results";
+import { noteStoppedWork } from "../ui/shell/lock";
 import { type ClipFetch, clipLimits, fetchClip, type FetchedClip, fetchProgress } from "./footage";
 import { stayAwake } from "./guard";
 import { addJobs } from "./job_table";
 import { askOffline } from "./offline";
+import { mayWrite } from "./runner";
 
 addJobs({
     "clip-piece": { is: ["READS"], words: ["split", "--size={size}", "--piece={piece}",
@@ -28,24 +31,43 @@ addJobs({
     "verify-pieces": { is: ["READS"], words: ["split", "--verify={upload}", "--", "{what}"] },
 });
 
+/** A job with these fields continues behind the lock, like a save to a disk. */
+const DOWNLOAD = { download: "yes" };
+
+function download(blob: Blob, name: string) {
+    save(new Blob([blob], { type: "application/octet-stream" }), name);
+}
+
 /**
- * Shows the progress of a job that is not shared.
+ * Shows the progress of a job that is not shared. If the page locks meanwhile, the browser gets
+ * the file at once, or never: decrypted footage must not wait behind the lock.
+ * @param name of that file
  * @param work sets `state.begun`
  * @returns exit 130: the user stopped it
  */
-async function withProgress(clip: StoredFile, work: (state: ClipFetch) => Promise<FetchedClip>) {
+async function withProgress(name: string, work: (state: ClipFetch) => Promise<FetchedClip>) {
     const state: ClipFetch = {};
-    const release = stayAwake();
-    show("downloading", () => [heading(named(clip.name)), fetchProgress(state.begun),
+    const release = stayAwake(), { session } = world;
+    show("downloading", () => [heading(named(name)), fetchProgress(state.begun),
         button("stop", _("Stop for now"), () => host.post("/stop", { run: state.begun?.run }))]);
-    return within(work(state).finally(release));
+    return within(work(state).finally(release).then((answer) => {
+        if (world.session === session)
+            return answer;
+        if (answer.exit === 0 && answer.blob && mayWrite())
+            download(answer.blob, name);
+        else
+            noteStoppedWork();
+        return answer;
+    }));
 }
 
 function runOnClip(clip: StoredFile, job: "clip-piece" | "verify-pieces", fields: JobFields,
-    key: Key) {
-    return withProgress(clip, async (state) => {
-        const begun = state.begun = await begin(job, { what: clip.path, ...fields }, key);
-        return { ...await ending(begun), blob: await host.outputOf(begun) };
+    key: Key, name = clip.name) {
+    return withProgress(name, async (state) => {
+        const begun = state.begun = await begin(job, { what: clip.path, ...fields, ...DOWNLOAD },
+            key);
+        const answer = await ending(begun), made = await host.outputOf(begun);
+        return { ...answer, blob: fields.upload instanceof Blob ? fields.upload : made };
     });
 }
 
@@ -61,7 +83,7 @@ async function handToBrowser(answer: FetchedClip, name: string): Promise<boolean
     }
     if (await askOffline() === BACK) // the computer may have gone online meanwhile
         return false;
-    save(new Blob([answer.blob], { type: "application/octet-stream" }), name);
+    download(answer.blob, name);
     return true;
 }
 
@@ -91,7 +113,7 @@ async function downloadPieces(clip: StoredFile, key: Key): Promise<FetchedClip |
             return undefined;
         if (typeof chosen === "number") {
             const piece = await runOnClip(clip, "clip-piece",
-                { size: clipLimits.pieceBytes, piece: chosen }, key);
+                { size: clipLimits.pieceBytes, piece: chosen }, key, nameOfPiece(chosen));
             if (await handToBrowser(piece, nameOfPiece(chosen)))
                 saved.add(chosen);
             continue;
@@ -100,7 +122,7 @@ async function downloadPieces(clip: StoredFile, key: Key): Promise<FetchedClip |
         const blob = new Blob(chosen.sort((a, b) => numberOf(a) - numberOf(b)));
         const answer = await runOnClip(clip, "verify-pieces", { upload: blob }, key);
         refused = answer.exit === 4 ? answer : undefined;
-        if (!refused && await handToBrowser({ ...answer, blob }, clip.name))
+        if (!refused && await handToBrowser(answer, clip.name))
             return answer;
     }
 }
@@ -115,7 +137,7 @@ export async function downloadClip(clip: StoredFile, key: Key) {
         await askOffline() === BACK)
         return;
     const answer = inPieces ? await downloadPieces(clip, key)
-        : await withProgress(clip, (state) => fetchClip(clip, key, state));
+        : await withProgress(clip.name, (state) => fetchClip(clip, key, state, DOWNLOAD));
     if (answer && (inPieces || await handToBrowser(answer, clip.name)))
         await question("downloaded", (done) => [
             heading(say(_("The browser is saving %s"), clip.name)),

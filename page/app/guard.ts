@@ -10,7 +10,7 @@ import { show } from "../ui/core/screen";
 import { keepWakeLock, type WakeLockHolder } from "../ui/core/wake_lock";
 import { lockNow } from "../ui/shell/lock";
 import { canWriteFolders } from "./folders";
-import { awaitsVerdict, isWorking } from "./jobs";
+import { isWorking, stopWaitingRuns } from "./jobs";
 import { isPractice } from "./practice/mode";
 import { engineProblem } from "./runner";
 
@@ -38,16 +38,14 @@ function isBusy() {
 
 /**
  * Called every second, and with each click or key. The click that wakes a laptop comes too late.
- * Every screen locks, whatever it holds. Only a card's backup, a playing clip and the preparation
- * of a download delay that. The lock would stop a download, unlike a save to a disk.
+ * Every screen locks, whatever it holds. Only a playing clip delays that.
  */
 export function guardWork(touched: boolean) {
-    const playing = isClipPlaying();
-    const needed = guard.holders > 0 || awaitsVerdict();
-    const idle = Math.abs(Date.now() - guard.touched) > IDLE_MS && !needed; // a clock can go back
-    if (touched || playing || needed || idle)
+    const idle = Math.abs(Date.now() - guard.touched) > IDLE_MS; // a clock can go back
+    if (touched || isClipPlaying() || idle)
         guard.touched = Date.now();
     keepWakeLock(guard, isBusy());
+    stopWaitingRuns();
     if (idle)
         lockNow();
 }

@@ -12,6 +12,7 @@ import { folders } from "./folders";
 import { homeFor, keepMemoryHome, memoryHomeFiles, memoryOwners } from "./homes";
 import { type Job, jobTable, mayUseKeptListings } from "./job_table";
 import { dropListings } from "./kept_journal";
+import { hiddenWork, noteProgress, stopIfWaiting, stopRun } from "./locked_runs";
 import { closeKey, type OpenKey, openKeyAt, openKeyState } from "./open_key";
 import { isPractice } from "./practice/mode";
 import { type CommandResult, startCommand } from "./runner";
@@ -34,6 +35,10 @@ export interface AppRun extends Run {
     /** Whoever unlocks this key sees the run again after a lock. */
     owner: string;
     session: number;
+    /** The lock neither stops it nor hides it from the code that waits for it. */
+    outlastsLock: boolean;
+    /** When it started, last made progress, or was told to stop. */
+    movedAt: number;
     disk64: string;
     command?: ReturnType<typeof startCommand>;
     done?: Promise<void>;
@@ -127,6 +132,8 @@ function noteLine(one: AppRun, line: string) {
     if (told.step || told.verdict)
         noteCardEvent(one, told);
     if (told.task !== undefined)
+        noteProgress(one, line);
+    if (told.task !== undefined)
         one[one.verdict ? "later_progress" : "progress"] = line;
     else if (told.verdict !== undefined)
         Object.assign(one, { verdict: line, verdict_s: Math.floor(Date.now() / 1000) });
@@ -143,7 +150,8 @@ function noteLine(one: AppRun, line: string) {
 function noteEnd(one: AppRun, end: CommandResult) {
     keepMemoryHome(one.key, end.kept, end.removed);
     Object.assign(one, {
-        ended: true, ended_s: Math.floor(Date.now() / 1000), kept: end.kept, command: undefined,
+        ended: true, ended_s: Math.floor(Date.now() / 1000), command: undefined,
+        kept: one.shared ? undefined : end.kept, // They may include a key folder's files.
         answer: end.crash ? JSON.stringify({ exit: -1, crash: end.crash }) : end.stdout,
     });
     one.onReply?.();
@@ -152,7 +160,7 @@ function noteEnd(one: AppRun, end: CommandResult) {
     if (one.is.includes("UNLOCKS") && end.exit === 0 && one.session === jobs.session)
         for (const other of jobs.runs.values())
             if (other.shared && other.owner === one.owner)
-                other.session = jobs.session;
+                Object.assign(other, { session: jobs.session, behind_lock: false });
     noteChange();
 }
 
@@ -204,7 +212,8 @@ function startRun(asked: RouteRequest, input: string) {
         files[RUN_FILE] = asked.text;
     const one: AppRun = {
         run: ++jobs.begun, errand: asked.errand, is: job.is, shared: job.is.includes("SHARED"), key,
-        owner: memoryOwners().get(key) ?? key,
+        owner: memoryOwners().get(key) ?? key, movedAt: performance.now(),
+        outlastsLock: job.is.includes("CARD") || Boolean(asked.download),
         session: jobs.session, name: fieldText(asked.roll || asked.what || ""),
         disk64: asked.disk || asked.place || "", ended: false, stopped: false, state: "running",
         ended_s: 0, progress: "", warnings: [], warnings_omitted: 0, steps: [],
@@ -261,6 +270,7 @@ function hostState() {
     return {
         session: jobs.session, plugs: world.plugs, volume_changes: 0, windows: 1,
         warnings: jobs.warnings.splice(0), warnings_omitted: 0, working: isWorking("SHARED"),
+        hidden_work: hiddenWork([...jobs.runs.values()]),
         practice: !isPractice && !isWorking("SHARED"), // It reloads the page.
         runs: runs.map((one) => ({ ...one, command: undefined, done: undefined, kept: undefined,
             answer: undefined })),
@@ -290,11 +300,7 @@ const ROUTES: Record<string, (fields: RouteRequest, input: string) => unknown> =
     "/lock": endSession, "/exchange": exchange,
     "/write": onRun((one, input) => one.command?.write(input)),
     "/forget": onRun((one) => one.ended && jobs.runs.delete(one.run)),
-    "/stop": onRun((one) => {
-        if (!one.stopped) // a second Ctrl-C would end it before it has said what is kept
-            one.command?.stop();
-        one.stopped = true;
-    }),
+    "/stop": onRun(stopRun),
 };
 
 /** @param input for the command */
@@ -325,24 +331,31 @@ export function isWorking(...flags: string[]) {
         flags.some((flag) => one.is.includes(flag)));
 }
 
-export function awaitsVerdict() {
-    return [...jobs.runs.values()].some((one) => !one.ended && !one.verdict &&
-        (one.is.includes("CARD") || one.is.includes("GUIDED")));
+export function stopWaitingRuns(limitMs?: number) {
+    jobs.runs.forEach((one) => stopIfWaiting(one, limitMs));
 }
 
 export function isPausedOnline() {
     return [...jobs.runs.values()].some((one) => !one.ended && one.state === "online");
 }
 
-/** Shared runs go on, unseen. The others are stopped, and their workers take their keys along. */
-function endSession() {
-    for (const one of jobs.runs.values())
-        if (!one.shared || one.superseded) {
-            one.command?.stop();
-            jobs.runs.delete(one.run);
-        }
+/** Backups stay visible, and other shared runs go on unseen. The rest are stopped. */
+function lockRun(one: AppRun) {
+    one.behind_lock ||= !one.ended;
+    if (one.behind_lock && one.outlastsLock && !(one.ended && one.superseded)) {
+        one.session = jobs.session;
+    } else if (!one.shared || one.superseded) {
+        stopRun(one);
+        one.done?.then(() => jobs.runs.delete(one.run));
+    }
+}
+
+/** With `stop`, no command keeps its key. */
+function endSession(asked: RouteRequest) {
     closeKey(openKeyState().key);
     jobs.session++;
     jobs.warnings = [];
+    jobs.runs.forEach(lockRun);
+    stopWaitingRuns(asked.stop ? 0 : undefined);
     return 200;
 }

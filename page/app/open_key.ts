@@ -15,7 +15,10 @@ export interface OpenKey {
 }
 
 function close(state: { key?: OpenKey }) {
-    state.key?.scrypt.wipe();
+    if (state.key) { // A command that outlasts the lock still refers to this object.
+        state.key.scrypt.wipe();
+        state.key.passphrase = "";
+    }
     state.key = undefined;
     dropKeptJournalAtLock();
 }

@@ -250,7 +250,7 @@ async function sendAnswer(worker: Worker, question: number, pending: unknown) {
 }
 
 function startWorker(request: CommandRequest, lostLargeFile: () => void) {
-    const { args, input = "", interactive = false, files = {}, onLine, onState } = request;
+    const { args, interactive = false, files = {}, onLine, onState } = request;
     const output = {
         stdout: new CommandOutput((line) => onLine?.(line, "stdout"), Infinity),
         stderr: new CommandOutput((line) => onLine?.(line, "stderr"), STDERR_KEPT),
@@ -318,7 +318,9 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
             if (data.question)
                 sendAnswer(worker, data.question, answer);
         };
-        worker.postMessage({ type: "input", text: input, ends: !interactive });
+        worker.postMessage({ type: "input", text: request.input ?? "", ends: !interactive });
+        if (interactive) // It has the passphrase, and such a command never starts again.
+            delete request.input;
         if (engine.safeBrowsingOff)
             worker.postMessage({ type: "confirm" });
         worker.postMessage({ type: "start", module, args, files, folders });

@@ -16,6 +16,7 @@ import { keepWakeLock, type WakeLockHolder } from "../ui/core/wake_lock";
 import { world } from "../ui/core/world";
 import { addRemoteKeeper } from "../ui/keepers/remote_keeper";
 import { takeDroppedFiles } from "../ui/people/drop";
+import { showLockScreen } from "../ui/shell/lock";
 import { openKey } from "../ui/shell/open";
 import { goHome, goTo } from "../ui/shell/places";
 import { onActivity, startShell } from "../ui/shell/shell";
@@ -54,7 +55,9 @@ async function firstScreen() {
     await question("moment", (done) => [isKnown() && done(), heading(_("One moment."))]);
     const hasCard = world.disks.some((disk) => disk.card) ||
         world.runs.some((one) => one.errand === "offload" || one.errand === "guided-offload");
-    if (writers().some((key) => key.clicked || hasCard) &&
+    if (world.runs.some((one) => one.behind_lock))
+        showLockScreen();
+    else if (writers().some((key) => key.clicked || hasCard) &&
         await openKey({ among: writers }) !== BACK)
         goTo("backup");
     else

@@ -16,6 +16,7 @@ export const standardInput = {
         const all = new Uint8Array(this.waiting.length + more.length);
         all.set(this.waiting);
         all.set(more, this.waiting.length);
+        [this.waiting, more].forEach((copied) => copied.fill(0));
         this.waiting = all;
         this.ended = this.ended || ends;
         this.changed.raise();

@@ -13,7 +13,7 @@ import { SYSTEM_SENTENCES } from "../messages/system";
 import { type Answer } from "./answers";
 import { button } from "./controls";
 import { big, folded, heading } from "./parts";
-import { question, type View } from "./screen";
+import { question, stage, type View } from "./screen";
 import { lockerContents, personName } from "./terms";
 import { plain, say } from "./text";
 
@@ -35,6 +35,13 @@ const SENTENCES: Sentences = { ...BACKUP_SENTENCES, ...FOOTAGE_SENTENCES, ...KEE
 /** Further messages of one kind are folded, so that they cannot bury another kind. */
 const SHOWN_OF_A_KIND = 4;
 
+/** A backup's messages appear behind the lock too. Their other values may name clips or people. */
+const SHOWN_WHEN_LOCKED = ["keeper", "keepers", "others", "wanted", "roll", "speed"];
+
+function isLocked() {
+    return stage.name === "locked";
+}
+
 function withCauses(message: Message | undefined): Message[] {
     return message ? [message, ...withCauses(message.cause)] : [];
 }
@@ -54,6 +61,8 @@ export function needsPassphrase(answer: Answer) {
 
 /** A full path may mean nothing to the user, but a keeper's address is there to be checked. */
 function shortValue(name: string, value: string | number = "?") {
+    if (isLocked() && typeof value === "string" && !SHOWN_WHEN_LOCKED.includes(name))
+        return "…";
     return name !== "address" && typeof value === "string" && value[0] === "/"
         ? value.split("/").filter(Boolean).pop() ?? value : value;
 }
@@ -93,6 +102,8 @@ function unknownMessage() {
 
 /** The program's own English text, closed until the user asks for it. */
 export function details(sentences: (string | undefined)[]): Content {
+    if (isLocked() && sentences.some(Boolean))
+        return folded(_("Details"), make("p", {}, _("Unlock Safelight to read the details.")));
     return sentences.some(Boolean) && folded(_("Details"), [...new Set(sentences)].map((text) =>
         text && make("p said", { lang: "en", dir: "ltr" },
             text.split("\n").map(plain).join("\n"))));

@@ -10,7 +10,7 @@ import { answerOf } from "./jobs";
 import { draw, pause, stage } from "./screen";
 import { session } from "./session";
 import { collectNews } from "./warnings";
-import { type Run, world } from "./world";
+import { type HiddenWork, type Run, world } from "./world";
 
 /** The reply to /state. */
 export interface HostState {
@@ -19,6 +19,7 @@ export interface HostState {
     volume_changes: number;
     windows: number;
     working: boolean;
+    hidden_work: HiddenWork;
     guided?: boolean;
     practice?: boolean;
     no_mount?: boolean;
@@ -66,6 +67,7 @@ export async function poll() {
     Object.assign(world, { session: state.session, plugs: state.plugs, windows: state.windows,
         volumeChanges: state.volume_changes, guided: state.guided, noMount: state.no_mount,
         noRemoteKeepers: state.no_remote_keepers, working: state.working,
+        hiddenWork: state.hidden_work,
         hasPractice: state.practice, runs: state.runs.sort((a, b) => a.run - b.run) });
     for (const one of world.runs)
         one.steps ??= one.step ? [answerOf<Step>(one.step)] : [];

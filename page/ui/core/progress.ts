@@ -38,6 +38,11 @@ export function keepInFrontNote() {
         small(_("Keep this page in front, or the laptop may go to sleep."));
 }
 
+export function whoStopped(one: Run) {
+    return one.stopped_by_lock ? _("It was stopped while Safelight was locked, to protect your key.")
+        : _("You have stopped it.");
+}
+
 export function stopButton(one: Partial<Pick<Run, "run" | "stopped">>, clicked?: () => unknown) {
     const stop = () => {
         clicked?.();

@@ -61,6 +61,10 @@ export interface Run {
     ended: boolean;
     ended_s: number;
     stopped: boolean;
+    /** It was stopped because it had a key behind the lock. */
+    stopped_by_lock?: boolean;
+    /** It was running at a lock, and its key has not been unlocked since. */
+    behind_lock?: boolean;
     pulled?: boolean;
     superseded?: boolean;
     /** The newest line of progress, for progressOf(). */
@@ -85,6 +89,9 @@ export interface Run {
     warnings_omitted: number;
 }
 
+/** Whether a job that the lock hides still has its key, or was stopped for that reason. */
+export type HiddenWork = "" | "has-key" | "stopped";
+
 export const world = {
     /** The host's number for the session. It changes with each lock. */
     session: 0,
@@ -99,6 +106,7 @@ export const world = {
     ended: false,
     /** A long job is running, perhaps behind the lock. */
     working: false,
+    hiddenWork: "" as HiddenWork,
     runs: [] as Run[],
     disks: [] as Disk[],
     unmounted: [] as UnmountedDisk[],

@@ -12,7 +12,7 @@ import { details, failedWith, hasKind, problemOf } from "../core/messages";
 import { big, progressRow, small, soft, tile, warning } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
 import { poll } from "../core/poll";
-import { stopButton, timeLeft } from "../core/progress";
+import { stopButton, timeLeft, whoStopped } from "../core/progress";
 import { moment, within } from "../core/screen";
 import { session } from "../core/session";
 import { amount, listed, named, say } from "../core/text";
@@ -116,7 +116,7 @@ function whyNotSaved(one: Run, answer: Restored, path?: string) {
     const isFrom = (...kinds: string[]) => [answer.error_message, ...warningsOf(one)]
         .some((said) => said?.values?.keeper === undefined && hasKind(said, ...kinds));
     if (one.stopped)
-        return big(_("You have stopped it."));
+        return big(whoStopped(one));
     if (isFrom("disk-full"))
         return cause("full", _("The disk is full. Free some space, or save to another disk."));
     if (isFrom("disk-gone") || (![4, 6].includes(answer.exit) && failedWith(answer, "not-found")))

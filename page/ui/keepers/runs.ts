@@ -14,7 +14,7 @@ import { type Key } from "../core/keys";
 import { problemOf } from "../core/messages";
 import { big, progressRow, small, soft, warning } from "../core/parts";
 import { poll } from "../core/poll";
-import { stopButton, timeLeft } from "../core/progress";
+import { stopButton, timeLeft, whoStopped } from "../core/progress";
 import { BACK, moment, within } from "../core/screen";
 import { facts, listed, percent, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
@@ -146,7 +146,7 @@ function outcomeOf(one: Run, answer: Answer & Filled): JobOutcome {
     if (answer.exit !== 0 && !(answer.exit === 7 && unverified && world.choosesDisks))
         return { complete: false,
             title: isUpdate ? _("The disk is not up to date") : _("The work was not finished"),
-            text: [one.stopped ? big(_("You have stopped it.")) : problemOf(answer),
+            text: [one.stopped ? big(whoStopped(one)) : problemOf(answer),
                 one.errand !== "send" && soft(_("A repair continues where this work stopped."))] };
     if (one.errand === "send")
         return { complete: true, title: _("The waiting data was sent"),

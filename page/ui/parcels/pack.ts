@@ -11,6 +11,7 @@ import { type JobFields, resultOf, run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { details, failedWith, problemText } from "../core/messages";
 import { big, heading, pageHead, warning, wrong } from "../core/parts";
+import { whoStopped } from "../core/progress";
 import { type Back, BACK, moment, question } from "../core/screen";
 import { amount, facts, say } from "../core/text";
 import { warningNotes, warningsOf } from "../core/warnings";
@@ -147,7 +148,7 @@ export async function followPacking(started: Run) {
             : _("The work was not finished"),
         hasParcels && facts(packedFacts(answer), say(_("Series %s"), answer.series)),
         button("done", _("Continue"), done, "main")),
-        one.stopped && answer.exit !== 0 ? warning(_("You have stopped it."))
+        one.stopped && answer.exit !== 0 ? warning(whoStopped(one))
             : packingProblem(answer),
         hasParcels && deliverySteps(one),
         answer.exit !== 0 || answer.early_rolls_left > 0

@@ -13,6 +13,7 @@ import { details, failedWith, problemOf, problemText } from "../core/messages";
 import { big, heading, pageHead, warning, wrong } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { poll } from "../core/poll";
+import { whoStopped } from "../core/progress";
 import { BACK, question, show, within } from "../core/screen";
 import { session } from "../core/session";
 import { amount, facts, say } from "../core/text";
@@ -40,7 +41,7 @@ function receivedView(one: Run, answer: ReceiveAnswer, done: (next: "more" | "fo
     const more = (text: string, kind: string) => button("more", text, () => done("more"), kind);
     if (rolls === undefined || answer.code === "missing")
         return [heading(_("The parcels were not received")),
-            wrong(one.stopped ? _("You have stopped it.") : problemText(answer)),
+            wrong(one.stopped ? whoStopped(one) : problemText(answer)),
             warningNotes(answer), details([answer.error]), more(_("Try again"), "main"),
             allCodes(answer)];
     const hasFootage = rolls.some((roll) => roll.arrived_packs > 0);

@@ -14,7 +14,7 @@ import { type Key } from "../core/keys";
 import { failedWith, problemOf } from "../core/messages";
 import { big, progressRow, small, soft } from "../core/parts";
 import { poll } from "../core/poll";
-import { stopButton, timeLeft } from "../core/progress";
+import { stopButton, timeLeft, whoStopped } from "../core/progress";
 import { go, pause, within } from "../core/screen";
 import { facts, listed, percent, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
@@ -94,7 +94,7 @@ function resultCard(one: Run, answer: AnswerOf<"update-disks">) {
         text: [complete
             ? unverified && soft(verifier, " ",
                 _("Eject the disk before you unplug it. Otherwise files may be incomplete."))
-            : [one.stopped ? big(_("You have stopped it."))
+            : [one.stopped ? big(whoStopped(one))
                 : answer.exit !== 0 && problemOf(answer),
             soft(_("You can continue later. The unfinished part then starts again."))],
         warningNotes(one, "keeper-cached", ...complete ? ["keeper-unreachable"] : [])],

@@ -1,19 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Locking. The host ends its session, on request or after ten minutes without activity, and the
-// page then discards its own.
+// page then discards its own. A running backup needs no reading key, and stays on the screen.
 
+import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { button } from "../core/controls";
+import { lockedBackupView } from "../backup/backup";
+import { actions, button } from "../core/controls";
 import { host } from "../core/host";
-import { big, heading, tile, warning } from "../core/parts";
+import { big, heading, soft, tile, warning } from "../core/parts";
 import { poll } from "../core/poll";
-import { go, show, stage, type View } from "../core/screen";
+import { draw, go, show, stage, type View, within } from "../core/screen";
 import { discardSession, session } from "../core/session";
+import { unlock } from "../core/unlock";
 import { world } from "../core/world";
-import { openFilm } from "./open";
-import { goHome, goOutside } from "./places";
+import { openFilm, useKey } from "./open";
+import { goHome, goOutside, goTo } from "./places";
 import { startView } from "./start";
+
+/** A locked page locks again every ten minutes, so this cannot belong to the session. */
+const locked = { keyId: undefined as string | undefined, hasStoppedWork: false };
 
 export async function lockNow() {
     await host.post("/lock", {});
@@ -28,12 +34,64 @@ export function endSessionWith(name: string, view: View) {
     });
 }
 
-export function showLocked() {
-    const hadKey = session.key !== undefined;
-    if (stage.name === "start")
-        return endSessionWith("start", startView);
-    return endSessionWith("locked", () => [tile("lock"), heading(_("Safelight is locked")),
+export function isBackingUpBehindLock() {
+    return world.runs.some((one) => one.behind_lock && !one.ended);
+}
+
+/** For work that the host does not report. */
+export function noteStoppedWork() {
+    locked.hasStoppedWork = true;
+    draw();
+}
+
+/** Asks only for the passphrase, if the key that was locked is still there. */
+async function unlockForBackup() {
+    const file = world.keys.find((one) => one.id === locked.keyId);
+    if (file === undefined)
+        return openFilm();
+    const key = await unlock(file);
+    if (key === undefined)
+        return showLockScreen();
+    useKey(key);
+    await within(poll());
+    return goTo("backup");
+}
+
+function hiddenWorkNote() {
+    const stop = () => host.post("/lock", { stop: true }).then(poll);
+    if (world.hiddenWork === "has-key")
+        return make("div stack", { id: "key-in-use" },
+            soft(_("Running work, such as a save, keeps your key until it ends or has to wait.")),
+            actions(button("stop-work", _("Stop it, and lock everything"), stop)));
+    return (world.hiddenWork === "stopped" || locked.hasStoppedWork) &&
+        make("div", { id: "work-stopped" }, warning(
+            _("Your work was stopped before it finished. Unlock Safelight to continue it.")));
+}
+
+function lockedView() {
+    const backup = lockedBackupView();
+    if (backup)
+        return [make("div row", { id: "lock-row" }, tile("lock"),
+            make("b grow", {}, _("Safelight is locked")),
+            button("switch-key", _("Use another key"),
+                () => goOutside(() => openFilm({ always: true })), "link"),
+            button("on", _("Unlock"), () => goOutside(unlockForBackup))), backup, hiddenWorkNote()];
+    return [tile("lock"), heading(_("Safelight is locked")),
         big(_("Nothing is lost. You need your passphrase or recovery phrase to continue.")),
         world.working && warning(_("Your work is still running. Keep this page in front.")),
-        button("on", _("Continue"), () => hadKey ? goOutside(openFilm) : goHome(), "main")]);
+        hiddenWorkNote(),
+        button("on", _("Continue"), () => locked.keyId ? goOutside(openFilm) : goHome(), "main")];
+}
+
+export function showLockScreen() {
+    show("locked", lockedView);
+}
+
+export function showLocked() {
+    if (stage.name !== "locked")
+        Object.assign(locked, { keyId: session.key?.id, hasStoppedWork: false });
+    if (stage.name === "start" && !isBackingUpBehindLock())
+        endSessionWith("start", startView);
+    else
+        endSessionWith("locked", lockedView);
 }

@@ -14,6 +14,7 @@ import { showFootage } from "../footage/footage";
 import { showHome } from "../home/home";
 import { showKeepers } from "../keepers/keepers";
 import { showPeople } from "../people/team";
+import { isBackingUpBehindLock, showLockScreen } from "./lock";
 import { openKey, requireMemberKey } from "./open";
 import { showStart } from "./start";
 
@@ -71,13 +72,13 @@ export function goOutside(journey: () => unknown) {
     go(journey);
 }
 
-/** Goes to the first place of the open key, or to Start. */
+/** Goes to the first place of the open key, or to a backup behind the lock, or to Start. */
 export function goHome() {
     const [first] = openPlaces();
     if (first)
         goTo(first.name);
     else
-        goOutside(showStart);
+        goOutside(isBackingUpBehindLock() ? showLockScreen : showStart);
 }
 
 export function useChrome() {

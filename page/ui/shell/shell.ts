@@ -75,6 +75,8 @@ function drawFrame() {
     const atStart = stage.name === "start";
     document.body.className = atStart ? "shell at-start" : "shell";
     patchChildren(part("side"), make("aside", {}, atStart ? hero() : sideBar()));
+    if (stage.name === "locked")
+        return host.banner();
     return !world.ended && [host.banner(), backupBanner(), !atStart && newsBanner()];
 }
 

@@ -59,6 +59,7 @@ void web_run_interrupt(struct web_run *run)
 {
     if (!run->ended && !run->stop_requested) {
         (void)run->child.os->interrupt(run->child.os->self, run->child.process.id);
+        run->moved_ns = run->child.os->monotonic_ns(run->child.os->self);
         /* The command may be waiting for a line on standard input. */
         if ((run->job->flags & (WEB_GUIDED | WEB_STREAM)) != 0)
             sl_child_close_stdin(&run->child);
@@ -84,6 +85,17 @@ static void store_line_with_prefix(const struct sl_buf *line, const char *prefix
     (void)sl_buf_put(newest, sl_buf_view(line), NULL);
 }
 
+/* A waiting command may repeat its counters. The speed, which follows them, changes even then. */
+static bool shows_progress(const struct sl_buf *line, const struct sl_buf *previous)
+{
+    static const char speed[] = "\"bytes_s\"";
+
+    for (size_t i = 0; i + strlen(speed) <= line->len; i++)
+        if (memcmp(line->at + i, speed, strlen(speed)) == 0)
+            return previous->len <= i || memcmp(line->at, previous->at, i) != 0;
+    return false;
+}
+
 static void parse_stderr_lines(struct web_run *run, struct sl_view data, int64_t now_s)
 {
     while (data.len > 0) {
@@ -91,6 +103,8 @@ static void parse_stderr_lines(struct web_run *run, struct sl_view data, int64_t
         (void)sl_buf_put(&run->stderr_line, sl_view_until(&data, '\n'), NULL);
         if (!line_complete)
             return;
+        if (shows_progress(&run->stderr_line, &run->progress))
+            run->moved_ns = run->child.os->monotonic_ns(run->child.os->self);
         store_line_with_prefix(&run->stderr_line, WEB_VERDICT_PREFIX, &run->verdict);
         store_line_with_prefix(&run->stderr_line, PROGRESS_PREFIX,
                                run->verdict.len > 0 ? &run->later_progress : &run->progress);
@@ -126,16 +140,6 @@ static void read_child_output(const struct web_server *server, struct web_run *r
     }
 }
 
-/* The user has entered the passphrase, so earlier shared runs with the same key become visible in
- * this session. */
-static void reveal_runs_with_same_key(struct web_server *server, const struct web_run *unlock_run)
-{
-    for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
-        if (run->id != 0 && (run->job->flags & WEB_SHARED) != 0 &&
-            strcmp(run->key_path, unlock_run->key_path) == 0)
-            run->session = server->session;
-}
-
 void web_run_poll(struct web_server *server, struct web_run *run)
 {
     if (run->ended)
@@ -153,7 +157,7 @@ void web_run_poll(struct web_server *server, struct web_run *run)
     sl_buf_clear(&run->piped_upload);
     sl_child_clear(&run->child);
     if ((run->job->flags & WEB_UNLOCKS) != 0 && run->exit_status == 0 && run->window != NULL)
-        reveal_runs_with_same_key(server, run);
+        web_runs_unlock(server, run->key_path);
 }
 
 /* ---- handling the windows' requests ---- */
@@ -247,6 +251,7 @@ unsigned web_handle_start_run(const struct web_request *request)
     if (run == NULL)
         return 503;
     run->id = ++server->runs_started;
+    run->moved_ns = server->os->monotonic_ns(server->os->self);
     run->session = server->session;
     if (request->input.len > WEB_INPUT_MAX || !web_job_build_command(request, run, &args) ||
         !web_upload_move_to_run(request, run))

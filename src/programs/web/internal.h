@@ -33,7 +33,7 @@ struct web_job {
     enum {
         WEB_KEYLESS = 1, /* runs without a kit or an existing home */
         WEB_SHARED = 2,  /* outlives its window; every window sees it */
-        WEB_CARD = 4,    /* reads a card: the session cannot end meanwhile */
+        WEB_CARD = 4,    /* backs up a card: it stays visible behind the lock */
         WEB_UNLOCKS = 8, /* success proves knowledge of the passphrase */
         WEB_MOUNT = 16,  /* runs until its session or window ends */
         /* writes a file, such as an HTML page or a kit, that the window fetches with a ticket */
@@ -41,6 +41,7 @@ struct web_job {
         WEB_PIPED = 64,   /* its upload follows the passphrase on standard input */
         WEB_GUIDED = 128, /* asks questions, so its standard input stays open */
         WEB_STREAM = 256, /* answers requests until its session or window ends */
+        WEB_WIPES = 512,  /* wipes its reading keys when it starts, as all with WEB_CARD do */
     } flags;
     const char *args[8];
 };
@@ -79,6 +80,9 @@ struct web_run {
     unsigned session; /* the session in which it is visible */
     struct sl_child child;
     bool ended, stop_requested, result_fetched;
+    bool behind_lock; /* it was running at a lock, and its key has not been unlocked since */
+    bool stopped_by_lock;
+    uint64_t moved_ns; /* when it started, last made progress, or was last interrupted */
     int exit_status;
     int64_t ended_s;
     bool disk_removed;
@@ -169,6 +173,17 @@ int64_t web_now_s(const struct web_server *server);
 /* Polls the runs, the disks and the clock. Takes the spinlock. Returns false when the server is not
  * needed any more. */
 bool web_poll_server(struct web_server *server);
+
+/* ---- locked_runs.c ---- */
+
+/* Decides what becomes of a run when the session has just ended. */
+void web_run_lock(struct web_server *server, struct web_run *run);
+/* Shows the shared runs of a key again, because the user has entered its passphrase. */
+void web_runs_unlock(struct web_server *server, const char *key_path);
+bool web_run_has_key_behind_lock(const struct web_run *run);
+/* Stops a run that has a key behind the lock, if it has made no progress for so long. */
+void web_run_stop_if_waiting(const struct web_server *server, struct web_run *run,
+                             unsigned seconds);
 
 /* ---- disks.c ---- */
 

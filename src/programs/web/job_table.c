@@ -37,8 +37,8 @@ static const struct web_job JOBS[] = {
       WEB_SHARED | WEB_CARD | WEB_GUIDED,
       { "offload", "--unplug", "--shrink{shrink?}", "--to={locker}",
         "--roll={roll}", "{disk}" } },
-    { "send", WEB_SHARED, { "send" } },
-    { "update-disks", WEB_SHARED, { "send" } },
+    { "send", WEB_SHARED | WEB_WIPES, { "send" } },
+    { "update-disks", WEB_SHARED | WEB_WIPES, { "send" } },
     /* Jobs that create a production and back up its key. */
     { "test-disk", WEB_KEYLESS, { "cards", "--test={disk}" } },
     { "init",

@@ -10,6 +10,7 @@ sources = files(
   'disks.c',
   'job_table.c',
   'keys.c',
+  'locked_runs.c',
   'routes.c',
   'command_runs.c',
   'runtime_dir.c',

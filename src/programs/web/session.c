@@ -12,6 +12,7 @@
 #define SECOND_NS         UINT64_C(1000000000)
 /* The timeout is long because a browser lets a hidden page poll only once a minute. */
 #define WINDOW_TIMEOUT_NS (600 * SECOND_NS)
+#define WAITING_S         60u /* without progress, after which a command counts as waiting */
 
 int64_t web_now_s(const struct web_server *server)
 {
@@ -41,23 +42,19 @@ static void end_session(struct web_server *server)
         web_derived_keys_wipe(server, window);
     }
     for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
-        if (run->id != 0 && run->ended && run->superseded)
-            web_run_clear(server, run);
-        else if (run->id != 0)
-            web_run_detach_window(run);
+        if (run->id != 0)
+            web_run_lock(server, run);
+}
+
+static unsigned get_idle_limit_s(const struct web_server *server)
+{
+    return server->options->alone_s > 0 ? server->options->alone_s : SL_WEB_ALONE_S;
 }
 
 static void end_session_if_idle(struct web_server *server)
 {
-    unsigned idle_limit_s =
-        server->options->alone_s > 0 ? server->options->alone_s : SL_WEB_ALONE_S;
+    const unsigned idle_limit_s = get_idle_limit_s(server);
 
-    /* A running offload counts as activity, but not while it waits for an answer or makes proxy
-     * clips, which could take all night. */
-    for (const struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
-        if (run->id != 0 && !run->ended && (run->job->flags & WEB_CARD) != 0 &&
-            run->steps_answered == run->steps_asked && run->verdict.len == 0)
-            reset_idle_timer(server);
     if (!server->has_activity || (server->os->monotonic_ns(server->os->self) - server->activity_ns <
                                       idle_limit_s * SECOND_NS &&
                                   web_now_s(server) - server->activity_s <= idle_limit_s))
@@ -65,10 +62,17 @@ static void end_session_if_idle(struct web_server *server)
     end_session(server);
 }
 
-/* "Lock now" locks all windows. Shared runs continue. */
+/* "Lock now" locks all windows. Shared runs continue, unless they have a key and the request says
+ * "stop". */
 unsigned web_handle_lock(const struct web_request *request)
 {
-    end_session(request->server);
+    struct web_server *server = request->server;
+    bool stop = false;
+
+    end_session(server);
+    if (sl_json_get_bool(request->fields, "stop", &stop, NULL) == SL_OK && stop)
+        for (struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
+            web_run_stop_if_waiting(server, run, 0);
     return 200;
 }
 
@@ -153,6 +157,8 @@ static unsigned sweep_windows(struct web_server *server)
 
 bool web_poll_server(struct web_server *server)
 {
+    const unsigned idle_limit_s = get_idle_limit_s(server);
+
     sl_spinlock_lock(server->os, &server->spinlock);
     web_detect_disk_changes(server);
     end_session_if_idle(server);
@@ -161,6 +167,7 @@ bool web_poll_server(struct web_server *server)
         if (run->id == 0)
             continue;
         web_run_poll(server, run);
+        web_run_stop_if_waiting(server, run, idle_limit_s < WAITING_S ? idle_limit_s : WAITING_S);
         bool shared = (run->job->flags & WEB_SHARED) != 0;
         needed |= !run->ended || (shared && !run->result_fetched && !run->superseded);
         if (run->ended && !shared && run->window == NULL)
@@ -180,6 +187,8 @@ static void write_run_json(struct sl_json_writer *writer, const struct web_run *
     sl_json_put_bool(writer, "ended", run->ended);
     sl_json_put_i64(writer, "ended_s", run->ended_s);
     sl_json_put_bool(writer, "stopped", run->stop_requested);
+    sl_json_put_bool(writer, "stopped_by_lock", run->stopped_by_lock);
+    sl_json_put_bool(writer, "behind_lock", run->behind_lock);
     sl_json_put_bool(writer, "pulled", run->disk_removed);
     sl_json_put_bool(writer, "superseded", run->superseded);
     sl_json_put_name(writer, "progress", "progress64",
@@ -205,6 +214,19 @@ static bool is_shared_run_active(const struct web_server *server)
     return false;
 }
 
+static void write_hidden_work(struct sl_json_writer *writer, const struct web_server *server)
+{
+    bool has_key = false, stopped = false;
+
+    for (const struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++) {
+        if (!run->behind_lock || (run->job->flags & WEB_SHARED) == 0)
+            continue;
+        has_key |= web_run_has_key_behind_lock(run);
+        stopped |= run->stopped_by_lock;
+    }
+    sl_json_put_string(writer, "hidden_work", has_key ? "has-key" : stopped ? "stopped" : "");
+}
+
 /* Checks the idle timeout before it records activity, so that the click that wakes a laptop cannot
  * extend an expired session. */
 unsigned web_reply_with_session_state(const struct web_request *request)
@@ -217,6 +239,7 @@ unsigned web_reply_with_session_state(const struct web_request *request)
         reset_idle_timer(server);
     sl_json_put_u64(request->writer, "session", server->session);
     sl_json_put_bool(request->writer, "working", is_shared_run_active(server));
+    write_hidden_work(request->writer, server);
     sl_json_put_bool(request->writer, "guided", server->os->cannot_bypass_cache);
     sl_json_put_bool(request->writer, "practice", web_has_practice());
     sl_json_put_bool(request->writer, "no_mount", !web_system_get_features().mount);
