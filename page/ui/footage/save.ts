@@ -40,6 +40,22 @@ export interface Save {
 /** The saves of this session, by their runs, so that they can be resumed and played. */
 export const startedSaves = sessionState(() => new Map<number, Save>());
 
+/** These outlast a lock, so they have no key, and no function that could refer to one. */
+const resumable = new Map<number,
+    Pick<SaveRequest, "job" | "fields" | "bytes"> & { disk: Disk, film: string }>();
+
+/** The save of this run, even if it was started before a lock. */
+export function saveOf(number: number): Save | undefined {
+    const kept = resumable.get(number), { key } = session;
+    return startedSaves().get(number) ?? (kept && key?.name === kept.film
+        ? { request: { ...kept, title: () => "" }, disk: kept.disk, key } : undefined);
+}
+
+export function forgetSave(number: number) {
+    resumable.delete(number);
+    return host.post("/forget", { run: number });
+}
+
 /** The newest save that has put this file on a disk, and verified it. */
 export function savedWith(file: StoredFile) {
     return [...startedSaves()].reverse().find(([number, { request, key }]) =>
@@ -68,7 +84,9 @@ export async function awaitStart(starting: Promise<Begun>) {
 export function startSave(save: Save) {
     const { request, disk, key } = save, saves = startedSaves();
     const starting = begin(request.job, { ...request.fields, disk: disk.path }, key);
-    starting.then((begun) => begun.run && saves.set(begun.run, save));
+    const { job, fields, bytes } = request;
+    starting.then((begun) => begun.run && saves.set(begun.run, save) &&
+        resumable.set(begun.run, { job, fields, bytes, disk, film: key.name }));
     return awaitStart(starting);
 }
 

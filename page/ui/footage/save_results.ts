@@ -21,7 +21,7 @@ import { type Run, world } from "../core/world";
 import { type AskedKeeper, type CutMedia, type Restored } from "./answers";
 import { type Library } from "./footage";
 import { plugInAdvice } from "./plug_in";
-import { lockedLockers, startedSaves, startSave } from "./save";
+import { forgetSave, lockedLockers, saveOf, startedSaves, startSave } from "./save";
 
 const SAVING_JOBS = ["restore", "restore-proxies", "restore-cut", "seal"];
 /** The warnings that keeperReport() replaces. */
@@ -127,10 +127,10 @@ function whyNotSaved(one: Run, answer: Restored, path?: string) {
 }
 
 function notSaved(one: Run, answer: Restored, aside: Library["aside"]) {
-    const save = startedSaves().get(one.run), { failed_files: missing = 0 } = answer;
+    const save = saveOf(one.run), { failed_files: missing = 0 } = answer;
     const resume = () => save && aside(async () => {
         moment();
-        await within(host.post("/forget", { run: one.run }));
+        await within(forgetSave(one.run));
         await startSave(save);
     });
     const path = save?.request.fields.what;
@@ -190,7 +190,7 @@ function saveProgress(one: Run) {
 export function savesView(aside: Library["aside"]) {
     return shownSaves().map((one) => {
         const answer = resultOf<"restore">(one), [running, failed, saved] = saveTitles(one);
-        const dismiss = () => host.post("/forget", { run: one.run }).then(poll);
+        const dismiss = () => forgetSave(one.run).then(poll);
         const panel = (state: string, sign: Content, title: Content, content: Content) =>
             make("section card stack", { id: "run-" + one.run, "data-save": state },
                 make("div row", {}, sign, make("h2 grow", { "aria-live": "polite" }, title),
