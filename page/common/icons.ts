@@ -33,7 +33,7 @@ const ICONS = {
     shield: "M12 3l8 3c0 8-2 12-8 15C6 18 4 14 4 6zM9 11.5l2 2 4-4",
     sound: "M4 10v4M8 7v10M12 4v16M16 8v8M20 11v2",
     still: "M3 5h18v14H3zM3 16l5-5 5 5 3-3 5 4M16 9v.1",
-    stick: "M7 9h10v10l-2 2H9l-2-2zM9 9V3h6v6",
+    stick: "M7 9h10v10a3 3 0 01-3 3h-4a3 3 0 01-3-3zM8 9V2h8v7M10.7 5v.5M13.3 5v.5",
     x: "M6 6l12 12M18 6L6 18",
 };
 

@@ -4,6 +4,7 @@
 
 import { type Content, make } from "../common/dom";
 import { _, date, day } from "../common/language";
+import { unknownRequesterTitle, withoutClaimedName } from "../ui/core/claimed_name";
 import { actions, button } from "../ui/core/controls";
 import { row, small, tile, warning } from "../ui/core/parts";
 import { accessTo } from "../ui/core/terms";
@@ -44,13 +45,14 @@ export async function readRequests(file: Uint8Array) {
     return [...requests.values()];
 }
 
-function headline({ maker, statement, locker = "" }: RequestDetails) {
-    return say(maker === undefined ? _("Somebody asks to %s")
-        : _("The film's administrator asks to %s"), accessTo(statement ? undefined : locker));
+function headline(request: RequestDetails) {
+    const access = accessTo(request.statement ? undefined : request.locker ?? "");
+    return request.maker === undefined ? unknownRequesterTitle(request.reason, access)
+        : say(_("The film's administrator asks to %s"), access);
 }
 
 function reason(request: RequestDetails) {
-    return make("blockquote", { tabindex: 0 }, make("bdi", {}, request.reason));
+    return make("blockquote", { tabindex: 0 }, make("bdi", {}, withoutClaimedName(request.reason)));
 }
 
 /** Shows what the author of a statement signed. The person who asks chose only the reason. */
@@ -80,9 +82,8 @@ function decideRequest(request: RequestDetails, position: () => Content, onCall:
         // A letter with a request hidden in it looks just like a mail that contains a request.
         !onCall &&
             small(make("b", {}, _("Were you asked to sign a text? Stop, and warn the others."))),
-        reason(request),
-        make("small", { id: "expires" }, _("Expires"), ": ",
-            expires === 0 ? _("Never") : date(new Date(expires))),
+        make("div", {}, reason(request), make("small", { id: "expires" }, _("The request expires"),
+            ": ", expires === 0 ? _("Never") : date(new Date(expires)))),
         request.later !== undefined && small(_("This part of the film was added after the setup. This page cannot check who added it.")),
         onCall ? row(tile("phone"), _("Stay on the call, and listen to this code"),
             _("Ask the administrator who made this request. You may also call that person."))

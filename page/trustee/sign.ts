@@ -6,7 +6,7 @@
 import { type Content, make } from "../common/dom";
 import { _, asciiDigits, day, digits } from "../common/language";
 import { actions, button, field, form, submit, typed } from "../ui/core/controls";
-import { heading, row, small, tile, warning } from "../ui/core/parts";
+import { heading, row, small, textCode, tile, warning } from "../ui/core/parts";
 import { named, say } from "../ui/core/text";
 import { call, readBeginning, type TextToSign } from "./calls";
 import { Problem } from "./problems";
@@ -82,8 +82,7 @@ function decideText(text: TextToSign) {
         title("paper", _("Is this text true, and may it be published? Your name does not appear.")),
         row(tile("phone"), _("Call the sender, and listen to the code"),
             _("Use a number that you already have.")),
-        make("p paper", { id: "fingerprint", dir: "ltr" }, text.digits),
-        small(_("Safelight shows it to them as the SHA-256 of the text. If any character differs, do not sign.")),
+        textCode(text.digits), small(_("If any number differs, do not sign.")),
         tick(_("I have read all of it, and spoken with the person who asks.")),
         warning(_("A signature cannot be revoked. The text must be right today and in ten years.")),
         buttons(_("Yes, sign it"), _("No")),

@@ -4,8 +4,8 @@
 
 import { type Content, make } from "../../common/dom";
 import { icon, type Icon } from "../../common/icons";
-import { digits } from "../../common/language";
-import { stage } from "./screen";
+import { _, digits } from "../../common/language";
+import { draw, stage } from "./screen";
 
 /** There is no green tone: green is only for "safe to format". */
 export type Tone = "" | "act" | "now" | "warn" | "bad";
@@ -90,10 +90,34 @@ export function folded(title: Content, ...content: Content[]) {
     return make("details", {}, make("summary", {}, title), content);
 }
 
-/** A verification code. The numbers are for those who read no English. */
+/**
+ * A verification code. Its words appear only on request, for a caller who has no numbers: a random
+ * word such as "bomb" is dangerous on a tapped telephone.
+ */
 export function sixNumbers(code: { words: string, words_numbers: string | number[] }) {
-    const words = code.words.split(" ");
+    const words = code.words.split(" "), showsWords = stage.unmasked.has(code.words);
     const numbers = String(code.words_numbers).match(/\d+/g) ?? [];
-    return make("div code", {}, numbers.map((number, i) => make("div", {},
-        make("b", {}, digits(number)), " ", make("small", { lang: "en" }, words[i]))));
+    const onclick = () => {
+        if (!stage.unmasked.delete(code.words))
+            stage.unmasked.add(code.words);
+        draw();
+    };
+    return make("div code", {},
+        numbers.map((number, i) => make("div", {}, make("b", {}, digits(number)), " ",
+            make("small", { lang: "en", hidden: !showsWords }, words[i]))),
+        make("button link", { type: "button", "data-does": "code-words", onclick,
+            "aria-expanded": String(showsWords) }, _("As words")));
+}
+
+/**
+ * The code of a text to sign: the first 128 bits of its SHA-256, as eight numbers. The hex digits
+ * below them are what a terminal shows.
+ */
+export function textCode(sha256: string) {
+    const groups = sha256.match(/[0-9a-f]{4}/g)?.slice(0, 8) ?? [];
+    return make("div", {},
+        make("div text-code", {}, groups.map((group) =>
+            make("div", {}, make("b", {}, digits(parseInt(group, 16)))))),
+        folded(_("If the other person has letters in their code"),
+            make("p paper", { id: "fingerprint", lang: "en", dir: "ltr" }, groups.join(" "))));
 }

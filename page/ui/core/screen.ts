@@ -33,7 +33,7 @@ interface Stage {
     /** The heading is also the title. The app sets none, because a browser records titles. */
     titled: boolean;
     headings: number;
-    /** The passphrase fields of this screen whose text is shown. */
+    /** The passphrase fields of this screen whose text is shown, and the codes whose words are. */
     unmasked: Set<string>;
 }
 

@@ -19,6 +19,7 @@ import { unlock } from "../core/unlock";
 import { warningNotes } from "../core/warnings";
 import { isRefused, pendingView, readLockers, reasonForm, saveRequest } from "../people/request";
 import { OVERVIEW } from "../people/team_state";
+import { confirmUnlocking } from "../people/unlock_warning";
 import { showFootage } from "./footage";
 
 type NextStep = { reason?: string, saveFile?: boolean } | Back;
@@ -42,6 +43,8 @@ export async function askToUnlock(locker: string, key: Key) {
     if (!key.lockers.some((one) => pathOf(one, "locker") === locker && one.quorum))
         return question<Back>("locker", (done) => [title(),
             big(_("Ask the film's administrator to give you access.")), back(done)]);
+    if (!await confirmUnlocking(nameOf(locker), key))
+        return BACK;
     let next: NextStep = await within(host.footage.mayAsk(key)) === BACK ? BACK : {};
     while (next !== BACK) {
         moment();

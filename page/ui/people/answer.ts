@@ -6,6 +6,7 @@
 import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { type Answer } from "../core/answers";
+import { unknownRequesterTitle, withoutClaimedName } from "../core/claimed_name";
 import { actions, back, button, form, submit } from "../core/controls";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
@@ -107,10 +108,10 @@ function statementBox(about: Testimony) {
 
 export type RequestDecision = "approve" | "refuse" | "differ";
 
-export function requestTitle({ who, locker, statement }: LockerRequest) {
+export function requestTitle({ who, locker, statement, reason }: LockerRequest) {
     const access = accessTo(statement ? undefined : locker);
     return who ? say(_("%1$s asks to %2$s"), personName(who), access)
-        : say(_("Somebody asks to %s"), access);
+        : unknownRequesterTitle(reason, access);
 }
 
 export function approvalsNeeded(need: number, line: Matter) {
@@ -127,7 +128,7 @@ export function requestWarnings(line: LockerRequest) {
 function reasonQuote(line: LockerRequest) {
     return make("blockquote reason", {},
         small(_("The requester's reason, which nobody has checked:")),
-        named(line.reason));
+        named(withoutClaimedName(line.reason)));
 }
 
 function requestFacts(line: LockerRequest) {

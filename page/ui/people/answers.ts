@@ -23,7 +23,6 @@ export interface Holder extends Code {
 
 export interface ListedPerson extends Holder {
     accepted: boolean;
-    wrote: boolean;
     lockers: { locker: string, granted: boolean }[];
 }
 

@@ -22,6 +22,7 @@ import { joinWithInvitation, joinWithKeyFile } from "./join";
 import { carryReplies, openJournalFile } from "./mail";
 import { copyFiles, fileZone, leaveFor, productionsOf, tell } from "./parts";
 import { refuseAnswers, takeAnswers } from "./request";
+import { explainSecretKeyFile } from "./secret_key_file";
 import { connectedTeam } from "./team";
 import { takeTeamFile } from "./team_changes";
 
@@ -127,6 +128,8 @@ export async function routeFiles(dropped: Blob[], key?: Key) {
     };
     const open = key ?? (session.key?.kit ? undefined : session.key);
     if (files.length === 0)
+        return;
+    if (keyFile && !await explainSecretKeyFile(keyFile, true))
         return;
     if (keyFile || invitation)
         goOutside(() => helpSomebody(join));

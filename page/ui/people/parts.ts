@@ -24,6 +24,7 @@ import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
 import { goOutside } from "../shell/places";
 import { type Code } from "./answers";
+import { explainSecretKeyFile, isSecretKeyFile } from "./secret_key_file";
 
 /** @param seconds since 1970 */
 export function dateOf(seconds: number) {
@@ -37,12 +38,22 @@ export function dayOf(seconds: number) {
     return year >= 0 && year <= 9999 ? day(when.toISOString().slice(0, 10)) : "?";
 }
 
+/** The screens on which a trustee may give their own key file. */
+const TAKE_KEY_FILES = ["key-file", "invitation"];
+
 /** Returns no files if the user goes back. */
 export async function askFiles(name: string, view: View, multiple = false): Promise<Blob[]> {
     const files = await question<Blob[] | Back>(name, (done) => [view(),
         fileZone("file", done, multiple, "main"), back(done)]);
     moment();
-    return files === BACK ? [] : files;
+    if (files === BACK)
+        return [];
+    for (const file of TAKE_KEY_FILES.includes(name) ? [] : files)
+        if (await isSecretKeyFile(file)) {
+            await explainSecretKeyFile(file);
+            return askFiles(name, view, multiple);
+        }
+    return files;
 }
 
 /** A box that invites a drop, with a button for people who do not drag. */

@@ -5,11 +5,12 @@
 
 import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
+import { CLAIMED_NAME_MAX, withClaimedName } from "../core/claimed_name";
 import { actions, back, button, field, form, submit, typed } from "../core/controls";
 import { host } from "../core/host";
 import { type JobFields, run } from "../core/jobs";
 import { type Key, type Locker } from "../core/keys";
-import { big, heading, pill, sixNumbers, warning, wrong } from "../core/parts";
+import { big, heading, pill, sixNumbers, small, warning, wrong } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { type Back, BACK, moment, never, question, type View } from "../core/screen";
 import { lockerContents } from "../core/terms";
@@ -22,6 +23,7 @@ import {
     explainFailure, journalNotes, NOT_FOR_ME, ownFileName, productionsOf, runForFile, sendFile,
     tell, type WithFile,
 } from "./parts";
+import { confirmUnlocking, needsUnlockWarning } from "./unlock_warning";
 
 /** Also updates the key, because the other places use its lockers. */
 export async function readLockers(key: Key, fields: JobFields = {}): Promise<Locker[]> {
@@ -64,9 +66,14 @@ export async function saveRequest(asking: WithFile<Asking>, key: Key) {
 }
 
 export function reasonForm(done: (reason: string) => void, value?: string) {
-    return form("ask", () => done(typed("reason")),
+    return form("ask", () => done(withClaimedName(typed("requester"), typed("reason"))),
+        field("requester", [_("What do the trustees call you?"),
+            small(_("A nickname is enough. Anybody who gets the request as a file can read it."))],
+        { maxlength: CLAIMED_NAME_MAX }),
         field("reason", _("Why do you need it? The trustees read this."),
-            { required: true, maxlength: 250, value }), submit(_("Ask the trustees")));
+            { required: true, maxlength: 250, value }),
+        big(_("Once they approve, your key can read this for ever. Keep it away from the set.")),
+        submit(_("Ask the trustees")));
 }
 
 /** Right after joining, so that the trustees can answer when they accept their invitations. */
@@ -116,6 +123,8 @@ export function pendingView(asking: Asking, key: Key, onSave: () => unknown) {
 
 export async function askForLocker(locker: Locker, key: Key) {
     const title = () => say(_("Locked: %s"), lockerContents(locker.locker));
+    if (!await confirmUnlocking(locker.locker, key))
+        return undefined;
     for (let reason = ""; ;) {
         const asking = await askTrustees(locker, key, reason);
         if (asking.open)
@@ -161,6 +170,14 @@ async function addAnswers(files: Blob[], locker: Locker, key: Key) {
         foreign: all.some((one) => !one.request) };
 }
 
+/** The administrator also drops acceptances, which look like answers but unlock nothing. */
+async function mayAddAnswers(locker: Locker, key: Key) {
+    if (!await needsUnlockWarning(key))
+        return true;
+    const { request, open } = await askTrustees(locker, key, "");
+    return !request || open || confirmUnlocking(locker.locker, key);
+}
+
 /**
  * An answer does not show which request it is for, so each locked locker is tried.
  * @param anyKey of the key folder
@@ -168,9 +185,13 @@ async function addAnswers(files: Blob[], locker: Locker, key: Key) {
  */
 export async function takeAnswers(files: Blob[], anyKey: Key): Promise<Key | undefined> {
     const all: (Asking & { foreign: boolean, key: Key })[] = [];
+    let declined: Key | undefined;
     for (const key of productionsOf(anyKey))
         for (const locker of (await readLockers(key)).filter(needsTrustees))
-            all.push({ ...await addAnswers(files, locker, key), key });
+            if (await mayAddAnswers(locker, key))
+                all.push({ ...await addAnswers(files, locker, key), key });
+            else
+                declined = key;
     const failed = all.find((one) => one.code === "system" || one.exit === -1);
     if (failed)
         await explainFailure(() => _("The file was not opened"), failed);
@@ -184,7 +205,10 @@ export async function takeAnswers(files: Blob[], anyKey: Key): Promise<Key | und
         wrong(partial.every((one) => one.foreign) &&
             _("This file has answers to another request.")),
         dropZone((more) => routeFiles(more, anyKey))]);
-    return (open[0] || partial[0] || failed)?.key;
+    else if (declined)
+        await tell("answers-declined", () => [heading(_("The file was not opened")),
+            warning(_("If this file has the trustees' approvals, delete it and its message. Together with your key, they unlock the footage."))]);
+    return (open[0] || partial[0] || failed)?.key ?? declined;
 }
 
 /** The answers are somebody else's, or have unlocked their locker before. */

@@ -48,13 +48,12 @@ function pausedState(one: Holder) {
     return one.paused && pill(_("paused"), "clock", "warn");
 }
 
-function personState(one: ListedPerson, team: Team) {
+/** Only a trustee answers an invitation. The journal does not show that an editor has joined. */
+function personState(one: ListedPerson) {
     if (one.revoked)
         return pill(_("revoked"), "x", "bad");
-    if (one.role === "trustee" ? !one.accepted
-        : one.role === "member" && !one.wrote && one !== team.me)
-        return pill(_("no answer yet"), "clock", "warn");
-    return one.role === "trustee" && pill(_("Ready"), "check");
+    return one.role === "trustee" &&
+        (one.accepted ? pill(_("Ready"), "check") : pill(_("no answer yet"), "clock", "warn"));
 }
 
 function missedKeepers(kit: ListedKit) {
@@ -106,7 +105,7 @@ export function roster(team: Team, start: StartTask) {
     const { key, state, people, kits } = team;
     const rows = (trustees: boolean) => people.filter((one) =>
         (one.role === "trustee") === trustees)
-        .map((one) => holderRow(one, team, start, personFacts(one, team), personState(one, team)));
+        .map((one) => holderRow(one, team, start, personFacts(one, team), personState(one)));
     return [team.failedList && failureBox(team.failedList),
         state.quorum > 0 && listPanel(
             say(_("Trustees: any %1$s of %2$s unlock"), state.quorum,

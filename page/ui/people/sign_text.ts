@@ -10,7 +10,7 @@ import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { messageList } from "../core/messages";
-import { big, heading, pageHead, small, soft, warning } from "../core/parts";
+import { big, heading, pageHead, small, soft, textCode, warning } from "../core/parts";
 import { type Back, BACK, question } from "../core/screen";
 import { personName } from "../core/terms";
 import { plain, say } from "../core/text";
@@ -69,9 +69,8 @@ function textView(line: TextToSign) {
 }
 
 function callAboutText(line: TextToSign) {
-    return [callRow(line.who), make("p paper", { lang: "en", dir: "ltr" },
-        line.text.slice(0, 32).match(/.{4}/g)?.join(" ")),
-    soft(_("This is the start of the text's SHA-256. If any character differs, do not sign."))];
+    return [callRow(line.who), textCode(line.text),
+        soft(_("If any number differs, do not sign."))];
 }
 
 /** @param anyway the command refuses unless the trustee knows better */

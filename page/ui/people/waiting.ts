@@ -5,6 +5,7 @@
 import { type Content, make } from "../../common/dom";
 import { type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
+import { withoutClaimedName } from "../core/claimed_name";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { row, tile } from "../core/parts";
@@ -61,8 +62,8 @@ export function waitingItems(team: Team): WaitingItem[] {
             due: !one.why_not && (!one.holds || (one.next || "done") !== "done") })),
         ...requests.map((one): WaitingItem => ({
             does: "request-" + one.request, sign: "phone", title: requestTitle(one),
-            about: outcomeOf(one) || named(one.reason), due: isRequestDue(one),
-            task: () => answerRequest(one, team) })),
+            about: outcomeOf(one) || named(withoutClaimedName(one.reason)),
+            due: isRequestDue(one), task: () => answerRequest(one, team) })),
         ...texts.map((one): WaitingItem => ({
             does: "text-" + one.text, sign: "paper", title: textTitle(one),
             about: outcomeOf(one) || (one.wait_days > 0 && waitingRule(one)), due: !one.answered,

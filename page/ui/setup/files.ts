@@ -11,9 +11,10 @@ import { button, choice } from "../core/controls";
 import { problemOf } from "../core/messages";
 import { big, heading, warning } from "../core/parts";
 import { bytesOf } from "../core/paths";
-import { question } from "../core/screen";
+import { moment, question } from "../core/screen";
 import { named, say } from "../core/text";
 import { mailProblem } from "../people/parts";
+import { isSecretKeyFile, secretKeyNote } from "../people/secret_key_file";
 import { type Checklist, type TakenFile } from "./answers";
 import { peopleWithRole, runSetup, type Setup } from "./setup";
 
@@ -95,6 +96,11 @@ export async function takeSetupFiles(setup: Setup, waiting: Blob[]) {
         Object.assign(setup, { results: [], opened: undefined });
     for (; waiting.length > 0; waiting.shift()) {
         const upload = waiting[0];
+        moment();
+        if (await isSecretKeyFile(upload)) {
+            setup.results.push(() => [secretKeyNote(upload)]);
+            continue;
+        }
         const answer = await takeSetupFile(setup, upload);
         setup.results.push(() => answer.exit === 0 ? answer.taken.map(takenSentence)
             : [refusedFile(answer, upload instanceof File ? upload.name : undefined)]);
