@@ -134,7 +134,7 @@ function reasonQuote(line: LockerRequest) {
 function requestFacts(line: LockerRequest) {
     return small([
         line.claimed !== 0 && say(_("Sent on %s, by their own clock."), dateOf(line.claimed)),
-        line.expires !== 0 && say(_("Expires on %s."), dateOf(line.expires)),
+        line.expires !== 0 && say(_("The request expires on %s."), dateOf(line.expires)),
         line.later && _("This part of the film was added after the setup."),
         _("All approvals for this part of the film add up, whoever asked, and whenever."),
         line.others > 0 && say(_("Number of other requests for it: %s."), line.others),
