@@ -58,7 +58,7 @@ def pages_open_a_replacement(person: Person, film: Film) -> Iterator[str]:
         (film.top / "ana.key").write_text(key)  # paste() opens this file
         yield from paste(person, film, *forgeries(film, letter))
         shown, answer = says_yes(person, letter)
-        if not re.search("camera-2.*added after the production was set up", shown, re.S):
+        if not re.search("camera footage .part 2.*added after the setup", shown, re.S):
             yield shown
         (film.top / f"{who}.txt").write_text(answer)
     person.looks = looks

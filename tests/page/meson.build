@@ -13,7 +13,7 @@ if 'cli' in module_dep
                          'engine': 'long', 'network': 'root', 'people': 'long', 'parcels': 'long',
                          'team': 'long', 'answers': 'long', 'join': 'long', 'setup': 'long',
                          'abroad': 'long', 'clicks': 'long', 'sets': 'long', 'shoot': 'long',
-                         'webkit': 'long', 'proxies': 'long',
+                         'unlock': 'long', 'webkit': 'long', 'proxies': 'long',
                          'evening': 'long'}
     test('app ' + part, find_program('test_app_' + part + '.py'), suite: [suite, 'browser'],
       protocol: 'tap', timeout: 2400, depends: safelight,

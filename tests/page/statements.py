@@ -143,7 +143,7 @@ def answers_for_a_later_locker(person: Person, film: Film) -> Iterator[str]:
                      request + named("camera-2", later[:72] + first[72:104] + later[104:]),
                      asking_for(first, model) + named("camera-2", first))
     shown, answer = says_yes(person, request + named("camera-2", later))
-    warned = re.search("camera-2.*added after the production was set up", shown, re.S)
+    warned = re.search("camera footage .part 2.*added after the setup", shown, re.S)
     if not warned or "ANSWER" not in answer:
         yield shown
     (film.top / "later.txt").write_text(request + named("camera-2", later))

@@ -66,7 +66,7 @@ def a_trustee_compares_and_signs_a_release(film: Film) -> None:
     steps.click("people-failed")
     compare(film, "watched-night")
     steps.click("watched-but-page")  # the app cannot write voice.html, to compare it
-    assert film.user.text("p.paper").replace(" ", "") == text[:32]
+    assert "".join(f"{int(one):04x}" for one in film.user.text(".text-code").split()) == text[:32]
     steps.confirm("text", name="text-release")
     steps.at("answer-sent")
     film.run("ana", "approve", text, "--yes")

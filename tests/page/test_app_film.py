@@ -369,7 +369,7 @@ def an_invitation_opens_with_the_phrase(user: AppUser, film: Film) -> None:
     user.look("invitation-file")
     user.choose("#invitation", [film.top / "ed.invite"])
     user.at("invitation-code")
-    assert re.findall("[a-z]+", user.text(".code")) == invited["words"].split()
+    assert re.findall("[0-9]+", user.text(".code")) == invited["words_numbers"].split()
     assert user.run("world.keys.length") == 0
     user.look("invitation-code")
     user.click("yes")

@@ -177,6 +177,7 @@ def a_trustee_signs_a_text_and_refuses_a_request(film: Film) -> None:
     steps.at("text")
     assert user.run("[...part('content').children].map((p) => p.textContent)") == \
         letter.splitlines()
+    user.click(".text-code + details summary")
     assert user.text("p.paper").replace(" ", "") == text[:32]
     steps.confirm("text")
     steps.click("answer-sent")
@@ -324,6 +325,7 @@ def the_new_quorum_opens_a_locker(film: Film) -> None:
     steps, user = film.steps, film.user
     film.with_keepers("ed")
     steps.desk("locker-camera")
+    steps.click("unlock-warning", "unlock-anyway")
     steps.answer("ask", reason=REASON)
     steps.at("asked")
     asked = film.run("ed", "open", "camera", code=6)
@@ -337,6 +339,7 @@ def the_new_quorum_opens_a_locker(film: Film) -> None:
     film.run("ed", "mail", "carry", film.reply())
     film.with_keepers("ed")
     steps.desk("locker-camera")
+    steps.click("unlock-warning", "unlock-anyway")
     steps.at("unlocked")
     film.run("ed", "restore", "camera/A001", "back")
     assert (film.top / "back/CLIP/C1.MXF").read_bytes() == film.clip.read_bytes()

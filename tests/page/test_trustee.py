@@ -367,6 +367,7 @@ def signs_a_text(person: Person, film: Film) -> Iterator[str]:
         yield person.read("letter")
     person.press("on")
     person.shown("sign")
+    person.click("summary")
     # What `say` tells who asks, and sha256sum anybody.
     if not hashlib.sha256(letter.read_bytes()).hexdigest().startswith(
             person.read("fingerprint").replace(" ", "")) or len(person.read("fingerprint")) != 39:

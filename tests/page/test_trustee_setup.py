@@ -73,7 +73,8 @@ def create(film: Film, contact: pathlib.Path) -> None:
 def ask(film: Film, who: str, locker: str) -> tuple[str, str]:
     """Returns a new request's text and verification code."""
     file = film.top / f"{who}-{locker}.txt"
-    code = run(film, who, "open", locker, "--reason=the cut", f"--out={file}")["words"]
+    code = run(film, who, "open", locker, "--reason=(from: Eva) the cut",
+               f"--out={file}")["words"]
     return file.read_text(), code
 
 
@@ -96,6 +97,10 @@ def expired_request_does_not_block(ana: OnAPhone, film: Film, request: str) -> N
     ana.count_clicks("accepting an invitation, and skipping a request", 9)
     ana.answer_file(film.top / "ed-camera.txt", ["yes"])
     ana.count_clicks("approving a request", 7)  # One is the answer of ARREST-8.
+    ana.begin(film.top / "ed-camera.txt", "answer")
+    ana.shown("ask")
+    assert "claims to be “Eva” asks to watch all camera footage, for ever" in ana.read()
+    assert re.findall("[a-zA-Z]+", ana.read("code")) == ["As", "words"]
     ana.seen.pop("ask", None)  # During the call with the administrator, this screen is longer.
     film.run("maker", "acks", f"--in={reply}")
 
@@ -149,7 +154,7 @@ def main() -> None:
         ana = OnAPhone(browser, top / "downloads", NAME)
         ana.looks = not SHORT_FORM
         contact = ana.make_contact()
-        ana.count_clicks("making a contact file", 8)
+        ana.count_clicks("making a contact file", 9)  # One confirms her own passphrase.
         assert ana.key_file.name.startswith("safelight-first-key-")
         assert "do not need to call" in ana.read() and "six numbers" not in ana.read()
         abandoned, film = Film(top / "abandoned"), Film(top / "film")

@@ -121,7 +121,8 @@ class Person:
 
     def words(self, where: str = "code") -> tuple[str, str]:
         """A verification code, as words and as numbers."""
-        found = self.read(where).split()
+        found = self.browser.run(
+            f"[...part('{where}').querySelectorAll('b, small')].map((one) => one.textContent)")
         return " ".join(found[1::2]), " ".join(found[::2])
 
     def set_clock(self, minutes: float) -> None:
