@@ -5,9 +5,9 @@
 
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
-import { actions, button } from "../core/controls";
+import { button, choice } from "../core/controls";
 import { run } from "../core/jobs";
-import { big, heading, warning } from "../core/parts";
+import { big, heading, small, warning } from "../core/parts";
 import { question, show, stage } from "../core/screen";
 import { named, say } from "../core/text";
 
@@ -28,8 +28,8 @@ function fileName(file: Blob) {
 /** For the checklist, which itself replaces the key when the new contact file arrives. */
 export function secretKeyNote(file: Blob) {
     return make("div wrong", { "data-kind": "key-file" }, make("p", {},
-        _("This is somebody's secret key file"), ": ", fileName(file), make("br", {}),
-        remedies().join(" ")));
+        _("This is somebody's secret key file"), ": ", fileName(file),
+        remedies().map((step) => small(step))));
 }
 
 /**
@@ -41,12 +41,13 @@ export async function explainSecretKeyFile(file: Blob, mayBeOwn = false): Promis
     const { name, view } = stage;
     const isOwn = await question<boolean>("secret-key-file", (done) => [
         heading(_("This is somebody's secret key file")), big(fileName(file)),
+        mayBeOwn && choice("own-key-file", "key", _("It is my own key file"),
+            _("Keep it, and never send it to anybody."), () => done(true)),
         warning(_("If it was sent to you, that was a mistake. Only its passphrase protects it now.")),
         make("ol task-steps", {}, [...remedies(),
             say(_("If they are a trustee of a film that is set up, choose “%1$s” under “%2$s”. They keep the old key until that is finished."),
                 _("Replace a trustee"), _("People"))].map((step) => make("li", {}, step))),
-        actions(button("continue", _("Back"), () => done(false), "main"),
-            mayBeOwn && button("own-key-file", _("It is my own key file"), () => done(true)))]);
+        button("continue", _("Back"), () => done(false), "main")]);
     show(name, view);
     return isOwn;
 }

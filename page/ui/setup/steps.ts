@@ -61,7 +61,7 @@ export function setupRules(list: Checklist) {
             ? say(_("Only %s can unlock the film."), trustees[0].name)
             : say(_("Trustees needed to unlock the film: any %1$s of %2$s."), list.quorum,
                 trustees.length)),
-        make("li", {}, say(_("Each with its own key: %s."),
+        make("li", {}, say(_("What is stored: %s."),
             listed(list.lockers.map(lockerContents)))));
 }
 
