@@ -13,7 +13,8 @@ struct sl_status_parcels {
     char number[12]; /* "947-825-276" */
     enum sl_parcels_state state;
     bool is_proxy, is_finished;
-    bool is_confirmed; /* it has arrived, and its code was verified */
+    bool is_confirmed;     /* it has arrived, and its code was verified */
+    bool is_partly_packed; /* with SL_PARCELS_ONLY_HERE: some of its footage is in parcels */
 };
 
 /* A member gets the rolls of sl_status_roll_at(), and then those of sl_status_revoked_at(). A kit

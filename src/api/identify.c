@@ -8,6 +8,7 @@
 #include "base/message.h"
 #include "context/files.h"
 #include "context/incoming.h"
+#include "format/parcel.h"
 #include "text/age_scan.h"
 #include "text/text.h"
 #include "trustees/trustee_history.h"
@@ -77,6 +78,12 @@ sl_rc sl_identify_file(struct sl *sl, const char *path, sl_identified *callback,
     SL_AUTO_FREE(secret) *invitation = NULL;
 
     sl_rc rc = sl_incoming_read(sl, path, SL_INCOMING_ANY, 0, &file, err);
+    /* A parcel is a tar file, so it was refused as an archive after its beginning was read. */
+    const enum sl_parcel_file_type type = sl_parcel_identify(file.bytes);
+    if (type == SL_PARCEL_FILE_PARCEL || type == SL_PARCEL_FILE_NEWER) {
+        callback(ctx, "parcel", NULL);
+        return SL_OK;
+    }
     SL_TRY(rc == SL_E_BROKEN ? sl_set_error_kind(err, SL_E_USAGE, "unknown-file") : rc);
     struct file_scan scan = { .file = file.bytes, .callback = callback, .ctx = ctx };
     SL_TRY(sl_age_scan_list(file.bytes, &age, err));

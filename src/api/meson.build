@@ -11,6 +11,8 @@ sources = files(
   'repair_lost.c',
   'restore.c',
   'restore_advice.c',
+  'restore_all.c',
+  'restore_survey.c',
   'send.c',
   'siblings.c',
   'trustee_verify.c',

@@ -18,6 +18,7 @@
 #include "restore/holders.h"
 #include "select/plug_in.h"
 #include "select/proxies.h"
+#include "transfer/ledger_seen.h"
 #include "transfer/ledger_verified.h"
 #include "transfer/spool.h"
 
@@ -239,4 +240,22 @@ sl_rc sl_restore_advice_require_every_roll(const struct sl_restore *job, const s
                                            struct sl_err *err)
 {
     return may_mean_unlisted_rolls(job, j->vault) ? sl_plug_in_require_newest_set(j, err) : SL_OK;
+}
+
+/* A spot check would seldom find the same gap again, so `status` relies on this record. A received
+ * copy hides the gaps of the keeper that it completes. */
+void sl_restore_advice_record_gaps(const struct sl_production *prod, const struct sl_roll *roll,
+                                   const uint64_t missing_before[SL_KEEPERS_MAX],
+                                   const struct sl_restored *result)
+{
+    struct sl_ledger_seen_roll seen = { .partial =
+                                            sl_received_keepers_with_copy_in_use(prod->vault) };
+
+    memcpy(seen.last_part, roll->last_part_hash, sizeof seen.last_part);
+    for (unsigned i = 0; i < result->keeper_count; i++)
+        if (!result->keepers[i].away && result->keepers[i].lacks_shards > missing_before[i])
+            seen.partial |= 1u << i;
+    seen.partial &= ~sl_received_keepers_replaced_by_copy(prod->vault);
+    if (seen.partial != 0)
+        sl_ledger_seen_save_rolls(prod->home, prod->vault, &seen, 1);
 }

@@ -32,3 +32,8 @@ sl_rc sl_restore_advice_require_every_roll(const struct sl_restore *job, const s
 void sl_restore_advice_warn_of_unsent_original(struct sl *sl, const struct sl_restore *job,
                                                const struct sl_journal *j,
                                                const struct sl_roll *roll);
+
+/* Records the connected keepers that lacked shards of the roll, so that `status` reports them. */
+void sl_restore_advice_record_gaps(const struct sl_production *prod, const struct sl_roll *roll,
+                                   const uint64_t missing_before[SL_KEEPERS_MAX],
+                                   const struct sl_restored *result);

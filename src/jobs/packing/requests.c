@@ -84,7 +84,7 @@ bool sl_requests_explain(const struct sl_packing *run, const char *message)
             explain_missing_parcels(run, &r);
         else if (parse_line(at, "last parcel: ", &r) || parse_line(at, last, &r))
             explain_last_parcel(run, &r);
-        else
+        else if (!parse_line(at, ": ", &r)) /* The receiver may use another language. */
             continue;
         has_any = true;
     }

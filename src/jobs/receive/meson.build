@@ -6,6 +6,7 @@ sources = files(
   'destination.c',
   'find_parcels.c',
   'keys_abroad.c',
+  'last_result.c',
   'new_arrivals.c',
   'receipt.c',
   'receive.c',

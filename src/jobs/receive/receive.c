@@ -13,6 +13,7 @@
 #include "crypto/aead.h"
 #include "receive/again.h"
 #include "receive/internal.h"
+#include "receive/last_result.h"
 
 /* Further damaged parcels are named only with --verbose. */
 #define DAMAGE_WARNINGS_MAX 20u
@@ -251,6 +252,7 @@ sl_rc sl_parcels_receive(struct sl *sl, const struct sl_parcels_receive *job,
     sl_receive_warn_of_unread_files(&run);
     SL_TRY(sl_receive_find_who_opens_rolls(&run, err));
     SL_TRY(sl_receive_report_new_arrivals(&run, err));
+    SL_TRY(sl_last_result_save(&run, err));
     sl_receive_warn_of_rolls_without_key(&run);
     ret->ran = true;
     return fail_if_anything_missing(&run, err);

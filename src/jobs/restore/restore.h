@@ -32,6 +32,7 @@ struct sl_restore_rename { /* where the new path is in `paths`; at most SL_PATH_
 struct sl_restore_totals {  /* for the progress of a restore, over all its rolls */
     uint64_t all_bytes;     /* set by the caller */
     uint64_t skipped_bytes; /* in files that were at the destination already */
+    bool is_disk_full;      /* a file could not be written for lack of space */
 };
 
 struct sl_restore_args {

@@ -19,6 +19,7 @@ sources = files(
   'proxy_versions.c',
   'restore_setup.c',
   'restore_warnings.c',
+  'restored_rolls.c',
   'selection.c',
   'selection_misread.c',
   'selection_totals.c',

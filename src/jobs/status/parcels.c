@@ -39,6 +39,19 @@ void sl_parcels_overview_clear(struct sl_parcels_overview *overview)
     sl_parcel_record_clear(&overview->record);
 }
 
+static bool has_written_parcel(const struct sl_parcel_record *record, const char *number)
+{
+    const struct sl_recorded_roll *roll = sl_parcel_record_find_roll(record, number);
+
+    for (size_t i = 0; roll != NULL && i < record->parcel_count; i++) {
+        const struct sl_recorded_parcel *parcel = &record->parcels[i];
+        if (parcel->roll == (uint32_t)(roll - record->rolls) &&
+            sl_parcel_record_is_written(parcel) && parcel->state != SL_RECORDED_CANCELLED)
+            return true;
+    }
+    return false;
+}
+
 sl_rc sl_parcels_overview_get_roll(const struct sl_parcels_overview *overview, size_t index,
                                    struct sl_status_parcels *ret, struct sl_err *err)
 {
@@ -55,6 +68,8 @@ sl_rc sl_parcels_overview_get_roll(const struct sl_parcels_overview *overview, s
         ret->is_finished = roll->is_finished;
     }
     ret->state = sl_packing_roll_state(&overview->record, ret->number);
+    ret->is_partly_packed =
+        ret->state == SL_PARCELS_ONLY_HERE && has_written_parcel(&overview->record, ret->number);
     ret->is_confirmed = sl_packing_is_confirmed(&overview->record, ret->number);
     return SL_OK;
 }

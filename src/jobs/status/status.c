@@ -534,8 +534,9 @@ static sl_rc run_status(struct sl *sl, const struct sl_home_at *at, enum depth d
         sl_spool_warn_if_in_memory(prod.home, prod.vault, &prod.reporter);
     if (!rolls.holdings.disks.known_only)
         sl_parcels_overview_load(sl, &prod, rolls.journal, &rolls.parcels);
-    rolls.has_received_copy = rolls.journal != NULL && sl_received_is_any_copy_available(sl, &prod);
-    rolls.survey.detail.parcels_exhausted = rolls.has_received_copy && !rolls.health.restorable &&
+    rolls.has_received_copy = status->can_read && sl_received_is_any_copy_available(sl, &prod);
+    rolls.survey.detail.parcels_exhausted = rolls.has_received_copy && rolls.journal != NULL &&
+                                            !rolls.health.restorable &&
                                             !sl_received_has_surplus(sl, &prod, rolls.journal);
     if (rolls.has_received_copy && !rolls.survey.detail.parcels_exhausted)
         sl_warn(sl, SL_TAG("received-is-no-keeper"), "%s",

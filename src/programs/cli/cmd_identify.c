@@ -13,8 +13,8 @@ const char *sl_cmd_identify_help(void)
              "\n"
              "usage: safelight identify FILE\n"
              "\n"
-             "Prints a line for each contact file, invitation, request, answer, key file, kit\n"
-             "or keeper's invitation. It needs no key, and does not show that a file is\n"
+             "Prints a line for each contact file, invitation, request, answer, key file, kit,\n"
+             "parcel or keeper's invitation. It needs no key, and does not show that a file is\n"
              "genuine. A FILE of - is standard input.\n");
 }
 

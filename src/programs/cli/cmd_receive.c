@@ -345,6 +345,7 @@ static sl_rc write_result_json(struct sl_cli_out *o, const struct sl_parcels_rec
         sl_json_begin_object(writer, NULL);
         sl_json_put_string(writer, "series", s->name);
         sl_json_put_u64(writer, "count", s->count);
+        sl_json_put_bool(writer, "count_is_last", knows_last_parcel(r, i));
         sl_json_put_string(writer, "again", (const char *)text.at);
         sl_json_end(writer);
     }

@@ -10,6 +10,7 @@
 #include "cli/cmd.h"
 #include "cli/print_cut.h"
 #include "cli/question.h"
+#include "cli/restore_all.h"
 
 const char *sl_cmd_restore_help(void)
 {
@@ -23,6 +24,7 @@ const char *sl_cmd_restore_help(void)
              "usage: safelight restore WHAT... DEST [--dry-run] [--revoked]\n"
              "       safelight restore [WHAT...] DEST --used-in FILE... [--dry-run]\n"
              "       safelight restore [WHAT...] DEST --proxies [--used-in FILE...]\n"
+             "       safelight restore --all DEST [--new] [--except NUMBER,...]\n"
              "\n"
              "WHAT is a locker, a roll, a path in a roll (camera/A001/CLIP), or the name of a\n"
              "clip in any roll (A001C003.MXF). * and ? are wildcards: 'camera/A001/*.MP4',\n"
@@ -38,6 +40,10 @@ const char *sl_cmd_restore_help(void)
              "                    restored, ambiguous or missing. Exit 3: video is missing\n"
              "      --proxies     only proxy clips and sound: each clip goes into a folder\n"
              "                    called Proxy, next to where its original belongs\n"
+             "      --all         every roll; each one that is left out is named\n"
+             "      --new         with --all: skip the rolls that it has restored before\n"
+             "      --except NUMBER,...\n"
+             "                    with --all: skip these rolls\n"
              "      --dry-run     show the total size; write nothing\n"
              "      --revoked     include data written with a key after it was revoked,\n"
              "                    whether by its owner or by someone who seized it\n");
@@ -122,7 +128,12 @@ sl_rc sl_cmd_restore(struct sl_cli *c, struct sl_err *err)
     SL_AUTO_CLEAR(cut_report) report = { 0 };
     struct sl_restored restored = { 0 };
     struct sl_restore job = { 0 };
+    struct sl_restore_all every = { 0 };
+    bool all = false;
     const struct sl_cli_option options[] = {
+        { "all", .flag = &all },
+        { "new", .flag = &every.only_new },
+        { "except", .list = &every.except, .count = &every.except_count },
         { "dry-run", .flag = &job.dry_run },
         { "revoked", .flag = &job.revoked },
         { "proxies", .flag = &job.proxies },
@@ -133,6 +144,17 @@ sl_rc sl_cmd_restore(struct sl_cli *c, struct sl_err *err)
     size_t count = 0;
 
     SL_TRY(sl_cli_parse_options(c, options, err));
+    if (all ? job.revoked || job.proxies || job.used_in_count > 0
+            : every.only_new || every.except_count > 0)
+        return sl_fail(
+            err, SL_E_USAGE,
+            _("--new and --except need --all, which excludes --used-in, --proxies and --revoked"));
+    if (all) {
+        every.at = c->at;
+        every.dry_run = job.dry_run;
+        SL_TRY(sl_cli_get_args(c, job.dry_run ? 0 : 1, 1, "DEST", &every.dest, err));
+        return sl_cli_restore_all(c, &every, err);
+    }
     SL_TRY(sl_cli_get_one_or_more_args(c, "WHAT DEST", &operands, &count, err));
     if (count < 2 && job.used_in_count == 0 && !job.proxies)
         return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"), "WHAT DEST");

@@ -105,6 +105,7 @@ sources = files(
   'request_text.c',
   'rotation_json.c',
   'rotation_output.c',
+  'restore_all.c',
   'send_parcels.c',
   'signals.c',
   'sleep_inhibitor.c',

@@ -14,12 +14,18 @@ const char *sl_status_parcels_describe(enum sl_parcels_state state, bool is_conf
     return state == SL_PARCELS_PACKED ? _("packed") : _("not sent with this key");
 }
 
+static const char *describe_delivery(const struct sl_status_parcels *roll)
+{
+    return roll->is_partly_packed ? _("partly packed")
+                                  : sl_status_parcels_describe(roll->state, roll->is_confirmed);
+}
+
 void sl_status_parcels_print_roll(struct sl_cli_out *o, const struct sl_status_parcels *roll)
 {
     sl_cli_print(o,
                  roll->is_proxy ? _("    parcels: %s (proxy clips, not a card)\n")
                                 : _("    parcels: %s\n"),
-                 sl_status_parcels_describe(roll->state, roll->is_confirmed));
+                 describe_delivery(roll));
 }
 
 sl_rc sl_status_parcels_print_offloaded_here(struct sl_cli_out *o,
@@ -38,7 +44,7 @@ sl_rc sl_status_parcels_print_offloaded_here(struct sl_cli_out *o,
                      !roll.is_finished ? _("  %s: %s (its offload is unfinished)\n")
                      : roll.is_proxy   ? _("  %s: %s (proxy clips or sound)\n")
                                        : "  %s: %s\n",
-                     roll.number, sl_status_parcels_describe(roll.state, roll.is_confirmed));
+                     roll.number, describe_delivery(&roll));
     }
     return SL_OK;
 }
@@ -66,6 +72,7 @@ sl_rc sl_status_parcels_offloaded_here_json(struct sl_json_writer *writer,
         sl_json_begin_object(writer, NULL);
         sl_json_put_string(writer, "number", roll.number);
         sl_status_parcels_delivery_json(writer, &roll);
+        sl_json_put_bool(writer, "partly_packed", roll.is_partly_packed);
         sl_json_put_bool(writer, "proxy", roll.is_proxy);
         sl_json_put_bool(writer, "finished", roll.is_finished);
         sl_json_end(writer);

@@ -94,6 +94,8 @@ static const struct web_job JOBS[] = {
     { "browse", WEB_STREAM, { "split", "--batch" } },
     { "mount", WEB_MOUNT, { "mount", "{folder}" } },
     { "restore", WEB_SHARED, { "restore", "--", "{what}", "{disk}/{name}" } },
+    { "try-film", 0, { "restore", "--all", "--dry-run" } },
+    { "restore-film", WEB_SHARED, { "restore", "--all", "--except={each}", "--", "{disk}" } },
     { "try-proxies", 0, { "restore", "--dry-run", "--proxies", "--", "{file}" } },
     { "restore-proxies", WEB_SHARED, { "restore", "--proxies", "--", "{disk}" } },
     { "try-cut", 0, { "restore", "--dry-run", "--used-in={upload}", "--", "{file}" } },

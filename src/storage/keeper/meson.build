@@ -21,6 +21,7 @@ sources = files(
   'prefix_index.c',
   'received.c',
   'received_fallback.c',
+  'received_notes.c',
   'refusal.c',
   'remote_call.c',
   'remote_deadline.c',

@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: GPL-3.0-or-later
+ *
+ * `safelight restore --all`: reads the journal once, and restores each roll that restore_survey.c
+ * has found worth trying. A film may need several runs, with other keepers or destinations.
+ */
+#include <safelight/restore_all.h>
+
+#include <stdlib.h>
+#include <sys/stat.h>
+
+#include "api/restore_advice.h"
+#include "api/restore_survey.h"
+#include "base/message.h"
+#include "context/private_path.h"
+#include "context/received.h"
+#include "home/scratch.h"
+#include "members/revoked_rolls.h"
+#include "select/plug_in.h"
+#include "select/restore_warnings.h"
+#include "select/restored_rolls.h"
+#include "select/selection.h"
+
+struct film_restore {
+    struct sl *sl;
+    const struct sl_production *prod;
+    const struct sl_restore_all *job;
+    struct sl_selection *selection;
+    struct sl_restored_all *result;
+    struct sl_restore_totals totals;
+    dev_t device; /* of the destination, if `has_device` */
+    bool has_device;
+};
+
+static bool is_worth_trying(const struct sl_roll_report *report)
+{
+    return report->outcome == SL_ROLL_PENDING || report->outcome == SL_ROLL_PARTLY_ARRIVED;
+}
+
+/* Skipped rolls are selected too, so that each roll gets the same folder in every run. */
+static sl_rc select_readable_rolls(struct film_restore *run, struct sl_err *err)
+{
+    const struct sl_journal *j = run->selection->journal;
+
+    for (size_t i = 0; i < j->roll_count; i++) {
+        const struct sl_roll roll = sl_journal_roll_at(j, i);
+        SL_TRY(sl_selection_add_roll(run->selection, &roll, err));
+        run->totals.all_bytes += is_worth_trying(&run->result->rolls[i]) ? roll.bytes : 0;
+    }
+    run->selection->in_folders = true;
+    return sl_selection_finish(run->sl, run->prod, run->selection, err);
+}
+
+/* Once a disk is unplugged, its mount point is a folder on this computer's own disk. */
+static sl_rc require_same_destination(struct film_restore *run, struct sl_err *err)
+{
+    const struct sl_os *os = sl_context_os(run->sl);
+    struct stat st = { 0 };
+    const bool exists = os->fstatat(os->self, SL_OS_CWD, run->job->dest, &st) == 0;
+
+    if (run->has_device && (!exists || st.st_dev != run->device))
+        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("disk-gone"),
+                          _("the destination is gone: plug in its disk, and restore again"));
+    run->has_device = exists;
+    run->device = st.st_dev;
+    return SL_OK;
+}
+
+static enum sl_roll_outcome explain_missing_data(const struct film_restore *run,
+                                                 const struct sl_roll *roll,
+                                                 const struct sl_err *cause)
+{
+    struct sl_roll_report *report = &run->result->rolls[roll->index];
+
+    if (run->result->from_parcels)
+        return report->outcome == SL_ROLL_PENDING ? SL_ROLL_DAMAGED : report->outcome;
+    if (!roll->complete && !sl_meaning_has_kind(&cause->meaning, "files-failed"))
+        return SL_ROLL_UNFINISHED;
+    sl_restore_survey_find_keepers(run->prod, run->selection->journal, roll, &run->result->total,
+                                   report);
+    return report->plug_in != 0 ? SL_ROLL_ELSEWHERE : SL_ROLL_DAMAGED;
+}
+
+/* Fails only if the other rolls would fail too. */
+static sl_rc restore_one_roll(struct film_restore *run, size_t index, struct sl_err *err)
+{
+    struct sl_roll_report *report = &run->result->rolls[index];
+    struct sl_restored *total = &run->result->total;
+    uint64_t missing_before[SL_KEEPERS_MAX];
+    struct sl_selection_item item;
+    struct sl_err cause = { 0 };
+
+    SL_TRY(require_same_destination(run, err));
+    SL_TRY(sl_selection_get_restore_args(run->sl, run->prod, run->selection, index, &item, err));
+    item.args.dest = run->job->dest;
+    item.args.totals = &run->totals;
+    for (size_t k = 0; k < SL_KEEPERS_MAX; k++)
+        missing_before[k] = total->keepers[k].lacks_shards;
+    sl_revoked_roll_warn_of_namesake(run->sl, run->selection->journal, &item.roll);
+    const sl_rc rc = sl_restore_roll(&item.args, total, &cause);
+    sl_restore_advice_record_gaps(run->prod, &item.roll, missing_before, total);
+    if (rc == SL_OK) {
+        report->outcome = SL_ROLL_RESTORED;
+        sl_restored_rolls_add(run->sl, run->prod, &item.roll);
+    } else if (run->totals.is_disk_full || sl_meaning_has_kind(&cause.meaning, "disk-full")) {
+        report->outcome = SL_ROLL_NO_SPACE;
+    } else if (rc == SL_E_BROKEN) {
+        report->outcome = explain_missing_data(run, &item.roll, &cause);
+    } else if (rc == SL_E_CANCELLED) {
+        return sl_fail_from(err, rc, &cause);
+    } else {
+        SL_TRY(require_same_destination(run, err));
+        report->outcome = SL_ROLL_NOT_WRITTEN;
+        sl_warn(run->sl, SL_CAUSE(&cause), "%s", cause.text);
+    }
+    return SL_OK;
+}
+
+/* A roll that is known not to fit is passed over. A browser learns that only by filling the disk. */
+static sl_rc restore_surveyed_rolls(struct film_restore *run, struct sl_err *err)
+{
+    SL_TRY(select_readable_rolls(run, err));
+    for (size_t i = 0; i < run->selection->rolls.count; i++) {
+        struct sl_roll_report *report = &run->result->rolls[i];
+        if (!is_worth_trying(report))
+            continue;
+        if (run->totals.is_disk_full)
+            report->outcome = SL_ROLL_NO_SPACE;
+        else
+            SL_TRY(restore_one_roll(run, i, err));
+    }
+    sl_restore_warn_of_all_keeper_faults(run->sl, run->prod->vault, &run->result->total);
+    return SL_OK;
+}
+
+static sl_rc fail_if_film_incomplete(const struct sl_restored_all *result, struct sl_err *err)
+{
+    sl_rc rc = SL_E_RETRY;
+    size_t count = 0;
+
+    for (size_t i = 0; i < result->roll_count; i++) {
+        const enum sl_roll_outcome outcome = result->rolls[i].outcome;
+        count += outcome >= SL_ROLL_PENDING;
+        if (outcome == SL_ROLL_DAMAGED || outcome == SL_ROLL_MISREAD ||
+            outcome == SL_ROLL_UNFINISHED)
+            rc = SL_E_BROKEN;
+        else if (outcome >= SL_ROLL_NO_SPACE && rc != SL_E_BROKEN)
+            rc = SL_E_SYSTEM;
+    }
+    if (count > 0)
+        return sl_fail_as(err, rc, SL_TAG("rolls-not-restored"),
+                          _("rolls that are not restored completely: %zu"), count);
+    if (result->late_count > 0)
+        return sl_fail_as(err, SL_E_RETRY, SL_TAG("parcels-missing"),
+                          _("parcels are missing: wait for the upload to finish, or read these "
+                            "numbers to the sender"));
+    if (result->roll_count == 0)
+        return sl_fail_as(err, SL_E_MISSING, SL_TAG("footage-not-found"),
+                          _("there is no roll that this key folder can read"));
+    return SL_OK;
+}
+
+sl_rc sl_restore_all_rolls(struct sl *sl, const struct sl_restore_all *job,
+                           struct sl_restored_all *ret, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(production) prod = { 0 };
+    struct sl_scratch_spill scratch;
+    struct sl_err unlisted = { 0 };
+
+    *ret = (struct sl_restored_all){ 0 };
+    if (!job->dry_run && (job->dest == NULL || job->dest[0] == '\0'))
+        return sl_fail(err, SL_E_USAGE, _("missing arguments: expected %s"), "DEST");
+    if (!job->dry_run)
+        SL_TRY(sl_private_path_check(sl, job->dest, err));
+    SL_TRY(sl_production_open(sl, &job->at, &prod, err));
+    sl_received_allow_reading_copies(sl, &prod, SL_RECEIVED_ALWAYS);
+    SL_AUTO_CLEAR(pager) pager = { .spill =
+                                       sl_scratch_spill_in_home(&scratch, prod.home, prod.vault),
+                                   .max_cached = prod.low_memory ? SL_PAGER_LOW_MEMORY_PAGES : 0 };
+    SL_AUTO_CLEAR(selection) selection = sl_selection_empty(&pager);
+    SL_TRY(sl_production_load_journal(sl, &prod, false, &selection.journal, err));
+    SL_TRY(sl_restore_survey_rolls(sl, &prod, selection.journal, job, ret, err));
+    ret->ran = true;
+    sl_restore_advice_warn_unsent(sl, &prod, selection.journal);
+    if (!ret->from_parcels && sl_plug_in_require_newest_set(selection.journal, &unlisted) != SL_OK)
+        sl_warn(sl, SL_CAUSE(&unlisted), "%s", unlisted.text);
+    if (job->dry_run)
+        return SL_OK;
+    struct film_restore run = {
+        .sl = sl, .prod = &prod, .job = job, .selection = &selection, .result = ret
+    };
+    SL_TRY(restore_surveyed_rolls(&run, err));
+    SL_TRY(fail_if_film_incomplete(ret, err));
+    return unlisted.rc == SL_OK ? SL_OK : sl_fail_from(err, unlisted.rc, &unlisted);
+}
+
+void sl_restored_all_clear(struct sl_restored_all *restored)
+{
+    free(restored->rolls);
+    free(restored->late);
+    *restored = (struct sl_restored_all){ 0 };
+}
