@@ -13,7 +13,9 @@ import { sessionState } from "../ui/core/session";
 import { session } from "../ui/core/session";
 import { APART, named, say } from "../ui/core/text";
 import { world } from "../ui/core/world";
-import { takeDroppedFiles } from "../ui/people/drop";
+import { droppedHandles, findParcels } from "../ui/parcels/dropped";
+import { takeDroppedFiles, takeParcels } from "../ui/people/drop";
+import { handleTree, scanTree } from "./folder_scan";
 import {
     addFolder, canWriteFolders, dropFolder, type Folder, folders, type FolderSource,
 } from "./folders";
@@ -26,6 +28,8 @@ interface Choosing {
     list?: boolean;
     /** also read from a list: a handle hides some Persian names */
     hiddenNames?: boolean;
+    /** an earlier choice, which one click repeats */
+    offered?: Folder;
     /** a sentence, if it is the wrong folder */
     refuse?: (disk: Folder) => Content;
 }
@@ -42,11 +46,21 @@ export async function takeDrop(event: DragEvent) {
     const hasFolder = items.map((item) => item.webkitGetAsEntry())
         .some((entry) => entry?.isDirectory && !isDocumentFolder(entry.name));
     // The checklist takes received files also while it asks for a USB stick.
-    if (dropTarget().screen === stage.name && items.length > 0 && (hasFolder || !stage.onDrop))
-        dropTarget().take(await Promise.all(items.map((item) =>
-            item.getAsFileSystemHandle?.().catch(() => undefined))));
-    else if (!hasFolder)
-        await takeDroppedFiles(event);
+    if (dropTarget().screen !== stage.name || items.length === 0 || (!hasFolder && stage.onDrop))
+        return takeDroppedFiles(event, hasFolder);
+    const files = [...event.dataTransfer?.files ?? []], { take } = dropTarget();
+    const handles = await within(droppedHandles(event));
+    const parcels = await within(findParcels(files, await unwantedFolders(handles)));
+    return parcels ? takeParcels(parcels, files) : take(handles);
+}
+
+/** While a film is opened, a folder without a key or keeper may have parcels instead. */
+async function unwantedFolders(handles: Dropped[]) {
+    if (!["key", "choose-keepers"].includes(stage.name))
+        return [];
+    const found = await Promise.all(handles.map((handle) =>
+        handle && scanTree(handleTree(handle)).catch(() => undefined)));
+    return found.some((one) => Object.values(one ?? {}).flat().length > 0) ? [] : handles;
 }
 
 /** The part of a screen that takes folders. */
@@ -115,9 +129,12 @@ export async function askFolder(name: string, view: View, how: Choosing = {}):
     Promise<Folder | Back> {
     if (how.write && await askOffline() === -1)
         return -1;
-    let chooser: View;
+    const { offered } = how;
+    let chooser: ReturnType<typeof folderChooser>;
     const disk = await question<Folder | Back>(name, (done) => [view(),
-        (chooser = chooser || folderChooser(how, done))(), back(done)]);
+        offered && button("same-folder", make("span", {}, say(_("Use %s again"), offered.name)),
+            () => done(offered), "main"),
+        (chooser ??= folderChooser(how, done))(undefined, offered ? "" : "main"), back(done)]);
     return disk !== -1 && how.write && await allowWriting(disk) === -1 ? -1 : disk;
 }
 
@@ -148,6 +165,8 @@ export async function askKeepers(always?: boolean): Promise<true | Back> {
         heading(_("Choose the disks that store the film")),
         big(_("The film is stored in encrypted pieces on several disks, called keepers.")),
         big(_("Plug in the disks that are here, and choose one after another. Leave the others where they are.")),
+        !any() && !session.key?.kit &&
+            soft(_("If the film comes to you in parcels, choose the folder in which you store them.")),
         folders().some(useful) && make("ul folders", {},
             folders().filter(useful).map(folderRow)),
         any() ? chooser(_("Choose another disk"), "") : chooser(),

@@ -152,6 +152,14 @@ export async function addFolder({ handle, files, card = false, called }:
         found: nothingFound(), keepers: 0, keeperFolders: [], homes: [], kits: [], mounts: [] });
 }
 
+/** To the commands, each chosen folder is a disk of its own, so they cannot find these. */
+export async function enclosingFolders(inner: Folder) {
+    const all = [...folders()];
+    const encloses = await Promise.all(all.map((outer) => outer === inner ||
+        (inner.handle && outer.handle?.resolve?.(inner.handle).catch(() => null))));
+    return all.filter((_outer, i) => encloses[i]);
+}
+
 /** Whether a keeper's folder can be read now. */
 export async function keeperPresent(keeper: Found) {
     return keeper.tree.children().then((all) => all.length > 0, () => false);

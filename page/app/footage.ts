@@ -9,7 +9,7 @@ import { back } from "../ui/core/controls";
 import { host } from "../ui/core/host";
 import { begin, type Begun, ending, progressOf } from "../ui/core/jobs";
 import { type Key } from "../ui/core/keys";
-import { big, heading, progressRow, soft, warning } from "../ui/core/parts";
+import { big, heading, progressRow, soft, warning, wrong } from "../ui/core/parts";
 import { nameOf } from "../ui/core/paths";
 import { timeLeft } from "../ui/core/progress";
 import { type Back, BACK, question, within } from "../ui/core/screen";
@@ -19,12 +19,14 @@ import { type Restored } from "../ui/footage/answers";
 import { type ClipSource, type FootageHost } from "../ui/footage/host";
 import { type StoredFile } from "../ui/footage/reader";
 import { notEncrypted, savedWith, type SaveRequest } from "../ui/footage/save";
+import { arrivals } from "../ui/parcels/arrivals";
 import { useChrome } from "../ui/shell/places";
 import { askFolder } from "./folder_screens";
-import { canWriteFolders, folders } from "./folders";
+import { canWriteFolders, enclosingFolders, type Folder, folders } from "./folders";
 import { downloadClip } from "./footage_download";
 import { addJobs } from "./job_table";
 import { hostRun } from "./jobs";
+import { allowWriting } from "./offline";
 
 const NO_BROWSER_PLAYS = /\.(mxf|r3d|braw|crm|nev|mts|m2ts?|avi)$/i;
 
@@ -36,6 +38,7 @@ export const clipLimits = {
 addJobs({
     "rolls": { is: ["READS"] }, "browse": { is: ["READS"] }, "restore": { is: ["READS"] },
     "try-cut": { is: ["READS"] }, "restore-cut": { is: ["READS"] },
+    "try-film": { is: ["READS"] }, "restore-film": { is: ["READS"] },
     "try-proxies": { is: ["READS"] }, "restore-proxies": { is: ["READS"] },
     "fetch-clip": { is: ["READS", "PAGE"], words: ["restore", "--", "{what}", "/tmp/clip"] },
 });
@@ -132,14 +135,40 @@ async function fetchForPlayer(file: StoredFile, key: Key): Promise<ClipSource> {
     return { address: state.address, answer };
 }
 
+/** Beside a copy from parcels there may be a folder for footage: that disk is the editor's own. */
+function unfitForFootage(disk: Folder, isChosen = true) {
+    if (disk.keeperFolders.some((one) => !one.received))
+        return say(_("%s holds a keeper, and must hold only encrypted data. Choose another disk."),
+            disk.name);
+    if (disk.keepers > 0 && isChosen)
+        return say(_("%s stores the parcels. Choose another folder."), disk.name);
+    return disk.homes.length + disk.kits.length > 0 &&
+        say(_("%s holds a key or kit. Save the footage somewhere else."), disk.name);
+}
+
+async function askFootageFolder(request: SaveRequest, key: Key) {
+    let around: Folder | undefined;
+    const view = () => [heading(say(_("Choose a disk for %s"), request.title())),
+        big(say(_("This needs %s of free space."), amount(request.bytes))), notEncrypted(),
+        request.note?.(),
+        soft(_("To continue an interrupted save, choose the same folder as before.")),
+        wrong(around && unfitForFootage(around, false))];
+    // The key folder remembers which rolls are saved.
+    const stick = (request.job === "restore-film" || arrivals()) &&
+        folders().find((one) => one === key.disk);
+    for (;;) {
+        const disk = await askFolder("save", view, { write: true, refuse: unfitForFootage });
+        if (disk === BACK)
+            return BACK;
+        around = (await within(enclosingFolders(disk))).find((one) => unfitForFootage(one, false));
+        if (!around)
+            return stick && await allowWriting(stick) === BACK ? BACK : disk;
+    }
+}
+
 async function askDestination(request: SaveRequest, key: Key) {
     if (canWriteFolders)
-        return askFolder("save", () => [heading(say(_("Choose a disk for %s"), request.title())),
-            big(say(_("This needs %s of free space."), amount(request.bytes))), notEncrypted(),
-            soft(_("To continue an interrupted save, choose the same folder as before."))],
-        { write: true, refuse: (disk) => disk.keepers > 0 && say(
-            _("%s holds a keeper, and must hold only encrypted data. Choose another disk."),
-            disk.name) });
+        return askFootageFolder(request, key);
     await (request.clip ? downloadClip(request.clip, key) : question<Back>("use-chrome", (done) => [
         useChrome(), big(_("In this browser, you can save one clip at a time.")), back(done)]));
     return BACK;

@@ -13,7 +13,7 @@ export type Job = {is: string[], words?: string[]};
 export const jobTable = new Map<string, Job>();
 
 /** The only jobs that may use a kept listing. They show footage, and decide nothing. */
-const FOOTAGE_VIEWS = ["rolls", "browse", "fetch-clip", "try-proxies", "try-cut"];
+const FOOTAGE_VIEWS = ["rolls", "browse", "fetch-clip", "try-proxies", "try-cut", "try-film"];
 
 /** These may too, but only for the overview in People. Other screens choose recipients by them. */
 const TEAM_VIEWS = ["mail-state", "unlock", "motions", "requests", "people", "kits",

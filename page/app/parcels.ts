@@ -3,12 +3,13 @@
 // The app's part of the parcels screens: the user chooses each folder.
 
 import { _ } from "../common/language";
-import { wrong } from "../ui/core/parts";
+import { big, heading, wrong } from "../ui/core/parts";
 import { type Back, BACK, type View, within } from "../ui/core/screen";
 import { say } from "../ui/core/text";
+import { type DroppedParcels } from "../ui/parcels/dropped";
 import { type ParcelsHost } from "../ui/parcels/host";
 import { askFolder } from "./folder_screens";
-import { type Folder, folders, rescan } from "./folders";
+import { addFolder, enclosingFolders, type Folder, folders, rescan } from "./folders";
 import { addJobs } from "./job_table";
 
 // The received copies are at the top of the chosen folder, where every command finds them.
@@ -20,21 +21,41 @@ function refusePartlyMounted(disk: Folder) {
         say(_("%s has a film in one of its folders. Choose a folder inside it."), disk.name);
 }
 
-/** To the commands, each chosen folder is a disk of its own, so they cannot check this. */
-async function isInside(inner: Folder, outerPath: string) {
-    const outer = folders().find((disk) => disk.path === outerPath);
-    return inner === outer ||
-        Boolean(inner.handle && await outer?.handle?.resolve?.(inner.handle).catch(() => null));
+function isStore(disk: Folder) {
+    return disk.keeperFolders.some((one) => one.received);
 }
 
 async function chooseStore(view: View, source: string): Promise<string | Back> {
+    const offered = folders().find((disk) => isStore(disk) && !refusePartlyMounted(disk));
     for (let wasInside = false; ; wasInside = true) {
         const disk = await askFolder("parcels-store", () => [view(),
             wrong(wasInside && _("Choose a place outside the folder of the parcels."))],
-        { write: true, refuse: refusePartlyMounted });
-        if (disk === BACK || !await within(isInside(disk, source)))
+        { write: true, refuse: refusePartlyMounted, offered });
+        if (disk === BACK ||
+            !(await within(enclosingFolders(disk))).some((outer) => outer.path === source))
             return chosenPath(disk);
     }
+}
+
+function chooseSource(view: View) {
+    return askFolder("parcels-source", view, { refuse: refusePartlyMounted }).then(chosenPath);
+}
+
+/** Dropped files become a listed folder. A File that wraps another one copies no data. */
+async function takeDropped({ handle, files }: DroppedParcels) {
+    const listed = files?.map((file, i) => Object.defineProperty(new File([file], file.name),
+        "webkitRelativePath", { value: `parcels/${i}/${file.name}` }));
+    const disk = await within(addFolder({ handle, files: listed }).catch(() => undefined));
+    return disk && !refusePartlyMounted(disk) ? disk.path
+        : chooseSource(() => [heading(_("Where are the parcels?")), wrong(disk
+            ? refusePartlyMounted(disk) : _("That folder cannot be read. Is its disk plugged in?"))]);
+}
+
+function findStore() {
+    return askFolder("parcels-store", () => [heading(_("Where is the film that you received?")),
+        big(_("Connect the disk or folder in which you stored the earlier parcels."))],
+    { refuse: (disk) => disk.keepers === 0 &&
+        say(_("The film is not stored in %s. Choose another folder."), disk.name) });
 }
 
 function chosenPath(disk: Folder | Back): string | Back {
@@ -44,9 +65,8 @@ function chosenPath(disk: Folder | Back): string | Back {
 export const parcelsHost: ParcelsHost = {
     chooseOutbox: (view) => askFolder("parcels-outbox", view,
         { write: true, refuse: refusePartlyMounted }).then(chosenPath),
-    chooseSource: (view) =>
-        askFolder("parcels-source", view, { refuse: refusePartlyMounted }).then(chosenPath),
-    chooseStore,
+    chooseSource, chooseStore, takeDropped, findStore,
+    mayHaveStore: () => folders().some(isStore),
     storeFolder: "",
     // If the disk was unplugged, the run has reported that.
     noteReceived: (store) =>

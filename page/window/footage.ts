@@ -7,7 +7,7 @@ import { _ } from "../common/language";
 import { unmountedDisks } from "../ui/backup/disk_trouble";
 import { type Answer } from "../ui/core/answers";
 import { back } from "../ui/core/controls";
-import { blankDisks, diskOf, diskPicture, shelfOf } from "../ui/core/disks";
+import { blankDisks, diskOf, diskPicture, holdsKey, shelfOf } from "../ui/core/disks";
 import { host } from "../ui/core/host";
 import { answerOf, begin, type Begun, ending } from "../ui/core/jobs";
 import { big, heading } from "../ui/core/parts";
@@ -44,15 +44,21 @@ async function ticketFor(file: StoredFile): Promise<ClipSource> {
     }
 }
 
+function destinationNote(disk: Disk, { bytes }: SaveRequest) {
+    return world.keys.some((key) => key.disk?.path === disk.path) ? _("already holds a key")
+        : (disk.free_bytes ?? Infinity) < bytes && _("too small for all of it");
+}
+
 function askDisk(request: SaveRequest) {
     return question<Disk | Back>("save", (done) => [
         heading(plainDisks().length > 0 ? say(_("Choose a disk for %s"), request.title())
             : _("Plug in a disk to save the footage on")),
         big(say(_("This needs %s of free space."), amount(request.bytes))), notEncrypted(),
+        request.note?.(),
         // A disk with little space may already hold most of an interrupted save.
-        shelfOf(plainDisks().map((one) => diskPicture(one,
-            (one.free_bytes ?? Infinity) < request.bytes ? _("too small for footage") : "",
-            { onclick: () => done(one) }))),
+        shelfOf(plainDisks().map((one) => holdsKey(one) && request.job === "restore-film"
+            ? diskPicture(one, _("already holds a key"))
+            : diskPicture(one, destinationNote(one, request), { onclick: () => done(one) }))),
         unmountedDisks(), back(done)]);
 }
 

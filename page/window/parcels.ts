@@ -6,7 +6,7 @@ import { _ } from "../common/language";
 import { unmountedDisks } from "../ui/backup/disk_trouble";
 import { back, choice, field, form, submit, typed } from "../ui/core/controls";
 import { blankDisks, diskNote, diskPicture, shelfOf } from "../ui/core/disks";
-import { soft, wrong } from "../ui/core/parts";
+import { big, heading, soft, wrong } from "../ui/core/parts";
 import { bytesOf } from "../ui/core/paths";
 import { type Back, draw, question, type View } from "../ui/core/screen";
 import { type Disk, world } from "../ui/core/world";
@@ -44,6 +44,10 @@ async function chooseSource(view: View): Promise<string | Back> {
 export const parcelsHost: ParcelsHost = {
     chooseOutbox: (view, courier) => choosePlace("parcels-outbox", view, !courier),
     chooseSource,
+    takeDropped: () => chooseSource(() => [heading(_("Where are the parcels?")),
+        big(_("You have dropped parcels. The browser does not say where they are, so choose their folder or disk."))]),
+    mayHaveStore: () => world.disks.every((disk) => disk.keepers === 0),
+    findStore: async () => {},
     chooseStore: (view, source) => choosePlace("parcels-store", view, true,
         (disk) => disk.path === source && _("holds the parcels")),
     storeFolder: "received", // as in src/programs/web/job_table.c

@@ -140,9 +140,9 @@ def a_damaged_parcel_is_made_again(page, world):
     page.click("on")
     if page.screen() == "choose-keepers":
         page.click("[data-does=no-disks], [data-does=continue]")
-    page.has("#risk-disk, [data-does=again]")
+    page.has("#arrived, #later-step, [data-does=again]")
     page.click("[data-step=parcels] [data-does=next-step]")
-    page.reads(f"Send these parcels again: {len(parcels)}")
+    page.reads(f"Parcel number {len(parcels)} is missing")
     page.look("parcels-received")
     open_kit(page, world)
     page.place("keepers")

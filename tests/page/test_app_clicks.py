@@ -188,7 +188,7 @@ def only_views_use_a_kept_listing(user: AppUser, film: Film) -> None:
         return [one["revoked"] for one in kits if one["alias"] == "spare"]
 
     open_film(user, film)
-    views = ["browse", "fetch-clip", "rolls", "try-cut", "try-proxies"]
+    views = ["browse", "fetch-clip", "rolls", "try-cut", "try-film", "try-proxies"]
     for fields, more in ("{}", []), ("{overview: 1}", TEAM_VIEWS):
         assert sorted(user.run("[...jobTable.keys(), 'a-new-job'].filter((job) => "
                                f"mayUseKeptListings(job, {fields}))")) == sorted(views + more)

@@ -162,6 +162,7 @@ export interface Status extends Answer {
     revoked_rolls: RevokedRoll[];
     parcel_rolls: {
         number: string, parcels: ParcelState, confirmed: boolean, proxy: boolean, finished: boolean,
+        partly_packed: boolean,
     }[];
 
     exposed_lockers: { locker: string, alias: string, certain: boolean }[];

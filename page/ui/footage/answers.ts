@@ -64,12 +64,40 @@ export interface Restored extends Answer {
     media?: CutMedia[];
 }
 
+export type Outcome = "restored" | "skipped" | "replaced" | "rejected" | "testimony" | "pending" |
+    "locked" | "untrusted" | "misread" | "elsewhere" | "not-arrived" | "partly-arrived" |
+    "unfinished" | "damaged" | "no-space" | "not-written";
+
+/** Read `locker` with pathOf(). */
+export interface FilmRoll {
+    roll: string;
+    number: string;
+    version: string;
+    outcome: Outcome;
+    bytes: number;
+    claimed: number;
+    restored_earlier: boolean;
+    plug_in: string[];
+    plug_in_need: number;
+}
+
+/** The answer of `restore --all`. It has no `rolls` if the journal could not be read. */
+export interface SavedFilm extends Restored {
+    dry_run?: boolean;
+    from_parcels?: boolean;
+    unread_keepers?: string[];
+    rolls?: FilmRoll[];
+    late_parcels?: { series: string, first: number, last: number }[];
+}
+
 export interface FootageAnswers {
     "rolls": { entries?: ListedRoll[] };
     /** One of these comes for each request. */
     "browse": { entries?: FolderEntry[], next?: number, data?: string };
     "mount": Answer;
     "restore": Restored;
+    "try-film": SavedFilm;
+    "restore-film": SavedFilm;
     "try-proxies": Restored;
     "restore-proxies": Restored;
     "try-cut": Restored;

@@ -17,6 +17,7 @@ import { lockerContents } from "../core/terms";
 import { facts, listed, named, say } from "../core/text";
 import { warningNotes, warningsOf } from "../core/warnings";
 import { world } from "../core/world";
+import { arrivals, readArrivals, whyNotArrived } from "../parcels/arrivals";
 import { goTo } from "../shell/places";
 import { followScrolling, type GridLayout, gridView } from "./grid";
 import { dropKeptFiles, keptFiles, type RollFiles } from "./kept_files";
@@ -27,6 +28,7 @@ import { needsDisks, noteAbsentRolls } from "./plug_in";
 import { failureOf, folderOf, type StoredFile } from "./reader";
 import { contentOf, type Roll, type RollContent, rollsOf } from "./rolls";
 import { saveForEditing } from "./save";
+import { filmSave, saveWholeFilm } from "./save_all";
 import { KEEPER_AWAY, moreKeepersButton, savesView, tooFewKeepers } from "./save_results";
 import { findSections, type Section } from "./search";
 
@@ -116,8 +118,11 @@ function libraryHead(library: Library) {
         value: library.query, maxlength: 200, autocomplete: "off", spellcheck: "false",
         oninput: () => narrowTo(library, "", typed("search")) }),
     host.dropListings && button("refresh", _("Refresh"), library.reload, "link"),
-    rolls.some((roll) => roll.readable) && button("save-for-editing",
-        [icon("save"), _("Save for editing")], () => library.aside(() => saveForEditing(key))));
+    rolls.some((roll) => roll.readable) && [
+        button("save-film", filmSave(key) ? _("Continue saving") : _("Save the whole film"),
+            () => library.aside(() => saveWholeFilm(key))),
+        button("save-for-editing", [icon("save"), _("Save for editing")],
+            () => library.aside(() => saveForEditing(key)))]);
 }
 
 /** The player and the pictures have jobs that give no answer while the library is open. */
@@ -132,6 +137,8 @@ function noteKeeperWarning({ warnings }: Library, line: string) {
 function libraryWarnings({ warnings, rolls }: Library) {
     const away = new Set(warnings.filter((one) => hasKind(one, ...KEEPER_AWAY))
         .map((one) => String(one.values?.keeper)));
+    if (arrivals())
+        return warningNotes({ warning_messages: warnings }, ...KEEPER_AWAY, "keeper-missing");
     return [away.size > 0 && !rolls.some(needsDisks) && make("small", { id: "keepers-away" },
         say(_("Not connected or unreachable: %s."), listed([...away]))),
     warningNotes({ warning_messages: warnings }, ...KEEPER_AWAY)];
@@ -144,7 +151,7 @@ function emptyLibrary(library: Library) {
         tile(isLocked ? "lock" : "film", "act"), make("h2 title", {},
             isLocked ? _("No footage is unlocked for you yet") : _("No roll has arrived yet")),
         actions(isLocked ? lockerButtons(library, library.locked.length === 1 ? "main" : "")
-            : button("back-up", _("Back up"), () => goTo("backup"), "main"),
+            : !arrivals() && button("back-up", _("Back up"), () => goTo("backup"), "main"),
         retryButtons(library)), libraryWarnings(library))];
 }
 
@@ -154,14 +161,16 @@ function libraryView(library: Library) {
         return emptyLibrary(library);
     const sections = library.sections ??= findSections(rolls, scope, query);
     const { failure } = previewsOf(key);
+    const sideHeight = document.querySelector(".library-side")?.clientHeight ?? 0;
     return [libraryHead(library), make("div library", { "data-listed": rolls.every(isListed) },
-        make("div col library-side", {}, savesView(library.aside), chosenPanel(library)),
+        make("div col library-side", { style: `--height: ${sideHeight}px;` },
+            savesView(library.aside), chosenPanel(library)),
         make("div library-rolls", {}, filterBar(library), libraryWarnings(library),
             query.trim() !== "" && searchResult(library, sections),
             failure && make("div box", { id: "no-pictures" },
                 make("b", {}, _("Some clips cannot be read now.")),
                 rolls.some(needsDisks) ? soft(_("Click on a roll to see which disks it needs."))
-                    : problemOf(failure),
+                    : whyNotArrived() || problemOf(failure),
                 retryButtons(library)),
             gridView(library, sections), !failure && moreKeepersButton(library.reload, "link")))];
 }
@@ -220,6 +229,7 @@ async function listFootage(key: Key) {
  * @param resumed the path of a clip to play
  */
 export async function showFootage(key: Key, scope = "", resumed?: string) {
+    await readArrivals(key);
     const list = await listFootage(key), { entries = [] } = list;
     noteAbsentRolls(entries);
     const locked = entries.filter((one) => one.type === "locker" && !one.readable)

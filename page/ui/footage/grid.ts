@@ -9,6 +9,7 @@ import { pill, small } from "../core/parts";
 import { nameOf } from "../core/paths";
 import { draw, onLeave } from "../core/screen";
 import { amount, daysAgo, facts, named, plain, say } from "../core/text";
+import { isStillComing } from "../parcels/arrivals";
 import { type Library } from "./footage";
 import { clipPicture, previewsOf } from "./pictures";
 import { playClip, selectRoll } from "./player";
@@ -109,6 +110,8 @@ function clipTile(library: Library, clip: Clip, clock: Intl.DateTimeFormat) {
 function rollFlag(roll: Roll) {
     if (roll.revoked || roll.misread)
         return pill(roll.revoked ? _("revoked") : _("misread"), "alert", "bad");
+    if (isStillComing(roll.number))
+        return pill(_("Parcels are missing"), "clock", "warn");
     if (needsDisks(roll))
         return pill(_("On other disks"), "disk");
     if (roll.failure || !roll.readable)

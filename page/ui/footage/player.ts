@@ -14,8 +14,8 @@ import { nameOf } from "../core/paths";
 import { draw, within } from "../core/screen";
 import { personName } from "../core/terms";
 import { amount, facts, named, plain, say } from "../core/text";
-import { warningNotes } from "../core/warnings";
 import { startTask } from "../keepers/parts";
+import { whyNotArrived } from "../parcels/arrivals";
 import { sendClipButton } from "../parcels/send";
 import { showUndecidedWork } from "../people/undecided_work";
 import { type Library } from "./footage";
@@ -27,7 +27,7 @@ import { failureOf } from "./reader";
 import { type Clip, type Roll } from "./rolls";
 import { saveClip, savedWith, saveRoll } from "./save";
 import {
-    KEEPER_AWAY, keeperReport, moreKeepersButton, shownSaves, tooFewKeepers,
+    KEEPER_AWAY, keeperReport, moreKeepersButton, saveWarnings, shownSaves, tooFewKeepers,
 } from "./save_results";
 import { wholeStill } from "./thumbnails";
 
@@ -179,7 +179,7 @@ function clipPanel(library: Library, playing: Playing) {
     return [make("div", { id: "player" }, playerView(library, playing)), make("div chosen-text", {},
         make("div row wrap", {}, make("h2 title", {}, named(clip.name)), proxyReason &&
             source?.address && make("span pill", { id: "proxy" }, _("Playing the proxy clip"))),
-        keeperReport(source?.answer, clip.path), warningNotes(source?.answer, ...KEEPER_AWAY),
+        keeperReport(source?.answer, clip.path), saveWarnings(source?.answer, ...KEEPER_AWAY),
         actions(button("save-clip", [icon("save"), _("Save this clip")],
             () => aside(() => saveClip(clip, key)), isMain ? "main" : ""),
         encryptClip && button("seal", _("Encrypt for someone"),
@@ -211,7 +211,7 @@ function rollProblem(library: Library, roll: Roll) {
         return notice("plug-in", _("On other disks"), big(plugInAdvice(roll.path)),
             retryButtons(library));
     return (roll.failure || !roll.readable) && notice("unlisted", _("Cannot be read"),
-        roll.failure && problemOf(roll.failure), retryButtons(library));
+        roll.failure && (whyNotArrived() || problemOf(roll.failure)), retryButtons(library));
 }
 
 function rollPanel(library: Library, roll: Roll) {

@@ -7,13 +7,14 @@ import { _ } from "../../common/language";
 import { pathOf } from "../core/paths";
 import { sessionState } from "../core/session";
 import { listed, say } from "../core/text";
+import { arrivals } from "../parcels/arrivals";
 import { type ListedRoll } from "./answers";
 
 /** A save outlasts the library, and may need the advice too. */
 const absentRolls = sessionState(() => new Map<string, ListedRoll>());
 
 export function needsDisks(roll: ListedRoll) {
-    return (roll.plug_in?.length ?? 0) > 0;
+    return !arrivals() && (roll.plug_in?.length ?? 0) > 0;
 }
 
 export function noteAbsentRolls(entries: ListedRoll[]) {

@@ -10,25 +10,28 @@ import { host } from "../core/host";
 import { begin, type Begun, run, UPLOAD_BYTES } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { details, problemOf, trouble } from "../core/messages";
-import { big, heading, soft, warning, wrong } from "../core/parts";
+import { big, heading, warning, wrong } from "../core/parts";
 import { bytesOf } from "../core/paths";
 import { poll } from "../core/poll";
-import { type Back, BACK, moment, question, within } from "../core/screen";
+import { type Back, BACK, moment, question, type View, within } from "../core/screen";
 import { session, sessionState } from "../core/session";
 import { type Disk } from "../core/world";
 import { type Restored } from "./answers";
 import { type StoredFile } from "./reader";
 import { type Clip, type Roll } from "./rolls";
+import { saveNewRolls } from "./save_all";
 import { cutReport, lacksOnlyClips } from "./save_results";
 
 export interface SaveRequest {
-    job: "restore" | "restore-proxies" | "restore-cut";
+    job: "restore" | "restore-proxies" | "restore-cut" | "restore-film";
     /** The job's fields, without the disk. */
     fields: { what?: string, name?: string, upload?: Blob };
     title: () => string;
     bytes: number;
     /** Only if it is a single file. */
     clip?: StoredFile;
+    /** Appears on the screen that asks for the disk. */
+    note?: View;
 }
 
 export interface Save {
@@ -156,15 +159,19 @@ async function saveCut(key: Key) {
     }
 }
 
+type SaveJourney = (key: Key) => Promise<unknown>;
+
 /** The saves that take files from many rolls. */
 export async function saveForEditing(key: Key) {
-    const chosen = await question<typeof saveProxies | Back>("save-for-editing", (done) => [
+    const chosen = await question<SaveJourney | Back>("save-for-editing", (done) => [
         heading(_("Save for editing")), lockedLockers(key),
+        choice("save-new", "save", _("Save all new rolls"),
+            _("Every roll that you have not saved yet."), () => done(saveNewRolls)),
         choice("save-proxies", "film", _("Save all proxy clips"),
             _("From every roll, to start editing."), () => done(saveProxies)),
         choice("save-cut", "paper", _("Save the originals of a cut"),
             _("Only the original clips that the cut uses are saved."), () => done(saveCut)),
-        soft(_("To save originals, click “Save the roll” beside a roll.")), back(done)]);
+        back(done)]);
     if (chosen !== BACK)
         await chosen(key);
 }

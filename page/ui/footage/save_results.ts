@@ -9,7 +9,7 @@ import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { progressOf, resultOf } from "../core/jobs";
 import { details, failedWith, hasKind, problemOf } from "../core/messages";
-import { big, progressRow, small, soft, tile, warning } from "../core/parts";
+import { big, folded, progressRow, small, soft, tile, warning } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft, whoStopped } from "../core/progress";
@@ -18,12 +18,15 @@ import { session } from "../core/session";
 import { amount, listed, named, say } from "../core/text";
 import { SERVER_REFUSALS, warnedOf, warningNotes, warningsOf } from "../core/warnings";
 import { type Run, world } from "../core/world";
+import { arrivals, receiveButton, whyNotArrived } from "../parcels/arrivals";
 import { type AskedKeeper, type CutMedia, type Restored } from "./answers";
 import { type Library } from "./footage";
 import { plugInAdvice } from "./plug_in";
 import { forgetSave, lockedLockers, saveOf, startedSaves, startSave } from "./save";
 
 const SAVING_JOBS = ["restore", "restore-proxies", "restore-cut", "seal"];
+const LISTED_IN_VIEW = 5;
+const LACK_OF_DATA = ["cannot-rebuild", "not-in-parcels"];
 /** The warnings that keeperReport() replaces. */
 export const KEEPER_AWAY = ["keeper-unreachable"];
 
@@ -35,8 +38,10 @@ export function shownSaves() {
         !succeededWithOtherKey(one)).reverse();
 }
 
-/** Only the app needs it: the window notices a disk by itself. */
+/** Only the app needs it: the window notices a disk by itself. Abroad, only parcels help. */
 export function moreKeepersButton(then: () => unknown, kind = "") {
+    if (arrivals())
+        return receiveButton(kind);
     return world.choosesDisks && button("more-keepers", _("Choose more keepers' disks"),
         () => host.chooseKeepers(true).then(() => then()), kind);
 }
@@ -50,6 +55,22 @@ export function lacksOnlyClips(answer: Answer) {
 function hasOnlyDoubts(answer?: Restored) {
     return answer?.error_kind === "clips-missing" &&
         !answer.media?.some((one) => one.result === "missing" && one.kind === "video");
+}
+
+function longList(items: Content[]) {
+    const more = items.slice(LISTED_IN_VIEW);
+    return [make("ul long-list", {}, items.slice(0, LISTED_IN_VIEW)), more.length > 0 &&
+        folded(say(_("More of the same kind: %s"), more.length), make("ul long-list", {}, more))];
+}
+
+/** Abroad, the files that have not come are named without a cause: the screen has given it. */
+export function saveWarnings(from: Run | Answer | undefined, ...explained: string[]): Content {
+    if (!arrivals())
+        return warningNotes(from, ...explained);
+    const messages = warningsOf(from).map((one) =>
+        hasKind(one.cause, ...LACK_OF_DATA) ? { ...one, cause: undefined } : one);
+    return warningNotes({ warning_messages: messages }, ...explained, ...LACK_OF_DATA,
+        "parcels-partial");
 }
 
 /** Lists the media of a cut that is missing or ambiguous. */
@@ -69,7 +90,7 @@ export function cutReport(answer: Restored) {
         const media = (answer.media ?? []).filter((one) => group(one) === name);
         return media.length > 0 && make("div", { "data-media": name },
             (name === "other" ? soft : warning)(say(title, media.length)),
-            make("ul long-list", { tabindex: 0 }, media.map(label)));
+            longList(media.map(label)));
     };
     return [list("video", _("Missing video clips: %s. If the film is not yours, send this list to its owner.")),
         list("waiting", _("Originals that are not uploaded yet: %s. Try again later.")),
@@ -83,6 +104,8 @@ export function cutReport(answer: Restored) {
 
 /** What the command says of the keepers that it has asked. */
 export function keeperReport(answer?: Restored, path?: string) {
+    if (arrivals())
+        return [];
     const names = (which: (keeper: AskedKeeper) => boolean) =>
         listed((answer?.keepers ?? []).filter(which).map((one) => one.name));
     const lied = names((one) => one.lied_shards + one.lied_slips > 0);
@@ -102,6 +125,8 @@ export function keeperReport(answer?: Restored, path?: string) {
 export function tooFewKeepers(answer: Restored, path?: string) {
     if (failedWith(answer, ...SERVER_REFUSALS, "later-rolls-unlisted"))
         return problemOf(answer);
+    if (arrivals() && [4, 6].includes(answer.exit))
+        return warnedOf(answer, "received-gone", "received-damaged") ? [] : whyNotArrived();
     const away = answer.keepers?.some((one) => one.away && !one.lost);
     const disks = plugInAdvice(path);
     return (disks || answer.exit === 6 || (answer.exit === 4 && away)) && [
@@ -195,7 +220,7 @@ export function savesView(aside: Library["aside"]) {
             make("section card stack", { id: "run-" + one.run, "data-save": state },
                 make("div row", {}, sign, make("h2 grow", { "aria-live": "polite" }, title),
                     answer && button("read", _("OK"), dismiss)), content,
-                warningNotes(one, ...answer?.keepers ? KEEPER_AWAY : []));
+                saveWarnings(one, ...answer?.keepers ? KEEPER_AWAY : []));
         if (answer === undefined)
             return panel("running", tile("save", "act"), running, saveProgress(one));
         if (answer.exit === 0)

@@ -26,6 +26,7 @@ import { roomText } from "../rotation/facts";
 import { taskPanel } from "../rotation/tasks";
 import { updateCard } from "../rotation/update";
 import { goHome, goTo } from "../shell/places";
+import { abroadView, isAbroad } from "./abroad";
 import { nextStepBox, routineStep, urgentStep } from "./next_step";
 import { riskCards } from "./risks";
 
@@ -86,6 +87,8 @@ function filmState(key: Key, status: Status, fresh: boolean) {
 }
 
 function homeView(key: Key, { status, fresh }: SharedStatus) {
+    if (status && isAbroad(status))
+        return abroadView(key, status, fresh);
     const urgent = urgentStep(key, fresh ? status : undefined);
     const known = status?.exit === 0 && status;
     const card = (!urgent || hasWaitingCard()) && waitingCard(key, true);

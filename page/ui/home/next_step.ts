@@ -13,10 +13,12 @@ import { soft, tile } from "../core/parts";
 import { type HealthLevel, type Status } from "../core/status";
 import { warningsOf } from "../core/warnings";
 import { world } from "../core/world";
+import { filmSave, saveWholeFilm } from "../footage/save_all";
 import {
     absentDisksText, healthAdvice, healthReason, healthTitle, lacksOnlyAbsentDisks,
 } from "../keepers/health";
 import { verifyFilm } from "../keepers/runs";
+import { receiveButton } from "../parcels/arrivals";
 import { PACKING_JOBS, parcelRun } from "../parcels/parts";
 import { receiveParcels } from "../parcels/receive";
 import { sendAbroad } from "../parcels/send";
@@ -30,7 +32,7 @@ import { lacksTrustees, protectKey, raidRisk } from "./risks";
 const EXIT_RETRY = 6; // `status` ends with it if no keeper answers.
 const RECENT_SECONDS = 2 * 86400;
 
-interface NextStep {
+export interface NextStep {
     name: string;
     sign: Icon;
     title: Content;
@@ -38,10 +40,16 @@ interface NextStep {
     label: string;
     act: () => unknown;
     other?: Content;
+    /** Identifies the main button, if it has a name on other screens. */
+    does?: string;
 }
 
-function receiveButton() {
-    return button("receive-parcels", _("Receive parcels"), () => goTo("keepers", receiveParcels));
+function savingStep(key: Key): NextStep | undefined {
+    const one = filmSave(key);
+    return one && { name: "saving", sign: "save",
+        title: one.ended ? _("Save the whole film") : _("The film is being saved"),
+        text: one.ended ? _("The result is ready.") : _("Leave all disks plugged in"),
+        label: _("Continue"), act: () => goTo("home", () => saveWholeFilm(key).then(goHome)) };
 }
 
 function parcelStep(): NextStep | undefined {
@@ -73,7 +81,8 @@ function reachStep(status: Status): NextStep | false {
     if (status.exit === 0 && lacksOnlyAbsentDisks(status) &&
         status.keepers.some((one) => !one.away && !one.far))
         return false;
-    return { name: "connect", sign: "disk", title: _("Too few keepers are connected"),
+    return { name: "connect", sign: "disk",
+        title: status.exit === 0 ? _("Too few keepers are connected") : _("The film is not connected"),
         text: _("Plug in the disks when you need the film. If you were sent parcels, receive them."),
         other: receiveButton(), ...world.choosesDisks
             ? { label: _("Choose the disks"),
@@ -122,6 +131,9 @@ function peopleStep(status: Status): NextStep | false {
 
 /** Work that has begun comes first, and then the most urgent step. */
 export function urgentStep(key: Key, status?: Status): NextStep | false {
+    const saving = savingStep(key);
+    if (saving)
+        return saving;
     if (status?.exit !== 0)
         return parcelStep() || setupStep(key) || (status !== undefined && reachStep(status));
     if (status.requests > 0 && !status.administrator) // A trustee needs only one keeper to answer.
@@ -130,6 +142,12 @@ export function urgentStep(key: Key, status?: Status): NextStep | false {
         healthStep(status, "damaged", "disputed") || setupStep(key, status) || keyStep(status) ||
         (!lacksOnlyAbsentDisks(status) && status.health?.next !== "decide" &&
             healthStep(status, "weak")) || workStep(status) || peopleStep(status);
+}
+
+/** Nothing that needs a keeper can be done there. */
+export function urgentStepAbroad(key: Key, status?: Status) {
+    return savingStep(key) || parcelStep() || (status?.exit === 0 &&
+        (revokedStep(status) || (status.requests > 0 && peopleStep(status))));
 }
 
 /** Older rolls are left out, because a kit has probably sent them. */
@@ -165,9 +183,9 @@ export function routineStep(status: Status, hasDiskTasks: boolean): NextStep | f
         text: _("Put a card into the reader"), label: _("Continue"), act: () => goTo("backup") };
 }
 
-export function nextStepBox(step: NextStep, isMain: boolean) {
-    return make("section card row wrap" + (isMain ? " first" : ""),
-        { id: "next-step", "data-step": step.name }, tile(step.sign, "act"),
+export function nextStepBox(step: NextStep, isMain: boolean, id = "next-step") {
+    return make("section card row wrap next-step" + (isMain ? " first" : ""),
+        { id, "data-step": step.name }, tile(step.sign, "act"),
         make("div grow", {}, make(isMain ? "h2 title" : "h2", {}, step.title), soft(step.text)),
-        step.other, button("next-step", step.label, step.act, isMain ? "main large" : ""));
+        step.other, button(step.does ?? id, step.label, step.act, isMain ? "main large" : ""));
 }

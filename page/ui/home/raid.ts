@@ -7,10 +7,11 @@ import { _ } from "../../common/language";
 import { awayWords, unmountedDisks } from "../backup/disk_trouble";
 import { button } from "../core/controls";
 import { diskOf } from "../core/disks";
+import { host } from "../core/host";
 import { type Key } from "../core/keys";
 import { big, pageHead, soft, warning } from "../core/parts";
 import { pathOf } from "../core/paths";
-import { go, show } from "../core/screen";
+import { BACK, go, show } from "../core/screen";
 import { sharedStatus, statusPending } from "../core/shared_status";
 import { type Raid, type Status } from "../core/status";
 import { say } from "../core/text";
@@ -18,12 +19,19 @@ import { diskTasks } from "../keepers/disk_tasks";
 import { addKeeper } from "../keepers/replace_disk";
 import { isServer } from "../keepers/rows";
 import { updateDisk } from "../keepers/update_disk";
+import { enterCodes } from "../parcels/codes";
 import { sendAbroad } from "../parcels/send";
 import { raidSentences } from "../rotation/facts";
 import { taskPanel } from "../rotation/tasks";
-import { goTo } from "../shell/places";
+import { goHome, goTo } from "../shell/places";
 import { oneKeeperWarning, raidLines } from "./raid_lines";
 import { hasUnrestorableRoll, otherRaids, protectKey, withNames } from "./risks";
+
+async function countArrivals(key: Key) {
+    if (await host.allowWriting() !== BACK)
+        await enterCodes(key);
+    goHome();
+}
 
 function raidView(key: Key, status: Status) {
     const { rotation } = status;
@@ -51,7 +59,9 @@ function raidView(key: Key, status: Status) {
         here.length > 0 && make("section card stack", { id: "raid-here" },
             make("h2", {}, _("If everything here is taken")), here.map((line) => big(line))),
         unsent > 0 && soft(say(_("Rolls not sent abroad with this key: %s."), unsent), " ",
-            _("Parcels of other keys are not counted.")),
+            _("Parcels of other keys are not counted."), " ",
+            button("arrived", _("Enter the receiver's codes"), () => go(countArrivals, key),
+                "link")),
         taskPanel(diskTasks(key, status, true)),
         raidLines({ ...status, raids: otherRaids(status) }), oneKeeperWarning(status.need),
         big(_("Keep the recovery phrase or a spare key in another place too.")),

@@ -119,9 +119,12 @@ export function raidRisk(status: Status): Risk & { raid?: Raid } {
             outcome: say(_("Not known to be verified elsewhere: %s"),
                 rollNames(status, rotation.uncertain)) };
     if (here || dangers.length > 0) {
-        const isAbroad = rolls.length > 0 && rolls.every((roll) => roll.parcels === "arrived");
-        return { ...link, level: isAbroad ? "unknown" : "lost", outcome: lossOutcome(status, here),
-            limit: rolls.length > 0 && !isAbroad && _("Parcels of other keys are not counted."),
+        if (rolls.length > 0 && rolls.every((roll) => roll.parcels === "arrived") &&
+            !status.known_only && !rotation?.incomplete)
+            return { ...link, level: "elsewhere",
+                outcome: _("The film survives abroad, if a key is there too") };
+        return { ...link, level: "lost", outcome: lossOutcome(status, here),
+            limit: rolls.length > 0 && _("Parcels of other keys are not counted."),
             raid: here || dangers[0].what === "machine" ? undefined : dangers[0],
             advice: dangers.length === 0 || hasAbsentKeeper(status) ? _("See what to do")
                 : shortRaidAdvice(dangers, status) };

@@ -8,6 +8,9 @@ import { type Sentences } from "../core/messages";
 export const FOOTAGE_SENTENCES: Sentences = {
     "file-failed": () => [_("%s was not saved."), "file"],
     "files-failed": () => [_("Files that were not saved: %s. All others were saved."), "count"],
+    "rolls-not-restored": () => [_("Not everything is saved yet")],
+    "restored-list-failed": () =>
+        [_("Your key cannot remember which rolls are saved, so they may be offered again.")],
     "file-unreadable": () => [_("A part of %s cannot be read."), "file"],
     "name-not-storable": () =>
         [_("This disk cannot store some files, such as %s. Save them to a Linux disk."), "file"],

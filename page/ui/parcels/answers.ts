@@ -27,17 +27,16 @@ export interface ReceivedRoll {
     /** Only a roll that has arrived has these. */
     code?: string;
     in_message?: boolean;
+    opened_by?: string;
 }
 
 interface Received {
     /** Absent if the run failed before it had examined the parcels. */
     rolls?: ReceivedRoll[];
-    series: { series: string, again: string }[];
+    series: { series: string, again: string, count: number, count_is_last: boolean }[];
     parcels: number;
     stored_bytes: number;
     waiting: number;
-    message: string;
-    message_all: string;
 }
 
 export interface ParcelsAnswers {

@@ -4,12 +4,19 @@
 // choices, and returns a path for the jobs.
 
 import { type Back, type View } from "../core/screen";
+import { type DroppedParcels } from "./dropped";
 
 export interface ParcelsHost {
     /** Where the folder of new parcels is made. The command refuses a disk that holds a key. */
     chooseOutbox(view: View, courier: boolean): Promise<string | Back>;
     /** The folder or disk with the parcels that have come. */
     chooseSource(view: View): Promise<string | Back>;
+    /** Takes the place of chooseSource(). */
+    takeDropped(parcels: DroppedParcels): Promise<string | Back>;
+    /** False if the user certainly has no store here, or has keepers beside it. */
+    mayHaveStore(): boolean;
+    /** The app asks for the store of earlier parcels. The window finds it by itself. */
+    findStore(): Promise<unknown>;
     /** Where the verified content of the parcels in `source` is stored. */
     chooseStore(view: View, source: string): Promise<string | Back>;
     /** The folder that `receive` makes in the store, or "" if it uses the store itself. */

@@ -13,21 +13,24 @@ import { nameOf, pathOf } from "../core/paths";
 import { poll } from "../core/poll";
 import { stopButton, timeLeft } from "../core/progress";
 import { moment, question, type View, within } from "../core/screen";
-import { session } from "../core/session";
+import { session, sessionState } from "../core/session";
 import { percent, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Run, world } from "../core/world";
 
 export const PACKING_JOBS = ["pack-parcels", "pack-courier"];
 
+/** The runs of `receive` whose result has been on the screen. */
+export const readReports = sessionState(() => new Set<number>());
+
 /** A run stays until its result is acknowledged, so that it is found again after a lock. */
 export function parcelRun(...jobs: string[]) {
-    return runsOf(session.key, jobs).shift();
+    return runsOf(session.key, jobs).find((one) => !readReports().has(one.run));
 }
 
 /** Shows a run's progress. Returns nothing if another window has acknowledged its result. */
-export function followRun(started: Run, title: View) {
-    return question<Run | undefined>("parcels-progress", (done) => {
+export function followRun(started: Run, title: View, screen = "parcels-progress") {
+    return question<Run | undefined>(screen, (done) => {
         const one = world.runs.find((other) => other.run === started.run);
         if (one === undefined || resultOf(one))
             return done(one);
@@ -35,7 +38,7 @@ export function followRun(started: Run, title: View) {
         return [heading(title()), big(_("Leave all disks plugged in")),
             progressRow(percent((at.done_bytes ?? 0) / (at.all_bytes || 1)), at.done_bytes ?? 0,
                 at.all_bytes ?? 0, timeLeft(at)),
-            actions(stopButton(one)), warningNotes(one)];
+            actions(stopButton(one)), screen === "parcels-progress" && warningNotes(one)];
     });
 }
 

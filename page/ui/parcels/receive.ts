@@ -7,7 +7,7 @@ import { _ } from "../../common/language";
 import { type AnswerOf } from "../core/answers";
 import { button } from "../core/controls";
 import { host } from "../core/host";
-import { resultOf } from "../core/jobs";
+import { resultOf, runsOf } from "../core/jobs";
 import { type Key, readers } from "../core/keys";
 import { details, failedWith, problemOf, problemText } from "../core/messages";
 import { big, heading, pageHead, warning, wrong } from "../core/parts";
@@ -19,22 +19,25 @@ import { session } from "../core/session";
 import { amount, facts, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { type Run } from "../core/world";
+import { saveNewRolls } from "../footage/save_all";
 import { showLostOrTaken } from "../people/lost";
 import { useKey } from "../shell/open";
 import { goHome, goOutside, goTo, useChrome } from "../shell/places";
+import { type DroppedParcels } from "./dropped";
 import {
-    acknowledgeRun, folderWords, followRun, numberedSteps, parcelRun, startParcelRun,
+    acknowledgeRun, folderWords, followRun, numberedSteps, parcelRun, readReports, startParcelRun,
 } from "./parts";
 import { allCodes, reportPanel } from "./report";
 
 type ReceiveAnswer = AnswerOf<"receive">;
+type AfterReceiving = "more" | "footage" | "save";
 
 function chooseParcels() {
     return host.parcels.chooseSource(() => [heading(_("Where are the parcels?")),
         big(_("Download them into a folder of their own, and extract any zip file. Or plug in the courier's disk."))]);
 }
 
-function receivedView(one: Run, answer: ReceiveAnswer, done: (next: "more" | "footage") => void) {
+function receivedView(one: Run, answer: ReceiveAnswer, done: (next: AfterReceiving) => void) {
     // On an ordinary night, the parcels end in the middle of an original.
     const { rolls } = answer;
     const isComplete = answer.exit === 0 || failedWith(answer, "rolls-continue");
@@ -54,8 +57,9 @@ function receivedView(one: Run, answer: ReceiveAnswer, done: (next: "more" | "fo
         facts(say(_("Parcels: %s"), answer.parcels),
             say(_("Newly stored: %s"), amount(answer.stored_bytes))),
         more(_("Receive more parcels"), footageFirst ? "" : "main"),
-        hasFootage && button("footage", _("Open the footage"), () => done("footage"),
-            footageFirst ? "main" : "")),
+        hasFootage && [button("footage", _("Open the footage"), () => done("footage")),
+            button("save-new", _("Save all new rolls"), () => done("save"),
+                footageFirst ? "main" : "")]),
         answer.waiting > 0 &&
             warning(_("Do not delete any parcel yet. Some cannot be verified until others come.")),
         !isComplete && problemOf(answer), warningNotes(answer),
@@ -73,10 +77,13 @@ async function followReceiving(started: Run) {
         return goHome();
     session.status = undefined;
     await within(host.parcels.noteReceived(pathOf(one, "disk")));
-    const next = await question<"more" | "footage">("parcels-received",
+    readReports().add(one.run);
+    const next = await question<AfterReceiving>("parcels-received",
         (done) => receivedView(one, answer, done));
     await acknowledgeRun(one);
-    return next === "more" ? goTo("keepers", receiveParcels) : goTo("footage");
+    if (next === "save")
+        return goTo("home", (key) => saveNewRolls(key).then(goHome));
+    return next === "more" ? goTo("home", receiveParcels) : goTo("footage");
 }
 
 async function receiveFrom(source: string, key: Key) {
@@ -85,9 +92,14 @@ async function receiveFrom(source: string, key: Key) {
         big(_("It stays encrypted, and needs as much space as the parcels. Choose the same place every time.")),
         warning(_("Do not choose a shared or cloud folder. Others could delete the film there."))],
     source);
-    if (place !== BACK && await host.allowWriting() !== BACK)
+    if (place !== BACK && await host.allowWriting() !== BACK) {
+        for (const earlier of runsOf(key, ["receive"])) {
+            await followRun(earlier, () => _("Verifying the parcels"));
+            await acknowledgeRun(earlier);
+        }
         await startParcelRun("receive", { source, place }, key);
-    goTo("keepers", receiveParcels);
+    }
+    goTo("home", receiveParcels);
 }
 
 export async function receiveParcels(key: Key): Promise<unknown> {
@@ -103,13 +115,13 @@ export async function receiveParcels(key: Key): Promise<unknown> {
 }
 
 /** The parcels come before the key, because a recovery phrase needs the record that is in them. */
-export async function openFromParcels(): Promise<unknown> {
+export async function openFromParcels(dropped?: DroppedParcels): Promise<unknown> {
     if (!host.canWrite)
         return show("use-chrome", useChrome);
-    const source = await chooseParcels();
+    const source = await (dropped ? host.parcels.takeDropped(dropped) : chooseParcels());
     const key = source === BACK ? BACK : await host.chooseKey({
         among: readers, fromPhrase: true, parcels: source,
-        view: () => [heading(_("This needs the film's key")),
+        view: () => [heading(_("Your key is needed to receive these parcels")),
             big(_("Plug in the USB stick with your key."))],
         more: () => button("no-key", _("My key is lost"), () => goOutside(showLostOrTaken), "link"),
     });
@@ -117,5 +129,21 @@ export async function openFromParcels(): Promise<unknown> {
         return goHome();
     useKey(key);
     await within(poll()); // A run from before a lock is visible again.
-    return goTo("keepers", parcelRun("receive") ? receiveParcels : () => receiveFrom(source, key));
+    return goTo("home",
+        parcelRun("receive") && !dropped ? receiveParcels : () => receiveFrom(source, key));
+}
+
+export function lastReportButton(key: Key) {
+    const one = runsOf(key, ["receive"]).find(({ run }) => readReports().has(run));
+    return one && button("last-report", _("Show the message for the sender"),
+        () => goTo("home", () => followReceiving(one)), "link");
+}
+
+export function receiveDropped(parcels: DroppedParcels) {
+    if (!session.key || session.key.kit || !host.canWrite)
+        return goOutside(() => openFromParcels(parcels));
+    return goTo("home", async (key) => {
+        const source = await host.parcels.takeDropped(parcels);
+        return source === BACK ? goHome() : receiveFrom(source, key);
+    });
 }

@@ -12,9 +12,22 @@ import { draw } from "../core/screen";
 import { sessionState } from "../core/session";
 import { facts, percent, say } from "../core/text";
 import { type ReceivedRoll } from "./answers";
+import { lateParcelRow } from "./arrivals";
 import { readOut } from "./parts";
 
 const copying = sessionState(() => ({ message: "", worked: false }));
+
+/** The message of `receive`, in the screen's language. `send --arrived` reads it in any. */
+function messageForSender({ series }: AnswerOf<"receive">, rolls: ReceivedRoll[]) {
+    const line = (text: string, ...values: unknown[]) =>
+        text.replace(/%s/g, () => String(values.shift())) + "\n";
+    return [...rolls.map((roll) => line(roll.opened_by === "nobody"
+        ? _("%s code %s but no key known here opens it: tell the administrator")
+        : _("%s code %s"), roll.number, roll.code)),
+    ...series.map((one) => one.again ? line(_("send again: %s (series %s)"), one.again, one.series)
+        : one.count_is_last ? line(_("last parcel: %s (series %s)"), one.count, one.series) : ""),
+    ].join("");
+}
 
 /** The text stays selected, in case the browser refuses to copy it. */
 function messageToCopy(id: string, message: string) {
@@ -28,9 +41,10 @@ function messageToCopy(id: string, message: string) {
             make("small", { role: "status" }, copying().message === message &&
                 (copying().worked ? _("Copied. Paste it into a message to the sender.")
                     : _("Press Ctrl+C to copy it.")))),
-        make("p paper", { id, dir: "ltr", lang: "en" },
+        make("p paper", { id },
             message.trim().split(/(\s)/).map((word) =>
-                word.trim() ? make("span", {}, word) : word)));
+                word.trim() ? make("span", /^[\d,-]+$/.test(word) ? { dir: "ltr" } : {}, word)
+                    : word)));
 }
 
 function receivedRollRow(roll: ReceivedRoll) {
@@ -49,19 +63,19 @@ function receivedRollRow(roll: ReceivedRoll) {
     }[roll.state], isOrdinary ? "clock" : "alert", isOrdinary ? "" : "warn"));
 }
 
-export function allCodes({ rolls = [], message_all: message }: AnswerOf<"receive">) {
+export function allCodes(answer: AnswerOf<"receive">) {
+    const { rolls = [] } = answer;
     const arrived = rolls.filter((roll) => roll.state === "arrived").reverse();
     return arrived.length > 0 && folded(say(_("All codes, with earlier ones: %s"), arrived.length),
-        messageToCopy("all-codes", message), arrived.map(receivedRollRow));
+        messageToCopy("all-codes", messageForSender(answer, arrived)),
+        arrived.map(receivedRollRow));
 }
 
 export function reportPanel(answer: AnswerOf<"receive">) {
     const { rolls = [] } = answer, absent = rolls.filter((roll) => roll.state === "absent");
     return listPanel(_("Send or read this to the sender"), "",
-        messageToCopy("message", answer.message),
-        answer.series.map((one) => one.again !== "" && row(tile("parcel", "warn"),
-            [_("Send these parcels again:"), " ", readOut(one.again)],
-            say(_("Series %s"), one.series))),
+        messageToCopy("message", messageForSender(answer, rolls.filter((roll) => roll.in_message))),
+        answer.series.map((one) => one.again !== "" && lateParcelRow(one.series, one.again)),
         rolls.filter((roll) => roll.in_message).map(receivedRollRow),
         rolls.filter((roll) => roll.state !== "arrived" && roll.state !== "absent")
             .map(receivedRollRow),

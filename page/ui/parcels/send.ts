@@ -46,7 +46,8 @@ function isChoiceFull() {
 
 /** Parcels are of no use if every key that reads them is taken together with the disks. */
 async function askKeyAbroad(key: Key, status: Status): Promise<boolean> {
-    if (sending().asked.has(key.id) || status.parcel_rolls.some((r) => r.parcels !== "only-here"))
+    if (sending().asked.has(key.id) ||
+        status.parcel_rolls.some((roll) => roll.parcels !== "only-here" || roll.partly_packed))
         return true;
     const hasKey = await question<boolean | Back>("key-abroad", (done) => [
         heading(_("Can somebody abroad open the film?")),
@@ -98,9 +99,11 @@ async function packAgain(key: Key, status: Status) {
     }
 }
 
-function parcelPill({ parcels, confirmed }: ParcelRoll) {
+function parcelPill({ parcels, confirmed, partly_packed: isPartlyPacked }: ParcelRoll) {
     if (parcels === "arrived")
         return confirmed ? pill(_("Arrived"), "check") : pill(_("Arrived, as you were told"));
+    if (isPartlyPacked)
+        return pill(_("Partly packed. Pack again for the rest"), "parcel");
     return parcels === "packed" ? pill(_("Packed, no code yet"), "parcel", "act")
         : pill(_("Not sent with this key"));
 }

@@ -11,9 +11,11 @@ import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { failedWith, hasKind, messageText, problemText } from "../core/messages";
 import { big, heading } from "../core/parts";
-import { BACK, go, moment, pause, show, stage } from "../core/screen";
+import { BACK, go, moment, pause, show, stage, within } from "../core/screen";
 import { session } from "../core/session";
 import { named } from "../core/text";
+import { droppedHandles, type DroppedParcels, findParcels } from "../parcels/dropped";
+import { receiveDropped } from "../parcels/receive";
 import { continueSetup, hasSetup, hasUnfinishedSetup } from "../setup/setup";
 import { goOutside } from "../shell/places";
 import { answerRequestFiles } from "./answer_file";
@@ -115,8 +117,23 @@ async function takeWithKey(received: Received[], known?: Key): Promise<Key | und
     return key;
 }
 
+/** @param dropped everything that came with them */
+export async function takeParcels(parcels: DroppedParcels, dropped: Blob[]) {
+    const other = dropped.find((file) => file instanceof File &&
+        !parcels.files?.includes(file) && file.name !== parcels.handle?.name);
+    if (other)
+        await refuseFile(other, () => _("The parcels come first. Drop everything else afterwards."),
+            () => _("One thing at a time"));
+    receiveDropped(parcels);
+}
+
 /** @param key of the screen that they were dropped on */
 export async function routeFiles(dropped: Blob[], key?: Key) {
+    const parcels = await within(findParcels(dropped));
+    if (parcels) {
+        await takeParcels(parcels, dropped);
+        return;
+    }
     const received = await identifyFiles(dropped), files = received.map((one) => one.file);
     const [keyFile] = filesWith(received, "key-file");
     const [invitation] = filesWith(received, "invitation");
@@ -139,15 +156,19 @@ export async function routeFiles(dropped: Blob[], key?: Key) {
         go(helpSomebody, async () => await takeWithKey(received, open) ?? open);
 }
 
-export async function takeDroppedFiles(event: DragEvent) {
+/** @param onlyParcels anything else is ignored */
+export async function takeDroppedFiles(event: DragEvent, onlyParcels = false) {
     const dropped = [...event.dataTransfer?.files || []];
     if (dropped.length === 0 && (event.target as Element).matches("input, textarea"))
         return undefined; // text that is dragged into a field
     event.preventDefault(); // else the browser leaves this page, and opens what was dropped
     if (dropped.length === 0)
         return undefined;
+    const parcels = await findParcels(dropped, await droppedHandles(event));
     while (stage.name === "moment") // a running step is not interrupted
         await pause(100);
+    if (parcels || onlyParcels)
+        return parcels && takeParcels(parcels, dropped);
     const input =
         part("screen").querySelector<HTMLInputElement>("input[type=file]:not([webkitdirectory])");
     if (stage.onDrop || !input)

@@ -22,6 +22,7 @@ import { session } from "../core/session";
 import { say } from "../core/text";
 import { warningNotes } from "../core/warnings";
 import { world } from "../core/world";
+import { isParcel } from "../parcels/dropped";
 import { goOutside } from "../shell/places";
 import { type Code } from "./answers";
 import { explainSecretKeyFile, isSecretKeyFile } from "./secret_key_file";
@@ -74,8 +75,8 @@ export function fileZone(id: string, then: (files: Blob[]) => unknown, multiple 
 
 /** Copies into memory: the file whose code is compared must be the file that is used. */
 export function copyFiles(files: File[]): Promise<Blob[]> {
-    return within(Promise.all(files.map(replaceDocumentFolder).map((file) =>
-        file.slice(0, UPLOAD_BYTES).arrayBuffer()
+    return within(Promise.all(files.map(replaceDocumentFolder).map(async (file) =>
+        await isParcel(file) ? file : file.slice(0, UPLOAD_BYTES).arrayBuffer()
             .then((bytes) => new File([bytes], file.name), () => new File([], file.name)))));
 }
 

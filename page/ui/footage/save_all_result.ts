@@ -1,0 +1,166 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The result of saving all rolls. Each roll that is left out is named, with what cures that.
+
+import { type Content, make } from "../../common/dom";
+import { _ } from "../../common/language";
+import { actions, button } from "../core/controls";
+import { host } from "../core/host";
+import { type Key } from "../core/keys";
+import { failedWith, problemOf } from "../core/messages";
+import { big, listPanel, pageHead, row, small, soft, tile } from "../core/parts";
+import { nameOf, pathOf } from "../core/paths";
+import { type Back, BACK } from "../core/screen";
+import { lockerContents } from "../core/terms";
+import { listed, named, say } from "../core/text";
+import { warnedOf } from "../core/warnings";
+import { type Run, world } from "../core/world";
+import { lateParcels, receiveButton } from "../parcels/arrivals";
+import { readOut } from "../parcels/parts";
+import { showUndecidedWork } from "../people/undecided_work";
+import { goHome, goTo } from "../shell/places";
+import { type FilmRoll, type Outcome, type SavedFilm } from "./answers";
+import { askToUnlock } from "./locked_locker";
+import { KEEPER_AWAY, saveWarnings } from "./save_results";
+
+export type NextRound = "same-disk" | "other-disk" | "keepers" | Back;
+
+export function rollsWith(film: SavedFilm, ...outcomes: Outcome[]) {
+    return (film.rolls ?? []).filter((roll) => outcomes.includes(roll.outcome));
+}
+
+/** A locked roll has only a number, and two rolls of one name need theirs. */
+export function rollLabel(film: SavedFilm, roll: FilmRoll) {
+    const hasNamesake = film.rolls?.some((other) => other !== roll && other.roll === roll.roll);
+    return !roll.roll ? readOut(roll.number)
+        : named(hasNamesake && roll.number ? `${roll.roll} (${roll.number})` : roll.roll);
+}
+
+function disksToPlugIn({ plug_in: names, plug_in_need: need }: FilmRoll) {
+    return need > 0 && need < names.length
+        ? say(_("Plug in %s of these disks, if you still have them: %s."), need, listed(names))
+        : say(_("Plug in these disks, if you still have them: %s."), listed(names));
+}
+
+function whyLeftOut(film: SavedFilm, roll: FilmRoll): Content {
+    const reasons: Partial<Record<Outcome, Content>> = {
+        "pending": _("Not saved yet."),
+        "no-space": _("The disk is full. Free some space, or save to another disk."),
+        "not-written": _("Some files could not be written. Check the disk, or save to another one."),
+        "elsewhere": disksToPlugIn(roll),
+        "locked": _("Locked for your key."),
+        "untrusted": _("Written with a revoked or unknown key. The administrator must accept it first."),
+        "rejected": _("Rejected by the administrator."),
+        "misread": [_("This copy differs from its card."), " ",
+            _("Ask the crew to back up the card again, with another card reader.")],
+        "not-arrived": _("Its parcels have not come yet."),
+        "partly-arrived": _("Only some of its parcels have come."),
+        "unfinished": _("The backup was not finished, so clips may be missing. If you have the card, back it up again."),
+        "damaged": film.from_parcels
+            ? _("Some data is missing. Receive the parcels again, to see which ones are needed.")
+            : _("Some data is missing or damaged. All readable clips are saved. If you have the card, back it up again."),
+        "testimony": _("Testimony is not saved with the film, because it needs its author's consent."),
+    };
+    return reasons[roll.outcome];
+}
+
+function cureButtons(key: Key, outcome: Outcome): Content {
+    const visit = (journey: () => Promise<unknown>) => () =>
+        goTo("footage", () => journey().then(goHome));
+    if (outcome === "untrusted")
+        return button("decide", _("See the undecided work"), visit(() => showUndecidedWork(key)));
+    const shut = key.lockers.filter((one) => one.state === "shut")
+        .map((one) => pathOf(one, "locker"));
+    if (outcome === "locked" && shut.length > 0)
+        return shut.map((path) => button("locker-" + nameOf(path),
+            make("span", {}, say(_("%s: ask to unlock"), lockerContents(nameOf(path)))),
+            visit(() => askToUnlock(path, key))));
+    return ["locked", "misread"].includes(outcome) &&
+        button("footage", _("Open the footage"), () => goTo("footage"));
+}
+
+/** One row for all rolls that have the same obstacle. */
+export function leftOutRows(key: Key, film: SavedFilm, rolls: FilmRoll[]) {
+    const groups = new Map<string, FilmRoll[]>();
+    for (const roll of rolls) {
+        const obstacle = [roll.outcome, roll.plug_in_need, ...roll.plug_in].join();
+        groups.set(obstacle, [...groups.get(obstacle) ?? [], roll]);
+    }
+    return [...groups.values()].map((group) => {
+        const [first] = group, cure = cureButtons(key, first.outcome);
+        return make("div row left-out", { "data-outcome": first.outcome },
+            first.outcome.endsWith("arrived") ? tile("clock") : tile("alert", "warn"),
+            make("div grow", {}, rollNames(film, group), small(whyLeftOut(film, first)),
+                cure && actions(cure)));
+    });
+}
+
+function rollNames(film: SavedFilm, rolls: FilmRoll[]) {
+    return make("b roll-names", {}, rolls.map((roll) => [rollLabel(film, roll), " "]));
+}
+
+function lacksDisks(film: SavedFilm) {
+    return rollsWith(film, "elsewhere").length > 0 || warnedOf(film, "later-rolls-unlisted");
+}
+
+/** The filled button is the one that gets more of the film saved. */
+function roundButtons(film: SavedFilm, done: (next: NextRound) => void) {
+    const has = (...outcomes: Outcome[]) => rollsWith(film, ...outcomes).length > 0;
+    const choosesKeepers = world.choosesDisks && !film.from_parcels;
+    const best: NextRound = has("no-space") ? "other-disk"
+        : !film.rolls || has("pending", "not-written") ? "same-disk"
+            : !lacksDisks(film) ? BACK : choosesKeepers ? "keepers" : "same-disk";
+    const offer = (does: string, text: string, next: NextRound) =>
+        button(does, text, () => done(next), next === best ? "main" : "");
+    const mayHaveMore = film.exit !== 0 || film.dry_run || Boolean(film.unread_keepers?.length);
+    return actions(
+        !film.dry_run && best !== BACK &&
+            offer("other-disk", _("Continue on another disk"), "other-disk"),
+        mayHaveMore && choosesKeepers && !has("no-space") &&
+            offer("more-keepers", _("Choose more keepers' disks"), "keepers"),
+        mayHaveMore && (film.from_parcels && best === BACK ? receiveButton()
+            : (film.exit !== 0 || !choosesKeepers) &&
+                offer("resume", _("Continue saving"), "same-disk")),
+        offer("done", best === BACK ? _("Done") : _("Leave the rest unsaved"), BACK));
+}
+
+/** A disk that is elsewhere may have rolls that the connected ones have never heard of. */
+function resultTitle(film: SavedFilm) {
+    if (film.dry_run)
+        return _("No roll can be saved now");
+    if (film.exit !== 0)
+        return _("Not everything is saved yet");
+    return film.from_parcels ? _("Every roll that has arrived is saved")
+        : film.unread_keepers?.length ? _("Every roll on these disks is saved")
+            : _("The whole film is saved");
+}
+
+function savedPanel(film: SavedFilm) {
+    const group = (outcome: Outcome, note: Content) => rollsWith(film, outcome).length > 0 &&
+        row(tile("check", "act"), rollNames(film, rollsWith(film, outcome)), note);
+    const rows = [group("restored",
+        say(_("Verified, and saved in %s."), host.footage.shownPath(film.dest ?? ""))),
+    group("skipped", _("Saved earlier, on this disk or another one."))];
+    return rows.some(Boolean) && listPanel(_("Saved"), "", rows);
+}
+
+/** @param one absent if nothing could be tried */
+export function filmResultView(key: Key, film: SavedFilm, done: (next: NextRound) => void,
+    one?: Run) {
+    const leftOut = (film.rolls ?? []).filter((roll) => whyLeftOut(film, roll));
+    const { unread_keepers: unread = [] } = film;
+    const isExplained = film.exit === 0 ||
+        failedWith(film, "rolls-not-restored", "parcels-missing", "later-rolls-unlisted");
+    return [pageHead(resultTitle(film)),
+        make("div stack", { "data-save": one && film.exit === 0 ? "saved" : "failed" },
+            one?.stopped ? big(_("You have stopped it.")) : !isExplained && problemOf(film),
+            film.rolls?.length === 0 && big(_("No roll was found.")),
+            Boolean(film.files) && host.footage.afterSave(), lateParcels(film),
+            unread.length > 0 && soft(
+                say(_("Not read: %s. A roll that is only there may be missing from this list."),
+                    listed(unread))),
+            roundButtons(film, done),
+            leftOut.length > 0 && listPanel(_("Not saved, or only in part"), "",
+                leftOutRows(key, film, leftOut)),
+            saveWarnings(one ?? film, ...KEEPER_AWAY, "keeper-missing"), savedPanel(film))];
+}
