@@ -59,5 +59,26 @@ def a_disk_is_full_or_pulled(laptop: Laptop) -> None:
         assert files_in(out / "B002") == card
 
 
+def the_whole_film_continues_on_another_disk(laptop: Laptop) -> None:
+    """A browser learns that a disk is full only when a write fails."""
+    if why := app.missing():
+        raise Skip(why)
+    film = Production(laptop.top)
+    for roll in ("B002", "B003"):
+        film.put(f"{roll}/CLIP/B.MXF", os.urandom(6_000_000))
+        film.offload(roll, roll)
+    with AppUser() as user:
+        laptop.mount("-t", "tmpfs", "-o", "size=11m", "none", str(small := film.folder("small")))
+        open_footage(user, film)
+        user.click("save-film")
+        save_to(user, small)
+        user.reads("B003", "[data-outcome=no-space]")
+        user.click(".main[data-does=other-disk]")
+        save_to(user, second := film.folder("second"))
+        assert result(user) == "saved" and os.listdir(second) == ["B003"], user.text()
+        for disk, roll in ((small, "B002"), (second, "B003")):
+            assert files_in(disk / roll) == files_in(laptop.top / roll)
+
+
 if __name__ == "__main__":
-    sys.exit(run_cases("app", [a_disk_is_full_or_pulled]))
+    sys.exit(run_cases("app", [a_disk_is_full_or_pulled, the_whole_film_continues_on_another_disk]))

@@ -369,6 +369,34 @@ def home_asks_to_send_new_proxy_clips(laptop: Laptop) -> None:
     window.has("[data-step=raid]")
 
 
+def an_editor_saves_new_rolls_to_two_disks(laptop: Laptop) -> None:
+    three_disks(laptop, 1)
+    for roll in ("A001", "A002"):
+        shoot(laptop, roll)
+    laptop.say("", "send", f"--parcels={laptop.person}/Downloads")
+    for name in DISKS:
+        laptop.pull(name)
+    laptop.mount("--mkdir", "-t", "tmpfs", "-o", "size=500k", "none", str(laptop.top / "FULL"))
+    for name in ("FULL", "EDIT"):
+        laptop.plug(name)
+    window = Window(laptop)
+    window.open_film()
+    window.has("[data-step=connect]")
+    window.drop([laptop.person / "Downloads"])
+    window.answer("parcels-source")
+    for step in ("here", "save-new", "disk-FULL"):
+        window.click(step)
+    window.reads("A002", "[data-outcome=no-space]")
+    window.look("film-saved-disk-full")
+    for step in ("other-disk", "disk-EDIT"):
+        window.click(step)
+    window.has("[data-save=saved]")
+    assert os.listdir(laptop.top / "EDIT") == ["A002"]
+    window.click("done")
+    window.has("#saved .roll-name", 2)
+    window.look("home-abroad-all-saved")
+
+
 if __name__ == "__main__":
     CHECKS = [every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]
     sys.exit(run_cases("web_home", [
@@ -376,5 +404,6 @@ if __name__ == "__main__":
         the_next_step_is_the_most_urgent, each_dangerous_raid_is_named,
         trustees_count_once_they_have_accepted, a_revoked_member_is_told,
         tonights_amount_is_packed_from_the_spool, home_asks_to_send_new_proxy_clips,
-        a_kit_sends_parcels_and_a_member_receives_them, *CHECKS,
+        a_kit_sends_parcels_and_a_member_receives_them, an_editor_saves_new_rolls_to_two_disks,
+        *CHECKS,
     ], short=[the_advice_saves_a_film_that_needs_two_disks, *CHECKS]))

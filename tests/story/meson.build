@@ -83,6 +83,7 @@ foreach story, suites : {
   '82-people-bad-input': ['asan'],
   '83-bundles': ['long'],
   '83-kits': ['long'],
+  '83-restore-all': ['main'],
   '83-versions': ['main'],
   '83-work-travels': ['long'],
   '84-passphrase-change': ['long'],
