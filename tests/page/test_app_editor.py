@@ -180,7 +180,12 @@ def the_whole_film_is_saved_from_the_phrase(page, top):
     page.look("film-saved-in-part")
     page.click("more-keepers")
     page.drop_folders(*(world.top / name for name in KEEPERS[1:]))
+    page.set_online(True)  # This holds the save.
     page.click("continue")
+    page.has("#online")
+    page.at("saving-film")
+    page.visit()
+    page.set_online(False)
     page.reads("The whole film is saved")
     page.look("film-saved")
     assert all(files_in(world.top / "saved" / roll) == CARDS[roll] for roll in ("A001", "A002"))

@@ -18,11 +18,11 @@ import { sessionState } from "../core/session";
 import { say } from "../core/text";
 import { type Disk, type Run, world } from "../core/world";
 import { noteArrivals } from "../parcels/arrivals";
-import { acknowledgeRun, followRun } from "../parcels/parts";
+import { acknowledgeRun, runProgress } from "../parcels/parts";
 import { type FilmRoll, type SavedFilm } from "./answers";
 import { awaitStart } from "./save";
 import { filmResultView, type NextRound, rollsWith } from "./save_all_result";
-import { moreKeepersButton } from "./save_results";
+import { KEEPER_AWAY, moreKeepersButton, saveWarnings } from "./save_results";
 
 const VERSIONS_PER_FIELD = 200; // A job's field is short.
 
@@ -117,12 +117,17 @@ function sameDestination(one: Run) {
         !disk.card && !holdsKey(disk));
 }
 
+function followSave(started: Run) {
+    return question<Run | undefined>("saving-film", (done) => runProgress(started,
+        _("The film is being saved"), done, (one) => saveWarnings(one, ...KEEPER_AWAY)));
+}
+
 async function saveRolls(key: Key, onlyNew: boolean) {
     if (!filmSave(key))
         await startFirstRound(key, onlyNew);
     let saved: FilmRoll[] = [];
     for (let started = filmSave(key); started; started = filmSave(key)) {
-        const one = await followRun(started, () => _("The film is being saved"), "saving-film");
+        const one = await followSave(started);
         const film = one && resultOf<"restore-film">(one);
         if (!one || !film)
             return;

@@ -10,6 +10,7 @@ import { type Key } from "../core/keys";
 import { failedWith, problemOf } from "../core/messages";
 import { big, listPanel, pageHead, row, small, soft, tile } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
+import { whoStopped } from "../core/progress";
 import { type Back, BACK } from "../core/screen";
 import { lockerContents } from "../core/terms";
 import { listed, named, say } from "../core/text";
@@ -153,7 +154,7 @@ export function filmResultView(key: Key, film: SavedFilm, done: (next: NextRound
         failedWith(film, "rolls-not-restored", "parcels-missing", "later-rolls-unlisted");
     return [pageHead(resultTitle(film)),
         make("div stack", { "data-save": one && film.exit === 0 ? "saved" : "failed" },
-            one?.stopped ? big(_("You have stopped it.")) : !isExplained && problemOf(film),
+            one?.stopped ? big(whoStopped(one)) : !isExplained && problemOf(film),
             film.rolls?.length === 0 && big(_("No roll was found.")),
             Boolean(film.files) && host.footage.afterSave(), lateParcels(film),
             unread.length > 0 && soft(

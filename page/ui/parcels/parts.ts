@@ -28,18 +28,22 @@ export function parcelRun(...jobs: string[]) {
     return runsOf(session.key, jobs).find((one) => !readReports().has(one.run));
 }
 
-/** Shows a run's progress. Returns nothing if another window has acknowledged its result. */
-export function followRun(started: Run, title: View, screen = "parcels-progress") {
-    return question<Run | undefined>(screen, (done) => {
-        const one = world.runs.find((other) => other.run === started.run);
-        if (one === undefined || resultOf(one))
-            return done(one);
-        const at = progressOf(one);
-        return [heading(title()), big(_("Leave all disks plugged in")),
-            progressRow(percent((at.done_bytes ?? 0) / (at.all_bytes || 1)), at.done_bytes ?? 0,
-                at.all_bytes ?? 0, timeLeft(at)),
-            actions(stopButton(one)), screen === "parcels-progress" && warningNotes(one)];
-    });
+/** Calls `done` when the run ends; without the run, if another window has acknowledged it. */
+export function runProgress(started: Run, title: Content, done: (one?: Run) => undefined,
+    notes: (one: Run) => Content = warningNotes) {
+    const one = world.runs.find((other) => other.run === started.run);
+    if (one === undefined || resultOf(one))
+        return done(one);
+    const at = progressOf(one);
+    return [heading(title), big(_("Leave all disks plugged in")),
+        progressRow(percent((at.done_bytes ?? 0) / (at.all_bytes || 1)), at.done_bytes ?? 0,
+            at.all_bytes ?? 0, timeLeft(at)),
+        actions(stopButton(one)), notes(one)];
+}
+
+export function followRun(started: Run, title: View) {
+    return question<Run | undefined>("parcels-progress",
+        (done) => runProgress(started, title(), done));
 }
 
 export async function startParcelRun(...what: Parameters<typeof begin>) {

@@ -308,6 +308,22 @@ sl_rc sl_restore_fail_path_occupied(const char *path, struct sl_err *err)
                       sl_restore_display_path(path, text));
 }
 
+/* Verifying an earlier run's files can take hours, and must not look like a stall. */
+static void report_existing_bytes(const struct restore *r)
+{
+    const struct sl_restore_totals *totals = r->args->totals;
+
+    if (totals == NULL || r->args->reporter->progress == NULL)
+        return;
+    const struct sl_progress p = { .task = "restore",
+                                   .done_bytes = r->result->bytes + r->existing_offset,
+                                   .all_bytes = totals->all_bytes,
+                                   .done_files = r->result->files,
+                                   .skipped_bytes = totals->skipped_bytes + r->existing_offset };
+    if (p.done_bytes < p.all_bytes)
+        r->args->reporter->progress(r->args->reporter->ctx, &p);
+}
+
 static sl_rc hash_existing_file(struct restore *r, uint64_t until, struct sl_err *err)
 {
     uint8_t *block = calloc(1, HASH_BLOCK_BYTES);
@@ -328,6 +344,7 @@ static sl_rc hash_existing_file(struct restore *r, uint64_t until, struct sl_err
         else
             sl_sha256_update(r->existing_hash, (struct sl_view){ block, (size_t)got });
         r->existing_offset += got > 0 ? (uint64_t)got : 0;
+        report_existing_bytes(r);
         if (rc == SL_OK)
             rc = sl_reporter_check_cancelled(r->args->reporter, err);
     }
