@@ -144,6 +144,10 @@ async function saveRolls(key: Key, onlyNew: boolean) {
         }
         if (next === "keepers" && await host.chooseKeepers(true) === BACK)
             continue;
+        if (!film.rolls && saved.length === 0) { // Only the key folder knows the earlier rounds.
+            await startFirstRound(key, onlyNew);
+            continue;
+        }
         const disk = (next !== "other-disk" && sameDestination(one)) ||
             await askDestination(key, () => [...canBeSaved(film), ...rollsWith(film, "elsewhere")]);
         if (disk !== BACK)
