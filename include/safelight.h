@@ -21,6 +21,7 @@
 
 #include <safelight/err.h>
 #include <safelight/progress.h>
+#include <safelight/unplug.h>
 
 /* the build checks this against the newest heading of CHANGELOG.md */
 #define SL_VERSION_TEXT "0.2.0"
@@ -228,54 +229,6 @@ struct sl_cleared { /* result of clearing */
  * `roll`. */
 typedef sl_rc sl_queue_begun(void *who, size_t which, const char *roll, struct sl_err *err);
 
-/* The steps of a guided offload, in which the user unplugs the card and each disk, so that what is
- * read afterwards cannot come from a cache (docs/crew/unplugging.md). */
-enum sl_unplug_step {
-    SL_UNPLUG_CONNECT,     /* `keepers` are missing. Yes: look again. No: leave them out */
-    SL_UNPLUG_SOURCE,      /* is the folder the top of a card? */
-    SL_UNPLUG_ONE_DRIVE,   /* did the card appear as one drive? */
-    SL_UNPLUG_BEGIN,       /* start copying to `keepers`? */
-    SL_UNPLUG_PULL_CARD,   /* eject the card and pull it out */
-    SL_UNPLUG_PULL_DISK,   /* eject and pull the disk of any one of `keepers` */
-    SL_UNPLUG_RETURN_DISK, /* plug in the disk of `keepers` again */
-    SL_UNPLUG_RETURN_CARD, /* put the card in again */
-    SL_UNPLUG_EJECT,       /* eject `keepers` once more, after the last write */
-    SL_UNPLUG_OFFER,       /* only to `unplug_offer`: make this a guided offload? */
-};
-struct sl_unplug_request {
-    enum sl_unplug_step step;
-    bool again; /* the user said yes to this step, but the program did not see it happen */
-    bool card;  /* false: the source is a phone or a folder */
-    const char *const *keepers;
-    size_t keeper_count;
-    unsigned need;                /* keepers needed to restore */
-    uint64_t files, clips, bytes; /* of the card; 0 before it is listed */
-    uint64_t bytes_each;          /* about so many go to each keeper */
-};
-enum sl_unplug_reply {
-    SL_UNPLUG_STOP,   /* give up */
-    SL_UNPLUG_NO,     /* no, or skip this step */
-    SL_UNPLUG_YES,    /* yes, or done */
-    SL_UNPLUG_FOLDER, /* only to SL_UNPLUG_SOURCE: it is not a card, and will be called "kept" */
-};
-struct sl_unplug_answer {
-    enum sl_unplug_reply reply;
-    char card[1024]; /* only to SL_UNPLUG_RETURN_CARD: the card's new path; "": the same */
-};
-/* Shows one step to the user and waits for the answer. A failure counts as SL_UNPLUG_STOP. */
-typedef sl_rc sl_unplug_ask(void *who, const struct sl_unplug_request *request,
-                            struct sl_unplug_answer *ret, struct sl_err *err);
-
-/* What a verdict takes from the user of a guided offload. All zero for any other offload. It comes
- * beside the verdict, whose `said_disks` is never 0 if `card` is set. */
-struct sl_unplugged {
-    bool card;      /* safe only if the user really pulled the card, and it is one drive */
-    unsigned disks; /* ... and really pulled this many different disks */
-    /* ... and this many disks are what the user declared (device=, primarycache=) */
-    unsigned labelled_disks;
-    bool copied; /* not safe, but the whole card was copied: only steps are missing */
-};
-
 struct sl_offload {
     struct sl_home_at at;
     const char *card, *locker, *roll; /* locker NULL: the only one */
@@ -304,7 +257,8 @@ struct sl_offload {
     /* the user's own folder: a folder inside it counts as a card only if a camera wrote it; NULL:
      * every folder counts as a card */
     const char *person;
-    /* If set, this is a guided offload. It takes one card, and neither `clear` nor `proxies`. */
+    /* If set, this is a guided offload. It starts with one card, and excludes `clear` and
+     * `proxies`. */
     sl_unplug_ask *unplug;
     void *unplug_who;
     /* Receives what the verdict takes from the user, before that verdict is given. May be NULL. */
@@ -322,6 +276,10 @@ struct sl_offload {
     /* For sl_offload_queue(): after the verdicts, make small proxies. It excludes `clear`. */
     bool shrink;
     struct sl_shrink *shrunk; /* `shrink` needs one for each card (safelight/shrink.h) */
+    /* If set, a guided sl_offload_queue() takes further cards, and reports the verdicts in the
+     * order in which the cards return. It gets the queue's `who`. `shrunk` must then have
+     * SL_UNPLUG_CARDS_MAX elements. */
+    sl_card_notify *more_cards;
 };
 
 #define SL_REASON_MAX  24u

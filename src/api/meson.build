@@ -6,6 +6,7 @@ sources = files(
   'keep.c',
   'keep_serve.c',
   'offload.c',
+  'offload_evening.c',
   'passphrase_advice.c',
   'repair.c',
   'repair_lost.c',

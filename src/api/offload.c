@@ -4,12 +4,13 @@
  * Duplicate cards or roll names are refused before anything starts. Each card then gets its own
  * verdict, whatever happened to the earlier ones.
  */
+#include "api/offload.h"
+
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "api/clear_confirm.h"
-#include "api/siblings.h"
 #include "base/message.h"
 #include "context/files.h"
 #include "context/forward_entries.h"
@@ -71,8 +72,8 @@ static const struct sl_err *why_footage_may_be_unusable(const struct sl_producti
     return why;
 }
 
-static sl_rc choose_locker(struct sl *sl, struct sl_production *prod, const char *name,
-                           struct sl_offload_args *ret, struct sl_err *err)
+sl_rc sl_offload_choose_locker(struct sl *sl, struct sl_production *prod, const char *name,
+                               struct sl_offload_args *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(production_state) state = { 0 };
     struct sl_err cause = { 0 }, warning = { 0 };
@@ -136,7 +137,7 @@ static sl_rc open_production_for_offload(struct sl *sl, const struct sl_offload 
             err, SL_E_REFUSED, SL_TAG("member-needed"),
             _("a trustee's key folder cannot offload: its footage would not be trusted\n"
               "  use a kit, or a member's key folder"));
-    SL_TRY(choose_locker(sl, prod, job->locker, ret, err));
+    SL_TRY(sl_offload_choose_locker(sl, prod, job->locker, ret, err));
     SL_TRY(get_excluded_keepers(prod->vault, job, &ret->without, err));
     ret->key_in_memory = sl_copies_is_only_key_in_ram(prod->home, prod->vault);
     /* Only a dry run warns that the only key is in RAM. A real offload says so in its verdict. */
@@ -153,7 +154,7 @@ static sl_rc open_production_for_offload(struct sl *sl, const struct sl_offload 
     return SL_OK;
 }
 
-static bool is_in_user_directory(struct sl *sl, const struct sl_offload *job, const char *card)
+bool sl_offload_is_in_user_directory(struct sl *sl, const struct sl_offload *job, const char *card)
 {
     struct sl_err cause = { 0 };
     bool is_within = false;
@@ -167,8 +168,9 @@ static bool is_in_user_directory(struct sl *sl, const struct sl_offload *job, co
 
 /* A card that is refused for lack of room needs the advice too: the full disks must leave the set.
  * No verdict depends on it, so a failure is only a warning. */
-static void report_rotation(struct sl *sl, const struct sl_offload *job, struct sl_production *prod,
-                            const struct sl_verdict *verdict, const struct sl_err *outcome)
+void sl_offload_report_rotation(struct sl *sl, const struct sl_offload *job,
+                                struct sl_production *prod, const struct sl_verdict *verdict,
+                                const struct sl_err *outcome)
 {
     const bool is_full = outcome != NULL && strcmp(outcome->kind, "disks-full") == 0;
     struct sl_err cause = { 0 };
@@ -202,12 +204,12 @@ sl_rc sl_offload_card(struct sl *sl, const struct sl_offload *job, struct sl_ver
     SL_TRY(sl_clear_ask_to_overwrite_cards(sl, job, &card, 1, &consent, err));
     args.card = job->card;
     args.roll = job->roll;
-    args.in_user_dir = is_in_user_directory(sl, job, job->card);
+    args.in_user_dir = sl_offload_is_in_user_directory(sl, job, job->card);
     args.clear_request = consent;
     args.wipe_after_search = prod.vault;
     sl_rc rc = sl_report_offload_with_local_report(sl, &args, verdict, err);
     free(consent);
-    report_rotation(sl, job, &prod, verdict, rc != SL_OK ? err : NULL);
+    sl_offload_report_rotation(sl, job, &prod, verdict, rc != SL_OK ? err : NULL);
     return rc == SL_OK || rc == SL_E_UNSAFE
                ? rc
                : sl_note(err, rc, _("offloading '%s'"), sl_printable(job->card).text);
@@ -319,16 +321,6 @@ static void offload_queued_card(struct sl *sl, struct sl_offload_args *args,
 
 /* ---- Local state of safe rolls, kept until the user has the verdict ---- */
 
-struct sl_offload_cleanup {
-    struct sl_production prod;
-    struct sl_state_slot **states;      /* one for each card; NULL if the card was not safe */
-    struct sl_proxy_roll **proxy_rolls; /* one for each card; NULL if the card has no proxy clips */
-    size_t count;
-    /* The user stopped the queue before every card was safe, and will probably repeat the
-     * command. */
-    bool cancelled;
-};
-
 static void sl_offload_cleanup_free(struct sl_offload_cleanup *pending)
 {
     if (pending == NULL)
@@ -436,9 +428,9 @@ static sl_rc report_ready_verdicts(const struct sl_offload *job, struct sl_card_
 
 /* ---- Offloading all cards of a queue, and their proxy clips ---- */
 
-static sl_rc start_proxy_roll(const struct sl_offload *job, struct sl_offload_args *args,
-                              const struct sl_queued *card, size_t index,
-                              struct sl_proxy_roll **ret, struct sl_err *err)
+sl_rc sl_offload_start_proxy_roll(const struct sl_offload *job, struct sl_offload_args *args,
+                                  const struct sl_queued *card, size_t index,
+                                  struct sl_proxy_roll **ret, struct sl_err *err)
 {
     const enum sl_proxy_mode mode = job->shrink    ? SL_PROXY_SHRINK
                                     : job->proxies ? SL_PROXY_GENERATE_MISSING
@@ -456,7 +448,7 @@ static sl_rc start_proxy_roll(const struct sl_offload *job, struct sl_offload_ar
     return SL_OK;
 }
 
-static bool was_card_copied(const struct sl_card_result *result)
+bool sl_offload_was_card_copied(const struct sl_card_result *result)
 {
     return result->verdict.sentence[0] != '\0' &&
            (result->outcome.rc == SL_OK || result->outcome.rc == SL_E_UNSAFE);
@@ -464,15 +456,16 @@ static bool was_card_copied(const struct sl_card_result *result)
 
 /* Generates the missing proxy clips. All verdicts have been reported by now, and nothing here
  * changes them. */
-static void complete_proxy_rolls(const struct sl_offload *job, struct sl_proxy_roll **proxy_rolls,
-                                 const struct sl_card_result *results, size_t count)
+void sl_offload_complete_proxy_rolls(const struct sl_offload *job,
+                                     struct sl_proxy_roll **proxy_rolls,
+                                     const struct sl_card_result *results, size_t count)
 {
     for (size_t i = 0; i < count; i++) {
         if (proxy_rolls[i] == NULL)
             continue;
-        if (job->shrink && was_card_copied(&results[i]))
+        if (job->shrink && sl_offload_was_card_copied(&results[i]))
             sl_proxy_roll_shrink(proxy_rolls[i], results[i].verdict.number);
-        else if (was_card_copied(&results[i]))
+        else if (sl_offload_was_card_copied(&results[i]))
             sl_proxy_roll_generate_missing(proxy_rolls[i]);
         sl_proxy_roll_finish(proxy_rolls[i], results[i].outcome.rc == SL_OK);
     }
@@ -495,11 +488,10 @@ static bool has_unsampled_writes(const struct sl_offload *job, const struct sl_c
 
 static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
                                struct sl_offload_args *args, struct sl_card_result *results,
-                               struct sl_offload_cleanup *pending, sl_queue_each *callback,
-                               void *ctx, struct sl_err *err)
+                               size_t count, struct sl_offload_cleanup *pending,
+                               sl_queue_each *callback, void *ctx, struct sl_err *err)
 {
     struct sl_proxy_roll **proxy_rolls = pending->proxy_rolls;
-    const size_t count = pending->count;
     sl_rc rc = SL_OK;
     size_t reported_count = 0;
     uint32_t named_slow_keepers = 0;
@@ -511,25 +503,26 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
             sl_log(sl, SL_SAY_INFO, _("card %zu of %zu: '%s' becomes roll %s"), i + 1, count,
                    sl_printable(results[i].card->card).text, results[i].card->roll);
         sl_siblings_set_partition_args(results, count, i, args);
-        args->in_user_dir = is_in_user_directory(sl, job, results[i].card->card);
+        args->in_user_dir = sl_offload_is_in_user_directory(sl, job, results[i].card->card);
         args->clear_request = results[i].clear_request;
         args->slow = &results[i].slow;
         args->wipe_after_search = i + 1 == count ? pending->prod.vault : NULL;
-        rc = start_proxy_roll(job, args, results[i].card, i, &proxy_rolls[i], err);
+        rc = sl_offload_start_proxy_roll(job, args, results[i].card, i, &proxy_rolls[i], err);
         if (rc == SL_OK) {
             offload_queued_card(sl, args, results[i].card, &results[i].verdict,
                                 &results[i].outcome);
             if (results[i].verdict.sentence[0] != '\0') /* A verdict has allowed for them. */
                 known_counterfeits = sl_samples_counterfeit_disks(args->vault);
             if (sl_proxy_roll_will_shrink(proxy_rolls[i]))
-                job->shrunk[i].card_in_use = was_card_copied(&results[i]);
-            report_rotation(sl, job, &pending->prod, &results[i].verdict, &results[i].outcome);
+                job->shrunk[i].card_in_use = sl_offload_was_card_copied(&results[i]);
+            sl_offload_report_rotation(sl, job, &pending->prod, &results[i].verdict,
+                                       &results[i].outcome);
             rc = report_ready_verdicts(job, results, count, i + 1, &reported_count, callback, ctx,
                                        err);
         }
     }
     args->named_slow_keepers = NULL;
-    complete_proxy_rolls(job, proxy_rolls, results, count);
+    sl_offload_complete_proxy_rolls(job, proxy_rolls, results, count);
     if (rc == SL_OK && has_unsampled_writes(job, results, count)) {
         (void)sl_samples_reread(args->vault, UINT32_MAX, SL_SAMPLES_ALL, true, args->reporter);
         rc = sl_samples_refuse_counterfeit(args->vault, ~known_counterfeits, err);
@@ -541,8 +534,8 @@ static sl_rc offload_all_cards(struct sl *sl, const struct sl_offload *job,
 }
 
 /* The queue's result is the most severe failure of any of its cards. */
-static sl_rc fail_with_worst_card_result(const struct sl_card_result *results, size_t count,
-                                         struct sl_err *err)
+sl_rc sl_offload_fail_with_worst_result(const struct sl_card_result *results, size_t count,
+                                        struct sl_err *err)
 {
     const struct sl_err *worst = &results[0].outcome;
     size_t failed_count = 0;
@@ -577,6 +570,13 @@ static sl_rc identify_disks_of_queued_cards(const struct sl_queued *cards, size_
     return SL_OK;
 }
 
+static void remember_until_done(struct sl *sl, struct sl_offload_cleanup *pending, sl_rc result)
+{
+    sl_offload_done(sl); /* Finish any cleanup that an earlier queue left pending. */
+    pending->cancelled = result == SL_E_CANCELLED;
+    sl->offload_cleanup = pending;
+}
+
 sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct sl_queued *cards,
                        size_t count, sl_queue_each *callback, void *ctx, struct sl_err *err)
 {
@@ -588,10 +588,13 @@ sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct
 
     SL_TRY(validate_queued_cards(sl_context_os(sl), cards, count, err));
     if (job->unplug != NULL && count > 1)
-        return sl_fail(err, SL_E_USAGE, _("--unplug works with only one card: name that card"));
+        return sl_fail(err, SL_E_USAGE,
+                       _("--unplug starts with only one card: name that card, and add the others "
+                         "when it is copied (--more-cards)"));
     if (job->shrink && job->shrunk == NULL)
         return sl_fail(err, SL_E_USAGE, _("sl_offload_queue(): `shrink` needs `shrunk`"));
-    SL_TRY(sl_offload_cleanup_new(count, &pending, err));
+    SL_TRY(sl_offload_cleanup_new(count > SL_UNPLUG_CARDS_MAX ? count : SL_UNPLUG_CARDS_MAX,
+                                  &pending, err));
     SL_TRY(open_production_for_offload(sl, job, &pending->prod, &args, err));
     for (size_t i = 0; i < count; i++)
         SL_TRY(sl_report_check_destination(sl, &args, cards[i].card, err));
@@ -599,6 +602,14 @@ sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct
     const bool can_guide = count == 1 && !job->dry_run && !job->clear && !job->proxies;
     SL_TRY(sl_offload_offer_unplugging(&args, cards, count, can_guide ? job->unplug_offer : NULL,
                                        err));
+    if (args.unplug != NULL && job->more_cards != NULL && !job->dry_run) {
+        const struct sl_offload_evening evening = { sl, job, &args, pending, callback, ctx };
+        struct sl_err worst = { 0 };
+        SL_TRY(sl_offload_run_evening(&evening, cards, &worst, err));
+        if (job->remember)
+            remember_until_done(sl, SL_TAKE(pending), worst.rc);
+        return worst.rc == SL_OK ? SL_OK : sl_fail_from(err, worst.rc, &worst);
+    }
     /* Do not offer to clear a card, because the question would delay the cards after it. */
     if (count > 1)
         args.clear_ask = NULL;
@@ -611,15 +622,12 @@ sl_rc sl_offload_queue(struct sl *sl, const struct sl_offload *job, const struct
     for (size_t i = 0; rc == SL_OK && consents != NULL && i < count; i++)
         results[i].clear_request = &consents[i];
     if (rc == SL_OK)
-        rc = offload_all_cards(sl, job, &args, results, pending, callback, ctx, err);
+        rc = offload_all_cards(sl, job, &args, results, count, pending, callback, ctx, err);
     bool defer_cleanup = rc == SL_OK && job->remember;
     if (rc == SL_OK)
-        rc = fail_with_worst_card_result(results, count, err);
-    if (defer_cleanup) {
-        sl_offload_done(sl); /* Finish any cleanup that an earlier queue left pending. */
-        pending->cancelled = rc == SL_E_CANCELLED;
-        sl->offload_cleanup = SL_TAKE(pending);
-    }
+        rc = sl_offload_fail_with_worst_result(results, count, err);
+    if (defer_cleanup)
+        remember_until_done(sl, SL_TAKE(pending), rc);
     sl_siblings_free_results(results, count);
     free(locations);
     free(consents);

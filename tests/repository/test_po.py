@@ -14,7 +14,7 @@ import sys
 POT, SOURCE = sys.argv[1], pathlib.Path(sys.argv[2])
 # Who decides by them: whoever formats a card, a trustee, whoever shows a film.
 DECIDING = (
-    "page/", "src/api/clear_confirm.c", "src/jobs/disks/kit_default.c", "src/api/offload.c",
+    "page/", "src/api/clear_confirm.c", "src/jobs/disks/kit_default.c", "src/api/offload",
     "src/jobs/files/scrub.c", "src/api/send.c",
     "src/common/base/amount.c", "src/common/base/fields.c",
     "src/common/net/errors.c", "src/common/sandbox/",
@@ -38,6 +38,7 @@ DECIDING = (
     "src/programs/cli/rehearse_disks.c", "src/programs/disktest/",
     "src/programs/cli/signals.c", "src/programs/cli/text_to_sign.c",
     "src/programs/cli/unplug_prompt.c", "src/programs/cli/verdict.c",
+    "src/programs/cli/offload_queue.c",
     "src/programs/cli/clear_prompt.c", "src/programs/cli/rotation_output.c",
     "src/programs/web/", "src/storage/home/home.c", "src/storage/home/kit.c",
     "src/storage/home/passphrase.c", "src/storage/home/state", "src/storage/transfer/spool.c",

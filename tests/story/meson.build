@@ -49,6 +49,7 @@ foreach story, suites : {
   '58-read-errors': ['long'],
   '58-find-a-clip': ['main'],
   '59-camera-proxies': ['long'],
+  '59-evening': ['long'],
   '59-offload-proxy-clips': ['long'],
   '59-offload-shrink': ['long'],
   '59-report': ['long'],

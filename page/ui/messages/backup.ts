@@ -54,6 +54,12 @@ export const BACKUP_SENTENCES: Sentences = {
         [_("Files of this card were backed up before as %s. Check the name on the card's label."), "roll"],
     "roll-name-used": () =>
         [_("Another roll is also called %s. Check the name on the card's label."), "roll"],
+    "roll-name-taken": () =>
+        [_("This backup already has a card called %s. Give this card another name."), "roll"],
+    "card-already-copied": () =>
+        [_("This card is already in this backup, as %s. Put in another card."), "roll"],
+    "card-already-read": () =>
+        [_("This is the card %s, which already has its result. Put in another card."), "roll"],
     "other-card-unsafe": () =>
         [_("Another card was backed up as %s, and is not safe yet. Check the name on the card's label."), "roll"],
     "clock-wrong": () => [_("This computer's clock seems to be wrong. Set its date and time.")],

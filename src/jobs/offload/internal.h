@@ -163,7 +163,8 @@ struct spooled_object { /* an object in the spool, in the layout of home/state.h
 _Static_assert(sizeof(struct spooled_object) == SL_LEGACY_SPOOL_ITEM_BYTES, "there is no padding");
 
 struct offload {
-    const struct sl_offload_args *args;
+    struct sl_offload_args own_args;
+    const struct sl_offload_args *args; /* points to `own_args` */
     const struct sl_os *os;
     struct sl_card *card;
     struct sl_scratch_spill scratch;
@@ -534,7 +535,20 @@ sl_rc sl_offload_flag_bad_areas_in_ledger(struct offload *o, struct sl_err *err)
 /* resume.c */
 sl_rc sl_offload_open_roll(struct offload *o, bool *found, struct sl_err *err);
 
-/* offload.c: updates the count of spooled objects and the status of each keeper. */
+/* pack_buffers.c */
+sl_rc sl_offload_alloc_pack_buffers(struct offload *o, struct sl_err *err);
+void sl_offload_free_pack_buffers(struct offload *o);
+
+/* offload.c: the phases of sl_offload_run(), in order. Other cards of an evening come between. */
+/* Lists and identifies the card. The caller closes *ret, even after a failure. */
+sl_rc sl_offload_open(const struct sl_offload_args *args, struct offload **ret, struct sl_err *err);
+/* Copies the card to the chosen keepers, or compares it with what an earlier run copied. */
+sl_rc sl_offload_store_card(struct offload *o, struct sl_err *err);
+/* Writes the last entries, and gives the verdict. */
+sl_rc sl_offload_conclude(struct offload *o, struct sl_verdict *v, struct sl_err *err);
+/* Frees `o`, which may be NULL. Returns the run's result `rc`, with more details in *err. */
+sl_rc sl_offload_close(struct offload *o, sl_rc rc, struct sl_err *err);
+/* Updates the count of spooled objects and the status of each keeper. */
 void sl_offload_recount_copies(struct offload *o);
 
 /* facts.c */

@@ -438,6 +438,14 @@ void sl_offload_mhl_reset(struct offload *o)
     mhl->counts = (struct sl_mhl_counts){ 0 };
 }
 
+void sl_offload_mhl_free_memory(struct offload *o)
+{
+    sl_mhl_check_free(SL_TAKE(o->mhl.check));
+    sl_mhl_writer_free(SL_TAKE(o->mhl.writer));
+    sl_mhl_locations_clear(&o->mhl.locations);
+    sl_pager_clear(&o->mhl.pager);
+}
+
 /* ---- results of the MHL check, for the verdict ---- */
 
 struct sl_verdict_mhl sl_offload_mhl_get_counts(const struct offload *o)

@@ -76,6 +76,8 @@ bool sl_offload_mhl_write_was_skipped(const struct offload *o);
 sl_rc sl_offload_mhl_finish(struct offload *o, struct sl_err *err);
 /* Discards the state of the read, and keeps the results of the first walk. */
 void sl_offload_mhl_reset(struct offload *o);
+/* Call this when the card is not read again. The counts remain. */
+void sl_offload_mhl_free_memory(struct offload *o);
 
 /* Checks that the paths that the user declared as deleted (sl_offload_args) are really absent. */
 sl_rc sl_offload_check_deleted_are_gone(const struct offload *o, struct sl_err *err);

@@ -22,7 +22,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/aligned_memory.h"
 #include "base/amount.h"
 #include "base/message.h"
 #include "keeper/failure_domains.h"
@@ -40,7 +39,7 @@ static const struct sl_pipeline_stage STAGES[] = {
     { sl_offload_queue_upload_stage, 1, PACK_BUFFERS_MAX },
 };
 
-/* ---- setting up an offload's session and pack buffers ---- */
+/* ---- setting up an offload's session ---- */
 
 /* The session has slots only for the keepers of this run. Absent disks, and then the connected
  * disks of other sets, get further copies of its entries. */
@@ -63,43 +62,6 @@ static sl_rc create_session_writer(struct offload *o, struct sl_err *err)
     for (size_t i = 0; i < o->args->vault->keeper_count; i++)
         if ((o->choice.entries_only >> i & 1) != 0)
             sl_session_writer_add_copy(o->session, &o->args->vault->keepers[i].id);
-    return SL_OK;
-}
-
-static sl_rc create_erasure_code(struct offload *o, struct sl_err *err)
-{
-    uint8_t parity_shards[SL_KEEPERS_MAX];
-
-    o->lazy_parity = sl_offload_uses_lazy_parity(o);
-    for (size_t i = 0; i < o->slot_count && !o->lazy_parity; i++)
-        if (o->slots[i].info->shard >= o->args->vault->need)
-            parity_shards[o->parity_count++] = o->slots[i].info->shard;
-    return sl_shard_coder_new(o->args->vault->need, NULL, parity_shards, o->parity_count,
-                              &o->erasure_code, err);
-}
-
-static sl_rc alloc_pack_buffer(struct offload *o, struct pack_buffer *buffer, struct sl_err *err)
-{
-    SL_TRY(sl_pack_new(o->args->vault->need, &buffer->pack, err));
-    buffer->shard_headers = sl_aligned_alloc(o->slot_count * SL_SHARD_HEADER_BYTES);
-    /* A run has more than k keepers, so some of them get parity shards. */
-    buffer->parity = sl_aligned_alloc(o->parity_count * (size_t)SL_SLICE_BYTES);
-    buffer->ranges.paths = sl_buf_upto(SIZE_MAX / 2);
-    if (o->unplug != NULL)
-        SL_TRY(sl_digest_set_new(&buffer->card_hash, err));
-    if (buffer->shard_headers == NULL || buffer->parity == NULL)
-        return sl_fail_as(err, SL_E_SYSTEM, SL_TAG("out-of-memory"),
-                          _("out of memory for pack buffers"));
-    return SL_OK;
-}
-
-static sl_rc alloc_pack_buffers(struct offload *o, struct sl_err *err)
-{
-    o->buffer_count = sl_offload_pack_buffer_count(o);
-    for (size_t i = 0; i < o->buffer_count; i++) {
-        SL_TRY(alloc_pack_buffer(o, &o->buffers[i], err));
-        o->free_buffers[o->free_count++] = &o->buffers[i];
-    }
     return SL_OK;
 }
 
@@ -284,14 +246,10 @@ static sl_rc check_card_unchanged(struct offload *o, struct sl_err *err)
           "and run the same offload again"));
 }
 
-/* The upload queues hold the disks open, so they are closed while the user unplugs. */
-static sl_rc run_guided_read_back(struct offload *o, struct sl_err *err)
+/* The upload queues were closed while the user unplugged the disks. */
+static sl_rc continue_after_unplugging(struct offload *o, struct sl_err *err)
 {
-    /* A disk may have filled up with the last packs. The user must know before unplugging. */
-    sl_offload_report_progress(o);
-    SL_TRY(sl_unplug_fail_if_keeper_gone(o, err));
-    sl_uploader_free(SL_TAKE(o->uploader));
-    SL_TRY(sl_unplug_run_steps(o, err));
+    SL_TRY(sl_reporter_check_cancelled(o->args->reporter, err));
     SL_TRY(sl_offload_precheck_keepers(o, err));
     SL_TRY(start_upload_queues(o, err));
     if (o->unplug->content_differs && o->unplug->card != CARD_SAME && !sl_unreadable_has_any(o)) {
@@ -304,9 +262,8 @@ static sl_rc run_guided_read_back(struct offload *o, struct sl_err *err)
     return sl_offload_write_misread_entry(o, err);
 }
 
-/* Finishes the uploads, checks that the card is unchanged, and sends the entries for the verdict
- * and for the end of the session. */
-static sl_rc finish_offload(struct offload *o, struct sl_err *err)
+/* Finishes the uploads, and checks that the card is unchanged. */
+static sl_rc finish_copying(struct offload *o, struct sl_err *err)
 {
     sl_rc unchanged_rc = check_card_unchanged(o, err);
 
@@ -321,15 +278,20 @@ static sl_rc finish_offload(struct offload *o, struct sl_err *err)
         unchanged_rc = check_card_unchanged(o, err);
     }
     sl_offload_recount_copies(o);
-    if (unchanged_rc == SL_OK && o->unplug != NULL)
-        SL_TRY(run_guided_read_back(o, err));
-    if (unchanged_rc == SL_OK)
-        sl_offload_write_verdict_entry(o);
-    sl_offload_write_session_end(o);
     /* Every keeper gets the session's closing entry, even if the card changed. */
-    sl_rc flush_rc = sl_offload_await_entries_stored(o, unchanged_rc == SL_OK ? err : NULL);
-    SL_TRY(unchanged_rc);
-    SL_TRY(flush_rc);
+    if (unchanged_rc != SL_OK) {
+        sl_offload_write_session_end(o);
+        (void)sl_offload_await_entries_stored(o, NULL);
+    }
+    return unchanged_rc;
+}
+
+/* Sends the entries for the verdict and for the end of the session. */
+static sl_rc end_session(struct offload *o, struct sl_err *err)
+{
+    sl_offload_write_verdict_entry(o);
+    sl_offload_write_session_end(o);
+    SL_TRY(sl_offload_await_entries_stored(o, err));
     if (o->args->proxy_run == NULL)
         SL_TRY(finish_uploads(o, false, err));
     sl_uploader_stop(o->uploader);
@@ -344,8 +306,7 @@ static sl_rc finish_offload(struct offload *o, struct sl_err *err)
     sl_offload_record_holders(o);
     if (o->unplug != NULL) {
         sl_uploader_free(SL_TAKE(o->uploader));
-        sl_unplug_read_back_updates(o);
-        sl_unplug_prompt_to_eject(o);
+        sl_unplug_finish_with_disks(o);
     }
     return SL_OK;
 }
@@ -490,16 +451,10 @@ static sl_rc survey_card(struct offload *o, struct sl_err *err)
     return SL_OK;
 }
 
-static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err *err)
+sl_rc sl_offload_store_card(struct offload *o, struct sl_err *err)
 {
     bool resuming = false;
 
-    SL_TRY(survey_card(o, err));
-    SL_TRY(sl_offload_choose_keepers(o, err));
-    if (o->args->unplug != NULL) {
-        SL_TRY(sl_unplug_new(o, err));
-        SL_TRY(sl_unplug_confirm_start(o, err));
-    }
     sl_offload_store_proxies_first(o);
     sl_offload_save_card_id_for_clearing(o);
     SL_TRY(sl_pace_new(o, err));
@@ -516,8 +471,7 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
     SL_TRY(start_upload_queues(o, err));
     SL_TRY(create_session_writer(o, err));
     if (!o->state.complete) {
-        SL_TRY(create_erasure_code(o, err));
-        SL_TRY(alloc_pack_buffers(o, err));
+        SL_TRY(sl_offload_alloc_pack_buffers(o, err));
         SL_TRY(compute_manifest_capacity(o, err));
         o->reader.next_part = o->state.next_part;
         SL_TRY(copy_card(o, resuming, err));
@@ -527,7 +481,14 @@ static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err
     }
     SL_TRY(sl_offload_await_entries_stored(o, err));
     sl_offload_commit_packing_list(o);
-    SL_TRY(finish_offload(o, err));
+    return finish_copying(o, err);
+}
+
+sl_rc sl_offload_conclude(struct offload *o, struct sl_verdict *v, struct sl_err *err)
+{
+    if (o->unplug != NULL)
+        SL_TRY(continue_after_unplugging(o, err));
+    SL_TRY(end_session(o, err));
     if (o->args->proxy_run != NULL) {
         sl_offload_end_proxy_run(o);
         return SL_OK;
@@ -556,24 +517,11 @@ static void free_offload(struct offload *o)
     sl_thumbnails_free(o->reports.thumbnails);
     sl_offload_free_pending_parts(o);
     sl_offload_reader_clear(o);
-    sl_mhl_locations_clear(&o->mhl.locations);
-    sl_pager_clear(&o->mhl.pager);
+    sl_offload_mhl_free_memory(o);
     sl_secret_free(o->state.sessions);
-    for (size_t i = 0; i < o->buffer_count; i++) {
-        sl_pack_free(o->buffers[i].pack);
-        free(o->buffers[i].shard_headers);
-        free(o->buffers[i].parity);
-        sl_digest_set_free(o->buffers[i].card_hash);
-        free(o->buffers[i].ranges.at);
-        sl_buf_clear(&o->buffers[i].ranges.paths);
-    }
-    for (size_t i = 0; i < ENCRYPT_WORKERS; i++)
-        sl_aead_free(o->tag_ciphers[i]);
+    sl_offload_free_pack_buffers(o);
     for (size_t i = 0; i <= CHECK_WORKERS; i++)
         sl_second_read_free(o->second_reads[i]);
-    sl_aead_free(o->absent.cipher);
-    free(o->absent.slice);
-    sl_shard_coder_free(o->erasure_code);
     sl_session_writer_free(o->session);
     sl_spool_free(o->spool);
     sl_mutex_free(o->mutex);
@@ -591,56 +539,11 @@ static void free_offload(struct offload *o)
     free(o);
 }
 
-static sl_rc scan_card_for_dry_run_verdict(struct offload *o, struct sl_verdict *v,
-                                           struct sl_err *err)
+sl_rc sl_offload_close(struct offload *o, sl_rc rc, struct sl_err *err)
 {
-    SL_TRY(survey_card(o, err));
-    SL_TRY(sl_offload_choose_keepers(o, err));
-    SL_TRY(sl_offload_precheck_keepers(o, err));
-    sl_offload_warn_of_memory_use(o);
-    fill_verdict_totals(o, v);
-    sl_offload_make_dry_run_verdict(o, sl_offload_bytes_per_keeper(o), v);
-    return SL_OK;
-}
-
-static sl_rc run_offload(const struct sl_offload_args *args, struct sl_verdict *verdict,
-                         struct sl_err *err)
-{
-    struct offload *o = calloc(1, sizeof *o);
-
-    SL_TRY(sl_check_alloc(o, err));
-    o->args = args;
-    o->os = args->os;
-    o->mhl.locations = sl_mhl_locations_make_empty(&o->mhl.pager);
-    o->spooled = sl_buf_upto(SIZE_MAX / 2);
-    o->checksums = sl_buf_upto(SIZE_MAX / 2);
-    o->start_ns = args->os->monotonic_ns(args->os->self);
-    sl_rc rc = sl_mutex_new(&o->mutex, err);
-    if (rc == SL_OK && !args->dry_run)
-        rc = sl_ledger_open(args->home, args->vault, &o->ledger, err);
-    if (rc == SL_OK)
-        rc = sl_card_open(args->proxy_run != NULL ? args->proxy_run->card_os : args->os, args->card,
-                          &o->card, err);
-    o->spill =
-        sl_scratch_spill_in_home(&o->scratch, args->dry_run ? NULL : args->home, args->vault);
-    o->mhl.pager.spill = o->spill;
-    o->mhl.pager.max_cached = args->low_memory ? SL_PAGER_LOW_MEMORY_PAGES : 0;
-    if (rc == SL_OK)
-        sl_card_set_spill(o->card, o->spill);
-    if (rc == SL_OK)
-        sl_card_set_file_list(o->card, args->listed_files, args->listed_count);
-    if (rc == SL_OK)
-        rc = sl_card_exclude_paths(o->card, args->leave_out, args->leave_out_count, err);
-    if (rc == SL_OK)
-        rc = sl_offload_check_deleted_are_gone(o, err);
-    if (rc == SL_OK)
-        sl_card_allow_bad_areas(o->card);
-    if (rc == SL_OK && args->low_memory)
-        sl_card_use_less_memory(o->card);
-    if (rc == SL_OK)
-        rc = args->dry_run ? scan_card_for_dry_run_verdict(o, verdict, err)
-                           : offload_card(o, verdict, err);
-    if (rc == SL_E_CANCELLED && !args->dry_run && !o->stopped)
+    if (o == NULL)
+        return rc;
+    if (rc == SL_E_CANCELLED && !o->args->dry_run && !o->stopped)
         rc = sl_offload_fail_cancelled(o, err);
     if (rc == SL_E_SYSTEM)
         sl_offload_tag_error_if_disk_full(o, err);
@@ -648,22 +551,81 @@ static sl_rc run_offload(const struct sl_offload_args *args, struct sl_verdict *
     return rc;
 }
 
+static sl_rc open_card(struct offload *o, struct sl_err *err)
+{
+    const struct sl_offload_args *args = o->args;
+
+    SL_TRY(sl_card_open(args->proxy_run != NULL ? args->proxy_run->card_os : args->os, args->card,
+                        &o->card, err));
+    sl_card_set_spill(o->card, o->spill);
+    sl_card_set_file_list(o->card, args->listed_files, args->listed_count);
+    SL_TRY(sl_card_exclude_paths(o->card, args->leave_out, args->leave_out_count, err));
+    SL_TRY(sl_offload_check_deleted_are_gone(o, err));
+    sl_card_allow_bad_areas(o->card);
+    if (args->low_memory)
+        sl_card_use_less_memory(o->card);
+    return SL_OK;
+}
+
+sl_rc sl_offload_open(const struct sl_offload_args *args, struct offload **ret, struct sl_err *err)
+{
+    struct offload *o = *ret = calloc(1, sizeof *o);
+
+    SL_TRY(sl_check_alloc(o, err));
+    o->own_args = *args;
+    /* PAGE-6: nothing is reused, because the packs of earlier rolls have no recorded checksums to
+     * compare the disks with. Without `unplug`, a later guided offload does that (SAFE-26). */
+    if ((args->unplug != NULL || args->os->cannot_bypass_cache) && !args->dry_run) {
+        o->own_args.send_all = true;
+        o->own_args.clear_ask = NULL;
+    }
+    o->args = &o->own_args;
+    o->os = args->os;
+    o->mhl.locations = sl_mhl_locations_make_empty(&o->mhl.pager);
+    o->spooled = sl_buf_upto(SIZE_MAX / 2);
+    o->checksums = sl_buf_upto(SIZE_MAX / 2);
+    o->start_ns = args->os->monotonic_ns(args->os->self);
+    o->spill =
+        sl_scratch_spill_in_home(&o->scratch, args->dry_run ? NULL : args->home, args->vault);
+    o->mhl.pager.spill = o->spill;
+    o->mhl.pager.max_cached = args->low_memory ? SL_PAGER_LOW_MEMORY_PAGES : 0;
+    SL_TRY(sl_mutex_new(&o->mutex, err));
+    if (!args->dry_run)
+        SL_TRY(sl_ledger_open(args->home, args->vault, &o->ledger, err));
+    SL_TRY(open_card(o, err));
+    return survey_card(o, err);
+}
+
+static sl_rc give_dry_run_verdict(struct offload *o, struct sl_verdict *v, struct sl_err *err)
+{
+    SL_TRY(sl_offload_precheck_keepers(o, err));
+    sl_offload_warn_of_memory_use(o);
+    fill_verdict_totals(o, v);
+    sl_offload_make_dry_run_verdict(o, sl_offload_bytes_per_keeper(o), v);
+    return SL_OK;
+}
+
+static sl_rc offload_card(struct offload *o, struct sl_verdict *v, struct sl_err *err)
+{
+    SL_TRY(sl_offload_choose_keepers(o, err));
+    if (o->args->dry_run)
+        return give_dry_run_verdict(o, v, err);
+    SL_TRY(sl_offload_store_card(o, err));
+    return sl_offload_conclude(o, v, err);
+}
+
 sl_rc sl_offload_run(const struct sl_offload_args *args, struct sl_verdict *verdict,
                      struct sl_err *err)
 {
     struct sl_offload_args run = *args;
+    struct offload *o = NULL;
 
     *verdict = (struct sl_verdict){ 0 };
+    if (args->unplug != NULL && !args->dry_run)
+        return sl_evening_run_one_card(args, verdict, err);
     SL_TRY(sl_counterfeit_leave_out_disks(&run, err));
-    if ((args->unplug == NULL && !args->os->cannot_bypass_cache) || args->dry_run)
-        return run_offload(&run, verdict, err);
-    /* PAGE-6: nothing is reused, because the packs of earlier rolls have no recorded checksums to
-     * compare the disks with. */
-    run.send_all = true;
-    run.clear_ask = NULL;
-    /* Without this callback, the run only copies, and a later guided offload verifies the copy
-     * (SAFE-26). */
-    if (args->unplug != NULL)
-        SL_TRY(sl_unplug_ask_to_connect_keepers(&run, err));
-    return run_offload(&run, verdict, err);
+    sl_rc rc = sl_offload_open(&run, &o, err);
+    if (rc == SL_OK)
+        rc = offload_card(o, verdict, err);
+    return sl_offload_close(o, rc, err);
 }

@@ -60,23 +60,53 @@ bool sl_unplug_card_is_gone(const struct offload *o)
     return is_card_missing_at(o, o->unplug->card_path);
 }
 
-/* Opens the card with the offload's settings. Returns SL_E_BROKEN if its identity (listing and
- * samples) is different. */
+/* Opens whichever card is at `path`, with the offload's settings. */
+static sl_rc identify_card_at(const struct offload *o, const char *path, struct sl_card **card,
+                              struct sl_card_identity *ret, struct sl_err *err)
+{
+    SL_TRY(sl_card_open(o->os, path, card, err));
+    sl_card_set_spill(*card, o->spill);
+    if (o->args->low_memory)
+        sl_card_use_less_memory(*card);
+    return sl_card_identify(*card, NULL, ret, err);
+}
+
+/* The same listing with other samples suggests a misread, unless it is another card of the
+ * evening. */
+static void note_if_content_differs(const struct offload *o, const char *path,
+                                    const struct sl_card_identity *now)
+{
+    if (sl_unplug_card_with_identity(o->unplug->evening, now) == NULL &&
+        strcmp(path, o->unplug->card_path) == 0 &&
+        memcmp(now->walk_hash, o->identity.walk_hash, sizeof now->walk_hash) == 0)
+        o->unplug->content_differs = true;
+}
+
+const struct evening_card *sl_unplug_recognise_card(const struct offload *o)
+{
+    const struct waiting_cards waiting = sl_unplug_waiting_cards(o->unplug->evening);
+    SL_AUTO_FREE(card) *card = NULL;
+    struct sl_card_identity now;
+
+    if (identify_card_at(o, o->unplug->card_path, &card, &now, NULL) != SL_OK)
+        return NULL;
+    for (size_t i = 0; i < waiting.count; i++)
+        note_if_content_differs(waiting.at[i], o->unplug->card_path, &now);
+    const struct evening_card *found = sl_unplug_card_with_identity(o->unplug->evening, &now);
+    sl_wipe(&now, sizeof now);
+    return found;
+}
+
+/* Returns SL_E_BROKEN if the card's identity (listing and samples) is different. */
 static sl_rc open_card_if_same(const struct offload *o, const char *path, struct sl_card **ret,
                                struct sl_err *err)
 {
     SL_AUTO_FREE(card) *card = NULL;
     struct sl_card_identity now;
 
-    SL_TRY(sl_card_open(o->os, path, &card, err));
-    sl_card_set_spill(card, o->spill);
-    if (o->args->low_memory)
-        sl_card_use_less_memory(card);
-    SL_TRY(sl_card_identify(card, NULL, &now, err));
+    SL_TRY(identify_card_at(o, path, &card, &now, err));
     const bool same = memcmp(now.card, o->identity.card, sizeof now.card) == 0;
-    if (!same && strcmp(path, o->unplug->card_path) == 0 &&
-        memcmp(now.walk_hash, o->identity.walk_hash, sizeof now.walk_hash) == 0)
-        o->unplug->content_differs = true;
+    note_if_content_differs(o, path, &now);
     /* FAT has no time zone, so all times may have shifted since the roll was started. */
     sl_card_set_listing_options(
         card, (int64_t)((uint64_t)o->state.clock_s - (uint64_t)now.first_mtime_s), false);

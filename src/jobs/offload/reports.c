@@ -284,6 +284,17 @@ void sl_reports_reset(struct offload *o)
     memset(o->reports.files, 0, sizeof o->reports.files);
 }
 
+void sl_reports_free_unless_wanted(struct offload *o)
+{
+    if (o->args->report_output != NULL)
+        return;
+    if (o->reports.deferred_items != NULL && o->reports.report != NULL)
+        sl_reports_explain_missing_thumbnails(o);
+    sl_thumbnails_free(SL_TAKE(o->reports.thumbnails));
+    sl_reports_reset(o);
+    sl_generated_files_clear(o);
+}
+
 /* ---- writing the user's local copy of the report ---- */
 
 static sl_rc copy_report_with_verdict(const struct offload *o, unsigned format,

@@ -43,6 +43,8 @@ sl_rc sl_reports_add_item(struct offload *o, const struct sl_content_digest *d, 
 /* Call this at the end of the walk. */
 sl_rc sl_reports_finish(struct offload *o, struct sl_err *err);
 void sl_reports_reset(struct offload *o);
+/* Call this when the roll is stored. Frees the report, unless a local copy is still to be made. */
+void sl_reports_free_unless_wanted(struct offload *o);
 
 /* Tells the user which clips have no thumbnail, then writes the local copy with this verdict if one
  * was requested. A failure only causes a warning. */

@@ -32,29 +32,35 @@ static struct sl_unplug_answer prompt_user(const struct sl_offload_args *args,
         if ((keepers >> i & 1) != 0)
             aliases[request.keeper_count++] = args->vault->keepers[i].alias;
     request.keepers = aliases;
+    request.roll = request.roll != NULL ? request.roll : "";
     request.need = args->vault->need;
     if (sl_reporter_check_cancelled(args->reporter, NULL) != SL_OK ||
         args->unplug(args->unplug_ctx, &request, &answer, &ignored) != SL_OK)
         answer.reply = SL_UNPLUG_STOP;
     answer.card[sizeof answer.card - 1] = '\0';
+    answer.roll[sizeof answer.roll - 1] = '\0';
+    answer.locker[sizeof answer.locker - 1] = '\0';
     return answer;
 }
 
-struct sl_unplug_answer sl_unplug_prompt_step(const struct offload *o, enum sl_unplug_step step,
-                                              uint32_t slots, bool again)
+struct sl_unplug_answer sl_unplug_prompt_step(const struct sl_evening *e, const struct offload *o,
+                                              struct sl_unplug_request request, uint32_t keepers)
 {
-    const struct sl_unplug_request request = { .step = step,
-                                               .again = again,
-                                               .card = !o->unplug->is_folder,
-                                               .files = o->identity.totals.files,
-                                               .clips = o->camera.clips,
-                                               .bytes = o->identity.totals.bytes,
-                                               .bytes_each = sl_offload_bytes_per_keeper(o) };
-    uint32_t keepers = 0;
+    const struct waiting_cards waiting = sl_unplug_waiting_cards(e);
+    const char *rolls[SL_UNPLUG_CARDS_MAX];
 
-    for (size_t i = 0; i < o->slot_count; i++)
-        keepers |= (slots >> i & 1) << o->slots[i].queue.keeper_index;
-    return prompt_user(o->args, request, keepers);
+    for (size_t i = 0; i < waiting.count; i++)
+        rolls[i] = waiting.at[i]->args->roll;
+    request.waiting = rolls;
+    request.waiting_count = waiting.count;
+    request.card = o == NULL || !o->unplug->is_folder;
+    if (o != NULL) {
+        request.files = o->identity.totals.files;
+        request.clips = o->camera.clips;
+        request.bytes = o->identity.totals.bytes;
+        request.bytes_each = sl_offload_bytes_per_keeper(o);
+    }
+    return prompt_user(e->args, request, keepers);
 }
 
 static sl_rc fail_not_started(struct sl_err *err)
@@ -133,9 +139,10 @@ static void explain_too_few_disks(const struct sl_offload_args *args, uint32_t c
     sl_reporter_warn(args->reporter, SL_CAUSE(&cause), "%s", cause.text);
 }
 
-sl_rc sl_unplug_ask_to_connect_keepers(struct sl_offload_args *args, struct sl_err *err)
+sl_rc sl_unplug_ask_to_connect_keepers(const struct sl_evening *e, struct sl_offload_args *args,
+                                       struct sl_err *err)
 {
-    struct sl_unplug_request request = { .step = SL_UNPLUG_CONNECT, .card = true };
+    struct sl_unplug_request request = { .step = SL_UNPLUG_CONNECT, .roll = args->roll };
 
     for (;; request.again = true) {
         const struct disk_survey disks = sl_offload_survey_disks(args);
@@ -148,7 +155,7 @@ sl_rc sl_unplug_ask_to_connect_keepers(struct sl_offload_args *args, struct sl_e
         /* The disks are ejected after each card, so at first it is normal to find none. */
         if (!enough && (request.again || disks.connected != 0))
             explain_too_few_disks(args, disks.connected, set);
-        const enum sl_unplug_reply reply = prompt_user(args, request, missing).reply;
+        const enum sl_unplug_reply reply = sl_unplug_prompt_step(e, NULL, request, missing).reply;
         if (reply == SL_UNPLUG_NO && !enough)
             return sl_offload_fail_too_few_disks(args, disks.connected, set, err);
         if (reply == SL_UNPLUG_NO)
@@ -158,7 +165,7 @@ sl_rc sl_unplug_ask_to_connect_keepers(struct sl_offload_args *args, struct sl_e
     }
 }
 
-sl_rc sl_unplug_new(struct offload *o, struct sl_err *err)
+sl_rc sl_unplug_new(struct sl_evening *e, struct offload *o, struct sl_err *err)
 {
     struct unplug *u = calloc(1, sizeof *u);
 
@@ -166,6 +173,7 @@ sl_rc sl_unplug_new(struct offload *o, struct sl_err *err)
     for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
         u->slots[i].read_back = SL_COPY_UNREACHABLE;
     (void)snprintf(u->card_path, sizeof u->card_path, "%s", o->args->card);
+    u->evening = e;
     o->unplug = u;
     return SL_OK;
 }
@@ -189,13 +197,24 @@ static bool is_subfolder_of_card(const struct offload *o)
            sl_card_is_camera_folder_name(o->card, slash != NULL ? slash + 1 : o->args->card);
 }
 
+static enum sl_unplug_reply ask_about_card(const struct offload *o, enum sl_unplug_step step,
+                                           bool again)
+{
+    const struct sl_unplug_request request = { .step = step,
+                                               .again = again,
+                                               .roll = o->args->roll };
+    const uint32_t keepers = step == SL_UNPLUG_BEGIN ? o->choice.used : 0;
+
+    return sl_unplug_prompt_step(o->unplug->evening, o, request, keepers).reply;
+}
+
 sl_rc sl_unplug_confirm_start(struct offload *o, struct sl_err *err)
 {
     struct unplug *u = o->unplug;
-    enum sl_unplug_reply reply = sl_unplug_prompt_step(o, SL_UNPLUG_SOURCE, 0, false).reply;
+    enum sl_unplug_reply reply = ask_about_card(o, SL_UNPLUG_SOURCE, false);
 
     while (reply == SL_UNPLUG_YES && is_subfolder_of_card(o))
-        reply = sl_unplug_prompt_step(o, SL_UNPLUG_SOURCE, 0, true).reply;
+        reply = ask_about_card(o, SL_UNPLUG_SOURCE, true);
     u->is_folder = reply == SL_UNPLUG_FOLDER;
     if (reply != SL_UNPLUG_YES && !u->is_folder)
         sl_verdict_set_reason_text(
@@ -203,7 +222,7 @@ sl_rc sl_unplug_confirm_start(struct offload *o, struct sl_err *err)
             _("you did not confirm that this folder is the whole card, so formatting may "
               "erase more: offload the card's top folder"));
     if (reply != SL_UNPLUG_STOP && !u->is_folder) {
-        reply = sl_unplug_prompt_step(o, SL_UNPLUG_ONE_DRIVE, 0, false).reply;
+        reply = ask_about_card(o, SL_UNPLUG_ONE_DRIVE, false);
         if (reply != SL_UNPLUG_YES)
             sl_verdict_set_reason_text(
                 &u->card_facts, SL_UNSAFE_OTHER_PARTITIONS, SL_TAG("one-drive-unconfirmed"),
@@ -212,7 +231,7 @@ sl_rc sl_unplug_confirm_start(struct offload *o, struct sl_err *err)
                   "Linux"));
     }
     if (reply != SL_UNPLUG_STOP)
-        reply = sl_unplug_prompt_step(o, SL_UNPLUG_BEGIN, UINT32_MAX, false).reply;
+        reply = ask_about_card(o, SL_UNPLUG_BEGIN, false);
     o->stopped = reply != SL_UNPLUG_YES;
     return o->stopped ? fail_not_started(err) : SL_OK;
 }

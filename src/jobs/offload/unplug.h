@@ -2,8 +2,9 @@
  *
  * The guided offload, for systems on which no cache can be bypassed (a browser, Windows). The user
  * unplugs the card and each disk, and everything is then read again. These files only observe and
- * record: verdict/ decides. The rules PAGE-1 to PAGE-12 are in docs/crew/safe-to-format.md.
+ * record: verdict/ decides. The rules PAGE-1 to PAGE-14 are in docs/crew/safe-to-format.md.
  *
+ *   evening.c         the cards of one run, and the order of the work (evening.h)
  *   unplug.c          the questions before copying, and the facts for the verdict
  *   unplug_steps.c    watches the card and the disks go and return
  *   read_back.c       records a checksum of each object, and compares the disks with them
@@ -13,18 +14,44 @@
 
 #include "card/card.h"
 #include "card/content_hash.h"
-#include "offload/offload.h"
+#include "offload/evening.h"
 #include "verdict/verdict.h"
 
 struct offload;
 
 enum card_progress { CARD_NOT_PULLED, CARD_PULLED, CARD_SAME, CARD_DIFFERS };
 
+struct evening_card {
+    char roll[SL_ALIAS_MAX + 1];
+    uint8_t identity[SL_SHA256_BYTES];
+    bool has_identity;
+    struct offload *waiting; /* set from the card's removal until its verdict */
+};
+
+/* What the steps show about a keeper applies to all cards of the evening. Their slots may differ, so
+ * these arrays and masks, and all that are called `keepers`, use the production's keeper index. */
+struct sl_evening {
+    const struct sl_offload_args *args;
+    struct evening_card cards[SL_UNPLUG_CARDS_MAX];
+    size_t count, cards_max;
+    enum sl_pull_state pull[SL_KEEPERS_MAX];
+    uint32_t unplugged_with[SL_KEEPERS_MAX];
+    uint32_t on_cards; /* formatting one of the cards would erase these */
+    bool wants_more;   /* the user announced another card */
+    bool copying_is_over, updates_are_read, gave_up;
+};
+
+struct waiting_cards {
+    struct offload *at[SL_UNPLUG_CARDS_MAX];
+    size_t count;
+};
+
 struct unplug_slot {
     /* The keeper's location during the copying. Afterwards, disks may have each other's device
      * names. */
     struct sl_keeper_location location;
     enum sl_domain_overlap overlap;
+    /* sl_unplug_end_steps() takes the next two from the evening. */
     enum sl_pull_state pull;
     uint32_t unplugged_with; /* the slots that disappeared together with it */
     /* result of the read-back; SL_COPY_UNREACHABLE until there is one */
@@ -32,6 +59,7 @@ struct unplug_slot {
 };
 
 struct unplug {
+    struct sl_evening *evening;
     struct unplug_slot slots[SL_KEEPERS_MAX];
     struct sl_verdict_facts card_facts; /* collected before the card is pulled */
     enum card_progress card;
@@ -41,10 +69,16 @@ struct unplug {
     bool is_folder;                  /* the user said that the source is not a card */
     bool seeks_card;      /* the card is looked for under other drive letters (SAFE-28) */
     bool content_differs; /* the card returned with the same listing, but with different content */
-    bool gave_up;
-    bool finished; /* the steps are over, so no more keepers can be verified */
+    bool finished;        /* the steps are over, so no more keepers can be verified */
     bool not_ejected;
 };
+
+/* ---- evening.c ---- */
+
+/* Returns NULL if no card of the evening has this identity. */
+const struct evening_card *sl_unplug_card_with_identity(const struct sl_evening *e,
+                                                        const struct sl_card_identity *identity);
+struct waiting_cards sl_unplug_waiting_cards(const struct sl_evening *e);
 
 /* ---- unplug.c ---- */
 
@@ -52,12 +86,13 @@ struct unplug {
 bool sl_unplug_applies(const struct offload *o);
 /* Waits until k + 1 disks of one set are connected, and then asks for no disk that is elsewhere
  * (SHOOT-4). Servers and failing disks are added to args->without, if the user agrees. */
-sl_rc sl_unplug_ask_to_connect_keepers(struct sl_offload_args *args, struct sl_err *err);
-sl_rc sl_unplug_new(struct offload *o, struct sl_err *err);
+sl_rc sl_unplug_ask_to_connect_keepers(const struct sl_evening *e, struct sl_offload_args *args,
+                                       struct sl_err *err);
+sl_rc sl_unplug_new(struct sl_evening *e, struct offload *o, struct sl_err *err);
 void sl_unplug_free(struct unplug *u);
-/* Shows one step, about the keepers in `slots`. */
-struct sl_unplug_answer sl_unplug_prompt_step(const struct offload *o, enum sl_unplug_step step,
-                                              uint32_t slots, bool again);
+/* Completes the request, and shows it. Its figures are those of the card `o`, which may be NULL. */
+struct sl_unplug_answer sl_unplug_prompt_step(const struct sl_evening *e, const struct offload *o,
+                                              struct sl_unplug_request request, uint32_t keepers);
 /* Asks what the program cannot know about the card (PAGE-8), and whether to start. */
 sl_rc sl_unplug_confirm_start(struct offload *o, struct sl_err *err);
 /* On Windows, warns of each keeper whose disk cannot be ejected because it holds the home. */
@@ -73,14 +108,20 @@ void sl_unplug_set_keeper_facts(const struct unplug *u, size_t slot, struct sl_k
 
 /* ---- unplug_steps.c. The upload queues must be closed, because they keep the disks busy. ---- */
 
-/* Guides the user through all steps, and reads everything back. Closes the card. Fails only if the
- * run is cancelled: a step that is skipped is merely missing from the facts. */
-sl_rc sl_unplug_run_steps(struct offload *o, struct sl_err *err);
-/* Verifies what `send` copied earlier to the disks that were unplugged now (SHOOT-2). The verdict
- * does not depend on it. */
-void sl_unplug_read_back_updates(const struct offload *o);
-/* Asks the user to eject the disks after the last entry (PAGE-10), unless proxies follow. */
-void sl_unplug_prompt_to_eject(struct offload *o);
+/* No step fails: one that is skipped is merely missing from the facts. */
+
+/* Closes the copied card. Returns true if it can become safe, and the user has pulled it out. */
+bool sl_unplug_guide_card_removal(struct offload *o);
+void sl_unplug_guide_disk_removals(struct sl_evening *e);
+/* Returns the waiting card that was read back with its roll, or that the user skipped. */
+struct offload *sl_unplug_guide_read_back(struct sl_evening *e);
+/* Fixes what the steps have shown about this card's keepers, for its verdict. */
+void sl_unplug_end_steps(struct offload *o);
+/* Call this after a card's last entry. Verifies what `send` copied earlier to the unplugged disks
+ * (SHOOT-2). If there is no other card, asks the user to eject them (PAGE-10). */
+void sl_unplug_finish_with_disks(struct offload *o);
+/* Returns true if no disk is left to eject. `o` is the evening's only card, or NULL. */
+bool sl_unplug_guide_ejection(const struct sl_evening *e, const struct offload *o);
 
 /* ---- read_back.c ---- */
 
@@ -111,6 +152,8 @@ void sl_unplug_close_card_for_removal(struct offload *o);
 bool sl_unplug_card_is_gone(const struct offload *o);
 /* Lists the card at `card_path` anew. Returns true if it seems to be the card that was copied. */
 bool sl_unplug_card_is_back(const struct offload *o);
+/* Returns the card of the evening that is at this card's `card_path` now, or NULL. */
+const struct evening_card *sl_unplug_recognise_card(const struct offload *o);
 /* Looks for the card on every connected drive. If it is found, `ret` gets its path. */
 bool sl_unplug_find_card(const struct offload *o, char ret[SL_PATH_MAX + 1]);
 /* Reads the whole card, and sets `card` unless it is pulled again or the run is cancelled. */

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: GPL-3.0-or-later
  *
  * Guides the user through unplugging, and watches what really disappears and returns (PAGE-4 to
- * PAGE-7). The card goes first, which shows the keepers that are on it, and stays out. The disks
+ * PAGE-7). Each card goes first, which shows the keepers that are on it, and stays out. The disks
  * follow in any order, because the user may not know which disk is which keeper. The long reading
  * comes last, so that the user is needed for only a few minutes.
  */
 #include <stdio.h>
+#include <string.h>
 
 #include "base/message.h"
 #include "offload/internal.h"
@@ -19,294 +20,429 @@
 
 /* ---- detecting which disks are connected ---- */
 
-static sl_rc open_keeper(const struct offload *o, size_t slot, struct sl_keeper **ret)
+static void pause_between_polls(const struct sl_evening *e)
 {
-    return sl_vault_open_keeper(o->os, o->args->vault, o->slots[slot].queue.keeper_index, false,
-                                ret, NULL);
+    e->args->os->sleep_ms(e->args->os->self, POLL_MS);
+}
+
+static sl_rc open_keeper(const struct sl_evening *e, size_t keeper, struct sl_keeper **ret)
+{
+    return sl_vault_open_keeper(e->args->os, e->args->vault, keeper, false, ret, NULL);
 }
 
 /* A keeper does not count as connected while two copies of its folder are present, because we could
  * not tell which one was unplugged. */
-static uint32_t connected_slots(const struct offload *o, uint32_t among)
+static uint32_t connected_keepers(const struct sl_evening *e, uint32_t among)
 {
-    uint32_t slots = 0;
+    uint32_t keepers = 0;
 
-    for (size_t i = 0; i < o->slot_count; i++) {
+    for (size_t i = 0; i < SL_KEEPERS_MAX; i++) {
         SL_AUTO_FREE(keeper) *k = NULL;
-        if ((among >> i & 1) != 0 && open_keeper(o, i, &k) == SL_OK && k->duplicate_path[0] == '\0')
-            slots |= 1u << i;
+        if ((among >> i & 1) != 0 && open_keeper(e, i, &k) == SL_OK && k->duplicate_path[0] == '\0')
+            keepers |= 1u << i;
     }
-    return slots;
+    return keepers;
 }
 
 /* Only "unreachable" and "not found" count. A keeper that gives any other error is neither
  * connected nor absent. */
-static uint32_t absent_slots(const struct offload *o, uint32_t among)
+static uint32_t absent_keepers(const struct sl_evening *e, uint32_t among)
 {
-    uint32_t slots = 0;
+    uint32_t keepers = 0;
 
-    for (size_t i = 0; i < o->slot_count; i++) {
+    for (size_t i = 0; i < SL_KEEPERS_MAX; i++) {
         SL_AUTO_FREE(keeper) *k = NULL;
-        const sl_rc rc = (among >> i & 1) != 0 ? open_keeper(o, i, &k) : SL_OK;
-        slots |= rc == SL_E_RETRY || rc == SL_E_MISSING ? 1u << i : 0;
+        const sl_rc rc = (among >> i & 1) != 0 ? open_keeper(e, i, &k) : SL_OK;
+        keepers |= rc == SL_E_RETRY || rc == SL_E_MISSING ? 1u << i : 0;
     }
-    return slots;
+    return keepers;
 }
 
 struct device_set {
-    uint32_t slots;
-    bool card;
+    uint32_t keepers;
+    const struct offload *card; /* or NULL */
 };
 
 /* Returns the part of `watched` that is missing now, and stays missing for GONE_MS. */
-static struct device_set confirm_devices_absent(const struct offload *o, struct device_set watched)
+static struct device_set confirm_devices_absent(const struct sl_evening *e,
+                                                struct device_set watched)
 {
     for (unsigned ms = 0;; ms += POLL_MS) {
-        watched.slots = absent_slots(o, watched.slots);
-        watched.card = watched.card && sl_unplug_card_is_gone(o);
-        if (ms >= GONE_MS || (watched.slots == 0 && !watched.card))
+        watched.keepers = absent_keepers(e, watched.keepers);
+        if (watched.card != NULL && !sl_unplug_card_is_gone(watched.card))
+            watched.card = NULL;
+        if (ms >= GONE_MS || (watched.keepers == 0 && watched.card == NULL))
             return watched;
-        o->os->sleep_ms(o->os->self, POLL_MS);
+        pause_between_polls(e);
     }
 }
 
 /* ---- tracking the state of each disk ---- */
 
-static void set_unplug_state_of_slots(struct unplug *u, uint32_t slots, enum sl_pull_state pull)
-{
-    for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
-        if ((slots >> i & 1) != 0)
-            u->slots[i].pull = pull;
-}
-
-/* Returns the keepers in the state `pull` that could still count for the verdict. */
-static uint32_t usable_slots_in_state(const struct offload *o, enum sl_pull_state pull)
+static uint32_t slots_of_keepers(const struct offload *o, uint32_t keepers)
 {
     uint32_t slots = 0;
 
-    for (size_t i = 0; i < o->slot_count; i++) {
-        const struct unplug_slot *s = &o->unplug->slots[i];
-        const struct keeper_slot *slot = &o->slots[i];
-        if (s->pull == pull && s->overlap != SL_DOMAIN_ON_CARD &&
-            !sl_copy_is_lost(slot->copy_state))
-            slots |= 1u << i;
-    }
+    for (size_t i = 0; i < o->slot_count; i++)
+        slots |= (keepers >> o->slots[i].queue.keeper_index & 1) << i;
     return slots;
 }
 
-static uint32_t slots_expected_connected(const struct offload *o)
+static void set_pull_state(struct sl_evening *e, uint32_t keepers, enum sl_pull_state pull)
 {
-    return usable_slots_in_state(o, SL_PULL_NONE) | usable_slots_in_state(o, SL_PULL_RETURNED);
+    for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
+        if ((keepers >> i & 1) != 0)
+            e->pull[i] = pull;
+}
+
+/* Returns the keepers in the state `pull` that could still count for this card. */
+static uint32_t usable_keepers(const struct offload *o, enum sl_pull_state pull)
+{
+    const struct sl_evening *e = o->unplug->evening;
+    uint32_t keepers = 0;
+
+    for (size_t i = 0; i < o->slot_count; i++) {
+        const struct unplug_slot *s = &o->unplug->slots[i];
+        const unsigned keeper = o->slots[i].queue.keeper_index;
+        if (e->pull[keeper] == pull && s->pull != SL_PULL_NOT_ASKED &&
+            s->overlap != SL_DOMAIN_ON_CARD && !sl_copy_is_lost(o->slots[i].copy_state))
+            keepers |= 1u << keeper;
+    }
+    return keepers & ~e->on_cards;
+}
+
+static uint32_t keepers_of_waiting_cards(const struct sl_evening *e, enum sl_pull_state pull)
+{
+    const struct waiting_cards waiting = sl_unplug_waiting_cards(e);
+    uint32_t keepers = 0;
+
+    for (size_t i = 0; i < waiting.count; i++)
+        keepers |= usable_keepers(waiting.at[i], pull);
+    return keepers;
+}
+
+static uint32_t keepers_expected_connected(const struct sl_evening *e)
+{
+    return keepers_of_waiting_cards(e, SL_PULL_NONE) |
+           keepers_of_waiting_cards(e, SL_PULL_RETURNED);
 }
 
 /* PAGE-5: a folder can still be listed from memory after its disk has gone. Only a keeper that
  * stores a new file now is known to be on another disk than the one in the user's hand. */
-static void mark_keepers_failing_write_test(struct offload *o, uint32_t slots)
+static void mark_keepers_failing_write_test(struct sl_evening *e, uint32_t keepers)
 {
-    for (size_t i = 0; i < o->slot_count; i++) {
+    for (size_t i = 0; i < SL_KEEPERS_MAX; i++) {
         SL_AUTO_FREE(keeper) *k = NULL;
-        if ((slots >> i & 1) != 0 &&
-            (open_keeper(o, i, &k) != SL_OK || sl_keeper_dir_test_round_trip(k, NULL) != SL_OK))
-            o->unplug->slots[i].pull = SL_PULL_UNRESPONSIVE;
+        if ((keepers >> i & 1) != 0 &&
+            (open_keeper(e, i, &k) != SL_OK || sl_keeper_dir_test_round_trip(k, NULL) != SL_OK))
+            e->pull[i] = SL_PULL_UNRESPONSIVE;
     }
 }
 
-/* ---- guiding the user to unplug and reconnect the card and the disks ---- */
+/* ---- asking the user ---- */
+
+static struct sl_unplug_answer
+ask_unless_given_up(const struct offload *o, struct sl_unplug_request request, uint32_t keepers)
+{
+    struct sl_evening *e = o->unplug->evening;
+    struct sl_unplug_answer answer = { .reply = SL_UNPLUG_STOP };
+
+    if (!e->gave_up)
+        answer = sl_unplug_prompt_step(e, o, request, keepers);
+    e->gave_up = answer.reply == SL_UNPLUG_STOP;
+    return answer;
+}
 
 /* Returns true if the user says that the step is done. */
-static bool ask_user_to_do_step(struct offload *o, enum sl_unplug_step step, uint32_t slots,
-                                bool again)
+static bool ask_to_move_disk(const struct offload *o, enum sl_unplug_step step, uint32_t keepers,
+                             bool again)
 {
-    struct unplug *u = o->unplug;
+    const struct sl_unplug_request request = { .step = step, .again = again };
 
-    if (u->gave_up)
-        return false;
-    const struct sl_unplug_answer answer = sl_unplug_prompt_step(o, step, slots, again);
-    u->gave_up = answer.reply == SL_UNPLUG_STOP;
-    if (step == SL_UNPLUG_RETURN_CARD && answer.card[0] != '\0')
-        (void)snprintf(u->card_path, sizeof u->card_path, "%s", answer.card);
-    return answer.reply == SL_UNPLUG_YES;
+    return ask_unless_given_up(o, request, keepers).reply == SL_UNPLUG_YES;
 }
 
 /* Keepers that the user does not reconnect are marked as gone. */
-static void ask_to_reconnect_disks(struct offload *o, uint32_t slots)
+static void ask_to_reconnect_disks(const struct offload *o, uint32_t keepers)
 {
+    struct sl_evening *e = o->unplug->evening;
+
     for (bool again = false;
-         slots != 0 && ask_user_to_do_step(o, SL_UNPLUG_RETURN_DISK, slots, again); again = true)
-        for (unsigned ms = 0; (slots &= ~connected_slots(o, slots)) != 0 && ms < RETURN_MS;
+         keepers != 0 && ask_to_move_disk(o, SL_UNPLUG_RETURN_DISK, keepers, again); again = true)
+        for (unsigned ms = 0; (keepers &= ~connected_keepers(e, keepers)) != 0 && ms < RETURN_MS;
              ms += POLL_MS)
-            o->os->sleep_ms(o->os->self, POLL_MS);
-    set_unplug_state_of_slots(o->unplug, slots, SL_PULL_GONE);
+            pause_between_polls(e);
+    set_pull_state(e, keepers, SL_PULL_GONE);
 }
 
 /* A keeper that is already missing before a step would seem to be on the disk that is unplugged in
  * that step. */
-static void ask_to_connect_missing(struct offload *o)
+static void ask_to_connect_missing(const struct offload *o, uint32_t keepers)
 {
-    const uint32_t slots = slots_expected_connected(o);
-
-    ask_to_reconnect_disks(o, slots & ~connected_slots(o, slots));
+    ask_to_reconnect_disks(o, keepers & ~connected_keepers(o->unplug->evening, keepers));
 }
 
-static void guide_card_removal(struct offload *o)
-{
-    struct unplug *u = o->unplug;
+/* ---- pulling a card, and then the disks ---- */
 
-    for (bool again = false; u->card == CARD_NOT_PULLED; again = true) {
-        ask_to_connect_missing(o);
-        const uint32_t before = slots_expected_connected(o);
-        if (!ask_user_to_do_step(o, SL_UNPLUG_PULL_CARD, 0, again))
-            return;
-        const struct device_set gone =
-            confirm_devices_absent(o, (struct device_set){ before, true });
-        if (!gone.card)
-            continue;
-        u->card = CARD_PULLED;
-        /* If another drive holds a copy of the card, do not search the drives later: the copy could
-         * be read instead of the card. */
-        char copy[SL_PATH_MAX + 1];
-        u->seeks_card = o->os->cannot_bypass_cache && !sl_unplug_find_card(o, copy);
-        for (size_t i = 0; i < o->slot_count; i++)
-            if ((gone.slots >> i & 1) != 0)
-                u->slots[i].overlap = SL_DOMAIN_ON_CARD;
-        mark_keepers_failing_write_test(o, before & ~gone.slots);
-    }
-}
-
-static void guide_disk_removals(struct offload *o)
-{
-    struct unplug *u = o->unplug;
-
-    for (bool again = false;;) {
-        ask_to_connect_missing(o);
-        const uint32_t before = slots_expected_connected(o),
-                       remaining = usable_slots_in_state(o, SL_PULL_NONE);
-        if (remaining == 0 || !ask_user_to_do_step(o, SL_UNPLUG_PULL_DISK, remaining, again))
-            return;
-        const uint32_t gone = confirm_devices_absent(o, (struct device_set){ before, false }).slots;
-        again = (gone & remaining) == 0;
-        if (gone == 0)
-            continue;
-        for (size_t i = 0; i < o->slot_count; i++)
-            u->slots[i].unplugged_with |= (gone >> i & 1) != 0 ? gone : 0;
-        mark_keepers_failing_write_test(o, before & ~gone);
-        set_unplug_state_of_slots(u, gone, SL_PULL_RETURNED);
-        ask_to_reconnect_disks(o, gone);
-    }
-}
-
-static bool ask_to_reinsert_card(struct offload *o)
-{
-    for (bool again = false; ask_user_to_do_step(o, SL_UNPLUG_RETURN_CARD, 0, again);
-         again = true) {
-        for (unsigned ms = 0; ms < RETURN_MS && sl_unplug_card_is_gone(o); ms += POLL_MS)
-            o->os->sleep_ms(o->os->self, POLL_MS);
-        if (sl_unplug_card_is_back(o) ||
-            (o->unplug->seeks_card && sl_unplug_find_card(o, o->unplug->card_path)))
-            return true;
-    }
-    return false;
-}
-
-static uint32_t slots_not_read_back(const struct offload *o)
-{
-    uint32_t slots = usable_slots_in_state(o, SL_PULL_RETURNED);
-
-    for (size_t i = 0; i < o->slot_count; i++)
-        slots &= o->unplug->slots[i].read_back != SL_COPY_UNREACHABLE ? ~(1u << i) : UINT32_MAX;
-    return slots;
-}
-
-/* If a disk is disconnected during the read-back, only that disk is read again. */
-static void guide_read_back(struct offload *o)
-{
-    struct unplug *u = o->unplug;
-
-    for (bool more = true; more;) {
-        if (u->card == CARD_PULLED && !ask_to_reinsert_card(o))
-            return;
-        ask_to_reconnect_disks(o, slots_not_read_back(o) &
-                                      ~connected_slots(o, slots_not_read_back(o)));
-        if (!u->gave_up)
-            sl_unplug_read_back(o, slots_not_read_back(o));
-        /* SAFE-4: check that the card is still present and unchanged, because reading the disks may
-         * have taken hours longer. */
-        if (u->card == CARD_SAME && !sl_unplug_card_is_back(o))
-            u->card = CARD_PULLED;
-        more =
-            !u->gave_up && (u->card == CARD_PULLED ||
-                            (u->card == CARD_SAME &&
-                             slots_not_read_back(o) != connected_slots(o, slots_not_read_back(o))));
-    }
-}
-
-static void save_keeper_locations(struct offload *o)
+static void note_keepers_after_copying(struct offload *o)
 {
     for (size_t i = 0; i < o->slot_count; i++) {
         struct unplug_slot *s = &o->unplug->slots[i];
         s->location = o->slots[i].queue.location;
         s->overlap = sl_domain_overlap_with_card(
             &(struct sl_domain_keeper){ o->slots[i].info, &s->location }, &o->card_location);
+        if (o->slots[i].queue.waiting > 0)
+            s->pull = SL_PULL_NOT_ASKED;
     }
 }
 
-sl_rc sl_unplug_run_steps(struct offload *o, struct sl_err *err)
+/* Returns false if the card is still there. */
+static bool confirm_card_pulled(struct offload *o, uint32_t connected_before)
+{
+    struct unplug *u = o->unplug;
+    struct sl_evening *e = u->evening;
+    const struct device_set gone =
+        confirm_devices_absent(e, (struct device_set){ connected_before, o });
+    char copy[SL_PATH_MAX + 1];
+
+    if (gone.card == NULL)
+        return false;
+    u->card = CARD_PULLED;
+    /* If another drive holds a copy of the card, do not search the drives later: the copy could be
+     * read instead of the card. */
+    u->seeks_card = o->os->cannot_bypass_cache && !sl_unplug_find_card(o, copy);
+    e->on_cards |= gone.keepers;
+    for (size_t i = 0; i < o->slot_count; i++)
+        if (u->slots[i].overlap == SL_DOMAIN_ON_CARD)
+            e->on_cards |= 1u << o->slots[i].queue.keeper_index;
+    mark_keepers_failing_write_test(e, connected_before & ~gone.keepers);
+    return true;
+}
+
+static bool ask_to_pull_card(struct offload *o)
+{
+    struct sl_evening *e = o->unplug->evening;
+    struct sl_unplug_request request = { .step = SL_UNPLUG_PULL_CARD,
+                                         .roll = o->args->roll,
+                                         .more = e->count < e->cards_max };
+
+    for (;; request.again = true) {
+        ask_to_connect_missing(o, usable_keepers(o, SL_PULL_NONE));
+        /* PAGE-14: a keeper of an earlier card may be on this card. */
+        const uint32_t before =
+            usable_keepers(o, SL_PULL_NONE) | connected_keepers(e, keepers_expected_connected(e));
+        const enum sl_unplug_reply reply = ask_unless_given_up(o, request, 0).reply;
+        if (reply != SL_UNPLUG_YES && reply != SL_UNPLUG_MORE)
+            return false;
+        if (confirm_card_pulled(o, before)) {
+            e->wants_more = reply == SL_UNPLUG_MORE;
+            return true;
+        }
+    }
+}
+
+bool sl_unplug_guide_card_removal(struct offload *o)
 {
     struct unplug *u = o->unplug;
 
-    save_keeper_locations(o);
-    for (size_t i = 0; i < o->slot_count; i++)
-        if (o->slots[i].queue.waiting > 0)
-            u->slots[i].pull = SL_PULL_NOT_ASKED;
+    note_keepers_after_copying(o);
     sl_offload_add_card_facts(o, &u->card_facts);
     if (u->card_facts.reasons != 0)
         sl_unplug_reread_card_in_place(o);
     sl_unplug_close_card_for_removal(o);
-    if (u->card_facts.reasons == 0)
-        guide_card_removal(o);
-    if (u->card == CARD_PULLED) {
-        guide_disk_removals(o);
-        guide_read_back(o);
-    }
-    /* Record which keepers lost data, so that the next run sends the card again. */
-    for (size_t i = 0; i < o->slot_count; i++)
-        if (sl_copy_is_lost(u->slots[i].read_back))
-            o->state.held_or_spooled &= ~(1u << o->slots[i].queue.keeper_index);
-    u->finished = true;
-    return sl_reporter_check_cancelled(o->args->reporter, err);
+    return u->card_facts.reasons == 0 && ask_to_pull_card(o);
 }
 
-void sl_unplug_read_back_updates(const struct offload *o)
+void sl_unplug_guide_disk_removals(struct sl_evening *e)
 {
+    const struct offload *first = sl_unplug_waiting_cards(e).at[0];
+
+    for (bool again = false;;) {
+        ask_to_connect_missing(first, keepers_expected_connected(e));
+        const uint32_t before = keepers_expected_connected(e),
+                       remaining = keepers_of_waiting_cards(e, SL_PULL_NONE);
+        if (remaining == 0 || !ask_to_move_disk(first, SL_UNPLUG_PULL_DISK, remaining, again))
+            return;
+        const uint32_t gone =
+            confirm_devices_absent(e, (struct device_set){ before, NULL }).keepers;
+        again = (gone & remaining) == 0;
+        if (gone == 0)
+            continue;
+        for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
+            e->unplugged_with[i] |= (gone >> i & 1) != 0 ? gone : 0;
+        mark_keepers_failing_write_test(e, before & ~gone);
+        set_pull_state(e, gone, SL_PULL_RETURNED);
+        ask_to_reconnect_disks(first, gone);
+    }
+}
+
+/* ---- reading back whichever card returns ---- */
+
+static bool are_all_cards_gone(const struct waiting_cards *waiting)
+{
+    for (size_t i = 0; i < waiting->count; i++)
+        if (!sl_unplug_card_is_gone(waiting->at[i]))
+            return false;
+    return true;
+}
+
+/* Any card may return under the path of any other. *problem is set if a finished card is found. */
+static struct offload *find_returned_card(const struct waiting_cards *waiting,
+                                          struct sl_err *problem)
+{
+    for (size_t i = 0; i < waiting->count; i++) {
+        const char *path = waiting->at[i]->unplug->card_path;
+        if (i > 0 && strcmp(path, waiting->at[i - 1]->unplug->card_path) == 0)
+            continue;
+        const struct evening_card *card = sl_unplug_recognise_card(waiting->at[i]);
+        if (card != NULL && card->waiting != NULL) {
+            memmove(card->waiting->unplug->card_path, path, strlen(path) + 1);
+            return card->waiting;
+        }
+        if (card != NULL)
+            (void)sl_fail_as(problem, SL_E_USAGE, SL_TAG("card-already-read", .roll = card->roll),
+                             _("this is the card of roll '%s', which already has its verdict"),
+                             card->roll);
+    }
+    for (size_t i = 0; i < waiting->count; i++) {
+        struct offload *o = waiting->at[i];
+        if (o->unplug->seeks_card && sl_unplug_find_card(o, o->unplug->card_path))
+            return o;
+    }
+    return NULL;
+}
+
+/* Returns NULL if the user skips the first of these cards, or gives up. */
+static struct offload *ask_to_reinsert_card(const struct sl_evening *e,
+                                            const struct waiting_cards *waiting)
+{
+    struct sl_unplug_request request = { .step = SL_UNPLUG_RETURN_CARD,
+                                         .roll = waiting->at[0]->args->roll };
+    struct sl_err problem;
+
+    for (;; request.again = true) {
+        const struct sl_unplug_answer answer = ask_unless_given_up(waiting->at[0], request, 0);
+        if (answer.reply != SL_UNPLUG_YES)
+            return NULL;
+        /* The other cards will probably come through the same reader. */
+        for (size_t i = 0; i < waiting->count && answer.card[0] != '\0'; i++) {
+            struct unplug *u = waiting->at[i]->unplug;
+            (void)snprintf(u->card_path, sizeof u->card_path, "%s", answer.card);
+        }
+        for (unsigned ms = 0; ms < RETURN_MS && are_all_cards_gone(waiting); ms += POLL_MS)
+            pause_between_polls(e);
+        problem = (struct sl_err){ 0 };
+        struct offload *o = find_returned_card(waiting, &problem);
+        if (o != NULL)
+            return o;
+        request.problem = problem.rc != SL_OK ? &problem : NULL;
+    }
+}
+
+static uint32_t keepers_not_read_back(const struct offload *o)
+{
+    uint32_t keepers = usable_keepers(o, SL_PULL_RETURNED);
+
+    for (size_t i = 0; i < o->slot_count; i++)
+        if (o->unplug->slots[i].read_back != SL_COPY_UNREACHABLE)
+            keepers &= ~(1u << o->slots[i].queue.keeper_index);
+    return keepers;
+}
+
+/* If a disk is disconnected during the read-back, only that disk is read again. */
+static void read_back_card_and_roll(struct offload *o)
+{
+    struct unplug *u = o->unplug;
+    const struct sl_evening *e = u->evening;
+
+    do {
+        ask_to_connect_missing(o, keepers_not_read_back(o));
+        if (!e->gave_up)
+            sl_unplug_read_back(o, slots_of_keepers(o, keepers_not_read_back(o)));
+        /* SAFE-4: check that the card is still present and unchanged, because reading the disks may
+         * have taken hours longer. */
+        if (u->card == CARD_SAME && !sl_unplug_card_is_back(o))
+            u->card = CARD_PULLED;
+    } while (!e->gave_up && u->card == CARD_SAME &&
+             keepers_not_read_back(o) != connected_keepers(e, keepers_not_read_back(o)));
+}
+
+struct offload *sl_unplug_guide_read_back(struct sl_evening *e)
+{
+    const struct waiting_cards waiting = sl_unplug_waiting_cards(e);
+
+    for (;;) {
+        struct offload *o = ask_to_reinsert_card(e, &waiting);
+        if (o == NULL)
+            return waiting.at[0];
+        read_back_card_and_roll(o);
+        if (o->unplug->card != CARD_PULLED)
+            return o;
+    }
+}
+
+/* ---- after the read-back ---- */
+
+void sl_unplug_end_steps(struct offload *o)
+{
+    const struct sl_evening *e = o->unplug->evening;
+
+    for (size_t i = 0; i < o->slot_count; i++) {
+        struct unplug_slot *s = &o->unplug->slots[i];
+        const unsigned keeper = o->slots[i].queue.keeper_index;
+        if (s->pull != SL_PULL_NOT_ASKED && !sl_copy_is_lost(o->slots[i].copy_state))
+            s->pull = e->pull[keeper];
+        s->unplugged_with = slots_of_keepers(o, e->unplugged_with[keeper]);
+        if ((e->on_cards >> keeper & 1) != 0)
+            s->overlap = SL_DOMAIN_ON_CARD;
+        /* Record which keepers lost data, so that the next run sends the card again. */
+        if (sl_copy_is_lost(s->read_back))
+            o->state.held_or_spooled &= ~(1u << keeper);
+    }
+    o->unplug->finished = true;
+}
+
+/* This happens only after the first card, because small proxies that are written later would be
+ * read from the cache. */
+static void read_back_updates(const struct offload *o)
+{
+    struct sl_evening *e = o->unplug->evening;
     const struct sl_update_args args = { .os = o->os,
                                          .reporter = o->args->reporter,
                                          .home = o->args->home,
                                          .vault = o->args->vault,
                                          .one_thread = o->args->one_thread,
                                          .low_memory = o->args->low_memory };
-    const uint32_t slots = usable_slots_in_state(o, SL_PULL_RETURNED);
+    const uint32_t keepers =
+        usable_keepers(o, SL_PULL_RETURNED) | keepers_of_waiting_cards(e, SL_PULL_RETURNED);
     struct sl_err cause = { 0 };
-    uint32_t keepers = 0;
 
-    for (size_t i = 0; i < o->slot_count; i++)
-        keepers |= (slots >> i & 1) << o->slots[i].queue.keeper_index;
-    if (keepers == 0 || o->unplug->gave_up)
+    if (keepers == 0 || e->gave_up || e->updates_are_read)
         return;
+    e->updates_are_read = true;
     const sl_rc rc = sl_update_read_back(&args, keepers, &cause);
     if (rc != SL_OK && rc != SL_E_CANCELLED)
         sl_reporter_warn(o->args->reporter, SL_CAUSE(&cause), "%s", cause.text);
 }
 
-void sl_unplug_prompt_to_eject(struct offload *o)
+bool sl_unplug_guide_ejection(const struct sl_evening *e, const struct offload *o)
 {
-    uint32_t slots = 0;
+    const bool proxies_follow = o != NULL && sl_proxy_roll_will_shrink(o->args->proxies);
+    struct sl_unplug_request request = { .step = SL_UNPLUG_EJECT };
+    uint32_t keepers = 0;
 
     /* Ask only about disks that were unplugged before. The others may be internal disks. */
-    for (size_t i = 0; i < o->slot_count; i++)
-        slots |= o->unplug->slots[i].unplugged_with != 0 ? 1u << i : 0;
-    for (bool again = false; (slots = connected_slots(o, slots)) != 0; again = true)
-        if (sl_proxy_roll_will_shrink(o->args->proxies) ||
-            sl_unplug_prompt_step(o, SL_UNPLUG_EJECT, slots, again).reply != SL_UNPLUG_YES)
-            break;
-    o->unplug->not_ejected = slots != 0;
+    for (size_t i = 0; i < SL_KEEPERS_MAX; i++)
+        keepers |= e->unplugged_with[i];
+    for (; (keepers = connected_keepers(e, keepers)) != 0; request.again = true)
+        if (proxies_follow || sl_unplug_prompt_step(e, o, request, keepers).reply != SL_UNPLUG_YES)
+            return false;
+    return true;
+}
+
+void sl_unplug_finish_with_disks(struct offload *o)
+{
+    read_back_updates(o);
+    if (o->unplug->evening->count == 1)
+        o->unplug->not_ejected = !sl_unplug_guide_ejection(o->unplug->evening, o);
 }

@@ -180,35 +180,51 @@ static sl_rc create_numbered_files(struct report_files *files, const char *dir, 
 
 /* ---- A report written during an offload ---- */
 
+struct sl_report_local {
+    struct report_files files;
+    struct sl_report_receiver receiver;
+};
+
+void sl_report_local_free(struct sl_report_local *local)
+{
+    if (local == NULL)
+        return;
+    struct report_files *files = &local->files;
+    for (unsigned k = 0; k < OUTPUT_KINDS && files->finished_count == OUTPUT_KINDS; k++)
+        sl_log(files->sl, SL_SAY_INFO, _("report: '%s'"), files->out[k].display_name.text);
+    report_files_clear(files);
+    free(local);
+}
+
 /* The report files are created first, so that a write error appears before hours are spent reading
  * the card. */
-sl_rc sl_report_offload_with_local_report(struct sl *sl, struct sl_offload_args *args,
-                                          struct sl_verdict *verdict, struct sl_err *err)
+sl_rc sl_report_local_new_if_wanted(struct sl *sl, struct sl_offload_args *args,
+                                    struct sl_report_local **ret, struct sl_err *err)
 {
-    struct report_files *files = NULL;
-    struct sl_report_receiver sink = { .put = write_report_text,
-                                       .end = finish_report_output,
-                                       .pictures = args->report.pictures };
-
     SL_TRY(sl_report_check_destination(sl, args, args->card, err));
     if (args->report.dir == NULL || args->dry_run)
-        return sl_offload_run(args, verdict, err);
-    /* The struct takes about 35 KiB, so it is not on the stack. */
-    files = calloc(1, sizeof *files);
-    SL_TRY(sl_check_alloc(files, err));
-    *files = (struct report_files){ .sl = sl, .wanted = { true, true, true, true } };
-    sink.ctx = files;
-    sl_rc rc = create_numbered_files(files, args->report.dir, args->roll, err);
-    if (rc == SL_OK) {
-        args->report_output = &sink;
-        rc = sl_offload_run(args, verdict, err);
-        args->report_output = NULL;
-    }
-    for (unsigned k = 0; k < OUTPUT_KINDS && files->finished_count == OUTPUT_KINDS; k++)
-        sl_log(sl, SL_SAY_INFO, _("report: '%s'"), files->out[k].display_name.text);
-    report_files_clear(files);
-    free(files);
-    return rc;
+        return SL_OK;
+    SL_AUTO_FREE(report_local) *local = calloc(1, sizeof *local);
+    SL_TRY(sl_check_alloc(local, err));
+    local->files = (struct report_files){ .sl = sl, .wanted = { true, true, true, true } };
+    local->receiver = (struct sl_report_receiver){ .ctx = &local->files,
+                                                   .put = write_report_text,
+                                                   .end = finish_report_output,
+                                                   .pictures = args->report.pictures };
+    SL_TRY(create_numbered_files(&local->files, args->report.dir, args->roll, err));
+    args->report_output = &local->receiver;
+    *ret = SL_TAKE(local);
+    return SL_OK;
+}
+
+sl_rc sl_report_offload_with_local_report(struct sl *sl, const struct sl_offload_args *args,
+                                          struct sl_verdict *verdict, struct sl_err *err)
+{
+    SL_AUTO_FREE(report_local) *local = NULL;
+    struct sl_offload_args run = *args;
+
+    SL_TRY(sl_report_local_new_if_wanted(sl, &run, &local, err));
+    return sl_offload_run(&run, verdict, err);
 }
 
 /* ---- A report fetched from the keepers ---- */

@@ -12,8 +12,15 @@
  * is on this card. Returns SL_OK if no copy is requested. */
 sl_rc sl_report_check_destination(struct sl *sl, const struct sl_offload_args *args,
                                   const char *card, struct sl_err *err);
+/* Creates the files of that copy, if one is requested, and sets args->report_output. Freeing *ret
+ * names the files if the offload has filled them, and otherwise removes them. */
+struct sl_report_local;
+sl_rc sl_report_local_new_if_wanted(struct sl *sl, struct sl_offload_args *args,
+                                    struct sl_report_local **ret, struct sl_err *err);
+void sl_report_local_free(struct sl_report_local *local);
+SL_OWNED(report_local)
 /* Call sl_offload_run() and, if requested, write a copy of the report with its verdict. */
-sl_rc sl_report_offload_with_local_report(struct sl *sl, struct sl_offload_args *args,
+sl_rc sl_report_offload_with_local_report(struct sl *sl, const struct sl_offload_args *args,
                                           struct sl_verdict *verdict, struct sl_err *err);
 
 /* ---- Shared by the report of one roll and the report of a set ---- */

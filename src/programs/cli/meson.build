@@ -87,6 +87,7 @@ sources = files(
   'member_list.c',
   'message_json.c',
   'offload_json.c',
+  'offload_queue.c',
   'offload_shrink.c',
   'offload_support.c',
   'only_key_warning.c',
