@@ -5,13 +5,16 @@
  * says "safe", the power is cut, the card and the kit are gone, and as many devices are lost
  * as the verdict allows: every byte must still be restored.
  *
- *     FIRST=101 RUNS=5000 test_api_in_unplug_hunt     other seeds, and more of them
+ * An evening does the same with several cards, which return in any order, and checks each verdict.
+ *
+ *     FIRST=101 RUNS=5000 EVENINGS=1000 test_api_offload_guided_simulator     other seeds, and more
  */
-#include "api/guided_offload_fixture.h"
+#include "api/evening_fixture.h"
 #include "sample.h"
 
-#define RUNS  sample_size(100, 24)
-#define LIVES 4u
+#define RUNS     sample_size(100, 24)
+#define EVENINGS sample_size(40, 2)
+#define LIVES    4u
 
 static uint64_t seed, drawn, trouble_at;
 static unsigned life;
@@ -62,7 +65,7 @@ static void returning(unsigned disk)
     desk_system(!on_linux);
 }
 
-static void begin_life(void)
+static void begin_life(unsigned cards)
 {
     desk_plug_all();
     for (unsigned i = 0; i <= CARD; i++)
@@ -70,9 +73,9 @@ static void begin_life(void)
     desk.user.pretends = draw(4 + life) == 0 ? 1u << (SL_UNPLUG_PULL_CARD + draw(5)) : 0;
     desk.user.refuses = draw(4 + life) == 0 ? 1u << draw(STEPS) : 0;
     desk.user.stays_out = draw(5) == 0 ? 1u << draw(KEEPERS) : 0;
-    desk.user.stops_at = draw(8) == 0 ? 1 + draw(14) : 0;
+    desk.user.stops_at = draw(8) == 0 ? 1 + draw(9 + 5 * cards) : 0;
     desk.m.trouble = trouble;
-    trouble_at = draw(2 + life) == 0 ? 1 + draw(1500) : 0;
+    trouble_at = draw(2 + life) == 0 ? 1 + draw(1500 * cards) : 0;
     desk_system(!on_linux);
     if (on_linux)
         machine_boot(&desk.m, draw(2) == 0);
@@ -105,7 +108,8 @@ static void lose_device(unsigned device)
         desk.m.disks[i].away |= desk.user.device[i] == device;
 }
 
-static bool survives(void)
+/* Bit i of `formatted`: card i of an evening is formatted too. */
+static bool survives(const char *name, uint32_t formatted)
 {
     windows.scanner_at = 0;
     desk.m.trouble = NULL;
@@ -115,6 +119,9 @@ static bool survives(void)
         desk.m.disks[i].away = !counts(i);
     desk.m.disks[HOME].away = true;
     lose_device(desk.user.device[CARD]);
+    for (unsigned i = 0; i < CARDS; i++)
+        if ((formatted >> i & 1) != 0)
+            lose_device(evening.cards[i].device);
     for (unsigned lost = 0, tries = 0; lost < desk.v.may_be_lost && tries < 100; tries++) {
         const unsigned k = draw(KEEPERS);
         lost += desk.m.disks[k].away ? 0 : 1;
@@ -124,7 +131,7 @@ static bool survives(void)
     for (unsigned roll = 1; roll <= life + (desk.windows ? 2 : 1);
          roll++) { /* each fresh start is a roll */
         char what[32];
-        (void)snprintf(what, sizeof what, roll == 1 ? "camera/A001" : "camera/A001~%u", roll);
+        (void)snprintf(what, sizeof what, roll == 1 ? "camera/%s" : "camera/%s~%u", name, roll);
         if (desk_restores(what))
             return true;
     }
@@ -143,9 +150,9 @@ static bool hunt_one(void)
         desk.user.device[draw(KEEPERS)] = draw(CARD + 1);
     desk.user.built_in = draw(5) == 0 ? 1u << draw(KEEPERS) : 0;
     for (life = 0; life < LIVES; life++) {
-        begin_life();
+        begin_life(1);
         if (desk_offload("A001") == SL_OK && !desk.m.dead) {
-            CHECK(desk.v.may_be_lost > 0 && survives());
+            CHECK(desk.v.may_be_lost > 0 && survives("A001", 0));
             return true;
         }
         desk.m.trouble = NULL;
@@ -155,11 +162,88 @@ static bool hunt_one(void)
     return false;
 }
 
+/* ---- evenings ---- */
+
+/* A card may change whenever it is out, until it has its verdict. A disk may lose any roll. */
+static void returning_in_evening(unsigned disk)
+{
+    struct disk *d = &desk.m.disks[disk];
+    const bool card_waits = ((evening.added & ~evening.reported) >> evening.inserted & 1) != 0;
+
+    if (disk == CARD) {
+        if (card_waits && desk.asked_for[SL_UNPLUG_PULL_DISK] > 0 && draw(6 + 10 * life) == 0)
+            desk_flip(&d->nodes[disk_look(d, 0, "CLIP/a.bin")], draw(CARD_BYTES));
+        return;
+    }
+    struct disk_node *shard = evening_shard(disk, draw(CARDS));
+    if (shard != NULL && desk.asked_for[SL_UNPLUG_RETURN_CARD] == 0 && draw(4 + 10 * life) == 0)
+        desk_flip(shard, draw(SL_SHARD_BYTES));
+    else if (draw(2) == 0)
+        returning(disk);
+}
+
+/* The user may offer a waiting card as a new one, and puts back any card at all. */
+static unsigned take_carelessly(const struct sl_unplug_request *r, unsigned right)
+{
+    const unsigned waiting = evening_card_of(r->waiting[draw((unsigned)r->waiting_count)]);
+
+    if (r->step == SL_UNPLUG_RETURN_CARD)
+        return draw(4) == 0 ? draw(CARDS) : waiting;
+    return draw(8) == 0 ? waiting : right;
+}
+
+/* Returns the number of cards that were called safe. */
+static unsigned hunt_evening(void)
+{
+    unsigned safe = 0;
+
+    drawn = 0;
+    evening_reset();
+    evening_insert(0);
+    desk.m.drawn = desk.m.now_ns = 0;
+    desk.m.seed = fault_mix(seed);
+    evening.takes = take_carelessly;
+    if (draw(2) == 0)
+        desk.user.device[draw(KEEPERS)] = draw(CARD + CARDS);
+    desk.user.built_in = draw(5) == 0 ? 1u << draw(KEEPERS) : 0;
+    uint32_t unsafe = (4u << draw(CARDS - 1)) - 1;
+    for (life = 0; life < LIVES && __builtin_popcount(unsafe) > 1; life++) {
+        begin_life((unsigned)__builtin_popcount(unsafe));
+        desk.user.returning = returning_in_evening;
+        (void)evening_offload(unsafe);
+        desk.user.returning = NULL;
+        unsafe &= ~evening.safe;
+        for (unsigned i = 0; i < CARDS; i++) {
+            if ((evening.safe >> i & 1) == 0)
+                continue;
+            evening_select(i);
+            CHECK(desk.v.may_be_lost > 0 && survives(ROLLS[i], evening.safe));
+            safe++;
+        }
+    }
+    return safe;
+}
+
+/* ---- the cases ---- */
+
 static uint64_t from_environment(const char *name, uint64_t otherwise)
 {
     const char *text = getenv(name);
 
     return text != NULL ? strtoull(text, NULL, 10) : otherwise;
+}
+
+/* PAGE-13, PAGE-14 */
+static void hunt_evenings(uint64_t first)
+{
+    const uint64_t evenings = from_environment("EVENINGS", EVENINGS);
+    uint64_t safe = 0;
+
+    first += evenings * (desk.windows ? 2 : on_linux ? 1 : 0);
+    for (seed = first; seed < first + evenings && check_failures == 0; seed++)
+        safe += hunt_evening();
+    printf("# last evening %ju; safe cards %ju\n", (uintmax_t)seed - 1, (uintmax_t)safe);
+    CHECK(evenings < 40 || safe >= evenings);
 }
 
 /* PAGE-1, PAGE-5, PAGE-6, PAGE-7, PAGE-11 */
@@ -176,6 +260,7 @@ static void safe__is_never_said_wrongly(void)
     printf("# last seed %ju; safe %ju; with damage %ju\n", (uintmax_t)seed - 1, (uintmax_t)safe,
            (uintmax_t)with_damage);
     CHECK(runs < RUNS || (safe >= runs / 2 && with_damage >= runs / 4));
+    hunt_evenings(first);
 }
 
 static void safe__is_never_said_wrongly_on_linux(void)
@@ -199,6 +284,6 @@ int main(void)
                                                CASE(safe__is_never_said_wrongly_on_windows) };
     const int status = check_run(cases, sizeof cases / sizeof *cases);
 
-    desk_end();
+    evening_end();
     return status;
 }

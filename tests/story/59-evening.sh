@@ -43,7 +43,6 @@ END
         grep -q 'if you pulled' reports/A001.html && grep -q 'if you pulled' reports/S001.html
 }
 that "an_evening__survives_each_mistake" mistakes
-long_form || the_end
 
 skipped() {
     ln -s /nowhere two/link && evening 7 one B001 --json <<END || return 1
