@@ -53,6 +53,9 @@ function replayEvents(run: Run) {
                 cards.set(copying.roll, copying);
         } else {
             copying = undefined;
+            for (const { result } of cards.values())
+                if (result) // The line that releases a card may be too long for the host.
+                    result.isInUse = false;
         }
     }
     if (copying) {

@@ -35,7 +35,8 @@ static const struct web_job JOBS[] = {
       { "offload", "--dry-run", "--connected-only", "--to={locker}", "--roll={roll}", "{disk}" } },
     { "guided-offload",
       WEB_SHARED | WEB_CARD | WEB_GUIDED,
-      { "offload", "--unplug", "--shrink{shrink?}", "--to={locker}", "--roll={roll}", "{disk}" } },
+      { "offload", "--unplug", "--more-cards", "--shrink{shrink?}", "--to={locker}",
+        "--roll={roll}", "{disk}" } },
     { "send", WEB_SHARED | WEB_WIPES, { "send" } },
     { "update-disks", WEB_SHARED | WEB_WIPES, { "send" } },
     /* Jobs that create a production and back up its key. */
