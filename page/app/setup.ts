@@ -9,22 +9,27 @@ import { type KeyFile, readers } from "../ui/core/keys";
 import { trouble } from "../ui/core/messages";
 import { big, heading } from "../ui/core/parts";
 import { bytesOf, pathOf } from "../ui/core/paths";
-import { type Back, BACK, moment, type View, within } from "../ui/core/screen";
+import { type Back, BACK, moment, pause, stage, type View, within } from "../ui/core/screen";
 import { say } from "../ui/core/text";
 import { type Disk } from "../ui/core/world";
 import { tell } from "../ui/people/parts";
+import { isPrepared } from "../ui/setup/checklist_disks";
 import {
-    type DiskPlan, disksFor, type KeeperDisk, keeperFields, missingUse, useOf,
+    type DiskPlan, disksFirstAdvice, disksFor, type KeeperDisk, keeperFields, missingUse, useOf,
 } from "../ui/setup/disks";
 import { type KeyFolder, type SetupHost } from "../ui/setup/host";
 import { changeSetup, nothingCreatedYet, type Setup } from "../ui/setup/setup";
+import { freeSocketAdvice } from "../ui/setup/sockets";
 import { unpacked } from "./embedded";
+import { handleTree } from "./folder_scan";
 import { askFolder, folderChooser } from "./folder_screens";
 import { addFolder, dropFolder, type Folder, folders, rescan } from "./folders";
 import { addJobs } from "./job_table";
 import { allowWriting, askOffline } from "./offline";
 import { unfitStick } from "./people";
 import { mayWrite } from "./runner";
+
+const STICK_WATCH_MS = 500;
 
 addJobs({
     "try-init": { is: ["KEYLESS"], words: ["init", "--dry-run", "--no-passphrase", "--home={home}",
@@ -63,6 +68,44 @@ function assessFolder(chosen: Disk) {
     };
 }
 
+function isReadable({ handle }: Folder) {
+    return !handle || within(handleTree(handle).children().then(() => true, () => false));
+}
+
+async function findPluggedFolder({ path }: Pick<Disk, "path">) {
+    const disk = folders().find((one) => one.path === path);
+    return disk && within(rescan(disk).catch(() => undefined));
+}
+
+async function forgetUnpluggedSticks() {
+    for (const disk of folders().filter((one) => one.keepers === 0 && one.chosenFor !== "film"))
+        if (!await isReadable(disk))
+            dropFolder(disk);
+}
+
+/** A browser has no event for an unplugged stick. */
+async function watchSticks() {
+    do {
+        await forgetUnpluggedSticks();
+        await within(pause(STICK_WATCH_MS));
+    } while (["disks", "setup-disks"].includes(stage.name));
+}
+
+/** A stick that has the drive letter of an unplugged keeper must not keep that keeper's name. */
+async function withOwnName(stick: Folder) {
+    if (!stick.keeperName)
+        return stick;
+    dropFolder(stick);
+    return within(addFolder({ handle: stick.handle }));
+}
+
+function returningFolderChooser(): View {
+    const refuse = (disk: Folder) => disk.keepers + disk.homes.length === 0 &&
+        say(_("%s is not the disk or stick that is needed now."), disk.name);
+    const chooser = folderChooser({ write: true, refuse }, () => {});
+    return () => chooser();
+}
+
 /** Each chosen folder gets the first use that still lacks a disk. */
 function folderAdder(plan: DiskPlan): View {
     const wanted = () => missingUse(plan) ?? "film";
@@ -72,6 +115,7 @@ function folderAdder(plan: DiskPlan): View {
         disk.chosenFor = wanted();
         plan.entries.set(disk.path, { use: disk.chosenFor });
     });
+    watchSticks();
     return () => chooser(wanted() === "key" ? _("Choose a USB stick for your new key")
         : wanted() === "kit" ? _("Choose a USB stick for the kit")
             : disksFor(plan, "film").length > 0 ? _("Choose another disk")
@@ -94,7 +138,7 @@ async function nameAfterKeeper(chosen: Disk, name: string) {
     if (disk)
         return Object.assign(disk, { writable: true, chosenFor: "film", keeperName: name });
     return tell("bad-disk", () => [heading(say(_("Cannot store footage: %s."), chosen.name)),
-        big(_("That folder cannot be read. Is its disk plugged in?"))]);
+        big(_("That folder cannot be read. Is its disk plugged in?")), disksFirstAdvice()]);
 }
 
 async function prepareKeeperFolders(keepers: KeeperDisk[]) {
@@ -121,10 +165,11 @@ async function chooseKeepersAgain(setup: Setup) {
     const keeperOn = (disk: Folder) => setup.list.keepers.find((one) =>
         one.name === disk.keeperName && pathOf(one, "place") === disk.path);
     for (const keeper of setup.list.keepers) {
-        if (keeper.remote || folders().some((disk) => keeperOn(disk)?.name === keeper.name))
+        if (keeper.remote || isPrepared(keeper) ||
+            folders().some((disk) => keeperOn(disk)?.name === keeper.name))
             continue;
         const chosen = await askFolder("setup-disk",
-            () => heading(say(_("Choose the disk “%s” again"), keeper.name)),
+            () => [heading(say(_("Choose the disk “%s” again"), keeper.name)), freeSocketAdvice()],
             { write: true, refuse: (one) => (keeperOn(one) || !canStoreFilm(one)) && inUse(one) });
         const disk = chosen !== BACK && await nameAfterKeeper(chosen, keeper.name);
         if (!disk || !await changeSetup(setup, "setup-disk",
@@ -155,10 +200,14 @@ export const setupHost: SetupHost = {
         disk.homes.filter((home) => home.checklist).map(({ path }) => ({ path, disk }))),
     findUnfinished: findSetupOnStick,
     stickChooser(chosen, isMain) {
-        const chooser = folderChooser({ write: true, refuse: unfitForKey }, chosen);
+        const chooser = folderChooser({ write: true, refuse: unfitForKey },
+            (stick) => withOwnName(stick).then(chosen));
         return () => chooser(_("Choose the USB stick"), isMain ? "main" : "");
     },
     diskAdder: folderAdder,
+    returningDiskChooser: returningFolderChooser,
+    findPlugged: findPluggedFolder,
+    forgetUnpluggedSticks,
     assess: assessFolder,
     proposeUse: (disk) => disk.keepers > 0 ? undefined : chosenFolder(disk)?.chosenFor,
     allow: allowFolders,

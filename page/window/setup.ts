@@ -41,6 +41,10 @@ export const setupHost: SetupHost = {
     findUnfinished: findConnectedSetup,
     stickChooser: connectedSticks,
     diskAdder: plugInAdvice,
+    returningDiskChooser: () => unmountedDisks,
+    findPlugged: async ({ path, all_bytes: size }) =>
+        world.disks.find((one) => one.path === path && (!size || one.all_bytes === size)),
+    forgetUnpluggedSticks: () => within(host.lookAround()),
     assess: (disk) => ({ film: roomy().includes(disk) && !holdsKey(disk),
         key: sticks().includes(disk), note: diskNote(disk) }),
     proposeUse: (disk) => proposeUse(disk),

@@ -43,7 +43,7 @@ export function connectedSticks(chosen: (disk: Disk) => void): View {
 export function plugInAdvice(plan: DiskPlan): View {
     return () => {
         const usable = external(world.disks).filter((disk) => possibleUses(plan, disk).length > 0);
-        const advice = !plan.setup && usable.length === 2
+        const advice = !plan.setup && !plan.later.has("key") && usable.length === 2
             ? _("Plug in one more disk. A small USB stick is enough for the key.")
             : missingUse(plan) === "key" && usable.length > 2
                 ? _("Click “Key” beside the USB stick that will hold the key.")

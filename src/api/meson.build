@@ -8,6 +8,7 @@ sources = files(
   'offload.c',
   'offload_evening.c',
   'passphrase_advice.c',
+  'prepare_disk.c',
   'repair.c',
   'repair_lost.c',
   'restore.c',

@@ -90,8 +90,8 @@ def alone_with_pulled_disks_a_lock_and_a_reload(film):
     passphrase, _ = choose_passphrases(user)
     with unplugged(key):
         user.answer("last-yes")
-        steps.click("trouble", "again")
-    user.answer("last-yes")
+        user.at("key-stick")
+    user.drop_folders(key)
     user.at("copy")
     user.drop_folders(kit)
     steps.click("kit-stick-refused")
@@ -116,6 +116,166 @@ def alone_with_pulled_disks_a_lock_and_a_reload(film):
     user.click("#at-founded .main")
     user.at("card")
     assert (kit / "film.kit").exists() and list(spare.glob("safelight/productions/*"))
+
+
+class Sockets:
+    """Three of them. An unplugged disk's folder has another name."""
+
+    def __init__(self, folders):
+        self.folders = folders
+
+    def hold(self, *plugged):
+        assert len(plugged) <= 3
+        for folder in self.folders:
+            away = folder.with_suffix(".away")
+            if folder in plugged and away.exists():
+                away.rename(folder)
+            elif folder not in plugged and folder.exists():
+                folder.rename(away)
+
+
+def look(film, screen, language, name=""):
+    film.steps.at(screen, name)
+    film.user.speak(language)
+
+
+def mistype_the_passphrase(film, language):
+    """With Caps Lock, or with the numbers in the wrong direction. Returns the right one."""
+    user = film.user
+    look(film, "film-passphrase", language)
+    paper = user.text("#suggested")
+    assert paper.replace(" ", "").isdigit() == (language == "fa")
+    slip = " ".join(paper.split()[::-1]) if language == "fa" else paper.upper()
+    for field in ("#first", "#twice"):
+        user.write(field, slip)
+    user.click("[type=submit]")
+    look(film, "other-passphrase", language)
+    assert (user.text("#typed"), user.text("#suggested")) == (slip, paper)
+    user.click("again")
+    assert choose_passphrase(user, "film-passphrase") == paper
+    return paper
+
+
+def mistype_the_phrase(film, screen, field, words, language):
+    """The last word is marked and selected, so typing the right one corrects it."""
+    user = film.user
+    slip = str(((int(words[-1]) - 1) ^ 1) + 1) if words[-1].isdigit() else "xylo"
+    user.answer(screen, **{field: " ".join([*words[:-1], slip])})
+    user.reads(slip, "mark")
+    look(film, screen, language, screen + "-marked")
+    user.call("Input.insertText", text=words[-1])
+    assert user.run(f"part('{field}').value").split() == words
+    user.click("[type=submit]")
+
+
+def alone_with_three_sockets(film, language="en"):
+    """Afterwards the phrase works with only the disk that was away when the film was created."""
+    user = film.user
+    key, kit, silver, black, small = folders = begin_alone(film, language)
+    user.speak(language)
+    user.drop_folders(key, kit)
+    assert user.count("#planned .icon-stick") == 2
+    (sockets := Sockets(folders)).hold(silver, black, small)
+    user.gone("#planned")
+    user.drop_folders(silver, black, small)
+    name_disks(user, {})
+    passphrase = mistype_the_passphrase(film, language)
+    choose_passphrase(user, "laptop-passphrase")
+    user.answer("last-yes")
+    look(film, "key-stick", language)
+    sockets.hold(key, silver, black)
+    user.drop_folders(key)
+    user.click("paper")
+    look(film, "complete-disk", language)
+    user.reads("Small", "h1")
+    sockets.hold(key, silver, small)
+    look(film, "words", language)
+    assert user.count(".warning-notes") == 0, user.text()
+    words = user.text(".paper").split()
+    assert words[0].isdigit() == (language == "fa")
+    user.click("on")
+    mistype_the_phrase(film, "test-words", "paper", words, language)
+    user.at("own-kit-stick")
+    sockets.hold(key, kit, silver)
+    user.drop_folders(kit)
+    for disk in (black, small):
+        user.reads(disk.name, "#at-complete-disk h1")
+        sockets.hold(key, kit, disk)
+    user.at("founded")
+    assert user.count(".warning-notes") == 0, user.text()
+
+    sockets.hold(small)
+    user.again()
+    user.click("open-film")
+    user.click("phrase")
+    user.drop_folders(small)
+    user.click("continue")
+    mistype_the_phrase(film, "phrase", "phrase", words, language)
+    user.has("#places [aria-current]")
+    assert user.count("[data-does=change-passphrase]") == 0
+    sockets.hold(key, small)
+    change_the_passphrase(film, key, small, passphrase, language)
+
+
+def change_the_passphrase(film, stick, disk, old, language):
+    """The paper's digits are typed on an Arabic keyboard, and on an English one."""
+    user = film.user
+    user.again()
+    user.open_film(stick, [disk], old.translate(str.maketrans("۰۱۲۳۴۵۶۷۸۹", "٠١٢٣٤٥٦٧٨٩")))
+    user.click("change-passphrase")
+    user.answer("change-passphrase", passphrase="a stranger")
+    user.has(".wrong")
+    look(film, "change-passphrase", language)
+    user.answer("change-passphrase", passphrase=old)
+    new = choose_passphrase(user, "new-passphrase")
+    film.steps.click("passphrase-changed")
+    user.at("home")
+    walk_away(user)
+    user.answer("passphrase", passphrase=old)
+    user.reads("Caps Lock", ".wrong")
+    user.answer("passphrase", passphrase=new.translate(str.maketrans("۰۱۲۳۴۵۶۷۸۹", "0123456789")))
+    user.at("home")
+
+
+def alone_with_three_sockets_in_persian(film):
+    alone_with_three_sockets(film, "fa")
+
+
+def the_checklist_with_three_sockets(film):
+    """Each device gets the drive letter of the one that it replaces, as on Windows."""
+    steps, user = film.steps, film.user
+    e, f, g = (film.stick(f"letters/{name}") for name in "EFG")
+    film.stick("letters/green")
+
+    def swap(letter, out, into):
+        letter.rename(letter.with_name(out))
+        if out == "key":
+            until(lambda: not user.run("world.disks.length"))
+        letter.with_name(into).rename(letter)
+
+    user.again()
+    user.click("new-film")
+    user.click("abroad")
+    user.drop_folders(e)
+    choose_passphrase(user, "film-passphrase")
+    user.answer("setup-people", trustee_0="bo")
+    user.at("setup-disks")
+    swap(e, "key", "green")
+    user.drop_folders(e, f, g)
+    name_disks(user, {"E": "green", "F": "red", "G": "blue"})
+    steps.at("key-stick-again")
+    swap(g, "blue", "key")
+    user.drop_folders(g)
+    film.newcomer("trustee", "bo")
+    take(film, "bo.card")
+    user.click("create")
+    user.reads("You will not see the rushes")
+    user.click("yes")
+    user.reads("blue", "#at-complete-disk h1")
+    with unplugged(f):
+        user.drop_folders(blue := f.with_name("blue"))
+        user.has("[data-row=create][data-next=done]")
+    assert len(list(blue.glob("*/s/*/*"))) == len(list(e.glob("*/s/*/*"))) > 0
 
 
 def send(film, row, name):
@@ -220,7 +380,8 @@ def main():
         rules = [every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]
         return run_cases("setup", [
             alone_from_nothing_to_the_first_verdict, alone_with_pulled_disks_a_lock_and_a_reload,
-            the_checklist_leads_to_a_kit_that_works, *rules,
+            alone_with_three_sockets, alone_with_three_sockets_in_persian,
+            the_checklist_with_three_sockets, the_checklist_leads_to_a_kit_that_works, *rules,
         ], Film(pathlib.Path(top), user), short=[alone_from_nothing_to_the_first_verdict, *rules])
 
 

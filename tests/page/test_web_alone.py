@@ -11,6 +11,7 @@ import sys
 
 from laptop import NTFS, PATIENCE, Laptop, Skip, run_cases
 from setup_screens import choose_passphrase, choose_passphrases, name_disks, set_up_alone, use_disk
+from setup_screens import FILM_PASSPHRASE, write_phrase
 from window import Window, axe_finds_nothing_on_any_screen
 from window import every_screen_fits_and_speaks_every_language
 
@@ -194,10 +195,86 @@ def a_second_kit_gets_a_name_of_its_own(laptop: Laptop) -> None:
     assert (laptop.home / "film-2.kit").exists()
 
 
+def swap(laptop: Laptop, out: str, into: str) -> None:
+    laptop.pull(out)
+    os.rmdir(f"/media/mina/{out}")
+    laptop.plug(into)
+
+
+def three_sockets_are_enough(laptop: Laptop) -> None:
+    """In Persian. The kit then gets a new passphrase, and backs up a card."""
+    window = begin(laptop, "RED", "BLUE", "GREY")
+    window.speak("fa")
+    window.click("sticks-later")
+    name_disks(window, {"RED": "red", "BLUE": "blue", "GREY": "grey"})
+    film, kit = choose_passphrases(window)
+    assert film.replace(" ", "").isdigit()
+    window.answer("last-yes")
+    window.at("key-stick")
+    assert window.count(".disk") == 0
+    swap(laptop, "GREY", "KEY")
+    window.click("disk-KEY")
+    window.click("paper")
+    window.reads("grey", "#at-complete-disk h1")
+    swap(laptop, "BLUE", "GREY")
+    write_phrase(window)
+    window.reads("blue", "#at-complete-disk h1")
+    swap(laptop, "RED", "BLUE")
+    window.at("founded")
+    window.click("change-passphrase")
+    window.answer("change-passphrase", passphrase=kit)
+    window.answer("new-passphrase", first=FILM_PASSPHRASE, twice=FILM_PASSPHRASE)
+    window.click("#at-passphrase-changed .main")
+    laptop.card("CARD", "A001")
+    swap(laptop, "KEY", "CARD")
+    window.click(".waiting [type=submit]")
+    window.has(".verdict.safe")
+    (laptop.top / "words").write_text(film)
+    laptop.say("KEY/safelight", "restore", "camera/A001", "back", "--passphrase-file=words")
+
+
+def a_checklist_asks_for_its_disks_in_turn(laptop: Laptop) -> None:
+    """The key's stick stays in, so the third disk is added later. The warnings come first."""
+    for disk in ("KEY", "RED", "BLUE"):
+        laptop.plug(disk)
+    window = Window(laptop)
+    for button in ("new-film", "trustees", "disk-KEY"):
+        window.click(button)
+    old = choose_passphrase(window, "film-passphrase")
+    window.answer("setup-people", trustee_0="ana", trustee_1="bo", trustee_2="cy")
+    name_disks(window, {"RED": "red", "BLUE": "blue"})
+    window.click("add-disks")
+    swap(laptop, "BLUE", "GREY")
+    name_disks(window, {"GREY": "grey"})
+    window.at("checklist")
+    for name in ("ana", "bo", "cy"):
+        laptop.say(name, "trustee", "new", "--name", name, f"--out={name}.card", "--no-passphrase")
+    window.drop(sorted(laptop.top.glob("*.card")))
+    window.click("create")
+    window.reads("With so few trustees", "#at-setup-create")
+    window.look("setup-create-few")
+    window.click("yes")
+    window.reads("blue", "#at-prepare-disk h1")
+    window.look("prepare-disk")
+    swap(laptop, "RED", "BLUE")
+    window.reads("red", "#at-complete-disk h1")
+    swap(laptop, "GREY", "RED")
+    window.has("[data-row=create][data-next=done]")
+    assert "is waiting" not in window.text()
+    assert all(list(laptop.top.glob(f"{disk}/*/s/*/*")) for disk in ("RED", "BLUE", "GREY"))
+    window.click("change-passphrase")
+    window.answer("change-passphrase", passphrase=old)
+    choose_passphrase(window, "new-passphrase")
+    window.click("#at-passphrase-changed .main")
+    window.place("people")
+    window.at("checklist")
+
+
 if __name__ == "__main__":
     RULES = [every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]
     sys.exit(run_cases("alone", [
         three_empty_disks_become_a_production, setup_refuses_a_disk_that_stores_nothing,
         a_built_in_disk_is_labelled_and_not_preselected,
+        three_sockets_are_enough, a_checklist_asks_for_its_disks_in_turn,
         the_setup_goes_on_after_a_break, a_second_kit_gets_a_name_of_its_own, *RULES,
-    ], short=[three_empty_disks_become_a_production, *RULES]))
+    ], short=[three_empty_disks_become_a_production, three_sockets_are_enough, *RULES]))

@@ -52,7 +52,7 @@ def damage_is_shown_and_repaired(laptop: Laptop) -> None:
     window.click("repair")
     window.has("#health[data-level=good]")
     window.reads("Data was rebuilt at: Paris, Oslo.")
-    window.reads("Any 2 of 5 keepers may be lost.")
+    window.reads("Any 3 of 5 keepers restore the film.")
     assert cells(window) == ["all"] * 5
     assert not window.filled()  # only a card's verdict is green
     window.look("health-good")

@@ -180,6 +180,7 @@ weak_typed() { # refused with the reason; the six words that are offered are tak
     "$SAFELIGHT" unseal --passphrase-file six t | cmp - plain
 }
 that "weak__typed_is_refused_and_six_words_are_offered" weak_typed
+that "typed__is_questioned_unless_it_is_the_suggestion" is "$(grep -c "Caps Lock" log)" 1
 weak_for_ever() {
     typed log "'$SAFELIGHT' --home homes/w person new --name Di --out di.card" \
         "your new passphrase:" aaaaaaaaaaaa "once more:" aaaaaaaaaaaa \

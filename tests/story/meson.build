@@ -128,6 +128,7 @@ foreach story, suites : {
   '90-health-advice': ['long'],
   '90-repair': ['main'],
   '91-keeper-add': ['main'],
+  '91-few-sockets': ['main'],
   '91-new-set': ['main'],
   '91-close-set': ['main'],
   '91-brim-full-set': ['root'],

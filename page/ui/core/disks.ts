@@ -41,6 +41,11 @@ export const STICK_BYTES = 130e9; // A smaller disk is drawn as a USB stick.
 /** The value of `world.plugs` when each disk was first seen. */
 const firstSeen = sessionState(() => new Map<string, number>());
 
+function looksLikeStick({ isStick, all_bytes: size, keepers, path }: Disk) {
+    return isStick || (size ? size < STICK_BYTES
+        : keepers === 0 && world.keys.some((key) => key.disk?.path === path));
+}
+
 /** With `onclick` among the attributes, the picture is a button. */
 export function diskPicture(disk: Disk, note?: Content, attributes: Attributes = {}) {
     const seen = firstSeen();
@@ -48,7 +53,7 @@ export function diskPicture(disk: Disk, note?: Content, attributes: Attributes =
         seen.set(disk.path, world.plugs);
     const fresh = seen.get(disk.path) === world.plugs && world.plugs > Math.min(...seen.values());
     const { all_bytes: all = 0, free_bytes: free = 0 } = disk, label = notExternalLabel(disk);
-    const sign = disk.built_in ? "laptop" : all > 0 && all < STICK_BYTES ? "stick" : "disk";
+    const sign = disk.built_in ? "laptop" : looksLikeStick(disk) ? "stick" : "disk";
     return make((attributes.onclick ? "button" : "div") + (fresh ? " disk fresh" : " disk"),
         { type: attributes.onclick && "button", "data-does": "disk-" + disk.name, ...attributes },
         tile(sign, fresh ? "act" : ""),
@@ -57,6 +62,10 @@ export function diskPicture(disk: Disk, note?: Content, attributes: Attributes =
             progressBar(all - free, all)],
         label && make("strong", {}, label),
         make("strong", {}, [note, fresh && !label && _("just plugged in")].find(Boolean))));
+}
+
+export function stickPicture(disk: Disk, note?: Content) {
+    return diskPicture({ ...disk, isStick: true }, note);
 }
 
 export function shelfOf(...pictures: Content[]) {

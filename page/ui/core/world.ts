@@ -26,6 +26,8 @@ export interface Disk {
     all_bytes?: number;
     /** The physical device. */
     disk?: string;
+    /** It is meant for a key or a kit, so it is drawn as a USB stick whatever its size. */
+    isStick?: boolean;
     built_in?: boolean;
     /** It is on the same physical device as the running system. */
     system_disk?: boolean;

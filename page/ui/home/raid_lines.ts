@@ -21,7 +21,9 @@ export function raidName(raid: Raid) {
         return _("This laptop, and what is plugged into it");
     if (raid.what === "country")
         return say(_("Everything in %s"), raid.name);
-    return say(raid.what === "operator" ? _("Everything at %s") : _("The disk %s"), raid.name);
+    // The name of a device may be the system's, such as "sdc".
+    return raid.what === "operator" ? say(_("Everything at %s"), raid.name)
+        : say(_("The disk %s"), listed(raid.keepers));
 }
 
 /** @param need keepers restore the film */

@@ -35,8 +35,8 @@ export function healthTitle(health: Health) {
 
 export function healthReason(health: Health): Content {
     if (health.level === "good")
-        return say(_("Any %s of %s keepers may be lost. Everything was verified since %s."),
-            health.may_be_lost, health.keepers, dateOf(health.verified_since));
+        return say(_("Any %s of %s keepers restore the film. Everything was verified since %s."),
+            health.keepers - health.may_be_lost, health.keepers, dateOf(health.verified_since));
     if (health.next === "decide")
         return _("A revoked or unknown key did some work. A thief may have used that key.");
     if (health.level === "unknown")

@@ -117,11 +117,15 @@ function showPhrase(phrase: AnswerOf<"words">, record: AnswerOf<"way-back">,
 
 /**
  * Stores a recovery record at the keepers, shows the phrase, and has it typed from the paper.
+ * @param completeDisks takes the record to the unplugged disks, which are at hand during setup
  * @returns the paper is right
  */
-export async function writePhrase(key: Key): Promise<boolean> {
+export async function writePhrase(key: Key,
+    completeDisks?: <T extends Answer>(key: Key, written: T) => Promise<T>): Promise<boolean> {
     moment();
-    const record = await run("way-back", {}, key);
+    let record = await run("way-back", {}, key);
+    if (completeDisks && record.way_back_lacking?.length)
+        record = await completeDisks(key, record);
     const phrase = record.exit === 0 && await run("words", {}, key);
     const shown = new WordsOrNumbers(), input = new PhraseField("paper");
     let answer: Answer & { right?: boolean } = phrase || record;

@@ -7,12 +7,12 @@ import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { builtInWarnings, diskWarnings } from "../backup/disk_trouble";
 import { actions, back, button, form, submit, typed } from "../core/controls";
-import { countForVerdict, diskPicture, holdsKey, shelfOf } from "../core/disks";
+import { countForVerdict, diskPicture, holdsKey, shelfOf, stickPicture } from "../core/disks";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { keyOf } from "../core/keys";
 import { trouble } from "../core/messages";
-import { big, pageHead, small, stepBar, warning, wrong } from "../core/parts";
+import { big, heading, pageHead, small, stepBar, warning, wrong } from "../core/parts";
 import { bytesOf } from "../core/paths";
 import { type Back, BACK, draw, go, moment, question, stage, type View } from "../core/screen";
 import { session } from "../core/session";
@@ -22,16 +22,19 @@ import { oneKeeperWarning } from "../home/raid_lines";
 import {
     askDisks, type DiskPlan, disksFor, type KeeperDisk, keeperFields, partitionWarning,
 } from "./disks";
-import { finishSetup } from "./finish";
+import { askEmptyStick, finishSetup } from "./finish";
 import { filmPassphrase, laptopPassphrase } from "./passphrase";
 import { continueSetupLink } from "./setup";
+import { hubNote, prepareInTurn, socketForKeyAdvice, stillEmpty, thosePlugged } from "./sockets";
 import {
     filmNameField, filmNameProblem, freeFilmName, startChecklist, startNewFilm,
 } from "./start";
 
 interface FilmPlan {
     keepers: KeeperDisk[];
-    stick: Disk;
+    stick?: Disk;
+    /** A failed attempt may have begun a key folder on it, which the next one completes. */
+    triedStick?: Disk;
     spare?: Disk;
     kitStick?: Disk;
     name: string;
@@ -83,7 +86,7 @@ async function askPassphrases(): Promise<Passphrases | undefined> {
     }
 }
 
-function lossChoice(plan: FilmPlan) {
+function needChoice(plan: FilmPlan) {
     const all = plan.keepers.length, counted = countForVerdict(plan.keepers);
     const free = Math.min(...plan.keepers.map(({ disk }) => disk.free_bytes ?? 0));
     const onchange = () => {
@@ -92,10 +95,10 @@ function lossChoice(plan: FilmPlan) {
     };
     const option = (need: number) => make("option", { value: need, selected: need === plan.need },
         make("span", {}, free > 0
-            ? say(_("%s of %s: space for %s of footage"), all - need, all, amount(need * free))
-            : say(_("%s of %s"), all - need, all)).textContent);
-    return [all === 2 ? big(say(_("Of the %s disks with the film, you can lose %s."), all, 1))
-        : make("label field", {}, _("How many of the disks can you afford to lose?"),
+            ? say(_("Any %1$s of %2$s: space for %3$s of footage"), need, all, amount(need * free))
+            : say(_("Any %1$s of %2$s"), need, all)).textContent);
+    return [all === 2 ? big(say(_("Keepers needed to restore the film: any %1$s of %2$s."), 1, all))
+        : make("label field", {}, _("How many disks are needed to restore the film?"),
             make("select", { id: "need", onchange },
                 Array.from({ length: counted - 1 }, (unused, i) => option(i + 1)))),
     small(say(_("Each stores about %s percent of the film's size."), Math.ceil(100 / plan.need))),
@@ -113,31 +116,49 @@ function confirmPlan(plan: FilmPlan) {
         plan.name = alias(typed("name"));
         problem = filmNameProblem(plan.name);
         return problem ? draw() : done(true);
-    }, pageHead(_("Create the film with these disks?"), _("Nothing has been written yet.")),
+    }, pageHead(_("Create the film with these disks?"),
+        !plan.keepers.some((one) => one.prepared) && _("Nothing has been written yet.")),
     make("div two setup-review", {},
         make("div col", {}, partitionWarning(keys, [...disks, ...keys]), diskWarnings(disks),
             builtInWarnings(disks, keys),
             shelfOf(plan.keepers.map(({ disk, name }) =>
                 diskPicture(disk, [name !== disk.name && [named(name), ": "],
                     _("stores the film")])),
-            keys.map((disk) => disk && diskPicture(disk, _("holds the key; store it elsewhere"))),
-            plan.kitStick && diskPicture(plan.kitStick, _("holds the kit; it stays with you")))),
-        make("div card stack", {}, lossChoice(plan), filmNameField(plan.name), wrong(problem?.()),
+            keys.map((disk) => disk &&
+                stickPicture(disk, _("holds the key; store it elsewhere"))),
+            plan.kitStick && stickPicture(plan.kitStick, _("holds the kit; it stays with you"))),
+            hubNote(plan.need, disks.length)),
+        make("div card stack", {}, needChoice(plan), filmNameField(plan.name), wrong(problem?.()),
             actions(submit(_("Yes, create it")), back(done))))));
+}
+
+/** Returns the key's stick. Unless all is plugged in at once, the disks are prepared first. */
+async function connectKeyStick({ keepers, stick }: FilmPlan) {
+    moment();
+    const hasAll = await stillEmpty(stick) &&
+        (await thosePlugged(keepers)).length === keepers.length;
+    if (!hasAll && !await prepareInTurn(keepers))
+        return BACK;
+    return await stillEmpty(stick) ?? askEmptyStick("key-stick", () => [
+        heading(_("Choose a USB stick for your new key")), socketForKeyAdvice()]);
 }
 
 /** @returns false if the user goes back to the disks */
 async function createFilm(plan: FilmPlan, passphrases: Passphrases) {
     while (await confirmPlan(plan) !== BACK) {
+        const stick = plan.triedStick ?? await connectKeyStick(plan);
+        if (stick === BACK)
+            continue;
         moment(() => _("Leave all disks plugged in"));
-        const created = await run("init", { disk: plan.stick.path, name: bytesOf(plan.name),
+        const created = await run("init", { disk: stick.path, name: bytesOf(plan.name),
             need: plan.need, ...keeperFields(plan.keepers) }, { passphrase: passphrases.film });
         if (created.exit !== 0) {
+            plan.triedStick = await host.setup.findPlugged(stick);
             await trouble(() => _("The film was not created"), created);
             continue;
         }
         await host.setup.refresh();
-        const key = keyOf({ home64: btoa(plan.stick.path + "/safelight"), production: plan.name });
+        const key = keyOf({ home64: btoa(stick.path + "/safelight"), production: plan.name });
         session.unlocked.set(key.id, { ...key, passphrase: passphrases.film, lockers: [] });
         await finishSetup(key, { created, spare: plan.spare, kitStick: plan.kitStick,
             kitPassphrase: passphrases.kit });
@@ -149,7 +170,7 @@ async function createFilm(plan: FilmPlan, passphrases: Passphrases) {
 export async function setUpAlone() {
     // The app stores nothing on the computer, so its kit needs a stick.
     const disks: DiskPlan = { uses: ["film", "key", world.choosesDisks ? "kit" : "copy"],
-        entries: new Map() };
+        entries: new Map(), later: new Set() };
     let passphrases: Passphrases | undefined; // They are on paper, so they outlast "Back".
     for (;;) {
         const plan = await planDisks(disks);

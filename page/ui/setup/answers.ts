@@ -47,6 +47,7 @@ export interface Checklist {
     need_chosen: boolean;
     quorum: number;
     quorum_chosen: boolean;
+    one_trustee_blocks: boolean;
     accepted: number;
     create_missing: SetupObstacle[];
     kit_missing: SetupObstacle[];
@@ -67,7 +68,7 @@ export interface TakenFile {
 }
 
 type PlainStep = "show" | "start" | "set" | "person" | "disk" | "friend" | "remove" | "create" |
-    "sent" | "confirm" | "differ" | "restart" | "close";
+    "sent" | "confirm" | "differ" | "restart" | "close" | "prepared-disk";
 
 export interface ChecklistAnswers extends Record<`setup-${PlainStep}`, Checklist> {
     "setup-message": Checklist & { message: string };
@@ -79,6 +80,8 @@ export interface ChecklistAnswers extends Record<`setup-${PlainStep}`, Checklist
 
 export interface SetupAnswers extends ChecklistAnswers {
     "test-disk": object;
+    "prepare-disk": { prepared: string };
+    "change-passphrase": object;
     "init": { proposed_need: number };
     "try-init": SetupAnswers["init"];
     "copy": object;

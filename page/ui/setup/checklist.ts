@@ -15,14 +15,14 @@ import { dropZone } from "../people/drop";
 import { showTeam } from "../people/team";
 import { goTo } from "../shell/places";
 import { type Checklist } from "./answers";
-import { addSetupDisks } from "./disks";
+import { addSetupDisks } from "./checklist_disks";
 import { addSetupPeople, askFriend } from "./people";
 import {
     checklistRows, nextSetupStep, openStep, type SetupRow, type SetupStep, type SetupTask,
     type StepCard, thenReload,
 } from "./rows";
 import { reloadSetup, type Setup } from "./setup";
-import { changeRules, closeSetup, setupRaids, setupRules } from "./steps";
+import { changeRules, closeSetup, fewTrusteesRisk, setupRaids, setupRules } from "./steps";
 
 type Choose = (task: SetupTask) => void;
 
@@ -72,7 +72,8 @@ function protectionPanel(list: Checklist, done: Choose) {
     return listPanel(_("How the film is protected"),
         list.stage === "collecting" &&
             button("change", _("Change"), () => done(changeRules), "link"),
-        setupRules(list), setupRaids(list), list.previous && soft(say(
+        setupRules(list), list.stage === "collecting" && soft(fewTrusteesRisk(list)),
+        setupRaids(list), list.previous && soft(say(
             _("The earlier film is kept as “%s”, because it may hold footage."),
             list.previous)));
 }
@@ -103,7 +104,8 @@ export async function prepareChecklist(setup: Setup, onDrop: (files: Blob[]) => 
             button("add-people", [icon("plus"), _("Add people")], () => done(addSetupPeople))),
         make("div setup-columns", {}, make("div col", {}, keepersAway(list, done),
             nextStepBox(step, card, done), dropZone(onDrop), awaitedFiles(list, done),
-            warningNotes({ warning_messages: warnings }), protectionPanel(list, done)),
+            warningNotes({ warning_messages: warnings }, "one-trustee-blocks"),
+            protectionPanel(list, done)),
         make("div col", {},
             make("div col", { id: "setup-results", role: "status" }, results.map((view) => view())),
             checklistPanels(list, step?.id, done)))];

@@ -7,7 +7,9 @@ import { icon, type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
 import { builtInWarnings, diskWarnings } from "../backup/disk_trouble";
 import { actions, back, button, field, form, submit } from "../core/controls";
-import { countForVerdict, diskOf, diskPicture, proposedKeeperName } from "../core/disks";
+import {
+    countForVerdict, diskOf, diskPicture, proposedKeeperName, stickPicture,
+} from "../core/disks";
 import { host } from "../core/host";
 import { type JobFields } from "../core/jobs";
 import { big, pageHead, row, small, tile, warning, wrong } from "../core/parts";
@@ -16,14 +18,14 @@ import { type Back, BACK, draw, question, type View } from "../core/screen";
 import { alias, noAlias, plain } from "../core/text";
 import { type Disk, world } from "../core/world";
 import { codeCheck } from "../people/parts";
-import { countryLabel, setupNameProblem } from "./people";
-import { changeSetup, type Setup } from "./setup";
+import { setupNameProblem } from "./people";
+import { type Setup } from "./setup";
+import { type NewDisk, preparedPlace } from "./sockets";
 
 export type DiskUse = "film" | "key" | "copy" | "kit";
 
-export interface KeeperDisk {
+export interface KeeperDisk extends NewDisk {
     disk: Disk;
-    name: string;
     country: string;
     /** It looks like a partition of another keeper's disk, and the user says that it is not. */
     declared: boolean;
@@ -39,6 +41,8 @@ export interface DiskPlan {
     uses: DiskUse[];
     /** What the user has chosen and typed, by the disk's path. */
     entries: Map<string, DiskEntry>;
+    /** The sticks that are asked for when they are needed, because the disks take all sockets. */
+    later: Set<DiskUse>;
     /** The checklist to which the keepers are added, if any. */
     setup?: Setup;
 }
@@ -82,7 +86,28 @@ export function disksFor(plan: DiskPlan, use: DiskUse) {
 export function missingUse(plan: DiskPlan) {
     const least: [DiskUse, number][] = [["key", 1], ["kit", 1], ["film", plan.setup ? 1 : 2]];
     return least.find(([use, count]) =>
-        plan.uses.includes(use) && disksFor(plan, use).length < count)?.[0];
+        plan.uses.includes(use) && !plan.later.has(use) && disksFor(plan, use).length < count)?.[0];
+}
+
+function postponeUnpluggedSticks({ entries, later }: DiskPlan) {
+    for (const [path, { use = "none" }] of entries)
+        if (use !== "film" && use !== "none" && !world.disks.some((disk) => disk.path === path)) {
+            later.add(use);
+            entries.delete(path);
+        }
+}
+
+export function disksFirstAdvice() {
+    return small(_("Too few sockets? Unplug the sticks, and plug in all the disks. You will be asked for each stick later."));
+}
+
+function socketAdvice(plan: DiskPlan) {
+    const postpone = () => {
+        plan.later.add("key").add("kit");
+        draw();
+    };
+    return make("div", {}, disksFirstAdvice(), (missingUse(plan) ?? "film") !== "film" &&
+        button("sticks-later", _("Choose the sticks later"), postpone, "link"));
 }
 
 /** No name is proposed for a disk that looks like another: typing one declares it separate. */
@@ -119,7 +144,8 @@ function plannedDiskRow(plan: DiskPlan, disk: Disk, keeper?: KeeperDisk) {
     const note = listedDisks(plan).includes(disk) ? _("stores the film")
         : host.setup.assess(disk).note || (!use && _("not selected"));
     return make("div planned-disk", { role: "group", "aria-label": plain(disk.name),
-        "data-does": "row-" + disk.name, "data-use": use }, diskPicture(disk, note),
+        "data-does": "row-" + disk.name, "data-use": use },
+    use && use !== "film" ? stickPicture(disk, note) : diskPicture(disk, note),
     keeper && [input("name", _("Name on its label")), plan.setup && input("country", _("Country"))],
     make("div uses", {}, possibleUses(plan, disk).map((one) => useButton(plan, disk, one))));
 }
@@ -128,7 +154,7 @@ function plannedDiskRow(plan: DiskPlan, disk: Disk, keeper?: KeeperDisk) {
 function useLegend(plan: DiskPlan) {
     const line = (use: DiskUse, sign: Icon, title: string, about: string) =>
         plan.uses.includes(use) && row(disksFor(plan, use).length >= (use === "film" ? 2 : 1)
-            ? tile("check", "act") : tile(sign), title, about);
+            ? tile("check", "act") : tile(plan.later.has(use) ? "clock" : sign), title, about);
     return [
         line("key", "key", _("Key"), _("One USB stick. It unlocks the film, so you will hide it.")),
         line("kit", "stick", _("Kit"), _("Another USB stick. It only backs up cards, and stays with you.")),
@@ -152,6 +178,7 @@ export function askDisks(plan: DiskPlan, more?: View) {
     const adder = host.setup.diskAdder(plan);
     let problem: View | undefined;
     return question<KeeperDisk[] | Back>(plan.setup ? "setup-disks" : "disks", (done) => {
+        postponeUnpluggedSticks(plan);
         const keepers = plannedKeepers(plan), ready = !missingUse(plan);
         const disks = keepers.map((keeper) => keeper.disk);
         const check = () => {
@@ -164,6 +191,7 @@ export function askDisks(plan: DiskPlan, more?: View) {
             builtInWarnings(disks, [...disksFor(plan, "key"), ...disksFor(plan, "copy")]),
             world.disks.length > 0 && make("div card list", { id: "planned" }, world.disks.map(
                 (disk) => plannedDiskRow(plan, disk, keepers.find((one) => one.disk === disk)))),
+            socketAdvice(plan),
             diskWarnings(world.disks.filter((disk) => !disks.includes(disk)))),
         make("div card stack", {}, problem ? wrong(problem()) : !plan.setup ? useLegend(plan)
             : big(_("The film is stored in encrypted pieces on several disks, called keepers.")),
@@ -185,22 +213,10 @@ export function askDisks(plan: DiskPlan, more?: View) {
 
 /** The fields for a job's {keepers}. */
 export function keeperFields(keepers: KeeperDisk[]): JobFields {
-    return Object.fromEntries(keepers.flatMap(({ disk, name, declared }, i) => [
-        ["keeper" + i, bytesOf(name)], ["disk" + i, disk.path],
-        ["device" + i, declared ? bytesOf(name) : undefined]]));
-}
-
-export async function addSetupDisks(setup: Setup) {
-    const plan: DiskPlan = { uses: ["film"], entries: new Map(), setup };
-    let keepers;
-    do {
-        keepers = await askDisks(plan);
-        if (keepers === BACK)
-            return;
-    } while (!await host.setup.prepareKeepers(keepers));
-    for (const { disk, name, country, declared } of keepers) {
-        const labels = [countryLabel(country), declared && "device=" + name].filter(Boolean);
-        await changeSetup(setup, "setup-disk",
-            { keeper: bytesOf(name), disk: disk.path, labels: bytesOf(labels.join()) });
-    }
+    return Object.fromEntries(keepers.flatMap((one, i) => {
+        const name = bytesOf(one.name), labels = one.declared ? "device=" + name : "";
+        return [["keeper" + i, name],
+            ["disk" + i, one.prepared ? preparedPlace(one, labels) : one.disk.path],
+            ["device" + i, one.declared && !one.prepared ? name : undefined]];
+    }));
 }

@@ -7,7 +7,7 @@ import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { type Answer } from "../core/answers";
 import { back, button } from "../core/controls";
-import { diskPicture, shelfOf } from "../core/disks";
+import { shelfOf, stickPicture } from "../core/disks";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key, type KeyFile, keyOf } from "../core/keys";
@@ -28,6 +28,7 @@ import { useKey } from "../shell/open";
 import { goHome, goTo } from "../shell/places";
 import { showSetupStep } from "./alone";
 import { filmPassphrase, laptopPassphrase } from "./passphrase";
+import { completeDisks, freeSocketAdvice, stillEmpty } from "./sockets";
 import { firstFreeName } from "./start";
 
 /** What is known already if the production was created a moment ago. */
@@ -81,13 +82,13 @@ function askKeyBackup(key: Key, hasCopy: boolean, created?: Answer) {
 
 /** @returns the sticks with a copy, which are none if the phrase is on paper instead */
 async function backUpKey(key: Key, { spare, kitStick, created }: Prepared): Promise<Disk[] | Back> {
-    const copies = spare && await writeKeyCopy(key, spare) ? [spare] : [];
+    const copies = spare && await stillEmpty(spare) && await writeKeyCopy(key, spare) ? [spare] : [];
     for (;;) {
         const way = await askKeyBackup(key, copies.length > 0, created);
         if (way === BACK)
             return copies.length > 0 ? copies : BACK;
         if (way === "paper") {
-            if (await writePhrase(key))
+            if (await writePhrase(key, completeDisks))
                 return copies;
             continue;
         }
@@ -114,7 +115,7 @@ async function freeKitName(key: Key) {
 function askKitStick() {
     return askEmptyStick("own-kit-stick", () => [heading(_("Choose a USB stick for the kit")),
         big(_("A kit backs up cards, but cannot read the film.")),
-        big(_("Use a stick that holds neither a key nor the film."))]);
+        big(_("Use a stick that holds neither a key nor the film.")), freeSocketAdvice()]);
 }
 
 async function makeOwnKit(key: Key, prepared: Prepared) {
@@ -127,7 +128,8 @@ async function makeOwnKit(key: Key, prepared: Prepared) {
     const name = bytesOf(await freeKitName(key));
     const passphrase = prepared.kitPassphrase ?? await laptopPassphrase(key.passphrase);
     for (let stick = prepared.kitStick; passphrase !== BACK; stick = undefined) {
-        const disk = world.choosesDisks ? stick ?? await askKitStick() : undefined;
+        const disk = world.choosesDisks ? await stillEmpty(stick) ?? await askKitStick()
+            : undefined;
         if (disk === BACK)
             break;
         moment();
@@ -148,8 +150,8 @@ function showReady(kit: Key, keySticks: Disk[], made: Answer) {
     show("founded", () => [heading(_("Your film is ready for its first card")),
         keySticks.length > 0 &&
             warning(_("Eject the key's USB stick, and hide it in another place. A backup never needs it.")),
-        shelfOf(keySticks.map((disk) => diskPicture(disk, _("holds the key; store it elsewhere"))),
-            kit.disk && diskPicture(kit.disk, _("holds the kit; it stays with you"))),
+        shelfOf(keySticks.map((disk) => stickPicture(disk, _("holds the key; store it elsewhere"))),
+            kit.disk && stickPicture(kit.disk, _("holds the kit; it stays with you"))),
         big(_("Store each copy of the key, and any recovery phrase, in a different place, away from the disks.")),
         soft(kit.disk ? _("A kit backs up cards, but cannot read the film.")
             : _("This laptop can now back up cards, but cannot read the backups.")),
@@ -173,11 +175,12 @@ export async function finishSetup(file: KeyFile, prepared: Prepared = {}) {
     const result = copies !== BACK && await makeOwnKit(key, prepared);
     if (!result)
         return goHome();
+    const made = needsCopy ? await completeDisks(key, result.made) : result.made;
     discardSession(); // The film's passphrase does not stay on set.
     useKey(result.kit);
     if (key.disk)
         host.setup.release(key.disk);
     if (needsCopy)
         showSetupStep(4);
-    return showReady(result.kit, key.disk ? [key.disk, ...copies] : copies, result.made);
+    return showReady(result.kit, key.disk ? [key.disk, ...copies] : copies, made);
 }

@@ -24,6 +24,12 @@ export interface SetupHost {
     stickChooser(chosen: (disk: Disk) => void, isMain: boolean): View;
     /** The part of the disks' screen that adds a disk. */
     diskAdder(plan: DiskPlan): View;
+    /** The part of a screen that takes a keeper's disk or the key's stick when it returns. */
+    returningDiskChooser(): View;
+    /** The disk as it is now, if it is plugged in. */
+    findPlugged(disk: Pick<Disk, "path" | "all_bytes">): Promise<Disk | undefined>;
+    /** Removes unplugged sticks from `world`, because the next disk may get their drive letter. */
+    forgetUnpluggedSticks(): Promise<void>;
     /** What a disk is fit for, and why it may be a poor choice. */
     assess(disk: Disk): { film: boolean, key: boolean, note: Content };
     /** The use that is selected until the user chooses another. */

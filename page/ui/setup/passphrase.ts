@@ -15,7 +15,7 @@ async function passphraseAdvice(passphrase?: string) {
     return answerOf<{ drawn: string, drawn_numbers: string, weak?: boolean }>(text);
 }
 
-function comparable(passphrase: string) {
+export function comparable(passphrase: string) {
     return asciiDigits(passphrase).normalize("NFKC").trim();
 }
 

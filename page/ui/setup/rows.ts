@@ -16,11 +16,12 @@ import { writePhrase } from "../people/recovery_phrase";
 import {
     type Checklist, type SetupKeeper, type SetupObstacle, type SetupPerson, type SetupRole,
 } from "./answers";
+import { addSetupDisks } from "./checklist_disks";
 import { callStep, sendStep } from "./contact";
-import { addSetupDisks } from "./disks";
 import { finishSetup } from "./finish";
 import { addSetupPeople, personOptions, removeFromSetup, setupRoleName } from "./people";
 import { peopleWithRole, reloadSetup, type Setup, setupKey } from "./setup";
+import { completeDisks } from "./sockets";
 import { closeSetup, closingAdvice, copyAbroadCard, createProduction, restartSetup } from "./steps";
 
 export type SetupTask = (setup: Setup) => unknown;
@@ -134,7 +135,7 @@ function ownSteps(list: Checklist): SetupRow[] {
             title: () => _("Write down the recovery phrase"), about: () => [
                 big(_("If you lose your key, 24 words and one keeper's disk restore it.")),
                 warning(_("Anybody who gets both can act as you. You cannot undo this."))],
-            task: thenReload((setup) => writePhrase(setupKey(setup))) }),
+            task: thenReload((setup) => writePhrase(setupKey(setup), completeDisks)) }),
         ...peopleWithRole(list, "crew").length > 0 ? [] : [
             own(_("Kit"), hasKit, list.kit_missing, { id: "own-kit", icon: "card",
                 title: () => _("Make your own kit"),

@@ -80,7 +80,7 @@ export async function runSetup<J extends keyof ChecklistAnswers>(setup: Setup, j
 /** Like runSetup(), but explains a failure. Returns whether the step succeeded. */
 export async function changeSetup(setup: Setup, job: keyof ChecklistAnswers, fields?: JobFields) {
     const answer = await runSetup(setup, job, fields);
-    if (["setup-create", "setup-restart", "setup-close"].includes(job))
+    if (["setup-restart", "setup-close"].includes(job))
         await host.setup.refresh();
     if (answer.exit !== 0)
         await explainFailure(() => _("This step did not work"), answer);

@@ -21,18 +21,24 @@ import { type Disk, world } from "../core/world";
 import { explainFailure } from "../people/parts";
 import { setUpAlone, showSetupStep } from "./alone";
 import { type Situation } from "./answers";
-import { addSetupDisks } from "./disks";
+import { addSetupDisks } from "./checklist_disks";
 import { type KeyFolder } from "./host";
 import { newPassphrase } from "./passphrase";
 import { addSetupPeople } from "./people";
 import { changeSetup, continueSetupLink, openedSetup, workOnSetup } from "./setup";
+import { hubAdvice } from "./sockets";
 
 const SETUP_LOCKERS = ["camera", "sound", "interviews", "notes"];
 
+export function noRushes() {
+    return _("You will not see the rushes: to watch them, you must ask to unlock the film.");
+}
+
 function askSituation() {
     return question<Situation>("situation", (done) => {
-        const offer = (name: Situation, sign: Icon, ...[title, raid, arrest]: string[]) =>
-            choice(name, sign, title, [raid, make("br", {}), arrest], () => done(name));
+        const offer = (name: Situation, sign: Icon, title: string, ...lines: string[]) =>
+            choice(name, sign, title, lines.map((line, i) => [i > 0 && make("br", {}), line]),
+                () => done(name));
         return [pageHead(_("Who will hold the key to the film?")),
             make("div setup-columns", {}, make("div col", {},
                 offer("alone", "person", _("Everything with me"),
@@ -40,10 +46,12 @@ function askSituation() {
                     _("If you are arrested, you can be forced to unlock the film.")),
                 offer("abroad", "globe", _("I am on set, and one person abroad holds the key"),
                     _("A raid on set finds no key that unlocks the film."),
-                    _("If you are arrested, you cannot unlock it: all depends on that one person.")),
+                    _("If you are arrested, you cannot unlock it: all depends on that one person."),
+                    noRushes()),
                 offer("trustees", "people", _("Several trustees share the key (safest)"),
                     _("A raid on you, or on one trustee, finds no key that unlocks the film."),
-                    _("If one person is arrested, the film stays locked, and the others carry on.")),
+                    _("If one person is arrested, the film stays locked, and the others carry on."),
+                    noRushes()),
                 actions(continueSetupLink())), whatToBring())];
     });
 }
@@ -53,6 +61,7 @@ function whatToBring() {
         row(tile("disk"), _("Three disks"), _("They store the film. Two are enough to begin.")),
         row(tile("stick"), _("Two USB sticks"), _("Small ones are enough.")),
         row(tile("paper"), _("Pen and paper"), _("For two passphrases and a recovery phrase.")),
+        row(tile("laptop"), _("Perhaps a USB hub"), hubAdvice(1).text),
         world.choosesDisks &&
             small(_("This page uses only disks. For servers, you need Safelight on Linux.")));
 }

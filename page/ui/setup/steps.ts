@@ -6,7 +6,7 @@
 import { make } from "../../common/dom";
 import { _, digits } from "../../common/language";
 import { actions, back, button, form, submit, typed } from "../core/controls";
-import { diskPicture, shelfOf } from "../core/disks";
+import { shelfOf, stickPicture } from "../core/disks";
 import { host } from "../core/host";
 import { type JobFields, run } from "../core/jobs";
 import { big, heading, pageHead, small, warning } from "../core/parts";
@@ -16,13 +16,16 @@ import { lockerContents } from "../core/terms";
 import { listed, say } from "../core/text";
 import { type Disk } from "../core/world";
 import { oneKeeperWarning, raidLines } from "../home/raid_lines";
+import { PEOPLE_SENTENCES } from "../messages/people";
 import { tell } from "../people/parts";
 import { goHome, goTo } from "../shell/places";
 import { type Checklist } from "./answers";
+import { createOnDisks } from "./checklist_disks";
 import { finishSetup, writeKeyCopy } from "./finish";
 import { type StepCard, thenReload } from "./rows";
 import { changeSetup, peopleWithRole, type Setup, setupKey } from "./setup";
-import { storedBoxes, tickedStored } from "./start";
+import { freeSocketAdvice, hubNote } from "./sockets";
+import { noRushes, storedBoxes, tickedStored } from "./start";
 
 /** @param chosen 0 leaves the number to the command */
 function numberChoice(id: string, label: string, least: number, most: number, chosen: number) {
@@ -75,6 +78,10 @@ export function setupRaids({ raids = [], keepers, need }: Checklist) {
         raidLines({ raids, keepers, need }));
 }
 
+export function fewTrusteesRisk(list: Checklist) {
+    return list.one_trustee_blocks && PEOPLE_SENTENCES["one-trustee-blocks"]?.()[0];
+}
+
 export async function createProduction(setup: Setup) {
     const { list } = setup, trustees = peopleWithRole(list, "trustee");
     const names = (rows: { name: string }[]) => listed(rows.map((one) => one.name));
@@ -86,9 +93,12 @@ export async function createProduction(setup: Setup) {
             big(say(_("Keepers: %s."), names(list.keepers))), setupRules(list),
             warning(_("Is anybody or any keeper missing? Go back and add them first.")),
             actions(button("yes", _("Yes, create it"), () => done(true), "main"), back(done))),
-        setupRaids(list))]);
+        make("div col", {}, trustees.length > 0 && warning(noRushes()),
+            list.one_trustee_blocks && warning(fewTrusteesRisk(list)),
+            hubNote(list.need, list.keepers.filter((one) => !one.remote).length),
+            setupRaids(list)))]);
     if (agreed !== BACK && await host.setup.reconnectKeepers(setup))
-        await changeSetup(setup, "setup-create");
+        await createOnDisks(setup);
 }
 
 export function copyAbroadCard(): StepCard {
@@ -97,13 +107,13 @@ export function copyAbroadCard(): StepCard {
         if (await writeKeyCopy(setupKey(setup), disk))
             await tell("setup-copied", () => [
                 heading(_("Unplug this copy, and have it taken abroad")),
-                shelfOf(diskPicture(disk, _("holds the key; store it elsewhere"))),
+                shelfOf(stickPicture(disk, _("holds the key; store it elsewhere"))),
                 warning(_("Eject the stick first, or the copy may be incomplete.")),
                 big(_("It has the passphrase of the film. Never let the two travel together."))]);
     });
     return (done) => [
         big(_("If your key folder is lost or taken, somebody abroad carries on with this copy.")),
-        big(_("Which disk will hold the second copy of the key?")),
+        big(_("Which disk will hold the second copy of the key?")), freeSocketAdvice(),
         (chooser ??= host.setup.stickChooser((disk) => done(copyTo(disk)), true))()];
 }
 

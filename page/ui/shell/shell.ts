@@ -15,6 +15,7 @@ import { session } from "../core/session";
 import { newsBanner } from "../core/warnings";
 import { world } from "../core/world";
 import { showLostOrTaken } from "../people/lost";
+import { changePassphraseButton } from "../setup/change_passphrase";
 import { lockNow } from "./lock";
 import { openFilm } from "./open";
 import { goHome, goOutside, goTo, navigation, openPlaces } from "./places";
@@ -60,6 +61,7 @@ function sideBar() {
     return [brand(), make("nav", { id: "places" }, usable && placeButtons()), make("div tools", {},
         session.key && button("switch-key", [icon("key"), _("Use another key")],
             () => goOutside(() => openFilm({ always: true })), "tool"),
+        changePassphraseButton(),
         usable && button("lost-or-taken", [icon("alert"), _("Lost or taken?")],
             () => goOutside(showLostOrTaken), "tool"),
         make("div settings", {}, icon("globe"), make("select", { id: "languages",

@@ -64,7 +64,7 @@ static sl_rc add_keeper(struct sl *sl, const struct sl_home_at *at, struct sl_va
     struct sl_keeper_info *k = &v->keepers[v->keeper_count];
     const struct sl_keeper_kind *kind = NULL;
 
-    SL_TRY(sl_keeper_parse_spec(spec, k, err));
+    SL_TRY(sl_keeper_parse_setup_spec(spec, k, err));
     SL_TRY(read_keeper_invitation(sl, v, err));
     SL_TRY(sl_keeper_kind_of(k->url, &kind, err));
     SL_TRY(sl_credentials_reject_keeper_in_home(sl, at, k, err));
@@ -179,12 +179,41 @@ static sl_rc make_setup_body(struct setup_run *run, struct sl_err *err)
     return SL_OK;
 }
 
-/* Every keeper must be reachable during setup. With `create`, its folder is created too. */
-static sl_rc open_keeper_folders(struct sl *sl, struct sl_vault *v, bool create, struct sl_err *err)
+static sl_rc refuse_used_folder(void *alias, const struct sl_object *, uint64_t, struct sl_err *err)
 {
+    return sl_fail_as(err, SL_E_USAGE, SL_TAG("place-taken"),
+                      _("the prepared folder of keeper '%s' belongs to another keeper"),
+                      (const char *)alias);
+}
+
+static sl_rc use_prepared_folder(struct setup_run *run, size_t index, struct sl_err *err)
+{
+    SL_AUTO_FREE(keeper) *k = NULL;
+    struct sl_keeper_info *info = &run->vault->keepers[index];
+    uint64_t foreign_count = 0;
+
+    SL_TRY(sl_keeper_take_prepared_label(info, &run->prepared[index], err));
+    if (!run->prepared[index])
+        return SL_OK;
+    for (size_t i = 0; i < index; i++)
+        if (sl_id_equal(&run->vault->keepers[i].id, &info->id))
+            return refuse_used_folder(info->alias, NULL, 0, err);
+    /* Sending the first entries reports a keeper that cannot be opened, and spools them. */
+    if (sl_vault_open_keeper(sl_context_os(run->sl), run->vault, index, false, &k, err) != SL_OK)
+        return SL_OK;
+    return sl_keeper_list(k, SL_OBJECT_ENTRY, refuse_used_folder, info->alias, &foreign_count, err);
+}
+
+/* Every keeper that was not prepared must be reachable. With `create`, its folder is created. */
+static sl_rc open_keeper_folders(const struct setup_run *run, bool create, struct sl_err *err)
+{
+    struct sl_vault *v = run->vault;
+
     for (size_t i = 0; i < v->keeper_count; i++) {
         SL_AUTO_FREE(keeper) *k = NULL;
-        sl_rc rc = sl_vault_open_keeper(sl_context_os(sl), v, i, create, &k, err);
+        if (run->prepared[i])
+            continue;
+        sl_rc rc = sl_vault_open_keeper(sl_context_os(run->sl), v, i, create, &k, err);
         /* The keeper is reachable, and its folder will be created in the second pass. */
         if (rc == SL_E_MISSING && !create)
             continue;
@@ -201,12 +230,14 @@ static sl_rc open_keeper_folders(struct sl *sl, struct sl_vault *v, bool create,
 /* Finds an upload size limit or a full disk early, so that it can be fixed before filming. This
  * runs after the home has saved its keepers, so the next writer removes a test file that a crash
  * leaves behind. */
-void sl_setup_warn_if_test_uploads_fail(struct sl *sl, struct sl_vault *v)
+void sl_setup_warn_if_test_uploads_fail(const struct setup_run *run, struct sl_vault *v)
 {
     for (size_t i = 0; i < v->keeper_count; i++) {
         struct sl_err cause = { 0 };
-        if (sl_connector_test_upload(sl_context_os(sl), v, i, &cause) != SL_OK)
-            sl_warn(sl, SL_TAG("keeper-refuses", .keeper = v->keepers[i].alias, .cause = &cause),
+        if (!run->prepared[i] &&
+            sl_connector_test_upload(sl_context_os(run->sl), v, i, &cause) != SL_OK)
+            sl_warn(run->sl,
+                    SL_TAG("keeper-refuses", .keeper = v->keepers[i].alias, .cause = &cause),
                     _("keeper '%s' failed a test write and cannot store footage: %s\n"
                       "  fix this before you rely on it, then run: safelight keeper test %s"),
                     v->keepers[i].alias, cause.text, sl_shell_quoted(v->keepers[i].alias).text);
@@ -299,7 +330,7 @@ static sl_rc commit_production(struct setup_run *run, struct sl_home *home,
         return sl_setup_fail_name_taken(run, err);
     SL_TRY(sl_setup_discard_old_spool(run, home, err));
     SL_TRY(sl_resume_note_keeper_ids(home, run->vault, 0, err));
-    SL_TRY(open_keeper_folders(run->sl, run->vault, true, err));
+    SL_TRY(open_keeper_folders(run, true, err));
     SL_TRY(sl_resume_mark_started(&run->resume, (struct sl_view){ 0 }, err));
     SL_TRY(sl_entry_writer_open(run->sl, home, run->vault, NULL, true, &writer, err));
     SL_TRY(write_initial_entries(writer, run, err));
@@ -307,7 +338,7 @@ static sl_rc commit_production(struct setup_run *run, struct sl_home *home,
     wipe_locker_keys(run->vault);
     SL_TRY(sl_home_store_new_vault(home, run->vault, passphrase, run->job->at.low_memory, err));
     sl_identity_warn_weak_home_kdf(run->sl, passphrase, home);
-    sl_setup_warn_if_test_uploads_fail(run->sl, run->vault);
+    sl_setup_warn_if_test_uploads_fail(run, run->vault);
     sl_copies_warn_if_key_in_ram(run->sl, home, run->vault);
     SL_TRY(sl_entry_writer_send(writer, err));
     return sl_resume_mark_finished(&run->resume, err);
@@ -360,11 +391,19 @@ static sl_rc create_production(struct setup_run *run, struct sl_init_done *resul
     SL_TRY(generate_vault(run->sl, run->job, me.person, run->vault, err));
     if (home != NULL)
         SL_TRY(sl_resume_reuse_keeper_ids(home, run->vault, 0, err));
+    for (size_t i = 0; i < run->vault->keeper_count; i++)
+        SL_TRY(use_prepared_folder(run, i, err));
     SL_TRY(sl_setup_generate_shares(run, err));
     SL_TRY(make_setup_body(run, err));
     SL_TRY(sl_setup_lock_lockers(run, err));
-    SL_TRY(open_keeper_folders(run->sl, run->vault, false, err));
+    SL_TRY(open_keeper_folders(run, false, err));
     return run->job->dry_run ? SL_OK : commit_production(run, home, me.passphrase, result, err);
+}
+
+bool sl_setup_can_one_trustee_block(unsigned quorum, unsigned trustees)
+{
+    return trustees > 1 &&
+           sl_withdrawal_is_impossible(sl_signers_threshold(quorum, trustees), trustees, 1);
 }
 
 void sl_init_done_clear(struct sl_init_done *d)
@@ -421,8 +460,7 @@ sl_rc sl_init_production(struct sl *sl, const struct sl_init *job, struct sl_ini
                   "takes it can read everything\n"
                   "  keep it abroad, not on set; or create the production with --trustee and "
                   "--quorum"));
-    unsigned signatures_needed = sl_signers_threshold(job->quorum, result->trustees);
-    if (result->trustees > 1 && sl_withdrawal_is_impossible(signatures_needed, result->trustees, 1))
+    if (sl_setup_can_one_trustee_block(job->quorum, result->trustees))
         sl_warn(sl, SL_TAG("one-trustee-blocks"),
                 _("with %u trustees, one stolen trustee key can permanently block the withdrawal "
                   "of a released film, by signing an objection\n"

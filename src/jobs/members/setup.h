@@ -30,8 +30,9 @@ struct setup_run {
     struct sl_share shares[SL_TRUSTEES_MAX];
     struct sl_buf salted_body; /* salted body of the setup entry, for the journal key */
     uint8_t salted_hash[SL_SHA256_BYTES];
-    struct sl_resume resume; /* the saved progress of this command */
-    bool started_before;     /* a setup with this name was started in the home before */
+    struct sl_resume resume;       /* the saved progress of this command */
+    bool started_before;           /* a setup with this name was started in the home before */
+    bool prepared[SL_KEEPERS_MAX]; /* the keeper's folder exists, and its disk may be away */
 };
 void sl_setup_run_clear(struct setup_run *run); /* wipes the shares */
 
@@ -56,7 +57,10 @@ sl_rc sl_setup_init_invitation_results(const struct setup_run *run, const struct
 
 /* Makes one test write to each keeper, of the kind that a roll makes. Prints a warning for each
  * keeper that rejects it. */
-void sl_setup_warn_if_test_uploads_fail(struct sl *sl, struct sl_vault *v);
+void sl_setup_warn_if_test_uploads_fail(const struct setup_run *run, struct sl_vault *v);
+
+/* Returns whether one objection would block the withdrawal of a released film. */
+bool sl_setup_can_one_trustee_block(unsigned quorum, unsigned trustees);
 
 /* ---- setup_resume.c ---- */
 

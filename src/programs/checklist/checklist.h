@@ -65,6 +65,7 @@ struct sl_checklist_report {
     const char *situation, *stage;
     unsigned need, quorum, trustees, unconfirmed, accepted, restarts;
     bool need_chosen, quorum_chosen, journal_reachable, home_copied, phrase_saved;
+    bool one_trustee_blocks;
     const char *create_missing[5], *kit_missing[3]; /* each ends with NULL */
     char administrator_code[SL_WORDS_TEXT];
     unsigned locker_count, person_count, keeper_count, raid_count, imported_count;

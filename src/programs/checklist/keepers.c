@@ -51,7 +51,7 @@ static sl_rc parse_keeper_address(const char *name, const char *address, const c
     if ((size_t)snprintf(spec, sizeof spec, "%s=%s%s%s", name, address, labelled ? "," : "",
                          labelled ? labels : "") >= sizeof spec)
         return sl_fail(err, SL_E_USAGE, _("the address of keeper '%s' is too long"), name);
-    return sl_keeper_parse_spec(spec, ret, err);
+    return sl_keeper_parse_setup_spec(spec, ret, err);
 }
 
 /* Makes all of the checks of `init` that need no connection, because `init` may run only days

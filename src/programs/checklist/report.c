@@ -9,6 +9,7 @@
 #include "crypto/verification_code.h"
 #include "keeper/keeper.h"
 #include "members/home_copies.h"
+#include "members/setup.h"
 
 static const struct {
     const char *kind;
@@ -154,6 +155,7 @@ sl_rc sl_checklist_fill_report(struct sl_checklist_cmd *cmd, struct sl_err *err)
     report->situation = sl_situation_names[list->situation];
     report->quorum = tally.quorum;
     report->trustees = tally.total;
+    report->one_trustee_blocks = sl_setup_can_one_trustee_block(tally.quorum, tally.total);
     report->unconfirmed = tally.total - tally.confirmed;
     report->accepted = tally.accepted;
     report->restarts = list->restarts;

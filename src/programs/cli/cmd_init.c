@@ -4,6 +4,7 @@
  */
 #include <safelight/plugged.h>
 
+#include "api/prepare_disk.h"
 #include "base/message.h"
 #include "base/raid_plan.h"
 #include "cli/cmd.h"
@@ -63,11 +64,14 @@ const char *sl_cmd_init_help(void)
              "      --way-back           store a recovery record at every keeper: your\n"
              "                           recovery phrase and such a keeper then restore your\n"
              "                           access (see safelight person)\n"
+             "      --prepare-disk DIR   only create a keeper's folder in DIR, and print its\n"
+             "                           name F. With --keeper NAME=DIR,prepared=F, that disk\n"
+             "                           may be unplugged while the production is created\n"
              "      --dry-run            check everything; create nothing\n");
 }
 
 static sl_rc parse_init_options(struct sl_cli *c, struct sl_init *job, bool *store_recovery,
-                                struct sl_err *err)
+                                const char **disk_to_prepare, struct sl_err *err)
 {
     const struct sl_cli_option options[] = {
         { "keeper", .list = &job->keepers, .count = &job->keeper_count },
@@ -85,6 +89,7 @@ static sl_rc parse_init_options(struct sl_cli *c, struct sl_init *job, bool *sto
         { "no-passphrase", .flag = &c->at.no_passphrase },
         { "dry-run", .flag = &job->dry_run },
         { "way-back", .flag = store_recovery },
+        { "prepare-disk", .text = disk_to_prepare },
         { 0 },
     };
 
@@ -239,12 +244,28 @@ static bool has_no_setup_options(const struct sl_init *job)
            job->trustee_count == 0 && job->grant_count == 0 && job->need == 0 && job->quorum == 0;
 }
 
+static sl_rc prepare_disk(struct sl_cli *c, const struct sl_init *job, const char *path,
+                          struct sl_err *err)
+{
+    char folder[SL_PREPARE_DISK_NAME_TEXT];
+
+    if (optind != c->argc || !has_no_setup_options(job) || job->dry_run)
+        return sl_fail(err, SL_E_USAGE, _("--prepare-disk takes no other options or arguments"));
+    SL_TRY(sl_prepare_disk(c->sl, path, folder, err));
+    sl_cli_print(&c->out, "%s\n", folder);
+    sl_json_put_string(sl_cli_json_begin(&c->out, "init"), "prepared", folder);
+    return SL_OK;
+}
+
 sl_rc sl_cmd_init(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_init job = { 0 };
     bool store_recovery = false;
+    const char *disk_to_prepare = NULL;
 
-    SL_TRY(parse_init_options(c, &job, &store_recovery, err));
+    SL_TRY(parse_init_options(c, &job, &store_recovery, &disk_to_prepare, err));
+    if (disk_to_prepare != NULL)
+        return prepare_disk(c, &job, disk_to_prepare, err);
     if (optind == c->argc && has_no_setup_options(&job) && sl_cli_can_ask(&c->out))
         return run_interactive_init(c, &job, store_recovery, err);
     SL_TRY(sl_cli_get_args(c, 1, 1, "ALIAS", &job.at.production, err));

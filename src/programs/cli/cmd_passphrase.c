@@ -7,7 +7,6 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
-#include "crypto/secret.h"
 
 const char *sl_cmd_passphrase_help(void)
 {
@@ -45,7 +44,6 @@ static void show_suggested_passphrase(void *ctx, const char *passphrase)
     sl_json_put_string(writer, "passphrase", passphrase);
     sl_words_numbers(passphrase, numbers);
     sl_json_put_string(writer, "numbers", numbers);
-    sl_wipe(numbers, sizeof numbers);
 }
 
 static sl_rc suggest_or_test_passphrase(struct sl_cli *c, unsigned subcommand, struct sl_err *err)

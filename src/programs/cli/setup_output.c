@@ -188,6 +188,7 @@ void sl_cli_setup_checklist_json(struct sl_json_writer *writer,
     sl_json_put_u64(writer, "quorum", report->quorum);
     sl_json_put_bool(writer, "need_chosen", report->need_chosen);
     sl_json_put_bool(writer, "quorum_chosen", report->quorum_chosen);
+    sl_json_put_bool(writer, "one_trustee_blocks", report->one_trustee_blocks);
     sl_json_put_u64(writer, "restarts", report->restarts);
     sl_json_put_u64(writer, "unconfirmed", report->unconfirmed);
     sl_json_put_u64(writer, "accepted", report->accepted);

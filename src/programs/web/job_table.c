@@ -41,11 +41,13 @@ static const struct web_job JOBS[] = {
     { "update-disks", WEB_SHARED | WEB_WIPES, { "send" } },
     /* Jobs that create a production and back up its key. */
     { "test-disk", WEB_KEYLESS, { "cards", "--test={disk}" } },
+    { "prepare-disk", WEB_KEYLESS, { "init", "--prepare-disk={disk}" } },
     { "init",
       WEB_KEYLESS,
       { "init", "--home={disk}/safelight", "{keepers}", "--need={need}", "--locker=camera", "--",
         "{name}" } },
     { "copy", 0, { "home", "abroad", "--out={disk}/safelight", "--new-passphrase-fd=0" } },
+    { "change-passphrase", 0, { "passphrase", "change", "--new-passphrase-fd=0" } },
     { "way-back", 0, { "person", "words", "--way-back" } },
     { "words", 0, { "person", "words" } },
     { "test-words", 0, { "person", "words", "--test", "--words-fd=0" } },
@@ -66,6 +68,9 @@ static const struct web_job JOBS[] = {
     { "setup-disk",
       WEB_KEYLESS,
       { "setup", "keeper", "--home={setup}", "--labels={labels?}", "--", "{keeper}={disk}" } },
+    { "setup-prepared-disk",
+      WEB_KEYLESS,
+      { "setup", "keeper", "--home={setup}", "--", "{keeper}={prepared}" } },
     { "setup-friend",
       WEB_KEYLESS,
       { "setup", "keeper", "--home={setup}", "--language={language?}", "--labels={labels?}", "--",
@@ -316,6 +321,15 @@ bool web_path_has_no_dotdot(const char *path)
 
 /* ---- expanding the placeholders in braces ---- */
 
+/* A prepared disk may be unplugged. No folder is created at a location that ends with its label. */
+static bool is_prepared_disk(const char *location)
+{
+    const char *label = strrchr(location, ',');
+
+    return location[0] == '/' && location[1] != '/' && web_path_has_no_dotdot(location) &&
+           label != NULL && strncmp(label, ",prepared=", strlen(",prepared=")) == 0;
+}
+
 static bool append_keeper_args(const struct args_builder *builder)
 {
     const struct sl_json *fields = builder->request->fields;
@@ -328,7 +342,7 @@ static bool append_keeper_args(const struct args_builder *builder)
             return i > 0;
         (void)snprintf(key, sizeof key, "disk%u", i);
         ok = strpbrk(name, "=,") == NULL && web_decode_base64_field(fields, key, disk) &&
-             web_is_connected_disk(builder->request->server, disk) &&
+             (web_is_connected_disk(builder->request->server, disk) || is_prepared_disk(disk)) &&
              (i == 0 || end_arg(builder)) && append_text(builder, "--keeper=") &&
              append_text(builder, name) && append_text(builder, "=") && append_text(builder, disk);
         (void)snprintf(key, sizeof key, "device%u", i);
@@ -434,6 +448,8 @@ static bool expand_placeholder(const struct args_builder *builder, const char *k
         return false;
     if (strcmp(key, "source") == 0)
         return is_allowed_parcel_source(server, value) && append_text(builder, value);
+    if (strcmp(key, "prepared") == 0)
+        return is_prepared_disk(value) && append_text(builder, value);
     if (strcmp(key, "server") == 0)
         return is_server_url(value) && append_text(builder, value);
     if (strcmp(key, "setup") == 0 && strcmp(value, builder->request->settings->home) == 0)

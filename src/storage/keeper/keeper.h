@@ -355,6 +355,10 @@ bool sl_keeper_parse_object_name(enum sl_object_kind kind, uint8_t prefix, const
  * shard unchanged. Labels are not secret: everyone who knows the keeper knows them. SL_E_USAGE
  * explains what is wrong. */
 sl_rc sl_keeper_parse_spec(const char *text, struct sl_keeper_info *ret, struct sl_err *err);
+/* The same for a new production, whose disks may also have the label "prepared=FOLDER". */
+sl_rc sl_keeper_parse_setup_spec(const char *text, struct sl_keeper_info *ret, struct sl_err *err);
+/* Removes that label, if the keeper has it, and makes FOLDER the keeper's id. */
+sl_rc sl_keeper_take_prepared_label(struct sl_keeper_info *k, bool *found, struct sl_err *err);
 /* Returns true if this is an SFTP keeper without a host-key label. The host key must be pinned when
  * the keeper is added, because write-only machines cannot ask anyone later. */
 bool sl_keeper_is_sftp_without_host_key(const struct sl_keeper_info *k);

@@ -15,9 +15,9 @@
 /* The first IDENTIFYING_LABELS labels name a keeper's operator and country. The others describe its
  * set, its device and its connection. */
 #define IDENTIFYING_LABELS 2u
-static const char *const LABELS[] = { "operator", "country",  "set",       "device",
-                                      "tls",      "pin",      "key-pin",   "region",
-                                      "style",    "host-key", "lock-days", "primarycache" };
+static const char *const LABELS[] = { "operator",  "country",      "set",     "device", "tls",
+                                      "pin",       "key-pin",      "region",  "style",  "host-key",
+                                      "lock-days", "primarycache", "prepared" };
 
 static bool starts_with_label(const char *text)
 {
@@ -100,7 +100,7 @@ size_t sl_keeper_labels_offset(const char *url)
     return end;
 }
 
-sl_rc sl_keeper_parse_spec(const char *text, struct sl_keeper_info *ret, struct sl_err *err)
+sl_rc sl_keeper_parse_setup_spec(const char *text, struct sl_keeper_info *ret, struct sl_err *err)
 {
     struct sl_keeper_info k = *ret;
     const char *url = strchr(text, '=');
@@ -137,6 +137,31 @@ sl_rc sl_keeper_parse_spec(const char *text, struct sl_keeper_info *ret, struct 
     SL_TRY(move_set_label_to_front(&k, err));
     SL_TRY(sl_keeper_check_kind_supported(k.url, err));
     *ret = k;
+    return SL_OK;
+}
+
+sl_rc sl_keeper_parse_spec(const char *text, struct sl_keeper_info *ret, struct sl_err *err)
+{
+    if (strstr(text, ",prepared=") != NULL)
+        return sl_fail(err, SL_E_USAGE, _("the label prepared= is only for a new production"));
+    return sl_keeper_parse_setup_spec(text, ret, err);
+}
+
+sl_rc sl_keeper_take_prepared_label(struct sl_keeper_info *k, bool *found, struct sl_err *err)
+{
+    char labels[sizeof k->labels + 1];
+
+    (void)snprintf(labels, sizeof labels, ",%s", k->labels);
+    const char *label = strstr(labels, ",prepared=");
+    *found = label != NULL;
+    if (label == NULL)
+        return SL_OK;
+    if (sl_keeper_is_server_url(k->url) ||
+        sl_id_parse(sl_view_of(label + strlen(",prepared=")), &k->id, NULL) != SL_OK)
+        return sl_fail(err, SL_E_USAGE,
+                       _("prepared= must be the last label of a disk, with the name that "
+                         "--prepare-disk printed"));
+    k->labels[label > labels ? label - labels - 1 : 0] = '\0';
     return SL_OK;
 }
 
