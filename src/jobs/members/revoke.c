@@ -225,7 +225,7 @@ sl_rc sl_revoke_by_name(struct sl *sl, struct sl_production *prod, struct sl_jou
     bool revoked = sl_journal_is_key_revoked(j, ret_key);
     if (revoked && !job->again)
         return sl_fail_as(
-            err, SL_E_REFUSED, SL_TAG("already-revoked", .name = name),
+            err, SL_E_REFUSED, SL_TAG("already-revoked", .name = sl_printable(alias).text),
             _("'%s' is already revoked\n"
               "  to decide on its remaining work, see: safelight kit believe\n"
               "  to trust everything written until now, even by a thief, add --again"),
@@ -235,7 +235,7 @@ sl_rc sl_revoke_by_name(struct sl *sl, struct sl_production *prod, struct sl_jou
                        _("'%s' is not revoked yet, and --again is only for a revoked key: run this "
                          "without --again"),
                        name);
-    warn_of_unreachable_keepers(sl, j, name);
+    warn_of_unreachable_keepers(sl, j, sl_printable(alias).text);
     memcpy(args.keys.at[0], ret_key, SL_SIGN_PUBLIC_BYTES);
     SL_TRY(sl_revoke_keys(sl, prod, j, &args, &result, err));
     *ret = result.trusted;
