@@ -20,6 +20,7 @@ struct sl_status_disks {
     bool known_only;           /* from sl_status_show_without_journal() */
     /* Keepers that lack this person's recovery record, or a grant by or to them, as last seen. */
     uint32_t lack_recovery_record, lack_grant;
+    bool needs_kit; /* since a loss, no valid kit writes to enough keepers of the set in use */
 };
 
 enum sl_raid_outcome { SL_RAID_DESTROYS, SL_RAID_UNKNOWN, SL_RAID_SURVIVED };

@@ -368,13 +368,26 @@ static void warn_of_unstored_entries(struct sl *sl, const struct sl_journal *j)
               "  to store that copy at the keepers, run: safelight repair"));
 }
 
+/* The work of a revoked key stays untrusted for ever, and has a list of its own (ARREST-1). */
+static uint64_t count_untrusted_without_revocation(const struct sl_journal *j)
+{
+    uint64_t count = j->untrusted;
+
+    for (size_t i = 0; i < j->entry_count && count > 0; i++) {
+        const struct sl_journal_entry e = sl_journal_entry_at(j, i);
+        count -= e.trust == SL_TRUST_REVOKED && (e.unread || sl_entry_kind_is_known(e.kind));
+    }
+    return count;
+}
+
 /* Every command that loads the journal warns about entries that keepers hide or that somebody
  * forged, whatever else the command does. */
 static void warn_of_journal_anomalies(struct sl *sl, const struct sl_journal *j)
 {
     if (j->untrusted > 0)
         sl_warn(
-            sl, SL_TAG("journal-untrusted"),
+            sl,
+            SL_TAG("journal-untrusted", .count = SL_NUMBER(count_untrusted_without_revocation(j))),
             N_("%ju journal entry is untrusted: its key is revoked, or not authorised to write it\n"
                "  to see whether it needs an answer: safelight kit believe",
                "%ju journal entries are untrusted: their keys are revoked, or not authorised to "

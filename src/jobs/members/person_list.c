@@ -15,6 +15,7 @@
 #include "crypto/verification_code.h"
 #include "format/control_bodies.h"
 #include "journal/decisions.h"
+#include "journal/disk_sets.h"
 #include "journal/duplicate_names.h"
 #include "keeper/sets.h"
 #include "members/resume.h"
@@ -261,6 +262,38 @@ sl_rc sl_person_list_outdated_kits(struct sl_journal *j, size_t keeper_index, sl
     sl_rc rc = list_kits_lacking_keeper_address(j, people, count, keeper_index, each, ctx, err);
     free(people);
     return rc;
+}
+
+static bool kit_knows_enough_keepers(const struct sl_journal *j,
+                                     const struct sl_journal_author *kit)
+{
+    const struct sl_vault *v = j->vault;
+    const uint32_t in_use =
+        sl_sets_members(v->keepers, v->keeper_count, sl_disk_sets_read(j).current) & ~v->lost;
+    unsigned known = 0;
+
+    for (size_t k = 0; k < v->keeper_count; k++)
+        known += (in_use >> k & 1) != 0 && kit_knows_keeper(j, kit, &v->keepers[k].id);
+    return known > v->need;
+}
+
+sl_rc sl_person_list_needs_kit(const struct sl_journal *j, bool *ret, struct sl_err *err)
+{
+    struct sl_journal_author *people = NULL;
+    size_t count = 0;
+    bool had_loss = false, has_kit = false;
+
+    SL_TRY(sl_journal_list_authors(j, &people, &count, err));
+    for (size_t i = 0; i < count && !has_kit; i++) {
+        if (people[i].role != SL_ROLE_CAPTURE)
+            continue;
+        had_loss |= people[i].revoked || j->vault->lost != 0;
+        has_kit = !people[i].revoked && kit_knows_enough_keepers(j, &people[i]);
+    }
+    free(people);
+    SL_TRY(sl_journal_io_status(j, err));
+    *ret = had_loss && !has_kit;
+    return SL_OK;
 }
 
 sl_rc sl_person_list(struct sl *sl, const struct sl_home_at *at, sl_person_each *each, void *ctx,

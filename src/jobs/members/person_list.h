@@ -11,3 +11,7 @@
  * it moved. Revoked kits are skipped. `each` may be NULL. */
 sl_rc sl_person_list_outdated_kits(struct sl_journal *j, size_t keeper_index, sl_person_each *each,
                                    void *ctx, struct sl_err *err);
+
+/* Finds out whether a revocation or a lost keeper has left no kit that can make a card safe. A
+ * production that never had a kit needs none. */
+sl_rc sl_person_list_needs_kit(const struct sl_journal *j, bool *ret, struct sl_err *err);

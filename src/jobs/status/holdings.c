@@ -12,6 +12,7 @@
 #include "journal/answered.h"
 #include "keeper/read_warning.h"
 #include "keepers/list.h"
+#include "members/person_list.h"
 #include "restore/restore.h"
 #include "transfer/fetch.h"
 #include "transfer/handle_pool.h"
@@ -269,6 +270,7 @@ sl_rc sl_holdings_query_keepers(const struct sl_production *prod, struct sl_jour
     survey->home = prod->home;
     survey->journal = j;
     SL_TRY(sl_holdings_recall(prod, j, ret, err));
+    SL_TRY(sl_person_list_needs_kit(j, &ret->disks.needs_kit, err));
     /* Use the interactive timeout, because the user is waiting for these answers. */
     sl_connector_set_timeout(&j->handle_pool->connector, SL_TIMEOUT_INTERACTIVE);
     sl_connector_query_keepers(&j->handle_pool->connector, &request, &results);

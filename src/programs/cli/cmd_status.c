@@ -511,6 +511,7 @@ static void write_status_json(const struct sl_cli *c, struct sl_json_writer *wri
     sl_json_put_bool(writer, "administrator", s->maker);
     sl_json_put_bool(writer, "received_copy", sl_status_has_received_copy(view.rolls));
     sl_json_put_bool(writer, "close_set", sl_status_get_disks(view.rolls)->has_set_to_close);
+    sl_json_put_bool(writer, "needs_kit", sl_status_get_disks(view.rolls)->needs_kit);
     if (needs_landlock_warning(s))
         sl_json_put_bool(writer, "no_landlock", true);
     sl_json_put_u64(writer, "need", s->need);
