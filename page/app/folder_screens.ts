@@ -142,7 +142,8 @@ function folderRow(disk: Folder) {
     const keys = world.keys.filter((key) => key.disk === disk);
     return make("li", { "data-keepers": disk.keepers }, make("span", {},
         make("b", {}, named(disk.name)),
-        disk.keepers > 0 && [APART, say(_("Keepers: %s"), disk.keepers)],
+        disk.keepers > 0 && [APART, disk.keepers === 1 ? _("stores the film")
+            : say(_("holds the folders of %s disks"), disk.keepers)],
         keys.some((key) => !key.kit) && [APART, _("Key")],
         keys.some((key) => key.kit) && [APART, _("Kit")]),
     button("remove-" + disk.name, _("Remove from list"), () => dropFolder(disk), "link"));

@@ -84,6 +84,12 @@ export function newMemoryHome() {
     return home;
 }
 
+export function dropMemoryHome(home: string) {
+    Object.values(inMemory().homes.get(home) ?? {}).forEach((bytes) => bytes.fill(0));
+    inMemory().homes.delete(home);
+    world.keys = world.keys.filter((key) => key.paths.home !== home);
+}
+
 /** @returns nothing for a home on a disk */
 export function memoryHomeFiles(home: string): InputFiles {
     return { ...inMemory().homes.get(home) };

@@ -12,7 +12,7 @@ import { hostRun } from "./jobs";
 
 addJobs({
     "status": { is: ["READS"] }, "known-status": { is: ["READS"] },
-    "keeper-list": { is: ["READS"] },
+    "keeper-list": { is: ["READS"] }, "people": { is: ["READS"] }, "kits": { is: ["READS"] },
 });
 
 function unfitForKeeper(disk: Folder) {

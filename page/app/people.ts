@@ -11,6 +11,7 @@ import { say } from "../ui/core/text";
 import { type PeopleHost } from "../ui/people/host";
 import { askFolder, askKeepers } from "./folder_screens";
 import { dropFolder, type Folder, rescan } from "./folders";
+import { dropMemoryHome } from "./homes";
 import { addJobs } from "./job_table";
 import { allowWriting } from "./offline";
 
@@ -69,5 +70,6 @@ export const peopleHost: PeopleHost = {
         const { stick } = lastChoice();
         return stick && within(rescan(stick));
     },
+    dropMemoryKey: (key) => dropMemoryHome(key.paths.home ?? ""),
     chooseWatched,
 };

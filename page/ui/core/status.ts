@@ -64,6 +64,7 @@ export interface Keeper {
     disk: string;
     /** It is a server. */
     far: boolean;
+    shard: number;
     shards: number;
     slips: number;
     lied_shards: number;
@@ -156,6 +157,8 @@ export interface Status extends Answer {
     rotation?: Rotation;
     /** The administrator should close a full set of disks. */
     close_set?: boolean;
+    /** Since a loss, no valid kit writes to enough keepers. */
+    needs_kit?: boolean;
 
     rolls: StatusRoll[];
     undecided_work?: WorkItem[];

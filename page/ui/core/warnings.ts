@@ -59,9 +59,14 @@ function warningBox(...content: Content[]) {
 /** A screen's own "not connected" does not explain these causes, so they are always shown. */
 export const SERVER_REFUSALS = ["server-limit", "server-refuses"];
 
+/** "Undecided work" shows what needs an answer. This warning would stay after the last answer. */
+function isOnlyRevokedWork({ kind, values }: Message) {
+    return kind === "journal-untrusted" && values?.count === 0;
+}
+
 /** @param explained the kinds that the screen shows in its own way */
 export function warningNotes(from: Source, ...explained: string[]): Content {
-    const messages = warningsOf(from).filter((message) =>
+    const messages = warningsOf(from).filter((one) => !isOnlyRevokedWork(one)).filter((message) =>
         hasKind(message, ...SERVER_REFUSALS) || !hasKind(message, ...explained, ...NEWS_KINDS));
     const omitted = countOmitted(from);
     return (messages.length > 0 || omitted > 0) && warningBox(messageList(messages),

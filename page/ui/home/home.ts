@@ -22,6 +22,7 @@ import { diskTasks } from "../keepers/disk_tasks";
 import { atRiskLabel } from "../keepers/holdings";
 import { keeperRows, keepersOfSet } from "../keepers/rows";
 import { readOut } from "../parcels/parts";
+import { raidReminder } from "../raid/reminders";
 import { roomText } from "../rotation/facts";
 import { taskPanel } from "../rotation/tasks";
 import { updateCard } from "../rotation/update";
@@ -97,6 +98,7 @@ function homeView(key: Key, { status, fresh }: SharedStatus) {
     return [
         pageHead(named(key.name), known && filmFacts(known), known && !fresh && lookingForRolls()),
         card, step && nextStepBox(step, !card), updateCard(), taskPanel(tasks),
+        known && raidReminder(known),
         known ? filmState(key, known, fresh) : [statusPending(status, goHome),
             // A trustee may have no keeper at all.
             status && choice("received-file", "mail", _("Open a file that you were sent"), "",

@@ -24,6 +24,7 @@ import { receiveParcels } from "../parcels/receive";
 import { sendAbroad } from "../parcels/send";
 import { showLostOrTaken } from "../people/lost";
 import { showUndecidedWork, undecidedText } from "../people/undecided_work";
+import { raidPathStep } from "../raid/reminders";
 import { finishSetup } from "../setup/finish";
 import { hasUnfinishedSetup } from "../setup/setup";
 import { goHome, goOutside, goTo } from "../shell/places";
@@ -138,7 +139,7 @@ export function urgentStep(key: Key, status?: Status): NextStep | false {
         return parcelStep() || setupStep(key) || (status !== undefined && reachStep(status));
     if (status.requests > 0 && !status.administrator) // A trustee needs only one keeper to answer.
         return parcelStep() || revokedStep(status) || peopleStep(status);
-    return parcelStep() || revokedStep(status) || reachStep(status) ||
+    return parcelStep() || revokedStep(status) || raidPathStep(status) || reachStep(status) ||
         healthStep(status, "damaged", "disputed") || setupStep(key, status) || keyStep(status) ||
         (!lacksOnlyAbsentDisks(status) && status.health?.next !== "decide" &&
             healthStep(status, "weak")) || workStep(status) || peopleStep(status);

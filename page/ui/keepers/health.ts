@@ -40,8 +40,7 @@ export function healthReason(health: Health): Content {
     if (health.next === "decide")
         return _("A revoked or unknown key did some work. A thief may have used that key.");
     if (health.level === "unknown")
-        return say(_("%s percent was not verified with this key in the last 12 months."),
-            health.unverified_percent);
+        return _("This key has no recent check of every copy. That is normal for a new film, key or disk.");
     if (health.roll === "")
         return health.next !== "reconnect" &&
             _("This concerns the journal, which lists the rolls, people and keys.");

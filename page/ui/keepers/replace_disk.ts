@@ -55,7 +55,8 @@ function confirmNewKeeper(status: Status, disk: Disk, dead?: Keeper) {
         return problem() ? draw() : done(name);
     }, heading(say(_("Use the disk %s as a keeper?"), disk.name)),
     big(_("The disk is filled from the other keepers. Nothing is deleted.")),
-    dead && warning(say(_("The keeper %s will no longer be counted."), dead.name),
+    dead && !dead.lost && warning(
+        say(_("The keeper %s will no longer be counted."), dead.name),
         !dead.away && [" ", _("It is still connected. Check that you chose the right keeper.")]),
     status.left < status.need && !status.received_copy &&
         warning(_("Some data cannot be rebuilt from the connected keepers.")),
@@ -86,7 +87,9 @@ async function fillNewDisk(key: Key, status: Status, dead?: Keeper) {
         heading(_("Plug in the new disk, and choose it")),
         big(say(_("It needs %s of free space."), amount(bytes))),
         !dead && soft(_("This adds a copy, but no room. For more room, click “The disks are full”.")),
-        dead?.away && soft(_("A disk that is only unplugged does not need to be replaced."))],
+        dead?.away && soft(dead.lost
+            ? _("If you need a socket, eject and unplug a new disk that is already filled.")
+            : _("A disk that is only unplugged does not need to be replaced."))],
     bytes);
     const name = disk === BACK ? BACK : await confirmNewKeeper(status, disk, dead);
     if (disk === BACK || name === BACK)

@@ -47,8 +47,8 @@ function outdatedKits(one: Run) {
 }
 
 /** The warning "only-copy-elsewhere" names the disk, and says what to do. */
-function needsAbsentDisk(one: Run) {
-    return Boolean(resultOf<"add-keeper">(one)?.fill_with?.length);
+function needsAbsentDisk(answer?: Filled) {
+    return Boolean(answer?.fill_with?.length);
 }
 
 export function outdatedKitsWarning(kits: Filled["kits"] = []) {
@@ -67,7 +67,7 @@ export async function startKeeperJob(job: JobName, fields: JobFields, key: Key) 
         return undefined;
     moment();
     for (const one of keeperRuns(key))
-        if (outdatedKits(one).length === 0 && !needsAbsentDisk(one))
+        if (outdatedKits(one).length === 0 && !needsAbsentDisk(resultOf<"add-keeper">(one)))
             await dismissRun(one);
     const begun = await within(begin(job, fields, key));
     await (begun.run ? within(poll())
@@ -151,7 +151,7 @@ function outcomeOf(one: Run, answer: Answer & Filled): JobOutcome {
     if (one.errand === "send")
         return { complete: true, title: _("The waiting data was sent"),
             text: soft(_("This screen does not say whether a card is safe to format.")) };
-    if (needsAbsentDisk(one))
+    if (needsAbsentDisk(answer))
         return { complete: false, explained: ["keeper-unreachable", "keeper-cached"],
             title: _("The new disk may still lack some rolls"),
             text: soft(_("Eject the disk before you unplug it. Otherwise files may be incomplete.")) };
@@ -170,15 +170,21 @@ async function replaceKit(key: Key) {
 }
 
 export function runCard(one: Run) {
-    const answer = resultOf<"add-keeper">(one), kits = outdatedKits(one);
+    const answer = resultOf<"add-keeper">(one);
     if (answer === undefined)
         return stateCard({ id: "keeper-job", "data-state": "running" }, {
             sign: ["clock", "act"], title: _("Leave all disks plugged in"), marked: true,
             text: [keeperJobProgress(one), actions(stopButton(one)), warningNotes(one)] });
+    return resultCard(one, answer);
+}
+
+export function resultCard(one: Run, answer: Answer & Filled) {
+    const { kits = [] } = answer;
     const { title, text, complete, explained = [] } = outcomeOf(one, answer);
     return stateCard({ id: "keeper-job", "data-state": complete ? "complete" : "incomplete" }, {
         sign: complete ? ["check", "act"] : ["alert", "warn"], title, marked: true,
-        text: [text, outdatedKitsWarning(kits), warningNotes(one, ...explained)],
+        text: [text, outdatedKitsWarning(kits),
+            warningNotes(answer.warning_messages ? answer : one, ...explained)],
         buttons: [kits.length > 0 && taskButton("new-kit", _("Make a new kit"), replaceKit, "main"),
             button("read", _("OK"), () => dismissRun(one), kits.length > 0 ? "" : "main")],
     });

@@ -16,6 +16,8 @@ export interface PeopleHost {
     chooseKeepers(always?: boolean): Promise<true | Back>;
     /** Finds the keys that a job has written to that stick. */
     lookAgain(): Promise<unknown>;
+    /** Wipes a key that the app has made from a recovery phrase. */
+    dropMemoryKey?(key: Key): void;
     /** Runs `compare` on a folder that the user chooses. The window cannot choose a folder. */
     chooseWatched?(compare: (folder: string) => Promise<Answer>): Promise<Answer | undefined>;
 }

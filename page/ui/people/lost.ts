@@ -10,6 +10,7 @@ import { host } from "../core/host";
 import { type Key, readers } from "../core/keys";
 import { big, heading, pageHead, soft, warning } from "../core/parts";
 import { show } from "../core/screen";
+import { startRaidPath } from "../raid/path";
 import { openFilm } from "../shell/open";
 import { goOutside, goTo, useChrome } from "../shell/places";
 import { helpSomebody } from "./help";
@@ -55,13 +56,13 @@ function showLostDisk() {
             back(showLostOrTaken))]);
 }
 
-function showNoKeyLeft() {
+export function showNoKeyLeft(goBack = showLostKey) {
     show("no-key-left", () => [heading(_("Ask the others for help")),
         big(_("Make a new key, and send its contact file to the administrator.")),
         big(_("If you are the administrator or a trustee, the trustees must vote for your new key.")),
         warning(_("If you work alone, nobody can open the film without your key or recovery phrase. Keep all cards and disks.")),
         actions(button("new-key", _("Make a new key"),
-            () => goWriting(() => helpSomebody(makeKeys)), "main"), back(showLostKey))]);
+            () => goWriting(() => helpSomebody(makeKeys)), "main"), back(() => goBack()))]);
 }
 
 function goWriting(journey: () => unknown) {
@@ -82,6 +83,8 @@ export function showLostOrTaken() {
     show("lost", () => [
         pageHead(_("Lost or taken?"),
             _("Choose what happened. Nothing changes until you confirm.")),
+        choice("raided", "alert", _("We were raided"),
+            _("See what survives, save the film, and replace what was taken."), startRaidPath, true),
         make("div two", {},
             choice("lost-disk", "disk", _("A disk with the film is gone"),
                 _("See whether the others are enough, and replace it."), showLostDisk),

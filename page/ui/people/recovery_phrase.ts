@@ -229,23 +229,28 @@ async function restoreContact(stick: string, passphrase: string, line?: string) 
     await sendContact(called, await runForFile("contact", paths, { passphrase }));
 }
 
-async function useRestoredKey(stick: string, passphrase: string, film: RestoredFilm) {
+async function useRestoredKey(stick: string, passphrase: string, film: RestoredFilm,
+    then?: () => void) {
     const key = await keyOnStick(stick, passphrase, film);
     await readLockers(key);
     await tell("key-restored", () => [heading(_("Your key is on the USB stick")),
         film.revoked ? warning(_("This key is revoked. Make a new key, and ask for an invitation."))
-            : big(_("If somebody took your old key, it still works for them. Warn the others."),
+            : !then && big(
+                _("If somebody took your old key, it still works for them. Warn the others."),
                 " ", say(_("Then choose “%1$s” under “%2$s”."), _("A laptop or key was taken"),
                     _("Lost or taken?"))),
         film.trustee && !film.share && warning(
             _("Your share is missing. If you are still a trustee, accept your old invitation."))]);
     useKey(key);
-    goTo(film.trustee || film.revoked ? "people" : "home");
+    if (then)
+        then();
+    else
+        goTo(film.trustee || film.revoked ? "people" : "home");
     return never();
 }
 
 /** Puts the key on a new USB stick, and opens it. Returns only if no production was found. */
-export async function restoreKey(): Promise<undefined> {
+export async function restoreKey(then?: () => void): Promise<undefined> {
     let withKeeper = await askRecoveryDisk(), line;
     const stick = withKeeper === BACK ? BACK : await host.people.chooseStick(true);
     const passphrase = stick === BACK ? BACK : await newPassphrase("new-passphrase", () => [
@@ -260,7 +265,7 @@ export async function restoreKey(): Promise<undefined> {
         if (answer === BACK)
             return undefined;
         if (answer.exit === 0 && answer.films)
-            return useRestoredKey(stick, passphrase, answer.films[0]);
+            return useRestoredKey(stick, passphrase, answer.films[0], then);
         if (answer.exit !== 3)
             return explainFailure(() => _("Your key was not restored"), answer);
         ({ line } = answer);

@@ -11,13 +11,16 @@ import { actions, back, button, choice } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key, type Locker } from "../core/keys";
+import { failedWith } from "../core/messages";
 import { big, heading, pageHead, row, small, soft, tile, warning } from "../core/parts";
 import { type Back, BACK, moment, question } from "../core/screen";
 import { type Keeper, loadStatus } from "../core/status";
 import { lockerContents, personName } from "../core/terms";
 import { facts, listed, named, say } from "../core/text";
-import { warningNotes, warningsOf } from "../core/warnings";
+import { warningsOf } from "../core/warnings";
 import { changeCredentials } from "../keepers/credentials";
+import { startRaidPath } from "../raid/path";
+import { hasTooFewDisks } from "../raid/state";
 import {
     type Holder, type ListedKit, type ListedPerson, type OldKits, type Seizure,
 } from "./answers";
@@ -30,7 +33,7 @@ import {
     askToRevoke, grantLockers, replaceAdministrator, replaceTrustee,
 } from "./team_changes";
 import { loadTeam, mayTakeOffice } from "./team_state";
-import { undecidedNote } from "./undecided_work";
+import { revocationNotes, undecidedNote } from "./undecided_work";
 import {
     groupWork, workAnswerField, type WorkGroup, workQuestion, workTotals,
 } from "./work_question";
@@ -96,15 +99,16 @@ function confirmSeizure(plan: Seizure, lockers: Locker[], work: WorkGroup[]):
         workQuestion(work)],
         [workTotals(work), warning(_("This cannot be undone. Nothing has been changed yet.")),
             actions(button("yes", _("Revoke the key"), () => done(ticked()), "main"),
-                button("no", _("No: cancel"), () => done(undefined))), warningNotes(plan)])]);
+                button("no", _("No: cancel"), () => done(undefined))),
+            revocationNotes(plan)])]);
 }
 
 /** @param step as `seized` names it */
-function seizureStepText(step: string) {
+function seizureStepText(step: string, role: string) {
     const texts: Record<string, string> = {
         "credentials": _("Have the keepers' passwords changed, and enter the new ones."),
-        "new-kit":
-            _("Give each crew a new kit. Until it arrives, the crew goes on with the old one."),
+        "new-kit": role === "kit" ? _("Give the crew a new kit. They must not use the old one.")
+            : _("Give each crew a new kit. Until it arrives, the crew goes on with the old one."),
         "request": _("Each editor asks the trustees for the new footage."),
         "grant": _("Give each editor access to the new footage."),
         "revoke-kit":
@@ -130,6 +134,7 @@ function stepList(answer: Seizure, { people, kits }: Holders, keepers: Keeper[],
                 button("credentials-" + one.name,
                     make("span", {}, _("Enter new credentials"), ": ", named(one.name)),
                     () => done(() => changeCredentials(one, key)))),
+        "connect": button("raided", _("Disks were taken too"), startRaidPath),
         "new-kit": button("make-kit", _("Make a kit"), () => done(() => makeCrewKit(key))),
         "grant": people.filter((one) => one.role === "member" && remains(one)).map((one) =>
             button("grant-" + one.key, say(_("Give %s access"), one.alias),
@@ -140,15 +145,17 @@ function stepList(answer: Seizure, { people, kits }: Holders, keepers: Keeper[],
                     Object.assign(one, { revoked: await askToRevoke(one, key) })))),
     };
     return make("ol task-steps", {}, [...new Set(answer.steps.map((one) => one.step))].map((step) =>
-        make("li", { "data-step": step }, big(seizureStepText(step)), actions(buttons[step]))));
+        make("li", { "data-step": step }, big(seizureStepText(step, answer.role)),
+            actions(buttons[step]))));
 }
 
 async function showSteps(answer: Seizure, holders: Holders, key: Key) {
     const replaced = answer.lockers.filter((one) => one.state === "replaced");
     const footage = replaced.find((one) => one.kit_name === "camera");
     const { keepers = [] } = await loadStatus(key), { newKitHere } = host.team;
+    const offersKit = answer.steps.some(({ step }) => step === "new-kit");
     let kit: Key & { needs_version?: string } | undefined;
-    const renew = footage && newKitHere && (async () => {
+    const renew = footage && offersKit && newKitHere && (async () => {
         kit = await newKitHere(footage, [...holders.people, ...holders.kits], key);
     });
     for (;;) {
@@ -157,7 +164,7 @@ async function showSteps(answer: Seizure, holders: Holders, key: Key) {
             decisionColumns([oldKitsWarning(answer), replaced.length > 0 && warning(
                 _("Witnesses' pages and the team's key folders still use the old key."), " ",
                 _("Give each witness a new page, and each person who backs up cards a new kit.")),
-            lockerLines(answer), undecidedNote(answer), warningNotes(answer)], [
+            lockerLines(answer), undecidedNote(answer), revocationNotes(answer)], [
                 heading(_("What to do next")),
                 kit ? big(say(_("From now on, back up cards with %s."), kit.name)) : renew &&
                     button("new-kit", _("Make a new kit for this laptop"), () => done(renew),
@@ -175,7 +182,7 @@ async function showSteps(answer: Seizure, holders: Holders, key: Key) {
 function seizureFailed(answer: Answer & { revoked?: boolean }) {
     return question("seizure-failed", (done) => [heading(_("The work was not finished")),
         answer.revoked && big(_("The key is revoked. Repeat these steps to protect future cards.")),
-        failureBox(answer), button("read", _("OK"), done, "main"), warningNotes(answer)]);
+        failureBox(answer), button("read", _("OK"), done, "main"), revocationNotes(answer)]);
 }
 
 /** The keys of an administrator and of a trustee cannot simply be revoked. */
@@ -187,8 +194,18 @@ async function replaceByVote(plan: Seizure, key: Key) {
         : replaceAdministrator(team);
 }
 
+/** The path after a raid adds the disks first, and then offers the new lockers and the kit. */
+async function showStepsWithinRaid(answer: Seizure, holders: Holders, key: Key) {
+    if (answer.exit !== 0)
+        return !(answer.revoked && failedWith(answer, "locker-unproved") &&
+            hasTooFewDisks(await loadStatus(key))) && seizureFailed(answer);
+    const steps = answer.steps.filter(({ step }) => step !== "new-kit");
+    return (steps.length > 0 || revocationNotes(answer)) &&
+        showSteps({ ...answer, steps }, holders, key);
+}
+
 /** @param whose a person or kit; without it, the user is asked */
-export async function afterSeizure(key: Key, whose?: Holder): Promise<unknown> {
+export async function afterSeizure(key: Key, whose?: Holder, withinRaid = false): Promise<unknown> {
     moment();
     const lists = [await run("people", {}, key), await run("kits", {}, key),
         await run("unlock", {}, key)] as const;
@@ -204,7 +221,8 @@ export async function afterSeizure(key: Key, whose?: Holder): Promise<unknown> {
     if (plan.exit !== 0)
         return ["trustee", "maker"].includes(plan.role) ? replaceByVote(plan, key)
             : seizureFailed(plan);
-    const work = groupWork(plan.work), more = await confirmSeizure(plan, lockers, work);
+    const work = groupWork(plan.work);
+    const more = withinRaid && plan.revoked ? [] : await confirmSeizure(plan, lockers, work);
     if (!more)
         return undefined;
     moment(() => _("Leave all disks plugged in"));
@@ -214,5 +232,7 @@ export async function afterSeizure(key: Key, whose?: Holder): Promise<unknown> {
         answer.warning_messages = warningsOf(answer).filter((m) => m.kind !== "answers-not-used");
     host.team.noteOldKits(answer);
     await readLockers(key); // The next card must go to the new locker.
+    if (withinRaid)
+        return showStepsWithinRaid(answer, { people, kits }, key);
     return answer.exit === 0 ? showSteps(answer, { people, kits }, key) : seizureFailed(answer);
 }

@@ -26,7 +26,7 @@ import {
     compareContactCode, contactFields, invitePerson, proposeAdministrator, proposeTrustees,
 } from "./propose";
 import { isAdministrator, type Team } from "./team_state";
-import { undecidedNote } from "./undecided_work";
+import { revocationNotes, undecidedNote } from "./undecided_work";
 import {
     groupWork, workAnswerField, type WorkGroup, workQuestion, workTotals,
 } from "./work_question";
@@ -39,7 +39,7 @@ function confirmRevocation(holder: Holder, work: WorkGroup[], plan: KeyWork) {
         big(_("Tell the crew. A revoked kit still calls cards safe, but they are not."))]
             : big(_("This person can still read the same footage, even future cards.")),
         workTotals(work), warning(_("This cannot be undone. Nothing has been changed yet.")),
-        confirmOrCancel(_("Revoke the key"), done), warningNotes(plan, "keeper-unreachable")];
+        confirmOrCancel(_("Revoke the key"), done), revocationNotes(plan)];
         return work.length === 0 ? [heading(title), decision]
             : [pageHead(title), decisionColumns(workQuestion(work), decision)];
     });
@@ -63,7 +63,7 @@ export async function askToRevoke(holder: Holder, key: Key): Promise<boolean> {
         await explainFailure(() => _("The work was not finished"), answer);
     else if (warningsOf(answer).length > 0 || undecidedNote(answer))
         await tell("revoked", () => [heading(say(_("The key of %s is revoked"), holder.alias)),
-            undecidedNote(answer), warningNotes(answer)]);
+            undecidedNote(answer), revocationNotes(answer)]);
     return answer.exit === 0;
 }
 

@@ -5,14 +5,16 @@
 
 import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
+import { type Answer } from "../core/answers";
 import { actions, back, button } from "../core/controls";
 import { host } from "../core/host";
 import { run } from "../core/jobs";
 import { type Key } from "../core/keys";
+import { hasKind } from "../core/messages";
 import { big, heading, pageHead, soft, warning } from "../core/parts";
 import { type Back, BACK, moment, question } from "../core/screen";
 import { listed, say } from "../core/text";
-import { warningNotes } from "../core/warnings";
+import { warningNotes, warningsOf } from "../core/warnings";
 import { world } from "../core/world";
 import {
     confirmOrCancel, mayChangeKeepers, otherKeyButton, runKeeperChange,
@@ -40,6 +42,18 @@ export function undecidedNote({ work = [] }: KeyWork): Content {
     const count = work.filter((one) => one.answer === "unsure" && one.kind !== "consent").length;
     return count > 0 && make("p", { id: "undecided-note" }, undecidedText(count), " ",
         _("See Undecided work, under People."));
+}
+
+/** An absent disk may have been seized with the key, so no sentence asks to plug it in. */
+export function revocationNotes(answer: Answer): Content {
+    const away = warningsOf(answer).filter((one) => one.kind === "keeper-away-at-revocation")
+        .map((one) => String(one.values?.keeper));
+    const others = warningNotes({ warning_messages: warningsOf(answer).filter((one) =>
+        !(one.kind === "keeper-spooled" && hasKind(one, "disk-gone"))) },
+    "keeper-away-at-revocation", "keeper-unreachable");
+    return away.length === 0 ? others : [soft(say(
+        _("Not connected: %s. If more work of this key is found there later, you are asked about it."),
+        listed(away))), others];
 }
 
 export function silentKeepersWarning({ silent = [] }: KeyWork) {

@@ -13,6 +13,7 @@ import { show } from "../core/screen";
 import { world } from "../core/world";
 import { helpSomebody } from "../people/help";
 import { showLostOrTaken } from "../people/lost";
+import { startRaidPath } from "../raid/path";
 import { continueSetup, hasSetup } from "../setup/setup";
 import { startNewFilm } from "../setup/start";
 import { openFilm } from "./open";
@@ -69,6 +70,8 @@ export function startView() {
         actions(
             world.hasPractice && button("practice", _("No disks yet? Try it with sample footage"),
                 host.openPractice, "link"),
+            // A stranger may read this screen, so it does not speak of a raid.
+            button("raided", _("Our equipment is gone"), startRaidPath, "link"),
             button("lost-or-taken", _("Lost or taken?"), () => goOutside(showLostOrTaken), "link")),
         make("div start-notes", {}, world.choosesDisks &&
             small(_("Use a private window, so that the browser's history does not show this page.")),
