@@ -45,6 +45,19 @@ struct run {
 
 /* ---- a card's result ---- */
 
+/* The user may format a safe card long before sl_offload_done(). If the run is killed meanwhile,
+ * that card's roll must not be listed as unfinished. */
+static void retire_state_early(struct sl_state_slot *state, struct sl_proxy_roll *proxies)
+{
+    if (proxies != NULL)
+        sl_proxy_roll_drop_progress_if_complete(proxies, true);
+    /* After a failure, sl_offload_done() tries again. */
+    if (sl_proxy_roll_is_paused(proxies))
+        (void)sl_state_pause(state, NULL);
+    else
+        (void)sl_state_rename_file_as_retired(state, NULL);
+}
+
 static sl_rc report_card(struct run *r, size_t number, const struct sl_err *outcome,
                          struct sl_err *err)
 {
@@ -80,6 +93,8 @@ static sl_rc report_card(struct run *r, size_t number, const struct sl_err *outc
         s->job->more_cards(s->ctx, SL_CARD_RELEASED, number, &card->queued);
     if (*proxies != NULL && !s->job->remember)
         sl_proxy_roll_drop_progress_if_complete(*proxies, false);
+    if (s->pending->states[number] != NULL && r->count > 1)
+        retire_state_early(s->pending->states[number], *proxies);
     return SL_OK;
 }
 

@@ -126,6 +126,29 @@ static void an_interrupted_evening__is_proved_again_but_not_copied_again(void)
         }
 }
 
+static bool is_unfinished(unsigned card)
+{
+    const struct sl_home_at at = world_on_set(&desk.w);
+    struct sl *sl = world_start(&desk.w, &desk.m.os);
+    unsigned count = 0;
+
+    (void)world_finish(&desk.w, sl,
+                       sl_offload_forget(sl, &at, ROLLS[card], true, &count, &desk.w.err));
+    return count > 0;
+}
+
+static void a_kill__leaves_only_the_waiting_card_unfinished(void)
+{
+    evening_reset();
+    desk.user.dies_at = 18;
+    (void)evening_offload(0x3);
+    desk_plug_all();
+    CHECK(evening.safe == 0x2 && is_unfinished(0) && !is_unfinished(1));
+    desk.user.dies_at = 0;
+    CHECK_EQ(evening_offload(0x3), SL_OK);
+    CHECK_EQ(desk_shards(0), 2);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -137,6 +160,7 @@ int main(void)
         CASE(a_card_that_does_not_fit__leaves_the_others_their_verdicts),
         CASE(a_failed_card__keeps_its_name_for_another_attempt),
         CASE(an_interrupted_evening__is_proved_again_but_not_copied_again),
+        CASE(a_kill__leaves_only_the_waiting_card_unfinished),
     };
     const int status = check_run(cases, sizeof cases / sizeof *cases);
 
