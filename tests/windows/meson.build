@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # safelight.exe under Wine. ./check runs windows/build first.
-foreach name : ['bad_input', 'browser_start',
+foreach name : ['bad_input', 'browser_start', 'evening',
                 'linux_interop', 'build', 'console', 'disks', 'journeys', 'large_clip',
                 'no_guard', 'os', 'parcels', 'paths', 'stored', 'verdict', 'window']
   test('windows ' + name, find_program('test_' + name + '.py'), protocol: 'tap', timeout: 2400,

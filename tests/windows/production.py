@@ -58,9 +58,9 @@ def init_arguments(w, *, linux=False, labels=True, keepers=KEEPERS):
     return arguments
 
 
-def guided(w, roll, *, pulls, keepers=KEEPERS):
-    """Says yes to every step, and either pulls what was asked for or does not."""
-    process = w.start("offload", "K:", "--to", "camera", "--roll", roll, "--unplug",
+def answer_steps(w, roll, answer, *options):
+    """Runs a guided offload of K:, and replies to each step with answer(step)."""
+    process = w.start("offload", "K:", "--to", "camera", "--roll", roll, "--unplug", *options,
                       "--progress=json", stdin=subprocess.PIPE, bufsize=0)
     answered = 0
     while process.poll() is None:
@@ -68,13 +68,24 @@ def guided(w, roll, *, pulls, keepers=KEEPERS):
         if len(steps) == answered:
             time.sleep(0.05)
             continue
-        step = json.loads(steps[answered])
+        process.stdin.write(answer(json.loads(steps[answered])).encode() + b"\r\n")
         answered += 1
-        action, _, what = step["step"].partition("-")
-        if pulls and action in ("pull", "return"):
-            letter = "K" if what == "card" else keepers[step["keepers"][0]]
-            (w.unplug if action == "pull" else w.drive)(letter)
-            time.sleep(1.1)  # Wine keeps its list of drives for a second
-        process.stdin.write(b"stop\r\n" if step["again"] else
-                            b"no\r\n" if action == "eject" else b"yes\r\n")
     return process.done()
+
+
+def wait_for_drives():
+    time.sleep(1.1)  # Wine keeps its list of drives for a second
+
+
+def do_step(w, step, pulls=True, keepers=KEEPERS):
+    action, _, what = step["step"].partition("-")
+    if pulls and action in ("pull", "return"):
+        letter = "K" if what == "card" else keepers[step["keepers"][0]]
+        (w.unplug if action == "pull" else w.drive)(letter)
+        wait_for_drives()
+    return "stop" if step["again"] else "no" if action == "eject" else "yes"
+
+
+def guided(w, roll, *, pulls, keepers=KEEPERS):
+    """Says yes to every step, and either pulls what was asked for or does not."""
+    return answer_steps(w, roll, lambda step: do_step(w, step, pulls, keepers))
