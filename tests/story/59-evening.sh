@@ -79,7 +79,7 @@ that "the_next_evening__proves_a_skipped_card_without_a_second_copy" continued
 
 shrunk() {
     for n in 1 2; do
-        mkdir take$n && ffmpeg -v error -f lavfi -i sine=d=$n take$n/T00$n.WAV || return 1
+        mkdir "take$n" && ffmpeg -v error -f lavfi -i "sine=d=$n" "take$n/T00$n.WAV" || return 1
     done
     evening 0 take1 T001 --shrink --json <<END || return 1
 pull-card   | -     | more

@@ -28,7 +28,7 @@ struct evening_card {
     struct offload *waiting; /* set from the card's removal until its verdict */
 };
 
-/* What the steps show about a keeper applies to all cards of the evening. Their slots may differ, so
+/* What the steps show about a keeper applies to all cards of the evening. Their slots differ, so
  * these arrays and masks, and all that are called `keepers`, use the production's keeper index. */
 struct sl_evening {
     const struct sl_offload_args *args;
