@@ -4,6 +4,7 @@ app_page_text = custom_target('app_page_text.c', output: 'app_page_text.c',
   command: [find_program('../../../tools/make_app_page.py'),
             meson.project_source_root() / 'build-page/app.html', '@OUTPUT@'])
 sources = [app_page_text] + files(
+  'activity.c',
   'app_page.c',
   'joint_letter_answers.c',
   'joint_letter_count.c',
@@ -14,6 +15,7 @@ sources = [app_page_text] + files(
   'letter_files.c',
   'release_check.c',
   'release_compare.c',
+  'release_details.c',
   'release_extras.c',
   'release_folder.c',
   'release_make.c',

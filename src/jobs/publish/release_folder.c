@@ -320,11 +320,17 @@ static bool is_midnight(const struct timespec *t)
     return t->tv_sec % SECONDS_PER_DAY == 0 && t->tv_nsec == 0;
 }
 
-bool sl_release_folder_mtime_is_rounded(const struct sl_release_folder *folder, const char *path)
+bool sl_release_folder_file_seems_unchanged(const struct sl_release_folder *folder,
+                                            const char *path)
 {
-    struct stat st;
+    struct stat st, list;
 
-    return stat_regular_file(folder, path, &st) && is_midnight(&st.st_mtim);
+    if (!stat_regular_file(folder, path, &st))
+        return false;
+    /* A browser cannot round a file's time. */
+    return is_midnight(&st.st_mtim) ||
+           (stat_regular_file(folder, SL_RELEASE_LIST_FILE, &list) &&
+            st.st_mtim.tv_sec < list.st_mtim.tv_sec && st.st_ctim.tv_sec < list.st_mtim.tv_sec);
 }
 
 sl_rc sl_release_folder_round_mtime_to_day(struct sl_release_folder *folder, const char *path,

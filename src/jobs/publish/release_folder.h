@@ -56,8 +56,9 @@ sl_rc sl_release_folder_scan_file(struct sl_release_folder *folder, const char *
                                   struct sl_release_folder_search *search,
                                   uint8_t ret[SL_SHA256_BYTES], struct sl_err *err);
 
-/* RELEASE-2: a file's timestamp must reveal only the day. These check that, and round the timestamp
- * down to midnight. */
-bool sl_release_folder_mtime_is_rounded(const struct sl_release_folder *folder, const char *path);
+/* Judges by the file's time, which is still rounded, or is older than RELEASE.txt. */
+bool sl_release_folder_file_seems_unchanged(const struct sl_release_folder *folder,
+                                            const char *path);
+/* RELEASE-2: a file's timestamp must reveal only the day. */
 sl_rc sl_release_folder_round_mtime_to_day(struct sl_release_folder *folder, const char *path,
                                            struct sl_err *err);

@@ -10,11 +10,12 @@
 
 #include "base/message.h"
 #include "base/path_probe.h"
-#include "base/utf8.h"
+#include "base/system_files.h"
 #include "context/files.h"
 #include "home/issued_pages.h"
 #include "journal/duplicate_names.h"
 #include "publish/letter_files.h"
+#include "publish/release_details.h"
 #include "publish/release_extras.h"
 #include "publish/release_folder.h"
 #include "publish/release_name_search.h"
@@ -86,17 +87,18 @@ static sl_rc collect_private_names(const struct sl_sign_collector *collector,
 
 struct release_builder {
     const struct sl_release_make *job;
+    const struct sl_sign_options *options;
     struct sl_release_made *ret;
     struct sl_release_folder folder;
     struct sl_sign_collector collector;
     struct sl_release *list;
     struct sl_name_search private_names;
     struct sl_buf text;
-    /* names of the standard files that this command adds to every release */
-    const char *extra_files[3];
+    /* the standard files that this command adds to every release */
+    struct sl_release_file extra_files[3];
     unsigned extra_count;
     bool by_former_trustees; /* the release is signed by trustees who have since been replaced */
-    bool warned_about_mtime, warned_about_checksums;
+    bool warned_about_mtime, warned_about_checksums, warned_about_hidden;
 };
 
 #define RESTART_HINT _("To start the release again, remove RELEASE.txt.")
@@ -118,14 +120,31 @@ static bool is_leftover_part_file(const char *path)
     return sl_release_is_metadata_path(final_name);
 }
 
+/* A Mac writes such files whenever its user looks at the folder, and does not show them. */
+static bool skip_if_hidden_by_system(struct release_builder *builder, const char *path)
+{
+    const char *slash = strrchr(path, '/'), *name = slash != NULL ? slash + 1 : path;
+
+    if (name[0] != '.' || !sl_system_files_match_name(name))
+        return false;
+    if (!builder->warned_about_hidden)
+        sl_warn(builder->folder.sl, SL_TAG("release-hidden-files", .file = sl_printable(path).text),
+                _("hidden system files such as '%s' are not part of the release, and were not "
+                  "searched for names"),
+                sl_printable(path).text);
+    builder->warned_about_hidden = true;
+    return true;
+}
+
 static bool skip_if_not_film(struct release_builder *builder, const char *path,
                              const struct stat *st)
 {
     if (!S_ISREG(st->st_mode) || !sl_release_is_backup_checksum_file(path))
-        return sl_release_is_metadata_path(path) || is_leftover_part_file(path);
+        return sl_release_is_metadata_path(path) || is_leftover_part_file(path) ||
+               skip_if_hidden_by_system(builder, path);
     if (!builder->warned_about_checksums)
         sl_warn(
-            builder->folder.sl, NULL,
+            builder->folder.sl, SL_TAG("release-has-checksums"),
             _("the folder 'ascmhl' has the checksums of a backup, and is not part of the release\n"
               "  it shows the roll's name and the time of the backup: you can leave it out when "
               "you send the film"));
@@ -150,10 +169,11 @@ static sl_rc add_file_to_release_list(void *ctx, const char *path, const struct 
                           sl_printable(path).text);
     SL_TRY(sl_release_check_portable_path(sl_view_of(path), err));
     if (r->file_count == SL_RELEASE_FILES_MAX)
-        return sl_fail(err, SL_E_USAGE,
-                       _("a release can have at most %u files, and this folder has more: pack many "
-                         "files into one archive"),
-                       SL_RELEASE_FILES_MAX);
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_TAG("release-too-many-files"),
+            _("a release can have at most %u files, and this folder has more: pack many "
+              "files into one archive"),
+            SL_RELEASE_FILES_MAX);
     (void)snprintf(r->files[r->file_count++].path, sizeof r->files->path, "%s", path);
     builder->folder.progress.all_bytes += (uint64_t)st->st_size;
     builder->folder.progress.all_files++;
@@ -166,41 +186,7 @@ static int compare_files_by_path(const void *a, const void *b)
                   ((const struct sl_release_file *)b)->path);
 }
 
-/* ---- the film's details and the extra files ---- */
-
-static sl_rc set_film_details(struct sl_release *r, const struct sl_release_make *job,
-                              struct sl_err *err)
-{
-    if (job->film == NULL || job->cut == NULL) {
-        (void)sl_fail(
-            err, SL_E_USAGE,
-            _("specify the film and the cut (the version of the edit): --film TITLE --cut TEXT"));
-        return sl_set_error_kind(err, SL_E_USAGE, "no-title");
-    }
-    if (job->contact_count > SL_RELEASE_CONTACTS_MAX)
-        return sl_fail(err, SL_E_USAGE, _("a release can name at most %u contacts"),
-                       SL_RELEASE_CONTACTS_MAX);
-    /* The lengths are checked first, so that a value that is too long is refused and not silently
-     * truncated. */
-    const char *const values[] = { job->film, job->cut, job->not_before };
-    for (size_t i = 0; i < sizeof values / sizeof *values; i++)
-        if (values[i] != NULL)
-            SL_TRY(sl_utf8_check_length(sl_view_of(values[i]), SL_RELEASE_VALUE_MAX,
-                                        _("the title, cut or date of the film"), err));
-    (void)snprintf(r->film, sizeof r->film, "%s", job->film);
-    (void)snprintf(r->cut, sizeof r->cut, "%s", job->cut);
-    if (job->not_before != NULL && strlen(job->not_before) != sizeof r->not_before - 1)
-        return sl_fail(err, SL_E_USAGE, _("write the date in this form: 2027-05-14"));
-    (void)snprintf(r->not_before, sizeof r->not_before, "%s",
-                   job->not_before != NULL ? job->not_before : "");
-    for (size_t i = 0; i < job->contact_count; i++) {
-        SL_TRY(sl_utf8_check_length(sl_view_of(job->contacts[i]), SL_RELEASE_VALUE_MAX,
-                                    _("a contact"), err));
-        (void)snprintf(r->contacts[i], sizeof r->contacts[i], "%s", job->contacts[i]);
-    }
-    r->contact_count = job->contact_count;
-    return SL_OK;
-}
+/* ---- the extra files ---- */
 
 /* Returns SL_E_USAGE if a different file already has that name. */
 static sl_rc write_generated_release_file(struct release_builder *builder, const char *name,
@@ -214,7 +200,9 @@ static sl_rc write_generated_release_file(struct release_builder *builder, const
     if (!is_same)
         SL_TRY(builder->job->dry_run ? sl_file_must_be_new(builder->folder.sl, path, err)
                                      : sl_file_write_new(builder->folder.sl, path, text, err));
-    builder->extra_files[builder->extra_count++] = name;
+    struct sl_release_file *extra = &builder->extra_files[builder->extra_count++];
+    (void)snprintf(extra->path, sizeof extra->path, "%s", name);
+    sl_sha256_of(text, extra->sha256);
     return SL_OK;
 }
 
@@ -239,9 +227,10 @@ static sl_rc write_verification_page(struct release_builder *builder, struct sl_
     sl_rc rc = write_generated_release_file(builder, "voice.html", sl_buf_view(&page), err);
     return rc != SL_E_USAGE
                ? rc
-               : sl_fail(err, rc,
-                         _("'voice.html' in the film's folder is not your page for verifying "
-                           "signatures: remove it, so that Safelight can write your page there"));
+               : sl_fail_as(
+                     err, rc, SL_TAG("file-exists", .file = "voice.html"),
+                     _("'voice.html' in the film's folder is not your page for verifying "
+                       "signatures: remove it, so that Safelight can write your page there"));
 }
 
 static sl_rc matches_folder_signers_file(void *ctx, const struct sl_signers_state *signers_state,
@@ -266,7 +255,7 @@ static sl_rc write_handover_signatures(struct release_builder *builder, struct s
     SL_TRY(sl_sign_collect_old_trustees_signatures(&builder->collector, path, builder->job->dry_run,
                                                    &handover, err));
     if (handover.signers < handover.need)
-        sl_warn(builder->folder.sl, NULL,
+        sl_warn(builder->folder.sl, SL_TAG("handover-unsigned"),
                 _("only %u of the %u previous trustees needed have signed the new signers file: "
                   "people who have the old one cannot verify this film yet"),
                 handover.signers, handover.need);
@@ -295,7 +284,8 @@ static sl_rc write_verification_aids(struct release_builder *builder, struct sl_
     sl_rc rc = write_generated_release_file(
         builder, "VOICE.txt", sl_buf_view(&builder->collector.signers_state.file), err);
     if (rc == SL_E_USAGE)
-        return sl_fail(err, rc, _("'VOICE.txt' is not the film-makers' signers file: remove it"));
+        return sl_fail_as(err, rc, SL_TAG("file-exists", .file = "VOICE.txt"),
+                          _("'VOICE.txt' is not the film-makers' signers file: remove it"));
     SL_TRY(rc);
     SL_TRY(write_verification_page(builder, err));
     rc = write_generated_release_file(builder, "READ-ME.txt", sl_release_read_me_text(), err);
@@ -318,7 +308,9 @@ static sl_rc report_private_name(const struct release_builder *builder, const ch
                          "without it, or add --although to continue anyway"),
                        path, sl_printable(search->found->name).text,
                        (unsigned long long)search->offset, search->found->description);
-    sl_warn(builder->folder.sl, NULL,
+    sl_warn(builder->folder.sl,
+            SL_TAG("release-reveals-name", .file = path,
+                   .name = sl_printable(search->found->name).text),
             _("'%s' contains '%s' at byte %llu: %s; publishing the file reveals this name"), path,
             sl_printable(search->found->name).text, (unsigned long long)search->offset,
             search->found->description);
@@ -341,7 +333,8 @@ static sl_rc check_path_for_private_names(const struct release_builder *builder,
                          "  publishing the file would reveal this name: rename the file, or add "
                          "--although to continue anyway"),
                        path, sl_printable(found->name).text, found->description);
-    sl_warn(builder->folder.sl, NULL,
+    sl_warn(builder->folder.sl,
+            SL_TAG("release-reveals-name", .file = path, .name = sl_printable(found->name).text),
             _("the file name '%s' contains '%s': %s; publishing the file reveals this name"), path,
             sl_printable(found->name).text, found->description);
     return SL_OK;
@@ -364,12 +357,24 @@ static void try_round_mtime(struct release_builder *builder, const char *path)
             cause.text);
 }
 
-static bool is_generated_release_file(const struct release_builder *builder, const char *path)
+static const struct sl_release_file *find_extra_file(const struct release_builder *builder,
+                                                     const char *path)
 {
     for (unsigned i = 0; i < builder->extra_count; i++)
-        if (strcmp(builder->extra_files[i], path) == 0)
-            return true;
-    return false;
+        if (strcmp(builder->extra_files[i].path, path) == 0)
+            return &builder->extra_files[i];
+    return NULL;
+}
+
+/* A dry run writes no extra files, but its list must be the one that would be signed. */
+static sl_rc list_unwritten_extra_files(struct release_builder *builder, struct sl_err *err)
+{
+    const struct stat regular = { .st_mode = S_IFREG };
+
+    for (unsigned i = 0; i < builder->extra_count; i++)
+        if (sl_release_find_file(builder->list, builder->extra_files[i].path) == NULL)
+            SL_TRY(add_file_to_release_list(builder, builder->extra_files[i].path, &regular, err));
+    return SL_OK;
 }
 
 static sl_rc prepare_film_files(struct release_builder *builder, struct sl_err *err)
@@ -377,11 +382,15 @@ static sl_rc prepare_film_files(struct release_builder *builder, struct sl_err *
     for (size_t i = 0; i < builder->list->file_count; i++) {
         struct sl_release_file *f = &builder->list->files[i];
         struct sl_release_folder_search search = { .private_names = &builder->private_names };
-        if (!is_generated_release_file(builder, f->path))
+        const struct sl_release_file *extra = find_extra_file(builder, f->path);
+        if (extra != NULL && builder->job->dry_run) {
+            *f = *extra;
+            continue;
+        }
+        if (extra == NULL)
             SL_TRY(check_path_for_private_names(builder, f->path, err));
-        SL_TRY(sl_release_folder_scan_file(
-            &builder->folder, f->path, is_generated_release_file(builder, f->path) ? NULL : &search,
-            f->sha256, err));
+        SL_TRY(sl_release_folder_scan_file(&builder->folder, f->path,
+                                           extra != NULL ? NULL : &search, f->sha256, err));
         SL_TRY(report_private_name(builder, f->path, &search, err));
         try_round_mtime(builder, f->path);
     }
@@ -403,13 +412,25 @@ static sl_rc write_release_list(struct release_builder *builder, struct sl_err *
     return SL_OK;
 }
 
+static sl_rc check_list_is_expected(const struct release_builder *builder, struct sl_err *err)
+{
+    char sha256[2 * SL_SHA256_BYTES + 1];
+
+    sl_letter_sha256_hex(sl_buf_view(&builder->text), sha256);
+    if (builder->options->expect == NULL || strcmp(builder->options->expect, sha256) == 0)
+        return SL_OK;
+    return sl_fail_as(err, SL_E_REFUSED, SL_TAG("release-not-as-shown"),
+                      _("nobody was asked: the list of the film's files is not the expected one"));
+}
+
 static sl_rc hash_files_into_new_release_list(struct release_builder *builder, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) trial_text = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
 
-    SL_TRY(set_film_details(builder->list, builder->job, err));
+    SL_TRY(sl_release_details_set(builder->list, builder->job, err));
     SL_TRY(write_verification_aids(builder, err));
     SL_TRY(sl_release_folder_walk(&builder->folder, add_file_to_release_list, builder, err));
+    SL_TRY(list_unwritten_extra_files(builder, err));
     qsort(builder->list->files, builder->list->file_count, sizeof *builder->list->files,
           compare_files_by_path);
     /* Encoding the list now finds errors in it before hours are spent reading the files. */
@@ -417,6 +438,7 @@ static sl_rc hash_files_into_new_release_list(struct release_builder *builder, s
     SL_TRY(collect_private_names(&builder->collector, builder->job, &builder->private_names, err));
     SL_TRY(prepare_film_files(builder, err));
     SL_TRY(sl_release_write(builder->list, &builder->text, err));
+    SL_TRY(check_list_is_expected(builder, err));
     return builder->job->dry_run || builder->job->if_silent > 0 ? SL_OK
                                                                 : write_release_list(builder, err);
 }
@@ -450,7 +472,7 @@ static sl_rc load_existing_release_list(struct release_builder *builder, struct 
                          "than this command gives. %s"),
                        RESTART_HINT);
     builder->folder.list_was_read = true;
-    return SL_OK;
+    return check_list_is_expected(builder, err);
 }
 
 static sl_rc refuse_unlisted_file(void *ctx, const char *path, const struct stat *st,
@@ -460,14 +482,14 @@ static sl_rc refuse_unlisted_file(void *ctx, const char *path, const struct stat
 
     if (sl_release_find_file(builder->list, path) != NULL || skip_if_not_film(builder, path, st))
         return SL_OK;
-    return sl_fail(
-        err, SL_E_REFUSED,
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("release-file-added", .file = sl_printable(path).text),
         _("'%s' was added after RELEASE.txt was written, and would not be signed: remove it. %s"),
         sl_printable(path).text, RESTART_HINT);
 }
 
 /* Until enough trustees have signed, `hash_all` is false. Then only the files that were written
- * since the list was made are hashed: their times are no longer midnight. */
+ * since the list was made are hashed. */
 static sl_rc verify_files_unchanged(struct release_builder *builder, bool hash_all,
                                     struct sl_err *err)
 {
@@ -482,16 +504,16 @@ static sl_rc verify_files_unchanged(struct release_builder *builder, bool hash_a
     progress->all_files = hash_all ? builder->list->file_count : 0;
     for (size_t i = 0; i < builder->list->file_count; i++) {
         const struct sl_release_file *f = &builder->list->files[i];
-        if (!hash_all && sl_release_folder_mtime_is_rounded(&builder->folder, f->path))
+        if (!hash_all && sl_release_folder_file_seems_unchanged(&builder->folder, f->path))
             continue;
         sl_rc rc = sl_release_folder_scan_file(&builder->folder, f->path, NULL, actual, err);
         if (rc != SL_OK && rc != SL_E_MISSING)
             return rc;
         if (rc != SL_OK || !sl_constant_time_equal(actual, f->sha256, sizeof actual))
-            return sl_fail(err, SL_E_REFUSED,
-                           rc == SL_OK ? _("%s changed after RELEASE.txt was written. %s")
-                                       : _("%s disappeared after RELEASE.txt was written. %s"),
-                           f->path, RESTART_HINT);
+            return sl_fail_as(err, SL_E_REFUSED, SL_TAG("release-file-changed", .file = f->path),
+                              rc == SL_OK ? _("%s changed after RELEASE.txt was written. %s")
+                                          : _("%s disappeared after RELEASE.txt was written. %s"),
+                              f->path, RESTART_HINT);
     }
     return SL_OK;
 }
@@ -510,12 +532,13 @@ static sl_rc check_waiting_period_allowed(const struct release_builder *builder,
     if (collector->journal != NULL &&
         sl_sign_text_is_requested(collector->prod.vault, collector->journal,
                                   sl_buf_view(&builder->text), &requested_by_me))
-        return sl_fail(err, SL_E_USAGE,
-                       _("the trustees have already been asked to sign this release, and its "
-                         "waiting time cannot be changed\n"
-                         "  to collect their signatures, run this without --if-silent\n"
-                         "  to start again, remove RELEASE.txt and give this version of the film "
-                         "another name: --cut"));
+        return sl_fail_as(
+            err, SL_E_USAGE, SL_TAG("release-already-asked"),
+            _("the trustees have already been asked to sign this release, and its "
+              "waiting time cannot be changed\n"
+              "  to collect their signatures, run this without --if-silent\n"
+              "  to start again, remove RELEASE.txt and give this version of the film "
+              "another name: --cut"));
     if (builder->folder.list_was_read)
         return sl_fail(
             err, SL_E_USAGE,
@@ -532,6 +555,7 @@ static sl_rc request_release_signatures(struct release_builder *builder, struct 
                                                 .wait_days = (uint16_t)builder->job->if_silent,
                                                 .text = sl_buf_view(&builder->text) },
                                       .path = result->text,
+                                      .options = *builder->options,
                                       .dry_run = builder->job->dry_run };
 
     SL_TRY(sl_release_folder_path(&builder->folder, SL_RELEASE_LIST_FILE, result->text, err));
@@ -542,12 +566,13 @@ static sl_rc request_release_signatures(struct release_builder *builder, struct 
     sl_rc rc = sl_sign_require_signatures(&builder->collector, &args, result, err);
     /* VOICE-14: replaced trustees sign no more releases, so waiting for them is useless. */
     if (rc == SL_E_RETRY && builder->by_former_trustees)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("new trustees sign for the film-makers now, and only %u of the %u "
-                         "previous trustees needed had signed this release\n"
-                         "  to ask the new ones, remove RELEASE.txt, the signers file (VOICE.txt), "
-                         "their .sig files and voice.html"),
-                       result->signers, result->need);
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("release-trustees-replaced"),
+            _("new trustees sign for the film-makers now, and only %u of the %u "
+              "previous trustees needed had signed this release\n"
+              "  to ask the new ones, remove RELEASE.txt, the signers file (VOICE.txt), "
+              "their .sig files and voice.html"),
+            result->signers, result->need);
     /* Anybody who finds RELEASE.txt can request its signatures without a waiting period. So with
      * --if-silent it is written only after the keepers have the request. */
     if (builder->job->if_silent > 0 && !builder->job->dry_run && (result->asked || rc == SL_OK))
@@ -601,7 +626,17 @@ static sl_rc make_release(struct release_builder *builder, struct sl_err *err)
 sl_rc sl_make_release(struct sl *sl, const struct sl_release_make *job, struct sl_release_made *ret,
                       struct sl_err *err)
 {
-    struct release_builder builder = { .job = job,
+    return sl_make_release_with(sl, job, &(struct sl_sign_options){ 0 }, ret, err);
+}
+
+sl_rc sl_make_release_with(struct sl *sl, const struct sl_release_make *job,
+                           const struct sl_sign_options *options, struct sl_release_made *ret,
+                           struct sl_err *err)
+{
+    struct sl_release_make completed_job = *job;
+    struct sl_release_details details;
+    struct release_builder builder = { .job = &completed_job,
+                                       .options = options,
                                        .ret = ret,
                                        .text = sl_buf_upto(SL_LETTER_BUFFER_SIZE) };
 
@@ -610,6 +645,8 @@ sl_rc sl_make_release(struct sl *sl, const struct sl_release_make *job, struct s
     sl_rc rc = sl_release_folder_open(sl, job->folder, "release make", &builder.folder, err);
     if (rc == SL_OK)
         rc = sl_sign_collector_open(sl, &job->at, &builder.collector, err);
+    if (rc == SL_OK && options->details != NULL)
+        rc = sl_release_details_read(sl, options->details, &details, &completed_job, err);
     if (rc == SL_OK)
         rc = make_release(&builder, err);
     ret->bytes = builder.folder.progress.done_bytes;

@@ -13,6 +13,7 @@
 #include "base/utf8.h"
 #include "context/files.h"
 #include "publish/letter_files.h"
+#include "publish/release_details.h"
 #include "publish/sign_text.h"
 #include "publish/signature_files.h"
 #include "signing/withdrawal.h"
@@ -112,6 +113,7 @@ sl_rc sl_release_withdrawal_find_votes(struct sl_release_folder *folder,
 /* state of a command that withdraws a release, or objects to a withdrawal */
 struct withdrawal_run {
     const struct sl_release_against *job;
+    const struct sl_sign_options *options;
     struct sl_release_folder folder;
     struct sl_sign_collector collector;
     struct sl_withdrawal fields;
@@ -219,14 +221,16 @@ static sl_rc request_withdrawal(struct withdrawal_run *run, struct sl_said_lette
                                                 .text = sl_buf_view(&run->text) },
                                       .path = ret->text,
                                       .objectors = votes.objection,
+                                      .options = *run->options,
                                       .dry_run = run->job->dry_run };
     sl_letter_sha256_hex(args.body.text, ret->sha256);
     if (!sl_withdrawal_count_signatures(signers_file->need, signers_file->present, votes.objection)
              .is_valid)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("this film can no longer be withdrawn: %d of the trustees objected, and "
-                         "too few are left to sign the withdrawal of its release"),
-                       __builtin_popcount(votes.objection));
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("release-is-final"),
+            _("this film can no longer be withdrawn: %d of the trustees objected, and "
+              "too few are left to sign the withdrawal of its release"),
+            __builtin_popcount(votes.objection));
     return sl_sign_require_signatures(&run->collector, &args, ret, err);
 }
 
@@ -285,11 +289,16 @@ static sl_rc sign_objection(struct withdrawal_run *run, struct sl_said_letter *r
 /* ---- running the commands that withdraw a release or object to a withdrawal ---- */
 
 static sl_rc run_withdrawal_action(struct sl *sl, const struct sl_release_against *job,
+                                   const struct sl_sign_options *options,
                                    sl_rc (*action)(struct withdrawal_run *run,
                                                    struct sl_said_letter *ret, struct sl_err *err),
                                    struct sl_said_letter *ret, struct sl_err *err)
 {
-    struct withdrawal_run run = { .job = job, .text = sl_buf_upto(SL_LETTER_BUFFER_SIZE) };
+    struct sl_release_against completed_job = *job;
+    char reason[SL_RELEASE_VALUE_MAX + 1];
+    struct withdrawal_run run = { .job = &completed_job,
+                                  .options = options,
+                                  .text = sl_buf_upto(SL_LETTER_BUFFER_SIZE) };
 
     *ret = (struct sl_said_letter){ 0 };
     sl_rc rc = sl_release_folder_open(sl, job->folder, "release", &run.folder, err);
@@ -299,6 +308,10 @@ static sl_rc run_withdrawal_action(struct sl *sl, const struct sl_release_agains
         rc = sl_sign_collector_open(sl, &job->at, &run.collector, err);
     if (rc == SL_OK)
         rc = sl_sign_select_signers_file(&run.collector, is_release_signed_by, &run, err);
+    if (rc == SL_OK && options->details != NULL) {
+        rc = sl_release_details_read_reason(sl, options->details, reason, err);
+        completed_job.reason = reason;
+    }
     if (rc == SL_OK)
         rc = action(&run, ret, err);
     sl_buf_clear(&run.text);
@@ -310,11 +323,18 @@ static sl_rc run_withdrawal_action(struct sl *sl, const struct sl_release_agains
 sl_rc sl_withdraw_release(struct sl *sl, const struct sl_release_against *job,
                           struct sl_said_letter *ret, struct sl_err *err)
 {
-    return run_withdrawal_action(sl, job, request_withdrawal, ret, err);
+    return sl_withdraw_release_with(sl, job, &(struct sl_sign_options){ 0 }, ret, err);
+}
+
+sl_rc sl_withdraw_release_with(struct sl *sl, const struct sl_release_against *job,
+                               const struct sl_sign_options *options, struct sl_said_letter *ret,
+                               struct sl_err *err)
+{
+    return run_withdrawal_action(sl, job, options, request_withdrawal, ret, err);
 }
 
 sl_rc sl_object_release(struct sl *sl, const struct sl_release_against *job,
                         struct sl_said_letter *ret, struct sl_err *err)
 {
-    return run_withdrawal_action(sl, job, sign_objection, ret, err);
+    return run_withdrawal_action(sl, job, &(struct sl_sign_options){ 0 }, sign_objection, ret, err);
 }

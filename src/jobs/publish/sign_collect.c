@@ -7,12 +7,17 @@
 
 #include "base/message.h"
 #include "context/files.h"
+#include "context/stream.h"
 #include "format/signing_bodies.h"
 #include "members/signers_state.h"
 #include "members/trusted_entries.h"
 #include "publish/letter_files.h"
 #include "publish/sign_text.h"
+#include "signing/signature_search.h"
 #include "signing/withdrawal.h"
+#include "text/text.h"
+
+#define RECEIVED_FILE_MAX (4u << 20) /* A saved mail may quote the text and its attachments. */
 
 void sl_sign_collector_clear(struct sl_sign_collector *collector)
 {
@@ -46,9 +51,9 @@ sl_rc sl_sign_text_send_request(struct sl *sl, struct sl_production *prod,
     struct sl_entry_content content = { .kind = SL_ENTRY_TEXT, .recipients = recipients };
 
     if (j != NULL && sl_production_is_own_key_revoked(prod->vault, j))
-        return sl_fail(err, SL_E_REFUSED,
-                       _("the administrator revoked the key of this key folder, so no trustee "
-                         "would see the text that you want them to sign"));
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("key-revoked"),
+                          _("the administrator revoked the key of this key folder, so no trustee "
+                            "would see the text that you want them to sign"));
     if (request->purpose == SL_TEXT_SIGNERS)
         fields.signers_file = request->text;
     sl_sha256_of(request->text, fields.text_hash);
@@ -92,11 +97,38 @@ static sl_rc tally_signature_file(struct sl_sign_collector *collector, struct sl
         signatures->refused_mask &= ~(1u << number);
         return SL_OK;
     }
-    sl_warn(collector->sl, NULL,
+    sl_warn(collector->sl, SL_TAG("signature-ignored", .file = sl_printable(path).text),
             _("'%s' is not a signature of this text by trustee '%s': it is left unchanged, and "
               "does not count"),
             sl_printable(path).text, collector->signers_state.trustees[number - 1].alias);
     signatures->signed_mask &= ~(1u << number);
+    return SL_OK;
+}
+
+/* Recognises signatures by their content, because messengers and browsers rename files. */
+static sl_rc tally_received_file(struct sl_sign_collector *collector,
+                                 const struct sl_sign_text_args *args,
+                                 struct sl_signers_tally *signatures, struct sl_err *err)
+{
+    SL_AUTO_CLEAR(buf) file = sl_buf_upto(RECEIVED_FILE_MAX);
+    struct sl_ssh_signature found[SL_TRUSTEES_MAX];
+    size_t count = 0, valid = 0;
+
+    SL_TRY(sl_file_read(collector->sl, args->options.signature, _("signature"), &file, err));
+    SL_TRY(sl_text_find_signatures(sl_buf_view(&file), found, SL_TRUSTEES_MAX, &count, err));
+    for (size_t i = 0; i < count; i++) {
+        unsigned number = sl_signature_signer_number(&collector->signers_state.parsed, &found[i]);
+        if (number == 0 || !sl_ssh_sign_verify(&found[i], args->body.text))
+            continue;
+        signatures->signatures[number - 1] = found[i];
+        signatures->signed_mask |= 1u << number;
+        signatures->refused_mask &= ~(1u << number);
+        valid++;
+    }
+    if (valid == 0)
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("no-signature"),
+                          _("'%s' contains no trustee's signature of this text"),
+                          sl_printable(args->options.signature).text);
     return SL_OK;
 }
 
@@ -110,6 +142,8 @@ static sl_rc collect_signatures(struct sl_sign_collector *collector,
         SL_TRY(sl_signers_collect_signatures(collector->journal, &collector->signers_state.quorum,
                                              &collector->signers_state.parsed, args->body.text,
                                              signatures, err));
+    if (args->options.signature != NULL)
+        SL_TRY(tally_received_file(collector, args, signatures, err));
     for (unsigned i = 1; i <= collector->signers_state.quorum.count; i++) {
         bool exists = false;
         SL_TRY(sl_letter_signature_path(args->path, i, path, err));
@@ -160,12 +194,12 @@ sl_rc sl_sign_collector_open(struct sl *sl, const struct sl_home_at *at,
     if (ret->signers_state.parsed.count > 0)
         return SL_OK;
     if (ret->signers_state.ambiguous.count > 0)
-        return sl_fail(err, SL_E_REFUSED,
-                       _("there are several signers files in the journal, and Safelight cannot "
-                         "tell which is genuine: get the right one as a file, and import it: "
-                         "safelight signers --in VOICE.txt"));
-    return sl_fail(
-        err, SL_E_REFUSED,
+        return sl_fail_as(err, SL_E_REFUSED, SL_TAG("signers-doubtful"),
+                          _("there are several signers files in the journal, and Safelight cannot "
+                            "tell which is genuine: get the right one as a file, and import it: "
+                            "safelight signers --in VOICE.txt"));
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("no-signers-file"),
         _("the film-makers have no signers file yet, so nobody could verify this signature\n"
           "  the administrator creates it once: safelight signers --out DIR"));
 }
@@ -178,12 +212,15 @@ sl_rc sl_sign_obtain_signatures(struct sl_sign_collector *collector,
 
     SL_TRY(collect_signatures(collector, args, &signatures, err));
     fill_signature_result(collector, args, &signatures, ret);
+    bool by_me = false;
+    bool requested = sl_sign_text_is_requested(collector->prod.vault, collector->journal,
+                                               args->body.text, &by_me);
+    if (args->options.text != NULL)
+        args->options.text(args->options.who, (const char *)args->body.text.at, args->body.text.len,
+                           requested);
     if (ret->signers >= ret->need)
         return SL_OK;
-    if (collector->journal != NULL) {
-        bool by_me = false;
-        bool requested = sl_sign_text_is_requested(collector->prod.vault, collector->journal,
-                                                   args->body.text, &by_me);
+    if (collector->journal != NULL && !args->options.collect) {
         if (!by_me && !args->dry_run)
             SL_TRY(sl_sign_text_send_request(collector->sl, &collector->prod, collector->journal,
                                              &args->body, &collector->signers_state, err));
@@ -191,8 +228,8 @@ sl_rc sl_sign_obtain_signatures(struct sl_sign_collector *collector,
         if (ret->asked)
             return SL_OK;
     }
-    return sl_fail(
-        err, SL_E_RETRY,
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("waiting-for-trustees"),
         _("%u of the %u trustees needed have signed\n"
           "  run this again when more have signed, or put their signature files next to the text"),
         ret->signers, ret->need);
@@ -207,16 +244,17 @@ sl_rc sl_sign_require_signatures(struct sl_sign_collector *collector,
     if (rc != SL_OK || ret->signers >= ret->need || args->dry_run)
         return rc;
     if (args->body.wait_days > 0)
-        return sl_fail(err, SL_E_RETRY,
-                       _("the trustees have the text, and are asked to sign it after %u days "
-                         "without a check-in from you\n"
-                         "  offload the finished film, so that others can restore and publish it "
-                         "without you: safelight offload"),
-                       args->body.wait_days);
-    return sl_fail(err, SL_E_RETRY,
-                   _("the trustees have been asked to sign the text: %u of %u are needed\n"
-                     "  run this again when they have signed"),
-                   ret->need, ret->trustees);
+        return sl_fail_as(
+            err, SL_E_RETRY, SL_TAG("waiting-for-trustees"),
+            _("the trustees have the text, and are asked to sign it after %u days "
+              "without a check-in from you\n"
+              "  offload the finished film, so that others can restore and publish it "
+              "without you: safelight offload"),
+            args->body.wait_days);
+    return sl_fail_as(err, SL_E_RETRY, SL_TAG("waiting-for-trustees"),
+                      _("the trustees have been asked to sign the text: %u of %u are needed\n"
+                        "  run this again when they have signed"),
+                      ret->need, ret->trustees);
 }
 
 /* ---- signers files of previous trustees ---- */
@@ -274,19 +312,26 @@ sl_rc sl_sign_collect_old_trustees_signatures(struct sl_sign_collector *collecto
 /* ---- the `sign` command ---- */
 
 sl_rc sl_sign_letter_as_filmmakers(struct sl *sl, const struct sl_say *job,
+                                   const struct sl_sign_options *options,
                                    struct sl_said_letter *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
     SL_AUTO_CLEAR(sign_collector) collector = { 0 };
     bool exists = false;
 
+    /* On standard input, the passphrase precedes the text. */
+    const bool key_first = sl_stream_is_stdio_path(job->text) && job->out != NULL;
+    if (key_first)
+        SL_TRY(sl_sign_collector_open(sl, &job->at, &collector, err));
     SL_TRY(sl_letter_read_for_signing(sl, job, &letter, ret->text, err));
     sl_letter_sha256_hex(sl_buf_view(&letter), ret->sha256);
-    SL_TRY(sl_sign_collector_open(sl, &job->at, &collector, err));
+    if (!key_first)
+        SL_TRY(sl_sign_collector_open(sl, &job->at, &collector, err));
     const struct sl_sign_text_args args = { .body = { .purpose = SL_TEXT_LETTER,
                                                       .text = sl_buf_view(&letter) },
                                             .path = ret->text,
-                                            .dry_run = job->dry_run };
+                                            .dry_run = job->dry_run,
+                                            .options = *options };
     if (job->out != NULL && !job->dry_run)
         SL_TRY(sl_letter_create_file_unless_identical(sl, job->out, sl_buf_view(&letter), &exists,
                                                       err));

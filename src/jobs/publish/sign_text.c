@@ -11,6 +11,7 @@
 #include "context/files.h"
 #include "context/library_state.h"
 #include "context/production.h"
+#include "context/stream.h"
 #include "home/issued_pages.h"
 #include "home/keys.h"
 #include "members/identity.h"
@@ -20,14 +21,19 @@
 #include "signing/signers.h"
 
 /* ---- the personal signing key, which does not speak for a film ---- */
-/* Opens the key folder, loads its person, and derives their personal signing key (VOICE-7). The
- * caller owns all three. */
-static sl_rc load_personal_signing_key(struct sl *sl, const struct sl_home_at *at,
-                                       struct sl_home **home, struct sl_identity *me,
-                                       struct sl_sign_key *ret, struct sl_err *err)
+
+/* Opens the key folder, and loads its person. The caller owns both. */
+static sl_rc load_person(struct sl *sl, const struct sl_home_at *at, struct sl_home **home,
+                         struct sl_identity *me, struct sl_err *err)
 {
     SL_TRY(sl_identity_open_home(sl, at, false, home, err));
-    SL_TRY(sl_home_identity_load(*home, &at->from, &me->passphrase, &me->person, err));
+    return sl_home_identity_load(*home, &at->from, &me->passphrase, &me->person, err);
+}
+
+/* The personal signing key belongs to no production (VOICE-7). The caller frees ret->bytes. */
+static sl_rc derive_personal_key(const struct sl_identity *me, struct sl_sign_key *ret,
+                                 struct sl_err *err)
+{
     return sl_signers_derive_signing_key(me->person, (struct sl_view){ 0 }, ret, err);
 }
 
@@ -35,6 +41,7 @@ static sl_rc load_personal_signing_key(struct sl *sl, const struct sl_home_at *a
 
 /* Signs a letter immediately, because a personal signature needs no trustees. */
 static sl_rc sign_with_personal_key(struct sl *sl, const struct sl_say *job,
+                                    const struct sl_sign_options *options,
                                     struct sl_said_letter *ret, struct sl_err *err)
 {
     SL_AUTO_CLEAR(buf) letter = sl_buf_upto(SL_LETTER_BUFFER_SIZE);
@@ -43,9 +50,17 @@ static sl_rc sign_with_personal_key(struct sl *sl, const struct sl_say *job,
     struct sl_sign_key key = { 0 };
     struct sl_ssh_signature signature;
 
+    /* On standard input, the passphrase precedes the text. */
+    const bool key_first = sl_stream_is_stdio_path(job->text) && job->out != NULL;
+    if (key_first)
+        SL_TRY(load_person(sl, &job->at, &home, &me, err));
     SL_TRY(sl_letter_read_for_signing(sl, job, &letter, ret->text, err));
     sl_letter_sha256_hex(sl_buf_view(&letter), ret->sha256);
-    SL_TRY(load_personal_signing_key(sl, &job->at, &home, &me, &key, err));
+    if (!key_first)
+        SL_TRY(load_person(sl, &job->at, &home, &me, err));
+    if (options->text != NULL)
+        options->text(options->who, (const char *)letter.at, letter.len, false);
+    SL_TRY(derive_personal_key(&me, &key, err));
     sl_ssh_sign(&key, sl_buf_view(&letter), &signature);
     sl_secret_free(key.bytes);
     SL_TRY(sl_letter_signature_path(ret->text, 1, ret->signature, err));
@@ -72,7 +87,8 @@ static sl_rc build_personal_signers_file(struct sl *sl, const struct sl_voice_ge
     };
     struct sl_sign_key key = { 0 };
 
-    SL_TRY(load_personal_signing_key(sl, &job->at, &home, &me, &key, err));
+    SL_TRY(load_person(sl, &job->at, &home, &me, err));
+    SL_TRY(derive_personal_key(&me, &key, err));
     sl_sign_get_public_key(&key, signers.keys[0]);
     sl_secret_free(key.bytes);
     SL_TRY(sl_signers_file_write(&signers, ret, err));
@@ -83,9 +99,16 @@ static sl_rc build_personal_signers_file(struct sl *sl, const struct sl_voice_ge
 sl_rc sl_say_letter(struct sl *sl, const struct sl_say *job, struct sl_said_letter *ret,
                     struct sl_err *err)
 {
+    return sl_say_letter_with(sl, job, &(struct sl_sign_options){ 0 }, ret, err);
+}
+
+sl_rc sl_say_letter_with(struct sl *sl, const struct sl_say *job,
+                         const struct sl_sign_options *options, struct sl_said_letter *ret,
+                         struct sl_err *err)
+{
     *ret = (struct sl_said_letter){ 0 };
-    return job->mine ? sign_with_personal_key(sl, job, ret, err)
-                     : sl_sign_letter_as_filmmakers(sl, job, ret, err);
+    return job->mine ? sign_with_personal_key(sl, job, options, ret, err)
+                     : sl_sign_letter_as_filmmakers(sl, job, options, ret, err);
 }
 
 static sl_rc check_signers_args(const struct sl_voice_get *job, struct sl_voice_got *ret,
@@ -155,12 +178,13 @@ static sl_rc require_handover_signatures(struct sl_sign_collector *collector,
     ret->before_signers = handover.signers;
     if (handover.signers >= handover.need)
         return SL_OK;
-    return sl_fail(err, SL_E_RETRY,
-                   _("only %u of the %u previous trustees needed have signed the new signers file: "
-                     "people who have the old one cannot verify the new one yet\n"
-                     "  each previous trustee signs the new file with: safelight approve %.*s; "
-                     "then run this again"),
-                   handover.signers, handover.need, SL_REQUEST_ID_SHOW, ret->sha256);
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("handover-unsigned"),
+        _("only %u of the %u previous trustees needed have signed the new signers file: "
+          "people who have the old one cannot verify the new one yet\n"
+          "  each previous trustee signs the new file with: safelight approve %.*s; "
+          "then run this again"),
+        handover.signers, handover.need, SL_REQUEST_ID_SHOW, ret->sha256);
 }
 
 /* Implements `signers`: exports the signers file and its verification page, or imports the file. */

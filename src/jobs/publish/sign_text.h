@@ -5,11 +5,14 @@
  */
 #pragma once
 
+#include <safelight/publish.h>
+
 #include "context/production.h"
 #include "format/signing_bodies.h"
 #include "members/signers_state.h"
 
 sl_rc sl_sign_letter_as_filmmakers(struct sl *sl, const struct sl_say *job,
+                                   const struct sl_sign_options *options,
                                    struct sl_said_letter *ret, struct sl_err *err);
 /* Appends the page that accompanies a signers file, if job->out is set. It is the page that this
  * home distributed before, even if a newer program would build a different one. Otherwise a new
@@ -64,6 +67,7 @@ struct sl_sign_text_args {
     const char *path;   /* the text's file; signatures are collected next to it */
     uint32_t objectors; /* for a withdrawal, bit i: trustee i has objected */
     bool dry_run;
+    struct sl_sign_options options;
 };
 /* Collects the signatures. If there are too few and this person has not asked yet, asks the
  * trustees. Returns SL_OK if enough have signed, or if this run was the first to ask (ret->asked).

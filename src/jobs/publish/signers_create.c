@@ -68,8 +68,8 @@ static sl_rc choose_signing_keys(const struct sl_signers_state *signers_state,
     format_trustee_names(signers_state, sl_signers_find_key_conflicts(signers_state, v, j, signers),
                          names, sizeof names);
     if (names[0] != '\0')
-        return sl_fail(
-            err, SL_E_REFUSED,
+        return sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("signing-key-doubtful", .others = names + 1),
             _("these trustees announced several signing keys, or the same one as another "
               "trustee:%s\n"
               "  a trustee's key folder may have been stolen: call them\n"
@@ -79,13 +79,14 @@ static sl_rc choose_signing_keys(const struct sl_signers_state *signers_state,
     format_trustee_names(signers_state, ~(signers->present | omitted), names, sizeof names);
     if (names[0] == '\0')
         return SL_OK;
-    return sl_fail(err, SL_E_REFUSED,
-                   _("the signers file cannot be made, because these trustees have not announced "
-                     "their signing keys:%s\n"
-                     "  each announces it with their next command that writes to the journal, or "
-                     "with: safelight trustee voice\n"
-                     "  to leave a trustee out permanently: --without NAME"),
-                   names);
+    return sl_fail_as(
+        err, SL_E_REFUSED, SL_TAG("signing-key-missing", .others = names + 1),
+        _("the signers file cannot be made, because these trustees have not announced "
+          "their signing keys:%s\n"
+          "  each announces it with their next command that writes to the journal, or "
+          "with: safelight trustee voice\n"
+          "  to leave a trustee out permanently: --without NAME"),
+        names);
 }
 
 static sl_rc issue_signers_file(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
@@ -120,8 +121,8 @@ static sl_rc issue_signers_file(struct sl *sl, struct sl_production *prod, struc
     SL_TRY(sl_buf_put(&signers_state->file, sl_buf_view(&file), err));
     if (rc != SL_OK || valid_at_once || job->dry_run)
         return rc;
-    return sl_fail(
-        err, SL_E_RETRY,
+    return sl_fail_as(
+        err, SL_E_RETRY, SL_TAG("waiting-for-trustees"),
         is_first_quorum
             ? _("the administrator has not created a signers file, so this one becomes valid "
                 "when %u of the trustees in it have signed it\n"
@@ -189,10 +190,11 @@ static sl_rc ensure_signers_file(struct sl_sign_collector *collector,
             sl_fail(err, SL_E_RETRY,
                     _("this key folder does not have the signers file yet, and no keeper answers"));
     else if (signers_state->ambiguous.count > 0)
-        rc = sl_fail(err, SL_E_REFUSED,
-                     _("there are several signers files in the journal, and Safelight cannot tell "
-                       "which is genuine: get the right one as a file, and import it: safelight "
-                       "signers --in VOICE.txt"));
+        rc = sl_fail_as(
+            err, SL_E_REFUSED, SL_TAG("signers-doubtful"),
+            _("there are several signers files in the journal, and Safelight cannot tell "
+              "which is genuine: get the right one as a file, and import it: safelight "
+              "signers --in VOICE.txt"));
     else if (signers_state->parsed.count == 0)
         rc = issue_signers_file(collector->sl, &collector->prod, collector->journal, job,
                                 signers_state, ret, err);

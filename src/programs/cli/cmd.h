@@ -194,9 +194,6 @@ void sl_cli_show_which_trustees_signed(struct sl_cli *c, const struct sl_said_le
  * a signed text. */
 sl_rc sl_cli_release_check(struct sl_cli *c, const struct sl_release_check *job,
                            struct sl_err *err);
-sl_rc sl_cli_release_make(struct sl_cli *c, struct sl_release_make *job, struct sl_err *err);
-sl_rc sl_cli_release_withdraw_or_object(struct sl_cli *c, const struct sl_release_against *job,
-                                        bool is_objection, struct sl_err *err);
 
 /* Reports the result of `entry verify`. `contact_file` is the argument that named one, or NULL. */
 void sl_cli_print_verified_entry(struct sl_cli_out *o, const struct sl_entry_verified *entry,

@@ -7,67 +7,77 @@
 
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/signing.h"
 
 #define SILENT_DAYS_MAX 3650u
 
 const char *sl_cmd_release_help(void)
 {
-    return _("release a film, or verify a signed film or text\n"
-             "\n"
-             "usage: safelight release make DIR --film TITLE --cut TEXT [--contact TEXT]...\n"
-             "                              [--not-before DAY] [--if-silent DAYS] [--although]\n"
-             "                              [--dry-run]\n"
-             "       safelight release check DIR [--voice FILE]\n"
-             "       safelight release check TEXT.txt [--voice FILE]\n"
-             "       safelight release withdraw DIR --reason TEXT [--dry-run]\n"
-             "       safelight release object DIR [--dry-run]\n"
-             "\n"
-             "At a terminal, you are asked for TITLE, TEXT and the reason if you omit them.\n"
-             "This keeps them out of the shell's history.\n"
-             "\n"
-             "make lists every file of DIR in RELEASE.txt and asks the trustees to sign that\n"
-             "list. No footage is copied or sent. Any member can run it again to collect the\n"
-             "signatures: exit 6 while there are too few, 0 when DIR is ready to send. It\n"
-             "reports any file that has changed since the list was made.\n"
-             "\n"
-             "      --film TITLE      the film's title; up to 200 bytes, in any script\n"
-             "      --cut TEXT        the version of the film: \"festival, 168 min\"\n"
-             "      --contact TEXT    a public contact for questions; up to three\n"
-             "      --not-before DAY  earliest date, such as 2027-05-14; not enforced\n"
-             "      --if-silent DAYS  ask for signatures only after you have not checked in\n"
-             "                        for DAYS days. Signing and publishing are still done by\n"
-             "                        people\n"
-             "      --although        continue even if a file's name or contents reveal the\n"
-             "                        name of a person, a keeper, the production or this\n"
-             "                        machine\n"
-             "      --dry-run         read and check everything; write nothing, ask nobody\n"
-             "\n"
-             "check needs no key folder. FILE is the signers file (VOICE.txt) that you\n"
-             "received earlier from someone you know. The contents of a text or a list are not\n"
-             "shown or trusted until it has enough valid signatures. The signatures are next\n"
-             "to it: TEXT.1.sig, TEXT.2.sig, and so on. If email changed the line endings,\n"
-             "check undoes that and tells you.\n"
-             "\n"
-             "Exit 0: signed by the film-makers, and intact. 4: a file differs from what they\n"
-             "signed; get a new copy. 5: not signed by the film-makers. 7: the film has been\n"
-             "withdrawn; or the trustees have been replaced, and you must telephone first; or\n"
-             "you gave no signers file, so the one that came with it was used, which proves\n"
-             "nothing about the sender.\n"
-             "\n"
-             "      --voice FILE      the signers file to verify against\n"
-             "\n"
-             "withdraw asks the trustees to withdraw a released film, and collects their\n"
-             "signatures as make does. It needs as many signatures as the release, plus one\n"
-             "for every trustee who objects. Send WITHDRAWAL.txt and its signatures to\n"
-             "everyone who has the film.\n"
-             "\n"
-             "object signs one trustee's permanent objection to any withdrawal of this film.\n"
-             "Send OBJECTION.txt and your signature with the film, or later. A trustee who has\n"
-             "objected cannot be forced to withdraw the film, because their signature would\n"
-             "not count. With fewer than five trustees, one objection prevents every\n"
-             "withdrawal permanently, even if it is made with a seized key.\n"
-             "\n"
-             "      --reason TEXT     the reason for the withdrawal; it is public\n");
+    return _(
+        "release a film, or verify a signed film or text\n"
+        "\n"
+        "usage: safelight release make DIR --film TITLE --cut TEXT [--contact TEXT]...\n"
+        "                              [--not-before DAY] [--if-silent DAYS] [--although]\n"
+        "                              [--dry-run]\n"
+        "       safelight release check DIR [--voice FILE]\n"
+        "       safelight release check TEXT.txt [--voice FILE]\n"
+        "       safelight release withdraw DIR --reason TEXT [--dry-run]\n"
+        "       safelight release object DIR [--dry-run]\n"
+        "\n"
+        "At a terminal, you are asked for TITLE, TEXT and the reason if you omit them.\n"
+        "This keeps them out of the shell's history.\n"
+        "\n"
+        "make lists every file of DIR in RELEASE.txt and asks the trustees to sign that\n"
+        "list. No footage is copied or sent. Any member can run it again to collect the\n"
+        "signatures: exit 6 while there are too few, 0 when DIR is ready to send. It\n"
+        "reports any file that has changed since the list was made.\n"
+        "\n"
+        "      --film TITLE      the film's title; up to 200 bytes, in any script\n"
+        "      --cut TEXT        the version of the film: \"festival, 168 min\"\n"
+        "      --contact TEXT    a public contact for questions; up to three\n"
+        "      --not-before DAY  earliest date, such as 2027-05-14; not enforced\n"
+        "      --if-silent DAYS  ask for signatures only after you have not checked in\n"
+        "                        for DAYS days. Signing and publishing are still done by\n"
+        "                        people\n"
+        "      --although        continue even if a file's name or contents reveal the\n"
+        "                        name of a person, a keeper, the production or this\n"
+        "                        machine\n"
+        "      --dry-run         read and check everything; write nothing, ask nobody\n"
+        "      --expect SHA256   refuse unless the list is the one that a dry run showed\n"
+        "\n"
+        "make and withdraw also take:\n"
+        "\n"
+        "      --details FILE    read the lines \"# film: \", \"# cut: \" and \"# contact: \",\n"
+        "                        or \"# reason: \", from FILE (- is standard input)\n"
+        "      --collect         only collect signatures; ask nobody\n"
+        "      --signature FILE  add the signatures in FILE, which may be a saved mail\n"
+        "\n"
+        "check needs no key folder. FILE is the signers file (VOICE.txt) that you\n"
+        "received earlier from someone you know. The contents of a text or a list are not\n"
+        "shown or trusted until it has enough valid signatures. The signatures are next\n"
+        "to it: TEXT.1.sig, TEXT.2.sig, and so on. If email changed the line endings,\n"
+        "check undoes that and tells you.\n"
+        "\n"
+        "Exit 0: signed by the film-makers, and intact. 4: a file differs from what they\n"
+        "signed; get a new copy. 5: not signed by the film-makers. 7: the film has been\n"
+        "withdrawn; or the trustees have been replaced, and you must telephone first; or\n"
+        "you gave no signers file, so the one that came with it was used, which proves\n"
+        "nothing about the sender.\n"
+        "\n"
+        "      --voice FILE      the signers file to verify against\n"
+        "\n"
+        "withdraw asks the trustees to withdraw a released film, and collects their\n"
+        "signatures as make does. It needs as many signatures as the release, plus one\n"
+        "for every trustee who objects. Send WITHDRAWAL.txt and its signatures to\n"
+        "everyone who has the film.\n"
+        "\n"
+        "object signs one trustee's permanent objection to any withdrawal of this film.\n"
+        "Send OBJECTION.txt and your signature with the film, or later. A trustee who has\n"
+        "objected cannot be forced to withdraw the film, because their signature would\n"
+        "not count. With fewer than five trustees, one objection prevents every\n"
+        "withdrawal permanently, even if it is made with a seized key.\n"
+        "\n"
+        "      --reason TEXT     the reason for the withdrawal; it is public\n");
 }
 
 static void print_signature_results(struct sl_cli *c, const struct sl_letter_checked *result,
@@ -142,7 +152,26 @@ enum { SUB_MAKE, SUB_CHECK, SUB_WITHDRAW, SUB_OBJECT };
 struct release_args {
     struct sl_release_make make;
     const char *signers_file, *reason, *if_silent;
+    struct sl_cli_signing signing;
 };
+
+static sl_rc check_signing_options(const struct release_args *args, unsigned subcommand,
+                                   const char *name, struct sl_err *err)
+{
+    const struct sl_sign_options *options = &args->signing.options;
+    const struct sl_release_make *job = &args->make;
+    bool asks = subcommand == SUB_MAKE || subcommand == SUB_WITHDRAW;
+
+    if (options->details != NULL &&
+        (job->film != NULL || job->cut != NULL || job->contact_count > 0 || args->reason != NULL))
+        return sl_fail(err, SL_E_USAGE,
+                       _("--details cannot be used with --film, --cut, --contact or --reason"));
+    SL_TRY(sl_cli_check_option_allowed(options->details != NULL, asks, "--details", name, err));
+    SL_TRY(sl_cli_check_option_allowed(options->collect, asks, "--collect", name, err));
+    SL_TRY(sl_cli_check_option_allowed(options->signature != NULL, asks, "--signature", name, err));
+    return sl_cli_check_option_allowed(options->expect != NULL, subcommand == SUB_MAKE, "--expect",
+                                       name, err);
+}
 
 static sl_rc check_subcommand_options(const struct release_args *args, unsigned subcommand,
                                       const char *name, struct sl_err *err)
@@ -189,6 +218,10 @@ static sl_rc parse_release_options(struct sl_cli *c, struct release_args *args, 
         { "dry-run", .flag = &job->dry_run },
         { "reason", .text = &args->reason },
         { "if-silent", .text = &args->if_silent },
+        { "details", .text = &args->signing.options.details },
+        { "expect", .text = &args->signing.options.expect },
+        { "collect", .flag = &args->signing.options.collect },
+        { "signature", .text = &args->signing.options.signature },
         { 0 },
     };
 
@@ -211,16 +244,17 @@ sl_rc sl_cmd_release(struct sl_cli *c, struct sl_err *err)
     SL_TRY(parse_release_options(c, &args, err));
     SL_TRY(sl_cli_parse_subcommand(c, subcommands, &subcommand, err));
     SL_TRY(check_subcommand_options(&args, subcommand, subcommands[subcommand], err));
+    SL_TRY(check_signing_options(&args, subcommand, subcommands[subcommand], err));
     SL_TRY(sl_cli_get_args(c, 1, 1, subcommand == SUB_CHECK ? "DIR or TEXT" : "DIR", &path, err));
     args.make.folder = path;
     if (subcommand == SUB_MAKE) {
         SL_TRY(parse_if_silent_option(&args, err));
-        return sl_cli_release_make(c, &args.make, err);
+        return sl_cli_release_make(c, &args.make, &args.signing, err);
     }
     if (subcommand == SUB_CHECK)
         return verify_film_or_text(c, path, args.signers_file, err);
     const struct sl_release_against job = {
         .at = c->at, .folder = path, .reason = args.reason, .dry_run = args.make.dry_run
     };
-    return sl_cli_release_withdraw_or_object(c, &job, subcommand == SUB_OBJECT, err);
+    return sl_cli_release_withdraw_or_object(c, &job, &args.signing, subcommand == SUB_OBJECT, err);
 }

@@ -3,15 +3,18 @@
  * safelight sign: signs a text, in the film-makers' name or in one person's, so that others can
  * verify who it is from.
  */
+#include <stdio.h>
+
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/signing.h"
 
 const char *sl_cmd_sign_help(void)
 {
     return _("sign a text, so that anyone can verify who it is from\n"
              "\n"
              "usage: safelight sign TEXT.txt [--mine] [--out FILE] [--original FILE]\n"
-             "                               [--dry-run]\n"
+             "                               [--collect] [--signature FILE] [--dry-run]\n"
              "\n"
              "By default, this asks the trustees to sign in the film-makers' name. Each\n"
              "trustee sees the full text (`safelight requests`) and signs it separately, with\n"
@@ -32,7 +35,30 @@ const char *sl_cmd_sign_help(void)
              "                       standard line endings\n"
              "      --original FILE  the text is a translation of FILE, and states this in a\n"
              "                       separate line\n"
+             "      --collect        only collect signatures; ask nobody\n"
+             "      --signature FILE add the signatures in FILE, which may be a saved mail\n"
              "      --dry-run        check the text; ask nobody, sign nothing\n");
+}
+
+static void keep_text(void *ctx, const char *text, size_t len, bool requested)
+{
+    struct sl_cli_signing *signing = ctx;
+
+    (void)snprintf(signing->content, sizeof signing->content, "%.*s", (int)len, text);
+    signing->requested = requested;
+}
+
+const struct sl_sign_options *sl_cli_signing_options(struct sl_cli_signing *signing)
+{
+    signing->options.text = keep_text;
+    signing->options.who = signing;
+    return &signing->options;
+}
+
+void sl_cli_signing_json(struct sl_json_writer *writer, const struct sl_cli_signing *signing)
+{
+    sl_json_put_string(writer, "content", signing->content);
+    sl_json_put_bool(writer, "requested", signing->requested);
 }
 
 static void show_trustee_signatures(struct sl_cli *c, const struct sl_say *job,
@@ -103,6 +129,7 @@ static void show_personal_signature(struct sl_cli *c, const struct sl_say *job,
 }
 
 static void show_signing_result(struct sl_cli *c, const struct sl_say *job,
+                                const struct sl_cli_signing *signing,
                                 const struct sl_said_letter *result)
 {
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, c->command);
@@ -111,6 +138,7 @@ static void show_signing_result(struct sl_cli *c, const struct sl_say *job,
     sl_json_put_bool(writer, "dry_run", job->dry_run);
     sl_cli_json_name(writer, "text", "text64", result->text);
     sl_json_put_string(writer, "sha256", result->sha256);
+    sl_cli_signing_json(writer, signing);
     if (job->mine)
         show_personal_signature(c, job, result, writer);
     else
@@ -121,19 +149,26 @@ sl_rc sl_cmd_sign(struct sl_cli *c, struct sl_err *err)
 {
     struct sl_said_letter result = { 0 };
     struct sl_say job = { 0 };
+    struct sl_cli_signing signing = { 0 };
     const struct sl_cli_option options[] = {
         { "mine", .flag = &job.mine },
         { "out", .text = &job.out },
         { "original", .text = &job.original },
+        { "collect", .flag = &signing.options.collect },
+        { "signature", .text = &signing.options.signature },
         { "dry-run", .flag = &job.dry_run },
         { 0 },
     };
 
     SL_TRY(sl_cli_parse_options(c, options, err));
     SL_TRY(sl_cli_get_args(c, 1, 1, "TEXT", &job.text, err));
+    SL_TRY(sl_cli_check_option_allowed(signing.options.collect, !job.mine, "--collect", "--mine",
+                                       err));
+    SL_TRY(sl_cli_check_option_allowed(signing.options.signature != NULL, !job.mine, "--signature",
+                                       "--mine", err));
     job.at = c->at;
-    sl_rc rc = sl_say_letter(c->sl, &job, &result, err);
+    sl_rc rc = sl_say_letter_with(c->sl, &job, sl_cli_signing_options(&signing), &result, err);
     if (rc == SL_OK || result.trustees > 0)
-        show_signing_result(c, &job, &result);
+        show_signing_result(c, &job, &signing, &result);
     return rc;
 }

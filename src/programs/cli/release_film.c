@@ -10,6 +10,7 @@
 #include "base/message.h"
 #include "cli/cmd.h"
 #include "cli/question.h"
+#include "cli/signing.h"
 
 /* An attacker must not be able to hide the result under a long list of extra files. */
 #define EXTRA_FILES_SHOWN_MAX 20u
@@ -127,6 +128,7 @@ sl_rc sl_cli_release_check(struct sl_cli *c, const struct sl_release_check *args
 /* ---- `release make`: asking the trustees to sign a film's release ---- */
 
 static void report_release_made(struct sl_cli *c, const struct sl_release_make *job,
+                                const struct sl_cli_signing *signing,
                                 const struct sl_release_made *result, bool complete)
 {
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "release");
@@ -146,6 +148,7 @@ static void report_release_made(struct sl_cli *c, const struct sl_release_make *
     sl_json_put_bool(writer, "dry_run", job->dry_run);
     sl_cli_json_name(writer, "text", "text64", result->list.text);
     sl_json_put_string(writer, "sha256", result->list.sha256);
+    sl_cli_signing_json(writer, signing);
     sl_json_put_bool(writer, "written", result->written);
     sl_json_put_bool(writer, "whole", complete);
     sl_json_put_u64(writer, "named", result->files);
@@ -154,6 +157,7 @@ static void report_release_made(struct sl_cli *c, const struct sl_release_make *
 /* Tries first without asking. A title and a cut are needed only if the folder has no release list
  * yet, which is known only after it is opened. */
 static sl_rc make_release_asking_title(struct sl_cli *c, struct sl_release_make *job,
+                                       const struct sl_sign_options *options,
                                        struct sl_release_made *ret, struct sl_err *err)
 {
     char film[SL_CLI_ANSWER_BYTES], cut[SL_CLI_ANSWER_BYTES];
@@ -161,7 +165,7 @@ static sl_rc make_release_asking_title(struct sl_cli *c, struct sl_release_make 
 
     if (sl_cli_can_ask(&c->out))
         sl_keep_passphrase(c->sl);
-    sl_rc rc = sl_make_release(c->sl, job, ret, err);
+    sl_rc rc = sl_make_release_with(c->sl, job, options, ret, err);
     if (rc != SL_E_USAGE || strcmp(err->kind, "no-title") != 0 || !sl_cli_can_ask(&c->out))
         return rc;
     if (completed_job.film == NULL)
@@ -173,19 +177,20 @@ static sl_rc make_release_asking_title(struct sl_cli *c, struct sl_release_make 
             ANSWER_BYTES_MAX, cut, err));
     completed_job.film = completed_job.film != NULL ? completed_job.film : film;
     completed_job.cut = completed_job.cut != NULL ? completed_job.cut : cut;
-    return sl_make_release(c->sl, &completed_job, ret, err);
+    return sl_make_release_with(c->sl, &completed_job, options, ret, err);
 }
 
-sl_rc sl_cli_release_make(struct sl_cli *c, struct sl_release_make *job, struct sl_err *err)
+sl_rc sl_cli_release_make(struct sl_cli *c, struct sl_release_make *job,
+                          struct sl_cli_signing *signing, struct sl_err *err)
 {
     const char *const private_names[] = { getenv("USER"), getenv("LOGNAME"), getenv("HOME") };
     struct sl_release_made result = { 0 };
 
     job->private_words = private_names;
     job->private_count = sizeof private_names / sizeof *private_names;
-    sl_rc rc = make_release_asking_title(c, job, &result, err);
+    sl_rc rc = make_release_asking_title(c, job, sl_cli_signing_options(signing), &result, err);
     if (result.list.trustees > 0 && (rc == SL_OK || rc == SL_E_RETRY))
-        report_release_made(c, job, &result, rc == SL_OK && !job->dry_run);
+        report_release_made(c, job, signing, &result, rc == SL_OK && !job->dry_run);
     return rc;
 }
 
@@ -226,6 +231,7 @@ static void report_withdrawal(struct sl_cli *c, const struct sl_release_against 
 }
 
 static sl_rc withdraw_asking_reason(struct sl_cli *c, const struct sl_release_against *job,
+                                    const struct sl_sign_options *options,
                                     struct sl_said_letter *ret, struct sl_err *err)
 {
     struct sl_release_against completed_job = *job;
@@ -233,21 +239,23 @@ static sl_rc withdraw_asking_reason(struct sl_cli *c, const struct sl_release_ag
 
     if (sl_cli_can_ask(&c->out))
         sl_keep_passphrase(c->sl);
-    sl_rc rc = sl_withdraw_release(c->sl, job, ret, err);
+    sl_rc rc = sl_withdraw_release_with(c->sl, job, options, ret, err);
     if (rc != SL_E_USAGE || strcmp(err->kind, "no-reason") != 0 || !sl_cli_can_ask(&c->out))
         return rc;
     SL_TRY(sl_cli_ask_text(c, _("public reason for withdrawing the film"), ANSWER_BYTES_MAX, reason,
                            err));
     completed_job.reason = reason;
-    return sl_withdraw_release(c->sl, &completed_job, ret, err);
+    return sl_withdraw_release_with(c->sl, &completed_job, options, ret, err);
 }
 
 sl_rc sl_cli_release_withdraw_or_object(struct sl_cli *c, const struct sl_release_against *job,
-                                        bool is_objection, struct sl_err *err)
+                                        struct sl_cli_signing *signing, bool is_objection,
+                                        struct sl_err *err)
 {
     struct sl_said_letter result = { 0 };
-    sl_rc rc = is_objection ? sl_object_release(c->sl, job, &result, err)
-                            : withdraw_asking_reason(c, job, &result, err);
+    sl_rc rc = is_objection
+                   ? sl_object_release(c->sl, job, &result, err)
+                   : withdraw_asking_reason(c, job, sl_cli_signing_options(signing), &result, err);
 
     if (rc != SL_OK && (rc != SL_E_RETRY || result.trustees == 0))
         return rc;
@@ -262,6 +270,8 @@ sl_rc sl_cli_release_withdraw_or_object(struct sl_cli *c, const struct sl_releas
     if (is_objection) {
         sl_cli_json_name(writer, "signature", "signature64", result.signature);
         sl_json_put_bool(writer, "known", result.known);
+    } else {
+        sl_cli_signing_json(writer, signing);
     }
     return rc;
 }

@@ -71,11 +71,12 @@ static sl_rc reject_unprintable_chars(struct sl_view letter, struct sl_err *err)
                            _("line %u is not UTF-8\n  save the text as UTF-8 (\"plain text\")"),
                            line);
         if (!is_printable_in_letter((struct sl_view){ letter.at, len }, code_point))
-            return sl_fail(err, SL_E_USAGE,
-                           _("line %u contains an invisible character that may change how the text "
-                             "is read: U+%04X\n"
-                             "  remove it"),
-                           line, (unsigned)code_point);
+            return sl_fail_as(
+                err, SL_E_USAGE, SL_TAG("invisible-character", .count = SL_NUMBER(line)),
+                _("line %u contains an invisible character that may change how the text "
+                  "is read: U+%04X\n"
+                  "  remove it"),
+                line, (unsigned)code_point);
         line += code_point == '\n' ? 1 : 0;
         letter.at += len;
         letter.len -= len;
@@ -86,8 +87,9 @@ static sl_rc reject_unprintable_chars(struct sl_view letter, struct sl_err *err)
 sl_rc sl_letter_validate(struct sl_view letter, struct sl_err *err)
 {
     if (letter.len > SL_LETTER_MAX) /* A signed text may have at most 49152 bytes (TEXT-1). */
-        return sl_fail(err, SL_E_USAGE, _("a text can have at most %u bytes, but this one has %zu"),
-                       SL_LETTER_MAX, letter.len);
+        return sl_fail_as(err, SL_E_USAGE, SL_TAG("text-too-long"),
+                          _("a text can have at most %u bytes, but this one has %zu"),
+                          SL_LETTER_MAX, letter.len);
     if (letter.len == 0 || letter.at[letter.len - 1] != '\n')
         return sl_fail(err, SL_E_USAGE,
                        _("the text is empty, or its last line does not end with a newline"));

@@ -107,11 +107,12 @@ sl_rc sl_release_check_portable_path(struct sl_view path, struct sl_err *err)
         for (size_t i = 0; i < name.len; i++)
             portable = portable && is_portable_name_char(name.at[i]);
         if (!portable)
-            return sl_fail(err, SL_E_USAGE,
-                           _("'%s' cannot be released under this name\n"
-                             "  use only letters from a to z, digits, '.', '_' and '-', and do not "
-                             "begin with '.' or '-'"),
-                           printable);
+            return sl_fail_as(
+                err, SL_E_USAGE, SL_TAG("release-file-name", .file = printable),
+                _("'%s' cannot be released under this name\n"
+                  "  use only letters from a to z, digits, '.', '_' and '-', and do not "
+                  "begin with '.' or '-'"),
+                printable);
     }
     return SL_OK;
 }
@@ -144,10 +145,10 @@ static sl_rc validate_file_list(const struct sl_release *r, struct sl_err *err)
         const char *path = r->files[i].path;
         SL_TRY(sl_release_check_portable_path(sl_view_of(path), err));
         if (has_sig_extension(path) && !sl_release_is_metadata_path(path))
-            return sl_fail(err, SL_E_USAGE,
-                           _("'%s' ends in .sig, which is reserved for signatures in a release: "
-                             "rename it or remove it"),
-                           path);
+            return sl_fail_as(err, SL_E_USAGE, SL_TAG("release-file-name", .file = path),
+                              _("'%s' ends in .sig, which is reserved for signatures in a release: "
+                                "rename it or remove it"),
+                              path);
         if (sl_release_is_metadata_path(path) || !paths_can_coexist("RELEASE.txt", path))
             return sl_fail(err, SL_E_USAGE,
                            _("the name '%s' is reserved in a release of a film: rename that file"),
