@@ -50,6 +50,15 @@ class Engine:
                     for made in tools.objects("app", [file], flags + SIMD * ("/simd_" in file))]
         self.tests = tools.objects("app", TESTS, flags)
 
+    def embed_verification_page(self, page: bytes) -> None:
+        """Compiles voice.html into the command, which writes it beside every signers file."""
+        source = ""
+        for name, piece in zip(("head", "tail"), page.split(b"@VOICE.txt@"), strict=True):
+            literal = "".join(f"\\{byte:03o}" for byte in piece)
+            source += f'const char sl_signers_page_{name}[] = "{literal}";\n'
+        self.own += self.tools.objects("app", [self.tools.generate("voice_page.c", source)], [])
+        self.tools.compile()
+
     def link(self, name: str, objects: list[str], quick: bool) -> bytes:
         """Any undefined symbol fails the build, and so does any import that the worker lacks.
         A quick module keeps its function names, and runs only where the browser has JSPI."""

@@ -40,11 +40,11 @@ class Page(NamedTuple):
     says: list[str]  # the C, besides its own, whose sentences people read there
 
 
-APP, TRUSTEE = "app.html", "safelight.html"
+APP, TRUSTEE, VERIFIER = "app.html", "safelight.html", "voice.html"
 SMALL_STYLE = "style/small_pages.css"
 PAGES = {
-    "voice.html": Page("voice", "page_verify_letter", "voice/voice.ts", SMALL_STYLE,
-                       ["src/common/base/*.c", "src/common/text/*.c", "src/trust/signing/*.c"]),
+    VERIFIER: Page("voice", "page_verify_letter", "voice/voice.ts", SMALL_STYLE,
+                   ["src/common/base/*.c", "src/common/text/*.c", "src/trust/signing/*.c"]),
     TRUSTEE: Page("trustee", "page_suggest_passphrase", "trustee/main.ts", SMALL_STYLE, []),
     "tell.html": Page("tell", "page_encrypt_begin", "tell/tell.ts", SMALL_STYLE, []),
     "letter.html": Page("letter", "page_read_letter", "letter/letter.ts", SMALL_STYLE, []),
@@ -213,7 +213,8 @@ def main() -> None:
     parser.add_argument("--quick", action="store_true")
     given = parser.parse_args()
     sources, out, names = given.sources.resolve(), given.out.resolve(), given.only or list(PAGES)
-    small = list(dict.fromkeys(TRUSTEE if name == APP else name for name in names))
+    inside_app = [TRUSTEE, VERIFIER] if APP in names else []
+    small = [name for name in PAGES if name != APP and name in names + inside_app]
 
     tools = Toolchain(sources, out / "work")
     compiler = SmallPages(tools, [PAGES[name] for name in small]) if small else None
@@ -229,6 +230,7 @@ def main() -> None:
                 cwd=tools.work)
             print(out / name)
     if app:
+        app.embed_verification_page((out / VERIFIER).read_bytes())
         words = catalogue(PAGES[APP], given.po.resolve(), tools.work)
         library = sources / "mediabunny"  # Without it, the app makes no proxies.
         page = app_page(words, app.module(given.quick), (out / TRUSTEE).read_bytes(),

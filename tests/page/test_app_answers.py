@@ -65,7 +65,7 @@ def a_trustee_compares_and_signs_a_release(film: Film) -> None:
     compare(film, "watched-later")
     steps.click("people-failed")
     compare(film, "watched-night")
-    steps.click("watched-but-page")  # the app cannot write voice.html, to compare it
+    steps.click("watched-same")
     assert "".join(f"{int(one):04x}" for one in film.user.text(".text-code").split()) == text[:32]
     steps.confirm("text", name="text-release")
     steps.at("answer-sent")

@@ -6,6 +6,7 @@
  */
 #include "base/message.h"
 #include "cli/cmd.h"
+#include "cli/testimony.h"
 #include "context/context.h"
 #include "crypto/secret.h"
 #include "media/sandbox.h"
@@ -35,8 +36,29 @@ UNAVAILABLE_COMMAND(app)
 UNAVAILABLE_COMMAND(keep)
 UNAVAILABLE_COMMAND(mount)
 UNAVAILABLE_COMMAND(rehearse)
-UNAVAILABLE_COMMAND(testimony)
 UNAVAILABLE_COMMAND(web)
+
+const char *sl_cmd_testimony_help(void)
+{
+    return "only 'testimony add' works in a browser: use the installed program\n";
+}
+
+/* The other subcommands verify timestamps, which needs OpenSSL. */
+sl_rc sl_cmd_testimony(struct sl_cli *c, struct sl_err *err)
+{
+    static const char *const subcommands[] = { "add", NULL };
+    struct sl_cli_testimony_args args = { 0 };
+    const struct sl_cli_option options[] = { { "to", .text = &args.to },
+                                             { "for", .text = &args.reader },
+                                             { 0 } };
+    unsigned subcommand = 0;
+
+    SL_TRY(sl_cli_parse_options(c, options, err));
+    if (sl_cli_parse_subcommand(c, subcommands, &subcommand, err) != SL_OK)
+        return sl_fail_as(err, SL_E_REFUSED, SL_CODE("not-in-browser"), "%s",
+                          sl_cmd_testimony_help());
+    return sl_cli_testimony_add(c, &args, err);
+}
 
 /* ---- remote keepers, which count as unreachable ---- */
 
@@ -74,8 +96,7 @@ void sl_warn_unlocked(struct sl *sl)
 const char sl_cli_build_text[] = "app page";
 const char sl_cli_locale_dir[] = "/";
 
-/* The embedded HTML pages are empty, so the commands that write them report that this build lacks
- * them. */
-const char sl_trustee_page[] = "", sl_signers_page_head[] = "", sl_signers_page_tail[] = "",
-           sl_letter_page_head[] = "", sl_letter_page_tail[] = "", sl_witness_page_head[] = "",
-           sl_witness_page_tail[] = "", sl_app_page_text[] = "";
+/* These embedded HTML pages are empty, so the commands that write them report that this build lacks
+ * them. page/engine.py embeds voice.html. */
+const char sl_trustee_page[] = "", sl_letter_page_head[] = "", sl_letter_page_tail[] = "",
+           sl_witness_page_head[] = "", sl_witness_page_tail[] = "", sl_app_page_text[] = "";

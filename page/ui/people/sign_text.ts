@@ -95,11 +95,6 @@ async function compareWatched(id: string, key: Key) {
         await host.people.chooseWatched?.((disk) => run("try-watched", { id, disk }, key));
     if (tried?.exit === 0)
         await tell("watched-same", () => [heading(_("The text lists exactly these files"))]);
-    else if (tried?.error_kind === "page-unchecked")
-        await tell("watched-but-page", () => [heading(_("The film's files are the same")),
-            warning(say(_("The release also includes %s, which the app cannot check."),
-                "voice.html")),
-            big(_("Ask a trustee who has the installed program to compare too."))]);
     else if (tried)
         await explainFailure(() => _("Do not sign: the comparison failed"), tried);
 }
