@@ -106,7 +106,8 @@ function argumentsOf(job: Job, fields: Fields) {
     const key = fields.kit ? ["--home={own_home}", "--kit={kit}"].map(fill)
         : ["home", "production"].filter((name) => fields[name])
             .map((name) => "--" + name + "=" + fieldText(fields[name]));
-    if (job.is.includes("PIPED")) // no pipe is needed: the upload is only in the worker's memory
+    // No pipe is needed: the upload is only in the worker's memory.
+    if (job.is.includes("PIPED") && !job.is.includes("TYPED"))
         words.forEach((word, i) => { words[i] = word.replace(/(^|[:@])-$/, "$1{upload}"); });
     const none = words.includes("--no-passphrase");
     return [verb, "--json", "--progress=json", ...none ? [] : ["--passphrase-fd=0"],
@@ -214,7 +215,7 @@ function startRun(asked: RouteRequest, input: string) {
         run: ++jobs.begun, errand: asked.errand, is: job.is, shared: job.is.includes("SHARED"), key,
         owner: memoryOwners().get(key) ?? key, movedAt: performance.now(),
         outlastsLock: job.is.includes("CARD") || Boolean(asked.download),
-        session: jobs.session, name: fieldText(asked.roll || asked.what || ""),
+        session: jobs.session, name: fieldText(asked.roll || asked.what || asked.item || ""),
         disk64: asked.disk || asked.place || "", ended: false, stopped: false, state: "running",
         ended_s: 0, progress: "", warnings: [], warnings_omitted: 0, steps: [],
     };

@@ -38,6 +38,7 @@ import { peopleHost } from "./people";
 import { teamHost } from "./people_team";
 import { enterPractice, isPractice, languageInAddress } from "./practice/mode";
 import { practiceBar, startPractice } from "./practice/practice";
+import { publishHost } from "./publish";
 import {
     confirmSafeBrowsingOff, engine, mayWrite, removeFolder, setFolder, startCommand,
 } from "./runner";
@@ -64,6 +65,7 @@ const appHost: Host = {
     parcels: parcelsHost,
     people: peopleHost,
     team: teamHost,
+    publish: publishHost,
     setup: setupHost,
 };
 

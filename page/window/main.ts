@@ -27,6 +27,7 @@ import { chooseConnectedKey } from "./keys";
 import { parcelsHost } from "./parcels";
 import { peopleHost } from "./people";
 import { teamHost } from "./people_team";
+import { publishHost } from "./publish";
 import { setupHost } from "./setup";
 import { connect, isKnown, lookAround, outputOf, post, upload } from "./transport";
 
@@ -47,6 +48,7 @@ const windowHost: Host = {
     parcels: parcelsHost,
     people: peopleHost,
     team: teamHost,
+    publish: publishHost,
     setup: setupHost,
 };
 

@@ -13,7 +13,7 @@ import { type Disk, world } from "../ui/core/world";
 import { type ParcelsHost } from "../ui/parcels/host";
 
 /** @param refusal why a disk cannot be chosen, if it cannot */
-function choosePlace(screen: string, view: View, offersComputer: boolean,
+export function choosePlace(screen: string, view: View, offersComputer: boolean,
     refusal: (disk: Disk) => string | false = () => false) {
     return question<string | Back>(screen, (done) => [view(),
         offersComputer && world.person !== "" && choice("here", "laptop", _("On this computer"),

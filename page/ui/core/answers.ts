@@ -7,6 +7,7 @@ import { type FootageAnswers } from "../footage/answers";
 import { type KeepersAnswers } from "../keepers/answers";
 import { type ParcelsAnswers } from "../parcels/answers";
 import { type PeopleAnswers } from "../people/answers";
+import { type PublishAnswers } from "../publish/answers";
 import { type RotationAnswers } from "../rotation/answers";
 import { type SetupAnswers } from "../setup/answers";
 import { type Locker } from "./keys";
@@ -57,7 +58,7 @@ export interface Progress {
 }
 
 interface JobAnswers extends BackupAnswers, FootageAnswers, KeepersAnswers, ParcelsAnswers,
-    PeopleAnswers, RotationAnswers, SetupAnswers {
+    PeopleAnswers, PublishAnswers, RotationAnswers, SetupAnswers {
     "cards": { plugged?: Omit<Disk, "path" | "name">[], unmounted?: UnmountedDisk[] };
     "status": Status;
     "unlock": { lockers: Locker[] };

@@ -8,6 +8,7 @@ import { type FootageHost } from "../footage/host";
 import { type KeepersHost } from "../keepers/host";
 import { type ParcelsHost } from "../parcels/host";
 import { type PeopleHost, type TeamHost } from "../people/host";
+import { type PublishHost } from "../publish/host";
 import { type SetupHost } from "../setup/host";
 import { type Key, type KeyRequest } from "./keys";
 import { type Back, type View } from "./screen";
@@ -55,6 +56,8 @@ export interface Host {
     people: PeopleHost;
 
     team: TeamHost;
+
+    publish: PublishHost;
 
     setup: SetupHost;
 }

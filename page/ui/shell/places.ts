@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The five places, and how the user gets from one to another.
+// The places, and how the user gets from one to another.
 
 import { type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
@@ -14,11 +14,12 @@ import { showFootage } from "../footage/footage";
 import { showHome } from "../home/home";
 import { showKeepers } from "../keepers/keepers";
 import { showPeople } from "../people/team";
+import { showPublish } from "../publish/publish";
 import { isBackingUpBehindLock, showLockScreen } from "./lock";
 import { openKey, requireMemberKey } from "./open";
 import { showStart } from "./start";
 
-export type PlaceName = "home" | "backup" | "footage" | "keepers" | "people";
+export type PlaceName = "home" | "backup" | "footage" | "keepers" | "people" | "publish";
 
 interface Place {
     name: PlaceName;
@@ -45,6 +46,7 @@ function allPlaces(): Place[] {
         { name: "footage", icon: "film", title: _("Footage"), show: showFootage },
         { name: "keepers", icon: "disk", title: _("Keepers"), show: showKeepers, withKit: true },
         { name: "people", icon: "people", title: _("People"), show: showPeople, writes: true },
+        { name: "publish", icon: "paper", title: _("Publish"), show: showPublish, writes: true },
     ];
 }
 

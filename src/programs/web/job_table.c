@@ -211,6 +211,41 @@ static const struct web_job JOBS[] = {
     { "parcels-arrived", 0, { "send", "--arrived", "--", "{id}" } },
     { "parcels-codes", 0, { "send", "--arrived", "--", "{each}" } },
     { "receive", WEB_SHARED, { "receive", "--", "{source}", "{place}/received" } },
+    /* Jobs that sign and publish. What the user has written is piped. */
+    { "activity", 0, { "check-in", "--dry-run" } },
+    { "check-in", 0, { "check-in" } },
+    { "try-signers", 0, { "signers", "--dry-run", "--without={each}", "--out={file}" } },
+    { "signers", 0, { "signers", "--without={each}", "--out={place}/{name}" } },
+    { "try-own-signers", 0, { "signers", "--mine", "--dry-run", "--out={file}" } },
+    { "own-signers", 0, { "signers", "--mine", "--out={place}/{name}" } },
+    { "try-own-letter", WEB_PIPED, { "sign", "--mine", "--dry-run", "--out={file}", "-" } },
+    { "own-letter", WEB_PIPED, { "sign", "--mine", "--out={place}/{name}", "-" } },
+    { "try-letter", WEB_PIPED, { "sign", "--dry-run", "--out={file}", "-" } },
+    { "letter", WEB_PIPED, { "sign", "--out={place}/{name}", "-" } },
+    { "collect-letter", 0, { "sign", "--collect", "{place}/{name}" } },
+    { "letter-signature", 0, { "sign", "--collect", "--signature={upload}", "{place}/{name}" } },
+    { "statement",
+      WEB_SHARED | WEB_PIPED,
+      { "testimony", "add", "--for=trustees", "--to={locker}", "-", "{item?}" } },
+    { "try-release",
+      WEB_SHARED | WEB_PIPED,
+      { "release", "make", "--dry-run", "--although", "--details=-", "{item}" } },
+    { "release",
+      WEB_SHARED | WEB_PIPED,
+      { "release", "make", "--although", "--details=-", "--expect={id}", "--if-silent={days?}",
+        "{item}" } },
+    { "collect-release", WEB_SHARED, { "release", "make", "--collect", "{item}" } },
+    { "release-signature",
+      WEB_SHARED,
+      { "release", "make", "--collect", "--signature={upload}", "{item}" } },
+    { "try-withdrawal",
+      WEB_PIPED,
+      { "release", "withdraw", "--dry-run", "--details=-", "{item}" } },
+    { "withdrawal", WEB_PIPED, { "release", "withdraw", "--details=-", "{item}" } },
+    { "collect-withdrawal", 0, { "release", "withdraw", "--collect", "{item}" } },
+    { "withdrawal-signature",
+      0,
+      { "release", "withdraw", "--collect", "--signature={upload}", "{item}" } },
     /* Jobs that write HTML pages for other people. */
     { "trustee-page", WEB_KEYLESS | WEB_PAGE, { "trustee", "page", "--out={file}" } },
     { "app-page", WEB_KEYLESS | WEB_PAGE, { "app", "--out={file}" } },
@@ -427,6 +462,17 @@ static bool is_allowed_parcel_source(const struct web_server *server, const char
             web_path_has_no_dotdot(path));
 }
 
+/* {item} is a file or folder anywhere on a connected disk, or in the user's own folder. */
+static bool expand_item(const struct args_builder *builder, const char *path)
+{
+    const struct web_server *server = builder->request->server;
+
+    (void)snprintf(builder->run->name, sizeof builder->run->name, "%s", path);
+    return web_path_has_no_dotdot(path) &&
+           (web_is_on_connected_disk(server, path) || is_allowed_parcel_source(server, path)) &&
+           append_text(builder, path);
+}
+
 static bool expand_placeholder(const struct args_builder *builder, const char *key)
 {
     const struct web_server *server = builder->request->server;
@@ -450,6 +496,8 @@ static bool expand_placeholder(const struct args_builder *builder, const char *k
         return is_allowed_parcel_source(server, value) && append_text(builder, value);
     if (strcmp(key, "prepared") == 0)
         return is_prepared_disk(value) && append_text(builder, value);
+    if (strcmp(key, "item") == 0)
+        return expand_item(builder, value);
     if (strcmp(key, "server") == 0)
         return is_server_url(value) && append_text(builder, value);
     if (strcmp(key, "setup") == 0 && strcmp(value, builder->request->settings->home) == 0)

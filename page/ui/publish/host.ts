@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What Publish needs from the window or the app.
+
+import { type JobFields } from "../core/jobs";
+import { type Back, type View } from "../core/screen";
+
+export interface PublishHost {
+    /** How a job gets this text, and a newline, on its standard input and in no file. */
+    pipe(text: string): { fields?: JobFields, lines?: string[] };
+    /** Where small files are saved. This and the next two return a path. */
+    choosePlace(view: View): Promise<string | Back>;
+    chooseFilmFolder(view: View): Promise<string | Back>;
+    chooseVideo(view: View): Promise<string | Back>;
+}
