@@ -47,6 +47,11 @@ class Evening:
         if self.language == "en" and not SHORT_FORM:
             self.page.look("evening-" + name)
 
+    def reads(self, english, where):
+        self.page.has(where)
+        if self.language == "en":
+            self.page.reads(english, where)
+
     def take_out(self):
         if self.inside:
             self.reader.rename(self.card(self.inside))
@@ -63,6 +68,7 @@ class Evening:
         self.page.at("card")
         self.choose(roll)
         self.page.at("roll")
+        assert not self.page.count(".wrong")
         assert typed or self.page.run("part('roll').value") == roll
         self.page.answer_picker(self.reader)
         self.page.clicks -= 1  # That drop only got the handle.
@@ -135,10 +141,6 @@ def four_cards_take_30_clicks_and_26_plug_movements(page, top):
     assert "A009" not in page.text()  # P1
 
 
-def four_cards_take_no_more_in_persian(page, top):
-    four_cards(Evening(page, top, "fa"))
-
-
 def a_second_card_is_asked_its_own_questions(page, top):
     """PAGE-8. Stopping leaves no card safe."""
     evening = Evening(page, top)
@@ -151,8 +153,8 @@ def a_second_card_is_asked_its_own_questions(page, top):
     assert not page.filled() and page.run("chimes") == 1
 
 
-def wrong_cards_and_disks_are_refused_also_behind_the_lock(page, top):
-    evening = Evening(page, top)
+def wrong_cards_and_disks(evening):
+    page = evening.page
     evening.copy("A008")
     evening.pull("another-card")
     evening.name("A008", "A009")
@@ -173,33 +175,34 @@ def wrong_cards_and_disks_are_refused_also_behind_the_lock(page, top):
     page.reads("A010", "#at-step-next-card .wrong")
     evening.choose("A011")
     page.at("roll")
+    assert page.run("part('roll').value") == ""  # It may be the failed card again.
     evening.look("locked-roll")
     evening.take_out()
     answer_step(page, "next-card", "no")
     evening.pull_disk("red")
     page.drop_folders(evening.shoot.top / "safe/green")
-    page.reads("“red” is not back yet", ".wrong")
+    evening.reads("“red” is not back yet", ".wrong")
     evening.look("wrong-disk")
     evening.shoot.carry(["red"], "set")
     evening.cycle_disks(["blue"])
     page.at("step-return-card")
     evening.choose("A011")
-    page.reads("not one of the waiting cards", ".wrong")
+    evening.reads("not one of the waiting cards", ".wrong")
     evening.verify("A009")
     assert evening.safe_rolls() == ("A009",)
-    page.reads("Its tape must say A009")
+    page.reads("A009", ".instruction .soft")
     evening.choose("A009")
     page.reads("A009", ".wrong")
     evening.look("wrong-card")
     evening.verify("A008")
-    page.reads("Format only the cards whose tape says: A008, A009\n")
-    page.reads("Do not format A010", "#evening")
+    evening.reads("Format only the cards whose tape says: A008, A009\n", "#tasks")
+    evening.reads("Do not format A010", "#evening .stripe")
     evening.look("mixed")
 
 
-def after_a_reload_the_cards_are_backed_up_again(page, top):
+def reload_after_two_copies(evening):
     """PAGE-11"""
-    evening = Evening(page, top)
+    page = evening.page
     for reloads in True, False:
         evening.copy("A008")
         evening.pull("another-card")
@@ -207,7 +210,7 @@ def after_a_reload_the_cards_are_backed_up_again(page, top):
         evening.pull("yes")
         if reloads:
             evening.open_page()
-            page.reads("(2 in all)", "#unfinished")
+            evening.reads("(2 in all)", "#unfinished")
             evening.look("reloaded")
     evening.cycle_disks()
     evening.verify("A008")
@@ -217,6 +220,19 @@ def after_a_reload_the_cards_are_backed_up_again(page, top):
     page.gone("#unfinished")
 
 
+def wrong_cards_and_disks_are_refused_also_behind_the_lock(page, top):
+    wrong_cards_and_disks(Evening(page, top))
+
+
+def after_a_reload_the_cards_are_backed_up_again(page, top):
+    reload_after_two_copies(Evening(page, top))
+
+
+def the_same_evenings_work_in_persian(page, top):
+    for play in four_cards, wrong_cards_and_disks, reload_after_two_copies:
+        play(Evening(page, top, "fa"))
+
+
 def main():
     if why := app.missing():
         print(f"1..0 # SKIP {why}")
@@ -224,9 +240,9 @@ def main():
     with tempfile.TemporaryDirectory() as top, Assistant() as page:
         return run_cases("app_evening", [
             a_second_card_is_asked_its_own_questions,
-            four_cards_take_30_clicks_and_26_plug_movements, four_cards_take_no_more_in_persian,
+            four_cards_take_30_clicks_and_26_plug_movements,
             wrong_cards_and_disks_are_refused_also_behind_the_lock,
-            after_a_reload_the_cards_are_backed_up_again,
+            after_a_reload_the_cards_are_backed_up_again, the_same_evenings_work_in_persian,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen,
         ], page, pathlib.Path(top), short=[a_second_card_is_asked_its_own_questions])
 

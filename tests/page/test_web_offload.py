@@ -13,7 +13,7 @@ import socket
 import subprocess
 import sys
 
-from backup_screens import answer_step, unplugged
+from backup_screens import answer_step
 from laptop import NTFS, PATIENCE, Laptop, run_cases, until
 from window import Window, axe_finds_nothing_on_any_screen
 from window import every_screen_fits_and_speaks_every_language
@@ -217,6 +217,10 @@ def green_only_where_this_run_said_safe(laptop: Laptop) -> None:
     assert "50%" in window.text(".copy-flow") and not window.filled()
     window.shows("The card or its reader is slow", "[data-kind=card-slow]")
     window.look("half-copied")
+    window.run("""world.runs[0].progress = JSON.stringify({ task: "offload", done_bytes: 5,
+        all_bytes: 6, roll: world.runs[0].name + "-proxies" }); poll()""")
+    window.reads("proxy clips are copied first", "#at-copying")
+    assert "%" not in window.text("#at-copying")
     check_estimate_follows_the_last_card(window)
 
 
@@ -516,10 +520,8 @@ def a_guided_offload_survives_the_lock(laptop: Laptop) -> None:
 
 def an_evening_survives_a_closed_window(laptop: Laptop) -> None:
     """As on Windows, where each card gets the reader's letter. The last card is skipped."""
-    for name in "ab":
-        (laptop.top / name).mkdir()
     laptop.say("maker", "init", "film", "--need=1", "--locker=camera", "--no-passphrase",
-               *[f"--keeper={name}={laptop.top / name}" for name in "ab"])
+               *[f"--keeper={name}={laptop.plug_ntfs(name)},device={name}" for name in "ab"])
     laptop.kit()
     rolls = "A001", "A002", "A003"
     for roll in rolls:
@@ -540,9 +542,10 @@ def an_evening_survives_a_closed_window(laptop: Laptop) -> None:
         answer_step(window, "pull-card", "yes" if roll == "A003" else "another-card")
     for name in "ab":
         window.at("step-pull-disk")
-        with unplugged(laptop.top / name):
-            answer_step(window, "pull-disk")
-            window.at("step-return-disk")
+        laptop.pull(name)
+        answer_step(window, "pull-disk")
+        window.at("step-return-disk")
+        laptop.plug_ntfs(name)
     for roll in "A002", "A001":
         window.at("step-return-card")
         window.gone("[data-does=returned-READER]")

@@ -142,9 +142,10 @@ class RunNotes {
     questions?: "yes-to-both" | "one-by-one";
     /** The user has seen the card's deleted files and placeholders, and continues. */
     acceptedNotices = false;
-    /** The newest step, and the line of progress when it was first seen. */
+    /** The newest step, and the line of progress and `world.plugs` when it was first seen. */
     stepNumber = 0;
     progressAtStep = "";
+    plugsAtStep = 0;
     /** `world.plugs` when the command was last told to look for a disk. */
     plugs = world.plugs;
     /** A reply that was clicked while the command was looking for these keepers. */

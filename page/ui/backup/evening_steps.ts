@@ -10,10 +10,10 @@ import { answerOf } from "../core/jobs";
 import { messageText } from "../core/messages";
 import { big, soft, warning, wrong } from "../core/parts";
 import { say } from "../core/text";
-import { type Run } from "../core/world";
+import { type Run, world } from "../core/world";
 import { type Step } from "./answers";
 import { emptyReader, runningHead } from "./card_parts";
-import { isMakingProxies, rollOf, stepOf, verdictOf } from "./cards";
+import { isMakingProxies, notesOf, rollOf, stepOf, verdictOf } from "./cards";
 import { pauseButton } from "./copying";
 import { justFinishedCard, wholeRun } from "./evening";
 import { eveningHead } from "./evening_list";
@@ -29,10 +29,11 @@ function failedCardNote(one: Run) {
 }
 
 export function nextCardView(one: Run, step: Step) {
+    // A refusal must not be read for the card that was put in after it.
+    const refusal = notesOf(one).plugsAtStep === world.plugs && step.problem_message;
     return [runningHead(one, 0, replyButton(one, "no", _("No more cards: continue"), "no")),
         make("div stack", { id: "at-step-next-card" }, failedCardNote(one),
-            wrong(step.problem_message && messageText(step.problem_message)),
-            host.backup.nextCard())];
+            wrong(refusal && messageText(refusal)), host.backup.nextCard())];
 }
 
 /** A box that asks for the next card. */

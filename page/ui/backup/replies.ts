@@ -28,7 +28,8 @@ export async function replyToStep(one: Run, given: StepReply) {
 
 function noteNewStep(one: Run, step: Step) {
     const notes = notesOf(one), { unplugging } = notes;
-    Object.assign(notes, { stepNumber: one.step_number, progressAtStep: one.progress });
+    Object.assign(notes, { stepNumber: one.step_number, progressAtStep: one.progress,
+        plugsAtStep: world.plugs });
     if (step.step !== "return-disk" || notes.queued?.keepers !== step.keepers.join())
         notes.queued = undefined;
     if (step.step !== "return-disk")

@@ -3,7 +3,7 @@
 // Proposes the name of the next roll. A kit knows only the names in this page's memory (P1).
 
 import { session } from "../core/session";
-import { colourOf, isCurrent, offloads, rollOf } from "./cards";
+import { colourOf, isCurrent, offloads, rollOf, verdictOf } from "./cards";
 
 /** Latin, Arabic or Persian digits. The code point of each zero is a multiple of 16. */
 const LAST_NUMBER = /[0-9\u0660-\u0669\u06f0-\u06f9]+$/;
@@ -25,11 +25,13 @@ function storedNames() {
         : status.rolls.filter((one) => !one.small_copies).map((one) => one.roll);
 }
 
+/** After a card has failed, the next one may be the same card, so nothing is proposed. */
 export function nextRollName() {
+    const last = offloads().pop();
     const used = [...storedNames(), ...offloads().filter((one) => isCurrent(one) ||
         colourOf(one) !== "red").map(rollOf)];
-    let name = offloads().map(rollOf).pop() ?? used[used.length - 1] ?? "";
-    if (!LAST_NUMBER.test(name))
+    let name = last?.name ?? used[used.length - 1] ?? "";
+    if (!LAST_NUMBER.test(name) || (last && verdictOf(last) && colourOf(last) === "red"))
         return undefined;
     do
         name = followingName(name);

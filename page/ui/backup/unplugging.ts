@@ -43,7 +43,7 @@ function instructionFor(one: Run, step: Step): Instruction {
         return { title: step.card ? _("Eject the card, and pull it out")
             : _("Eject the phone or stick, and pull it out"),
         text: step.more
-            ? say(_("Its tape must say %s. Leave the reader empty until you are asked for a card."),
+            ? say(_("Its tape must say %s: if not, correct the tape. Leave the reader empty until you are asked for a card."),
                 rollOf(one))
             : _("Copying is finished. Now Safelight proves that the copies are really on the disks."),
         problem: _("The files can still be read. Did you pull out something else?") };
@@ -126,8 +126,8 @@ function diskNotFound(one: Run, step: Step) {
 
 function skipButton(one: Run, step: Step) {
     if (one.card && step.step === "return-card")
-        return replyButton(one, "no", say(_("Skip %s: it will not be safe to format"), rollOf(one)),
-            "no", "link");
+        return replyButton(one, "no", make("span", {},
+            say(_("Skip %s: it will not be safe to format"), rollOf(one))), "no", "link");
     return step.keepers.length > 0 &&
         replyButton(one, "no", _("Skip these keepers: they will not count"), "no", "link");
 }
