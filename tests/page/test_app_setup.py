@@ -232,6 +232,7 @@ def change_the_passphrase(film, stick, disk, old, language):
     user.at("home")
     walk_away(user)
     user.answer("passphrase", passphrase=old)
+    user.speak("en")
     user.reads("Caps Lock", ".wrong")
     user.answer("passphrase", passphrase=new.translate(str.maketrans("۰۱۲۳۴۵۶۷۸۹", "0123456789")))
     user.at("home")

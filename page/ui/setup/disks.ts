@@ -191,7 +191,7 @@ export function askDisks(plan: DiskPlan, more?: View) {
             builtInWarnings(disks, [...disksFor(plan, "key"), ...disksFor(plan, "copy")]),
             world.disks.length > 0 && make("div card list", { id: "planned" }, world.disks.map(
                 (disk) => plannedDiskRow(plan, disk, keepers.find((one) => one.disk === disk)))),
-            socketAdvice(plan),
+            (!ready || disks.length < 3) && socketAdvice(plan),
             diskWarnings(world.disks.filter((disk) => !disks.includes(disk)))),
         make("div card stack", {}, problem ? wrong(problem()) : !plan.setup ? useLegend(plan)
             : big(_("The film is stored in encrypted pieces on several disks, called keepers.")),

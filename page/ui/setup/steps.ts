@@ -62,8 +62,9 @@ export function setupRules(list: Checklist) {
         oneKeeperWarning(list.need)),
         trustees.length > 0 && make("li", {}, list.situation === "abroad"
             ? say(_("Only %s can unlock the film."), trustees[0].name)
-            : say(_("Trustees needed to unlock the film: any %1$s of %2$s."), list.quorum,
-                trustees.length)),
+            : trustees.length < list.quorum ? _("Waiting for more trustees")
+                : say(_("Trustees needed to unlock the film: any %1$s of %2$s."), list.quorum,
+                    trustees.length)),
         make("li", {}, say(_("What is stored: %s."),
             listed(list.lockers.map(lockerContents)))));
 }

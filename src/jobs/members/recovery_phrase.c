@@ -20,7 +20,6 @@
 #include "members/identity.h"
 #include "members/recovery_record.h"
 #include "text/phrase_sheet.h"
-#include "transfer/parcel_entries.h"
 
 #define LINE_MAX    2048u
 #define SIMILAR_MAX 150u
@@ -322,19 +321,15 @@ static bool correct_single_mistake(const struct sl *sl, struct phrase_input *inp
     return position > 0;
 }
 
-/* A mistyped number is usually in the word list too, so only the recovery record shows which it is.
- * That takes about 200 searches, which would be too slow in parcels. */
-static unsigned find_wrong_word_by_record(struct phrase_check *check)
+static bool phrase_finds_first_record(void *ctx, const unsigned numbers[SL_RECOVERY_PHRASE_LENGTH])
 {
-    struct sl_parcel_keepers parcels;
-    struct sl_err cause = { 0 };
+    const struct phrase_check *check = ctx;
+    SL_AUTO_FREE(age_identity) *person = NULL;
+    bool found = false;
 
-    if (check->keeper == NULL ||
-        sl_parcel_entries_list_keepers(sl_context_os(check->sl), check->keeper, &parcels, &cause,
-                                       &cause) != SL_OK ||
-        parcels.count > 0)
-        return 0;
-    return replace_wrong_word(check, phrase_finds_recovery_record);
+    return derive_identity_from_phrase(check->input, numbers, &person) &&
+           sl_recovery_record_probe(check->sl, check->keeper, person, &found, NULL) == SL_OK &&
+           found;
 }
 
 /* A valid checksum does not prove that another word order is right, so that order is only
@@ -381,7 +376,9 @@ sl_rc sl_recovery_phrase_read_identity(struct sl *sl, const struct sl_words_from
     if (sl_recovery_phrase_decode(input->phrase.numbers, input->key))
         return sl_age_identity_from_bytes((struct sl_view){ input->key, sizeof input->key }, ret,
                                           err);
-    const unsigned position = find_wrong_word_by_record(&check);
+    /* A mistyped number is usually in the word list too, so only the record shows which it is. */
+    const unsigned position =
+        keeper_path != NULL ? replace_wrong_word(&check, phrase_finds_first_record) : 0;
     if (position == 0)
         return fail_invalid_phrase(input, err);
     return sl_fail_as(

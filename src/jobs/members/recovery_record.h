@@ -36,3 +36,7 @@ typedef sl_rc sl_recovery_record_callback(void *ctx, struct sl_recovery_record *
  * in each folder. Returns SL_E_MISSING if there is none. */
 sl_rc sl_recovery_record_find(struct sl *sl, const char *path, struct sl_age_identity *me,
                               sl_recovery_record_callback *each, void *ctx, struct sl_err *err);
+/* Looks only where the first record of `me` usually is. That is fast enough to test hundreds of
+ * keys, but can miss a record. */
+sl_rc sl_recovery_record_probe(struct sl *sl, const char *path, struct sl_age_identity *me,
+                               bool *found, struct sl_err *err);

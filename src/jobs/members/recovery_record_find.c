@@ -26,6 +26,7 @@ struct record_search {
     struct sl_secret *plaintext;
     struct sl_err last_error; /* why the last folder or record was unusable */
     unsigned folder_count, record_count;
+    bool first_only; /* Only the first name of the first record is tried, and no parcel. */
     sl_recovery_record_callback *each;
     void *ctx;
 };
@@ -112,13 +113,15 @@ static sl_rc decrypt_verified_record(struct record_search *search,
 static sl_rc report_newest_recovery_record(struct record_search *search, struct sl_keeper *k,
                                            struct sl_err *err)
 {
-    for (unsigned i = 0; i < SL_RECOVERY_RECORDS_MAX * SL_ATTEMPTS_MAX; i++) {
-        const struct sl_recovery_keys *keys =
-            &search->keys[SL_RECOVERY_RECORDS_MAX - 1 - i / SL_ATTEMPTS_MAX];
+    const unsigned records = search->first_only ? 1 : SL_RECOVERY_RECORDS_MAX;
+    const unsigned attempts = search->first_only ? 1 : SL_ATTEMPTS_MAX;
+
+    for (unsigned i = 0; i < records * attempts; i++) {
+        const struct sl_recovery_keys *keys = &search->keys[records - 1 - i / attempts];
         struct sl_object name;
         struct sl_err cause = { 0 };
         sl_object_derive_name(&keys->name_key, SL_OBJECT_ENTRY, &search->record.keeper,
-                              SL_RECOVERY_ENTRY_NUMBER, 0, i % SL_ATTEMPTS_MAX, &name);
+                              SL_RECOVERY_ENTRY_NUMBER, 0, i % attempts, &name);
         sl_rc rc = sl_keeper_get(k, &name, 0, SL_STORED_ENTRY_BYTES, search->ciphertext, &cause);
         if (rc == SL_E_MISSING)
             continue;
@@ -126,7 +129,7 @@ static sl_rc report_newest_recovery_record(struct record_search *search, struct 
             rc = decrypt_verified_record(search, keys, &cause);
         if (rc == SL_OK) {
             search->record_count++;
-            return search->each(search->ctx, &search->record, err);
+            return search->each != NULL ? search->each(search->ctx, &search->record, err) : SL_OK;
         }
         search->last_error = cause;
     }
@@ -225,10 +228,34 @@ static sl_rc find_records_at_path(struct record_search *search, const char *path
     char *slash = strrchr(root, '/');
     if (slash == NULL || !parse_keeper_folder_name(slash + 1, &id)) {
         SL_TRY(find_records_in_subfolders(search, root, err));
-        return search->record_count > 0 ? SL_OK : search_parcels(search, root, err);
+        return search->record_count > 0 || search->first_only ? SL_OK
+                                                              : search_parcels(search, root, err);
     }
     *slash = '\0';
     return find_recovery_record_in_keeper(search, slash == root ? "/" : root, &id, err);
+}
+
+static sl_rc run_search(struct record_search *search, const char *path, struct sl_err *err)
+{
+    SL_TRY(sl_contact_derive_sign_public(search->me, search->own_key, err));
+    for (unsigned n = 0; n < SL_RECOVERY_RECORDS_MAX; n++)
+        SL_TRY(sl_recovery_keys_derive(search->me, (uint8_t)n, &search->keys[n], err));
+    search->ciphertext = malloc(SL_STORED_ENTRY_BYTES);
+    SL_TRY(sl_check_alloc(search->ciphertext, err));
+    SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &search->plaintext, err));
+    return find_records_at_path(search, path, err);
+}
+
+sl_rc sl_recovery_record_probe(struct sl *sl, const char *path, struct sl_age_identity *me,
+                               bool *found, struct sl_err *err)
+{
+    __attribute__((cleanup(record_search_clear))) struct record_search search = {
+        .sl = sl, .me = me, .first_only = true
+    };
+
+    SL_TRY(run_search(&search, path, err));
+    *found = search.record_count > 0;
+    return SL_OK;
 }
 
 sl_rc sl_recovery_record_find(struct sl *sl, const char *path, struct sl_age_identity *me,
@@ -238,13 +265,7 @@ sl_rc sl_recovery_record_find(struct sl *sl, const char *path, struct sl_age_ide
         .sl = sl, .me = me, .each = each, .ctx = ctx
     };
 
-    SL_TRY(sl_contact_derive_sign_public(me, search.own_key, err));
-    for (unsigned n = 0; n < SL_RECOVERY_RECORDS_MAX; n++)
-        SL_TRY(sl_recovery_keys_derive(me, (uint8_t)n, &search.keys[n], err));
-    search.ciphertext = malloc(SL_STORED_ENTRY_BYTES);
-    SL_TRY(sl_check_alloc(search.ciphertext, err));
-    SL_TRY(sl_secret_new_zeroed(SL_STORED_ENTRY_BYTES, &search.plaintext, err));
-    SL_TRY(find_records_at_path(&search, path, err));
+    SL_TRY(run_search(&search, path, err));
     if (search.record_count > 0)
         return SL_OK;
     if (search.last_error.rc == SL_E_SYSTEM)
