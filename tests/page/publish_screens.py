@@ -19,7 +19,7 @@ class Director(Steps):
 
     def __init__(self, laptop: Laptop, in_app: bool, language: str = "en", *more: str,
                  trustees: tuple[str, ...] = TRUSTEES, accepting: int = 3,
-                 passphrase: str = PASSPHRASE) -> None:
+                 passphrase: str = PASSPHRASE, as_editor: bool = False) -> None:
         self.laptop, self.top, self.in_app, self.language = laptop, laptop.top, in_app, language
         self.home, self.passphrase = "stick/safelight" if in_app else "", passphrase
         self.out = laptop.person / "out" if in_app else laptop.person
@@ -37,6 +37,11 @@ class Director(Steps):
                  *["--no-passphrase"] * (not passphrase))
         for who in trustees[:accepting]:
             laptop.say(who, "trustee", "accept", f"{who}.invite")
+        if as_editor:  # The director's key leaves this laptop.
+            laptop.home.rename(self.top / "director")
+            self.say("person", "new", "--name=ed", "--out=ed.card", "--no-passphrase")
+            laptop.say("director", "invite", "ed.card")
+            self.say("person", "accept", "ed.invite")
         super().__init__(AppUser() if in_app else Window(laptop), self.top / "downloads")
 
     def __enter__(self) -> Director:

@@ -257,11 +257,7 @@ def a_director_alone_signs_a_saved_letter(laptop: Laptop) -> None:
 
 def an_editor_needs_the_trustees_and_is_then_revoked(laptop: Laptop) -> None:
     """Her statement is made while the disks are away."""
-    editor = Director(laptop, False, passphrase="")
-    laptop.home.rename(laptop.top / "director")
-    editor.say("person", "new", "--name=ed", "--out=ed.card", "--no-passphrase")
-    laptop.say("director", "invite", "ed.card")
-    editor.say("person", "accept", "ed.invite")
+    editor = Director(laptop, False, passphrase="", as_editor=True)
     editor.open()
     editor.click("publish", "signers")
     editor.click("signers-create", "yes")

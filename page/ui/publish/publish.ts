@@ -33,7 +33,7 @@ const CHECK_IN_SECONDS = 7 * 86400;
 interface Item {
     does: string;
     sign: Icon;
-    title: Content;
+    title: string;
     state: Content;
     task: TeamTask;
     /** The first item that is due is the next step. */
@@ -50,8 +50,9 @@ function newestEntry(own: OwnEntries | undefined, when: (seconds: number) => str
 function openedItems(team: Team): Item[] {
     return openedTexts(team).map(({ collection, text }) => ({
         does: "text-" + text.sha256, sign: isSigned(text) ? "check" : "clock", due: !isSigned(text),
-        title: facts(named(nameOf(collection.folder)), named(collection.file)),
-        state: signatureCount(text),
+        title: isSigned(text) ? _("Signed, and ready to send") : _("Get the trustees' signatures"),
+        state: facts(named(nameOf(collection.folder) + "/" + collection.file),
+            !isSigned(text) && signatureCount(text)),
         task: async () => collectSignatures(team, collection, await collection.collect()),
     }));
 }

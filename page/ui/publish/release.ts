@@ -8,10 +8,10 @@ import { _, digits } from "../../common/language";
 import { actions, back, button, field, form, submit, typed } from "../core/controls";
 import { host } from "../core/host";
 import { failedWith } from "../core/messages";
-import { big, heading, soft, warning } from "../core/parts";
+import { big, heading, row, soft, tile, warning } from "../core/parts";
 import { nameOf } from "../core/paths";
 import { type Back, BACK, question } from "../core/screen";
-import { say } from "../core/text";
+import { facts, named, say } from "../core/text";
 import { warnedOf, warningNotes } from "../core/warnings";
 import { world } from "../core/world";
 import { codeCheck, tell } from "../people/parts";
@@ -35,8 +35,14 @@ function filmFiles(list: SignedText) {
 }
 
 function detailLines(list: SignedText) {
-    return list.content.split("\n").filter((line) => /^# (film|cut|contact):/.test(line))
-        .join("\n");
+    return list.content.split("\n").filter((line) => /^# (film|cut|contact):/.test(line));
+}
+
+function summaryOf(list: SignedText) {
+    const [film, ...more] = detailLines(list).map((line) => named(line.replace(/^# \w+: /, "")));
+    return [row(tile("film"), film, facts(...more)),
+        make("ul", {}, filmFiles(list).map((file) => make("li", {}, named(file)))),
+        soft(_("If a file is missing from this list, give it a name in Latin letters."))];
 }
 
 async function showReady(team: Team, item: string, list: SignedText) {
@@ -49,7 +55,7 @@ async function showReady(team: Team, item: string, list: SignedText) {
         world.choosesDisks && soft(_("The files show the hour at which they were made. Only the installed program can hide that.")),
         actions(button("continue", _("Continue"), () => done(false), "main"),
             button("withdraw", _("Withdraw the film"), () => done(true), "link")),
-        warningNotes(list)]))
+        warningNotes(list, "release-hidden-files")]))
         await withdrawFilm(team, item);
 }
 
@@ -86,15 +92,15 @@ export async function proposeRelease(team: Team, item: string, list: SignedText,
     const mayWait = isNew && !list.requested;
     if (!await confirmText("release-confirm", list.content, () => ({
         title: _("Exactly this will be signed"), yes: _("Ask the trustees to sign"),
-        about: [warningNotes(list), soft(_("The list has the fingerprint of each file. If a file is missing, give it a name in Latin letters."))],
+        about: [warningNotes(list), summaryOf(list)], isSummarised: true,
         effect: [big(_("Safelight searches the files only for your team's names. Check the credits, faces and places yourself.")),
             mayWait && waitingChoice(), finalRequestWarning(),
             warnedOf(list, "release-reveals-name") &&
                 codeCheck("although", _("The names that were found may become public."))] })))
         return false;
     const days = mayWait ? typed("days") : "";
-    const asked =
-        await runJob("release", { item, id: list.sha256, days }, team.key, detailLines(list));
+    const asked = await runJob("release", { item, id: list.sha256, days }, team.key,
+        detailLines(list).join("\n"));
     await collectRelease(team, item, asked, Number(days));
     return true;
 }

@@ -30,12 +30,16 @@ export interface Collection {
     note?(): Content;
 }
 
-/** By their SHA-256. Only the trustees can read a request, so a lock ends this knowledge. */
+/** By their paths. Only the trustees can read a request, so a lock ends this knowledge. */
 const opened = sessionState(() =>
     new Map<string, { keyId: string, collection: Collection, text: SignedText }>());
 
 export function openedTexts(team: Team) {
     return [...opened().values()].filter((one) => one.keyId === team.key.id);
+}
+
+export function forgetOpenedText(folder: string, file: string) {
+    opened().delete(folder + "/" + file);
 }
 
 export function isSigned(text: SignedText) {
@@ -71,6 +75,7 @@ function waitingView(collection: Collection, text: SignedText, done: (next: Next
     const willing = text.trustees?.filter((one) => one.said !== "no").length ?? 0;
     return [pageHead(_("Get the trustees' signatures"), signatureCount(text), back(done)),
         collection.note?.(),
+        text.exit !== 0 && !failedWith(text, "waiting-for-trustees") && failureBox(text),
         willing < text.need && warning(_("Too many trustees have refused. Speak with them.")),
         make("div two decision", {}, make("section card first stack", {}, make("ol task-steps", {},
             make("li", {}, say(_("Send the file %1$s, from the folder %2$s, to the trustees who use the trustee's page. They also need the film's signers file."),
@@ -83,7 +88,6 @@ function waitingView(collection: Collection, text: SignedText, done: (next: Next
         make("div col", {}, fileZone("file", done, true, "main"),
             listPanel(_("Trustees"), button("look", _("Refresh"), () => done("look"), "link"),
                 trusteeRows(text)))),
-        text.exit !== 0 && !failedWith(text, "waiting-for-trustees") && failureBox(text),
         warningNotes(text, "release-reveals-name", "release-hidden-files")];
 }
 
@@ -103,7 +107,8 @@ export async function collectSignatures(team: Team, collection: Collection, text
     if (!isSigned(text) && !isWaiting(text))
         return explainStop(text);
     for (;;) {
-        opened().set(text.sha256, { keyId: team.key.id, collection, text });
+        opened().set(collection.folder + "/" + collection.file,
+            { keyId: team.key.id, collection, text });
         if (isSigned(text))
             return collection.finish(text, team);
         const next = await question<Next>("signatures",

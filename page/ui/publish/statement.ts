@@ -63,7 +63,7 @@ export async function showStatementResult({ key }: Team, made: AnswerOf<"stateme
                 _("Get them to a safe place, where the trustees can reach them.")),
         big(_("Agree with your trustees today when they should unlock it.")),
         big(_("It has no timestamp yet. Somebody of the film who has a keeper and Safelight on Linux can get one. Ask this week.")),
-        soft(_("If you used a saved text or a video, delete that file yourself, also from your phone.")),
+        !failed && soft(_("If you used a saved text or a video, delete that file yourself, also from your phone.")),
         journalNotes(made)]);
     return true;
 }

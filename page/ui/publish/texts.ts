@@ -6,7 +6,7 @@ import { part } from "../../common/basics";
 import { type Content, make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { actions, back, field, fileButton, form, submit, typed } from "../core/controls";
-import { pageHead, wrong } from "../core/parts";
+import { folded, pageHead, wrong } from "../core/parts";
 import { type Back, BACK, draw, question, type View, within } from "../core/screen";
 import { codeCheck, decisionColumns } from "../people/parts";
 
@@ -74,6 +74,8 @@ interface Decision {
     title: string;
     /** Above the text. */
     about?: Content;
+    /** `about` says the same in a readable form, so the text is folded. */
+    isSummarised?: boolean;
     effect: Content;
     yes: string;
 }
@@ -81,8 +83,9 @@ interface Decision {
 /** Its screen is still shown when it returns, so that the caller can read more fields. */
 export async function confirmText(name: string, text: string, view: () => Decision) {
     return await question<true | Back>(name, (done) => {
-        const { title, about, effect, yes } = view();
-        return [pageHead(title), decisionColumns([about, textPaper(text)],
+        const { title, about, isSummarised, effect, yes } = view(), paper = textPaper(text);
+        return [pageHead(title), decisionColumns(
+            [about, isSummarised ? folded(_("The exact text"), paper) : paper],
             form("confirm", () => done(true), effect,
                 codeCheck("read", _("I have read all of it, and it is right.")),
                 actions(submit(yes), back(done))))];

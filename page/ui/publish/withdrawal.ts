@@ -7,12 +7,14 @@ import { actions, back, field, form, submit } from "../core/controls";
 import { big, heading } from "../core/parts";
 import { nameOf } from "../core/paths";
 import { type Back, BACK, question } from "../core/screen";
-import { say } from "../core/text";
+import { named, say } from "../core/text";
 import { tell } from "../people/parts";
 import { type Team } from "../people/team_state";
 import { type SignedText } from "./answers";
 import { runJob } from "./runs";
-import { collectSignatures, explainStop, finalRequestWarning, isWaiting } from "./signatures";
+import {
+    collectSignatures, explainStop, finalRequestWarning, forgetOpenedText, isWaiting,
+} from "./signatures";
 import { confirmText, typedLine } from "./texts";
 
 function effectOfWithdrawal() {
@@ -21,6 +23,7 @@ function effectOfWithdrawal() {
 
 /** @param item the film's folder */
 function collectWithdrawal(team: Team, item: string, text: SignedText) {
+    forgetOpenedText(item, "RELEASE.txt"); // It is no longer ready to send.
     return collectSignatures(team, { file: "WITHDRAWAL.txt", folder: item,
         note: () => big(_("These signatures withdraw the film.")),
         collect: (upload) => runJob(upload ? "withdrawal-signature" : "collect-withdrawal",
@@ -36,6 +39,8 @@ async function proposeWithdrawal(team: Team, item: string, { content }: SignedTe
     const reason = content.match(/^# reason: .*/m)?.[0];
     if (await confirmText("withdrawal-confirm", content, () => ({
         title: _("Exactly this will be signed"), yes: _("Ask the trustees to sign"),
+        isSummarised: true, about: [...content.matchAll(/^# (?:film|reason): (.*)/gm)]
+            .map(([, value]) => big(named(value))),
         effect: [big(_("These signatures withdraw the film.")), finalRequestWarning()] })))
         await collectWithdrawal(team, item, await runJob("withdrawal", { item }, team.key, reason));
 }
