@@ -104,5 +104,5 @@ def unplugging_answers(laptop, card, disks):
             r"Eject the card[^:]*:": confirm(laptop.eject, lambda _: card),
             r"Eject the disk of one[^:]*:": confirm(laptop.eject, named_disk),
             r"Plug the disk of these keepers in[^:]*:": confirm(laptop.plug, named_disk),
-            r"Put the same card in[^:]*:": confirm(laptop.plug, lambda _: card),
+            r"Put that card in[^:]*:": confirm(laptop.plug, lambda _: card),
             r"Eject the disks of these keepers once more[^:]*:": "no"}

@@ -229,7 +229,8 @@ static sl_rc on_card_done(void *ctx, const struct sl_queued *card, const struct 
         print_card_verdict(q, index);
     if (has_verdict)
         print_offload_result(o, v);
-    sl_cli_print_rotation(q->cli, &q->rotation);
+    if (!q->is_evening) /* No disk may leave the set while cards wait. */
+        sl_cli_print_rotation(q->cli, &q->rotation);
     sl_cli_print_card_overwrite_result(o, &v->cleared);
     for (unsigned i = 0; i < v->reason_count; i++)
         withdraw_verdicts_if_counterfeit(q, v->reason_kinds[i]);
@@ -366,6 +367,8 @@ static sl_rc run_offload_queue(struct card_queue *q, const struct sl_offload *jo
         withdraw_verdicts_if_counterfeit(q, err->kind);
     for (size_t i = 0; i < q->reported; i++)
         sl_cli_offload_shrink_print(&q->cli->out, q->cards[i].roll, &q->shrunk[i]);
+    if (q->is_evening)
+        sl_cli_print_rotation(q->cli, &q->rotation);
     write_results_as_json(q, writer);
     sl_cli_json_rotation(writer, &q->rotation);
     if (!job->dry_run)

@@ -108,7 +108,7 @@ static const char *question_for_step(const struct sl_unplug_request *request)
         if (request->waiting_count > 1)
             return _("Put any one of these cards in. Type yes when it is mounted, at PATH if it "
                      "has another path now, or no to skip the first of them");
-        return _("Put the same card in again. Type yes when it is mounted, or at PATH if it has "
+        return _("Put that card in again. Type yes when it is mounted, or at PATH if it has "
                  "another path now");
     default:
         return _("Eject the disks of these keepers once more. Type yes when that is done, or no "
