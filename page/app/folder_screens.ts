@@ -13,13 +13,14 @@ import { sessionState } from "../ui/core/session";
 import { session } from "../ui/core/session";
 import { APART, named, say } from "../ui/core/text";
 import { world } from "../ui/core/world";
-import { droppedHandles, findParcels } from "../ui/parcels/dropped";
+import { parcelsAmong } from "../ui/parcels/dropped";
 import { takeDroppedFiles, takeParcels } from "../ui/people/drop";
 import { handleTree, scanTree } from "./folder_scan";
 import {
     addFolder, canWriteFolders, dropFolder, type Folder, folders, type FolderSource,
 } from "./folders";
 import { allowWriting, askOffline } from "./offline";
+import { parcelsInFolder } from "./parcels";
 
 interface Choosing {
     /** the page will write there */
@@ -49,18 +50,19 @@ export async function takeDrop(event: DragEvent) {
     if (dropTarget().screen !== stage.name || items.length === 0 || (!hasFolder && stage.onDrop))
         return takeDroppedFiles(event, hasFolder);
     const files = [...event.dataTransfer?.files ?? []], { take } = dropTarget();
-    const handles = await within(droppedHandles(event));
-    const parcels = await within(findParcels(files, await unwantedFolders(handles)));
+    const handles = await within(Promise.all(items.map((item) =>
+        item.getAsFileSystemHandle?.().catch(() => undefined))));
+    const parcels = await within(hasFolder ? parcelsInstead(handles).catch(() => undefined)
+        : parcelsAmong(files));
     return parcels ? takeParcels(parcels, files) : take(handles);
 }
 
 /** While a film is opened, a folder without a key or keeper may have parcels instead. */
-async function unwantedFolders(handles: Dropped[]) {
-    if (!["key", "choose-keepers"].includes(stage.name))
-        return [];
-    const found = await Promise.all(handles.map((handle) =>
-        handle && scanTree(handleTree(handle)).catch(() => undefined)));
-    return found.some((one) => Object.values(one ?? {}).flat().length > 0) ? [] : handles;
+async function parcelsInstead([handle, ...others]: Dropped[]) {
+    if (!handle || others.length > 0 || !["key", "choose-keepers"].includes(stage.name))
+        return undefined;
+    const found = await scanTree(handleTree(handle));
+    return Object.values(found).flat().length > 0 ? undefined : parcelsInFolder(handle);
 }
 
 /** The part of a screen that takes folders. */

@@ -150,8 +150,8 @@ async function askFootageFolder(request: SaveRequest, key: Key) {
     let around: Folder | undefined;
     const view = () => [heading(say(_("Choose a disk for %s"), request.title())),
         big(say(_("This needs %s of free space."), amount(request.bytes))), notEncrypted(),
-        request.note?.(),
-        soft(_("To continue an interrupted save, choose the same folder as before.")),
+        request.note?.() ??
+            soft(_("To continue an interrupted save, choose the same folder as before.")),
         wrong(around && unfitForFootage(around, false))];
     // The key folder remembers which rolls are saved.
     const stick = (request.job === "restore-film" || arrivals()) &&

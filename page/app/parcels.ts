@@ -6,7 +6,7 @@ import { _ } from "../common/language";
 import { big, heading, wrong } from "../ui/core/parts";
 import { type Back, BACK, type View, within } from "../ui/core/screen";
 import { say } from "../ui/core/text";
-import { type DroppedParcels } from "../ui/parcels/dropped";
+import { type DroppedParcels, holdsParcels } from "../ui/parcels/dropped";
 import { type ParcelsHost } from "../ui/parcels/host";
 import { askFolder } from "./folder_screens";
 import { addFolder, enclosingFolders, type Folder, folders, rescan } from "./folders";
@@ -41,6 +41,20 @@ function chooseSource(view: View) {
     return askFolder("parcels-source", view, { refuse: refusePartlyMounted }).then(chosenPath);
 }
 
+async function* listHandle(folder: FileSystemDirectoryHandle) {
+    for await (const one of folder.values())
+        yield one.kind === "directory" ? one : one.getFile();
+}
+
+export async function parcelsInFolder(handle?: FileOrFolderHandle | null) {
+    return handle?.kind === "directory" && await holdsParcels(handle, listHandle)
+        ? { handle, folder: handle.name } : undefined;
+}
+
+async function examineFolder(item: DataTransferItem) {
+    return parcelsInFolder(await item.getAsFileSystemHandle?.());
+}
+
 /** Dropped files become a listed folder. A File that wraps another one copies no data. */
 async function takeDropped({ handle, files }: DroppedParcels) {
     const listed = files?.map((file, i) => Object.defineProperty(new File([file], file.name),
@@ -65,7 +79,7 @@ function chosenPath(disk: Folder | Back): string | Back {
 export const parcelsHost: ParcelsHost = {
     chooseOutbox: (view) => askFolder("parcels-outbox", view,
         { write: true, refuse: refusePartlyMounted }).then(chosenPath),
-    chooseSource, chooseStore, takeDropped, findStore,
+    chooseSource, chooseStore, examineFolder, takeDropped, findStore,
     mayHaveStore: () => folders().some(isStore),
     storeFolder: "",
     // If the disk was unplugged, the run has reported that.

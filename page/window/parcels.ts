@@ -10,6 +10,7 @@ import { big, heading, soft, wrong } from "../ui/core/parts";
 import { bytesOf } from "../ui/core/paths";
 import { type Back, draw, question, type View } from "../ui/core/screen";
 import { type Disk, world } from "../ui/core/world";
+import { holdsParcels } from "../ui/parcels/dropped";
 import { type ParcelsHost } from "../ui/parcels/host";
 
 /** @param refusal why a disk cannot be chosen, if it cannot */
@@ -41,9 +42,24 @@ async function chooseSource(view: View): Promise<string | Back> {
         unmountedDisks(), back(done)]);
 }
 
+/** Gives only the first entries, which is enough here. */
+async function* listEntry(folder: FileSystemEntry) {
+    const entries = await new Promise<FileSystemEntry[]>((done, fail) =>
+        (folder as FileSystemDirectoryEntry).createReader().readEntries(done, fail));
+    for (const one of entries)
+        yield one.isDirectory ? one
+            : new Promise<File>((done, fail) => (one as FileSystemFileEntry).file(done, fail));
+}
+
+/** It uses no handle, because Chromium refuses one for "Downloads". */
+async function examineFolder(item: DataTransferItem) {
+    const entry = item.webkitGetAsEntry();
+    return entry && await holdsParcels(entry, listEntry) ? { folder: entry.name } : undefined;
+}
+
 export const parcelsHost: ParcelsHost = {
     chooseOutbox: (view, courier) => choosePlace("parcels-outbox", view, !courier),
-    chooseSource,
+    chooseSource, examineFolder,
     takeDropped: () => chooseSource(() => [heading(_("Where are the parcels?")),
         big(_("You have dropped parcels. The browser does not say where they are, so choose their folder or disk."))]),
     mayHaveStore: () => world.disks.every((disk) => disk.keepers === 0),

@@ -376,9 +376,11 @@ def an_editor_saves_new_rolls_to_two_disks(laptop: Laptop) -> None:
     laptop.say("", "send", f"--parcels={laptop.person}/Downloads")
     for name in DISKS:
         laptop.pull(name)
-    laptop.mount("--mkdir", "-t", "tmpfs", "-o", "size=500k", "none", str(laptop.top / "FULL"))
-    for name in ("FULL", "EDIT"):
-        laptop.plug(name)
+    full = "/media/mina/FULL"
+    laptop.mount("--mkdir", laptop.attach("FULL", "mkfs.ext4", "-q", "-O", "^has_journal"), full)
+    with open(f"{full}/filler", "wb") as filler:
+        os.posix_fallocate(filler.fileno(), 0, shutil.disk_usage(full).free - 500_000)
+    laptop.plug("EDIT")
     window = Window(laptop)
     window.open_film()
     window.has("[data-step=connect]")

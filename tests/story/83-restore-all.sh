@@ -60,4 +60,17 @@ clip B001/C0001.MXF 1
 store thief B001 --kit cam.kit >/dev/null
 that "  and_its_roll_is_named" fails 6 "B001: untrusted" as admin restore --all --new second
 that "  but_not_restored" test ! -e second/B001
+
+mkdir disks/c disks/d shelf
+that "the_film__continues_on_a_new_set" \
+    as admin keeper add --new-set "c=$work/disks/c,device=c" "d=$work/disks/d,device=d"
+clip A001/C0002.MXF 1
+store admin A001 >/dev/null
+mv disks/a disks/b shelf
+that "  so_old_rolls_name_their_disks" \
+    fails 6 "A002: connect its keepers: 'a' 'b'" as admin restore --all third
+that "  and_get_no_empty_folder" test ! -e third/A002
+mv shelf/a disks
+that "  which_bring_them" fails 6 "A002: restored" as admin restore --all third
+that "  beside_the_card_that_has_grown" same A001 third/A001~2
 the_end

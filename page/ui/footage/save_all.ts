@@ -48,7 +48,8 @@ function askDestination(key: Key, rolls: () => FilmRoll[], option?: () => HTMLEl
         get bytes() {
             return bytesOfRolls(rolls());
         },
-        note: () => [option?.(), soft(_("If the disk fills up, you can continue on another one."))],
+        note: () => [option?.(), soft(_("If the disk fills up, you can continue on another one."),
+            " ", option && _("To continue an interrupted save, choose the same folder as before."))],
     }, key);
 }
 

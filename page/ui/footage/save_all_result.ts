@@ -7,14 +7,14 @@ import { _ } from "../../common/language";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { type Key } from "../core/keys";
-import { failedWith, problemOf } from "../core/messages";
-import { big, listPanel, pageHead, row, small, soft, tile } from "../core/parts";
+import { failedWith, hasKind, problemOf } from "../core/messages";
+import { big, folded, listPanel, pageHead, row, small, soft, tile } from "../core/parts";
 import { nameOf, pathOf } from "../core/paths";
 import { whoStopped } from "../core/progress";
 import { type Back, BACK } from "../core/screen";
 import { lockerContents } from "../core/terms";
 import { listed, named, say } from "../core/text";
-import { warnedOf } from "../core/warnings";
+import { warnedOf, warningsOf } from "../core/warnings";
 import { type Run, world } from "../core/world";
 import { lateParcels, receiveButton } from "../parcels/arrivals";
 import { readOut } from "../parcels/parts";
@@ -115,12 +115,12 @@ function roundButtons(film: SavedFilm, done: (next: NextRound) => void) {
         button(does, text, () => done(next), next === best ? "main" : "");
     const mayHaveMore = film.exit !== 0 || film.dry_run || Boolean(film.unread_keepers?.length);
     return actions(
-        !film.dry_run && best !== BACK &&
+        !film.dry_run && (!film.rolls || has("no-space", "pending", "not-written")) &&
             offer("other-disk", _("Continue on another disk"), "other-disk"),
         mayHaveMore && choosesKeepers && !has("no-space") &&
             offer("more-keepers", _("Choose more keepers' disks"), "keepers"),
         mayHaveMore && (film.from_parcels && best === BACK ? receiveButton()
-            : (film.exit !== 0 || !choosesKeepers) &&
+            : ((film.exit !== 0 && best !== "keepers") || !choosesKeepers) &&
                 offer("resume", _("Continue saving"), "same-disk")),
         offer("done", best === BACK ? _("Done") : _("Leave the rest unsaved"), BACK));
 }
@@ -145,6 +145,12 @@ function savedPanel(film: SavedFilm) {
     return rows.some(Boolean) && listPanel(_("Saved"), "", rows);
 }
 
+function failedFiles(film: SavedFilm) {
+    const failures = warningsOf(film).filter((one) => hasKind(one, "file-failed"));
+    return failures.length > 0 && folded(_("Files that were not saved"),
+        saveWarnings({ ...film, warning_messages: failures }));
+}
+
 /** @param one absent if nothing could be tried */
 export function filmResultView(key: Key, film: SavedFilm, done: (next: NextRound) => void,
     one?: Run) {
@@ -153,15 +159,16 @@ export function filmResultView(key: Key, film: SavedFilm, done: (next: NextRound
     const isExplained = film.exit === 0 ||
         failedWith(film, "rolls-not-restored", "parcels-missing", "later-rolls-unlisted");
     return [pageHead(resultTitle(film)),
-        make("div stack", { "data-save": one && film.exit === 0 ? "saved" : "failed" },
+        make("div stack film-result", { "data-save": one && film.exit === 0 ? "saved" : "failed" },
             one?.stopped ? big(whoStopped(one)) : !isExplained && problemOf(film),
             film.rolls?.length === 0 && big(_("No roll was found.")),
             Boolean(film.files) && host.footage.afterSave(), lateParcels(film),
-            unread.length > 0 && soft(
+            unread.length > 0 && !lacksDisks(film) && soft(
                 say(_("Not read: %s. A roll that is only there may be missing from this list."),
                     listed(unread))),
             roundButtons(film, done),
             leftOut.length > 0 && listPanel(_("Not saved, or only in part"), "",
                 leftOutRows(key, film, leftOut)),
-            saveWarnings(one ?? film, ...KEEPER_AWAY, "keeper-missing"), savedPanel(film))];
+            saveWarnings(one ?? film, ...KEEPER_AWAY, "keeper-missing", "file-failed"),
+            savedPanel(film), failedFiles(film))];
 }

@@ -7,7 +7,8 @@ import { _ } from "../../common/language";
 import { hasWaitingCard, waitingCard } from "../backup/backup";
 import { button, choice } from "../core/controls";
 import { type Key } from "../core/keys";
-import { listPanel, pageHead, pill, row, soft, tile } from "../core/parts";
+import { failedWith } from "../core/messages";
+import { folded, listPanel, pageHead, pill, row, soft, tile } from "../core/parts";
 import { pathOf } from "../core/paths";
 import { show } from "../core/screen";
 import {
@@ -15,7 +16,7 @@ import {
 } from "../core/shared_status";
 import { type Status, type StatusRoll } from "../core/status";
 import { amount, daysAgo, facts, named, say } from "../core/text";
-import { warningNotes } from "../core/warnings";
+import { SERVER_REFUSALS, warningNotes } from "../core/warnings";
 import { showFootage } from "../footage/footage";
 import { rollPicture } from "../footage/pictures";
 import { diskTasks } from "../keepers/disk_tasks";
@@ -87,6 +88,13 @@ function filmState(key: Key, status: Status, fresh: boolean) {
     warningNotes(status, "keeper-unreachable", "keeper-missing", "only-key", "key-revoked")];
 }
 
+/** The next step says what to do without disks. An editor abroad never has any. */
+function missingStatus(failed?: Status) {
+    const pending = statusPending(failed, goHome);
+    return failed && failedWith(failed, "no-keeper-reachable") &&
+        !failedWith(failed, ...SERVER_REFUSALS) ? folded(_("Details"), pending) : pending;
+}
+
 function homeView(key: Key, { status, fresh }: SharedStatus) {
     if (status && isAbroad(status))
         return abroadView(key, status, fresh);
@@ -99,7 +107,7 @@ function homeView(key: Key, { status, fresh }: SharedStatus) {
         pageHead(named(key.name), known && filmFacts(known), known && !fresh && lookingForRolls()),
         card, step && nextStepBox(step, !card), updateCard(), taskPanel(tasks),
         known && raidReminder(known),
-        known ? filmState(key, known, fresh) : [statusPending(status, goHome),
+        known ? filmState(key, known, fresh) : [missingStatus(status),
             // A trustee may have no keeper at all.
             status && choice("received-file", "mail", _("Open a file that you were sent"), "",
                 () => goTo("people"))]];

@@ -11,6 +11,8 @@ export interface ParcelsHost {
     chooseOutbox(view: View, courier: boolean): Promise<string | Back>;
     /** The folder or disk with the parcels that have come. */
     chooseSource(view: View): Promise<string | Back>;
+    /** Returns nothing if a dropped folder has no parcels. */
+    examineFolder(item: DataTransferItem): Promise<DroppedParcels | undefined>;
     /** Takes the place of chooseSource(). */
     takeDropped(parcels: DroppedParcels): Promise<string | Back>;
     /** False if the user certainly has no store here, or has keepers beside it. */

@@ -24,7 +24,8 @@ function messageForSender({ series }: AnswerOf<"receive">, rolls: ReceivedRoll[]
     return [...rolls.map((roll) => line(roll.opened_by === "nobody"
         ? _("%s code %s but no key known here opens it: tell the administrator")
         : _("%s code %s"), roll.number, roll.code)),
-    ...series.map((one) => one.again ? line(_("send again: %s (series %s)"), one.again, one.series)
+    ...series.map((one) => one.again
+        ? line(_("parcel numbers to send again: %s (series %s)"), one.again, one.series)
         : one.count_is_last ? line(_("last parcel: %s (series %s)"), one.count, one.series) : ""),
     ].join("");
 }

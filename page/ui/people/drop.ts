@@ -14,7 +14,7 @@ import { big, heading } from "../core/parts";
 import { BACK, go, moment, pause, show, stage, within } from "../core/screen";
 import { session } from "../core/session";
 import { named } from "../core/text";
-import { droppedHandles, type DroppedParcels, findParcels } from "../parcels/dropped";
+import { type DroppedParcels, findParcels, parcelsAmong } from "../parcels/dropped";
 import { receiveDropped } from "../parcels/receive";
 import { continueSetup, hasSetup, hasUnfinishedSetup } from "../setup/setup";
 import { goOutside } from "../shell/places";
@@ -120,7 +120,7 @@ async function takeWithKey(received: Received[], known?: Key): Promise<Key | und
 /** @param dropped everything that came with them */
 export async function takeParcels(parcels: DroppedParcels, dropped: Blob[]) {
     const other = dropped.find((file) => file instanceof File &&
-        !parcels.files?.includes(file) && file.name !== parcels.handle?.name);
+        !parcels.files?.includes(file) && file.name !== parcels.folder);
     if (other)
         await refuseFile(other, () => _("The parcels come first. Drop everything else afterwards."),
             () => _("One thing at a time"));
@@ -129,7 +129,7 @@ export async function takeParcels(parcels: DroppedParcels, dropped: Blob[]) {
 
 /** @param key of the screen that they were dropped on */
 export async function routeFiles(dropped: Blob[], key?: Key) {
-    const parcels = await within(findParcels(dropped));
+    const parcels = await within(parcelsAmong(dropped));
     if (parcels) {
         await takeParcels(parcels, dropped);
         return;
@@ -164,7 +164,7 @@ export async function takeDroppedFiles(event: DragEvent, onlyParcels = false) {
     event.preventDefault(); // else the browser leaves this page, and opens what was dropped
     if (dropped.length === 0)
         return undefined;
-    const parcels = await findParcels(dropped, await droppedHandles(event));
+    const parcels = await findParcels(event);
     while (stage.name === "moment") // a running step is not interrupted
         await pause(100);
     if (parcels || onlyParcels)
