@@ -115,7 +115,7 @@ static sl_rc restore_one_roll(struct film_restore *run, size_t index, struct sl_
     return SL_OK;
 }
 
-/* A roll that is known not to fit is passed over. A browser learns that only by filling the disk. */
+/* A roll that is known not to fit is skipped. A browser learns that only by filling the disk. */
 static sl_rc restore_surveyed_rolls(struct film_restore *run, struct sl_err *err)
 {
     SL_TRY(select_readable_rolls(run, err));
