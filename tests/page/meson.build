@@ -9,7 +9,7 @@ if 'cli' in module_dep
   endforeach
   # app.html, through its screens, and its engine alone. Mounts and networks take root.
   foreach part, suite : {'shell': 'long', 'film': 'long', 'firefox': 'long', 'disks': 'root',
-                         'keepers': 'long', 'messages': 'long', 'scanner': 'long',
+                         'keepers': 'long', 'messages': 'long', 'scanner': 'long', 'lock': 'long',
                          'engine': 'long', 'network': 'root', 'people': 'long', 'parcels': 'long',
                          'team': 'long', 'answers': 'long', 'join': 'long', 'setup': 'long',
                          'editor': 'long',

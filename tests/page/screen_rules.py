@@ -55,9 +55,7 @@ FAULTS = r"""(() => {
 # minutes itself, unless the page reports activity.
 STAYS_UNLOCKED = """(async () => {
     const playing = [...document.querySelectorAll("video, audio")].some((one) => !one.paused);
-    // Firefox prepares a download in memory, so that cannot continue behind the lock.
-    if (world.ended || playing || part("screen").dataset.name === "downloading" ||
-        world.runs.some((one) => !one.ended && /offload/.test(one.errand)))
+    if (world.ended || playing)
         return false;
     await poll();
     const { post } = host, requests = [];

@@ -316,9 +316,6 @@ def a_tab_that_is_closed_in_a_save_loses_nothing(user: AppUser, film: Film) -> N
 def the_page_locks_when_it_is_left_alone(user: AppUser, film: Film) -> None:
     """It shows no name, and asks for the passphrase again."""
     open_film(user, film)
-    assert user.run("(async () => { const { session } = world, endDownload = stayAwake();" + IDLE +
-                    "guardWork(false); endDownload(); await poll();"
-                    "return world.session === session; })()"), "a download delays the lock"
     user.run(IDLE)
     user.at("locked")
     assert "B002" not in user.text("body") and film.roll not in user.text("body")

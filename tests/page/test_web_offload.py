@@ -508,7 +508,7 @@ def a_guided_offload_survives_the_lock(laptop: Laptop) -> None:
     window.has("#at-step-pull-card")
     window.run("present = false")
     window.reads("Safelight is locked")
-    assert "A001" not in window.text()
+    window.has("#at-locked #at-step-pull-card")
     window.run("present = true")
     window.click("on")
     window.answer("passphrase", passphrase="lantern oboe quiver")

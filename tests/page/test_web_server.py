@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import base64
 import ctypes.util
+import fcntl
 import hashlib
 import http.client
 import json
@@ -22,6 +23,7 @@ import sys
 import time
 from typing import Any
 
+import reading_keys
 from laptop import PATIENCE, SAFELIGHT, Laptop, Skip, run_cases, until
 
 ROUTES = ["/state", "/run", "/answer", "/stop", "/forget", "/keys", "/ticket", "/passphrase",
@@ -323,8 +325,14 @@ def a_ticket_is_for_one_clip_and_one_session(laptop: Laptop) -> None:
     assert one.post("/run", errand="cards", session=1)[0] == 410
 
 
-def no_session_ends_while_a_card_is_read(laptop: Laptop) -> None:
-    """Afterwards it does, and the verdict is seen with the passphrase only."""
+def lock_by_waiting(one: Caller) -> Any:
+    """Returns the state after the next lock."""
+    session = one.post("/state", touched=True)[1]["session"]
+    return until(lambda: (state := one.post("/state")[1])["session"] > session and state)
+
+
+def the_session_ends_while_a_card_is_read(laptop: Laptop) -> None:
+    """The verdict stays visible behind the lock, until its key has been unlocked."""
     laptop.found()
     kit = laptop.kit("x")
     laptop.card("CARD", "A001")
@@ -332,21 +340,72 @@ def no_session_ends_while_a_card_is_read(laptop: Laptop) -> None:
     (laptop.top / "shut").touch()
     one = Caller(laptop, "--alone", "2", *laptop.gate())
     until(lambda: one.begin("offload", "", **job)[0] == 200)
-    session = one.post("/state")[1]["session"]
-    assert one.begin("offload", "", **job)[0] == 409
-    time.sleep(5)  # nothing is to happen
-    state = one.post("/state")[1]
-    assert state["session"] == session and not state["runs"][0]["ended"]
+    until(lambda: one.begin("offload", "", **job)[0] == 409)
+    run, = lock_by_waiting(one)["runs"]
+    assert run["behind_lock"] and not run["ended"]
     (laptop.top / "shut").unlink()
-    until(lambda: one.post("/state")[1]["session"] > session)
-    assert one.post("/state")[1]["runs"] == []
-    assert one.post("/answer", run=state["runs"][0]["run"])[0] == 404
+    assert one.answer((200, run))["safe"]
+    one.post("/lock")
+    assert one.answer((200, run))["safe"]
 
-    def unlocked() -> Any:
+    def is_hidden_after_unlock_and_lock() -> bool:
         begun = one.begin("unlock", kit=kit)[1]
         until(lambda: one.post("/state", touched=True) and one.post("/answer", **begun)[0] != 202)
-        return one.post("/answer", run=state["runs"][0]["run"])[1]
-    assert until(unlocked)["safe"]
+        one.post("/lock")
+        return not one.post("/state")[1]["runs"]
+    until(is_hidden_after_unlock_and_lock)
+    assert one.post("/answer", run=run["run"])[0] == 404
+
+
+def a_save_that_waits_behind_the_lock_is_stopped(laptop: Laptop) -> None:
+    """Here it waits for its passphrase."""
+    laptop.found()
+    home = pathlib.Path(laptop.plug("KEY"), "safelight")
+    (laptop.top / "words").write_text("x")
+    laptop.say("maker", "home", "abroad", "--out", home, "--new-passphrase-file=words")
+    (laptop.top / "shut").touch()
+    one = Caller(laptop, "--alone", "1", *laptop.gate())
+    until(lambda: one.begin("restore-proxies", home=home, production="film",
+                            disk=home.parent)[0] == 200)
+    assert lock_by_waiting(one)["runs"] == []
+    until(lambda: one.post("/state")[1]["hidden_work"] == "stopped")
+
+
+def a_backup_keeps_no_reading_key(laptop: Laptop) -> None:
+    """A guided one that waits, its server, and a plain one that has reused a file."""
+    laptop.use_real_scrypt()
+    (words := laptop.top / "words").write_text(Unlocker.FILM)
+    keepers = [f"--keeper={name}={laptop.plug(name)},device={name}" for name in "ab"]
+    laptop.say("", "init", "film", *keepers, "--need=1", "--locker=camera", "--locker=sound",
+               "--low-memory", "--passphrase-file=words")
+    secrets = reading_keys.secrets_of(laptop.home, words)
+    laptop.card("CARD", "A001")
+    card, one = laptop.plug("CARD"), Caller(laptop)
+    for errand in ("offload", "guided-offload"):
+        begun = one.begin(errand, Unlocker.FILM, home=laptop.home, production="film", disk=card,
+                          roll=errand, locker="camera")
+        assert errand != "offload" or one.answer(begun)["safe"]
+    until(lambda: "step" in one.post("/state")[1]["runs"][0])
+    one.post("/lock")
+    child, = (int(pid) for task in pathlib.Path(f"/proc/{one.verb.pid}/task").glob("*/children")
+              for pid in task.read_text().split())
+    assert (found := reading_keys.in_process(child, secrets)) == {reading_keys.CONTROL}, found
+    assert not (found := reading_keys.in_process(one.verb.pid, secrets)), found
+    assert one.post("/reply", "stop", step_number=1, **begun[1])[0] == 200
+    one.answer(begun)
+
+    # A full pipe holds the plain one where it prints its verdict.
+    reader, writer = os.pipe()
+    os.write(writer, bytes(fcntl.fcntl(writer, fcntl.F_GETPIPE_SZ)))
+    with subprocess.Popen([SAFELIGHT, "--home", laptop.home, "offload", card, "--to=camera",
+                           "--roll=again", "--json", "--passphrase-file", words],
+                          stdout=writer, env=laptop.env) as plain, open(reader, "rb") as output:
+        os.close(writer)
+        call = pathlib.Path(f"/proc/{plain.pid}/wchan")
+        until(lambda: "pipe_write" in call.read_text())
+        found = reading_keys.in_process(plain.pid, secrets)
+        assert json.loads(output.read().strip(b"\0"))["safe"]
+    assert found == {reading_keys.CONTROL}, found
 
 
 def says_why_it_cannot_begin(laptop: Laptop) -> None:
@@ -441,7 +500,9 @@ if __name__ == "__main__":
         another_user_gets_nothing, a_window_has_only_errands_done, a_passphrase_passes_through,
         one_unlock_costs_one_scrypt, each_file_of_a_key_folder_costs_one_scrypt,
         derived_keys_are_wiped, derived_keys_follow_the_key_files,
-        a_ticket_is_for_one_clip_and_one_session, no_session_ends_while_a_card_is_read,
+        a_ticket_is_for_one_clip_and_one_session, the_session_ends_while_a_card_is_read,
+        a_save_that_waits_behind_the_lock_is_stopped, a_backup_keeps_no_reading_key,
         says_why_it_cannot_begin, ends_in_order, firefox_will_do,
         the_desktop_offers_it_for_kits_and_cards, a_key_folder_that_cannot_be_opened_is_listed]
-    sys.exit(run_cases("web", CASES, short=[one for one in CASES if one is not firefox_will_do]))
+    sys.exit(run_cases("web", CASES, short=[one for one in CASES if one not in (
+        firefox_will_do, a_save_that_waits_behind_the_lock_is_stopped)]))

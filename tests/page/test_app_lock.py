@@ -1,0 +1,163 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Locks the app during a backup, a save and a download, and searches it for keys. Prints TAP."""
+import json
+import os
+import pathlib
+import sys
+import tempfile
+
+import app
+import reading_keys
+from app_film import HOLD, Production, begin_a_held_save, files_in, show_footage, tile
+from app_screens import AppUser, run_cases
+from backup_screens import answer_step, name_card, prove
+from laptop import until
+from reading_keys import CONTROL, in_script, in_worker, workers
+from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
+
+
+class Film(Production):
+    """With a roll of three packs."""
+
+    def __init__(self, top):
+        super().__init__(top)
+        for n in range(9):
+            self.put(f"two/CLIP/B{n}.MXF", os.urandom(2_000_000))
+        self.long_shards = self.offload("two", "B002")
+        self.secrets = reading_keys.secrets_of(self.home, top / "passphrase")
+
+
+def leave_alone(user):
+    """For ten minutes."""
+    session = user.run("guard.touched -= 601000; world.session")
+    user.wait(f"world.session > {session}")
+    user.at("locked")
+
+
+def let_a_minute_pass(user):
+    """On the clock by which a job counts as waiting."""
+    user.run("{ const now = performance.now.bind(performance);"
+             "performance.now = () => now() + 61000; guardWork(false); }")
+
+
+def unlock(user, film):
+    """With one click, and the passphrase."""
+    user.click("on")
+    user.answer("passphrase", passphrase=film.passphrase)
+
+
+def a_backup_reaches_its_verdict_without_reading_keys(user, film):
+    """The verdict outlasts a second lock, until the key has been unlocked."""
+    card = film.put("CARD/DCIM/100MEDIA/WITNESS.MP4", os.urandom(200_000)).parents[2]
+    film.put("CARD/.Trashes/501/WITNESS2.MP4", b"a warning names this file")
+    user.open_film(film.stick, film.disks, film.passphrase)
+    user.place("backup")
+    user.list_folder(card)
+    name_card(user, card, "A001")
+    user.at("step-source")
+    assert {"passphrase", "derived key"} <= (found := in_script(user, film.secrets)), found
+    leave_alone(user)
+    for click in (lambda: user.click("accept-notices"), lambda: answer_step(user, "source")):
+        shown = user.run("part('screen').textContent")
+        assert "WITNESS" not in shown and film.name not in shown, shown
+        click()
+    user.at("step-pull-card")
+    user.look("locked-backup")
+    until(lambda: len(workers(user)) == 1)
+    assert (found := in_worker(user, workers(user)[0], film.secrets)) == {CONTROL}, found
+    assert not (found := in_script(user, film.secrets)), found
+    unlock(user, film)
+    user.has("#at-backup #at-step-pull-card")
+    user.click("lock")
+    user.at("locked")
+    user.click("start")
+    prove(user, card, film.disks)
+    leave_alone(user)
+    user.has(".verdict.amber")
+    user.look("locked-verdict")
+    unlock(user, film)
+    user.has("#at-backup .verdict.amber")
+    leave_alone(user)
+    assert "A001" not in user.text()
+    film.run("restore", "A001", "back")
+    assert files_in(card / "DCIM") == files_in(film.top / "back/DCIM")
+
+
+def a_save_keeps_its_key_until_it_ends(user, film):
+    """The lock screen says so."""
+    begin_a_held_save(user, film, film.long_shards, out := film.folder("running"))
+    leave_alone(user)
+    user.has("#key-in-use")
+    user.look("locked-save")
+    user.run("release()")
+    user.gone("#key-in-use")
+    until(lambda: not workers(user))
+    assert files_in(out / "B002") == files_in(film.top / "two")
+    assert not (found := in_script(user, film.secrets)), found
+
+
+def a_save_that_waits_loses_its_key_and_continues_later(user, film):
+    """It waits for the network to be turned off, or for a disk. Or the user stops it."""
+    for why in ("online", "disk", "click"):
+        begin_a_held_save(user, film, film.long_shards, out := film.folder(why))
+        leave_alone(user)
+        user.set_online(why == "online")
+        if why == "disk":
+            until(lambda: let_a_minute_pass(user) or not workers(user))
+        if why == "click":
+            user.click("stop-work")
+        user.run("release()")
+        user.has("#work-stopped")
+        until(lambda: not workers(user))
+        user.set_online(False)
+        user.look("locked-stopped")
+        unlock(user, film)
+        show_footage(user)
+        user.reads("It was stopped while Safelight was locked")
+        user.click("resume")
+        user.has("[data-save=saved]")
+        assert files_in(out / "B002") == files_in(film.top / "two")
+
+
+def a_download_is_finished_behind_the_lock(user, film):
+    """In a browser that cannot write into a folder."""
+    user.call("Page.addScriptToEvaluateOnNewDocument", source=(
+        "delete window.showDirectoryPicker; delete Window.prototype.showDirectoryPicker"))
+    user.again()
+    for folder in (film.stick, *film.disks):
+        user.run(f"addFolder({{files: {user.listing_of(folder)}}}).then(() => true)")
+    user.click("open-film")
+    user.answer("passphrase", passphrase=film.passphrase)
+    show_footage(user)
+    user.call("Browser.setDownloadBehavior", behavior="allow",
+              downloadPath=str(out := film.folder("downloads")))
+    user.click(tile("B4.MXF"))
+    user.click("save-clip")
+    user.run(f"{HOLD}({json.dumps([shard.name for shard in film.long_shards])})")
+    user.click("continue")
+    user.at("downloading")
+    leave_alone(user)
+    user.has("#key-in-use")
+    user.run("release()")
+    until((out / "B4.MXF").exists, user.text)
+    assert (out / "B4.MXF").read_bytes() == (film.top / "two/CLIP/B4.MXF").read_bytes()
+    until(lambda: not workers(user))
+
+
+def main():
+    """All cases share one film."""
+    if why := app.missing():
+        print(f"1..0 # SKIP {why}")
+        return 0
+    with tempfile.TemporaryDirectory() as top, AppUser() as user:
+        return run_cases("app_lock", [
+            a_backup_reaches_its_verdict_without_reading_keys, a_save_keeps_its_key_until_it_ends,
+            a_save_that_waits_loses_its_key_and_continues_later,
+            a_download_is_finished_behind_the_lock,
+            every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen
+        ], user, Film(pathlib.Path(top)), short=[a_backup_reaches_its_verdict_without_reading_keys])
+
+
+if __name__ == "__main__":
+    sys.exit(main())
