@@ -12,7 +12,9 @@
 #define SECOND_NS         UINT64_C(1000000000)
 /* The timeout is long because a browser lets a hidden page poll only once a minute. */
 #define WINDOW_TIMEOUT_NS (600 * SECOND_NS)
-#define WAITING_S         60u /* without progress, after which a command counts as waiting */
+/* After so long without progress, a command counts as waiting. One pack from a slow server can take
+ * minutes. */
+#define WAITING_S         300u
 
 int64_t web_now_s(const struct web_server *server)
 {
