@@ -33,7 +33,7 @@ const char *sl_cmd_web_help(void)
              "                       browser, which may store footage on the disk\n"
              "      --port N         listen on port N (default: any free port)\n"
              "      --alone SECONDS  ask for the passphrase again after this long without a\n"
-             "                       click (default: 600); never while a card is being read\n");
+             "                       click (default: 600); a running backup continues\n");
 }
 
 static const char *getenv_nonempty(const char *name)
