@@ -4,6 +4,7 @@
 // page then discards its own. A running backup needs no reading key, and stays on the screen.
 
 import { make } from "../../common/dom";
+import { icon } from "../../common/icons";
 import { _ } from "../../common/language";
 import { lockedBackupView } from "../backup/backup";
 import { actions, button } from "../core/controls";
@@ -62,7 +63,7 @@ function hiddenWorkNote() {
     if (world.hiddenWork === "has-key")
         return make("div stack", { id: "key-in-use" },
             soft(_("Running work, such as a save, keeps your key until it ends or has to wait.")),
-            actions(button("stop-work", _("Stop it, and lock everything"), stop)));
+            actions(button("stop-work", _("Stop it, and lock everything"), stop, "link")));
     return (world.hiddenWork === "stopped" || locked.hasStoppedWork) &&
         make("div", { id: "work-stopped" }, warning(
             _("Your work was stopped before it finished. Unlock Safelight to continue it.")));
@@ -71,11 +72,12 @@ function hiddenWorkNote() {
 function lockedView() {
     const backup = lockedBackupView();
     if (backup)
-        return [make("div row", { id: "lock-row" }, tile("lock"),
+        return [make("div row", { id: "lock-row" }, icon("lock"),
             make("b grow", {}, _("Safelight is locked")),
             button("switch-key", _("Use another key"),
                 () => goOutside(() => openFilm({ always: true })), "link"),
-            button("on", _("Unlock"), () => goOutside(unlockForBackup))), backup, hiddenWorkNote()];
+            button("on", _("Unlock"), () => goOutside(unlockForBackup), "link")),
+        backup, hiddenWorkNote()];
     return [tile("lock"), heading(_("Safelight is locked")),
         big(_("Nothing is lost. You need your passphrase or recovery phrase to continue.")),
         world.working && warning(_("Your work is still running. Keep this page in front.")),

@@ -16,7 +16,7 @@ import { newsBanner } from "../core/warnings";
 import { world } from "../core/world";
 import { showLostOrTaken } from "../people/lost";
 import { changePassphraseButton } from "../setup/change_passphrase";
-import { lockNow } from "./lock";
+import { isBackingUpBehindLock, lockNow } from "./lock";
 import { openFilm } from "./open";
 import { goHome, goOutside, goTo, navigation, openPlaces } from "./places";
 import { hero } from "./start";
@@ -47,7 +47,8 @@ export function themeSwitch() {
 function placeButtons() {
     const { place: current, counts } = navigation();
     if (session.key === undefined)
-        return button("start", [icon("home"), _("Start")], goHome, "tool");
+        return button("start", isBackingUpBehindLock() ? [icon("card"), _("Back up")]
+            : [icon("home"), _("Start")], goHome, "tool");
     return openPlaces().map((place) => {
         const count = counts.get(place.name) ?? 0;
         return make("button tool", { type: "button", "data-does": "place-" + place.name,
