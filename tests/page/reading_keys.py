@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The secrets of a key folder, and searches for them in a process, a worker and a page."""
+"""The secrets of a key folder, and searches for them in a process and a page."""
 import base64
+import contextlib
 import hashlib
 import json
 import os
 import pathlib
+import re
 import subprocess
 import sys
 
@@ -14,17 +16,7 @@ import vault  # noqa: E402
 
 # A backup signs its entries with this key. Finding it shows that a search works.
 CONTROL = "signing key"
-SEARCH = """function (secrets, ...buffers) {
-    const has = (bytes, secret) => {
-        const first = secret.findIndex(Boolean);
-        for (let at = -1; (at = bytes.indexOf(secret[first], at + 1)) >= 0;)
-            if (secret.every((byte, i) => bytes[at - first + i] === byte))
-                return true;
-    };
-    const all = buffers.filter((one) => one instanceof ArrayBuffer && one.byteLength)
-        .map((one) => new Uint8Array(one));
-    return Object.keys(secrets).filter((name) => all.some((bytes) => has(bytes, secrets[name])));
-}"""
+MAPPING_MAX = 1 << 30  # larger ones only reserve addresses
 
 
 def secrets_of(home, passphrase_file):
@@ -51,29 +43,31 @@ def in_process(pid, secrets):
         return {name for _, _, name in memory.needles(secrets)}
 
 
-def in_script(page, secrets):
-    """Searches every buffer, including WebAssembly's memory, and every string that is in use."""
-    snapshot = heap_snapshot(page)
-    buffers = [{"objectId": page.call("HeapProfiler.getObjectByHeapObjectId",
-                                      objectId=str(one))["result"]["objectId"]}
-               for one in buffer_ids(snapshot)]
-    found = page.call(
-        "Runtime.callFunctionOn", **buffers[0], functionDeclaration=SEARCH, returnByValue=True,
-        arguments=[{"value": {name: list(one) for name, one in secrets.items()}}, *buffers]
-    )["result"]["value"]
-    # The test's own scripts contain the passphrase too, but do not begin with it.
-    texts = {name: one.decode() for name, one in secrets.items() if one.isascii()}
-    return {*found, *(name for string in snapshot["strings"]
-                      for name, text in texts.items() if string.startswith(text))}
+def in_renderers(page, secrets):
+    """Searches the processes of the page and its workers, including freed memory."""
+    own, page.session = page.session, ""
+    processes = page.call("SystemInfo.getProcessInfo")["processInfo"]
+    page.session = own
+    return {name for one in processes if one["type"] == "renderer"
+            for data in written_memory(one["id"])
+            for name, secret in secrets.items() if secret in data}
 
 
-def buffer_ids(snapshot):
-    """Runtime.queryObjects would leave out every ArrayBuffer."""
-    meta, nodes = snapshot["snapshot"]["meta"], snapshot["nodes"]
-    fields = meta["node_fields"]
-    rows = zip(*(nodes[fields.index(one)::len(fields)] for one in ("type", "name", "id")))
-    return [number for kind, name, number in rows if meta["node_types"][0][kind] == "object" and
-            snapshot["strings"][name] == "ArrayBuffer"]
+def written_memory(pid):
+    """Mappings, and spare renderers, come and go meanwhile."""
+    with contextlib.suppress(FileNotFoundError, ProcessLookupError), \
+            open(f"/proc/{pid}/mem", "rb", 0) as memory:
+        text = pathlib.Path(f"/proc/{pid}/smaps").read_text("utf-8", "replace")
+        for *limits, resident in re.findall(r"(?ms)^(\w+)-(\w+) rw.*?^Rss: +(\d+)", text):
+            begin, end = (int(one, 16) for one in limits)
+            if int(resident) and end - begin < MAPPING_MAX:
+                with contextlib.suppress(OSError):
+                    yield os.pread(memory.fileno(), end - begin, begin)
+
+
+def refers_to(page, text):
+    """Whether the page still uses this text. The test's own scripts do not begin with it."""
+    return any(one.startswith(text) for one in heap_snapshot(page)["strings"])
 
 
 def heap_snapshot(page):
@@ -94,13 +88,3 @@ def workers(page):
     """Their target ids."""
     return [one["targetId"] for one in page.call("Target.getTargets")["targetInfos"]
             if one["type"] == "worker"]
-
-
-def in_worker(page, worker, secrets):
-    """As in_script()."""
-    own = page.session
-    page.session = page.call("Target.attachToTarget", targetId=worker, flatten=True)["sessionId"]
-    try:
-        return in_script(page, secrets)
-    finally:
-        page.session = own

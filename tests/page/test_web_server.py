@@ -386,6 +386,7 @@ def a_backup_keeps_no_reading_key(laptop: Laptop) -> None:
                           roll=errand, locker="camera")
         assert errand != "offload" or one.answer(begun)["safe"]
     until(lambda: "step" in one.post("/state")[1]["runs"][0])
+    assert one.has_in_memory(secrets["derived key"])
     one.post("/lock")
     child, = (int(pid) for task in pathlib.Path(f"/proc/{one.verb.pid}/task").glob("*/children")
               for pid in task.read_text().split())
@@ -398,7 +399,7 @@ def a_backup_keeps_no_reading_key(laptop: Laptop) -> None:
     reader, writer = os.pipe()
     os.write(writer, bytes(fcntl.fcntl(writer, fcntl.F_GETPIPE_SZ)))
     with subprocess.Popen([SAFELIGHT, "--home", laptop.home, "offload", card, "--to=camera",
-                           "--roll=again", "--json", "--passphrase-file", words],
+                           "--roll=again", "--json", "-q", "--passphrase-file", words],
                           stdout=writer, env=laptop.env) as plain, open(reader, "rb") as output:
         os.close(writer)
         call = pathlib.Path(f"/proc/{plain.pid}/wchan")
