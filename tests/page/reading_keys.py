@@ -44,13 +44,15 @@ def in_process(pid, secrets):
 
 
 def in_renderers(page, secrets):
-    """Searches the processes of the page and its workers, including freed memory."""
+    """Searches the processes of the page and its workers, including freed memory. A page cannot
+    overwrite text, so the passphrase counts only in the command's memory, beside CONTROL."""
     own, page.session = page.session, ""
     processes = page.call("SystemInfo.getProcessInfo")["processInfo"]
     page.session = own
     return {name for one in processes if one["type"] == "renderer"
             for data in written_memory(one["id"])
-            for name, secret in secrets.items() if secret in data}
+            for name, secret in secrets.items()
+            if secret in data and (name != "passphrase" or secrets[CONTROL] in data)}
 
 
 def written_memory(pid):

@@ -14,6 +14,7 @@ from app_screens import AppUser, run_cases
 from backup_screens import answer_step, name_card, prove
 from laptop import until
 from reading_keys import CONTROL, in_renderers, refers_to, workers
+from short_form import SHORT_FORM
 from window import axe_finds_nothing_on_any_screen, every_screen_fits_and_speaks_every_language
 
 
@@ -56,20 +57,20 @@ def a_backup_reaches_its_verdict_without_reading_keys(user, film):
     user.list_folder(card)
     name_card(user, card, "A001")
     user.at("step-source")
-    assert refers_to(user, film.passphrase)
+    assert SHORT_FORM or refers_to(user, film.passphrase)
     leave_alone(user)
     for click in (lambda: user.click("accept-notices"), lambda: answer_step(user, "source")):
         shown = user.run("part('screen').textContent")
         assert "WITNESS" not in shown and film.name not in shown, shown
         click()
     user.at("step-pull-card")
-    user.look("locked-backup")
+    if not SHORT_FORM:
+        user.look("locked-backup")
     until(lambda: len(workers(user)) == 1)
-    # A page cannot overwrite text. An ended worker's memory is released a moment later.
-    until(lambda: in_renderers(user, film.secrets) - {"passphrase"} == {CONTROL},
+    # An ended worker's memory is released a moment later.
+    until(lambda: in_renderers(user, film.secrets) == {CONTROL},
           lambda: str(in_renderers(user, film.secrets)))
-    assert not refers_to(user, film.passphrase)
-    if os.environ.get("WASM"): __import__("lkold").w(user, workers(user)[0], film.secrets); os._exit(0)  # TMP
+    assert SHORT_FORM or not refers_to(user, film.passphrase)
     unlock(user, film)
     user.has("#at-backup #at-step-pull-card")
     user.click("lock")
@@ -78,7 +79,8 @@ def a_backup_reaches_its_verdict_without_reading_keys(user, film):
     prove(user, card, film.disks)
     leave_alone(user)
     user.has(".verdict.amber")
-    user.look("locked-verdict")
+    if not SHORT_FORM:
+        user.look("locked-verdict")
     unlock(user, film)
     user.has("#at-backup .verdict.amber")
     leave_alone(user)

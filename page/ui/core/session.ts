@@ -42,7 +42,9 @@ export function sessionState<T extends object>(initial: () => T, cleanUp?: (stat
 }
 
 export function discardSession() {
-    const { cleanUps } = session;
+    const { cleanUps, unlocked } = session;
     session = new Session();
     cleanUps.forEach((cleanUp) => cleanUp());
+    // A browser may keep a removed button, whose handler still refers to its key.
+    unlocked.forEach((key) => Object.assign(key, { passphrase: "" }));
 }
