@@ -7,70 +7,142 @@ import app
 from app_screens import AppUser
 from backup_screens import answer_step
 from laptop import PATIENCE, run_cases, until
+from raid_screens import at_step, fates, report_taken
+from setup_screens import choose_passphrase
+from short_form import SHORT_FORM
 from window import (Window, axe_finds_nothing_on_any_screen,
                     every_screen_fits_and_speaks_every_language)
 
 
 def look(page, name):
-    page.shows("Practice", "#practice")
-    page.look("practice-" + name)
+    page.has("#practice")
+    if page.run("document.dir") != "rtl" and (not SHORT_FORM or name == "unplug"):
+        page.look("practice-" + name)
 
 
-def back_up_the_sample(page):
-    page.place("backup")
+def choose(page, disk):
     page.click("choose-folder")
-    page.click("practice-SAMPLE")
-    page.answer("roll", roll="A001")
-    page.click("practice-SAMPLE")
-    answer_step(page, "source")
-    answer_step(page, "pull-card")  # The command sees that the card is still there.
-    page.has("#at-step-pull-card .wrong")
-    look(page, "unplug")
-    page.click("practice-unplug")
-    answer_step(page, "pull-card")
-    for _ in range(3):
-        page.click("practice-unplug")
+    page.click("practice-" + disk)
+    page.gone("dialog")
+    page.gone("[aria-busy=true]")
+
+
+def back_up(page, rolls, disks=2):
+    for roll in rolls:
+        page.at("card")
+        choose(page, roll)
+        page.answer("roll", roll=roll)
+        page.click("practice-" + roll)
+        answer_step(page, "source")
+        page.at("step-pull-card")
+        if roll == "A002":
+            look(page, "unplug")
+        page.click(".device [data-does=practice-unplug]")
+        answer_step(page, "pull-card", "yes" if roll == rolls[-1] else "another-card")
+    for _ in range(disks):
+        page.click(".device [data-does=practice-unplug]")
         answer_step(page, "pull-disk")
-        page.click("practice-plug")
-    page.at("step-return-card")
-    page.click("practice-plug")
+        page.click(".device [data-does=practice-plug]")
+    for done, roll in enumerate(rolls, 1):
+        page.at("step-return-card")
+        choose(page, roll)
+        page.has("#evening .amber" if len(rolls) > 1 else ".verdict.amber", done)
+
+
+def two_days(page):
+    """Ends when the raid is offered. DISK-2 has the first day, and is in the safe place."""
+    page.has("#risk-raid")
+    look(page, "home")
+    page.click("practice-kit")
+    page.at("backup")
+    assert page.count("[data-does=place-footage]") == 0
+    back_up(page, ["A001", "A002"])
+    page.has("[data-lesson=swap]")
+    page.has("[data-task=trip] .hands")
+    look(page, "verdict")
+    page.click("practice-carry")
+    page.click("more-disks")
+    choose(page, "DISK-3")
+    page.click("continue")
+    page.has("[data-does=update-DISK-3]")
+    look(page, "second-day")
+    page.click("update-DISK-3")
+    page.has("#disk-update[data-state=complete]")
+    page.click("lock")
+    page.at("locked")
+    page.has("[data-lesson=second-day]")
+    page.click("on")
+    back_up(page, ["A003"])
+
+
+def save_after_the_raid(page):
+    page.click("practice-raid")
+    page.at("start")
+    look(page, "raid")
+    page.click("lost-or-taken")
+    page.click("raided")
+    choose(page, "KEY")
+    page.at("choose-keepers")
     page.click("choose-folder")
-    page.click("practice-SAMPLE")
-    page.has(".verdict.amber")
-    page.gone("#at-making-proxies")
+    page.has("dialog")
+    assert "DISK-1" not in page.text("dialog") and "DISK-3" not in page.text("dialog")
+    page.click("practice-DISK-2")
+    page.click("continue")
+    at_step(page, "taken")
+    assert fates(page)["here"] == ["A001", "A002"]
+    page.click("save-film")
+    choose(page, "EDITOR")
+    page.has("[data-lesson=rebuild]")
+    page.click("#at-film-saved .main")
 
 
-def a_card_is_backed_up_a_disk_is_lost_and_the_film_comes_back(laptop):
+def rebuild(page):
+    page.click("what-was-taken")
+    report_taken(page, "DISK-1", "DISK-3", "practice")
+    page.click("asked")
+    page.at("confirm-seizure")
+    page.click("yes")
+    for disk in "DISK-4", "DISK-5":
+        page.click("new-disk")
+        choose(page, disk)
+        page.click("#separate")
+        page.answer("new-keeper")
+        page.has("#at-raid-path [data-state=complete]")
+        page.click("read")
+    page.click("new-kit")
+    page.answer("kit-name", name="second")
+    page.click("stick")
+    choose(page, "NEW-KIT")
+    passphrase = choose_passphrase(page, "kit-passphrase")
+    page.at("kit-made")
+    page.click("continue")
+    page.click("back-up")
+    page.answer("passphrase", passphrase=passphrase)
+    back_up(page, ["A004"], 3)
+    page.has("[data-lesson=done]")
+
+
+def the_whole_story_in_persian(_laptop):
+    with AppUser() as page:
+        page.click("language-fa")
+        reload_with(page, "practice")
+        two_days(page)
+        save_after_the_raid(page)
+        rebuild(page)
+
+
+def two_days_a_swap_and_a_raid(laptop):
     window = Window(laptop, "--practice")
-    window.at("home")
-    back_up_the_sample(window)
-    look(window, "verdict")
-    window.click("practice-lose")
-    window.has("#keeper-tasks")
-    look(window, "keepers")
-    window.click("lock")
-    window.at("locked")
-    window.shows("DISK-2 is lost", "#practice")
-    window.click("on")
-    window.click("key-0")
-    window.at("backup")
-    window.click("practice-footage")
-    window.has("[data-does=clip] canvas", 3)
+    two_days(window)
+    save_after_the_raid(window)
+    window.place("footage")
+    window.has("[data-does=clip] canvas", 6)
     assert window.run("""document.querySelector("[data-does=clip] canvas").getContext("2d")
         .getImageData(319, 179, 1, 1).data[3]""") == 255, "the frame does not fill its tile"
     window.click("clip")
     window.reads("06:12:40:00")
     until(lambda: window.run("document.querySelector('video')?.videoWidth") == 640, window.text)
     look(window, "footage")
-    window.click("save-roll-A001")
-    window.click("choose-folder")
-    window.has("dialog")
-    assert "DISK-1" in window.text("dialog") and "DISK-2" not in window.text("dialog")
-    window.click("practice-EDITOR")
-    window.has("[data-lesson=done]")
-    window.place("home")
-    window.reads("A001", "#at-home")
-    look(window, "home")
     assert window.run("origin") == "null" and not laptop.home.exists()
     window.run("window.close = () => {}")
     window.click("practice-leave")
@@ -135,7 +207,7 @@ if why := app.missing():
     print(f"1..0 # SKIP {why}")
     sys.exit(0)
 sys.exit(run_cases("practice", [
-    a_card_is_backed_up_a_disk_is_lost_and_the_film_comes_back,
+    two_days_a_swap_and_a_raid, *[the_whole_story_in_persian] * (not SHORT_FORM),
     practice_in_the_app_cannot_reach_a_real_folder, start_in_the_window_opens_practice_beside_it,
     a_browser_that_never_shows_practice_is_an_error,
     every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen]))

@@ -10,11 +10,11 @@ import { button, choice } from "../../ui/core/controls";
 import { pill, soft } from "../../ui/core/parts";
 import { onLeave } from "../../ui/core/screen";
 import { named } from "../../ui/core/text";
-import { type SimulatedDisk, simulatedDisks } from "./disks";
+import { setDiskState, type SimulatedDisk, simulatedDisks } from "./disks";
 import { simulatedHandle, simulatedList } from "./handles";
 
 const DISK_ICONS: Record<SimulatedDisk["use"], Icon> =
-    { card: "card", keeper: "disk", key: "key", kit: "stick", spare: "folder" };
+    { card: "card", keeper: "disk", key: "stick", kit: "stick", spare: "folder" };
 
 /** Resolves with the value that closes it, or with "" after Escape. */
 function askInDialog(title: string, content: (close: (value: string) => void) => Content) {
@@ -36,13 +36,15 @@ function purposeOf(disk: SimulatedDisk) {
         spare: _("A spare disk") }[disk.use];
 }
 
+/** Choosing a card or disk also plugs it in. */
 function askSimulatedDisk() {
+    const atHand = simulatedDisks.filter(({ state }) => state !== "away" && state !== "lost");
     return askInDialog(_("Choose one of the practice disks"), (close) => [
-        make("div practice-disks", {}, simulatedDisks.filter((disk) => disk.state === "connected")
-            .map((disk) => choice("practice-" + disk.name, DISK_ICONS[disk.use], named(disk.name),
-                purposeOf(disk), () => close(disk.name)))),
-        simulatedDisks.some((disk) => disk.state === "unplugged") &&
-            soft(_("Some are unplugged. Plug them in with the button in the practice bar.")),
+        make("div practice-disks", {}, atHand.map((disk) => choice("practice-" + disk.name,
+            DISK_ICONS[disk.use], named(disk.name), purposeOf(disk), () => {
+                setDiskState(disk, "connected");
+                close(disk.name);
+            }))),
         button("practice-close", _("Back"), () => close(""), "link")]);
 }
 

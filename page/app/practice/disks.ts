@@ -11,7 +11,8 @@ import { type SimulatedCalls } from "../engine/volume";
 export interface SimulatedDisk {
     name: string;
     use: "card" | "keeper" | "key" | "kit" | "spare";
-    state: "connected" | "unplugged" | "lost";
+    /** An unplugged disk is within reach. One that is away is in the safe place. */
+    state: "connected" | "unplugged" | "away" | "lost";
 }
 
 export const simulatedDisks: SimulatedDisk[] = [];

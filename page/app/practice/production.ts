@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Makes the throwaway production of practice, with the real commands: three disks of which any two
-// restore the film, a key and a kit without passphrases, and a sample card.
+// Makes the throwaway production of practice, with the real commands: three disks of which any one
+// restores the film, a key and a kit without passphrases, and two sample cards.
 
 import { type Answer } from "../../ui/core/answers";
 import { answerOf } from "../../ui/core/jobs";
 import { MemoryFile } from "../engine/memory_volume";
-import { addFolder, dropFolder } from "../folders";
+import { addFolder, dropFolder, folders } from "../folders";
 import { startCommand } from "../runner";
-import { addSimulatedDisk, simulatedFiles } from "./disks";
+import {
+    addSimulatedDisk, setDiskState, type SimulatedDisk, simulatedDisks, simulatedFiles,
+} from "./disks";
 import { simulatedHandle } from "./handles";
 
 import dawn from "./clips/dawn.mp4";
@@ -16,31 +18,43 @@ import dusk from "./clips/dusk.mp4";
 import noon from "./clips/noon.mp4";
 
 const KEEPERS = ["DISK-1", "DISK-2", "DISK-3"];
+const IN_SAFE_PLACE = ["DISK-3", "KEY-COPY"];
 const COMMANDS = [
-    ["init", ...KEEPERS.map((name) => `--keeper=${name}=/media/${name}`), "--need=2",
+    ["init", ...KEEPERS.map((name) => `--keeper=${name}=/media/${name}`), "--need=1",
         "--locker=camera", "--no-passphrase", "practice"],
     ["kit", "--out=/media/KIT/practice.kit", "--new-no-passphrase", "camera"],
     // Without a copy of the key, Home would offer to finish the setup instead of the first card.
     ["home", "abroad", "--out=/media/KEY-COPY/safelight", "--new-no-passphrase"],
 ];
 
+export function addSampleCard(name: string) {
+    addSimulatedDisk(name, "card");
+    [dawn, noon, dusk].forEach((clip, i) => {
+        const file = new MemoryFile();
+        file.bytes.write(0, clip);
+        simulatedFiles.place([name, "PRIVATE", "M4ROOT", "CLIP", `${name}C00${i + 1}.MP4`], file);
+    });
+}
+
+/** The page forgets the disks too, so the user must choose each one that returns. */
+export function takeAway(disks: SimulatedDisk[], state: SimulatedDisk["state"]) {
+    for (const disk of disks) {
+        setDiskState(disk, state);
+        folders().filter((one) => one.chosen === disk.name).forEach(dropFolder);
+    }
+}
+
 function makeSimulatedDisks() {
-    addSimulatedDisk("SAMPLE", "card");
+    ["A001", "A002"].forEach(addSampleCard);
     KEEPERS.forEach((name) => addSimulatedDisk(name, "keeper"));
     addSimulatedDisk("KEY", "key");
     addSimulatedDisk("KEY-COPY", "key");
     addSimulatedDisk("KIT", "kit");
     addSimulatedDisk("EDITOR", "spare");
-    addSimulatedDisk("DISK-4", "spare");
-    [dawn, noon, dusk].forEach((clip, i) => {
-        const file = new MemoryFile();
-        file.bytes.write(0, clip);
-        simulatedFiles.place(["SAMPLE", "PRIVATE", "M4ROOT", "CLIP", `C000${i + 1}.MP4`], file);
-    });
 }
 
 async function chooseOwnDisks() {
-    for (const name of [...KEEPERS, "KEY", "KIT"])
+    for (const name of [...KEEPERS, "KEY", "KEY-COPY", "KIT"])
         (await addFolder({ handle: simulatedHandle(name) })).writable = true;
 }
 
@@ -48,15 +62,13 @@ async function chooseOwnDisks() {
 export async function makePracticeProduction(): Promise<Answer | undefined> {
     makeSimulatedDisks();
     await chooseOwnDisks();
-    const spareStick = await addFolder({ handle: simulatedHandle("KEY-COPY") });
-    spareStick.writable = true;
     for (const command of COMMANDS) {
         const args = ["--json", "--home=/media/KEY/safelight", ...command];
         const { exit, stdout, crash } = await startCommand({ args }).done;
         if (exit !== 0)
             return { ...answerOf(stdout), crash };
     }
-    dropFolder(spareStick);
     await chooseOwnDisks(); // They now have keepers and keys.
+    takeAway(simulatedDisks.filter((disk) => IN_SAFE_PLACE.includes(disk.name)), "away");
     return undefined;
 }

@@ -88,10 +88,11 @@ function pulledButtons(one: Run, step: Step) {
 function devices(one: Run, step: Step) {
     const { keepers, unplugging } = notesOf(one);
     const pulls = step.step === "pull-card" || step.step === "pull-disk";
-    const action = () => !pulls ? pill(_("Plug it in"), "clock", "act")
-        : one.step_answered ? pill(_("Keep it out"), "clock", "act")
-            : pulledButtons(one, step);
     const asked = pulls ? step.keepers.slice(0, 1) : step.keepers;
+    const action = () => !pulls ? host.hands?.plugIn(asked) || pill(_("Plug it in"), "clock", "act")
+        : one.step_answered ? pill(_("Keep it out"), "clock", "act")
+            : (asked.length > 0 ? host.hands?.unplug(asked) : host.hands?.pullCard()) ||
+                pulledButtons(one, step);
     const stateOf = (name: string) => ({
         next: pill(_("Not yet"), "clock"), back: pill(_("Out and back"), "check"),
         dropped: pill(_("Does not count"), "x", "bad"), unknown: "",

@@ -3,6 +3,7 @@
 // All that the screens need from their host. page/window/ implements it with the window's server,
 // and page/app/ with the engine in the page.
 
+import { type Content } from "../../common/dom";
 import { type BackupHost } from "../backup/host";
 import { type FootageHost } from "../footage/host";
 import { type KeepersHost } from "../keepers/host";
@@ -12,6 +13,14 @@ import { type PublishHost } from "../publish/host";
 import { type SetupHost } from "../setup/host";
 import { type Key, type KeyRequest } from "./keys";
 import { type Back, type View } from "./screen";
+
+/** Buttons that move simulated cards and disks. There is none once the movement is done. */
+export interface Hands {
+    pullCard(): Content;
+    unplug(disks: string[]): Content;
+    plugIn(disks: string[]): Content;
+    carry(take: string[], bring: string[]): Content;
+}
 
 export interface Host {
     /** Calls a route of src/programs/web/routes.c. `input` goes to the command. */
@@ -32,6 +41,8 @@ export interface Host {
     banner: View;
     /** Opens a throwaway production on simulated disks. */
     openPractice(): void;
+    /** Only practice has them. */
+    hands?: Hands;
     /** Lets the user find and unlock a key. */
     chooseKey(wanted: KeyRequest): Promise<Key | Back>;
     /** Wipes the keys that the host has derived from all other passphrases. */

@@ -7,6 +7,7 @@ import { type Content, make } from "../../common/dom";
 import { type Icon } from "../../common/icons";
 import { _ } from "../../common/language";
 import { button } from "../core/controls";
+import { host } from "../core/host";
 import { type Key } from "../core/keys";
 import { row, tile, type Tone } from "../core/parts";
 import { BACK } from "../core/screen";
@@ -66,6 +67,7 @@ export function tripTasks(rotation: Rotation): DiskTask[] {
             say(_("This key cannot check all rolls on: %s"), listed(doubtful)),
         text: _("Before such a disk leaves, update it under Keepers, with the film's key.") },
         { kind: "trip", sign: ["moon", "act"], title: tripTitle(rotation),
+            tool: host.hands?.carry(take, rotation.bring),
             text: take.length > 0 && _("Choose a safe place, away from the set and this laptop.") },
         { kind: "update-there", sign: ["disk", "act"],
             title: there.length > 0 && say(_("At the safe place, update %s"), listed(there)),
