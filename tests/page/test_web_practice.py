@@ -53,7 +53,7 @@ def two_days(page):
     """Ends when the raid is offered. DISK-2 has the first day, and is in the safe place."""
     page.has("#risk-raid")
     look(page, "home")
-    page.click("practice-kit")
+    page.click("#at-home [data-does=practice-kit].main")
     page.at("backup")
     assert page.count("[data-does=place-footage]") == 0
     back_up(page, ["A001", "A002"])

@@ -8,10 +8,11 @@ import { guidedRun } from "../../ui/backup/cards";
 import { button } from "../../ui/core/controls";
 import { host } from "../../ui/core/host";
 import { problemOf } from "../../ui/core/messages";
-import { heading } from "../../ui/core/parts";
+import { heading, soft } from "../../ui/core/parts";
 import { moment, show } from "../../ui/core/screen";
 import { say } from "../../ui/core/text";
-import { goTo } from "../../ui/shell/places";
+import { stateCard } from "../../ui/keepers/parts";
+import { goTo, navigation } from "../../ui/shell/places";
 import { isWorking } from "../jobs";
 import { replaceFileDialogs } from "./dialogs";
 import { practiceHands } from "./hands";
@@ -37,8 +38,21 @@ function instruction(lesson: Lesson) {
     }[lesson];
 }
 
+function kitButton(kind = "") {
+    return button("practice-kit", _("Continue with the kit"), handOverKit, kind);
+}
+
+/** Home's main button would otherwise back up the first card with the key that reads the film. */
+function offerKitOnHome() {
+    const { firstCard } = host.backup;
+    host.backup.firstCard = (key, isMain) => currentLesson() !== "kit" ? firstCard(key, isMain)
+        : stateCard({}, { sign: ["stick", "act"], title: _("Back up a card"), marked: isMain,
+            text: soft(_("A kit backs up cards, but cannot read the film.")),
+            buttons: kitButton(isMain ? "main large" : "large") });
+}
+
 function lessonButton(lesson: Lesson) {
-    return lesson === "kit" ? button("practice-kit", _("Continue with the kit"), handOverKit)
+    return lesson === "kit" ? navigation().place !== "home" && kitButton()
         : lesson === "raid" && button("practice-raid", _("Simulate a raid"), raidTheSet);
 }
 
@@ -52,6 +66,7 @@ export function practiceBar() {
 
 export async function startPractice() {
     replaceFileDialogs();
+    offerKitOnHome();
     host.hands = practiceHands;
     host.footage.isPrivate = true; // The sample clips are no secret.
     moment(() => _("Preparing the practice disks"));
