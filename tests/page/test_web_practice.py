@@ -59,6 +59,7 @@ def two_days(page):
     back_up(page, ["A001", "A002"])
     page.has("[data-lesson=swap]")
     page.has("[data-task=trip] .hands")
+    assert page.count("#remarks") == 0, page.text()
     look(page, "verdict")
     page.click("practice-carry")
     page.click("more-disks")

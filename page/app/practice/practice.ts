@@ -5,6 +5,7 @@
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { guidedRun } from "../../ui/backup/cards";
+import { setWantsProxies } from "../../ui/backup/proxy_choice";
 import { button } from "../../ui/core/controls";
 import { host } from "../../ui/core/host";
 import { problemOf } from "../../ui/core/messages";
@@ -17,7 +18,7 @@ import { isWorking } from "../jobs";
 import { replaceFileDialogs } from "./dialogs";
 import { practiceHands } from "./hands";
 import { beginLesson, currentLesson, handOverKit, type Lesson, raidTheSet } from "./lessons";
-import { leavePractice } from "./mode";
+import { isInWindow, leavePractice } from "./mode";
 import { makePracticeProduction } from "./production";
 
 function instruction(lesson: Lesson) {
@@ -69,6 +70,7 @@ export async function startPractice() {
     offerKitOnHome();
     host.hands = practiceHands;
     host.footage.isPrivate = true; // The sample clips are no secret.
+    setWantsProxies(!isInWindow); // The converter fails in the window's sandboxed page.
     moment(() => _("Preparing the practice disks"));
     const failure = await makePracticeProduction();
     if (failure)
