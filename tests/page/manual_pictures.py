@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Takes the pictures of the window for the README and the manual, with the sample clips.
+"""Takes the pictures for the README and the manual, with the sample clips.
 
 usage, as root: SAFELIGHT=$PWD/build/safelight SL_SOURCE=$PWD tests/page/manual_pictures.py
 """
@@ -11,6 +11,8 @@ import shutil
 import sys
 
 from laptop import run_cases, until
+from test_app_evening import ROLLS, Evening, four_cards
+from test_app_shoot import Assistant
 from window import Window
 
 TOP = pathlib.Path(os.environ["SL_SOURCE"])
@@ -31,7 +33,7 @@ def take(window, name, theme="light"):
         base64.b64decode(window.call("Page.captureScreenshot")["data"]))
 
 
-def pictures_are_taken(laptop):
+def the_window(laptop):
     keepers = [f"--keeper={name}={laptop.plug(name)},device={name}"
                for name in ("Silver", "Black", "Blue")]
     laptop.say("", "init", "SaltRoad", *keepers, "--need=1", "--locker=camera", "--no-passphrase")
@@ -63,4 +65,17 @@ def pictures_are_taken(laptop):
     take(window, "footage", "dark")
 
 
-sys.exit(run_cases("manual", [pictures_are_taken]))
+def an_evening_in_the_app(laptop):
+    with Assistant() as page:
+        evening = Evening(page, laptop.top)
+        for roll in ROLLS:
+            shutil.rmtree(evening.card(roll))
+            folder = evening.card(roll) / "PRIVATE/M4ROOT/CLIP"
+            folder.mkdir(parents=True)
+            shutil.copy(CLIPS[0], folder / f"{roll}C001.MP4")
+        four_cards(evening)
+        page.size(1366, 700)
+        take(page, "evening")
+
+
+sys.exit(run_cases("manual", [the_window, an_evening_in_the_app]))
