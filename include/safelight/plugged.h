@@ -37,6 +37,7 @@ struct sl_plugged {
     bool needs_unplugging; /* mounted through FUSE, with a cache that this user cannot empty */
     struct sl_meaning trouble_meaning, warning_meaning;
     const struct sl_meaning *notice_meanings; /* one for each line of `notices` */
+    bool own_folders; /* with `card`: its clips are all in folders that no known camera makes */
 };
 typedef sl_rc sl_plugged_each(void *who, const struct sl_plugged *one, struct sl_err *err);
 /* List everything mounted under /media, /run/media and /mnt, except network file systems and RAM

@@ -7,7 +7,9 @@ import { _ } from "../common/language";
 import { unmountedDisks } from "../ui/backup/disk_trouble";
 import { type Answer } from "../ui/core/answers";
 import { back } from "../ui/core/controls";
-import { blankDisks, diskOf, diskPicture, holdsKey, shelfOf } from "../ui/core/disks";
+import {
+    blankDisks, diskOf, diskPicture, editingDisks, holdsClipsNote, holdsKey, shelfOf,
+} from "../ui/core/disks";
 import { host } from "../ui/core/host";
 import { answerOf, begin, type Begun, ending } from "../ui/core/jobs";
 import { big, heading } from "../ui/core/parts";
@@ -22,7 +24,8 @@ import { notEncrypted, type SaveRequest } from "../ui/footage/save";
 import { encryptClip } from "./footage_encrypt";
 
 /** The mount ends when the user leaves the library. */
-const mountState = sessionState((): { begun?: Begun, ended?: Promise<Answer> } => ({}));
+const mountState =
+    sessionState((): { begun?: Begun<"mount">, ended?: Promise<Answer> } => ({}));
 
 /** Neither on a card, nor beside the film's own shards. */
 export function plainDisks() {
@@ -46,17 +49,19 @@ async function ticketFor(file: StoredFile): Promise<ClipSource> {
 
 function destinationNote(disk: Disk, { bytes }: SaveRequest) {
     return world.keys.some((key) => key.disk?.path === disk.path) ? _("already holds a key")
-        : (disk.free_bytes ?? Infinity) < bytes && _("too small for all of it");
+        : holdsClipsNote(disk) ||
+            ((disk.free_bytes ?? Infinity) < bytes && _("too small for all of it"));
 }
 
 function askDisk(request: SaveRequest) {
+    const disks = () => editingDisks().filter((disk) => disk.keepers === 0);
     return question<Disk | Back>("save", (done) => [
-        heading(plainDisks().length > 0 ? say(_("Choose a disk for %s"), request.title())
+        heading(disks().length > 0 ? say(_("Choose a disk for %s"), request.title())
             : _("Plug in a disk to save the footage on")),
         big(say(_("This needs %s of free space."), amount(request.bytes))), notEncrypted(),
         request.note?.(),
         // A disk with little space may already hold most of an interrupted save.
-        shelfOf(plainDisks().map((one) => holdsKey(one) && request.job === "restore-film"
+        shelfOf(disks().map((one) => holdsKey(one) && request.job === "restore-film"
             ? diskPicture(one, _("already holds a key"))
             : diskPicture(one, destinationNote(one, request), { onclick: () => done(one) }))),
         unmountedDisks(), back(done)]);

@@ -5,7 +5,9 @@
 import { _ } from "../common/language";
 import { unmountedDisks } from "../ui/backup/disk_trouble";
 import { back, choice, field, form, submit, typed } from "../ui/core/controls";
-import { blankDisks, diskNote, diskPicture, shelfOf } from "../ui/core/disks";
+import {
+    blankDisks, diskNote, diskPicture, editingDisks, holdsClipsNote, shelfOf,
+} from "../ui/core/disks";
 import { big, heading, soft, wrong } from "../ui/core/parts";
 import { bytesOf } from "../ui/core/paths";
 import { type Back, draw, question, type View } from "../ui/core/screen";
@@ -15,12 +17,13 @@ import { type ParcelsHost } from "../ui/parcels/host";
 
 /** @param refusal why a disk cannot be chosen, if it cannot */
 export function choosePlace(screen: string, view: View, offersComputer: boolean,
-    refusal: (disk: Disk) => string | false = () => false) {
+    refusal: (disk: Disk) => string | false = () => false, disks = blankDisks) {
     return question<string | Back>(screen, (done) => [view(),
         offersComputer && world.person !== "" && choice("here", "laptop", _("On this computer"),
             _("In your personal folder."), () => done(world.person)),
-        shelfOf(blankDisks().map((disk) => refusal(disk) ? diskPicture(disk, refusal(disk))
-            : diskPicture(disk, diskNote(disk), { onclick: () => done(disk.path) }))),
+        shelfOf(disks().map((disk) => refusal(disk) ? diskPicture(disk, refusal(disk))
+            : diskPicture(disk, holdsClipsNote(disk) || diskNote(disk),
+                { onclick: () => done(disk.path) }))),
         soft(_("A disk appears here when you plug it in.")), unmountedDisks(), back(done)]);
 }
 
@@ -65,7 +68,7 @@ export const parcelsHost: ParcelsHost = {
     mayHaveStore: () => world.disks.every((disk) => disk.keepers === 0),
     findStore: async () => {},
     chooseStore: (view, source) => choosePlace("parcels-store", view, true,
-        (disk) => disk.path === source && _("holds the parcels")),
+        (disk) => disk.path === source && _("holds the parcels"), editingDisks),
     storeFolder: "received", // as in src/programs/web/job_table.c
     noteReceived: async () => {}, // The key folder remembers the place.
 };

@@ -397,6 +397,14 @@ def an_editor_saves_new_rolls_to_two_disks(laptop: Laptop) -> None:
     window.click("done")
     window.has("#saved .roll-name", 2)
     window.look("home-abroad-all-saved")
+    laptop.pull("EDIT")
+    window.place("footage")
+    window.click("save-film")
+    window.gone("[data-does=disk-EDIT]")
+    laptop.plug("EDIT")
+    window.click("disk-EDIT")  # Its rolls have not made it a card.
+    window.has("[data-save=saved]")
+    assert sorted(os.listdir(laptop.top / "EDIT")) == ["A001", "A002"]
 
 
 if __name__ == "__main__":

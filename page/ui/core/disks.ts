@@ -24,6 +24,15 @@ export function blankDisks() {
         disk.warning_kind !== "read-only");
 }
 
+/** Saved rolls make a disk look like a card, and the next ones must still go onto it. */
+export function editingDisks() {
+    return [...blankDisks(), ...world.disks.filter((disk) => disk.own_folders && !disk.trouble)];
+}
+
+export function holdsClipsNote(disk: Disk) {
+    return disk.card && _("holds clips: do not choose it if it is a camera card");
+}
+
 /** Says why a disk cannot be carried away. Such a disk is never preselected. */
 export function notExternalLabel(disk: Disk) {
     return disk.built_in ? _("built into this computer")

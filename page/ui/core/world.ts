@@ -33,6 +33,8 @@ export interface Disk {
     system_disk?: boolean;
     /** Its cache cannot be bypassed, as with NTFS on Linux. */
     needs_unplugging?: boolean;
+    /** It counts as a card only because of clips in folders that no camera makes. */
+    own_folders?: boolean;
     half_cleared?: boolean;
     trouble?: string;
     trouble_message?: Message;

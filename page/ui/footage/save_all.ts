@@ -6,7 +6,7 @@
 import { make } from "../../common/dom";
 import { _ } from "../../common/language";
 import { actions, back, button } from "../core/controls";
-import { holdsKey } from "../core/disks";
+import { editingDisks, holdsKey } from "../core/disks";
 import { host } from "../core/host";
 import { begin, resultOf, run, runsOf } from "../core/jobs";
 import { type Key } from "../core/keys";
@@ -16,7 +16,7 @@ import { pathOf } from "../core/paths";
 import { type Back, BACK, draw, moment, question } from "../core/screen";
 import { sessionState } from "../core/session";
 import { say } from "../core/text";
-import { type Disk, type Run, world } from "../core/world";
+import { type Disk, type Run } from "../core/world";
 import { noteArrivals } from "../parcels/arrivals";
 import { acknowledgeRun, runProgress } from "../parcels/parts";
 import { type FilmRoll, type SavedFilm } from "./answers";
@@ -114,8 +114,8 @@ function safelySaved(one: Run, film: SavedFilm) {
 
 /** Another disk may have come back under the same name. */
 function sameDestination(one: Run) {
-    return world.disks.find((disk) => disk.path === pathOf(one, "disk") && disk.keepers === 0 &&
-        !disk.card && !holdsKey(disk));
+    return editingDisks().find((disk) => disk.path === pathOf(one, "disk") && disk.keepers === 0 &&
+        !holdsKey(disk));
 }
 
 function followSave(started: Run) {

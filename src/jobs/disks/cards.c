@@ -192,12 +192,11 @@ static sl_rc describe_card(struct sl *sl, struct sl_card *card, struct sl_notice
     SL_TRY(sl_camera_scan_new(&camera_scan, err));
     scan.camera_scan = camera_scan;
     SL_TRY(detect_camera_from_file_names(sl, card, &scan, err));
-    const int is_card = scan.report.clips > 0
-                            ? 1
-                            : sl_camera_is_card_root(sl_context_os(sl), sl_card_fd(card), true);
-    if (is_card < 0)
+    const int is_root = sl_camera_is_card_root(sl_context_os(sl), sl_card_fd(card), true);
+    if (is_root < 0 && scan.report.clips == 0)
         return sl_fail_errno(err, _("cannot read '%s'"), sl_printable(ret->folder).text);
-    ret->card = is_card > 0;
+    ret->card = is_root > 0 || scan.report.clips > 0;
+    ret->own_folders = ret->card && is_root == 0;
     ret->half_cleared = scan.totals.fillers > 0;
     if (!ret->card)
         return SL_OK;

@@ -86,6 +86,8 @@ static void write_plugged_disk_json(struct sl_json_writer *writer, const struct 
     sl_json_put_bool(writer, "system_disk", p->system_disk);
     sl_json_put_bool(writer, "needs_unplugging", p->needs_unplugging);
     sl_json_put_bool(writer, "half_cleared", p->half_cleared);
+    if (p->own_folders)
+        sl_json_put_bool(writer, "own_folders", true);
     if (p->trouble[0] != '\0') {
         sl_cli_json_message(writer, "trouble", p->trouble);
         sl_cli_message_put(writer, "trouble_message", p->trouble, &p->trouble_meaning);
