@@ -20,7 +20,6 @@ import signal
 import socket
 import subprocess
 import sys
-import time
 from typing import Any
 
 import reading_keys
