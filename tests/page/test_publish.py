@@ -181,7 +181,11 @@ def a_film_of_over_4_gib_is_read_behind_the_lock(laptop: Laptop) -> None:
         director.at("publish-reading")
         director.lock_and_return()
         digest = subprocess.check_output(["openssl", "sha256", "-r", folder / "night.mov"])[:64]
-        director.user.wait("part('screen').dataset.name === 'release-confirm'")
+        progress = "document.querySelector('#at-publish-reading progress')?.value ?? -1"
+        director.user.has("#at-publish-reading, #at-release-confirm")
+        while (read := director.user.run(progress)) >= 0:  # Only a stall fails, on any machine.
+            director.user.run("guardWork(true)")
+            director.user.wait(f"({progress}) !== {read}")
         assert f"{digest.decode()}  night.mov" in director.shown("release-confirm")
 
 
