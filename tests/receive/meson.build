@@ -1,4 +1,4 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 long_tests = ['memory']
 unfilled = ['memory']
-fuzzers = ['receipt']
+fuzzers = ['last_result', 'receipt']
