@@ -13,8 +13,9 @@ import { resultOf, run } from "../core/jobs";
 import { type Key } from "../core/keys";
 import { problemOf } from "../core/messages";
 import { listPanel, pageHead, small, soft, tile, warning } from "../core/parts";
-import { BACK, moment, question } from "../core/screen";
+import { BACK, question, reveal, show } from "../core/screen";
 import { session } from "../core/session";
+import { lookingForRolls } from "../core/shared_status";
 import { loadStatus } from "../core/status";
 import { warningNotes, warningsOf } from "../core/warnings";
 import { type Run, world } from "../core/world";
@@ -40,7 +41,7 @@ function readAgain() {}
 
 /** @returns the state, or the answer that failed */
 async function readAftermath(key: Key): Promise<Aftermath | Answer> {
-    moment();
+    show("moment", () => [pathHead(key), lookingForRolls()]); // A long shoot takes minutes.
     const status = await loadStatus(key);
     const state = { key, status, people: [], kits: [], report: raidReport(key) };
     if (status.exit !== 0 || !status.administrator)
@@ -75,10 +76,10 @@ function stepRows(state: Aftermath, start: Start) {
                     step.others?.map((other) => offer(other, "link")))])));
 }
 
-function pathHead(key: Key, start: Start) {
+function pathHead(key: Key) {
     return pageHead(_("After a raid"), _("You can stop at any step, and continue later."),
         button("save-film", [icon("save"), _("Save the whole film")],
-            () => start(() => saveWholeFilm(key))));
+            () => goOutside(() => saveWholeFilm(key).then(continueRaidPath))));
 }
 
 function moreDisksButton(start: Start, kind: string) {
@@ -121,14 +122,15 @@ async function askTask(key: Key): Promise<Task> {
     if (running())
         return question<Task>("raid-copying", (start) => {
             const one = running();
-            return [pathHead(key, start), one ? runCard(one) : start(readAgain)];
+            return [pathHead(key), one ? runCard(one) : start(readAgain)];
         });
     const { plugs } = world, state = await readAftermath(key);
+    reveal("#raid-steps [aria-current]");
     return question<Task>("raid-path", (start) => {
         const ended = keeperRuns(key).pop();
         if (world.plugs !== plugs)
             start(readAgain);
-        return [pathHead(key, start), "exit" in state ? unreadableView(state, start)
+        return [pathHead(key), "exit" in state ? unreadableView(state, start)
             : (ended && fillResult(ended, state)) || pathView(state, start)];
     });
 }

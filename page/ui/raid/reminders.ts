@@ -38,7 +38,7 @@ export function raidReminder(status: Status): Content {
     const skipped = skippedNames(status);
     return mayHaveLostRolls(status) && reminder("survivors", skipped.length === 0
         ? _("Rolls that were only on the lost disks are not listed")
-        : say(_("Probably lost with the disks: %s"),
-            listed(skipped.length > NAMED_ROLLS ? [...skipped.slice(0, NAMED_ROLLS), "…"] : skipped)),
+        : say(_("Probably lost with the disks: %s"), listed(skipped.length > NAMED_ROLLS
+            ? [...skipped.slice(0, NAMED_ROLLS), "…"] : skipped)),
     "", _("What survives"));
 }

@@ -76,7 +76,8 @@ export function keepersToReplace(status: Status): Keeper[] {
         const left = keepersOfSet(status, set).length;
         if (set < inUse && left < status.need) // Nothing could be copied to a new disk.
             return [];
-        return lostKeepers(status).filter((one) => (rotationDisk(status, one)?.set || inUse) === set)
+        return lostKeepers(status)
+            .filter((one) => (rotationDisk(status, one)?.set || inUse) === set)
             .reverse().slice(0, Math.max(0, planned - left));
     });
 }

@@ -106,13 +106,11 @@ function disksStep(state: Aftermath): RaidStep {
     const { status, report } = state, wanted = keepersToReplace(status);
     const unfilled = unfilledKeeper(status);
     const step = { name: "disks", title: _("Copy the film to new disks") };
-    const unverified = status.rotation?.disks.filter((disk) => disk.copied > 0) ?? [];
-    const verify = unverified.some((disk) => disk.place === "connected") &&
+    const verify = !hasTooFewDisks(status) && (status.health?.unverified_percent ?? 0) > 0 &&
         action("verify", _("Verify and repair"), ({ key }) => startKeeperJob("repair", {}, key));
     if (!unfilled && wanted.length === 0)
-        return { ...step, others: [verify], unfinished: unverified.length > 0,
-            lines: [naming(_("Copied, but not verified yet: %s."), unverified) ||
-                naming(_("Disks in use: %s."), keepersOfSet(status))] };
+        return { ...step, others: [verify],
+            lines: [naming(_("Disks in use: %s."), keepersOfSet(status))] };
     const sources = keepersOfSet(status,
         rotationDisk(status, unfilled ?? wanted[0])?.set || undefined);
     const lacksSources = sources.length >= status.need && !status.received_copy &&

@@ -67,11 +67,12 @@ export function startView() {
             hasKey && !hasSetup()),
         choice("help", "mail", _("Somebody asked me to help"),
             _("Join a film, or open a file that you were sent."), writing(helpSomebody)),
+        // A stranger may read this screen, so it does not speak of a raid.
+        choice("raided", "shield", _("Our equipment is gone"),
+            _("Get the film back, step by step."), startRaidPath),
         actions(
             world.hasPractice && button("practice", _("No disks yet? Try it with sample footage"),
                 host.openPractice, "link"),
-            // A stranger may read this screen, so it does not speak of a raid.
-            button("raided", _("Our equipment is gone"), startRaidPath, "link"),
             button("lost-or-taken", _("Lost or taken?"), () => goOutside(showLostOrTaken), "link")),
         make("div start-notes", {}, world.choosesDisks &&
             small(_("Use a private window, so that the browser's history does not show this page.")),
