@@ -12,7 +12,7 @@ if 'cli' in module_dep
                          'keepers': 'long', 'messages': 'long', 'scanner': 'long', 'lock': 'long',
                          'engine': 'long', 'network': 'root', 'people': 'long', 'parcels': 'long',
                          'team': 'long', 'answers': 'long', 'join': 'long', 'setup': 'long',
-                         'editor': 'long',
+                         'editor': 'long', 'raid': 'long',
                          'abroad': 'long', 'clicks': 'long', 'sets': 'long', 'shoot': 'long',
                          'unlock': 'long', 'webkit': 'long', 'proxies': 'long',
                          'evening': 'long'}
@@ -24,7 +24,7 @@ if 'cli' in module_dep
   test('app laptop', find_program('test_app_laptop.py'), suite: ['long', 'browser'],
     protocol: 'tap', timeout: 2400)
   # The window of `safelight web`. Its cards and disks are mounted, which takes root.
-  foreach part : ['server', 'practice', 'team', 'disks', 'offload', 'setup', 'alone',
+  foreach part : ['server', 'practice', 'team', 'disks', 'raid', 'offload', 'setup', 'alone',
                   'film', 'health', 'people', 'home', 'arrest', 'proxies']
     test('window ' + part, find_program('test_web_' + part + '.py'), suite: ['root', 'browser'],
       protocol: 'tap', timeout: 2400, depends: safelight,
