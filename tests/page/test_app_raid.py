@@ -204,6 +204,7 @@ def an_arrested_editor_reads_no_future_card(top):
         page.place("home")
         page.has("#raid-reminder")
         page.gone("#looking")
+        assert page.count("[data-kind=journal-incomplete]") == 0
     assert film.native("status")["exposed_lockers"] == []
 
 
@@ -245,11 +246,11 @@ def the_rolls_of_an_older_set_are_named_by_their_fate(top):
     """Disks a, b and oak are taken; c is stored away, and is needed to fill new disks."""
     film = Film(top)
     film.native("keeper", "add", "--new-set", *(f"{name}={film.empty(name)},device={name}"
-                                                for name in ("oak", "elm")))
+                                                for name in ("oak", "elm", "ash")))
     film.offload("A005", {CLIP: b"five"})
     shutil.rmtree(film.top / "oak")
     with AppUser() as page:
-        enter_with_key(page, film, "home", ["elm"])
+        enter_with_key(page, film, "home", ["elm", "ash"])
         page.click("what-was-taken")
         report_taken(page, "a", "b", "oak")
         if page.screen() == "lost-news":

@@ -79,7 +79,7 @@ def a_director_with_trustees_sees_numbers_and_is_sent_to_a_vote(laptop: Laptop) 
     window.look("raid-trustees")
     assert fates(window)["here"][0].startswith(laptop.say("", "status")["rolls"][0]["number"])
     window.click("save-film")
-    print(window.screen(), window.text())
+    window.has("[data-does=locker-camera]")  # She must ask the trustees first.
 
 
 if __name__ == "__main__":

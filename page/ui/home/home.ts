@@ -24,6 +24,7 @@ import { atRiskLabel } from "../keepers/holdings";
 import { keeperRows, keepersOfSet } from "../keepers/rows";
 import { readOut } from "../parcels/parts";
 import { raidReminder } from "../raid/reminders";
+import { explainedByLoss } from "../raid/state";
 import { roomText } from "../rotation/facts";
 import { taskPanel } from "../rotation/tasks";
 import { updateCard } from "../rotation/update";
@@ -85,7 +86,8 @@ function filmState(key: Key, status: Status, fresh: boolean) {
         listPanel(say(_("Keepers: a restore needs %s"), status.need),
             button("all-keepers", _("See the keepers"), () => goTo("keepers"), "link"),
             keeperRows(status))),
-    warningNotes(status, "keeper-unreachable", "keeper-missing", "only-key", "key-revoked")];
+    warningNotes(status, "keeper-unreachable", "keeper-missing", "only-key", "key-revoked",
+        ...explainedByLoss(status))];
 }
 
 /** The next step says what to do without disks. An editor abroad never has any. */

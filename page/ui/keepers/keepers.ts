@@ -23,6 +23,7 @@ import { showRaids } from "../home/raid";
 import { receiveParcels } from "../parcels/receive";
 import { sendAbroad } from "../parcels/send";
 import { oldKitsWarning } from "../people/seizure";
+import { explainedByLoss } from "../raid/state";
 import { raidSentences, roomText } from "../rotation/facts";
 import { taskPanel } from "../rotation/tasks";
 import { updateCard } from "../rotation/update";
@@ -186,7 +187,7 @@ export async function showKeepers(key: Key): Promise<void> {
             status && [idle && taskPanel(diskTasks(key, status, live.fresh)),
                 make("div keeper-columns", { id: "keeper-columns" },
                     make("div col", {}, keeperList(status, idle),
-                        warningNotes(status, ...SHOWN_IN_ROWS)),
+                        warningNotes(status, ...SHOWN_IN_ROWS, ...explainedByLoss(status))),
                     idle && keeperTasks(status)),
                 idle && status.health && holdingsTable(status, table)],
             small(_("This screen does not say whether a card is safe to format.")),

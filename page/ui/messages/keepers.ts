@@ -105,7 +105,7 @@ export const KEEPERS_SENTENCES: Sentences = {
     "not-beyond-repair": () =>
         [_("Nothing was given up, because a repair may still work. Connect all keepers, and repair.")],
     "journal-incomplete": () =>
-        [_("The connected keepers lack part of the film's journal. Connect all keepers, and repair.")],
+        [_("The connected keepers lack part of the film's journal. If you still have others, connect them, and repair.")],
     "journal-untrusted": () =>
         [_("The film's journal has untrusted entries. Somebody may have misused a key. Tell the administrator.")],
     "journal-too-large": () =>

@@ -60,13 +60,19 @@ export function lostKeepers(status: Status) {
     return status.keepers.filter((one) => one.lost && !one.cancelled);
 }
 
+/** The warnings that would ask for ever to connect a lost disk. The health reports that gap. */
+export function explainedByLoss(status: Status) {
+    return lostKeepers(status).length > 0 && status.keepers.every((one) => one.lost || !one.away)
+        ? ["journal-incomplete"] : [];
+}
+
 export function hasTooFewDisks(status: Status) {
     return lostKeepers(status).length > 0 && keepersOfSet(status).length <= status.need;
 }
 
 /**
- * One lost keeper for each new disk that is needed. The journal does not say which disk replaced
- * which, so a set is brought back to the size that setup chose.
+ * For each new disk that is needed, a lost keeper of its set. The journal does not say which disk
+ * replaced which, so a set is brought back to the size that setup chose.
  */
 export function keepersToReplace(status: Status): Keeper[] {
     // Setup numbers the shards in order. A keeper that is added later gets a high number.
@@ -76,9 +82,9 @@ export function keepersToReplace(status: Status): Keeper[] {
         const left = keepersOfSet(status, set).length;
         if (set < inUse && left < status.need) // Nothing could be copied to a new disk.
             return [];
-        return lostKeepers(status)
-            .filter((one) => (rotationDisk(status, one)?.set || inUse) === set)
-            .reverse().slice(0, Math.max(0, planned - left));
+        const lost = lostKeepers(status)
+            .find((one) => (rotationDisk(status, one)?.set || inUse) === set);
+        return lost ? Array.from({ length: planned - left }, () => lost) : [];
     });
 }
 
