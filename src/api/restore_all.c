@@ -190,7 +190,15 @@ sl_rc sl_restore_all_rolls(struct sl *sl, const struct sl_restore_all *job,
     };
     SL_TRY(restore_surveyed_rolls(&run, err));
     SL_TRY(fail_if_film_incomplete(ret, err));
-    return unlisted.rc == SL_OK ? SL_OK : sl_fail_from(err, unlisted.rc, &unlisted);
+    if (unlisted.rc != SL_OK)
+        return sl_fail_from(err, unlisted.rc, &unlisted);
+    /* Parcels bring the journal in parts, and have their own account of what is late. */
+    if (!ret->from_parcels && selection.journal->missing > 0)
+        return sl_fail_as(
+            err, SL_E_RETRY, SL_TAG("journal-incomplete"),
+            _("some journal entries are known to exist, but no reachable keeper has them\n"
+              "  connect the other keepers"));
+    return SL_OK;
 }
 
 void sl_restored_all_clear(struct sl_restored_all *restored)

@@ -31,7 +31,12 @@ that "  into_the_rolls_folder" same A001 out/A001
 that "a_locked_roll__is_named" fails 6 "$first ?: locked" as friend restore --all none
 
 clip A002/C0001.MXF 1 && clip A002/C0002.MXF 9
-store admin A002 >/dev/null
+cp -a disks disks-before
+store admin A002 >/dev/null && as admin ls camera >/dev/null
+mv disks disks-after && mv disks-before disks
+that "a_roll_that_no_disk_lists__is_no_success" \
+    fails 6 "connect the other keepers" as admin restore --all out
+rm -r disks && mv disks-after disks
 that "new__continues_on_another_disk" as admin restore --all --new second
 that "  without_the_old_roll" is "$(ls second)" A002
 that "except__skips_a_roll" says "A001: skipped" as admin restore --all --dry-run --except "$first"

@@ -6,6 +6,7 @@ import { offloads } from "../../ui/backup/cards";
 import { host } from "../../ui/core/host";
 import { resultOf } from "../../ui/core/jobs";
 import { type Run, world } from "../../ui/core/world";
+import { areListedRollsSaved } from "../../ui/footage/save_all_result";
 import { lockNow } from "../../ui/shell/lock";
 import { openFilm } from "../../ui/shell/open";
 import { goHome, goOutside, goTo } from "../../ui/shell/places";
@@ -31,10 +32,16 @@ export function beginLesson(lesson: Lesson) {
     progress.lastOldRun = Math.max(progress.lastOldRun, ...world.runs.map((one) => one.run));
 }
 
+function hasSucceeded(one: Run) {
+    const result = resultOf<"restore-film">(one);
+    return one.errand === "restore-film" ? result && areListedRollsSaved(result)
+        : result?.exit === 0;
+}
+
 export function currentLesson() {
     const [job, next] = ENDINGS[progress.lesson] ?? [];
     if (next && world.runs.some((one) => one.errand === job && one.run > progress.lastOldRun &&
-        resultOf(one)?.exit === 0))
+        hasSucceeded(one)))
         progress.lesson = next;
     return progress.lesson;
 }

@@ -21,7 +21,7 @@ import { noteArrivals } from "../parcels/arrivals";
 import { acknowledgeRun, runProgress } from "../parcels/parts";
 import { type FilmRoll, type SavedFilm } from "./answers";
 import { awaitStart } from "./save";
-import { filmResultView, type NextRound, rollsWith } from "./save_all_result";
+import { areListedRollsSaved, filmResultView, type NextRound, rollsWith } from "./save_all_result";
 import { KEEPER_AWAY, moreKeepersButton, saveWarnings } from "./save_results";
 
 const VERSIONS_PER_FIELD = 200; // A job's field is short.
@@ -134,7 +134,7 @@ async function saveRolls(key: Key, onlyNew: boolean) {
             return;
         saved = film.rolls ? safelySaved(one, film) : saved;
         noteArrivals(key, film);
-        if (film.exit === 0 || film.from_parcels)
+        if (areListedRollsSaved(film) || film.from_parcels)
             readResults().add(one.run);
         const next = await question<NextRound>("film-saved",
             (done) => filmResultView(key, film, done, one));

@@ -100,6 +100,11 @@ function rollNames(film: SavedFilm, rolls: FilmRoll[]) {
     return make("b roll-names", {}, rolls.map((roll) => [rollLabel(film, roll), " "]));
 }
 
+/** After a raid, a gap in the journal may stay for ever. Its warning is shown with the result. */
+export function areListedRollsSaved(film: SavedFilm) {
+    return film.exit === 0 || failedWith(film, "journal-incomplete");
+}
+
 function lacksDisks(film: SavedFilm) {
     return rollsWith(film, "elsewhere").length > 0 || warnedOf(film, "later-rolls-unlisted");
 }
@@ -129,10 +134,10 @@ function roundButtons(film: SavedFilm, done: (next: NextRound) => void) {
 function resultTitle(film: SavedFilm) {
     if (film.dry_run)
         return _("No roll can be saved now");
-    if (film.exit !== 0)
+    if (!areListedRollsSaved(film))
         return _("Not everything is saved yet");
     return film.from_parcels ? _("Every roll that has arrived is saved")
-        : film.unread_keepers?.length ? _("Every roll on these disks is saved")
+        : film.exit !== 0 || film.unread_keepers?.length ? _("Every roll on these disks is saved")
             : _("The whole film is saved");
 }
 
@@ -156,10 +161,11 @@ export function filmResultView(key: Key, film: SavedFilm, done: (next: NextRound
     one?: Run) {
     const leftOut = (film.rolls ?? []).filter((roll) => whyLeftOut(film, roll));
     const { unread_keepers: unread = [] } = film;
-    const isExplained = film.exit === 0 ||
+    const isExplained = areListedRollsSaved(film) ||
         failedWith(film, "rolls-not-restored", "parcels-missing", "later-rolls-unlisted");
     return [pageHead(resultTitle(film)),
-        make("div stack film-result", { "data-save": one && film.exit === 0 ? "saved" : "failed" },
+        make("div stack film-result",
+            { "data-save": one && areListedRollsSaved(film) ? "saved" : "failed" },
             one?.stopped ? big(whoStopped(one)) : !isExplained && problemOf(film),
             film.rolls?.length === 0 && big(_("No roll was found.")),
             Boolean(film.files) && host.footage.afterSave(), lateParcels(film),
