@@ -565,6 +565,55 @@ def an_evening_survives_a_closed_window(laptop: Laptop) -> None:
     window.reads("Do not format A003")
 
 
+def a_window_that_is_opened_again_asks_what_is_on_the_next_card(laptop: Laptop) -> None:
+    """Otherwise the card would silently go into the previous card's locker."""
+    laptop.found("", "--locker", "sound")
+    for roll in "A001", "A002":
+        laptop.card(roll, roll)
+    laptop.plug("READER", "A001")
+    window = Window(laptop)
+    window.run("""Object.defineProperty(world, "guided", { get: () => true, set() {} }); 0""")
+    window.open_film("")
+    window.click(GO)
+    answer_step(window, "source")
+    window.at("step-pull-card")
+    laptop.pull("READER")
+    answer_step(window, "pull-card", "another-card")
+    window.at("step-next-card")
+    window.close()
+    laptop.plug("READER", "A002")
+    window = Window(laptop)
+    window.open_film("")
+    window.place("backup")
+    window.has("#at-step-next-card option[value=sound]")
+
+
+def news_from_a_backup_waits_for_the_passphrase(laptop: Laptop) -> None:
+    """It has the address of a keeper."""
+    (laptop.top / "words").write_text(passphrase := "lantern oboe quiver")
+    laptop.found("maker")
+    laptop.home.parent.mkdir(parents=True, exist_ok=True)
+    laptop.say("maker", "home", "abroad", "--out", laptop.home, "--new-passphrase-file=words")
+    laptop.card("CARD", "A001")
+    laptop.plug("CARD")
+    window = Window(laptop)
+    window.run("""Object.defineProperty(world, "guided", { get: () => true, set() {} }); 0""")
+    window.open_film(passphrase)
+    window.place("backup")
+    window.reads("Paris", "#rest")
+    (attic := laptop.top / "attic").mkdir()
+    laptop.say("maker", "keeper", "add", f"attic={attic},device=attic")
+    window.click(GO)
+    window.reads(str(attic), "#news")
+    window.click("lock")
+    window.click("#at-locked [data-does=on]")
+    window.at("passphrase")
+    window.run("poll()")
+    assert window.count("#news") == 0, window.text("#news")
+    window.answer("passphrase", passphrase=passphrase)
+    window.reads(str(attic), "#news")
+
+
 def ntfs_disks_get_a_guided_offload(laptop: Laptop) -> None:
     """Also after an ordinary one, which began before they were plugged in."""
     laptop.say("maker", "init", "film", "--need=1", "--locker=camera", "--no-passphrase",
@@ -668,7 +717,8 @@ if __name__ == "__main__":
         the_window_is_closed_in_the_middle_of_a_card,
         a_card_is_stopped_and_pulled, a_laptop_that_is_left_alone_is_locked,
         a_guided_offload_survives_the_lock, ntfs_disks_get_a_guided_offload,
-        an_evening_survives_a_closed_window,
+        an_evening_survives_a_closed_window, news_from_a_backup_waits_for_the_passphrase,
+        a_window_that_is_opened_again_asks_what_is_on_the_next_card,
         names_from_a_card_are_text, of_two_kits_and_two_lockers_one_is_chosen,
         a_counterfeit_disk_is_named,
         a_revoked_key_is_told, every_screen_fits_and_speaks_every_language,

@@ -14,6 +14,7 @@ import { hasKind, type Message } from "../core/messages";
 import { heading, pageHead, pill, stepBar } from "../core/parts";
 import { bytesOf, nameOf, pathOf } from "../core/paths";
 import { within } from "../core/screen";
+import { session } from "../core/session";
 import { lockerContents } from "../core/terms";
 import { alias, amount, facts, listed, named, plain, say } from "../core/text";
 import { warningNotes } from "../core/warnings";
@@ -93,7 +94,8 @@ export interface RollChoice {
 let lockersOfRun: string[] = [];
 
 function lockersFor(key?: Key) {
-    return key ? offloadLockers(key) : lockersOfRun;
+    const known = key ?? (lockersOfRun.length === 0 && session.key); // A window was opened again.
+    return known ? offloadLockers(known) : lockersOfRun;
 }
 
 /** @param key none for a further card of the running backup */

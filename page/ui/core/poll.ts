@@ -55,7 +55,9 @@ export async function poll() {
     const state = answerOf<HostState>((await host.post("/state", { touched })).text);
     if (state.session === world.session) { // A late reply counts too: warnings are sent only once.
         state.warnings.forEach((line) => stage.onWarning?.(line));
-        collectNews([state, ...state.runs].flatMap((one) => one.warnings));
+        // News has keepers' addresses, and appears above the question for the passphrase too.
+        collectNews([state, ...state.runs.filter((one) => !one.behind_lock)]
+            .flatMap((one) => one.warnings));
     }
     if (state.session === undefined || request < lastReply)
         return;
