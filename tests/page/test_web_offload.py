@@ -19,6 +19,7 @@ from window import Window, axe_finds_nothing_on_any_screen
 from window import every_screen_fits_and_speaks_every_language
 
 GO = ".waiting [type=submit]"
+READER_IS_EMPTY = "poll().then(() => host.isKnown() && !world.disks.some((disk) => disk.clips))"
 
 
 def two_cards_with_one_click_each(laptop: Laptop) -> None:
@@ -548,7 +549,7 @@ def an_evening_survives_a_closed_window(laptop: Laptop) -> None:
         laptop.plug_ntfs(name)
     for roll in "A002", "A001":
         window.at("step-return-card")
-        window.gone("[data-does=returned-READER]")
+        until(lambda: window.run(READER_IS_EMPTY))
         laptop.plug("READER", roll)
         window.click("returned-READER")
         window.reads(f"{roll}: safe to format, if you pulled 2 disks", f"[data-roll={roll}]")
