@@ -16,10 +16,10 @@ import sys
 from backup_screens import answer_step
 from laptop import NTFS, PATIENCE, Laptop, run_cases, until
 from window import Window, axe_finds_nothing_on_any_screen
+from window_evening import an_evening_survives_a_closed_window
 from window import every_screen_fits_and_speaks_every_language
 
 GO = ".waiting [type=submit]"
-READER_IS_EMPTY = "poll().then(() => host.isKnown() && !world.disks.some((disk) => disk.clips))"
 
 
 def two_cards_with_one_click_each(laptop: Laptop) -> None:
@@ -517,53 +517,6 @@ def a_guided_offload_survives_the_lock(laptop: Laptop) -> None:
     window.click("give-up")
     window.reads("The card was copied, but the copy is not proved.")
     assert not window.filled()
-
-
-def an_evening_survives_a_closed_window(laptop: Laptop) -> None:
-    """As on Windows, where each card gets the reader's letter. The last card is skipped."""
-    laptop.say("maker", "init", "film", "--need=1", "--locker=camera", "--no-passphrase",
-               *[f"--keeper={name}={laptop.plug_ntfs(name)},device={name}" for name in "ab"])
-    laptop.kit()
-    rolls = "A001", "A002", "A003"
-    for roll in rolls:
-        laptop.card(roll, roll)
-    laptop.plug("READER", "A001")
-    window = Window(laptop)
-    window.run("""Object.defineProperty(world, "guided", { get: () => true, set() {} }); 0""")
-    for roll in rolls:
-        if roll != "A001":
-            window.at("step-next-card")
-            laptop.plug("READER", roll)
-            window.reads(roll, ".card-picture")
-            window.look("evening-window")
-        window.click(GO)
-        answer_step(window, "source")
-        window.at("step-pull-card")
-        laptop.pull("READER")
-        answer_step(window, "pull-card", "yes" if roll == "A003" else "another-card")
-    for name in "ab":
-        window.at("step-pull-disk")
-        laptop.pull(name)
-        answer_step(window, "pull-disk")
-        window.at("step-return-disk")
-        laptop.plug_ntfs(name)
-    for roll in "A002", "A001":
-        window.at("step-return-card")
-        until(lambda: window.run(READER_IS_EMPTY))
-        laptop.plug("READER", roll)
-        window.click("returned-READER")
-        window.reads(f"{roll}: safe to format, if you pulled 2 disks", f"[data-roll={roll}]")
-        window.at("step-return-card")
-        laptop.pull("READER")
-    window.close()
-    window = Window(laptop)
-    window.reads("Do not format yet: A003.")
-    answer_step(window, "return-card", "no")
-    window.reads("Format only the cards whose tape says: A001, A002\n")
-    window.reads("Do not format A003", "[data-roll=A003]")
-    laptop.plug("READER", "A001")  # It may have new clips by now.
-    window.gone("#evening")
-    window.reads("Do not format A003")
 
 
 def a_window_that_is_opened_again_asks_what_is_on_the_next_card(laptop: Laptop) -> None:
