@@ -39,7 +39,7 @@ def leave_alone(user):
 def let_a_minute_pass(user):
     """On the clock by which a job counts as waiting."""
     user.run("{ const now = performance.now.bind(performance);"
-             "performance.now = () => now() + 61000; guardWork(false); }")
+             "performance.now = () => now() + 301000; guardWork(false); }")
 
 
 def unlock(user, film):

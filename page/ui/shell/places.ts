@@ -46,7 +46,7 @@ function allPlaces(): Place[] {
         { name: "footage", icon: "film", title: _("Footage"), show: showFootage },
         { name: "keepers", icon: "disk", title: _("Keepers"), show: showKeepers, withKit: true },
         { name: "people", icon: "people", title: _("People"), show: showPeople, writes: true },
-        { name: "publish", icon: "paper", title: _("Publish"), show: showPublish, writes: true },
+        { name: "publish", icon: "mail", title: _("Publish"), show: showPublish, writes: true },
     ];
 }
 
