@@ -9,7 +9,7 @@ import { icon } from "../common/icons";
 import { _ } from "../common/language";
 import { small, wrong } from "../ui/core/parts";
 import { within } from "../ui/core/screen";
-import { session } from "../ui/core/session";
+import { session, sessionState } from "../ui/core/session";
 import { amount, named, say } from "../ui/core/text";
 import { FRAME_FILE, SOUND_FILE, VIDEO_FILE } from "../ui/footage/extensions";
 import { dropFolder, type Folder, folders } from "./folders";
@@ -35,6 +35,9 @@ function chosenCards() {
 
 /** What the handles of tonight's cards have shown, with marks by which a card is recognised. */
 const seenCards: { marks: Set<string>, unlisted: Unlisted }[] = [];
+
+/** Whoever chooses a card can read it anyway, so its names appear until the next lock. */
+const chosenSinceLock = sessionState(() => new WeakSet<Folder>());
 
 /** Drops the names of the cards' files, unless a running offload still needs them. */
 export function forgetCard() {
@@ -98,6 +101,7 @@ export async function chooseCardAgain(card: Folder): Promise<"same" | "other" | 
     if (card.unlisted === undefined)
         return "other";
     seenCards.push({ marks: new Set(marksOf(card)), unlisted: card.unlisted });
+    chosenSinceLock().add(card);
     mountCard(card);
     return "same";
 }
@@ -134,7 +138,7 @@ export function cardListing() {
     const missing = card?.unlisted?.unreadable ?? [];
     const unreadable = wrong(missing.length > 0 &&
         _("The browser cannot read these files, so the card will not be safe:"));
-    if (session.key === undefined)
+    if (session.key === undefined && !chosenSinceLock().has(card))
         return [unreadable, small(_("Unlock Safelight to see the names of the clips."))];
     return [unreadable,
     make("ul card-names", { id: "card-names", tabindex: 0, "aria-label": _("Names on the card") },

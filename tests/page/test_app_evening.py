@@ -164,6 +164,7 @@ def wrong_cards_and_disks(evening):
     page.at("locked")
     evening.name("A009")
     page.at("step-source")
+    page.reads("C0001.MP4", "#card-names")  # PAGE-2
     evening.look("locked-question")
     answer_step(page, "source", "back")
     evening.copy("A009")

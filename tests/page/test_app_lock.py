@@ -36,7 +36,7 @@ def leave_alone(user):
     user.at("locked")
 
 
-def let_a_minute_pass(user):
+def let_five_minutes_pass(user):
     """On the clock by which a job counts as waiting."""
     user.run("{ const now = performance.now.bind(performance);"
              "performance.now = () => now() + 301000; guardWork(false); }")
@@ -109,7 +109,7 @@ def a_save_that_waits_loses_its_key_and_continues_later(user, film):
         leave_alone(user)
         user.set_online(why == "online")
         if why == "disk":
-            until(lambda: let_a_minute_pass(user) or not workers(user))
+            until(lambda: let_five_minutes_pass(user) or not workers(user))
         if why == "click":
             user.click("stop-work")
         user.run("release()")
