@@ -283,7 +283,8 @@ async function passphraseAdvice(_fields: RouteRequest, input: string) {
     const begun = startRun(Object.assign({ errand } as Fields, { session: jobs.session }),
         input + "\n");
     const text = typeof begun === "number" ? begun : await runAnswer(begun);
-    const answer = answerOf<{ passphrase?: string, numbers?: string, weak?: boolean }>(String(text));
+    const answer =
+        answerOf<{ passphrase?: string, numbers?: string, weak?: boolean }>(String(text));
     return { drawn: answer.passphrase, drawn_numbers: answer.numbers, weak: answer.weak };
 }
 
@@ -345,7 +346,9 @@ function lockRun(one: AppRun) {
     one.behind_lock ||= !one.ended;
     if (one.behind_lock && one.outlastsLock && !(one.ended && one.superseded)) {
         one.session = jobs.session;
-    } else if (!one.shared || one.superseded) {
+        return;
+    }
+    if (!one.shared || one.superseded) {
         stopRun(one);
         one.done?.then(() => jobs.runs.delete(one.run));
     }

@@ -9,7 +9,8 @@ import { world } from "../../ui/core/world";
 import { endSessionWith } from "../../ui/shell/lock";
 
 /** The window's server has the app at this address (src/programs/web/routes.c). */
-export const isInWindow = location.protocol === "http:" && location.pathname.startsWith("/practice/");
+export const isInWindow =
+    location.protocol === "http:" && location.pathname.startsWith("/practice/");
 
 export const isPractice = isInWindow || location.hash.startsWith("#practice");
 

@@ -153,7 +153,7 @@ async function createFilm(plan: FilmPlan, passphrases: Passphrases) {
         const created = await run("init", { disk: stick.path, name: bytesOf(plan.name),
             need: plan.need, ...keeperFields(plan.keepers) }, { passphrase: passphrases.film });
         if (created.exit !== 0) {
-            plan.triedStick = await host.setup.findPlugged(stick);
+            Object.assign(plan, { triedStick: await host.setup.findPlugged(stick) });
             await trouble(() => _("The film was not created"), created);
             continue;
         }

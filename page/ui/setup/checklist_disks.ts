@@ -97,7 +97,9 @@ export async function createOnDisks(setup: Setup) {
     await host.setup.refresh();
     if (created.exit !== 0) {
         await explainFailure(() => _("This step did not work"), created);
-    } else if (wasAway) {
+        return;
+    }
+    if (wasAway) {
         const completed = await completeDisks(setupKey(setup), created);
         Object.assign(setup, { warnings: [...warningsOf(completed)] });
         await reloadSetup(setup);

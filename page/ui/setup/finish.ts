@@ -82,7 +82,8 @@ function askKeyBackup(key: Key, hasCopy: boolean, created?: Answer) {
 
 /** @returns the sticks with a copy, which are none if the phrase is on paper instead */
 async function backUpKey(key: Key, { spare, kitStick, created }: Prepared): Promise<Disk[] | Back> {
-    const copies = spare && await stillEmpty(spare) && await writeKeyCopy(key, spare) ? [spare] : [];
+    const copies =
+        spare && await stillEmpty(spare) && await writeKeyCopy(key, spare) ? [spare] : [];
     for (;;) {
         const way = await askKeyBackup(key, copies.length > 0, created);
         if (way === BACK)

@@ -89,7 +89,7 @@ export async function prepareInTurn(keepers: NewDisk[]) {
             await trouble(() => say(_("Cannot store footage: %s."), keeper.name), answer);
             return false;
         }
-        keeper.prepared = answer.prepared;
+        Object.assign(keeper, { prepared: answer.prepared });
         await host.setup.refresh();
     }
     return true;
@@ -102,7 +102,8 @@ export function preparedPlace({ disk, prepared }: NewDisk, labels: string) {
 
 function withoutAbsences<T extends Answer>(answer: T): T {
     return { ...answer, way_back_lacking: [], warning_messages: answer.warning_messages?.filter(
-        (one) => !hasKind(one, "keeper-spooled", "recovery-not-at-keepers", "news-may-be-missing")) };
+        (one) => !hasKind(one, "keeper-spooled", "recovery-not-at-keepers",
+            "news-may-be-missing")) };
 }
 
 function askToRetry(failed: Answer) {
