@@ -211,6 +211,7 @@ def a_card_with_odd_names_is_safe_with_its_if_and_two_bad_cards_are_not(laptop: 
         page.choose_card("A001", "A001")
         page.see("step-connect")
         assert "blue" in page.text() and "green" not in page.text()
+        assert "must stay plugged in" in page.text()
         page.drop_folders(desk.places["blue"])
         page.at("step-source")
         assert ODD_NAMES[0] in page.text("#card-names") and page.count(".wrong") == 0
@@ -405,6 +406,7 @@ def proxies_follow_the_verdict_and_continue_after_a_stop(laptop: Laptop) -> None
         page.click("resume-proxies")
         back_up_card()
         page.reads("Proxy clips made: 1")
+        page.reads("count as one more roll", "#disk-facts")
         page.see("safe", "proxies-made")
         page.click("send-tonight")
         page.has("[data-parcels]", 2)

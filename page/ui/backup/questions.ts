@@ -91,6 +91,8 @@ function folderReply(one: Run) {
 function missingDisks(one: Run, step: Step) {
     return [questionPanel(_("Plug in the missing disks"),
         warning(say(_("Not connected or unreachable: %s."), listed(step.keepers))),
+        world.choosesDisks && make("p", {},
+            _("No free socket? Use a USB hub. The card and the stick with your kit or key must stay plugged in.")),
         step.again && make("p", {}, world.choosesDisks
             ? _("These keepers are still missing. Choose their disks.")
             : _("The disk is not found. Check its cable, and try again.")),
