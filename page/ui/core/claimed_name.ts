@@ -8,10 +8,11 @@ import { _ } from "../../common/language";
 import { say } from "./text";
 
 export const CLAIMED_NAME_MAX = 20;
-const CLAIM = new RegExp(`^\\(from: ([^()“”«»"\\n]{1,${CLAIMED_NAME_MAX}})\\) `);
+// xgettext would take a plain quotation mark in a pattern for the start of a string.
+const CLAIM = new RegExp(`^\\(from: ([^()“”«»\x22\\n]{1,${CLAIMED_NAME_MAX}})\\) `);
 
 export function withClaimedName(name: string, reason: string): string {
-    const claimed = name.replace(/[()“”«»"]/g, "").trim();
+    const claimed = name.replace(/[()“”«»\x22]/g, "").trim();
     return claimed ? `(from: ${claimed}) ${reason}` : reason;
 }
 
