@@ -33,7 +33,7 @@ import {
     askToRevoke, grantLockers, replaceAdministrator, replaceTrustee,
 } from "./team_changes";
 import { loadTeam, mayTakeOffice } from "./team_state";
-import { revocationNotes, undecidedNote } from "./undecided_work";
+import { revocationNotes, revocationTitle, undecidedNote } from "./undecided_work";
 import {
     groupWork, workAnswerField, type WorkGroup, workQuestion, workTotals,
 } from "./work_question";
@@ -89,7 +89,7 @@ function confirmSeizure(plan: Seizure, lockers: Locker[], work: WorkGroup[]):
     const ticked = () => others.filter((locker, i) =>
         (part("also-" + i) as HTMLInputElement).checked);
     return question("confirm-seizure", (done) => [
-        pageHead(say(_("Revoke the key of %s?"), personName(plan.alias))),
+        pageHead(revocationTitle(plan)),
         decisionColumns([lockerLines(plan), others.length > 0 && make("fieldset", {},
             make("legend", {},
                 _("Could this person read any of these? Each one that you tick gets a new key.")),

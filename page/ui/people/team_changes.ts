@@ -26,14 +26,14 @@ import {
     compareContactCode, contactFields, invitePerson, proposeAdministrator, proposeTrustees,
 } from "./propose";
 import { isAdministrator, type Team } from "./team_state";
-import { revocationNotes, undecidedNote } from "./undecided_work";
+import { revocationNotes, revocationTitle, undecidedNote } from "./undecided_work";
 import {
     groupWork, workAnswerField, type WorkGroup, workQuestion, workTotals,
 } from "./work_question";
 
 function confirmRevocation(holder: Holder, work: WorkGroup[], plan: KeyWork) {
     return question<boolean>("confirm-revoke", (done) => {
-        const title = say(_("Revoke the key of %s?"), holder.alias);
+        const title = revocationTitle(holder);
         const decision = [holder.role === "kit" ? [big(_(
             "Revoke an old kit only when its crew has the new one, and has sent everything.")),
         big(_("Tell the crew. A revoked kit still calls cards safe, but they are not."))]

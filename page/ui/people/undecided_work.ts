@@ -13,6 +13,7 @@ import { type Key } from "../core/keys";
 import { hasKind } from "../core/messages";
 import { big, heading, pageHead, soft, warning } from "../core/parts";
 import { type Back, BACK, moment, question } from "../core/screen";
+import { personName } from "../core/terms";
 import { listed, say } from "../core/text";
 import { warningNotes, warningsOf } from "../core/warnings";
 import { world } from "../core/world";
@@ -170,4 +171,10 @@ async function showWork(key: Key, stored: "unsure" | "no"): Promise<undefined> {
 
 export function showUndecidedWork(key: Key) {
     return showWork(key, "unsure");
+}
+
+/** The first kit has the film's name, and must not be taken for the film's key. */
+export function revocationTitle({ role, alias }: { role: string, alias: string }) {
+    return role === "kit" ? say(_("Revoke the kit “%s”?"), alias)
+        : say(_("Revoke the key of %s?"), personName(alias));
 }

@@ -165,7 +165,11 @@ async function backUpWithNewKit(state: Aftermath) {
 function cardStep({ status }: Aftermath): RaidStep {
     const { health } = status;
     return { name: "card", title: _("Back up the next card"),
-        lines: [_("Your key can read the film. Store it away from the laptop and the disks.")],
+        lines: [_("Your key can read the film. Store it away from the laptop and the disks."),
+            // All disks have just met, and the new kit does not know that they hold older rolls.
+            !keepersOfSet(status).some((one) => one.far) &&
+                say(_("To survive a raid, keep %s of the disks up to date in another place."),
+                    status.need)],
         due: action("back-up", _("Back up a card"), backUpWithNewKit),
         others: [health?.level === "damaged" &&
             action("keepers", healthTitle(health), () => leaveFor(() => goTo("keepers")))] };

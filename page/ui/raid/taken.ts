@@ -43,8 +43,8 @@ function askWhatWasTaken(state: Aftermath) {
     const ticked = <T>(all: T[], prefix: string) =>
         all.filter((one, i) => (part(prefix + i) as HTMLInputElement).checked);
     const holderBoxes = (kits: boolean) => holders.filter((one) => (one.role === "kit") === kits)
-        .map((one) => tickBox("key-" + holders.indexOf(one), one.alias, one.role === "maker" &&
-            status.quorum === 0 ? _("My own key stick or recovery phrase")
+        .map((one) => tickBox("key-" + holders.indexOf(one), one.alias, one.role === "maker"
+            ? _("My own key stick or recovery phrase")
             : make("span", {}, distinctName(one, holders), !kits && [" (", holderRole(one), ")"]),
         report.taken.has(one.key)));
     return question<Taken | Back>("what-was-taken", (done) => form("what-was-taken",
