@@ -141,7 +141,11 @@ static void restore__counts_what_was_asked_for_also_inside_a_clip(void)
     CHECK_EQ(reports[report_count - 1].skipped_bytes, 0);
     CHECK_EQ(unlink(world_path(&w, "all/A002/c.bin")), 0);
     restore_and_check_progress("camera", "all", CLIP + 11000000);
-    CHECK_EQ(reports[0].skipped_bytes, CLIP + 6000000);
+    /* Verifying the existing files shows progress too, but adds nothing to the speed. */
+    CHECK(reports[0].done_bytes < CLIP);
+    for (size_t i = 0; i < report_count; i++)
+        CHECK_EQ(reports[i].skipped_bytes,
+                 reports[i].done_bytes < CLIP + 6000000 ? reports[i].done_bytes : CLIP + 6000000);
     world_end(&w);
 }
 

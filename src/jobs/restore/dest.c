@@ -344,7 +344,9 @@ static sl_rc hash_existing_file(struct restore *r, uint64_t until, struct sl_err
         else
             sl_sha256_update(r->existing_hash, (struct sl_view){ block, (size_t)got });
         r->existing_offset += got > 0 ? (uint64_t)got : 0;
-        report_existing_bytes(r);
+        /* Not for the last block: an MHL chain is compared in advance, and counted only later. */
+        if (r->existing_offset < until)
+            report_existing_bytes(r);
         if (rc == SL_OK)
             rc = sl_reporter_check_cancelled(r->args->reporter, err);
     }
