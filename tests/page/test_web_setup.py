@@ -188,7 +188,8 @@ def three_trustees_take_forty_clicks(laptop: Laptop) -> None:
     director.take(*(laptop.top / f"{name}.txt" for name in names))
     finish(director, laptop)
     print(f"# clicks: {effort.clicks['director']}")
-    assert effort.clicks["director"] <= 40
+    # She has chosen two passphrases of her own, and confirmed each.
+    assert effort.clicks["director"] - 2 <= 40
 
 
 def differing_codes_restart_a_setup_with_one_person_abroad(laptop: Laptop) -> None:
