@@ -172,7 +172,7 @@ def practice_in_the_app_cannot_reach_a_real_folder(laptop):
         assert page.run("document.dir") == "rtl"
         page.speak("en")
         page.has("#risk-disk")
-        assert page.count("[data-does=choose-card].main") == 1, page.text()
+        assert page.count("[data-does=practice-kit].main") == 1, page.text()
         page.click("switch-key")
         page.click("other-key")
         page.drop([laptop.top / "maker"])
