@@ -62,7 +62,8 @@ async function takeDropped({ handle, files }: DroppedParcels) {
     const disk = await within(addFolder({ handle, files: listed }).catch(() => undefined));
     return disk && !refusePartlyMounted(disk) ? disk.path
         : chooseSource(() => [heading(_("Where are the parcels?")), wrong(disk
-            ? refusePartlyMounted(disk) : _("That folder cannot be read. Is its disk plugged in?"))]);
+            ? refusePartlyMounted(disk)
+            : _("That folder cannot be read. Is its disk plugged in?"))]);
 }
 
 function findStore() {

@@ -83,7 +83,8 @@ function reachStep(status: Status): NextStep | false {
         status.keepers.some((one) => !one.away && !one.far))
         return false;
     return { name: "connect", sign: "disk",
-        title: status.exit === 0 ? _("Too few keepers are connected") : _("The film is not connected"),
+        title: status.exit === 0 ? _("Too few keepers are connected")
+            : _("The film is not connected"),
         text: _("Plug in the disks when you need the film. If you were sent parcels, receive them."),
         other: receiveButton(), ...world.choosesDisks
             ? { label: _("Choose the disks"),

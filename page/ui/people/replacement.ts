@@ -37,7 +37,8 @@ export async function replaceUnusableLockers(key: Key): Promise<boolean> {
         warning(say(_("The keys for these parts of the film may be stolen: %s."),
             listed(names.map(lockerContents)))),
         big(_("Connect all keepers. The old footage stays readable, and editors need new access for future cards.")),
-        button("replace", _("Make keys for future cards"), () => done(true), "main"), back(done)]) === BACK)
+        button("replace", _("Make keys for future cards"), () => done(true), "main"),
+        back(done)]) === BACK)
         return false;
     moment(() => _("Leave all disks plugged in"));
     for (const name of names) {
