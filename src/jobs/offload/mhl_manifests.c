@@ -443,6 +443,8 @@ void sl_offload_mhl_free_memory(struct offload *o)
     sl_mhl_check_free(SL_TAKE(o->mhl.check));
     sl_mhl_writer_free(SL_TAKE(o->mhl.writer));
     sl_mhl_locations_clear(&o->mhl.locations);
+    sl_table_clear(&o->link_targets); /* Its pages belong to this pager too. */
+    o->link_targets = (struct sl_table){ 0 };
     sl_pager_clear(&o->mhl.pager);
 }
 
