@@ -57,7 +57,8 @@ STAYS_UNLOCKED = """(async () => {
     const playing = [...document.querySelectorAll("video, audio")].some((one) => !one.paused);
     if (world.ended || playing)
         return false;
-    await poll();
+    if (!window.guard) // A test may be holding the app's replies back.
+        await poll();
     const { post } = host, requests = [];
     host.post = (route, fields) => new Promise(() => requests.push({ route, ...fields }));
     if (window.guard) {
