@@ -69,6 +69,8 @@ unpacks() {
         is "$(cat A001/CLIP/Proxy/A001C0043.MP4)" "small A001"
 }
 that "  which_unpacks_into_the_folder_of_its_originals" unpacks
+that "restore__brings_all_new_rolls" types "restore --all --new $mount" "$mount" "$work/all"
+that "  with_their_originals" test -n "$(find "$work/all" -path '*/A001/CLIP/*.MP4')"
 # Needs /dev/fuse: tests/story has a story of its own for it.
 echo "safelight mount ~/look" >>.typed
 that "the_sheet__has_no_other_command" left_out
