@@ -38,6 +38,8 @@ that "ls__lists_the_rolls" types "ls camera"
 that "  with_the_small_copies" hears "camera/A001-proxies"
 that "ls__finds_a_clip_by_a_piece_of_its_name" types "ls '\*0043\*'"
 that "  in_every_roll" hears "camera/A002/CLIP/A002C0043.MXF"
+that "restore__brings_all_new_rolls" types "restore --all --new $mount" "$mount" "$work/all"
+that "  with_their_originals" test -n "$(find "$work/all" -path '*/A001/CLIP/*.MXF')"
 proxies="restore camera --proxies $mount"
 that "restore__brings_the_small_copies" types "$proxies" "$mount" "$work/disk"
 that "  and_says_first_how_much_that_is" hears "to restore: files 4"
@@ -69,8 +71,6 @@ unpacks() {
         is "$(cat A001/CLIP/Proxy/A001C0043.MP4)" "small A001"
 }
 that "  which_unpacks_into_the_folder_of_its_originals" unpacks
-that "restore__brings_all_new_rolls" types "restore --all --new $mount" "$mount" "$work/all"
-that "  with_their_originals" test -n "$(find "$work/all" -path '*/A001/CLIP/*.MP4')"
 # Needs /dev/fuse: tests/story has a story of its own for it.
 echo "safelight mount ~/look" >>.typed
 that "the_sheet__has_no_other_command" left_out
