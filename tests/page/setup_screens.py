@@ -159,6 +159,8 @@ class User(Steps):
 class Director(User):
     """The owner of the checklist."""
 
+    takes_suggestions = False
+
     def start(self, situation: str, key_folder: str, *lockers: str) -> None:
         """From the first screen to the form for people."""
         self.click("start", "new-film")
@@ -171,8 +173,13 @@ class Director(User):
         for locker in lockers:
             self.user.click(f"[value={locker}]")
         self.user.click(key_folder)
-        self.answer("film-passphrase", first=FILM_PASSPHRASE, twice=FILM_PASSPHRASE)
+        self.new_passphrase("film-passphrase", FILM_PASSPHRASE)
         self.user.has("#at-setup-people")
+
+    def new_passphrase(self, screen: str, own: str) -> None:
+        self.at(screen)
+        text = self.user.text("#suggested") if self.takes_suggestions else own
+        self.answer(screen, first=text, twice=text)
 
     def name_people(self, **names: str) -> None:
         """By line of the form: trustee_0="Ana". The disks follow."""

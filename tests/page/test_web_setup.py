@@ -86,7 +86,7 @@ def finish(director: Director, laptop: Laptop) -> pathlib.Path:
     """Kit, copy abroad and recovery phrase. Returns the kit."""
     director.do_next("person-Sam")
     director.click("kit-place", "file")
-    director.answer("kit-passphrase", first=KIT_PASSPHRASE, twice=KIT_PASSPHRASE)
+    director.new_passphrase("kit-passphrase", KIT_PASSPHRASE)
     kit = director.download()
     director.click("kit-made")
     director.send("person-Sam")
@@ -169,6 +169,7 @@ def three_trustees_take_forty_clicks(laptop: Laptop) -> None:
     for disk in ("KEY", "RED", "BLUE"):
         laptop.plug(disk)
     director = Director(laptop, effort)
+    director.takes_suggestions = True
     director.start("trustees", "disk-KEY")
     director.name_people(**{f"trustee_{i}": name for i, name in enumerate(names)}, crew_0="Sam")
     for name in names:
@@ -188,8 +189,7 @@ def three_trustees_take_forty_clicks(laptop: Laptop) -> None:
     director.take(*(laptop.top / f"{name}.txt" for name in names))
     finish(director, laptop)
     print(f"# clicks: {effort.clicks['director']}")
-    # She has chosen two passphrases of her own, and confirmed each.
-    assert effort.clicks["director"] - 2 <= 40
+    assert effort.clicks["director"] <= 40
 
 
 def differing_codes_restart_a_setup_with_one_person_abroad(laptop: Laptop) -> None:
