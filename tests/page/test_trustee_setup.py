@@ -29,6 +29,14 @@ CONTACT = f"safelight-contact-{ALIAS}.txt"
 class OnAPhone(TrusteePage):
     """Taps where a button is drawn, so the button must be in view without scrolling."""
 
+    def choose_passphrase(self) -> None:
+        """Takes the suggested one."""
+        self.shown("passphrase")
+        self.passphrase = self.read("suggested")
+        self.type("#new", self.passphrase)
+        self.type("#new-again", self.passphrase)
+        self.submit()
+
     def click(self, selector: str) -> None:
         self.clicks += 1
         box = self.browser.run(f"document.querySelector('{selector}')"
@@ -154,7 +162,7 @@ def main() -> None:
         ana = OnAPhone(browser, top / "downloads", NAME)
         ana.looks = not SHORT_FORM
         contact = ana.make_contact()
-        ana.count_clicks("making a contact file", 9)  # One confirms her own passphrase.
+        ana.count_clicks("making a contact file", 8)
         assert ana.key_file.name.startswith("safelight-first-key-")
         assert "do not need to call" in ana.read() and "six numbers" not in ana.read()
         abandoned, film = Film(top / "abandoned"), Film(top / "film")
