@@ -89,6 +89,7 @@ static void signatures__that_were_cut_or_altered_are_none(void)
     CHECK_EQ(found(one / 2, 3), 0);
     file[one + 100] = '!';
     CHECK_EQ(found(len, 3), 1);
+    CHECK_EQ(found(put_both("", "<\n"), 3), 0); /* It starts no HTML tag. */
 }
 
 int main(void)

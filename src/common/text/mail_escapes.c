@@ -80,9 +80,11 @@ static size_t decode_html_entity(struct sl_view in, uint32_t *ret)
 
 size_t text_unescape_html(struct sl_view in, uint32_t *ret)
 {
-    *ret = in.at[0] == '<' ? TEXT_NO_BYTE : in.at[0];
+    const size_t tag_len = in.at[0] == '<' ? html_tag_length(in) : 1;
+
+    *ret = tag_len > 1 ? TEXT_NO_BYTE : in.at[0];
     if (in.at[0] != '&')
-        return in.at[0] == '<' ? html_tag_length(in) : 1;
+        return tag_len;
     const size_t len = decode_html_entity(in, ret);
     *ret = *ret < 0x80 ? *ret : TEXT_NO_BYTE;
     return len;
