@@ -49,6 +49,7 @@ struct disk_node { /* number 0 is the disk's own folder */
     unsigned locks;
     unsigned renames; /* this and the next: see windows.h */
     bool deleted;
+    unsigned deleted_from; /* the folder whose name for it goes when it is closed */
 };
 
 struct disk {

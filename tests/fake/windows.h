@@ -7,6 +7,8 @@
  *   flushes each file again after its rename. That is assumed to make the old name vanish too.
  *   windows/ also flushes the volume's root in place of a folder; the model does not rely on that.
  * - There are no hard links, names ignore case, and a rename changes a file's number.
+ * - A power cut during a rename may leave both names. Deleting one keeps the other. Clusters are
+ *   not modelled, so this does not show what a real disk does with those that the two share.
  * - An open file is not replaced, and keeps its name until it is closed. A folder is not renamed
  *   while it or anything in it is open.
  * - A virus scanner may hold a file for longer than windows/ waits.
@@ -97,7 +99,8 @@ static inline int windows_close(void *self, int fd)
     (void)machine_close(m, fd);
     if (!f.disk->nodes[f.node].deleted || windows_is_open(m, f.disk, (int)f.node))
         return 0;
-    struct disk_node *folder = &f.disk->nodes[disk_above(f.disk, f.node)];
+    struct disk_node *folder = &f.disk->nodes[f.disk->nodes[f.node].deleted_from];
+    f.disk->nodes[f.node].deleted = false;
     for (unsigned i = 0; i < folder->names.count; i++)
         if (folder->names.at[i].node == f.node)
             disk_remove(folder, &folder->names.at[i]);
@@ -119,6 +122,7 @@ static inline int windows_unlinkat(void *self, int dir, const char *path, int fl
     if (machine_step(m, at.disk, CALL_UNLINKAT, NULL) != 0)
         return -1;
     at.disk->nodes[node].deleted = true;
+    at.disk->nodes[node].deleted_from = at.folder;
     return 0;
 }
 
