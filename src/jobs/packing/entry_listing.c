@@ -343,6 +343,8 @@ sl_rc sl_entry_listing_read(struct sl_packing *run, uint32_t recorded, bool pref
             *ret = copy;
             return SL_OK;
         }
+        if (copy->is_connected && rc != SL_E_CANCELLED && &copies[copy->next] != first)
+            sl_source_warn_of_damaged_keeper(run->source, copy->keeper_index);
         copy = &copies[copy->next];
     } while (copy != first);
     return sl_fail_from(err, rc, &cause);

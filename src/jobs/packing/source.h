@@ -146,7 +146,7 @@ sl_rc sl_source_open_from_packing_lists(struct sl *sl, struct sl_production *pro
 /* Does the same, and finds out which rolls the connected disks have gained. */
 sl_rc sl_source_open_surveying_disks(struct sl *sl, struct sl_production *prod,
                                      struct sl_source **ret, struct sl_err *err);
-/* Warns, once for each keeper, that it returned a damaged shard. */
+/* Warns, once for each keeper, that a shard or entry there is damaged or unreadable. */
 void sl_source_warn_of_damaged_keeper(struct sl_source *s, size_t keeper_index);
 /* Fails as sl_source_read_shards_of_pack() does, after `valid_shards` shards. `unreachable_keepers`
  * has a bit for each keeper that should hold another, but is not connected. */
