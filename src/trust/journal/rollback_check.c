@@ -503,7 +503,11 @@ void sl_journal_state_read(struct sl_journal_state *state, struct sl_home *home,
             reporter, SL_TAG("key-records-damaged", .cause = &cause),
             _("cannot read this key folder's list of journal entries seen earlier: %s"),
             cause.text);
-    (void)sl_cache_open(home, v, reporter, &state->cache, NULL);
+    if (sl_is_io_error(sl_cache_open(home, v, reporter, &state->cache, &cause)))
+        sl_reporter_warn(reporter, SL_TAG("key-records-damaged", .cause = &cause),
+                         _("part of the journal cache in this key folder is unusable, and will be "
+                           "fetched again: %s"),
+                         cause.text);
     state->use_part_cache = !thorough;
 }
 
