@@ -172,7 +172,9 @@ def home_works_online_and_without_disks(page, world):
     page.again()
     page.set_online(True)
     page.open_film(world.top / "editor")
-    page.click("[data-step=connect] [data-does=next-step]")
+    page.has("[data-step=connect], [data-step=store]")  # An earlier case has received parcels.
+    page.look("home-no-disks")
+    page.click("[data-step=connect] [data-does=next-step], [data-does=choose-disks]")
     page.drop_folders(*(world.top / name for name in KEEPERS))
     page.click("continue")
     page.reads("At 3 of 3 keepers")

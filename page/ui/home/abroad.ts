@@ -57,7 +57,10 @@ function currentFilm(key: Key) {
 function findStoreStep(): NextStep {
     return { name: "store", sign: "folder", title: _("Where is the film that you received?"),
         text: _("Connect the disk or folder in which you stored the earlier parcels."),
-        label: world.choosesDisks ? _("Choose a folder") : _("Try again"), other: receiveButton(),
+        label: world.choosesDisks ? _("Choose a folder") : _("Try again"),
+        // Somebody who has once received parcels may have the keepers' disks too.
+        other: [receiveButton(), world.choosesDisks && button("choose-disks", _("Choose the disks"),
+            () => goTo("home", () => host.chooseKeepers(true).then(goHome)))],
         act: () => goTo("home", () => host.parcels.findStore().then(goHome)) };
 }
 
