@@ -89,6 +89,32 @@ def a_backup_reaches_its_verdict_without_reading_keys(user, film):
     assert files_in(card / "DCIM") == files_in(film.top / "back/DCIM")
 
 
+def another_key_reveals_no_name_of_a_locked_backup(user, film):
+    """Anybody can bring a key."""
+    card = film.put("CARD2/DCIM/100MEDIA/C0001.MP4", os.urandom(2000)).parents[2]
+    film.put("CARD2/.Trashes/501/WITNESS.MP4", b"a warning names this file")
+    stranger = Production(film.folder("stranger"))
+    user.again()
+    user.open_film(film.stick, film.disks, film.passphrase)
+    user.place("backup")
+    user.list_folder(card)
+    name_card(user, card, "A002")
+    user.at("step-source")
+    assert "WITNESS" in user.run("part('screen').textContent")
+    user.click("lock")
+    user.at("locked")
+    user.click("switch-key")
+    user.click("other-key")
+    user.drop_folders(stranger.stick)
+    user.answer("passphrase", passphrase=stranger.passphrase)
+    if user.screen() == "choose-keepers":
+        user.drop_folders(*stranger.disks)
+        user.click("continue")
+    user.place("backup")
+    user.has("#at-backup #at-step-source")
+    assert "WITNESS" not in user.run("part('screen').textContent")
+
+
 def a_save_keeps_its_key_until_it_ends(user, film):
     """The lock screen says so."""
     begin_a_held_save(user, film, film.long_shards, out := film.folder("running"))
@@ -159,7 +185,7 @@ def main():
         return run_cases("app_lock", [
             a_backup_reaches_its_verdict_without_reading_keys, a_save_keeps_its_key_until_it_ends,
             a_save_that_waits_loses_its_key_and_continues_later,
-            a_download_is_finished_behind_the_lock,
+            another_key_reveals_no_name_of_a_locked_backup, a_download_is_finished_behind_the_lock,
             every_screen_fits_and_speaks_every_language, axe_finds_nothing_on_any_screen
         ], user, Film(pathlib.Path(top)), short=[a_backup_reaches_its_verdict_without_reading_keys])
 

@@ -9,6 +9,7 @@ import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { resultOf } from "../core/jobs";
 import { type Key, keyWords, offloadLockers, writers } from "../core/keys";
+import { maskedIfLocked } from "../core/messages";
 import { big, heading, pageHead, row, small, tile } from "../core/parts";
 import { draw, go, show, stage } from "../core/screen";
 import { session, sessionState } from "../core/session";
@@ -135,11 +136,12 @@ function backupView(key: Key) {
     const one = shownCard(), usable = canBackUp(key);
     sharedStatus(key); // This also stops its reading while a backup runs.
     keepInView(one);
+    const card = one && maskedIfLocked(one, () => cardView(one, key));
     if (one && isBeingGuided(one))
-        return guidedView(one);
+        return card;
     const advice = one ? [] : diskAdvice(key);
     return [make("div stack", { id: "top" },
-        one ? cardView(one, key)
+        one ? card
             : [pageHead(_("Back up")), redCardsStripe(), cardsInUseNote(), unfinishedNote(key),
                 newLockers(key), advice.some(Boolean) ? advice : backupSteps(0)]),
     make("div stack", { id: "cards" },

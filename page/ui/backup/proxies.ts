@@ -9,11 +9,10 @@ import { actions, button } from "../core/controls";
 import { host } from "../core/host";
 import { answerOf } from "../core/jobs";
 import { type Key } from "../core/keys";
-import { details, messageLines } from "../core/messages";
+import { details, isLocked, messageLines } from "../core/messages";
 import { pill, progressRow, small, warning } from "../core/parts";
 import { poll } from "../core/poll";
 import { keepInFrontNote, timeLeft } from "../core/progress";
-import { session } from "../core/session";
 import { facts, listed, named, percent, say } from "../core/text";
 import { type Run } from "../core/world";
 import { sendAbroad } from "../parcels/send";
@@ -85,7 +84,7 @@ export function sendTask(answer: Verdict): Content[] | false {
 
 function clipList(title: Content, clips: ProxyProblem[]) {
     return clips.length > 0 && make("div", {}, make("b", {}, title),
-        session.key && make("ul card-names", { tabindex: 0, "aria-label": _("Names on the card") },
+        !isLocked() && make("ul card-names", { tabindex: 0, "aria-label": _("Names on the card") },
             clips.map(({ path }) => make("li", {}, named(path)))),
         messageLines(clips.map((clip) => clip.text_message)));
 }

@@ -17,6 +17,7 @@ import { big, folded, heading } from "./parts";
 import { question, stage, type View } from "./screen";
 import { lockerContents, personName } from "./terms";
 import { plain, say } from "./text";
+import { type Run } from "./world";
 
 /** See "Message objects" in docs/reference/json.md. */
 export interface Message {
@@ -39,8 +40,20 @@ const SHOWN_OF_A_KIND = 4;
 /** A backup's messages appear behind the lock too. Their other values may name clips or people. */
 const SHOWN_WHEN_LOCKED = ["keeper", "keepers", "others", "wanted", "roll", "speed"];
 
-function isLocked() {
-    return stage.name === "locked";
+let isDrawingLockedRun = false;
+
+export function isLocked() {
+    return isDrawingLockedRun || stage.name === "locked";
+}
+
+/** Whoever takes a locked laptop can open a key of their own. That must reveal no more of a run. */
+export function maskedIfLocked(one: Run, view: () => Content) {
+    isDrawingLockedRun = Boolean(one.behind_lock);
+    try {
+        return view();
+    } finally {
+        isDrawingLockedRun = false;
+    }
 }
 
 function withCauses(message: Message | undefined): Message[] {
