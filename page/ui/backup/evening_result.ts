@@ -20,7 +20,7 @@ import { colourOf, isFolder, rollOf, timeOf, verdictOf } from "./cards";
 import { eveningOf, wholeRun } from "./evening";
 import { eveningList } from "./evening_list";
 import { proxyPill, sendTask } from "./proxies";
-import { ejectTask, moveTask, raidPanel, remarksOf, taskList, tasksForDisks } from "./verdict";
+import { raidPanel, remarksOf, taskList, tasksAfterCards } from "./verdict";
 
 interface Finished {
     one: Run;
@@ -80,8 +80,7 @@ export function eveningResult(first: Run, key?: Key) {
     redCardsStripe(),
     make("div stack", { id: "at-verdicts" }, eveningList(one), updateCard(),
         make("div two verdict-panels", {},
-            taskList(...cardTasks(cards), ...tasksForDisks(one, key) ?? [moveTask(answer)],
-                ejectTask(one)),
+            taskList(...cardTasks(cards), ...tasksAfterCards(one, answer, key)),
             make("div col", {}, runWarnings(wholeRun(one)), remarksByCard(cards),
                 key && raidPanel(one, key))))];
 }

@@ -57,7 +57,7 @@ export function taskList(...all: (Content[] | DiskTask | false)[]) {
 }
 
 /** The advice depends on the film's other kits, so the lock screen cannot give it. */
-export function tasksForDisks(one: Run, key?: Key): DiskTask[] | undefined {
+function tasksForDisks(one: Run, key?: Key): DiskTask[] | undefined {
     if (!key)
         return [{ kind: "unlock", sign: ["lock", "act"],
             title: _("Unlock Safelight to see which disk to take away tonight") }];
@@ -77,16 +77,25 @@ export function raidPanel(one: Run, key: Key) {
         lines.map((line) => small(line)));
 }
 
-export function ejectTask(one: Run) {
-    return isGuided(one) && !isMakingProxies(one) && [_("Eject each disk before you pull it out")];
-}
-
 /** For a verdict that could not say which disks to carry. */
-export function moveTask({ move_disks: count }: Verdict) {
+function moveTask({ move_disks: count }: Verdict) {
     return count > 0 && [count === 1
         ? say(_("Take %s of the verified disks to another place today."), count)
         : say(_("Take %s of the verified disks away today, each to a different place"), count),
     _("One raid here would take this footage.")];
+}
+
+/** People follow the list from the top, so ejecting comes before a disk is carried away. */
+function withEjectTask(one: Run, tasks: DiskTask[]) {
+    const eject = isGuided(one) && !isMakingProxies(one) &&
+        [_("Eject each disk before you pull it out")];
+    const trip = tasks.findIndex(({ kind }) => kind === "trip" || kind === "store");
+    return trip < 0 ? [...tasks, eject] : [...tasks.slice(0, trip), eject, ...tasks.slice(trip)];
+}
+
+export function tasksAfterCards(one: Run, answer: Verdict, key?: Key) {
+    const tasks = tasksForDisks(one, key);
+    return [...withEjectTask(one, tasks ?? []), !tasks && moveTask(answer)];
 }
 
 /** A kit does not know whether its user works alone, so the question names no team. */
@@ -118,7 +127,7 @@ function safeTasks(one: Run, answer: Verdict, key?: Key) {
                 _("Then take the tape off, and format the card in the camera."), " ",
                 _("A formatted card can still be read if it is taken.")],
         ...areDisksFree
-            ? [sendTask(answer), ...tasksForDisks(one, key) ?? [moveTask(answer)], ejectTask(one)]
+            ? [sendTask(answer), ...tasksAfterCards(one, answer, key)]
             : [[_("Wait for the proxy clips. The next steps then appear here")]]);
 }
 
@@ -206,7 +215,7 @@ function redView(one: Run, answer: Verdict, key?: Key) {
                 ...steps.filter(Boolean).map((step) => [step]),
                 full && !!key &&
                     roomTask(key, rotationAfter(one, key), _("Continue on new disks")),
-                ...forDisks, ejectTask(one)),
+                ...withEjectTask(one, forDisks)),
             full && key && host.backup.diskSizes(),
             needsDisk && key && actions(
                 button("other-disk", _("Add or replace a disk"), () => goTo("keepers"))),
