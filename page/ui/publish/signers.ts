@@ -75,7 +75,7 @@ async function askToLeaveOut(team: Team, tried: SignersFile) {
     const goesOn = await question<boolean>("signers-incomplete", (done) => [
         heading(_("The signers file needs every trustee's key")), failureBox(tried),
         actions(button("back", _("Back"), () => done(false), "main"),
-            button("without", _("Leave them out for ever"), () => done(true), "link"))]);
+            button("without", _("Leave them out for ever"), () => done(true)))]);
     return team.state.trustees.map((one) => one.alias)
         .filter((alias) => goesOn && names.includes(` ${alias} `));
 }
