@@ -129,10 +129,12 @@ def a_kit_finds_nothing_of_a_members_key(user: AppUser, film: Film) -> None:
     """Even with the same passphrase. The kit's own commands share one scrypt, and list nothing."""
     open_film(user, film)
     user.run(f"addFolder({{handle: {user.handle_of(film.kit_stick)}}}).then(() => true)")
+    user.run("poll()")
+    user.gone("#looking")  # After a new folder, Home reads its status with the member's key.
     rolls_and_listings(user, film)
     user.run(HOLD_SECRETS)
     answer, counts = run_job(user, film, "unlock", kit=True)
-    assert answer["exit"] == 0 and counts.scrypts == 1
+    assert answer["exit"] == 0 and counts.scrypts == 1, (answer, counts)
     assert not user.run(SECRETS_REMAIN) and user.run(KEPT) == [0, 0]
     assert run_job(user, film, "status", kit=True)[1][1:3] == (0, 0)
 
