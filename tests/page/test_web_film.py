@@ -280,7 +280,9 @@ def a_proxy_clip_is_not_taken_for_another_clip(laptop: Laptop) -> None:
     laptop.say("", "offload", "SMALL", "--to", "camera", "--roll", "A001-proxies")
     show_footage(window)
     window.has(".clip[title='C0001.MXF'] canvas")
-    assert window.count("[data-does=save-roll-A001-proxies]") == 1
+    # The card's own proxy clip is the first roll of that name, and is shown with its original.
+    assert window.count("[data-does=save-roll-A001-proxies]") == 0
+    assert window.count("[data-does='save-roll-A001-proxies~2']") == 1
     assert search(window, "C0009") == 1 and search(window, "C0001.MOV") == 1
     window.click("clip")
     window.has("#unplayed")
