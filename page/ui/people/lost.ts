@@ -40,7 +40,8 @@ function goToVote(task: TeamTask) {
 function goToAdministration(task: (key: Key) => unknown) {
     goToTask((team) => isAdministrator(team) ? task(team.key)
         : team.failedList ? explainFailure(() => _("The journal cannot be read"), team.failedList)
-            : tell("ask-administrator", () => [heading(_("Call the administrator today")),
+            : tell("ask-administrator", () => [
+                heading(_("If you know that the administrator is free, call today")),
                 big(_("Only the administrator can revoke a key or make a kit.")),
                 button("propose-administrator", _("The administrator is gone"),
                     () => goToVote(replaceAdministrator))]));
