@@ -8,6 +8,19 @@ GO = ".waiting [type=submit]"
 READER_IS_EMPTY = "poll().then(() => host.isKnown() && !world.disks.some((disk) => disk.clips))"
 
 
+def reopen_locked(laptop: Laptop, window: Window) -> Window:
+    """The new window does not know the key's lockers, so it takes no card until it is unlocked."""
+    window.click("lock")
+    window.at("locked")
+    window.close()
+    window = Window(laptop)
+    window.at("step-next-card")
+    assert not window.count(GO)
+    window.look("evening-reopened")
+    window.open_film()
+    return window
+
+
 def an_evening_survives_a_closed_window(laptop: Laptop) -> None:
     """As on Windows, where each card gets the reader's letter. The last card is skipped."""
     laptop.say("maker", "init", "film", "--need=1", "--locker=camera", "--no-passphrase",
@@ -23,6 +36,8 @@ def an_evening_survives_a_closed_window(laptop: Laptop) -> None:
         if roll != "A001":
             window.at("step-next-card")
             laptop.plug("READER", roll)
+            if roll == "A003":
+                window = reopen_locked(laptop, window)
             window.reads(roll, ".card-picture")
             window.look("evening-window")
         window.click(GO)

@@ -93,7 +93,7 @@ export interface RollChoice {
 /** Further cards use the key of the first, and may be added behind the lock. */
 let lockersOfRun: string[] = [];
 
-function lockersFor(key?: Key) {
+export function lockersFor(key?: Key) {
     const known = key ?? (lockersOfRun.length === 0 && session.key); // A window was opened again.
     return known ? offloadLockers(known) : lockersOfRun;
 }

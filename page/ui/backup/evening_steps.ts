@@ -12,7 +12,7 @@ import { big, soft, warning, wrong } from "../core/parts";
 import { say } from "../core/text";
 import { type Run, world } from "../core/world";
 import { type Step } from "./answers";
-import { emptyReader, runningHead } from "./card_parts";
+import { emptyReader, lockersFor, runningHead } from "./card_parts";
 import { isMakingProxies, notesOf, rollOf, stepOf, verdictOf } from "./cards";
 import { pauseButton } from "./copying";
 import { justFinishedCard, wholeRun } from "./evening";
@@ -33,7 +33,10 @@ export function nextCardView(one: Run, step: Step) {
     const refusal = notesOf(one).plugsAtStep === world.plugs && step.problem_message;
     return [runningHead(one, 0, replyButton(one, "no", _("No more cards: continue"), "no")),
         make("div stack", { id: "at-step-next-card" }, failedCardNote(one),
-            wrong(refusal && messageText(refusal)), host.backup.nextCard())];
+            wrong(refusal && messageText(refusal)),
+            // Unasked, an interview could be encrypted for the previous card's readers.
+            lockersFor().length > 0 ? host.backup.nextCard()
+                : warning(_("Unlock Safelight to add another card.")))];
 }
 
 /** A box that asks for the next card. */
