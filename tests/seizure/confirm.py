@@ -20,6 +20,7 @@ import hashlib
 import hmac
 import os
 import pathlib
+import re
 import shutil
 import struct
 import subprocess
@@ -254,7 +255,7 @@ def judge_traces(words):
 
 def shape(tops):
     """How many files of which size lie in folders of which kind; names are drawn."""
-    drawn = [(p.suffix or p.parent.parent.name, p.stat().st_size)
+    drawn = [(p.suffix or re.sub("[0-9a-f]{32}", "ID", p.parent.parent.name), p.stat().st_size)
              for top in tops for p in pathlib.Path(top).rglob("*") if p.is_file()]
     return sorted(drawn)
 

@@ -59,7 +59,8 @@ told_by() { # HOME [CARD]
     python3 -c 'import json, sys
 told = json.load(open(sys.argv[1]))
 assert told.pop("resumed_bytes") == 0
-told.pop("elapsed_ms"), told.pop("number")
+told.pop("elapsed_ms"), told["rotation"].pop("cards_left")  # The first run has used space.
+told = json.loads(json.dumps(told).replace(told["number"], "its own number"))
 told["remarks"] = [r for r in told["remarks"] if sys.argv[2] not in r]
 told["remark_messages"] = [m for m in told["remark_messages"] if m["kind"] != "other-card-unsafe"]
 print(told)' ".json-$1" "$in_use" >".told-$1" && sed 's/ in [0-9:]*$//' ".heard-$1" >>".told-$1"
