@@ -41,8 +41,9 @@ no_kit() { refused "$1" "$2" kit "${3:-camera}" --out out --new-no-passphrase; }
 replaces() { as "$1" locker new --instead-of "${2:-camera}"; }
 offloads() { as "$1" offload card --to camera --roll "$2"; }
 thief_misses() { as ed ls 'camera*' >.listed && grep -q A001 .listed && ! grep "$1" .listed; }
-safe_kit() { # WHO: without a warning
-    fails 0 "this kit writes to" kit "$1" safe && ! grep -E "stolen|revoked" .heard &&
+safe_kit() { # WHO: without a warning, except for the count of rejected entries
+    fails 0 "this kit writes to" kit "$1" safe &&
+        ! grep -v "journal entries are untrusted" .heard | grep -E "stolen|revoked" &&
         as crew offload card --kit safe.kit --to camera --roll K001 && thief_misses K001
 }
 takes_office() { appoint "$1" ana bo && as "$1" motion settle --undo 0; }
