@@ -109,7 +109,7 @@ def full_disks(w):
         must(w.run(*home, "init", "other", "--locker", "camera", "--keeper", "t=T:\\",
                    "--keeper", "u=U:\\", "--need", "1", "--passphrase-file", "pass word"))
         home += "--passphrase-command", 'type "S:\\pass word"'
-        fails("a keeper is full", w.run(*home, *offload("C")), "space", "do not format")
+        fails("a keeper is full", w.run(*home, *offload("C")), "disks are full", "do not format")
         remount(disk, "size=64m")
         exits(NOT_PROVED, "  and takes the roll once it has space", w.run(*home, *offload("C")))
         w.unplug("U")
