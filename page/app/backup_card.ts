@@ -7,9 +7,10 @@
 import { make } from "../common/dom";
 import { icon } from "../common/icons";
 import { _ } from "../common/language";
+import { isLocked } from "../ui/core/messages";
 import { small, wrong } from "../ui/core/parts";
 import { within } from "../ui/core/screen";
-import { session, sessionState } from "../ui/core/session";
+import { sessionState } from "../ui/core/session";
 import { amount, named, say } from "../ui/core/text";
 import { FRAME_FILE, SOUND_FILE, VIDEO_FILE } from "../ui/footage/extensions";
 import { dropFolder, type Folder, folders } from "./folders";
@@ -138,7 +139,7 @@ export function cardListing() {
     const missing = card?.unlisted?.unreadable ?? [];
     const unreadable = wrong(missing.length > 0 &&
         _("The browser cannot read these files, so the card will not be safe:"));
-    if (session.key === undefined && !chosenSinceLock().has(card))
+    if (isLocked() && !chosenSinceLock().has(card))
         return [unreadable, small(_("Unlock Safelight to see the names of the clips."))];
     return [unreadable,
     make("ul card-names", { id: "card-names", tabindex: 0, "aria-label": _("Names on the card") },

@@ -91,7 +91,7 @@ def a_backup_reaches_its_verdict_without_reading_keys(user, film):
 
 def another_key_reveals_no_name_of_a_locked_backup(user, film):
     """Anybody can bring a key."""
-    card = film.put("CARD2/DCIM/100MEDIA/C0001.MP4", os.urandom(2000)).parents[2]
+    card = film.put("CARD2/DCIM/100MEDIA/WITNESS1.MP4", os.urandom(2000)).parents[2]
     film.put("CARD2/.Trashes/501/WITNESS.MP4", b"a warning names this file")
     stranger = Production(film.folder("stranger"))
     user.again()
