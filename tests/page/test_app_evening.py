@@ -122,7 +122,7 @@ def four_cards(evening):
             evening.look("return")
         evening.verify(roll)
     page.reads("green", "#at-verdicts [data-task=trip]")
-    evening.reads("Eject each disk", ".row:has(+ [data-task=trip])")
+    evening.reads("Eject each disk", "[data-task=trip]")
     evening.look("verdicts")
     assert evening.safe_rolls() == ROLLS and page.filled() == {"amber"}
     evening.take_out()

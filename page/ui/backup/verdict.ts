@@ -85,12 +85,14 @@ function moveTask({ move_disks: count }: Verdict) {
     _("One raid here would take this footage.")];
 }
 
-/** People follow the list from the top, so ejecting comes before a disk is carried away. */
+/** A later line would be read too late, and an earlier one would push the trip out of view. */
 function withEjectTask(one: Run, tasks: DiskTask[]) {
-    const eject = isGuided(one) && !isMakingProxies(one) &&
-        [_("Eject each disk before you pull it out")];
-    const trip = tasks.findIndex(({ kind }) => kind === "trip" || kind === "store");
-    return trip < 0 ? [...tasks, eject] : [...tasks.slice(0, trip), eject, ...tasks.slice(trip)];
+    if (!isGuided(one) || isMakingProxies(one))
+        return tasks;
+    const eject = _("Eject each disk before you pull it out");
+    const trip = tasks.find(({ kind }) => kind === "trip" || kind === "store");
+    return !trip ? [...tasks, [eject]] : tasks.map((task) =>
+        task === trip ? { ...task, text: [make("b", {}, eject, ". "), task.text] } : task);
 }
 
 export function tasksAfterCards(one: Run, answer: Verdict, key?: Key) {
