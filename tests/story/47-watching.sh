@@ -177,7 +177,9 @@ that "status__that_cannot_say_it_is_not_safe" full
 json() {
     queue small other --roll J1 --roll J2 --json >.two 2>.err &&
         queue small --roll J3 --json >.one && python3 -c 'import json
-two, one = json.load(open(".two"))["cards"], json.load(open(".one"))
+queue, one = json.load(open(".two")), json.load(open(".one"))
+two = queue["cards"]
+assert set(one.pop("rotation")) == set(queue["rotation"])  # It is about all cards.
 assert [(c["roll"], c["safe"], c["exit"]) for c in two] == [("J1", True, 0), ("J2", True, 0)], two
 assert one["safe"] and "cards" not in one and set(one) - {"verb"} <= set(two[0]), one'
 }
