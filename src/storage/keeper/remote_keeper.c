@@ -157,10 +157,12 @@ static sl_rc remote_open(struct sl_keeper *keeper, const struct sl_keeper_config
     (void)snprintf(k->url, sizeof k->url, "%s", config->url);
     (void)snprintf(k->labels, sizeof k->labels, "%s", config->labels);
     k->folder = *config->folder;
+    if (config->credentials != NULL)
+        SL_TRY(sl_secret_copy(sl_secret_expose(config->credentials), &k->credentials, err));
     k->config = (struct sl_keeper_config){ .net = config->net,
                                            .url = k->url,
                                            .labels = k->labels,
-                                           .credentials = config->credentials,
+                                           .credentials = k->credentials,
                                            .folder = &k->folder };
     memcpy(keeper->display_name, e->display_name, sizeof e->display_name);
     memcpy(keeper->host, e->url.host, sizeof e->url.host);
@@ -192,6 +194,7 @@ static void remote_free(struct sl_keeper *keeper)
     if (k->remote.is_open && (k->needs_cleanup || k->remote.settings->connections > 0))
         remote_disconnect(keeper);
     sl_remote_clear(&k->remote);
+    sl_secret_free(k->credentials);
     free(k);
 }
 

@@ -13,6 +13,7 @@ struct remote_keeper {
     struct sl_remote remote;
     /* for opening it again in a new process */
     struct sl_keeper_config config;
+    struct sl_secret *credentials; /* a copy, because the vault may replace its own meanwhile */
     char url[SL_NET_URL_MAX + 1], labels[SL_KEEPER_LABELS_MAX + 1];
     struct sl_id folder;
 
