@@ -41,9 +41,9 @@ no_kit() { refused "$1" "$2" kit "${3:-camera}" --out out --new-no-passphrase; }
 replaces() { as "$1" locker new --instead-of "${2:-camera}"; }
 offloads() { as "$1" offload card --to camera --roll "$2"; }
 thief_misses() { as ed ls 'camera*' >.listed && grep -q A001 .listed && ! grep "$1" .listed; }
-safe_kit() { # WHO: without a warning, except for the count of rejected entries
+safe_kit() { # WHO [COUNT]: without a warning, except that so many entries are untrusted
     fails 0 "this kit writes to" kit "$1" safe &&
-        ! grep -v "journal entries are untrusted" .heard | grep -E "stolen|revoked" &&
+        ! grep -v ": ${2:-0} journal entries are untrusted" .heard | grep -E "stolen|revoked" &&
         as crew offload card --kit safe.kit --to camera --roll K001 && thief_misses K001
 }
 takes_office() { appoint "$1" ana bo && as "$1" motion settle --undo 0; }
@@ -104,14 +104,14 @@ back_to unseen
 only_the_revocation() {
     answers reza revocation && no_kit locker-paused reza && answers reza locker --reject &&
         fails 0 "stolen, run: safelight seized" kit reza warned &&
-        as reza seized "$(grep -o 'seized [a-z]*$' .heard | cut -d ' ' -f 2)" && safe_kit reza
+        as reza seized "$(grep -o 'seized [a-z]*$' .heard | cut -d ' ' -f 2)" && safe_kit reza 4
 }
 that "yes_to_only_the_revocation__warns_until_seized_has_run" only_the_revocation
 back_to unseen
 only_the_locker() {
     answers reza locker && no_kit locker-replaced reza &&
         refused key-paused fay locker grant camera cards/ed.card &&
-        answers reza revocation --reject && replaces reza && safe_kit reza
+        answers reza revocation --reject && replaces reza && safe_kit reza 3
 }
 that "yes_to_only_the_locker__needs_another" only_the_locker
 pauses_end() {
