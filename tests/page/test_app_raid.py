@@ -277,7 +277,7 @@ def a_kit_and_an_editor_learn_who_can_act(top):
         page.at("key")
         page.look("raid-key")
         page.click("kit-only")
-        page.reads("If you know that the administrator is free, call today")
+        page.reads("Call the administrator today, unless they may be arrested")
         page.look("kit-only")
         page.click("back")
         page.drop_folders(film.top / "ed")

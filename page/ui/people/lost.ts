@@ -41,7 +41,7 @@ function goToAdministration(task: (key: Key) => unknown) {
     goToTask((team) => isAdministrator(team) ? task(team.key)
         : team.failedList ? explainFailure(() => _("The journal cannot be read"), team.failedList)
             : tell("ask-administrator", () => [
-                heading(_("If you know that the administrator is free, call today")),
+                heading(_("Call the administrator today, unless they may be arrested")),
                 big(_("Only the administrator can revoke a key or make a kit.")),
                 button("propose-administrator", _("The administrator is gone"),
                     () => goToVote(replaceAdministrator))]));

@@ -23,7 +23,7 @@ import { openKey, useKey } from "../shell/open";
 import { goOutside } from "../shell/places";
 
 function showKitOnly(again: () => void) {
-    show("kit-only", () => [heading(_("If you know that the administrator is free, call today")),
+    show("kit-only", () => [heading(_("Call the administrator today, unless they may be arrested")),
         big(_("Only the administrator can revoke a key or make a kit."), " ",
             _("Say which disks, kits and laptops were taken. If the administrator was arrested, call a trustee.")),
         warning(_("Format no card until you have a new kit. Hide the disks that are left.")),

@@ -183,7 +183,7 @@ function newFilmStep(): RaidStep {
 
 function administratorStep({ status }: Aftermath): RaidStep {
     return { name: "administrator",
-        title: _("If you know that the administrator is free, call today"),
+        title: _("Call the administrator today, unless they may be arrested"),
         lines: [_("Only the administrator can revoke a key or make a kit."),
             _("Never call or write to the phone of a person who may be arrested.")],
         due: action("propose-administrator", _("The administrator is gone"),
