@@ -2,7 +2,7 @@
 unit_tests = ['carry', 'altered_copies', 'fetch_again', 'fetch_lying_keeper', 'fetch_parts',
   'hash_index', 'heads', 'listing', 'load', 'succession', 'intern', 'people_only', 'rolls', 'seen',
   'taken', 'want', 'who', 'bundle']
-main_tests = ['flood_limit', 'flood_passed', 'memory']
+main_tests = ['flood_limit', 'flood_passed', 'long_read', 'memory']
 long_tests = ['succession_histories', 'spill']
 asan_tests = ['far'] # three servers
 fuzzers = ['seen', 'sheet', 'check_in', 'cached_part']

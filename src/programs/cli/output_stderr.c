@@ -288,4 +288,7 @@ void sl_cli_report_progress(struct sl_cli_out *o, const struct sl_progress *prog
         draw_progress_line(o, progress, now);
     else if (automatic)
         log_progress_if_due(o, progress, now);
+    /* Any command may read the journal, and most of them expect no display before their output. */
+    if (strcmp(o->bar.task, "journal") == 0 && progress->done_bytes >= progress->all_bytes)
+        sl_cli_erase_progress(o);
 }

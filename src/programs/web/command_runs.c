@@ -21,6 +21,7 @@
 #define CARD_EVENTS_MAX      (1u << 20)
 #define REQUEST_MAX          128u
 #define PROGRESS_PREFIX      "{\"task\""
+#define JOURNAL_PREFIX       "{\"task\":\"journal\""
 
 void web_run_temp_file_name(const struct web_run *run, char ret[WEB_NAME_TEXT])
 {
@@ -44,6 +45,7 @@ void web_run_clear(struct web_server *server, struct web_run *run)
     sl_buf_clear(&run->progress);
     sl_buf_clear(&run->verdict);
     sl_buf_clear(&run->later_progress);
+    sl_buf_clear(&run->journal_progress);
     sl_buf_clear(&run->step);
     sl_buf_clear(&run->card_events);
     web_warnings_clear(&run->warnings);
@@ -76,13 +78,14 @@ void web_run_detach_window(struct web_run *run)
 
 /* ---- collecting a run's output ---- */
 
-static void store_line_with_prefix(const struct sl_buf *line, const char *prefix,
+static bool store_line_with_prefix(const struct sl_buf *line, const char *prefix,
                                    struct sl_buf *newest)
 {
     if (line->len <= strlen(prefix) || memcmp(line->at, prefix, strlen(prefix)) != 0)
-        return;
+        return false;
     newest->len = 0;
     (void)sl_buf_put(newest, sl_buf_view(line), NULL);
+    return true;
 }
 
 /* A waiting command may repeat its counters. The speed, which follows them, changes even then. */
@@ -106,8 +109,9 @@ static void parse_stderr_lines(struct web_run *run, struct sl_view data, int64_t
         if (shows_progress(&run->stderr_line, &run->progress))
             run->moved_ns = run->child.os->monotonic_ns(run->child.os->self);
         store_line_with_prefix(&run->stderr_line, WEB_VERDICT_PREFIX, &run->verdict);
-        store_line_with_prefix(&run->stderr_line, PROGRESS_PREFIX,
-                               run->verdict.len > 0 ? &run->later_progress : &run->progress);
+        if (!store_line_with_prefix(&run->stderr_line, JOURNAL_PREFIX, &run->journal_progress))
+            store_line_with_prefix(&run->stderr_line, PROGRESS_PREFIX,
+                                   run->verdict.len > 0 ? &run->later_progress : &run->progress);
         web_warnings_store_if_warning(run, sl_buf_view(&run->stderr_line));
         web_step_store_line(run, sl_buf_view(&run->stderr_line), now_s);
         run->stderr_line.len = 0;
@@ -175,7 +179,7 @@ static bool start_child_process(struct web_server *server, struct web_run *run, 
     run->result = sl_buf_upto(RESULT_MAX);
     run->stderr_line = run->progress = run->step = sl_buf_upto(STDERR_LINE_MAX);
     run->card_events = sl_buf_upto(CARD_EVENTS_MAX);
-    run->verdict = run->later_progress = sl_buf_upto(STDERR_LINE_MAX);
+    run->verdict = run->later_progress = run->journal_progress = sl_buf_upto(STDERR_LINE_MAX);
     if (sl_buf_put(&run->result, (struct sl_view){ zeros, sizeof zeros }, NULL) != SL_OK)
         return false;
     run->result.len = 0;

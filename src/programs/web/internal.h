@@ -96,6 +96,8 @@ struct web_run {
     /* An offload reports its verdict before it makes proxy clips. `progress` then keeps the line
      * that names the card's keepers, and newer lines go to `later_progress`. */
     struct sl_buf verdict, later_progress;
+    /* Any command may read the journal between its own tasks, so that line is kept apart. */
+    struct sl_buf journal_progress;
     int64_t verdict_s;
     struct web_warnings warnings; /* only for a shared run */
     unsigned upload_count;        /* files that were written for it */

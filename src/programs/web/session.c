@@ -229,6 +229,20 @@ static void write_hidden_work(struct sl_json_writer *writer, const struct web_se
     sl_json_put_string(writer, "hidden_work", has_key ? "has-key" : stopped ? "stopped" : "");
 }
 
+/* Of a job for whose answer this window waits. */
+static void write_journal_progress(const struct web_request *request)
+{
+    const struct web_server *server = request->server;
+    struct sl_view line = sl_view_of("");
+
+    for (const struct web_run *run = server->runs; run < server->runs + WEB_RUNS_MAX; run++)
+        if (web_run_is_visible(server, run, request->window) && !run->ended &&
+            !run->stop_requested && (run->job->flags & WEB_SHARED) == 0 &&
+            run->journal_progress.len > 0)
+            line = sl_buf_view(&run->journal_progress);
+    sl_json_put_name(request->writer, "journal_progress", "journal_progress64", line);
+}
+
 /* Checks the idle timeout before it records activity, so that the click that wakes a laptop cannot
  * extend an expired session. */
 unsigned web_reply_with_session_state(const struct web_request *request)
@@ -242,6 +256,7 @@ unsigned web_reply_with_session_state(const struct web_request *request)
     sl_json_put_u64(request->writer, "session", server->session);
     sl_json_put_bool(request->writer, "working", is_shared_run_active(server));
     write_hidden_work(request->writer, server);
+    write_journal_progress(request);
     sl_json_put_bool(request->writer, "guided", server->os->cannot_bypass_cache);
     sl_json_put_bool(request->writer, "practice", web_has_practice());
     sl_json_put_bool(request->writer, "no_mount", !web_system_get_features().mount);

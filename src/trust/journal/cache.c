@@ -383,6 +383,17 @@ static bool has_cached_dropped_session(const struct sl_cache *cache, const struc
     return false;
 }
 
+void sl_cache_save_after_cancel(struct sl_cache *cache, const struct sl_journal *j)
+{
+    /* Only a finished load records a keeper's bad copies. Without that record, a good copy in the
+     * cache would hide them. */
+    for (const struct sl_journal_keeper *k = j->keepers; k < j->keepers + j->keeper_count; k++)
+        if (k->listing != NULL && k->first_error.rc != SL_OK && k->first_error.rc != SL_E_CANCELLED)
+            return;
+    if (cache->writer != NULL) /* After a failure, the entries are only fetched again. */
+        (void)sl_cache_commit_file(cache, NULL);
+}
+
 bool sl_cache_save(struct sl_cache *cache, const struct sl_journal *j)
 {
     bool has_new_entries = cache->writer != NULL;

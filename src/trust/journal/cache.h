@@ -70,6 +70,8 @@ sl_rc sl_cache_get_body(struct sl_cache *cache, const struct sl_cache_position *
  * Errors are reported once, by sl_cache_save(). */
 void sl_cache_add_entry(struct sl_cache *cache, size_t session,
                         const struct decrypted_entry *decrypted);
+/* Commits what a cancelled load has read, so that the next load continues from there. */
+void sl_cache_save_after_cancel(struct sl_cache *cache, const struct sl_journal *j);
 /* Commits the newly cached entries, except those that the journal dropped. Call it once everything
  * is read and evaluated. Returns false, after a warning, if they could not be saved. */
 bool sl_cache_save(struct sl_cache *cache, const struct sl_journal *j);

@@ -41,6 +41,7 @@ struct source {
 struct prefetcher {
     struct sl_journal *j;
     const struct entry_request *requests;
+    struct sl_progress *progress;
     size_t count, next_result; /* `next_result` is the request whose result is delivered next */
     struct source sources[SL_KEEPERS_MAX];
     /* `per_keeper` is the number of workers for each keeper */
@@ -212,6 +213,10 @@ static sl_rc fetch_in_order(struct prefetcher *p, entry_fetched_fn *on_fetched,
         else
             SL_TRY(on_fetched(p->j, &p->requests[p->next_result], s->stored, &s->error, err));
         release_result_slot(p);
+        if (reporter != NULL && p->progress != NULL) {
+            p->progress->done_bytes += SL_STORED_ENTRY_BYTES;
+            reporter->progress(reporter->ctx, p->progress);
+        }
     }
     return SL_OK;
 }
@@ -249,7 +254,8 @@ static void plan_workers(struct prefetcher *p)
 
 sl_rc sl_journal_fetch_batch(struct sl_journal *j, const struct entry_request *requests,
                              size_t count, entry_fetched_fn *on_fetched,
-                             const struct sl_reporter *reporter, struct sl_err *err)
+                             const struct sl_reporter *reporter, struct sl_progress *progress,
+                             struct sl_err *err)
 {
     struct prefetcher *p = calloc(1, sizeof *p);
 
@@ -257,6 +263,7 @@ sl_rc sl_journal_fetch_batch(struct sl_journal *j, const struct entry_request *r
     p->j = j;
     p->requests = requests;
     p->count = count;
+    p->progress = progress;
     plan_workers(p);
     sl_rc rc = fetch_in_order(p, on_fetched, reporter, err);
     if (p->threads != NULL)

@@ -114,7 +114,7 @@ static sl_rc reverify_all_copies(struct sl_journal *j, const struct sl_table *ch
         size_t count = build_request_batch(j, chosen, &next, requests);
         if (count > 0)
             rc = sl_journal_fetch_batch(j, requests, count, mark_fetched_copy_if_wrong, reporter,
-                                        err);
+                                        NULL, err);
         for (size_t i = 0; i < count; i++)
             *all_match &= sl_listing_get_state(requests[i].keeper->listing, &requests[i].listed) !=
                           LISTED_WRONG;

@@ -284,7 +284,7 @@ void sl_journal_mark_unreachable(struct sl_journal *j, struct sl_journal_keeper 
 
 /* sl_journal_fetch_batch() fetches these stored entries and passes them to `on_fetched` in order,
  * with `cause` set if a fetch failed. Entries of a keeper that became unreachable are not passed on
- * (fetch_ahead.c). */
+ * (fetch_ahead.c). `progress` is advanced and reported after each entry, unless it is NULL. */
 struct entry_request { /* a stored entry that a keeper lists */
     struct sl_journal_keeper *keeper;
     struct listing_row listed;
@@ -295,7 +295,8 @@ typedef sl_rc entry_fetched_fn(struct sl_journal *j, const struct entry_request 
                                struct sl_err *err);
 sl_rc sl_journal_fetch_batch(struct sl_journal *j, const struct entry_request *requests,
                              size_t count, entry_fetched_fn *on_fetched,
-                             const struct sl_reporter *reporter, struct sl_err *err);
+                             const struct sl_reporter *reporter, struct sl_progress *progress,
+                             struct sl_err *err);
 /* Returns the number of keepers that may be contacted at once. */
 size_t sl_journal_max_parallel_keepers(const struct sl_journal *j);
 

@@ -196,7 +196,10 @@ static sl_rc build_entry_tables(struct sl_journal *j, const struct sl_journal_st
         return sl_journal_import_mail(j, state->mail, err);
     if (state->offline)
         return sl_journal_evaluate_without_keepers(j, err);
-    SL_TRY(load_all_entries(j, state, thorough, reporter, err));
+    const sl_rc rc = load_all_entries(j, state, thorough, reporter, err);
+    if (rc == SL_E_CANCELLED && j->cache != NULL)
+        sl_cache_save_after_cancel(j->cache, j);
+    SL_TRY(rc);
     sl_cache_parts_free(SL_TAKE(j->part_cache));
     SL_TRY(sl_journal_evaluate_trust(j, err));
     sl_journal_count_deferred_as_dropped(j);

@@ -316,7 +316,7 @@ static sl_rc fetch_newest_entries_from_next_keepers(struct sl_journal *j, size_t
         found += sl_journal_find_in_listing(j, k, &e, NULL, &requests[found]) ? 1 : 0;
     }
     return found > 0 ? sl_journal_fetch_batch(j, requests, found, record_fetched_newest_entry,
-                                              reporter, err)
+                                              reporter, NULL, err)
                      : SL_OK;
 }
 

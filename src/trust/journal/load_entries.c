@@ -12,6 +12,9 @@
 #include "journal/internal.h"
 #include "transfer/fetch.h"
 
+/* Fewer entries than this, which is about one large card, are read without progress reports. */
+#define PROGRESS_ENTRIES_MIN 256u
+
 static sl_rc add_new_entry(struct sl_journal *j, size_t session,
                            const struct decrypted_entry *decrypted, struct sl_err *err)
 {
@@ -199,7 +202,7 @@ sl_rc sl_journal_fetch_unknown_entries(struct sl_journal *j, size_t first_keeper
                                        struct sl_err *err)
 {
     struct entry_request *requests = calloc(REQUEST_BATCH + SL_KEEPERS_MAX, sizeof *requests);
-    size_t count = 0, from = SIZE_MAX, longest = 0;
+    size_t count = 0, from = SIZE_MAX, longest = 0, unknown = 0;
     sl_rc rc = SL_OK;
 
     SL_TRY(sl_check_alloc(requests, err));
@@ -209,17 +212,28 @@ sl_rc sl_journal_fetch_unknown_entries(struct sl_journal *j, size_t first_keeper
             continue;
         from = l->unknown_from < from ? l->unknown_from : from;
         longest = l->rows.count > longest ? l->rows.count : longest;
+        unknown += l->unknown_count;
     }
+    struct sl_progress progress = { .task = "journal",
+                                    .all_bytes = (uint64_t)unknown * SL_STORED_ENTRY_BYTES };
+    const bool reports = unknown >= PROGRESS_ENTRIES_MIN && unknown <= max_entries &&
+                         reporter != NULL && reporter->progress != NULL;
     for (size_t n = from; rc == SL_OK && n < longest && max_entries > 0; n++) {
         for (size_t i = first_keeper; i < end_keeper && count < max_entries; i++)
             count += make_request_if_unknown(&j->keepers[i], n, &requests[count]) ? 1 : 0;
         if (count == 0 || (count < REQUEST_BATCH && count < max_entries && n + 1 < longest))
             continue;
-        rc = sl_journal_fetch_batch(j, requests, count, import_unknown_entry, reporter, err);
+        rc = sl_journal_fetch_batch(j, requests, count, import_unknown_entry, reporter,
+                                    reports ? &progress : NULL, err);
         max_entries -= count;
         count = 0;
     }
     free(requests);
+    /* The task also ends if a keeper has become unreachable. */
+    if (reports && rc == SL_OK && progress.done_bytes < progress.all_bytes) {
+        progress.done_bytes = progress.all_bytes;
+        reporter->progress(reporter->ctx, &progress);
+    }
     return rc;
 }
 
