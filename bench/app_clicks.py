@@ -6,6 +6,7 @@ has a passphrase.
 The large cards are simulated by bench_rolls. Each has the journal entries of 64 GB, and its shards
 as sparse files. One small, real clip is played."""
 import argparse
+import json
 import os
 import pathlib
 import statistics
@@ -44,22 +45,23 @@ PATIENCE_S = 3600
 Cost = tuple[float, int]  # seconds, and file calls
 
 
+def run(top: pathlib.Path, command: str) -> bytes:
+    return subprocess.run([os.environ["SAFELIGHT"], *command.split()], cwd=top, check=True,
+                          capture_output=True).stdout
+
+
 def store_film(top: pathlib.Path, rolls: str, cards: int) -> None:
     """The key folder on the stick has seen none of the cards."""
-    def run(command: str) -> None:
-        subprocess.run([os.environ["SAFELIGHT"], *command.split()], cwd=top, check=True,
-                       capture_output=True)
-
     for name in *KEEPERS, "stick", "kit", "card":
         (top / name).mkdir(parents=True)
     (top / "passphrase").write_text(PASSPHRASE)
     (top / "card/clip.mov").write_bytes(os.urandom(3000))
-    run(KEY + "init film --need=1 --locker=camera " +
+    run(top, KEY + "init film --need=1 --locker=camera " +
         " ".join(f"--keeper={name}={top / name},device={name}" for name in KEEPERS))
-    run(KEY + "kit camera --out=kit/cards.kit --new-no-passphrase")
+    run(top, KEY + "kit camera --out=kit/cards.kit --new-no-passphrase")
     subprocess.run([rolls, "kit/cards.kit", *map(str, (0, cards, CARD_PARTS, PART_PACKS)),
                     "linked"], cwd=top, check=True)
-    run("--home=kit/safelight-state offload card --kit=kit/cards.kit --to=camera --roll=REAL")
+    run(top, "--home=kit/safelight-state offload card --kit=kit/cards.kit --to=camera --roll=REAL")
 
 
 class Clicks:
@@ -73,7 +75,7 @@ class Clicks:
         take_counts(self.page)
         began = time.monotonic()
         self.page.run(action)
-        while not self.page.run(f"Boolean({until})"):
+        while not self.page.run(f"guardWork(true), Boolean({until})"):  # Prevents the lock.
             if time.monotonic() - began > PATIENCE_S:
                 raise TimeoutError(f"{name}: {self.page.text()}")
             time.sleep(0.02)
@@ -127,6 +129,21 @@ class Clicks:
         self.open_film("Back up is usable; kit", "kit", "#backup-keepers")
         self.start_backup("a backup starts; kit", "B002")
 
+    def after_a_raid(self) -> None:
+        """With only the recovery phrase and one disk."""
+        run(self.top, KEY + "person words --way-back")
+        words = json.loads(run(self.top, KEY + "--json person words"))["words"]
+        self.page.again()
+        start_counting(self.page)
+        self.page.click("raided")
+        self.page.click("phrase")
+        self.page.drop_folders(self.top / KEEPERS[2])
+        self.page.click("continue")
+        self.page.answer("phrase", phrase=" ".join(one["word"] for one in words))
+        self.note("after a raid: from the phrase to what survives",
+                  "document.querySelector('#raid-steps')")
+        self.click("then saving the film asks for a disk", "save-film", "#at-save")
+
 
 def measure(top: pathlib.Path, first_opening: bool) -> dict[str, Cost]:
     """A repeated click counts with its median."""
@@ -135,9 +152,10 @@ def measure(top: pathlib.Path, first_opening: bool) -> dict[str, Cost]:
         if first_opening:
             clicks.first_opening()
         # A key folder that is used every day has read the earlier entries.
-        subprocess.run([os.environ["SAFELIGHT"], *KEY.split(), "status"], cwd=top, check=True,
-                       capture_output=True)
+        run(top, KEY + "status")
         clicks.everyday_use()
+        if first_opening:
+            clicks.after_a_raid()
     return {name: (statistics.median(one[0] for one in each),
                    statistics.median_low(one[1] for one in each))
             for name, each in clicks.costs.items()}
@@ -159,7 +177,7 @@ def main() -> None:
     parser.add_argument("--rolls", required=True, help="bench_rolls")
     parser.add_argument("--cards", type=int, default=30)
     parser.add_argument("--folder", default="/var/tmp", help="where to work; on a disk")
-    parser.add_argument("--no-first-opening", action="store_true", help="skip the slowest step")
+    parser.add_argument("--no-first-opening", action="store_true", help="skip the slowest steps")
     given = parser.parse_args()
     results = []
     for cards in 0, given.cards:

@@ -8,6 +8,7 @@ import { big, heading, soft } from "../ui/core/parts";
 import { isClipPlaying } from "../ui/core/poll";
 import { show } from "../ui/core/screen";
 import { keepWakeLock, type WakeLockHolder } from "../ui/core/wake_lock";
+import { world } from "../ui/core/world";
 import { lockNow } from "../ui/shell/lock";
 import { canWriteFolders } from "./folders";
 import { isWorking, stopWaitingRuns } from "./jobs";
@@ -44,7 +45,7 @@ export function guardWork(touched: boolean) {
     const idle = Math.abs(Date.now() - guard.touched) > IDLE_MS; // a clock can go back
     if (touched || isClipPlaying() || idle)
         guard.touched = Date.now();
-    keepWakeLock(guard, isBusy());
+    keepWakeLock(guard, isBusy() || !!world.journalProgress);
     stopWaitingRuns();
     if (idle)
         lockNow();

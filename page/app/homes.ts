@@ -16,7 +16,7 @@ const inMemory = sessionState(() => ({
     /** The public key of each home's owner, by its path. */
     owners: new Map<string, string>(),
 }), ({ homes }) => {
-    homes.forEach((files) => Object.values(files).forEach((bytes) => bytes.fill(0)));
+    homes.forEach(wipeHome);
     world.keys = world.keys.filter((key) => !key.memory);
 });
 let homesMade = 0;
@@ -28,6 +28,9 @@ let homesMade = 0;
  */
 const CACHE_FILE =
     /^productions\/[^/]+\/(ledger\/[\w-]+|seen\/(read-\w+|parts-[\w-]+|(doubted|passed)\.age))$/;
+
+/** The large part of the journal cache: about 500 MB after 150 cards. */
+const CACHED_ENTRIES = /\/seen\/read-\w+$/;
 
 /** The choice that the kept files belong to. Another stick can get the same path. */
 let cachedHome: unknown;
@@ -84,15 +87,26 @@ export function newMemoryHome() {
     return home;
 }
 
+/** A save may still be reading the cached entries. Their key is in one of the other files. */
+function wipeHome(files: Record<string, Uint8Array>) {
+    for (const [path, bytes] of Object.entries(files))
+        if (!CACHED_ENTRIES.test(path))
+            bytes.fill(0);
+}
+
 export function dropMemoryHome(home: string) {
-    Object.values(inMemory().homes.get(home) ?? {}).forEach((bytes) => bytes.fill(0));
+    wipeHome(inMemory().homes.get(home) ?? {});
     inMemory().homes.delete(home);
     world.keys = world.keys.filter((key) => key.paths.home !== home);
 }
 
-/** @returns nothing for a home on a disk */
-export function memoryHomeFiles(home: string): InputFiles {
-    return { ...inMemory().homes.get(home) };
+/** @returns no files for a home on a disk */
+export function memoryHomeFiles(home: string) {
+    const all = inMemory().homes.get(home) ?? {}, files: InputFiles = { ...all };
+    const added = new Map(Object.entries(all).filter(([path]) => CACHED_ENTRIES.test(path)));
+    for (const [path, bytes] of added)
+        files[path] = bytes.length;
+    return { files, added };
 }
 
 /** @param kept what a command has written in memory */

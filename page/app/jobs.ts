@@ -39,6 +39,8 @@ export interface AppRun extends Run {
     outlastsLock: boolean;
     /** When it started, last made progress, or was told to stop. */
     movedAt: number;
+    /** Any command may read the journal between its own tasks, so that line is kept apart. */
+    journalProgress?: string;
     disk64: string;
     command?: ReturnType<typeof startCommand>;
     done?: Promise<void>;
@@ -134,7 +136,9 @@ function noteLine(one: AppRun, line: string) {
         noteCardEvent(one, told);
     if (told.task !== undefined)
         noteProgress(one, line);
-    if (told.task !== undefined)
+    if (told.task === "journal")
+        one.journalProgress = line;
+    else if (told.task !== undefined)
         one[one.verdict ? "later_progress" : "progress"] = line;
     else if (told.verdict !== undefined)
         Object.assign(one, { verdict: line, verdict_s: Math.floor(Date.now() / 1000) });
@@ -206,7 +210,7 @@ function startRun(asked: RouteRequest, input: string) {
     if (asked.kit && !asked.own_home) // the page may not yet write to the kit's disk
         fields.own_home = btoa(job.is.includes("READS") ? OWN_HOME
             : key.slice(0, key.lastIndexOf("/")) + "/safelight-state");
-    const files = memoryHomeFiles(key);
+    const { files, added } = memoryHomeFiles(key);
     uploads.forEach((file: Blob, i: number) =>
         Object.assign(files, { [RUN_FILE + "." + i]: file }));
     if (asked.text !== undefined && job.words.some((word) => word.includes("{text}")))
@@ -220,7 +224,7 @@ function startRun(asked: RouteRequest, input: string) {
         ended_s: 0, progress: "", warnings: [], warnings_omitted: 0, steps: [],
     };
     one.command = startCommand({
-        args: argumentsOf(job, fields), input, files, scrypt: openKey?.scrypt,
+        args: argumentsOf(job, fields), input, files, added, scrypt: openKey?.scrypt,
         mayUseKeptListings: mayUseKeptListings(asked.errand, fields),
         hidden: asked.key_only ? keeperMountsApartFrom(key) : [],
         interactive: job.is.includes("GUIDED") || job.is.includes("STREAM"),
@@ -272,6 +276,8 @@ function hostState() {
         session: jobs.session, plugs: world.plugs, volume_changes: 0, windows: 1,
         warnings: jobs.warnings.splice(0), warnings_omitted: 0, working: isWorking("SHARED"),
         hidden_work: hiddenWork([...jobs.runs.values()]),
+        journal_progress: [...jobs.runs.values()].filter((one) => one.journalProgress &&
+            hostRun(one) && !one.shared && !one.ended && !one.stopped).pop()?.journalProgress,
         practice: !isPractice && !isWorking("SHARED"), // It reloads the page.
         runs: runs.map((one) => ({ ...one, command: undefined, done: undefined, kept: undefined,
             answer: undefined })),

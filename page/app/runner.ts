@@ -50,6 +50,8 @@ interface CommandRequest {
     /** Standard input stays open, for write(). */
     interactive?: boolean;
     files?: InputFiles;
+    /** The content of those `files` that stay in the page. */
+    added?: Map<string, Uint8Array>;
     /** Without it, the command computes every scrypt itself. */
     scrypt?: ScryptResults;
     /** It may get the keepers' listings from kept_journal.ts. */
@@ -291,8 +293,8 @@ function startWorker(request: CommandRequest, lostLargeFile: () => void) {
             return found === "missing" ? found : "unreadable";
         },
         simulated: answerSimulatedCall,
-        readAdded: ({ folder, path, at, count }) =>
-            engine.folders.get(folder)?.added?.get(path)?.slice(at, at + count),
+        readAdded: ({ folder, path, at, count }) => (folder ? engine.folders.get(folder) : request)
+            ?.added?.get(path)?.slice(at, at + count),
         readBlob: readForWorker,
         keptListing: (question) => listings.find(question),
         newListing: (made) => listings.keep(made),

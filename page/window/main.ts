@@ -72,7 +72,8 @@ async function main() {
     window.addEventListener("drop", takeDroppedFiles);
     const holder: WakeLockHolder = {};
     // Not in the loop below, which stops for ever when the server has gone.
-    setInterval(() => keepWakeLock(holder, world.working && !world.ended), POLL_MS);
+    setInterval(() => keepWakeLock(holder,
+        (world.working || !!world.journalProgress) && !world.ended), POLL_MS);
     await connect();
     await poll();
     go(firstScreen);

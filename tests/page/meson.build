@@ -36,6 +36,10 @@ if 'cli' in module_dep
       suite: suite, protocol: 'tap', timeout: 2400, depends: safelight,
       env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})
   endforeach
+  test('long journal', find_program('test_long_journal.py'), suite: ['root', 'browser'],
+    protocol: 'tap', timeout: 2400, depends: [safelight, bench_rolls],
+    env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root(),
+          'SL_ROLLS': bench_rolls.full_path()})
   test('app offload', find_program('test_app_offload.py'), suite: ['root', 'browser'],
     protocol: 'tap', timeout: 2400, depends: safelight,
     env: {'SAFELIGHT': safelight.full_path(), 'SL_SOURCE': meson.project_source_root()})

@@ -5,8 +5,11 @@
 import { type BlobRead, type ReadFailure } from "./blob_read";
 import { type Chosen, type EntryListing, type SimulatedCalls } from "./volume";
 
-/** By absolute path outside /media. A path that ends with "/" is a folder. */
-export type InputFiles = Record<string, Blob | string | Uint8Array>;
+/**
+ * By absolute path outside /media. A path that ends with "/" is a folder. A number is the size of a
+ * file that stays in the page.
+ */
+export type InputFiles = Record<string, Blob | string | Uint8Array | number>;
 
 export interface Ending {
     /** -1 if the command was killed or has crashed. */
@@ -39,7 +42,8 @@ export interface ToPage {
     list: { folder: string, names: string[] };
     simulated: { call: keyof SimulatedCalls, values: unknown[] };
     scrypt: { request: Uint8Array };
-    readAdded: { folder: string, path: string, at: number, count: number };
+    /** Without `folder`, it is an input file. */
+    readAdded: { folder?: string, path: string, at: number, count: number };
     readBlob: BlobRead;
     keptListing: { folder: string };
     /** `generation` is from the answer to keptListing. `listing` is absent after an error. */

@@ -16,7 +16,7 @@ import { type Chosen, type Volume } from "./volume";
 const MEMORY_DEVICE = 1, MEDIA_DEVICE = 2; // runner.ts numbers the chosen folders from 3
 
 /** It stays in the page, because it may be large, and most commands read little of it. */
-function addedFile(folder: string, path: string, size: number) {
+export function fileInPage(path: string, size: number, folder?: string) {
     return new MemoryFile({ size, read: async (at, count) =>
         await askPage("readAdded", { folder, path, at, count }) ?? fail(ERRNO.EIO) });
 }
@@ -31,7 +31,7 @@ async function volumeOf(chosen: Chosen): Promise<Volume> {
     await disk.stat([]); // An unplugged stick has no copy.
     const copy = new CopiedVolume(disk);
     chosen.added?.forEach((size, path) =>
-        copy.place(path.split("/"), addedFile(chosen.name, path, size)));
+        copy.place(path.split("/"), fileInPage(path, size, chosen.name)));
     return copy;
 }
 

@@ -9,7 +9,7 @@ import { fileCalls } from "./file_calls";
 import { heap } from "./heap";
 import { MemoryFile } from "./memory_volume";
 import { type Handlers, type InputFiles, type ToWorker } from "./messages";
-import { mounts } from "./mounts";
+import { fileInPage, mounts } from "./mounts";
 import { askPage, takeAnswer, tellPage } from "./page_link";
 import { standardInput } from "./standard_streams";
 import { type EngineExports, Threads } from "./threads";
@@ -71,6 +71,8 @@ function placeFiles(files: InputFiles) {
         const names = path.split("/").filter(Boolean);
         if (path.endsWith("/"))
             mounts.memory.place(names);
+        else if (typeof content === "number")
+            mounts.memory.place(names, fileInPage(path, content));
         else if (content instanceof Blob)
             mounts.memory.place(names, new MemoryFile(content));
         else

@@ -32,7 +32,12 @@ const READING_JOBS: JobName[] = ["status", "known-status", "parcel-status", "kee
 const OTHER_READERS: JobName[] = ["cards", "unlock", "browse", "mount", "fetch-clip",
     "estimate-proxies"];
 
+const SAVING_MS_MAX = 15000;
+
 let changes = 0;
+
+/** A cancelled job is saving the entries that it has read, so that the next one can skip them. */
+let saving: Promise<unknown> | undefined;
 
 /** Counts the ended jobs that may have changed the film. */
 export function changeCount() {
@@ -77,33 +82,40 @@ export async function ending<J extends JobName>(begun: Begun<J>): Promise<Answer
 }
 
 /** Stops the job when its journey is left, or at the signal. */
-async function endOrCancel<J extends JobName>(starting: Promise<Begun<J>>, signal?: AbortSignal) {
+async function endOrCancel<J extends JobName>(start: () => Promise<Begun<J>>,
+    signal?: AbortSignal) {
+    if (saving)
+        await within(saving);
+    if (signal?.aborted)
+        return never();
+    const starting = start(), ended = starting.then((begun) => ending(begun));
     let isOver = false;
     const cancel = () => {
-        if (!isOver) // A second Ctrl-C would kill it before it has saved what it has read.
-            starting.then((begun) => host.post("/stop", { run: begun.run }));
+        if (isOver) // A second Ctrl-C would kill it before it has saved what it has read.
+            return;
         isOver = true;
+        starting.then((begun) => host.post("/stop", { run: begun.run }));
+        if (world.journalProgress)
+            saving = Promise.race([ended.then(() => true), pause(SAVING_MS_MAX)]);
     };
     onLeave(cancel);
     signal?.addEventListener("abort", cancel);
-    const answer = await ending(await starting);
+    const answer = await ended;
     isOver = true;
     return answer;
 }
 
 /** Runs a job to its end. If the journey is left meanwhile, the caller never continues. */
 export function run<J extends JobName>(job: J, values: JobFields, key?: JobKey, lines?: string[]) {
-    const starting = begin(job, values, key, lines);
-    return within<AnswerOf<J>>(READING_JOBS.includes(job) ? endOrCancel(starting)
-        : starting.then((begun) => ending(begun)));
+    const start = () => begin(job, values, key, lines);
+    return within<AnswerOf<J>>(READING_JOBS.includes(job) ? endOrCancel(start)
+        : start().then((begun) => ending(begun)));
 }
 
 /** Like run(), for a reading job. The signal has the same effect as leaving the journey. */
 export async function readUntil<J extends JobName>(signal: AbortSignal, job: J, key: JobKey):
     Promise<AnswerOf<J>> {
-    if (signal.aborted)
-        return never();
-    const answer = await within(endOrCancel(begin(job, {}, key), signal));
+    const answer = await within(endOrCancel(() => begin(job, {}, key), signal));
     return signal.aborted ? never() : answer;
 }
 

@@ -5,6 +5,7 @@
 import { type Step } from "../backup/answers";
 import { followBackups } from "../backup/replies";
 import { showLocked } from "../shell/lock";
+import { type Progress } from "./answers";
 import { host } from "./host";
 import { answerOf } from "./jobs";
 import { draw, pause, stage } from "./screen";
@@ -20,6 +21,7 @@ export interface HostState {
     windows: number;
     working: boolean;
     hidden_work: HiddenWork;
+    journal_progress?: string;
     guided?: boolean;
     practice?: boolean;
     no_mount?: boolean;
@@ -46,6 +48,11 @@ async function fetchResults() {
             if (status === 200)
                 answers.set(one.run, answerOf(text));
         }
+}
+
+function noteJournalProgress(line = "") {
+    const at = answerOf<Progress>(line);
+    world.journalProgress = (at.done_bytes ?? 0) < (at.all_bytes ?? 0) ? at : undefined;
 }
 
 /** Asks the host for its state, and redraws. */
@@ -75,6 +82,7 @@ export async function poll() {
         one.steps ??= one.step ? [answerOf<Step>(one.step)] : [];
     if (locked)
         showLocked();
+    noteJournalProgress(state.journal_progress); // The lock screen needed the earlier value.
     if (plugged)
         host.lookAround();
     followBackups();

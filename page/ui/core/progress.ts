@@ -8,13 +8,15 @@ import { _, locale } from "../../common/language";
 import { type Progress } from "./answers";
 import { button } from "./controls";
 import { host } from "./host";
-import { big, small } from "./parts";
+import { big, progressRow, small } from "./parts";
 import { poll } from "./poll";
 import { sessionState } from "./session";
 import { say } from "./text";
 import { type Run, world } from "./world";
 
 const SLOW_MS = 10000; // for so long nothing has moved
+/** More than the entries of one day's cards. For less, a banner would only make the screen jump. */
+const LONG_READ_BYTES = 128 << 20;
 
 /** The last value of each counter, and when it got that value. */
 const counters = sessionState(() => new Map<string, [number, number]>());
@@ -30,6 +32,15 @@ export function timeLeft({ left_s: left = 0 }: Progress) {
     const minutes = new Intl.NumberFormat(locale(),
         { style: "unit", unit: "minute", unitDisplay: "long" });
     return left > 0 && [" ", say(_("About %s."), minutes.format(Math.ceil(left / 60)))];
+}
+
+/** Reading a long shoot can take over ten minutes, and does not delay the lock. */
+export function journalBanner() {
+    const at = world.journalProgress, { done_bytes: done = 0, all_bytes: all = 0 } = at ?? {};
+    return at && all >= LONG_READ_BYTES && make("div card stack", { id: "journal-progress" },
+        progressRow(_("Reading the film's records"), done, all, timeLeft(at)),
+        make("p", {},
+            _("While you wait, click on this text every few minutes. Otherwise Safelight locks.")));
 }
 
 /** A browser lets only a visible page keep the laptop awake, and the app has no other way. */

@@ -5,7 +5,7 @@
 
 import { type Step } from "../backup/answers";
 import { type EveningCard } from "../backup/evening";
-import { type Answer } from "./answers";
+import { type Answer, type Progress } from "./answers";
 import { type KeyFile } from "./keys";
 import { type Message } from "./messages";
 
@@ -111,6 +111,8 @@ export const world = {
     /** A long job is running, perhaps behind the lock. */
     working: false,
     hiddenWork: "" as HiddenWork,
+    /** The screen waits for a job that is reading many journal entries. */
+    journalProgress: undefined as Progress | undefined,
     runs: [] as Run[],
     disks: [] as Disk[],
     unmounted: [] as UnmountedDisk[],

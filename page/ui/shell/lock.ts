@@ -91,7 +91,7 @@ export function showLockScreen() {
 
 export function showLocked() {
     if (stage.name !== "locked")
-        Object.assign(locked, { keyId: session.key?.id, hasStoppedWork: false });
+        Object.assign(locked, { keyId: session.key?.id, hasStoppedWork: !!world.journalProgress });
     if (stage.name === "start" && !isBackingUpBehindLock())
         endSessionWith("start", startView);
     else

@@ -10,6 +10,7 @@ import { _, digits, language, languages, translate } from "../../common/language
 import { backupBanner } from "../backup/backup";
 import { button, typed } from "../core/controls";
 import { host, type Host, setHost } from "../core/host";
+import { journalBanner } from "../core/progress";
 import { draw, stage } from "../core/screen";
 import { session } from "../core/session";
 import { newsBanner } from "../core/warnings";
@@ -80,7 +81,8 @@ function drawFrame() {
     patchChildren(part("side"), make("aside", {}, atStart ? hero() : sideBar()));
     if (stage.name === "locked")
         return host.banner();
-    return !world.ended && [host.banner(), backupBanner(), !atStart && newsBanner()];
+    return !world.ended && [host.banner(), backupBanner(), journalBanner(),
+        !atStart && newsBanner()];
 }
 
 export function startShell(implementation: Host) {
