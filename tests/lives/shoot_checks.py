@@ -14,12 +14,15 @@ def check_verdict(world, roll, verdict):
 
 
 def rolls_spoken_of(world, key, report, connected):
-    """A kit speaks of its own cards. A member speaks of all that the connected disks hold."""
+    """A kit speaks of its own cards. A member speaks of all that the connected disks hold.
+
+    That includes the rolls of earlier sets, of which a disk holds only the entries (SHOOT-8).
+    """
     if report["rotation"]["own_rolls_only"]:
         return {roll for roll in world.rolls if roll.writer == key}
     listed = {row["number"] for row in report.get("rolls", [])}
     return {roll for roll in world.rolls if roll.number in listed}.union(
-        *map(world.held, connected))
+        *(world.held(disk, kind) for disk in connected for kind in "fs"))
 
 
 def unchecked_disks(rotation):

@@ -25,11 +25,11 @@ PART_ENTRY = 4
 
 
 @functools.cache
-def shard_names(name_key, keeper_id):
-    """Every name that a shard of a session's first pack can have at this keeper (NAME-1)."""
-    start = b"safelight/1 namef" + bytes.fromhex(keeper_id)
+def object_names(kind, name_key, keeper_id):
+    """Every name of a session's first shard (f) or first entry (s) at this keeper (NAME-1)."""
+    start = f"safelight/1 name{kind}".encode() + bytes.fromhex(keeper_id)
     return {hmac.digest(name_key, start + struct.pack("<QBI", 0, *rest), "sha256").hex()[:32]
-            for rest in itertools.product(range(256), range(4))}
+            for rest in itertools.product(range(256 if kind == "f" else 1), range(4))}
 
 
 def roll_number(session):
@@ -94,10 +94,10 @@ class ShootMachine(Machine):
         return {entry[388:420]: roll_number(entry[64:96]) for entry in plain
                 if entry[28] == PART_ENTRY}
 
-    def with_shard_at(self, keeper, name_keys):
-        """Those of the name keys whose session has its shard at the keeper."""
-        return {key for path in self.stored(keeper, "f") for key in name_keys
-                if path[-32:] in shard_names(key, path[-70:-38])}
+    def with_object_at(self, keeper, kind, name_keys):
+        """Those of the name keys whose session has its first object of this kind at the keeper."""
+        return {key for path in self.stored(keeper, kind) for key in name_keys
+                if path[-32:] in object_names(kind, key, path[-70:-38])}
 
     def execute(self, home, arguments, typed):
         if "--unplug" not in arguments:

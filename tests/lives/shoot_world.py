@@ -83,9 +83,10 @@ class World:
         """The rolls that belong at this keeper."""
         return {roll for roll in self.rolls if keeper == SERVER or roll.set == self.sets[keeper]}
 
-    def held(self, keeper):
+    def held(self, keeper, kind="f"):
+        """The rolls whose shards (f), or whose entries (s), are at this keeper."""
         rolls = {roll.name_key: roll for roll in self.rolls}
-        return {rolls[key] for key in self.machine.with_shard_at(keeper, rolls)}
+        return {rolls[key] for key in self.machine.with_object_at(keeper, kind, rolls)}
 
     def restorable(self, holdings):
         copies = collections.Counter(roll for held in holdings for roll in held)
