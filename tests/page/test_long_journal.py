@@ -44,17 +44,22 @@ def with_progress_bar(laptop, *arguments):
                           stderr=subprocess.STDOUT, check=True).stdout.decode()
 
 
-def the_bar_is_erased_and_a_dry_run_reads_nothing_again(laptop):
+def the_bar_is_erased_before_the_output(laptop):
     shoot(laptop, 2)
     laptop.plug("a")
     *_, bar, erasure, listing = with_progress_bar(laptop, "ls", "camera").split("\r")
     assert bar.startswith("journal") and "100%" in bar and erasure.isspace() and "R" in listing
-    for command in ["seized"], ["kit", "revoke"]:
-        assert "\rjournal" not in with_progress_bar(laptop, *command, "--dry-run", "set")
-    planned = laptop.say("", "seized", "--dry-run", "set")["work"]
-    laptop.say("", "home", "forget")
-    assert len(planned) == 2 and laptop.say("", "seized", "--dry-run", "set")["work"] == planned
-    assert "\rjournal" in with_progress_bar(laptop, "seized", "set")
+    assert "\rjournal" not in with_progress_bar(laptop, "ls", "camera")
+
+
+def a_dry_run_finds_the_damage_that_the_revocation_would_find(laptop):
+    """The cache would hide it until the user has answered, and the key is revoked."""
+    shoot(laptop, 1)
+    laptop.pull("b")
+    intact = laptop.say("", "seized", "--dry-run", "set")["work"]
+    entries = sorted((laptop.top / "c").glob("*/s/*/*"), key=os.path.getmtime)
+    entries[-100].write_bytes(bytes(65536))
+    assert laptop.say("", "seized", "--dry-run", "set")["work"] != intact
 
 
 def the_app_shows_the_reading_after_a_raid(laptop):
@@ -109,7 +114,8 @@ def the_window_shows_the_reading_for_a_revocation(laptop):
 
 
 if __name__ == "__main__":
+    short = [the_bar_is_erased_before_the_output,
+             a_dry_run_finds_the_damage_that_the_revocation_would_find]
     sys.exit(run_cases("long_journal", [
-        the_bar_is_erased_and_a_dry_run_reads_nothing_again, the_app_shows_the_reading_after_a_raid,
-        the_next_screen_continues_the_reading, the_window_shows_the_reading_for_a_revocation,
-    ], short=[the_bar_is_erased_and_a_dry_run_reads_nothing_again]))
+        *short, the_app_shows_the_reading_after_a_raid, the_next_screen_continues_the_reading,
+        the_window_shows_the_reading_for_a_revocation], short))

@@ -26,8 +26,7 @@ struct sl_revoke_result {
     uint64_t rejected, undecided; /* items */
     bool closed;
 };
-/* Asks about the keys' work, revokes them, and records the answers. `j` needs a thorough load,
- * except for a dry run. */
+/* Asks about the keys' work, revokes them, and records the answers. `j` needs a thorough load. */
 sl_rc sl_revoke_keys(struct sl *sl, struct sl_production *prod, struct sl_journal *j,
                      const struct sl_revoke_args *args, struct sl_revoke_result *ret,
                      struct sl_err *err);

@@ -258,10 +258,7 @@ sl_rc sl_seized_respond(struct sl *sl, const struct sl_seized *job, struct sl_se
     /* Open the production in any role, so that a member also gets the advice about a seized trustee
      * or administrator. */
     SL_TRY(sl_production_open_requiring_role(sl, &job->at, 0, &s.prod, err));
-    /* Comparing every copy takes minutes after a long shoot. The revocation itself does that, and
-     * work that only it finds has no answer from the dry run, so it stays undecided. */
-    SL_TRY(sl_production_state_read(sl, &s.prod, job->dry_run ? SL_READ_KEEPERS : SL_READ_THOROUGH,
-                                    &state, err));
+    SL_TRY(sl_production_state_read(sl, &s.prod, SL_READ_THOROUGH, &state, err));
     s.journal = SL_TAKE(state.journal);
     ret->trustees = s.prod.vault->quorum_bytes > 0;
     SL_TRY(sl_seized_find_person(s.journal, job->name, s.key, ret, err));

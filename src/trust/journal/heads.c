@@ -5,6 +5,7 @@
  * entry name entries that must exist, whether or not a keeper returns them. missing_entries.c
  * counts the absent ones.
  */
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -277,6 +278,7 @@ sl_rc sl_journal_first_seen_times(const struct sl_journal *j, const uint8_t *sus
     const struct journal_tables *t = j->tables;
     bool changed = true;
 
+    assert(!t->heads_freed);
     *ret = sl_table_new(j->pager, sizeof(int64_t));
     for (size_t i = 0; i < j->session_count; i++)
         SL_TRY(sl_table_add(ret, &(int64_t){ INT64_MAX }, err));
@@ -305,6 +307,7 @@ sl_rc sl_journal_count_citations(const struct sl_journal *j, struct sl_table *re
     const sl_kind_set in_votes =
         SL_KIND(OPENED) | SL_KIND(CLOSED) | SL_KIND(MOTION) | SL_KIND(VOTE) | SL_KIND(BUNDLE);
 
+    assert(!t->heads_freed);
     *ret = sl_table_new(j->pager, sizeof(struct sl_citations));
     /* The extra row takes the citations of sessions that the journal lacks. */
     SL_TRY(sl_table_grow_to_row_count(ret, j->session_count + 1, err));
@@ -332,4 +335,5 @@ void sl_journal_free_heads(struct journal_tables *t)
     sl_table_clear(&t->heads);
     sl_table_clear(&t->seen);
     sl_hash_index_clear(&t->head_index);
+    t->heads_freed = true;
 }

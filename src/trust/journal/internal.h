@@ -130,6 +130,7 @@ struct journal_tables {
     struct sl_table heads_lists, heads; /* heads_list; seen_head */
     struct sl_table seen; /* numbers: all lists concatenated, as indices into `heads` */
     struct sl_hash_index head_index;
+    bool heads_freed;
     /* missing_entries.c: after counting, sorted by session without duplicates */
     struct sl_table expected;
     /* rolls.c: the rolls, and the concatenated indices of their parts */
@@ -378,6 +379,8 @@ sl_rc sl_journal_record_entry_heads(struct sl_journal *j, const struct decrypted
 sl_rc sl_journal_add_session_heads(struct sl_journal *j, struct sl_view list,
                                    struct heads_range *ret, struct sl_err *err);
 sl_rc sl_journal_count_cited_but_missing_entries(struct sl_journal *j, struct sl_err *err);
+/* Frees the heads. After the comparison and the flood limit, only sl_journal_first_seen_times()
+ * needs them. */
 void sl_journal_free_heads(struct journal_tables *t);
 /* Called for each session that a trusted author's entry has seen. `seen_by` is that entry's
  * session. */

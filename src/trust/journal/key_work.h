@@ -50,7 +50,8 @@ struct sl_key_set { /* one member or kit, or some administrators */
     size_t count;
 };
 bool sl_key_set_contains(const struct sl_key_set *keys, const uint8_t key[SL_SIGN_PUBLIC_BYTES]);
-/* Lists the trusted work of these keys, with the likeliest to be a thief's first. */
+/* Lists the trusted work of these keys, with the likeliest to be a thief's first. It requires a
+ * thorough load. */
 sl_rc sl_key_work_list_trusted(struct sl_journal *j, const struct sl_key_set *keys,
                                struct sl_key_work *ret, struct sl_err *err);
 

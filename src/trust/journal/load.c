@@ -235,12 +235,14 @@ static void ignore_gaps_in_received_copies(struct sl_journal *j)
 
 /* Builds the rolls, lists and indexes that callers use. All entries must have been read and
  * compared. */
-static sl_rc build_views(struct sl_journal *j, struct sl_err *err)
+static sl_rc build_views(struct sl_journal *j, bool thorough, struct sl_err *err)
 {
     sl_table_clear(&j->tables->load_states);
     sl_journal_recount_unreplicated_as_behind(j);
     ignore_gaps_in_received_copies(j);
     SL_TRY(sl_journal_drop_sessions_over_flood_limit(j, err));
+    if (!thorough)
+        sl_journal_free_heads(j->tables);
     SL_TRY(sl_journal_finish_entry_index(j, err));
     sl_journal_recount_other_sets_as_behind(j);
     SL_TRY(sl_journal_index_parts(j, err));
@@ -280,7 +282,7 @@ sl_rc sl_journal_load_with_state(const struct sl_os *os, const struct sl_vault *
     /* An error in the local temporary file can make a name seem absent. The load then fails with
      * that error, and blames no keeper. */
     SL_TRY(sl_journal_final_status(j, build_entry_tables(j, state, thorough, reporter, err), err));
-    SL_TRY(build_views(j, err));
+    SL_TRY(build_views(j, thorough, err));
     /* Without the owner's key, a grant cannot be tested before it is saved (SESSION-10). */
     if (state->home != NULL && state->mail == NULL && !state->offline && !v->keys_wiped)
         sl_remembered_save_control_entries(j, state->home, reporter);

@@ -37,7 +37,7 @@ size_t sl_journal_entry_index(const struct sl_journal *j, size_t session, uint64
 /* Computes, for each session index, since when others are known to have seen the session: the
  * earliest time claimed by such an entry from a key other than `suspect` (NULL: other than any
  * administrator's), or INT64_MAX if there is none. An author who backdates an entry cannot backdate
- * those entries. The caller clears *ret, even after a failure. */
+ * those entries. It requires a thorough load. The caller clears *ret, even after a failure. */
 sl_rc sl_journal_first_seen_times(const struct sl_journal *j, const uint8_t *suspect,
                                   struct sl_table *ret, struct sl_err *err);
 int64_t sl_journal_first_seen_time_of(const struct sl_table *first_seen_times, size_t session);
@@ -45,7 +45,7 @@ struct sl_citations {   /* of one session, in trusted lists of heads */
     uint32_t count;     /* a newer session has fewer, whatever time it claims */
     bool in_daily_work; /* a member or trustee cited it outside a motion or vote */
 };
-/* Makes a table of them, by session index. The caller clears it, even after a failure. */
+/* Makes a table of them, by session index. The requirements are the same as above. */
 sl_rc sl_journal_count_citations(const struct sl_journal *j, struct sl_table *ret,
                                  struct sl_err *err);
 /* Returns the number of entries that a session has before its first missing one. */
