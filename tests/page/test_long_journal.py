@@ -79,8 +79,9 @@ def the_app_shows_the_reading_after_a_raid(laptop):
             assert take_counts(page).listings == 2  # to restore the key, and to unlock it
             if language == "en":
                 page.run("guard.touched -= 601000")
-                page.has("#at-locked #work-stopped")
-                assert page.count(BANNER) == 0
+                page.at("locked")
+                page.gone(BANNER)
+                assert page.count("#work-stopped") == 0  # Nothing was being changed.
         at_step(page, "taken")
         page.gone(BANNER)
         assert fates(page)["here"]
@@ -98,6 +99,20 @@ def the_next_screen_continues_the_reading(laptop):
         before = page.run("world.journalProgress")
         page.place("keepers")
         page.wait(f"world.journalProgress?.all_bytes <= {before['all_bytes']} - 1e7")
+
+
+def the_lock_says_that_it_stopped_a_revocation(laptop):
+    shoot(laptop, 3)
+    with AppUser() as page:
+        page.open_film(laptop.home, [laptop.top / "c"])
+        page.click("lost-or-taken")
+        page.click("seized")
+        page.click("holder-" + laptop.say("", "kit", "list")["kits"][0]["key"])
+        page.click("yes")
+        page.wait("!!world.journalProgress")
+        page.click("lock")
+        page.has("#at-locked #work-stopped")
+        assert not laptop.say("", "kit", "list")["kits"][0]["revoked"]
 
 
 def the_window_shows_the_reading_for_a_revocation(laptop):
@@ -118,4 +133,5 @@ if __name__ == "__main__":
              a_dry_run_finds_the_damage_that_the_revocation_would_find]
     sys.exit(run_cases("long_journal", [
         *short, the_app_shows_the_reading_after_a_raid, the_next_screen_continues_the_reading,
-        the_window_shows_the_reading_for_a_revocation], short))
+        the_lock_says_that_it_stopped_a_revocation, the_window_shows_the_reading_for_a_revocation,
+    ], short))

@@ -34,7 +34,7 @@ const OTHER_READERS: JobName[] = ["cards", "unlock", "browse", "mount", "fetch-c
 
 const SAVING_MS_MAX = 15000;
 
-let changes = 0;
+let changes = 0, runningChanges = 0;
 
 /** A cancelled job is saving the entries that it has read, so that the next one can skip them. */
 let saving: Promise<unknown> | undefined;
@@ -42,6 +42,11 @@ let saving: Promise<unknown> | undefined;
 /** Counts the ended jobs that may have changed the film. */
 export function changeCount() {
     return changes;
+}
+
+/** Whether a screen waits for a job that may change the film, such as a revocation. */
+export function isChangeRunning() {
+    return runningChanges > 0;
 }
 
 /** A job that was killed has printed nothing, or only half of its JSON. */
@@ -105,11 +110,17 @@ async function endOrCancel<J extends JobName>(start: () => Promise<Begun<J>>,
     return answer;
 }
 
+function endUncancelled<J extends JobName>(job: J, starting: Promise<Begun<J>>) {
+    const count = OTHER_READERS.includes(job) ? 0 : 1;
+    runningChanges += count;
+    return starting.then((begun) => ending(begun)).finally(() => { runningChanges -= count; });
+}
+
 /** Runs a job to its end. If the journey is left meanwhile, the caller never continues. */
 export function run<J extends JobName>(job: J, values: JobFields, key?: JobKey, lines?: string[]) {
     const start = () => begin(job, values, key, lines);
     return within<AnswerOf<J>>(READING_JOBS.includes(job) ? endOrCancel(start)
-        : start().then((begun) => ending(begun)));
+        : endUncancelled(job, start()));
 }
 
 /** Like run(), for a reading job. The signal has the same effect as leaving the journey. */

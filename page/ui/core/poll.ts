@@ -82,7 +82,7 @@ export async function poll() {
         one.steps ??= one.step ? [answerOf<Step>(one.step)] : [];
     if (locked)
         showLocked();
-    noteJournalProgress(state.journal_progress); // The lock screen needed the earlier value.
+    noteJournalProgress(state.journal_progress);
     if (plugged)
         host.lookAround();
     followBackups();

@@ -40,7 +40,7 @@ export function journalBanner() {
     return at && all >= LONG_READ_BYTES && make("div card stack", { id: "journal-progress" },
         progressRow(_("Reading the film's records"), done, all, timeLeft(at)),
         make("p", {},
-            _("While you wait, click on this text every few minutes. Otherwise Safelight locks.")));
+            _("Click on this page every few minutes. Otherwise Safelight locks, and may have to start again.")));
 }
 
 /** A browser lets only a visible page keep the laptop awake, and the app has no other way. */

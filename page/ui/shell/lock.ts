@@ -9,6 +9,7 @@ import { _ } from "../../common/language";
 import { lockedBackupView } from "../backup/backup";
 import { actions, button } from "../core/controls";
 import { host } from "../core/host";
+import { isChangeRunning } from "../core/jobs";
 import { big, heading, soft, tile, warning } from "../core/parts";
 import { poll } from "../core/poll";
 import { draw, go, show, stage, type View, within } from "../core/screen";
@@ -91,7 +92,7 @@ export function showLockScreen() {
 
 export function showLocked() {
     if (stage.name !== "locked")
-        Object.assign(locked, { keyId: session.key?.id, hasStoppedWork: !!world.journalProgress });
+        Object.assign(locked, { keyId: session.key?.id, hasStoppedWork: isChangeRunning() });
     if (stage.name === "start" && !isBackingUpBehindLock())
         endSessionWith("start", startView);
     else
