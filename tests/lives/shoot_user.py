@@ -36,6 +36,7 @@ class User:
         self.world = World(machine, plan.need, plan.trustees, 2 if plan.sends else 1)
         self.senders = set()  # the keys that have packed parcels from this set
         self.keys, self.old_kits = [], []
+        self.used_today = []  # A kit that was replaced after its card must still send that card.
         self.kits_made = 0
         self.advice = {}  # the latest rotation that each key has shown
         self.verdict = {}  # the latest one
@@ -178,6 +179,7 @@ class User:
         world.insist(result.json.get("safe"), "card-refused",
                      f"{name}: {result} {result.json.get('reasons', '')}")
         key, self.verdict = self.keys[crew], result.json
+        self.used_today.append(key)
         checks.check_verdict(world, world.record_roll(name, key, result, entries), self.verdict)
         if self.plan.sends:  # The verdict is older than the proxy clips, so it does not count them.
             advice = self.verdict["rotation"] = self.ask(key, "status")
@@ -219,7 +221,7 @@ class User:
 
     def send_abroad(self, is_ordinary):
         """A key's first night may bring news, such as that an earlier kit's rolls are waiting."""
-        for key in self.keys:
+        for key in self.used_today:
             abroad.send_tonight(self.world, key, is_ordinary and key in self.senders)
             self.senders.add(key)
         abroad.raid_everything(self.world)
@@ -240,9 +242,10 @@ class User:
             self.replace_dead_disk(min(world.at(ON_SET) - self.brought))
         elif mishap == "the kit is seized":
             self.replace_seized_kits()
-        if self.wants_new_set():
-            self.add_set()
+        self.used_today = []
         for crew in range(self.plan.crews):
+            if self.wants_new_set():
+                self.add_set()
             self.back_up_card(crew)
         checks.check_visitor(world)
         # Each kit says that the other kits must update the disks too.
