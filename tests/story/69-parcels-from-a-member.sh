@@ -110,4 +110,12 @@ that "  and_packs_the_others" count_shards rest 2
 that "  also_the_undecided_one" shows friend "$undecided" packed
 that "a_skipped_roll__goes_on_request" as friend send --parcels asked "$rejected"
 that "  alone" count_shards asked 1
+
+# --- the disks take turns
+for disk in a b; do
+    mv "disks/$disk" drawer
+    that "without_disk_${disk}__no_entry_is_sent_again" says '"parcels":0,' \
+        as friend --json send --parcels turns
+    mv drawer "disks/$disk"
+done
 the_end

@@ -34,16 +34,25 @@ static sl_rc describe_copies(struct describer *d, const struct sl_journal_entry 
                              struct sl_err *err)
 {
     struct sl_journal *j = d->journal;
+    const struct sl_journal_session session = sl_journal_session_at(j, e->session);
     uint8_t hashes[2 * SL_SHA256_BYTES], id[SL_SHA256_BYTES];
 
-    memcpy(hashes, sl_journal_session_at(j, e->session).block_hash, SL_SHA256_BYTES);
+    memcpy(hashes, session.block_hash, SL_SHA256_BYTES);
     SL_TRY(sl_journal_entry_hash(j, e, hashes + SL_SHA256_BYTES, err));
     sl_sha256_of((struct sl_view){ hashes, sizeof hashes }, id);
     memcpy(d->entry.id.bytes, id, sizeof d->entry.id.bytes);
     for (size_t i = 0; i < j->keeper_count; i++) {
         d->entry.keeper = j->vault->keepers[i].id;
-        if (sl_entry_copy_find_name(j, i, e, d->entry.name))
-            SL_TRY(d->each(d->ctx, &d->entry, err));
+        if (j->keepers[i].unreachable) {
+            /* An earlier run may have recorded the entry as sent under this keeper's name. */
+            struct sl_object first_attempt;
+            sl_object_derive_name_wrapped(&session.name_key, SL_OBJECT_ENTRY, &d->entry.keeper,
+                                          e->number, 0, 0, &first_attempt);
+            memcpy(d->entry.name, first_attempt.name, SL_NAME_BYTES);
+        } else if (!sl_entry_copy_find_name(j, i, e, d->entry.name)) {
+            continue;
+        }
+        SL_TRY(d->each(d->ctx, &d->entry, err));
     }
     return SL_OK;
 }
