@@ -23,7 +23,6 @@ import { askKeepers, folderChooser } from "./folder_screens";
 import { canWriteFolders, type Folder, folders } from "./folders";
 import { memoryOwners, newMemoryHome } from "./homes";
 import { addJobs } from "./job_table";
-import { dropListings } from "./kept_journal";
 
 type Recovered = AnswerOf<"recover-in-memory">;
 
@@ -88,7 +87,6 @@ async function askInvitation(home: string, noRecord: boolean, parcels?: string):
  */
 async function recoverInMemory(phrase: string, home: string, parcels?: string): Promise<Recovered> {
     let answer = NO_RECORD;
-    dropListings();
     for (const disk of folders().filter((one) => one.keepers > 0 || one.path === parcels)) {
         answer = await run("recover-in-memory", { keeper: disk.path },
             { paths: { home } }, [phrase]);

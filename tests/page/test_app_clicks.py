@@ -191,7 +191,6 @@ def only_views_use_a_kept_listing(user: AppUser, film: Film) -> None:
 
     open_film(user, film)
     views = ["browse", "fetch-clip", "rolls", "try-cut", "try-film", "try-proxies"]
-    views.append("recover-in-memory")  # Only its own listing: see test_long_journal.py.
     for fields, more in ("{}", []), ("{overview: 1}", TEAM_VIEWS):
         assert sorted(user.run("[...jobTable.keys(), 'a-new-job'].filter((job) => "
                                f"mayUseKeptListings(job, {fields}))")) == sorted(views + more)

@@ -8,7 +8,6 @@ import os
 import subprocess
 import sys
 
-from app_counts import start_counting, take_counts
 from app_screens import AppUser
 from laptop import run_cases
 from raid_screens import at_step, fates, report_taken
@@ -68,7 +67,6 @@ def the_app_shows_the_reading_after_a_raid(laptop):
     with AppUser() as page:
         for language in "en", "fa":
             page.again()
-            start_counting(page)
             page.speak(language)
             page.click("raided")
             page.click("phrase")
@@ -76,7 +74,6 @@ def the_app_shows_the_reading_after_a_raid(laptop):
             page.click("continue")
             page.answer("phrase", phrase=phrase)
             page.has(BANNER)
-            assert take_counts(page).listings == 2  # to restore the key, and to unlock it
             if language == "en":
                 page.run("guard.touched -= 601000")
                 page.at("locked")

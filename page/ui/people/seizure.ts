@@ -32,7 +32,7 @@ import { takeOffice } from "./take_office";
 import {
     askToRevoke, grantLockers, replaceAdministrator, replaceTrustee,
 } from "./team_changes";
-import { loadTeam, mayTakeOffice, OVERVIEW } from "./team_state";
+import { loadTeam, mayTakeOffice } from "./team_state";
 import { revocationNotes, revocationTitle, undecidedNote } from "./undecided_work";
 import {
     groupWork, workAnswerField, type WorkGroup, workQuestion, workTotals,
@@ -207,8 +207,8 @@ async function showStepsWithinRaid(answer: Seizure, holders: Holders, key: Key) 
 /** @param whose a person or kit; without it, the user is asked */
 export async function afterSeizure(key: Key, whose?: Holder, withinRaid = false): Promise<unknown> {
     moment();
-    const lists = [await run("people", {}, key), await run("kits", OVERVIEW, key),
-        await run("unlock", OVERVIEW, key)] as const;
+    const lists = [await run("people", {}, key), await run("kits", {}, key),
+        await run("unlock", {}, key)] as const;
     const failed = lists.find((list) => list.exit !== 0);
     if (failed)
         return seizureFailed(failed);

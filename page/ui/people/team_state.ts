@@ -60,7 +60,7 @@ export function mayTakeOffice({ state, motions, people }: Team) {
         people.filter((one) => one.role === "maker" && !one.revoked).length > 1;
 }
 
-/** Lets the app use its kept listings: to show the team, or if the last job has just made them. */
+/** For the jobs of a screen that only shows the team. The app may then use its kept listings. */
 export const OVERVIEW: JobFields = { overview: 1 };
 
 /** The last status that was loaded for its old kits, and the lists that these follow from. */
