@@ -304,7 +304,8 @@ static void build_getopt_table(struct getopt_table *table, const struct sl_cli_o
     size_t i = 0, len = before_command ? 4 : 3;
 
     memcpy(table->short_options, before_command ? "+:qv" : ":qv", len);
-    for (; options != NULL && options[i].name != NULL && i < SL_CLI_OPTIONS_MAX; i++) {
+    for (; options[i].name != NULL; i++) {
+        assert(i < SL_CLI_OPTIONS_MAX);
         bool is_flag = options[i].flag != NULL;
         table->long_options[i] =
             (struct option){ options[i].name, is_flag ? no_argument : required_argument, NULL,
@@ -346,8 +347,7 @@ static sl_rc parse_options(struct sl_cli *c, const struct sl_cli_option *options
     int key = 0;
 
     build_getopt_table(&table, options, before_command);
-    if (options != NULL)
-        SL_TRY(allocate_option_lists(c, options, err));
+    SL_TRY(allocate_option_lists(c, options, err));
     opterr = 0;
     optind = 0; /* Zero makes glibc restart the scan and reset its internal state. */
     while ((key = getopt_long(c->argc, c->argv, table.short_options, table.long_options, NULL)) >=
@@ -369,12 +369,19 @@ static sl_rc parse_options(struct sl_cli *c, const struct sl_cli_option *options
     return SL_OK;
 }
 
-sl_rc sl_cli_parse_options(struct sl_cli *c, const struct sl_cli_option *options,
-                           struct sl_err *err)
+sl_rc sl_cli_parse_checked_options(struct sl_cli *c, const struct sl_cli_option *options,
+                                   struct sl_err *err)
 {
     SL_TRY(parse_options(c, options, false, err));
     default_to_env_passphrase(c);
     return SL_OK;
+}
+
+sl_rc sl_cli_parse_common_options(struct sl_cli *c, struct sl_err *err)
+{
+    const struct sl_cli_option none[] = { { 0 } };
+
+    return sl_cli_parse_options(c, none, err);
 }
 
 sl_rc sl_cli_parse_options_before_command(struct sl_cli *c, const struct sl_cli_option *options,

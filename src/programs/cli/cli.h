@@ -6,6 +6,7 @@
  */
 #pragma once
 
+#include <assert.h>
 #include <getopt.h>
 #include <safelight.h>
 
@@ -66,7 +67,7 @@ const char *sl_cli_suggest_name(const char *typed, const char *const *names);
 
 /* ---- parsing arguments ---- */
 
-#define SL_CLI_OPTIONS_MAX     24u
+#define SL_CLI_OPTIONS_MAX     48u      /* of one command, without the common ones */
 #define SL_CLI_CONNECTIONS_MAX 256u     /* simultaneous connections to keepers */
 #define SL_CLI_FD_MAX          1048576u /* highest descriptor that an option may name */
 
@@ -83,13 +84,25 @@ struct sl_cli_option {
     int *fd;
 };
 
-/* Parses all options: the command's own (NULL if it has none) and the common ones. Afterwards the
- * positional arguments begin at `optind`. Returns SL_E_USAGE with a message that names the
- * mistake. */
-sl_rc sl_cli_parse_options(struct sl_cli *c, const struct sl_cli_option *options,
-                           struct sl_err *err);
+/* Fails the build if a table of options is too long, or is a pointer and so has no known length. */
+#define SL_CLI_CHECK_OPTION_TABLE(table)                                                           \
+    static_assert(sizeof(table) >= sizeof(struct sl_cli_option) &&                                 \
+                      sizeof(table) <= sizeof(struct sl_cli_option[SL_CLI_OPTIONS_MAX + 1]),       \
+                  "the options must be an array of at most SL_CLI_OPTIONS_MAX rows and its end")
+
+/* Parses all options: the command's own, and the common ones. Afterwards the positional arguments
+ * begin at `optind`. Returns SL_E_USAGE with a message that names the mistake. */
+#define sl_cli_parse_options(c, options, err)                                                      \
+    __extension__({                                                                                \
+        SL_CLI_CHECK_OPTION_TABLE(options);                                                        \
+        sl_cli_parse_checked_options(c, options, err);                                             \
+    })
+sl_rc sl_cli_parse_checked_options(struct sl_cli *c, const struct sl_cli_option *options,
+                                   struct sl_err *err);
+/* The same for a command that has no options of its own. */
+sl_rc sl_cli_parse_common_options(struct sl_cli *c, struct sl_err *err);
 /* Parses the options before the command name. Stops at the first argument that is not an option, or
- * after the first option from `options`. */
+ * after the first option from `options`, which must pass SL_CLI_CHECK_OPTION_TABLE(). */
 sl_rc sl_cli_parse_options_before_command(struct sl_cli *c, const struct sl_cli_option *options,
                                           struct sl_err *err);
 /* Appends a value to a repeatable option. Each list has capacity for as many values as there are

@@ -294,7 +294,7 @@ sl_rc sl_cmd_check(struct sl_cli *c, struct sl_err *err)
     struct sl_check job = { 0 };
 
     sl_cli_set_verdict_line(&c->out, &(struct sl_verdict_line){ 0 });
-    SL_TRY(sl_cli_parse_options(c, NULL, err));
+    SL_TRY(sl_cli_parse_common_options(c, err));
     SL_TRY(sl_cli_get_args(c, 0, 1, "[ROLL]", &job.roll, err));
     return sl_cli_show_roll_verdicts(c, &job, "check", err);
 }

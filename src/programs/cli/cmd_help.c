@@ -146,14 +146,14 @@ sl_rc sl_cmd_help(struct sl_cli *c, struct sl_err *err)
 {
     const char *name = NULL;
 
-    SL_TRY(sl_cli_parse_options(c, NULL, err));
+    SL_TRY(sl_cli_parse_common_options(c, err));
     SL_TRY(sl_cli_get_args(c, 0, 1, "[COMMAND]", &name, err));
     return sl_cli_show_help(c, name, err);
 }
 
 sl_rc sl_cmd_version(struct sl_cli *c, struct sl_err *err)
 {
-    SL_TRY(sl_cli_parse_options(c, NULL, err));
+    SL_TRY(sl_cli_parse_common_options(c, err));
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     return sl_cli_show_version(c);
 }

@@ -34,7 +34,7 @@ sl_rc sl_cmd_identify(struct sl_cli *c, struct sl_err *err)
 {
     const char *path = NULL;
 
-    SL_TRY(sl_cli_parse_options(c, NULL, err));
+    SL_TRY(sl_cli_parse_common_options(c, err));
     SL_TRY(sl_cli_get_args(c, 1, 1, "FILE", &path, err));
     struct sl_json_writer *writer = sl_cli_json_begin(&c->out, "identify");
     sl_json_begin_array(writer, "found");

@@ -50,7 +50,7 @@ sl_rc sl_cmd_mount(struct sl_cli *c, struct sl_err *err)
     struct mount_context m = { .cli = c };
     struct sl_mount job = { .ready = print_mounted_summary, .who = &m };
 
-    SL_TRY(sl_cli_parse_options(c, NULL, err));
+    SL_TRY(sl_cli_parse_common_options(c, err));
     SL_TRY(sl_cli_get_args(c, 1, 1, "DIR", &m.dir, err));
     job.look.at = c->at;
     job.dir = m.dir;

@@ -113,9 +113,9 @@ sl_rc sl_cmd_requests(struct sl_cli *c, struct sl_err *err)
 {
     struct listing listing = { .out = &c->out };
     bool all = false;
+    const struct sl_cli_option options[] = { { "all", .flag = &all }, { 0 } };
 
-    SL_TRY(sl_cli_parse_options(c, (const struct sl_cli_option[]){ { "all", .flag = &all }, { 0 } },
-                                err));
+    SL_TRY(sl_cli_parse_options(c, options, err));
     SL_TRY(sl_cli_get_args(c, 0, 0, "", NULL, err));
     listing.writer = sl_cli_json_begin(&c->out, "requests");
     sl_json_begin_array(listing.writer, "requests");

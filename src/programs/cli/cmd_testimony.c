@@ -246,7 +246,7 @@ static sl_rc parse_options_refusing_repeats(struct sl_cli *c, const struct sl_cl
     const char *const *values[SL_CLI_OPTIONS_MAX] = { 0 };
     size_t counts[SL_CLI_OPTIONS_MAX] = { 0 };
 
-    for (size_t i = 0; i < SL_CLI_OPTIONS_MAX && options[i].name != NULL; i++) {
+    for (size_t i = 0; options[i].name != NULL; i++) {
         as_lists[i] = options[i];
         as_lists[i].list = options[i].text != NULL ? &values[i] : NULL;
         as_lists[i].count = &counts[i];
@@ -285,6 +285,7 @@ static sl_rc parse_testimony_options(struct sl_cli *c, struct sl_cli_testimony_a
         { 0 },
     };
 
+    SL_CLI_CHECK_OPTION_TABLE(options);
     SL_TRY(parse_options_refusing_repeats(c, options, err));
     SL_TRY(sl_cli_parse_subcommand(c, SUBCOMMANDS, subcommand, err));
     const struct {

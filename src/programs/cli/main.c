@@ -126,6 +126,7 @@ static sl_rc dispatch_command_line(struct sl_cli *c, struct sl_err *err)
         { 0 },
     };
 
+    SL_CLI_CHECK_OPTION_TABLE(options);
     /* --json is detected early, so that it also applies to an error in an earlier argument. */
     c->out.json = has_option(c->argc, c->argv, NULL, "--json");
     sl_rc rc = sl_cli_parse_options_before_command(c, options, err);
