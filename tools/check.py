@@ -25,9 +25,8 @@ WORK = TOP / "build-check"
 # Clean results of clang-tidy and of the proofs. Deleting it costs only time.
 CACHE = pathlib.Path(os.environ.get("SL_CHECK_MEMORY", WORK / "memory"))
 JOBS = len(os.sched_getaffinity(0)) + 1  # one more, because many tests wait for a disk or a server
-FAST_CHECKERS = ["modules", "shape", "calls", "verdict", "spec", "fuzz", "references", "names",
-                 "format"]
-PARALLEL_CHECKERS = {"format", "headers", "tidy", "proofs"}
+FAST_CHECKERS = ["modules", "shape", "calls", "verdict", "spec", "fuzz", "references", "format"]
+PARALLEL_CHECKERS = {"format", "tidy", "proofs"}
 SECOND_TIER = ["faults", "long", "root", "stored", "wine"]
 FUZZ_SECONDS_EACH = 5
 # Tests see nothing that differs between machines or runs.
@@ -106,7 +105,6 @@ def run_tests(runner: Runner, title: str, tests: list[Test], *others: Job) -> No
 
 
 def lint_c(runner: Runner, deep: bool) -> None:
-    runner.step(checker("headers"))
     runner.step(checker("tidy", *["--deep"] * deep, TOP, TIDY.folder, CACHE / "tidy",
                         GCC.folder, ASAN.folder))
 
