@@ -264,8 +264,11 @@ def a_checklist_asks_for_its_disks_in_turn(laptop: Laptop) -> None:
     assert all(list(laptop.top.glob(f"{disk}/*/s/*/*")) for disk in ("RED", "BLUE", "GREY"))
     window.click("change-passphrase")
     window.answer("change-passphrase", passphrase=old)
-    choose_passphrase(window, "new-passphrase")
+    pasted = " ".join([FILM_PASSPHRASE] * 7)  # The fields must not cut a long passphrase.
+    window.answer("new-passphrase", first=pasted, twice=pasted)
     window.click("#at-passphrase-changed .main")
+    (laptop.top / "words").write_text(pasted)
+    laptop.say("KEY/safelight", "locker", "list", "--passphrase-file=words")
     window.place("people")
     window.at("checklist")
 

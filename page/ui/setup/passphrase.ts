@@ -35,7 +35,7 @@ function askTwice(name: string, view: View, suggestion: Suggestion, other?: stri
         return draw();
     };
     const secret = (id: string, label: string) => field(id, label, { type: "password",
-        required: true, maxlength: 200, dir: suggestion.shown.numbers ? document.dir : "auto" });
+        required: true, dir: suggestion.shown.numbers ? document.dir : "auto" });
     return question<string | Back>(name, (done) => form(name, () => check(done),
         view(), suggestion.view(), wrong(problem()),
         secret("first", _("Type it from your paper, with the spaces, or type a passphrase of your own")),
