@@ -337,6 +337,30 @@ static void default_kit__does_not_silently_replace_an_unreadable_kit(void)
     folder_remove(top);
 }
 
+static void several_kits__are_each_named_in_full_or_counted(void)
+{
+    const struct sl_home_at at = { .home = "/mnt/home" };
+    struct sl_talk talk = { 0 };
+    struct sl_err err = { 0 };
+    struct sl *sl = NULL;
+    char kit[SL_KIT_PATH_BYTES], name[32], rest[32];
+    unsigned named = 0;
+
+    begin();
+    for (unsigned set = 1; set <= 12; set++) {
+        (void)snprintf(name, sizeof name, "camera-set%u.kit", set);
+        put("/mnt/home", name);
+    }
+    CHECK_EQ(sl_library_start_with_os(&os, &talk, &sl, NULL), SL_OK);
+    CHECK_EQ(sl_kit_find(sl, &at, NULL, kit, &err), SL_E_USAGE);
+    for (const char *line = err.text; (line = strstr(line + 1, "--kit ")) != NULL; named++)
+        CHECK(strncmp(line + strcspn(line, "\n") - 4, ".kit", 4) == 0);
+    (void)snprintf(rest, sizeof rest, ".kit\n  and %u more", 12 - named);
+    CHECK(named > 0 && strstr(err.text, rest) != NULL);
+    sl_end(sl);
+    folder_remove(top);
+}
+
 int main(void)
 {
     static const struct check_case cases[] = {
@@ -354,6 +378,7 @@ int main(void)
         CASE(plugged__a_read_error_hides_no_disk_or_keeper),
         CASE(default_kit__never_replaces_an_unreadable_production),
         CASE(default_kit__does_not_silently_replace_an_unreadable_kit),
+        CASE(several_kits__are_each_named_in_full_or_counted),
     };
     return check_run(cases, sizeof cases / sizeof *cases);
 }

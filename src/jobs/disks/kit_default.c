@@ -82,20 +82,35 @@ sl_rc sl_kit_list_near(struct sl *sl, const struct sl_home_at *at, const char *c
 
 struct found_kits {
     char first[SL_KIT_PATH_BYTES], list[KIT_LIST_BYTES];
-    unsigned count;
+    unsigned count, omitted; /* `omitted` counts the kits that do not fit into `list` */
 };
 
+/* A path is never truncated, because the user copies it. */
 static sl_rc collect_kit_path(void *ctx, const char *path, struct sl_err *err)
 {
     struct found_kits *kits = ctx;
+    const struct sl_shell_quoted quoted = sl_shell_quoted(path);
     size_t used = strlen(kits->list);
 
     (void)err;
     if (kits->count++ == 0)
         (void)snprintf(kits->first, sizeof kits->first, "%s", path);
-    (void)snprintf(kits->list + used, sizeof kits->list - used, "\n  --kit %s",
-                   sl_shell_quoted(path).text);
+    if (snprintf(kits->list + used, sizeof kits->list - used, "\n  --kit %s", quoted.text) >=
+        (int)(sizeof kits->list - used)) {
+        kits->list[used] = '\0';
+        kits->omitted++;
+    }
     return SL_OK;
+}
+
+static sl_rc fail_several_kits(const struct found_kits *kits, struct sl_err *err)
+{
+    char more[64] = "", list[sizeof kits->list + sizeof "\n  " + sizeof more];
+
+    if (kits->omitted > 0)
+        (void)snprintf(more, sizeof more, _("and %u more"), kits->omitted);
+    (void)snprintf(list, sizeof list, "%s%s%s", kits->list, kits->omitted > 0 ? "\n  " : "", more);
+    return sl_fail(err, SL_E_USAGE, _("there are several kits; choose one:%s"), list);
 }
 
 static sl_rc increment_production_count(void *ctx, const char *alias, struct sl_err *err)
@@ -133,7 +148,7 @@ sl_rc sl_kit_find(struct sl *sl, const struct sl_home_at *at, const char *card,
                 _("this machine has no production, and no kit was found on a connected disk\n"
                   "  create a production with: safelight init"));
         if (kits.count > 1)
-            return sl_fail(err, SL_E_USAGE, _("there are several kits; choose one:%s"), kits.list);
+            return fail_several_kits(&kits, err);
     }
     memcpy(ret, kits.first, sizeof kits.first);
     return SL_OK;
