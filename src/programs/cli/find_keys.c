@@ -5,13 +5,12 @@
 #include "cli/find_keys.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/message.h"
 #include "cli/cmd.h"
 #include "cli/sleep_inhibitor.h"
-
-#define MENU_ITEMS_MAX 9u
 
 /* The homes or kits that the user can choose from. Item 0 is shown as number 1. */
 struct key_menu {
@@ -20,18 +19,28 @@ struct key_menu {
         char path[SL_KIT_PATH_BYTES];
         /* the key folder's production; empty if the item is a kit */
         char production[SL_ALIAS_MAX + 1u];
-    } items[MENU_ITEMS_MAX];
+    } * items;
+    size_t capacity;
     unsigned count;
 };
 
-static bool add_menu_item(struct key_menu *menu, const char *path, const char *production)
+static void key_menu_clear(struct key_menu *menu)
 {
-    if (menu->count == MENU_ITEMS_MAX || strlen(path) >= sizeof menu->items[0].path)
-        return false;
+    free(menu->items);
+}
+#define AUTO_KEY_MENU __attribute__((cleanup(key_menu_clear))) struct key_menu
+
+static sl_rc add_menu_item(struct key_menu *menu, const char *path, const char *production,
+                           struct sl_err *err)
+{
+    void *items = menu->items;
+
+    SL_TRY(sl_array_grow(&items, menu->count, &menu->capacity, sizeof *menu->items, err));
+    menu->items = items;
     (void)snprintf(menu->items[menu->count].path, sizeof menu->items[0].path, "%s", path);
     (void)snprintf(menu->items[menu->count++].production, sizeof menu->items[0].production, "%s",
                    production);
-    return true;
+    return SL_OK;
 }
 
 static sl_rc validate_menu_choice(void *ctx, const char *typed, struct sl_err *err)
@@ -66,11 +75,10 @@ static sl_rc add_home_to_menu(void *ctx, const struct sl_plugged_home *home, str
     struct key_menu *menu = ctx;
     const char *production_filter = menu->cli->at.production;
 
-    (void)err;
     if (production_filter != NULL && strcmp(production_filter, home->production) != 0)
         return SL_OK;
-    if (add_menu_item(menu, home->path, home->production) && sl_cli_can_ask(&menu->cli->out) &&
-        !menu->cli->home_given)
+    SL_TRY(add_menu_item(menu, home->path, home->production, err));
+    if (sl_cli_can_ask(&menu->cli->out) && !menu->cli->home_given)
         sl_cli_print_wrapped_stderr(
             &menu->cli->out, _("%u. the key folder of production '%s', in '%s'\n"), menu->count,
             sl_cli_escape(home->production).text, sl_cli_escape(home->path).text);
@@ -122,14 +130,21 @@ static sl_rc fail_with_suggested_commands(const struct key_menu *menu, struct sl
 {
     char commands[sizeof err->text] = "", command[sizeof err->text];
     size_t used = 0;
+    unsigned omitted = 0;
 
-    /* 160 bytes are reserved for the error's first sentence. */
+    /* 200 bytes are reserved for the error's first sentence and its last line. */
     for (unsigned i = 0; i < menu->count; i++)
         if (format_command_with_home(menu, i, command, sizeof command) &&
-            used + strlen(command) + 3 < sizeof commands - 160)
+            used + strlen(command) + 3 < sizeof commands - 200)
             used += (size_t)snprintf(commands + used, sizeof commands - used, "\n  %s", command);
+        else
+            omitted++;
     if (used == 0)
         return err->rc;
+    if (omitted > 0) {
+        used += (size_t)snprintf(commands + used, sizeof commands - used, "\n  ");
+        (void)snprintf(commands + used, sizeof commands - used, _("and %u more"), omitted);
+    }
     return sl_fail(
         err, SL_E_MISSING,
         _("this key folder cannot read any production, but one on a connected disk can:%s"),
@@ -145,7 +160,7 @@ static bool is_on_set_command(const struct sl_cli_command *command)
 sl_rc sl_cli_retry_with_plugged_home(struct sl_cli *c, const struct sl_cli_command *command,
                                      struct sl_err *err)
 {
-    struct key_menu homes = { .cli = c };
+    AUTO_KEY_MENU homes = { .cli = c };
     unsigned choice = 0;
 
     if (is_on_set_command(command) ||
@@ -173,17 +188,16 @@ static sl_rc add_kit_to_menu(void *ctx, const char *path, struct sl_err *err)
 {
     struct key_menu *menu = ctx;
 
-    (void)err;
-    if (add_menu_item(menu, path, ""))
-        sl_cli_print_wrapped_stderr(&menu->cli->out, _("%u. the kit '%s'\n"), menu->count,
-                                    sl_cli_escape(path).text);
+    SL_TRY(add_menu_item(menu, path, "", err));
+    sl_cli_print_wrapped_stderr(&menu->cli->out, _("%u. the kit '%s'\n"), menu->count,
+                                sl_cli_escape(path).text);
     return SL_OK;
 }
 
 sl_rc sl_cli_choose_kit(struct sl_cli *c, const char *card, char ret[SL_KIT_PATH_BYTES],
                         struct sl_err *err)
 {
-    struct key_menu kits = { .cli = c };
+    AUTO_KEY_MENU kits = { .cli = c };
     unsigned choice = 0;
 
     sl_rc rc = sl_kit_find(c->sl, &c->at, card, ret, err);
