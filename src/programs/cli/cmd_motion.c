@@ -295,32 +295,35 @@ static sl_rc propose_new_trustees(struct sl_cli *c, const struct sl_order_truste
 
 /* ---- `motion settle`: revoking the previous administrator ---- */
 
-static void write_run_json(struct sl_json_writer *writer, const struct sl_work_item *item)
+static sl_rc write_run_json(struct sl_json_writer *writer, const struct sl_work_item *item,
+                            struct sl_err *err)
 {
-    struct sl_order_run run = { 0 };
+    SL_AUTO_CLEAR(buf) lines = sl_buf_upto(item->act_count * sizeof item->acts->text);
 
     sl_json_begin_object(writer, NULL);
     sl_cli_json_name(writer, "who", "who64", item->who);
     sl_json_put_i64(writer, "claimed", item->claimed);
     sl_json_put_bool(writer, "unseen", item->unseen);
     sl_json_begin_array(writer, "said_messages");
-    for (size_t i = 0, used = 0; i < item->act_count && used < sizeof run.text; i++) {
-        used +=
-            (size_t)snprintf(run.text + used, sizeof run.text - used, "%s\n", item->acts[i].text);
+    for (size_t i = 0; i < item->act_count; i++) {
+        SL_TRY(sl_buf_put(&lines, sl_view_of(item->acts[i].text), err));
+        SL_TRY(sl_buf_put(&lines, sl_view_of("\n"), err));
         sl_cli_message_put(writer, NULL, item->acts[i].text, &item->acts[i].meaning);
     }
     sl_json_end(writer);
-    sl_cli_json_name(writer, "said", "said64", run.text);
+    sl_json_put_name(writer, "said", "said64", sl_buf_view(&lines));
     sl_json_end(writer);
+    return SL_OK;
 }
 
-static void write_runs_json(struct sl_json_writer *writer, const struct sl_work_item *items,
-                            size_t count)
+static sl_rc write_runs_json(struct sl_json_writer *writer, const struct sl_work_item *items,
+                             size_t count, struct sl_err *err)
 {
     sl_json_begin_array(writer, "runs");
     for (size_t i = 0; i < count; i++)
-        write_run_json(writer, &items[i]);
+        SL_TRY(write_run_json(writer, &items[i], err));
     sl_json_end(writer);
+    return SL_OK;
 }
 
 /* "runs" is the list up to its last change, so --undo counts the same items in both. */
@@ -331,7 +334,7 @@ static sl_rc ask_about_previous_admin(void *who, struct sl_work_list *list, stru
 
     while (runs > 0 && list->items[runs - 1].kind > SL_WORK_DECISION)
         runs--;
-    write_runs_json(q->writer, list->items, runs);
+    SL_TRY(write_runs_json(q->writer, list->items, runs, err));
     q->needs_answers = runs > 0;
     return sl_cli_work_ask(q, list, err);
 }
@@ -375,7 +378,7 @@ static sl_rc revoke_previous_admin(struct sl_cli *c, const struct sl_cli_work_op
 
     const sl_rc rc = sl_order_settle(c->sl, &job, &result, err);
     if (!q.asked)
-        write_runs_json(q.writer, NULL, 0);
+        SL_TRY(write_runs_json(q.writer, NULL, 0, err));
     SL_TRY(rc);
     sl_cli_work_report_answers(&q);
     sl_json_put_u64(q.writer, "ended", result.makers);
