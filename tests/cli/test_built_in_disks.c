@@ -144,6 +144,12 @@ static void init__makes_no_plan_under_which_no_card_is_safe(void)
     CHECK(plan.job.keeper_count == 5 && plan.job.need == 1);
 }
 
+static void init__offers_a_tenth_disk(void)
+{
+    CHECK_EQ(answer("HIJKLMNOPQ", "\n\n\n9 10\n\n\n\nyes\n"), SL_OK);
+    CHECK(plan.job.keeper_count == 2 && strcmp(plan.keepers[1], "Q=/media/Q") == 0);
+}
+
 static void checklist__waits_for_two_disks_that_unplug(void)
 {
     static const char *const subjects[] = { "film",       "d=/media/D", "e=/media/E",
@@ -191,6 +197,7 @@ int main(void)
         CASE(init__suggests_only_external_disks),
         CASE(init__refuses_the_system_disk_for_both_keys),
         CASE(init__makes_no_plan_under_which_no_card_is_safe),
+        CASE(init__offers_a_tenth_disk),
         CASE(checklist__waits_for_two_disks_that_unplug),
         CASE(built_in_keeper__counts_where_reads_bypass_the_cache),
         CASE(output_on_a_drive_without_a_disk__gets_a_warning),

@@ -431,7 +431,7 @@ sl_rc sl_cli_init_offer_resume(struct sl_cli *c, struct sl_cli_init_plan *plan, 
 
     if (c->at.home == NULL)
         return SL_OK;
-    /* The menu has about 700 KB of paths, so it is not on the stack. */
+    /* The menu has megabytes of paths, so it is not on the stack. */
     struct resume_menu *menu = calloc(1, sizeof *menu);
     SL_TRY(sl_check_alloc(menu, err));
     menu->cli = c;

@@ -7,7 +7,7 @@
 
 #include "cli/question.h"
 
-#define SL_CLI_INIT_DISKS_MAX 9u /* More disks must be given as arguments. */
+#define SL_CLI_INIT_DISKS_MAX SL_KEEPERS_MAX /* in a menu */
 
 struct sl_cli_init_plan {
     struct sl_init job; /* points into the members below */
