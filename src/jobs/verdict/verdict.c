@@ -140,6 +140,7 @@ static struct reason_info lookup_reason(enum sl_verdict_reason reason)
 
 void sl_verdict_flag_unsafe_reason(struct sl_verdict_facts *f, enum sl_verdict_reason reason)
 {
+    _Static_assert(SL_UNSAFE_COUNT <= 8 * sizeof f->reasons, "each reason needs a bit");
     f->reasons |= reason < SL_UNSAFE_COUNT ? 1u << reason : 0;
 }
 
