@@ -643,10 +643,12 @@ bool web_job_build_command(const struct web_request *request, struct web_run *ru
             run->job = &JOBS[i];
     if (run->job == NULL)
         return false;
-    const char *const *pattern = run->job->args;
+    const char *const *patterns = run->job->args;
     bool ok = append_arg(&builder, request->server->options->program, "") &&
-              append_arg(&builder, *pattern, "") && append_common_options(&builder);
-    while (ok && *++pattern != NULL)
-        ok = expand_arg_pattern(&builder, *pattern);
+              append_arg(&builder, patterns[0], "") && append_common_options(&builder);
+    /* A row that fills the array has no NULL at its end. The compiler warns of a longer row. */
+    for (size_t i = 1; ok && i < sizeof run->job->args / sizeof *patterns && patterns[i] != NULL;
+         i++)
+        ok = expand_arg_pattern(&builder, patterns[i]);
     return ok;
 }

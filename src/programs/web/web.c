@@ -59,6 +59,8 @@ static sl_rc build_window_settings(struct sl *sl, const struct sl_web *options,
     } limits[] = { { "limit-up", at->up_bytes_s },
                    { "limit-down", at->down_bytes_s },
                    { "connections", at->connections } };
+    _Static_assert(sizeof limits / sizeof *limits < WEB_EXTRA_OPTIONS_MAX,
+                   "each limit needs a slot, and --low-memory has the last one");
     char file[SL_PATH_MAX + 1];
 
     if (at->home == NULL)
