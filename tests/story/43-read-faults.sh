@@ -16,6 +16,8 @@ survives() { # NAME OPTION... FOLDER COMMAND...
     tail -n 1 .said | sed 's/^/# /'
 }
 
+survives_in_json() { survives "$@" --json --progress=json; }
+
 set_up() { # two rolls, a third from a revoked kit, and a disk that is away
     mkdir -p homes keepers/a keepers/b keepers/c first second &&
         as maker init film --need 1 --locker camera --locker sound --no-passphrase \
@@ -29,14 +31,17 @@ set_up() { # two rolls, a third from a revoked kit, and a disk that is away
 }
 that "the_story__has_a_production" set_up
 
-survives status --require "! grep '^health: good'" . "$SAFELIGHT" --home homes/maker status
-survives status_with_an_unreadable_key --only vault.txt --short 3 \
+not_good='"level":"(unknown|weak|damaged|disputed)","next"'
+survives_in_json status --require "[ \$CODE != 0 ] || grep -qE '$not_good'" \
     . "$SAFELIGHT" --home homes/maker status
-survives status_with_an_unreadable_shard --only /f/../ --short 3 \
+survives_in_json status_with_an_unreadable_key --only vault.txt --short 3 \
     . "$SAFELIGHT" --home homes/maker status
-survives status_of_a_kit . "$SAFELIGHT" --home homes/laptop status --kit cam.kit
-survives parcels_of_a_kit . "$SAFELIGHT" --home homes/laptop send --kit cam.kit --parcels second
-survives parcels_of_a_member --says 'only these keepers hold do NOT go' \
+survives_in_json status_with_an_unreadable_shard --only /f/../ --short 3 \
+    . "$SAFELIGHT" --home homes/maker status
+survives_in_json status_of_a_kit . "$SAFELIGHT" --home homes/laptop status --kit cam.kit
+survives_in_json parcels_of_a_kit --says keeper-damaged \
+    . "$SAFELIGHT" --home homes/laptop send --kit cam.kit --parcels second
+survives_in_json parcels_of_a_member --says 'keeper-damaged|keepers-not-packed' \
     . "$SAFELIGHT" --home homes/maker send --parcels second
 
 first_batch() {

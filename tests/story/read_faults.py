@@ -5,11 +5,13 @@
 Each run must have the undisturbed result (exit code, output and written files), or say that
 something could not be read. FOLDER is put back after each run. A fault is one call, every call of
 one kind on a path, or every call on and below a path; $SL_SEED chooses between EIO and EACCES.
+If the command has --json and --progress=json, the fields of its result are compared.
 With SL_SHORT=1, it stops when a few faults have struck, at different places in the program.
 """
 import argparse
 import collections
 import errno
+import json
 import os
 import random
 import re
@@ -23,7 +25,12 @@ from pathlib import Path
 
 SAYS_SO = (r"Input/output error|Permission denied|(cannot|could not)( be)? (read|list)|unreadable"
            r"|unreachable|another user")
+# Some messages have no kind, so their text counts too.
+SAYS_SO_IN_JSON = (r"Input/output error|Permission denied|\.(away|incomplete)=True"
+                   rf"|\.kind='(io-error|no-permission|keeper-unreachable)'|\.text=.*({SAYS_SO})")
 TIMES = r"\d{4}-\d\d-\d\d([T ]\d\d:\d\d(:\d\d)?)?|\b\d\d:\d\d(:\d\d)?"
+# Unix times, free space, and the name of a disk, which is empty if the system does not give it
+CHANGING_FIELDS = r"(?<==)\d{10}$|(?<=\.cards_left=).*|(?<=\.disk=).*"
 RANDOM_NAME = r"(\b[0-9a-f]{2}/)?[0-9a-f]{16,}|(?<=/)[0-9a-f]{2}$"
 HANG_SECONDS = 120
 SHORT = os.environ.get("SL_SHORT") == "1"
@@ -47,6 +54,23 @@ def parse_arguments():
     add("folder", type=os.path.realpath)
     add("command", nargs=argparse.REMAINDER)
     return parser.parse_args()
+
+
+def fields(value, path=""):
+    """Yields a line for each field. An array's objects go by name, because positions can shift."""
+    if isinstance(value, dict):
+        for key, item in value.items():
+            yield from fields(item, f"{path}.{key}")
+    elif isinstance(value, list) and value and isinstance(value[0], dict):
+        for item in value:
+            yield from fields(item, f"{path}[{item.get('name', item.get('number', ''))}]")
+    else:
+        yield re.sub(CHANGING_FIELDS, "*", f"{path}={value!r}")
+
+
+def json_as_lines(output):
+    objects = [json.loads(line) for line in output.splitlines()]
+    return "\n".join(line for one in objects if "task" not in one for line in fields(one))
 
 
 class Snapshot:
@@ -96,6 +120,7 @@ class Trial:
 
     def __init__(self, options, scratch):
         self.options, self.log, self.library = options, scratch / "log", scratch / "faults.so"
+        self.is_json = "--json" in options.command
         subprocess.run(["cc", "-D_GNU_SOURCE", "-shared", "-fPIC", "-o", self.library,
                         Path(__file__).with_suffix(".c")], check=True)
         self.snapshot = Snapshot(options.folder, scratch / "copy")
@@ -133,6 +158,8 @@ class Trial:
             deadline.cancel()
         if met is None:
             met = self.meets_requirement(output, process.returncode)
+        if self.is_json and process.returncode >= 0:
+            output = json_as_lines(output)
         written = {name: content for name, content in self.snapshot.restore().items()
                    if not re.search(options.cache, name)}
         return Result(process.returncode if met else None,
@@ -159,7 +186,8 @@ class Trial:
         if not differences:
             return "unchanged"
         added = "\n".join(line for line in differences if line.startswith("+"))
-        return "reported" if re.search(f"{SAYS_SO}|{self.options.says}", added) else "wrong"
+        says_so = SAYS_SO_IN_JSON if self.is_json else SAYS_SO
+        return "reported" if re.search(f"{says_so}|{self.options.says}", added) else "wrong"
 
     def faults(self):
         counts, places = collections.Counter(), {}
