@@ -5,6 +5,7 @@
 # shellcheck disable=SC1091,SC2154,SC2317 # tap.sh sets $work, and calls these functions
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 
 as() {
     who=$1 && shift
@@ -30,7 +31,8 @@ shoot() {
 }
 day() { # ROLL DISK-ON-SET DISK-AWAY [OPTION]
     connect_only red "$2"
-    that "$1__is_safe_on_two_disks" says "and bring '$3'" shoot "$1" ${4:+"$4"}
+    that "$1__is_safe_on_two_disks" \
+        yields 0 "j.safe and j.rotation.take and j.rotation.bring == ['$3']" shoot "$1" ${4:+"$4"}
     connect_only "$3"
     that "$1__fill_without_a_source_fails" leaves 6 as runner keeper fill "$3"
     connect_only "$2" "$3"
@@ -43,16 +45,19 @@ restores() {
 that "the_story__has_a_production" set_up
 day A001 blue green --without=green
 day A002 green blue
-that "status__counts_the_disk_that_is_elsewhere" says "2 of 3 keepers: 1 left" as runner status
-that "status__asks_for_no_fourth_disk" sh -c '! grep "keeper add" .heard'
+that "status__counts_the_disk_that_is_elsewhere" yields 0 "len(j.keepers) == 3 and
+    any((raid.taken, raid.left) == (2, 1) for raid in j.raids)" as runner status
+that "status__asks_for_no_fourth_disk" result_has "not j.rotation.few_cards_left and
+    not any('keeper add' in command for command in [*j.next, j.health.command])"
 connect_only green
 that "one_disk__restores_the_card_that_it_missed" restores A001
 that "one_disk__restores_the_newest_card" restores A002
 
 # --- A002 still waits in the laptop's spool for blue
 connect_only red blue
-that "send__recognises_an_updated_disk" says "seems to have been updated" as crew send --kit set.kit
-that "send__empties_the_spool" heard "still waiting: 0"
+that "send__recognises_an_updated_disk" \
+    yields 0 "said('keeper-unverified', keeper='blue')" as crew send --kit set.kit
+that "send__empties_the_spool" result_has "j.waiting == 0"
 
 # --- one roll at green was verified on set, the other by the runner
 connect_only red blue green
@@ -70,7 +75,9 @@ that "quick_fill__replaces_known_damage" copies "1 shard" --quick
 # --- green's shards are only in a second copy, on the red disk
 that "three_disks__are_healthy" says "any 2 of 3 keepers may be lost" as runner repair
 cp -a disks/green/. disks/red && rm -r disks/green/*/f
-that "second_copy__makes_no_disk_count_twice" says "any 1 of 3 keepers may be lost" as runner status
+that "second_copy__makes_no_disk_count_twice" \
+    yields 0 "(j.health.level, j.health.may_be_lost, j.health.keepers) == ('good', 1, 3)" \
+    as runner status
 that "quick_fill__does_not_count_a_second_copy" leaves 6 as runner keeper fill green --quick
 
 # --- a member's advice covers a kit's rolls too (SHOOT-6)
@@ -79,15 +86,22 @@ that "the_story__has_another_production" set_up
 connect_only red blue
 that "a_kit__backs_up_without_green" shoot A003 --connected-only
 connect_only blue green
-that "a_members_verdict__names_the_disk_that_is_behind" says "disk 'green' is behind" \
+that "a_members_verdict__names_the_disk_that_is_behind" \
+    yields 0 "j.rotation.update + j.rotation.fill == ['green']" \
     as director offload A001 --to camera --roll B001 --connected-only
-that "  and_sends_the_other_away" heard "take 'blue' away"
-that "a_members_send__agrees" says "take 'blue' away" as director send
-that "a_kits_update__gives_no_verdict" says "updated disk 'green'" as crew send --kit set.kit
+that "  and_sends_the_other_away" result_has "j.rotation.take == ['blue']"
+that "a_members_send__agrees" yields 0 "j.rotation.take == ['blue']" as director send
+updates_green() {
+    before=$(find disks/green -path '*/f/*' -type f | wc -l) &&
+        leaves 0 as crew send --kit set.kit && heard "'green'" &&
+        is "$(find disks/green -path '*/f/*' -type f | wc -l)" $((before + 1))
+}
+that "a_kits_update__gives_no_verdict" updates_green
 that "  about_any_card" sh -c '! grep "do not format" .heard'
 
 # --- on Windows, a folder that starts with two slashes is a server (DEED-26)
 mkdir share
 that "share__is_added" as director keeper add "share=/$work/share"
-that "share__is_shown_before_it_is_opened" says "the next command will connect" as runner status
+that "share__is_shown_before_it_is_opened" yields 0 "said('keeper-added', keeper='share') and
+    'share' not in [keeper.name for keeper in j.keepers]" as runner status
 the_end

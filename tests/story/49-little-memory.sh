@@ -64,20 +64,21 @@ rm -rf two again
 # them by their first bytes, so none is started.
 mkdir -p clips/CLIP && ln card/footage.bin clips/A.bin &&
     (cd clips/CLIP && seq 12000 | split -l 1 -a 5 -d --additional-suffix .MOV - A001C) || exit 1
+memory_warning() { grep -e --low-memory "$1" | grep -w 64; } # FILE: this warning has no kind
 clips() { # clips KEEPERS NEED MIB [OPTION]
     rm -rf abroad on-set keepers back && found "$1" "$2" || return 1
     shift 2
     below "$@" offload clips --to camera --roll C001 2>said
     left=$?
     cat said
-    [ "$left" = 0 ] && ! grep 'may use more' said
+    [ "$left" = 0 ] && ! memory_warning said
 }
 that "clips__are_offloaded_below_128" clips 5 3 128
 that "clips__go_to_seven_folders_below_64" clips 7 5 64 --low-memory
 that "clips__go_to_fourteen_folders_below_64" clips 14 6 64 --low-memory
 too_many() {
-    says 'more than 64 MiB here: one pack takes 32 MiB, and each of the 9 keepers' \
-        abroad --low-memory offload clips --to camera --roll C001 "$@"
+    leaves 0 abroad --low-memory offload clips --to camera --roll C001 "$@" &&
+        memory_warning .heard | grep -w 32 | grep -w 9
 }
 rm -rf abroad on-set keepers clips/A.bin
 that "large_packs__have_a_production" found 9 8
@@ -117,10 +118,10 @@ that "frames__are_handed_over" handed
 
 # Such a card has lists of its own. What was moved or altered is still found: one file, or all.
 listed() { # listed ROLL MOVED
-    below 64 --low-memory offload back --to camera --roll "$1" --send-all >said 2>&1
+    below 64 --low-memory offload back --to camera --roll "$1" --send-all --json >said 2>&1
     left=$?
     cat said
-    [ "$left" = 0 ] && grep -q "unchanged under another path: $2\$" said
+    [ "$left" = 0 ] && grep -qF "\"kind\":\"mhl-moved\",\"values\":{\"count\":$2}" said
 }
 mv back/frames/Z.bin back/takes/Z.bin
 that "lists__are_compared_below_64" listed F002 1

@@ -5,6 +5,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/guided.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 that "init__succeeds" found 3 2
 
 write() { # CARD PATH...: new content of the same size
@@ -24,11 +25,11 @@ listed() { # CARD PATH...: writes the files and an MHL 1.1
         echo '</hashlist>'
     } >"$top/day1.mhl"
 }
-safe() { # CARD REMARK
-    leaves 0 offload "$1" "$1" && heard "$2" && heard "safe to format" &&
+safe() { # CARD REMARK: an expression for result_has
+    yields 0 "j.safe and $2" on_set offload "$1" --to camera --roll "$1" &&
         leaves 0 abroad check "camera/$1" && heard "safe to format" &&
         leaves 0 abroad status "camera/$1" && heard "safe to format" &&
-        leaves 0 abroad offload "$1" --to camera --roll "$1-2" && heard "$2" &&
+        yields 0 "j.safe and $2" abroad offload "$1" --to camera --roll "$1-2" &&
         abroad restore "camera/$1" "$1-back" && abroad mhl verify "$1-back" --roll "camera/$1"
 }
 unsafe() { # CARD PATH...: each path is named
@@ -40,18 +41,18 @@ unsafe() { # CARD PATH...: each path is named
 }
 
 sony=PRIVATE/M4ROOT avchd=PRIVATE/AVCHD/BDMV
-rewrote="the camera rewrote after the card's checksum manifest (MHL) was written"
+rewrote() { echo "said('mhl-index-changed', count=$1)"; }
 set -- $sony/MEDIAPRO.XML $sony/STATUS.BIN xdroot/cueup.xml AVF_INFO/AVIN0001.BNP $avchd/INDEX.BDM \
     $avchd/PLAYLIST/00000.MPL DCIM/CANONMSC/M0100.CTG CONTENTS/CLIPS001/INDEX.MIF LASTCLIP.TXT \
     DCIM/leinfo.sav
 listed day2 "$@" $sony/CLIP/C0001.MP4 && write day2 "$@"
-that "rewritten_indexes__are_a_remark" safe day2 "$rewrote: $#"
+that "rewritten_indexes__are_a_remark" safe day2 "$(rewrote $#)"
 that "restore__brings_the_new_indexes" same day2 day2-back
 that "mhl_verify__names_them" says '"what":"rewritten"' abroad --json mhl verify day2-back
 that "the_restored_folder__can_be_offloaded" offload day2-back copy
 mv day2-back day3 && write day3 $sony/MEDIAPRO.XML && touch -d tomorrow day3/$sony/MEDIAPRO.XML
 exits 4 "mhl_verify__refuses_an_index_that_matches_no_manifest" abroad mhl verify day3
-that "an_index_in_an_asc_history__is_a_remark" safe day3 "$rewrote: $#"
+that "an_index_in_an_asc_history__is_a_remark" safe day3 "$(rewrote $#)"
 
 set -- $sony/CLIP/C0001.MP4 $sony/CLIP/C0001M01.XML $avchd/CLIPINF/00000.CPI notes/MEDIAPRO.XML \
     CONTENTS/CLIP/0001AB.XML
@@ -63,14 +64,14 @@ listed old $sony/STATUS.BIN $sony/CLIP/C0001.MP4 && write old $sony/STATUS.BIN r
 touch -d yesterday old/$sony/STATUS.BIN
 that "an_index_that_changed_by_itself__withholds_the_verdict" unsafe old $sony/STATUS.BIN
 mv old slow && write slow $sony/CLIP/C0002.MP4
-that "a_camera_with_a_slow_clock__is_known_by_its_new_clip" safe slow "$rewrote: 1"
+that "a_camera_with_a_slow_clock__is_known_by_its_new_clip" safe slow "$(rewrote 1)"
 
 listed links day/1.jpg day/2.jpg last.jpg && mv links/last.jpg links/day/3.jpg
 ln -s day/3.jpg links/last.jpg && ln -s "$work/links/day/1.jpg" links/absolute &&
     ln -s ../last.jpg links/day/chained && ln -s day links/today && ln -s today/2.jpg links/via
-that "links_within_the_card__are_a_remark" safe links "is in the roll: 5"
+that "links_within_the_card__are_a_remark" safe links "said('links-skipped', ' 5')"
 that "restore__makes_no_link" is "$(find links-back -type l)" ""
-that "a_link_to_what_was_left_out__is_left_out" says "'via' was left out" \
+that "a_link_to_what_was_left_out__is_left_out" yields 7 "said('file-left-out', file='via')" \
     on_set offload links --to camera --roll part --leave-out day
 
 write bad 1.jpg && cp -p bad/1.jpg 1.jpg && mkfifo bad/pipe
@@ -79,7 +80,7 @@ ln -s gone bad/dangling && ln -s ../1.jpg bad/out && ln -s "$work/1.jpg" bad/abs
 that "other_links__withhold_the_verdict" unsafe bad dangling out absolute chained loop special up
 
 ln -s $sony/CLIP/C0002.MP4 slow/last
-that "guided_offload__accepts_both" says "safe to format: guided, if you pulled" guided slow
-that "guided_offload__remarks_on_the_index" heard "$rewrote: 1"
-that "guided_offload__remarks_on_the_link" heard "is in the roll: 1"
+that "guided_offload__accepts_both" yields 0 "j.safe and j.pulled_card" guided slow
+that "guided_offload__remarks_on_the_index" result_has "$(rewrote 1)"
+that "guided_offload__remarks_on_the_link" result_has "said('links-skipped', ' 1')"
 the_end

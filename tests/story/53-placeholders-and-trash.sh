@@ -5,6 +5,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/guided.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 that "init__succeeds" found 3 2
 
 write() { # FOLDER NAME...
@@ -12,18 +13,21 @@ write() { # FOLDER NAME...
     for file; do head -c 200 /dev/urandom >"$top/$file"; done
 }
 hears() { for piece; do heard "$piece" || return 1; done; }
-withheld() { leaves 7 "$@" && hears "IMG_0002.MOV.icloud' is only a placeholder" "download them"; }
-dry_run() { leaves 0 on_set --json offload "$1" --to camera --roll dry --dry-run; }
-finds() { dry_run "$1" && heard "cannot be backed up: $2;"; }
-in_json() { grep '^{' .heard | grep -qF -- "$1"; }
+withheld() {
+    with_json 7 "$@" && heard_kind card-placeholders &&
+        heard_kind file-placeholder IMG_0002.MOV.icloud
+}
+dry_run() { with_json 0 on_set offload "$1" --to camera --roll dry --dry-run; }
+finds() { dry_run "$1" && heard_kind card-placeholders "{\"count\":$2}"; }
+in_json() { grep -F -- "$1" .json; }
 before() { sed "/$2/,\$d" .heard | grep -qF -- "$1" && grep -q -- "$2" .heard; }
 
 apple=phone/DCIM/100APPLE
 write $apple IMG_0001.MOV .IMG_0002.MOV.icloud .IMG_0003.MOV.icloud
 that "dry_run__counts_placeholders" finds phone 2
 that "  and_has_the_reason_code" in_json '"placeholder"'
-that "offload__is_withheld" withheld offload phone P001
-that "resumed_offload__is_withheld" withheld offload phone P001
+that "offload__is_withheld" withheld on_set offload phone --to camera --roll P001
+that "resumed_offload__is_withheld" withheld on_set offload phone --to camera --roll P001
 that "check__is_withheld" leaves 7 abroad check camera/P001
 that "status__is_withheld" says "do not format" abroad status camera/P001
 that "guided_offload__is_withheld" withheld guided phone
@@ -56,18 +60,19 @@ gone=.trashed-1767225600-VID_0007.mp4
 write android/DCIM/Camera VID_0001.mp4 $gone && write android/.Trashes/501 old.mov records
 for n in $(seq 45); do : >"android/DCIM/Camera/.trashed-1-$n.jpg"; done
 dry_run android
-that "dry_run__counts_the_trash" in_json "still in the trash: 47;"
-that "  and_names_clips_before_photos" in_json "$gone' is in the trash"
+that "dry_run__counts_the_trash" in_json '"kind":"card-trash","values":{"count":47}'
+that "  and_names_clips_before_photos" \
+    in_json "\"kind\":\"file-in-trash\",\"values\":{\"file\":\"DCIM/Camera/$gone\"}"
 at_terminal() { # ANSWER
     python3 "$SL_SOURCE/tests/story/terminal.py" answers 200 "$1" -- "$SAFELIGHT" --home on-set \
         offload alike android --to camera --roll T001 --roll T002
 }
 stored=$(find keepers -type f | sort)
 that "terminal__takes_a_no" leaves 130 at_terminal no
-that "  after_the_names" before $gone "in roll T002 too"
+that "  after_the_names" before $gone 'T002.* no[[:space:]]*$' # the question and its answer
 that "  and_stores_no_card_of_the_queue" is "$(find keepers -type f | sort)" "$stored"
 that "terminal__takes_a_yes" leaves 0 at_terminal yes
-that "script__is_not_asked" leaves 0 on_set --json offload android --to camera --roll T003
+that "script__is_not_asked" with_json 0 on_set offload android --to camera --roll T003
 that "  and_gets_the_names" in_json $gone
 that "trash__is_restored" abroad restore camera/T003 back
 that "  unchanged" cmp android/DCIM/Camera/$gone back/DCIM/Camera/$gone

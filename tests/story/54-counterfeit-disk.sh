@@ -4,6 +4,7 @@
 # safe (SAFE-34), and the advice leads to a healthy production.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 cc -D_GNU_SOURCE -shared -fPIC -o fake.so "$SL_SOURCE/tests/story/counterfeit_disk.c" || exit 1
 that "init__succeeds" found 2 1
 clip one/a.mov 1 && clip two/b.mov 1 && mkdir keepers/3
@@ -23,7 +24,7 @@ that "  for_either_card" unheard '"safe": ?true|"exit": ?0'
 that "same_offload__is_refused" leaves 7 both_cards abroad A001 B001
 that "repair__fails" leaves 7 abroad repair
 that "  with_the_same_advice" heard "--replaces k2"
-that "status__names_the_disk" says "disk 'k2' is counterfeit" abroad status
+that "status__names_the_disk" yields 0 "said('counterfeit', keeper='k2')" abroad status
 that "new_disk__is_filled" leaves 0 abroad keeper add "k3=$work/keepers/3,device=d3" --replaces k2
 that "  and_the_next_step_is_named" heard "keeper lost k2"
 that "old_disk__is_marked_lost" leaves 0 abroad keeper lost k2
@@ -34,6 +35,9 @@ that "first_card__comes_back" comes_back one back
 
 rm -r abroad on-set keepers && found 2 1 >/dev/null 2>&1
 export VANISHES="$work/two/b.mov"
-that "second_card__gets_no_verdict" says "while offloading 'two'" both_cards abroad A001 B001
+fails_at_two() {
+    ! both_cards abroad A001 B001 --progress=json >.heard 2>&1 && heard_kind card-written-to "'two'"
+}
+that "second_card__gets_no_verdict" fails_at_two
 that "  and_the_first_verdict_is_withdrawn" heard "do not format: A001, B001"
 the_end

@@ -5,6 +5,7 @@
 # never safe; both in one run are.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 [ "$(id -u)" = 0 ] || no_story "mounting an image takes root"
 [ -e /dev/loop-control ] || no_story "there is no /dev/loop-control: no image can be mounted"
 
@@ -33,10 +34,9 @@ dying() {
 }
 that "card__has_three_bad_clips" dying
 names_all() {
-    "$SAFELIGHT" --home on-set offload dying.on --to camera --roll A001 >.heard 2>&1
-    is $? 7 && for i in 1 3 5; do
-        grep -qF "C000$i.MP4' cannot be read completely" .heard || return 1
-    done
+    yields 7 "sorted(m.values.file for m in j.reason_messages if m.kind == 'card-file-unreadable')
+        == ['CLIP/C0001.MP4', 'CLIP/C0003.MP4', 'CLIP/C0005.MP4']" \
+        on_set offload dying.on --to camera --roll A001
 }
 that "offload__names_all_of_them_in_one_run" names_all
 saved() {
@@ -67,8 +67,8 @@ open("parted.img", "r+b").write(table)' && loop=$(losetup -f --show parted.img) 
 }
 that "card__has_two_partitions" parted
 one_alone() {
-    "$SAFELIGHT" --home on-set offload p1.on --to camera --roll B001 >.heard 2>&1
-    is $? 7 && grep -qF "the card has another partition, ${loop##*/}p2 (51.2 MB)" .heard
+    yields 7 "'partition' in j.reason_kinds and said('card-partition', '${loop##*/}p2', '51.2')" \
+        on_set offload p1.on --to camera --roll B001
 }
 that "offload__of_one_partition_is_not_safe" one_alone
 both() {

@@ -3,6 +3,7 @@
 # Goal of this test: commands that handle footage do not take an unreadable file for an absent one.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 
 faults() { "$SL_SOURCE/tests/story/read_faults.py" "$@"; }
 
@@ -34,7 +35,8 @@ chmod 0 abroad/productions/film/spool
 that "an_unreadable_spool__is_reported" says "cannot be sent" abroad person list
 chmod -R u+rwX abroad
 mkdir -m 0 "$(echo keepers/1/*/s) (1)"
-that "an_unreadable_conflict_folder__is_reported" says "another user owns" abroad status
+that "an_unreadable_conflict_folder__is_reported" \
+    yields 0 "said('no-permission', 'chown')" abroad status
 unreadable_parcel() {
     mkdir parcels && : >parcels/one.tar && chmod 0 parcels/one.tar &&
         abroad person words 2>&1 | grep -E '^ +[0-9]+\. ' |

@@ -5,6 +5,7 @@
 # judged as they would be without.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 for tool in ffmpeg ffprobe bwrap; do
     command -v $tool >.said || no_story "$tool is not installed"
 done
@@ -48,10 +49,12 @@ film gopro/DCIM/100GOPRO/GL010001.LRV.mp4 1
 mv gopro/DCIM/100GOPRO/GL010001.LRV.mp4 gopro/DCIM/100GOPRO/GL010001.LRV
 film plain/DCIM/100GOPRO/GX010009.MP4 1
 
-that "offload__sends_the_cameras_own_by_itself" says "the camera wrote 1 for 1 clips" \
-    offload gopro B001
+own_proxy() {
+    offload gopro B001 && is "$(abroad ls -r camera/B001-proxies | grep -c '\.MP4')" 1
+}
+that "offload__sends_the_cameras_own_by_itself" own_proxy
 silent() {
-    offload plain C001 >.heard 2>&1 && ! grep -qi 'proxy clip' .heard &&
+    offload plain C001 >.heard 2>&1 && ! grep -i prox .heard &&
         ! abroad ls camera | grep -q C001-proxies
 }
 that "offload__of_a_card_without_them_says_and_makes_nothing" silent
@@ -76,10 +79,10 @@ that "send__brings_all_of_it" on_set send
 making() {
     : >.heard
     "$SAFELIGHT" --home "$work/on-set" offload sony --to camera --roll A001 --proxies \
-        >.heard 2>&1 </dev/null &
+        --progress=json >.heard 2>&1 </dev/null &
     pid=$!
     left=2400
-    until grep -q 'has been read. Proxy clips to generate' .heard; do
+    until grep -q '"task":"proxies"' .heard; do
         left=$((left - 1))
         [ "$left" -gt 0 ] && kill -0 "$pid" || return 1
         sleep 0.05
@@ -89,8 +92,12 @@ making() {
     [ $? = 137 ]
 }
 that "offload__is_killed_while_it_makes_one" making
-that "offload__goes_on_with_it" says "proxy clips generated: 1" \
-    on_set offload sony --to camera --roll A001 --proxies
+goes_on() {
+    yields 0 "j.safe and not said('proxies-incomplete')" \
+        on_set offload sony --to camera --roll A001 --proxies &&
+        grep '"task":"proxies".*"all_files":1,' .heard
+}
+that "offload__goes_on_with_it" goes_on
 both() {
     abroad restore camera/A001-proxies a-small &&
         cmp sony/M4ROOT/SUB/C0001S03.MP4 a-small/M4ROOT/CLIP/Proxy/C0001.MP4 &&
@@ -103,7 +110,7 @@ that "the_card__comes_back_as_it_was" comes_back sony a-back
 mkdir bare
 bare() { PATH="$work/bare" "$SAFELIGHT" --home "$work/on-set" "$@"; }
 that "offload__names_what_it_cannot_make" \
-    says "no proxy clip for 'DCIM/100GOPRO/GX010009.MP4': bwrap" \
+    yields 0 "said('proxies-incomplete', 'DCIM/100GOPRO/GX010009.MP4', 'bwrap')" \
     bare offload plain --to camera --roll C002 --proxies
 that "... and judges the card" bare offload plain --to camera --roll C003 --proxies
 exits 2 "offload__refuses_a_name_without_room_for_theirs" on_set offload plain --to camera \

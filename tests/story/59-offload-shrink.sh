@@ -83,8 +83,8 @@ for flaw in 2_lacks_frames 3_lacks_sound 4_is_damaged; do
 done
 
 polyphonic() {
-    guided sound --shrink >events && ! grep '"step":"eject"' events &&
-        grep -q 'still in use' events && abroad restore camera/guided --proxies cut &&
+    guided sound --shrink 2>events && ! grep '"step":"eject"' events &&
+        grep -q '"card_in_use":true' events && abroad restore camera/guided --proxies cut &&
         [ ! -e cut/guided/T001.WAV ] &&
         is "$(probe cut/guided/Proxy/T001.m4a a stream=channels:format_tags=time_reference)" \
             "1 1 1 1 2400000000"

@@ -4,6 +4,7 @@
 # picture unless somebody asks; and whatever befalls a clip in the cage, the card is safe to format.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 for tool in ffmpeg ffprobe bwrap python3; do
     command -v $tool >.said || no_story "$tool is not installed"
 done
@@ -36,7 +37,10 @@ with() { # PATH CARD ROLL OPTION...
     path=$1 card=$2 roll=$3
     shift 3
     leaves 0 env PATH="$path" "$SAFELIGHT" --home "$work/on-set" offload "$card" --to camera \
-        --roll "$roll" "$@" && heard "safe to format: $roll"
+        --roll "$roll" --progress=json "$@" && heard "safe to format: $roll"
+}
+no_pictures() { # COUNT TEXT: a message counts the clips without a picture, and contains TEXT
+    grep -F '"kind":"report-incomplete"' .heard | grep -w "$1" | grep -F -- "$2"
 }
 looks() { # REPORT: a line for each clip
     python3 -c 'import json, sys
@@ -56,7 +60,7 @@ both="320 180 g
 
 that "the_story__has_a_production" found 2 1
 that "offload__looks_into_the_clips" with "$PATH" card A001 --report hand --report-all-clips
-that "offload__names_the_broken_one" heard "report has no picture of 'CLIP/C0002.MP4': ffmpeg"
+that "offload__names_the_broken_one" heard_kind report-incomplete "'CLIP/C0002.MP4'"
 that "report__says_what_each_is" is "$(looks hand/A001)" \
     " نما.MXF picture 400 01:00:00:00 mpeg2video 720 576
 0001.MP4 picture 4000 10:20:30:04 mpeg4 640 360
@@ -113,23 +117,24 @@ exits 2 "pictures__want_a_copy" on_set offload card --to camera --roll X --repor
 exits 2 "pictures__want_the_page" abroad report A001 --kind csv --report-pictures
 
 no_program() { with "$work/watch:$PATH" "$@" && [ ! -e started ]; }
-that "files_that_are_no_clips__start_no_program" no_program noise B001 --report-all-clips
-that "... and that is said" \
-    heard "1 of 1: the clip is in a camera manufacturer's own format, or damaged"
+that "files_that_are_no_clips__start_no_program" \
+    no_program noise B001 --report hand --report-all-clips
+because() { no_pictures "$1" "" && looks "hand/$2" | grep " $3\$"; } # COUNT ROLL CODE
+that "... and that is said" because 1 B001 foreign
 that "low_memory__starts_no_program" no_program two B002 --low-memory
-that "... and says so" heard "2 of 2: with --low-memory no pictures are made from the clips"
+that "... and says so" no_pictures 2 --low-memory
 two_each() { with "$work/watch:$PATH" two B003 --report-all-clips && is "$(wc -l <started)" 4; }
 that "a_clip__starts_two" two_each
-that "a_clip_that_hangs__does_not_keep_the_verdict" with "$work/hang:$PATH" two C001
-that "... and that is said" heard "of 2: the offload finished first"
+that "a_clip_that_hangs__does_not_keep_the_verdict" with "$work/hang:$PATH" two C001 --report hand
+that "... and that is said" because 2 C001 late
 that "without_bwrap__the_card_is_safe" with "$work/bare" two C002 --report-all-clips
-that "... and that is said" heard "2 of 2: bwrap is not installed"
+that "... and that is said" no_pictures 2 bwrap
 that "without_a_cage__the_card_is_safe" with "$work/shut:$PATH" two C003 --report hand \
     --report-all-clips
 that "... and the report says why" grep -q "No picture: this system does not let" hand/C003.html
 cage shut 'case "$*" in */usr/bin/ff*) exit 127 ;; esac'
 that "without_ffmpeg__the_card_is_safe" with "$work/shut:$PATH" two C004 --report-all-clips
-that "... and that is said" heard "2 of 2: ffmpeg is not installed"
+that "... and that is said" no_pictures 2 ffmpeg
 
 # Something happens while a clip is in the cage; then the same line again.
 cp -a two pulled

@@ -11,7 +11,7 @@ run = subprocess.Popen([program, "--home", "on-set", "offload", card, "--to", "c
                         "guided", "--unplug", "--progress=json", *options],
                        stdin=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
 for line in run.stderr:
-    print(line, end="")
+    print(line, end="", file=sys.stderr)
     if not line.startswith('{"step"'):
         continue
     step = json.loads(line)

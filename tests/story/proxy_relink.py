@@ -152,15 +152,18 @@ def main(program: str, prefix: str = "") -> int:
     run(*safelight, "--quiet", "init", "film", "--no-passphrase", "--need", "1", "--locker", "cam",
         *(arg for k in "abc" for arg in ("--keeper", f"{k}={os.path.abspath(k)},device={k}")))
     messages = subprocess.run(
-        [*safelight, "offload", "card", "--to", "cam", "--roll", "A001", "--proxies"],
-        stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8").stdout
+        [*safelight, "offload", "card", "--to", "cam", "--roll", "A001", "--proxies",
+         "--progress=json"], capture_output=True, encoding="utf-8").stderr
+    warnings = [line["text"] for line in map(json.loads, messages.splitlines())
+                if line.get("kind") == "proxies-incomplete"]
     run(*safelight, "--quiet", "restore", "cam/A001-proxies", "out")
     failed = False
     print(f"1..{len(CLIPS + unsupported)}")
     for number, clip in enumerate(CLIPS + unsupported, 1):
         try:
             check(clip)
-            assert (f"{clip.name}' is incomplete" in messages) == (clip in unsupported), "warning"
+            warned = any(f"{clip.name}'" in text for text in warnings)
+            assert warned == (clip in unsupported), "warning"
             print(f"ok {number} - {clip.name}")
         except AssertionError as error:
             failed = True

@@ -101,7 +101,9 @@ def main(program: str) -> int:
         *(f"--keeper={k}={os.path.abspath(k)},device={k}" for k in "ab"))
     messages = subprocess.run(
         [*safelight, "offload", "card", "--to=cam", "--roll=A001", "--proxies", "--report=report",
-         "--report-all-clips"], capture_output=True, encoding="utf-8").stderr
+         "--report-all-clips", "--progress=json"], capture_output=True, encoding="utf-8").stderr
+    warnings = [line["text"] for line in map(json.loads, messages.splitlines())
+                if line.get("kind") == "proxies-incomplete"]
     run(*safelight, "--quiet", "restore", "cam/A001-proxies", "out")
     report = {row["name"]: row["timecode"] for table in Path("report").glob("*.csv")
               for row in csv.DictReader(table.read_text("utf-8-sig").splitlines())}
@@ -117,7 +119,7 @@ def main(program: str) -> int:
             found["proxy"] = run("ffprobe", "-v", "error", "-select_streams", "v", "-show_entries",
                                  "stream_tags=timecode", "-of", "default=nw=1:nk=1",
                                  *Path("out").rglob(Path(name).stem + ".*")).strip()
-        warned = f"{name}' is incomplete" in messages
+        warned = any(f"{name}'" in text for text in warnings)
         if set(found.values()) == {timecode} and warned == (timecode == ""):
             print(f"ok {number} - {name}")
         else:
