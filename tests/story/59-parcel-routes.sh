@@ -5,12 +5,13 @@
 # shellcheck disable=SC1091,SC2154,SC2317 # tap.sh sets $work, and calls these functions
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 kit() { "$SAFELIGHT" --home "$work/laptop" "$@" --kit "$work/cam.kit"; }
 sends() { leaves 0 kit send --parcel-size 4MiB --parcels "$@"; }
 remakes() { leaves 0 kit send --parcels "$1" --again "$2"; }
-advised() { sed -n "s/.*$1 //p" .heard | tail -n 1; } # OPTION
+advised() { sed -n "s/.*$1 \([0-9][-0-9,M]*\).*/\1/p" .heard | tail -n 1; } # OPTION
 shoot() { # ROLL FILE MIB: prints the roll's number
     clip "$1/$2" "$3" && kit --json offload "$1" --to camera --roll "$1" 2>.err |
         grep -o '[0-9]\{3\}-[0-9]\{3\}-[0-9]\{3\}' | head -n 1
@@ -37,8 +38,9 @@ order() { # PSEND-1
     start_again && sends out/1 --budget 16M "$urgent" && budget=$(advised --budget) &&
         receives out/1/*[23].bin && arrived "$urgent" && is "$(json 'len(j["rolls"])')" 1 &&
         is "$(asked)" 4-8 && receives out/1/* && arrived "$urgent" "$memo" &&
-        sends out/2 --budget "$budget" && heard "All proxy clips and sound" && receives out/2/* &&
-        arrived "$urgent" "$memo" "$sound"
+        yields 0 "j.early_rolls_left == 0 and any(roll.early for roll in j.rolls)" \
+            kit send --parcel-size 4MiB --parcels out/2 --budget "$budget" &&
+        receives out/2/* && arrived "$urgent" "$memo" "$sound"
 }
 that "named_rolls__go_first_and_the_advised_budget_fits_the_sound" order
 
@@ -55,7 +57,7 @@ rotten_entries() { # PSEND-2
     start_again && sends out/1 --budget 5M "$urgent" && entry=$(entries out/1/*1.bin | head -n 1) &&
         flip keepers/*/"$entry" 9000 && remakes out/2 1-3 && flip keepers/*/"$entry" 9000 &&
         receives out/2/* && arrived "$urgent" &&
-        leaves 6 kit send --parcels out/3 --again "$big" && heard "without --again"
+        with_json 6 kit send --parcels out/3 --again "$big" && heard_kind never-packed --again
 }
 that "the_twin__has_another_keepers_copy" rotten_entries
 
@@ -98,7 +100,7 @@ rotated_disks() {
     mv keepers/3 .away && clip B001/B001C001.mov 1 &&
         kit offload B001 --to camera --roll B001 --without k3 && mv keepers .others &&
         mkdir keepers && mv .away keepers/3 && start_again && sends out/1 --budget 6M --dry-run &&
-        leaves 6 kit send --parcels out/1 --dry-run && heard "plug in"
+        with_json 6 kit send --parcels out/1 --dry-run && heard_kind roll-needs-disks
 }
 that "an_absent_original__is_reported_only_if_the_budget_reaches_it" rotated_disks
 the_end

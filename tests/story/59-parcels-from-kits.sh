@@ -4,6 +4,7 @@
 # its spool, and warns of other kits' rolls only once (docs/format/packing-list.md).
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 with() { # KIT ARGUMENT...: each kit has its own laptop, unless $laptop names one
@@ -21,7 +22,7 @@ shoot() { # KIT ROLL FILE ARGUMENT...
     kit=$1 roll=$2
     clip "$2/$3" 1 && shift 3 && with "$kit" offload "$roll" --to camera --roll "$roll" "$@"
 }
-warnings() { grep -c '^safelight: ' .heard; }
+warnings() { grep -c '^{"say"' .heard; }
 arrives() { # FOLDER ROLL...
     only && far receive "$1" received && shift || return 1
     for roll; do
@@ -36,14 +37,15 @@ set_up() { # NEED
 # --- PLIST-11
 that "the_story__needs_two_of_three_disks" set_up 2
 from_the_spool() {
-    only && leaves 7 shoot one A001 a.mov && leaves 0 with one send --parcels out &&
+    only && leaves 7 shoot one A001 a.mov && with_json 0 with one send --parcels out &&
         is "$(warnings)" 0 && arrives out A001
 }
 that "a_kit__packs_its_spool_without_any_disk" from_the_spool
 left_in_the_spool() ( # PLIST-12
     laptop=one
-    only 1 2 3 && new_kit next && leaves 3 with next send --parcels disk --courier &&
-        heard "earlier kit" && says "earlier kit" with next status
+    only 1 2 3 && new_kit next && with_json 3 with next send --parcels disk --courier &&
+        heard_kind earlier-kit && with_json 0 with next status &&
+        is "$(warnings)" 1 && grep '^{"say":"info"' .heard # this note has no kind
 )
 that "a_new_kit__knows_that_the_old_spool_may_hold_rolls" left_in_the_spool
 delivered() {
@@ -85,9 +87,9 @@ that "its_files_and_sound__go_before_the_older_clip" files_next
 night() { # NUMBER WARNINGS-OF-KIT-TWO ABSENT-KEEPER KEEPER KEEPER
     only "$4" "$5" && shoot one "B$1" a.mov --without "k$3" &&
         shoot two "C$1" a.mov --without "k$3" || return 1
-    leaves 0 with one send --parcels out && cat .heard && is "$(warnings)" 0 &&
-        leaves 0 with two send --parcels out && cat .heard && is "$(warnings)" "$2" &&
-        heard "earlier kit"
+    with_json 0 with one send --parcels out && cat .heard && is "$(warnings)" 0 &&
+        yields 0 "j.unknown_packs > 0 and len(messages) == said('earlier-kit') == $2" \
+            with two send --parcels out
 }
 only 1 2 3
 that "a_second_kit__is_made" new_kit two
@@ -103,8 +105,8 @@ new_set() {
     only 1 2 3 && shoot one D001 a.mov && mkdir keepers/4 keepers/5 &&
         abroad keeper add --new-set "k4=$work/keepers/4,device=d4" "k5=$work/keepers/5,device=d5" \
             --out next.kit --new-no-passphrase && only 4 5 && shoot next E001 a.mov &&
-        leaves 0 with next send --parcels out && heard "earlier kit" &&
-        leaves 0 with next send --parcels out && is "$(warnings)" 0 &&
+        with_json 0 with next send --parcels out && heard_kind earlier-kit &&
+        with_json 0 with next send --parcels out && is "$(warnings)" 0 &&
         leaves 3 with next send --parcels last --courier
 }
 that "the_kit_of_a_new_set__warns_without_seeing_the_old_disks" new_set

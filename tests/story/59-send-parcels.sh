@@ -4,14 +4,14 @@
 # what it could not pack. The parcels are examined with tar.
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 command -v python3 >/dev/null || no_story "no python3 here"
 
 kit() { "$SAFELIGHT" --home "$work/laptop" "$@" --kit "$work/cam.kit"; }
 sends() { # EXIT FOLDER ARGUMENT...
     wanted=$1
     shift
-    kit --json send --parcels "$@" >.json 2>.heard
-    is $? "$wanted" || ! cat .json .heard
+    with_json "$wanted" kit send --parcels "$@"
 }
 json() { python3 -S -c "import json; j = json.load(open('.json')); print($1)"; }
 states() { json '*(r["state"] for r in j["rolls"])'; }
@@ -89,14 +89,13 @@ that "an_empty_dcim__is_no_card" phone_folders
 hidden_keys() {
     for file in holiday.jpg a/b/c/d/e/notes .Trashes/501/cam.kit; do
         new_disk "$file" && cp cam.kit "disk/$file" && refuses disk && grep -qF "$file" .json &&
-            leaves 0 kit send --parcels disk/out --courier --dry-run && heard "key or kit" ||
-            return 1
+            sends 0 disk/out --courier --dry-run && heard_kind parcels-near-key || return 1
     done
     new_disk . && printf 'age-encryption.org/v1\n-> scrypt ' >disk/locked && refuses disk &&
         new_disk . && "$SAFELIGHT" --home disk/ed person new --name Ed --out ed.card \
         --no-passphrase && refuses disk &&
-        new_disk . && cp ed.card disk && leaves 0 kit send --parcels disk/out --courier --dry-run &&
-        ! grep "key or kit" .heard
+        new_disk . && cp ed.card disk && sends 0 disk/out --courier --dry-run &&
+        ! grep -E 'parcels-(near|beside)-key' .heard
 }
 that "send__finds_keys_under_any_name" hidden_keys
 
@@ -124,8 +123,8 @@ unreadable_folders() {
 
 first_batch() {
     sends 0 one --budget 10M --dry-run && [ ! -e one ] && planned=$(json 'j["bytes"]') &&
-        leaves 0 kit send --parcels one --budget 10M && heard "2 Mbit/s" &&
-        heard "left for later" && heard --shrink &&
+        result_has "j.upload_seconds == -(-j.bytes // 250000) and j.left_bytes > 0" &&
+        leaves 0 kit send --parcels one --budget 10M && heard --shrink &&
         ! grep format .heard && is "$(bytes one)" "$planned" && [ "$planned" -le 10000000 ] &&
         is "$(shards one)" 1 && has_all_entries_twice one &&
         is "$(packed s one/*[12].bin)" "$(packed s one/*)"
@@ -203,9 +202,10 @@ chosen() {
 that "a_roll_that_has_arrived__is_sent_only_by_name" chosen
 
 new_series() {
-    cp old-record laptop/kits/*/parcels/record && sends 0 disk5 --dry-run && heard "new series" &&
-        is "$(json 'j["numbers"]')" "[1, 2, 3]" && flip laptop/kits/*/parcels/record 40 &&
-        sends 0 two --budget 4.3M && heard "new series" && set -- two/*.bin &&
+    cp old-record laptop/kits/*/parcels/record && sends 0 disk5 --dry-run &&
+        result_has "said('parcels-new-series') and j.numbers == [1, 2, 3]" &&
+        flip laptop/kits/*/parcels/record 40 && sends 0 two --budget 4.3M &&
+        heard_kind parcels-new-series && set -- two/*.bin &&
         is "$(printf '%s\n' "$@" | cut -d- -f1 | uniq | wc -l)" 2
 }
 that "an_old_or_damaged_record__reuses_no_number" new_series
@@ -227,16 +227,15 @@ that "a_member__sends_a_roll_by_name" member
 another_sender() {
     clip C001/CLIP/C0001.MXF 1 && unplug 3 &&
         abroad offload C001 --to camera --roll C001 --without k3 && plug 3 &&
-        leaves 0 kit send --parcels eight --dry-run && heard "only its own rolls" &&
+        sends 0 eight --dry-run && result_has "j.unknown_packs > 0" &&
         (umask 022 && sends 3 disk6 --courier) && ls disk6/*-0*.bin &&
         is "$(stat -c %a disk6/* | uniq)" 644
 }
 that "a_courier__is_not_complete_without_the_rolls_of_other_senders" another_sender
 
 unseen_roll() {
-    abroad status && unplug 1 2 && leaves 6 abroad send --parcels none --dry-run &&
-        heard "do NOT go into the parcels: 'k1', 'k2'" && heard "lack part of the journal" &&
-        plug 1 2
+    abroad status && unplug 1 2 && with_json 6 abroad send --parcels none --dry-run &&
+        heard_kind keepers-not-packed "'k1', 'k2'" && heard_kind journal-incomplete && plug 1 2
 }
 that "a_member__is_told_of_rolls_on_absent_disks" unseen_roll
 

@@ -4,6 +4,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 
 one() { as one "$@" --kit one.kit; }
 two() { as two "$@" --kit two.kit; }
@@ -22,6 +23,14 @@ set_up() {
         first=$(store one A001) && one send --parcels out1 >sender.log &&
         other=$(store two B001) && two send --parcels out2 && second=$(store one A002)
 }
+shows() { # NUMBER STATE CONFIRMED
+    yields 0 "('$1', '$2', $3, False) in
+        [(r.number, r.parcels, r.confirmed, r.partly_packed) for r in j.parcel_rolls]" one status
+}
+confirms() { # NUMBER KIT TEXT
+    yields 0 "[(r.number, r.state, r.confirmed) for r in j.rolls] == [('$1', 'arrived', True)]" \
+        "$2" send --arrived "$3"
+}
 set_up >.log 2>&1
 code=$(new_code out1) other_code=$(new_code out2)
 that "the_receiver__has_two_codes" is "${#code} ${#other_code}" "11 11"
@@ -32,36 +41,42 @@ wrong=${code%?}$(printf %s "${code#??????????}" | tr 0-9 1-90)
 that "a_mistyped_code__is_named" fails 3 "$wrong" one send --arrived "$code" "$wrong"
 that "another_kits_code__is_named" fails 3 "$other_code" one send --arrived "$other_code"
 that "an_unknown_number__is_named" fails 3 111-222-333 one send --arrived "$code" 111-222-333
-that "a_message__needs_a_code" fails 2 "no code" one send --arrived "arrived:
+that "a_message__needs_a_code" yields 2 "said('arrival-code-missing')" one send --arrived "arrived:
 $first"
-that "  and_nothing_was_recorded" says "$first: packed" one status
+that "  and_nothing_was_recorded" shows "$first" packed False
 
-that "a_message__may_be_unquoted" says "$other_code  not recorded" \
+that "a_message__may_be_unquoted" yields 0 "j.other_codes == ['$other_code']" \
     one send --arrived codes: "${code%-*}" "${code#*-}" "$other_code" missing: "$second"
-that "  its_code_counts" says "$first: arrived, confirmed" one status
-that "  its_number_does_not" says "$second: not sent with this key" one status
-that "  the_other_kit_takes_it_too" \
-    says "$other  arrived, confirmed" two send --arrived "codes: $code $other_code"
+that "  its_code_counts" shows "$first" arrived True
+that "  its_number_does_not" shows "$second" only-here False
+that "  the_other_kit_takes_it_too" confirms "$other" two "codes: $code $other_code"
 that "  and_so_does_a_member" says '"confirmed":true' as admin --json send --arrived "$code"
-that "the_groups__may_be_reversed" says confirmed one send --arrived "${code#*-}-${code%-*}"
-that "a_number__keeps_a_confirmation" says confirmed one send --arrived "$first"
-that "a_number__cannot_be_checked" says "cannot be checked" one send --arrived "$second"
-that "  and_is_only_told" says "$second: arrived, as you were told" one status
+that "the_groups__may_be_reversed" confirms "$first" one "${code#*-}-${code%-*}"
+that "a_number__keeps_a_confirmation" confirms "$first" one "$first"
+that "a_number__cannot_be_checked" says "--courier $second" one send --arrived "$second"
+that "  and_is_only_told" shows "$second" arrived False
 that "  the_advice_sends_the_roll" one send --parcels courier --courier "$second"
-that "  which_gets_a_code" \
-    says "$second  arrived, confirmed" one send --arrived "$(new_code courier)"
+that "  which_gets_a_code" confirms "$second" one "$(new_code courier)"
 
 # --- the message's lines about parcels
 message() { as far receive "$1" received 2>.err | sed '1,/^send this message/d'; }
-advised() { sed -n 's/.*--again //p' .heard; }
-third=$(store two B002) && two send --parcels lost >.log 2>&1
-that "a_second_upload__does_not_warn_of_the_other_kit" is "$(grep -c 'NOT\|^safelight:' .log)" 0
-that "a_lost_batch__is_noticed" says "had not come" two send --arrived "$(message out2)"
+advised() { sed -n 's/.*--again \([-0-9,]*\).*/\1/p' .heard; }
+advises() { # CODE PATTERN KIT MESSAGE: the pattern is for the numbers after --again
+    leaves "$1" "$3" send --arrived "$4" && advised | grep -xE -- "$2"
+}
+third=$(store two B002)
+that "a_second_upload__does_not_warn_of_the_other_kit" \
+    yields 0 "not messages and j.early_rolls_left == 0" two send --parcels lost
+that "a_lost_batch__is_noticed" advises 3 '[0-9]+-' two "$(message out2)"
 two send --parcels gap --again "$(advised)" >.log 2>&1 && find gap -size +4000k -delete
 request=$(message gap | grep '^send again')
-that "a_request__is_for_one_key" fails 2 "another key made" one send --arrived "$request"
-that "  which_is_told_what_to_do" fails 2 "of this key" two send --arrived "$request"
+names_series() {
+    series=$(echo "$request" | grep -owE '[0-9a-f]{8}') &&
+        fails 2 "$series" one send --arrived "$request" && is "$(advised)" ""
+}
+that "a_request__is_for_one_key" names_series
+that "  which_is_told_what_to_do" advises 2 '[0-9]+' two "$request"
 two send --parcels gap --again "$(advised)" >.log 2>&1
-that "  and_the_roll_arrives" says "$third  arrived, confirmed" two send --arrived "$(message gap)"
+that "  and_the_roll_arrives" confirms "$third" two "$(message gap)"
 that "  which_ends_the_advice" is "$(advised)" ""
 the_end

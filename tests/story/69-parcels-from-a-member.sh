@@ -5,6 +5,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 
 store() { # WHO CARD OPTION...: offloads the card, and prints its roll's number
     sender=$1 folder=$2
@@ -43,10 +44,11 @@ first=$(store crew A001 --kit cam.kit)
 rotten=$(find disks/a -type f -size +1M)
 cp -a A001 A002 && clip A002/CLIP/C0002.MXF 1
 second=$(store admin A002)
-that "status__lists_a_kits_rolls" \
-    says "$first: not sent with this key" as crew status --kit cam.kit
-that "  without_their_names" test "$(grep -c 'A001\|camera' .heard)" = 0
-that "a_locked_roll__has_no_name" fails 3 "give its number" as friend send --parcels none A002
+that "status__lists_a_kits_rolls" shows crew "$first" only-here --kit cam.kit
+no_names() { says "$first" as crew status --kit cam.kit && ! grep 'A001\|camera' .heard; }
+that "  without_their_names" no_names
+that "a_locked_roll__has_no_name" \
+    yields 3 "said('footage-not-found', 'safelight status')" as friend send --parcels none A002
 that "its_number__packs_it" as friend send --parcels reused "$second"
 that "  with_the_reused_pack_first" is "$(shards reused | head -n 1)" "${rotten#disks/a/}"
 that "  and_it_arrives" arrives reused A002
@@ -56,15 +58,17 @@ that "  only_to_its_sender" shows admin "$second" only-here
 that "a_kit__packs_its_roll" as crew send --parcels by-kit --kit cam.kit
 that "  and_shows_that" shows crew "$first" packed --kit cam.kit
 that "a_report__is_recorded" as friend send --arrived "$second"
-that "  and_shown" says "parcels: arrived, as you were told" as friend status
+that "  and_shown" yields 0 "('$second', 'arrived', False) in
+    [(roll.number, roll.parcels, roll.confirmed) for roll in j.rolls]" as friend status
 
 # --- damaged, repaired and added disks
 chmod u+w "$rotten" && flip "$rotten" 90000 && mv disks/b drawer
-that "too_few_shards__name_the_disk_to_plug_in" fails 6 "again: 'b'" \
+that "too_few_shards__name_the_disk_to_plug_in" \
+    yields 6 "said('roll-needs-disks', \"'b'\", roll='$first')" \
     as admin send --parcels rotten camera/A001
 that "  and_the_roll_is_not_packed" shows admin "$first" only-here
 mv drawer disks/b
-that "a_rotten_disk__is_named_and_passed_over" fails 0 "keeper 'a' has damaged" \
+that "a_rotten_disk__is_named_and_passed_over" yields 0 "said('keeper-damaged', keeper='a')" \
     as admin send --parcels rotten A001
 that "  and_the_roll_arrives" arrives rotten A001
 as admin repair >.said 2>&1
@@ -103,9 +107,9 @@ that "a_roll__is_rejected" as admin kit believe --reject \
     "$(as admin status 2>&1 | grep -o 'kit believe [0-9a-f]\{32\}' | head -n 1 | cut -d' ' -f3)"
 undecided=$(store crew C001 --kit cam.kit)
 that "a_name_of_two_rolls__is_refused" fails 2 "$good $undecided" as admin send --parcels none C001
-that "send__names_the_rolls_that_it_skips" leaves 0 as friend send --parcels rest
-that "  the_misread_one" heard "$misread is packed only if"
-that "  and_the_rejected_one" heard "$rejected is packed only if"
+that "send__names_the_rolls_that_it_skips" with_json 0 as friend send --parcels rest
+that "  the_misread_one" heard_kind roll-not-packed "$misread"
+that "  and_the_rejected_one" heard_kind roll-not-packed "$rejected"
 that "  and_packs_the_others" count_shards rest 2
 that "  also_the_undecided_one" shows friend "$undecided" packed
 that "a_skipped_roll__goes_on_request" as friend send --parcels asked "$rejected"

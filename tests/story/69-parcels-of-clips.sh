@@ -5,6 +5,7 @@
 . "$SL_SOURCE/tests/story/tap.sh"
 . "$SL_SOURCE/tests/story/vault.sh"
 . "$SL_SOURCE/tests/story/people.sh"
+. "$SL_SOURCE/tests/story/result.sh"
 
 tiny() { mkdir -p "$(dirname "$1")" && head -c 3000 /dev/urandom >"$1"; }
 store() { # CARD ROLL OPTION...
@@ -54,10 +55,11 @@ cut_of GL010001.LRV >proxy.edl && cut_of D.MOV LOST.MOV >second.edl && cut_of LO
 # --- nothing is packed by mistake
 that "a_mistyped_clip__is_refused" leaves 3 as admin send --parcels out A.MOV camera/A001/E.MOV
 that "a_cut_without_stored_clips__too" fails 3 LOST as admin send --parcels out --used-in lost.edl
-that "a_kit__is_told_to_give_a_number" fails 2 "nine-digit" \
+needs_key() { with_json "$@" && heard_kind clips-need-key; }
+that "a_kit__is_told_to_give_a_number" needs_key 2 \
     as crew send --parcels out --kit cam.kit --used-in proxy.edl
-that "a_locked_locker__too" fails 5 "nine-digit" as friend send --parcels out camera/A001/A.MOV
-that "  also_with_a_cut" fails 3 "nine-digit" as friend send --parcels out --used-in proxy.edl
+that "a_locked_locker__too" needs_key 5 as friend send --parcels out camera/A001/A.MOV
+that "  also_with_a_cut" needs_key 3 as friend send --parcels out --used-in proxy.edl
 that "a_dry_run__lists_the_clips" says '"path":"camera/G001/GH010001.MP4","files":2' \
     as admin --json send --parcels out --used-in proxy.edl --dry-run
 that "  and_nothing_was_written" test ! -e out
